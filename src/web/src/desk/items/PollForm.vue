@@ -54,10 +54,8 @@ const list = useTemplateRef<HTMLElement>('list');
 /** The keyboard goes on in the question that was moved or added. */
 async function goTo(index: number): Promise<void> {
   await nextTick();
-  list.value
-    ?.querySelectorAll<HTMLElement>('fieldset.question')
-    [index]?.querySelector<HTMLElement>('input[type=text]')
-    ?.focus();
+  const question = list.value?.querySelectorAll<HTMLElement>('fieldset.question')[index];
+  question?.querySelector<HTMLElement>('input[type=text]')?.focus();
 }
 function move(from: number, to: number): void {
   const [own] = fields.value.questions.splice(from, 1);
