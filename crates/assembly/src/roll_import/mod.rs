@@ -61,7 +61,6 @@ pub use offers::{Offer, OfferKind, Question};
 pub use preview::{ImportedHolder, Preview, Row, preview, preview_for_estate};
 pub use questions::{AnswersFault, RowAnswer, answers, questions};
 pub use sheet::{Book, Bound, ImportRefusal};
-#[cfg(feature = "service")]
 #[doc(hidden)]
 pub use sheet::{MAX_FILE, MAX_LINES, MAX_SHEETS};
 pub use template::template;
