@@ -299,6 +299,11 @@ fn from_the_draft_to_the_announcement(server: &Server) {
     stage
         .step("open-nomination", &json!({ "override_reason": "试一下" }))
         .problem(409, "nothing_to_elect");
+
+    // A missing owner token is reported before the state of the poll.
+    let own_nomination = format!("/api/v1/public/polls/{}/nominations/own", stage.id);
+    server.request("POST", &own_nomination).json(&form()).send().problem(401, "owner_pass_ended");
+
     let road = stage.chair.get(&format!("{}/road", stage.poll)).ok(200);
     let states: Vec<&str> = road["stops"]
         .as_array()
