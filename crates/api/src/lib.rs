@@ -32,12 +32,15 @@ pub use outside::gateway::{
     StampAuthority, Way,
 };
 pub use outside::identity::check_identity;
-pub use render::pages::{BuiltPages, offline_pages};
+pub use render::page_files::{BuiltPages, offline_pages};
 pub use render::site::Site;
 pub use server::{Routes, Running};
 pub use state::clock::Time;
+pub use state::keys::Keys;
 pub use state::limits::Rates;
-pub use state::service::{Keys, Service, Settings, StartFault};
+pub use state::service::Service;
+pub use state::service::open::Settings;
+pub use state::start_fault::StartFault;
 pub use state::tour::{Job, JobFailure, SpareSlip, Tour};
 
 // Imports that most handlers need.

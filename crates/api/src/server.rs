@@ -14,7 +14,8 @@ use crate::background::{alerts, backups, counting, schedule, time_stamps};
 use crate::http::middleware;
 use crate::outside::gateway::SenderThreads;
 use crate::state::open_files;
-use crate::state::service::{Service, StartFault};
+use crate::state::service::Service;
+use crate::state::start_fault::StartFault;
 
 /// How long an idle connection stays open. It is longer than the idle timeout of proxies (Caddy:
 /// two minutes, nginx: one), because a request is lost if the proxy sends it while the server is

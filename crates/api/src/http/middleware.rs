@@ -12,6 +12,7 @@ use actix_web::middleware::Next;
 use actix_web::{Error, HttpMessage as _, HttpRequest, ResponseError as _, web};
 
 use crate::http::problem::{Code, Problem, add_security_headers};
+use crate::http::request_id::{RequestId, new_request_id};
 use crate::state::clock::to_rfc3339;
 use crate::state::service::Service;
 
@@ -25,14 +26,6 @@ const MONITORING_ROUTES: [&str; 3] = ["/health/live", "/health/ready", "/metrics
 /// Makes sure that the warning about an unconfigured proxy is logged only once.
 static PROXY_WARNING: Once = Once::new();
 
-/// The id of a request. It appears in the log and in error responses.
-#[derive(Clone)]
-struct RequestId(String);
-
-pub(crate) fn request_id(request: &HttpRequest) -> String {
-    request.extensions().get::<RequestId>().map(|id| id.0.clone()).unwrap_or_default()
-}
-
 /// The client's IP address: the peer address or, behind `proxy_count` trusted proxies, the one from
 /// `X-Forwarded-For`.
 pub(crate) fn client_address(request: &HttpRequest, proxy_count: u8) -> Option<IpAddr> {
@@ -43,14 +36,6 @@ pub(crate) fn client_address(request: &HttpRequest, proxy_count: u8) -> Option<I
         forwarded_for.extend(value.to_str().unwrap_or("").split(',').map(str::trim));
     }
     forwarded_for.iter().rev().nth(hops).and_then(|text| text.parse().ok()).or(peer)
-}
-
-fn new_request_id(now: i64) -> String {
-    let mut bytes = [0; 10];
-    // Ignore a failure to get random bytes. The id still contains the time.
-    let _ = getrandom::fill(&mut bytes);
-    let millis = u64::try_from(now).unwrap_or(0);
-    uuid::Builder::from_unix_timestamp_millis(millis, &bytes).into_uuid().to_string()
 }
 
 pub(crate) async fn middleware(

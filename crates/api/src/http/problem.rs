@@ -10,9 +10,8 @@ use utoipa::ToSchema;
 use yepiao_election::language::{Language, Text};
 use yepiao_flows::{Description, Explanation, FieldFault, InvalidField, Refusal, refusals};
 
-use crate::http::call::MAX_IDEMPOTENCY_KEY_LEN;
-use crate::http::middleware;
-use crate::http::page::MAX_LIMIT;
+use crate::http::limits::{MAX_IDEMPOTENCY_KEY_LEN, MAX_LIMIT};
+use crate::http::request_id::request_id;
 use crate::state::clock::to_rfc3339;
 
 refusals! {
@@ -286,7 +285,7 @@ impl Problem {
             invalid_fields: Box::default(),
             explanation: None,
             language: requested_language(accept_language),
-            request_id: middleware::request_id(request).into(),
+            request_id: request_id(request).into(),
             now: 0,
             allow_header: None,
         }

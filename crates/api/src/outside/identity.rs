@@ -35,7 +35,8 @@ use yepiao_flows::base::secrets::Secrets;
 use zeroize::Zeroizing;
 
 use crate::outside::signature::{SignatureKeys, SignatureSubject, SignedRequest};
-use crate::state::service::{Keys, StartFault};
+use crate::state::keys::Keys;
+use crate::state::start_fault::StartFault;
 use crate::state::urls;
 
 /// The placeholder for the reference in the configured URL.

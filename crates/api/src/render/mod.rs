@@ -1,9 +1,11 @@
 //! Output for people: web pages, printed sheets, pictures and QR codes.
 
+pub(super) mod page_files;
 pub mod pages;
 pub mod picture;
 pub mod print;
 pub mod qr;
 pub(super) mod share_card;
 pub mod site;
+mod static_file;
 pub mod workbook;

@@ -5,105 +5,34 @@
 //! Each page is the same file for every poll. Only the public pages of a poll and of an estate get
 //! a title and link preview ([`share_card`]). Pages load all data from the API, and the part of a
 //! URL after `#` never reaches the server. Every page that is not for use offline gets the site's
-//! footer ([`Site`]).
+//! footer ([`Site`](crate::Site)).
 //! File names below `/assets/` contain a digest of the content, so browsers may cache these files
 //! for ever.
 //!
 //! A program compiled with `YEPIAO_PAGES=none` has no pages and says so when one is requested.
 //! Everything else works.
 
-use std::borrow::Cow;
-use std::collections::HashMap;
-use std::fmt;
-use std::io::Write as _;
 use std::sync::{LazyLock, OnceLock};
 
 use actix_web::dev::ResourceDef;
 use actix_web::http::{Method, StatusCode, header};
 use actix_web::web::{self, Bytes};
 use actix_web::{HttpRequest, HttpResponse, ResponseError as _};
-use flate2::Compression;
-use flate2::write::GzEncoder;
-use yepiao_crypto::hash::Digest;
 use yepiao_election::language::Language;
 use yepiao_flows::accounts::communities;
 use yepiao_flows::voting::polls;
 
 use crate::http::call::Call;
 use crate::http::problem::{Code, Problem};
+use crate::render::page_files::{
+    API_DOCS_PAGE, DOORS_PAGE, ESTATE_PAGE, OFFLINE_PAGES, PAGES, PUBLIC_PAGE, START_PAGE,
+    VERIFIER_PAGE,
+};
 use crate::render::share_card;
 use crate::render::site::privacy::{self, Recipients};
-use crate::render::site::{Site, privacy_path};
+use crate::render::site::privacy_path;
+use crate::render::static_file::{StaticFile, serve_file};
 use crate::state::service::Service;
-
-/// The output of the pages' build. The root crate embeds it and passes it in, so that changing a
-/// page does not recompile this crate.
-#[derive(Debug, Clone, Copy)]
-pub struct BuiltPages {
-    /// Lists the names of all files.
-    pub list: fn() -> Vec<Cow<'static, str>>,
-    /// Returns the content of a file.
-    pub read: fn(&str) -> Option<Cow<'static, [u8]>>,
-}
-
-/// The page that lists the public polls and says how to vote.
-const START_PAGE: &str = "start.html";
-const PUBLIC_PAGE: &str = "public.html";
-const ESTATE_PAGE: &str = "estate.html";
-/// The page for door-to-door visits. Only this page may use the camera, which it needs to scan the
-/// stubs of slips.
-const DOORS_PAGE: &str = "doors.html";
-/// The viewer of the OpenAPI document.
-const API_DOCS_PAGE: &str = "api-docs.html";
-/// Maps URL paths to page files. SMS messages link to `/r`, where owners who live elsewhere enter
-/// their slip's serial. People often type incomplete paths, so `/v` and `/p` are pages too. They
-/// also type trailing slashes, so [`mount`] adds each path with a trailing slash as well.
-const PAGES: [(&str, &str); 28] = [
-    ("/v/{poll}", "vote.html"),
-    ("/v", "vote.html"),
-    ("/r", "vote.html"),
-    ("/p", START_PAGE),
-    ("/p/{poll}", PUBLIC_PAGE),
-    ("/e", START_PAGE),
-    ("/e/{community}", ESTATE_PAGE),
-    ("/verify", "verify.html"),
-    ("/trustee", "trustee.html"),
-    ("/", START_PAGE),
-    ("/desk", "desk.html"),
-    ("/doors", DOORS_PAGE),
-    // This worker caches `/doors` on the phone. A service worker controls only the paths below its
-    // own folder.
-    ("/doors-worker.js", "doors-worker.js"),
-    // One-time links for the staff. The secret comes after `#`.
-    ("/invite", "desk.html"),
-    ("/api/docs", API_DOCS_PAGE),
-    // The module with which other apps cast ballots, and its types.
-    ("/api/ballot.mjs", "ballot.mjs"),
-    ("/api/ballot.d.mts", "ballot.d.mts"),
-    // The manual, made from `docs/manual`.
-    ("/help", "help.html"),
-    ("/help/canvassers", "help-canvassers.html"),
-    ("/help/chair", "help-chair.html"),
-    ("/help/dengbao", "help-dengbao.html"),
-    ("/help/estate", "help-estate.html"),
-    ("/help/next", "help-next.html"),
-    ("/help/operator", "help-operator.html"),
-    ("/help/owners", "help-owners.html"),
-    ("/help/security", "help-security.html"),
-    ("/help/tellers", "help-tellers.html"),
-    ("/help/trustees", "help-trustees.html"),
-];
-/// The auditor's page as a single file.
-const VERIFIER_PAGE: &str = "yepiao-verify.html";
-/// Pages that can be downloaded as one file each. They work without this service.
-const OFFLINE_PAGES: [&str; 3] = ["yepiao-credentials.html", "yepiao-trustee.html", VERIFIER_PAGE];
-
-/// The auditor's page in both forms. They show the program's version.
-const VERSIONED_PAGES: [&str; 2] = ["verify.html", VERIFIER_PAGE];
-/// The version is inserted behind this text. It is outside the script, whose digest the offline
-/// page's policy lists. The build cannot insert it: the pages are part of the library, which would
-/// then be compiled again for each commit.
-const VERSION_MARK: &str = r#"name="generator" content="yepiao"#;
 
 /// Content security policy of the pages. They may load from and connect to this service only, and
 /// may not run inline scripts. Pictures may also come from `data:` (QR codes drawn by a page) and
@@ -128,53 +57,6 @@ const CACHE_FOREVER: &str = "public, max-age=31536000, immutable";
 /// Browsers must revalidate a page each time, because it refers to the current assets. An unchanged
 /// page is not sent again.
 const NO_CACHE: &str = "no-cache";
-
-/// A file ready to be sent.
-struct StaticFile {
-    media_type: &'static str,
-    /// Computed on first use, because hashing all pages would slow down every command that opens
-    /// the service.
-    digest: OnceLock<Digest>,
-    uncompressed: Bytes,
-    /// The gzip-compressed content, if it is smaller than the original. Computed on the first
-    /// request, to keep startup fast.
-    gzip: OnceLock<Option<Bytes>>,
-    /// The Brotli content, if the frontend build produced it.
-    brotli: Option<Bytes>,
-}
-
-impl StaticFile {
-    fn new(name: &str, content: impl Into<Bytes>) -> Self {
-        Self {
-            media_type: media_type(name),
-            digest: OnceLock::new(),
-            uncompressed: content.into(),
-            gzip: OnceLock::new(),
-            brotli: None,
-        }
-    }
-
-    fn digest(&self) -> Digest {
-        *self.digest.get_or_init(|| Digest::of(&self.uncompressed))
-    }
-
-    fn etag(&self) -> String {
-        let mut digest = self.digest().to_string();
-        digest.truncate(32);
-
-        format!("\"{digest}\"")
-    }
-
-    fn gzipped(&self) -> Option<&Bytes> {
-        self.gzip
-            .get_or_init(|| {
-                compress_gzip(&self.uncompressed)
-                    .filter(|gzipped| gzipped.len() < self.uncompressed.len())
-                    .map(Bytes::from)
-            })
-            .as_ref()
-    }
-}
 
 /// A file that the program generates when it is first requested, and then keeps.
 pub struct GeneratedFile {
@@ -206,183 +88,6 @@ impl GeneratedFile {
         let resource =
             web::resource(self.path).route(web::get().to(handler)).route(web::head().to(handler));
         config.service(resource.default_service(web::to(method_not_allowed)));
-    }
-}
-
-fn compress_gzip(content: &[u8]) -> Option<Vec<u8>> {
-    let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
-    encoder.write_all(content).ok()?;
-    encoder.finish().ok()
-}
-
-fn media_type(name: &str) -> &'static str {
-    match name.rsplit_once('.').map(|(_, extension)| extension) {
-        Some("html") => "text/html; charset=utf-8",
-        Some("js" | "mjs") => "text/javascript; charset=utf-8",
-        Some("css") => "text/css; charset=utf-8",
-        Some("txt" | "md" | "mts") => "text/plain; charset=utf-8",
-        Some("json") => "application/json",
-        Some("yaml") => "application/yaml",
-        Some("svg") => "image/svg+xml",
-        Some("png") => "image/png",
-        Some("webp") => "image/webp",
-        _ => "application/octet-stream",
-    }
-}
-
-/// The content of a file. Embedded content is not copied.
-fn read_asset(source: BuiltPages, name: &str) -> Option<Bytes> {
-    Some(match (source.read)(name)? {
-        Cow::Borrowed(bytes) => bytes.into(),
-        Cow::Owned(bytes) => bytes.into(),
-    })
-}
-
-/// The content of a page, with `version` in it if the page shows one.
-fn read_page(source: BuiltPages, name: &str, version: &str) -> Option<Bytes> {
-    let built = read_asset(source, name)?;
-    if !VERSIONED_PAGES.contains(&name) {
-        return Some(built);
-    }
-    Some(
-        String::from_utf8_lossy(&built)
-            .replacen(VERSION_MARK, &format!("{VERSION_MARK} {version}"), 1)
-            .into(),
-    )
-}
-
-pub struct PageFiles {
-    source: BuiltPages,
-    files: HashMap<String, StaticFile>,
-}
-
-impl fmt::Debug for PageFiles {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "Pages({} files)", self.files.len())
-    }
-}
-
-impl PageFiles {
-    /// Loads the files that are embedded in the binary. A debug build reads them from disk.
-    pub fn load(source: BuiltPages, site: &Site, version: &str) -> Self {
-        let read = |name: Cow<'static, str>| {
-            let content = read_asset(source, &name)?;
-            let brotli = read_asset(source, &format!("{name}.br"));
-            Some((
-                name.clone().into_owned(),
-                StaticFile { brotli, ..StaticFile::new(&name, content) },
-            ))
-        };
-        let names = (source.list)().into_iter().filter(|name| !name.ends_with(".br"));
-
-        let mut pages = Self { source, files: names.filter_map(read).collect() };
-        pages.fill_in(site, version);
-        pages
-    }
-
-    /// Writes the program's version and this site's footer into the pages. The offline pages get no
-    /// footer: people compare their digests, which therefore depend on the program alone.
-    pub(crate) fn fill_in(&mut self, site: &Site, version: &str) {
-        for (name, file) in self.files.iter_mut().filter(|(name, _)| name.ends_with(".html")) {
-            let Some(built) = read_page(self.source, name, version) else { continue };
-            if OFFLINE_PAGES.contains(&name.as_str()) {
-                *file = StaticFile::new(name, built);
-            } else if let Some((body, end)) = String::from_utf8_lossy(&built).rsplit_once("</body>")
-            {
-                *file = StaticFile::new(
-                    name,
-                    format!("{body}{}</body>{end}", site.render_footers(help_path(name))),
-                );
-            }
-        }
-    }
-
-    fn text(&self, name: &str) -> Option<&str> {
-        std::str::from_utf8(&self.files.get(name)?.uncompressed).ok()
-    }
-
-    /// Whether all pages are present.
-    pub(crate) fn has_all_pages(&self) -> bool {
-        PAGES
-            .iter()
-            .map(|(_, file)| *file)
-            .chain(OFFLINE_PAGES)
-            .all(|file| self.files.contains_key(file))
-    }
-
-    /// Names and digests of the pages that work offline.
-    pub fn offline_digests(&self) -> impl Iterator<Item = (&'static str, Digest)> {
-        OFFLINE_PAGES.into_iter().filter_map(|name| Some((name, self.files.get(name)?.digest())))
-    }
-}
-
-/// The part of the manual for those who use this page.
-fn help_path(page: &str) -> &'static str {
-    match page {
-        "vote.html" | "verify.html" | PUBLIC_PAGE | ESTATE_PAGE => "/help/owners",
-        DOORS_PAGE => "/help/canvassers",
-        "trustee.html" => "/help/trustees",
-        _ => "/help",
-    }
-}
-
-/// Names and contents of the offline pages; `None` if the program was compiled without pages.
-pub fn offline_pages(source: BuiltPages, version: &str) -> Option<Vec<(&'static str, Vec<u8>)>> {
-    OFFLINE_PAGES
-        .into_iter()
-        .map(|name| Some((name, read_page(source, name, version)?.to_vec())))
-        .collect()
-}
-
-/// Whether the client accepts a content coding.
-fn accepts_encoding(request: &HttpRequest, encoding: &str) -> bool {
-    let accepted_encodings = request
-        .headers()
-        .get(header::ACCEPT_ENCODING)
-        .and_then(|value| value.to_str().ok())
-        .unwrap_or("");
-    accepted_encodings.split(',').any(|entry| {
-        let (coding, parameters) = entry.split_once(';').unwrap_or((entry, ""));
-        let is_refused = parameters
-            .trim()
-            .strip_prefix("q=")
-            .is_some_and(|q| q.trim_end_matches(['0', '.']).is_empty());
-        coding.trim().eq_ignore_ascii_case(encoding) && !is_refused
-    })
-}
-
-fn serve_file(
-    request: &HttpRequest,
-    file: &StaticFile,
-    policy: &'static str,
-    cache_control: &'static str,
-) -> HttpResponse {
-    let own_etag = file.etag();
-    let client_etags = request
-        .headers()
-        .get(header::IF_NONE_MATCH)
-        .and_then(|value| value.to_str().ok())
-        .unwrap_or("");
-    let is_cached =
-        client_etags.split(',').any(|etag| etag.trim().trim_start_matches("W/") == own_etag);
-    let mut response = if is_cached { HttpResponse::NotModified() } else { HttpResponse::Ok() };
-    response
-        .insert_header((header::ETAG, own_etag))
-        .insert_header((header::CACHE_CONTROL, cache_control))
-        .insert_header((header::CONTENT_SECURITY_POLICY, policy))
-        .insert_header((header::VARY, "Accept-Encoding"));
-    if is_cached {
-        return response.finish();
-    }
-    response.content_type(file.media_type);
-    if let Some(brotli) = file.brotli.as_ref().filter(|_| accepts_encoding(request, "br")) {
-        return response.insert_header((header::CONTENT_ENCODING, "br")).body(brotli.clone());
-    }
-    match accepts_encoding(request, "gzip").then(|| file.gzipped()).flatten() {
-        Some(gzipped) => {
-            response.insert_header((header::CONTENT_ENCODING, "gzip")).body(gzipped.clone())
-        }
-        None => response.body(file.uncompressed.clone()),
     }
 }
 

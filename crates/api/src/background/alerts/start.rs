@@ -3,7 +3,8 @@
 use yepiao_flows::upkeep::keys::{self, KeyFault, KeyVerdict};
 use yepiao_store::Connection;
 
-use crate::state::service::{Service, StartFault};
+use crate::state::service::Service;
+use crate::state::start_fault::StartFault;
 
 impl Service {
     /// Refuses the secrets of another database. A command calls it before it seals anything.

@@ -1,11 +1,11 @@
 //! Runs the checks inside a running service, and keeps the result for a while.
 
-use std::sync::{Mutex, PoisonError};
+use std::sync::PoisonError;
 use std::time::Duration;
 
 use yepiao_store::{self as store, Connection, Millis};
 
-use crate::background::checks::holiday_gaps::HolidayGaps;
+use crate::background::checks::report_cache::Report;
 use crate::background::checks::{Finding, KeyedSetup, Setup, run_all};
 use crate::state::service::Service;
 
@@ -13,20 +13,9 @@ use crate::state::service::Service;
 const MAX_REPORT_AGE_MS: Millis = 5 * 60_000;
 const STATEMENT_TIMEOUT: Duration = Duration::from_secs(20);
 
-/// The findings of one run.
-#[derive(Debug, Clone)]
-pub struct Report {
-    pub checked_at: Millis,
-    pub findings: Vec<Finding>,
-}
-
-/// The latest report. It is locked while the checks run, so that they never run twice at once.
-#[derive(Debug, Default)]
-pub struct ReportCache(Mutex<Option<Report>>, HolidayGaps);
-
 /// Returns a recent report, or a new one if `must_be_new` is set. This can block for seconds.
 pub fn report(service: &Service, must_be_new: bool) -> Report {
-    let mut latest = service.reports().0.lock().unwrap_or_else(PoisonError::into_inner);
+    let mut latest = service.reports().latest.lock().unwrap_or_else(PoisonError::into_inner);
     let now = service.now();
     let is_recent =
         |report: &&Report| (0..MAX_REPORT_AGE_MS).contains(&now.saturating_sub(report.checked_at));
@@ -59,7 +48,7 @@ fn run(service: &Service, now: Millis, is_brief: bool) -> Vec<Finding> {
         budgets: service.budget_limits(),
         backup_folder: service.backup_folder(),
         holidays: Ok(service.holidays()),
-        holiday_gaps: Some(&service.reports().1),
+        holiday_gaps: Some(&service.reports().holiday_gaps),
         secrets: Ok(KeyedSetup {
             is_test: service.has_test_secrets(),
             vault: service.vault(),

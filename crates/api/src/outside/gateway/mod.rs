@@ -53,7 +53,8 @@ use yepiao_flows::owners::sms_health::Outage;
 use zeroize::Zeroizing;
 
 use crate::outside::signature::{SignatureKeys, SignatureSubject, SignedRequest};
-use crate::state::service::{Keys, StartFault};
+use crate::state::keys::Keys;
+use crate::state::start_fault::StartFault;
 
 /// How many calls to the provider may run at once. At 200 ms a call, that allows at most 320 codes
 /// a second.

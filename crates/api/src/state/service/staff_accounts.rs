@@ -9,7 +9,8 @@ use yepiao_store::accounts::account;
 use zeroize::Zeroizing;
 
 use crate::SmsFault;
-use crate::state::service::{Service, StartFault};
+use crate::state::service::Service;
+use crate::state::start_fault::StartFault;
 use crate::state::transaction;
 
 impl Service {

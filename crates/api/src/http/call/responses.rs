@@ -1,0 +1,82 @@
+//! Converts replies and failures to HTTP responses.
+
+use actix_web::HttpResponse;
+use actix_web::http::header;
+use yepiao_flows::accounts::idempotency::Reply;
+use yepiao_flows::{Error, Fault};
+use yepiao_store::StoreError;
+
+use crate::Result;
+use crate::http::call::{Answer, Call};
+use crate::http::failure::Failure;
+use crate::http::problem::{Code, Problem};
+use crate::http::reply;
+use crate::http::request_id::request_id;
+
+impl Call {
+    /// Converts the result of a query to an HTTP response.
+    pub fn to_response(&self, result: Result<Reply>) -> Answer {
+        result
+            .map(|response| self.send_conditional(response))
+            .map_err(|failure| self.problem(failure))
+    }
+
+    /// Sends the reply, or 304 if the caller already has this version.
+    pub(super) fn send_conditional(&self, response: Reply) -> HttpResponse {
+        let client_etags = self.header(header::IF_NONE_MATCH.as_str()).unwrap_or("");
+        let is_cached = response.headers.iter().any(|(name, value)| {
+            name == "ETag" && client_etags.split(',').any(|tag| tag.trim() == value)
+        });
+        if is_cached && response.status == 200 {
+            return reply::send(Reply { status: 304, body: String::new(), ..response });
+        }
+        reply::send(response)
+    }
+
+    /// Converts a failure to an error response. Internal errors are logged once, here, and their
+    /// details are not sent to the caller.
+    pub fn problem(&self, failure: Failure) -> Problem {
+        let mut invalid_fields = Vec::new();
+        let mut explanation = None;
+        let code = match failure {
+            Failure::Code(code) => code,
+            Failure::Body(fields) => {
+                invalid_fields = fields;
+                Code::BadBody
+            }
+            Failure::Flow(Error::NotFound) => Code::NotFound,
+            Failure::Flow(Error::Refused(refusal)) => Code::Refused(refusal),
+            Failure::Flow(Error::Explained(refusal, mut details)) => {
+                invalid_fields = std::mem::take(&mut details.fields);
+                explanation = Some(details);
+                Code::Refused(refusal)
+            }
+            Failure::Flow(Error::InvalidFields(fields)) => {
+                invalid_fields = fields;
+                Code::Unfit
+            }
+            Failure::Flow(Error::Internal(fault)) => {
+                let id = request_id(&self.request);
+                if matches!(fault, Fault::Store(StoreError::Busy)) {
+                    tracing::warn!(
+                        request = id,
+                        "refused, because others were busy with the database for too long"
+                    );
+                    return Problem::new(&self.request, Code::Busy);
+                }
+                tracing::error!(request = id, %fault, "fault");
+                match fault {
+                    Fault::Store(
+                        StoreError::NoConnection(_) | StoreError::Conflict | StoreError::ReadOnly,
+                    ) => Code::Busy,
+                    Fault::Store(StoreError::DiskFull(_)) => Code::DiskFull,
+                    _ => Code::Internal,
+                }
+            }
+        };
+        Problem::new(&self.request, code)
+            .with_invalid_fields(invalid_fields)
+            .with_explanation(explanation)
+            .with_current_time(self.service.now())
+    }
+}

@@ -1,0 +1,281 @@
+//! Runs a handler's work in a transaction, with authentication and idempotent replays.
+
+use actix_web::web::Bytes;
+use yepiao_flows::accounts::access::{self, Caller};
+use yepiao_flows::accounts::idempotency::{self, IdempotentRequest, Reply};
+use yepiao_flows::accounts::program_tokens;
+use yepiao_flows::{Context, Error};
+use yepiao_store::StoreError;
+
+use crate::Result;
+use crate::http::call::{Answer, Call, PendingAnswer, ReplyOrRefusal, run_blocking};
+use crate::http::failure::Failure;
+use crate::http::problem::{Code, Problem};
+use crate::http::reply;
+use crate::state::transaction;
+
+/// The work that a handler runs in a transaction. It is boxed so that the pool, transaction and
+/// retry code is compiled only once.
+type Flow<T> = Box<dyn Fn(&mut Context<'_>) -> Result<T> + Send>;
+
+/// Like [`Flow`], for a signed-in caller.
+type CallerFlow<T> = Box<dyn Fn(&mut Context<'_>, &Caller) -> Result<T> + Send>;
+
+impl Call {
+    /// Runs a query for a signed-in caller.
+    pub fn query_signed_in<F>(self, job: F) -> PendingAnswer
+    where
+        F: Fn(&mut Context<'_>, &Caller) -> Result<Reply> + Send + 'static,
+    {
+        let job = self.authenticate(Box::new(job));
+        self.query_and_respond(job)
+    }
+
+    /// Runs a read-only query that needs no sign-in.
+    pub fn query_anonymous<F>(self, job: F) -> PendingAnswer
+    where
+        F: Fn(&mut Context<'_>) -> Result<Reply> + Send + 'static,
+    {
+        self.query_and_respond(Box::new(job))
+    }
+
+    fn query_and_respond(self, job: Flow<Reply>) -> PendingAnswer {
+        Box::pin(async move { Ok(self.send_conditional(self.run_transaction(false, job).await?)) })
+    }
+
+    /// Runs a write for a signed-in caller. `body` is the request's body, or [`NO_BODY`]. With an
+    /// `Idempotency-Key` the reply is stored, and sent again if the same request is repeated.
+    pub fn write_signed_in<F>(self, body: Bytes, job: F) -> PendingAnswer
+    where
+        F: Fn(&mut Context<'_>, &Caller) -> Result<Reply> + Send + 'static,
+    {
+        self.write_and_respond(body, Box::new(move |ctx, caller| job(ctx, caller).map(Ok)))
+    }
+
+    /// Like [`Self::write_signed_in`], for a job whose refusal must be committed, such as that of a
+    /// wrong code.
+    pub fn write_signed_in_or_refuse<F>(self, body: Bytes, job: F) -> PendingAnswer
+    where
+        F: Fn(&mut Context<'_>, &Caller) -> Result<ReplyOrRefusal> + Send + 'static,
+    {
+        self.write_and_respond(body, Box::new(job))
+    }
+
+    fn write_and_respond(self, body: Bytes, job: CallerFlow<ReplyOrRefusal>) -> PendingAnswer {
+        Box::pin(async move { self.send_reply_or_refusal(self.run_write(body, job).await?) })
+    }
+
+    /// A dry run: runs a write for a signed-in caller, rolls it back, and returns the reply.
+    pub fn dry_run_signed_in<F>(self, job: F) -> PendingAnswer
+    where
+        F: Fn(&mut Context<'_>, &Caller) -> Result<Reply> + Send + 'static,
+    {
+        let service = self.service.clone();
+        let job = self.authenticate(Box::new(job));
+        Box::pin(async move {
+            let result = run_blocking(move || transaction::dry_run(&service, job)).await;
+            result
+                .unwrap_or(Err(Failure::Code(Code::Busy)))
+                .map(reply::send)
+                .map_err(|failure| self.problem(failure))
+        })
+    }
+
+    /// Like [`Self::write_signed_in`], but returns the stored or new reply to the handler instead
+    /// of sending it.
+    pub async fn write_signed_in_reply<F>(&self, body: Bytes, job: F) -> Result<Reply, Problem>
+    where
+        F: Fn(&mut Context<'_>, &Caller) -> Result<Reply> + Send + 'static,
+    {
+        let result =
+            self.run_write(body, Box::new(move |ctx, caller| job(ctx, caller).map(Ok))).await?;
+        result.map_err(|refusal| self.problem(refusal.into()))
+    }
+
+    /// Returns the reply that [`Self::write_signed_in`] stored for the same request, for handlers
+    /// that act outside the database.
+    pub async fn find_stored_reply(&self, body: Bytes) -> Result<Option<Reply>, Problem> {
+        let Some(key) = self.idempotency_key.clone().map_err(|code| self.problem(code.into()))?
+        else {
+            return Ok(None);
+        };
+        let method = self.request.method().to_string();
+        let path = self.request.path().to_owned();
+        self.write_signed_in_value(move |ctx, caller| {
+            let request =
+                IdempotentRequest::new(caller, &key, &[method.as_bytes(), path.as_bytes(), &body]);
+            let stored = idempotency::find_reply(ctx, &request)?;
+            Ok(stored
+                .map(|stored| reply::with_header(stored, "Idempotent-Replayed", "true".into())))
+        })
+        .await
+    }
+
+    async fn run_write(
+        &self,
+        body: Bytes,
+        job: CallerFlow<ReplyOrRefusal>,
+    ) -> Result<ReplyOrRefusal, Problem> {
+        let key = self.idempotency_key.clone();
+        let method = self.request.method().to_string();
+        let path = self.request.path().to_owned();
+        self.run_transaction(
+            true,
+            self.authenticate(Box::new(move |ctx, caller| {
+                let request = key.as_ref().map_err(|code| *code)?.as_ref();
+                let request = request.map(|key| {
+                    IdempotentRequest::new(
+                        caller,
+                        key,
+                        &[method.as_bytes(), path.as_bytes(), &body],
+                    )
+                });
+                run_idempotent(ctx, request.as_ref(), |ctx| job(ctx, caller))
+            })),
+        )
+        .await
+    }
+
+    /// Runs a write that needs no sign-in. With an `Idempotency-Key` the reply is stored, and sent
+    /// again if the same request is repeated, for example by a phone that lost its connection.
+    pub async fn write_anonymous<F>(&self, body: Bytes, job: F) -> Answer
+    where
+        F: Fn(&mut Context<'_>) -> Result<ReplyOrRefusal> + Send + 'static,
+    {
+        let key = self.idempotency_key.clone();
+        let method = self.request.method().to_string();
+        let path = self.request.path().to_owned();
+        let future = self.run_transaction(
+            true,
+            Box::new(move |ctx| {
+                let request = key.as_ref().map_err(|code| *code)?.as_ref();
+                let request = request.map(|key| {
+                    IdempotentRequest::for_visitor(
+                        key,
+                        &[method.as_bytes(), path.as_bytes(), &body],
+                    )
+                });
+                run_idempotent(ctx, request.as_ref(), &job)
+            }),
+        );
+        self.send_reply_or_refusal(future.await?)
+    }
+
+    fn send_reply_or_refusal(&self, result: ReplyOrRefusal) -> Answer {
+        result.map(reply::send).map_err(|refusal| self.problem(refusal.into()))
+    }
+
+    /// Runs a write that needs no sign-in and returns a value, for handlers with several steps.
+    pub async fn write_anonymous_value<T, F>(&self, job: F) -> Result<T, Problem>
+    where
+        T: Send + 'static,
+        F: Fn(&mut Context<'_>) -> Result<T> + Send + 'static,
+    {
+        self.run_transaction(true, Box::new(job)).await
+    }
+
+    /// Runs a query that needs no sign-in and returns a value, for handlers with several steps.
+    pub async fn query_anonymous_value<T, F>(&self, job: F) -> Result<T, Problem>
+    where
+        T: Send + 'static,
+        F: Fn(&mut Context<'_>) -> Result<T> + Send + 'static,
+    {
+        self.run_transaction(false, Box::new(job)).await
+    }
+
+    /// Runs a write for a signed-in caller and returns a value, for handlers with several steps.
+    pub async fn write_signed_in_value<T, F>(&self, job: F) -> Result<T, Problem>
+    where
+        T: Send + 'static,
+        F: Fn(&mut Context<'_>, &Caller) -> Result<T> + Send + 'static,
+    {
+        self.run_transaction(true, self.authenticate(Box::new(job))).await
+    }
+
+    /// Runs a query for a signed-in caller and returns a value, for handlers whose further work
+    /// should not hold a database connection.
+    pub async fn query_signed_in_value<T, F>(&self, job: F) -> Result<T, Problem>
+    where
+        T: Send + 'static,
+        F: Fn(&mut Context<'_>, &Caller) -> Result<T> + Send + 'static,
+    {
+        self.run_transaction(false, self.authenticate(Box::new(job))).await
+    }
+
+    /// Returns the session id from the access token. Roles are not taken from the token but from
+    /// the database.
+    fn session_id(&self) -> Result<String, Code> {
+        let token = self.bearer_token.as_deref().ok_or(Code::NotSignedIn)?;
+        if program_tokens::has_prefix(token) {
+            return Err(Code::TokenNotExchanged);
+        }
+
+        let claims =
+            self.service.tokens().verify(token, self.service.now()).ok_or(Code::NotSignedIn)?;
+        if !self.service.limits().allow_account(&claims.sub) {
+            return Err(Code::TooMany);
+        }
+        Ok(claims.sid)
+    }
+
+    async fn run_transaction<T: Send + 'static>(
+        &self,
+        is_write: bool,
+        job: Flow<T>,
+    ) -> Result<T, Problem> {
+        let service = self.service.clone();
+        let result = run_blocking(move || {
+            if is_write {
+                transaction::write(&service, job)
+            } else {
+                transaction::read(&service, job)
+            }
+        });
+        result
+            .await
+            .unwrap_or(Err(Failure::Code(Code::Busy)))
+            .map_err(|failure| self.problem(failure))
+    }
+
+    /// Returns a flow that checks the request's session and then runs `job` for its account.
+    fn authenticate<T: 'static>(&self, job: CallerFlow<T>) -> Flow<T> {
+        let session_id = self.session_id();
+        Box::new(move |ctx| {
+            let (caller, _) =
+                access::authenticate(ctx, session_id.as_ref().map_err(|code| *code)?)?;
+            job(ctx, &caller)
+        })
+    }
+}
+
+/// Runs `job`, or returns the stored reply if the same request was made before.
+fn run_idempotent(
+    ctx: &mut Context<'_>,
+    request: Option<&IdempotentRequest>,
+    job: impl FnOnce(&mut Context<'_>) -> Result<ReplyOrRefusal>,
+) -> Result<ReplyOrRefusal> {
+    let Some(request) = request else { return job(ctx) };
+    if let Some(stored) = idempotency::find_reply(ctx, request)? {
+        return Ok(Ok(reply::with_header(stored, "Idempotent-Replayed", "true".into())));
+    }
+    let result = job(ctx);
+    match &result {
+        Ok(Ok(response)) => idempotency::save(ctx, request, response)?,
+        // Two requests with the same key can run at once. The second may be refused because of the
+        // changes made by the first. Report a conflict in that case, so that the transaction is
+        // retried and finds the stored reply.
+        outcome
+            if !is_db_failure(outcome)
+                && matches!(idempotency::find_reply(ctx, request), Ok(Some(_))) =>
+        {
+            return Err(StoreError::Conflict.into());
+        }
+        _ => {}
+    }
+    result
+}
+
+/// Whether the database failed, so that this transaction cannot be used any more.
+fn is_db_failure(result: &Result<ReplyOrRefusal>) -> bool {
+    matches!(result, Err(Failure::Flow(Error::Internal(_))))
+}

@@ -1,0 +1,110 @@
+//! Receives uploaded files within the limits on size, time and memory.
+
+use std::time::Duration;
+
+use actix_web::web::{self, Bytes};
+use yepiao_election::language::Text;
+use yepiao_flows::base::files;
+
+use crate::Result;
+use crate::http::call::Call;
+use crate::http::problem::{Code, Problem};
+use crate::render::picture::PictureEncoder;
+use crate::state::uploads::{Upload, Uploader};
+
+/// What to do about a file that is too large, in Chinese and English.
+const SEND_A_SMALLER_FILE: Text = ["请换小一点的文件", "send a smaller one"];
+
+/// The same for an annex, for which no other file will do.
+const SHRINK_THE_ANNEX: Text = [
+    "扫描件请用黑白或 150 dpi 重新扫描，或者分成几份；Word、WPS 文件请先另存为 PDF",
+    "scan it again in black and white or at 150 dpi, or split it; save a Word or WPS file as PDF first",
+];
+
+impl Call {
+    /// Receives a file of at most `max_bytes` bytes from the staff.
+    pub async fn receive_file(
+        &self,
+        payload: web::Payload,
+        max_bytes: usize,
+    ) -> Result<Bytes, Problem> {
+        let permit = self
+            .service
+            .uploads()
+            .staff_slots
+            .acquire(self.client_ip())
+            .await
+            .map_err(|code| self.problem(code.into()))?;
+        Ok(permit.attach_to(self.read_file(payload, max_bytes, SEND_A_SMALLER_FILE).await?))
+    }
+
+    /// Reads a body of at most `max_bytes` bytes, within two minutes. `advice` says what to do
+    /// about a larger one.
+    async fn read_file(
+        &self,
+        payload: web::Payload,
+        max_bytes: usize,
+        advice: Text<&str>,
+    ) -> Result<Bytes, Problem> {
+        let result = actix_web::rt::time::timeout(
+            Duration::from_secs(120),
+            payload.to_bytes_limited(max_bytes),
+        )
+        .await;
+        match result {
+            Ok(Ok(Ok(bytes))) => Ok(bytes),
+            Ok(Err(_)) => {
+                let max_mib = max_bytes.div_ceil(1 << 20);
+                let [zh, en] = advice;
+                let messages = [
+                    format!("文件最大 {max_mib} MiB；{zh}"),
+                    format!("A file has at most {max_mib} MiB; {en}"),
+                ];
+                let explanation =
+                    yepiao_flows::Explanation { messages, latest: None, fields: Vec::new() };
+                Err(self
+                    .problem(Code::TooLarge.into())
+                    .with_explanation(Some(Box::new(explanation))))
+            }
+            Ok(Ok(Err(_))) => Err(self.problem(Code::BadRequest.into())),
+            Err(_) => Err(self.problem(Code::TooSlow.into())),
+        }
+    }
+
+    /// Receives an uploaded photo or document and prepares it for storing, without a database
+    /// connection. Check the caller's permissions first, because the whole file is held in memory.
+    pub async fn receive_upload(
+        &self,
+        payload: web::Payload,
+        kind: files::Kind,
+        sender: Uploader,
+    ) -> Result<Upload, Problem> {
+        let uploads = self.service.uploads();
+        let problem = |code: Code| self.problem(code.into());
+        let permit = uploads.slots(sender).acquire(self.client_ip()).await.map_err(problem)?;
+        let advice =
+            if kind == files::Kind::Annex { SHRINK_THE_ANNEX } else { SEND_A_SMALLER_FILE };
+        let file = self
+            .sanitize_file(self.read_file(payload, files::MAX_UPLOAD_BYTES, advice).await?, kind)
+            .await?;
+        let has_quota = |address| self.service.limits().allow_upload(address, file.content().len());
+        if sender == Uploader::Visitor && !self.client_ip().is_none_or(has_quota) {
+            return Err(problem(Code::UploadQuota));
+        }
+        uploads.wait_to_store(sender, permit, file).await.map_err(problem)
+    }
+
+    /// Prepares a received photo or document for storing, without a database connection.
+    pub async fn sanitize_file(
+        &self,
+        bytes: Bytes,
+        kind: files::Kind,
+    ) -> Result<files::SanitisedFile, Problem> {
+        let Ok(_permit) = self.service.image_permits().acquire().await else {
+            return Err(self.problem(Code::Busy.into()));
+        };
+        let result =
+            self.run_computation(move || files::sanitise(&PictureEncoder, kind, &bytes)).await?;
+        result.map_err(|refusal| self.problem(refusal.into()))
+    }
+}

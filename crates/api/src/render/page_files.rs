@@ -1,0 +1,185 @@
+//! Lists the files of the web app, loads them, and adds the site's footer to each page.
+
+use std::borrow::Cow;
+use std::collections::HashMap;
+use std::fmt;
+
+use actix_web::web::Bytes;
+use yepiao_crypto::hash::Digest;
+
+use crate::render::site::Site;
+use crate::render::static_file::StaticFile;
+
+/// The output of the pages' build. The root crate embeds it and passes it in, so that changing a
+/// page does not recompile this crate.
+#[derive(Debug, Clone, Copy)]
+pub struct BuiltPages {
+    /// Lists the names of all files.
+    pub list: fn() -> Vec<Cow<'static, str>>,
+    /// Returns the content of a file.
+    pub read: fn(&str) -> Option<Cow<'static, [u8]>>,
+}
+
+/// The page that lists the public polls and says how to vote.
+pub(super) const START_PAGE: &str = "start.html";
+pub(super) const PUBLIC_PAGE: &str = "public.html";
+pub(super) const ESTATE_PAGE: &str = "estate.html";
+/// The page for door-to-door visits. Only this page may use the camera, which it needs to scan the
+/// stubs of slips.
+pub(super) const DOORS_PAGE: &str = "doors.html";
+/// The viewer of the OpenAPI document.
+pub(super) const API_DOCS_PAGE: &str = "api-docs.html";
+/// Maps URL paths to page files. SMS messages link to `/r`, where owners who live elsewhere enter
+/// their slip's serial. People often type incomplete paths, so `/v` and `/p` are pages too. They
+/// also type trailing slashes, so the router adds each path with a trailing slash as well.
+pub(super) const PAGES: [(&str, &str); 28] = [
+    ("/v/{poll}", "vote.html"),
+    ("/v", "vote.html"),
+    ("/r", "vote.html"),
+    ("/p", START_PAGE),
+    ("/p/{poll}", PUBLIC_PAGE),
+    ("/e", START_PAGE),
+    ("/e/{community}", ESTATE_PAGE),
+    ("/verify", "verify.html"),
+    ("/trustee", "trustee.html"),
+    ("/", START_PAGE),
+    ("/desk", "desk.html"),
+    ("/doors", DOORS_PAGE),
+    // This worker caches `/doors` on the phone. A service worker controls only the paths below its
+    // own folder.
+    ("/doors-worker.js", "doors-worker.js"),
+    // One-time links for the staff. The secret comes after `#`.
+    ("/invite", "desk.html"),
+    ("/api/docs", API_DOCS_PAGE),
+    // The module with which other apps cast ballots, and its types.
+    ("/api/ballot.mjs", "ballot.mjs"),
+    ("/api/ballot.d.mts", "ballot.d.mts"),
+    // The manual, made from `docs/manual`.
+    ("/help", "help.html"),
+    ("/help/canvassers", "help-canvassers.html"),
+    ("/help/chair", "help-chair.html"),
+    ("/help/dengbao", "help-dengbao.html"),
+    ("/help/estate", "help-estate.html"),
+    ("/help/next", "help-next.html"),
+    ("/help/operator", "help-operator.html"),
+    ("/help/owners", "help-owners.html"),
+    ("/help/security", "help-security.html"),
+    ("/help/tellers", "help-tellers.html"),
+    ("/help/trustees", "help-trustees.html"),
+];
+/// The auditor's page as a single file.
+pub(super) const VERIFIER_PAGE: &str = "yepiao-verify.html";
+/// Pages that can be downloaded as one file each. They work without this service.
+pub(super) const OFFLINE_PAGES: [&str; 3] =
+    ["yepiao-credentials.html", "yepiao-trustee.html", VERIFIER_PAGE];
+
+/// The auditor's page in both forms. They show the program's version.
+const VERSIONED_PAGES: [&str; 2] = ["verify.html", VERIFIER_PAGE];
+/// The version is inserted behind this text. It is outside the script, whose digest the offline
+/// page's policy lists. The build cannot insert it: the pages are part of the library, which would
+/// then be compiled again for each commit.
+const VERSION_MARK: &str = r#"name="generator" content="yepiao"#;
+
+/// The content of a file. Embedded content is not copied.
+fn read_asset(source: BuiltPages, name: &str) -> Option<Bytes> {
+    Some(match (source.read)(name)? {
+        Cow::Borrowed(bytes) => bytes.into(),
+        Cow::Owned(bytes) => bytes.into(),
+    })
+}
+
+/// The content of a page, with `version` in it if the page shows one.
+fn read_page(source: BuiltPages, name: &str, version: &str) -> Option<Bytes> {
+    let built = read_asset(source, name)?;
+    if !VERSIONED_PAGES.contains(&name) {
+        return Some(built);
+    }
+    Some(
+        String::from_utf8_lossy(&built)
+            .replacen(VERSION_MARK, &format!("{VERSION_MARK} {version}"), 1)
+            .into(),
+    )
+}
+
+pub struct PageFiles {
+    source: BuiltPages,
+    pub(super) files: HashMap<String, StaticFile>,
+}
+
+impl fmt::Debug for PageFiles {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "Pages({} files)", self.files.len())
+    }
+}
+
+impl PageFiles {
+    /// Loads the files that are embedded in the binary. A debug build reads them from disk.
+    pub fn load(source: BuiltPages, site: &Site, version: &str) -> Self {
+        let read = |name: Cow<'static, str>| {
+            let content = read_asset(source, &name)?;
+            let brotli = read_asset(source, &format!("{name}.br"));
+            Some((
+                name.clone().into_owned(),
+                StaticFile { brotli, ..StaticFile::new(&name, content) },
+            ))
+        };
+        let names = (source.list)().into_iter().filter(|name| !name.ends_with(".br"));
+
+        let mut pages = Self { source, files: names.filter_map(read).collect() };
+        pages.fill_in(site, version);
+        pages
+    }
+
+    /// Writes the program's version and this site's footer into the pages. The offline pages get no
+    /// footer: people compare their digests, which therefore depend on the program alone.
+    pub(crate) fn fill_in(&mut self, site: &Site, version: &str) {
+        for (name, file) in self.files.iter_mut().filter(|(name, _)| name.ends_with(".html")) {
+            let Some(built) = read_page(self.source, name, version) else { continue };
+            if OFFLINE_PAGES.contains(&name.as_str()) {
+                *file = StaticFile::new(name, built);
+            } else if let Some((body, end)) = String::from_utf8_lossy(&built).rsplit_once("</body>")
+            {
+                *file = StaticFile::new(
+                    name,
+                    format!("{body}{}</body>{end}", site.render_footers(help_path(name))),
+                );
+            }
+        }
+    }
+
+    pub(super) fn text(&self, name: &str) -> Option<&str> {
+        std::str::from_utf8(&self.files.get(name)?.uncompressed).ok()
+    }
+
+    /// Whether all pages are present.
+    pub(crate) fn has_all_pages(&self) -> bool {
+        PAGES
+            .iter()
+            .map(|(_, file)| *file)
+            .chain(OFFLINE_PAGES)
+            .all(|file| self.files.contains_key(file))
+    }
+
+    /// Names and digests of the pages that work offline.
+    pub fn offline_digests(&self) -> impl Iterator<Item = (&'static str, Digest)> {
+        OFFLINE_PAGES.into_iter().filter_map(|name| Some((name, self.files.get(name)?.digest())))
+    }
+}
+
+/// The part of the manual for those who use this page.
+fn help_path(page: &str) -> &'static str {
+    match page {
+        "vote.html" | "verify.html" | PUBLIC_PAGE | ESTATE_PAGE => "/help/owners",
+        DOORS_PAGE => "/help/canvassers",
+        "trustee.html" => "/help/trustees",
+        _ => "/help",
+    }
+}
+
+/// Names and contents of the offline pages; `None` if the program was compiled without pages.
+pub fn offline_pages(source: BuiltPages, version: &str) -> Option<Vec<(&'static str, Vec<u8>)>> {
+    OFFLINE_PAGES
+        .into_iter()
+        .map(|name| Some((name, read_page(source, name, version)?.to_vec())))
+        .collect()
+}

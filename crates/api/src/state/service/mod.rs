@@ -1,0 +1,402 @@
+//! The state that all requests share.
+
+mod admin;
+pub(crate) mod open;
+mod restore;
+mod staff_accounts;
+
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
+
+use chacha20::ChaCha20Rng;
+use tokio::sync::Semaphore;
+use yepiao_assembly::message::set::TemplateSet;
+use yepiao_election::rules::HolidayTable;
+use yepiao_flows::Context;
+use yepiao_flows::accounts::password::HashCost;
+use yepiao_flows::base::budgets;
+use yepiao_flows::base::vault::Vault;
+use yepiao_flows::voting::log::continuity::{Replication, WrittenHeads};
+use yepiao_store::{Connection, Pool, StoreError};
+use zeroize::Zeroizing;
+
+use crate::background::backups::BackupFolder;
+use crate::background::checks::report_cache::ReportCache;
+use crate::http::cors::AllowedOrigins;
+use crate::outside::gateway::{ProviderSettings, SmsFault, SmsSender, SmsTemplates};
+use crate::outside::identity::IdentityService;
+use crate::render::page_files::PageFiles;
+use crate::render::site::Site;
+use crate::state::caches::Caches;
+use crate::state::clock::Clock;
+use crate::state::limits::Limits;
+use crate::state::metrics::Metrics;
+use crate::state::shortcut::Shortcut;
+use crate::state::token::TokenService;
+use crate::state::tour::Tour;
+use crate::state::uploads::Uploads;
+use crate::state::write_queue::{WritePermit, WriteQueue};
+use crate::{AlertWebhook, StampAuthority};
+
+/// The scheduler's interval in the demo. See [`Service::polling_interval`].
+const DEMO_POLLING_INTERVAL: Duration = Duration::from_millis(150);
+
+/// A configured service, ready to be started.
+#[derive(Debug)]
+pub struct Service {
+    database_url: String,
+    pool: Pool,
+    /// The queue of writers. It is used only with SQLite, because PostgreSQL allows concurrent
+    /// writers.
+    write_queue: Option<WriteQueue>,
+    replication: Replication,
+    written_heads: WrittenHeads,
+    clock: Clock,
+    vault: Vault,
+    holidays: Option<HolidayTable>,
+    caches: Caches,
+    tokens: TokenService,
+    limits: Limits,
+    metrics: Metrics,
+    sms: SmsSender,
+    identity: IdentityService,
+    pages: PageFiles,
+    site: Site,
+    /// The program's version, with its commit if that is known.
+    version: &'static str,
+    password_cost: HashCost,
+    hash_permits: Semaphore,
+    uploads: Uploads,
+    budget_limits: budgets::Limits,
+    image_permits: Semaphore,
+    memory_permits: Semaphore,
+    backup_folder: Option<BackupFolder>,
+    https_ca_file: Option<PathBuf>,
+    reports: ReportCache,
+    alert_webhook: Option<AlertWebhook>,
+    stamp_authority: Option<StampAuthority>,
+    has_test_secrets: bool,
+    has_seen_operator: AtomicBool,
+    /// The guided tour. It is set only in `yepiao demo`.
+    tour: Option<Arc<Tour>>,
+    /// Set only in `yepiao demo --empty`.
+    shortcut: Option<Arc<dyn Shortcut>>,
+    allowed_origins: AllowedOrigins,
+    public_url: String,
+    proxy_count: u8,
+    pub workers: usize,
+    pub(crate) handles_signals: bool,
+}
+
+impl Service {
+    /// Sets the SMS templates. The default is [`SmsTemplates::First`].
+    #[must_use]
+    pub fn with_sms_templates(self, templates: SmsTemplates) -> Self {
+        self.with_template_set(templates.into())
+    }
+
+    /// Like [`Self::with_sms_templates`], and also for the sets that are younger than that type.
+    pub const fn with_template_set(mut self, set: TemplateSet) -> Self {
+        self.sms.set_templates(set);
+        self
+    }
+
+    /// Sets the SMS provider. The templates have to be set first.
+    pub fn with_sms_provider(mut self, settings: &ProviderSettings) -> Result<Self, SmsFault> {
+        self.sms.set_provider(settings)?;
+        Ok(self)
+    }
+
+    /// Limits the memory that the caches take, in bytes. Their temporary files may take eight times
+    /// as much. The default is 256 MiB.
+    #[must_use]
+    pub fn with_cache_bytes(self, max_bytes: u64) -> Self {
+        Self { caches: Caches::new(max_bytes), ..self }
+    }
+
+    /// Sets who runs the website, and its filing numbers.
+    pub fn with_site(mut self, site: Site) -> Self {
+        self.pages.fill_in(&site, self.version);
+        Self { site, ..self }
+    }
+
+    /// Sets the version that the desk and the auditor's page show. The default is the library's,
+    /// without a commit.
+    pub fn with_version(mut self, version: &'static str) -> Self {
+        self.pages.fill_in(&self.site, version);
+        Self { version, ..self }
+    }
+
+    /// Sets the folder to which checkpoints are saved, and in which backups are expected.
+    pub fn with_backup_folder(self, backup_folder: Option<BackupFolder>) -> Self {
+        Self { backup_folder, ..self }
+    }
+
+    /// Sets a file with further authorities that the check of the certificate trusts.
+    pub fn with_https_ca_file(self, https_ca_file: Option<PathBuf>) -> Self {
+        Self { https_ca_file, ..self }
+    }
+
+    /// Sets the limits on SMS and files.
+    pub fn with_budget_limits(self, budget_limits: budgets::Limits) -> Self {
+        Self { budget_limits, ..self }
+    }
+
+    /// The limits on SMS and files that the options set.
+    pub(crate) const fn budget_limits(&self) -> budgets::Limits {
+        self.budget_limits
+    }
+
+    /// Sets who is asked for time stamps.
+    pub fn with_stamp_authority(self, stamp_authority: Option<StampAuthority>) -> Self {
+        Self { stamp_authority, ..self }
+    }
+
+    /// Sets where bad findings are posted.
+    pub fn with_alert_webhook(self, alert_webhook: Option<AlertWebhook>) -> Self {
+        Self { alert_webhook, ..self }
+    }
+
+    /// Sets the origins that get CORS headers.
+    pub fn with_allowed_origins(self, allowed_origins: AllowedOrigins) -> Self {
+        Self { allowed_origins, ..self }
+    }
+
+    pub(crate) const fn allowed_origins(&self) -> &AllowedOrigins {
+        &self.allowed_origins
+    }
+
+    /// Enables the shortcut of the empty demo.
+    pub fn with_shortcut(self, shortcut: Arc<dyn Shortcut>) -> Self {
+        Self { shortcut: Some(shortcut), ..self }
+    }
+
+    /// The shortcut. `None` outside the empty demo.
+    pub fn shortcut(&self) -> Option<Arc<dyn Shortcut>> {
+        self.shortcut.clone()
+    }
+
+    /// Enables the demo's guided tour.
+    pub fn with_tour(self, tour: Arc<Tour>) -> Self {
+        Self { tour: Some(tour), ..self }
+    }
+
+    /// The interval between two checks for due work. It is shorter in the demo, where days pass in
+    /// seconds.
+    pub(crate) fn polling_interval(&self, default: Duration) -> Duration {
+        if self.clock().is_demo() { default.min(DEMO_POLLING_INTERVAL) } else { default }
+    }
+
+    /// The state of the demo's guided tour. `None` outside the demo.
+    pub const fn tour(&self) -> Option<&Arc<Tour>> {
+        self.tour.as_ref()
+    }
+
+    /// Builds the context in which a flow runs inside a transaction.
+    pub(crate) fn context<'w>(
+        &'w self,
+        conn: &'w mut Connection,
+        now: i64,
+        rng: &'w mut ChaCha20Rng,
+    ) -> Context<'w> {
+        Context {
+            conn,
+            now,
+            rng,
+            vault: &self.vault,
+            holidays: self.holidays.as_ref(),
+            cache: &self.caches.memory,
+            sms: self.sms.coverage(),
+            budgets: self.budget_limits,
+            checked_rights: Vec::new(),
+        }
+    }
+
+    /// Whether [`Self::remember_operator`] was called.
+    pub fn has_seen_operator(&self) -> bool {
+        self.has_seen_operator.load(Ordering::Relaxed)
+    }
+
+    /// Remembers that an operator has an account, so that page loads need not ask the database.
+    pub fn remember_operator(&self) {
+        self.has_seen_operator.store(true, Ordering::Relaxed);
+    }
+
+    /// Builds an invitation link. The secret comes after `#`, so that it never appears in server or
+    /// proxy logs.
+    pub fn invitation_link(&self, secret: &str) -> Zeroizing<String> {
+        Zeroizing::new(format!("{}/invite#{secret}", self.public_url))
+    }
+
+    /// A trustee's link with its secret after `#`.
+    pub fn trustee_link(&self, secret: &str) -> Zeroizing<String> {
+        Zeroizing::new(format!("{}/trustee#{secret}", self.public_url))
+    }
+
+    /// The origin of all links: `https://host[:port]`.
+    pub fn web_origin(&self) -> &str {
+        &self.public_url
+    }
+
+    /// Returns `host[:port]` in lower case. It is part of each log's name.
+    pub fn host(&self) -> String {
+        let host =
+            self.public_url.split_once("://").map_or(self.public_url.as_str(), |(_, host)| host);
+        host.to_ascii_lowercase()
+    }
+
+    /// The current time in milliseconds UTC.
+    pub fn now(&self) -> i64 {
+        self.clock.now()
+    }
+
+    pub const fn clock(&self) -> &Clock {
+        &self.clock
+    }
+
+    /// The URL of the database. It can contain a password.
+    pub fn database_url(&self) -> &str {
+        &self.database_url
+    }
+
+    pub const fn pool(&self) -> &Pool {
+        &self.pool
+    }
+
+    pub const fn replication(&self) -> Replication {
+        self.replication
+    }
+
+    pub(crate) const fn written_heads(&self) -> &WrittenHeads {
+        &self.written_heads
+    }
+
+    /// The cost setting for hashing new passwords.
+    pub(crate) const fn password_cost(&self) -> HashCost {
+        self.password_cost
+    }
+
+    /// Waits until this thread may write.
+    pub(crate) fn wait_to_write(&self) -> Result<Option<WritePermit<'_>>, StoreError> {
+        self.write_queue
+            .as_ref()
+            .map(|queue| queue.wait(self.pool.timeout()).ok_or(StoreError::Busy))
+            .transpose()
+    }
+
+    pub const fn vault(&self) -> &Vault {
+        &self.vault
+    }
+
+    pub const fn tokens(&self) -> &TokenService {
+        &self.tokens
+    }
+
+    pub const fn limits(&self) -> &Limits {
+        &self.limits
+    }
+
+    pub const fn metrics(&self) -> &Metrics {
+        &self.metrics
+    }
+
+    /// The public URL, without a slash at the end.
+    pub fn public_url(&self) -> &str {
+        &self.public_url
+    }
+
+    pub const fn sms(&self) -> &SmsSender {
+        &self.sms
+    }
+
+    /// The configured real-name service.
+    pub const fn identity_service(&self) -> &IdentityService {
+        &self.identity
+    }
+
+    /// Returns a title for printing. The demo adds a "demo, not valid" prefix, so that nobody
+    /// mistakes the printout for a real one.
+    pub(crate) fn title_for_print(&self, title: &str) -> String {
+        if self.clock.is_demo() {
+            format!("【演示，不算数】{title}")
+        } else {
+            title.to_owned()
+        }
+    }
+
+    pub const fn pages(&self) -> &PageFiles {
+        &self.pages
+    }
+
+    pub const fn version(&self) -> &'static str {
+        self.version
+    }
+
+    pub const fn site(&self) -> &Site {
+        &self.site
+    }
+
+    pub(crate) const fn hash_permits(&self) -> &Semaphore {
+        &self.hash_permits
+    }
+
+    /// Limits how many files are received at once, because each is held in memory.
+    pub const fn uploads(&self) -> &Uploads {
+        &self.uploads
+    }
+
+    /// Allows only one picture to be re-encoded at a time, so that visitors' uploads never use all
+    /// [`Self::memory_permits`].
+    pub(crate) const fn image_permits(&self) -> &Semaphore {
+        &self.image_permits
+    }
+
+    /// The memory budget for unpacking and parsing. One permit is 256 MiB, the limit for one
+    /// spreadsheet or picture.
+    pub(crate) const fn memory_permits(&self) -> &Semaphore {
+        &self.memory_permits
+    }
+
+    pub const fn caches(&self) -> &Caches {
+        &self.caches
+    }
+
+    pub const fn backup_folder(&self) -> Option<&BackupFolder> {
+        self.backup_folder.as_ref()
+    }
+
+    pub fn https_ca_file(&self) -> Option<&Path> {
+        self.https_ca_file.as_deref()
+    }
+
+    pub(crate) const fn stamp_authority(&self) -> Option<&StampAuthority> {
+        self.stamp_authority.as_ref()
+    }
+
+    pub const fn alert_webhook(&self) -> Option<&AlertWebhook> {
+        self.alert_webhook.as_ref()
+    }
+
+    /// The latest result of the system checks.
+    pub const fn reports(&self) -> &ReportCache {
+        &self.reports
+    }
+
+    pub(crate) const fn has_test_secrets(&self) -> bool {
+        self.has_test_secrets
+    }
+
+    pub const fn holidays(&self) -> Option<&HolidayTable> {
+        self.holidays.as_ref()
+    }
+
+    pub const fn proxy_count(&self) -> u8 {
+        self.proxy_count
+    }
+
+    pub(crate) fn is_https(&self) -> bool {
+        self.public_url.starts_with("https://")
+    }
+}

@@ -1,0 +1,224 @@
+//! Builds a service from its settings.
+
+use std::sync::atomic::AtomicBool;
+use std::time::Duration;
+
+use ::{yepiao_flows as flows, yepiao_store as store};
+use tokio::sync::Semaphore;
+use yepiao_election::rules::HolidayTable;
+use yepiao_flows as flows;
+use yepiao_flows::accounts::password::HashCost;
+use yepiao_flows::base::budgets;
+use yepiao_flows::base::cache::DEFAULT_CACHE_BYTES;
+use yepiao_flows::base::vault::Vault;
+use yepiao_flows::voting::log::continuity::{Replication, WrittenHeads};
+use yepiao_store::{self as store, Connection, Pool};
+
+use crate::background::checks::report_cache::ReportCache;
+use crate::background::schedule;
+use crate::http::cors::AllowedOrigins;
+use crate::outside::gateway::{Sms, SmsSender};
+use crate::outside::identity::IdentityService;
+use crate::render::page_files::{BuiltPages, PageFiles};
+use crate::render::site::Site;
+use crate::state::caches::Caches;
+use crate::state::clock::{Clock, Time};
+use crate::state::keys::Keys;
+use crate::state::limits::{Limits, Rates};
+use crate::state::metrics::Metrics;
+use crate::state::service::Service;
+use crate::state::start_fault::StartFault;
+use crate::state::token::TokenService;
+use crate::state::uploads::Uploads;
+use crate::state::urls;
+use crate::state::write_queue::WriteQueue;
+
+/// How long a request waits for the database. After that, the request is refused, and the client
+/// can retry.
+const DB_TIMEOUT: Duration = Duration::from_secs(1);
+
+/// The database timeout in a debug build or with a movable clock. It is longer because tests and
+/// the demo share their machine with compilers and browsers.
+const TEST_DB_TIMEOUT: Duration = Duration::from_secs(10);
+
+/// The settings of a service.
+#[derive(Debug)]
+pub struct Settings {
+    /// The database: `sqlite:PATH` or `postgres://…`.
+    pub database: String,
+    /// Maximum number of database connections.
+    pub connections: u32,
+    /// The public URL without a trailing slash: `https://vote.example.cn`.
+    pub public_url: String,
+    /// The keys.
+    pub keys: Keys,
+    /// The clock that the service uses.
+    pub time: Time,
+    /// Holidays for years that are not built into the program.
+    pub holidays: Option<HolidayTable>,
+    /// Number of proxies in front of the service that append to `X-Forwarded-For`.
+    pub proxies: u8,
+    /// Rate limits.
+    pub rates: Rates,
+    /// How SMS are sent.
+    pub sms: Sms,
+    /// The URL of a real-name service's page, with the placeholder `{reference}`. `None` disables
+    /// real-name identification.
+    pub identity_url: Option<String>,
+    /// Number of threads that serve requests.
+    pub workers: usize,
+    /// Whether SIGTERM and SIGINT stop the service. Set this to true except in tests.
+    pub signals: bool,
+}
+
+impl Service {
+    /// Reads the keys, opens the database and applies missing migrations.
+    /// The replication setting must be known before the first database connection.
+    pub fn open(
+        settings: Settings,
+        replication: Replication,
+        pages: BuiltPages,
+    ) -> Result<Self, StartFault> {
+        let secrets = settings.keys.parse()?;
+        if settings.time != Time::Machine && !secrets.is_test {
+            return Err(StartFault::TestClock);
+        }
+        if !urls::is_origin(&settings.public_url, secrets.is_test) {
+            return Err(StartFault::PublicUrl);
+        }
+
+        let tokens = TokenService::new(&secrets)
+            .ok_or_else(|| StartFault::Secrets("tokens: not a key".into()))?;
+        let vault = Vault::new(&secrets)?;
+        let sms = SmsSender::new(&settings.sms, &secrets, &settings.public_url)?;
+        let identity = IdentityService::new(settings.identity_url.as_deref(), &secrets)?;
+
+        let site = Site::default();
+        let version = env!("CARGO_PKG_VERSION");
+        let pages = PageFiles::load(pages, &site, version);
+        if !pages.has_all_pages() {
+            tracing::warn!(
+                "this program has no pages, nobody can vote on a phone: npm ci --prefix src/web, then compile again without YEPIAO_PAGES=none"
+            );
+        }
+        if settings.proxies == 0 && settings.public_url.starts_with("https://") {
+            tracing::warn!(
+                "TLS is a proxy's work, and --proxies is 0: if the proxy adds to X-Forwarded-For, say --proxies 1, or all owners share one rate limit"
+            );
+        }
+
+        // Migrations use a separate connection without a timeout.
+        let (mut connection, transport) = Connection::open_with_timeout(&settings.database, None)?;
+        if transport.is_unencrypted() {
+            tracing::warn!(
+                "the database is reached without TLS: unless the network is private, add sslmode=verify-full to its URL"
+            );
+        }
+
+        let migrations = store::migrate(&mut connection)?;
+        if let Some(&latest) = migrations.last() {
+            tracing::info!(count = migrations.len(), latest, "migrations applied");
+        }
+        if let Some([chinese, english]) =
+            flows::upkeep::moving::find_startup_blocker(&mut connection)?
+        {
+            return Err(StartFault::Database(format!("{chinese} ({english})")));
+        }
+        drop(connection);
+
+        let timeout = database_timeout(&settings.time);
+        // The demo simulates weeks in seconds. With full durability, it would spend a fifth of its
+        // time waiting for the disk.
+        let durability = match (&settings.keys, &settings.time) {
+            (Keys::Demo, Time::Demo(_)) => store::Durability::Relaxed,
+            _ => store::Durability::Full,
+        };
+        let pool = Pool::open(&settings.database, settings.connections, timeout, durability)?;
+
+        // Only tests get cheap hashing. `serve` uses `Keys::Text` and the demo uses `Time::Demo`,
+        // so both hash at full cost.
+        let password_cost = match (&settings.keys, &settings.time) {
+            (Keys::Demo, Time::Movable(_)) => HashCost::ForTests,
+            _ => HashCost::Full,
+        };
+
+        let service = Self {
+            write_queue: store::sqlite_path(&settings.database).map(|_| WriteQueue::default()),
+            database_url: settings.database,
+            pool,
+            replication,
+            written_heads: WrittenHeads::default(),
+            clock: Clock::new(settings.time)
+                .map_err(|error| StartFault::Machine(format!("clock: {error}")))?,
+            vault,
+            holidays: settings.holidays,
+            caches: Caches::new(DEFAULT_CACHE_BYTES),
+            tokens,
+            limits: Limits::new(settings.rates),
+            metrics: Metrics::new().map_err(|error| StartFault::Machine(error.to_string()))?,
+            sms,
+            identity,
+            pages,
+            site,
+            version,
+            password_cost,
+            hash_permits: Semaphore::new(2),
+            uploads: Uploads::default(),
+            budget_limits: budgets::Limits::DEFAULT,
+            image_permits: Semaphore::new(1),
+            memory_permits: Semaphore::new(2),
+            backup_folder: None,
+            https_ca_file: None,
+            reports: ReportCache::default(),
+            alert_webhook: None,
+            stamp_authority: None,
+            has_test_secrets: secrets.is_test,
+            has_seen_operator: AtomicBool::new(false),
+            tour: None,
+            shortcut: None,
+            allowed_origins: AllowedOrigins::default(),
+            public_url: settings.public_url,
+            proxy_count: settings.proxies,
+            workers: settings.workers,
+            handles_signals: settings.signals,
+        };
+
+        service.check_clock(false)?;
+        service.run_flow(|ctx| Ok(store::governance::board_mark::date_all(ctx.conn, ctx.now)?))?;
+        Ok(service)
+    }
+
+    /// Compares the machine's clock with the last stored time. `is_starting` is true when the
+    /// service starts. A movable clock is not checked.
+    pub(crate) fn check_clock(&self, is_starting: bool) -> Result<(), StartFault> {
+        if self.clock.is_movable() {
+            return self.run_flow(flows::base::clock::disable);
+        }
+        if let Some(jump) = self.run_flow(if is_starting {
+            flows::base::clock::start
+        } else {
+            flows::base::clock::resume
+        })? {
+            schedule::log_clock_jump(jump);
+        }
+        Ok(())
+    }
+}
+
+/// How long a request waits for the database.
+fn database_timeout(time: &Time) -> Duration {
+    if cfg!(debug_assertions) || *time != Time::Machine { TEST_DB_TIMEOUT } else { DB_TIMEOUT }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_release_with_the_real_clock_waits_one_second_for_the_database() {
+        let expected = if cfg!(debug_assertions) { 10 } else { 1 };
+
+        assert_eq!(database_timeout(&Time::Machine), Duration::from_secs(expected));
+        assert_eq!(database_timeout(&Time::Movable(0)), Duration::from_secs(10));
+    }
+}

@@ -1,0 +1,105 @@
+//! Resumes the public logs after the database was restored from a backup.
+
+use yepiao_election::log::note::Note;
+use yepiao_flows::voting::log::RestoreVerdict;
+use yepiao_flows::{self as flows, Context, Error, Refusal};
+use yepiao_store::voting::restoration;
+
+use crate::http::problem;
+use crate::state::service::Service;
+use crate::state::start_fault::StartFault;
+use crate::state::transaction;
+
+impl Service {
+    /// Verifies a restored database against the latest signed checkpoints that people saved.
+    /// Returns the number of logs that still need a checkpoint. When that is 0, the service resumes
+    /// signing.
+    pub fn resume(&self, checkpoints: &[Vec<u8>]) -> Result<usize, StartFault> {
+        let parse = |bytes: &Vec<u8>| {
+            Note::parse(bytes).map_err(|fault| StartFault::Refused(fault.to_string()))
+        };
+        let notes = checkpoints.iter().map(parse).collect::<Result<Vec<Note>, StartFault>>()?;
+        self.record_proven_losses(&notes)?;
+        for note in &notes {
+            if let (_, RestoreVerdict::Lost { accepted: false, .. }) =
+                self.confirm_log(note, false)?
+            {
+                return Err(StartFault::Refused(problem::refusal_message(Refusal::CopyTooOld)));
+            }
+        }
+        Ok(self.list_unconfirmed_logs()?.len())
+    }
+
+    /// Records the loss of log entries, if these checkpoints and receipts prove one. Refusals are
+    /// ignored here, because [`Self::confirm_log`] reports them.
+    pub fn record_proven_losses(&self, notes: &[Note]) -> Result<(), StartFault> {
+        for note in notes {
+            self.run_flow(|ctx| {
+                match flows::voting::log::record_proven_loss(
+                    ctx,
+                    note,
+                    flows::voting::opening::load_log_key,
+                ) {
+                    Err(Error::Refused(_)) => Ok(()),
+                    result => result,
+                }
+            })?;
+        }
+        Ok(())
+    }
+
+    /// If a restore is unfinished, returns the time from which changes may have been lost.
+    pub fn possible_loss_since(&self) -> Result<Option<i64>, StartFault> {
+        let latest = self.run_flow(|ctx| Ok(restoration::latest(ctx.conn)?))?;
+        Ok(latest.filter(|row| row.cleared_at.is_none()).and_then(|row| row.kept_until))
+    }
+
+    /// Confirms one restored log against its latest signed checkpoint or receipt. Returns the
+    /// poll's id and the verdict.
+    pub fn confirm_log(
+        &self,
+        checkpoint: &Note,
+        accept_loss: bool,
+    ) -> Result<(String, RestoreVerdict), StartFault> {
+        self.run_flow_with_message(|ctx| {
+            flows::voting::log::confirm_restore(
+                ctx,
+                checkpoint,
+                accept_loss,
+                flows::voting::opening::load_log_key,
+            )
+        })
+    }
+
+    /// Resumes a restored log for which nobody has a checkpoint.
+    pub fn resume_without_checkpoint(
+        &self,
+        poll: &str,
+        accept_loss: bool,
+    ) -> Result<Option<RestoreVerdict>, StartFault> {
+        self.run_flow_with_message(|ctx| {
+            flows::voting::log::resume_without_checkpoint(ctx, poll, accept_loss)
+        })
+    }
+
+    /// Like [`Self::list_unconfirmed_logs`], but it never ends the restore.
+    pub fn list_waiting_polls(&self) -> Result<Vec<String>, StartFault> {
+        self.run_flow(|ctx| Ok(restoration::waiting_polls(ctx.conn)?))
+    }
+
+    /// Lists the polls whose restored log has not yet been confirmed with a checkpoint.
+    pub fn list_unconfirmed_logs(&self) -> Result<Vec<String>, StartFault> {
+        self.run_flow(flows::voting::log::waiting_polls)
+    }
+
+    /// Runs a flow for the command line, and turns a refusal into a readable message.
+    fn run_flow_with_message<T>(
+        &self,
+        job: impl Fn(&mut Context<'_>) -> Result<T, Error>,
+    ) -> Result<T, StartFault> {
+        transaction::write(self, job).map_err(|error| match error {
+            Error::Refused(refusal) => StartFault::Refused(problem::refusal_message(refusal)),
+            error => error.into(),
+        })
+    }
+}
