@@ -133,6 +133,8 @@ pub struct Context<'w> {
     pub cache: &'w Cache,
     /// Which SMS can be sent.
     pub sms: owners::messages::Coverage,
+    /// Whether owners' phones can reach the service.
+    pub has_public_address: bool,
     /// The limits on SMS and files that the options set.
     pub budgets: base::budgets::Limits,
     /// The rights that were checked so far in this transaction.
@@ -167,6 +169,7 @@ impl<'w> Context<'w> {
             holidays: None,
             cache,
             sms: owners::messages::Coverage::Notices,
+            has_public_address: true,
             budgets: base::budgets::Limits::DEFAULT,
             checked_rights: Vec::new(),
         }

@@ -4,7 +4,7 @@ use std::net::TcpListener;
 
 use clap::{Arg, ArgMatches, Command, value_parser};
 use tracing_subscriber::EnvFilter;
-use yepiao_api::StartFault;
+use yepiao_api::{Service, StartFault};
 use yepiao_api_routes::ROUTES;
 use yepiao_election::language::Language;
 use yepiao_flows::base::cache::DEFAULT_CACHE_BYTES;
@@ -61,7 +61,35 @@ pub(super) fn command(lang: Language) -> Command {
                 .default_value("text")
                 .help(lang.pick("日志的格式", "the log's format")),
         )
+        .arg(
+            Arg::new("test-without")
+                .long("test-without")
+                .requires("test-clock")
+                .hide(true)
+                .value_name("sms,public-url")
+                .value_delimiter(',')
+                .value_parser(["sms", "public-url"])
+                .help(lang.pick(
+                    "测试没有短信或者没有公网网址的情况",
+                    "test a service without SMS or without a public address",
+                )),
+        )
         .arg(first_account::admin_command_arg(lang))
+}
+
+/// Test secrets simulate SMS and a public address, unless `--test-without` names them.
+fn apply_test_without(mut service: Service, matches: &ArgMatches) -> Service {
+    let is_named = |name: &str| {
+        matches.get_many::<String>("test-without").into_iter().flatten().any(|value| value == name)
+    };
+
+    if is_named("sms") {
+        service = service.without_test_outbox();
+    }
+    if is_named("public-url") {
+        service = service.without_public_address();
+    }
+    service
 }
 
 /// Lets a filter name a layer as a module of `yepiao`, as in `yepiao::api=debug`, although each
@@ -152,7 +180,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let service = options::open_service(matches, &public_url, lang)?;
     drop(folder_lock);
 
-    let service = service
+    let service = apply_test_without(service, matches)
         .with_template_set(options::sms_templates(matches))
         .with_site(options::site(matches));
     let service = super::sms::connect_provider(service, matches, lang)?;

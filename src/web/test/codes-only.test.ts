@@ -19,6 +19,7 @@ async function renderBoth(
   const pages: string[] = [];
   for (const isCodesOnly of [false, true]) {
     service.sms = {
+      available: true,
       signature: '速通互联验证码',
       codes_only: isCodesOnly,
       slip_has_link: true,

@@ -13,6 +13,7 @@ use yepiao_flows::owners::phone_changes::notices;
 /// Information about the service.
 #[derive(Serialize, ToSchema)]
 #[schema(as = Service)]
+#[allow(clippy::struct_excessive_bools, reason = "independent facts, as the pages ask for them")]
 struct ServiceInfo {
     /// Whether this is the demo: one process generated all keys and credentials, and nothing is
     /// secret.
@@ -22,6 +23,8 @@ struct ServiceInfo {
     /// Whether the first account has yet to be created. Its invitation link is available only on
     /// the server, from `yepiao serve` or `yepiao admin invite`.
     needs_first_account: bool,
+    /// Whether owners' phones can reach the service. If not, printouts carry no links.
+    has_public_address: bool,
     /// The current time on the service's clock.
     #[schema(format = DateTime)]
     now: String,
@@ -34,6 +37,8 @@ struct ServiceInfo {
 #[derive(Serialize, ToSchema)]
 #[allow(clippy::struct_excessive_bools, reason = "independent facts, as the pages ask for them")]
 struct SmsInfo {
+    /// Whether an SMS provider is configured. If not, no code or other message will arrive.
+    available: bool,
     /// The sender's name, shown in 【】 at the start of each message.
     signature: String,
     /// Whether the provider sends only one-time codes: no slips, reminders, confirmations of a
@@ -82,6 +87,7 @@ async fn show_service(call: Call) -> Answer {
         .collect();
     let sender = service.sms();
     let sms = SmsInfo {
+        available: sender.coverage().is_available(),
         signature: sender.signature().to_owned(),
         codes_only: sender.coverage() == Coverage::CodesOnly,
         slip_has_link: sender.slip_has_link(),
@@ -93,6 +99,7 @@ async fn show_service(call: Call) -> Answer {
         demo,
         test_clock,
         needs_first_account: needs_first_account(&call).await,
+        has_public_address: service.has_public_address(),
         now: to_rfc3339(service.now()),
         offline_pages,
         sms,

@@ -63,6 +63,8 @@ const fn budget_share(topic: Topic) -> Share {
 /// Which messages the operator's provider and templates can carry. The others are not queued.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Coverage {
+    /// No provider is configured.
+    Nothing,
     /// The provider sends nothing but one-time codes.
     CodesOnly,
     /// Codes and notices, but no decisions: nobody has registered texts for them.
@@ -73,8 +75,14 @@ pub enum Coverage {
 }
 
 impl Coverage {
+    /// Whether any SMS can be sent.
+    pub const fn is_available(self) -> bool {
+        !matches!(self, Self::Nothing)
+    }
+
     pub const fn includes(self, topic: Topic) -> bool {
         match self {
+            Self::Nothing => false,
             Self::CodesOnly => matches!(topic, Topic::Standard(Kind::Code)),
             Self::Notices => !matches!(topic, Topic::Decision(_) | Topic::Alert(_)),
             Self::Decisions => match topic {
@@ -138,7 +146,10 @@ impl<'m> NewMessage<'m> {
 /// Queues a message and returns its id. It is sent immediately, except that non-urgent messages are
 /// not sent at night. A message that the provider cannot send is refused.
 pub fn queue(ctx: &mut Context<'_>, community_id: &str, new: &NewMessage<'_>) -> Result<String> {
-    queue_all(ctx, community_id, std::slice::from_ref(new))?
+    // API clients may ask for a message before a provider is configured. It waits until it expires.
+    let coverage = if ctx.sms.is_available() { ctx.sms } else { Coverage::Notices };
+
+    queue_covered(ctx, community_id, std::slice::from_ref(new), coverage)?
         .pop()
         .ok_or_else(|| Refusal::SmsCodesOnly.into())
 }
@@ -174,8 +185,17 @@ pub(crate) fn queue_all(
     community_id: &str,
     new: &[NewMessage<'_>],
 ) -> Result<Vec<String>> {
-    let community = community::by_id(ctx.conn, community_id)?.ok_or(Error::NotFound)?;
     let coverage = ctx.sms;
+    queue_covered(ctx, community_id, new, coverage)
+}
+
+fn queue_covered(
+    ctx: &mut Context<'_>,
+    community_id: &str,
+    new: &[NewMessage<'_>],
+    coverage: Coverage,
+) -> Result<Vec<String>> {
+    let community = community::by_id(ctx.conn, community_id)?.ok_or(Error::NotFound)?;
     let covered = new.iter().filter(|new| coverage.includes(new.kind));
     let rows: Vec<_> = covered.map(|new| build_row(ctx, &community, new)).collect();
     message::add(ctx.conn, &rows)?;

@@ -4,9 +4,9 @@ import { onMounted, shallowRef, watchEffect, type Component } from 'vue';
 import { said } from '../audit/said.ts';
 import { moment, short } from './figures.ts';
 import { say } from './lang.ts';
-import { learnAboutService, service, serviceNow } from './service.ts';
+import { service, serviceKnown, serviceNow } from './service.ts';
 
-onMounted(learnAboutService);
+onMounted(serviceKnown);
 
 const DemoBar = shallowRef<Component>();
 watchEffect(() => {

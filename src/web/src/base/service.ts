@@ -23,7 +23,17 @@ export const service = reactive({
   tourPoll: '',
   /** What the SMS of this service can do; unknown until it has answered. */
   sms: undefined as Schema<'SmsInfo'> | undefined,
+  hasPublicAddress: true,
 });
+
+/** Whether the service has an SMS provider. Like the next two, it is true until the service has answered. */
+export const hasSms = (): boolean => service.sms?.available !== false;
+
+/** Whether the service sends reminders, slips and confirmations as well as codes. */
+export const sendsNotices = (): boolean => hasSms() && !service.sms?.codes_only;
+
+/** Whether owners' phones can reach the service. */
+export const hasPublicAddress = (): boolean => service.hasPublicAddress;
 
 /** Smaller differences come from latency and from the `Date` header's whole seconds. */
 const CLOCK_TOLERANCE_MS = 3000;
@@ -40,18 +50,29 @@ export function noticeClock({ headers }: Response, isFresh = false): void {
 }
 
 /** Asks the service. Where it does not answer, the page says so at its next request. */
-export async function learnAboutService(): Promise<void> {
+async function learnAboutService(): Promise<void> {
   try {
     const response = await fetch('/api/v1/public/service', { credentials: 'omit' });
     noticeClock(response);
     if (!response.ok) return;
-    const told: { demo?: unknown; needs_first_account?: unknown; sms?: Schema<'SmsInfo'> } = await response.json();
+    const told: Partial<Schema<'Service'>> = await response.json();
     service.demo = told.demo === true;
     service.sms = told.sms;
+    service.hasPublicAddress = told.has_public_address !== false;
     service.needsFirstAccount = told.needs_first_account === true;
   } catch {
     // Without a network.
   }
+}
+
+let pendingRequest: Promise<void> | undefined;
+
+/** Resolves once `service` is filled in. After a failed request, the next call tries again. */
+export async function serviceKnown(): Promise<void> {
+  if (service.sms) return;
+
+  await (pendingRequest ??= learnAboutService());
+  pendingRequest = undefined;
 }
 
 /** The service's time in milliseconds. Use it for every date and deadline, because a phone's clock can be days off. */

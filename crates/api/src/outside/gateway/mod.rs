@@ -139,7 +139,7 @@ pub enum Way {
     Webhook,
     /// Messages are stored in a list in memory.
     Outbox,
-    /// Messages are not sent; they stay queued until they expire.
+    /// Messages are not sent.
     Nowhere,
 }
 
@@ -284,13 +284,24 @@ impl SmsSender {
         self.mode
     }
 
+    /// Stops the test outbox from standing in for a provider.
+    pub(crate) fn remove_outbox(&mut self) {
+        if self.mode == Way::Outbox {
+            self.mode = Way::Nowhere;
+            self.gateway = None;
+            self.outbox = None;
+        }
+    }
+
     pub const fn set_templates(&mut self, templates: TemplateSet) {
         self.templates = templates;
     }
 
     /// Which messages the provider and the registered templates can carry.
     pub fn coverage(&self) -> Coverage {
-        if self.is_codes_only() {
+        if self.gateway.is_none() {
+            Coverage::Nothing
+        } else if self.is_codes_only() {
             Coverage::CodesOnly
         } else if self.templates.is_fourth() {
             Coverage::Everything

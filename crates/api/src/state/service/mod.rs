@@ -78,6 +78,7 @@ pub struct Service {
     alert_webhook: Option<AlertWebhook>,
     stamp_authority: Option<StampAuthority>,
     has_test_secrets: bool,
+    has_public_address: bool,
     has_seen_operator: AtomicBool,
     /// The guided tour. It is set only in `yepiao demo`.
     tour: Option<Arc<Tour>>,
@@ -114,6 +115,19 @@ impl Service {
     #[must_use]
     pub fn with_cache_bytes(self, max_bytes: u64) -> Self {
         Self { caches: Caches::new(max_bytes), ..self }
+    }
+
+    /// Makes a test service behave like a real one without an SMS provider.
+    #[must_use]
+    pub fn without_test_outbox(mut self) -> Self {
+        self.sms.remove_outbox();
+        self
+    }
+
+    /// Makes a test service behave like a real one on localhost.
+    #[must_use]
+    pub fn without_public_address(self) -> Self {
+        Self { has_public_address: false, ..self }
     }
 
     /// Sets who runs the website, and its filing numbers.
@@ -209,6 +223,7 @@ impl Service {
             holidays: self.holidays.as_ref(),
             cache: &self.caches.memory,
             sms: self.sms.coverage(),
+            has_public_address: self.has_public_address,
             budgets: self.budget_limits,
             checked_rights: Vec::new(),
         }
@@ -382,6 +397,11 @@ impl Service {
     /// The latest result of the system checks.
     pub const fn reports(&self) -> &ReportCache {
         &self.reports
+    }
+
+    /// Whether owners' phones can reach the service. With test secrets, any address counts.
+    pub const fn has_public_address(&self) -> bool {
+        self.has_public_address
     }
 
     pub(crate) const fn has_test_secrets(&self) -> bool {

@@ -173,6 +173,8 @@ impl Service {
             alert_webhook: None,
             stamp_authority: None,
             has_test_secrets: secrets.is_test,
+            // With real secrets, only localhost may use plain HTTP.
+            has_public_address: secrets.is_test || settings.public_url.starts_with("https://"),
             has_seen_operator: AtomicBool::new(false),
             tour: None,
             shortcut: None,

@@ -5,6 +5,7 @@ import { said } from '../../audit/said.ts';
 import { fetchJson } from '../api.ts';
 import type { Schema } from '../asked.ts';
 import { say } from '../lang.ts';
+import { hasSms, serviceKnown } from '../service.ts';
 
 const HEADING = said('系统的短信出了故障，现在可能收不到。', 'The service’s SMS are out, and may not arrive now. ');
 /** The code that was just asked for may be the one that shows the fault, so the second look comes soon. */
@@ -17,6 +18,9 @@ let isMounted = true;
 let timer = 0;
 
 async function look(pause: number): Promise<void> {
+  await serviceKnown();
+  if (!hasSms()) return;
+
   // Without an answer the note stays as it is: the page reports a lost connection at its next request.
   const state = await fetchJson('sms').catch(() => undefined);
   if (state) isOut.value = when.some((name) => state[name]);
