@@ -221,7 +221,7 @@ impl Finding {
                 let [zh, _] = name_some(names, "位");
                 let [_, en] = name_some(&quote_all(names), "");
                 [
-                    format!("计票受托人{zh}和候选人同名"),
+                    format!("钥匙保管人{zh}和候选人同名"),
                     format!("Trustees who have a candidate's name: {en}"),
                 ]
             }
@@ -269,12 +269,12 @@ impl Finding {
                 format!("Homes that did not vote and have no record of delivery: {count}"),
             ],
             Self::SingleTrustee => [
-                "只有一位计票受托人：他一个人就能打开每一张手机票；他丢了钥匙，手机票就无法计票",
+                "只有一位钥匙保管人：他一个人就能打开每一张手机票；他丢了钥匙，手机票就无法计票",
                 "There is only one trustee, who could read every phone ballot. If their key is lost, no phone ballot can be counted",
             ]
             .map(str::to_owned),
             Self::NoSpareTrustee => [
-                "有的计票受托人不能缺席：他来不了或者丢了钥匙，手机票就无法计票",
+                "有的钥匙保管人不能缺席：他来不了或者丢了钥匙，手机票就无法计票",
                 "The phone ballots may be impossible to count if just one trustee is absent or loses their key",
             ]
             .map(str::to_owned),

@@ -137,7 +137,7 @@ pub(super) fn decrypt(
         hand_in(stage, (trustee, place), "share", &share)?;
     }
     stage.tell(
-        "两位受托人各自核对公开的档案，签名后提交解密份额",
+        "两位保管人各自核对公开的档案，签名后提交解密份额",
         "two trustees each check the public record, sign it and submit their decryption shares",
     )
 }

@@ -29,7 +29,7 @@ pub(super) fn prepare(
     let count = NAMES.len();
     let needed = NEEDED;
     stage.tell(
-        &format!("{count} 位计票受托人各用自己的程序共同做好钥匙，{needed} 位到场才能开票"),
+        &format!("{count} 位钥匙保管人各用自己的程序共同做好钥匙，{needed} 位到场才能开票"),
         &format!(
             "{count} trustees generate the election key together; {needed} of them are needed to decrypt the totals"
         ),
@@ -38,7 +38,7 @@ pub(super) fn prepare(
     chair.post(&stage.path("opening"), &json!({ "extend_until": latest }))?;
     let slips = slips(stage)?;
     stage.tell(
-        &format!("受托人、名册和规则已锁定；印制 {} 张投票通知单", slips.len()),
+        &format!("保管人、名册和规则已锁定；印制 {} 张投票通知单", slips.len()),
         &format!("trustees, roll and rules are locked; {} voting slips are printed", slips.len()),
     )?;
     Ok((slips, trustees))

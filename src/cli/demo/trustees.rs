@@ -1,4 +1,4 @@
-//! Three trustees 计票受托人 make the key of the poll, each with a program of their own that speaks
+//! Three trustees 钥匙保管人 make the key of the poll, each with a program of their own that speaks
 //! with the service by its link. Here the three programs are one process.
 
 use chacha20::ChaCha20Rng;

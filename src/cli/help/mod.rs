@@ -11,7 +11,7 @@ const GROUPS: [(Text, &[&str]); 5] = [
     (["从这里开始：", "Start here:"], &["demo", "serve", "verify"]),
     (["业主和工作人员：", "Owners and staff:"], &["vote", "receipt", "roll"]),
     (
-        ["受托人和资格码制作方：", "Trustees and credential authorities:"],
+        ["保管人和资格码制作方：", "Trustees and credential authorities:"],
         &["trustee", "credentials", "record", "pages"],
     ),
     (

@@ -34,7 +34,7 @@ pub(super) fn command(lang: Language) -> Command {
     };
     Command::new("record")
         .about(lang.pick(
-            "把受托人的签名和开票数据收进档案",
+            "把保管人的签名和开票数据收进档案",
             "add trustees' signatures and decryptions to a record",
         ))
         .subcommand_required(true)
@@ -55,14 +55,14 @@ pub(super) fn command(lang: Language) -> Command {
                 .arg(many(
                     "signature",
                     lang.pick(
-                        "受托人的签名文件，可以写多次",
+                        "保管人的签名文件，可以写多次",
                         "a trustee's signature; several times",
                     ),
                 ))
                 .arg(many(
                     "part",
                     lang.pick(
-                        "受托人的开票数据，可以写多次",
+                        "保管人的开票数据，可以写多次",
                         "a trustee's part of the opening; several times",
                     ),
                 ))
@@ -110,7 +110,7 @@ fn add(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
         parts.iter().find(|part| record.container().lists(&names::strong(part.owner)))
     {
         let text = lang.pick(
-            "这位受托人的开票数据已经在档案里",
+            "这位保管人的开票数据已经在档案里",
             "this trustee's part is in the record already",
         );
         return Err(unusable(&format!("{text} ({})", part.owner)));
@@ -177,7 +177,7 @@ fn parts(
         part.check(what)
             .map_err(|fault| Unusable(format!("{}: {}", shown(path), fault.say(lang))))?;
         if parts.iter().any(|known| known.owner == part.owner) {
-            let text = lang.pick("这位受托人的数据写了两次", "this trustee's part was given twice");
+            let text = lang.pick("这位保管人的数据写了两次", "this trustee's part was given twice");
             return Err(Unusable(format!("{}: {text}", shown(path))));
         }
         parts.push(part);

@@ -66,8 +66,8 @@ impl Chinese for Failure {
             Self::Room(NoRoom::Ballots { most }) => {
                 format!("题目这么多时，一份选举档案最多装 {most} 张选票")
             }
-            Self::Shape(fault) => format!("受托人的人数不对（程序原话：{fault}）"),
-            Self::Differs => "受托人开出的合计与明票计数不一致".to_owned(),
+            Self::Shape(fault) => format!("保管人的人数不对（程序原话：{fault}）"),
+            Self::Differs => "保管人开出的合计与明票计数不一致".to_owned(),
             Self::Own(fault) => format!("模拟程序自相矛盾（程序原话：{fault}）"),
         }
     }

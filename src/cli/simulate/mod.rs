@@ -94,7 +94,7 @@ pub(super) fn command(lang: Language) -> Command {
                 .default_value("3-of-5")
                 .value_parser(parse_trustees)
                 .help(lang.pick(
-                    "计票受托人：N 人中需 T 人，T 要超过一半",
+                    "钥匙保管人：N 人中需 T 人，T 要超过一半",
                     "trustees: T of N are needed, more than half",
                 )),
         )
@@ -164,7 +164,7 @@ fn parse_trustees(text: &str) -> Result<(u32, u32), String> {
 fn read_trustees(path: &Path, lang: Language) -> Result<Vec<Item>, Unusable> {
     serde_json::from_slice(&files::as_utf8(files::read(path, lang)?)).map_err(|error| {
         let what = lang.pick(
-            "不是受托人公钥的列表：[第一个文件的内容,第二个文件的内容]",
+            "不是保管人公钥的列表：[第一个文件的内容,第二个文件的内容]",
             "not a list of trustees' public keys: [content of the first file,content of the second]",
         );
         Unusable(format!("{}: {what} ({}:{})", shown(path), error.line(), error.column()))

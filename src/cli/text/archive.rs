@@ -98,7 +98,7 @@ impl Chinese for EventKind {
             Self::Ballot => "投票",
             Self::EndBallots => "截止",
             Self::EncryptedTally => "相加",
-            Self::PartialDecryption => "受托人开票",
+            Self::PartialDecryption => "保管人开票",
             Self::Result => "结果",
         }
         .to_owned()
@@ -109,14 +109,14 @@ impl Chinese for Role {
     fn zh(&self) -> String {
         match self {
             Self::Election => "选举设定",
-            Self::Trustees => "受托人名单",
+            Self::Trustees => "保管人名单",
             Self::Credentials => "投票资格码名单",
             Self::SetupData => "设定数据",
             Self::Ballot => "选票",
             Self::EncryptedTally => "加密的总数",
             Self::SizedEncryptedTally => "加密总数的说明",
-            Self::PartialDecryption => "受托人开票的数据",
-            Self::Owned => "受托人开票的说明",
+            Self::PartialDecryption => "保管人开票的数据",
+            Self::Owned => "保管人开票的说明",
             Self::Result => "结果",
         }
         .to_owned()

@@ -12,7 +12,7 @@ pub(crate) const fn name(check: Check, lang: Language) -> &'static str {
         Check::Chain => lang.pick("前后相连", "Sequence"),
         Check::Grammar => lang.pick("先后次序", "Order of events"),
         Check::Election => lang.pick("选举设定", "Election"),
-        Check::Trustees => lang.pick("计票受托人", "Trustees"),
+        Check::Trustees => lang.pick("钥匙保管人", "Trustees"),
         Check::ElectionKey => lang.pick("选举的钥匙", "Election key"),
         Check::Credentials => lang.pick("投票资格码", "Credentials"),
         Check::Ballots => lang.pick("选票", "Ballots"),
@@ -20,7 +20,7 @@ pub(crate) const fn name(check: Check, lang: Language) -> &'static str {
         Check::BallotCopies => lang.pick("复制的选票", "Copied ballots"),
         Check::EncryptedTally => lang.pick("加密的总数", "Encrypted sum"),
         Check::TallySize => lang.pick("参加的人数", "Turnout"),
-        Check::Shares => lang.pick("受托人开票", "Opening"),
+        Check::Shares => lang.pick("保管人开票", "Opening"),
         Check::Quorum => lang.pick("开票人数", "Enough trustees"),
         Check::Result => lang.pick("公布的结果", "Result"),
     }
@@ -45,10 +45,10 @@ pub(crate) const fn meaning(check: Check, lang: Language) -> &'static str {
             lang.pick("题目、选项和加密的钥匙都合规定", "questions, answers and key are in order")
         }
         Check::Trustees => {
-            lang.pick("每位受托人都证明了自己持有钥匙", "each has proved to hold a key")
+            lang.pick("每位保管人都证明了自己持有钥匙", "each has proved to hold a key")
         }
         Check::ElectionKey => lang.pick(
-            "只由受托人的钥匙合成，别人打不开选票",
+            "只由保管人的钥匙合成，别人打不开选票",
             "made of the trustees' keys and no other",
         ),
         Check::Credentials => lang.pick(
@@ -70,11 +70,11 @@ pub(crate) const fn meaning(check: Check, lang: Language) -> &'static str {
             "as many voters and as much weight as stated",
         ),
         Check::Shares => {
-            lang.pick("开票的受托人用的都是自己的钥匙", "every trustee used the right key")
+            lang.pick("开票的保管人用的都是自己的钥匙", "every trustee used the right key")
         }
-        Check::Quorum => lang.pick("开票的受托人够数", "as many trustees as needed took part"),
+        Check::Quorum => lang.pick("开票的保管人够数", "as many trustees as needed took part"),
         Check::Result => {
-            lang.pick("重新核过，正是受托人开出的数字", "what the trustees opened, checked again")
+            lang.pick("重新核过，正是保管人开出的数字", "what the trustees opened, checked again")
         }
     }
 }

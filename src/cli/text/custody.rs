@@ -159,7 +159,7 @@ impl Chinese for ImportFault {
             }
             Self::Seed(_) => "不是 belenios-tool 的成员钥匙 .key（22 个字母或数字）".to_owned(),
             Self::Old => "是 belenios-tool 3.0 做的，加密方法不同；只收 3.1 以后的".to_owned(),
-            Self::Json(fault) => format!("不是受托人名单，也不是共管钥匙：{}", fault.zh()),
+            Self::Json(fault) => format!("不是保管人名单，也不是共管钥匙：{}", fault.zh()),
             Self::Trustees(fault) => fault.zh(),
             Self::Open(fault) => fault.zh(),
             Self::Shape(fault) => fault.zh(),
@@ -174,7 +174,7 @@ impl Chinese for DecryptFault {
             Self::Key(fault) => fault.zh(),
             Self::Lock(fault) => fault.zh(),
             Self::NotLocked => "钥匙还没有锁定到这份声明".to_owned(),
-            Self::NotATrustee => "这把钥匙不属于本次表决的受托人".to_owned(),
+            Self::NotATrustee => "这把钥匙不属于本次表决的保管人".to_owned(),
             Self::Closing(faults) => faults.iter().map(Chinese::zh).collect::<Vec<_>>().join("；"),
             Self::Json(fault) => fault.zh(),
             Self::OtherStatement => "是为另一份声明做的".to_owned(),

@@ -10,7 +10,7 @@ impl Chinese for Fault {
             Self::Archive(fault) => fault.zh(),
             Self::Parameters(fault) => format!("选举设定：{}", fault.zh()),
             Self::Trustees(fault) => fault.zh(),
-            Self::ElectionKey => "选举的钥匙不是由受托人的钥匙合成的".to_owned(),
+            Self::ElectionKey => "选举的钥匙不是由保管人的钥匙合成的".to_owned(),
             Self::Credentials(fault) => format!("投票资格码名单：{}", fault.zh()),
             Self::Ballot(fault) => fault.zh(),
             Self::NotListed(credential) => format!("这张选票的投票资格码 {credential} 不在名单上"),
@@ -30,10 +30,10 @@ impl Chinese for Fault {
             Self::TotalWeight { stated, counted } => {
                 format!("写的票数合计是 {stated}，实际计入 {counted}")
             }
-            Self::ShareJson(fault) => format!("受托人开票的数据：{}", fault.zh()),
-            Self::ShareOwner { owner } => format!("没有受托人 {owner}，却有他的开票数据"),
-            Self::ShareTwice { owner } => format!("受托人 {owner} 开了两次票"),
-            Self::Share { owner, fault } => format!("受托人 {owner} 的开票数据：{}", fault.zh()),
+            Self::ShareJson(fault) => format!("保管人开票的数据：{}", fault.zh()),
+            Self::ShareOwner { owner } => format!("没有保管人 {owner}，却有他的开票数据"),
+            Self::ShareTwice { owner } => format!("保管人 {owner} 开了两次票"),
+            Self::Share { owner, fault } => format!("保管人 {owner} 的开票数据：{}", fault.zh()),
             Self::Quorum(fault) => fault.zh(),
             Self::ResultJson(fault) => format!("结果：{}", fault.zh()),
             Self::Result(fault) => fault.zh(),

@@ -59,7 +59,7 @@ impl Limit {
                 "Whether each credential was in its owner's hands.",
             ),
             Self::DecryptionProof => lang.pick(
-                "受托人与最后投票的人串通时，开出的数字是不是真的。",
+                "保管人与最后投票的人串通时，开出的数字是不是真的。",
                 "Whether the numbers are true if a trustee and the last voter worked together.",
             ),
             Self::LegalOutcome => {

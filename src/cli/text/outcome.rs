@@ -38,7 +38,7 @@ pub(crate) const fn stage(stage: Stage, lang: Language) -> &'static str {
             lang.pick("选票已加在一起，还没有开票", "the ballots are added up, not opened yet")
         }
         Stage::Decrypting => lang.pick(
-            "受托人正在开票，还没有公布结果",
+            "保管人正在开票，还没有公布结果",
             "the trustees are opening, no result is published yet",
         ),
         Stage::Result => lang.pick("结果已公布", "the result is published"),

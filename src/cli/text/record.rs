@@ -15,7 +15,7 @@ pub(crate) const fn record_check(check: RecordCheck, lang: Language) -> &'static
         RecordCheck::Roll => lang.pick("业主名册", "Owners' roll"),
         RecordCheck::Package => lang.pick("公告内容", "Announcement"),
         RecordCheck::Opening => lang.pick("投票前约定", "Opening"),
-        RecordCheck::Threshold => lang.pick("受托人门限", "Threshold"),
+        RecordCheck::Threshold => lang.pick("保管人门限", "Threshold"),
         RecordCheck::Log => lang.pick("公开记录", "Log"),
         RecordCheck::Checkpoint => lang.pick("防改码", "Head of log"),
         RecordCheck::Cast => lang.pick("收到的选票", "Ballots cast"),
@@ -24,7 +24,7 @@ pub(crate) const fn record_check(check: RecordCheck, lang: Language) -> &'static
         RecordCheck::Annex => lang.pick("投票渠道", "Channels"),
         RecordCheck::Paper => lang.pick("纸质选票", "Paper"),
         RecordCheck::Turnout => lang.pick("参加情况", "Turnout"),
-        RecordCheck::Closing => lang.pick("受托人签字", "Signatures"),
+        RecordCheck::Closing => lang.pick("保管人签字", "Signatures"),
         RecordCheck::Strong => lang.pick("解密证明", "Decryption"),
         RecordCheck::Outcome => lang.pick("表决结果", "Outcome"),
         RecordCheck::Certificate => lang.pick("结果证书", "Certificate"),
@@ -55,7 +55,7 @@ pub(crate) const fn record_meaning(check: RecordCheck, lang: Language) -> &'stat
             lang.pick("名单、面积、钥匙都在投票前定死", "lists, areas and keys were fixed before")
         }
         RecordCheck::Threshold => {
-            lang.pick("要过半数的受托人一起才能解密", "it takes more than half to decrypt")
+            lang.pick("要过半数的保管人一起才能解密", "it takes more than half to decrypt")
         }
         RecordCheck::Log => lang
             .pick("每条都合规则，截止后没有再添选票", "keeps the rules; no ballot after the close"),
@@ -79,10 +79,10 @@ pub(crate) const fn record_meaning(check: RecordCheck, lang: Language) -> &'stat
             lang.pick("参加的人数和面积算得对", "people and area that took part")
         }
         RecordCheck::Closing => {
-            lang.pick("受托人签字解密的正是这两个合计", "the trustees signed these very sums")
+            lang.pick("保管人签字解密的正是这两个合计", "the trustees signed these very sums")
         }
         RecordCheck::Strong => {
-            lang.pick("每位受托人都证明没有解密别的", "each proved to have decrypted just that")
+            lang.pick("每位保管人都证明没有解密别的", "each proved to have decrypted just that")
         }
         RecordCheck::Outcome => {
             lang.pick("按法律和规则重新算过", "computed again by law and rules")
@@ -97,16 +97,16 @@ pub(crate) const fn record_meaning(check: RecordCheck, lang: Language) -> &'stat
 pub(crate) const fn record_stage(stage: RecordStage, lang: Language) -> &'static str {
     match stage {
         RecordStage::Closed => lang.pick(
-            "投票已截止，等计票受托人签字",
+            "投票已截止，等钥匙保管人签字",
             "voting has ended; the trustees have not signed yet",
         ),
         RecordStage::Cancelled => {
             lang.pick("已取消，不会有结果", "cancelled: there will be no result")
         }
         RecordStage::Signed => lang
-            .pick("受托人已签字，还没有解密", "the trustees have signed, nothing is decrypted yet"),
+            .pick("保管人已签字，还没有解密", "the trustees have signed, nothing is decrypted yet"),
         RecordStage::Decrypting => lang.pick(
-            "受托人正在解密，还没有结果",
+            "保管人正在解密，还没有结果",
             "the trustees are decrypting, there is no result yet",
         ),
         RecordStage::Counted => lang.pick("已计票，有结果", "counted"),

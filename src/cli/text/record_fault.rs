@@ -39,7 +39,7 @@ impl Chinese for RecordFault {
                 format!("第 {item} 把联合钥匙：人数不对（程序原话：{fault}）")
             }
             Self::RepeatedKey { first, second } => {
-                format!("受托人 {second} 的公钥与受托人 {first} 的相同")
+                format!("保管人 {second} 的公钥与保管人 {first} 的相同")
             }
             Self::Uncountable(total) => {
                 format!("面积合计 {total}（0.01 平方米），超过了能计票的上限")
@@ -78,11 +78,11 @@ impl Chinese for RecordFault {
             Self::Turnout(fault) => fault.zh(),
             Self::TurnoutDiffers => "不是由公开记录和投票渠道算出来的".to_owned(),
             Self::Closing(fault) => fault.zh(),
-            Self::Strong { owner, fault } => format!("第 {owner} 位受托人：{}", fault.zh()),
+            Self::Strong { owner, fault } => format!("第 {owner} 位保管人：{}", fault.zh()),
             Self::OneShare(owner) => {
-                format!("第 {owner} 位受托人：没有在两份档案里都解密，或解密的数据不对")
+                format!("第 {owner} 位保管人：没有在两份档案里都解密，或解密的数据不对")
             }
-            Self::NoShare(owner) => format!("第 {owner} 位受托人：档案里没有他解密的数据"),
+            Self::NoShare(owner) => format!("第 {owner} 位保管人：档案里没有他解密的数据"),
             Self::Certificate(fault) => fault.zh(),
             Self::Read(reason) => format!("读不出来（系统原话：{reason}）"),
         }
@@ -93,7 +93,7 @@ impl Chinese for RecordFault {
 fn part(what: &'static str) -> &'static str {
     match what {
         "election" => "题目",
-        "trustees" => "受托人",
+        "trustees" => "保管人",
         "credentials" => "投票资格码",
         "time" => "时间",
         "stage" => "进度",

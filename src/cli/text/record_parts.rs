@@ -59,7 +59,7 @@ const fn named(named: Named) -> &'static str {
     match named {
         Named::People => "人数名单",
         Named::Area => "面积名单",
-        Named::Trustees => "计票受托人",
+        Named::Trustees => "钥匙保管人",
         Named::Rules => "规则",
         Named::Package => "公告内容",
         Named::MaskedRoll => "公示的名册",

@@ -38,6 +38,6 @@ impl Chinese for NotAPrivateList {
 
 impl Chinese for NotACustody {
     fn zh(&self) -> String {
-        "不是本程序的受托人钥匙文件".to_owned()
+        "不是本程序的保管人钥匙文件".to_owned()
     }
 }

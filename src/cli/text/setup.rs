@@ -28,12 +28,12 @@ impl Chinese for ParametersFault {
 impl Chinese for TrusteesFault {
     fn zh(&self) -> String {
         match self {
-            Self::Json(fault) => format!("受托人名单：{}", fault.zh()),
-            Self::Empty => "一位受托人也没有".to_owned(),
-            Self::Key { owner, fault } => format!("受托人 {owner}：钥匙：{}", fault.zh()),
-            Self::Identity { owner } => format!("受托人 {owner}：钥匙是空的，谁都能用"),
-            Self::Knowledge { owner } => format!("受托人 {owner}：持有钥匙的证明是假的"),
-            Self::StraySignature { owner } => format!("受托人 {owner}：多了一个不该有的签名"),
+            Self::Json(fault) => format!("保管人名单：{}", fault.zh()),
+            Self::Empty => "一位保管人也没有".to_owned(),
+            Self::Key { owner, fault } => format!("保管人 {owner}：钥匙：{}", fault.zh()),
+            Self::Identity { owner } => format!("保管人 {owner}：钥匙是空的，谁都能用"),
+            Self::Knowledge { owner } => format!("保管人 {owner}：持有钥匙的证明是假的"),
+            Self::StraySignature { owner } => format!("保管人 {owner}：多了一个不该有的签名"),
             Self::Shape { item } => format!("第 {item} 把共管钥匙：开票所需人数或名单长度不对"),
             Self::Certificate { item, member } => {
                 format!("第 {item} 把共管钥匙，成员 {member}：证书无效")
@@ -45,10 +45,10 @@ impl Chinese for TrusteesFault {
                 format!("第 {item} 把共管钥匙，成员 {member}：没有为这些证书签名")
             }
             Self::VerificationKey { owner } => {
-                format!("受托人 {owner}：钥匙与造钥匙的数据（多项式）对不上")
+                format!("保管人 {owner}：钥匙与造钥匙的数据（多项式）对不上")
             }
             Self::VerificationKeySignature { owner } => {
-                format!("受托人 {owner}：钥匙没有本人证书的签名")
+                format!("保管人 {owner}：钥匙没有本人证书的签名")
             }
         }
     }

@@ -12,7 +12,7 @@ impl Chinese for ShareFault {
                 format!("第 {} 题第 {} 份数据：{}", nth(*question), nth(*answer), fault.zh())
             }
             Self::Differs { question, answer } => {
-                format!("第 {} 题第 {} 份数据与其他受托人的对不上", nth(*question), nth(*answer))
+                format!("第 {} 题第 {} 份数据与其他保管人的对不上", nth(*question), nth(*answer))
             }
             Self::Proof { question, answer } => {
                 format!(
@@ -28,10 +28,10 @@ impl Chinese for ShareFault {
 impl Chinese for QuorumFault {
     fn zh(&self) -> String {
         match self {
-            Self::Missing(owner) => format!("受托人 {owner} 必须参加开票，没有交出有效的份额"),
+            Self::Missing(owner) => format!("保管人 {owner} 必须参加开票，没有交出有效的份额"),
             Self::BelowThreshold { first, last, present, threshold } => {
                 format!(
-                    "受托人 {first} 至 {last} 中只有 {present} 位交出了有效的份额，至少要 {threshold} 位"
+                    "保管人 {first} 至 {last} 中只有 {present} 位交出了有效的份额，至少要 {threshold} 位"
                 )
             }
         }
@@ -43,7 +43,7 @@ impl Chinese for ResultFault {
         match self {
             Self::Shape => "公布的数字的个数与选项不符".to_owned(),
             Self::Number { question, answer } => {
-                format!("第 {} 题第 {} 个数字，不是受托人开出的数字", nth(*question), nth(*answer))
+                format!("第 {} 题第 {} 个数字，不是保管人开出的数字", nth(*question), nth(*answer))
             }
         }
     }

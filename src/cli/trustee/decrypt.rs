@@ -35,7 +35,7 @@ pub(super) fn command(lang: Language) -> Command {
                 .action(ArgAction::Append)
                 .value_parser(value_parser!(PathBuf))
                 .help(lang.pick(
-                    "受托人的签名；可写多次；档案里有的不用写",
+                    "保管人的签名；可写多次；档案里有的不用写",
                     "a trustee's signature; several times",
                 )),
         )
@@ -105,7 +105,7 @@ fn closing(matches: &ArgMatches, what: &ToDecrypt, lang: Language) -> Result<Clo
             .map_err(|fault| refused(&fault.say(lang)))?;
         if signed.statement != what.statement.to_string() {
             return Err(refused(lang.pick(
-                "签的是另一份声明，不能开票；请马上告诉其他受托人和监督人",
+                "签的是另一份声明，不能开票；请马上告诉其他保管人和监督人",
                 "signs another statement; nothing is decrypted: tell the other trustees at once",
             )));
         }

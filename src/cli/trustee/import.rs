@@ -46,7 +46,7 @@ pub(super) fn command(lang: Language) -> Command {
             place(
                 "trustees",
                 "FILE",
-                lang.pick("受托人名单，共管钥匙在其中", "the list of trustees with the joint key"),
+                lang.pick("保管人名单，共管钥匙在其中", "the list of trustees with the joint key"),
             )
             .requires("member-key"),
         )
@@ -77,7 +77,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let private = shown(private);
     let text = match lang {
         Language::Chinese => format!(
-            "收下了，已读回核对：{private}\n公钥（请与受托人名单核对）：\n  {public}\n\
+            "收下了，已读回核对：{private}\n公钥（请与保管人名单核对）：\n  {public}\n\
              以后只用 {private} 签名、开票。belenios-tool 的那几个文件没有“只签一份”的锁：请删掉，绝不要再用它们解密。\n"
         ),
         Language::English => format!(

@@ -184,7 +184,7 @@ impl Material {
                 }
             }
             return Err(wrong(lang.pick(
-                "档案没有通过核对，不要签名；用 yepiao verify 看详情，并告诉其他受托人",
+                "档案没有通过核对，不要签名；用 yepiao verify 看详情，并告诉其他保管人",
                 "the record is not valid, do not sign; see yepiao verify, and tell the other trustees",
             )));
         };
@@ -234,7 +234,7 @@ impl Material {
             if let Err(why) = checked {
                 complain(&format!("{}: {}", shown(file), printable(&why, 400)));
                 return Err(wrong(lang.pick(
-                    "档案与您保存的防改码不符，不要签名；请告诉其他受托人和监督人",
+                    "档案与您保存的防改码不符，不要签名；请告诉其他保管人和监督人",
                     "the record contradicts a head of the log that you kept, do not sign; tell the other trustees",
                 )));
             }
@@ -305,7 +305,7 @@ impl Material {
         text.push_str(&match lang {
             Language::Chinese => format!(
                 "\n将要签名的声明：\n  {statement}\n它的摘要：\n  {digest}\n\
-                 请与其他受托人通电话，逐位核对这些数字，人人都应相同：\n  {code}\n"
+                 请与其他保管人通电话，逐位核对这些数字，人人都应相同：\n  {code}\n"
             ),
             Language::English => format!(
                 "\nThe statement to be signed:\n  {statement}\nIts digest:\n  {digest}\n\

@@ -27,7 +27,7 @@ pub(super) fn command(lang: Language) -> Command {
         .args(arguments(lang))
         .arg(Arg::new("heard").long("heard").value_name("DIGITS").help(
             lang.pick(
-                "另一位受托人在电话里念的数字",
+                "另一位保管人在电话里念的数字",
                 "digits another trustee read out by telephone",
             ),
         ))
@@ -102,7 +102,7 @@ fn compared(
     }
     if matches.get_flag("not-compared") {
         complain(lang.pick(
-            "警告：没有与其他受托人核对数字。如果有人给您看的是另一份档案，这个签名会帮他拆看选票。",
+            "警告：没有与其他保管人核对数字。如果有人给您看的是另一份档案，这个签名会帮他拆看选票。",
             "warning: the digits were not compared with another trustee. If somebody shows you \
              another record than the others, this signature helps to open single ballots.",
         ));
@@ -117,7 +117,7 @@ fn compared(
             }
             (group, Language::Chinese) => {
                 format!(
-                    "第 {group} 组不同。请对方再念一遍；如果真的不同，你们看到的不是同一份档案：不要签名，马上告诉其他受托人和监督人"
+                    "第 {group} 组不同。请对方再念一遍；如果真的不同，你们看到的不是同一份档案：不要签名，马上告诉其他保管人和监督人"
                 )
             }
             (group, Language::English) => format!(
@@ -128,7 +128,7 @@ fn compared(
         })
     };
     let prompt = lang.pick(
-        "请输入另一位受托人在电话里念的数字: ",
+        "请输入另一位保管人在电话里念的数字: ",
         "The digits that another trustee reads out: ",
     );
     match stated(matches.get_one::<String>("heard").map(String::as_str), prompt, wrong, lang)? {
@@ -136,7 +136,7 @@ fn compared(
         Stated::Wrong => Ok(Some(Exit::Invalid)),
         Stated::Nothing => Err(Unusable(
             lang.pick(
-                "还没有签名：请打电话请另一位受托人念数字，再用 --heard \"数字\" 运行",
+                "还没有签名：请打电话请另一位保管人念数字，再用 --heard \"数字\" 运行",
                 "nothing is signed yet: let another trustee read the digits out on the telephone, \
                  and run this again with --heard \"DIGITS\"",
             )

@@ -193,7 +193,7 @@ impl Page<'_> {
         let mut text = match totals {
             Totals::Published(_) => self.heading("结果", "Result"),
             Totals::Opened(_) => self.heading(
-                "结果（还没有公布，由受托人已开出的数据算得）",
+                "结果（还没有公布，由保管人已开出的数据算得）",
                 "Result (not published yet: opened from the trustees' shares)",
             ),
         };

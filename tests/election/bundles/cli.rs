@@ -127,7 +127,7 @@ fn a_damaged_download_is_called_that_and_nobody_is_blamed() {
     zip[middle] ^= 4;
     let desk = Desk::with(&[("record.zip", &zip)]);
     for (lang, first, then, blamed) in
-        [("zh", "重新下载", "有人改过", "位受托人"), ("en", "load it again", "altered", "trustee")]
+        [("zh", "重新下载", "有人改过", "位保管人"), ("en", "load it again", "altered", "trustee")]
     {
         let (code, said, _) = desk.verify(&["record.zip", "--lang", lang]);
         assert_eq!(code, Some(1));

@@ -499,7 +499,7 @@ fn two_of_three_trustees_open_the_sums_and_whoever_is_wrong_is_named(server: &Se
     let sheet = |name: &str| open.poll.chair.get(&format!("{}/{name}", open.poll.path));
     let minutes = sheet("sheets/minutes").text;
     let text = "第一条　爱护&lt;公物&gt;。";
-    assert!(minutes.contains("计票受托人") && minutes.contains("没有发出纸质选票"), "{minutes}");
+    assert!(minutes.contains("钥匙保管人") && minutes.contains("没有发出纸质选票"), "{minutes}");
     assert!(minutes.contains("按规则应有的名册公示期：2026年"), "{minutes}");
     assert!(
         !minutes.contains(" 0 户") && !minutes.contains("印制") && !minutes.contains(" 0 人、0.00"),

@@ -253,7 +253,7 @@ impl CourseRefusal {
             Self::TooEarly => plain("时间还没有到。", "It is not time yet."),
             Self::TooLate => plain("时间已经过了。", "It is too late."),
             Self::NoOpening => plain(
-                "还没有“全部锁定”；请在“受托人与开票准备”里做完剩下的步骤。",
+                "还没有“全部锁定”；请在“投票准备”里做完剩下的步骤。",
                 "The preparations are not locked yet; finish the remaining steps under “Trustees and slips”.",
             ),
             Self::OpeningDiffers(_) => plain(

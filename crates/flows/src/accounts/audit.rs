@@ -403,11 +403,11 @@ actions! {
         /// A poll moved to another state, forward or back.
         PollMoved => ("poll.moved", ["表决进入下一步或退回", "Vote moved to another step"]),
         /// The trustees of a poll were appointed, and each got a link.
-        TrusteesNamed => ("trustees.named", ["指定开票受托人", "Trustees named"]),
+        TrusteesNamed => ("trustees.named", ["指定钥匙保管人", "Trustees named"]),
         /// A trustee got a new link.
-        TrusteeLinked => ("trustees.linked", ["给受托人换新链接", "New link for a trustee"]),
+        TrusteeLinked => ("trustees.linked", ["给保管人换新链接", "New link for a trustee"]),
         /// A trustee's program submitted a message.
-        TrusteeMessage => ("trustees.message", ["受托人完成一步", "Step of a trustee received"]),
+        TrusteeMessage => ("trustees.message", ["保管人完成一步", "Step of a trustee received"]),
         /// The trustees finished generating a poll's key.
         TrusteesComplete => (
             "trustees.complete",
@@ -490,10 +490,10 @@ actions! {
         /// A trustee signed the closing statement.
         ClosingSigned => (
             "count.signed",
-            ["受托人签字确认截止", "Trustee signed the closing statement"]
+            ["保管人签字确认截止", "Trustee signed the closing statement"]
         ),
         /// A trustee submitted decryption shares for the sums by people and by area.
-        ShareGiven => ("count.shared", ["受托人参加开票", "Trustee took part in the decryption"]),
+        ShareGiven => ("count.shared", ["保管人参加开票", "Trustee took part in the decryption"]),
         /// The sums by people and by area were decrypted, and the certificate was signed.
         Counted => ("count.counted", ["开票完成", "Result decrypted and signed"]),
         /// Paper ballots were printed.

@@ -2193,7 +2193,7 @@ refusals! {
             409,
             "trustees_began",
             [
-                "已经有受托人交了材料；要重新开始请写明",
+                "已经有保管人交了材料；要重新开始请写明",
                 "Trustees have begun; say so if they shall begin anew"
             ]
         ),
@@ -2202,7 +2202,7 @@ refusals! {
             409,
             "trustees_missing",
             [
-                "还没有指定计票受托人；请负责人先指定",
+                "还没有指定钥匙保管人；请负责人先指定",
                 "No trustees are named yet; the chair names them first"
             ]
         ),
@@ -2210,7 +2210,7 @@ refusals! {
             409,
             "trustees_missing",
             [
-                "计票受托人的钥匙还没有做齐；请提醒还没有交材料的受托人",
+                "钥匙保管人的钥匙还没有做齐；请提醒还没有交材料的保管人",
                 "The trustees have not made the key yet; remind those who have not handed in their part"
             ]
         ),
@@ -2219,7 +2219,7 @@ refusals! {
             410,
             "trustee_link_worthless",
             [
-                "这个受托人链接已经失效；请负责人重新发一个",
+                "这个保管人链接已经失效；请负责人重新发一个",
                 "This trustee's link is not good; ask the chair for another"
             ]
         ),
@@ -2246,7 +2246,7 @@ refusals! {
             409,
             "step_too_early",
             [
-                "还没有到这一轮，先等其他受托人",
+                "还没有到这一轮，先等其他保管人",
                 "This round has not come; others have to hand in first"
             ]
         ),
@@ -2264,7 +2264,7 @@ refusals! {
             409,
             "too_few_signed",
             [
-                "签名的受托人还不够，现在不能开票；请等其他受托人签名",
+                "签名的保管人还不够，现在不能开票；请等其他保管人签名",
                 "Too few trustees have signed; nothing is decrypted until others have"
             ]
         ),
@@ -2291,7 +2291,7 @@ refusals! {
             409,
             "message_given",
             [
-                "这一轮已经交过另一份材料，不能再换；交错了，请负责人重新指定受托人",
+                "这一轮已经交过另一份材料，不能再换；交错了，请负责人重新指定保管人",
                 "Another message of this round was handed in and stands; if it was wrong, ask the chair to name the trustees anew"
             ]
         ),

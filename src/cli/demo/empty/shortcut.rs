@@ -288,12 +288,12 @@ impl Skip<'_> {
         if !self.has("opening")? {
             *self.trustees = trustees::make_key(stage, &mut random(stage.lang)?)?;
             self.report([
-                "三位计票受托人共同做好了钥匙。",
+                "三位钥匙保管人共同做好了钥匙。",
                 "Three trustees generated the election key.",
             ]);
 
             chair.post(&stage.path("opening"), &json!({}))?;
-            self.report(["锁定了受托人、名册和规则。", "Locked the trustees, roll and rules."]);
+            self.report(["锁定了保管人、名册和规则。", "Locked the trustees, roll and rules."]);
         }
 
         let opens = poll.pointer("/meeting/opens").and_then(Value::as_str).and_then(parse_rfc3339);
@@ -318,14 +318,14 @@ impl Skip<'_> {
     fn decrypt(&mut self) -> Result<(), Unusable> {
         if self.trustees.is_empty() {
             return Err(self.fail([
-                "受托人是您自己指定的，请用 yepiao trustee 解密",
+                "保管人是您自己指定的，请用 yepiao trustee 解密",
                 "You appointed the trustees yourself, so decrypt with yepiao trustee",
             ]));
         }
 
         count::decrypt(self.stage, self.trustees, &mut random(self.stage.lang)?)?;
         self.report([
-            "两位受托人核对了档案，解密了总数。",
+            "两位保管人核对了档案，解密了总数。",
             "Two trustees checked the record and decrypted the totals.",
         ]);
         self.stage.comes_to(Phase::Counted)

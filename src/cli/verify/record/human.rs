@@ -533,13 +533,13 @@ fn compared(against: RecordComparison, lang: Language) -> String {
         }
         (RecordComparison::Withdrawn, _) => lang
             .pick(
-                "旧文件里受托人交来的内容或结果，新文件里没有了",
+                "旧文件里保管人交来的内容或结果，新文件里没有了",
                 "what trustees gave, or the result, is missing since",
             )
             .to_owned(),
         (RecordComparison::OtherStatement, _) => lang
             .pick(
-                "受托人在旧文件里签的是另一个合计：有人签了两次",
+                "保管人在旧文件里签的是另一个合计：有人签了两次",
                 "the trustees signed another statement in it: somebody signed twice",
             )
             .to_owned(),

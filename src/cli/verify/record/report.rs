@@ -162,7 +162,7 @@ fn list_groups(report: &RecordReport, lang: Language) -> Vec<Finding> {
             RecordCheck::Rules..=RecordCheck::Threshold,
             lang.pick("约定", "Opening"),
             lang.pick(
-                "名册、事项、规则和计票受托人，都在投票前锁定。",
+                "名册、事项、规则和钥匙保管人，都在投票前锁定。",
                 "Roll, items, rules and trustees were fixed before the voting.",
             ),
         ),

@@ -38,10 +38,10 @@ export const ARCHIVE_CHECKS: Readonly<Record<ArchiveCheck, Words>> = {
     ['选举设定', 'Election'],
     ['题目、选项和加密的钥匙都合规定', 'questions, answers and key are in order'],
   ),
-  trustees: words(['计票受托人', 'Trustees'], ['每位受托人都证明了自己持有钥匙', 'each has proved to hold a key']),
+  trustees: words(['钥匙保管人', 'Trustees'], ['每位保管人都证明了自己持有钥匙', 'each has proved to hold a key']),
   election_key: words(
     ['选举的钥匙', 'Election key'],
-    ['只由受托人的钥匙合成，别人打不开选票', "made of the trustees' keys and no other"],
+    ['只由保管人的钥匙合成，别人打不开选票', "made of the trustees' keys and no other"],
   ),
   credentials: words(
     ['投票资格码', 'Credentials'],
@@ -65,11 +65,11 @@ export const ARCHIVE_CHECKS: Readonly<Record<ArchiveCheck, Words>> = {
     ['参加的人数', 'Turnout'],
     ['写明的人数和票数，与计入的选票相符', 'as many voters and as much weight as stated'],
   ),
-  shares: words(['受托人开票', 'Opening'], ['开票的受托人用的都是自己的钥匙', 'every trustee used the right key']),
-  quorum: words(['开票人数', 'Enough trustees'], ['开票的受托人够数', 'as many trustees as needed took part']),
+  shares: words(['保管人开票', 'Opening'], ['开票的保管人用的都是自己的钥匙', 'every trustee used the right key']),
+  quorum: words(['开票人数', 'Enough trustees'], ['开票的保管人够数', 'as many trustees as needed took part']),
   result: words(
     ['公布的结果', 'Result'],
-    ['重新核过，正是受托人开出的数字', 'what the trustees opened, checked again'],
+    ['重新核过，正是保管人开出的数字', 'what the trustees opened, checked again'],
   ),
 };
 
@@ -95,7 +95,7 @@ export const RECORD_CHECKS: Readonly<Record<RecordCheck, Words>> = {
     ['名单、面积、钥匙都在投票前定死', 'lists, areas and keys were fixed before'],
   ),
   // Else two sums could be decrypted without anybody who signs twice; and a copied key could sign in its owner's name.
-  threshold: words(['受托人门限', 'Threshold'], ['要过半数的受托人一起才能解密', 'it takes more than half to decrypt']),
+  threshold: words(['保管人门限', 'Threshold'], ['要过半数的保管人一起才能解密', 'it takes more than half to decrypt']),
   log: words(['公开记录', 'Log'], ['每条都合规则，截止后没有再添选票', 'keeps the rules; no ballot after the close']),
   checkpoint: words(['防改码', 'Head of log'], ['公布的防改码就是这份记录的', 'the signed head is that of this log']),
   // Of a ballot that does not count, digest and credential are compared with the log; nothing follows from its proofs.
@@ -109,13 +109,13 @@ export const RECORD_CHECKS: Readonly<Record<RecordCheck, Words>> = {
   paper: words(['纸质选票', 'Paper'], ['票数平衡，没有人投了两次', 'the papers balance; nobody counts twice']),
   turnout: words(['参加情况', 'Turnout'], ['参加的人数和面积算得对', 'people and area that took part']),
   closing: words(
-    ['受托人签字', 'Signatures'],
-    ['受托人签字解密的正是这两个合计', 'the trustees signed these very sums'],
+    ['保管人签字', 'Signatures'],
+    ['保管人签字解密的正是这两个合计', 'the trustees signed these very sums'],
   ),
   // The proofs of the archives alone do not bind what was decrypted.
   strong: words(
     ['解密证明', 'Decryption'],
-    ['每位受托人都证明没有解密别的', 'each proved to have decrypted just that'],
+    ['每位保管人都证明没有解密别的', 'each proved to have decrypted just that'],
   ),
   outcome: words(['表决结果', 'Outcome'], ['按法律和规则重新算过', 'computed again by law and rules']),
   certificate: words(

@@ -47,7 +47,7 @@ export const ARCHIVE_LIMITS: readonly Limit[] = [
   limit(
     'decryption_proof',
     [
-      '受托人与最后投票的人串通时，开出的数字是不是真的。',
+      '保管人与最后投票的人串通时，开出的数字是不是真的。',
       'Whether the numbers are true if a trustee and the last voter worked together.',
     ],
     [

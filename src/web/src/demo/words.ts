@@ -33,7 +33,7 @@ export const T = {
   preparing: said('演示正在准备，请稍等……', 'Setting up the demo. This can take a minute…'),
   closing: said('正在跳到投票截止的那一天……', 'Skipping ahead to the close of voting…'),
   counting: said(
-    '计票人清点纸质选票，受托人用钥匙开票，组长答复剩下的异议并公布结果，请稍等……',
+    '计票人清点纸质选票，保管人用钥匙开票，组长答复剩下的异议并公布结果，请稍等……',
     'The tellers are counting the paper ballots and the trustees are decrypting the totals. Then the chair answers the remaining objections and publishes the result. This can take a minute…',
   ),
   restarting: said('正在重新准备小区和表决，请稍等……', 'Resetting the demo…'),

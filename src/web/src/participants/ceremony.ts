@@ -53,7 +53,7 @@ const FAULTS = {
     '是为别的位置做的，或者里面的公钥、签名不对',
     'the certificate is for another place, or its keys or signature are false',
   ),
-  twice: said('用了另一位受托人的公钥', 'it has a key of another trustee'),
+  twice: said('用了另一位保管人的公钥', 'it has a key of another trustee'),
   polynomial: said('公开的系数或者它们的签名不对', 'the public coefficients or their signature are false'),
   others: said('他看到的第 1 轮材料和您的不一样', 'it answers other messages of round 1 than you have'),
   sealed: said('密封的部分不全，或者打不开', 'a sealed part is missing or does not open'),

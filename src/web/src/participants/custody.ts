@@ -110,7 +110,7 @@ export function readCustody(bytes: Uint8Array): Custody {
   if (!value)
     throw new Trouble(
       said(
-        '口令是对的，但这不是受托人的钥匙文件。请换一个文件。',
+        '口令是对的，但这不是保管人的钥匙文件。请换一个文件。',
         'The passphrase is right, but this is no key file of a trustee. Choose another file.',
       ),
     );
@@ -184,7 +184,7 @@ export function lockTo(statement: string, ...earlier: readonly (Lock | undefined
   throw new Trouble(
     other.phi === lock.phi
       ? said(
-          '这把钥匙已经为这次表决的另一份档案签过名，不会再签第二份：开两次票，就可能看出某一户选了什么。请马上告诉其他受托人和监督人。',
+          '这把钥匙已经为这次表决的另一份档案签过名，不会再签第二份：开两次票，就可能看出某一户选了什么。请马上告诉其他保管人和监督人。',
           'This key has signed another record of this vote and never signs a second: two openings could reveal how a household voted. Tell the other trustees and the supervisor at once.',
         )
       : said(

@@ -66,7 +66,7 @@ export function addSignature(what: ToDecrypt, sender: string, text: string): ToD
   if (signed && signed.statement !== what.statement) {
     throw new Trouble(
       said(
-        `${sender}：签的是另一份档案，不能开票。请马上告诉其他受托人和监督人。`,
+        `${sender}：签的是另一份档案，不能开票。请马上告诉其他保管人和监督人。`,
         `${sender}: signs another record, so nothing is opened. Tell the other trustees and the supervisor at once.`,
       ),
     );

@@ -16,7 +16,7 @@ export type Table = (round: number, member: number) => string | undefined;
 export const exchangedMessages = (round: number): Trouble =>
   new Trouble(
     said(
-      `第 ${round} 轮的材料和您上次看到的不一样，有人换过。不要再做下去，请马上告诉其他受托人和监督人。`,
+      `第 ${round} 轮的材料和您上次看到的不一样，有人换过。不要再做下去，请马上告诉其他保管人和监督人。`,
       `The messages of round ${round} are not those that you answered: somebody exchanged one. Do not go on; tell the other trustees and the supervisor.`,
     ),
   );

@@ -15,12 +15,12 @@ export const STEPS = {
   promise: [0, said('请您保管一把电子票箱的钥匙', 'You are asked to keep a key to the ballot box')],
   keep: [0, said('把钥匙存好', 'Keep your key safe')],
   open: [1, said('请打开您的钥匙', 'Open your key')],
-  rounds: [1, said('和其他受托人合钥匙', 'Join your key with the others')],
+  rounds: [1, said('和其他保管人合钥匙', 'Join your key with the others')],
   compare: [1, said('打电话，核对数字', 'Compare digits by telephone')],
   ready: [2, said('钥匙做好了', 'The key is made')],
   check: [3, said('核对选举档案', 'Check the record')],
   sign: [3, said('核对无误，请签名', 'The record is right; please sign')],
-  signed: [3, said('您签好了，等其他受托人', 'You have signed; waiting for the others')],
+  signed: [3, said('您签好了，等其他保管人', 'You have signed; waiting for the others')],
   decrypt: [4, said('签名够了，请开票', 'Enough have signed; please open the sums')],
   done: [5, said('谢谢您，钥匙用完了', 'Thank you; your key is needed no more')],
   cancelled: [-1, said('这次表决已经取消，不用开票', 'The vote was cancelled; nothing is opened')],
@@ -49,7 +49,7 @@ export const PROMISES = [
 
 export const TROUBLES = {
   otherPlace: said(
-    '这个钥匙文件是别的受托人的，或者是别的表决的。请换一个文件。',
+    '这个钥匙文件是别的保管人的，或者是别的表决的。请换一个文件。',
     'This key file is of another trustee or another vote. Choose another file.',
   ),
   used: said(
@@ -83,7 +83,7 @@ export const falseMessage = (name: string, { zh, en }: Said): Said =>
   );
 
 export const T = {
-  title: said('计票受托人', 'Trustee'),
+  title: said('钥匙保管人', 'Trustee'),
   noLink: said(
     '请打开负责人发给您的专用链接。找不到了，请负责人再发一个；您的钥匙不受影响。',
     'Open the link that the chair sent you. If it is lost, ask for a new one; your key stays good.',
@@ -101,11 +101,11 @@ export const T = {
   back: said('返回', 'Back'),
 
   why: said(
-    '业主用手机投的票，都锁在电子票箱里。投票结束后，受托人用钥匙算出各项得了多少票，这叫“开票”。开出来的只有总数，不单独打开选票。',
+    '业主用手机投的票，都锁在电子票箱里。投票结束后，保管人用钥匙算出各项得了多少票，这叫“开票”。开出来的只有总数，不单独打开选票。',
     'The ballots from the owners’ phones are locked in an electronic box. After the voting the trustees use their keys to learn how many votes each choice got: they “open the sums”. Only totals come out; ballots are not opened one by one.',
   ),
   what: said(
-    '钥匙是一个小文件，就在您这台电脑上做。请准备好纸和笔。请留出半小时；要和别的受托人打电话核对的，页面会告诉您。投票结束后再来一次。',
+    '钥匙是一个小文件，就在您这台电脑上做。请准备好纸和笔。请留出半小时；要和别的保管人打电话核对的，页面会告诉您。投票结束后再来一次。',
     'A key is a small file, made here on your computer. Have pen and paper at hand. Allow half an hour; the page says if you have to ring other trustees. One more visit follows after the voting.',
   ),
   weChat: said(
@@ -183,7 +183,7 @@ export const T = {
   speaker: said('现在和谁核对？（先后随意）', 'With whom are you comparing now? (in any order)'),
   same: said('对上了', 'has digits that fit'),
   compareRecord: said(
-    '请给另一位受托人打电话。对方念的数字能对上，就说明看到的是同一份档案。',
+    '请给另一位保管人打电话。对方念的数字能对上，就说明看到的是同一份档案。',
     'Ring another trustee. If their digits fit, you see the same record.',
   ),
   heard: said('请对方念，您输入听到的数字', 'Let them read, and type the digits that you hear'),
@@ -192,7 +192,7 @@ export const T = {
     'These are your own digits. Each trustee has others: type those that are read to you.',
   ),
   mine: said('轮到我念：显示我的数字', 'My turn to read: show my digits'),
-  asked: said('别的受托人来电话，就念这些数字', 'If another trustee rings, read out these digits'),
+  asked: said('别的保管人来电话，就念这些数字', 'If another trustee rings, read out these digits'),
   largeOnly: said(
     '只念大字，一组一组慢慢念。每人的数字不同，电脑会核对。这些数字不是口令，可以放心念。',
     'Read the large digits only, slowly, group by group. Each trustee has others; the computer compares them. They are no secret.',
@@ -231,7 +231,7 @@ export const T = {
     'Add the record, the file record.zip, which the chair sends you.',
   ),
   doNotSign: said(
-    '不要签名。请告诉其他受托人和街道、社区。',
+    '不要签名。请告诉其他保管人和街道、社区。',
     'Do not sign. Tell the other trustees and the subdistrict office.',
   ),
   kept: said('投票期间存过防改码？', 'Did you save checkpoints during the voting?'),

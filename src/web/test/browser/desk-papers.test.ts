@@ -113,12 +113,12 @@ const exportsVoters = (desk: Page): Promise<string> =>
   download(desk.getByRole('button', { name: '导出 voters.json' }), folder);
 
 it('the chair names three trustees, sees who is missing, and then names one alone instead', async () => {
-  const page = await goesTo(stage.chair, '受托人与开票准备');
-  await page.getByRole('heading', { name: '指定计票受托人' }).waitFor();
+  const page = await goesTo(stage.chair, '投票准备');
+  await page.getByRole('heading', { name: '指定钥匙保管人' }).waitFor();
   expect(await axeViolations(page)).toEqual([]);
-  await presses(page, '指定受托人');
+  await presses(page, '指定保管人');
   for (const [index, name] of ['街道办', '居委会', '业主代表'].entries())
-    await page.getByLabel(`受托人 ${index + 1}`, { exact: true }).fill(name);
+    await page.getByLabel(`保管人 ${index + 1}`, { exact: true }).fill(name);
   expect(await axeViolations(page)).toEqual([]);
   await presses(page, '指定这些人');
   await page.getByText('把链接发给：街道办、居委会、业主代表').waitFor();
@@ -127,9 +127,9 @@ it('the chair names three trustees, sees who is missing, and then names one alon
   expect(await axeViolations(page)).toEqual([]);
 
   await page.getByRole('button', { name: '重新指定' }).click();
-  expect(await page.getByLabel('受托人 3', { exact: true }).inputValue()).toBe('业主代表');
+  expect(await page.getByLabel('保管人 3', { exact: true }).inputValue()).toBe('业主代表');
   for (const [index, name] of ['赵书记', '', ''].entries())
-    await page.getByLabel(`受托人 ${index + 1}`, { exact: true }).fill(name);
+    await page.getByLabel(`保管人 ${index + 1}`, { exact: true }).fill(name);
   await presses(page, '指定这些人');
   await page.getByText('把链接发给：赵书记').waitFor();
   // The link outlives a reload. Another tab does not know it, and offers a new one.
@@ -148,7 +148,7 @@ it('the chair names three trustees, sees who is missing, and then names one alon
 });
 
 it('a registrar without a network makes the credentials, and the chair fixes the opening', async () => {
-  const page = await goesTo(stage.chair, '受托人与开票准备');
+  const page = await goesTo(stage.chair, '投票准备');
   await presses(page, '锁定名册');
   await page.getByLabel(/^独立的制作方/).check();
   await presses(page, '锁定名册');
@@ -209,7 +209,7 @@ it('the registrar prints four slips on a sheet, and a lost one again with its ne
   await registrar.press('返回');
   await stage.chair.ok('POST', `${stage.path}/voters/1/slip`, { body: { because: 'lost' } });
   await registrar.unfold('补印一张');
-  await registrar.pick('放进新的', await exportsVoters(await goesTo(stage.chair, '受托人与开票准备')));
+  await registrar.pick('放进新的', await exportsVoters(await goesTo(stage.chair, '投票准备')));
   await registrar.sees('有 1 张换了编号');
   await registrar.inspect('credentials-print');
   await presses(registrar.page, '打印 3栋2单元101');

@@ -288,7 +288,7 @@ async function openVoting({ story, stage, chair }: Election): Promise<Voting> {
   onTestFinished(() => voting.close());
   await voting.makeKey();
   await story.watch.at('开票准备 opening', async () => {
-    await openTab(chair, '受托人与开票准备');
+    await openTab(chair, '投票准备');
     await presses(chair, '锁定名册');
     await chair.getByLabel(/^本系统/).check();
     await chair.getByLabel(/^小区没有/).check();
@@ -299,7 +299,7 @@ async function openVoting({ story, stage, chair }: Election): Promise<Voting> {
     await tick.or(dialog.locator('[type=submit]:enabled')).first().waitFor();
     // The desk proposes three trustees, and may warn of this one.
     expect(
-      (await dialog.locator('.checks .found b').allInnerTexts()).filter((text) => !text.includes('受托人')),
+      (await dialog.locator('.checks .found b').allInnerTexts()).filter((text) => !text.includes('保管人')),
     ).toEqual([]);
     if ((await tick.count()) > 0) await tick.check();
     await dialog.getByRole('button', { name: '全部锁定' }).click();

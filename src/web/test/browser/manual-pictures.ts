@@ -157,7 +157,7 @@ it('takes pictures of the desk during the voting', async () => {
   await keepScreen(chair, `p/${poll}`, 'steps', '全部日程');
   await keepScreen(chair, 'people', 'people', '邀请人员');
   await keepScreen(chair, `p/${poll}/notices`, 'notices', '全部公告，按先后次序');
-  await keepScreen(chair, `p/${poll}/opening`, 'opening', '受托人做钥匙');
+  await keepScreen(chair, `p/${poll}/opening`, 'opening', '保管人做钥匙');
   await keepScreen(chair, `p/${poll}/turnout`, 'turnout', '每天累计多少人');
   await keepScreen(await signIn('laptop', /^计票人/), `p/${poll}/envelopes`, 'envelopes', '下一个信封');
 });

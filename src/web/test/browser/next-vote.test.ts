@@ -178,10 +178,10 @@ it('from a filed election to the published next vote in at most 25 clicks, witho
 
   await page.goto(`${program.url}/desk#/c/${renewal.community}/p/${renewal.poll}/opening`);
   await button(page, /^指定/).click();
-  await page.getByText('下面是上一次的受托人').waitFor();
+  await page.getByText('下面是上一次的保管人').waitFor();
   await button(page, '取消').click();
   await button(page, /^指定/).click();
-  await page.getByText('下面是上一次的受托人').waitFor();
+  await page.getByText('下面是上一次的保管人').waitFor();
   expect(await page.getByRole('dialog').getByRole('textbox').inputValue()).toBe('街道赵书记');
   expect(complaints).toEqual([]);
   await close();

@@ -183,7 +183,7 @@ it('each compares the digits with every other before dealing', async () => {
   await wang.sees('打电话，核对数字');
   await wang.openTab();
   await wang.openKey(at('3.key'));
-  await wang.sees('别的受托人的');
+  await wang.sees('别的保管人的');
   await wang.press('返回');
   await wang.openKey();
   await fetchMessages();

@@ -1,4 +1,4 @@
-//! Trustees (计票受托人): their appointment, and the public state of the key ceremony.
+//! Trustees (钥匙保管人): their appointment, and the public state of the key ceremony.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

@@ -79,7 +79,7 @@ const GROUPS: [(&str, &[Tag]); 11] = [
         (
             "trustees",
             "Trustees",
-            "Appoint the trustees 计票受托人, who generate the poll's key together."
+            "Appoint the trustees 钥匙保管人, who generate the poll's key together."
         ),
         (
             "opening",

@@ -247,7 +247,7 @@ pub const DATA_KINDS: &[DataKind] = &[
     },
     DataKind {
         description: [
-            "结果和结果证书，候选人、受托人、计票人的姓名，异议的答复，公开记录的摘要",
+            "结果和结果证书，候选人、保管人、计票人的姓名，异议的答复，公开记录的摘要",
             "result and certificate; names of candidates, trustees and tellers; answers to objections; the log's hashes",
         ],
         purpose: ["证明业主大会的决定", "proves what the owners decided"],

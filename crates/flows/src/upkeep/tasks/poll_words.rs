@@ -198,7 +198,7 @@ pub(super) const NAME_TRUSTEES: Template = Template {
     roles: CHAIR,
     stakes: Stakes::Vote,
     wording: Wording {
-        title: ["指定计票受托人", "Name the trustees"],
+        title: ["指定钥匙保管人", "Name the trustees"],
         hint: [
             "他们分开保管手机票的钥匙，不是点纸票的计票人；不指定，投票就开始不了",
             "They share the key to the phones' ballots, and are not the tellers. Without them the voting cannot begin",
@@ -227,7 +227,7 @@ pub(super) const MAKE_KEYS: Template = Template {
     roles: CHAIR,
     stakes: Stakes::Vote,
     wording: Wording {
-        title: ["请计票受托人制作钥匙", "Have the trustees make their keys"],
+        title: ["请钥匙保管人制作钥匙", "Have the trustees make their keys"],
         hint: [
             "每人在自己的电脑上打开链接来做；都做完了，才能开始投票",
             "Each opens a link on their own computer. Until all have finished, the voting cannot begin",
@@ -256,7 +256,7 @@ pub(super) const LOCK_OPENING: Template = Template {
     roles: CHAIR,
     stakes: Stakes::Vote,
     wording: Wording {
-        title: ["把受托人、名册和规则全部锁定", "Lock trustees, voters and rules"],
+        title: ["把保管人、名册和规则全部锁定", "Lock trustees, voters and rules"],
         hint: [
             "锁定以后谁也改不了；锁定了，才能开始投票",
             "After that nobody can change them. Without it the voting cannot begin",
@@ -330,7 +330,7 @@ pub(super) const NAME_TELLERS: Template = Template {
     wording: Wording {
         title: ["为这次表决选两位计票人", "Choose two tellers for this vote"],
         hint: [
-            "他们清点纸质选票，和保管钥匙的受托人不是一回事",
+            "他们清点纸质选票，和钥匙保管人不是一回事",
             "They count the paper ballots; the key is with the trustees",
         ],
         button: ["去选计票人", "Choose the tellers"],
@@ -451,9 +451,9 @@ pub(super) const CALL_TRUSTEES: Template = Template {
     roles: CHAIR,
     stakes: Stakes::Vote,
     wording: Wording {
-        title: ["请计票受托人签名、开票", "Have the trustees sign and decrypt the totals"],
+        title: ["请钥匙保管人签名、开票", "Have the trustees sign and decrypt the totals"],
         hint: [
-            "受托人在各自的电脑上做，做完就有结果",
+            "保管人在各自的电脑上做，做完就有结果",
             "Each does it on their own computer; then the result is there",
         ],
         button: ["看还在等谁", "See who is still to act"],

@@ -138,7 +138,7 @@ impl Submission {
         let place = self.trustee.place;
         let name = &self.trustee.name;
         let messages = [
-            format!("第 {place} 位受托人{name}交来的材料不对：{chinese}"),
+            format!("第 {place} 位保管人{name}交来的材料不对：{chinese}"),
             format!("what trustee {place}, {name}, handed in is not right: {english}"),
         ];
         Error::field(pointer, code, messages)
@@ -172,7 +172,7 @@ pub fn submit_signature(
     };
     if signed.statement != submission.input.statement.to_string() {
         let messages = [
-            "签的是另一份声明；请马上告诉其他受托人和监督人",
+            "签的是另一份声明；请马上告诉其他保管人和监督人",
             "it signs another statement: tell the other trustees and the supervisor at once",
         ];
         return Err(submission.submission_error(FIELD, "other_statement", messages));
@@ -181,7 +181,7 @@ pub fn submit_signature(
         return Err(submission.submission_error(
             FIELD,
             "other_trustee",
-            ["是另一位受托人签的", "another trustee signed it"],
+            ["是另一位保管人签的", "another trustee signed it"],
         ));
     }
     if submission.input.statement.verify(&submission.input.trustees, &signed.signature).is_err() {
@@ -230,7 +230,7 @@ pub fn submit_shares(ctx: &mut Context<'_>, secret: &str, text: &str) -> Result<
             return Err(submission.submission_error(
                 FIELD,
                 "other_trustee",
-                ["是另一位受托人做的", "another trustee made it"],
+                ["是另一位保管人做的", "another trustee made it"],
             ));
         }
         Err(fault) => {

@@ -1,4 +1,4 @@
-//! Trustees (计票受托人): who holds the key, and the messages that their programs exchange to
+//! Trustees (钥匙保管人): who holds the key, and the messages that their programs exchange to
 //! generate it.
 //!
 //! The messages are the exact output of `yepiao trustee` and contain no secrets. Each is checked
@@ -360,7 +360,7 @@ fn check_individual_key(state: &CeremonyState, seat: &TrusteeRow, message: &str)
         matches!(other, Ok(Item::Single(other)) if other.public_key == key.public_key)
     };
     if state.messages.iter().any(has_same_key) {
-        return refuse("key_twice", ["这把公钥是另一位受托人的", "this is another trustee's key"]);
+        return refuse("key_twice", ["这把公钥是另一位保管人的", "this is another trustee's key"]);
     }
     Ok(())
 }
@@ -416,7 +416,7 @@ fn message_error(seat: &TrusteeRow, fault: CeremonyFault) -> Error {
     let place = seat.place;
     let name = &seat.name;
     let messages = [
-        format!("第 {place} 位受托人{name}的材料不对：{chinese}"),
+        format!("第 {place} 位保管人{name}的材料不对：{chinese}"),
         format!("the message of trustee {place}, {name}, is not right: {english}"),
     ];
     Error::field("/message", code, messages)

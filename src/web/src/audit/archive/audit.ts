@@ -333,7 +333,7 @@ class Audit {
       if (!known.election.point.equals(trustees.jointKey)) {
         this.fail(
           'election_key',
-          said('选举的钥匙不是由受托人的钥匙合成的', "election: public_key: not the sum of the trustees' keys"),
+          said('选举的钥匙不是由保管人的钥匙合成的', "election: public_key: not the sum of the trustees' keys"),
         );
       }
     }
@@ -441,17 +441,17 @@ class Audit {
     const tally = this.published;
     if (!bytes || owner === undefined || !known || !trustees || !tally) return;
     const { value: share, fault } = attempt(() => readShare(bytes));
-    if (fault) return this.fail('shares', at('受托人开票的数据', 'partial decryption', fault));
+    if (fault) return this.fail('shares', at('保管人开票的数据', 'partial decryption', fault));
     const trustee = trustees.owner(owner);
     if (!trustee) {
       return this.fail(
         'shares',
-        said(`没有受托人 ${owner}，却有他的开票数据`, `partial decryption: there is no trustee ${owner}`),
+        said(`没有保管人 ${owner}，却有他的开票数据`, `partial decryption: there is no trustee ${owner}`),
       );
     }
     // A second one is refused before its proofs cost anything.
     if (this.sharers.has(owner)) {
-      return this.fail('shares', said(`受托人 ${owner} 开了两次票`, `partial decryption: a second one of trustee ${owner}`));
+      return this.fail('shares', said(`保管人 ${owner} 开了两次票`, `partial decryption: a second one of trustee ${owner}`));
     }
     this.sharers.add(owner);
     // Where the key is not a point, the trustees' check says so.
@@ -463,7 +463,7 @@ class Audit {
   }
 
   private failShare(owner: number, what: Said): void {
-    this.fail('shares', at(`受托人 ${owner} 的开票数据`, `partial decryption of trustee ${owner}`, what));
+    this.fail('shares', at(`保管人 ${owner} 的开票数据`, `partial decryption of trustee ${owner}`, what));
   }
 
   private takeResult(bytes: Uint8Array | undefined): void {

@@ -15,7 +15,7 @@ export const KIND_NAMES: Readonly<Record<EventKind, string>> = {
   Ballot: '投票',
   EndBallots: '截止',
   EncryptedTally: '相加',
-  PartialDecryption: '受托人开票',
+  PartialDecryption: '保管人开票',
   Result: '结果',
 };
 
@@ -177,14 +177,14 @@ export class Chain {
 /** What a data member is to the event behind it. */
 export const ROLE_NAMES = {
   election: '选举设定',
-  trustees: '受托人名单',
+  trustees: '保管人名单',
   credentials: '投票资格码名单',
   setup_data: '设定数据',
   ballot: '选票',
   encrypted_tally: '加密的总数',
   sized_encrypted_tally: '加密总数的说明',
-  partial_decryption: '受托人开票的数据',
-  owned: '受托人开票的说明',
+  partial_decryption: '保管人开票的数据',
+  owned: '保管人开票的说明',
   result: '结果',
 } as const;
 export type Role = keyof typeof ROLE_NAMES;

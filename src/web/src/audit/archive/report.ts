@@ -17,7 +17,7 @@ export const STAGE_WORDS: Readonly<Record<Stage, Said>> = {
   open: said('投票中，还没有截止', 'voting is open'),
   closed: said('投票已截止，还没有计票', 'voting has ended, nothing is counted yet'),
   tallied: said('选票已加在一起，还没有开票', 'the ballots are added up, not opened yet'),
-  decrypting: said('受托人正在开票，还没有公布结果', 'the trustees are opening, no result is published yet'),
+  decrypting: said('保管人正在开票，还没有公布结果', 'the trustees are opening, no result is published yet'),
   result: said('结果已公布', 'the result is published'),
 };
 

@@ -132,7 +132,7 @@ export function combine(trustees: Trustees, tally: Rows<Ciphertext>, shares: Sha
       const factors = shares.get(group.owner);
       if (!factors) {
         return said(
-          `受托人 ${group.owner} 必须参加开票，没有交出有效的份额`,
+          `保管人 ${group.owner} 必须参加开票，没有交出有效的份额`,
           `trustee ${group.owner} must take part, and gave no valid share`,
         );
       }
@@ -144,7 +144,7 @@ export function combine(trustees: Trustees, tally: Rows<Ciphertext>, shares: Sha
     if (members.length < threshold) {
       const last = Math.max(first + size - 1, 0);
       return said(
-        `受托人 ${first} 至 ${last} 中只有 ${members.length} 位交出了有效的份额，至少要 ${threshold} 位`,
+        `保管人 ${first} 至 ${last} 中只有 ${members.length} 位交出了有效的份额，至少要 ${threshold} 位`,
         `of trustees ${first} to ${last} only ${members.length} gave a valid share, ${threshold} are needed`,
       );
     }
@@ -178,7 +178,7 @@ export function checkSurplus(trustees: Trustees, shares: Shares): { readonly own
         return !own.equals(weightedSum(coefficients, others));
       });
       if (differs) {
-        const { zh, en } = place(...differs, '份数据与其他受托人的对不上', "does not fit the other trustees' shares");
+        const { zh, en } = place(...differs, '份数据与其他保管人的对不上', "does not fit the other trustees' shares");
         faults.push({ owner: member.owner, said: said(zh, `decryption_factors${en}`) });
       }
     }
@@ -201,7 +201,7 @@ export function checkResult(opened: Rows<Point>, published: Rows<bigint>): Said[
     row.flatMap((point, answer) => {
       const number = published[question]?.[answer] as bigint;
       if (sumTerms([reduce(number), GENERATOR_BASE]).equals(point)) return [];
-      const { zh, en } = place(question, answer, '个数字，不是受托人开出的数字', "not what the trustees' shares open");
+      const { zh, en } = place(question, answer, '个数字，不是保管人开出的数字', "not what the trustees' shares open");
       return [said(zh, `result${en}`)];
     }),
   );

@@ -79,13 +79,13 @@ export class Trustees {
     const items = attempt(() => readInOrder(bytes, (reader) => reader.list(item)));
     if (items.fault) {
       const { zh, en } = items.fault;
-      return { trustees: new Trustees(), faults: [said(`受托人名单：${zh}`, en)] };
+      return { trustees: new Trustees(), faults: [said(`保管人名单：${zh}`, en)] };
     }
     const reading = new Reading();
     const keys = items.value.map((own, index) =>
       own[0] === 'Single' ? reading.single(own[1]) : reading.joint(index + 1, own[1]),
     );
-    if (keys.length === 0) reading.faults.push(said('一位受托人也没有', 'there is no trustee'));
+    if (keys.length === 0) reading.faults.push(said('一位保管人也没有', 'there is no trustee'));
     const all = keys.every((key) => key !== undefined) && keys.length > 0;
     const jointKey = all ? (keys as Point[]).reduce((sum, key) => sum.add(key), IDENTITY) : undefined;
     return { trustees: new Trustees(reading.groups, reading.owners, jointKey), faults: reading.faults };
@@ -195,7 +195,7 @@ class Reading {
   }
 }
 
-const ownerPlace = (owner: number): readonly [string, string] => [`受托人 ${owner}`, `trustee ${owner}`];
+const ownerPlace = (owner: number): readonly [string, string] => [`保管人 ${owner}`, `trustee ${owner}`];
 const memberPlace = (item: number, index: number): readonly [string, string] => [
   `第 ${item} 把共管钥匙，成员 ${index + 1}`,
   `joint key ${item}, member ${index + 1}`,

@@ -59,20 +59,20 @@ export function closingFaults({ statement, signatures }: Closing, trustees: Trus
       said('封票声明的写法不对', 'the statement is not of the form yepiao/close/v1|φ|size|root|people|area'),
     ];
   }
-  if (statement !== expected) return [said('受托人签的是另一份声明', 'the trustees signed another statement')];
+  if (statement !== expected) return [said('保管人签的是另一份声明', 'the trustees signed another statement')];
   // First of all, because no trustee twice means no more signatures to verify than there are trustees.
   if (signatures.some(({ owner }, index) => index > 0 && owner <= (signatures[index - 1] as { owner: number }).owner)) {
-    return [said('签名应按受托人的号数排列，每人一个', 'the signatures are not by ascending owner, each once')];
+    return [said('签名应按保管人的号数排列，每人一个', 'the signatures are not by ascending owner, each once')];
   }
   const faults: Said[] = [];
   for (const signature of signatures) {
     const { owner } = signature;
     const key = trustees.owner(owner)?.key;
     if (!key) {
-      faults.push(said(`没有第 ${owner} 位受托人`, `there is no trustee ${owner}`));
+      faults.push(said(`没有第 ${owner} 位保管人`, `there is no trustee ${owner}`));
     } else if (!verify(key, closingText(expected, encode(key.point)), proofOfText(signature))) {
       faults.push(
-        said(`受托人 ${owner}：对声明的签名是假的`, `trustee ${owner}: the signature of the statement is false`),
+        said(`保管人 ${owner}：对声明的签名是假的`, `trustee ${owner}: the signature of the statement is false`),
       );
     }
   }
@@ -81,7 +81,7 @@ export function closingFaults({ statement, signatures }: Closing, trustees: Trus
     const item = index + 1;
     if (group.kind === 'single') {
       if (signed.has(group.owner)) return;
-      faults.push(said(`受托人 ${group.owner} 还没有签名`, `trustee ${group.owner} has not signed`));
+      faults.push(said(`保管人 ${group.owner} 还没有签名`, `trustee ${group.owner} has not signed`));
       return;
     }
     const { first, size, threshold } = group;

@@ -50,13 +50,13 @@ export function compare(older: Source, newer: RecordReport): Comparison | NotARe
   const signed = bytes && attempt(() => readClosing(bytes)).value?.statement;
   if (signed !== undefined && newer.signed !== undefined && signed !== newer.signed) {
     return no(
-      '受托人在旧文件里签的是另一个合计：有人签了两次',
+      '保管人在旧文件里签的是另一个合计：有人签了两次',
       'the trustees signed another statement in it: somebody signed twice',
     );
   }
   const later = (name: string): boolean => name === CLOSING || name === CERTIFICATE || strongOwner(name) !== undefined;
   if (container.names.some((name) => later(name) && !newer.listed.has(name))) {
-    return no('旧文件里受托人交来的内容或结果，新文件里没有了', 'what trustees gave, or the result, is missing since');
+    return no('旧文件里保管人交来的内容或结果，新文件里没有了', 'what trustees gave, or the result, is missing since');
   }
   const count = known.length;
   return {

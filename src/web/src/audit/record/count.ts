@@ -37,7 +37,7 @@ export function checkStrong(work: Work, [{ facts: people }, { facts: area }]: Si
       work.fail(
         'strong',
         file,
-        said(`第 ${owner} 位受托人：档案里没有他解密的数据`, `trustee ${owner}: has no share in the archives`),
+        said(`第 ${owner} 位保管人：档案里没有他解密的数据`, `trustee ${owner}: has no share in the archives`),
       );
       continue;
     }
@@ -46,7 +46,7 @@ export function checkStrong(work: Work, [{ facts: people }, { facts: area }]: Si
         'strong',
         PEOPLE,
         said(
-          `第 ${owner} 位受托人：没有在两份档案里都解密，或解密的数据不对`,
+          `第 ${owner} 位保管人：没有在两份档案里都解密，或解密的数据不对`,
           `trustee ${owner}: has no share that holds in both archives`,
         ),
       );
@@ -71,7 +71,7 @@ export function checkStrong(work: Work, [{ facts: people }, { facts: area }]: Si
       },
       bytes,
     );
-    if (fault) work.fail('strong', file, said(`第 ${owner} 位受托人：${fault.zh}`, `trustee ${owner}: ${fault.en}`));
+    if (fault) work.fail('strong', file, said(`第 ${owner} 位保管人：${fault.zh}`, `trustee ${owner}: ${fault.en}`));
   }
 }
 

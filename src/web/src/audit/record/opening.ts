@@ -146,7 +146,7 @@ export function openingFaults(opening: Opening, materials: Materials): OpeningFa
   const named: readonly (readonly [string, string, DigestText, DigestText, RecordCheck, string])[] = [
     ['人数名单', 'People', opening.credentials.people, materials.people.digest, 'opening', PEOPLE],
     ['面积名单', 'Area', opening.credentials.area, materials.area.digest, 'opening', AREA],
-    ['计票受托人', 'Trustees', opening.trustees, materials.trustees, 'opening', PEOPLE],
+    ['钥匙保管人', 'Trustees', opening.trustees, materials.trustees, 'opening', PEOPLE],
     ['规则', 'Rules', opening.rules, materials.rules, 'rules', RULES],
     ['公告内容', 'Package', opening.package, materials.package, 'package', PACKAGE],
     ['公示的名册', 'MaskedRoll', opening.maskedRoll, materials.maskedRoll, 'roll', ROLL],

@@ -25,10 +25,10 @@ export const isStageAtLeast = (stage: RecordStage, least: RecordStage): boolean 
   RECORD_STAGES.indexOf(stage) >= RECORD_STAGES.indexOf(least);
 
 export const RECORD_STAGE_WORDS: Readonly<Record<RecordStage, Said>> = {
-  closed: said('投票已截止，等计票受托人签字', 'voting has ended; the trustees have not signed yet'),
+  closed: said('投票已截止，等钥匙保管人签字', 'voting has ended; the trustees have not signed yet'),
   cancelled: said('已取消，不会有结果', 'cancelled: there will be no result'),
-  signed: said('受托人已签字，还没有解密', 'the trustees have signed, nothing is decrypted yet'),
-  decrypting: said('受托人正在解密，还没有结果', 'the trustees are decrypting, there is no result yet'),
+  signed: said('保管人已签字，还没有解密', 'the trustees have signed, nothing is decrypted yet'),
+  decrypting: said('保管人正在解密，还没有结果', 'the trustees are decrypting, there is no result yet'),
   counted: said('已计票，有结果', 'counted'),
 };
 

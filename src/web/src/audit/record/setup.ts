@@ -108,7 +108,7 @@ function checkThreshold(work: Work, file: string, { trustees }: Audited['facts']
         'threshold',
         file,
         said(
-          `受托人 ${index + 1} 的公钥与受托人 ${known} 的相同`,
+          `保管人 ${index + 1} 的公钥与保管人 ${known} 的相同`,
           `trustee ${index + 1} has the key of trustee ${known}`,
         ),
       );

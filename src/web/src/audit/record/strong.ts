@@ -56,7 +56,7 @@ export function strongFault(decryption: Decryption, bytes: Uint8Array): Said | u
   );
   if (read.fault) return said(`加强证明：${read.fault.zh}`, read.fault.en);
   const { owner } = read.value;
-  if (owner !== decryption.owner) return said(`加强证明是受托人 ${owner} 的`, `of trustee ${owner}`);
+  if (owner !== decryption.owner) return said(`加强证明是保管人 ${owner} 的`, `of trustee ${owner}`);
   const pairs: { alpha: Point; factor: Point }[] = [];
   for (const archive of ['people', 'area'] as const) {
     const fault = collect(archive, decryption[archive], pairs);

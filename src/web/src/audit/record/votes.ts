@@ -117,7 +117,7 @@ export function checkPair(work: Work, [people, area]: Sides): void {
   const [first, second] = [people.facts, area.facts];
   const same: readonly (readonly [boolean, string, string])[] = [
     [text(first.setup.election) === text(second.setup.election), '题目', 'election'],
-    [text(first.setup.trustees) === text(second.setup.trustees), '受托人', 'trustees'],
+    [text(first.setup.trustees) === text(second.setup.trustees), '保管人', 'trustees'],
     [points(people) === points(area), '投票资格码', 'credentials'],
     [people.report.timestamp === area.report.timestamp, '时间', 'time'],
     [people.report.stage === area.report.stage, '进度', 'stage'],

@@ -62,13 +62,13 @@ export const T = {
   boxes: said('投票箱', 'Ballot boxes'),
   places: said('公告贴在哪里', 'Where notices hang'),
   staff: said('计票人和三长', 'Tellers and canvassers'),
-  trustees: said('计票受托人', 'Trustees'),
+  trustees: said('钥匙保管人', 'Trustees'),
   trusteesNote: said(
     '只沿用姓名，到时候请您确认；钥匙每次表决都要重新做。',
     'Only the names, for you to confirm later. Every vote has new keys.',
   ),
   trusteesProposed: said(
-    '下面是上一次的受托人，请核对。和这次表决的事有利害关系的，请换人。',
+    '下面是上一次的保管人，请核对。和这次表决的事有利害关系的，请换人。',
     'These were the trustees last time. Replace anybody who has an interest in this vote.',
   ),
   staleContact: said(

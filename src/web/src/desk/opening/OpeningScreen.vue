@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 受托人与开票准备: the steps between the announcement and the voting as a list, with one next button. */
+/** 投票准备: the steps between the announcement and the voting as a list, with one next button. */
 import { Check } from 'lucide';
 import { computed, ref, useTemplateRef, watch } from 'vue';
 import { useRouter } from 'vue-router';

@@ -115,7 +115,7 @@ function saveRound(): void {
 }
 const SAVE = computed(() =>
   said(
-    `给用命令行程序的受托人：存下第 ${done.value} 轮的文件`,
+    `给用命令行程序的保管人：存下第 ${done.value} 轮的文件`,
     `For trustees who use the program: save the files of round ${done.value}`,
   ),
 );

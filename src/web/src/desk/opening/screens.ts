@@ -5,7 +5,7 @@ export const SCREENS: readonly Screen[] = [
   {
     path: 'opening',
     of: 'poll',
-    name: said('受托人与开票准备', 'Trustees and slips'),
+    name: said('投票准备', 'Prepare for voting'),
     roles: ['chair', 'member', 'supervisor', 'auditor'],
     load: () => import('./OpeningScreen.vue'),
   },

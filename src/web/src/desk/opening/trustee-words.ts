@@ -5,7 +5,7 @@ import { said, type Said } from '../../audit/said.ts';
 const TASKS = {
   1: said('请用电脑做您的钥匙，留出半小时。', 'Please make your key on a computer; allow half an hour.'),
   2: said(
-    '大家的钥匙都做了，现在等您打电话和其他受托人核对数字。',
+    '大家的钥匙都做了，现在等您打电话和其他保管人核对数字。',
     'Everybody has a key; now please compare the digits with the other trustees by telephone.',
   ),
   3: said('只差最后一步：请再打开一次您的钥匙。', 'One last step: please open your key once more.'),
@@ -21,7 +21,7 @@ const TASKS = {
 
 /** Only those who share one key compare digits while they make it. */
 const CALL = said(
-  '中间要和其他受托人互相打电话核对一串数字，请先约好时间、留好电话。',
+  '中间要和其他保管人互相打电话核对一串数字，请先约好时间、留好电话。',
   ' You will ring the other trustees to compare digits, so agree on a time and exchange numbers.',
 );
 
@@ -46,7 +46,7 @@ export function askTrustee(
         'Open your own link on your computer. Tell me if you have none.',
       );
   return said(
-    `${name}，您好！您是“${title}”的计票受托人，保管手机票的开票钥匙。${TASKS[task].zh}${call?.zh ?? ''}\n${where.zh}`,
+    `${name}，您好！您是“${title}”的钥匙保管人，保管手机票的开票钥匙。${TASKS[task].zh}${call?.zh ?? ''}\n${where.zh}`,
     `Hello ${name}! You are a trustee of “${title}”. ${TASKS[task].en}${call?.en ?? ''}\n${where.en}`,
   );
 }

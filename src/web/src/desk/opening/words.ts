@@ -5,19 +5,16 @@ import type { StepName } from './steps.ts';
 /** Each step: what it is called, what it is good for, and its button. */
 export const STEPS: Readonly<Record<StepName, { readonly name: Said; readonly why: Said; readonly act: Said }>> = {
   trustees: {
-    name: said('指定计票受托人', 'Name the trustees'),
+    name: said('指定钥匙保管人', 'Name the trustees'),
     why: said(
-      '他们分开保管手机票的开票钥匙。没有他们，谁也算不出手机票的票数，管系统的人也不行。清点纸质选票的是计票人，另外指定。',
+      '他们分开保管电子票箱的钥匙。没有他们，谁也算不出手机票的票数，管系统的人也不行。清点纸质选票的是计票人，另外指定。',
       'They keep the key to the result between them. Without them nobody opens the sum of the phones’ ballots, not even who runs the service. Paper ballots are counted by tellers, who are named separately.',
     ),
-    act: said('指定受托人', 'Name the trustees'),
+    act: said('指定保管人', 'Name the trustees'),
   },
   voters: {
     name: said('锁定名册', 'Lock the voters'),
-    why: said(
-      '定下谁能投票，每户得到一张投票通知单；同时决定上面的投票资格码（二维码）由谁制作。',
-      'Fixes who votes and gives each voter a slip; also decides who makes the credentials.',
-    ),
+    why: said('定下谁能投票，每户得到一张投票通知单。', 'This fixes who can vote and gives each voter a slip.'),
     act: said('锁定名册', 'Lock the voters'),
   },
   points: {
@@ -29,27 +26,21 @@ export const STEPS: Readonly<Record<StepName, { readonly name: Said; readonly wh
     act: said('交接文件', 'Exchange the files'),
   },
   keys: {
-    name: said('受托人做钥匙', 'The trustees make the key'),
-    why: said(
-      '把链接发给每一位，他们在自己的电脑上照着做。',
-      'Send each their link; they follow it on their own computer.',
-    ),
+    name: said('保管人做钥匙', 'The trustees make the key'),
+    why: said('请大家聚在一起，各用自己的手机或电脑来做。', 'Meet in one room, each with your own phone or computer.'),
     act: said('看谁还没做', 'See who is missing'),
   },
   opening: {
     name: said('全部锁定', 'Lock it all'),
     why: said(
-      '把受托人、名册、资格码和规则锁在一起。锁定了，才能开始投票。',
-      'Binds trustees, voters, credentials and rules together. Only then can the voting begin.',
+      '把保管人、名册、通知单和规则锁在一起。锁定了，才能开始投票。',
+      'Binds trustees, voters, slips and rules together. Only then can the voting begin.',
     ),
     act: said('全部锁定', 'Lock it all'),
   },
   slips: {
     name: said('打印通知单', 'Print the slips'),
-    why: said(
-      '按单元打印，交给三长（网格长、楼栋长、单元长）送上门。',
-      'Print them by stair and give them to the canvassers.',
-    ),
+    why: said('按单元打印，再送到各家。', 'Print them by stairwell and deliver them to each home.'),
     act: said('打印通知单', 'Print the slips'),
   },
 };
@@ -64,7 +55,7 @@ export const REASONS = {
 };
 
 export const T = {
-  heading: said('受托人与开票准备', 'Trustees and slips'),
+  heading: said('投票准备', 'Prepare for voting'),
   begins: said('投票开始：', 'The voting begins: '),
   delayed: said(
     '公告没有按时贴好，投票不会自动开始。请先做完下面各步，再照“今天”的提示办。',
@@ -81,7 +72,7 @@ export const T = {
     'That time has passed. The voting can begin once everything below is done.',
   ),
   notYet: said(
-    '会议公告发布以后才能做完。受托人可以现在就指定，他们需要时间。',
+    '会议公告发布以后才能做完。保管人可以现在就指定，他们需要时间。',
     'This is finished after the meeting is announced. Name the trustees now: they need time.',
   ),
   fewTellers: withTitles(({ chair }) =>
@@ -95,8 +86,8 @@ export const T = {
   blocked: said('还有别的事会拦住投票开始：', 'Something else still keeps the voting from beginning:'),
   road: said('去“进度”看看', 'See “Progress”'),
   past: said(
-    '投票已经开始。受托人、名册和资格码不能再改；通知单还可以补印。',
-    'The voting has begun. Trustees, voters and credentials are fixed; slips can still be printed.',
+    '投票已经开始。保管人和名册不能再改；通知单还可以补印。',
+    'The voting has begun. Trustees and voters are fixed; slips can still be printed.',
   ),
   chairActs: withTitles(({ chair }) => said(`这些由${chair.zh}来做。`, `The ${chair.en} does this.`)),
   next: said('下一步', 'Next step'),
@@ -109,8 +100,8 @@ export const T = {
     '请找互相独立、开票那天一定能来的人，例如街道、居委会和业主代表各一位。候选人、物业公司和管系统的人不合适。',
     'Choose people who are independent of each other and sure to come on the day of the count, such as one each of the subdistrict, the residents’ committee and the owners. Candidates, the property company and whoever runs the service are a poor choice.',
   ),
-  trustee: said('受托人', 'Trustee'),
-  names: said('受托人的姓名或单位（会公开）', 'Names of people or offices (published)'),
+  trustee: said('保管人', 'Trustee'),
+  names: said('保管人的姓名或单位（会公开）', 'Names of people or offices (published)'),
   more: said('再加一位', 'One more'),
   drop: said('去掉', 'Remove'),
   threshold: said('开票那天至少要几位到场？', 'How many have to come to the count?'),
@@ -155,7 +146,7 @@ export const T = {
   ),
   saveBoard: said('存下给他的文件', 'Save the file for them'),
   sendRecord: said(
-    '下载选举档案（文件名是 record.zip，不用解压），一并发给受托人',
+    '下载选举档案（文件名是 record.zip，不用解压），一并发给保管人',
     'Save the record (the file record.zip; do not unpack it) and send it too',
   ),
   hide: said('收起', 'Hide'),
@@ -171,18 +162,15 @@ export const T = {
 
   publishes: said('会公开什么', 'What becomes public'),
   fixes: said('做了以后', 'What cannot be undone'),
-  votersPublish: said(
-    '公开页会写明资格码由谁制作、为什么。',
-    'The public page says who makes the credentials, and why.',
-  ),
+  votersPublish: said('公开页会写明二维码由谁制作、为什么。', 'The public page says who makes the QR codes, and why.'),
   votersFix: said(
-    '这次投票用的名册就此锁定：谁能投票、投票用哪个手机号，都以现在为准。由谁做资格码也不能再改。',
-    'The roll is fixed: who votes, and with which phone number. Who makes the credentials is fixed too.',
+    '这次投票用的名册就此锁定：谁能投票、投票用哪个手机号，都以现在为准。由谁做二维码也不能再改。',
+    'The roll is fixed: who votes, and with which phone number. Who makes the QR codes is fixed too.',
   ),
-  maker: said('投票资格码由谁制作？', 'Who makes the credentials?'),
+  maker: said('通知单上的二维码由谁制作？', 'Who makes the QR codes on the slips?'),
   makerHint: said(
-    '资格码就是通知单上的二维码。制作的一方在技术上能替没投票的业主投票，所以要告诉业主是谁做的。',
-    'A credential is the code on a slip. Whoever makes them could vote for owners who do not, so owners are told who did.',
+    '制作的一方在技术上能替没投票的业主投票，所以要告诉业主是谁做的。',
+    'Whoever makes them could vote for owners who do not, so owners are told who did.',
   ),
   service: said('本系统', 'This service'),
   serviceAdvised: said('没有约好制作方，就选这个', 'advised, unless an authority has agreed'),
@@ -192,7 +180,7 @@ export const T = {
   ),
   authority: said('独立的制作方', 'An independent authority'),
   authorityWhy: said(
-    '更让人放心：例如居委会或公证处，用自己的电脑制作并打印通知单，系统里没有资格码。要来回交两个文件。',
+    '更让人放心：例如居委会或公证处，用自己的电脑制作并打印通知单，系统里没有这些二维码。要来回交两个文件。',
     'More trustworthy: the residents’ committee or a notary, say, makes them and prints the slips on a computer of their own. Two files go back and forth.',
   ),
   because: said('为什么由本系统制作？会公开。', 'Why does this service make them? It is published.'),
@@ -202,7 +190,7 @@ export const T = {
     '请照实写是谁定的、为什么。没有开过会、没有问过业主的，不要写成开过、问过。',
     'Say who decided it and why. Mention a meeting, or the owners’ consent, only if there was one.',
   ),
-  byService: said('资格码由本系统制作', 'The service makes the credentials'),
+  byService: said('二维码由本系统制作', 'The service makes the QR codes'),
   byAuthority: said('资格码由独立机构制作', 'An authority makes the credentials'),
 
   export1: said(
@@ -226,12 +214,12 @@ export const T = {
   ),
 
   openingPublish: said(
-    '受托人名单、规则，以及名册校验码和选举校验码，会在公开页上写明。',
-    'The trustees, the rules, and the check codes of roll and election stand on the public page.',
+    '公开页会写明钥匙保管人和规则。以后名册或规则有没有被改过，谁都能核对。',
+    'The public page will list the trustees and the rules. Anyone can then check that the roll and the rules have not changed.',
   ),
   openingFix: said(
-    '受托人、名册、资格码、规则，一样都不能再换。错了只能取消这次表决，重新开始。',
-    'Trustees, voters, credentials and rules can never be changed. After a mistake the vote can only be cancelled and begun anew.',
+    '保管人、名册、通知单、规则，一样都不能再换。错了只能取消这次表决，重新开始。',
+    'Trustees, voters, slips and rules can never be changed. After a mistake the vote can only be cancelled and begun anew.',
   ),
   extend: said('参加的人不够时，可以延长投票吗？', 'May the voting be extended if too few take part?'),
   extendHint: said(
@@ -259,8 +247,8 @@ export const N = {
 export const S = {
   heading: said('打印通知单', 'Print the slips'),
   secret: said(
-    '通知单上的二维码就是投票资格码，落到别人手里可能被冒用。打印时请守在打印机旁，不要拍照、不要存成文件。每次打开都有记录。',
-    'The code on a slip is the credential: in other hands it can be misused. Stay at the printer, take no photos, save no file. Each look is logged.',
+    '通知单上的二维码是用来投票的，落到别人手里可能被冒用。打印时请守在打印机旁，不要拍照、不要存成文件。每次打开都有记录。',
+    'The QR code on a slip is used to vote, so someone else could misuse it. Stay at the printer, take no photos, save no file. Each look is logged.',
   ),
   trial: said('先试印一张', 'Try one first'),
   trialHint: said(

@@ -122,7 +122,7 @@ export const T = {
     'When the voting has ended, two tellers count here, each alone.',
   ),
   noPapers: said(
-    '没有收回纸质选票，这一页不用清点。手机上投的票，由计票受托人开票。',
+    '没有收回纸质选票，这一页不用清点。手机上投的票，由钥匙保管人开票。',
     'No paper came back, so nothing is counted on this page. The trustees open the sums of the phone ballots.',
   ),
   toTrustees: said('看开票进展和结果', 'Follow it, and see the result'),
@@ -354,7 +354,7 @@ export const PROGRESS = {
   seal: said('在计票单上签字，上传并封存', 'Sign, upload and seal the count sheet'),
   meanwhile: said('这段时间您可以做', 'What you can do meanwhile'),
   trustees: said(
-    '请计票受托人准备好钥匙文件和口令：封存以后就轮到他们。',
+    '请钥匙保管人准备好钥匙文件和口令：封存以后就轮到他们。',
     'Ask the trustees to have their key files and passphrases at hand: it is their turn once the sheet is sealed.',
   ),
   answer: said('看看有没有异议要答复', 'See whether an objection waits'),

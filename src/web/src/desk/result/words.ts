@@ -9,7 +9,7 @@ export const T = {
   ),
   papers: said('纸质选票还没有计完、封存。', 'The paper ballots are not counted and sealed yet.'),
   toCount: said('看计票进展', 'Follow the count'),
-  trustees: said('等受托人签名、开票', 'The trustees sign and decrypt the totals'),
+  trustees: said('等保管人签名、开票', 'The trustees sign and decrypt the totals'),
   poster: said('结果海报', 'result poster'),
   sheet: said('汇总表', 'summary'),
   record: said('下载选举档案', 'Download the record'),

@@ -162,7 +162,7 @@ export const T = {
   closes: said('投票截止', 'The voting ends'),
   asideFirst: said('负责人可以不等，但要写明原因，原因会公开', 'The chair can go on with a public reason'),
   whoTrusteesAre: said(
-    '受托人保管手机票的开票钥匙；清点纸质选票的叫计票人，要另外指定。',
+    '保管人保管手机票的开票钥匙；清点纸质选票的叫计票人，要另外指定。',
     'Trustees keep the key to the phone ballots. Tellers count the paper ballots, and are named separately.',
   ),
   back: said('退回上一步', 'Go back a step'),
@@ -316,9 +316,9 @@ export const NEXT = {
     'The demo has no real paper ballots: press “Count the votes” at the top of the page.',
   ),
   followCount: said('看计票进展', 'Follow the count'),
-  trustees: said('请计票受托人签名、开票', 'The trustees sign and decrypt the totals'),
+  trustees: said('请钥匙保管人签名、开票', 'The trustees sign and decrypt the totals'),
   trusteesHow: said(
-    '受托人在各自的电脑上做，做完就有结果。',
+    '保管人在各自的电脑上做，做完就有结果。',
     'Each does it on their own computer; then the result is there.',
   ),
   toTrustees: said('看还在等谁', 'See who is still to act'),

@@ -44,7 +44,7 @@ const technical = (): readonly Offered[] => [
     ? [
         file('opening.json', '投票开始时锁定的内容', 'everything that stood when the voting began', 'opening/opening.json'),
         file('election.json', '选票的格式和加密公钥', 'the form of the ballot and the key', 'opening/election.json'),
-        file('trustees.json', '计票受托人的公钥', 'the keys of the trustees', 'opening/trustees.json'),
+        file('trustees.json', '钥匙保管人的公钥', 'the keys of the trustees', 'opening/trustees.json'),
         ...(isPublic()
           ? [
               file('people.json', '每张选票算 1 人', 'who may vote, each as one', 'opening/people.json'),

@@ -50,7 +50,7 @@ function listPassed(report: RecordView): Row[] {
       said('约定', 'Terms'),
       opening,
       said(
-        '名册、事项、规则和计票受托人，都在投票前锁定。',
+        '名册、事项、规则和钥匙保管人，都在投票前锁定。',
         'Roll, items, rules and trustees were fixed before the vote.',
       ),
     ),

@@ -112,7 +112,7 @@ pub(super) fn build_ballot_location_sheet(
     sheet.add_heading(format!("二、网上的票：{}", format_weight(electronic)));
     sheet.add_text(format!(
         "每一张都在备案包的 record.zip 里，这个文件就是票箱。票在业主的手机上加了密，好比封了口的信封。\
-         计票时不拆单张，先加在一起，再由受托人（{}）解开合计。所以没有“哪一户选了什么”的清单；哪一户参加了，见《表决明细表》。\n{SECRECY_CAVEAT}",
+         计票时不拆单张，先加在一起，再由保管人（{}）解开合计。所以没有“哪一户选了什么”的清单；哪一户参加了，见《表决明细表》。\n{SECRECY_CAVEAT}",
         format_decrypting_trustees(ctx, source)?
     ));
     sheet.add_heading("三、怎样自己重新计票");

@@ -135,7 +135,7 @@ pub(super) fn build_minutes_report(
             "没有单独解开选票"
         };
         report.add_text(format!(
-            "网上的票加密保存。截止后，计票受托人{trustees}用各自保管的钥匙解开合计；{secrecy}。"
+            "网上的票加密保存。截止后，钥匙保管人{trustees}用各自保管的钥匙解开合计；{secrecy}。"
         ));
     }
     add_paper_count(ctx, source, &mut report)?;
