@@ -17,6 +17,8 @@ use crate::course::Phase;
 
 /// Days after a step by which its notice should hang at every board.
 pub const POSTING_DAYS: i64 = 2;
+/// Up to this many voters, one person can reach every board and every door in a day.
+pub const SMALL_COMMUNITY_VOTERS: u64 = 100;
 /// A group with fewer days than these has none to spare.
 const AMPLE_GROUP_DAYS: u16 = 90;
 /// Calendar days of a voting with three weekends, from a Saturday to a Sunday.
@@ -50,11 +52,13 @@ pub struct History {
     pub petition_limit: Option<Date>,
     /// Whether a committee is elected.
     pub elects: bool,
+    /// The number of voters on the roll, if it is known.
+    pub voters: Option<u64>,
     /// The states that were reached.
     pub reached: BTreeMap<Phase, Date>,
     /// When the notice of the present state hung at its last place.
     pub posted: Option<Date>,
-    /// The last day for nominations, once they are open.
+    /// The last day for nominations, once it is fixed.
     pub nomination_until: Option<Date>,
     /// The announced beginning and the end of the voting, UTC milliseconds.
     pub voting: Option<(i64, i64)>,
@@ -69,10 +73,25 @@ impl History {
             has_roll: false,
             petition_limit: None,
             elects,
+            voters: None,
             reached: BTreeMap::new(),
             posted: None,
             nomination_until: None,
             voting: None,
+        }
+    }
+
+    fn is_small_election(&self) -> bool {
+        self.elects && self.voters.is_some_and(|voters| voters <= SMALL_COMMUNITY_VOTERS)
+    }
+
+    /// How many days after reaching this state its notices should be posted everywhere.
+    pub fn posting_days(&self, phase: Phase) -> i64 {
+        match phase {
+            _ if !self.is_small_election() => POSTING_DAYS,
+            // Other late notices only move the plan, but this one keeps the voting from opening.
+            Phase::Announced => 1,
+            _ => 0,
         }
     }
 }
@@ -145,8 +164,9 @@ impl<'r> Planner<'r> {
         &self.rules.calendar.value
     }
 
-    const fn pace(&self) -> Pace {
-        if self.rules.prep_limit_days.value.count < AMPLE_GROUP_DAYS {
+    fn pace(&self, history: &History) -> Pace {
+        if history.is_small_election() || self.rules.prep_limit_days.value.count < AMPLE_GROUP_DAYS
+        {
             Pace { roll: 0, nomination: 7, review: 0 }
         } else {
             Pace { roll: 3, nomination: 10, review: 2 }
@@ -163,9 +183,9 @@ impl<'r> Planner<'r> {
         self.last_day(formed, self.rules.prep_limit_days.value)
     }
 
-    /// The last day for nominations that open on this day.
-    pub fn nomination_until(&self, opened: Date) -> Result<Date, CalendarFault> {
-        self.last_day(opened, Period { count: self.pace().nomination, unit: DayUnit::Days })
+    /// The last day for nominations if the call for candidates is published on this day.
+    pub fn nomination_until(&self, called: Date, history: &History) -> Result<Date, CalendarFault> {
+        self.last_day(called, Period { count: self.pace(history).nomination, unit: DayUnit::Days })
     }
 
     /// The last day on which the notice of the meeting can be put up for a voting that begins then.
@@ -204,28 +224,29 @@ impl<'r> Planner<'r> {
         phase: Phase,
         history: &History,
     ) -> Result<Option<Date>, CalendarFault> {
-        let (Some(mut day), rules, pace) = (history.petition_limit, self.rules, self.pace()) else {
-            return Ok(None);
-        };
-        let backwards = [
-            (Phase::Announced, rules.notice_days.value, 0),
-            (Phase::CandidatesPublished, rules.candidate_publish_days.value, 0),
-            (
-                Phase::Nominating,
-                Period { count: pace.nomination, unit: DayUnit::Days },
-                pace.review,
-            ),
-            (Phase::RollPublished, rules.roll_publish_days.value, 0),
-        ];
-        for (stage, period, days_after) in backwards {
-            if history.elects || matches!(stage, Phase::Announced | Phase::RollPublished) {
-                day = self.find_last_start(add_days(day, days_after.saturating_neg())?, period)?;
-            }
-            if stage == phase {
-                return Ok(Some(day));
-            }
+        let Some(limit) = history.petition_limit else { return Ok(None) };
+        let roll_period = self.rules.roll_publish_days.value;
+        let announced = self.find_last_start(limit, self.rules.notice_days.value)?;
+        if !history.elects && phase == Phase::RollPublished {
+            return self.find_last_start(announced, roll_period).map(Some);
         }
-        Ok(None)
+
+        let pace = self.pace(history);
+        let candidates =
+            self.find_last_start(announced, self.rules.candidate_publish_days.value)?;
+        let reviews = add_days(candidates, pace.review.saturating_neg())?;
+
+        Ok(match phase {
+            Phase::Announced => Some(announced),
+            Phase::CandidatesPublished => Some(candidates),
+            Phase::Nominating => Some(reviews),
+            Phase::RollPublished => {
+                let nomination = Period { count: pace.nomination, unit: DayUnit::Days };
+                let call = self.find_last_start(reviews, nomination)?;
+                Some(call.min(self.find_last_start(reviews, roll_period)?))
+            }
+            _ => None,
+        })
     }
 
     /// The last day for putting up the notice of a state that is reached on `from`. The spare days
@@ -236,7 +257,7 @@ impl<'r> Planner<'r> {
         from: Date,
         history: &History,
     ) -> Result<Date, CalendarFault> {
-        let usual = add_days(from, POSTING_DAYS)?;
+        let usual = add_days(from, history.posting_days(phase))?;
         Ok(self
             .find_petition_day(phase, history)?
             .filter(|day| from <= *day)
@@ -251,17 +272,23 @@ impl<'r> Planner<'r> {
         announced: Date,
         history: &History,
     ) -> Result<Voting, CalendarFault> {
-        let earliest = self.find_earliest_voting(add_days(announced, POSTING_DAYS)?)?;
+        let posted = add_days(announced, history.posting_days(Phase::Announced))?;
+        let earliest = self.find_earliest_voting(posted)?;
         let saturday = add_days(earliest, earliest.weekday().until(Weekday::Saturday).into())?;
+        let (preferred, days) = if history.is_small_election() {
+            (earliest, MIN_VOTING_DAYS)
+        } else {
+            (saturday, VOTING_DAYS)
+        };
+
         let last_of_notice = self.last_day(announced, self.rules.notice_days.value)?;
-        let first = history.petition_limit.map_or(saturday, |limit| {
-            if limit > last_of_notice { limit.min(saturday) } else { earliest }
+        let first = history.petition_limit.map_or(preferred, |limit| {
+            if limit > last_of_notice { limit.min(preferred) } else { earliest }
         });
-        let usual =
-            self.voting(first, lengthen_for_holidays(self.calendar(), first, VOTING_DAYS)?)?;
+        let usual = self.voting(first, lengthen_for_holidays(self.calendar(), first, days)?)?;
         let Some(formed) = history.formed else { return Ok(usual) };
         let limit = self.calendar().end_of(self.group_limit(formed)?)?;
-        let shorter = (MIN_VOTING_DAYS..=VOTING_DAYS)
+        let shorter = (MIN_VOTING_DAYS..=days)
             .rev()
             .filter_map(|days| self.voting(earliest.min(first), days).ok());
         Ok([usual]
@@ -288,21 +315,11 @@ impl<'r> Planner<'r> {
         let calendar = self.calendar();
         let formed = history.formed.filter(|_| !history.has_roll);
         let earliest =
-            formed.map_or(Ok(history.today), |formed| add_days(formed, self.pace().roll))?;
+            formed.map_or(Ok(history.today), |formed| add_days(formed, self.pace(history).roll))?;
         let mut plan = Draft { planner: self, history, stages: Vec::new(), earliest };
         plan.add_publication(Phase::RollPublished, rules.roll_publish_days.value)?;
         if history.elects {
-            let from = plan.begin(Phase::Nominating);
-            let until = history.nomination_until.map_or_else(|| self.nomination_until(from), Ok)?;
-            plan.add(
-                Phase::Nominating,
-                from,
-                Some(self.post_notice_by(Phase::Nominating, from, history)?),
-                Some(until),
-            );
-            // Once the nominations are closed, the list can be published on any day.
-            let review = if history.today > until { 0 } else { self.pace().review };
-            plan.earliest = add_days(until, review.saturating_add(1))?;
+            plan.add_nominations()?;
             plan.add_publication(Phase::CandidatesPublished, rules.candidate_publish_days.value)?;
         }
         let announced = plan.begin(Phase::Announced);
@@ -367,6 +384,25 @@ impl Draft<'_> {
         let is_provisional =
             [planned, post_by, until].into_iter().flatten().any(|day| !years.contains(&day.year()));
         self.stages.push(Stage { phase, from, post_by, until, is_provisional });
+    }
+
+    /// Adds the stage that follows the roll. Owners can already stand while the roll is on display,
+    /// so the deadline for nominations may be before the stage begins.
+    fn add_nominations(&mut self) -> Result<(), CalendarFault> {
+        let history = self.history;
+        let from = self.begin(Phase::Nominating);
+        let called = self.stages.last().map_or(from, |roll| roll.from).max(history.today);
+        let until = match history.nomination_until {
+            Some(until) => until,
+            // An owner who is added on the roll's last day must still be in time.
+            None => self.planner.nomination_until(called, history)?.max(add_days(from, -1)?),
+        };
+        self.add(Phase::Nominating, from, None, Some(until));
+
+        // Once the nominations are closed, the list can be published on any day.
+        let review = if history.today > until { 0 } else { self.planner.pace(history).review };
+        self.earliest = add_days(until, review.saturating_add(1))?.max(from);
+        Ok(())
     }
 
     /// Adds a stage in which something is on display for a legal period.

@@ -76,7 +76,8 @@ pub(super) fn announce(stage: &mut Stage<'_>, poll: &str, days: &Days) -> Result
     let closes = opens.saturating_add(VOTING * DAY_MS);
     in_poll(stage, poll, |stage| {
         stage.step("announce", &json!({ "opens": rfc3339(opens), "closes": rfc3339(closes) }))?;
-        notice(stage, "meeting", &[])
+        notice(stage, "meeting", &[])?;
+        notice(stage, "counting", &[("place_and_way", "小区北门活动室")])
     })?;
     let opens = day(opens);
     stage.tell(

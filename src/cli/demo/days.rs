@@ -2,12 +2,13 @@
 //! days left.
 
 use jiff::civil::Date;
-use yepiao_assembly::plan::Planner;
-use yepiao_election::rules::{BuiltIn, Calendar, CalendarFault, Period, RuleSet, Rules};
+use yepiao_election::rules::{BuiltIn, Calendar, CalendarFault, DayUnit, Period, RuleSet, Rules};
 use yepiao_election::time::{DAY_MS, HOUR_MS};
 
 use super::turnout::BY_DAY;
 
+/// How long the group takes for the last nominations and the reviews.
+const REVIEWS: Period = Period { count: 10, unit: DayUnit::Days };
 /// Owners vote for so many.
 const VOTING: i64 = 14;
 /// The longest way to the opening that is looked for: with all holidays of a year in it.
@@ -73,11 +74,7 @@ fn before(rules: &Rules, today: i64) -> Option<Days> {
     (1..=LONGEST).find_map(|days| {
         let roll = later(opening, days.saturating_neg());
         let nomination = after(calendar, roll, rules.roll_publish_days.value).ok()?;
-        let candidates = {
-            let until =
-                Planner::new(rules).nomination_until(calendar.date_at(nomination).ok()?).ok()?;
-            morning(calendar, until.tomorrow().ok()?)?
-        };
+        let candidates = after(calendar, nomination, REVIEWS).ok()?;
         let announcement = after(calendar, candidates, rules.candidate_publish_days.value).ok()?;
         let soonest = after(calendar, announcement, rules.notice_days.value).ok()?;
         let closing = later(opening, VOTING);

@@ -9,7 +9,7 @@ use super::days::Days;
 use super::folder::{Slip, Trustee};
 use super::stage::Stage;
 use super::turnout::{self, Turnout};
-use super::{deliveries, objections, opening, paper, road, roll, voting};
+use super::{deliveries, objections, opening, paper, roll, voting};
 use crate::cli::Unusable;
 
 /// From 10:00, when the voting begins, to 19:00, when owners are at home; in milliseconds.
@@ -38,7 +38,6 @@ pub(super) fn hold_voting(
     })?;
     stage.until(days.opening)?;
     stage.comes_to(Phase::Open)?;
-    road::notice(stage, "voting_opens", &[])?;
     stage.tell("表决开始", "voting opens")?;
     vote(stage, origin, &election, &turnout, days, ballots)?;
 

@@ -264,6 +264,7 @@ pub(super) fn announced(stage: &mut Stage<'_>, days: &Days) -> Result<(), Unusab
     )?;
     stage.step("publish-roll", &json!({ "roll_version": version }))?;
     notice(stage, "roll", &[])?;
+    notice(stage, "call_for_candidates", &[])?;
     stage.tell(
         "导入业主名册，隐去姓名公示 7 天",
         "the owners' roll is imported and published for 7 days, with names masked",
@@ -280,7 +281,6 @@ pub(super) fn announced(stage: &mut Stage<'_>, days: &Days) -> Result<(), Unusab
 
     stage.until(days.nomination)?;
     stage.step("open-nomination", &json!({}))?;
-    notice(stage, "call_for_candidates", &[])?;
     let nominees: Vec<Value> = serde_json::from_str(NOMINEES).unwrap_or_default();
     let [stand, rejected] = nominations(stage, &nominees, &PORTRAITS)?;
     stage.tell(
@@ -306,6 +306,7 @@ pub(super) fn announced(stage: &mut Stage<'_>, days: &Days) -> Result<(), Unusab
         &json!({ "opens": rfc3339(days.opening), "closes": rfc3339(days.closing) }),
     )?;
     notice(stage, "meeting", &[])?;
+    notice(stage, "counting", &[("place_and_way", "小区北门活动室")])?;
     let opens = day(days.opening);
     let closes = day(days.closing);
     stage.tell(

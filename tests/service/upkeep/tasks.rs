@@ -143,20 +143,19 @@ fn a_step_is_a_task_only_when_it_can_be_taken(server: &Server) {
     let community = stage.community.rsplit('/').next().unwrap().to_owned();
     stage.chair.brings(&community, "member");
     let kinds = |stage: &Stage<'_>| list_kinds(&read_list(&stage.chair, &community)).join(" ");
-    assert_eq!(kinds(&stage), "write_notice roll_missing");
+    assert_eq!(kinds(&stage), "roll_missing");
     let version = stage.chair.takes(&community, ROLL.as_bytes())["id"].clone();
-    // The dialog of 公布业主名册 would send the chair back to the notice about the group.
-    assert_eq!(kinds(&stage), "write_notice");
-    let notice = freeze_notice(&stage.chair, &stage.poll, "group_formed");
-    assert_eq!(kinds(&stage), "post_notice");
-    hang_notice(&stage.chair, &notice);
     assert_eq!(read_list(&stage.chair, &community)["tasks"][0]["step"], "publish_roll");
     stage.step("publish-roll", &json!({ "roll_version": version })).ok(200);
 
+    assert_eq!(kinds(&stage), "write_notice");
     let unwritten = read_list(&stage.chair, &community)["tasks"][0].take();
     assert_eq!(
         (&unwritten["title"]["zh"], &unwritten["screen"]),
-        (&json!("写好《业主名册公示》"), &json!("notices/write/roll"))
+        (
+            &json!("写好《业主名册公示》《候选人报名通知》《筹备组成立公告》"),
+            &json!("notices/write/roll,call_for_candidates,group_formed")
+        )
     );
     let road = stage.chair.get(&format!("{}/road", stage.poll)).ok(200);
     let planned = road["plan"]
@@ -166,7 +165,12 @@ fn a_step_is_a_task_only_when_it_can_be_taken(server: &Server) {
         .find(|stage| stage["state"] == "roll_published")
         .unwrap();
     assert_eq!(unwritten["due"], planned["post_by"]);
-    hang_notice(&stage.chair, &freeze_notice(&stage.chair, &stage.poll, "roll"));
+    let round = ["roll", "call_for_candidates", "group_formed"]
+        .map(|kind| freeze_notice(&stage.chair, &stage.poll, kind));
+    for notice in &round {
+        assert_eq!(kinds(&stage), "post_notice");
+        hang_notice(&stage.chair, notice);
+    }
     // Waiting is no task; the poll's card says until when.
     let waiting = read_list(&stage.chair, &community);
     assert_eq!(list_kinds(&waiting), [""; 0]);

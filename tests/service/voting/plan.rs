@@ -71,6 +71,11 @@ fn the_proposed_days_allow_for_late_posting_and_the_earliest_are_warned_of(serve
     assert_eq!(find_stage(&proposed, "announced"), find_stage(&now, "announced"));
 
     stage.step("announce", &now["proposed_voting"]).ok(200);
+    assert_eq!(
+        list_warnings(&road(&stage)),
+        ["notice_unwritten meeting", "notice_unwritten counting"]
+    );
+    post(&stage.chair, &freeze(&stage.chair, &stage.poll, "counting"), &BOARDS);
     let notice = freeze(&stage.chair, &stage.poll, "meeting");
     stage.wait_until(stage.now() + 2 * DAY);
     assert_eq!(list_warnings(&road(&stage)), ["notice_unposted meeting"]);
@@ -100,9 +105,6 @@ fn the_first_step_says_that_the_group_will_run_out_of_time(server: &Server) {
             "group_formed_on": formed
         });
         stage.chair.put(path, &stage.chair.get(path).etag(), &estate).ok(200);
-        if days_ago == 0 {
-            post(&stage.chair, &freeze(&stage.chair, &stage.poll, "group_formed"), &BOARDS);
-        }
         find_task(&read_list(&stage.chair, &stage.community), "publish_roll")["details"]
             .to_string()
             .contains("筹备期限")
@@ -121,6 +123,7 @@ fn a_missed_notice_and_an_overlap_stay_in_sight_up_to_the_filing(server: &Server
 
     let next = stage.road();
     stage.step("announce", &json!({ "opens": next["opens"], "closes": next["closes"] })).ok(200);
+    post(&stage.chair, &freeze(&stage.chair, &stage.poll, "counting"), &BOARDS);
     let notice = freeze(&stage.chair, &stage.poll, "meeting");
     stage.wait_until(stage.now() + 4 * DAY);
     assert_eq!(
@@ -189,7 +192,7 @@ fn nominations_have_a_deadline_and_namesakes_are_pointed_out(server: &Server) {
     };
     let chair = &poll.chair;
     let path = poll.path();
-    assert_eq!(list_warnings(&read_road(chair, &path)), ["notice_unwritten group_formed"]);
+    assert_eq!(list_warnings(&read_road(chair, &path)), [""; 0]);
     poll.step("publish-roll", &json!({ "roll_version": version })).ok(200);
     poll.step("open-nomination", &json!({ "override_reason": "街道同意" })).ok(200);
 
@@ -201,7 +204,7 @@ fn nominations_have_a_deadline_and_namesakes_are_pointed_out(server: &Server) {
         )
     };
     let proposed = ends();
-    assert!(proposed > server.now().as_millisecond() + 10 * DAY);
+    assert!(proposed > server.now().as_millisecond() + 7 * DAY);
     let (notice, mut draft) = begun(chair, &path, &json!({ "kind": "call_for_candidates" }));
     assert_eq!(
         draft["window"]["until"],
@@ -223,8 +226,8 @@ fn nominations_have_a_deadline_and_namesakes_are_pointed_out(server: &Server) {
     ));
     let expected = [
         "nomination_runs",
-        "notice_unwritten group_formed !",
         "notice_unwritten roll !",
+        "notice_unwritten group_formed !",
         "namesakes",
     ];
     assert_eq!(list_warnings(&read_road(chair, &path)), expected);
@@ -285,7 +288,35 @@ fn the_preparation_warns_of_few_trustees_and_asks_for_nothing_twice(server: &Ser
     assert!(!is_open("voting_opens", "place_and_way") && !is_open("counting", "matter"));
 }
 
+fn a_call_posted_with_the_roll_ends_with_it_and_a_second_call_gives_the_full_time(server: &Server) {
+    let mut stage = Stage::new(server, &[election()]);
+    server.wait_until(12);
+    stage.wait_until(0);
+    let public = format!("/api/v1/public/polls/{}", stage.id);
+    let deadline = || time(server.get(&public).ok(200)["nomination_ends"].as_str().unwrap());
+
+    stage.publishes(ROLL);
+    for kind in ["roll", "call_for_candidates", "group_formed"] {
+        post(&stage.chair, &freeze(&stage.chair, &stage.poll, kind), &BOARDS);
+    }
+    assert_eq!(deadline(), time(stage.period("roll")["ends"].as_str().unwrap()));
+    stage.step("open-nomination", &json!({})).problem(409, "period_runs");
+
+    stage.wait_for("roll");
+    stage.step("open-nomination", &json!({})).ok(200);
+    let road = read_road(&stage.chair, &stage.poll);
+    assert_eq!(list_warnings(&road), [""; 0]);
+    assert_eq!(
+        find_stage(&road, "candidates_published")["from"],
+        find_stage(&road, "nominating")["from"]
+    );
+
+    freeze(&stage.chair, &stage.poll, "call_for_candidates");
+    assert!(deadline() > stage.now() + 7 * DAY);
+}
+
 stories!(
+    a_call_posted_with_the_roll_ends_with_it_and_a_second_call_gives_the_full_time,
     the_preparation_warns_of_few_trustees_and_asks_for_nothing_twice,
     the_proposed_days_allow_for_late_posting_and_the_earliest_are_warned_of,
     the_first_step_says_that_the_group_will_run_out_of_time,

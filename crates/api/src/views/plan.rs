@@ -24,7 +24,8 @@ pub struct PlanStage {
     #[schema(nullable = false, format = Date)]
     post_by: Option<String>,
     /// The last day of the publication, nomination or voting period. For `filed`, the filing
-    /// deadline. Missing if it has passed.
+    /// deadline. Missing if it has passed. Owners can stand while the roll is on display, so for
+    /// `nominating` it can be before `from`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = Date)]
     until: Option<String>,

@@ -643,9 +643,9 @@ pub struct PublicPoll {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     restorations: Vec<LogRestoration>,
-    /// The nomination deadline that was announced to owners. Present only in the state
-    /// `nominating`. Even after this deadline, nominations are accepted until the candidates are
-    /// published.
+    /// The nomination deadline that was announced to owners. Present only in the states
+    /// `roll_published` and `nominating`. Even after this deadline, nominations are accepted until
+    /// the candidates are published.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     nomination_ends: Option<String>,

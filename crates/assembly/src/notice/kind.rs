@@ -132,7 +132,8 @@ impl Kind {
         Self::Correction,
     ];
 
-    /// The notices that a poll has to hang once it has reached a state.
+    /// The notices that belong to a state. The service asks for the call for candidates and the
+    /// notice of the count one state earlier, and treats [`Self::VotingOpens`] as optional.
     pub const fn due(phase: Phase) -> &'static [Self] {
         match phase {
             Phase::RollPublished => &[Self::Roll],

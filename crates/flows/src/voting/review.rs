@@ -11,7 +11,7 @@ use yepiao_assembly::filing::MEMBERS_FOLDER;
 use yepiao_assembly::finding::Finding;
 use yepiao_assembly::notice::Kind;
 use yepiao_assembly::pasted::MODEL_HINT_START;
-use yepiao_assembly::plan::{History, MIN_VOTING_DAYS, POSTING_DAYS, Planner, add_days};
+use yepiao_assembly::plan::{History, MIN_VOTING_DAYS, Planner, add_days};
 use yepiao_assembly::spelling::name;
 use yepiao_election::package::{AgendaItem, Scope};
 use yepiao_election::rules::CalendarFault;
@@ -326,7 +326,9 @@ fn find_date_concerns(
                     last_day,
                     can_be_mended: false,
                 });
-            } else if posting_deadline < add_days(history.today, POSTING_DAYS)? {
+            } else if posting_deadline
+                < add_days(history.today, history.posting_days(Phase::Announced))?
+            {
                 findings.push(Finding::PostingTight(posting_deadline));
             }
             let last_date = calendar.date_at(closes.saturating_sub(1))?;
@@ -352,7 +354,9 @@ fn find_date_concerns(
             .filter(|limit| last_date.is_some_and(|last_date| last_date > *limit))
             .map(Finding::GroupLimit),
     );
-    let nomination = history.nomination_until.filter(|until| history.today <= *until);
+    let nomination = history
+        .nomination_until
+        .filter(|until| poll.phase() == Phase::Nominating && history.today <= *until);
     let nomination = nomination.map(|until| {
         Concern::for_step(WarnedStep::PublishCandidates, Finding::NominationRuns(until))
     });

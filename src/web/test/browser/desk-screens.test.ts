@@ -41,6 +41,7 @@ beforeAll(async () => {
     ':import': made.id,
     ':nomination': await first(`${path}/nominations`),
     ':notice': await first(`${path}/notices`),
+    ':notices': await first(`${path}/notices`),
     ':version': await first(`/api/v1/communities/${community}/roll/versions`),
     ':unit': encodeURIComponent('3栋-2-101'),
   };

@@ -171,17 +171,17 @@ it('after a step the page says which notice is due, and leads there', async () =
     `/c/${stage.community}/p/${stage.poll}`,
   );
   await page.getByRole('heading', { name: /^写好《/ }).waitFor();
-  await page.getByRole('button', { name: '开始候选人报名' }).click();
+  await page.getByRole('button', { name: '开始审查报名' }).click();
   // A slow answer is not waited for without a word.
   await page.route('**/open-nomination', async (route) => {
     await new Promise((resolve) => setTimeout(resolve, 2000));
     await route.continue();
   });
-  expect(await page.getByRole('dialog').getByRole('button', { name: '开始候选人报名' }).isDisabled()).toBe(true);
+  expect(await page.getByRole('dialog').getByRole('button', { name: '开始审查报名' }).isDisabled()).toBe(true);
   await confirmWarnings(page);
-  await page.getByRole('dialog').getByRole('button', { name: '开始候选人报名' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: '开始审查报名' }).click();
   await page.getByRole('dialog').getByText('正在处理，请稍等…').waitFor();
-  await page.getByText('已完成：开始候选人报名').waitFor();
+  await page.getByText('已完成：开始审查报名').waitFor();
   await page.getByRole('link', { name: /写好《候选人报名通知》/ }).waitFor();
   // The notice that was passed over stays in sight.
   await page.getByRole('link', { name: /写好《业主名册公示》/ }).click();

@@ -20,6 +20,18 @@ export async function openProgress(page: Page): Promise<void> {
   if (!isAtProgress(page)) await openTab(page, '进度');
 }
 
+export async function printSheet(page: Page): Promise<void> {
+  for (const name of ['打印', '关闭'])
+    await page.locator('.sheet-bar').getByRole('button', { name, exact: true }).click();
+}
+
+/** The only things that the drafts of notices may ask for. */
+const NOTICE_ANSWERS = {
+  '有异议的，哪天以前提': '2026年3月9日',
+  监票人有谁: '李秀英、赵志强',
+  在哪里举行: '社区服务站',
+};
+
 async function typePassword(form: Page | Locator): Promise<void> {
   await form.getByLabel('密码', { exact: true }).fill(PASSWORD);
   await form.getByRole('button', { name: '登录' }).click();
@@ -32,8 +44,10 @@ export class Story {
   readonly clerks: Clerk[] = [];
   /** What the dialog of each step warned of. */
   readonly warnings: Record<string, string[]> = {};
-  /** Text and digest of each notice that was posted, and how many gaps its draft had, by its kind. */
-  readonly notices: Record<string, { readonly text: string; readonly digest: string; readonly gaps: number }> = {};
+  /** Text and digest of each notice that was posted, by its kind. */
+  readonly notices: Record<string, { readonly text: string; readonly digest: string }> = {};
+  /** The kinds of the notices that were posted together. */
+  readonly rounds: string[][] = [];
   readonly #logins = new Map<Page, string>();
   /** Whose session a leap of the clock has ended. */
   #signedOut = new Set<Page>();
@@ -125,8 +139,9 @@ export class Story {
     await openProgress(page);
     await page.getByRole('button', { name, exact: true }).click();
     const dialog = page.getByRole('dialog');
-    await dialog.locator('.paper').waitFor();
-    if (name !== '公布结果')
+    const hasNotice = name !== '开始审查报名';
+    if (hasNotice) await dialog.locator('.paper').waitFor();
+    if (hasNotice && name !== '公布结果')
       expect(await inSight(dialog.locator('.note.warn, .paper .title, .button.main')), name).toBe(3);
     const text = await dialog.innerText();
     await this.confirms(page, name);
@@ -134,58 +149,58 @@ export class Story {
     return text;
   }
 
-  /**
-   * The chair makes each notice that is due final, and prints it. `poster` photographs it at `places`, which only the
-   * first notice asks for.
-   */
+  /** The chair finalises and prints the notices that are due. `poster` photographs them at `places`. */
   async posts(stage: Stage, chair: Page, poster: Page, places: readonly string[]): Promise<void> {
     await stage.chair.signIn();
     const { warnings } = await stage.chair.ok<Schema<'PollRoad'>>('GET', `${stage.path}/road`);
-    for (const { notice: kind = '' } of warnings.filter(({ code }) => code === 'notice_unwritten')) {
-      await this.watch.at(`公告 ${kind}`, async () => {
-        const notice = await this.#freezes(stage, chair, kind, places);
-        expect(notice.places).toEqual(places);
-        await chair.getByRole('button', { name: /^打印/ }).click();
-        for (const name of ['打印', '关闭']) await chair.locator('.sheet-bar').getByRole('button', { name }).click();
-        if (poster !== chair) await this.returns(poster, chair.url());
-        for (const [done, place] of places.entries()) {
-          await poster.getByLabel(new RegExp(`选照片\\s*${place}`)).setInputFiles(SCAN);
-          await poster.getByText(`${done + 1} 个已拍照`).waitFor();
-        }
-        if (poster !== chair) await chair.reload();
-        await chair.getByRole('link', { name: '去看下一步' }).click();
-        await expect.poll(() => isAtProgress(chair)).toBe(true);
-      });
-    }
+    const kinds = warnings.filter(({ code }) => code === 'notice_unwritten').map(({ notice = '' }) => notice);
+    if (kinds.length === 0) return;
+    this.rounds.push(kinds);
+
+    await this.watch.at(`公告 ${kinds.join()}`, async () => {
+      const link = findLink(chair, `notices/write/${kinds.join()}`);
+      if ((await link.count()) === 0) await openProgress(chair);
+      await link.click();
+      await this.#freezes(stage, chair, places);
+
+      await chair.getByRole('button', { name: /^打印/ }).click();
+      await expect.poll(() => chair.locator('.sheet-paper .notice').count()).toBe(kinds.length);
+      await printSheet(chair);
+
+      if (poster !== chair) await this.returns(poster, chair.url());
+      for (const [done, place] of places.entries()) {
+        await poster.getByLabel(new RegExp(`选照片\\s*${place}`)).setInputFiles(SCAN);
+        await poster.getByText(`${done + 1} 个已拍照`).waitFor();
+      }
+      if (poster !== chair) await chair.reload();
+      await chair.getByRole('link', { name: '去看下一步' }).click();
+      await expect.poll(() => isAtProgress(chair)).toBe(true);
+    });
   }
 
-  async #freezes(stage: Stage, page: Page, kind: string, places: readonly string[]): Promise<Schema<'Notice'>> {
-    const link = findLink(page, `notices/write/${kind}`);
-    if ((await link.count()) === 0) await openProgress(page);
-    await link.click();
+  async #freezes(stage: Stage, page: Page, places: readonly string[]): Promise<void> {
     const where = page.getByLabel('贴在哪里');
     if ((await where.inputValue()) !== places.join('\n')) await where.fill(places.join('\n'));
-    const fields = await page.locator('form.draft > .field input').all();
-    for (const field of fields) await field.fill('2026年3月9日');
-    const gaps = fields.length;
-    await page.getByRole('button', { name: '写好了，定稿' }).click();
-    const [confirm, photo] = [
-      page.getByRole('dialog').getByRole('button', { name: '定稿' }),
-      page.getByText('还没有照片的位置'),
-    ];
+    for (const [label, answer] of Object.entries(NOTICE_ANSWERS)) {
+      const field = page.getByLabel(label);
+      if ((await field.count()) > 0) await field.fill(answer);
+    }
+
+    await page.getByRole('button', { name: /定稿$/ }).click();
+    const confirm = page.getByRole('dialog').getByRole('button', { name: '定稿' });
+    const photo = page.getByText('还没有照片的位置');
     await confirm.or(photo).waitFor();
     if ((await confirm.count()) > 0) await confirm.click();
     await photo.waitFor();
-    const notice = await stage.chair.ok<Schema<'Notice'>>(
-      'GET',
-      `${stage.path}/notices/${page.url().split('/').pop()}`,
-    );
-    this.notices[notice.kind] = {
-      text: notice.parts.map(({ text }) => text).join('\n'),
-      digest: notice.digest ?? '',
-      gaps,
-    };
-    return notice;
+
+    for (const id of page.url().split('/').pop()?.split(',') ?? []) {
+      const notice = await stage.chair.ok<Schema<'Notice'>>('GET', `${stage.path}/notices/${id}`);
+      expect(notice.places).toEqual(places);
+      this.notices[notice.kind] = {
+        text: notice.parts.map(({ text }) => text).join('\n'),
+        digest: notice.digest ?? '',
+      };
+    }
   }
 
   /** No page has complained or asked another host. Prints what each screen took. */

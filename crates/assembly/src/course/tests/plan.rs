@@ -128,6 +128,35 @@ fn no_plan_breaks_a_period_also_if_every_notice_hangs_two_days_late() {
     }
 }
 
+fn election_with(voters: u64, today: Date) -> History {
+    History { voters: Some(voters), has_roll: true, ..History::new(today, Some(today), true) }
+}
+
+#[test]
+fn a_small_election_keeps_every_legal_period_in_every_place() {
+    for set in built_in() {
+        for today in date("2026-01-01").series(jiff::Span::new().days(1)).take(365) {
+            let history = election_with(24, today);
+            let plan = Planner::new(set.rules()).plan(&history).unwrap();
+
+            let reached = follow(&set, &history, &plan, 0).map(|course| course.phase());
+            assert_eq!(reached, Ok(Phase::Filed), "{} {today}", set.rules().id);
+        }
+    }
+}
+
+#[test]
+fn up_to_100_voters_are_counted_within_45_days_from_any_weekday_without_holidays() {
+    let set = rules();
+    for today in date("2026-07-06").series(jiff::Span::new().days(1)).take(7) {
+        let is_in_time = |voters| {
+            let plan = Planner::new(set.rules()).plan(&election_with(voters, today)).unwrap();
+            stage(&plan, Phase::Counted).from < add_days(today, 45).unwrap()
+        };
+        assert_eq!([100, 101].map(is_in_time), [true, false], "{today}");
+    }
+}
+
 #[test]
 fn the_voting_ends_within_the_time_of_the_group() {
     for set in built_in() {

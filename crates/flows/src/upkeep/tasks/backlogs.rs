@@ -481,7 +481,10 @@ fn load_poll(
     if roles.contains(&Role::Teller) && poll.phase() == Phase::Closed {
         tasks.0.extend(next_teller_task(ctx, access, &poll)?);
     }
-    let nomination_end = polls::find_nomination_end(ctx, &poll)?.filter(|end| *end > ctx.now);
+    let nomination_end = match poll.phase() {
+        Phase::Nominating => polls::find_nomination_end(ctx, &poll)?.filter(|end| *end > ctx.now),
+        _ => None,
+    };
     let until = current_period_end(&poll, ctx.now).or(nomination_end);
     let duties = duties::list_poll_duties(law, &poll)?;
     Ok(PollBacklogs {

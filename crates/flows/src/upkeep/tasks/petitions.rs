@@ -179,7 +179,8 @@ pub(super) fn explain_posting_day(
     let step_day = *history.reached.get(&phase).filter(|_| phase != Phase::Announced)?;
     let [[step_zh, step_en], [last_zh, last_en]] =
         [step_day, last_day].map(|day| days::name_day(day, history.today));
-    due.is_some_and(|due| history.today <= due && due < last_day).then(|| {
+    let has_spare_days = history.posting_days(phase) > 0;
+    due.is_some_and(|due| has_spare_days && history.today <= due && due < last_day).then(|| {
         [
             format!(
                 "网上{step_zh}已经公布，纸的公告请在随后 {POSTING_DAYS} 天内贴好，不要等到{last_zh}。"

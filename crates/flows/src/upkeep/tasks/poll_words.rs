@@ -156,9 +156,12 @@ pub(super) const OPEN_NOMINATION: Template = Template {
     roles: CHAIR,
     stakes: Stakes::High,
     wording: Wording {
-        title: ["开始候选人报名", "Open the nominations"],
-        hint: ["业主可以自荐或推荐", "Owners can stand or recommend"],
-        button: ["去开始", "Open"],
+        title: ["开始审查报名", "Start reviewing nominations"],
+        hint: [
+            "公布候选人以前，业主仍可以报名",
+            "Owners can still stand until the list is published",
+        ],
+        button: ["去开始", "Start"],
         screen: Screen::Poll(""),
     },
 };

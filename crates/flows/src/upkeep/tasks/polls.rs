@@ -27,7 +27,7 @@ use crate::upkeep::tasks::petitions::{self, PetitionPlan};
 use crate::upkeep::tasks::task::{Stakes, Task};
 use crate::upkeep::tasks::{candidates, doors, papers, poll_words as words, road, seats};
 use crate::voting::casting::requests;
-use crate::voting::notices::{self, PostingStatus, RequiredNotice};
+use crate::voting::notices::{self, RequiredNotice};
 use crate::voting::polls::{self, Poll};
 use crate::voting::{nominations, review};
 use crate::{Context, Error, Result, Right};
@@ -251,16 +251,33 @@ fn is_list_outdated(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
     Ok(has_doubts || nominations::differs_from_published(ctx, poll)?)
 }
 
-fn list_notice_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec<Task>> {
-    let poll = facts.poll;
-    let mut tasks = Vec::new();
+/// Groups the unposted notices into rounds that are written, or posted, in one go.
+fn list_rounds<'f>(
+    ctx: &mut Context<'_>,
+    facts: &PollFacts<'f>,
+) -> Result<Vec<Vec<&'f RequiredNotice>>> {
+    let mut rounds: Vec<Vec<&RequiredNotice>> = Vec::new();
     for notice in facts.counted.required_notices.iter().filter(|notice| !notice.is_posted()) {
-        if notice.kind == Kind::Candidates && is_list_outdated(ctx, poll)? {
+        if notice.kind == Kind::Candidates && is_list_outdated(ctx, facts.poll)? {
             continue;
         }
 
-        let is_frozen = matches!(notice.status, PostingStatus::Unposted { .. });
-        let task = describe_notice(notice.kind, is_frozen);
+        match rounds.iter_mut().find(|round| round.iter().all(|other| notice.goes_with(other))) {
+            Some(round) => round.push(notice),
+            None => rounds.push(vec![notice]),
+        }
+    }
+    Ok(rounds)
+}
+
+/// Each round is one task, which takes its deadline and urgency from its first notice.
+fn list_notice_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec<Task>> {
+    let poll = facts.poll;
+    let mut tasks = Vec::new();
+    for round in list_rounds(ctx, facts)? {
+        let Some(notice) = round.first() else { continue };
+        let kinds: Vec<Kind> = round.iter().map(|notice| notice.kind).collect();
+        let task = describe_notices(&kinds, notice.is_frozen());
         let is_late = notice.phase < poll.phase();
         let Some(history) =
             facts.history.as_ref().filter(|_| !is_late || poll.phase() <= Phase::Open)
@@ -276,7 +293,6 @@ fn list_notice_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec
         task.details.extend(petitions::explain_posting_day(poll, history, notice.phase, task.due));
         tasks.push(match (notice.kind, poll.phase()) {
             (Kind::Meeting, Phase::Announced) => urge_meeting_notice(task, poll, ctx.now)?,
-            (_, Phase::Draft) => task.with_stakes(Stakes::Usual),
             (Kind::Roll | Kind::Candidates, _)
                 if !is_late && task.due.is_some_and(|due| due < facts.today) =>
             {
@@ -297,9 +313,15 @@ fn describe_correction(id: &str) -> Task {
     }
 }
 
-fn describe_notice(kind: Kind, is_frozen: bool) -> Task {
+fn describe_notices(kinds: &[Kind], is_frozen: bool) -> Task {
     let template = if is_frozen { words::POST_NOTICE } else { words::WRITE_NOTICE };
-    template.build().with_words(kind.names()).with_subject(kind.word())
+    let (zh, en): (Vec<&str>, Vec<&str>) =
+        kinds.iter().map(|kind| kind.names()).map(|[zh, en]| (zh, en)).unzip();
+    let codes: Vec<&str> = kinds.iter().map(|kind| kind.word()).collect();
+
+    let task = template.build().with_words([zh.join("》《").as_str(), en.join(", ").as_str()]);
+    let subject = kinds.first().map(|kind| kind.word().to_owned());
+    Task { subject, ..task.with_subject(&codes.join(",")) }
 }
 
 fn urge_meeting_notice(mut task: Task, poll: &Poll, now: Millis) -> Result<Task> {
@@ -318,7 +340,7 @@ pub(super) fn find_meeting_notice_task(poll: &Poll, now: Millis) -> Result<Optio
         .as_ref()
         .filter(|_| poll.phase() == Phase::Announced && polls::notice_posted_since(poll).is_none());
     let Some(notice) = notice else { return Ok(None) };
-    let task = describe_notice(Kind::Meeting, notice.is_frozen())
+    let task = describe_notices(&[Kind::Meeting], notice.is_frozen())
         .with_due(review::find_meeting_posting_day(poll)?);
     urge_meeting_notice(task, poll, now).map(Some)
 }

@@ -45,7 +45,7 @@ impl PostingStatus {
 #[derive(Debug)]
 pub(crate) struct RequiredNotice {
     pub(crate) kind: Kind,
-    /// The phase of the poll in which the notice is due.
+    /// The phase of the poll in which the notice is due. Those of one phase are posted together.
     pub(crate) phase: Phase,
     pub(crate) status: PostingStatus,
 }
@@ -53,6 +53,15 @@ pub(crate) struct RequiredNotice {
 impl RequiredNotice {
     pub(crate) const fn is_posted(&self) -> bool {
         matches!(self.status, PostingStatus::Posted(_))
+    }
+
+    pub(crate) const fn is_frozen(&self) -> bool {
+        matches!(self.status, PostingStatus::Unposted { .. } | PostingStatus::Posted(_))
+    }
+
+    /// Whether both are due together and need the same work next.
+    pub(crate) fn goes_with(&self, other: &Self) -> bool {
+        self.phase == other.phase && self.is_frozen() == other.is_frozen()
     }
 }
 
@@ -108,34 +117,56 @@ pub(crate) fn list_unposted_corrections(ctx: &mut Context<'_>, poll: &Poll) -> R
     Ok(ids)
 }
 
+/// The phase from which a notice is asked for. Two notices go up a phase before they are needed,
+/// which saves a trip to the boards.
+const fn first_phase(kind: Kind, needed_in: Phase) -> Phase {
+    match kind {
+        Kind::CallForCandidates => Phase::RollPublished,
+        Kind::Counting => Phase::Announced,
+        _ => needed_in,
+    }
+}
+
+fn is_required(poll: &Poll, kind: Kind) -> bool {
+    match kind {
+        Kind::CallForCandidates | Kind::Candidates => poll.election().is_some(),
+        // It only repeats the meeting notice.
+        Kind::VotingOpens => false,
+        // An invitation to the count is of no use afterwards.
+        Kind::Counting => poll.phase() <= Phase::Open,
+        _ => true,
+    }
+}
+
+/// Within a phase, the most urgent notice comes first.
 fn list_due_notices(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<(Kind, Phase)>> {
     let current_phase = poll.phase();
-    if current_phase == Phase::Cancelled {
+    if matches!(current_phase, Phase::Draft | Phase::Cancelled) {
         return Ok(Vec::new());
     }
-    if rehearsal::is_rehearsal(ctx, &poll.row.community_id)? {
-        return Ok(Kind::due(current_phase).iter().map(|kind| (*kind, current_phase)).collect());
-    }
-    let is_phase_relevant = |phase: &Phase| match phase {
-        Phase::Nominating | Phase::CandidatesPublished => {
-            poll.election().is_some() && *phase <= current_phase
+
+    let mut due = Vec::new();
+    for phase in Phase::ALL {
+        for &kind in Kind::due(phase) {
+            if is_required(poll, kind) && first_phase(kind, phase) <= current_phase {
+                due.push((kind, phase.min(current_phase)));
+            }
         }
-        // The notices of this phase only invite and remind people to vote, so they are not required
-        // after the voting.
-        Phase::Open => current_phase == Phase::Open,
-        _ => *phase <= current_phase,
-    };
-    let phase_notices = Phase::ALL
-        .into_iter()
-        .filter(is_phase_relevant)
-        .flat_map(|phase| Kind::due(phase).iter().map(move |kind| (*kind, phase)));
-    let group_notice = needs_group_notice(ctx, poll)?.then_some((Kind::GroupFormed, Phase::Draft));
-    let is_extended = current_phase == Phase::Open && poll.course.extended().is_some();
-    Ok(group_notice
-        .into_iter()
-        .chain(phase_notices)
-        .chain(is_extended.then_some((Kind::Extension, Phase::Open)))
-        .collect())
+    }
+
+    if rehearsal::is_rehearsal(ctx, &poll.row.community_id)? {
+        due.retain(|(_, phase)| *phase == current_phase);
+        return Ok(due);
+    }
+
+    if needs_group_notice(ctx, poll)? {
+        due.push((Kind::GroupFormed, Phase::RollPublished));
+    }
+    if current_phase == Phase::Open && poll.course.extended().is_some() {
+        due.insert(0, (Kind::Extension, Phase::Open));
+    }
+    due.sort_by_key(|(_, phase)| *phase);
+    Ok(due)
 }
 
 /// Whether the poll needs a notice about its preparatory group: it has such a group, and no other

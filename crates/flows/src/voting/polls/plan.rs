@@ -8,7 +8,7 @@ use yepiao_assembly::plan::{History, Planner, Stage, Voting};
 use yepiao_election::rules::{CalendarFault, RuleSet};
 use yepiao_store::Millis;
 use yepiao_store::accounts::community::{self, Community};
-use yepiao_store::voting::poll_step;
+use yepiao_store::voting::poll_step::{self, StepAction};
 
 use crate::accounts::{communities, estate_rules};
 use crate::base::law;
@@ -50,6 +50,9 @@ pub(crate) fn read_history(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<
         History::new(local_day(poll, ctx.now)?, group_formed_on, poll.election().is_some());
     history.petition_limit = super::petition::find_petition_limit(ctx, poll)?;
     history.has_roll = poll.phase() != Phase::Draft || rolls::latest(ctx, &community.id)?.is_some();
+    if history.elects {
+        history.voters = count_voters(ctx, &community)?;
+    }
     for milestone in list_milestones(ctx, poll)? {
         if let Some(at) = milestone.reached_at {
             history.reached.insert(milestone.phase, local_day(poll, at)?);
@@ -58,22 +61,47 @@ pub(crate) fn read_history(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<
     if let Some(NoticeRecord::HangsSince(since)) = poll.notices().into_values().next() {
         history.posted = Some(local_day(poll, since)?);
     }
-    if let Some(opened_on) = history
-        .reached
-        .get(&Phase::Nominating)
-        .copied()
-        .filter(|_| poll.phase() == Phase::Nominating)
-    {
-        history.nomination_until = match notices::find_nomination_dates(ctx, poll)? {
-            // Earlier releases stored a single day here. In that case, the real deadline appears
-            // only in the notice's text.
-            Some((from, until)) if from == until => None,
-            Some((_, until)) if until >= opened_on => Some(until),
-            _ => planner.nomination_until(opened_on).ok(),
-        };
-    }
+    history.nomination_until = find_nomination_deadline(ctx, poll, &history)?;
     history.voting = poll.course.announced().map(|meeting| meeting.opens).zip(poll.course.ends());
     Ok(Some(history))
+}
+
+fn count_voters(ctx: &mut Context<'_>, community: &Community) -> Result<Option<u64>> {
+    let Some(version) = rolls::latest(ctx, &community.id)? else { return Ok(None) };
+    Ok(Some(rolls::read_total(&version)?.people))
+}
+
+fn takes_nominations(poll: &Poll) -> bool {
+    poll.election().is_some() && matches!(poll.phase(), Phase::RollPublished | Phase::Nominating)
+}
+
+/// The last day for nominations, according to the call for candidates. If owners have not been
+/// called by the time the reviews begin, they get the usual number of days from then.
+fn find_nomination_deadline(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    history: &History,
+) -> Result<Option<Date>> {
+    if !takes_nominations(poll) {
+        return Ok(None);
+    }
+
+    // A deadline does not count if it passed before the chair went back for more candidates.
+    let steps = poll_step::page(ctx.conn, &poll.row.id, -1, MAX_STEPS)?;
+    let has_gone_back = steps.last().is_some_and(|step| step.action == StepAction::GoBack);
+    let opening_phase = if has_gone_back { poll.phase() } else { Phase::RollPublished };
+    let opened_on = history.reached.get(&opening_phase).copied();
+
+    Ok(match notices::find_nomination_dates(ctx, poll)? {
+        // Earlier releases stored a single day here. In that case, the real deadline appears only
+        // in the notice's text.
+        Some((from, until)) if from == until => None,
+        Some((_, until)) if Some(until) >= opened_on => Some(until),
+        _ => history
+            .reached
+            .get(&Phase::Nominating)
+            .and_then(|day| Planner::new(poll.rules.rules()).nomination_until(*day, history).ok()),
+    })
 }
 
 /// A proposed calendar.
@@ -127,13 +155,14 @@ pub(crate) fn plan_first_assembly(
 ) -> Result<Vec<Stage>> {
     let Some(formed_date) = group_formation_date(community) else { return Ok(Vec::new()) };
     let rules = estate_rules::parse_rules(&estate_rules::rules_for_region(ctx, &community.rules)?)?;
+    let voters = count_voters(ctx, community)?;
     let plan = || -> Result<Vec<Stage>, CalendarFault> {
         let planner = Planner::new(rules.rules());
         let today = rules.rules().calendar.value.date_at(ctx.now)?;
         if today > planner.group_limit(formed_date)? {
             Ok(Vec::new())
         } else {
-            planner.plan(&History::new(today, Some(formed_date), true))
+            planner.plan(&History { voters, ..History::new(today, Some(formed_date), true) })
         }
     };
     Ok(plan().unwrap_or_default())
@@ -146,7 +175,11 @@ pub(crate) fn read_prospect(
     elects: bool,
 ) -> Result<(RuleSet, History)> {
     let rules = estate_rules::parse_rules(&estate_rules::rules_for_region(ctx, &community.rules)?)?;
-    Ok((rules, History::new(communities::local_date(community, ctx.now)?, None, elects)))
+    let mut history = History::new(communities::local_date(community, ctx.now)?, None, elects);
+    if elects {
+        history.voters = count_voters(ctx, community)?;
+    }
+    Ok((rules, history))
 }
 
 /// The year in which the owners would vote on a poll that is begun today, for its title.
@@ -164,32 +197,36 @@ pub(crate) fn propose_voting_year(
         .year())
 }
 
-/// The announced deadline for nominations. `None` outside the nomination phase.
+/// The announced deadline for nominations. `None` unless owners can stand now.
 pub fn find_nomination_end(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Millis>> {
-    if poll.phase() != Phase::Nominating {
+    if !takes_nominations(poll) {
         return Ok(None);
     }
     let until = read_history(ctx, poll)?.and_then(|history| history.nomination_until);
     Ok(until.and_then(|day| poll.rules.rules().calendar.value.end_of(day).ok()))
 }
 
-/// Proposes the dates for a new call for candidates. If the first call is drafted late, its
-/// deadline is postponed too.
+/// Proposes the dates for a new call for candidates. It repeats those of a call that is still
+/// running, and otherwise gives owners the full time, however late it is drafted.
 pub(crate) fn propose_nomination_dates(
     ctx: &mut Context<'_>,
     poll: &Poll,
 ) -> Result<Option<(Date, Date)>> {
-    let stage =
-        plan_calendar(ctx, poll)?.stages.into_iter().find(|stage| stage.phase == Phase::Nominating);
-    let Some((from, until)) = stage.and_then(|stage| Some((stage.from, stage.until?))) else {
-        return Ok(None);
-    };
-    if notices::find_nomination_dates(ctx, poll)?.is_some() {
-        return Ok(Some((from, until)));
+    let Some(history) = read_history(ctx, poll)? else { return Ok(None) };
+    let planner = Planner::new(poll.rules.rules());
+    let stages = planner.plan(&history).unwrap_or_default();
+    let stage = stages.iter().find(|stage| stage.phase == Phase::Nominating);
+    let Some(planned) = stage.and_then(|stage| stage.until) else { return Ok(None) };
+
+    let running = notices::find_nomination_dates(ctx, poll)?
+        .filter(|(from, until)| from < until && history.today <= *until);
+    if running.is_some() {
+        return Ok(running);
     }
-    let until =
-        Planner::new(poll.rules.rules()).nomination_until(from.max(local_day(poll, ctx.now)?));
-    Ok(until.ok().map(|until| (from, until)))
+
+    let from = stages.first().map_or(history.today, |roll| roll.from.max(history.today));
+    let until = planner.nomination_until(from, &history).ok();
+    Ok(until.map(|until| (from, until.max(planned))))
 }
 
 /// A state on the timeline.

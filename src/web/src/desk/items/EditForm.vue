@@ -47,7 +47,7 @@ const promisedSeats = computed(() => {
   const [before, now] = [fresh, draft.fields].map(({ questions }) =>
     questions.find(({ subject }) => subject === COMMITTEE),
   );
-  if (!before || !['nominating', 'candidates_published'].includes(own.value.state)) return undefined;
+  if (!before || !['roll_published', 'nominating', 'candidates_published'].includes(own.value.state)) return undefined;
   return before.seats === now?.seats && before.alternates === now.alternates
     ? undefined
     : seatsSaid(before.seats, before.alternates);

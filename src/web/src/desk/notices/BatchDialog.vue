@@ -8,16 +8,13 @@ import { prepared } from '../../public/parts/photo.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import { W } from '../words.ts';
 import { matchPlaces } from './match.ts';
-import { sendPosting } from './posting.ts';
+import { sendPosting, type Board } from './posting.ts';
 import { sendPhotos, T } from './words.ts';
 
-const { path, files, places } = defineProps<{
-  path: { community: string; poll: string; notice: string };
-  files: readonly File[];
-  places: readonly string[];
-}>();
+const { files, boards } = defineProps<{ files: readonly File[]; boards: readonly Board[] }>();
 const emit = defineEmits<{ close: [] }>();
 
+const places = boards.map(({ place }) => place);
 // In the order in which they were taken, which is the way from board to board.
 const sorted = [...files].sort((one, other) => one.lastModified - other.lastModified);
 const proposed = matchPlaces(
@@ -34,10 +31,9 @@ const { sending, problem, send } = useForm();
 const sendAll = (): Promise<void> =>
   send(async () => {
     for (const photo of waiting.value) {
-      // The service takes the same photo of a place once, so a repetition needs no key of its own.
-      await sendPosting(path, { place: photo.place, seen: 'hangs' }, await prepared(photo.file), {
-        'Idempotency-Key': randomKey(),
-      });
+      const { place, file } = photo;
+      const paths = boards.find((board) => board.place === place)?.missing ?? [];
+      await sendPosting(paths, { place, seen: 'hangs' }, await prepared(file), randomKey());
       photo.sent = true;
     }
     emit('close');

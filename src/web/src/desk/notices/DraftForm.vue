@@ -6,21 +6,16 @@
 import { computed, nextTick, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { useRouter } from 'vue-router';
 import type { Schema } from '../../base/asked.ts';
-import { dayNamed } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
 import { lang, say } from '../../base/lang.ts';
 import { findPart } from '../../base/notice.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
-import { serviceNow } from '../../base/service.ts';
 import { api, read, readVersion, type Versioned } from '../client.ts';
 import { useDraft } from '../draft.ts';
-import { saveHelper } from '../items/contact.ts';
 import { linkTo } from '../link.ts';
-import { toLocal } from '../local-time.ts';
 import { namesPreparatoryGroup } from '../next-vote/leftovers.ts';
-import { saveFormationDay } from '../office/formation-day.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import { sourceOf, useEdition } from '../parts/edition.ts';
 import NoticeText from '../parts/NoticeText.vue';
@@ -28,11 +23,13 @@ import StaleNote from '../parts/StaleNote.vue';
 import { tell } from '../told.ts';
 import { loadWork } from '../work.ts';
 import { W } from '../words.ts';
+import { shareAnswers } from './answers.ts';
 import { listDoubts } from './doubts.ts';
 import { freeze } from './freeze.ts';
 import FreezeDialog from './FreezeDialog.vue';
+import GapFields from './GapFields.vue';
 import { fillGaps, listGaps } from './gaps.ts';
-import { GAP, listWarnings, redated } from './known.ts';
+import { GAP, listWarnings, redated, spellToday, splitPlaces } from './known.ts';
 import { PARTS, T } from './words.ts';
 
 type Notice = Schema<'Notice'>;
@@ -59,14 +56,11 @@ const fieldsOf = ({ parts, places, window }: Notice) => ({
 });
 type Fields = ReturnType<typeof fieldsOf>;
 const fresh = fieldsOf(own.value);
-/** A draft may be older than the poll's contact. */
-const known: Record<string, string> = contact
-  ? { name: contact.name, phone: contact.phone, place: contact.place, boxes: contact.boxes?.join('、') ?? '' }
-  : {};
+const answers = shareAnswers(community, poll, contact);
 const typed = useDraft<{ from: string; fields: Fields; values: Record<string, string> }>(`notice/${own.value.id}`, {
   from: sourceOf({ fields: fresh }),
   fields: fresh,
-  values: known,
+  values: answers.known,
 });
 const fields = computed(() => typed.fields.fields);
 const versioned = ({ value, version }: Versioned<Notice>): Versioned<{ fields: Fields }> => ({
@@ -101,7 +95,7 @@ watch(
       for (const part of fields.value.parts) part.text = redated(part.part, part.text, before, after);
   },
 );
-const today = computed(() => dayNamed(toLocal(new Date(serviceNow()).toISOString()).day).zh);
+const today = computed(spellToday);
 
 const gaps = computed(() => listGaps(fields.value.parts));
 const parts = computed(() => fillGaps(fields.value.parts, typed.fields.values));
@@ -141,20 +135,12 @@ const isFaulty = computed(
 /** The wording opens for a fault in it, and stays open while that is mended. */
 const wasFaulty = ref(hasWrongPart.value);
 watch(hasWrongPart, () => (wasFaulty.value = true));
-const places = computed(() =>
-  fields.value.places
-    .split('\n')
-    .map((line) => line.trim())
-    .filter(Boolean),
-);
+const places = computed(() => splitPlaces(fields.value.places));
 
 const form = useTemplateRef<HTMLFormElement>('form');
 
-let savedFormed: string | undefined;
-
 async function store(): Promise<void> {
   const { from, until } = fields.value;
-  const { name, phone, place, formed } = typed.fields.values;
   const body = { parts: parts.value, places: places.value, ...(from && until && { window: { from, until } }) };
   await save(async (version) => {
     const params = { path, header: { 'If-Match': version } };
@@ -163,14 +149,7 @@ async function store(): Promise<void> {
     );
     return versioned(saved.value);
   });
-  // So that nothing asks again. If the service does not take the contact or the day, this notice has them all the same.
-  if (!contact && name && phone && place)
-    await saveHelper({ community, poll }, { name, phone, place }).catch(() => undefined);
-  if (formed && formed !== savedFormed)
-    await saveFormationDay(community, formed, savedFormed).then(
-      () => (savedFormed = formed),
-      () => undefined,
-    );
+  await answers.save(typed.fields.values);
   // What is saved need not be remembered here too.
   const now = fieldsOf(saved.value.value);
   typed.clear();
@@ -280,18 +259,7 @@ const discard = (): Promise<void> =>
         <button type="button" class="small-button" @click="setDateToToday">{{ say(T.today) }}</button></p
       >
 
-      <TextField
-        v-for="{ key, label, example, lines, isDate } in gaps"
-        :key="key"
-        :model-value="typed.fields.values[key] ?? ''"
-        :label="say(label)"
-        :hint="example ? say(example) : ''"
-        :type="isDate ? 'date' : 'text'"
-        :lines="lines ?? 1"
-        :most="lines ? 10000 : 200"
-        :wrong="lacking && !typed.fields.values[key]?.trim() ? say(T.unfilled) : ''"
-        @update:model-value="typed.fields.values[key] = $event"
-      />
+      <GapFields v-model="typed.fields.values" :gaps="gaps" :marks-empty="lacking" />
       <p v-for="doubt in doubts" :key="doubt.en" class="panel warn">{{ say(doubt) }}</p>
       <TextField
         v-model="fields.places"

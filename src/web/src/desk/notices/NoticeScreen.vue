@@ -17,6 +17,7 @@ import { findMeetingDue } from './due.ts';
 import HangPart from './HangPart.vue';
 import './notices.css';
 import { findListDetour, REPLACED } from './outdated.ts';
+import { mayPost } from './posting.ts';
 import { T } from './words.ts';
 
 const { community, poll, notice } = defineProps<{ community: string; poll: string; notice: string }>();
@@ -58,17 +59,24 @@ async function showSteps(): Promise<void> {
     <template v-if="detour">
       <DetourPanel :community="community" :poll="poll" :detour="detour" />
       <FoldPart v-if="own.value.digest" :title="say(T.record)">
-        <HangPart :community="community" :poll="about" :notice="own.value" :due="due" :writes="false" :posts="false" />
+        <HangPart
+          :community="community"
+          :poll="about"
+          :notices="[own.value]"
+          :due="due"
+          :writes="false"
+          :posts="false"
+        />
       </FoldPart>
     </template>
     <HangPart
       v-else-if="own.value.digest"
       :community="community"
       :poll="about"
-      :notice="own.value"
+      :notices="[own.value]"
       :due="due"
       :writes="writes"
-      :posts="roles.some((role) => role !== 'teller' && role !== 'auditor' && role !== 'operator')"
+      :posts="mayPost(roles)"
       @changed="asked.again()"
     />
     <DraftForm

@@ -111,6 +111,12 @@ const waiting = computed(() =>
     ? []
     : [true, false].flatMap((isNow) => lines.value.filter((line) => waits(line) && (line.time === 'now') === isNow)),
 );
+/** The kinds that are due now. */
+const round = computed(() => {
+  const due = waiting.value.filter(({ time, notice }) => time === 'now' && (writes.value || notice));
+  return [...new Set(due.flatMap(({ kind, notice }) => (kind && !notice?.delivery ? [kind.kind] : [])))];
+});
+const isRound = computed(() => round.value.length > 1);
 
 const written = computed(() => lines.value.flatMap(({ notice, ...line }) => (notice ? [{ ...line, notice }] : [])));
 /** What can be written now, though nothing waits for it. */
@@ -148,6 +154,12 @@ const write = (kind: string): Promise<void> =>
       <h2>{{ say(T.now) }}</h2>
       <DetourPanel v-if="detour" :community="community" :poll="poll" :detour="detour" />
       <p v-else-if="waiting.length === 0">{{ cancelled ? say(T.cancelled) : `✓ ${say(T.nothing)}` }}</p>
+      <template v-if="isRound">
+        <p>{{ say(T.togetherNote) }}</p>
+        <RouterLink class="button main" :to="linkTo(`notices/write/${round.join(',')}`, community, poll)">{{
+          say(T.together)
+        }}</RouterLink>
+      </template>
       <ul class="list">
         <li v-for="(line, index) in waiting" :key="line.notice?.id ?? line.kind?.kind">
           <span class="tile warn minor"><AppIcon :icon="Megaphone" /></span>
@@ -158,14 +170,20 @@ const write = (kind: string): Promise<void> =>
               say(hangBy(dayNamed(due.day)))
             }}</strong>
           </div>
-          <RouterLink v-if="line.notice" class="button" :class="{ main: index === 0 }" :to="linkOf(line.notice)">{{
-            say(line.notice.digest ? T.hang : T.goOn)
-          }}</RouterLink>
+          <RouterLink
+            v-if="line.notice"
+            class="button"
+            :class="{ main: index === 0 && !isRound }"
+            :to="linkOf(line.notice)"
+            >{{
+              say(line.notice.digest ? T.hang : T.goOn)
+            }}</RouterLink
+          >
           <button
             v-else-if="writes"
             type="button"
             class="button"
-            :class="{ main: index === 0 }"
+            :class="{ main: index === 0 && !isRound }"
             :disabled="sending"
             @click="write(line.kind!.kind)"
             >{{

@@ -5,38 +5,42 @@
  */
 import { onBeforeUnmount, ref, shallowRef, useId } from 'vue';
 import type { Schema } from '../../base/asked.ts';
-import { useForm } from '../../base/form.ts';
+import { randomKey, useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import { W as SHARED } from '../../base/words.ts';
 import { prepared } from '../../public/parts/photo.ts';
 import { moment } from '../calendar.ts';
 import { download } from '../client.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
-import { sendPosting } from './posting.ts';
+import { sendPosting, type NoticePath } from './posting.ts';
 import { T } from './words.ts';
 
-const { path, place, last, posts } = defineProps<{
-  path: { community: string; poll: string; notice: string };
+const { path, missing, place, last, posts } = defineProps<{
+  path: NoticePath;
+  missing: readonly NoticePath[];
   place: string;
   /** What was seen there last. */
   last: Schema<'Posting'> | undefined;
   posts: boolean;
+  /** A missing notice is reported on its own page, because the others may still be there. */
+  isRound: boolean;
 }>();
 const emit = defineEmits<{ recorded: [] }>();
 const id = useId();
-const { sending, problem, key, send } = useForm();
+const { sending, problem, send } = useForm();
 
 interface Photo {
   readonly file: Blob;
   readonly seen: 'hangs' | 'gone';
+  readonly key: string;
 }
 const kept = shallowRef<Photo>();
 
 const sendPhoto = (): Promise<void> =>
   send(async () => {
     if (!kept.value) return;
-    const { file, seen } = kept.value;
-    await sendPosting(path, { place, seen }, file, key([place, seen, file.size]));
+    const { file, seen, key } = kept.value;
+    await sendPosting(seen === 'hangs' ? missing : [path], { place, seen }, file, key);
     kept.value = undefined;
     emit('recorded');
   });
@@ -46,7 +50,7 @@ async function pick(event: Event, seen: Photo['seen']): Promise<void> {
   const [file] = input.files ?? [];
   input.value = '';
   if (!file) return;
-  kept.value = { file: await prepared(file), seen };
+  kept.value = { file: await prepared(file), seen, key: randomKey() };
   await sendPhoto();
 }
 
@@ -81,6 +85,7 @@ onBeforeUnmount(forget);
           >{{ say(T.see) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ place }}</span></button
         >
         <input
+          v-if="!isRound"
           :id="`${id}-gone`"
           class="unseen"
           type="file"
@@ -88,7 +93,7 @@ onBeforeUnmount(forget);
           capture="environment"
           @change="pick($event, 'gone')"
         />
-        <label :for="`${id}-gone`" class="small-button"
+        <label v-if="!isRound" :for="`${id}-gone`" class="small-button"
           >{{ say(T.gone) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ place }}</span></label
         >
       </template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
-/** Shows a notice for printing: with its annexes, or alone for the other boards. */
-import { shallowRef } from 'vue';
+/** Shows notices for printing: with their annexes, or alone for the other boards. */
+import { computed, shallowRef } from 'vue';
 import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
@@ -10,27 +10,38 @@ import { api, read } from '../client.ts';
 import SheetView from '../parts/SheetView.vue';
 import { T } from './words.ts';
 
-const { community, notice } = defineProps<{ community: string; notice: Schema<'Notice'>; main: boolean }>();
+const { community, notices } = defineProps<{
+  community: string;
+  notices: readonly Schema<'Notice'>[];
+  main: boolean;
+}>();
+const hasAnnexes = computed(() => notices.some(({ parts }) => findPart(parts, 'annexes') !== ''));
+const title = computed(() => notices.map(({ parts }) => findPart(parts, 'title')).join('、'));
+
 const html = shallowRef<string>();
 const { sending, problem, send } = useForm();
 const show = (annexes: boolean): Promise<void> =>
   send(async () => {
-    const params = { path: { community, poll: notice.poll, notice: notice.id }, query: { annexes } };
-    html.value = await read(
-      api.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}/sheet', { params, parseAs: 'text' }),
-    );
+    const sheets = notices.map(({ id, poll }) => {
+      const params = { path: { community, poll, notice: id }, query: { annexes } };
+      return read(
+        api.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}/sheet', { params, parseAs: 'text' }),
+      );
+    });
+    // An HTML parser puts the pages of consecutive documents into one body, so this is one print job.
+    html.value = (await Promise.all(sheets)).join('');
   });
 </script>
 
 <template>
   <p
     >{{ say(T.printNote) }}
-    <template v-if="findPart(notice.parts, 'annexes')">{{
-      say(notice.kind === 'roll' ? T.rollNote : T.annexNote)
+    <template v-if="hasAnnexes">{{
+      say(notices.some(({ kind }) => kind === 'roll') ? T.rollNote : T.annexNote)
     }}</template></p
   >
   <FormProblem :problem="problem" />
-  <template v-if="findPart(notice.parts, 'annexes')">
+  <template v-if="hasAnnexes">
     <button type="button" class="button" :class="{ main }" :disabled="sending" @click="show(true)">{{
       say(T.printAll)
     }}</button>
@@ -39,5 +50,5 @@ const show = (annexes: boolean): Promise<void> =>
   <button v-else type="button" class="button" :class="{ main }" :disabled="sending" @click="show(false)">{{
     say(T.print)
   }}</button>
-  <SheetView v-if="html" :html="html" :name="findPart(notice.parts, 'title')" @close="html = undefined" />
+  <SheetView v-if="html" :html="html" :name="title" @close="html = undefined" />
 </template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /**
- * Where a task for a notice leads: on to the notice of that kind which is in work, after drafting it if there is none.
+ * Where a task for notices leads. It finds or drafts a notice of each kind in the address, and opens them together.
  */
 import { useRouter } from 'vue-router';
 import { ask, type Schema } from '../../base/asked.ts';
@@ -15,13 +15,22 @@ import { T } from './words.ts';
 
 type Listed = Pick<Schema<'Notice'>, 'id' | 'digest'>;
 
-const { community, poll, kind } = defineProps<{ community: string; poll: string; kind: string }>();
+const {
+  community,
+  poll,
+  kind: kinds,
+} = defineProps<{
+  community: string;
+  poll: string;
+  /** Separated by commas. */
+  kind: string;
+}>();
 const path = { community, poll };
 const place = usePlace();
 const router = useRouter();
 
 /** Leaves out drafts and notices that were written for an earlier list of candidates. */
-async function dropReplaced(notices: readonly Listed[]): Promise<readonly Listed[]> {
+async function dropReplaced(kind: string, notices: readonly Listed[]): Promise<readonly Listed[]> {
   if (kind !== 'candidates') return notices;
 
   const { candidates } = await read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } }));
@@ -37,26 +46,34 @@ async function dropReplaced(notices: readonly Listed[]): Promise<readonly Listed
   return details.filter((notice) => !isReplaced(notice, candidates));
 }
 
-async function findNotice(): Promise<string | undefined> {
+async function findNotice(kind: string): Promise<string | undefined> {
   const [{ items }, { warnings }] = await Promise.all([
     read(api.GET('/api/v1/communities/{community}/polls/{poll}/notices', { params: { path, query: { limit: 200 } } })),
     read(api.GET('/api/v1/communities/{community}/polls/{poll}/road', { params: { path } })),
   ]);
-  const written = await dropReplaced(items.filter((notice) => notice.kind === kind));
+  const written = await dropReplaced(
+    kind,
+    items.filter((notice) => notice.kind === kind),
+  );
   const [draft, final] = [written.filter(({ digest }) => !digest).pop(), written.filter(({ digest }) => digest).pop()];
   const isWarnedOf = (code: string): boolean =>
     warnings.some((warning) => warning.notice === kind && warning.code === code);
   if (final && isWarnedOf('notice_unposted')) return final.id;
-  if (!isInGroup(place.community.value)) return undefined;
+  if (!isInGroup(place.community.value)) return final?.id;
   // A list that was published again needs a new notice.
   return (draft ?? (isWarnedOf('notice_unwritten') ? undefined : final) ?? (await begin(path, { kind }))).id;
 }
 
 const here = router.currentRoute.value.path;
 const asked = ask(async () => {
-  const id = await findNotice();
-  if (router.currentRoute.value.path === here)
-    await router.replace(linkTo(id ? `notices/${id}` : 'notices', community, poll));
+  const ids: string[] = [];
+  for (const kind of new Set(kinds.split(','))) {
+    const id = await findNotice(kind);
+    if (id) ids.push(id);
+  }
+
+  const screen = `${ids.length > 1 ? 'notices/round' : 'notices'}/${ids.join(',')}`;
+  if (router.currentRoute.value.path === here) await router.replace(linkTo(screen, community, poll));
 });
 </script>
 

@@ -20,6 +20,8 @@ export interface Kind {
   readonly kind: string;
   /** The state from which on it can be written. */
   readonly from: string;
+  /** The last state in which it is on time, if that is later than `from`. */
+  readonly until?: string;
   readonly why: Said;
   /** Whether a poll can do without it. */
   readonly optional?: true;
@@ -33,7 +35,14 @@ export const KINDS: readonly Kind[] = [
   {
     kind: 'group_formed',
     from: 'draft',
+    until: 'roll_published',
     why: said('让业主知道筹备组有谁、怎么联系', 'tells owners who prepares the assembly'),
+    // The service decides which poll needs it, and asks for it with the roll.
+    optional: true,
+    whyOptional: said(
+      '筹备组第一次公布名册时一起贴。名册还要等几天的，请先贴这一份。',
+      'It is posted with the group’s first roll. Post it now if the roll will take a few more days.',
+    ),
   },
   {
     kind: 'draft_rules',
@@ -66,7 +75,8 @@ export const KINDS: readonly Kind[] = [
   },
   {
     kind: 'call_for_candidates',
-    from: 'nominating',
+    from: 'roll_published',
+    until: 'nominating',
     why: said('请业主自荐或者推荐', 'invites owners to stand'),
     election: true,
   },
@@ -81,7 +91,12 @@ export const KINDS: readonly Kind[] = [
     from: 'announced',
     why: said('全部贴好并拍了照，投票才能开始', 'the voting begins only if it hangs everywhere, with photos'),
   },
-  { kind: 'voting_opens', from: 'open', why: said('告诉业主可以投票了', 'tells owners that they can vote') },
+  {
+    kind: 'voting_opens',
+    from: 'open',
+    why: said('告诉业主可以投票了', 'tells owners that they can vote'),
+    optional: true,
+  },
   { kind: 'reminder', from: 'open', why: said('参加的人不够时提醒', 'if too few have voted'), optional: true },
   {
     kind: 'extension',
@@ -91,8 +106,9 @@ export const KINDS: readonly Kind[] = [
   },
   {
     kind: 'counting',
-    from: 'open',
-    why: said('截止前贴出，请业主来看开箱', 'before the end: invites owners to the count'),
+    from: 'announced',
+    until: 'open',
+    why: said('请业主来看开箱', 'invites owners to the count'),
   },
   {
     kind: 'result',
@@ -115,7 +131,8 @@ export const KINDS: readonly Kind[] = [
 ];
 
 /** Whether a poll has come to where a notice can be written, is just there, or is past it. */
-export function timeOf({ from }: Kind, state: string): 'later' | 'now' | 'past' {
-  const [due, here] = [STATES.indexOf(from), STATES.indexOf(state)];
-  return here < due ? 'later' : here === due ? 'now' : 'past';
+export function timeOf({ from, until = from }: Kind, state: string): 'later' | 'now' | 'past' {
+  const here = STATES.indexOf(state);
+  if (here < STATES.indexOf(from)) return 'later';
+  return here <= STATES.indexOf(until) ? 'now' : 'past';
 }

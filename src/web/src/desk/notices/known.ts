@@ -3,6 +3,8 @@ import type { Schema } from '../../base/asked.ts';
 import { said } from '../../audit/said.ts';
 import { dayNamed } from '../../base/figures.ts';
 import { lang } from '../../base/lang.ts';
+import { serviceNow } from '../../base/service.ts';
+import { toLocal } from '../local-time.ts';
 
 export const GAP = said('【请填写】', '[to fill in]').zh;
 
@@ -12,6 +14,15 @@ export const gapsIn = (text: string): number => text.split(GAP).length - 1;
 /** The service gives each warning twice: in Chinese, then in English. */
 export const listWarnings = ({ warnings }: Schema<'Notice'>): string[] =>
   warnings.filter((_, index) => index % 2 === (lang.value === 'zh' ? 0 : 1));
+
+/** Today, as a notice is dated. */
+export const spellToday = (): string => dayNamed(toLocal(new Date(serviceNow()).toISOString()).day).zh;
+
+export const splitPlaces = (text: string): string[] =>
+  text
+    .split('\n')
+    .map((line) => line.trim())
+    .filter(Boolean);
 
 const TO = said(' 至 ', ' to ').zh;
 const UNTIL = ' 24:00';

@@ -1,20 +1,73 @@
-/** Records what was seen at a place, with its photo. */
+/** Reads and records what was seen at the places where notices are posted. */
+import type { Schema } from '../../base/asked.ts';
 import { api, read } from '../client.ts';
+import type { Role } from '../screen.ts';
+import { readWhole } from '../whole.ts';
 
+export interface NoticePath {
+  readonly community: string;
+  readonly poll: string;
+  readonly notice: string;
+}
+
+/** A place, and the state there of the notices that are posted together. */
+export interface Board {
+  readonly place: string;
+  /** The notices that still need a photo here. */
+  readonly missing: readonly NoticePath[];
+  /** The notice that `last` is about: one that is missing, if any is. */
+  readonly path: NoticePath;
+  readonly last: Schema<'Posting'> | undefined;
+}
+
+export const mayPost = (roles: readonly Role[]): boolean =>
+  roles.some((role) => role !== 'teller' && role !== 'auditor' && role !== 'operator');
+
+async function readLastPostings(path: NoticePath): Promise<Map<string, Schema<'Posting'>>> {
+  const all = await readWhole((cursor) =>
+    read(
+      api.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}/postings', {
+        params: { path, query: { limit: 200, ...(cursor && { cursor }) } },
+      }),
+    ),
+  );
+
+  const last = new Map<string, Schema<'Posting'>>();
+  for (const posting of all) if (posting.at >= (last.get(posting.place)?.at ?? '')) last.set(posting.place, posting);
+  return last;
+}
+
+export async function readBoards(community: string, notices: readonly Schema<'Notice'>[]): Promise<Board[]> {
+  const boards = new Map<string, Board>();
+  for (const { id, poll, places } of notices) {
+    const path = { community, poll, notice: id };
+    const postings = await readLastPostings(path);
+
+    for (const place of places) {
+      const last = postings.get(place);
+      const board = boards.get(place) ?? { place, missing: [], path, last };
+      boards.set(place, last?.seen === 'hangs' ? board : { place, missing: [...board.missing, path], path, last });
+    }
+  }
+  return [...boards.values()];
+}
+
+/** Records one photo for each notice that it shows. A retry with the same `key` records nothing twice. */
 export async function sendPosting(
-  path: { community: string; poll: string; notice: string },
+  paths: readonly NoticePath[],
   query: { place: string; seen: 'hangs' | 'gone' },
   photo: Blob,
-  header: Readonly<Record<string, string>>,
+  key: string,
 ): Promise<void> {
-  const headers = { 'Content-Type': 'application/octet-stream' };
-  // The body is the photo itself, not JSON.
-  await read(
-    api.POST('/api/v1/communities/{community}/polls/{poll}/notices/{notice}/postings', {
-      params: { path, query, header },
-      headers,
-      body: '',
-      bodySerializer: () => photo,
-    }),
-  );
+  for (const path of paths) {
+    // The body is the photo itself, not JSON.
+    await read(
+      api.POST('/api/v1/communities/{community}/polls/{poll}/notices/{notice}/postings', {
+        params: { path, query, header: { 'Idempotency-Key': `${key}-${path.notice}` } },
+        headers: { 'Content-Type': 'application/octet-stream' },
+        body: '',
+        bodySerializer: () => photo,
+      }),
+    );
+  }
 }

@@ -19,6 +19,13 @@ export const SCREENS: readonly Screen[] = [
     load: () => import('./WriteScreen.vue'),
   },
   {
+    path: 'notices/round/:notices',
+    of: 'poll',
+    name: said('公告', 'Notices'),
+    roles: ALL,
+    load: () => import('./RoundScreen.vue'),
+  },
+  {
     path: 'notices/:notice',
     of: 'poll',
     name: said('公告', 'Notice'),

@@ -60,6 +60,19 @@ export const T = {
   doubtful: said('有一处像是写错了，请核对', 'Something looks mistyped; please check it'),
   incomplete: said('还不能定稿：请改标出来的地方。', 'It cannot become final yet: see what is marked.'),
 
+  together: said('一起办', 'Do them together'),
+  togetherNote: said(
+    '这几份公告一起打印、并排贴，每个位置拍一张照片就够了。',
+    'Print these notices together and post them side by side. One photo of each location is enough.',
+  ),
+  freezeAll: said('都读过了，一起定稿', 'I have read them: finalise all'),
+  editAlone: said('修改这一份，或者单独定稿', 'Edit or finalise this notice separately'),
+  photoOfAll: said('请把这几份公告拍在同一张照片里。', 'Make sure that each photo shows all of these notices.'),
+  openAlone: said(
+    '要看全文、写更正，或者有一份不见了，请打开那一份：',
+    'Open a notice to read it, correct it or report it missing:',
+  ),
+
   freeze: said('定稿', 'Make it final'),
   staleContact: said(
     '公告里写着“筹备组”，这次却不是筹备组召集。如果是上一次留下的联系人，请先改公告再定稿；表决事项里的“业主找谁帮忙”也要改。',
@@ -114,8 +127,8 @@ export const T = {
   done: said('已经拍照的位置', 'Places with a photo'),
   missing: said('还没有照片的位置', 'Places without a photo'),
   mustHang: said(
-    '这份公告贴满规定的天数，投票才能开始。',
-    'The voting begins only after this notice has hung for its legal period.',
+    '会议公告贴满规定的天数，投票才能开始。',
+    'The voting begins only after the meeting notice has been posted for its legal period.',
   ),
   lateForOpening: said(
     '已经晚了：投票到时间不会自动开始。请马上贴好、拍照；“今天”会告诉您哪天能开始，怎样通知业主。',
@@ -147,6 +160,8 @@ export const PARTS: Readonly<Record<string, Said>> = {
   date: said('日期', 'Date'),
 };
 
+export const roundHeading = (count: number): Said =>
+  said(`一起贴的 ${count} 份公告`, `${count} notices to post together`);
 export const missingPlaces = (count: number): Said =>
   said(`还差 ${count} 处照片`, `${count} photo${count === 1 ? '' : 's'} missing`);
 export const missingParts = (count: number): Said =>

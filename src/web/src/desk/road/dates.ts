@@ -102,7 +102,7 @@ type Names = readonly [name: Said, brief: Said];
 const PLANNED: Readonly<Record<string, { from?: Names; until?: Names; span?: Span['kind'] }>> = {
   roll_published: { from: [said('公布业主名册', 'Publish the roll'), said('名册', 'roll')], span: 'expected' },
   nominating: {
-    from: [said('开始候选人报名', 'Nominations open'), said('报名', 'stand')],
+    from: [said('开始审查报名', 'Reviews begin'), said('审查', 'review')],
     until: [said('报名截止', 'Nominations close'), said('报名止', 'ends')],
   },
   candidates_published: {

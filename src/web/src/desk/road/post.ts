@@ -13,7 +13,10 @@ const NEWS: Readonly<Record<string, Said>> = {
     '业主名册正在公示，请查一下自己家登记得对不对。',
     'The roll is published; please check your home.',
   ),
-  nominating: said('候选人报名已经开始，业主可以自荐或推荐。', 'Nominations have opened.'),
+  nominating: said(
+    '正在审查候选人报名。名单公布以前，业主仍可以报名。',
+    'Nominations are being reviewed. You can still stand.',
+  ),
   candidates_published: said(
     '候选人名单正在公示，有不同意见可以提异议。',
     'The candidates are published; you can object.',
@@ -31,6 +34,7 @@ const UNDECIDED = said(
   '这次表决没有形成决定。重新表决的，另行公告。',
   'Nothing is decided. A new vote would be announced.',
 );
+const CALL = said('候选人报名已经开始，业主可以自荐或推荐。', 'Nominations have opened.');
 const KEEP_SLIP = said('自己家的通知单，不要拍照发到群里。', 'Never post a photo of your own slip.');
 
 interface Known {
@@ -59,5 +63,10 @@ export function writePollPost(
     (state === 'announced' || state === 'open') && poll.meeting && closes
       ? [...(state === 'announced' ? [start] : []), said(`${deadline(closes).zh} 截止`, 'Voting ends'), KEEP_SLIP]
       : [];
-  return { title: poll.title, lines: [...results, ...[news, ...voting].map(({ zh }) => zh)], path: `/p/${poll.id}` };
+  const call = state === 'roll_published' && poll.items.some(({ type }) => type === 'committee') ? [CALL] : [];
+  return {
+    title: poll.title,
+    lines: [...results, ...[news, ...call, ...voting].map(({ zh }) => zh)],
+    path: `/p/${poll.id}`,
+  };
 }

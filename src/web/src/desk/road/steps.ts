@@ -14,8 +14,7 @@ export const STEP_ICONS: Readonly<Record<string, IconNode>> = {
 };
 
 /** Whether a notice follows from the step. */
-export const hasNotice = (action: string): boolean =>
-  ['publish_roll', 'open_nomination', 'announce', 'publish_result'].includes(action);
+export const hasNotice = (action: string): boolean => ['publish_roll', 'announce', 'publish_result'].includes(action);
 
 export interface StepInput {
   readonly community: string;
@@ -98,7 +97,6 @@ export async function previewStep({
   const why = reasonsOf(reasons);
   const bodies: Readonly<Record<string, Schema<'StepToTry'>>> = {
     publish_roll: { step: 'publish_roll', roll_version: next.roll_version ?? '' },
-    open_nomination: { step: 'open_nomination', ...why },
     announce: { step: 'announce', opens, closes, ...why },
     publish_result: { step: 'publish_result', ...(reason && { reason }) },
   };

@@ -44,8 +44,11 @@ export const STEP_WORDS: Readonly<Partial<Record<StepAction, StepWords>>> = {
     ),
   },
   open_nomination: {
-    name: said('开始候选人报名', 'Open the nominations'),
-    publishes: said('公开页上会出现报名入口。', 'The public page lets owners nominate themselves.'),
+    name: said('开始审查报名', 'Start reviewing nominations'),
+    publishes: said(
+      '名册公示结束，可以审查收到的报名了。公布候选人以前，业主仍可以报名。',
+      'The roll’s display period ends and reviews begin. Owners can still stand until the candidates are published.',
+    ),
     fixes: said('可以退回上一步，但要写明原因，原因会公开。', 'You can go back, but with a reason that is published.'),
   },
   publish_candidates: {
@@ -242,7 +245,7 @@ export const STOPS: Readonly<Record<Phase, Said>> = {
 /** The next step of a poll, by the actions of `…/road`. */
 export const STEPS: Readonly<Partial<Record<StepAction, Said>>> = {
   publish_roll: said('公布业主名册', 'Publish the roll'),
-  open_nomination: said('开始候选人报名', 'Open the nominations'),
+  open_nomination: said('开始审查报名', 'Start reviewing nominations'),
   publish_candidates: said('公布候选人', 'Publish the candidates'),
   announce: said('发布会议公告', 'Announce the meeting'),
   open: said('开始投票', 'Begin the voting'),
@@ -276,10 +279,7 @@ export const NEXT = {
     '投票不会自动开始，要等负责人来开始。',
     'The voting will not begin by itself; the chair has to begin it.',
   ),
-  opensByItself: said(
-    '到时间投票会自动开始。那天还要写好、贴出《投票开始公告》。',
-    'The voting begins by itself at its time. Its notice is to be written and hung that day.',
-  ),
+  opensByItself: said('到时间投票会自动开始。', 'The voting begins by itself at its time.'),
   voting: said('业主正在投票', 'Voting is open'),
   auditLater: said('计票完成以后，可以核对全部记录。', 'Once the count is done, the whole record can be checked.'),
   envelopes: said('收到纸质选票，请随时登记', 'Take in paper ballots as they come'),

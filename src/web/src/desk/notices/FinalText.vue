@@ -1,0 +1,38 @@
+<script setup lang="ts">
+/** The text of a final notice, and the way to correct it. */
+import { useRouter } from 'vue-router';
+import type { Schema } from '../../base/asked.ts';
+import { useForm } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import FoldPart from '../../base/parts/FoldPart.vue';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import { linkTo } from '../link.ts';
+import NoticeText from '../parts/NoticeText.vue';
+import { begin } from './begin.ts';
+import { T } from './words.ts';
+
+const { community, notice } = defineProps<{ community: string; notice: Schema<'Notice'>; writes: boolean }>();
+const router = useRouter();
+const path = { community, poll: notice.poll };
+
+const { sending, problem, send } = useForm();
+const correct = (): Promise<void> =>
+  send(async () => {
+    const made = await begin(path, { kind: 'correction', corrects: notice.digest ?? '' });
+    await router.push(linkTo(`notices/${made.id}`, community, notice.poll));
+  });
+</script>
+
+<template>
+  <FoldPart :title="say(T.text)">
+    <NoticeText :kind="notice.kind" :parts="notice.parts" :relayed-by="notice.relayed_by" />
+  </FoldPart>
+  <p v-if="!writes"
+    ><a :href="`/api/v1/public/notices/${notice.digest}/print`" target="_blank" rel="noopener">{{ say(T.print) }}</a></p
+  >
+  <FoldPart v-else :title="say(T.mistake)">
+    <p>{{ say(T.mistakeNote) }}</p>
+    <FormProblem :problem="problem" />
+    <button type="button" class="button" :disabled="sending" @click="correct">{{ say(T.correct) }}</button>
+  </FoldPart>
+</template>

@@ -1,0 +1,150 @@
+<script setup lang="ts">
+/** The drafts of a round. It asks once for what they lack, and shows them in full before they become final. */
+import { computed, nextTick, ref, useTemplateRef } from 'vue';
+import type { Schema } from '../../base/asked.ts';
+import { useForm } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import TextField from '../../base/parts/TextField.vue';
+import { nameKind } from '../../public/notices/words.ts';
+import { api, readVersion, type Versioned } from '../client.ts';
+import { useDraft } from '../draft.ts';
+import { linkTo } from '../link.ts';
+import { namesPreparatoryGroup } from '../next-vote/leftovers.ts';
+import NoticeText from '../parts/NoticeText.vue';
+import { tell } from '../told.ts';
+import { loadWork } from '../work.ts';
+import { shareAnswers } from './answers.ts';
+import { listDoubts } from './doubts.ts';
+import { freeze } from './freeze.ts';
+import GapFields from './GapFields.vue';
+import { fillGaps, listGaps, type Gap } from './gaps.ts';
+import { listWarnings, spellToday, splitPlaces } from './known.ts';
+import { T } from './words.ts';
+
+type Notice = Schema<'Notice'>;
+
+const { poll, drafts, reload } = defineProps<{
+  poll: Schema<'Poll'>;
+  drafts: readonly Versioned<Notice>[];
+  /** Whether the reader may finalise them. */
+  leads: boolean;
+  reload: () => Promise<void>;
+}>();
+const path = { community: poll.community, poll: poll.id };
+const answers = shareAnswers(poll.community, poll.id, poll.contact);
+const { fields } = useDraft(`round/${drafts.map(({ value }) => value.id).join()}`, {
+  values: answers.known,
+  places: [...new Set(drafts.flatMap(({ value }) => value.places))].join('\n'),
+});
+const places = computed(() => splitPlaces(fields.places));
+
+/** The text as it is shown and saved. Notices that go up together all bear today's date. */
+const complete = ({ parts }: Notice): Notice['parts'] =>
+  fillGaps(parts, fields.values).map((part) => (part.part === 'date' ? { ...part, text: spellToday() } : part));
+
+/** A gap is asked for beside the first notice that has it. */
+function listOwnGaps(notice: Notice, index: number): Gap[] {
+  const earlier = listGaps(drafts.slice(0, index).flatMap(({ value }) => value.parts));
+  return listGaps(notice.parts).filter(({ key }) => earlier.every((gap) => gap.key !== key));
+}
+
+/** What the fields on this screen cannot fix. */
+const listFaults = ({ missing }: Notice): string[] =>
+  missing
+    .filter(({ code, pointer }) => code !== 'part_unfinished' && pointer !== '/places')
+    .map(({ text, english }) => say({ zh: text, en: english }));
+
+function listCautions(notice: Notice): string[] {
+  const parts = complete(notice);
+  const cautions = listDoubts(parts);
+  if (notice.kind === 'group_formed') cautions.push(T.checkGroup);
+  else if (namesPreparatoryGroup({ convener: poll.convener, contact: parts })) cautions.push(T.staleContact);
+  return [...listWarnings(notice), ...cautions.map((caution) => say(caution))];
+}
+
+async function store(): Promise<Versioned<Notice>[]> {
+  const saved: Versioned<Notice>[] = [];
+  for (const { value, version } of drafts) {
+    const params = { path: { ...path, notice: value.id }, header: { 'If-Match': version } };
+    const body = { parts: complete(value), places: places.value, ...(value.window && { window: value.window }) };
+    saved.push(
+      await readVersion(api.PUT('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', { params, body })),
+    );
+  }
+
+  await answers.save(fields.values);
+  return saved;
+}
+
+const { sending, problem, send } = useForm();
+/** Even a failed attempt may have changed some of the drafts, so they are always read again. */
+const attempt = (action: () => Promise<void>): Promise<void> => send(() => action().finally(reload));
+
+const save = (): Promise<void> =>
+  attempt(async () => {
+    await store();
+    tell(T.saved);
+  });
+
+const form = useTemplateRef<HTMLFormElement>('form');
+const marksEmpty = ref(false);
+const isRejected = ref(false);
+
+async function finalise(): Promise<void> {
+  marksEmpty.value = true;
+  if (places.value.length === 0 || drafts.some(({ value }) => listGaps(complete(value)).length > 0)) {
+    await nextTick();
+    form.value?.querySelector<HTMLElement>('.field.wrong input, .field.wrong textarea')?.focus();
+    return;
+  }
+
+  await attempt(async () => {
+    const saved = await store();
+    isRejected.value = saved.some(({ value }) => value.missing.length > 0);
+    if (isRejected.value) return;
+
+    for (const { value, version } of saved) await freeze({ ...path, notice: value.id }, version);
+    void loadWork();
+    tell(T.frozenNow);
+  });
+}
+</script>
+
+<template>
+  <form ref="form" class="draft round" novalidate @submit.prevent>
+    <FormProblem :problem="problem" />
+    <p v-if="isRejected" class="panel bad" role="alert">{{ say(T.incomplete) }}</p>
+    <div class="card">
+      <p>{{ say(T.togetherNote) }}</p>
+      <TextField
+        v-model="fields.places"
+        :label="say(T.places)"
+        :hint="say(T.placesHint)"
+        :lines="Math.min(6, places.length + 2)"
+        :most="30000"
+        :wrong="marksEmpty && places.length === 0 ? say(T.unfilled) : ''"
+      />
+    </div>
+
+    <section v-for="({ value: notice }, index) in drafts" :key="notice.id" class="card">
+      <h2>{{ say(nameKind(notice.kind)) }}</h2>
+      <p v-for="fault in listFaults(notice)" :key="fault" class="panel bad">{{ fault }}</p>
+      <GapFields v-model="fields.values" :gaps="listOwnGaps(notice, index)" :marks-empty="marksEmpty" />
+      <p v-for="caution in listCautions(notice)" :key="caution" class="panel warn">{{ caution }}</p>
+      <NoticeText :kind="notice.kind" :parts="complete(notice)" :relayed-by="notice.relayed_by" />
+      <RouterLink :to="linkTo(`notices/${notice.id}`, poll.community, poll.id)">{{ say(T.editAlone) }}</RouterLink>
+    </section>
+
+    <div class="card">
+      <p v-if="leads"><strong>{{ say(T.freezeForever) }}</strong> {{ say(T.freezePublic) }}</p>
+      <p v-else>{{ say(T.chairOnly) }}</p>
+      <button v-if="leads" type="button" class="button main" :disabled="sending" @click="finalise">{{
+        say(T.freezeAll)
+      }}</button>
+      <button type="button" class="button" :class="{ main: !leads }" :disabled="sending" @click="save">{{
+        say(T.save)
+      }}</button>
+    </div>
+  </form>
+</template>

@@ -1,0 +1,73 @@
+<script setup lang="ts">
+/** Notices that are due together. They keep their own texts and digests, but are finalised and posted in one go. */
+import { computed } from 'vue';
+import { ask } from '../../base/asked.ts';
+import { say } from '../../base/lang.ts';
+import AskedPart from '../../base/parts/AskedPart.vue';
+import { api, readVersion } from '../client.ts';
+import { linkTo } from '../link.ts';
+import { readProgress } from '../road/progress.ts';
+import { isInGroup, rolesIn, usePlace } from '../work.ts';
+import { findMeetingDue } from './due.ts';
+import HangPart from './HangPart.vue';
+import './notices.css';
+import { mayPost } from './posting.ts';
+import RoundForm from './RoundForm.vue';
+import { roundHeading, T } from './words.ts';
+
+const { community, poll, notices } = defineProps<{
+  community: string;
+  poll: string;
+  /** Their IDs, separated by commas. */
+  notices: string;
+}>();
+const ids = notices.split(',');
+const place = usePlace();
+const roles = computed(() => rolesIn(place.community.value));
+const writes = computed(() => isInGroup(place.community.value));
+
+const asked = ask(async () => {
+  const requests = ids.map((notice) =>
+    readVersion(
+      api.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', {
+        params: { path: { community, poll, notice } },
+      }),
+    ),
+  );
+  const [progress, all] = await Promise.all([readProgress(community, poll), Promise.all(requests)]);
+
+  return {
+    about: progress.poll,
+    due: findMeetingDue(progress.poll, progress.road),
+    drafts: all.filter(({ value }) => !value.digest),
+    finals: all.map(({ value }) => value).filter(({ digest }) => digest),
+  };
+});
+
+async function reload(): Promise<void> {
+  await asked.again();
+  window.scrollTo(0, 0);
+}
+</script>
+
+<template>
+  <p class="back"><RouterLink :to="linkTo('notices', community, poll)">← {{ say(T.back) }}</RouterLink></p>
+  <AskedPart v-slot="{ value: { about, due, drafts, finals } }" :asked="asked">
+    <h1>{{ say(roundHeading(ids.length)) }}</h1>
+    <template v-if="drafts.length > 0">
+      <RoundForm v-if="writes" :poll="about" :drafts="drafts" :leads="roles.includes('chair')" :reload="reload" />
+      <p v-else>{{ say(T.onlyStaff) }}</p>
+    </template>
+    <HangPart
+      v-if="finals.length > 0"
+      :key="finals.length"
+      :community="community"
+      :poll="about"
+      :notices="finals"
+      :due="due"
+      :writes="writes"
+      :posts="mayPost(roles)"
+      @changed="asked.again()"
+    />
+  </AskedPart>
+</template>
