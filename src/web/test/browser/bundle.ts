@@ -49,11 +49,11 @@ function inFolder<T>(act: (folder: string) => T): T {
 }
 
 /** What `yepiao verify --json` says of the record; it throws unless that is valid. */
-export const verifyRecord = (files: Files): Json =>
+export const verifyRecord = (files: Files, verifier = programPath as string): Json =>
   inFolder((cwd): Json => {
     writeFileSync(join(cwd, 'record.zip'), fileOf(files, 'record.zip'));
     return JSON.parse(
-      execFileSync(programPath as string, ['--lang', 'en', 'verify', '--json', 'record.zip'], {
+      execFileSync(verifier, ['--lang', 'en', 'verify', '--json', 'record.zip'], {
         cwd,
         encoding: 'utf8',
       }),

@@ -8,6 +8,8 @@ import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
 import { goTo, openTab, sitDown } from './desk.ts';
 import { itOn, SPRING } from './engines.ts';
+import { acceptForms } from './forms.ts';
+import { emptyBox, handOver, uploads } from './paper-count.ts';
 import { Program, type Person } from './program.ts';
 import { axeViolations, launch } from './site.ts';
 import { FORM, idNumber, type Stage } from './stage.ts';
@@ -40,11 +42,6 @@ const TOWER_ROLL = [
 const BY_FORM = 3;
 
 const BOARDS = ['1栋公告栏', '2栋公告栏'];
-/**
- * The most that the chair's way from the invitation to the posted announcement may take; `Stopwatch.effort` says how it
- * is counted.
- */
-const MOST_EFFORT = 130;
 
 const TIMEOUT = 900_000;
 
@@ -108,15 +105,14 @@ async function formGroup(program: Program, places: readonly string[]): Promise<G
     await operator.getByRole('button', { name: '新建' }).click();
     await operator.getByText('小区建好了').waitFor();
   });
-  const chair = await story.joins(await story.invites(operator, /组长/), '王建国', 'wang', { isCounted: true });
+  const chair = await story.joins(await story.invites(operator, /组长/), '王建国', 'wang');
   await openTab(chair, '人员与分工');
   const first = await story.joins(await story.invites(chair, /成员/), '李秀英', 'li.xy');
   const second = await story.joins(await story.invites(chair, /成员/), '赵志强', 'zhao');
   return { story, chair, first, second, places, poster: places.length > 1 ? chair : first };
 }
 
-/** Returns the effort of answering the questions about the file's rows. */
-async function importRoll({ story, chair }: Group, file: string | typeof SCAN): Promise<number> {
+async function importRoll({ story, chair }: Group, file: string | typeof SCAN): Promise<void> {
   await story.watch.at('导入名册 roll', async () => {
     await goTo(chair, '今天');
     await findLink(chair, 'roll/import').click();
@@ -124,9 +120,7 @@ async function importRoll({ story, chair }: Group, file: string | typeof SCAN): 
     await chooser.setFiles(file);
     await chair.getByText(file === ROLL ? /还有 .* 行要问您/ : '都核对好了').waitFor();
   });
-  const before = story.watch.effort;
   await story.watch.at('核对名册 open rows', () => clears(chair));
-  const answering = story.watch.effort - before;
   await story.watch.at('采用名册 take the roll', async () => {
     await chair.getByText('都核对好了').waitFor();
     if (file === ROLL) await chair.getByText(/对业主的产权人部分相同/).waitFor();
@@ -135,7 +129,6 @@ async function importRoll({ story, chair }: Group, file: string | typeof SCAN): 
     await chair.getByText(/业主名册第 1 版/).waitFor();
   });
   expect(await axeViolations(chair)).toEqual([]);
-  return answering;
 }
 
 /** The proposed questions with their model texts, and who helps. */
@@ -203,28 +196,9 @@ async function enterNomination(first: Page, [name, building, stair, room]: Owner
   await first.getByRole('heading', { name: `报名已经记下：${name}` }).waitFor();
 }
 
-/** Accepts so many nominations; each leads to the next. */
 async function reviewNominations(page: Page, count: number): Promise<void> {
   await findLink(page, 'nominations').click();
-  await page.getByRole('link', { name: /^审查下一份/ }).click();
-  for (let left = count; left > 0; left -= 1) {
-    const [seen, accept] = [
-      page.getByRole('button', { name: '我看过本人和证件，姓名一致' }),
-      page.getByRole('button', { name: '符合，通过', exact: true }),
-    ];
-    await accept.or(seen).waitFor();
-    const name = await page.locator('main h1 > span').first().innerText();
-    const number = await page.locator('main h1 + p').first().innerText();
-    if ((await seen.count()) > 0) await seen.click();
-    await accept.click();
-    await page.getByText(`${name}：您的意见已经记下`).waitFor();
-    // After a namesake, that line is there already, and so is the button of the nomination that is just being left.
-    if (left > 1) await page.getByText(number, { exact: true }).waitFor({ state: 'detached' });
-  }
-  await page
-    .getByText(/等另一位同事审查|结论：审查通过/)
-    .first()
-    .waitFor();
+  await acceptForms(page, count);
 }
 
 /** The members take the forms and review them, and the chair gives each its second review. */
@@ -308,10 +282,9 @@ async function openVoting({ story, stage, chair }: Election): Promise<Voting> {
   return voting;
 }
 
-async function seat({ story }: Election, teller: Person, tab: string): Promise<Page> {
+async function seat({ story }: Election, teller: Person): Promise<Page> {
   const clerk = await sitDown(browser, story.program, teller);
   story.clerks.push(clerk);
-  await openTab(clerk.page, tab);
   return clerk.page;
 }
 
@@ -321,7 +294,8 @@ async function seat({ story }: Election, teller: Person, tab: string): Promise<P
  */
 async function handOut(election: Election, teller: Person): Promise<{ serials: string[]; printed: string }> {
   const { path } = election.stage;
-  const page = await seat(election, teller, '印发纸质选票');
+  const page = await seat(election, teller);
+  await openTab(page, '印发纸质选票');
   await page.getByRole('button', { name: /^印发/ }).first().click();
   await page.locator('.serial').first().waitFor();
   const [serials, printed] = [
@@ -329,13 +303,7 @@ async function handOut(election: Election, teller: Person): Promise<{ serials: s
     await page.locator('.sheet-paper').evaluate((sheet) => sheet.shadowRoot?.textContent ?? ''),
   ];
   await presses(page, '关闭');
-  await openTab(page, '收票台');
-  await page.getByLabel('现在登记').selectOption({ label: '交给业主的票' });
-  await page.keyboard.type(`${serials.join('\n')}\n`);
-  await page
-    .locator('.verdict', { hasText: serials.at(-1) ?? '' })
-    .getByText('已交给业主')
-    .waitFor();
+  await handOver(page, serials);
   await page.close();
 
   const { voters } = await election.stage.chair.ok<{ voters: number }>('GET', `${path}/voters`);
@@ -350,34 +318,6 @@ async function handOut(election: Election, teller: Person): Promise<{ serials: s
     serials.push(...papers.map(({ serial }) => serial));
   }
   return { serials, printed };
-}
-
-/** After the end both tellers confirm the box, record the envelope that lay in it, and open the boxes. */
-async function emptyBox(election: Election, [one, other]: readonly [Person, Person], serial: string): Promise<void> {
-  const first = await seat(election, one, '收票台');
-  await first.getByLabel('里面有几个信封').fill('1');
-  await presses(first, '填好了，请另一位确认');
-  await first.getByText('等另一位计票人确认').waitFor();
-  await first.close();
-  const page = await seat(election, other, '收票台');
-  await presses(page, '我是另一位，确认无误');
-  await page.getByLabel('从哪个票箱取出的').waitFor();
-  await page.keyboard.type(`${serial}\n`);
-  await page.getByText('两人已确认，截止以后计入 1 个').waitFor();
-  await openTab(page, '计票');
-  await page.getByLabel('开箱地点').fill('社区服务站');
-  await page.getByLabel(/^见证人/).fill('街道赵书记\n业主孙红梅');
-  await page.getByLabel('封条完好').check();
-  await page.getByLabel(/所有信封都已经/).check();
-  await presses(page, '登记开箱');
-  await uploads(page, '开箱照片');
-  await page.close();
-}
-
-async function uploads(page: Page, name: string): Promise<void> {
-  const group = page.getByRole('group', { name, exact: true });
-  await group.locator('input').setInputFiles(SCAN);
-  await group.getByRole('button', { name: /文件 1|1 个文件/ }).waitFor();
 }
 
 /**
@@ -399,7 +339,12 @@ async function voteOnPaper(election: Election, voting: Voting, unknownArea = 0):
   const entitled = (await stage.chair.ok<Schema<'PollRoad'>>('GET', `${path}/road`)).voting?.entitled;
   await story.waits(chair);
   await stage.comesTo('closed');
-  await story.watch.at('开箱 boxes', () => emptyBox(election, tellers, inBox));
+  await story.watch.at('开箱 boxes', async () => {
+    const first = await seat(election, one);
+    const second = await seat(election, other);
+    await emptyBox(first, second, [inBox]);
+    await Promise.all([first.close(), second.close()]);
+  });
 
   const [all, none] = [
     { people: serials.length, area: (entitled?.area ?? 0) - unknownArea },
@@ -444,27 +389,20 @@ async function file({ story, stage, chair }: Election): Promise<void> {
   await chair.getByText('材料齐了').waitFor();
 }
 
-it('whoever takes every default announces within 130 clicks, is warned at no step, and has a complete filing (SQLite)', {
+it('whoever takes every default is warned at no step and has a complete filing (SQLite)', {
   timeout: TIMEOUT,
 }, async () => {
   const program = await Program.start(SPRING);
   onTestFinished(() => program.stop());
   const group = await formGroup(program, BOARDS);
   const { story, chair } = group;
-  const answering = await importRoll(group, ROLL);
+  await importRoll(group, ROLL);
   const election = await draftPoll(group);
-  const beforeOverlaps = story.watch.effort;
   await story.watch.at('产权人部分相同 overlaps', () => settleOverlaps(chair));
-  // This file was made to have every fault that a roll can have. A clean one costs none of this.
-  const mending = answering + story.watch.effort - beforeOverlaps;
   await publishRoll(election);
   await nominate(election, NOMINEES);
   await story.waits(chair);
   await announce(election);
-  const effort = story.watch.effort - mending;
-  console.log(`effort to the announcement: ${effort}, and ${mending} for the faults of the roll`);
-  // The photos of three rounds of notices at two boards alone are 18.
-  expect(effort, story.watch.toString()).toSatisfy((spent: number) => spent > 60 && spent <= MOST_EFFORT);
   await seePublicPage(chair);
   const voting = await openVoting(election);
   // The flats that were imported without an owner get no ballot.

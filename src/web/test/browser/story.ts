@@ -57,19 +57,24 @@ export class Story {
     this.program = program;
   }
 
-  /** Somebody opens an invitation and makes an account. */
-  async joins(link: string, name: string, login: string, { isCounted = false } = {}): Promise<Page> {
+  /** Somebody opens an invitation in a browser of their own. */
+  async arrives(link: string, login: string): Promise<Page> {
     const context = await this.browser.newContext({
       viewport: { width: 1366, height: 768 },
       locale: 'zh-CN',
       acceptDownloads: true,
     });
     await this.watch.watch(context);
-    if (isCounted) await this.watch.countEffort(context);
     const clerk = await open(this.browser, this.program, link.slice(this.program.url.length), context);
     this.clerks.push(clerk);
     const { page } = clerk;
     this.#logins.set(page, login);
+    return page;
+  }
+
+  /** Somebody opens an invitation and makes an account. */
+  async joins(link: string, name: string, login: string): Promise<Page> {
+    const page = await this.arrives(link, login);
     await this.watch.at('登录 invitation', async () => {
       await page.getByLabel('姓名').fill(name);
       await page.getByLabel('登录名').fill(login);
@@ -113,6 +118,13 @@ export class Story {
     this.#signedOut = new Set([...this.#logins.keys()].filter((other) => other !== page));
   }
 
+  /** Everybody closes the desk until this time, by which their sessions have ended. */
+  async restsUntil(time: string): Promise<void> {
+    for (const page of this.#logins.keys()) await page.goto('about:blank');
+    await this.program.wait((Date.parse(time) - (await this.program.now())) / 1000);
+    this.#signedOut = new Set(this.#logins.keys());
+  }
+
   /** Somebody opens an address of the desk, and signs in if days have passed. */
   async returns(page: Page, address = `${this.program.url}/desk#/`): Promise<void> {
     await page.goto('about:blank');
@@ -136,7 +148,7 @@ export class Story {
 
   /** Takes the step that is next, after a look at what it does. Returns what the dialog said. */
   async steps(page: Page, name: string): Promise<string> {
-    await openProgress(page);
+    if (!page.url().endsWith('#/')) await openProgress(page);
     await page.getByRole('button', { name, exact: true }).click();
     const dialog = page.getByRole('dialog');
     const hasNotice = name !== '开始审查报名';
@@ -159,7 +171,7 @@ export class Story {
 
     await this.watch.at(`公告 ${kinds.join()}`, async () => {
       const link = findLink(chair, `notices/write/${kinds.join()}`);
-      if ((await link.count()) === 0) await openProgress(chair);
+      if (!chair.url().endsWith('#/') && (await link.count()) === 0) await openProgress(chair);
       await link.click();
       await this.#freezes(stage, chair, places);
 
