@@ -129,3 +129,8 @@ pub(super) fn fault(path: &Path, what: &str, error: &io::Error, lang: Language) 
     };
     Unusable(format!("{}: {what}: {reason}", shown(path)))
 }
+
+/// Returns the argument as text if it is a link, such as the one in a receipt's QR code.
+pub(super) fn as_link(path: &Path) -> Option<&str> {
+    path.to_str().filter(|text| text.starts_with("https://") || text.starts_with("http://"))
+}

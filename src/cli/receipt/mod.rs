@@ -1,5 +1,6 @@
 //! `yepiao receipt FILE --poll WHERE`: checks a receipt's signature and that the ballot is in the
-//! public log.
+//! public log. `FILE` can also be the link in the receipt picture's QR code, which makes `--poll`
+//! optional.
 //!
 //! `--poll` names one of three things:
 //! - the address of a poll's public page: the service is asked for the checkpoint of its log and an
@@ -31,7 +32,7 @@ use yepiao_election::log::opening::Opening;
 use yepiao_election::log::receipt::{Receipt, ReceiptFault};
 use yepiao_election::parameters::Election;
 
-use super::files::as_utf8;
+use super::files::{as_link, as_utf8};
 use super::terminal::{hanging, json_line, print, printable, shown};
 use super::text::Chinese;
 use super::vault::read_small;
@@ -56,11 +57,14 @@ pub(super) fn command(lang: Language) -> Command {
             "Checks a receipt: whether its signature is true, and whether your ballot stands in the public log. A receipt shows that \
              a ballot was taken, never what is in it.\nExit codes: 0 it holds, 1 it does not, 2 it could not be found out.",
         ))
-        .arg(file("file").required(true).help(lang.pick("回执文件", "the receipt")))
-        .arg(Arg::new("poll").long("poll").value_name("WHERE").required(true).help(lang.pick(
-            "哪次表决：公开页的网址；或 record.zip；或一个文件夹，里面有 opening.json 和 election.json（不联网）",
+        .arg(file("file").required(true).help(lang.pick(
+            "回执文件，或回执图片上二维码里的网址（加引号）",
+            "the receipt file, or the link in the receipt picture's QR code (in quotes)",
+        )))
+        .arg(Arg::new("poll").long("poll").value_name("WHERE").help(lang.pick(
+            "哪次表决：公开页的网址；或 record.zip；或一个文件夹，里面有 opening.json 和 election.json（不联网）。回执是网址时可以不填",
             "of which poll: the address of its public page; or record.zip; or a folder with \
-             opening.json and election.json (no network)",
+             opening.json and election.json (no network). Optional if the receipt is a link",
         )))
         .arg(file("checkpoint").long("checkpoint").help(lang.pick(
             "公告栏上或别人保存的防改码：用它，而不用服务自己给的",
@@ -115,13 +119,20 @@ impl Found {
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let path = |name: &str| matches.get_one::<PathBuf>(name).map(PathBuf::as_path);
-    // clap demands both.
-    let (Some(file), Some(poll)) = (path("file"), matches.get_one::<String>("poll")) else {
-        return Err(Unusable(String::new()));
+    // clap requires the file.
+    let file = path("file").ok_or_else(|| Unusable(String::new()))?;
+    let poll = matches.get_one::<String>("poll").map(String::as_str).or_else(|| as_link(file));
+    let Some(poll) = poll else {
+        let advice = lang.pick(
+            "请用 --poll 说明是哪次表决：公开页的网址，或 record.zip",
+            "name the poll with --poll: the URL of its public page, or record.zip",
+        );
+        return Err(Unusable(advice.into()));
     };
+
     let given = Given { file, checkpoint: path("checkpoint"), proof: path("proof"), lang };
     let place = Path::new(poll);
-    let found = if poll.starts_with("https://") || poll.starts_with("http://") {
+    let found = if as_link(place).is_some() {
         given.at_service(poll)?
     } else if place.is_dir() {
         given.in_folder(place)?

@@ -14,6 +14,7 @@ use yepiao_election::log::note::NoteFault;
 use yepiao_election::record::container::{Container, NotAContainer};
 use yepiao_election::record::{NotARecord, Record};
 
+use crate::cli::files::as_link;
 use crate::cli::terminal::{printable, shown};
 use crate::cli::text::Chinese as _;
 
@@ -51,7 +52,11 @@ pub(in crate::cli) enum Obstacle {
 impl Obstacle {
     /// Place, what is wrong, what to do; in one line behind the file's name.
     pub(in crate::cli) fn line(&self, path: &Path, lang: Language) -> String {
-        let file = shown(path);
+        // A slip's link may be passed by mistake, and its fragment is the voter's credential.
+        let file = match as_link(path).and_then(|link| link.split_once('#')) {
+            Some((page, _)) => shown(Path::new(page)),
+            None => shown(path),
+        };
         let text = match self {
             Self::Missing => lang.pick(
                 "没有这个文件；请核对文件名和所在的文件夹",

@@ -165,9 +165,13 @@ fn what_somebody_kept_is_held_against_the_record() {
     let forked = crate::bundles::log::forked(&world).zip();
     let whole = honest.tell().zip();
     let early = Story { until: Until::Closed, ..Story::honest(&world) }.tell().zip();
+    let note = yepiao::election::log::note::Note::parse(receipt(5).as_bytes()).unwrap();
+    let parameter = yepiao::election::evidence::to_link_parameter(&note);
+    let link = format!("https://vote.example.cn/p/poll#/check/?{parameter}");
     let desk = Desk::with(&[
         ("record.zip", &whole),
         ("early.zip", &early),
+        ("chat", format!("我的回执：{link}。请核对").as_bytes()),
         ("forked.zip", &forked),
         ("head", &checkpoint(&world, &hashes[..8])),
         ("receipt", receipt(5).as_bytes()),
@@ -191,6 +195,9 @@ fn what_somebody_kept_is_held_against_the_record() {
     ]);
     for (file, given, code) in [
         ("record.zip", ["--receipt", "padded"], 0),
+        ("record.zip", ["--receipt", link.as_str()], 0),
+        ("forked.zip", ["--receipt", link.as_str()], 1),
+        ("record.zip", ["--receipt", "chat"], 0),
         ("record.zip", ["--receipt", "wide"], 0),
         ("record.zip", ["--receipt", "gbk"], 0),
         ("record.zip", ["--checkpoint", "text"], 2),
@@ -225,6 +232,10 @@ fn what_somebody_kept_is_held_against_the_record() {
             if code == 2 { (true, 1) } else { (false, 0) }
         );
     }
+    let (code, _, complaints) =
+        desk.verify(&["record.zip", "--receipt", "https://vote.example.cn/v/poll#credential"]);
+    assert!(code == Some(2) && !complaints.contains("credential"), "{complaints}");
+
     // The command that is about the receipt alone says the same.
     for (file, given, code, words) in [
         ("record.zip", &["receipt"][..], 0, "计入结果"),

@@ -65,12 +65,16 @@ impl Outcome {
     }
 }
 
-/// The note in the fragment of a link.
-fn decode_link(link: &str) -> Option<String> {
+/// The note in the fragment of a link. Text that a chat app has appended is ignored.
+#[doc(hidden)]
+pub fn decode_link(link: &str) -> Option<String> {
     let (_, fragment) = link.split_once('#')?;
     let value =
         fragment.split(['?', '&']).find_map(|parameter| parameter.strip_prefix(LINK_PARAMETER))?;
-    String::from_utf8(URL_SAFE_NO_PAD.decode(value.split_whitespace().next()?).ok()?).ok()
+    let is_foreign = |c: char| !c.is_ascii_alphanumeric() && !matches!(c, '-' | '_');
+    let encoded = value.trim_start().split(is_foreign).next()?;
+
+    String::from_utf8(URL_SAFE_NO_PAD.decode(encoded).ok()?).ok()
 }
 
 impl Kept {

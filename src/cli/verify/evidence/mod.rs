@@ -18,7 +18,7 @@ use yepiao_election::log::note::MAX_NOTE;
 use yepiao_election::record::container::Container;
 
 use super::input::{Input, Obstacle, Watched};
-use crate::cli::files::as_utf8;
+use crate::cli::files::{as_link, as_utf8};
 use crate::cli::terminal::print;
 use crate::cli::{Exit, Unusable};
 
@@ -98,10 +98,7 @@ impl Checked {
 /// Reads a file with a note or its link. The link of a QR code can also stand in place of the
 /// file's name.
 fn read_kept(path: &Path) -> Result<Kept, Obstacle> {
-    let bytes = match path
-        .to_str()
-        .filter(|text| text.starts_with("https://") || text.starts_with("http://"))
-    {
+    let bytes = match as_link(path) {
         Some(link) => link.as_bytes().to_vec(),
         None => Input::open(path)?.beginning(MAX_NOTE)?,
     };

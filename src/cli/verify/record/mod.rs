@@ -16,6 +16,7 @@ pub(in crate::cli) use ballots::describe_losses;
 pub(super) use json::DESCRIPTION;
 pub(in crate::cli) use later::{address, entries};
 pub(in crate::cli) use remarks::describe_exposure;
+use yepiao_election::evidence::kept::decode_link;
 use yepiao_election::language::Language;
 use yepiao_election::log::checkpoint::{Checkpoint, CheckpointFault};
 use yepiao_election::log::loss::Loss;
@@ -28,7 +29,7 @@ use yepiao_election::record::{
 use self::beside::{Beside, BesideFiles};
 use super::input::{Input, Obstacle, Watched};
 use super::progress::Line;
-use crate::cli::files::as_utf8;
+use crate::cli::files::{as_link, as_utf8};
 use crate::cli::terminal::print;
 use crate::cli::vault::read_small;
 use crate::cli::{Exit, Unusable};
@@ -234,9 +235,12 @@ fn open(path: &Path) -> Result<Record<Watched<File>>, Trouble<'_>> {
 
 /// A signed note. What has not even the form of one says nothing about the record.
 fn note(path: &Path) -> Result<Note, Trouble<'_>> {
-    let bytes = Input::open(path)
-        .and_then(|input| input.beginning(MAX_NOTE))
-        .map_err(|obstacle| (path, obstacle))?;
+    let bytes = match as_link(path) {
+        Some(link) => link.as_bytes().to_vec(),
+        None => Input::open(path)
+            .and_then(|input| input.beginning(MAX_NOTE))
+            .map_err(|obstacle| (path, obstacle))?,
+    };
     kept_note(&bytes).map_err(|fault| (path, Obstacle::NoNote(fault)))
 }
 
@@ -246,13 +250,16 @@ pub(in crate::cli) fn kept_note(bytes: &[u8]) -> Result<Note, NoteFault> {
     let copy = std::str::from_utf8(&text)
         .ok()
         .filter(|_| bytes.len() <= MAX_NOTE)
-        .and_then(|text| Note::parse_copy(text).ok());
+        .and_then(|text| Note::parse_copy(decode_link(text).as_deref().unwrap_or(text)).ok());
     copy.map_or_else(|| Note::parse(bytes), Ok)
 }
 
-/// Reads the file of such a note for another command.
+/// Reads the file or link of such a note for another command.
 pub(in crate::cli) fn read_note(path: &Path, lang: Language) -> Result<Note, Unusable> {
-    let bytes = read_small(path, u64::try_from(MAX_NOTE).unwrap_or(u64::MAX), lang)?;
+    let bytes = match as_link(path) {
+        Some(link) => link.as_bytes().to_vec(),
+        None => read_small(path, u64::try_from(MAX_NOTE).unwrap_or(u64::MAX), lang)?,
+    };
     kept_note(&bytes).map_err(|fault| Unusable(Obstacle::NoNote(fault).line(path, lang)))
 }
 

@@ -56,7 +56,7 @@ function draw(pen: CanvasRenderingContext2D, [title, ...lines]: readonly [string
 
   // Four modules around the code stay white.
   const modules = qrOf(code);
-  const cell = Math.min(15, Math.floor((WIDTH - 200) / (modules.length + 8)));
+  const cell = Math.min(15, Math.floor(WIDTH / (modules.length + 8)));
   const [left, top] = [Math.floor((WIDTH - cell * modules.length) / 2), Math.ceil(y) + 4 * cell];
   modules.forEach((row, j) => row.forEach((isDark, i) => isDark && fill('#000000', top + j * cell, cell, left + i * cell, cell)));
   return write(caption, top + (modules.length + 4) * cell, 42, COLOURS.soft) + 48;

@@ -4,6 +4,7 @@ import { CircleX, Download, ReceiptText, ShieldCheck } from 'lucide';
 import { computed, onMounted, watch } from 'vue';
 import { isDamaged } from '../audit/record/report.ts';
 import { said, type Said } from '../audit/said.ts';
+import { toCheckPath } from '../audit/saved-ballot.ts';
 import { wordsOf } from '../base/aloud.ts';
 import { lang, say } from '../base/lang.ts';
 import { DEMO_VERIFIED_KEY, remember } from '../base/memory.ts';
@@ -27,13 +28,14 @@ import { isSingleFile } from './work/start.ts';
 
 const evidenceState = useEvidence();
 const { audited: evidence, sheet: evidenceSheet, notes, receiptStatus, ownPage } = evidenceState;
-const { state, opened, held, reveal, revealed, holds, open, keep, begin, paste, stop, again } = useSession(evidenceState);
+const { state, opened, held, ballots, reveal, revealed, holds, open, keep, begin, paste, stop, again } = useSession(evidenceState);
 onMounted(begin);
 // Another receipt's link, opened in the same tab.
 addEventListener('hashchange', () => location.hash.includes('note=') && location.reload());
 // The same link again changes no hash, but the list may have ended since.
 addEventListener('popstate', () => receiptStatus.value !== undefined && location.hash.includes('note=') && location.reload());
 
+const ownBallot = computed(() => ballots.value[ballots.value.length - 1]);
 const title = computed(() => (evidence.value || notes.value.length > 0 ? E.title : W.title));
 
 /** Praise of the record would contradict a receipt that it breaks. */
@@ -85,6 +87,10 @@ function aloud(): string {
 
       <div v-if="state.step === 'start' && reveal === undefined" class="narrow">
         <p v-if="notes.length > 0" class="note good" role="status"><AppIcon :icon="ReceiptText" />{{ say(E.waiting) }}</p>
+        <template v-if="ownBallot">
+          <p class="note" role="status"><AppIcon :icon="ReceiptText" />{{ say(W.ballotWaits) }}</p>
+          <p v-if="!isSingleFile"><a class="button" :href="toCheckPath(ownBallot)">{{ say(W.checkInLog) }}</a></p>
+        </template>
         <section class="card">
           <h2 class="row"><span class="tile good"><AppIcon :icon="ShieldCheck" /></span>{{ say(W.invitation) }}</h2>
           <FilePick class="drop" :label="W.choose" :hint="W.drop" main @files="open" />
@@ -107,7 +113,7 @@ function aloud(): string {
       </section>
 
       <template v-else-if="opened">
-        <ReportScreen :opened="opened" :file="state.file" :held="held" :holds="holds" :damaged="damaged" :verdict="verdict" :conclusion="conclusion" @kept="keep" />
+        <ReportScreen :opened="opened" :file="state.file" :held="held" :tracker="ownBallot?.tracker" :holds="holds" :damaged="damaged" :verdict="verdict" :conclusion="conclusion" @kept="keep" />
         <p><button type="button" class="button" @click="again">{{ say(W.again) }}</button></p>
       </template>
       <template v-else-if="evidenceSheet || receiptStatus">

@@ -1,14 +1,17 @@
 /** State of the auditor's page: what it is doing, and what it found. Nothing here draws. */
 import { computed, reactive, shallowRef } from 'vue';
-import type { Said } from '../audit/said.ts';
+import { said, type Said } from '../audit/said.ts';
 import { noteAsSent, readSavedText } from '../audit/saved.ts';
-import { pollOf, takeAddress, type EvidenceAddress } from './address.ts';
+import { readSavedBallot, type SavedBallot } from '../audit/saved-ballot.ts';
+import { shortCode } from '../base/short-code.ts';
+import { pollOf, putNoteInAddress, takeAddress, type EvidenceAddress } from './address.ts';
 import { entriesOf } from '../audit/record/entries.ts';
 import type { EvidenceState } from './evidence/state.ts';
 import { fetchElection, fetchEntries, fetchFile, fetchRecordAccess, toEvidencePath, toRecordPath } from './service.ts';
 import { watchPace } from './time-left.ts';
 import { W } from './words.ts';
 import type { Audited, Held } from './work/messages.ts';
+import { isSingleFile } from './work/start.ts';
 import { GivenUp, Team, type Progress } from './work/team.ts';
 import type { Revealed } from '../audit/reveal.ts';
 
@@ -27,6 +30,8 @@ const MAX_ELECTION = 16 << 20;
 /** Something held against the record, with the file's name; notes with their bytes, to be held again. */
 type Kept = Held & { readonly name: string; readonly bytes: Uint8Array | undefined };
 
+type NamedBallot = SavedBallot & { readonly name: string };
+
 /** Without `evidence`, evidence files and their notes are refused. */
 export function useSession(evidence?: EvidenceState) {
   const team = new Team();
@@ -40,6 +45,8 @@ export function useSession(evidence?: EvidenceState) {
   });
   const opened = shallowRef<Audited>();
   const held = shallowRef<readonly Kept[]>([]);
+  /** The reader's own ballots, with the names of their files. They may arrive before the record. */
+  const ballots = shallowRef<readonly NamedBallot[]>([]);
   /** Entries that the log got after the record was made. */
   let later: readonly Uint8Array[] = [];
   /** The text of a checked ballot, and what it turned out to be. */
@@ -91,6 +98,7 @@ export function useSession(evidence?: EvidenceState) {
     }
     opened.value = found;
     if (found.kind === 'record') state.file = found.name;
+    for (const ballot of ballots.value) await holdBallot(ballot);
     state.step = 'done';
     await checkReveal(undefined);
   }
@@ -122,7 +130,8 @@ export function useSession(evidence?: EvidenceState) {
     const files: File[] = [];
     for (const file of given) {
       const isPicture = (await kindOf(file)) === 'picture';
-      if (await addNote(isPicture ? file : await readNote(file))) continue;
+      const text = isPicture ? ((await evidence?.readPictureCode(file)) ?? '') : await readNote(file);
+      if ((await addBallot(text, file.name)) || (await addNote(text))) continue;
       if (isPicture && evidence) state.problem = W.noCode;
       else if (opened.value?.kind === 'record') files.push(file);
       else state.problem = evidence?.audited.value ? W.noNote : W.keptFirst;
@@ -144,9 +153,37 @@ export function useSession(evidence?: EvidenceState) {
     else held.value = [...held.value, { ...found, name: file.name, bytes }];
   }
 
+  /** Returns whether the text is a ballot's receipt or link. If no file is open, it fetches the poll's record. */
+  async function addBallot(text: string, name: string): Promise<boolean> {
+    const saved = evidence && readSavedBallot(text);
+    if (!saved) return false;
+
+    const ballot = { ...saved, name };
+    ballots.value = [...ballots.value.filter(({ tracker, receipt }) => tracker !== saved.tracker || receipt !== saved.receipt), ballot];
+    if (saved.receipt !== undefined && !isSingleFile) putNoteInAddress(saved.receipt, '');
+
+    if (opened.value?.kind === 'record') await holdBallot(ballot);
+    else if (state.step === 'done') state.problem = W.keptFirst;
+    else if (!isSingleFile) await fetchAndAudit(saved.poll);
+    return true;
+  }
+
+  async function holdBallot({ tracker, receipt, name }: NamedBallot): Promise<void> {
+    if (receipt === undefined || opened.value?.kind !== 'record') return;
+
+    const bytes = new TextEncoder().encode(receipt);
+    const found = await team.hold(bytes, later);
+    // The tracker ties a printed report to the picture.
+    const code = shortCode(tracker);
+    const words = said(`${found.said.zh}（查票码 ${code}）`, `${found.said.en} (tracker ${code})`);
+
+    if (found.unreadable) state.problem = W.noNote;
+    else held.value = [...held.value, { ...found, said: words, name, bytes }];
+  }
+
   /** Returns whether it is a list's receipt or a board's checkpoint. */
-  async function addNote(given: string | Blob): Promise<boolean> {
-    const kept = await evidence?.readNote(given);
+  async function addNote(given: string): Promise<boolean> {
+    const kept = evidence?.readNote(given);
     if (!evidence || !kept) return false;
     if (opened.value) state.problem = W.notForRecord;
     else {
@@ -158,7 +195,7 @@ export function useSession(evidence?: EvidenceState) {
   }
 
   async function addNoteText(text: string): Promise<void> {
-    if (!(await addNote(text))) state.problem = W.noNote;
+    if (!(await addBallot(text, '')) && !(await addNote(text))) state.problem = W.noNote;
   }
 
   async function fetchEvidence(address: EvidenceAddress): Promise<void> {
@@ -226,6 +263,7 @@ export function useSession(evidence?: EvidenceState) {
     state,
     opened,
     held,
+    ballots,
     reveal,
     revealed,
     /** Nothing that was checked is wrong, neither in the file nor in what was held against it. */
@@ -235,12 +273,13 @@ export function useSession(evidence?: EvidenceState) {
     begin,
     /** A note, a link with one, or the text of a checked ballot. */
     paste: (text: string) =>
-      guarded(() => (evidence?.audited.value || /note=|—|―/.test(text) ? addNoteText(text) : showReveal(text.trim().replace(/^.*#/, '')))),
+      guarded(() => (evidence?.audited.value || /note=|#\/check\/|—|―/.test(text) ? addNoteText(text) : showReveal(text.trim().replace(/^.*#/, '')))),
     stop,
     again(): void {
       stop();
       Object.assign(state, { step: 'start', file: '', problem: undefined });
       [opened.value, held.value, later, reveal.value, revealed.value] = [undefined, [], [], undefined, undefined];
+      ballots.value = [];
       evidence?.closeFile();
       if (evidence) evidence.notes.value = [];
     },

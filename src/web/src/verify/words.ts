@@ -102,7 +102,7 @@ export const W = {
   rules: said('规则', 'Rules'),
   kept: said('核对我留存的回执', 'Check your saved receipt'),
   keptHint: said(
-    '打开您的回执文件、公告栏上的防改码、参加证明、时间戳，或以前下载的选举档案，看这份档案有没有兑现当时的承诺。',
+    '打开您的回执图片或文件、公告栏上的防改码、参加证明、时间戳，或以前下载的选举档案，看这份档案有没有兑现当时的承诺。',
     'Open your receipt, the head of the log from the notice board, an extract, a time stamp, or a record that you fetched before, and see whether this record keeps what was promised.',
   ),
   keptChoose: said('打开回执、防改码或旧档案', 'Open a receipt, a head or an older copy'),
@@ -162,6 +162,11 @@ export const W = {
     'This is a zip, but no record or evidence file: there is no manifest.json or evidence.json.',
   ),
   failed: said('没有核对完，什么也没有证明。请再试一次，或换一台设备。', 'The check was not finished, so nothing is proved. Try again, or on another device.'),
+  ballotWaits: said(
+    '已经读到您的回执，还没有核对。请再选择选举档案（record.zip），它在投票截止后公布。',
+    'Your receipt was read, but has not been checked yet. Now choose the record (record.zip), which is published after voting ends.',
+  ),
+  checkInLog: said('先查这一票在不在公开记录里', 'Check this ballot in the public log now'),
   keptFirst: said('请先打开选举档案，再打开回执。', 'Open the record first, and then the receipt.'),
   restricted: said(
     '这次表决的档案已过公开期。业主可以在公开页的“文件下载”里验证身份后下载，再到这里选择文件。',

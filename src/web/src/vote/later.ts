@@ -7,6 +7,7 @@ const LOADERS = {
   denial: () => import('./parts/DenialScreen.vue'),
   official: () => import('./parts/OfficialPart.vue'),
   otherWays: () => import('../base/identity/OtherWays.vue'),
+  receipt: () => import('./parts/ReceiptPicture.vue'),
   reminder: () => import('./parts/ReminderPart.vue'),
 };
 
@@ -15,6 +16,7 @@ export const CheckScreen = defineAsyncComponent(LOADERS.check);
 export const DenialScreen = defineAsyncComponent(LOADERS.denial);
 export const OfficialPart = defineAsyncComponent(LOADERS.official);
 export const OtherWays = defineAsyncComponent(LOADERS.otherWays);
+export const ReceiptPicture = defineAsyncComponent(LOADERS.receipt);
 export const ReminderPart = defineAsyncComponent(LOADERS.reminder);
 
 /** The screens from the first question to the receipt, once they are loaded. */
@@ -24,10 +26,7 @@ export async function loadBallotScreens(): Promise<void> {
   ballotScreens.value ??= await import('./ballot-screens.ts');
 }
 
-/** Draws what is to be kept. */
-export const loadPicture = (): Promise<typeof import('../base/picture.ts')> => import('../base/picture.ts');
-
 /** Loads all of it, so that it is there should the connection break. */
 export const loadAhead = (): void => {
-  for (const load of [loadBallotScreens, ...Object.values(LOADERS), loadPicture]) load().catch(() => undefined);
+  for (const load of [loadBallotScreens, ...Object.values(LOADERS)]) load().catch(() => undefined);
 };

@@ -1,13 +1,15 @@
 /**
  * An estate's key and the notes that owners keep (docs/spec/evidence.md). Small, because the owners' pages load it too.
  */
-import { base64url, fromBase64, fromBase64url, hex, textOf, utf8 } from '../../crypto/bytes.ts';
+import { fromBase64, hex, utf8 } from '../../crypto/bytes.ts';
 import { VerifyingKey } from '../../crypto/ed25519.ts';
 import { Fault } from '../../crypto/fault.ts';
 import { digestOfText, type Digest } from '../../crypto/hash.ts';
 import { writeSorted, type Json } from '../../crypto/json.ts';
 import { leafHash } from '../../crypto/log/merkle.ts';
 import { Note, NoteKey } from '../../crypto/log/note.ts';
+
+export { findLinkedNote, toLinkParameter } from '../note-link.ts';
 
 export const RECEIPT_HEADER = 'yepiao/list-receipt/v1';
 
@@ -51,16 +53,6 @@ export const formatFingerprint = (key: string): string =>
 
 /** The hash of a leaf of the board, of an opening or of a line. */
 export const hashLeaf = (leaf: Json): Digest => leafHash(utf8(writeSorted(leaf)));
-
-/** What stands in the fragment of a link to a note. */
-export const toLinkParameter = (note: string): string => `note=${base64url(utf8(note))}`;
-
-/** The note in a link or in its fragment. */
-export function findLinkedNote(link: string): string | undefined {
-  const encoded = /[#?&]note=([\w-]+)/.exec(link.replace(/^[^#]*/, ''))?.[1];
-  const bytes = encoded === undefined ? undefined : fromBase64url(encoded);
-  return bytes && textOf(bytes);
-}
 
 function parseNumber(text = ''): number | undefined {
   return /^(?:0|[1-9]\d*)$/.test(text) && Number.isSafeInteger(Number(text)) ? Number(text) : undefined;

@@ -4,13 +4,13 @@
  * warning stands above the slot.
  */
 import { Fingerprint } from 'lucide';
+import { defineAsyncComponent, ref } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { fetchJson } from '../../base/api.ts';
 import { ask } from '../../base/asked.ts';
 import { day } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
-import { saveBytes } from '../../base/save.ts';
 import { headSeen, sawHead } from '../../public/log/seen.ts';
 import { estateId, path } from '../estate.ts';
 import type { Outcome } from './compare.ts';
@@ -33,9 +33,8 @@ const watchQuery = ask(async () => {
   return { head, outcome, kept: kept ?? '' };
 });
 
-function saveCheckpoint(note: string): void {
-  saveBytes(new Blob([note], { type: 'text/plain' }), 'board-checkpoint.txt');
-}
+const CheckpointPicture = defineAsyncComponent(() => import('./CheckpointPicture.vue'));
+const showsPicture = ref(false);
 
 function startAnew(checkpoint: string): void {
   sawHead(storageName, checkpoint);
@@ -46,7 +45,7 @@ const WARNINGS: Record<Exclude<Outcome, 'included'>, { verdict: Said; advice: Sa
   fork: {
     verdict: said('公告栏和您上次看到的对不上。', 'The board does not match what you saw last time.'),
     advice: said(
-      '以前的公告被改过或删掉了。请保存上次的防改码（能证明公告栏原样的小文件），连同这一页的截图交给居委会。',
+      '以前的公告被改过或删掉了。请保存上次的防改码（能证明公告栏原样的图片），连同这一页的截图交给居委会。',
       'An earlier entry was changed or deleted. Save the earlier checkpoint, and give it to the residents’ committee with a picture of this page.',
     ),
   },
@@ -66,7 +65,7 @@ const WARNINGS: Record<Exclude<Outcome, 'included'>, { verdict: Said; advice: Sa
       'The estate’s fingerprint is not that of your last visit.',
     ),
     advice: said(
-      '以前的公告和回执没法再核对了。请保存上次的防改码（能证明公告栏原样的小文件），告诉居委会。',
+      '以前的公告和回执没法再核对了。请保存上次的防改码（能证明公告栏原样的图片），告诉居委会。',
       'Earlier notices and receipts can no longer be checked. Save the earlier checkpoint, and tell the residents’ committee.',
     ),
   },
@@ -97,15 +96,10 @@ const T = {
       ><b>{{ say(WARNINGS[watchQuery.value.outcome].verdict) }}</b>
       {{ say(WARNINGS[watchQuery.value.outcome].advice) }}</p
     >
-    <button
-      v-if="watchQuery.value.outcome !== 'lost'"
-      type="button"
-      class="button"
-      @click="saveCheckpoint(watchQuery.value.kept)"
-      >{{
-        say(T.save)
-      }}</button
-    >
+    <CheckpointPicture v-if="showsPicture" :note="watchQuery.value.kept" />
+    <button v-else-if="watchQuery.value.outcome !== 'lost'" type="button" class="button" @click="showsPicture = true">{{
+      say(T.save)
+    }}</button>
     <button type="button" class="button" @click="startAnew(watchQuery.value.head.checkpoint)">{{
       say(T.dismiss)
     }}</button>

@@ -1,7 +1,9 @@
 <script setup lang="ts">
-/** Whether one's ballot stands in the log: by tracker, short or whole, or by receipt. The address may name the tracker. */
+/** Whether one's ballot stands in the log: by tracker, short or whole, or by receipt. The address may carry either. */
 import { FileText, ScanLine, Smartphone } from 'lucide';
 import { readSavedText } from '../../audit/saved.ts';
+import { findLinkedNote, toLinkParameter } from '../../audit/note-link.ts';
+import { readSavedBallot } from '../../audit/saved-ballot.ts';
 import { nextTick, ref, shallowRef, useId } from 'vue';
 import type { Refused } from '../../base/api.ts';
 import { say } from '../../base/lang.ts';
@@ -21,7 +23,11 @@ import { W } from './words.ts';
 
 const { poll, more } = defineProps<{ poll: Poll; more: string }>();
 const [id, formId] = [useId(), useId()];
-const [tracker, text] = [ref(more), ref('')];
+const hasLinkedReceipt = more.startsWith('?note=');
+const [tracker, text] = [ref(hasLinkedReceipt ? '' : more), ref('')];
+const isUnreadable = ref(false);
+/** The receipt that was checked, whether the reader or the service supplied it. */
+const note = ref('');
 /** Offered, not looked up unasked: the phone may have changed hands. */
 const own = ownTracker(poll.id);
 const checking = ref(false);
@@ -40,7 +46,7 @@ async function run(attempt: () => Promise<void>): Promise<void> {
   if (checking.value) return;
   last = () => run(attempt);
   checking.value = true;
-  missing.value = isMistyped.value = false;
+  missing.value = isMistyped.value = isUnreadable.value = false;
   problem.value = checked.value = undefined;
   several.value = [];
   given.value = '';
@@ -60,6 +66,7 @@ async function run(attempt: () => Promise<void>): Promise<void> {
 
 async function checkWhole(whole: string): Promise<void> {
   const receipt = await receiptOf(whole);
+  note.value = receipt ?? '';
   if (receipt === undefined) missing.value = true;
   else checked.value = await checkReceipt(receipt, reached(poll, 'closed'), (found) => found === whole);
 }
@@ -79,15 +86,31 @@ const byTracker = (): Promise<void> =>
     else if (own && tracker.value.trim() === '') await checkWhole(own);
     else isMistyped.value = true;
   });
-const byReceipt = (): Promise<void> =>
-  run(async () => {
-    checked.value = await checkReceipt(text.value, reached(poll, 'closed'));
-    given.value = text.value;
-  });
+
+async function checkGiven(receipt: string): Promise<void> {
+  checked.value = await checkReceipt(receipt, reached(poll, 'closed'));
+  given.value = note.value = receipt;
+}
+
+/** Checks the link from a picture's QR code. */
+async function checkCode(link: string): Promise<void> {
+  const ballot = readSavedBallot(link);
+  if (!ballot) isUnreadable.value = true;
+  else if (ballot.receipt === undefined) await checkWhole(ballot.tracker);
+  else await checkGiven(ballot.receipt);
+}
+
+async function checkPicture(file: File): Promise<void> {
+  const { readPictureCode } = await import('../../verify/evidence/picture.ts');
+  await checkCode((await readPictureCode(file)) ?? '');
+}
+
+const byReceipt = (): Promise<void> => run(() => checkGiven(findLinkedNote(text.value) ?? text.value));
 async function open(event: Event): Promise<void> {
   const input = event.target as HTMLInputElement;
   const [file] = input.files ?? [];
   input.value = '';
+  if (file?.type.startsWith('image/')) return run(() => checkPicture(file));
   if (!file || file.size > 2 ** 20) return;
   text.value = readSavedText(new Uint8Array(await new Response(file).arrayBuffer()));
   await byReceipt();
@@ -96,7 +119,8 @@ function again(): void {
   checked.value = undefined;
   text.value = tracker.value = '';
 }
-if (more) void byTracker();
+if (hasLinkedReceipt) void run(() => checkCode(`#${more}`));
+else if (more) void byTracker();
 </script>
 
 <template>
@@ -105,11 +129,13 @@ if (more) void byTracker();
     <ProblemNote v-if="problem" :problem="problem" @again="last()" />
     <LossNote v-if="missing || checked?.verdict === 'bad'" :poll="poll" />
     <div v-if="missing" class="panel warn"><p><b>{{ say(W.missing) }}</b></p><p class="small">{{ say(W.missingNext) }}</p></div>
+    <p v-if="isUnreadable" class="panel warn">{{ say(W.unreadable) }}</p>
     <div v-if="several.length > 0" class="card">
       <p>{{ say(W.several) }}</p>
       <button v-for="whole in several" :key="whole" type="button" class="go" @click="run(() => checkWhole(whole))"><code>{{ whole }}</code></button>
     </div>
     <CheckedPart v-if="checked" :checked="checked" :given="given" :is-open="poll.state === 'open'" />
+    <a v-if="checked?.receipt && reached(poll, 'closed') && poll.record_access !== 'erased'" class="button" :href="`/verify#${toLinkParameter(note)}`">{{ say(W.report) }}</a>
   </div>
 
   <div v-if="checked" class="foot"><button type="button" class="button" @click="again">{{ say(W.another) }}</button></div>
@@ -127,7 +153,7 @@ if (more) void byTracker();
     </form>
     <FoldPart :title="say(W.withReceipt)" :icon="FileText">
       <form @submit.prevent="byReceipt">
-        <input :id="id" class="unseen" type="file" accept=".txt,text/plain" @change="open" />
+        <input :id="id" class="unseen" type="file" accept="image/*,.txt,text/plain" @change="open" />
         <label :for="id" class="button">{{ say(W.open) }}</label>
         <TextField v-model="text" :label="say(W.receipt)" :hint="say(W.receiptHint)" :lines="5" :most="20000" />
         <button type="submit" class="button" :disabled="checking">{{ say(W.byReceipt) }}</button>

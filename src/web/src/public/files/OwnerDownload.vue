@@ -9,7 +9,7 @@ import OwnerGate from '../../base/identity/OwnerGate.vue';
 import { useSession } from '../../base/identity/session.ts';
 import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
-import { saveBytes } from '../../base/save.ts';
+import { canSaveFiles, OPEN_IN_BROWSER, saveBytes } from '../../base/save.ts';
 import { path } from '../poll.ts';
 
 const { community } = defineProps<{ community: string }>();
@@ -41,7 +41,9 @@ async function download(pass: string): Promise<void> {
 </script>
 
 <template>
-  <OwnerGate v-slot="{ pass, name }" :community="community" needs="code" :ways="PHONE_WAYS">
+  <!-- This comes before the sign-in, which the owner would have to repeat in the other browser. -->
+  <p v-if="!canSaveFiles()" class="panel warn">{{ say(OPEN_IN_BROWSER) }}</p>
+  <OwnerGate v-else v-slot="{ pass, name }" :community="community" needs="code" :ways="PHONE_WAYS">
     <p class="card"><b lang="zh-CN">{{ name }}</b><br />{{ say(W.intro) }}</p>
     <p v-if="isSaved" class="card" role="status">{{ say(W.saved) }} <a href="/verify">{{ say(W.verify) }}</a></p>
     <FormProblem :problem="problem" />

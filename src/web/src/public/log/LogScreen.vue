@@ -8,7 +8,7 @@ import { base64 } from '../../crypto/bytes.ts';
 import { ask } from '../../base/asked.ts';
 import { count } from '../../base/figures.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
-import { save } from '../parts/kept.ts';
+import { saveBytes } from '../../base/save.ts';
 import MoreRows from '../../base/parts/MoreRows.vue';
 import TextField from '../../base/parts/TextField.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
@@ -87,6 +87,7 @@ const compare = (head: Head): Promise<boolean> => {
   return step(W.given, async () => demandGrown((await openHead(`${older.value.trim()}\n`)).checkpoint, head.checkpoint));
 };
 const failed = computed(() => found.some(({ ok }) => !ok));
+const save = (name: string, text: string): void => saveBytes(new Blob([text], { type: 'text/plain;charset=utf-8' }), name);
 </script>
 
 <template>

@@ -31,12 +31,3 @@ export function useKept(part: string, more = ''): WritableComputedRef<Kept | und
 }
 
 export const withSecret = ({ secret }: Kept): Readonly<Record<string, string>> => ({ 'Yepiao-Secret': secret });
-
-/** Lets somebody save a text as a file. */
-export function save(name: string, text: string, type = 'text/plain'): void {
-  const link = document.createElement('a');
-  link.href = URL.createObjectURL(new Blob([text], { type: `${type};charset=utf-8` }));
-  link.download = name;
-  link.click();
-  setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
-}

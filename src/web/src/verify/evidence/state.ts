@@ -35,9 +35,8 @@ export function useEvidence() {
       const passed = audited.value?.query ? audited.value.report.evidence : undefined;
       return passed && !judged.value.some(({ line }) => line !== undefined) ? findOwnPage(passed) : undefined;
     }),
-    /** Reads a text, or the QR code of a picture. */
-    readNote: async (given: string | Blob): Promise<KeptNote | undefined> =>
-      readKeptNote(typeof given === 'string' ? given : ((await readPictureCode(given)) ?? '')),
+    readNote: readKeptNote,
+    readPictureCode,
     /** Without a file the service is asked about the note. Returns the file to fetch, if it names one. */
     async addNote(kept: KeptNote): Promise<EvidenceAddress | undefined> {
       notes.value = [...notes.value.filter(({ note }) => note !== kept.note), kept];

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 查我的票 in the record that was just checked. A ballot that was cast in this tab is looked up unasked. */
+/** 查我的票 in the record that was just checked. The reader's own ballot is looked up automatically. */
 import { CircleCheck, CircleX, TriangleAlert } from 'lucide';
 import { computed, ref } from 'vue';
 import { say } from '../../base/lang.ts';
@@ -9,10 +9,15 @@ import { ownTracker } from '../../public/check/own.ts';
 import { lookUp, type Searched } from '../lookup.ts';
 import { W } from '../words.ts';
 
-const { report, poll } = defineProps<{ report: Searched; poll: string; valid: boolean }>();
+const { report, poll, tracker } = defineProps<{
+  report: Searched;
+  poll: string;
+  valid: boolean;
+  tracker: string | undefined;
+}>();
 const ICONS = { good: CircleCheck, warn: TriangleAlert, bad: CircleX };
 
-const own = ownTracker(poll);
+const own = tracker ?? ownTracker(poll);
 const typed = ref(own && shortCode(own));
 const asked = ref(own);
 const answers = computed(() => (asked.value ? lookUp(report, asked.value, asked.value === own ? 'own' : 'any') : []));

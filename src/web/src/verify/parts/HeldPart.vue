@@ -30,7 +30,7 @@ const statusOf = ({ holds, needs }: Held): Status => (holds ? 'passed' : needs =
           {{ say(STATUS[statusOf(own)]) }}
         </span>
         <span class="name">{{ say(W[own.what]) }}</span>
-        <span class="meaning">{{ own.name }}{{ say({ zh: '：', en: ': ' }) }}{{ say(own.said) }}</span>
+        <span class="meaning">{{ own.name && own.name + say({ zh: '：', en: ': ' }) }}{{ say(own.said) }}</span>
         <code v-if="own.command" class="meaning">{{ own.command }}</code>
         <span v-if="own.needs && isSingleFile" class="meaning">{{ say(W.laterNeededOf) }}<code>{{ own.needs }}</code></span>
         <span v-else-if="own.needs" class="meaning">{{ say(W.laterNeeded) }}<a :href="own.needs" download="entries.json">{{ here + own.needs }}</a></span>

@@ -30,6 +30,8 @@ const { opened, file, held, damaged, conclusion } = defineProps<{
   opened: Audited;
   file: string;
   held: readonly (Held & { readonly name: string })[];
+  /** The tracker of the receipt that the reader opened last. */
+  tracker: string | undefined;
   /** Nothing is wrong, neither in the file nor in what was held against it. */
   holds: boolean;
   damaged: boolean;
@@ -69,6 +71,8 @@ function save(): void {
 
   <BallotLookup
     v-if="record"
+    :key="tracker ?? ''"
+    :tracker="tracker"
     :report="record"
     :poll="record.archives[0].election?.parameters.uuid ?? ''"
     :valid="opened.valid"

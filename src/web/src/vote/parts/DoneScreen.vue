@@ -1,38 +1,22 @@
 <script setup lang="ts">
 /** The ballot counts: tracker, time, and the receipt as a picture and as a file. */
 import { Check, ImageDown, ScanLine } from 'lucide';
-import { computed, nextTick, ref } from 'vue';
+import { computed, ref } from 'vue';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import OtherPolls from '../../base/parts/OtherPolls.vue';
 import { shortCode } from '../../base/short-code.ts';
 import { inFours, placeSaid, timeSaid } from '../format.ts';
-import { loadPicture } from '../later.ts';
+import { ReceiptPicture } from '../later.ts';
 import { saveReceipt } from '../save.ts';
 import { state } from '../voting.ts';
 import { W } from '../words.ts';
 import TitleLine from './TitleLine.vue';
 
 const counted = computed(() => state.counted);
-const picture = ref<string>();
-const figure = ref<HTMLElement>();
+const showsPicture = ref(false);
 const saved = ref(false);
-
-/** Without a connection and without the part that draws, a screenshot does as well. */
-const failed = ref(false);
-
-async function draw(): Promise<void> {
-  const own = counted.value;
-  if (!own) return;
-  const lines = [say(W.done), own.about, `${say(W.at)} ${timeSaid(own.time)}`, say(W.wholeTracker), ...(own.tracker.match(/.{1,24}/g) ?? []).map(inFours)].filter((line) => line !== '');
-  const link = `${location.origin}/p/${own.poll}#/check/${encodeURIComponent(own.tracker)}`;
-  picture.value = await loadPicture().then(({ pictureOf }) => pictureOf([shortCode(own.tracker), ...lines], link, say(W.findInLog)), () => undefined);
-  failed.value = picture.value === undefined;
-  // It is drawn below the screen, where nobody would look for it.
-  await nextTick();
-  figure.value?.scrollIntoView();
-}
 
 function save(): void {
   const own = counted.value;
@@ -56,12 +40,8 @@ function save(): void {
     <p class="note"><AppIcon :icon="ScanLine" />{{ say(W.scanAgain) }}</p>
     <p class="small">{{ say(counted.seen ? W.seen : W.notSeen) }}</p>
     <OtherPolls v-if="state.poll" :community="state.poll.community" :poll="counted.poll" />
-    <figure v-if="picture" ref="figure" class="receipt">
-      <figcaption>{{ say(W.hold) }} <a :href="picture" download="yepiao.png">{{ say(W.picture) }}</a></figcaption>
-      <img :src="picture" :alt="say(W.picture)" />
-    </figure>
-    <div v-else class="foot"><button type="button" class="button main" @click="draw"><AppIcon :icon="ImageDown" />{{ say(W.picture) }}</button></div>
-    <p v-if="failed" role="status">{{ say(W.screenshot) }}</p>
+    <ReceiptPicture v-if="showsPicture" :ballot="counted" :lines="[say(W.done), counted.about, `${say(W.at)} ${timeSaid(counted.time)}`]" scrolls-into-view />
+    <div v-else class="foot"><button type="button" class="button main" @click="showsPicture = true"><AppIcon :icon="ImageDown" />{{ say(W.picture) }}</button></div>
     <button type="button" class="button" @click="state.aside = 'checking'">{{ say(W.howToCheck) }}</button>
     <FoldPart :title="say(W.fileAndTracker)">
       <p><code>{{ inFours(counted.tracker) }}</code></p>

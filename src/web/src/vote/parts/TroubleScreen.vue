@@ -6,6 +6,7 @@ import HelperPart from '../../base/HelperPart.vue';
 import { say } from '../../base/lang.ts';
 import { titleOf } from '../../base/poll-title.ts';
 import { timeSaid } from '../format.ts';
+import { ReceiptPicture } from '../later.ts';
 import { saveReceipt } from '../save.ts';
 import { pollOf } from '../slip.ts';
 import { TROUBLES, type Words } from '../troubles.ts';
@@ -71,6 +72,7 @@ async function retry(): Promise<void> {
   <p>{{ say(words.next) }}</p>
   <p v-if="minutes > 1">{{ say(W.soon) }} {{ minutes }} {{ say(W.minutes) }}</p>
   <TrackerPart v-if="trouble.evidence" class="panel" :tracker="trouble.evidence.tracker" />
+  <ReceiptPicture v-if="trouble.evidence && poll" :ballot="{ poll, ...trouble.evidence }" :lines="[say(words.title)]" />
   <div v-if="hasOwnWay || poll" class="foot" :class="{ pair: denial }">
     <button v-if="denial" type="button" class="button danger" @click="state.aside = 'denial'">{{ say(W.denial) }}</button>
     <button v-if="trouble.retry" type="button" class="button main" :disabled="trying" @click="retry">{{ say(W.again) }}</button>
