@@ -19,6 +19,7 @@ inline_schemas!(
     voting::casting::requests::Way,
     voting::filing::OfficeEvent,
     voting::mandates::MandateState,
+    voting::nominations::FormState,
     voting::nominations::RemovalCause,
     voting::nominations::RollDoubt,
     voting::nominations::SeatRemark,

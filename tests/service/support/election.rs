@@ -90,6 +90,13 @@ impl<'s> Election<'s> {
 
     /// The same with this roll, which may lack ID numbers.
     pub(crate) fn nominating_on(server: &'s Server, roll: &str) -> Self {
+        let election = Self::with_published_roll(server, roll);
+        election.step("open-nomination", &json!({ "override_reason": "街道同意" })).ok(200);
+        election
+    }
+
+    /// While this roll is on display.
+    pub(crate) fn with_published_roll(server: &'s Server, roll: &str) -> Self {
         let operator = server.operator();
         let community = operator.founds("湖光小区");
         let chair = operator.brings(&community, "chair");
@@ -107,7 +114,6 @@ impl<'s> Election<'s> {
         let election =
             Self { server, community, chair, members, poll: poll["id"].as_str().unwrap().into() };
         election.step("publish-roll", &json!({ "roll_version": version })).ok(200);
-        election.step("open-nomination", &json!({ "override_reason": "街道同意" })).ok(200);
         election
     }
 

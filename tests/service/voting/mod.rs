@@ -13,6 +13,7 @@ pub(crate) mod filing;
 pub(crate) mod holidays;
 pub(crate) mod mishaps;
 pub(crate) mod next_vote;
+mod nomination_forms;
 pub(crate) mod nominations;
 pub(crate) mod notices;
 pub(crate) mod opening;

@@ -294,9 +294,11 @@ fn without_a_phone_two_people_see_the_document(server: &Server) {
     let tasks = format!("{}/tasks", election.path().split("/polls/").next().unwrap());
     let waits_for_colleague =
         |member: &Person<'_>| member.get(&tasks).ok(200).to_string().contains("1 份报名等同事审查");
+    assert!(!waits_for_colleague(one));
+    let review = json!({ "verdict": "accept", "saw_document": true });
+    election.does(one, &nominee, "reviews", &review).ok(200);
     assert_eq!([one, two].map(waits_for_colleague), [true, false]);
     election.does(two, &nominee, "identify", &json!({})).ok(200);
-    assert!(!waits_for_colleague(one));
     let path = format!("{nominations}/{}/photo", nominee.id);
     let photographed = one
         .request("POST", &path)

@@ -28,6 +28,8 @@ pub enum Submission {
     Claim,
     /// A voter's report that they did not cast the recorded ballot (我没投过).
     Denial,
+    /// A nomination form that is sent without a code.
+    NominationForm,
     /// A new petition (联名).
     Petition,
     /// Any other objection.

@@ -364,6 +364,18 @@ actions! {
             ["确认报名人仍是业主", "Nominee matched to the roll"]
         ),
         NominationWithdrawn => ("nomination.withdrawn", ["退出报名", "Nomination withdrawn"]),
+        FormReceived => (
+            "nomination.form_received",
+            ["收到网上报名表", "Nomination form received"]
+        ),
+        FormDismissed => (
+            "nomination.form_dismissed",
+            ["退回报名表", "Nomination form dismissed"]
+        ),
+        WithdrawalSeen => (
+            "nomination.withdrawal_seen",
+            ["记下书面退出，等同事确认", "Written withdrawal recorded for a colleague to confirm"]
+        ),
         /// A random draw for the order of candidates was announced.
         DrawAnnounced => (
             "candidates.draw_announced",

@@ -543,6 +543,24 @@ refusals! {
                 "This nomination was withdrawn; to stand all the same, nominate again"
             ]
         ),
+        /// The poll has too many unchecked nomination forms.
+        FormsFull => (
+            409,
+            "forms_full",
+            [
+                "等待核对的报名表太多。请换一个网络再交，或者带身份证找工作人员填纸质报名表",
+                "Too many forms are waiting. Try another network, or take your ID card to the staff and fill in a paper form"
+            ]
+        ),
+        /// Only an unchecked form can be dismissed.
+        FormChecked => (
+            409,
+            "form_checked",
+            [
+                "这份报名已经进入审查，不能退回；不符合条件的，请选“不通过”",
+                "This is already a nomination, so it cannot be dismissed. Reject it if the nominee does not qualify"
+            ]
+        ),
         /// The nominee has not accepted yet.
         NoConsent => (
             409,

@@ -1406,6 +1406,7 @@ diesel::table! {
         standing -> Text,
         content -> Nullable<Text>,
         created_at -> BigInt,
+        form_queue -> Nullable<Text>,
     }
 }
 

@@ -102,6 +102,7 @@ mod tests {
             ("messages.because", words::<Failure>(&[])),
             ("messages.state", words::<crate::owners::message::MessageStatus>(&[])),
             ("moves.state", words::<crate::upkeep::moving::MoveState>(&[])),
+            ("nominations.form_queue", words::<crate::voting::nomination::FormQueue>(&[])),
             ("nominations.origin", words::<crate::voting::nomination::OriginKind>(&[])),
             ("nominations.standing", words::<crate::voting::nomination::NominationStatus>(&[])),
             ("objections.about", words::<crate::voting::objection::ObjectionTopic>(&[])),

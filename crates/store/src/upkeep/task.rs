@@ -78,6 +78,7 @@ pub fn objection_backlog(conn: &mut Connection, poll: &str) -> Result<Backlog> {
 pub fn nomination_backlog(conn: &mut Connection, poll: &str) -> Result<Backlog> {
     let rows = nominations::table
         .filter(nominations::poll_id.eq(poll))
+        .filter(nominations::form_queue.is_null())
         .filter(nominations::standing.eq(NominationStatus::InReview));
     Ok(rows.select((count_star(), min(nominations::created_at))).first(conn)?)
 }

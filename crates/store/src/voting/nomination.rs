@@ -13,6 +13,11 @@ column_enum! {
     pub enum OriginKind { SelfNominated, Owners, Body }
 }
 
+column_enum! {
+    /// Where a form waits for a reviewer. `Bulk` is for network addresses that send many forms.
+    pub enum FormQueue { Ordinary, Bulk }
+}
+
 #[derive(Clone, Queryable, Selectable, Insertable)]
 #[diesel(table_name = nominations, treat_none_as_default_value = false)]
 pub struct Nomination {
@@ -36,6 +41,8 @@ pub struct Nomination {
     pub content: Option<String>,
     /// When it arrived.
     pub created_at: Millis,
+    /// Set while this is only a form, whose sender nobody has checked. `holder` is then empty.
+    pub form_queue: Option<FormQueue>,
 }
 
 /// Inserts a nomination. Returns `StoreError::Duplicate` if its number is already taken.
@@ -100,21 +107,48 @@ pub fn update(conn: &mut Connection, nomination: &Nomination) -> Result<bool> {
         nominations::account_id.eq(&nomination.account_id),
         nominations::standing.eq(&nomination.standing),
         nominations::content.eq(&nomination.content),
+        nominations::form_queue.eq(&nomination.form_queue),
         nominations::version.eq(plus_one(nominations::version)),
     );
     Ok(diesel::update(row).set(change).execute(conn)? == 1)
 }
 
-/// All nominations of a poll, oldest first.
+/// All nominations of a poll, oldest first. Like [`page`], it leaves out unchecked forms.
 pub fn all(conn: &mut Connection, poll: &str) -> Result<Vec<Nomination>> {
     page(conn, poll, "", i64::MAX)
 }
 
 /// Up to `limit` nominations of a poll with an id greater than `after`, ordered by id.
 pub fn page(conn: &mut Connection, poll: &str, after: &str, limit: i64) -> Result<Vec<Nomination>> {
-    let rows =
-        nominations::table.filter(nominations::poll_id.eq(poll)).filter(nominations::id.gt(after));
+    let rows = nominations::table
+        .filter(nominations::poll_id.eq(poll))
+        .filter(nominations::form_queue.is_null())
+        .filter(nominations::id.gt(after));
     Ok(rows.order(nominations::id).limit(limit).select(Nomination::as_select()).load(conn)?)
+}
+
+/// Like [`page`], for the unchecked forms that were not withdrawn.
+pub fn page_forms(
+    conn: &mut Connection,
+    poll: &str,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<Nomination>> {
+    let rows = nominations::table
+        .filter(nominations::poll_id.eq(poll))
+        .filter(nominations::form_queue.is_not_null())
+        .filter(nominations::content.is_not_null())
+        .filter(nominations::id.gt(after));
+    Ok(rows.order(nominations::id).limit(limit).select(Nomination::as_select()).load(conn)?)
+}
+
+/// Counts a poll's unchecked forms with this status.
+pub fn count_forms(conn: &mut Connection, poll: &str, status: NominationStatus) -> Result<i64> {
+    let rows = nominations::table
+        .filter(nominations::poll_id.eq(poll))
+        .filter(nominations::form_queue.is_not_null())
+        .filter(nominations::standing.eq(status));
+    Ok(rows.count().get_result(conn)?)
 }
 
 pub fn by_ids(conn: &mut Connection, ids: &[&str]) -> Result<Vec<Nomination>> {

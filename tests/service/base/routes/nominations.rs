@@ -128,6 +128,28 @@ const REVIEW: &[&str] = &["chair", "member"];
 
 pub(super) const TABLE: &[Known] = &[
     Known {
+        method: "POST",
+        path: "/api/v1/public/polls/{poll}/nominations/forms",
+        who: Anybody,
+        body: |_| json!({ "unit": unit("101"), "name": "张三", "form": form() }),
+        done: 201,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/communities/{community}/polls/{poll}/nominations/forms",
+        who: Roles(SEE),
+        body: none,
+        done: 200,
+    },
+    // Only an unchecked form can be dismissed, and this is a nomination.
+    Known {
+        method: "POST",
+        path: "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/dismiss",
+        who: Roles(REVIEW),
+        body: |_| json!({ "reason": "本人没有来核对" }),
+        done: 409,
+    },
+    Known {
         method: "GET",
         path: "/api/v1/public/polls/{poll}/nominations/own",
         who: Anybody,

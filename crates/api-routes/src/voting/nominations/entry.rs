@@ -220,7 +220,8 @@ async fn record_photo(call: Call, path: PathParams<NominationPath>, payload: Pay
 
 /// Record a withdrawal that was submitted on paper.
 ///
-/// This is possible only if the nomination was also submitted on paper.
+/// This is not possible if the nominee was identified by a code. If they sent the form online
+/// without one, the withdrawal takes effect when a second staff member records it.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/withdraw",
@@ -231,7 +232,7 @@ async fn record_photo(call: Call, path: PathParams<NominationPath>, payload: Pay
     ),
     responses((
         status = 200,
-        description = "Withdrawn",
+        description = "The nomination",
         body = super::Nomination,
         headers(("ETag" = String))
     ))

@@ -8,6 +8,7 @@ mod nominee;
 mod public;
 mod review;
 mod rulings;
+mod unchecked;
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -20,6 +21,7 @@ use zeroize::Zeroizing;
 
 pub(crate) fn routes(router: &mut Router) {
     nominee::routes(router);
+    unchecked::routes(router);
     entry::routes(router);
     review::routes(router);
     rulings::routes(router);

@@ -126,6 +126,17 @@ struct OwnNomination {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     removal: Option<nominations::RemovalCause>,
+    /// Why a reviewer set the unchecked form aside. Missing unless it was dismissed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    dismissal: Option<String>,
+    /// Whether this is a form whose sender no reviewer has seen yet.
+    is_unchecked_form: bool,
+    /// How many staff members still have to see the nominee and an identity document.
+    id_checks_needed: usize,
+    /// When the form was received.
+    #[schema(format = DateTime)]
+    created_at: String,
     /// Whether the nominee withdrew after the announcement. The name then stays on the ballot; the
     /// notice board explains this.
     stays_on_ballot: bool,
@@ -159,6 +170,13 @@ fn nominee_reply(status: u16, stored: StoredNomination, poll: &Poll) -> Result<R
         form: nomination.map(|nomination| nomination.form().into()),
         reasons: rejected_nomination.map(rejection_reasons).unwrap_or_default(),
         removal: stored.content.as_ref().and_then(|content| content.removal),
+        dismissal: stored.content.as_ref().and_then(|content| content.dismissal.clone()),
+        is_unchecked_form: stored.is_unchecked_form(),
+        id_checks_needed: stored
+            .content
+            .as_ref()
+            .map_or(0, |content| content.identified.missing_checks()),
+        created_at: to_rfc3339(stored.row.created_at),
         stays_on_ballot: nomination
             .and_then(yepiao_assembly::nomination::Nomination::withdrawn)
             .is_some_and(|withdrawal| withdrawal.stays_on_ballot),

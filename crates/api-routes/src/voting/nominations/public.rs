@@ -55,6 +55,10 @@ struct CandidateList {
     /// The candidates who have dropped out since this list was published. After the announcement,
     /// see the poll's `struck` instead.
     dropped: Vec<DroppedCandidate>,
+    /// The number of forms that were left out because no reviewer has seen their senders.
+    unchecked_forms: i64,
+    /// The number of forms that were dismissed without a review.
+    dismissed_forms: i64,
     /// The rule for the order: `strokes` (姓氏笔画) or `draw`.
     rule: OrderRule,
     /// The number of the random draw.
@@ -105,6 +109,8 @@ fn list_candidates(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswe
             digest: list.publication.digest.to_string(),
             candidates: list.candidates.iter().map(candidate_view).collect(),
             dropped: list.dropped.into_iter().map(DroppedCandidate::from).collect(),
+            unchecked_forms: list.forms_left_out.waiting,
+            dismissed_forms: list.forms_left_out.dismissed,
             rule: list.order.rule,
             lot: list.order.draw_seq,
             undecided: list.tied_names,

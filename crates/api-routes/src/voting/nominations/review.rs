@@ -14,7 +14,7 @@ use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
 use yepiao_flows::accounts::access;
 use yepiao_flows::accounts::audit::Action;
-use yepiao_flows::voting::nominations::{self, Content};
+use yepiao_flows::voting::nominations::{self, Content, ReviewInput};
 use yepiao_flows::voting::polls;
 use yepiao_flows::{Context, Error, Right};
 use yepiao_store::Millis;
@@ -56,6 +56,11 @@ struct NewReview {
     #[serde(default)]
     #[schema(max_length = 1000)]
     note: String,
+    /// Whether you have seen the nominee in person with an identity document, and they confirmed
+    /// that the form is theirs. Required for an unchecked form, and to accept anyone who has not
+    /// been identified by a code or by two staff members.
+    #[serde(default)]
+    saw_document: bool,
 }
 
 /// The result of a review.
@@ -122,6 +127,16 @@ struct Nominee {
     phone_changed_at: Option<String>,
     /// Accounts of the staff members who checked an identity document.
     identified_by: Vec<String>,
+    /// Whether the nominee sent the form online without a code.
+    is_sent_without_code: bool,
+    /// Why a reviewer set the unchecked form aside. Missing unless it was dismissed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    dismissal: Option<String>,
+    /// The first of the two accounts that must record such a nominee's written withdrawal.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    withdrawal_seen_by: Option<String>,
     reviews: Vec<ReviewView>,
     /// Why the chair removed the nominee. Missing unless they were removed.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -135,6 +150,9 @@ impl Nominee {
             form: content.nomination.form().into(),
             phone: content.phone,
             removal: content.removal,
+            is_sent_without_code: content.is_sent_without_code,
+            dismissal: content.dismissal,
+            withdrawal_seen_by: content.withdrawal_seen_by,
             identified_by_code: content.identified.by_code,
             phone_changed_at: phone_changed_at.map(to_rfc3339),
             identified_by: content.identified.by_document,
@@ -170,6 +188,10 @@ struct NominationDetails {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     doubt: Option<nominations::RollDoubt>,
+    /// How an unchecked form compares with the roll. Missing once it is a nomination.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    form_state: Option<nominations::FormState>,
 }
 
 /// The query parameter for including the nominees' names in a list.
@@ -317,6 +339,7 @@ fn show_nomination(call: Call, path: PathParams<NominationPath>) -> PendingAnswe
             same_name: details.same_name_roles,
             seat: details.seat,
             doubt: details.doubt,
+            form_state: details.form_state,
         };
         Ok(reply::with_version(reply::json(200, &view)?, version))
     })
@@ -381,13 +404,15 @@ fn review_nomination(
         let access = access::authorize(ctx, caller, &path.community, Right::ReviewNominations)?;
         polls::load(ctx, &access, &path.poll)?;
         let version = version?;
-        let NewReview { verdict, reasons, note } = body.read()?;
-        let review = (verdict == NewVerdict::Accept, reasons.as_slice(), note.as_str());
+        let NewReview { verdict, reasons, note, saw_document } = body.read()?;
+        let accepts = verdict == NewVerdict::Accept;
+        let review = ReviewInput { accepts, reasons: &reasons, note: &note, saw_document };
         nomination_reply(nominations::review(
             ctx,
             &access,
             &path.poll,
-            (&path.nomination, version),
+            &path.nomination,
+            version,
             review,
         )?)
     })

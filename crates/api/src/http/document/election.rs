@@ -98,6 +98,7 @@ const OPERATIONS: &[(&str, &[ErrorCodes], ErrorCodes)] = &[
     ("nominations_look", &[], &["nomination_withdrawn"]),
     ("nominations_review", &[], &[
         "nomination_closed", "nomination_withdrawn", "no_consent", "not_identified", "not_in_group",
+        "nominated_already", "nominee_mismatch", "candidate_in_group",
         "reviewed_twice", "reviewer_partial", "review_decided", "reasons", "note", "sitting_member",
         "nominee_in_doubt",
     ]),

@@ -1,10 +1,26 @@
-//! The chair's task to check a candidate whom the roll no longer supports.
+//! The tasks of checking who sent a form, and of checking a candidate whom the roll no longer
+//! supports.
 
 use yepiao_assembly::course::Phase;
 
 use crate::upkeep::tasks::kind::{Errand, TaskKind};
-use crate::upkeep::tasks::task::{Area, CHAIR, Screen, Stakes, Task, Template, Wording};
-use crate::voting::nominations::DoubtedCandidate;
+use crate::upkeep::tasks::task::{Area, CHAIR, GROUP, Screen, Stakes, Task, Template, Wording};
+use crate::voting::nominations::{self, DoubtedCandidate};
+use crate::voting::polls::Poll;
+use crate::{Context, Result};
+
+const CHECK_FORMS: Template = Template {
+    kind: TaskKind::Errand(Errand::CheckForms),
+    area: Area::Poll,
+    roles: GROUP,
+    stakes: Stakes::High,
+    wording: Wording {
+        title: ["{} 份报名表等待核对本人", "Nomination forms to check in person: {}"],
+        hint: ["请本人带身份证和报名回执来", "Ask each sender to bring their ID card and receipt"],
+        button: ["去审查", "Review"],
+        screen: Screen::Poll("nominations"),
+    },
+};
 
 const CHECK_CANDIDATE: Template = Template {
     kind: TaskKind::Errand(Errand::CandidateInDoubt),
@@ -21,6 +37,16 @@ const CHECK_CANDIDATE: Template = Template {
         screen: Screen::Poll("nominations/ID"),
     },
 };
+
+/// Anyone can send a form, so this task never holds up the poll's next step.
+pub(super) fn find_form_task(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Task>> {
+    if poll.phase() != Phase::Nominating {
+        return Ok(None);
+    }
+
+    let waiting = nominations::count_forms(ctx, poll)?.waiting;
+    Ok((waiting > 0).then(|| CHECK_FORMS.build().with_count(waiting)))
+}
 
 pub(super) fn describe_doubt(candidate: &DoubtedCandidate, phase: Phase) -> Task {
     let (hint, stakes) = match phase {

@@ -23,6 +23,7 @@ pub enum Errand {
     CheckRoll,
     FindCandidates,
     CandidateInDoubt,
+    CheckForms,
     AddSeats,
     CorrectCall,
     PublishRoll,

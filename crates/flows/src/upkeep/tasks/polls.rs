@@ -148,6 +148,9 @@ pub(super) fn list_poll_tasks(
         );
     }
     tasks.extend(list_counted_tasks(ctx, &facts)?);
+    if access.has_right(Right::SeeNominations) {
+        tasks.extend(candidates::find_form_task(ctx, poll)?);
+    }
 
     let doubts = if access.has_right(Right::SeeNominations) {
         nominations::list_doubts(ctx, poll)?
@@ -241,16 +244,6 @@ pub(super) fn find_question_task(poll: &Poll) -> Option<Task> {
     Some(Task { hint, stakes, ..words::FINISH_QUESTIONS.build() })
 }
 
-/// Whether the published candidates have to be checked or published again.
-fn is_list_outdated(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
-    if poll.phase() != Phase::CandidatesPublished {
-        return Ok(false);
-    }
-
-    let has_doubts = !nominations::list_doubts(ctx, poll)?.is_empty();
-    Ok(has_doubts || nominations::differs_from_published(ctx, poll)?)
-}
-
 /// Groups the unposted notices into rounds that are written, or posted, in one go.
 fn list_rounds<'f>(
     ctx: &mut Context<'_>,
@@ -258,7 +251,7 @@ fn list_rounds<'f>(
 ) -> Result<Vec<Vec<&'f RequiredNotice>>> {
     let mut rounds: Vec<Vec<&RequiredNotice>> = Vec::new();
     for notice in facts.counted.required_notices.iter().filter(|notice| !notice.is_posted()) {
-        if notice.kind == Kind::Candidates && is_list_outdated(ctx, facts.poll)? {
+        if notice.kind == Kind::Candidates && nominations::is_list_outdated(ctx, facts.poll)? {
             continue;
         }
 

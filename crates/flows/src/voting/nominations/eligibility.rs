@@ -262,6 +262,10 @@ pub(super) fn find_doubt(
     poll: &Poll,
     stored: &StoredNomination,
 ) -> Result<Option<RollDoubt>> {
+    if stored.is_unchecked_form() {
+        return Ok(None);
+    }
+
     match stored.row.standing {
         NominationStatus::Accepted => {
             let mut doubts = list_doubts(ctx, poll)?.into_iter();

@@ -136,13 +136,28 @@ pub fn record_nomination(
     Ok(created)
 }
 
-/// Loads a nomination for a change by staff and locks its poll. Refused if it was changed since
-/// `version`, or if the caller stands in this poll.
+/// Like [`lock_any`], but refuses an unchecked form, which staff can only review or dismiss.
 pub(super) fn lock(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &str,
     (id, version): (&str, i64),
+) -> Result<(StoredNomination, Poll)> {
+    let (stored, poll) = lock_any(ctx, access, poll, id, version)?;
+    if stored.is_unchecked_form() {
+        return Err(Refusal::NotIdentified.into());
+    }
+    Ok((stored, poll))
+}
+
+/// Loads a nomination or form for a change by staff and locks its poll. Refused if it was changed
+/// since `version`, or if the caller stands in this poll.
+pub(super) fn lock_any(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &str,
+    id: &str,
+    version: i64,
 ) -> Result<(StoredNomination, Poll)> {
     let poll = polls::lock(ctx, access, poll)?;
     let stored = load(ctx, &poll, id)?;
@@ -219,7 +234,8 @@ pub fn replace_photo(
     photo: &SanitisedFile,
 ) -> Result<StoredNomination> {
     let (mut stored, poll) = lock(ctx, access, poll, nomination)?;
-    if stored.content()?.identified.by_code {
+    let content = stored.content()?;
+    if content.identified.by_code || content.is_sent_without_code {
         return Err(Refusal::NomineeOnly.into());
     }
     stored.set_photo(ctx, &poll, photo)?;
@@ -234,7 +250,8 @@ pub fn replace_photo(
 }
 
 /// Records a withdrawal submitted on paper. Nominees who were identified by a code must withdraw
-/// with their secret instead.
+/// with their secret instead. Someone who sent a form without a code may have lost the secret, so
+/// two staff members can record it for them.
 pub fn record_paper_withdrawal(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -242,11 +259,24 @@ pub fn record_paper_withdrawal(
     nomination: (&str, i64),
 ) -> Result<StoredNomination> {
     let (mut stored, poll) = lock(ctx, access, poll, nomination)?;
-    if stored.content()?.identified.by_code {
+    let mut content = stored.content()?;
+    if content.identified.by_code {
         return Err(Refusal::NomineeOnly.into());
     }
-    stored.withdraw(ctx, &poll)?;
+
+    let account = &access.caller().account;
+    let needs_colleague = content.is_sent_without_code
+        && content.withdrawal_seen_by.as_ref().is_none_or(|first| first == account);
+    let action = if needs_colleague {
+        content.withdrawal_seen_by = Some(account.clone());
+        stored.save_content(ctx, content)?;
+        Action::WithdrawalSeen
+    } else {
+        stored.withdraw(ctx, &poll)?;
+        Action::NominationWithdrawn
+    };
+
     let details = [("poll", poll.row.id.as_str().into()), ("on_paper", true.into())];
-    audit::record_in_community(ctx, access, Action::NominationWithdrawn, &stored.row.id, &details)?;
+    audit::record_in_community(ctx, access, action, &stored.row.id, &details)?;
     Ok(stored)
 }

@@ -9,9 +9,11 @@
 //! Every change to a poll's list of candidates locks the poll first, so that the published list is
 //! the one that was checked.
 
+mod admission;
 mod carry;
 mod eligibility;
 mod entry;
+mod forms;
 mod nominee;
 mod offices;
 pub mod order;
@@ -20,6 +22,7 @@ mod publish;
 mod review;
 mod rulings;
 
+pub use admission::{FormState, ListedForm, dismiss_form, list_forms};
 pub(crate) use carry::{copy_active_nominations, copy_tied_candidates, has_copied_nominations};
 pub use eligibility::{DoubtedCandidate, RollDoubt};
 pub(crate) use eligibility::{check_candidates, follow_roll, list_doubts, trace_candidate};
@@ -27,6 +30,8 @@ pub use entry::{
     PaperNomination, check_unchanged, record_id_check, record_nomination, record_paper_withdrawal,
     replace_photo,
 };
+pub use forms::{FormCounts, SentForm, submit_form};
+pub(crate) use forms::{count_forms, delete_form_photos};
 pub use nominee::{
     accept_recommendation, find_by_secret, resend_code, self_nominate, send_code,
     send_consent_code, update_form, upload_photo, withdraw,
@@ -36,9 +41,11 @@ pub(crate) use offices::is_nominee;
 pub(crate) use order::preview_candidates;
 pub use own::{ListedNomination, find_own, list_own, submit_own};
 pub use publish::{DroppedCandidate, OrderMethod, list, publish, published_photo};
-pub(crate) use publish::{differs_from_published, find_published_content};
+pub(crate) use publish::{differs_from_published, find_published_content, is_list_outdated};
 pub(crate) use review::count_left_to_others;
-pub use review::{get_details, get_photo, nominee, nominee_name, page, reset_reviews, review};
+pub use review::{
+    ReviewInput, get_details, get_photo, nominee, nominee_name, page, reset_reviews, review,
+};
 pub use rulings::{RemovalCause, match_nominee, remove_nominee};
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::course::Phase;
@@ -57,6 +64,7 @@ use yepiao_store::voting::nomination::{self, Nomination as Row, NominationStatus
 use yepiao_store::voting::poll;
 use zeroize::Zeroizing;
 
+use crate::base::files::room::{self, Allowance};
 use crate::base::files::{self, Kind, Owner, SanitisedFile};
 use crate::base::token;
 use crate::owners::rolls;
@@ -77,7 +85,12 @@ pub struct IdentityProof {
 impl IdentityProof {
     /// Whether the identity is proved: by a code, or by two staff members who saw a document.
     pub(crate) const fn is_sufficient(&self) -> bool {
-        self.by_code || self.by_document.len() >= 2
+        self.missing_checks() == 0
+    }
+
+    /// How many staff members still have to see a document.
+    pub const fn missing_checks(&self) -> usize {
+        if self.by_code { 0 } else { 2_usize.saturating_sub(self.by_document.len()) }
     }
 }
 
@@ -97,6 +110,15 @@ pub struct Content {
     /// Why the chair removed the nominee. A removal overrides the reviews.
     #[serde(default)]
     pub removal: Option<RemovalCause>,
+    /// Whether the nominee sent the form online without proving who they are.
+    #[serde(default)]
+    pub is_sent_without_code: bool,
+    /// Why a reviewer set the unchecked form aside.
+    #[serde(default)]
+    pub dismissal: Option<String>,
+    /// The first of the two accounts that must record a written withdrawal of such a nomination.
+    #[serde(default)]
+    pub withdrawal_seen_by: Option<String>,
 }
 
 impl Content {
@@ -106,10 +128,24 @@ impl Content {
         surname: Option<usize>,
         identified: IdentityProof,
     ) -> Self {
-        Self { nomination, phone, surname, identified, holding: None, removal: None }
+        Self {
+            nomination,
+            phone,
+            surname,
+            identified,
+            holding: None,
+            removal: None,
+            is_sent_without_code: false,
+            dismissal: None,
+            withdrawal_seen_by: None,
+        }
     }
 
     fn status(&self) -> NominationStatus {
+        if self.dismissal.is_some() {
+            return NominationStatus::Rejected;
+        }
+
         match (self.nomination.standing(), self.removal) {
             (Standing::Withdrawn, _) => NominationStatus::Withdrawn,
             (Standing::Rejected, _) | (_, Some(_)) => NominationStatus::Rejected,
@@ -213,6 +249,11 @@ impl StoredNomination {
         Ok(Self { row, content: Some(content) })
     }
 
+    /// Whether this is still only a form, because no reviewer has seen its sender.
+    pub const fn is_unchecked_form(&self) -> bool {
+        self.row.form_queue.is_some()
+    }
+
     /// Returns a copy of the content for editing. Refused if the content was erased.
     fn content(&self) -> Result<Content> {
         self.content.clone().ok_or_else(|| Refusal::NominationWithdrawn.into())
@@ -238,8 +279,14 @@ impl StoredNomination {
     /// the nomination was never published, its content is erased at once.
     fn withdraw(&mut self, ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
         let mut content = self.content()?;
-        content.nomination =
-            content.nomination.withdraw(ctx.now, poll.phase()).map_err(convert_refusal)?;
+        if self.is_unchecked_form() {
+            return self.erase(ctx);
+        }
+
+        content.nomination = content
+            .nomination
+            .withdraw(ctx.now, phase_for_nominees(poll))
+            .map_err(convert_refusal)?;
         if let Some(candidate) =
             publish::published_ids(ctx, poll)?.iter().position(|id| *id == self.row.id)
         {
@@ -250,6 +297,10 @@ impl StoredNomination {
                 Ok(())
             };
         }
+        self.erase(ctx)
+    }
+
+    fn erase(&mut self, ctx: &mut Context<'_>) -> Result<()> {
         files::delete_all(ctx, Owner(Kind::Nomination, &self.row.id))?;
         self.row.standing = NominationStatus::Withdrawn;
         (self.row.content, self.content) = (None, None);
@@ -275,6 +326,11 @@ impl StoredNomination {
                 files::delete(ctx, owner, &old_photo.id)?;
             }
         }
+        if self.is_unchecked_form() {
+            // Strangers must not fill the space that is reserved for the staff's uploads.
+            room::check(ctx, &poll.row.community_id, photo.content().len(), Allowance::Visitor)?;
+        }
+
         let file = files::save(ctx, &poll.row.community_id, owner, photo, None)?;
         let digest = file.digest.parse().or_corrupt("files.digest")?;
         let form = Form { photo: Some(digest), ..content.nomination.form().clone() };
@@ -332,10 +388,19 @@ fn lock_public_poll(ctx: &mut Context<'_>, id: &str) -> Result<Poll> {
     Ok(poll)
 }
 
+/// Returns the phase whose rules apply to nominees. The call for candidates goes up with the roll,
+/// so they can already act while it is on display. Reviews wait for the real phase.
+fn phase_for_nominees(poll: &Poll) -> Phase {
+    match poll.phase() {
+        Phase::RollPublished => Phase::Nominating,
+        phase => phase,
+    }
+}
+
 /// Fails outside the nomination period. The error reveals only public information.
 fn check_nominations_open(poll: &Poll) -> Result<(), Refusal> {
     poll.election().ok_or(Refusal::NothingToElect)?;
-    match poll.phase() {
+    match phase_for_nominees(poll) {
         Phase::Nominating if poll.revote_of.is_some() => Err(Refusal::OnlyTheTied),
         Phase::Nominating => Ok(()),
         _ => Err(Refusal::NominationClosed),
@@ -359,7 +424,7 @@ fn build_circumstances<'o>(
 ) -> Result<Circumstances<'o>> {
     let today = poll.rules.rules().calendar.value.date_at(ctx.now);
     let today = today.or_fault("a time outside of the calendar")?;
-    Ok(Circumstances { phase: poll.phase(), today, on_roll, offices })
+    Ok(Circumstances { phase: phase_for_nominees(poll), today, on_roll, offices })
 }
 
 /// Whether the poll's corrected roll lists this holder as an owner of the unit. `address` must be
@@ -389,11 +454,27 @@ fn add(
     account: Option<String>,
     content: &Content,
 ) -> Result<NominationCredentials> {
-    let existing = nomination::all(ctx.conn, &poll.row.id)?;
-    let is_active = |row: &Row| row.standing != NominationStatus::Withdrawn;
-    if existing.iter().any(|row| row.holder == holder && is_active(row)) {
+    if is_nominated(&nomination::all(ctx.conn, &poll.row.id)?, holder) {
         return Err(Refusal::NominatedAlready.into());
     }
+
+    let (row, created) = build_row(ctx, poll, content)?;
+    nomination::add(ctx.conn, &Row { holder: holder.to_owned(), account_id: account, ..row })?;
+    Ok(created)
+}
+
+fn is_nominated(nominations: &[Row], holder: &str) -> bool {
+    nominations
+        .iter()
+        .any(|row| row.holder == holder && row.standing != NominationStatus::Withdrawn)
+}
+
+/// Builds a row with a new number and secret. It is not linked to anyone on the roll yet.
+fn build_row(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    content: &Content,
+) -> Result<(Row, NominationCredentials)> {
     let created = NominationCredentials {
         id: ctx.new_id(),
         number: Serial::random(ctx.rng),
@@ -404,16 +485,16 @@ fn add(
         version: 1,
         number: created.number.to_string(),
         secret_digest: token::sha256_hex(&created.secret),
-        holder: holder.to_owned(),
-        account_id: account,
+        holder: String::new(),
+        account_id: None,
         origin: to_origin_kind(content.nomination.origin()),
         standing: content.status(),
         content: Some(seal_content(ctx, &created.id, content)?),
         created_at: ctx.now,
         id: created.id.clone(),
+        form_queue: None,
     };
-    nomination::add(ctx.conn, &row)?;
-    Ok(created)
+    Ok((row, created))
 }
 
 fn convert_refusal(refusal: NominationRefusal) -> Error {

@@ -250,7 +250,7 @@ pub(super) fn save_consent(
     Ok(credentials)
 }
 
-/// Changes the form. The review then starts again, even if the chair had removed the nominee.
+/// Changes the form. The review then starts again, even after a removal or a dismissal.
 pub fn update_form(
     ctx: &mut Context<'_>,
     (number, secret): (&str, &str),
@@ -273,6 +273,8 @@ pub fn update_form(
         .map_err(convert_refusal)?;
     content.surname = input.surname_len;
     content.removal = None;
+    content.dismissal = None;
+    content.withdrawal_seen_by = None;
     stored.save_content(ctx, content)?;
     record_audit(ctx, &poll, &stored, Action::NominationChanged)?;
     Ok((stored, poll))

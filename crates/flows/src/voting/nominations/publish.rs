@@ -14,7 +14,9 @@ use crate::voting::nominations::offices::{check_not_sitting, find_staff};
 use crate::voting::nominations::order::{
     AcceptedCandidate, accepted_candidates, group_by_strokes, order_by_draw,
 };
-use crate::voting::nominations::{RemovalCause, check_candidates};
+use crate::voting::nominations::{
+    FormCounts, RemovalCause, check_candidates, count_forms, list_doubts,
+};
 use crate::voting::polls::{self, Poll};
 use crate::{CommunityAccess, Context, Error, Explanation, Fault, InvalidField, Refusal, Result};
 
@@ -196,6 +198,16 @@ pub(crate) fn differs_from_published(ctx: &mut Context<'_>, poll: &Poll) -> Resu
     Ok(undecided > 0 || !same_length || !ids.iter().zip(published).all(is_unchanged))
 }
 
+/// Whether the published candidates have to be checked or published again.
+pub(crate) fn is_list_outdated(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+    if poll.phase() != Phase::CandidatesPublished {
+        return Ok(false);
+    }
+
+    let has_doubts = !list_doubts(ctx, poll)?.is_empty();
+    Ok(has_doubts || differs_from_published(ctx, poll)?)
+}
+
 /// A published candidate who has withdrawn or been rejected since.
 pub struct DroppedCandidate {
     /// The position in the published list.
@@ -229,6 +241,7 @@ pub struct PublishedList {
     /// The candidates, in the order in which they are listed.
     pub candidates: Vec<Candidate>,
     pub dropped: Vec<DroppedCandidate>,
+    pub forms_left_out: FormCounts,
     /// The method used to order the candidates, with the reasons for it.
     pub order: Order,
     /// Groups of names that are tied under the ordering rule.
@@ -256,6 +269,7 @@ pub fn list(ctx: &mut Context<'_>, id: &str) -> Result<PublishedList> {
         publication,
         candidates,
         dropped: list_dropped(ctx, &poll)?,
+        forms_left_out: count_forms(ctx, &poll)?,
         order,
         tied_names: undecided,
         warnings: poll.warnings(),

@@ -17,8 +17,9 @@ use zeroize::Zeroizing;
 use crate::accounts::audit::{self, Action};
 use crate::base::files::{self, Kind, Owner};
 use crate::owners::{messages, phone_changes};
+use crate::voting::nominations::admission::{FormState, admit, classify_form};
 use crate::voting::nominations::eligibility::{RollDoubt, find_doubt, trace};
-use crate::voting::nominations::entry::lock;
+use crate::voting::nominations::entry::{lock, lock_any};
 use crate::voting::nominations::offices::{
     RollPerson, SeatRemark, check_not_sitting, find_seat_remark, find_staff,
 };
@@ -61,6 +62,7 @@ pub struct NominationDetails {
     pub same_name_roles: Vec<Role>,
     pub seat: Option<SeatRemark>,
     pub doubt: Option<RollDoubt>,
+    pub form_state: Option<FormState>,
     pub photos: Vec<File>,
     pub phone_changed_at: Option<Millis>,
 }
@@ -110,7 +112,10 @@ pub fn get_details(
     let photos = files::list(ctx, Owner(Kind::Nomination, id))?;
     let phone_changed_at = find_phone_change(ctx, access.community(), &stored)?;
     let doubt = find_doubt(ctx, &poll, &stored)?;
+    let nominations = nomination::all(ctx.conn, &poll.row.id)?;
+    let form_state = classify_form(ctx, &poll, &stored, &nominations)?;
     Ok(NominationDetails {
+        form_state,
         stored,
         doubt,
         offices,
@@ -141,20 +146,48 @@ fn parse_reason(name: &str) -> Result<Reason, Refusal> {
     parsed.map_err(|_| Refusal::Field { field: "reasons", reason: FieldFault::Unknown })
 }
 
-/// Adds a review. A review that accepts the nomination has no reasons. A review that rejects it
-/// needs at least one.
+/// One reviewer's decision, before validation.
+#[derive(Clone, Copy)]
+pub struct ReviewInput<'r> {
+    pub accepts: bool,
+    /// Empty for an acceptance. A rejection needs at least one reason.
+    pub reasons: &'r [String],
+    pub note: &'r str,
+    /// Whether the reviewer has seen the nominee in person, with an identity document.
+    pub saw_document: bool,
+}
+
+/// Adds a review. Unless the nominee's identity is already proved, a reviewer must have seen them
+/// to accept them, so two acceptances also mean two identity checks. A rejection needs no check,
+/// because a nominee who stays away would otherwise hold up the list.
 pub fn review(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &str,
-    nomination: (&str, i64),
-    (accepts, reasons, note): (bool, &[String], &str),
+    id: &str,
+    version: i64,
+    input: ReviewInput<'_>,
 ) -> Result<StoredNomination> {
-    let (mut stored, poll) = lock(ctx, access, poll, nomination)?;
-    let mut content = stored.content()?;
-    if !content.identified.is_sufficient() {
+    let ReviewInput { accepts, reasons, note, saw_document } = input;
+    let (mut stored, poll) = lock_any(ctx, access, poll, id, version)?;
+
+    let needs_document =
+        stored.is_unchecked_form() || (accepts && !stored.content()?.identified.is_sufficient());
+    if needs_document && !saw_document {
         return Err(Refusal::NotIdentified.into());
     }
+    if stored.is_unchecked_form() {
+        admit(ctx, &poll, &mut stored)?;
+    }
+
+    let mut content = stored.content()?;
+    let account = &access.caller().account;
+    if saw_document && !content.identified.by_document.contains(account) {
+        content.identified.by_document.push(account.clone());
+        let details = [("poll", poll.row.id.as_str().into())];
+        audit::record_in_community(ctx, access, Action::NomineeIdentified, id, &details)?;
+    }
+
     let reasons =
         reasons.iter().map(|name| parse_reason(name)).collect::<Result<Vec<Reason>, Refusal>>()?;
     let verdict = match (accepts, reasons.is_empty()) {
@@ -223,8 +256,7 @@ pub fn reset_reviews(
     Ok(stored)
 }
 
-/// How many nominations wait for somebody else, because this account has done its part of the
-/// identity check or of the review.
+/// How many nominations wait for somebody else, because this account has reviewed them.
 pub(crate) fn count_left_to_others(
     ctx: &mut Context<'_>,
     poll: &polls::Poll,
@@ -234,10 +266,7 @@ pub(crate) fn count_left_to_others(
         .into_iter()
         .filter(|stored| stored.row.standing == NominationStatus::InReview);
     let contents = waiting.filter_map(|stored| stored.content);
-    let left = contents.filter(|content| {
-        let awaits_witness = !content.identified.is_sufficient()
-            && content.identified.by_document.iter().any(|by| by == account);
-        awaits_witness || content.nomination.reviews().iter().any(|review| review.by.0 == account)
-    });
+    let left = contents
+        .filter(|content| content.nomination.reviews().iter().any(|review| review.by.0 == account));
     Ok(left.count())
 }

@@ -6,6 +6,7 @@
 //! its digests and voting dates are compared with the poll's, so that no outdated notice is posted.
 
 mod annex;
+mod candidates;
 mod current;
 mod duties;
 mod meaning;

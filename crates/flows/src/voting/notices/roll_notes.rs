@@ -11,10 +11,12 @@ use crate::{Context, Result};
 /// A notice has to fit on a board, so longer lists end with their total.
 const MAX_LISTED_UNITS: usize = 60;
 
-/// Adds the flats concerned to a draft of the roll's or the result's notice.
+/// Adds the flats concerned to a draft of the roll's or the result's notice, and the forms that
+/// were left out to the candidates' notice.
 pub(super) fn add_to_notice(ctx: &mut Context<'_>, poll: &Poll, draft: &mut Notice) -> Result<()> {
     let notes = match draft.kind {
         Kind::Roll => describe_roll(ctx, poll)?,
+        Kind::Candidates => super::candidates::describe_forms_left_out(ctx, poll)?,
         Kind::Result => {
             let approvals = late_owners::list_disclosures(ctx, poll)?;
             let units = approvals.into_iter().map(|approval| approval.unit).collect();

@@ -48,6 +48,7 @@ pub fn announce(
         package: String::from_utf8(bytes).or_corrupt("announced_packages.package")?,
     };
     published::save_package(ctx.conn, &row)?;
+    nominations::delete_form_photos(ctx, poll)?;
     sms_signature::request_check(ctx)?;
     complete::discard_open_imports(ctx, access)
 }

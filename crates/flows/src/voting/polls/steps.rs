@@ -9,6 +9,7 @@ use yepiao_store::voting::objection::{self, ObjectionTopic};
 use yepiao_store::voting::poll_step::{self, Step};
 
 use crate::accounts::communities;
+use crate::voting::nominations;
 use crate::voting::polls::{Action, CommunityAccess, Context, Poll, Refusal, WaiverReasons, apply};
 use crate::{Result, ResultExt as _};
 
@@ -80,7 +81,8 @@ pub fn cancel(
         poll,
         Action::Cancel { reason: clean_text(reason) },
         WaiverReasons::default(),
-    )
+    )?;
+    nominations::delete_form_photos(ctx, poll)
 }
 
 /// Returns a page of the poll's steps whose number is greater than `after`.

@@ -13,6 +13,7 @@ use crate::governance::named_lists::merge;
 use crate::governance::petitions::with_code;
 use crate::owners::claims;
 use crate::owners::large::execute;
+use crate::support::election;
 use crate::support::owner::Browser;
 use crate::support::server::{PASSWORD, Request, Server};
 use crate::voting::casting::world::{Open, number};
@@ -171,6 +172,12 @@ pub(super) fn measure_between_polls(server: &Server, meter: &Meter<'_>, flats: u
             community,
             &claims::of(&format!("2-1-{}01", index + 1), "王小明", &phone(flats + index)),
         );
+    });
+    let forms = world.path("/api/v1/public/polls/{poll}/nominations/forms");
+    meter.measure("nominations_submit_form", "", |_| {
+        let form =
+            json!({ "unit": election::unit("101"), "name": "张三", "form": election::form() });
+        server.post(&forms, &form).ok(201);
     });
     let objections = world.path("/api/v1/public/polls/{poll}/objections");
     meter.measure("public_raise", "", |index| {

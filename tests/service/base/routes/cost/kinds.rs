@@ -8,7 +8,7 @@ pub(super) const MEASURED: &str = "
     issues_show_public_issue lists_add_own_line lists_enter_line lists_list_lists lists_list_public_lists lists_list_scans
     lists_show_list lists_show_own_line lists_show_public_list lists_show_public_list_shares
     log_checkpoint log_consistency log_entries log_inclusion me_list_work meetings_list_meetings messages_list
-    nominations_list notices_list notices_list_board notices_list_take_downs
+    nominations_list nominations_list_forms nominations_submit_form notices_list notices_list_board notices_list_take_downs
     notices_show_board_defaults notices_show_entry objections_list offices_list_overview offices_show_summary
     papers_list papers_list_mandates petitions_create_signer_pass petitions_enter_signature petitions_list_own_petitions
     petitions_list_petitions petitions_list_public_petitions petitions_print_petition_form petitions_request_opening_code
@@ -205,7 +205,7 @@ pub(super) const CONSTANT: &[(&str, &str)] = &[
          nominations_review nominations_record_withdrawal nominations_show nominations_amend nominations_agree
          nominations_ask_consent nominations_photo nominations_withdraw nominations_nominate nominations_ask
          nominations_show_own_nomination nominations_submit_own_nomination nominations_remove_nominee nominations_match_nominee
-         nominations_ask_again public_published public_lots public_published_photo",
+         nominations_ask_again nominations_dismiss_form public_published public_lots public_published_photo",
     ),
     ("reads the flats of one building, by a range of an index", "public_list_flats"),
     (

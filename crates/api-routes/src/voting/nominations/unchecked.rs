@@ -1,0 +1,222 @@
+//! Routes for nomination forms that are sent without a code and wait for a reviewer.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::http::reply;
+use yepiao_api::render::workbook::Cell;
+use yepiao_api::state::limits::Submission;
+use yepiao_api::views::rolls::{Address, Unit};
+use yepiao_api::{
+    Answer, Body, Call, PathParams, PendingAnswer, PollPath, PublicPollPath, QueryParams, Router,
+    add_routes,
+};
+use yepiao_assembly::search::Search;
+use yepiao_election::language::Text;
+use yepiao_flows::accounts::access;
+use yepiao_flows::accounts::audit::Action;
+use yepiao_flows::owners::claimed_identity::ClaimedIdentity;
+use yepiao_flows::voting::nominations::{self, FormState, ListedForm, SentForm};
+use yepiao_flows::voting::polls;
+use yepiao_flows::{Context, Error, Right};
+use zeroize::Zeroizing;
+
+use crate::list::{Column, ListPage, ListQuery, ListRow, Order, pad_for_sorting, send_list};
+use crate::voting::nominations::form::NominationForm;
+use crate::voting::nominations::{CreatedNomination, Nomination, NominationPath, nomination_reply};
+
+/// A self-nomination without proof of identity.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewUncheckedForm {
+    unit: Unit,
+    /// The name as written on the roll.
+    #[schema(value_type = String, min_length = 1, max_length = 60, example = "王小明")]
+    name: Zeroizing<String>,
+    /// A mobile number that the reviewers can call.
+    #[schema(value_type = Option<String>, max_length = 20)]
+    phone: Option<Zeroizing<String>>,
+    form: NominationForm,
+}
+
+/// A form whose sender no reviewer has seen yet.
+#[derive(Serialize, ToSchema)]
+struct UncheckedForm {
+    nomination: Nomination,
+    /// The flat as the sender entered it.
+    address: Address,
+    /// `ready`: the name and flat are on the roll. `bulk`: they are too, but the sender's IP
+    /// address has sent many forms. `unmatched`: they are not. `duplicate`: this owner already has
+    /// a nomination. `dismissed`: a reviewer has set the form aside.
+    state: FormState,
+}
+
+impl From<ListedForm> for UncheckedForm {
+    fn from(form: ListedForm) -> Self {
+        Self {
+            nomination: Nomination { name: Some(form.name), ..form.row.into() },
+            address: form.unit.into(),
+            state: form.state,
+        }
+    }
+}
+
+/// Why a form is set aside.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct FormDismissal {
+    /// The sender reads this and may be a stranger, so do not say what the roll contains.
+    #[schema(min_length = 1, max_length = 200)]
+    reason: String,
+}
+
+impl ListRow for ListedForm {
+    const NAME: &'static str = "nomination_forms";
+    const TITLE: Text = ["网上报名表", "Nomination forms"];
+    /// The `priority` order follows this list.
+    const STATES: &'static [(&'static str, Text)] = &[
+        ("ready", ["等待核对本人", "Waiting for an ID check"]),
+        ("bulk", ["同一网络交了很多份", "One of many from one network"]),
+        ("unmatched", ["和名册对不上", "Does not match the roll"]),
+        ("duplicate", ["这位业主已有报名", "Already nominated"]),
+        ("dismissed", ["已退回", "Dismissed"]),
+    ];
+    const OPEN: &'static [&'static str] = &["ready", "bulk", "unmatched", "duplicate"];
+    const ORDERS: &'static [Order<Self>] = &[
+        Order::Natural("oldest"),
+        Order::Asc("priority", |form| {
+            let rank = Self::STATES.iter().position(|(state, _)| *state == form.state.as_str());
+            pad_for_sorting(rank.unwrap_or_default())
+        }),
+    ];
+    const COLUMNS: &'static [Column<Self>] = &[
+        Column(["编号", "Number"], |form| Cell::text(&form.row.number)),
+        Column(["情况", "State"], Self::state_cell),
+        Column(["报名时间", "Received"], |form| Cell::Time(form.row.created_at)),
+    ];
+
+    fn key(&self) -> Vec<String> {
+        vec![self.row.id.clone()]
+    }
+
+    fn state(&self) -> &str {
+        self.state.as_str()
+    }
+
+    fn matches(&self, search: &Search) -> bool {
+        search.is_number(&self.row.number)
+    }
+
+    fn names(&self, _: &Context<'_>) -> Result<Vec<Zeroizing<String>>, Error> {
+        Ok(vec![self.name.clone()])
+    }
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, submit_form, list_forms, dismiss_form);
+}
+
+/// Submit a self-nomination without a code.
+///
+/// Forms are accepted from the publication of the roll until that of the candidates. The response
+/// does not reveal who is on the roll. The sender then shows the number and an identity document to
+/// two reviewers. With the secret, they can read, change and withdraw the form like any nomination.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/polls/{poll}/nominations/forms",
+    tag = "nominations",
+    security(()),
+    params(PublicPollPath),
+    request_body = NewUncheckedForm,
+    responses((status = 201, description = "Number and secret", body = CreatedNomination))
+)]
+async fn submit_form(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    body: Body<NewUncheckedForm>,
+) -> Answer {
+    call.check_attempt_limit()?;
+    let submitter = call.count_submission(Submission::NominationForm);
+
+    call.write_anonymous(body.raw_bytes(), move |ctx| {
+        let NewUncheckedForm { unit, name, phone, form } = body.read()?;
+        let identity = ClaimedIdentity { unit: unit.into(), name };
+        let sent = SentForm { identity, phone, answers: form.into() };
+
+        let created = nominations::submit_form(ctx, &path.poll, &sent, submitter)?;
+        Ok(Ok(reply::json(201, &CreatedNomination::from(created))?))
+    })
+    .await
+}
+
+/// List the forms whose senders have not been checked.
+///
+/// Open and review a form like a nomination. Its first review moves it to the list of nominations.
+/// Access to the names is recorded in the audit log.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/nominations/forms",
+    tag = "nominations",
+    params(PollPath, ListQuery<ListedForm>),
+    responses((
+        status = 200,
+        description = "A page, oldest first",
+        body = inline(ListPage<UncheckedForm>)
+    ))
+)]
+fn list_forms(
+    call: Call,
+    path: PathParams<PollPath>,
+    query: QueryParams<ListQuery<ListedForm>>,
+) -> PendingAnswer {
+    send_list(call, query.into_inner(), UncheckedForm::from, move |ctx, caller, list| {
+        let access = access::authorize(ctx, caller, &path.community, Right::SeeNominations)?;
+        let selection = list.read(ctx, access, |ctx, access, [after], rows| {
+            Ok(nominations::list_forms(ctx, access, &path.poll, &after, rows)?)
+        })?;
+        Ok(selection.with_audit(Action::LookedAtNominees, |_| true))
+    })
+}
+
+/// Dismiss an unchecked form.
+///
+/// The sender sees the reason, and the published list counts the form. Any reviewer can still
+/// review it.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/dismiss",
+    tag = "nominations",
+    params(
+        NominationPath,
+        ("If-Match" = String, Header, description = "The version read last, in quotation marks")
+    ),
+    request_body = FormDismissal,
+    responses((
+        status = 200,
+        description = "The dismissed form",
+        body = Nomination,
+        headers(("ETag" = String))
+    ))
+)]
+fn dismiss_form(
+    call: Call,
+    path: PathParams<NominationPath>,
+    body: Body<FormDismissal>,
+) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::ReviewNominations)?;
+        polls::load(ctx, &access, &path.poll)?;
+        let version = version?;
+
+        let FormDismissal { reason } = body.read()?;
+        let stored = nominations::dismiss_form(
+            ctx,
+            &access,
+            &path.poll,
+            &path.nomination,
+            version,
+            &reason,
+        )?;
+        nomination_reply(stored)
+    })
+}

@@ -1,0 +1,273 @@
+//! Nomination forms that are sent without a code, and the notice that lists the candidates.
+
+use std::collections::BTreeSet;
+
+use serde_json::{Value, json};
+
+use crate::owners::large::execute;
+use crate::stories;
+use crate::support::election::{Election, Nominee, form, roll, unit};
+use crate::support::pictures::photo;
+use crate::support::server::{Answer, Server};
+use crate::voting::notices::{begun, filled, froze};
+
+fn form_of(room: &str, name: &str) -> Value {
+    json!({ "unit": unit(room), "name": name, "form": form() })
+}
+
+fn try_send(election: &Election<'_>, room: &str, name: &str) -> Answer {
+    election.server.post(&election.public("nominations/forms"), &form_of(room, name))
+}
+
+fn send(election: &Election<'_>, room: &str, name: &str) -> Nominee {
+    Nominee::of(&try_send(election, room, name).ok(201))
+}
+
+fn accept_in_person(election: &Election<'_>, member: usize, nominee: &Nominee) -> Answer {
+    let review = json!({ "verdict": "accept", "saw_document": true });
+    election.does(&election.members[member], nominee, "reviews", &review)
+}
+
+fn accept_twice(election: &Election<'_>, nominee: &Nominee) {
+    accept_in_person(election, 0, nominee).ok(200);
+    assert_eq!(accept_in_person(election, 1, nominee).ok(200)["standing"], "accepted");
+}
+
+fn dismiss(election: &Election<'_>, nominee: &Nominee, reason: &str) -> Answer {
+    election.does(&election.chair, nominee, "dismiss", &json!({ "reason": reason }))
+}
+
+fn publish(election: &Election<'_>) {
+    election.step("publish-candidates", &json!({ "rule": "strokes" })).ok(200);
+}
+
+fn list_forms(election: &Election<'_>, query: &str) -> Vec<Value> {
+    let path = format!("{}/nominations/forms?{query}", election.path());
+    election.chair.get(&path).ok(200)["items"].as_array().unwrap().clone()
+}
+
+fn look(election: &Election<'_>, nominee: &Nominee) -> Value {
+    let path = format!("{}/nominations/{}/look", election.path(), nominee.id);
+    election.chair.request("POST", &path).send().ok(200)
+}
+
+fn add_photo(server: &Server, nominee: &Nominee) -> Value {
+    nominee.asks(server, "POST", "/photo").raw("image/jpeg", &photo(40, 30)).send().ok(200)
+}
+
+fn a_form_is_accepted_when_two_reviewers_have_seen_its_sender(server: &Server) {
+    let election = Election::nominating(server);
+    let nominee = send(&election, "107", "孙七");
+    let receipt = add_photo(server, &nominee);
+    assert_eq!(receipt["id_checks_needed"], 2);
+
+    let unseen = json!({ "verdict": "accept" });
+    election.does(&election.chair, &nominee, "reviews", &unseen).problem(409, "not_identified");
+    accept_in_person(&election, 0, &nominee).ok(200);
+    assert_eq!(nominee.sees(server)["id_checks_needed"], 1);
+    assert!(list_forms(&election, "").is_empty());
+
+    accept_in_person(&election, 0, &nominee).problem(409, "reviewed_twice");
+    election.does(&election.chair, &nominee, "reviews", &unseen).problem(409, "not_identified");
+    accept_in_person(&election, 1, &nominee).ok(200);
+
+    publish(&election);
+    assert_eq!(election.names(), ["孙七"]);
+    assert_eq!(nominee.sees(server)["created_at"], receipt["created_at"]);
+    let digest = receipt["form"]["photo"].as_str().unwrap();
+    assert_eq!(server.get(&election.public(&format!("candidates/photos/{digest}"))).status, 200);
+}
+
+fn a_form_reveals_nothing_about_the_roll(server: &Server) {
+    let election = Election::nominating(server);
+    election.nominates("102", &form());
+
+    // An owner, a nominee, a staff member, the wrong name, and a flat that does not exist.
+    let senders =
+        [("101", "张三"), ("102", "李四"), ("106", "赵六"), ("101", "孙七"), ("999", "张三")];
+    let mut responses = BTreeSet::new();
+    let mut forms = Vec::new();
+    for (room, name) in senders {
+        let answer = try_send(&election, room, name);
+        let nominee = Nominee::of(&answer.ok(201));
+        let mut receipt = nominee.sees(server);
+        receipt["number"].take();
+        receipt["poll"].take();
+        receipt["created_at"].take();
+
+        let receipt = receipt.to_string().replace(room, "ROOM").replace(name, "NAME");
+        responses.insert((answer.text.len(), receipt));
+        forms.push(nominee);
+    }
+    assert_eq!(responses.len(), 1, "{responses:#?}");
+
+    // Only the reviewers see the differences.
+    accept_in_person(&election, 0, &forms[1]).problem(409, "nominated_already");
+    accept_in_person(&election, 0, &forms[2]).problem(409, "candidate_in_group");
+    accept_in_person(&election, 0, &forms[3]).problem(422, "nominee_mismatch");
+    assert_eq!(look(&election, &forms[1])["form_state"], "duplicate");
+    assert_eq!(look(&election, &forms[4])["form_state"], "unmatched");
+
+    // Nor can the timing depend on the roll, because sending works without its table.
+    execute(server, "ALTER TABLE roll_units RENAME TO hidden_units;");
+    send(&election, "101", "张三").sees(server);
+    execute(server, "ALTER TABLE hidden_units RENAME TO roll_units;");
+}
+
+fn a_flood_of_forms_blocks_neither_owners_nor_reviewers(server: &Server) {
+    let election = Election::nominating(server);
+    for _ in 0..500 {
+        send(&election, "107", "孙七");
+    }
+    try_send(&election, "107", "孙七").problem(409, "forms_full");
+
+    // Each instance counts addresses separately, so this stands for the owner's own connection.
+    let elsewhere = server.beside();
+    let sent = elsewhere.post(&election.public("nominations/forms"), &form_of("107", "孙七"));
+    let owner = Nominee::of(&sent.ok(201));
+
+    // Only the flood's first ten forms come before the owner's, and the receipt finds it directly.
+    assert_eq!(list_forms(&election, "order=priority")[10]["nomination"]["id"], owner.id);
+    let found = list_forms(&election, &format!("q={}", owner.number));
+    assert_eq!(found.len(), 1);
+    assert_eq!(found[0]["nomination"]["id"], owner.id);
+
+    let tasks = election.chair.get(&format!("/api/v1/communities/{}/tasks", election.community));
+    assert!(tasks.text.contains("501 份报名表等待核对本人"), "{}", tasks.text);
+    assert!(!tasks.text.contains("份报名等待审查"), "{}", tasks.text);
+
+    accept_twice(&election, &owner);
+    assert!(list_forms(&election, "state=ready").is_empty());
+    publish(&election);
+    assert_eq!(election.names(), ["孙七"]);
+}
+
+fn forms_wait_with_their_proof_while_the_roll_is_on_display(server: &Server) {
+    let election = Election::with_published_roll(server, &roll());
+    let by_code = election.nominates("101", &form());
+    let without_code = send(&election, "107", "孙七");
+    add_photo(server, &by_code);
+    election.nominates("102", &form()).asks(server, "POST", "/withdraw").send().ok(204);
+
+    for nominee in [&by_code, &without_code] {
+        accept_in_person(&election, 0, nominee).problem(409, "nomination_closed");
+    }
+
+    election.step("open-nomination", &json!({ "override_reason": "街道同意" })).ok(200);
+    election.accept(&by_code);
+    accept_twice(&election, &without_code);
+    publish(&election);
+    assert_eq!(election.names(), ["孙七", "张三"]);
+    try_send(&election, "102", "李四").problem(409, "nomination_closed");
+}
+
+fn forms_that_are_left_out_are_counted_in_public_and_can_still_be_reviewed(server: &Server) {
+    let election = Election::nominating(server);
+    accept_twice(&election, &send(&election, "107", "孙七"));
+    let dismissed = send(&election, "101", "张三");
+    dismiss(&election, &dismissed, " ").problem(422, "field_invalid");
+    dismiss(&election, &dismissed, "本人没有来").ok(200);
+    assert_eq!(dismissed.sees(server)["dismissal"], "本人没有来");
+
+    let resubmitted = send(&election, "102", "李四");
+    let etag = dismiss(&election, &resubmitted, "请补简历").etag();
+    resubmitted.asks(server, "PUT", "").header("If-Match", &etag).json(&form()).send().ok(200);
+    send(&election, "103", "王小明");
+    send(&election, "105", "丁一").asks(server, "POST", "/withdraw").send().ok(204);
+
+    publish(&election);
+    let list = election.candidates().ok(200);
+    assert_eq!(list["unchecked_forms"], 2);
+    assert_eq!(list["dismissed_forms"], 1);
+    let (notice, _) = begun(&election.chair, &election.path(), &json!({ "kind": "candidates" }));
+    let poster = election.chair.get(&format!("{notice}/sheet")).text;
+    assert!(poster.contains("未核对本人 2 份，已退回 1 份"), "{poster}");
+
+    accept_twice(&election, &dismissed);
+    publish(&election);
+    assert_eq!(election.names(), ["孙七", "张三"]);
+}
+
+fn one_staff_member_cannot_withdraw_or_alter_a_sent_form(server: &Server) {
+    let election = Election::nominating(server);
+    let nominee = send(&election, "107", "孙七");
+    let withdraw = |member: usize| {
+        election.does(&election.members[member], &nominee, "withdraw", &Value::Null)
+    };
+    withdraw(0).problem(409, "not_identified");
+
+    accept_twice(&election, &nominee);
+    dismiss(&election, &nominee, "不合适").problem(409, "form_checked");
+    let path = format!("{}/nominations/{}/photo", election.path(), nominee.id);
+    let upload = election.chair.request("POST", &path).header("If-Match", &election.etag(&nominee));
+    upload.raw("image/jpeg", &photo(40, 30)).send().problem(409, "nominee_only");
+
+    assert_eq!(withdraw(0).ok(200)["standing"], "accepted");
+    assert_eq!(withdraw(0).ok(200)["standing"], "accepted");
+    assert_eq!(withdraw(1).ok(200)["standing"], "withdrawn");
+}
+
+fn a_sender_who_stays_away_after_one_review_can_be_rejected(server: &Server) {
+    let election = Election::nominating(server);
+    let nominee = send(&election, "107", "孙七");
+    let rejection = json!({ "verdict": "reject", "reasons": ["local_rule"], "note": "没有来核对" });
+    election.does(&election.chair, &nominee, "reviews", &rejection).problem(409, "not_identified");
+
+    accept_in_person(&election, 0, &nominee).ok(200);
+    election.does(&election.chair, &nominee, "reviews", &rejection).ok(200);
+    election.does(&election.members[1], &nominee, "reviews", &rejection).ok(200);
+    assert_eq!(nominee.sees(server)["standing"], "rejected");
+}
+
+fn an_unused_form_loses_its_photo_and_its_sender_can_erase_the_rest(server: &Server) {
+    let election = Election::nominating(server);
+    let nominee = send(&election, "101", "吴新来");
+    add_photo(server, &nominee);
+    assert!(server.stolen().is_none_or(|database| !database.contains("吴新来")));
+
+    election.step("cancel", &json!({ "reason": "改期" })).ok(200);
+    let kept = look(&election, &nominee);
+    assert_eq!(kept["photos"], json!([]));
+    assert_eq!(kept["nominee"]["form"]["name"], "吴新来");
+
+    nominee.asks(server, "POST", "/withdraw").send().ok(204);
+    assert_eq!(look(&election, &nominee)["nominee"], Value::Null);
+}
+
+fn a_notice_cannot_be_finalised_when_its_candidates_have_changed(server: &Server) {
+    let election = Election::nominating(server);
+    let leaver = send(&election, "101", "张三");
+    accept_twice(&election, &leaver);
+    accept_twice(&election, &send(&election, "107", "孙七"));
+    publish(&election);
+
+    let chair = &election.chair;
+    let write_draft = || {
+        let (notice, draft) = begun(chair, &election.path(), &json!({ "kind": "candidates" }));
+        chair.put(&notice, "\"1\"", &filled(&draft, &json!(["大门"]))).ok(200);
+        notice
+    };
+    let old_draft = write_draft();
+    let assert_refused = || {
+        let problem = froze(chair, &old_draft, "\"2\"").problem(422, "field_invalid");
+        assert_eq!(problem["errors"][0]["code"], "list_outdated");
+    };
+
+    leaver.asks(server, "POST", "/withdraw").send().ok(204);
+    assert_refused();
+    publish(&election);
+    assert_refused();
+    froze(chair, &write_draft(), "\"2\"").ok(200);
+}
+
+stories!(
+    a_form_is_accepted_when_two_reviewers_have_seen_its_sender,
+    a_form_reveals_nothing_about_the_roll,
+    a_flood_of_forms_blocks_neither_owners_nor_reviewers,
+    forms_wait_with_their_proof_while_the_roll_is_on_display,
+    forms_that_are_left_out_are_counted_in_public_and_can_still_be_reviewed,
+    one_staff_member_cannot_withdraw_or_alter_a_sent_form,
+    a_sender_who_stays_away_after_one_review_can_be_rejected,
+    an_unused_form_loses_its_photo_and_its_sender_can_erase_the_rest,
+    a_notice_cannot_be_finalised_when_its_candidates_have_changed,
+);
