@@ -34,6 +34,8 @@ pub mod certificate;
 pub mod channels;
 pub mod count;
 pub mod credential;
+#[doc(hidden)]
+pub mod der;
 #[cfg(feature = "service")]
 mod enums;
 pub mod envelope;

@@ -8,8 +8,12 @@ use jiff::civil::DateTime;
 use jiff::tz::Offset;
 use yepiao_crypto::hash::Digest;
 
+use crate::der::Element;
+
 /// The longest reply that is read. One with a chain of certificates has about 6,000 bytes.
 pub const MAX_STAMP_BYTES: usize = 64 << 10;
+/// Enough for any length in such a reply.
+const MAX_LENGTH_BYTES: u8 = 2;
 
 const INTEGER: u8 = 0x02;
 const OCTET_STRING: u8 = 0x04;
@@ -64,7 +68,7 @@ impl Stamp {
     /// Reads a `TimeStampResp` (section 2.4.2). A stamp by another hash function than SHA-256 is
     /// for another digest.
     pub fn parse(reply: &[u8]) -> Result<Self, StampFault> {
-        let mut whole = Der(reply);
+        let mut whole = Fields(reply);
         let mut response = whole.take(SEQUENCE)?;
         if reply.len() > MAX_STAMP_BYTES || !whole.0.is_empty() {
             return Err(StampFault::Form);
@@ -116,24 +120,18 @@ impl Stamp {
     }
 }
 
-/// Values in DER that follow each other.
-struct Der<'a>(&'a [u8]);
+/// The unread fields of a structure in a reply.
+struct Fields<'a>(&'a [u8]);
 
-impl Der<'_> {
+impl Fields<'_> {
     /// Takes the next value, which must have this tag, and returns what it contains.
     fn take(&mut self, tag: u8) -> Result<Self, StampFault> {
-        let (length, rest) = match self.0 {
-            [found, ..] if *found != tag => return Err(StampFault::Form),
-            [_, length @ 0..=0x7f, rest @ ..] => (usize::from(*length), rest),
-            [_, 0x81, length, rest @ ..] => (usize::from(*length), rest),
-            [_, 0x82, high, low, rest @ ..] => {
-                (usize::from(u16::from_be_bytes([*high, *low])), rest)
-            }
-            _ => return Err(StampFault::Form),
-        };
-        let (content, rest) = rest.split_at_checked(length).ok_or(StampFault::Form)?;
-        self.0 = rest;
-        Ok(Self(content))
+        let element = Element::read(self.0, MAX_LENGTH_BYTES)
+            .filter(|element| element.tag == tag)
+            .ok_or(StampFault::Form)?;
+
+        self.0 = element.rest;
+        Ok(Self(element.content))
     }
 
     /// The content of a `ContentInfo` (RFC 5652), which must be of this type.

@@ -6,6 +6,10 @@ use std::net::IpAddr;
 use std::ops::RangeInclusive;
 
 use rustls::pki_types::{SignatureVerificationAlgorithm, UnixTime};
+use yepiao_election::der::Element;
+
+/// TLS limits a certificate to 16 MiB.
+const MAX_LENGTH_BYTES: u8 = 3;
 
 /// The encoded object identifiers 2.5.4.3 and 2.5.29.17.
 const OID_COMMON_NAME: &[u8] = &[6, 3, 85, 4, 3];
@@ -31,30 +35,15 @@ pub(super) struct Certificate<'c> {
     extensions: Option<&'c [u8]>,
 }
 
-/// Splits off the first DER element. Returns its content and what follows it.
-fn split_element(bytes: &[u8]) -> Option<(&[u8], &[u8])> {
-    let [_tag, length, ref rest @ ..] = *bytes else { return None };
-    match length.checked_sub(0x80) {
-        None => rest.split_at_checked(length.into()),
-        Some(count @ 1..=3) => {
-            let (digits, rest) = rest.split_at_checked(count.into())?;
-            rest.split_at_checked(
-                digits.iter().fold(0, |length, digit| (length << 8) | usize::from(*digit)),
-            )
-        }
-        Some(_) => None,
-    }
-}
-
 fn element_content(element: &[u8]) -> Option<&[u8]> {
-    Some(split_element(element)?.0)
+    Some(Element::read(element, MAX_LENGTH_BYTES)?.content)
 }
 
 fn child_elements(element: &[u8]) -> Option<Vec<&[u8]>> {
     let mut remaining = element_content(element)?;
     let mut elements = Vec::new();
     while !remaining.is_empty() {
-        let (_, rest) = split_element(remaining)?;
+        let rest = Element::read(remaining, MAX_LENGTH_BYTES)?.rest;
         elements.push(remaining.strip_suffix(rest)?);
         remaining = rest;
     }
