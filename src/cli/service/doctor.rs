@@ -79,14 +79,15 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         Ok((connection, _)) if !options::has_public_url(matches) => find_local_url(connection),
         _ => None,
     };
+    let keys = secrets_result.as_ref().ok().map(|secrets| &secrets.keys);
+    let stamp_authority = super::time_stamps::read_authority(matches, keys);
     let setup = Setup {
         now: options::now(matches),
         has_test_clock: matches.get_flag("test-clock"),
         is_running: false,
         is_brief: false,
         has_alert_webhook: super::alerts::read_webhook(matches).map(|webhook| webhook.is_some()),
-        has_stamp_authority: super::time_stamps::read_authority(matches)
-            .map(|authority| authority.is_some()),
+        stamp_authority: stamp_authority.as_ref().map(Option::as_ref).map_err(Clone::clone),
         may_connect: matches.get_flag("online"),
         public_url: local_url.as_deref().unwrap_or(options::public_url(matches)),
         https_ca_file: https_ca_file.as_deref(),

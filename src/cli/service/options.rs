@@ -440,7 +440,11 @@ pub(super) fn now(matches: &ArgMatches) -> i64 {
 }
 
 /// Builds the service's settings from the options.
-fn settings(matches: &ArgMatches, public_url: &str, lang: Language) -> Result<Settings, Unusable> {
+pub(super) fn settings(
+    matches: &ArgMatches,
+    public_url: &str,
+    lang: Language,
+) -> Result<Settings, Unusable> {
     check_sqlite_files(matches, false, lang)?;
     Ok(Settings {
         database: database(matches).to_owned(),
@@ -501,8 +505,15 @@ pub(super) fn open_service(
     public_url: &str,
     lang: Language,
 ) -> Result<Service, Unusable> {
-    let open_result =
-        Service::open(settings(matches, public_url, lang)?, replication(matches), PAGES);
+    open_with_settings(matches, settings(matches, public_url, lang)?, lang)
+}
+
+pub(super) fn open_with_settings(
+    matches: &ArgMatches,
+    settings: Settings,
+    lang: Language,
+) -> Result<Service, Unusable> {
+    let open_result = Service::open(settings, replication(matches), PAGES);
     Ok(open_result
         .map_err(|fault| super::describe_start_fault(&fault, lang))?
         .with_version(crate::cli::version::label())

@@ -177,7 +177,9 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         .map_err(|error| describe_start_fault(&StartFault::Listen(error), lang))?;
 
     let folder_lock = first_start::prepare(matches, lang)?;
-    let service = options::open_service(matches, &public_url, lang)?;
+    let settings = options::settings(matches, &public_url, lang)?;
+    let authority = super::time_stamps::read_authority(matches, Some(&settings.keys));
+    let service = options::open_with_settings(matches, settings, lang)?;
     drop(folder_lock);
 
     let service = apply_test_without(service, matches)
@@ -189,8 +191,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         .with_https_ca_file(options::https_ca_file(matches));
     let alert_webhook = super::alerts::read_webhook(matches)
         .map_err(|words| super::alerts::describe_fault(&words, lang))?;
-    let authority = super::time_stamps::read_authority(matches)
-        .map_err(|words| super::alerts::describe_fault(&words, lang))?;
+    let authority = authority.map_err(|words| super::alerts::describe_fault(&words, lang))?;
     let service = service.with_alert_webhook(alert_webhook).with_stamp_authority(authority);
     let cache_bytes = matches
         .get_one::<u64>("cache-mib")

@@ -1,8 +1,9 @@
 //! The option `--tsa-url`.
 
 use clap::{Arg, ArgMatches};
-use yepiao_api::StampAuthority;
+use yepiao_api::{Keys, StampAuthority};
 use yepiao_election::language::{Language, Text};
+use yepiao_flows::base::secrets::{Secrets, StampLogin};
 
 pub(super) fn url_arg(lang: Language) -> Arg {
     Arg::new("tsa-url")
@@ -17,10 +18,21 @@ pub(super) fn url_arg(lang: Language) -> Arg {
 }
 
 /// The authority, if one is configured. An empty value counts as unset.
-pub(super) fn read_authority(matches: &ArgMatches) -> Result<Option<StampAuthority>, Text<String>> {
-    matches
-        .get_one::<String>("tsa-url")
-        .filter(|url| !url.trim().is_empty())
-        .map(|url| StampAuthority::new(url))
-        .transpose()
+pub(super) fn read_authority(
+    matches: &ArgMatches,
+    keys: Option<&Keys>,
+) -> Result<Option<StampAuthority>, Text<String>> {
+    let Some(url) = matches.get_one::<String>("tsa-url").filter(|url| !url.trim().is_empty())
+    else {
+        return Ok(None);
+    };
+
+    StampAuthority::new(url, keys.and_then(find_login).as_ref()).map(Some)
+}
+
+/// Invalid secrets are ignored here, because both `serve` and `doctor` report them anyway.
+fn find_login(keys: &Keys) -> Option<StampLogin> {
+    let Keys::Text(text) = keys else { return None };
+
+    Secrets::read(text).ok()?.tsa
 }

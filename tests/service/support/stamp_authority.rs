@@ -31,6 +31,8 @@ pub(crate) enum Mood {
     Rejects,
     /// With a stamp for a digest that it was not asked for.
     StampsAnotherDigest,
+    /// With HTTP 401, unless the request has the example credentials from RFC 7617.
+    WantsPassword,
     /// With a web page.
     Chats,
 }
@@ -97,8 +99,11 @@ impl StampAuthority {
 fn answer(mut stream: TcpStream, folder: &Path, state: &Mutex<State>) {
     let mut reader = BufReader::new(stream.try_clone().unwrap());
     let lines = reader.by_ref().lines().map_while(Result::ok);
-    let head: Vec<String> =
-        lines.take_while(|line| !line.is_empty()).map(|line| line.to_ascii_lowercase()).collect();
+    let head: Vec<String> = lines.take_while(|line| !line.is_empty()).collect();
+    let has_password = head.iter().filter_map(|line| line.split_once(": ")).any(|(name, value)| {
+        name.eq_ignore_ascii_case("authorization") && value == "Basic QWxhZGRpbjpvcGVuIHNlc2FtZQ=="
+    });
+    let head: Vec<String> = head.iter().map(|line| line.to_ascii_lowercase()).collect();
     assert!(
         head.iter().any(|line| line == "content-type: application/timestamp-query"),
         "{head:?}"
@@ -126,7 +131,8 @@ fn answer(mut stream: TcpStream, folder: &Path, state: &Mutex<State>) {
         .stdout
     };
     let (status, body) = match state.mood {
-        Mood::Grants | Mood::StampsAnotherDigest => (200, reply("sha256")),
+        Mood::WantsPassword if !has_password => (401, Vec::new()),
+        Mood::Grants | Mood::WantsPassword | Mood::StampsAnotherDigest => (200, reply("sha256")),
         Mood::Rejects => (200, reply("sha512")),
         Mood::IsDown => (503, Vec::new()),
         Mood::Chats => (200, b"<html>Please sign in</html>".to_vec()),

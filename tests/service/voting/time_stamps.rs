@@ -1,5 +1,7 @@
 //! Time stamps of a poll. `governance/time_stamps.rs` has those of boards and lists.
 
+use std::net::TcpListener;
+
 use serde_json::json;
 use yepiao::crypto::hash::Digest;
 
@@ -9,8 +11,17 @@ use crate::support::stamp_authority::{Mood, StampAuthority};
 use crate::support::wait::wait_for;
 use crate::voting::casting::world::Open;
 
+const LOGIN: &str = "[tsa]\nuser = 'Aladdin'\npassword = 'open sesame'\n";
+
 /// The line of `yepiao doctor` about time stamps, if there is one.
 pub(crate) fn find_doctors_line(server: &Server, tsa_url: &str) -> Option<String> {
+    let printed = run_doctor(server, tsa_url);
+
+    printed.lines().find(|line| line.contains("  time stamps: ")).map(str::to_owned)
+}
+
+/// `doctor` never contacts the authority.
+fn run_doctor(server: &Server, tsa_url: &str) -> String {
     let secrets = server.folder().join("secrets.toml");
     let now = server.now().to_string();
     let command = [
@@ -22,9 +33,14 @@ pub(crate) fn find_doctors_line(server: &Server, tsa_url: &str) -> Option<String
         "--tsa-url",
         tsa_url,
     ];
-    let printed =
-        program(&[&command[..], &["--test-clock", "--test-clock-from", &now]].concat()).out;
-    printed.lines().find(|line| line.contains("  time stamps: ")).map(str::to_owned)
+    program(&[&command[..], &["--test-clock", "--test-clock-from", &now]].concat()).out
+}
+
+fn add_to_secrets(server: &Server, lines: &str) {
+    let path = server.folder().join("secrets.toml");
+    let secrets = std::fs::read_to_string(&path).unwrap();
+
+    std::fs::write(path, secrets + lines).unwrap();
 }
 
 /// The `openssl` commands in the output of `yepiao verify`.
@@ -39,6 +55,8 @@ fn a_poll_is_stamped_beside_its_record(postgres: Option<Database>) {
     let authority = StampAuthority::new();
     authority.set_mood(Mood::IsDown);
     let server = Server::of_the_program_with(postgres, &["--tsa-url", &authority.url]);
+    add_to_secrets(&server, LOGIN);
+    let server = server.started_again();
     let mut open = Open::new(&server, 3);
     let is_told = |words: &str| {
         find_doctors_line(&server, &authority.url).is_some_and(|line| line.starts_with(words))
@@ -56,7 +74,7 @@ fn a_poll_is_stamped_beside_its_record(postgres: Option<Database>) {
     server.get(&open.path("opening.tsr")).problem(404, "not_found");
     let record = server.get(&open.path("record")).bytes;
 
-    authority.set_mood(Mood::Grants);
+    authority.set_mood(Mood::WantsPassword);
     wait_for("both are stamped", || {
         server.wait(301);
         server.get(&open.path("time-stamps")).ok(200).as_object().unwrap().len() == 2
@@ -96,7 +114,11 @@ fn a_poll_is_stamped_beside_its_record(postgres: Option<Database>) {
     forged[start] ^= 1;
     let refused = program(&["verify", &record, "--stamp", &authority.keep("forged.tsr", &forged)]);
     assert!(refused.code == Some(1) && refused.out.contains("another digest"), "{refused:?}");
-    assert!(!server.stopped().contains("customer-key"), "the address is a secret");
+
+    let log = server.stopped();
+    for secret in ["customer-key", "sesame", "QWxhZGRpbj"] {
+        assert!(!log.contains(secret), "{secret}");
+    }
 }
 
 #[test]
@@ -120,4 +142,29 @@ fn no_authority_is_the_default_and_a_wrong_address_is_named() {
         line.starts_with("BAD ") && line.contains("(--tsa-url) has to begin with https://"),
         "{line}"
     );
+}
+
+#[test]
+fn a_password_goes_over_http_only_when_the_operator_allows_it() {
+    // Only 127.0.0.1 and localhost count as local, so this stands in for a remote authority.
+    let listener =
+        TcpListener::bind("[::1]:0").or_else(|_| TcpListener::bind("127.0.0.2:0")).unwrap();
+    let address = listener.local_addr().unwrap();
+    let url = format!("http://{address}/");
+    let warning = "NOTE  timestamp password: it is sent unencrypted";
+    let server = Server::of_the_program(None);
+    assert!(find_doctors_line(&server, &url).unwrap().starts_with("good"));
+
+    let line = find_doctors_line(&server, &format!("https://Aladdin:sesame@{address}/")).unwrap();
+    assert!(line.contains("under [tsa]") && !line.contains("sesame"), "{line}");
+
+    add_to_secrets(&server, LOGIN);
+    let line = find_doctors_line(&server, &url).unwrap();
+    assert!(line.starts_with("BAD") && line.contains("allow_http = true"), "{line}");
+    let printed = run_doctor(&server, &format!("https://{address}/"));
+    assert!(printed.contains("good  time stamps") && !printed.contains(warning), "{printed}");
+
+    add_to_secrets(&server, "allow_http = true\n");
+    let printed = run_doctor(&server, &url);
+    assert!(printed.contains("good  time stamps") && printed.contains(warning), "{printed}");
 }

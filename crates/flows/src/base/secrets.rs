@@ -14,8 +14,8 @@
 //! - `identity` signs a real-name service's reports about voters. The adapter (bridge) for that
 //!   service has the same keys.
 //!
-//! The `gateway` and `identity` rings are optional. So is the section `sms`, with the keys that an
-//! SMS provider gave the operator.
+//! The `gateway` and `identity` rings are optional. So are the sections `sms` and `tsa`, with the
+//! operator's accounts at an SMS provider and a timestamp authority.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -51,6 +51,17 @@ pub struct SmsKeys {
     pub key_secret: Zeroizing<String>,
 }
 
+/// The operator's account at a timestamp authority.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct StampLogin {
+    pub user: String,
+    pub password: Zeroizing<String>,
+    /// Whether the password may be sent without TLS.
+    #[serde(default)]
+    pub allow_http: bool,
+}
+
 /// All key rings.
 pub struct Secrets {
     /// Whether these keys are for testing only.
@@ -67,6 +78,7 @@ pub struct Secrets {
     /// service.
     pub identity: Option<KeyRing>,
     pub sms: Option<SmsKeys>,
+    pub tsa: Option<StampLogin>,
 }
 
 impl fmt::Debug for Secrets {
@@ -122,6 +134,8 @@ struct RawSecrets {
     identity: Option<RawRing>,
     #[serde(default)]
     sms: Option<SmsKeys>,
+    #[serde(default)]
+    tsa: Option<StampLogin>,
 }
 
 impl KeyRing {
@@ -176,6 +190,7 @@ impl Secrets {
             gateway: text.gateway.map(|ring| KeyRing::parse("gateway", ring)).transpose()?,
             identity: text.identity.map(|ring| KeyRing::parse("identity", ring)).transpose()?,
             sms: text.sms,
+            tsa: text.tsa,
         };
         secrets.reject_weak_keys()?;
         Ok(secrets)
@@ -197,6 +212,7 @@ impl Secrets {
             gateway,
             identity,
             sms: None,
+            tsa: None,
         }
     }
 

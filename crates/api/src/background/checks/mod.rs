@@ -35,7 +35,7 @@ use yepiao_store::{Connection, Link, Millis};
 use crate::background::checks::finding::Subject;
 use crate::background::disk::{DiskSpace, FreeSpace};
 use crate::outside::gateway::SmsSender;
-use crate::{BackupFolder, Site};
+use crate::{BackupFolder, Site, StampAuthority};
 
 /// The advice for a setting that cannot be used.
 const CORRECT_SETTING: Text = ["请改正这项设置", "correct this setting"];
@@ -51,7 +51,7 @@ pub struct Setup<'s> {
     /// Whether to leave out the checks that cost more with more estates.
     pub is_brief: bool,
     pub has_alert_webhook: Result<bool, Text<String>>,
-    pub has_stamp_authority: Result<bool, Text<String>>,
+    pub stamp_authority: Result<Option<&'s StampAuthority>, Text<String>>,
     pub public_url: &'s str,
     pub https_ca_file: Option<&'s Path>,
     pub site: &'s Site,
@@ -95,6 +95,7 @@ pub fn run_all(setup: &Setup<'_>, database: Result<(Connection, Link), String>) 
     findings.extend(check_disk(["备份的磁盘", "disk of backups"], backup_disk));
     findings.push(backup::check(setup));
     findings.extend(database::check(setup, database));
+    findings.extend(time_stamps::check_password(setup));
     sms::drop_contradicted(&mut findings);
     // Secrets that can be read are not good if the database needs others.
     if findings.iter().any(|finding| finding.topic == Topic::Secrets && finding.level == Level::Bad)

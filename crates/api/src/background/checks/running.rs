@@ -38,7 +38,7 @@ fn run(service: &Service, now: Millis, is_brief: bool) -> Vec<Finding> {
         may_connect: !is_brief,
         is_brief,
         has_alert_webhook: Ok(service.alert_webhook().is_some()),
-        has_stamp_authority: Ok(service.stamp_authority().is_some()),
+        stamp_authority: Ok(service.stamp_authority()),
         public_url: service.public_url(),
         https_ca_file: service.https_ca_file(),
         site: service.site(),

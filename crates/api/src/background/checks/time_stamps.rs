@@ -13,14 +13,29 @@ const SUBJECT: Subject<'static> = Subject(Topic::Clock, ["时间戳", "time stam
 
 /// There is no finding unless the operator has named an authority.
 pub(super) fn check(conn: &mut Connection, setup: &Setup<'_>) -> Option<Finding> {
-    match &setup.has_stamp_authority {
-        Ok(false) => None,
-        Ok(true) => Some(
+    match &setup.stamp_authority {
+        Ok(None) => None,
+        Ok(Some(_)) => Some(
             describe_queue(conn, setup.now)
                 .unwrap_or_else(|error| SUBJECT.failed(&error, LOOK_AT_DATABASE)),
         ),
         Err([zh, en]) => Some(SUBJECT.explained(Level::Bad, [zh, en])),
     }
+}
+
+/// Warns if the operator has allowed the password to be sent over HTTP.
+pub(super) fn check_password(setup: &Setup<'_>) -> Option<Finding> {
+    let Ok(Some(authority)) = &setup.stamp_authority else { return None };
+
+    authority.exposes_password().then(|| {
+        Subject(Topic::Clock, ["时间戳机构的密码", "timestamp password"]).note(
+            ["不加密地发出，网络上的人能看到。", "it is sent unencrypted. "],
+            [
+                "请向机构要 https:// 的网址，这个密码不要用在别处",
+                "Ask the authority for an https:// URL, and do not use this password anywhere else",
+            ],
+        )
+    })
 }
 
 fn describe_queue(conn: &mut Connection, now: Millis) -> store::Result<Finding> {
