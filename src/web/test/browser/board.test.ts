@@ -1,10 +1,12 @@
 /** The estate's board, from the desk to an owner's phone. `desk-roof.test.ts` posts the final shares of a repair. */
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect } from 'vitest';
+import { readKeptNote } from '../../src/audit/evidence/kept.ts';
 import { inspect, sitDown } from './desk.ts';
 import { itOn } from './engines.ts';
 import { Estate } from './estate.ts';
 import { Reader, text, USUAL_PHONE } from './reader.ts';
+import { readSavedCode } from './saved-picture.ts';
 import { launch, shoot } from './site.ts';
 import { presses, SCAN } from './story.ts';
 
@@ -173,6 +175,9 @@ itOn('SQLite', 'accounts go from the desk to the phone, and a file with personal
     });
     await phone.goto(`${program.url}${estate.page}#/`);
     await phone.getByText('公告栏和您上次看到的对不上').waitFor();
+    await phone.getByRole('button', { name: '保存上次的防改码' }).click();
+    const saved = await readSavedCode(phone.getByRole('img', { name: '公告栏防改码' }));
+    expect(readKeptNote(saved)?.kind).toBe('checkpoint');
     await shoot(phone, 'board-rewritten');
     await phone.goto(scanned);
     await phone.getByText('和纸上的二维码对不上').waitFor();

@@ -234,7 +234,7 @@ itOnBothEngines('a leak is raised and answered', async (program) => {
   // The name and number that were typed lead to the issue once the owner signs in. An objection then needs neither.
   await again.goto(`${program.url}${estate.page}#/me`);
   await proveOwner(again, program, estate.findOwner('3', '601'));
-  await again.getByRole('link', { name: /我提的：3 栋屋顶漏水/ }).click();
+  await again.getByRole('link', { name: /用我的名字提的：3 栋屋顶漏水.*未确认是本人/ }).click();
   await again.getByText(`我是${name}，卧室顶上一下雨就滴水。`, { exact: true }).waitFor();
   await again.goto(`${program.url}${estate.page}#/issues/list/${survey}`);
   await again.getByLabel('您的异议').fill('问题问得不全。');

@@ -423,10 +423,13 @@ describe('what somebody kept', () => {
     await context.close();
   });
 
-  it('needs a record first', async () => {
+  it('waits for its record', async () => {
     const { page, context } = await visit();
     await choose(page, named('receipt.txt', receipt(5)));
-    expect(await page.getByRole('alert').textContent()).toContain('请先打开选举档案');
+    await page.getByRole('alert').waitFor();
+    await page.getByText('已经读到您的回执，还没有核对').waitFor();
+    await audit(page, 'record.zip', bytesOf('log-a_forked_log_shows_only_beside_what_somebody_kept.zip'));
+    expect(await page.locator('.kept li.failed').textContent()).toContain('回执上的承诺没有兑现');
     await context.close();
   });
 });

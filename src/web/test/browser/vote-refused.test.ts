@@ -135,6 +135,7 @@ describe('the ballot is on its way:', () => {
     expect(await voter.page.locator('main').innerText()).not.toContain('已计入');
     // What proves it can be kept; and nobody is sent to vote a second time before it is known whether this ballot counts.
     const tracker = ((await voter.page.locator('main code').textContent()) ?? 'none').replace(/\s/g, '');
+    await voter.page.locator('.receipt img').waitFor();
     const download = voter.page.waitForEvent('download');
     await voter.page.getByRole('button', { name: '保存回执文件' }).click();
     expect(readFileSync(await (await download).path(), 'utf8')).toContain(tracker);

@@ -1,6 +1,8 @@
 /** The owner's page against the real program: the whole vote, and everything that can come in between. */
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { readSavedBallot } from '../../src/audit/saved-ballot.ts';
+import { readSavedCode } from './saved-picture.ts';
 import { shortCode } from '../../src/base/short-code.ts';
 import { Election, readReveal, rebuildHash } from '../../src/crypto/index.ts';
 import { hasDemo, startDemo, TO_MAKE, type Demo } from './demo.ts';
@@ -95,8 +97,8 @@ describe.skipIf(!hasDemo || !executable)("the owner's page", () => {
       await expect.poll(() => page.locator('main').innerText()).toContain('公开记录里已经有您的票');
       // The picture that is kept among the photographs leads to where everybody looks a tracker up.
       const tracker = ((await page.locator('main code').textContent()) ?? '').replace(/\s/g, '');
-      const code = new URL(await readCode(page, page.locator('.receipt img')));
-      expect([code.origin, code.pathname.slice(0, 3), decodeURIComponent(code.hash)]).toEqual([demo.origin, '/p/', `#/check/${tracker}`]);
+      const code = new URL(await readSavedCode(page.locator('.receipt img')));
+      expect([code.origin, code.pathname.slice(0, 3), readSavedBallot(code.href)?.tracker]).toEqual([demo.origin, '/p/', tracker]);
       await page.getByRole('button', { name: '怎样查我的票' }).click();
       await look('how-to-check');
       await main(page).click();
