@@ -13,6 +13,7 @@ use crate::accounts::second_factor::EnteredCode;
 use crate::base::statement::Statement;
 use crate::base::submission_limits::Submitter;
 use crate::governance::lists::lapses;
+use crate::governance::petitions::initiator::Initiator;
 use crate::governance::terms;
 use crate::voting::objections::{self, ObjectionInput};
 use crate::voting::{nominations, polls};
@@ -53,6 +54,15 @@ pub(super) fn count_lapsing_lines(
     holder_keys: &[String],
 ) -> Result<u64> {
     lapses::count_lapsing_lines(ctx, community, roll, holder_keys)
+}
+
+/// An owner has signed out everywhere, which includes the petitions started with their number.
+pub(super) fn after_signed_out_everywhere(
+    ctx: &mut Context<'_>,
+    community: &str,
+    phone: &str,
+) -> Result<()> {
+    Initiator::from_phone(ctx, community, phone).sign_out_everywhere(ctx, community)
 }
 
 /// The estate's place was saved: a change is posted on its board.

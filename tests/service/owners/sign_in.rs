@@ -6,8 +6,9 @@ use serde_json::{Value, json};
 use crate::governance::named_lists::id_number;
 use crate::governance::petitions::with_code;
 use crate::stories;
+use crate::support::election::{codes, next_code};
 use crate::support::owner::Browser;
-use crate::support::server::{Answer, Person, Server};
+use crate::support::server::{Answer, PASSWORD, Person, Server};
 
 const DAY: u32 = 86_400;
 
@@ -318,7 +319,125 @@ fn the_flats_of_one_building_are_listed_without_their_owners(server: &Server) {
     assert_eq!(list("?building=4")["flats"], json!([]));
 }
 
+fn a_remembered_owner_still_gets_codes_after_a_neighbour_has_used_them_up(server: &Server) {
+    let estate = Estate::new(server);
+    let phone = estate.open_browser();
+    let neighbour = estate.open_browser();
+    sign_in(&phone, 101);
+    sign_in(&neighbour, 102);
+    server.wait(DAY + 120);
+
+    let number = phone_of(101);
+    let owner = json!({ "unit": unit(101), "name": name_of(101) });
+    let ask = |browser: &Browser<'_>| {
+        server.wait(63);
+        browser.request("POST", "code").json(&owner).send()
+    };
+    for attempt in 1..=10 {
+        assert_eq!(ask(&neighbour).ok(202).get("limited_until"), None);
+        if attempt <= 5 {
+            next_code(server, &number, attempt);
+        }
+    }
+    ask(&neighbour).problem(429, "code_too_soon");
+
+    // Carriers deliver only five codes an hour, so the owner is told when to come back.
+    let count_seconds = |reply: Value| {
+        let until: jiff::Timestamp = reply["limited_until"].as_str().unwrap().parse().unwrap();
+        u32::try_from(until.as_second() - server.now().as_second()).unwrap()
+    };
+    let seconds = count_seconds(ask(&phone).ok(202));
+    assert!(seconds < 3600, "{seconds}");
+    server.wait(seconds + 300);
+
+    for received in [6, 7] {
+        let mut proof = owner.clone();
+        proof["challenge"] = ask(&phone).ok(202)["challenge"].clone();
+        proof["code"] = json!(next_code(server, &number, received));
+        phone.request("POST", "pass").json(&proof).send().ok(201);
+    }
+
+    // The last three of the day are reserved for voting.
+    assert!(count_seconds(ask(&phone).ok(202)) > DAY / 2);
+    assert_eq!(codes(server, &number).len(), 8);
+}
+
+fn a_removed_co_owner_sees_only_responses_from_before_the_removal(server: &Server) {
+    let estate = Estate::new(server);
+    let co_owner = format!("3,1,101,80,诸葛新,{},13904319999\n", id_number(300));
+    estate.chair.takes(&estate.community, (roll() + &co_owner).as_bytes());
+    let lists = format!("/api/v1/communities/{}/lists", estate.community);
+    let vote = json!({
+        "purpose": "signed_vote",
+        "subject": "rebuilding",
+        "title": "加装电梯",
+        "text": "方案见公告栏。",
+        "convener": "preparatory_group"
+    });
+    let draft = estate.chair.post(&lists, &vote).ok(201);
+    let list = draft["id"].as_str().unwrap();
+    let published = estate.chair.request("POST", &format!("{lists}/{list}/publish")).send().ok(200);
+    let opens_at: jiff::Timestamp = published["opens_at"].as_str().unwrap().parse().unwrap();
+    server.wait(u32::try_from(opens_at.as_second() - server.now().as_second() + 1).unwrap());
+
+    let respond = |pass: &str, option: u32| {
+        let line = json!({ "id": format!("{option:032}"), "answers": [option] });
+        let request = server.request("POST", &estate.public(&format!("lists/{list}/own")));
+        request.header("Yepiao-Secret", pass).json(&line).send().ok(200)
+    };
+    let removed = estate.open_browser().sign_in(&unit(101), "诸葛新", "13904319999");
+    respond(&removed, 0);
+    server.signs_in(&estate.chair.login, PASSWORD).takes(&estate.community, roll().as_bytes());
+    let own = format!("lists/{list}/own");
+    let before = estate.read(&own, &removed).ok(200);
+    assert_eq!(before["receipts"].as_array().unwrap().len(), 1, "{before}");
+
+    respond(&sign_in(&estate.open_browser(), 101), 1);
+
+    assert_eq!(estate.read(&own, &removed).ok(200), before);
+}
+
+fn signing_out_everywhere_locks_a_lost_phone_out_of_its_petition(server: &Server) {
+    let estate = Estate::new(server);
+    let resume_initiator = |header: &str| {
+        let request = server.request("GET", &estate.public("initiator/resume"));
+        let reply = request.header("Cookie", header.split(';').next().unwrap()).send().ok(200);
+        reply["pass"]["secret"].as_str().map(str::to_owned)
+    };
+    let enter_code = |room: u32, sign_out_others: bool| {
+        let phone = phone_of(room);
+        let proof = json!({ "phone": phone, "sign_out_others": sign_out_others });
+        let request = json!({ "phone": phone });
+        let proof = with_code(server, &estate.public("initiator/code"), &request, &phone, proof);
+        let reply = server.post(&estate.public("initiator/pass"), &proof).ok(201);
+        reply["secret"].as_str().unwrap().to_owned()
+    };
+    let (petition, cookie) = estate.open_petition(101, "meeting");
+    let (_, neighbours_cookie) = estate.open_petition(102, "recall");
+    let details = format!("initiator/petitions/{petition}");
+    let lost_passes = [enter_code(101, false), resume_initiator(&cookie).unwrap()];
+
+    let new_phone = estate.open_browser();
+    leave(&new_phone, &sign_in(&new_phone, 101), &json!({ "everywhere": true })).ok(204);
+
+    assert_eq!(resume_initiator(&cookie), None);
+    for pass in &lost_passes {
+        estate.read(&details, pass).problem(401, "owner_pass_ended");
+    }
+    server.wait(10);
+    estate.read(&details, &enter_code(101, false)).ok(200);
+
+    // An initiator whose number is no longer on the roll does not need My Home for this.
+    estate.change_roll(&phone_of(102), "13904319999");
+    let lost_pass = resume_initiator(&neighbours_cookie).unwrap();
+    estate.read("initiator/petitions", &enter_code(102, true)).ok(200);
+    estate.read("initiator/petitions", &lost_pass).problem(401, "owner_pass_ended");
+}
+
 stories!(
+    a_remembered_owner_still_gets_codes_after_a_neighbour_has_used_them_up,
+    a_removed_co_owner_sees_only_responses_from_before_the_removal,
+    signing_out_everywhere_locks_a_lost_phone_out_of_its_petition,
     a_phone_remembers_four_owners_who_ask_for_it_for_half_a_year,
     a_number_that_was_swapped_back_a_sale_and_signing_out_end_a_sign_in,
     the_cookie_opens_nothing_from_another_site_in_another_estate_or_as_a_pass,

@@ -125,7 +125,8 @@ pub(crate) fn routes(router: &mut Router) {
 
 /// List the community's messages.
 ///
-/// Only the preparatory group, supervisors and operators may do this.
+/// Only the preparatory group, supervisors and operators may do this. Verification codes are not
+/// listed, because they could reveal who is voting.
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/messages",

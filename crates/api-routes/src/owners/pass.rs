@@ -11,8 +11,7 @@ use yepiao_api::{
 };
 use yepiao_flows::Context;
 use yepiao_flows::owners::claimed_identity::ClaimedIdentity;
-use yepiao_flows::owners::codes::SentCode;
-use yepiao_flows::owners::pass::{self, IssuedPass, Owner};
+use yepiao_flows::owners::pass::{self, IssuedPass, Owner, RequestedCode};
 use yepiao_flows::owners::remembered::{self, End};
 use zeroize::Zeroizing;
 
@@ -51,14 +50,20 @@ struct OwnerCodeSent {
     /// The earliest time at which the code can be resent. It can be resent only once.
     #[schema(format = DateTime)]
     again_at: String,
+    /// No code was sent, because the phone has had too many. Ask again at this time. It is present
+    /// only if the cookie `yepiao_owner` remembers this owner.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
+    limited_until: Option<String>,
 }
 
-impl From<SentCode> for OwnerCodeSent {
-    fn from(sent: SentCode) -> Self {
+impl From<RequestedCode> for OwnerCodeSent {
+    fn from(RequestedCode { sent, limited_until }: RequestedCode) -> Self {
         Self {
             challenge: sent.challenge,
             expires_at: to_rfc3339(sent.expires_at),
             again_at: to_rfc3339(sent.resend_at),
+            limited_until: limited_until.map(to_rfc3339),
         }
     }
 }
@@ -166,7 +171,7 @@ struct OwnerSignOut {
     /// The `id` of the owner whom this browser is to forget. Without it, the browser forgets all.
     id: Option<String>,
     /// Also ends the passes and cookies of the owner whose pass is sent, in every browser. The pass
-    /// must be for a code.
+    /// must be for a code. This includes access to petitions that were started with their number.
     everywhere: Option<bool>,
 }
 
@@ -184,7 +189,8 @@ pub(crate) fn routes(router: &mut Router) {
 /// Request an SMS code, as an owner.
 ///
 /// The code is sent to the owner's phone number on the roll. A former owner of the flat gets one
-/// too, to see their lines. The reply does not reveal whether there is such a number.
+/// too, to see their lines. The reply does not reveal whether there is such a number. A browser
+/// that remembers the owner has its own allowance of codes.
 #[utoipa::path(
     post,
     path = "/api/v1/public/communities/{community}/owner/code",
@@ -200,6 +206,7 @@ async fn request_owner_code(
     body: Body<OwnerCodeRequest>,
 ) -> Answer {
     call.check_attempt_limit()?;
+    let cookie = VisitorCookie::of_owner(&call);
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let OwnerCodeRequest { unit, name } = body.read()?;
         let sent = pass::send_code(
@@ -207,6 +214,7 @@ async fn request_owner_code(
             &path.community,
             &ClaimedIdentity { unit: unit.into(), name },
             None,
+            &cookie.value,
         )?;
         Ok(Ok(reply::json(202, &OwnerCodeSent::from(sent))?))
     })
@@ -231,10 +239,17 @@ async fn request_owner_code_again(
     body: Body<OwnerResendRequest>,
 ) -> Answer {
     call.check_attempt_limit()?;
+    let cookie = VisitorCookie::of_owner(&call);
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let OwnerResendRequest { unit, name, challenge } = body.read()?;
         let identity = ClaimedIdentity { unit: unit.into(), name };
-        let sent = pass::send_code(ctx, &path.community, &identity, Some(challenge.as_str()))?;
+        let sent = pass::send_code(
+            ctx,
+            &path.community,
+            &identity,
+            Some(challenge.as_str()),
+            &cookie.value,
+        )?;
         Ok(Ok(reply::json(202, &OwnerCodeSent::from(sent))?))
     })
     .await

@@ -30,6 +30,10 @@ pub struct OwnClaim {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = String, nullable = false)]
     answer: Option<Zeroizing<String>>,
+    /// True if an owner was signed in when it was submitted. Otherwise, it is missing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    signed_in: Option<bool>,
 }
 
 pub fn to_claimed_unit(claim: &Claim) -> Unit {
@@ -39,6 +43,7 @@ pub fn to_claimed_unit(claim: &Claim) -> Unit {
 impl From<claims::OwnClaim> for OwnClaim {
     fn from(claims::OwnClaim { claim, answer }: claims::OwnClaim) -> Self {
         Self {
+            signed_in: claim.holder.is_some().then_some(true),
             due_on: claims::find_due_day(&claim).map(|day| day.to_string()),
             unit: to_claimed_unit(&claim),
             number: claim.number,

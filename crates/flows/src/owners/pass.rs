@@ -16,7 +16,7 @@ use zeroize::Zeroizing;
 use crate::base::column;
 use crate::owners::claimed_identity::ClaimedIdentity;
 use crate::owners::codes::{self, CodeScope, Purpose, SentCode};
-use crate::owners::{phone_changes, rolls};
+use crate::owners::{phone_changes, remembered, rolls};
 use crate::{Context, Error, Refusal, Result};
 
 /// How long a pass is valid: an hour, enough to read a draft and to comment on it.
@@ -115,24 +115,44 @@ pub(super) fn check_estate(ctx: &mut Context<'_>, id: &str) -> Result<()> {
     community::by_id(ctx.conn, id)?.map(drop).ok_or(Error::NotFound)
 }
 
+/// The outcome of an owner's request for a code.
+pub struct RequestedCode {
+    pub sent: SentCode,
+    /// Set if the browser remembers the owner, and no code was sent because of the phone's limits.
+    pub limited_until: Option<Millis>,
+}
+
 /// Sends a code to the owner's phone, if the roll has one. With the `challenge` of an earlier
-/// request, sends its second code.
+/// request, sends its second code. `cookie` lists the owners whom the browser remembers.
 pub fn send_code(
     ctx: &mut Context<'_>,
     community: &str,
     identity: &ClaimedIdentity,
     challenge: Option<&str>,
-) -> Result<SentCode> {
+    cookie: &str,
+) -> Result<RequestedCode> {
     check_estate(ctx, community)?;
     let identity = identity.validate()?;
     let scope =
         CodeScope { community, purpose: Purpose::Owner, subject: &identity.subject(community) };
+
+    if let Some(phone) = remembered::find_phone(ctx, community, cookie, &identity)? {
+        let limited_until = codes::remembered::find_limit_end(ctx, &phone)?;
+        // A code without a phone can never be entered, so requests over the limit allow no guesses.
+        let has_room = limited_until.is_none() && codes::remembered::has_budget(ctx, scope)?;
+        let sent =
+            codes::remembered::send(ctx, scope, challenge, has_room.then_some(phone.as_str()))?;
+        return Ok(RequestedCode { sent, limited_until });
+    }
+
     let phone = identity.reserve_phone(ctx, scope)?;
     let phone = phone.as_deref().map(String::as_str);
-    match challenge {
-        Some(challenge) => codes::resend(ctx, scope, challenge, phone),
-        None => codes::send(ctx, scope, phone),
-    }
+    let sent = match challenge {
+        Some(challenge) => codes::resend(ctx, scope, challenge, phone)?,
+        None => codes::send(ctx, scope, phone)?,
+    };
+
+    Ok(RequestedCode { sent, limited_until: None })
 }
 
 /// Checks the code, and returns a pass. A refusal is returned inside `Ok`, so that the transaction

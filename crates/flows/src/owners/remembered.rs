@@ -11,9 +11,11 @@ use yepiao_store::accounts::community;
 use yepiao_store::owners::roll_contact;
 use zeroize::Zeroizing;
 
+use crate::owners::claimed_identity::ClaimedIdentity;
+use crate::owners::codes::Purpose;
 use crate::owners::pass::{self, Claims, IssuedPass, Owner};
-use crate::owners::phone_changes;
-use crate::{Context, Result};
+use crate::owners::{phone_changes, rolls};
+use crate::{Context, Result, reactions};
 
 /// How long a browser remembers an owner after the code. Using the cookie does not prolong that.
 const REMEMBERED_FOR_MS: Millis = 180 * DAY_MS;
@@ -157,6 +159,33 @@ pub fn resume(ctx: &mut Context<'_>, community: &str, cookie: &str) -> Result<Re
     Ok(resumed)
 }
 
+/// The number that gets this person's codes, if the cookie remembers a sign-in with that number.
+pub(super) fn find_phone(
+    ctx: &mut Context<'_>,
+    community: &str,
+    cookie: &str,
+    identity: &ClaimedIdentity,
+) -> Result<Option<Zeroizing<String>>> {
+    let sign_ins = read_cookie(ctx, community, cookie);
+    if sign_ins.is_empty() {
+        return Ok(None);
+    }
+    let Some((owner, phone)) = identity.find_on_roll(ctx, community, Purpose::Owner)? else {
+        return Ok(None);
+    };
+
+    for sign_in in &sign_ins {
+        let known = &sign_in.claims.owner;
+        let is_same = known.code_subject() == owner.code_subject()
+            && known.phone_holder() == owner.phone_holder();
+        if is_same && find_end(ctx, community, sign_in)?.is_none() {
+            return Ok(phone);
+        }
+    }
+
+    Ok(None)
+}
+
 /// Takes the owner with this id out of a cookie; without an id, everybody.
 pub fn forget(
     ctx: &mut Context<'_>,
@@ -178,5 +207,12 @@ pub fn sign_out_everywhere(ctx: &mut Context<'_>, community: &str, pass: &str) -
     let owner = pass::authenticate(ctx, community, pass)?;
     // A change of the roll writes the contact anew, with the count that it has read.
     community::lock(ctx.conn, community)?;
+    // Staff may have replaced the number with an initiator's before the lock was taken.
+    pass::authenticate(ctx, community, pass)?;
+
+    if let Some(phone) = rolls::find_sms_number(ctx, community, owner.phone_holder())? {
+        reactions::after_signed_out_everywhere(ctx, community, &phone)?;
+    }
+
     Ok(roll_contact::increment_number_version(ctx.conn, community, owner.phone_holder())?)
 }

@@ -97,6 +97,7 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (84, "slip-origins", include_str!("../../migrations/0084-slip-origins.sql")),
     (85, "public-url", include_str!("../../migrations/0085-public-url.sql")),
     (87, "nomination-forms", include_str!("../../migrations/0087-nomination-forms.sql")),
+    (91, "initiator-sign-out", include_str!("../../migrations/0091-initiator-sign-out.sql")),
 ];
 
 /// Takes an advisory lock. Its key is "yepiao" in ASCII, which other users of the PostgreSQL server

@@ -162,6 +162,8 @@ diesel::table! {
         handed_in_at -> Nullable<BigInt>,
         unknown_names -> BigInt,
         unknown_names_since -> BigInt,
+        passes_from -> BigInt,
+        cookie_revoked -> Bool,
     }
 }
 

@@ -26,6 +26,10 @@ pub struct PetitionRow {
     /// Keyed digest of the initiator's phone. `None` once the names are erased.
     pub initiator: Option<String>,
     pub handed_in_at: Option<Millis>,
+    /// Passes that the initiator received before this time no longer work.
+    pub passes_from: Millis,
+    /// Whether the cookie of the browser that started the petition no longer works.
+    pub cookie_revoked: bool,
 }
 
 pub fn add(conn: &mut Connection, row: &PetitionRow, sealed_directory: Option<&str>) -> Result<()> {
@@ -37,6 +41,7 @@ pub fn add(conn: &mut Connection, row: &PetitionRow, sealed_directory: Option<&s
         petitions::rules.eq(&row.rules),
         petitions::initiator.eq(&row.initiator),
         petitions::directory.eq(sealed_directory),
+        petitions::passes_from.eq(row.passes_from),
     );
     diesel::insert_into(petitions::table).values(values).execute(conn)?;
     Ok(())
@@ -107,6 +112,22 @@ pub fn list_handed_in(conn: &mut Connection, community: &str) -> Result<Vec<Peti
 
 pub fn mark_handed_in(conn: &mut Connection, id: &str, now: Millis) -> Result<()> {
     diesel::update(petitions::table.find(id)).set(petitions::handed_in_at.eq(now)).execute(conn)?;
+    Ok(())
+}
+
+/// Revokes the cookies and earlier passes for all petitions of an initiator.
+pub fn revoke_access(
+    conn: &mut Connection,
+    community: &str,
+    initiator: &str,
+    now: Millis,
+) -> Result<()> {
+    let rows = petitions::table
+        .filter(petitions::community_id.eq(community))
+        .filter(petitions::initiator.eq(initiator));
+    let change = (petitions::passes_from.eq(now), petitions::cookie_revoked.eq(true));
+
+    diesel::update(rows).set(change).execute(conn)?;
     Ok(())
 }
 

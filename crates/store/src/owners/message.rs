@@ -37,6 +37,10 @@ pub enum Topic {
 }
 
 impl Topic {
+    /// Staff never see or count codes. All codes to a phone share its limits, so staff could
+    /// request some for a flat and learn from the rows whether it had asked for a voting code.
+    pub(crate) const HIDDEN_FROM_STAFF: Self = Self::Standard(Kind::Code);
+
     pub const fn purpose(self) -> quiet::Purpose {
         match self {
             Self::Standard(kind) => kind.purpose(),
@@ -317,6 +321,7 @@ pub fn page(
     let rows = messages::table.filter(dsl::community_id.eq(community)).filter(dsl::id.gt(after));
     Ok(rows
         .filter(dsl::unlisted.eq(false))
+        .filter(dsl::kind.ne(Topic::HIDDEN_FROM_STAFF))
         .order(dsl::id)
         .limit(limit)
         .select(Message::as_select())
@@ -328,6 +333,7 @@ pub fn count_listed(conn: &mut Connection, community: &str) -> Result<i64> {
     Ok(messages::table
         .filter(dsl::community_id.eq(community))
         .filter(dsl::unlisted.eq(false))
+        .filter(dsl::kind.ne(Topic::HIDDEN_FROM_STAFF))
         .count()
         .get_result(conn)?)
 }

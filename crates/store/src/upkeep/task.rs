@@ -14,7 +14,7 @@ use crate::base::schema::{
 use crate::governance::duty_tick::DutyHolder;
 use crate::governance::named_list::{ListRow, StoredListState};
 use crate::owners::claim::ClaimStatus;
-use crate::owners::message::MessageStatus;
+use crate::owners::message::{MessageStatus, Topic};
 use crate::owners::roll_import::ImportStatus;
 use crate::voting::nomination::NominationStatus;
 use crate::voting::poll_step::StepAction;
@@ -62,7 +62,9 @@ pub fn failed_message_backlog(
     let rows = messages::table
         .filter(messages::community_id.eq(community))
         .filter(messages::state.eq(MessageStatus::Failed));
-    let rows = rows.filter(messages::unlisted.eq(false));
+    let rows = rows
+        .filter(messages::unlisted.eq(false))
+        .filter(messages::kind.ne(Topic::HIDDEN_FROM_STAFF));
     Ok(rows.filter(messages::at.ge(since)).select((count_star(), min(messages::at))).first(conn)?)
 }
 

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::organiser::of_room;
-use super::remote::{PHONE, by_day, came, next};
+use super::remote::{PHONE, by_day, came, count, next};
 use super::world::{Open, Voter, alter, is_told_of, roll};
 use crate::stories;
 use crate::support::election::{codes, next_code};
@@ -178,7 +178,32 @@ fn a_shared_phone_gets_one_reminder_and_equal_notices_a_minute_apart(server: &Se
     assert!(times[1] - times[0] > 30_000, "{times:?}");
 }
 
+fn staff_cannot_tell_from_messages_whether_a_flat_asked_for_a_code(server: &Server) {
+    let open = with_phones(server, &[]);
+    let community = &open.poll.community;
+    let look = || {
+        ["messages", "tasks"].map(|list| {
+            open.poll.chair.get(&format!("/api/v1/communities/{community}/{list}")).ok(200)
+        })
+    };
+    let before = look();
+
+    asks(&open, of_room(&open, "1-1-101")).ok(201);
+    next_code(server, PHONE, 0);
+    server.wait(63);
+    let name = roll(6).lines().nth(1).unwrap().split(',').nth(4).unwrap().to_owned();
+    let owner = json!({ "unit": { "building": "1", "stair": "1", "room": "101" }, "name": name });
+    server.post(&format!("/api/v1/public/communities/{community}/owner/code"), &owner).ok(202);
+    next_code(server, PHONE, 1);
+    assert_eq!(look(), before);
+
+    wait_for("both codes are sent", || count(server, "messages WHERE state = 'sending'") == 0);
+    alter(server, "UPDATE messages SET state = 'failed', because = 'undeliverable'");
+    assert_eq!(look(), before);
+}
+
 stories!(
+    staff_cannot_tell_from_messages_whether_a_flat_asked_for_a_code,
     a_shared_phone_gets_one_reminder_and_equal_notices_a_minute_apart,
     a_landline_keeps_nobody_from_being_told,
     a_number_that_cannot_be_read_harms_nobody_else,

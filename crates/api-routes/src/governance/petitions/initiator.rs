@@ -52,6 +52,8 @@ struct InitiatorProof {
     /// The six-digit code from the SMS.
     #[schema(value_type = String, max_length = 20)]
     code: Zeroizing<String>,
+    /// Revokes all earlier passes and cookies for this number, for example after losing a phone.
+    sign_out_others: Option<bool>,
 }
 
 /// What a browser's cookie gives.
@@ -157,14 +159,19 @@ async fn create_initiator_pass(
 ) -> Answer {
     call.check_attempt_limit()?;
     call.write_anonymous(body.raw_bytes(), move |ctx| {
-        let InitiatorProof { phone, challenge, code } = body.read()?;
-        match initiator::verify_phone(ctx, &path.community, &phone, (&challenge, &code))? {
-            Ok(proven_initiator) => Ok(Ok(reply::json(
-                201,
-                &PetitionPass::from(proven_initiator.write_pass(ctx, &path.community)?),
-            )?)),
-            Err(refusal) => Ok(Err(refusal)),
+        let InitiatorProof { phone, challenge, code, sign_out_others } = body.read()?;
+        let proven =
+            match initiator::verify_phone(ctx, &path.community, &phone, (&challenge, &code))? {
+                Ok(proven) => proven,
+                Err(refusal) => return Ok(Err(refusal)),
+            };
+
+        if sign_out_others == Some(true) {
+            proven.sign_out_everywhere(ctx, &path.community)?;
         }
+
+        let pass = PetitionPass::from(proven.write_pass(ctx, &path.community)?);
+        Ok(Ok(reply::json(201, &pass)?))
     })
     .await
 }

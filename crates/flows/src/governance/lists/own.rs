@@ -70,13 +70,10 @@ pub(crate) fn load_participation(
     let wanted = Wanted::Holder(&owner.holder);
     let electorate = Electorate::look_up(ctx, list, wanted)?;
     if electorate.find_owner(owner).is_some() {
-        return build_participation(ctx, list, &electorate, owner);
+        return build_participation(ctx, list, &electorate, owner, Standing::Voter);
     }
     match electorate.look_up_published(ctx, list, wanted) {
-        Ok(Some(published)) => Ok(Participation {
-            is_left_out: true,
-            ..build_participation(ctx, list, &published, owner)?
-        }),
+        Ok(Some(published)) => build_participation(ctx, list, &published, owner, Standing::LeftOut),
         Ok(None) | Err(Error::Refused(Refusal::Erased)) => Err(Refusal::NotOnList.into()),
         Err(error) => Err(error),
     }
@@ -109,7 +106,7 @@ pub fn submit_response(
         petition_note: None,
     };
     lines::append_line(ctx, list, voter, new_line)?;
-    build_participation(ctx, list, &electorate, owner)
+    build_participation(ctx, list, &electorate, owner, Standing::Voter)
 }
 
 /// The staff can get a code for a flat in two ways: they change a right holder's number, or they
@@ -186,14 +183,45 @@ fn held_at_publication(
     Ok(has_held_any)
 }
 
+/// Whether the owner was on the roll for the line's flats when it was recorded.
+fn was_owner_at(line: &RankedLine, owner: &Owner) -> bool {
+    let content = &line.content;
+
+    // Lines from earlier releases have only names.
+    if content.holders.is_empty() {
+        content.names.iter().any(|name| typed::name(name) == typed::name(&owner.name))
+    } else {
+        content.holders.contains(&owner.holder)
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Standing {
+    Voter,
+    /// The owner was taken off the roll while the list was running.
+    LeftOut,
+}
+
 fn build_participation(
     ctx: &mut Context<'_>,
     list: &NamedList,
     electorate: &Electorate,
     owner: &Owner,
+    standing: Standing,
 ) -> Result<Participation> {
     let (position, voter) = electorate.find_owner(owner).ok_or(Refusal::NotOnList)?;
-    let own_lines = lines::load_lines_of_voter(ctx, list, electorate, position)?;
+    let mut own_lines = lines::load_lines_of_voter(ctx, list, electorate, position)?;
+    if standing == Standing::LeftOut {
+        // The lines are ranked again, or a later response would hide the former owner's own.
+        let visible = own_lines
+            .into_iter()
+            .filter(|line| was_owner_at(line, owner))
+            .map(|line| (line.row, line.content))
+            .collect();
+        own_lines = lines::rank_lines(list, electorate, visible);
+        own_lines.retain(|line| line.voter == Some(position));
+    }
+
     let comments = comments::load_of_lines(ctx, list, &own_lines)?;
     // A co-owner's earlier answers are not shown, so their receipts come without them.
     let is_shown = |number: i64| {
@@ -211,7 +239,7 @@ fn build_participation(
         last: last_line,
         comments,
         receipts,
-        is_left_out: false,
+        is_left_out: standing == Standing::LeftOut,
         share: None,
     })
 }

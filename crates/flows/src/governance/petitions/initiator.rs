@@ -41,11 +41,10 @@ pub(super) const PASS_TTL_MS: Millis = 12 * HOUR_MS;
 pub(super) const OPENING_PASS_DAYS: u16 = OPEN_DAYS + 30;
 
 /// An initiator's identity: the keyed digest of their phone number.
-#[derive(Serialize, Deserialize)]
 pub struct Initiator(String);
 
 impl Initiator {
-    pub(super) fn from_phone(ctx: &Context<'_>, community: &str, phone: &str) -> Self {
+    pub(crate) fn from_phone(ctx: &Context<'_>, community: &str, phone: &str) -> Self {
         Self(ctx.vault.keyed_digest("petition_initiator", &[community, phone]))
     }
 
@@ -57,6 +56,27 @@ impl Initiator {
         row.initiator.as_deref() == Some(self.digest())
     }
 
+    /// When the oldest pass that still works may have been issued. `None` without a petition.
+    pub(super) fn find_passes_from(
+        &self,
+        ctx: &mut Context<'_>,
+        community: &str,
+    ) -> Result<Option<Millis>> {
+        let rows = petition::list_by_community(ctx.conn, community)?;
+
+        Ok(rows.iter().filter(|row| self.has_opened(row)).map(|row| row.passes_from).max())
+    }
+
+    /// Revokes all cookies and earlier passes. Nothing is logged, because staff must not learn of
+    /// a petition.
+    pub fn sign_out_everywhere(&self, ctx: &mut Context<'_>, community: &str) -> Result<()> {
+        Ok(petition::revoke_access(ctx.conn, community, self.digest(), ctx.now)?)
+    }
+
+    fn to_claims(&self, issued_at: Millis) -> Claims {
+        Claims::Dated { phone_digest: self.0.clone(), issued_at }
+    }
+
     /// Returns a new pass and its expiry time.
     pub fn write_pass(
         &self,
@@ -64,7 +84,7 @@ impl Initiator {
         community: &str,
     ) -> Result<(Zeroizing<String>, Millis)> {
         let until = ctx.now.saturating_add(PASS_TTL_MS);
-        Ok((pass::write_pass(ctx, &pass_scope(community), self, until)?, until))
+        Ok((pass::write_pass(ctx, &pass_scope(community), &self.to_claims(ctx.now), until)?, until))
     }
 
     /// Like [`Self::write_pass`], but long-lived, for the browser in which the petition was
@@ -76,8 +96,20 @@ impl Initiator {
         community: &str,
     ) -> Result<(Zeroizing<String>, Millis)> {
         let until = ctx.now.saturating_add(DAY_MS.saturating_mul(OPENING_PASS_DAYS.into()));
-        Ok((pass::write_pass(ctx, &pass_scope(community), self, until)?, until))
+        Ok((pass::write_pass(ctx, &pass_scope(community), &self.to_claims(ctx.now), until)?, until))
     }
+}
+
+/// The contents of an initiator's pass.
+#[derive(Serialize, Deserialize)]
+#[serde(untagged)]
+enum Claims {
+    Dated {
+        phone_digest: String,
+        issued_at: Millis,
+    },
+    /// Passes from version 0.4.0 or earlier have only the digest.
+    Undated(String),
 }
 
 fn pass_scope(community: &str) -> String {
@@ -93,9 +125,20 @@ enum Reach {
 }
 
 impl Reach {
-    fn read(ctx: &Context<'_>, community: &str, pass: &str) -> Result<Self> {
-        let by_phone = pass::read_pass(ctx, &pass_scope(community), pass).map(Self::Phone);
-        by_phone.or_else(|_| remembered::read_pass(ctx, community, pass).map(Self::Browser))
+    fn read(ctx: &mut Context<'_>, community: &str, pass: &str) -> Result<Self> {
+        let Ok(claims) = pass::read_pass::<Claims>(ctx, &pass_scope(community), pass) else {
+            return remembered::read_pass(ctx, community, pass).map(Self::Browser);
+        };
+        let (initiator, issued_at) = match claims {
+            Claims::Dated { phone_digest, issued_at } => (Initiator(phone_digest), issued_at),
+            Claims::Undated(phone_digest) => (Initiator(phone_digest), 0),
+        };
+
+        if initiator.find_passes_from(ctx, community)?.is_some_and(|from| issued_at < from) {
+            return Err(Refusal::OwnerPassEnded.into());
+        }
+
+        Ok(Self::Phone(initiator))
     }
 
     fn covers(&self, row: &PetitionRow) -> bool {

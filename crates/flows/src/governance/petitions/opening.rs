@@ -150,6 +150,8 @@ pub fn open_petition(
     let community_id = community.to_owned();
     let (directory, parts) = PhoneDirectory::copy(ctx, community, &id, &electorate)?.unzip();
     let sealed_directory = directory.as_ref().map(|directory| directory.seal(ctx)).transpose()?;
+    // Erasing a petition also erases its sign-out, so a first petition accepts no earlier pass.
+    let passes_from = initiator.find_passes_from(ctx, community)?.unwrap_or(ctx.now);
     let row = PetitionRow {
         id,
         community_id,
@@ -158,6 +160,8 @@ pub fn open_petition(
         rules: column::to_json(RULES_COLUMN, &rules)?,
         initiator: Some(initiator.digest().to_owned()),
         handed_in_at: None,
+        passes_from,
+        cookie_revoked: false,
     };
     petition::add(ctx.conn, &row, sealed_directory.as_deref())?;
     if let Some((directory, parts)) = directory.as_ref().zip(parts) {

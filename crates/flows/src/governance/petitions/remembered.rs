@@ -4,13 +4,14 @@
 
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
+use yepiao_store::governance::petition;
 use zeroize::Zeroizing;
 
 use crate::accounts::communities;
 use crate::governance::petitions::initiator::{OPENING_PASS_DAYS, PASS_TTL_MS};
 use crate::owners::pass;
 use crate::owners::remembered::{NewCookie, SEPARATOR};
-use crate::{Context, Result};
+use crate::{Context, Refusal, Result};
 
 fn cookie_scope(community: &str) -> String {
     format!("opened cookie|{community}")
@@ -49,6 +50,7 @@ pub fn resume(
     cookies: &str,
 ) -> Result<Option<(Zeroizing<String>, Millis)>> {
     let ids = read_cookies(ctx, community, cookies)?;
+    let ids = drop_revoked(ctx, community, ids)?;
     let until = ctx.now.saturating_add(PASS_TTL_MS);
     if ids.is_empty() {
         return Ok(None);
@@ -62,6 +64,21 @@ pub fn forget(ctx: &mut Context<'_>, community: &str, cookies: &str) -> Result<V
 }
 
 /// The ids of the petitions that a pass from [`resume`] opens.
-pub(super) fn read_pass(ctx: &Context<'_>, community: &str, pass: &str) -> Result<Vec<String>> {
-    pass::read_pass(ctx, &pass_scope(community), pass)
+pub(super) fn read_pass(ctx: &mut Context<'_>, community: &str, pass: &str) -> Result<Vec<String>> {
+    let ids = pass::read_pass(ctx, &pass_scope(community), pass)?;
+    let ids = drop_revoked(ctx, community, ids)?;
+
+    if ids.is_empty() { Err(Refusal::OwnerPassEnded.into()) } else { Ok(ids) }
+}
+
+/// Leaves out the petitions whose initiator has signed out everywhere.
+fn drop_revoked(ctx: &mut Context<'_>, community: &str, ids: Vec<String>) -> Result<Vec<String>> {
+    let mut kept = Vec::new();
+    for id in ids {
+        if petition::by_id(ctx.conn, community, &id)?.is_none_or(|row| !row.cookie_revoked) {
+            kept.push(id);
+        }
+    }
+
+    Ok(kept)
 }

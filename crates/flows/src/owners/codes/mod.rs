@@ -24,6 +24,7 @@
 
 pub use yepiao_store::owners::code::Purpose;
 
+pub(super) mod remembered;
 pub mod staff;
 #[cfg(test)]
 mod tests;
@@ -112,6 +113,14 @@ const fn display_name(purpose: Purpose) -> &'static str {
     }
 }
 
+/// Who asks for a code. Anybody can use up the limits of visitors.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Requester {
+    Visitor,
+    /// A browser that remembers the owner. See [`remembered`].
+    RememberedOwner,
+}
+
 /// The action and person that a code is bound to.
 #[derive(Debug, Clone, Copy)]
 pub struct CodeScope<'a> {
@@ -166,7 +175,7 @@ pub fn send(
     scope: CodeScope<'_>,
     phone: Option<&str>,
 ) -> Result<SentCode, Error> {
-    Ok(send_from_share(ctx, scope, phone, budget_share(scope.purpose))?.0)
+    Ok(send_from_share(ctx, scope, phone, budget_share(scope.purpose), Requester::Visitor)?.0)
 }
 
 /// Sends a petition's code to a number that the visitor at `address` has typed. No roll is
@@ -182,7 +191,8 @@ pub(crate) fn send_to_typed_number(
     if !sms_budget::has_room(ctx, &community, Share::TypedCodes)? {
         return Err(Refusal::TypedCodesSpent { until: sms_budget::next_day_at(ctx.now) }.into());
     }
-    let (sent, is_queued) = send_from_share(ctx, scope, Some(phone), Share::TypedCodes)?;
+    let (sent, is_queued) =
+        send_from_share(ctx, scope, Some(phone), Share::TypedCodes, Requester::Visitor)?;
     if is_queued {
         sms_budget::count_address(ctx, address)?;
     }
@@ -199,12 +209,13 @@ fn send_from_share(
     scope: CodeScope<'_>,
     phone: Option<&str>,
     share: Share,
+    requester: Requester,
 ) -> Result<(SentCode, bool), Error> {
     let subject_digest = scope.digest(ctx);
-    consume_rate_limit(ctx, &subject_digest)?;
+    consume_rate_limit(ctx, &subject_digest, requester)?;
     let challenge = token::generate(ctx.rng);
     let id = token::sha256_hex(&challenge);
-    let recipient = reserve_slot(ctx, scope, phone, share)?;
+    let recipient = reserve_slot(ctx, scope, phone, share, requester)?;
     let is_queued = recipient.is_some();
     let entered_key =
         recipient.as_ref().map(|(phone, _)| derive_entered_key(ctx, scope.purpose, phone));
@@ -257,6 +268,16 @@ pub(crate) fn resend(
     challenge: &str,
     phone: Option<&str>,
 ) -> Result<SentCode, Error> {
+    resend_for(ctx, scope, challenge, phone, Requester::Visitor)
+}
+
+fn resend_for(
+    ctx: &mut Context<'_>,
+    scope: CodeScope<'_>,
+    challenge: &str,
+    phone: Option<&str>,
+    requester: Requester,
+) -> Result<SentCode, Error> {
     let id = token::sha256_hex(challenge);
     let subject_digest = scope.digest(ctx);
     let row = code::by_id(ctx.conn, &id)?.filter(|row| matches_scope(row, scope, &subject_digest));
@@ -264,9 +285,9 @@ pub(crate) fn resend(
     // left.
     let is_valid = |row: &OneTimeCode| row.expires_at > ctx.now && row.attempts < MAX_ATTEMPTS;
     let expires_at = row.filter(is_valid).ok_or(Refusal::CodeWorthless)?.expires_at;
-    consume_rate_limit(ctx, &subject_digest)?;
+    consume_rate_limit(ctx, &subject_digest, requester)?;
     let share = budget_share(scope.purpose);
-    let recipient = reserve_slot(ctx, scope, phone, share)?;
+    let recipient = reserve_slot(ctx, scope, phone, share, requester)?;
     let code = generate_and_send_code(ctx, scope, recipient, expires_at, share)?;
     let digest = code_digest(ctx, scope.purpose, (&id, phone), &code);
     let sent_before = ctx.now.saturating_sub(MIN_INTERVAL_MS);
@@ -372,6 +393,10 @@ fn check_stored_code<'w>(
     Ok(Ok(()))
 }
 
+fn derive_phone_key(ctx: &Context<'_>, phone: &str) -> String {
+    ctx.vault.keyed_digest("code_phone", &[phone])
+}
+
 fn derive_entered_key(ctx: &Context<'_>, purpose: Purpose, phone: &str) -> String {
     let kind = if purpose == Purpose::Petition { "petition" } else { "listed" };
     ctx.vault.keyed_digest("entered_code_phone", &[kind, phone])
@@ -395,8 +420,17 @@ fn code_digest(
     }
 }
 
-fn consume_rate_limit(ctx: &mut Context<'_>, subject_digest: &str) -> Result<(), Error> {
-    match code::consume_rate_limit(ctx.conn, subject_digest, ctx.now, SUBJECT_RATE_LIMIT)? {
+fn consume_rate_limit(
+    ctx: &mut Context<'_>,
+    subject_digest: &str,
+    requester: Requester,
+) -> Result<(), Error> {
+    let key = match requester {
+        Requester::Visitor => subject_digest.to_owned(),
+        Requester::RememberedOwner => ctx.vault.keyed_digest("remembered_code", &[subject_digest]),
+    };
+
+    match code::consume_rate_limit(ctx.conn, &key, ctx.now, SUBJECT_RATE_LIMIT)? {
         None => Ok(()),
         Some(until) => Err(Refusal::CodeTooSoon { until }.into()),
     }
@@ -435,13 +469,14 @@ fn add_time(
 /// Reserves the next time at which a code can be sent to the phone. `None` if it cannot get SMS,
 /// the wait is too long or the budget is spent.
 ///
-/// A petition's code waits for the others, but none waits for it. Staff see when the others go out,
-/// and could tell from a delay that the owner has just asked for a petition's code.
+/// A petition's code waits for the others, but none waits for it. Whoever holds a slip is told of
+/// a delay, and could infer that the owner has just asked for a petition's code.
 fn reserve_slot(
     ctx: &mut Context<'_>,
     scope: CodeScope<'_>,
     phone: Option<&str>,
     share: Share,
+    requester: Requester,
 ) -> Result<Option<SendSlot>, Error> {
     let community = load_community(ctx, scope)?;
     if !sms_budget::has_room(ctx, &community, share)? {
@@ -459,7 +494,7 @@ fn reserve_slot(
         .map(Zeroizing::new)
         .filter(|phone| takes_sms(phone));
     let Some(phone) = phone else { return Ok(None) };
-    let listed_key = ctx.vault.keyed_digest("code_phone", &[&phone]);
+    let listed_key = derive_phone_key(ctx, &phone);
     let (key, mut all_times) = if scope.purpose == Purpose::Petition {
         let listed_times =
             read_send_times(code::find_phone_counter(ctx.conn, &listed_key)?.as_ref())?;
@@ -475,7 +510,9 @@ fn reserve_slot(
             read_send_times(code::find_phone_counter(ctx.conn, &entered_key)?.as_ref())?;
         let [sent, entered] =
             [&send_times, &entered_times].map(|times| count_last_day(times, ctx.now));
-        if sent >= MAX_DAILY_CODES_WITHOUT_SLIP || sent.saturating_sub(entered) >= max_unentered {
+        let has_too_many_unentered =
+            requester == Requester::Visitor && sent.saturating_sub(entered) >= max_unentered;
+        if sent >= MAX_DAILY_CODES_WITHOUT_SLIP || has_too_many_unentered {
             return Ok(None);
         }
     }

@@ -5,9 +5,10 @@
  */
 import { computed, nextTick, reactive, ref, watch } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
-import { fetchJson } from '../api.ts';
+import { fetchJson, Refused } from '../api.ts';
+import type { Schema } from '../asked.ts';
 import { keepDraft } from '../draft.ts';
-import { day, room } from '../figures.ts';
+import { day, moment, room, short } from '../figures.ts';
 import type { Form } from '../form.ts';
 import { say } from '../lang.ts';
 import { W } from '../words.ts';
@@ -83,9 +84,26 @@ const isRemembered = ({ unit, name }: ClaimedIdentity): boolean =>
   session.remembered.some((known) => known.name === name && room(known.unit).zh === room(unit).zh);
 
 const route = `communities/${encodeURIComponent(community)}/owner/code` as const;
-const sendCode = (body: ClaimedIdentity, key: Form['key']) => fetchJson(route, { body, headers: key(body) });
+
+function describeLimit(until: string): Said {
+  // The time is shown without seconds, so it is rounded up.
+  const { zh, en } = short(moment(Date.parse(until) + 60_000));
+  return said(
+    `您的手机号收的验证码太多，这次没有发。可能有人填了您的房号和姓名。请在 ${zh} 以后再试，或者找工作人员当面办。`,
+    `No code was sent, because your number has had too many. Someone else may have entered your flat and name. Try again after ${en}, or see the staff in person.`,
+  );
+}
+
+function checkSent(sent: Schema<'OwnerCodeSent'>): Schema<'OwnerCodeSent'> {
+  if (sent.limited_until) throw new Refused('phone_busy', say(describeLimit(sent.limited_until)), 429);
+  return sent;
+}
+
+// The cookie gives a remembered owner an allowance of codes that nobody else can use up.
+const sendCode = (body: ClaimedIdentity, key: Form['key']) =>
+  fetchJson(route, { body, headers: key(body), withCookies: true }).then(checkSent);
 const resendCode = (body: ClaimedIdentity, key: Form['key']) =>
-  fetchJson(`${route}/again`, { body, headers: key(body) });
+  fetchJson(`${route}/again`, { body, headers: key(body), withCookies: true }).then(checkSent);
 
 async function signIn(proof: IdentityProof, key: Form['key']): Promise<void> {
   const previous = session.owner?.id;

@@ -63,8 +63,8 @@ export const T = {
     'When the staff change an owner’s phone number, this site does not tell the old number, nor does it tell of a reply to an issue or a request. For that the operator has to register the fourth set of SMS templates.',
   ),
   noNumbers: said(
-    '这里只看得到发没发到，看不到号码和内容。',
-    'This shows whether messages arrive, not their numbers or texts.',
+    '这里只看得到发没发到，看不到号码和内容。验证码不列在这里，免得看出谁在投票。',
+    'This shows whether messages arrive, not their numbers or texts. Verification codes are not listed, because they could reveal who is voting.',
   ),
   lostMessages: said(
     '通知单、投票提醒，以及登记、报名和异议的结果，都不发短信。业主也收不到“已收到您的选票”，有人冒名投票时不容易发现：请提醒业主到公开页核对参加名单。要发这些短信，请运营方改用单位的短信账号。',

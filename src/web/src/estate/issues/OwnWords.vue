@@ -14,7 +14,7 @@ defineProps<{
 
 <template>
   <section class="card">
-    <h2>{{ say(OWN.words) }}</h2>
+    <h2>{{ say(statement.signed_in ? OWN.words : OWN.typedWords) }}</h2>
     <p class="text" lang="zh-CN">{{ statement.text }}</p>
     <p v-if="!statement.signed_in" class="soft small">{{ say(OWN.typed) }}</p>
     <template v-if="isOpen">

@@ -4,7 +4,7 @@ import type { Schema } from '../../base/asked.ts';
 import { ABOUT, DECISIONS, W } from '../../public/objections/words.ts';
 import type { Thing } from '../me/thing.ts';
 import { formatIssueNumber } from './issue.ts';
-import { PARTIES, T } from './words.ts';
+import { OWN, PARTIES, T } from './words.ts';
 
 const MAX_QUOTED = 40;
 
@@ -17,6 +17,18 @@ const quote = (text: string): Said => said(`“${shorten(text)}”`, `“${short
 const label = (name: Said, value: Said): Said => said(`${name.zh}：${value.zh}`, `${name.en}: ${value.en}`);
 const asWritten = (text: string): Said => said(text, text);
 
+/** Anybody can type an owner's name and number, so only a statement made after signing in is called the owner's. */
+function describeStatement(
+  statement: Schema<'OwnIssue' | 'OwnObjection'>,
+  ownLabel: Said,
+  subject: Said,
+): Pick<Thing, 'title' | 'lines'> {
+  const words = quote(statement.text);
+  return statement.signed_in
+    ? { title: label(ownLabel, subject), lines: [words] }
+    : { title: label(OWN.inMyName, subject), lines: [words, OWN.unconfirmed] };
+}
+
 function tagIssue({ state, list, overdue, withdrawn }: Schema<'OwnIssue'>): Thing['tag'] {
   if (withdrawn) return { words: W.withdrawn, tone: '' };
   if (state === 'closed') return { words: list ? T.answered : T.closed, tone: 'good' };
@@ -25,17 +37,20 @@ function tagIssue({ state, list, overdue, withdrawn }: Schema<'OwnIssue'>): Thin
 }
 
 export function describeOwnIssue(issue: Schema<'OwnIssue'>): Thing {
-  const { number, list, summary, text, reply, at } = issue;
+  const { number, list, summary, reply, at } = issue;
   const author =
     reply &&
     (reply.relayed
       ? said(`${PARTIES[reply.party].zh}（代录）`, `${PARTIES[reply.party].en} (entered by the staff)`)
       : PARTIES[reply.party]);
   return {
-    title: label(list ? T.myObjection : T.myIssues, summary ? asWritten(summary) : formatIssueNumber(number)),
+    ...describeStatement(
+      issue,
+      list ? T.myObjection : T.myIssues,
+      summary ? asWritten(summary) : formatIssueNumber(number),
+    ),
     at,
     tag: tagIssue(issue),
-    lines: [quote(text)],
     reply: reply && author && label(author, asWritten(shorten(reply.text))),
     href: `#/issues/${number}`,
   };
@@ -47,12 +62,11 @@ export function tagObjection({ decision, withdrawn }: Schema<'OwnObjection'>): N
 }
 
 export function describeOwnObjection(objection: Schema<'OwnObjection'>): Thing {
-  const { poll, number, about, text, answer, at } = objection;
+  const { poll, number, about, answer, at } = objection;
   return {
-    title: label(T.myObjection, ABOUT[about] ?? formatIssueNumber(number)),
+    ...describeStatement(objection, T.myObjection, ABOUT[about] ?? formatIssueNumber(number)),
     at,
     tag: tagObjection(objection),
-    lines: [quote(text)],
     reply: answer === undefined ? undefined : label(W.answer, asWritten(shorten(answer))),
     href: `#/issues/poll/${poll}/${number}`,
   };

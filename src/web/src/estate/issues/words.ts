@@ -104,6 +104,9 @@ export const T = {
 /** Texts about an owner's own issue or objection. */
 export const OWN = {
   words: said('我的原话（不公开）', 'My words (not published)'),
+  inMyName: said('用我的名字提的', 'Raised in my name'),
+  unconfirmed: said('未确认是本人：提交时只填了姓名和手机号', 'Unconfirmed: the sender was not signed in'),
+  typedWords: said('提交的原话（不公开）', 'The submitted text (not published)'),
   typed: said(
     '这一条是用您的姓名和手机号填的，没有收验证码。不是您提的，请告诉工作人员。',
     'It was sent with your name and number, without a code. If it is not yours, tell the staff.',

@@ -5,6 +5,7 @@ import { STANDINGS } from '../../public/nominations/words.ts';
 import { linkTo } from '../../public/place.ts';
 import type { Estate } from '../estate.ts';
 import { describeOwnIssue, describeOwnObjection } from '../issues/own-things.ts';
+import { OWN } from '../issues/words.ts';
 import { PURPOSES } from '../lists/headline.ts';
 import { describeResponse, joinSaid, type HomeList } from '../votes/list-things.ts';
 import { toPollThings } from '../votes/states.ts';
@@ -31,6 +32,14 @@ function toNominationThing(nomination: Nomination): Thing {
     lines: [said(nomination.poll_title, nomination.poll_title)],
     href: `/p/${nomination.poll}#/nominate`,
   };
+}
+
+/** Anybody can register with an owner's name and number. Staff check who it was before they confirm it. */
+function describeClaim(claim: Home['claims'][number]): Thing {
+  const thing = toClaimThing(claim);
+  if (claim.signed_in || claim.state === 'confirmed') return thing;
+
+  return { ...thing, lines: [...thing.lines, OWN.unconfirmed] };
 }
 
 function toCall({ id, title, purpose, takes_lines: takesLines, response }: HomeList): Thing[] {
@@ -76,7 +85,7 @@ export function listDone(home: Home): Thing[] {
     ...home.issues.map((issue) => describeOwnIssue(issue)),
     ...home.objections.map((objection) => describeOwnObjection(objection)),
     ...home.nominations.filter((nomination) => !awaitsConsent(nomination)).map(toNominationThing),
-    ...home.claims.map((claim) => toClaimThing(claim)),
+    ...home.claims.map(describeClaim),
     ...home.lists.flatMap(toResponseThing),
   ];
   const rank = ({ tag }: Thing): number => (tag?.tone === 'warn' ? 0 : 1);

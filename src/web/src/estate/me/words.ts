@@ -52,6 +52,10 @@ export const ACTS = {
         '办过的事都还在。下次打开“我家”，要再收一次验证码。',
         'What you did is kept. The next visit takes a new code.',
       ),
+      said(
+        '如果用这个手机号发起过联名，也一起退出，联名照常进行。用别的号码发起的，请到“我发起的联名”里勾“手机丢了”。',
+        'This also signs you out of any petition started with this number, without ending it. If you used another number, tick “I lost my phone” when you sign in to your petitions.',
+      ),
     ],
     done: said('已在所有手机上退出', 'Signed out everywhere'),
     next: said(

@@ -19,7 +19,7 @@ import { T } from './words.ts';
 const myPetitions = ask(async () => ({
   page: await askAsInitiator((options) => fetchJson(path('initiator/petitions'), options)),
 }));
-const fields = reactive({ phone: '' });
+const fields = reactive({ phone: '', signsOutOthers: false });
 keepDraft('initiator.phone', fields);
 const phone = computed(() => fields.phone.trim());
 const { problem, send } = useForm();
@@ -30,10 +30,11 @@ function sendCode(_: unknown, key: Form['key']) {
 }
 
 async function submitCode({ challenge, code }: IdentityProof, key: Form['key']): Promise<void> {
-  const body = { phone: phone.value, challenge, code };
+  const body = { phone: phone.value, challenge, code, sign_out_others: fields.signsOutOthers };
   initiatorPass.value = (await fetchJson(path('initiator/pass'), { body, headers: key(body) })).secret;
   await myPetitions.again();
   fields.phone = '';
+  fields.signsOutOthers = false;
 }
 
 async function signOut(): Promise<void> {
@@ -75,6 +76,9 @@ async function signOut(): Promise<void> {
           :most="20"
           :wrong="wrong['phone']"
         />
+        <label class="choice"
+          ><input v-model="fields.signsOutOthers" type="checkbox" /><span>{{ say(T.signOutOthers) }}</span></label
+        >
       </template>
       <template #outage>{{ say(T.outage) }}</template>
       <template #no-code><p class="small">{{ say(T.noCodeForInitiator) }}</p></template>

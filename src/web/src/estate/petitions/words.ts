@@ -122,6 +122,7 @@ export const T = {
   passExpired: said('时间有点久了，请再收一次验证码。', 'Some time has passed; please get another code.'),
 
   phoneHint: said('请填发起时收验证码的手机号。', 'Enter the number that got the code when you opened it.'),
+  signOutOthers: said('手机丢了，让别的手机都退出', 'I lost my phone: sign out all other devices'),
   noCodeForInitiator: said(
     '发起过联名的手机号，才会收到短信。用发起时的那部手机打开，不用验证码。',
     'Only a number that has opened a petition gets an SMS. On the phone on which you opened it, you need no code.',

@@ -1,0 +1,59 @@
+//! Codes for an owner whom the browser remembers.
+//!
+//! A neighbour who knows a flat and a name can send five codes a day to the owner's phone. The rest
+//! of the phone's daily limit is reserved for a remembered browser. That browser has proved access
+//! to the phone before, so it is also told when a limit applies.
+
+use yepiao_assembly::message::turn::next_turn;
+use yepiao_election::time::DAY_MS;
+use yepiao_store::Millis;
+use yepiao_store::owners::code;
+use zeroize::Zeroizing;
+
+use super::{
+    CodeScope, MAX_DAILY_CODES_WITHOUT_SLIP, MAX_SEND_DELAY_MS, Requester, SentCode, budget_share,
+    derive_phone_key, load_community, read_send_times, resend_for, send_from_share,
+};
+use crate::base::fields;
+use crate::owners::sms_budget;
+use crate::{Context, Result};
+
+/// Sends a code, or the second code of the request with this `challenge`.
+pub(in crate::owners) fn send(
+    ctx: &mut Context<'_>,
+    scope: CodeScope<'_>,
+    challenge: Option<&str>,
+    phone: Option<&str>,
+) -> Result<SentCode> {
+    let requester = Requester::RememberedOwner;
+    if let Some(challenge) = challenge {
+        return resend_for(ctx, scope, challenge, phone, requester);
+    }
+
+    let (sent, _) = send_from_share(ctx, scope, phone, budget_share(scope.purpose), requester)?;
+    Ok(sent)
+}
+
+/// Whether today's SMS quota allows another code.
+pub(in crate::owners) fn has_budget(ctx: &mut Context<'_>, scope: CodeScope<'_>) -> Result<bool> {
+    let community = load_community(ctx, scope)?;
+
+    sms_budget::has_room(ctx, &community, budget_share(scope.purpose))
+}
+
+/// When the phone can get its next code, if it has had too many to get one now.
+pub(in crate::owners) fn find_limit_end(
+    ctx: &mut Context<'_>,
+    phone: &str,
+) -> Result<Option<Millis>> {
+    let phone = Zeroizing::new(fields::phone(phone)?);
+    let key = derive_phone_key(ctx, &phone);
+    let times = read_send_times(code::find_phone_counter(ctx.conn, &key)?.as_ref())?;
+
+    let oldest_counted = times.iter().nth_back(MAX_DAILY_CODES_WITHOUT_SLIP.saturating_sub(1));
+    let daily_end = oldest_counted.map(|at| at.saturating_add(DAY_MS)).filter(|end| *end > ctx.now);
+    let turn = next_turn(&times, ctx.now);
+    let carrier_end = (turn.saturating_sub(ctx.now) > MAX_SEND_DELAY_MS).then_some(turn);
+
+    Ok(daily_end.max(carrier_end))
+}
