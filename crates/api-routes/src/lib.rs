@@ -47,6 +47,7 @@ pub fn build_router() -> Router {
     accounts::second_factor::routes(&mut router);
     accounts::sign_ins::routes(&mut router);
     accounts::tokens::routes(&mut router);
+    upkeep::clock::routes(&mut router);
     upkeep::system::routes(&mut router);
     upkeep::usage::routes(&mut router);
     accounts::holidays::routes(&mut router);

@@ -17,6 +17,8 @@ pub struct PollMeaning {
     pub is_first_meeting: Option<bool>,
     /// The number that was appended to make the title unique, as in `（第2次）`. 1 if there is none.
     pub title_number: Option<u32>,
+    /// Whether owners vote only on paper.
+    pub is_paper_only: Option<bool>,
     /// In ballot order. It can be shorter than the agenda.
     pub items: Vec<ItemMeaning>,
 }

@@ -1,7 +1,9 @@
 //! `yepiao serve`: runs the service.
 
+use std::io::IsTerminal as _;
 use std::net::TcpListener;
 
+use clap::parser::ValueSource;
 use clap::{Arg, ArgMatches, Command, value_parser};
 use tracing_subscriber::EnvFilter;
 use yepiao_api::{Service, StartFault};
@@ -104,9 +106,20 @@ fn translate_log_filter(filter: &str) -> String {
         .replace("yepiao::flows", "yepiao_flows")
 }
 
+/// On a terminal, a line for each request would scroll the first account's link out of sight. Those
+/// lines are therefore left out, unless the user has configured the log.
+fn choose_log_filter(matches: &ArgMatches, is_terminal: bool) -> &str {
+    let is_default = |name: &str| matches.value_source(name) == Some(ValueSource::DefaultValue);
+
+    if is_terminal && is_default("log") && is_default("log-format") {
+        return "info,yepiao_api::http::middleware=warn";
+    }
+    matches.get_one::<String>("log").map_or("info", String::as_str)
+}
+
 /// Sets up logging to standard error, with one line per event.
 fn init_logging(matches: &ArgMatches, lang: Language) -> Result<(), Unusable> {
-    let filter = matches.get_one::<String>("log").map_or("info", String::as_str);
+    let filter = choose_log_filter(matches, std::io::stderr().is_terminal());
     let filter = EnvFilter::builder()
         .parse(translate_log_filter(filter))
         .map_err(|_| Unusable(lang.pick("--log: 写法不对", "--log: not a filter").into()))?;
@@ -240,6 +253,24 @@ mod tests {
                 tracing::enabled!(target: "yepiao_flows::voting", Level::DEBUG),
             ]
         })
+    }
+
+    #[test]
+    fn requests_are_logged_except_on_a_terminal_with_the_default_log() {
+        let logs_requests = |arguments: &[&str], is_terminal| {
+            let matches = command(Language::English).get_matches_from(arguments);
+            let filter = choose_log_filter(&matches, is_terminal);
+            let subscriber = tracing_subscriber::fmt().with_env_filter(filter).finish();
+            tracing::subscriber::with_default(
+                subscriber,
+                || tracing::enabled!(target: "yepiao_api::http::middleware", Level::INFO),
+            )
+        };
+
+        assert!(!logs_requests(&["serve"], true));
+        assert!(logs_requests(&["serve"], false));
+        assert!(logs_requests(&["serve", "--log", "info"], true));
+        assert!(logs_requests(&["serve", "--log-format", "json"], true));
     }
 
     #[test]

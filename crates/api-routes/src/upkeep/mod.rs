@@ -1,5 +1,6 @@
 //! Routes for running the service: health, retention, overviews, the demo, and the test clock.
 
+pub(super) mod clock;
 pub(super) mod demo;
 pub(super) mod health;
 pub(super) mod home;

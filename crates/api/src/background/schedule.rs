@@ -245,7 +245,7 @@ pub(crate) fn log_clock_jump(jump: ClockJump) {
     tracing::error!(
         now,
         seen,
-        "the clock may be wrong: polls neither open nor close and take no votes. Set it, or run `yepiao admin confirm-clock` if it is right"
+        "the clock may be wrong: polls neither open nor close and take no votes. Set it. If it is right, confirm it in the staff console or run `yepiao admin confirm-clock`"
     );
 }
 

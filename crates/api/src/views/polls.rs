@@ -415,6 +415,10 @@ pub struct PollSummary {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     decided_nothing: bool,
+    /// Whether owners vote only on paper.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    paper_only: bool,
     /// The round number, starting at 1. It increases when the poll returns to an earlier state or a
     /// list is published again.
     round: u32,
@@ -516,6 +520,7 @@ impl From<&polls::Poll> for PollSummary {
             state: course.phase(),
             state_name: course.phase().names().into(),
             decided_nothing: poll.has_decided_nothing(),
+            paper_only: poll.is_paper_only(),
             round: course.version(),
             rules: RuleSetSummary {
                 id: rules.id.clone(),

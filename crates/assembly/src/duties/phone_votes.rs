@@ -21,6 +21,8 @@ pub enum PhoneVotes {
     Refused {
         source: String,
     },
+    /// The rules allow them, but the service lacks SMS or a public address. This is never stored.
+    Unavailable,
 }
 
 impl PhoneVotes {
@@ -35,13 +37,17 @@ impl PhoneVotes {
     }
 
     pub const fn are_taken(&self) -> bool {
-        !matches!(self, Self::Refused { .. })
+        !matches!(self, Self::Refused { .. } | Self::Unavailable)
     }
 
     /// What staff and owners of a signed vote have to know, with the source.
     pub fn explain(&self) -> Option<Text<String>> {
         match self {
             Self::Taken => None,
+            Self::Unavailable => Some([
+                "这次不能用手机填写，请在纸上签字。".to_owned(),
+                "You cannot answer by phone this time. Please sign on paper.".to_owned(),
+            ]),
             Self::Doubted { source } => Some([
                 format!(
                     "据一份资料，本地的网上表决要通过政府的平台，在这里用手机表决可能不被认可。请先问街道，或者在纸上签字。出处：{source}"

@@ -16,7 +16,7 @@ use yepiao_election::package::{
 use yepiao_election::rules::{Calendar, Rules};
 
 use super::choice::{describe_run_off, has_choice, introduce_run_off};
-use super::known::{listed, or_gap};
+use super::known::{OwnerAccess, listed, or_gap};
 use super::period::{describe_late_posting, provisional_last_day};
 use super::words::{
     counting_words_by_number, describe_counting, describe_least_number, ranking_words,
@@ -355,30 +355,62 @@ fn time(kind: Kind, facts: &Facts<'_, Agenda>, window: Option<Window>) -> String
 fn place(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> String {
     let host = facts.host;
     let office = or_gap(&known.place);
+    let phone = or_gap(&known.phone);
+    let is_offline = known.access == OwnerAccess::Offline;
+    let lacks_sms = known.access == OwnerAccess::WithoutSms;
+
     match kind {
+        Kind::Roll | Kind::Candidates if is_offline => {
+            format!("附件随本公告张贴，也可以到{office}查看。")
+        }
         Kind::Roll | Kind::Candidates => {
             format!("附件随本公告张贴，也可以扫下方的二维码查看，网址 {host} 。")
         }
         Kind::DraftRules => format!("全文随本公告张贴，也可以到{office}查看。"),
+        Kind::CallForCandidates if is_offline => format!(
+            "请带身份证到{office}填写报名表。咨询电话：{phone}。过了报名时间的，公布候选人以前仍可补报。"
+        ),
+        Kind::CallForCandidates if lacks_sms => format!(
+            "可以扫下方的二维码报名，网址 {host} ；也可以到{office}填写报名表。\
+             报名以后，请带回执和身份证，由两位工作人员当面核对。\
+             咨询电话：{phone}。过了报名时间的，公布候选人以前仍可补报。"
+        ),
         Kind::CallForCandidates => {
             format!(
                 "可以扫下方的二维码报名，网址 {host} ；也可以到{office}填写报名表。咨询电话：{}。过了报名时间的，公布候选人以前仍可补报。",
                 or_gap(&known.phone)
             )
         }
+        _ if kind.is_about_voting() && known.is_paper_only => describe_paper_voting(known),
         _ if kind.is_about_voting() && !facts.rules.takes_electronic_votes() => format!(
             "网上表决请用政府指定的平台。也可以投纸质选票，投票箱在：{}。行动不便的，请打电话 {}，工作人员上门帮助。",
             listed(&known.boxes),
             or_gap(&known.phone),
         ),
+        _ if kind.is_about_voting() && is_offline => describe_paper_voting(known),
         Kind::Meeting | Kind::VotingOpens | Kind::Reminder | Kind::Extension => format!(
-            "用手机扫投票通知单上的二维码投票，网址 {host} 。也可以投纸质选票，投票箱在：{}。\
+            "用手机扫投票通知单上的二维码投票，网址 {host} 。{}也可以投纸质选票，投票箱在：{}。\
              不会用手机或者行动不便的，请打电话 {}，工作人员上门帮助。",
+            if lacks_sms {
+                "本次不发短信，请备好身份证，由工作人员当面核验。"
+            } else {
+                ""
+            },
             listed(&known.boxes),
             or_gap(&known.phone),
         ),
         _ => format!("地点：{GAP}。"),
     }
+}
+
+fn describe_paper_voting(known: &Known) -> String {
+    format!(
+        "本次用纸质选票投票。选票由工作人员送到各户，也可以到{}领取。填好后装进信封，封口并签名，\
+         投入投票箱。投票箱在：{}。行动不便的，请打电话 {}，工作人员上门帮助。",
+        or_gap(&known.place),
+        listed(&known.boxes),
+        or_gap(&known.phone),
+    )
 }
 
 fn objections(
@@ -407,7 +439,8 @@ fn objections(
     let [name, place, phone] = [&known.name, &known.place, &known.phone].map(|text| or_gap(text));
     let convener = known.convener.name();
     // The public page takes objections only to what a step of the poll has published.
-    let online = if kind.names_digest() { "，或者在网上提出" } else { "" };
+    let is_online = kind.names_digest() && known.access != OwnerAccess::Offline;
+    let online = if is_online { "，或者在网上提出" } else { "" };
     format!(
         "有异议的，请在{until}前{later}向{convener}书面提出{online}。受理人：{name}；地点：{place}；电话：{phone}。每一条异议都会答复。"
     )

@@ -3,11 +3,27 @@
 use super::draft::GAP;
 use crate::convener::Convener;
 
+/// How owners can reach the service.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub enum OwnerAccess {
+    /// From their phones, with codes by SMS.
+    #[default]
+    Full,
+    /// From their phones, but staff have to check who they are.
+    WithoutSms,
+    /// Only through staff, because the service has no public address.
+    Offline,
+}
+
 /// What the service knows beside the facts. Where it knows nothing, the draft has a gap.
 #[derive(Debug, Clone, Default)]
 pub struct Known {
     /// Who signs the notice and takes objections.
     pub convener: Convener,
+    /// What the notice may offer owners.
+    pub access: OwnerAccess,
+    /// Whether owners vote only on paper.
+    pub is_paper_only: bool,
     /// Whether the poll is the estate's first meeting. If `None`, this is guessed from its title.
     pub is_first_meeting: Option<bool>,
     /// The day on which the preparatory group was formed.

@@ -26,7 +26,7 @@ pub use fault::NoticeFault;
 use jiff::civil::Date;
 pub use kind::{Kind, Part};
 #[doc(hidden)]
-pub use known::Known;
+pub use known::{Known, OwnerAccess};
 use serde::{Deserialize, Serialize};
 pub use words::{counting_words, silence_words};
 use yepiao_crypto::hash::Digest;

@@ -209,6 +209,8 @@ actions! {
         ListExported => ("list.exported", ["把列表存为 Excel", "Saved a list as a spreadsheet"]),
         /// Somebody searched by name in a list that shows only masked names.
         LookedForName => ("looked.for_name", ["按姓名查找业主", "Searched for an owner by name"]),
+        /// Somebody confirmed a time that the service doubted.
+        ClockConfirmed => ("clock.confirmed", ["确认系统的时间", "Time confirmed"]),
         /// A member of the staff sent a test message.
         MessageTried => ("message.tried", ["给自己发测试短信", "Test message sent"]),
         /// An operator set a limit on SMS or files.

@@ -1426,6 +1426,15 @@ refusals! {
                 "By the local rules electronic votes are cast on the official platform; paper can be had here"
             ]
         ),
+        /// The poll uses neither slips nor electronic ballots.
+        PaperOnly => (
+            409,
+            "paper_only",
+            [
+                "这次表决只用纸质选票，没有投票通知单；请向计票人领纸质选票",
+                "This poll is on paper only and has no slips. Ask a teller for a paper ballot"
+            ]
+        ),
         /// The voter has voted, and the rule set does not allow another ballot.
         VotedAlready => (
             409,
@@ -1535,8 +1544,8 @@ refusals! {
             503,
             "clock_doubted",
             [
-                "服务器的时间可能不对，正在核对，暂时不能投票；请稍后再试或用纸质选票",
-                "The server's clock may be wrong and is being checked; try again later or vote on paper"
+                "系统的时间要先核对，这一步没有办成。请工作人员在工作台确认时间，然后再试一次",
+                "The service's clock has to be checked first. Ask staff to confirm the time in the staff console, then try again"
             ]
         ),
         NotOpenYet => (

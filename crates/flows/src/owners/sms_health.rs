@@ -195,6 +195,15 @@ impl Outage {
 }
 
 pub fn read_outage(ctx: &mut Context<'_>) -> Result<Outage> {
+    // A provider that has been removed may have left faults behind.
+    if !ctx.sms.is_available() {
+        return Ok(Outage {
+            is_general: false,
+            held_codes: Vec::new(),
+            is_signature_unfiled: false,
+        });
+    }
+
     let health = read(ctx.conn, ctx.now)?;
     let faults = sms_signature::list_faults(ctx.conn)?;
     // With one carrier of the three, most owners still get their codes.

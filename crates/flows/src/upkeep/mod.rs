@@ -2,6 +2,7 @@
 
 pub mod alerts;
 pub mod audit_list;
+pub mod clock_check;
 pub mod demo;
 pub mod home;
 pub mod keys;

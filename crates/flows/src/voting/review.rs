@@ -96,7 +96,7 @@ pub fn review(
         concerns.push(Concern::for_step(WarnedStep::Announce, Finding::SmsSignature));
     }
     let lacks_https = options.origin.is_some_and(|origin| !origin.starts_with("https://"));
-    if lacks_https && poll.phase() == Phase::Announced {
+    if lacks_https && !poll.is_paper_only() && poll.phase() == Phase::Announced {
         let lacks_credentials = opening::voters::find_frozen_list(ctx, &poll.row.id)?
             .is_none_or(|frozen| frozen.no_credential_count > 0);
         concerns.extend(
@@ -172,8 +172,10 @@ fn find_law_concerns(poll: &Poll) -> Vec<Concern> {
     }
     let rules = poll.rules.rules();
     let platform = match PhoneVotes::new(rules) {
-        PhoneVotes::Doubted { source } => Some(Finding::OfficialPlatform(source)),
-        PhoneVotes::Taken | PhoneVotes::Refused { .. } => None,
+        PhoneVotes::Doubted { source } => {
+            (!poll.is_paper_only()).then_some(Finding::OfficialPlatform(source))
+        }
+        PhoneVotes::Taken | PhoneVotes::Unavailable | PhoneVotes::Refused { .. } => None,
     };
     let named =
         find_law(&rules.id).and_then(|law| law.named_votes.as_ref()).filter(|rule| rule.value);
@@ -204,8 +206,10 @@ fn find_trustee_concerns(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Conce
     };
     let candidates: Vec<String> =
         state.seats.into_iter().map(|seat| seat.name).filter(is_candidate).collect();
+    // Without electronic ballots, a sole trustee has no choices to decrypt.
+    let is_enough = has_spare_trustee || (count == 1 && poll.is_paper_only());
     let findings = [
-        (!has_spare_trustee).then_some(finding),
+        (!is_enough).then_some(finding),
         (!candidates.is_empty()).then_some(Finding::CandidateTrustees(candidates)),
     ];
     Ok(findings

@@ -230,6 +230,7 @@ async fn print_sheet(call: Call, path: PathParams<PollPath>, body: Body<SheetReq
             letterhead,
             size,
             is_paper_only,
+            lacks_sms: !ctx.sms.is_available(),
             from,
             until,
             boxes,

@@ -74,6 +74,10 @@ struct PollBody {
     /// none. A repeat of the poll replaces only that number. If omitted, a poll keeps its value. By
     /// default, any such ending is replaced.
     title_number: Option<u32>,
+    /// Whether owners vote only on paper. Slips and ballot sessions then fail with `paper_only`.
+    /// It is fixed when the roll is published. If omitted, a poll keeps its value, which is false
+    /// for a new one.
+    paper_only: Option<bool>,
 
     #[serde(default, rename = "began_from")]
     _began_from: IgnoredField,
@@ -219,6 +223,7 @@ impl From<PollBody> for polls::PollContent {
         let meaning = PollMeaning {
             is_first_meeting: body.first_meeting,
             title_number: body.title_number,
+            is_paper_only: body.paper_only,
             items: convert_all(body.items.iter().map(NewItem::meaning)),
         };
 

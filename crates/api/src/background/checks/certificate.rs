@@ -35,12 +35,12 @@ pub(super) fn check(setup: &Setup<'_>) -> Finding {
     let Some((host, port)) = url.strip_prefix("https://").map(split_host_port) else {
         return SUBJECT.note(
             [
-                format!("没有：公开网址是 {url}，只能试用。"),
-                format!("none: the public address is {url}, which is only for trials. "),
+                format!("没有：公开网址是 {url}，只有这台电脑能打开，表决只能用纸质选票。"),
+                format!("none: the public address is {url}, which only this computer can open, so polls use paper only. "),
             ],
             [
-                "正式使用前，请运行 sudo yepiao setup 设置域名",
-                "Before a real vote, set a domain with sudo yepiao setup or --public-url",
+                "要让业主用手机，请运行 sudo yepiao setup 设置域名",
+                "To let owners use their phones, set a domain with sudo yepiao setup or --public-url",
             ],
         );
     };

@@ -122,10 +122,10 @@ fn check_clock(conn: &mut Connection, setup: &Setup<'_>) -> Finding {
                 ],
                 [
                     format!(
-                        "时间不对就改正；对的话运行 yepiao admin confirm-clock。上次是{local_seen}"
+                        "时间不对就改正；对的话在工作台确认，或者运行 yepiao admin confirm-clock。上次是{local_seen}"
                     ),
                     format!(
-                        "Set it if it is wrong; if it is right, run yepiao admin confirm-clock. The last time was {seen}"
+                        "Set it if it is wrong; if it is right, confirm it in the staff console or run yepiao admin confirm-clock. The last time was {seen}"
                     ),
                 ],
             )

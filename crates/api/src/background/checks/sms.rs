@@ -39,12 +39,12 @@ pub(super) fn check(setup: &Setup<'_>, sender: &Result<&SmsSender, String>) -> V
         Way::Nowhere => {
             let note = Subject(Topic::Messages, ["验证码", "codes to phones"]).note(
                 [
-                    "还没有设置短信，业主收不到验证码；",
-                    "messages are not set up, so owners get none; ",
+                    "没有短信也能选举，由工作人员当面核验业主；联名和记名表决不能用手机。",
+                    "elections work without SMS, because staff check owners in person, but petitions and recorded votes need paper. ",
                 ],
                 [
-                    "请运行 sudo yepiao setup，选择短信公司",
-                    "run sudo yepiao setup and choose a provider",
+                    "要发短信，请运行 sudo yepiao setup，选择短信公司",
+                    "To send SMS, run sudo yepiao setup and choose a provider",
                 ],
             );
             return vec![SUBJECT.good(["不发送", "none are sent (no --sms-url)"]), note];

@@ -38,13 +38,14 @@ pub fn render(frame: &Frame, poll: &Poll, origin: &str) -> Markup {
             @let digest = placed.annex.sha256.to_string();
             @let link = format!("{origin}/api/v1/public/polls/{}/annexes/{digest}", poll.row.id);
             div.decided.file {
-                (QrLink { link: link.clone(), caption: "" }.render())
+                @if frame.has_links { (QrLink { link: link.clone(), caption: "" }.render()) }
                 div {
-                    h2 { a href=(link) { (number) ". " (placed.annex.title) } }
+                    h2 { a href=[frame.has_links.then_some(&link)] { (number) ". " (placed.annex.title) } }
                     p {
                         (describe_place(placed)) "，" (
                             placed.annex.bytes.div_ceil(1024)
-                        ) " kB。扫左边的二维码打开；在手机上看的，点文件名。"
+                        ) " kB。"
+                        @if frame.has_links { "扫左边的二维码打开；在手机上看的，点文件名。" }
                     }
                     p { "文件校验码 " (shorten_digest(&digest)) }
                 }

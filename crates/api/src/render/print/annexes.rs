@@ -60,6 +60,15 @@ pub(super) fn render_label(label: &str) -> Markup {
 /// A line of the roll: a home, and its owner's masked name.
 type HomeRow<'r> = (&'r MaskedUnit, &'r str);
 
+fn list_homes(voters: &[MaskedVoter]) -> Vec<HomeRow<'_>> {
+    let mut homes: Vec<HomeRow<'_>> = voters
+        .iter()
+        .flat_map(|voter| voter.units.iter().map(|unit| (unit, voter.name.as_str())))
+        .collect();
+    homes.sort_by_cached_key(|(unit, _)| unit.address.sort_key());
+    homes
+}
+
 /// Renders the published roll. Each building starts on a new page.
 pub(crate) fn render_roll(
     frame: &Frame,
@@ -67,11 +76,7 @@ pub(crate) fn render_roll(
     digest: Digest,
     extent: &[Part],
 ) -> Markup {
-    let mut homes: Vec<HomeRow<'_>> = voters
-        .iter()
-        .flat_map(|voter| voter.units.iter().map(|unit| (unit, voter.name.as_str())))
-        .collect();
-    homes.sort_by_cached_key(|(unit, _)| unit.address.sort_key());
+    let homes = list_homes(voters);
     let buildings = homes.chunk_by(|(a, _), (b, _)| a.address.building == b.address.building);
     let (large, small): (Vec<&[HomeRow<'_>]>, Vec<_>) =
         buildings.partition(|homes| homes.len() >= MIN_HOMES_FOR_OWN_PAGE);
@@ -100,6 +105,27 @@ pub(crate) fn render_roll(
             digest
         ))
     }
+}
+
+/// Renders the participation list in the order of the addresses.
+pub(super) fn render_participants(frame: &Frame, voters: &[MaskedVoter]) -> Markup {
+    let homes = list_homes(voters);
+    let pages = homes.chunks(ROWS_PER_TABLE.saturating_mul(2));
+    let count = pages.len();
+
+    let render_page = |number: usize, page: &[HomeRow<'_>]| {
+        let body = html! {
+            p { "没有投票却在名单上，或者投了票却不在名单上的，请在公示期内提出。" }
+            p { "共 " (voters.len()) " 位业主参加。本表分 " (count) " 张，这是第 " (number) " 张。" }
+            div.homes {
+                @for column in page.chunks(page.len().div_ceil(2).max(1)) { (render_homes(column)) }
+            }
+        };
+        frame.render(&Sheet {
+            class: "annex tables", title: "参加名单", body, ..Sheet::default()
+        })
+    };
+    html! { @for (number, page) in (1_usize..).zip(pages) { (render_page(number, page)) } }
 }
 
 /// Formats a building as `3栋`. Buildings with a name instead of a number get no suffix.

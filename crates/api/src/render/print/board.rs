@@ -129,8 +129,11 @@ pub fn render_entry(
                 shares::render_shares(&frame.clone().with_qr(qr).with_subject(&subject), &table)
             }
         };
-    let remark =
-        if entry.corrected_by.is_some() { "，已有更正，请扫码查看" } else { "" };
+    let remark = match entry.corrected_by {
+        Some(_) if frame.has_links => "，已有更正，请扫码查看",
+        Some(_) => "，已有更正",
+        None => "",
+    };
     // In another body's title, the number would read as that body's.
     let series = if entry.row.relayed_by.is_some() { "小区公告栏" } else { "" };
     let page = NoticePage {
@@ -168,6 +171,11 @@ pub fn render_stair_poster(
         }
         p.fingerprint { b { (estate_mark) } br; "公告和核验报告上的小区印记，应当和这里一样。" }
         p.address { "扫出来的网址应当是 " (link) }
+    };
+    let body = if service.has_public_address() {
+        body
+    } else {
+        html! { p.how { "本系统没有公开网址，业主的手机打不开，所以没有二维码。这一张不要张贴。" } }
     };
     let frame =
         Frame { closing: Closing::Omitted, ..Frame::new(service, community, &community.name, 0) };

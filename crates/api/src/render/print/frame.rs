@@ -77,6 +77,8 @@ pub struct Frame {
     pub(super) date: String,
     pub(super) closing: Closing,
     pub(super) qr: Option<QrLink>,
+    /// Whether a reader's phone could open a link to the service.
+    pub(super) has_links: bool,
     /// Only its time zone is set.
     pub(super) calendar: Calendar,
 }
@@ -125,6 +127,7 @@ impl Frame {
             date: calendar.date_at(at).map(spoken).unwrap_or_default(),
             closing: Closing::Seal,
             qr: None,
+            has_links: service.has_public_address(),
             calendar,
         }
     }
@@ -162,8 +165,9 @@ impl Frame {
         Self { closing: Closing::Form, ..self }
     }
 
+    /// Adds the QR code, unless nobody could open its link.
     pub(super) fn with_qr(self, qr: QrLink) -> Self {
-        Self { qr: Some(qr), ..self }
+        Self { qr: self.has_links.then_some(qr), ..self }
     }
 
     /// Takes issuer and date from a frozen text, as they stand there.
@@ -240,6 +244,7 @@ impl Frame {
                 link: format!("https://vote.example.cn/p/o3JHbEwRLoXJh1o3JHbEwR{fragment}"),
                 caption,
             }),
+            has_links: true,
             calendar: build_calendar(480),
         }
     }

@@ -142,6 +142,7 @@ fn render_annexes(
             Annex::Roll(voters, digest) => {
                 annexes::render_roll(frame, &voters, digest, &poll.extent)
             }
+            Annex::Participants(voters) => annexes::render_participants(frame, &voters),
             Annex::Shares(table) => shares::render_shares(frame, &table),
             Annex::Drafts(texts) => annexes::render_texts(frame, "草案全文", &texts),
             Annex::Items(texts) => {
@@ -202,7 +203,8 @@ pub fn render_poster(
         match polls::objection_deadline(poll).and_then(|until| calendar.end_in_words(until).ok()) {
             _ if poll.course.result().is_none() => "结果还没有公布，这一张不能张贴。".to_owned(),
             Some([until, _]) => format!(
-                "对结果有异议的，请在 {until} 前扫码提出，或者向{}书面提出。",
+                "对结果有异议的，请在 {until} 前{}向{}书面提出。",
+                if service.has_public_address() { "扫码提出，或者" } else { "" },
                 poll.origin.convener.name()
             ),
             None => String::new(),

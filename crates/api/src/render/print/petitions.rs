@@ -86,8 +86,9 @@ pub fn render_form(
     let community = communities::load_public(ctx, &petition.row.community_id)?;
     let link =
         format!("{}/e/{}#/petitions/{}", service.web_origin(), community.id, petition.row.id);
-    let frame = build_frame(ctx, service, &community)
-        .with_qr(QrLink { link, caption: "扫码签名或撤回" });
+    let signs_by_phone = ctx.has_public_address && ctx.sms.is_available();
+    let caption = if signs_by_phone { "扫码签名或撤回" } else { "扫码看全文" };
+    let frame = build_frame(ctx, service, &community).with_qr(QrLink { link, caption });
     let body = html! {
         (render_demand(petition))
         p { (describe_threshold(petition)) }
@@ -95,7 +96,7 @@ pub fn render_form(
             b { "记名，不保密。" } "发起人和街道、社区的监督人员能看到房号和姓名；签在这张纸上的，拿到纸的人也能看到。"
         }
         p {
-            "联名不是表决。递交以前可以撤回：" @if petition.has_roll() { "扫码，或者" } "告诉发起人。"
+            "联名不是表决。递交以前可以撤回：" @if signs_by_phone && petition.has_roll() { "扫码，或者" } "告诉发起人。"
         }
         table.empty {
             thead {

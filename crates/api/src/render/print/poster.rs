@@ -141,7 +141,12 @@ impl Poster<'_> {
             class: "annex",
             title: "表决结果公告",
             body,
-            ending: html! { p.remark { "各项数字是网上的票和纸质选票的合计。" (self.remark) } },
+            ending: html! {
+                p.remark {
+                    @if self.frame.has_links { "各项数字是网上的票和纸质选票的合计。" }
+                    (self.remark)
+                }
+            },
             signers: &[],
             imprint: vec![describe_digest("结果", &figures.certificate)],
         })

@@ -40,7 +40,7 @@ pub struct Header {
     pub community: String,
     /// The service's host, printed under the QR code: `vote.example.cn`.
     pub host: String,
-    /// This field and the next three have defaults, because replies stored by older releases lack
+    /// This field and the next ones have defaults, because replies stored by older releases lack
     /// them.
     #[serde(default)]
     pub letterhead: Letterhead,
@@ -50,6 +50,9 @@ pub struct Header {
     /// Whether online voting is allowed only on the government's platform, not in this service.
     #[serde(default)]
     pub is_paper_only: bool,
+    /// Whether voters have to show an ID card, because no code can be sent.
+    #[serde(default)]
+    pub lacks_sms: bool,
     /// When the voting begins, in local time.
     pub from: Option<String>,
     /// When the voting ends, in local time.
@@ -153,10 +156,17 @@ impl Header {
             .into_iter()
             .zip(LARGE_FONT_MAX_LENS)
             .any(|(text, max)| text.chars().count() > max);
+        let needs_id_card = self.lacks_sms && !self.is_paper_only;
+        let mut voting_steps = VOTING_STEPS;
+        if needs_id_card {
+            let [_, [_, _, identity_text], _] = &mut voting_steps;
+            *identity_text = "要请工作人员看身份证，当面核验。";
+        }
+
         let (instruction, caption, steps) = if self.is_paper_only {
             ("网上表决请用政府指定的平台。纸质选票", "扫码看说明", [].as_slice())
         } else {
-            ("用手机扫码投票", "用微信扫这里投票", VOTING_STEPS.as_slice())
+            ("用手机扫码投票", "用微信扫这里投票", voting_steps.as_slice())
         };
         let receipt_fields =
             html! { p.line { "签收人" } p.line { "与业主关系" } p.line { "日期" } };
@@ -178,7 +188,11 @@ impl Header {
                             } "到 " b { (self.until) } " 为止。"
                         }
                         @if let Some(share) = &slip.share { p { b { (share) } } }
-                        p { "这张投票通知单只给本户，请不要转给别人。" }
+                        @if needs_id_card {
+                            p { "只给本户用。投票要请工作人员看身份证。" }
+                        } @else {
+                            p { "这张投票通知单只给本户，请不要转给别人。" }
+                        }
                         p { "不会用手机？可以要纸质选票。" br; (help) }
                     }
                     div.stub {
@@ -286,6 +300,7 @@ mod tests {
             host: "vote.example.cn".into(),
             size: SlipSize::Quarter,
             is_paper_only: false,
+            lacks_sms: false,
             from: None,
             until: "3月27日".into(),
             boxes: vec!["社区服务站".to_owned(), "3栋<门厅>".to_owned()],
@@ -394,6 +409,7 @@ mod tests {
             host: "vote.example.cn".into(),
             size: SlipSize::Quarter,
             is_paper_only: false,
+            lacks_sms: false,
             from: Some("2026年4月25日 09:00".into()),
             until: "2026年5月10日 24:00".into(),
             boxes: vec![

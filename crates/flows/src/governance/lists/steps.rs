@@ -27,8 +27,19 @@ pub fn find_schedule(ctx: &mut Context<'_>, list: &NamedList) -> Result<(Millis,
         .or_fault("a list beyond the calendar")?)
 }
 
-/// Whether owners may answer by phone. For a draft, it assumes that the list is published now.
+/// Whether owners can answer by phone, given the rules and what the service has.
 pub fn find_phone_votes(ctx: &mut Context<'_>, list: &NamedList) -> Result<PhoneVotes> {
+    let allowed = find_allowed_phone_votes(ctx, list)?;
+    let lacks_codes = list.row.purpose == Purpose::SignedVote && !ctx.sms.is_available();
+
+    if allowed.are_taken() && (lacks_codes || !ctx.has_public_address) {
+        return Ok(PhoneVotes::Unavailable);
+    }
+    Ok(allowed)
+}
+
+/// Whether the rules allow answers by phone. For a draft, it assumes that the list is published now.
+fn find_allowed_phone_votes(ctx: &mut Context<'_>, list: &NamedList) -> Result<PhoneVotes> {
     if list.row.state == StoredListState::Draft && list.row.purpose == Purpose::SignedVote {
         return Ok(PhoneVotes::new(load_rules(ctx, list)?.rules()));
     }
@@ -62,7 +73,7 @@ pub fn publish_list(
     // The roll may have changed since the draft was saved.
     draft::check_extent(&list.content.extent, &electorate)?;
     let (opens_at, closes_at) = find_schedule(ctx, list)?;
-    list.figures.phone_votes = find_phone_votes(ctx, list)?;
+    list.figures.phone_votes = find_allowed_phone_votes(ctx, list)?;
     list.figures.relayed_by = relay::find(
         ctx,
         access.community(),

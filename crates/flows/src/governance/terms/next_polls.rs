@@ -121,7 +121,12 @@ pub fn create_poll_draft(
     let content = PollContent {
         convener: Some(convener),
         title,
-        meaning: PollMeaning { is_first_meeting: Some(false), title_number, items: meanings },
+        meaning: PollMeaning {
+            is_first_meeting: Some(false),
+            title_number,
+            is_paper_only: None,
+            items: meanings,
+        },
         text: String::new(),
         items,
         extent: Vec::new(),

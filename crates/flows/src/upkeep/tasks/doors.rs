@@ -104,7 +104,9 @@ pub(super) fn list_door_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> R
         }
         None => 0,
     };
-    let Some(task) = describe_backlog(BacklogKind::Deliveries, count).filter(|_| count > 0) else {
+    let task = describe_backlog(BacklogKind::Deliveries, count).filter(|_| count > 0);
+    let Some(task) = task.and_then(|task| super::paper_only::adapt_delivery(task, poll, count))
+    else {
         return Ok(tasks);
     };
     let task = if poll.phase() == Phase::Closed {

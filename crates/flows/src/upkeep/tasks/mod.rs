@@ -21,6 +21,7 @@ mod estate;
 mod kind;
 mod lists;
 mod objections;
+mod paper_only;
 mod papers;
 mod petitions;
 mod poll_words;

@@ -199,7 +199,7 @@ pub(super) fn list_poll_tasks(
         .transpose()?
         .flatten();
     let finish = |task: Task| {
-        let task = task
+        let task = super::paper_only::adapt_task(task, poll)
             .with_deadline(draft_duty.map(|open_duty| &open_duty.due))
             .with_poll(poll)
             .offer_to(&roles);

@@ -66,6 +66,7 @@ pub struct CastingPoll {
     /// The election's parameters, from `election.json`.
     pub election: Election,
     rules: RuleSet,
+    is_paper_only: bool,
     /// The voters' public credentials, each weighted by its area in 0.01 m².
     pub area_credentials: CredentialList,
     pub(crate) receipt_signer: NoteSigner,
@@ -142,6 +143,7 @@ fn build_casting_poll(
         opening,
         election,
         rules,
+        is_paper_only: poll.is_paper_only(),
         area_credentials,
         receipt_signer,
         checkpoint_signer,

@@ -145,7 +145,10 @@ pub fn find_offer(ctx: &mut Context<'_>, poll: &Poll) -> Result<Offer> {
         .is_ok();
     Ok(Offer {
         takes_requests: true,
-        has_slip_by_sms: allows_sms && list.made_by == Maker::Service,
+        has_slip_by_sms: allows_sms
+            && ctx.sms.is_available()
+            && !poll.is_paper_only()
+            && list.made_by == Maker::Service,
     })
 }
 
@@ -210,6 +213,9 @@ fn save_request(
     let locked_poll = polls::lock_as_system(ctx, poll)?;
     if !accepts_requests(&locked_poll) {
         return Err(Refusal::RequestsClosed.into());
+    }
+    if wish.way.kind() == RequestKind::Slip {
+        locked_poll.check_uses_slips()?;
     }
     if wish.way == Way::Sms && !find_offer(ctx, &locked_poll)?.has_slip_by_sms {
         let messages = [

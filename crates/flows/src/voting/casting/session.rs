@@ -126,6 +126,10 @@ fn verify_possession(
     poll: &CastingPoll,
     input: &PossessionProofInput,
 ) -> Result<()> {
+    if poll.is_paper_only {
+        return Err(Refusal::PaperOnly.into());
+    }
+
     challenge::check_nonce(ctx, poll.poll_id(), &input.nonce)?;
     let (_, entry) = poll.area_credentials.find(&input.credential).ok_or(Refusal::NotProven)?;
     let holds_at = |weborigin: &str| {

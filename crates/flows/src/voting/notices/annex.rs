@@ -45,6 +45,8 @@ pub enum Annex {
     /// Each unit's share of the costs.
     Shares(Arc<ShareTable>),
     Result(Box<ResultFigures>),
+    /// The voters who took part.
+    Participants(Vec<MaskedVoter>),
 }
 
 /// A poll's result, including the ties that were later decided by a random draw.
@@ -117,7 +119,12 @@ pub fn list_annexes(
         Kind::Result
             if poll.course.result().is_some_and(|result| is_referenced(&result.digest)) =>
         {
-            vec![Annex::Result(Box::new(read_result(ctx, poll)?))]
+            let mut annexes = vec![Annex::Result(Box::new(read_result(ctx, poll)?))];
+            // The filing bundle has a more detailed table of its own.
+            if notice.meaning.lists_participants && reader != Audience::Office {
+                annexes.extend(super::participation::read(ctx, poll)?.map(Annex::Participants));
+            }
+            annexes
         }
         _ => Vec::new(),
     })

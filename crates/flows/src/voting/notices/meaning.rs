@@ -11,6 +11,9 @@ pub(super) struct NoticeMeaning {
     is_delivery: Option<bool>,
     /// For a call for candidates: the numbers that it was drafted with.
     pub(super) places: Option<CommitteePlaces>,
+    /// For a result: whether the participation list is printed with it.
+    #[serde(default)]
+    pub(super) lists_participants: bool,
 }
 
 #[derive(Debug, Clone, Copy, Serialize, Deserialize)]
@@ -24,7 +27,7 @@ impl NoticeMeaning {
         let election = poll.election().filter(|_| kind == Kind::CallForCandidates);
         let places =
             election.map(|item| CommitteePlaces { seats: item.seats, alternates: item.alternates });
-        Self { is_delivery, places }
+        Self { is_delivery, lists_participants: false, places }
     }
 }
 

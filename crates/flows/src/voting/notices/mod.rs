@@ -10,6 +10,7 @@ mod candidates;
 mod current;
 mod duties;
 mod meaning;
+mod participation;
 mod posting;
 mod prefill;
 mod result_text;

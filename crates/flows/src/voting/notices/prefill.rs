@@ -1,7 +1,7 @@
 //! Collects stored data about a poll to prefill a notice.
 
 use yepiao_assembly::notice::draft::GAP;
-use yepiao_assembly::notice::{self, Kind, Known, Part};
+use yepiao_assembly::notice::{self, Kind, Known, OwnerAccess, Part};
 use yepiao_store::accounts::membership;
 use yepiao_store::voting::poll_step::StepAction;
 use yepiao_store::voting::{poll, poll_staff, poll_step};
@@ -16,6 +16,16 @@ use crate::voting::{counting, nominations, polls, repeat};
 /// Maximum number of rows to read, both for the people listed in a notice and for a poll's steps.
 const MAX_ROWS: i64 = 500;
 
+const fn find_owner_access(ctx: &Context<'_>) -> OwnerAccess {
+    if !ctx.has_public_address {
+        OwnerAccess::Offline
+    } else if ctx.sms.is_available() {
+        OwnerAccess::Full
+    } else {
+        OwnerAccess::WithoutSms
+    }
+}
+
 /// Collects the data that prefills a notice of this kind.
 pub(super) fn collect_prefill(
     ctx: &mut Context<'_>,
@@ -27,6 +37,8 @@ pub(super) fn collect_prefill(
     let mut prefill = Known {
         convener: poll.origin.convener,
         is_first_meeting: poll.meaning.is_first_meeting,
+        access: find_owner_access(ctx),
+        is_paper_only: poll.is_paper_only(),
         ..Known::default()
     };
     if let Some(contact) = poll.contact.clone() {
@@ -74,7 +86,8 @@ pub(super) fn collect_prefill(
             }
         }
         Kind::Result => {
-            prefill.result = describe_result(&counting::certified_result(ctx, id)?.result);
+            prefill.result =
+                describe_result(&counting::certified_result(ctx, id)?.result, prefill.access);
         }
         Kind::Filing => {
             let steps = poll_step::page(ctx.conn, id, -1, MAX_ROWS)?;

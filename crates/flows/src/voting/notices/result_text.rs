@@ -3,13 +3,15 @@
 //! To fit on one page, it states the turnout only once, and leaves out the alternative count and
 //! the article that the notice already cites.
 
+use yepiao_assembly::notice::OwnerAccess;
+
 use crate::voting::polls::signed_result::{ItemKind, ItemTotals, SignedResult};
 
 /// The end of a signed sentence that cites the law.
 const CITATION: &str = "（民法典第二百七十八条）。";
 
 /// The turnout, followed by a line for each item, candidate and offer.
-pub(super) fn describe_result(result: &SignedResult) -> String {
+pub(super) fn describe_result(result: &SignedResult, access: OwnerAccess) -> String {
     let Some(first) = result.items.first().map(ItemTotals::sort_sentences) else {
         return String::new();
     };
@@ -33,7 +35,12 @@ pub(super) fn describe_result(result: &SignedResult) -> String {
     }
 
     if has_comparison {
-        text.push_str("（各项空白票、无效票另一种算法的对照，见公开页。）");
+        let place = if access == OwnerAccess::Offline {
+            "可以向工作人员查阅"
+        } else {
+            "见公开页"
+        };
+        text.push_str(&format!("（各项空白票、无效票另一种算法的对照，{place}。）"));
     }
     text
 }

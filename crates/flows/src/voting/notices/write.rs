@@ -119,6 +119,13 @@ pub fn create(
     {
         set_nomination_dates(&mut text, Window { from, until });
     }
+
+    let mut meaning = NoticeMeaning::new(poll, kind, is_delivery);
+    if super::participation::is_needed(ctx, poll, kind) {
+        super::participation::add_to_notice(&mut text);
+        meaning.lists_participants = true;
+    }
+
     let row = rows::Notice {
         id: ctx.new_id(),
         poll_id: poll.row.id.clone(),
@@ -133,7 +140,7 @@ pub fn create(
         frozen_at: None,
         frozen_by: None,
         relayed_by: None,
-        meaning: column::to_json("notices.meaning", &NoticeMeaning::new(poll, kind, is_delivery))?,
+        meaning: column::to_json("notices.meaning", &meaning)?,
     };
     rows::add(ctx.conn, &row)?;
     audit::record_in_community(

@@ -35,6 +35,7 @@ pub fn send(
     number: i64,
 ) -> Result<Message> {
     let id = poll.row.id.as_str();
+    poll.check_uses_slips()?;
     slips::check_can_issue_slips(poll)?;
     ctx.sms.check_sends_notices()?;
     let list = voter::find_voter_list(ctx.conn, id)?.ok_or(Refusal::VotersNotFrozen)?;

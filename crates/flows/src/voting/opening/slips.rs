@@ -202,6 +202,7 @@ pub fn reissue_slip(
     reason: VoidReason,
 ) -> Result<Voter> {
     let id = poll.row.id.as_str();
+    poll.check_uses_slips()?;
     check_can_issue_slips(poll)?;
     let row = voter::by_number(ctx.conn, id, number)?.ok_or(Error::NotFound)?;
     replace_slip(ctx, access, id, number, reason, SlipChannel::Printed)?;
@@ -300,6 +301,7 @@ pub fn load_for_printing(
     numbers: &[i64],
     origin: &str,
 ) -> Result<Vec<PrintedSlip>> {
+    poll.check_uses_slips()?;
     check_can_issue_slips(poll)?;
     let id = poll.row.id.as_str();
     voter::find_voter_list(ctx.conn, id)?.ok_or(Refusal::VotersNotFrozen)?;

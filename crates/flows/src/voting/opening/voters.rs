@@ -146,7 +146,11 @@ pub fn prepare_list(
         return Err(Refusal::VotersFrozen.into());
     }
     let (made_by, reason) = match source {
-        CredentialSource::Authority => (CredentialMaker::Authority, None),
+        CredentialSource::Authority => {
+            // An authority would print slips.
+            poll.check_uses_slips()?;
+            (CredentialMaker::Authority, None)
+        }
         CredentialSource::Service { reason } => {
             (CredentialMaker::Service, Some(fields::line("because", &reason, MAX_REASON_LEN)?))
         }

@@ -34,6 +34,7 @@ pub(super) fn merge(
     Ok(PollMeaning {
         is_first_meeting: stated.is_first_meeting.or(poll.meaning.is_first_meeting),
         title_number: stated.title_number.or(poll.meaning.title_number),
+        is_paper_only: super::paper_only::merge(poll, stated.is_paper_only)?,
         items: meanings,
     })
 }

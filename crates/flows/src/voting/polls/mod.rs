@@ -26,6 +26,7 @@ mod meaning;
 mod offers;
 mod open;
 mod origin;
+mod paper_only;
 mod petition;
 mod plan;
 mod reasons;
@@ -322,7 +323,7 @@ impl Poll {
             version: 1,
             community: community.name.clone(),
             title: self.row.title.clone(),
-            text: self.row.text.clone(),
+            text: self.package_text(),
             items: self.items.clone(),
             rules: self.rules.digest(),
             roll: self.course.roll().map_or_else(|| Digest::of(b""), |roll| roll.digest),

@@ -137,7 +137,8 @@ pub(super) const CONSTANT: &[(&str, &str)] = &[
         "reads no estate",
         "log_keys health_live health_ready health_metrics public_shown imports_template system_send_test_message
          messages_try_out messages_report notices_preview_entry system_set_limit system_show_second_factor
-         system_switch_second_factor system_show_holidays system_enter_holidays",
+         system_switch_second_factor system_show_holidays system_enter_holidays system_show_clock
+         system_confirm_clock",
     ),
     (
         "reads accounts, roles and invitations, of which an estate or an office has a few dozen",

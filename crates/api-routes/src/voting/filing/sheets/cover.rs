@@ -110,17 +110,26 @@ pub(super) fn build_ballot_location_sheet(
          原件保管人：＿＿＿＿＿＿＿＿　存放地点：＿＿＿＿＿＿＿＿＿＿＿＿＿＿"
     });
     sheet.add_heading(format!("二、网上的票：{}", format_weight(electronic)));
-    sheet.add_text(format!(
+    if source.poll.is_paper_only() {
+        sheet.add_text("本次表决只用纸质选票。");
+    } else {
+        sheet.add_text(format!(
         "每一张都在备案包的 record.zip 里，这个文件就是票箱。票在业主的手机上加了密，好比封了口的信封。\
          计票时不拆单张，先加在一起，再由保管人（{}）解开合计。所以没有“哪一户选了什么”的清单；哪一户参加了，见《表决明细表》。\n{SECRECY_CAVEAT}",
         format_decrypting_trustees(ctx, source)?
     ));
+    }
+
+    let verifier = if ctx.has_public_address {
+        format!("{}/verify", source.url)
+    } else {
+        "yepiao-verify.html（业票的离线核验页，可以向工作人员索取）".to_owned()
+    };
     sheet.add_heading("三、怎样自己重新计票");
     sheet.add_text(format!(
-        "1. 用浏览器打开 {}/verify，选 record.zip。文件不会上传。\n2. 页面逐张验票、重新加总；票被改动或合计不符，就会报错。\n\
+        "1. 用浏览器打开 {verifier}，选 record.zip。文件不会上传。\n2. 页面逐张验票、重新加总；票被改动或合计不符，就会报错。\n\
          3. 把页面上的数字同《表决结果汇总表》对一遍。\n\
-         不想依靠本系统，可以请技术人员用别人编写的 belenios-tool 核验网上的票，做法见 record.zip 里的 README.zh.txt。",
-        source.url
+         不想依靠本系统，可以请技术人员用别人编写的 belenios-tool 核验网上的票，做法见 record.zip 里的 README.zh.txt。"
     ));
     sheet.add_heading("四、这个文件不能证明什么");
     sheet.add_text(

@@ -128,7 +128,7 @@ pub(super) fn build_minutes_report(
     }
     report.add_heading("三、计票");
     let trustees = format_decrypting_trustees(ctx, source)?;
-    if !trustees.is_empty() {
+    if !trustees.is_empty() && !poll.is_paper_only() {
         let secrecy = if turnout.electronic.people.saturating_add(turnout.assisted.people) == 1 {
             "网上只有 1 人投票，合计就是这一张票"
         } else {

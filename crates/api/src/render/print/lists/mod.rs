@@ -42,6 +42,7 @@ pub struct ListSheets<'l> {
     fingerprint: String,
     objections: IssueCount,
     phone_votes: PhoneVotes,
+    has_sms: bool,
     now: Millis,
 }
 
@@ -73,6 +74,7 @@ impl<'l> ListSheets<'l> {
             fingerprint: describe_fingerprint(ctx, &community.id)?,
             objections: issues::count_issues(ctx, &community.id, Some(&list.row.id))?,
             phone_votes: steps::find_phone_votes(ctx, list)?,
+            has_sms: ctx.sms.is_available(),
             now: ctx.now,
         })
     }

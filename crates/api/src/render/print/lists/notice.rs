@@ -61,8 +61,10 @@ impl ListSheets<'_> {
         let purpose = self.list.row.purpose;
         let mut lines: Vec<String> = if self.has_short_text() {
             content.paragraphs().map(str::to_owned).collect()
-        } else {
+        } else if self.frame.has_links {
             vec!["全文附后，也可以扫下面的二维码看。".to_owned()]
+        } else {
+            vec!["全文附后。".to_owned()]
         };
         if purpose == Purpose::Opinion {
             let questions = (1_usize..).zip(&content.questions);
@@ -75,20 +77,25 @@ impl ListSheets<'_> {
         let on_paper =
             format!("请向{}要纸质签名表，或者在工作人员上门时签字。", content.convener.name());
         lines.push(if self.phone_votes.are_taken() {
-            format!(
-                "填写办法：用微信扫下面的二维码，验证码会发到业主名册上的手机号。不用手机的，{on_paper}"
-            )
+            let identity = if self.has_sms {
+                "验证码会发到业主名册上的手机号"
+            } else {
+                "第一次要请工作人员当面看身份证"
+            };
+            format!("填写办法：用微信扫下面的二维码，{identity}。不用手机的，{on_paper}")
         } else {
             format!("填写办法：{on_paper}")
         });
         lines.extend(self.phone_votes.explain().map(|[zh, _]| zh));
         if purpose == Purpose::SignedVote {
-            lines.push("认为自己受影响的，不论是否在表决范围内，都可以扫码提出异议。".to_owned());
+            let way = if self.frame.has_links { "扫码" } else { "书面" };
+            lines.push(format!("认为自己受影响的，不论是否在表决范围内，都可以{way}提出异议。"));
         }
         if !content.annexes.is_empty() {
             let titles: Vec<&str> =
                 content.annexes.iter().map(|annex| annex.title.as_str()).collect();
-            lines.push(format!("附件（扫码查看）：{}", titles.join("；")));
+            let way = if self.frame.has_links { "扫码查看" } else { "向工作人员查阅" };
+            lines.push(format!("附件（{way}）：{}", titles.join("；")));
         }
         lines
     }

@@ -1,0 +1,75 @@
+//! Confirming the time after the machine has slept or been switched off.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::http::reply;
+use yepiao_api::state::clock::parse_time_field;
+use yepiao_api::{Body, Call, PendingAnswer, Router, add_routes, to_rfc3339};
+use yepiao_flows::Refusal;
+use yepiao_flows::upkeep::clock_check;
+
+/// The service's clock.
+#[derive(Serialize, ToSchema)]
+struct ClockState {
+    #[schema(format = DateTime)]
+    now: String,
+    /// Whether the clock has jumped. Until it is corrected or confirmed, polls neither open nor
+    /// close, and ballots fail with `clock_doubted`.
+    doubted: bool,
+    /// Whether you may confirm the time.
+    may_confirm: bool,
+}
+
+/// A time that a person has checked.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct ClockConfirmation {
+    /// It must be within ten minutes of the service's clock.
+    #[schema(format = DateTime)]
+    now: String,
+}
+
+pub(crate) fn routes(router: &mut Router) {
+    add_routes!(router, show_clock, confirm_clock);
+}
+
+/// Get whether the time has to be confirmed.
+#[utoipa::path(
+    get,
+    path = "/api/v1/system/clock",
+    tag = "system",
+    responses((status = 200, description = "The state of the clock", body = ClockState))
+)]
+fn show_clock(call: Call) -> PendingAnswer {
+    call.query_signed_in(|ctx, caller| {
+        let state = ClockState {
+            now: to_rfc3339(ctx.now),
+            doubted: clock_check::is_doubted(ctx)?,
+            may_confirm: clock_check::may_confirm(ctx, caller)?,
+        };
+        reply::json(200, &state)
+    })
+}
+
+/// Confirm that the service's clock is right.
+///
+/// Polls whose end has passed then close, which cannot be undone. Operators may do this. On a
+/// service without a public address, other staff may confirm a gap of up to eight days.
+#[utoipa::path(
+    post,
+    path = "/api/v1/system/clock/confirm",
+    tag = "system",
+    request_body = ClockConfirmation,
+    responses((status = 204, description = "The clock is trusted"))
+)]
+fn confirm_clock(call: Call, body: Body<ClockConfirmation>) -> PendingAnswer {
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        if !clock_check::may_confirm(ctx, caller)? {
+            return Err(Refusal::Forbidden.into());
+        }
+
+        let read_time = parse_time_field("now", &body.read()?.now)?;
+        clock_check::confirm(ctx, caller, read_time)?;
+        Ok(reply::no_content())
+    })
+}

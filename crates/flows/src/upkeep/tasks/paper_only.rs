@@ -1,0 +1,49 @@
+//! Rewords the tasks that would mention slips or phones in a paper-only poll.
+
+use yepiao_assembly::course::Phase;
+
+use crate::upkeep::tasks::kind::{Errand, TaskKind};
+use crate::upkeep::tasks::task::{Stakes, Task};
+use crate::voting::polls::Poll;
+
+pub(super) fn adapt_task(task: Task, poll: &Poll) -> Task {
+    if !poll.is_paper_only() {
+        return task;
+    }
+
+    let hint = match task.kind {
+        TaskKind::Errand(Errand::NameTrustees) => [
+            "只用纸质选票，一位就够；出结果时要用他的钥匙",
+            "One is enough for a paper-only poll. Their key is needed for the result",
+        ],
+        TaskKind::Errand(Errand::LockVoters) => {
+            ["锁定以后才能印发纸质选票", "Paper ballots can be issued after that"]
+        }
+        TaskKind::Errand(Errand::PrintPapers) => [
+            "每户一张，还没有印。请计票人用自己的账号登录来印",
+            "Every home needs one, and none is printed yet. A teller has to sign in to print them",
+        ],
+        _ => return task,
+    };
+
+    // Nobody can vote until these tasks are done.
+    Task { hint: hint.map(str::to_owned), stakes: Stakes::Vote, ..task }
+}
+
+/// Turns the task of delivering slips into that of delivering ballots. There is none once voting
+/// has ended, because a hand-over can then no longer be recorded.
+pub(super) fn adapt_delivery(task: Task, poll: &Poll, count: usize) -> Option<Task> {
+    if !poll.is_paper_only() {
+        return Some(task);
+    }
+
+    let title = [
+        format!("给 {count} 户送纸质选票"),
+        format!("Homes that still need their paper ballot: {count}"),
+    ];
+    let hint = [
+        "计票人印好以后送上门，再到“收票台”登记交给了业主",
+        "Tellers print and deliver them, then record each hand-over at the envelope desk",
+    ];
+    (poll.phase() != Phase::Closed).then(|| Task { title, hint: hint.map(str::to_owned), ..task })
+}
