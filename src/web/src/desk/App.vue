@@ -22,6 +22,7 @@ import ToldLine from './parts/ToldLine.vue';
 import WaitLine from './parts/WaitLine.vue';
 import type { Screen } from './screen.ts';
 import { onSignIn, resume, session, signOut } from './session.ts';
+import ClockAlert from './system/ClockAlert.vue';
 import { followPlace, isPlaceAwaited, loadWork, usePlace, work } from './work.ts';
 import { W } from './words.ts';
 
@@ -111,6 +112,7 @@ const T = {
 
   <DeskFrame v-if="work && session.state === 'in' && !invitation" @leave="leave">
     <ToldLine />
+    <ClockAlert />
     <p v-if="weakAccount && weakAccount === session.me?.id" class="panel warn" role="status">
       {{ say(T.weak) }} <RouterLink class="small-button" :to="linkTo('account')">{{ say(T.toAccount) }}</RouterLink>
     </p>

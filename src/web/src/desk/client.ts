@@ -4,12 +4,16 @@
  * again.
  */
 import createClient from 'openapi-fetch';
+import { ref } from 'vue';
 import type { paths } from '../api/types.ts';
 import { offline, refused, type Refused } from '../base/api.ts';
 import { tag } from '../base/lang.ts';
 import { noticeClock } from '../base/service.ts';
 import { bearer, renew, signedInAgain } from './session.ts';
 import { counted } from './waiting.ts';
+
+/** Counts the requests that failed because the service doubts its clock. */
+export const clockRefusals = ref(0);
 
 async function once(request: Request): Promise<Response> {
   const own = request.clone();
@@ -29,6 +33,7 @@ async function explainRefusal(response: Response): Promise<Refused> {
     .json()
     .catch(() => ({}))) as { detail?: unknown };
   const refusal = await refused(response);
+  if (refusal.code === 'clock_doubted') clockRefusals.value += 1;
   if (typeof detail === 'string' && [409, 422].includes(response.status) && refusal.fields.length === 0)
     refusal.message = detail;
   return refusal;

@@ -8,13 +8,13 @@ import type { Schema } from '../base/asked.ts';
 import { deadline, room, short } from '../base/figures.ts';
 import { useForm } from '../base/form.ts';
 import { say } from '../base/lang.ts';
-import { service } from '../base/service.ts';
 import AppIcon from '../base/parts/AppIcon.vue';
 import { labelled } from '../desk/words.ts';
 import AppointmentForm from './AppointmentForm.vue';
 import { findRequest, findWish, judgeDoor, needsVisit, type Door, type Note, type Request } from './doors.ts';
 import HandOverForm from './HandOverForm.vue';
 import { phone, refresh } from './phone.ts';
+import { offersReminders } from './reminders.ts';
 import VisitText from './VisitText.vue';
 import { OUTCOMES, promisedBy, STATUSES, T, TONES } from './words.ts';
 
@@ -23,7 +23,7 @@ const emit = defineEmits<{ note: [Note]; withdraw: [id: string] }>();
 const form = ref<'hand_over' | 'appointment'>();
 const status = computed(() => judgeDoor(door));
 const WISHES = ['wants_paper', 'wants_help', 'wants_reminder'] as const;
-const wishes = computed(() => WISHES.filter((wish) => wish !== 'wants_reminder' || !service.sms?.codes_only));
+const wishes = computed(() => WISHES.filter((wish) => wish !== 'wants_reminder' || offersReminders.value));
 
 function describeRequest(request: Request): Said {
   if (!needsVisit(request)) return T.askedFromAfar;

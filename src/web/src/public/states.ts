@@ -62,8 +62,9 @@ export function has(poll: Poll, part: Part, now: number): boolean {
       return elects(poll) && poll.state !== 'cancelled' && reached(poll, 'nominating') && !reached(poll, 'open');
     case 'candidates':
       return poll.candidates !== undefined;
-    case 'turnout':
     case 'check':
+      return beganVoting(poll) && !poll.paper_only;
+    case 'turnout':
     case 'log':
       return beganVoting(poll);
     case 'vote':

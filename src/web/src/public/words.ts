@@ -64,6 +64,8 @@ export const MEANING: Readonly<Record<Stop, Said>> = {
   filed: said('结果已经备案。', 'The result is filed.'),
 };
 
+export const ON_PAPER = said('这次只用纸质选票，由工作人员送上门。填好装进信封，签名后投入投票箱。', 'This poll uses only paper ballots, which staff deliver. Seal yours in its envelope, sign it and put it in a ballot box.');
+
 /** In place of `STATES.final`, for a poll that decided nothing. */
 export const ENDED = said('表决结束', 'Ended');
 export const UNDECIDED = said('这次表决没有形成决定。重新表决的，会另行公告。', 'This vote has decided nothing. A new vote would be announced.');

@@ -17,7 +17,7 @@ import { wordsOf } from '../base/aloud.ts';
 import FirstAccountNote from '../base/FirstAccountNote.vue';
 import { lang, say } from '../base/lang.ts';
 import ReadingTools from '../base/ReadingTools.vue';
-import { service } from '../base/service.ts';
+import { hasPublicAddress, sendsNotices } from '../base/service.ts';
 import ServiceBanner from '../base/ServiceBanner.vue';
 import AppIcon from '../base/parts/AppIcon.vue';
 import BrandMark from '../base/parts/BrandMark.vue';
@@ -112,10 +112,10 @@ watchEffect(() => {
       <section id="vote" aria-labelledby="vote-title">
         <h2 id="vote-title">{{ say(T.vote) }}</h2>
         <div class="columns">
-          <div class="note"
+          <div v-if="hasPublicAddress()" class="note"
             ><AppIcon :icon="ScanLine" /><p><b>{{ say(T.hasSlip) }}</b>{{ say(T.slip) }}</p></div
           >
-          <div v-if="!service.sms?.codes_only" class="note"
+          <div v-if="sendsNotices()" class="note"
             ><AppIcon :icon="MessageSquareText" /><p
               ><b>{{ say(T.hasSms) }}</b><a class="quiet" href="/r">{{ say(T.sent) }}</a></p
             ></div

@@ -1,6 +1,8 @@
 /** Words of the screens that open over the ballot: paper, help, secrecy, and what a receipt is good for. */
 import { said } from '../audit/said.ts';
+import { saidIf } from '../base/said-if.ts';
 import { PAPER_MAY_SHOW, TOTALS_MAY_SHOW } from '../base/secrecy.ts';
+import { sendsNotices } from '../base/service.ts';
 
 export const ASIDES = {
   paper: {
@@ -34,7 +36,7 @@ export const ASIDES = {
     title: said('离开，不在这部手机上投票', 'Leave this phone'),
     parts: [
       said('这部手机上的通知单和选择都会删掉。您还没有投票。', 'Your slip and your choices are removed from this phone. You have not voted.'),
-      said('要投票，请再扫一次通知单，或照短信再输入编号。', 'To vote, scan your slip again, or enter the number from the message again.'),
+      saidIf(sendsNotices, said('要投票，请再扫一次通知单，或照短信再输入编号。', 'To vote, scan your slip again, or enter the number from the message again.'), said('要投票，请再扫一次通知单。', 'To vote, scan your slip again.')),
     ],
   },
   checking: {

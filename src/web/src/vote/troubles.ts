@@ -1,5 +1,7 @@
 /** Everything that can stop a vote: what happened, what it means for the vote, and what to do. Never a code alone. */
 import { said, type Said } from '../audit/said.ts';
+import { saidIf } from '../base/said-if.ts';
+import { sendsNotices } from '../base/service.ts';
 
 export interface Words {
   readonly title: Said;
@@ -20,7 +22,7 @@ export const TROUBLES: Readonly<Record<string, Words>> = {
   no_slip: {
     title: said('请扫描通知单上的二维码', 'Scan the code on your slip'),
     what: said('这个网址不能用来投票。为了安全，收藏或转发的网址不能用。', 'This address has no voting credential in it. For your safety it is taken out of the address at once, so a bookmark or a forwarded address does not work.'),
-    next: said('请再扫一次通知单上的二维码；收到短信编号的，请照短信再输入编号。都没有，请打公告上的电话。', 'Scan the code on the slip again, or open the address in the message that you got. With neither, call the number on the notice.'),
+    next: saidIf(sendsNotices, said('请再扫一次通知单上的二维码；收到短信编号的，请照短信再输入编号。都没有，请打公告上的电话。', 'Scan the code on the slip again, or open the address in the message that you got. With neither, call the number on the notice.'), said('请再扫一次通知单上的二维码。没有通知单，请打公告上的电话。', 'Scan the code on the slip again. If you have none, call the number on the notice.')),
     helper: true,
   },
   browser: {
@@ -49,7 +51,7 @@ export const TROUBLES: Readonly<Record<string, Words>> = {
   cleared: {
     title: said('已清除', 'Cleared'),
     what: said('这部手机上不再有您的选择和通知单。您还没有投票。', 'Your choices and your credential are no longer on this phone. You have not voted.'),
-    next: said('想投票时，请再扫一次通知单上的二维码，或照短信再输入编号。', 'To vote, scan the code on your slip again, or enter the number from the message again.'),
+    next: saidIf(sendsNotices, said('想投票时，请再扫一次通知单上的二维码，或照短信再输入编号。', 'To vote, scan the code on your slip again, or enter the number from the message again.'), said('想投票时，请再扫一次通知单上的二维码。', 'To vote, scan the code on your slip again.')),
   },
   sending_busy: {
     title: said('现在人太多', 'The service is busy'),
@@ -74,12 +76,12 @@ export const TROUBLES: Readonly<Record<string, Words>> = {
   not_found: {
     title: said('没有找到这次表决', 'There is no such vote'),
     what: said('网址可能不完整。您的票还没有投出。', 'The address may be incomplete. Your ballot was not cast.'),
-    next: said('请再扫一次通知单上的二维码，或照短信再输入编号。', 'Scan the code on your slip again, or enter the number from the message again.'),
+    next: saidIf(sendsNotices, said('请再扫一次通知单上的二维码，或照短信再输入编号。', 'Scan the code on your slip again, or enter the number from the message again.'), said('请再扫一次通知单上的二维码。', 'Scan the code on your slip again.')),
   },
   not_open_yet: {
     title: said('还没有开始投票', 'The voting has not begun'),
     what: said('您的通知单没有问题，开始以后就可以投票。', 'Your slip is fine; you can vote when it begins.'),
-    next: said('请留好通知单或短信，开始以后再扫码或打开网址。', 'Keep your slip or the message, and scan or open it again then.'),
+    next: saidIf(sendsNotices, said('请留好通知单或短信，开始以后再扫码或打开网址。', 'Keep your slip or the message, and scan or open it again then.'), said('请留好通知单，开始以后再扫码。', 'Keep your slip, and scan it again then.')),
   },
   never_began: {
     title: said('投票没有开始', 'The voting never began'),
@@ -150,7 +152,7 @@ export const TROUBLES: Readonly<Record<string, Words>> = {
   ballot_false: {
     title: said('选票没有收下', 'The ballot was not taken'),
     what: said('加密的选票没有通过检查，您的票还没有投出。', 'The encrypted ballot did not pass the checks. Your ballot was not cast.'),
-    next: said('请再扫一次通知单上的二维码，或照短信再输入编号，重新投票；还是不行，请用纸质选票。', 'Scan your slip, or enter the number from the message, and vote again; if it fails again, vote on paper.'),
+    next: saidIf(sendsNotices, said('请再扫一次通知单上的二维码，或照短信再输入编号，重新投票；还是不行，请用纸质选票。', 'Scan your slip, or enter the number from the message, and vote again; if it fails again, vote on paper.'), said('请再扫一次通知单上的二维码，重新投票；还是不行，请用纸质选票。', 'Scan your slip and vote again; if it fails again, vote on paper.')),
     helper: true,
   },
   otherwise: {

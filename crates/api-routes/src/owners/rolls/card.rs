@@ -52,6 +52,10 @@ struct VoterInPoll {
     state: Phase,
     /// Who generates the credentials and prints the slips.
     made_by: Maker,
+    /// Whether the poll is on paper only, so that its slips are never printed.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    paper_only: bool,
     /// The voter's slip. Missing if the flat had no vote when the roll was frozen, or if the caller
     /// is a canvasser who is not assigned to the slip's building.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -68,6 +72,7 @@ impl From<FlatPollStatus> for VoterInPoll {
         Self {
             state: status.poll.phase(),
             title: status.poll.title_with_extent(),
+            paper_only: status.poll.is_paper_only(),
             poll: status.poll.row.id,
             made_by: status.credential_source,
             slip: status.slip.map(SlipListItem::from),

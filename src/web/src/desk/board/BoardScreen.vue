@@ -17,6 +17,7 @@ import {
 import { say } from '../../base/lang.ts';
 import MoreRows from '../../base/parts/MoreRows.vue';
 import RelayedTag from '../../base/parts/RelayedTag.vue';
+import { hasPublicAddress } from '../../base/service.ts';
 import { day } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
@@ -58,7 +59,7 @@ const loadPage = (cursor: string | undefined): Promise<Page<BoardItem>> =>
     <RouterLink class="button main" :to="linkTo('board/new', community)">{{ say(T.writeNotice) }}</RouterLink>
   </PageActions>
   <p v-if="isRehearsal" class="panel">{{ say(T.noPage) }}</p>
-  <VerdictCard v-else :icon="QrCode" :heading="say(T.estatePage)" :note="say(T.pageHint)">
+  <VerdictCard v-else-if="hasPublicAddress()" :icon="QrCode" :heading="say(T.estatePage)" :note="say(T.pageHint)">
     <div>
       <PrintButton :path="`/api/v1/communities/${community}/board/poster`" :name="say(T.printPoster)" />
       <a class="button" :href="estatePost.path" target="_blank" rel="noopener">{{ say(T.openPage) }}</a>

@@ -83,7 +83,7 @@ const factsOf = (candidate: Schema<'Candidate'>): string =>
 <template>
   <p class="back"><RouterLink :to="linkTo('items', community, poll)">← {{ say(T.back) }}</RouterLink></p>
   <h1>{{ say(T.ballotHeading) }}</h1>
-  <p class="soft">{{ say(T.ballotNote) }}</p>
+  <p v-if="!asked.value?.own.paper_only" class="soft">{{ say(T.ballotNote) }}</p>
   <AskedPart v-slot="{ value: { own, questions, final } }" :asked="asked">
     <div class="ballot">
       <p lang="zh-CN"><strong>{{ own.title }}</strong></p>
@@ -148,7 +148,7 @@ const factsOf = (candidate: Schema<'Candidate'>): string =>
           >
         </template>
       </section>
-      <section class="card ballot-page">
+      <section v-if="!own.paper_only" class="card ballot-page">
         <h2>{{ say(W.review) }}</h2>
         <p>{{ say(final) }}</p>
       </section>

@@ -9,6 +9,7 @@ import { say } from '../../base/lang.ts';
 import { hasShares, isShared, money } from '../../base/money.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { withRelay } from '../../base/relay.ts';
+import { hasPublicAddress, hasSms } from '../../base/service.ts';
 import { printedCopiesSaid } from '../annexes/annexes.ts';
 import AnnexLinks from '../annexes/AnnexLinks.vue';
 import { api, read, readVersion } from '../client.ts';
@@ -30,6 +31,7 @@ import { lacksOffers, MIN_OFFERS } from './offers.ts';
 import OffersPart from './OffersPart.vue';
 import { summaryOf } from './rules.ts';
 import { majorityOf, subjectOf } from './subjects.ts';
+import VotingMethodCard from './VotingMethodCard.vue';
 import { seatsSaid, T } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
@@ -70,6 +72,8 @@ const asked = ask(async () => {
   };
 });
 
+/** What the service lacks comes first, so that the chair reads it before publishing anything. */
+const isLimited = computed(() => !hasSms() || !hasPublicAddress());
 const changeable = computed(() =>
   ['draft', 'roll_published', 'nominating', 'candidates_published'].includes(asked.value?.own.value.state ?? ''),
 );
@@ -109,6 +113,7 @@ async function done(): Promise<void> {
       <p v-if="warning.code === 'unreachable' && changeable">{{ say(T.unreachable) }}</p>
     </div>
 
+    <VotingMethodCard v-if="isLimited" :poll="own" :may-edit="prepares" @changed="asked.again()" />
     <div class="grid items">
       <section class="card">
         <h2>{{ say(T.asked) }}</h2>
@@ -191,6 +196,7 @@ async function done(): Promise<void> {
               rules,
               own.value.extent,
               own.value.items.find((item) => item.type === 'committee')?.seats,
+              own.value.paper_only,
             )"
             :key="index"
             >{{
@@ -204,6 +210,7 @@ async function done(): Promise<void> {
       </section>
     </div>
 
+    <VotingMethodCard v-if="!isLimited" :poll="own" :may-edit="prepares" @changed="asked.again()" />
     <SharesCard v-if="own.value.items.some(hasShares)" :poll="own.value" />
 
     <PageActions v-if="prepares && changeable">

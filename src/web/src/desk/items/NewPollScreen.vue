@@ -11,7 +11,7 @@ import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
-import { serviceNow } from '../../base/service.ts';
+import { hasPublicAddress, serviceNow } from '../../base/service.ts';
 import { api, read } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { takeFollowUp } from '../issues/follow-up.ts';
@@ -157,6 +157,7 @@ const create = (text: PollText): Promise<void> =>
       {
         ...bodyOf(text),
         first_meeting: isFirstMeeting(text),
+        paper_only: !hasPublicAddress(),
         title_number: own.fields.titleNumber,
         ...(own.fields.petition ? { petition: own.fields.petition } : {}),
       },

@@ -4,6 +4,7 @@ import { said, type Said } from '../../audit/said.ts';
 import { extentSaid, type Part } from '../../base/extent.ts';
 import { valueSaid } from '../../public/items/value.ts';
 import { VALUES } from '../../public/items/words.ts';
+import { METHOD } from './voting-method.ts';
 
 type Rules = readonly Schema<'Rule'>[];
 
@@ -44,7 +45,12 @@ const mostNamed = (seats: number): Said =>
   said(`选委员：一张票最多选 ${seats} 人，可以少选。`, `Committee: a ballot names at most ${seats}.`);
 
 /** The rules in a few sentences: enough for most people. `seats` is left out where nobody is elected. */
-export function summaryOf(rules: Rules, extent: readonly Part[] | undefined, seats?: number): readonly Said[] {
+export function summaryOf(
+  rules: Rules,
+  extent: readonly Part[] | undefined,
+  seats?: number,
+  isPaperOnly = false,
+): readonly Said[] {
   const of = (key: string): Said => wordsOf(key, valueOf(rules, key));
   const [roll, candidates, notice, window] = [
     of('roll_publish_days'),
@@ -52,7 +58,11 @@ export function summaryOf(rules: Rules, extent: readonly Part[] | undefined, sea
     of('notice_days'),
     of('vote_window_days'),
   ];
-  const [channel, revote, parking] = [of('channel'), of('revote'), of('parking_as_area')];
+  const [channel, revote, parking] = [
+    isPaperOnly ? METHOD.paperOnly : of('channel'),
+    of('revote'),
+    of('parking_as_area'),
+  ];
   const each = valueOf(rules, 'candidate_vote') === 'each';
   const onEach = said(
     '选委员：对每位候选人投同意、反对或弃权。',

@@ -6,6 +6,7 @@ import { say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import QrCode from '../../base/QrCode.vue';
+import { hasPublicAddress } from '../../base/service.ts';
 import { nameKind } from '../../public/notices/words.ts';
 import { dayNamed, moment } from '../calendar.ts';
 import { linkTo } from '../link.ts';
@@ -95,7 +96,7 @@ async function closeBatch(): Promise<void> {
       <p role="status"><strong>{{ say(photosCount(done.length, boards.length)) }}</strong></p>
       <template v-if="missing.length > 0">
         <div v-if="posts" class="to-phone">
-          <QrCode :text="here" :label="say(T.toPhone)" />
+          <QrCode v-if="hasPublicAddress()" :text="here" :label="say(T.toPhone)" />
           <div class="grow">
             <p>{{ say(T.hangNote) }}</p>
             <p v-if="missing.length > 1" class="picks">

@@ -1,4 +1,6 @@
 import { said, type Said } from '../../audit/said.ts';
+import { saidIf } from '../../base/said-if.ts';
+import { hasPublicAddress } from '../../base/service.ts';
 import { withTitles } from '../../base/titles.ts';
 
 export const T = {
@@ -102,9 +104,16 @@ export const T = {
   printAlone: said('只打印公告', 'Print the notice alone'),
   hangStep: said('二、张贴并拍照', '2. Hang it and take photos'),
   hangOnly: said('张贴并拍照', 'Hang it and take photos'),
-  hangNote: said(
-    '用手机扫码打开这一页并登录，到了地方贴好，就在那一行点“拍照”。照片证明公告贴过。',
-    'Scan the code to open this page on your phone, and sign in. At each place hang the notice, then tap “Photo” in its line. The photo proves that it was posted.',
+  hangNote: saidIf(
+    hasPublicAddress,
+    said(
+      '用手机扫码打开这一页并登录，到了地方贴好，就在那一行点“拍照”。照片证明公告贴过。',
+      'Scan the code to open this page on your phone, and sign in. At each place hang the notice, then tap “Photo” in its line. The photo proves that it was posted.',
+    ),
+    said(
+      '贴好以后拍照，把照片传到这台电脑，再在那一行选照片。照片证明公告贴过。',
+      'Photograph the notice at each place, copy the photos to this computer, and choose each in its row. They prove that it was posted.',
+    ),
   ),
   toPhone: said('在手机上打开这一页的二维码', 'Code that opens this page on a phone'),
   batch: said('一次上传多张照片', 'Upload several photos at once'),

@@ -3,7 +3,7 @@
 import { Send } from 'lucide';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
-import { service } from '../../base/service.ts';
+import { hasSms, sendsNotices, service } from '../../base/service.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import OutageNote from '../../base/parts/OutageNote.vue';
@@ -35,16 +35,15 @@ const tryOut = (): Promise<void> =>
 <template>
   <h1 class="unseen">{{ say(T.messages) }}</h1>
   <PageActions
-    ><button v-if="tries && !service.sms?.codes_only" type="button" class="button" :disabled="sending" @click="tryOut"
+    ><button v-if="tries && sendsNotices()" type="button" class="button" :disabled="sending" @click="tryOut"
       ><AppIcon :icon="Send" />{{ say(T.trial) }}</button
     ></PageActions
   >
   <OutageNote :when="['voting_codes_out', 'nomination_codes_out', 'estate_codes_out']">{{ say(T.smsOut) }}</OutageNote>
   <OutageNote :when="['signature_unfiled']">{{ say(T.signatureUnfiled) }}</OutageNote>
+  <p v-if="!hasSms()" class="panel">{{ say(T.noSms) }}</p>
   <CodesOnlyNote :instead="T.lostMessages" />
-  <p v-if="service.sms?.phone_change_notices === 0 && !service.sms.codes_only" class="panel">{{
-    say(T.noPhoneNotices)
-  }}</p>
+  <p v-if="service.sms?.phone_change_notices === 0 && sendsNotices()" class="panel">{{ say(T.noPhoneNotices) }}</p>
   <p class="soft">{{ say(T.noNumbers) }}</p>
   <p v-if="problem?.code === 'no_phone'" class="panel warn" role="alert">{{ problem.message }}</p>
   <FormProblem v-else :problem="problem" />

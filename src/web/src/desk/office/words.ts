@@ -1,5 +1,7 @@
 import type { MessageFailure, MessageState, MessageTopic } from '../../api/enums.ts';
 import { said, type Said } from '../../audit/said.ts';
+import { saidIf } from '../../base/said-if.ts';
+import { hasSms } from '../../base/service.ts';
 import { withTitles } from '../../base/titles.ts';
 
 /** Labels for SMS messages, keyed by template. */
@@ -101,14 +103,25 @@ export const T = {
   noEntry: said('没有这样的记录。', 'There is no such entry.'),
 
   rehearsal: said('彩排', 'Rehearsal'),
+  noSms: said(
+    '本系统没有开通短信，不发验证码和通知。',
+    'This service has no SMS provider, so it sends no codes or notifications.',
+  ),
   rehearsalHeading: said('先练一遍，不作数', 'A practice run that does not count'),
   rehearsalIntro: said(
     '正式开始以前，先把整个过程走一遍：同样的房子，编出来的业主，还是这些同事。不用等公示期，一两个小时就能从名册走到结果。',
     'Go through the whole vote once before it begins in earnest: the same flats, made-up owners, the same colleagues. No legal period is waited for, so that it takes an hour or two from the roll to the result.',
   ),
-  rehearsalFacts: said(
-    '每一页、每张通知单和公告上都写着“彩排，不作数”。验证码都发到您的手机。一周以后自动删除，什么都不留。',
-    'Every page, slip and notice says that it does not count. All codes go to your phone. After a week everything is deleted.',
+  rehearsalFacts: saidIf(
+    hasSms,
+    said(
+      '每一页、每张通知单和公告上都写着“彩排，不作数”。验证码都发到您的手机。一周以后自动删除，什么都不留。',
+      'Every page, slip and notice says that it does not count. All codes go to your phone. After a week everything is deleted.',
+    ),
+    said(
+      '每一页和每张打印件上都写着“彩排，不作数”。一周以后自动删除，什么都不留。',
+      'Every page and printout says that it does not count. After a week everything is deleted.',
+    ),
   ),
   startRehearsal: said('开始彩排', 'Begin a rehearsal'),
   rehearsalStarted: said('彩排开始了。下一步：新建表决。', 'The rehearsal has begun. Next, begin a vote.'),

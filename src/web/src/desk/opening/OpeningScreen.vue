@@ -22,7 +22,7 @@ import { onPaper, readPreparation, stepsOf, type StepName } from './steps.ts';
 import TrusteesDialog from './TrusteesDialog.vue';
 import TrusteesPart from './TrusteesPart.vue';
 import VotersDialog from './VotersDialog.vue';
-import { N, STEPS, T } from './words.ts';
+import { N, PAPER_ONLY, PAPER_ONLY_REASONS, STEPS, T } from './words.ts';
 import './opening.css';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
@@ -80,7 +80,7 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], of: (stair: Schema<'Slip
 <template>
   <h1 class="unseen">{{ say(T.heading) }}</h1>
   <AskedPart v-slot="{ value }" :asked="asked">
-    <p v-if="!before" class="panel">{{ say(T.past) }}</p>
+    <p v-if="!before" class="panel">{{ say(value.poll.paper_only ? PAPER_ONLY.past : T.past) }}</p>
     <p v-else-if="hasLapsed" class="panel warn"
       >{{ say(T.lapsed) }} <RouterLink :to="linkTo('', community, poll)">{{ say(T.road) }}</RouterLink></p
     >
@@ -125,10 +125,13 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], of: (stair: Schema<'Slip
             }}</span
           >
         </h2>
-        <p v-if="standing === 'now' || standing === 'waits'">{{ say(STEPS[name].why) }}</p>
+        <p v-if="standing === 'now' || standing === 'waits'">{{
+          say((value.poll.paper_only ? PAPER_ONLY_REASONS[name] : undefined) ?? STEPS[name].why)
+        }}</p>
 
         <template v-if="name === 'voters' && value.voters">
-          <p
+          <p v-if="value.poll.paper_only">{{ say(N.voters(value.voters.voters)) }}</p>
+          <p v-else
             >{{ say(N.voters(value.voters.voters)) }} ·
             {{ say(value.voters.made_by === 'service' ? T.byService : T.byAuthority)
             }}<template v-if="value.voters.because"
@@ -214,6 +217,7 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], of: (stair: Schema<'Slip
     />
     <VotersDialog
       v-else-if="open === 'voters'"
+      :is-paper-only="value.poll.paper_only === true"
       :community="community"
       :poll="poll"
       @close="open = undefined"

@@ -7,6 +7,7 @@ import { say } from '../../base/lang.ts';
 import { remember, remembered } from '../../base/memory.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import { hasPublicAddress } from '../../base/service.ts';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
 import SheetView from '../parts/SheetView.vue';
@@ -69,6 +70,7 @@ function reprint(numbers: number[]): Promise<void> {
   <h1>{{ say(S.heading) }}</h1>
   <AskedPart v-slot="{ value: { contact, stairs } }" :asked="asked">
     <p v-if="stairs.length === 0" class="empty">{{ say(S.none) }}</p>
+    <p v-else-if="!hasPublicAddress()" class="panel warn">{{ say(S.noAddress) }}</p>
     <template v-else>
       <p class="panel warn">{{ say(S.secret) }}</p>
       <p v-if="!contact" class="panel bad"

@@ -13,9 +13,9 @@ import DialogFrame from '../parts/DialogFrame.vue';
 import StepChecks from '../road/StepChecks.vue';
 import WarningsTick from '../road/WarningsTick.vue';
 import { W } from '../words.ts';
-import { REASONS, STEPS, T } from './words.ts';
+import { PAPER_ONLY, REASONS, STEPS, T } from './words.ts';
 
-const { community, poll } = defineProps<{ community: string; poll: string }>();
+const { community, poll, isPaperOnly } = defineProps<{ community: string; poll: string; isPaperOnly: boolean }>();
 const emit = defineEmits<{ close: []; done: [] }>();
 const maker = ref<'service' | 'authority'>('service');
 const { fields, clear } = useDraft(`voters/${poll}`, { reason: '', because: '' });
@@ -37,7 +37,8 @@ const isSettled = ref(false);
 
 const freeze = (): Promise<void> =>
   send(async () => {
-    const because = fields.reason === OTHER ? fields.because : fields.reason;
+    const chosen = fields.reason === OTHER ? fields.because : fields.reason;
+    const because = isPaperOnly ? PAPER_ONLY.reason.zh : chosen;
     const body = maker.value === 'service' ? { made_by: maker.value, because } : { made_by: maker.value };
     await read(
       api.POST('/api/v1/communities/{community}/polls/{poll}/voters', {
@@ -54,7 +55,7 @@ const freeze = (): Promise<void> =>
   <DialogFrame :heading="say(STEPS.voters.name)" @close="$emit('close')">
     <form @submit.prevent="freeze">
       <FormProblem :problem="problem" />
-      <fieldset class="field">
+      <fieldset v-if="!isPaperOnly" class="field">
         <legend>{{ say(T.maker) }}</legend>
         <p class="hint">{{ say(T.makerHint) }}</p>
         <div>
@@ -71,7 +72,12 @@ const freeze = (): Promise<void> =>
           >
         </div>
       </fieldset>
-      <ChoiceField v-if="maker === 'service'" v-model="fields.reason" :label="say(T.because)" :choices="reasons" />
+      <ChoiceField
+        v-if="!isPaperOnly && maker === 'service'"
+        v-model="fields.reason"
+        :label="say(T.because)"
+        :choices="reasons"
+      />
       <TextField
         v-if="maker === 'service' && fields.reason === OTHER"
         v-model="fields.because"
@@ -82,7 +88,8 @@ const freeze = (): Promise<void> =>
         :wrong="wrong['because']"
       />
       <StepChecks v-if="against.length > 0" :warnings="against" :against="against" />
-      <p class="panel warn">{{ say(T.votersFix) }} {{ say(T.votersPublish) }}</p>
+      <p v-if="isPaperOnly" class="panel warn">{{ say(PAPER_ONLY.votersFix) }}</p>
+      <p v-else class="panel warn">{{ say(T.votersFix) }} {{ say(T.votersPublish) }}</p>
       <div class="actions">
         <button type="submit" class="button main" :disabled="sending || road.waiting || !isSettled">{{
           say(STEPS.voters.act)

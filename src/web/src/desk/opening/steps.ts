@@ -86,6 +86,8 @@ export function stepsOf({ poll, trustees, voters, opening, stairs }: Preparation
   const [made, whole] = [trustees?.list !== undefined, voters?.waiting === 0];
   own.push({ name: 'keys', standing: made ? 'done' : trustees ? 'waits' : 'later' });
   own.push({ name: 'opening', standing: opening ? 'done' : made && whole && announced ? 'now' : 'later' });
+  if (poll.paper_only) return own;
+
   const handedOut = stairs.length > 0 && stairs.every((stair) => stair.waiting === 0);
   own.push({
     name: 'slips',

@@ -1,4 +1,6 @@
 import { said, type Said } from '../../audit/said.ts';
+import { saidIf } from '../../base/said-if.ts';
+import { hasSms } from '../../base/service.ts';
 import { withTitles } from '../../base/titles.ts';
 import type { StepName } from './steps.ts';
 
@@ -52,6 +54,32 @@ export const REASONS = {
   nobody: said('小区没有合适的独立制作方', 'The estate has no suitable independent authority'),
   time: said('时间紧，来不及另请制作方', 'There is no time to find an authority'),
   simple: said('为了省事，通知单由工作人员统一打印、补发', 'It is simpler: the staff print and replace all slips'),
+};
+
+/** What differs in a paper-only poll. */
+export const PAPER_ONLY = {
+  reason: said('只用纸质选票，不发投票通知单', 'The poll is on paper only, and has no slips'),
+  votersFix: said(
+    '谁能投票，以现在的名册为准，以后不能再改。',
+    'The current roll decides who can vote. This cannot be changed later.',
+  ),
+  past: said('投票已经开始，保管人和名册不能再改。', 'Voting has begun, so the trustees and voters are fixed.'),
+};
+
+export const PAPER_ONLY_REASONS: Readonly<Partial<Record<StepName, Said>>> = {
+  trustees: said(
+    '只用纸质选票，一位就够。出结果时要用他的钥匙。',
+    'One is enough for a paper-only poll. Their key is needed for the result.',
+  ),
+  voters: said('定下谁能投票，每户一张纸质选票。', 'Fixes who votes. Each home gets one paper ballot.'),
+  keys: said(
+    '请收好钥匙文件和密码，丢了就出不了结果。',
+    'Keep the key file and its password safe. There is no result without them.',
+  ),
+  opening: said(
+    '把保管人、名册和规则锁在一起。锁定了，才能开始投票。',
+    'Locks the trustees, voters and rules. Only then can voting begin.',
+  ),
 };
 
 export const T = {
@@ -163,9 +191,16 @@ export const T = {
   publishes: said('会公开什么', 'What becomes public'),
   fixes: said('做了以后', 'What cannot be undone'),
   votersPublish: said('公开页会写明二维码由谁制作、为什么。', 'The public page says who makes the QR codes, and why.'),
-  votersFix: said(
-    '这次投票用的名册就此锁定：谁能投票、投票用哪个手机号，都以现在为准。由谁做二维码也不能再改。',
-    'The roll is fixed: who votes, and with which phone number. Who makes the QR codes is fixed too.',
+  votersFix: saidIf(
+    hasSms,
+    said(
+      '这次投票用的名册就此锁定：谁能投票、投票用哪个手机号，都以现在为准。由谁做二维码也不能再改。',
+      'The roll is fixed: who votes, and with which phone number. Who makes the QR codes is fixed too.',
+    ),
+    said(
+      '这次投票用的名册就此锁定：谁能投票，以现在为准。由谁做二维码也不能再改。',
+      'The roll is fixed, and so is who makes the QR codes.',
+    ),
   ),
   maker: said('通知单上的二维码由谁制作？', 'Who makes the QR codes on the slips?'),
   makerHint: said(
@@ -218,8 +253,8 @@ export const T = {
     'The public page will list the trustees and the rules. Anyone can then check that the roll and the rules have not changed.',
   ),
   openingFix: said(
-    '保管人、名册、通知单、规则，一样都不能再换。错了只能取消这次表决，重新开始。',
-    'Trustees, voters, slips and rules can never be changed. After a mistake the vote can only be cancelled and begun anew.',
+    '保管人、名册、规则，一样都不能再换。错了只能取消这次表决，重新开始。',
+    'Trustees, voters and rules can never be changed. After a mistake the vote can only be cancelled and begun anew.',
   ),
   extend: said('参加的人不够时，可以延长投票吗？', 'May the voting be extended if too few take part?'),
   extendHint: said(
@@ -267,6 +302,10 @@ export const S = {
     'The slips name no contact yet. Enter one first: owners who do not vote by phone need it.',
   ),
   fill: said('去填写', 'Enter it'),
+  noAddress: said(
+    '本系统没有公开网址，业主的手机扫不开通知单。请改发纸质选票，或者先请系统管理员设置网址。',
+    'This service has no public address, so phones could not open the slips. Issue paper ballots, or ask the operator to set an address first.',
+  ),
   none: said('名册锁定以后才有通知单。', 'There are slips once the voters are locked.'),
   wholePages: said(
     '每户一张 A4 纸，大字，有图示。下面的存根，送到时签字撕下。',

@@ -4,6 +4,7 @@ import { computed, ref } from 'vue';
 import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import { pictureOf } from '../../base/picture.ts';
+import { hasPublicAddress } from '../../base/service.ts';
 import { usePlace } from '../work.ts';
 import CopyButton from './CopyButton.vue';
 import type { Post } from './group-post.ts';
@@ -22,14 +23,19 @@ const T = {
     'This browser does not let the page copy a picture; save it instead.',
   ),
   scan: said('长按识别二维码，或者用微信扫一扫', 'Hold or scan the code'),
+  seeBoard: said('详情请看公告栏。', 'See the notice board for details.'),
   openPage: said('打开业主的页面', 'Open the owners’ page'),
 };
 
 const { community } = usePlace();
 const estate = computed(() => community.value?.name ?? '');
 const link = computed(() => location.origin + post.path);
-const message = computed(() => [`【${estate.value}】${post.title}`, ...post.lines, link.value].join('\n'));
-const picture = computed(() => pictureOf([post.title, estate.value, ...post.lines], link.value, T.scan.zh));
+const message = computed(() =>
+  [`【${estate.value}】${post.title}`, ...post.lines, hasPublicAddress() ? link.value : T.seeBoard.zh].join('\n'),
+);
+const picture = computed(() =>
+  hasPublicAddress() ? pictureOf([post.title, estate.value, ...post.lines], link.value, T.scan.zh) : undefined,
+);
 
 const isCopied = ref<boolean>();
 async function copyPicture(): Promise<void> {

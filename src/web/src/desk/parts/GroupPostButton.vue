@@ -3,6 +3,8 @@
 import { ref } from 'vue';
 import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
+import { saidIf } from '../../base/said-if.ts';
+import { hasPublicAddress } from '../../base/service.ts';
 import { usePlace } from '../work.ts';
 import DialogFrame from './DialogFrame.vue';
 import type { Post } from './group-post.ts';
@@ -13,9 +15,10 @@ const { community } = usePlace();
 const isOpen = ref(false);
 
 const NAME = said('发到业主群', 'Tell the WeChat group');
-const HINT = said(
-  '复制文字或图片，粘贴到小区的微信群里。',
-  'Copy the text or the picture, and paste it into the estate’s group.',
+const HINT = saidIf(
+  hasPublicAddress,
+  said('复制文字或图片，粘贴到小区的微信群里。', 'Copy the text or the picture, and paste it into the estate’s group.'),
+  said('复制文字，粘贴到小区的微信群里。', 'Copy the text, and paste it into the community’s group.'),
 );
 </script>
 

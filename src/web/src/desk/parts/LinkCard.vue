@@ -7,6 +7,7 @@ import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import QrCode from '../../base/QrCode.vue';
+import { hasPublicAddress } from '../../base/service.ts';
 import { deadline } from '../calendar.ts';
 import CopyButton from './CopyButton.vue';
 
@@ -30,6 +31,10 @@ const T = {
     '链接只显示这一次，只能用一次。请只发给本人，不要发到群里。',
     'The link is shown this once and works once. Send it to that person alone, not to a group.',
   ),
+  onlyHere: said(
+    '这个链接只能在这台电脑上打开。请复制链接，退出您的账号，再请本人在这里打开。',
+    'This link opens only on this computer. Copy it, sign out, and let the person open it here.',
+  ),
   until: said('有效到', 'It is good until'),
   message: said('要发的话', 'What to send'),
   copy: said('复制要发的话', 'Copy the message'),
@@ -46,9 +51,10 @@ const T = {
       <p class="panel warn"
         >{{ say(T.once) }}<template v-if="until">{{ ' ' }}{{ say(T.until) }} {{ say(deadline(until)) }}</template></p
       >
+      <p v-if="!hasPublicAddress()">{{ say(T.onlyHere) }}</p>
       <textarea :value="say(words)" :rows="lines" readonly :aria-label="say(T.message)" />
     </div>
-    <figure>
+    <figure v-if="hasPublicAddress()">
       <QrCode :text="link" :label="say(T.code)" />
       <figcaption class="hint">{{ say(T.scan) }}</figcaption>
     </figure>

@@ -7,6 +7,7 @@ import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import SheetHead from '../../base/parts/SheetHead.vue';
 import QrCode from '../../base/QrCode.vue';
+import { hasPublicAddress } from '../../base/service.ts';
 import letterheadStyle from '../../base/styles/sheet-head.css?raw';
 import { usePlace } from '../work.ts';
 import SheetView from './SheetView.vue';
@@ -14,7 +15,7 @@ import SheetView from './SheetView.vue';
 const { poll } = defineProps<{ poll: string }>();
 const { community } = usePlace();
 /** As long as the link of a slip, so that its code is as fine. */
-const link = `${location.origin}/p/${poll}?${'test-page'.padEnd(34, '-')}`;
+const link = `${hasPublicAddress() ? location.origin : 'yepiao-printer-test'}/p/${poll}?${'test-page'.padEnd(34, '-')}`;
 /** The frame is where the print of slips comes nearest to the paper's edge. */
 const STYLE =
   '@page{size:A4;margin:0}body{margin:0;color:#000;font:14pt/1.6 sans-serif}.page{box-sizing:border-box;width:210mm;padding:5mm 8mm 0}' +

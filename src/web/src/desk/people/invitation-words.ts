@@ -1,7 +1,15 @@
 /** The messages that go with one-time links. */
 import { said, type Said } from '../../audit/said.ts';
+import { saidIf } from '../../base/said-if.ts';
+import { hasPublicAddress } from '../../base/service.ts';
 import type { Grant } from '../screen.ts';
 import { ROLES } from '../words.ts';
+
+const WHERE = saidIf(
+  hasPublicAddress,
+  said('用手机或电脑的浏览器', 'in a browser'),
+  said('到运行业票的那台电脑上', 'on the computer that runs Yepiao'),
+);
 
 const greeting = (name: string): Said => (name ? said(`${name}，您好！`, `Hello ${name}!`) : said('您好！', 'Hello!'));
 
@@ -21,8 +29,8 @@ const describeRequest = (place: string, role: Grant | Said): Said => {
 /** `role` can also be a title, such as an office on the committee. */
 export const invitationWords = (place: string, role: Grant | Said, link: string, name: string): Said =>
   said(
-    `${greeting(name).zh}${describeRequest(place, role).zh}\n请用手机或电脑的浏览器打开下面的链接，设一个登录名和密码：\n${link}\n链接只能用一次，请不要转发。`,
-    `${greeting(name).en} ${describeRequest(place, role).en}\nOpen this link in a browser and choose a login and a password:\n${link}\nIt works once. Please do not pass it on.`,
+    `${greeting(name).zh}${describeRequest(place, role).zh}\n请${WHERE.zh}打开下面的链接，设一个登录名和密码：\n${link}\n链接只能用一次，请不要转发。`,
+    `${greeting(name).en} ${describeRequest(place, role).en}\nOpen this link ${WHERE.en} and choose a login and a password:\n${link}\nIt works once. Please do not pass it on.`,
   );
 
 export const resetWords = (login: string, link: string): Said =>

@@ -58,6 +58,7 @@ function finish(): void {
       :version="progress.version"
       :next="next"
       :road="progress.road"
+      :is-paper-only="progress.poll.paper_only === true"
       :has-offers="progress.poll.items.some(({ type }) => type === 'choice')"
       :reminder="next.action === 'announce' ? reminder : undefined"
       @close="isOpen = false"

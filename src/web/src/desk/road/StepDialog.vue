@@ -13,7 +13,9 @@ import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
+import { hasPublicAddress } from '../../base/service.ts';
 import { dayNamed } from '../calendar.ts';
+import { METHOD, explainMethod } from '../items/voting-method.ts';
 import { linkTo } from '../link.ts';
 import { toLocal } from '../local-time.ts';
 import { gapsIn } from '../notices/known.ts';
@@ -31,12 +33,13 @@ import { speaksAgainst } from './warnings.ts';
 import WarningsTick from './WarningsTick.vue';
 import { findStepWords, PERIODS, postBy, T } from './words.ts';
 
-const { community, poll, version, next, road } = defineProps<{
+const { community, poll, version, next, road, isPaperOnly } = defineProps<{
   community: string;
   poll: string;
   version: string;
   next: Schema<'NextStep'>;
   road: Schema<'PollRoad'>;
+  isPaperOnly: boolean;
   hasOffers?: boolean;
   reminder?: Said | undefined;
 }>();
@@ -144,6 +147,9 @@ const against = computed(() => warnings.value.filter((one) => speaksAgainst(one,
 const mustCheckNamesakes = computed(
   () => next.action === 'publish_roll' && against.value.some(({ code }) => code === 'namesakes_unanswered'),
 );
+/** Publishing the roll fixes the voting method. */
+const methodLines = computed(() => (next.action === 'publish_roll' ? explainMethod(isPaperOnly) : []));
+const mustChoosePaper = computed(() => next.action === 'publish_roll' && !isPaperOnly && !hasPublicAddress());
 const isSettled = ref(false);
 const isNoteShown = ref(false);
 const awaitsNote = computed(() => next.action === 'publish_result' && !isNoteShown.value);
@@ -222,6 +228,7 @@ const take = (): Promise<void> =>
               >{{ say(words.fixes) }} <b v-if="lastDayToPost">{{ say(postBy(dayNamed(lastDayToPost))) }}</b></span
             ></p
           >
+          <p v-for="line in methodLines" :key="line.en" class="panel">{{ say(line) }}</p>
           <p v-if="next.action === 'announce'" class="hint">{{ say(T.earlyPosting) }}</p>
           <template v-if="hasNotice(next.action)">
             <h3>{{ say(T.noticeLater) }}</h3>
@@ -242,6 +249,12 @@ const take = (): Promise<void> =>
       <div v-if="mustCheckNamesakes" class="actions">
         <RouterLink class="button main" :to="linkTo('roll/namesakes', community)">{{
           say(NAMESAKES.checkFirst)
+        }}</RouterLink>
+        <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
+      </div>
+      <div v-else-if="mustChoosePaper" class="actions">
+        <RouterLink class="button main" :to="linkTo('items', community, poll)">{{
+          say(METHOD.chooseFirst)
         }}</RouterLink>
         <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
       </div>

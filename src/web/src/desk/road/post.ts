@@ -35,6 +35,7 @@ const UNDECIDED = said(
   'Nothing is decided. A new vote would be announced.',
 );
 const CALL = said('候选人报名已经开始，业主可以自荐或推荐。', 'Nominations have opened.');
+const OPEN_ON_PAPER = said('正在投票。请填好纸质选票，装进信封，签名后投入投票箱。', 'Voting is open, on paper only.');
 const KEEP_SLIP = said('自己家的通知单，不要拍照发到群里。', 'Never post a photo of your own slip.');
 
 interface Known {
@@ -49,7 +50,8 @@ export function writePollPost(
   { poll, road: { state, start_delayed: isDelayed, expected_start: expected } }: Progress,
   { results = [], tasks = [] }: Known = {},
 ): Post | undefined {
-  const news = NEWS[state] && poll.decided_nothing ? UNDECIDED : NEWS[state];
+  const usual = state === 'open' && poll.paper_only ? OPEN_ON_PAPER : NEWS[state];
+  const news = usual && poll.decided_nothing ? UNDECIDED : usual;
   if (!news || hasLapsed(tasks, poll.id)) return undefined;
   const closes = closeOf(poll);
   const opens = poll.meeting ? moment(poll.meeting.opens).zh : '';
@@ -61,7 +63,11 @@ export function writePollPost(
     : said(`${opens} 开始投票`, 'Voting begins');
   const voting =
     (state === 'announced' || state === 'open') && poll.meeting && closes
-      ? [...(state === 'announced' ? [start] : []), said(`${deadline(closes).zh} 截止`, 'Voting ends'), KEEP_SLIP]
+      ? [
+          ...(state === 'announced' ? [start] : []),
+          said(`${deadline(closes).zh} 截止`, 'Voting ends'),
+          ...(poll.paper_only ? [] : [KEEP_SLIP]),
+        ]
       : [];
   const call = state === 'roll_published' && poll.items.some(({ type }) => type === 'committee') ? [CALL] : [];
   return {

@@ -1,6 +1,8 @@
 import type { Phase, StepAction } from '../../api/enums.ts';
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
+import { saidIf } from '../../base/said-if.ts';
+import { hasPublicAddress } from '../../base/service.ts';
 
 /** What a step does that cannot be taken back, by its action. */
 export interface StepWords {
@@ -183,9 +185,16 @@ export const T = {
   ),
   otherSteps: said('退回或取消', 'Go back or cancel'),
   done: said('已完成', 'Done'),
-  announced: said(
-    '已经定下投票的时间，业主在网上能看到。纸质的会议公告还要写好、贴出去。',
-    'The days of the voting are fixed and online. The paper notice is still to be written and hung.',
+  announced: saidIf(
+    hasPublicAddress,
+    said(
+      '已经定下投票的时间，业主在网上能看到。纸质的会议公告还要写好、贴出去。',
+      'The days of the voting are fixed and online. The paper notice is still to be written and hung.',
+    ),
+    said(
+      '已经定下投票的时间。会议公告还要写好、贴出去。',
+      'The voting dates are fixed. The notice still has to be written and posted.',
+    ),
   ),
   noticeLater: said('做完这一步，还要到“公告与异议”', 'After this step, under “Notices”'),
   noticeFinal: said('核对公告全文，定稿、打印。', 'Read the whole notice, make it final and print it.'),
@@ -269,7 +278,7 @@ export const NEXT = {
   early: said('要提前，须写明原因，原因会公开。', 'Going on early takes a reason, which is published.'),
   despite: said('也可以不等，但要写明原因，原因会公开。', 'You can also go on now, with a reason that is published.'),
   groupOnly: said('这一步由负责人和同事来做。', 'The chair and members see to this.'),
-  deliver: said('把投票通知单送到每一户', 'Deliver a slip to every home'),
+  deliver: said('上门送达，每一户都要送到', 'Deliver to every home'),
   waitsForVoting: said('等投票开始', 'Waiting for the voting to begin'),
   isFinal: said('结果已经生效', 'The result is final'),
   undecided: said('这次表决没有形成决定', 'This vote has decided nothing'),

@@ -6,7 +6,7 @@ import { asRefused, type Schema } from '../../base/asked.ts';
 import { room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
-import { service } from '../../base/service.ts';
+import { sendsNotices, service } from '../../base/service.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import ProblemNote from '../../base/parts/ProblemNote.vue';
 import { api, read } from '../client.ts';
@@ -135,7 +135,7 @@ const hand = (serial: string): Promise<void> =>
     <button type="button" class="button" :class="{ main: !sheet && !wantsPaper }" @click="open = 'replace'">{{
       say(F.replace)
     }}</button>
-    <button v-if="!byAuthority && !service.sms?.codes_only" type="button" class="button" @click="open = 'send'">{{
+    <button v-if="!byAuthority && sendsNotices()" type="button" class="button" @click="open = 'send'">{{
       say(F.send)
     }}</button>
     <button

@@ -51,7 +51,12 @@ watch(
   },
 );
 
-const T = { oldSlip: said('原来的通知单', 'The earlier slip'), slip: said('现在的通知单', 'The present slip') };
+const T = {
+  paper: said('纸质选票', 'Paper ballot'),
+  paperOnly: said('这次只用纸质选票，由计票人印发。', 'This poll uses only paper ballots, which the tellers issue.'),
+  oldSlip: said('原来的通知单', 'The earlier slip'),
+  slip: said('现在的通知单', 'The present slip'),
+};
 /** Under a request, the state alone would read as its answer. */
 const slipName = computed(() =>
   requests.value.some((request) => request.wants === 'slip' && isOpen(request)) ? T.oldSlip : T.slip,
@@ -63,7 +68,7 @@ const wantsOnlyPaper = computed(
 
 <template>
   <section class="card">
-    <h2>{{ say(F.slipInFull) }} <small lang="zh-CN">{{ poll.title }}</small></h2>
+    <h2>{{ say(poll.paper_only ? T.paper : F.slipInFull) }} <small lang="zh-CN">{{ poll.title }}</small></h2>
     <p v-if="!poll.slip">{{ say(seesAll ? F.noVote : F.elsewhere) }}</p>
     <template v-else>
       <FlatRequest
@@ -77,7 +82,8 @@ const wantsOnlyPaper = computed(
         :is-teller="poll.papers !== undefined"
         :sees-staff="seesAll"
       />
-      <p>
+      <p v-if="poll.paper_only">{{ say(T.paperOnly) }}</p>
+      <p v-else>
         <template v-if="requests.length > 0">{{ say(slipName) }}{{ say(COLON) }}</template>
         <strong>{{ say(SLIPS[poll.slip.state]) }}</strong>
         <template v-if="poll.slip.room !== addressOf(flat)">
@@ -88,14 +94,14 @@ const wantsOnlyPaper = computed(
         >
       </p>
       <SlipActions
-        v-if="roles.includes('chair') && poll.state !== 'closed'"
+        v-if="roles.includes('chair') && !poll.paper_only && poll.state !== 'closed'"
         :community="community"
         :poll="poll"
         :slip="poll.slip"
         :wants-paper="wantsOnlyPaper"
         @changed="$emit('changed')"
       />
-      <p v-else-if="poll.state !== 'closed'" class="soft">{{ say(F.chairOnly) }}</p>
+      <p v-else-if="!poll.paper_only && poll.state !== 'closed'" class="soft">{{ say(F.chairOnly) }}</p>
       <SlipRecords
         v-if="poll.slip.deliveries.length > 0"
         :community="community"

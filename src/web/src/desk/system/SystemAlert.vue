@@ -10,9 +10,9 @@ import { filterByLevel, loadReport } from './findings.ts';
 
 const report = ask(() => loadReport(false));
 const alert = computed(() => {
-  const subjects = new Map(
-    filterByLevel(report.value?.findings ?? [], 'bad').map(({ subject }) => [subject.en, subject]),
-  );
+  // The clock has an alert of its own, which is never out of date.
+  const findings = report.value?.findings.filter(({ topic }) => topic !== 'clock') ?? [];
+  const subjects = new Map(filterByLevel(findings, 'bad').map(({ subject }) => [subject.en, subject]));
   if (subjects.size === 0) return undefined;
   const { zh, en } = listed([...subjects.values()]);
   return said(`系统有问题要处理：${zh}。`, `The system needs attention: ${en}.`);

@@ -8,6 +8,7 @@ import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
+import { hasSms } from '../../base/service.ts';
 import { moment } from '../calendar.ts';
 import PageActions from '../parts/PageActions.vue';
 import UsagePart from '../usage/UsagePart.vue';
@@ -78,7 +79,7 @@ const T = {
         </template>
         <p class="soft small">{{ say(T.version) }}{{ value.version }}</p>
       </section>
-      <TestMessageForm @sent="refresh" />
+      <TestMessageForm v-if="hasSms()" @sent="refresh" />
     </div>
     <HolidaysPart v-if="!lacksHolidays" @changed="refresh" />
     <UsagePart :revision="revision" @changed="refresh" />

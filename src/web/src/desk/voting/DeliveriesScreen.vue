@@ -26,6 +26,8 @@ import { describeUndelivered, T } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const path = { community, poll };
+const details = ask(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } })));
+const isPaperOnly = computed(() => details.value?.paper_only === true);
 const stairs = ask(() => readSlips(community, poll));
 const slips = computed(() => (stairs.value ?? []).reduce((sum, stair) => sum + onPaper(stair), 0));
 const delivered = computed(() => (stairs.value ?? []).reduce((sum, { waiting }) => sum - waiting, slips.value));
@@ -34,6 +36,7 @@ const hasEnded = computed(() => !['announced', 'open', 'closed'].includes(place.
 const delivers = computed(
   () =>
     !hasEnded.value &&
+    !isPaperOnly.value &&
     rolesIn(place.community.value).some((role) => ['chair', 'member', 'teller', 'canvasser'].includes(role)),
 );
 const prints = computed(
@@ -48,7 +51,7 @@ const page = (query: ListQuery) =>
 const undelivered = ask(async () => (await page({ state: 'open', count: true })).count ?? 0);
 const states = computed(() => [
   { value: 'open', name: say(T.undelivered) },
-  { value: 'all', name: say(T.all) },
+  ...(isPaperOnly.value ? [] : [{ value: 'all', name: say(T.all) }]),
 ]);
 const stateOf = ({ state }: RowOf<'/api/v1/communities/{community}/polls/{poll}/slips/deliveries/list'>): string =>
   say(SLIPS[state]);
@@ -101,11 +104,15 @@ function record(): void {
 </script>
 
 <template>
-  <h1 class="unseen">{{ say(T.deliveries) }}</h1>
+  <h1 class="unseen">{{ say(isPaperOnly ? T.paperDeliveries : T.deliveries) }}</h1>
   <AskedPart v-slot="{ value }" :asked="stairs">
-    <p v-if="value.length === 0" class="empty">{{ say(T.deliveriesWhen) }}</p>
+    <p v-if="value.length === 0" class="empty">{{ say(isPaperOnly ? T.deliverPapers : T.deliveriesWhen) }}</p>
     <template v-else>
-      <section class="card delivered">
+      <section v-if="isPaperOnly" class="card">
+        <h2 v-if="undelivered.value !== undefined">{{ say(describeUndelivered(undelivered.value)) }}</h2>
+        <p>{{ say(T.deliverPapers) }}</p>
+      </section>
+      <section v-else class="card delivered">
         <header>
           <h2 v-if="undelivered.value !== undefined">{{ say(describeUndelivered(undelivered.value)) }}</h2>
           <p>{{ say(N.slips(slips, delivered)) }}</p>

@@ -13,6 +13,7 @@ import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import QrCode from '../../base/QrCode.vue';
+import { hasPublicAddress } from '../../base/service.ts';
 import { groupByStair, judgeDoor, needsCare, type Door } from '../../doors/doors.ts';
 import VisitText from '../../doors/VisitText.vue';
 import { STATUSES } from '../../doors/words.ts';
@@ -100,7 +101,7 @@ const savePhoto = (door: Door, visit: string): Promise<void> =>
 <template>
   <AskedPart v-slot="{ value: { photo_rule: rule, unreachable } }" :asked="asked">
     <section class="card at-doors">
-      <QrCode v-if="!hasEnded" :text="address" :label="address" />
+      <QrCode v-if="!hasEnded && hasPublicAddress()" :text="address" :label="address" />
       <h2>{{ say(D.heading) }}</h2>
       <p v-if="!hasEnded">{{ say(D.how) }} <a :href="address">{{ say(D.open) }}</a></p>
       <div v-if="!hasEnded && roles.includes('chair')" class="field">

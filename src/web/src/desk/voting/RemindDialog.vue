@@ -5,7 +5,7 @@ import { ref } from 'vue';
 import { people } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
-import { service } from '../../base/service.ts';
+import { sendsNotices } from '../../base/service.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { api } from '../client.ts';
 import CodesOnlyNote from '../parts/CodesOnlyNote.vue';
@@ -41,7 +41,7 @@ const remind = (): Promise<void> =>
 <template>
   <DialogFrame :heading="say(T.remind)" :icon="MessageSquareText" @close="$emit('close')">
     <CodesOnlyNote :instead="T.remindInstead" />
-    <form v-if="!service.sms?.codes_only" @submit.prevent="remind">
+    <form v-if="sendsNotices()" @submit.prevent="remind">
       <div class="field">
         <label for="remind-stair">{{ say(T.whichStair) }}</label>
         <select id="remind-stair" v-model="chosen">

@@ -11,7 +11,7 @@ import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
-import { serviceNow } from '../../base/service.ts';
+import { hasSms, serviceNow } from '../../base/service.ts';
 import ShareBars from '../../public/parts/ShareBars.vue';
 import { deadline, moment } from '../calendar.ts';
 import { api, read } from '../client.ts';
@@ -134,7 +134,7 @@ async function refresh(): Promise<void> {
             <RouterLink class="button main" :to="linkTo('deliveries', community, poll)"
               ><AppIcon :icon="DoorOpen" />{{ say(T.visit) }}</RouterLink
             >
-            <button v-if="leads" type="button" class="button" @click="toRemind = firstOpen"
+            <button v-if="leads && hasSms()" type="button" class="button" @click="toRemind = firstOpen"
               ><AppIcon :icon="MessageSquareText" />{{ say(T.remind) }}</button
             >
           </template>
@@ -160,7 +160,7 @@ async function refresh(): Promise<void> {
                 <th scope="col" class="number">{{ say(T.openPeople) }}</th>
                 <th scope="col" class="number">{{ say(T.openArea) }}</th>
                 <th scope="col" class="number minor">{{ say(T.voted) }}</th>
-                <th scope="col" class="number minor">{{ say(T.handed) }}</th>
+                <th v-if="!value.progress.poll.paper_only" scope="col" class="number minor">{{ say(T.handed) }}</th>
                 <th scope="col">{{ say(T.reminder) }}</th>
               </tr>
             </thead>
@@ -173,10 +173,10 @@ async function refresh(): Promise<void> {
                 <td class="number">{{ stair.open.people }}</td>
                 <td class="number">{{ say(area(stair.open.area)) }}</td>
                 <td class="number minor">{{ stair.turnout.took_part.people }} / {{ stair.turnout.entitled.people }}</td>
-                <td class="number minor">{{ stair.handed_over }}</td>
+                <td v-if="!value.progress.poll.paper_only" class="number minor">{{ stair.handed_over }}</td>
                 <td>
                   <button
-                    v-if="leads && isOpen && stair.open.people > 0"
+                    v-if="leads && hasSms() && isOpen && stair.open.people > 0"
                     type="button"
                     class="small-button"
                     @click="toRemind = stair"

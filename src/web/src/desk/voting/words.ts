@@ -1,7 +1,14 @@
 import { said, type Said } from '../../audit/said.ts';
+import { saidIf } from '../../base/said-if.ts';
+import { hasPublicAddress } from '../../base/service.ts';
 
 export const T = {
   deliveries: said('通知单送达', 'Deliver slips'),
+  paperDeliveries: said('选票送达', 'Ballot deliveries'),
+  deliverPapers: said(
+    '请计票人登录，在“印发纸质选票”里打印，送到各户，再到“收票台”登记交给了业主。没有登记的票不能计入。',
+    'A teller prints the ballots, delivers them, and records each hand-over at the envelope desk. A ballot counts only if its hand-over was recorded.',
+  ),
   deliveriesWhen: said(
     '投票通知单做好以后，在这里登记送达。',
     'Once the slips are made, their delivery is noted here.',
@@ -166,9 +173,16 @@ export const requestedReminders = (people: number): Said =>
 
 export const D = {
   heading: said('上门', 'At the doors'),
-  how: said(
-    '三长（网格长、楼栋长、单元长）用手机记，楼道里没有信号也行。出门前先在有网的地方打开一次。',
-    'Canvassers note visits on their phones, also without signal. Open the page once before leaving.',
+  how: saidIf(
+    hasPublicAddress,
+    said(
+      '三长（网格长、楼栋长、单元长）用手机记，楼道里没有信号也行。出门前先在有网的地方打开一次。',
+      'Canvassers note visits on their phones, also without signal. Open the page once before leaving.',
+    ),
+    said(
+      '上门时记在纸上，回来在这台电脑上录入。',
+      'Take notes on paper at the doors, and enter them on this computer afterwards.',
+    ),
   ),
   open: said('打开“我的楼栋”', 'Open “My stairs”'),
   rule: said('要不要在送达时拍照', 'Photos of deliveries'),

@@ -12,6 +12,7 @@ import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { canHandIn, ENTERED_AGAIN, UNCHECKED, CHANNEL_LABELS, type PetitionDetails } from '../../base/petition.ts';
 import QrCode from '../../base/QrCode.vue';
+import { hasPublicAddress } from '../../base/service.ts';
 import CopyButton from '../../desk/parts/CopyButton.vue';
 import { linkTo } from '../../public/place.ts';
 import { apiUrl, path } from '../estate.ts';
@@ -89,7 +90,7 @@ async function signOut(): Promise<void> {
         say(T.copyLink)
       }}</CopyButton
     >
-    <QrCode :text="link" :label="say(T.qrCodeLabel)" />
+    <QrCode v-if="hasPublicAddress()" :text="link" :label="say(T.qrCodeLabel)" />
     <a class="button" :href="apiUrl(`petitions/${id}/sheet`)" target="_blank" rel="noopener">{{ say(T.printSheet) }}</a>
     <a class="button" :href="`${linkTo('petitions', id)}/enter`">{{ say(T.enterSignatures) }}</a>
     <p class="small">{{ say(T.withoutSignal) }}</p>

@@ -119,6 +119,11 @@ export const T = {
   backToPetition: said('回到联名', 'Back to the petition'),
   answeringPoll: said('已按这份联名安排表决：去看看', 'A vote answers this petition: see it'),
   otherOwner: said('换一位业主', 'Another owner'),
+  onPaperHeading: said('联名请在纸上签', 'Petitions are signed on paper'),
+  onPaperOnly: said(
+    '这里没有开通短信，不能在网上发起联名。请在纸上写明提议，请业主写上房号、面积并签名，再交给业委会或街道。要多少人签，请问街道。',
+    'This service has no SMS, so you cannot start a petition online. Write your proposal on paper, have owners sign it with their flat and area, and give it to the committee or the subdistrict office, which can tell you how many signatures you need.',
+  ),
   passExpired: said('时间有点久了，请再收一次验证码。', 'Some time has passed; please get another code.'),
 
   phoneHint: said('请填发起时收验证码的手机号。', 'Enter the number that got the code when you opened it.'),

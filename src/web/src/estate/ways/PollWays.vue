@@ -20,6 +20,11 @@ const pollQuery = ask(async () => {
 <template>
   <AskedPart v-slot="{ value }" :asked="pollQuery">
     <p class="small soft" lang="zh-CN">{{ titleOf(value.publicPoll) }}</p>
-    <RequestForm :poll="value.publicPoll" :ways="ways" :own-requests="value.ownRequests"><slot /></RequestForm>
+    <RequestForm
+      :poll="value.publicPoll"
+      :ways="value.publicPoll.paper_only && ways.includes('slip') ? ['paper'] : ways"
+      :own-requests="value.ownRequests"
+      ><slot /></RequestForm
+    >
   </AskedPart>
 </template>

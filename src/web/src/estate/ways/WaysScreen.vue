@@ -10,6 +10,8 @@ import { useHead } from '../../base/frame.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import type { Way } from '../../base/requests/request.ts';
+import { saidIf } from '../../base/said-if.ts';
+import { hasSms } from '../../base/service.ts';
 import { linkTo, place } from '../../public/place.ts';
 import type { Estate } from '../estate.ts';
 import PollWays from './PollWays.vue';
@@ -30,11 +32,22 @@ const AWAY: Topic = {
   title: said('人在外地', 'Away'),
   heading: said('在外地也能参加', 'You can take part from afar'),
   ways: ['sms', 'post', 'proxy'],
-  intro: said('这次投票只认名册上原来的手机号。', 'This vote uses the number that was on the roll.'),
+  intro: saidIf(
+    hasSms,
+    said('这次投票只认名册上原来的手机号。', 'This vote uses the number that was on the roll.'),
+    said('留下电话，工作人员会联系您。', 'Leave your number, and staff will call you.'),
+  ),
   inLists: [
-    said(
-      '名册上的手机号还在用，在哪里都能用手机办；不用了，请先换手机号。',
-      'With the number on the roll you can answer from anywhere. If it is gone, change it first.',
+    saidIf(
+      hasSms,
+      said(
+        '名册上的手机号还在用，在哪里都能用手机办；不用了，请先换手机号。',
+        'With the number on the roll you can answer from anywhere. If it is gone, change it first.',
+      ),
+      said(
+        '当面核验过的手机，在哪里都能答意见调查。',
+        'Once staff have checked you in person, you can answer surveys from anywhere.',
+      ),
     ),
     said(
       '也可以写一份委托书，签上名，请亲友带给业委会，替您在纸上签字。',

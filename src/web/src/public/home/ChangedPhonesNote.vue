@@ -3,6 +3,7 @@
 import { said } from '../../audit/said.ts';
 import { count } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
+import { hasSms } from '../../base/service.ts';
 
 defineProps<{ voters: number }>();
 const words = (voters: number) =>
@@ -13,5 +14,5 @@ const words = (voters: number) =>
 </script>
 
 <template>
-  <p class="panel">{{ say(words(voters)) }}</p>
+  <p v-if="hasSms()" class="panel">{{ say(words(voters)) }}</p>
 </template>

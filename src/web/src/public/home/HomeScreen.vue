@@ -18,7 +18,7 @@ import { now, type Poll } from '../poll.ts';
 import { isUndecided, period, reached, rollHangs, type Stop } from '../states.ts';
 import TurnoutNow from '../turnout/TurnoutNow.vue';
 import { isWide } from '../wide.ts';
-import { ACTIONS, LAPSED, MEANING, PART_NAMES, slipsWithin, UNDECIDED, W } from '../words.ts';
+import { ACTIONS, LAPSED, MEANING, ON_PAPER, PART_NAMES, slipsWithin, UNDECIDED, W } from '../words.ts';
 import ComingCards from './ComingCards.vue';
 import CoverPart from './CoverPart.vue';
 import { offersOf } from './offers.ts';
@@ -45,6 +45,7 @@ const offers = computed(() => offersOf(poll, now.value));
 const meaning = computed(() => {
   if (isUndecided(poll)) return UNDECIDED;
   if (poll.state === 'roll_published' && !rollHangs(poll, now.value) && !period(poll, 'roll')?.lacks_photos) return W.rollIsOver;
+  if (poll.paper_only && ['announced', 'open'].includes(poll.state)) return ON_PAPER;
   return poll.extent && poll.state === 'announced' ? slipsWithin(extentSaid(poll.extent)) : MEANING[poll.state as Stop];
 });
 const isCancelled = computed(() => poll.state === 'cancelled');

@@ -18,6 +18,7 @@ import CostCard from '../../base/parts/CostCard.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import OfferTable from '../../base/parts/OfferTable.vue';
 import RelayedTag from '../../base/parts/RelayedTag.vue';
+import { hasSms } from '../../base/service.ts';
 import { linkTo } from '../place.ts';
 import { now, path, type Poll } from '../poll.ts';
 import { elects, has, reached } from '../states.ts';
@@ -33,6 +34,11 @@ const { poll } = defineProps<{ poll: Poll }>();
 const rules = ask(() => json<Schema<'PollRules'>>(path('rules')));
 /** What nobody found a text for says so in the page's words; a source is cited as it stands. */
 const isAssumed = ({ basis, source }: Schema<'Rule'>): boolean => basis === 'A' && source.startsWith('assumed');
+/** The rules say what is permitted, which can be more than this poll offers. */
+function describeRule({ key, value }: Schema<'Rule'>): ReturnType<typeof valueSaid> {
+  if (key === 'channel' && poll.paper_only) return W.paperOnly;
+  return valueSaid(key, Array.isArray(value) && !hasSms() ? value.filter((item) => item !== 'sms') : value);
+}
 const applies = ({ key }: Schema<'Rule'>): boolean => elects(poll) || !ELECTION_KEYS.includes(key);
 /** Shares are public from the announcement until the result is final. */
 const showsShares = computed(() => reached(poll, 'announced') && !reached(poll, 'final') && poll.items.some(hasShares));
@@ -90,7 +96,7 @@ const access = computed(() => ({ poll: poll.id, pending: !poll.meeting, erased: 
         <template v-for="rule in value.rules.filter(applies)" :key="rule.key">
           <dt>{{ say(KEYS[rule.key] ?? { zh: rule.key, en: rule.key }) }}</dt>
           <dd>
-            <b>{{ say(valueSaid(rule.key, rule.value)) }}</b>
+            <b>{{ say(describeRule(rule)) }}</b>
             <span v-if="isAssumed(rule)" class="small soft">{{ say(W.assumed) }}</span>
             <span v-else class="small soft">{{ say(W.source) }}<span :lang="langOf(sourceSaid(rule))">{{ say(sourceSaid(rule)) }}</span></span>
           </dd>

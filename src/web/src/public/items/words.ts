@@ -26,6 +26,7 @@ export const W = {
   rules: said('按什么规则', 'By which rules'),
   set: said('规则', 'Rule set'),
   convener: said('召集人：', 'Convened by: '),
+  paperOnly: said('这次只用纸质选票', 'paper ballots only in this poll'),
   participationLaw: said(
     '全体业主中，人数三分之二以上、面积三分之二以上参加，表决才有效。《民法典》第二百七十八条',
     'Valid if at least two thirds of all owners take part, by people and by area. Civil Code, article 278',

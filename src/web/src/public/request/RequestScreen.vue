@@ -17,5 +17,5 @@ const AWAY = said('人在外地：邮寄或委托', 'I am away: post or a proxy'
       ><AppIcon :icon="MapPin" /><span class="grow">{{ say(AWAY) }}</span><AppIcon :icon="ChevronRight" /></a
     >
   </div>
-  <RequestForm :poll="poll" :ways="['slip', 'paper']" />
+  <RequestForm :poll="poll" :ways="poll.paper_only ? ['paper'] : ['slip', 'paper']" />
 </template>

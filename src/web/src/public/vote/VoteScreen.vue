@@ -13,8 +13,9 @@ import FoldPart from '../../base/parts/FoldPart.vue';
 import RequestCard from '../../base/requests/RequestCard.vue';
 import { loadKeptRequests } from '../../base/requests/tickets.ts';
 import { TOTALS_MAY_SHOW } from '../../base/secrecy.ts';
-import { service } from '../../base/service.ts';
+import { sendsNotices } from '../../base/service.ts';
 import type { Poll } from '../poll.ts';
+import { ON_PAPER } from '../words.ts';
 
 const { poll } = defineProps<{ poll: Poll }>();
 const W = {
@@ -28,6 +29,7 @@ const W = {
     'This page does not show whether you have voted. Scan the slip again to see that.',
   ),
   without: said('手里没有通知单？', 'No slip at hand?'),
+  noBallot: said('手里没有选票？', 'No ballot at hand?'),
   secrecy: said('别人能知道我选了什么吗', 'Who can learn my choice'),
   bySms: said('我收到的是短信', 'I got a text message'),
 };
@@ -35,7 +37,7 @@ const WAYS = [
   { screen: 'slip', icon: FileQuestion, name: said('通知单丢了，或没收到', 'It is lost, or never came') },
   { screen: 'away', icon: MapPin, name: said('人在外地', 'I am away') },
   { screen: 'paper', icon: Mail, name: said('用纸质选票', 'Vote on paper') },
-];
+].filter(({ screen }) => screen !== 'slip' || !poll.paper_only);
 const kept = ask(() => loadKeptRequests(poll.id));
 </script>
 
@@ -46,7 +48,8 @@ const kept = ask(() => loadKeptRequests(poll.id));
     :flat="flat"
     :request="request"
   />
-  <section class="card" aria-labelledby="scan">
+  <p v-if="poll.paper_only" class="card">{{ say(ON_PAPER) }}</p>
+  <section v-else class="card" aria-labelledby="scan">
     <div class="row lead">
       <span class="tile good"><AppIcon :icon="ScanLine" /></span>
       <h2 id="scan" class="grow">{{ say(W.scan) }}</h2>
@@ -55,7 +58,7 @@ const kept = ask(() => loadKeptRequests(poll.id));
     <p class="small">{{ say(W.voted) }}</p>
   </section>
   <section class="card lines" aria-labelledby="without">
-    <div class="card-head"><h2 id="without">{{ say(W.without) }}</h2></div>
+    <div class="card-head"><h2 id="without">{{ say(poll.paper_only ? W.noBallot : W.without) }}</h2></div>
     <a
       v-for="{ screen, icon, name } in WAYS"
       :key="screen"
@@ -63,7 +66,7 @@ const kept = ask(() => loadKeptRequests(poll.id));
       :href="`/e/${poll.community}#/${screen}/${poll.id}`"
       ><AppIcon :icon="icon" /><span class="grow">{{ say(name) }}</span><AppIcon :icon="ChevronRight" /></a
     >
-    <a v-if="!service.sms?.codes_only" class="go" href="/r"
+    <a v-if="sendsNotices() && !poll.paper_only" class="go" href="/r"
       ><AppIcon :icon="MessageSquareText" /><span class="grow">{{ say(W.bySms) }}</span><AppIcon
         :icon="ChevronRight"
       /></a

@@ -8,7 +8,7 @@ import { grouped, moment, shortPercent } from '../../base/figures.ts';
 import { langOf, say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import QrCode from '../../base/QrCode.vue';
-import { service, serviceNow } from '../../base/service.ts';
+import { hasPublicAddress, service, serviceNow } from '../../base/service.ts';
 import { area, count, people } from '../figures.ts';
 import { VERSION } from '../version.ts';
 import { W } from '../words.ts';
@@ -138,7 +138,7 @@ onMounted(() => {
     <CodeList :codes="sheet.codes" />
 
     <div class="closing">
-      <QrCode v-if="!isSingleFile" :text="link" :label="link" />
+      <QrCode v-if="!isSingleFile && hasPublicAddress()" :text="link" :label="link" />
       <div class="grow">
         <h3>{{ numberTitle(T.again) }}</h3>
         <p>{{ say(T.open) }} <code>yepiao verify {{ sheet.file }}</code></p>

@@ -5,7 +5,7 @@ import { ref } from 'vue';
 import { said } from '../../audit/said.ts';
 import { fetchJson, Refused } from '../../base/api.ts';
 import { say } from '../../base/lang.ts';
-import { service } from '../../base/service.ts';
+import { sendsNotices } from '../../base/service.ts';
 import { timeSaid } from '../format.ts';
 import { state } from '../voting.ts';
 import GoButton from './GoButton.vue';
@@ -29,7 +29,7 @@ const PLANNED = said(
 
 <template>
   <p v-if="at" class="panel" role="status">{{ say(PLANNED) }}<span class="time">{{ timeSaid(at) }}</span></p>
-  <template v-else-if="!service.sms?.codes_only">
+  <template v-else-if="sendsNotices()">
     <GoButton :icon="Clock" @click="request">{{ say(ASK) }}</GoButton>
     <p v-if="problem" class="panel bad" role="alert">{{ problem }}</p>
   </template>

@@ -12,6 +12,7 @@ import CodeField from '../../base/identity/CodeField.vue';
 import { say } from '../../base/lang.ts';
 import OutageNote from '../../base/parts/OutageNote.vue';
 import PrivacyNote from '../../base/parts/PrivacyNote.vue';
+import { hasSms } from '../../base/service.ts';
 import { APART } from '../kept.ts';
 import { OtherWays } from '../later.ts';
 import { beginAnew, open, remote, sendCode } from '../remote.ts';
@@ -68,7 +69,7 @@ onBeforeUnmount(() => clearInterval(ticking));
 </script>
 
 <template>
-  <TitleLine :key="remote.challenge === '' ? 1 : 2">{{ say(remote.challenge === '' ? W.title : W.prove) }}</TitleLine>
+  <TitleLine :key="remote.challenge === '' ? 1 : 2">{{ say(!hasSms() ? W.scan : remote.challenge === '' ? W.title : W.prove) }}</TitleLine>
 
   <div v-if="misread" class="panel bad" role="alert">
     <p class="last">{{ say(W.misread) }}</p>
@@ -77,7 +78,8 @@ onBeforeUnmount(() => clearInterval(ticking));
 
   <OutageNote :when="['voting_codes_out']">{{ say(W.outage) }}</OutageNote>
 
-  <form v-if="remote.challenge === ''" novalidate @submit.prevent="send">
+  <p v-if="!hasSms()">{{ say(W.noSms) }}</p>
+  <form v-else-if="remote.challenge === ''" novalidate @submit.prevent="send">
     <p>{{ say(W.how) }}</p>
     <label for="serial">{{ say(W.serial) }}</label>
     <input id="serial" v-model="remote.typed" class="line" type="text" autocapitalize="characters" autocomplete="off" autocorrect="off" spellcheck="false" maxlength="40" />

@@ -3,6 +3,8 @@ import { said } from '../../audit/said.ts';
 
 export const W = {
   title: said('输入通知单编号', 'Type the number of your slip'),
+  scan: said('请扫投票通知单', 'Scan your slip'),
+  noSms: said('不用输入编号。没有通知单，请打公告上的电话。', 'There is no number to enter. If you have no slip, call the number on the notice.'),
   how: said('编号在短信里，一共 8 个字母和数字，比如 K7P4-92XD。', 'It is in the message: 8 letters and digits, such as K7P4-92XD.'),
   serial: said('通知单编号', 'Number of the slip'),
   send: said('发送验证码', 'Send the code'),

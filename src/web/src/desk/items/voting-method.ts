@@ -1,0 +1,33 @@
+/** Explains how owners will vote, given the poll's setting and what the service lacks. */
+import { said, type Said } from '../../audit/said.ts';
+import { hasPublicAddress, hasSms } from '../../base/service.ts';
+
+export const METHOD = {
+  heading: said('业主怎么投票', 'How owners vote'),
+  paperOnly: said('只用纸质选票', 'paper ballots only'),
+  toPaper: said('改为只用纸质选票', 'Use paper ballots only'),
+  toPhones: said('改为手机、纸质都可以', 'Allow phones as well as paper'),
+  fixed: said('名册公布以后不能再改。', 'You cannot change this after publishing the roll.'),
+  chooseFirst: said('先去改投票方式', 'Change the voting method first'),
+};
+
+const NO_ADDRESS = said(
+  '本系统只有这台电脑能打开，业主的手机打不开。登记、报名和异议都交到工作人员手里；同事轮流在这台电脑上登录。想让业主用手机，请先让系统管理员装到有网址的服务器上。',
+  'Only this computer can open the service, and owners’ phones cannot. Owners hand in registrations, nominations and objections on paper, and colleagues take turns signing in here. To use phones, first ask the operator to move it to a server with a public address.',
+);
+const PAPER_ONLY = said(
+  '这次只用纸质选票：每户送一张，由两位计票人清点。参加名单和结果一起张贴。',
+  'This poll uses paper ballots only. Each home gets one, and two tellers count them. The participation list is posted with the result.',
+);
+const NO_SMS = said(
+  '本系统没有开通短信。用手机投票的业主，要请工作人员当面看一次身份证；印、送通知单的人不能核验，请两人一起上门。有人冒名投票时业主收不到提醒，所以参加名单和结果一起张贴。',
+  'This service sends no SMS. To vote by phone, each owner shows staff an ID card once. Whoever prints or delivers the slip cannot do that check, so visit in pairs. Owners are not warned of a vote in their name, so the participation list is posted with the result.',
+);
+
+/** What the chair has to know before publishing anything. It is empty if nothing is unusual. */
+export function explainMethod(isPaperOnly: boolean): Said[] {
+  const method = isPaperOnly ? [PAPER_ONLY] : [];
+
+  if (!hasPublicAddress()) return [...method, NO_ADDRESS];
+  return isPaperOnly || hasSms() ? method : [NO_SMS];
+}

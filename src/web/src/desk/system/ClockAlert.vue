@@ -1,0 +1,86 @@
+<script setup lang="ts">
+/** Asks for the time to be confirmed after the service's computer has slept or been switched off. */
+import { computed, useTemplateRef, watch } from 'vue';
+import { said } from '../../audit/said.ts';
+import { ask } from '../../base/asked.ts';
+import { moment } from '../../base/figures.ts';
+import { useForm } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import { api, clockRefusals, read } from '../client.ts';
+import { useRepeat } from '../repeat.ts';
+import { tell } from '../told.ts';
+import { loadWork } from '../work.ts';
+
+/** The service doubts its clock after an hour, so shorter pauses need no request. */
+const LONG_PAUSE_MS = 50 * 60_000;
+
+const T = {
+  paused: said(
+    '电脑休眠或关机过，请先核对时间。确认以前不能收票，投票也不会开始或截止。',
+    'The computer has slept or been off. Until the time is confirmed, no ballot is accepted and polls neither open nor close.',
+  ),
+  now: said('系统认为现在是北京时间：', 'The service thinks that the time in Beijing is '),
+  compare: said(
+    '请和手机上的日期、时间对一下。不对就先改电脑的时间，不要确认：投票一旦截止，不能恢复。',
+    'Compare the date and time with your phone. If they differ, correct the computer’s clock instead, because a closed poll cannot be reopened.',
+  ),
+  askOperator: said(
+    '请系统管理员（第一个账号）登录，在这里确认。',
+    'Ask the operator (the first account) to sign in and confirm it here.',
+  ),
+  confirm: said('时间没错，继续', 'The time is right'),
+  confirmed: said(
+    '时间已经确认。刚才没办成的，请再办一次。',
+    'The time is confirmed. Please repeat anything that failed.',
+  ),
+};
+
+const clock = ask(() => read(api.GET('/api/v1/system/clock')));
+const doubted = computed(() => (clock.value?.doubted ? clock.value : undefined));
+const { sending, problem, send } = useForm();
+
+let tickedAt = Date.now();
+let hasSlept = false;
+
+function check(): Promise<void> {
+  hasSlept = false;
+  return clock.again();
+}
+
+function needsCheck(): boolean {
+  hasSlept ||= Date.now() - tickedAt > LONG_PAUSE_MS;
+  tickedAt = Date.now();
+  return hasSlept || doubted.value !== undefined;
+}
+
+useRepeat(needsCheck, check);
+watch(clockRefusals, check);
+watch(useTemplateRef<HTMLElement>('panel'), (panel) => panel?.scrollIntoView({ block: 'nearest' }));
+
+const confirmTime = (now: string): Promise<void> =>
+  send(async () => {
+    await api.POST('/api/v1/system/clock/confirm', { body: { now } });
+    await Promise.all([check(), loadWork()]);
+    tell(T.confirmed);
+  });
+</script>
+
+<template>
+  <div v-if="doubted" ref="panel" class="panel warn" role="alert">
+    <p>{{ say(T.paused) }}</p>
+    <p>{{ say(T.now) }}<strong>{{ say(moment(doubted.now)) }}</strong></p>
+    <p>{{ say(doubted.may_confirm ? T.compare : T.askOperator) }}</p>
+    <FormProblem :problem="problem" />
+    <button
+      v-if="doubted.may_confirm"
+      type="button"
+      class="button main"
+      :disabled="sending"
+      @click="confirmTime(doubted.now)"
+      >{{
+        say(T.confirm)
+      }}</button
+    >
+  </div>
+</template>
