@@ -1,0 +1,193 @@
+//! A service without SMS or a public address, and a computer that sleeps.
+
+use serde_json::{Value, json};
+
+use crate::governance::named_lists::Estate;
+use crate::owners::large::execute;
+use crate::support::server::{Answer, Server};
+use crate::voting::notices::begun;
+use crate::voting::opening::{Announced, DAY, ROLL, later, make_key};
+
+fn start_laptop() -> Server {
+    Server::of_the_program_with(None, &["--test-without", "sms,public-url"])
+}
+
+fn poll_body() -> Value {
+    let item = json!({ "type": "matter", "subject": "other_major", "title": "是否修水泵" });
+    json!({ "title": "业主大会", "items": [item] })
+}
+
+fn edit_poll(poll: &Announced<'_>, paper_only: Option<bool>) -> Answer {
+    let mut body = poll_body();
+    body["paper_only"] = json!(paper_only);
+
+    poll.chair.put(&poll.path, &poll.chair.get(&poll.path).etag(), &body)
+}
+
+fn freeze_voters(poll: &Announced<'_>) {
+    let body = json!({ "made_by": "service", "because": "没有制作方" });
+    poll.chair.post(&format!("{}/voters", poll.path), &body).ok(201);
+}
+
+/// Returns a paper-only poll whose roll is on display.
+fn publish_paper_poll(server: &Server) -> Announced<'_> {
+    let operator = server.operator();
+    let community = operator.founds("湖光小区");
+    let chair = operator.brings(&community, "chair");
+    let version = chair.takes(&community, ROLL.as_bytes());
+
+    let polls = format!("/api/v1/communities/{community}/polls");
+    let id = chair.post(&polls, &poll_body()).ok(201)["id"].as_str().unwrap().to_owned();
+    let poll = Announced { chair, community, path: format!("{polls}/{id}"), poll: id, waited: 0 };
+
+    edit_poll(&poll, Some(true)).ok(200);
+    poll.step("publish-roll", &json!({ "roll_version": version["id"] }));
+    poll
+}
+
+#[track_caller]
+fn assert_lacks(answer: &Answer, words: &[&str]) {
+    assert_eq!(answer.status, 200, "{}", answer.text);
+
+    for word in words {
+        assert!(!answer.text.contains(word), "found {word} in {}", answer.text);
+    }
+}
+
+#[test]
+fn paper_only_survives_edits_and_is_fixed_once_the_roll_is_published() {
+    let server = Server::on_sqlite();
+    let poll = publish_paper_poll(&server);
+
+    assert_eq!(edit_poll(&poll, None).ok(200)["paper_only"], true);
+    assert_eq!(edit_poll(&poll, Some(true)).ok(200)["paper_only"], true);
+
+    let refused = edit_poll(&poll, Some(false));
+    assert_eq!(refused.status, 422);
+    assert!(refused.text.contains("/paper_only"), "{}", refused.text);
+}
+
+#[test]
+fn a_paper_only_poll_gives_out_no_slips_and_starts_no_ballot_sessions() {
+    let server = Server::on_sqlite();
+    let mut poll = publish_paper_poll(&server);
+    poll.wait(&server, 13 * DAY);
+    let dates = json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) });
+    poll.step("announce", &dates);
+
+    let by_authority = json!({ "made_by": "authority" });
+    poll.chair.post(&format!("{}/voters", poll.path), &by_authority).problem(409, "paper_only");
+    freeze_voters(&poll);
+
+    for (route, body) in [
+        ("slips/print", json!({})),
+        ("slips/sheet", json!({})),
+        ("voters/1/slip", json!({ "because": "other" })),
+        ("voters/1/slip/send", json!({})),
+    ] {
+        poll.chair.post(&format!("{}/{route}", poll.path), &body).problem(409, "paper_only");
+    }
+
+    let public = format!("/api/v1/public/polls/{}", poll.poll);
+    let unit = json!({ "building": "1", "stair": "1", "room": "101" });
+    let request = json!({ "unit": unit, "way": "slip" });
+    server.post(&format!("{public}/voter-requests"), &request).problem(409, "paper_only");
+
+    make_key(&server, &poll);
+    poll.prepares();
+    poll.wait(&server, 22 * DAY);
+    poll.comes_to("open");
+    assert!(poll.files(&server, "election.json").contains("本次表决只用纸质选票。"));
+
+    let credentials: Vec<String> =
+        serde_json::from_str(&poll.files(&server, "people.json")).unwrap();
+    let session = json!({
+        "credential": &credentials[0][..64],
+        "serial": "K7P4-92XD",
+        "nonce": "1",
+        "proof": { "challenge": "1", "response": "1" }
+    });
+    server.post(&format!("{public}/cast-sessions"), &session).problem(409, "paper_only");
+}
+
+#[test]
+fn notices_and_slips_ask_for_an_id_card_when_there_is_no_sms() {
+    let server = Server::of_the_program_with(None, &["--test-without", "sms"]);
+    let poll = Announced::new(&server);
+    freeze_voters(&poll);
+
+    let (_, notice) = begun(&poll.chair, &poll.path, &json!({ "kind": "meeting" }));
+    assert!(notice["parts"].to_string().contains("本次不发短信，请备好身份证"), "{notice}");
+
+    for size in ["quarter", "whole"] {
+        let sheet =
+            poll.chair.post(&format!("{}/slips/sheet", poll.path), &json!({ "size": size }));
+        assert!(sheet.text.contains("看身份证"), "{}", sheet.text);
+    }
+
+    let public = server.get(&format!("/api/v1/public/polls/{}", poll.poll)).ok(200);
+    assert_eq!(public["takes_requests"], true);
+    assert_ne!(public["slip_by_sms"], true);
+}
+
+#[test]
+fn consultations_offer_phones_only_where_owners_can_use_them() {
+    let question = json!({ "text": "先办哪件？", "options": ["电梯", "停车"] });
+    let survey = json!({ "purpose": "opinion", "title": "问问大家", "questions": [question] });
+    let vote = json!({
+        "purpose": "signed_vote",
+        "title": "加装电梯",
+        "text": "见方案",
+        "extent": [{ "building": "3" }],
+        "days": 30
+    });
+
+    for (missing, is_online) in [("sms", true), ("sms,public-url", false)] {
+        let server = Server::of_the_program_with(None, &["--test-without", missing]);
+        let estate = Estate::new(&server);
+
+        for (body, takes_phone) in [(&survey, is_online), (&vote, false)] {
+            let list = estate.draft(body);
+            assert_eq!(estate.step(&list, "publish").ok(200)["takes_phone"], takes_phone);
+
+            let notice = estate.chair.get(&estate.path(&format!("{list}/sheets/notice")));
+            assert_lacks(&notice, &["验证码", "短信"]);
+            assert_eq!(notice.text.contains('扫'), is_online, "{}", notice.text);
+        }
+
+        let poster = estate.chair.get(&estate.path("board/poster"));
+        assert_eq!(poster.text.contains("<svg"), is_online, "{}", poster.text);
+    }
+}
+
+/// Makes it look as if the service last ran so many minutes ago.
+fn record_sleep(server: &Server, minutes: i64) {
+    let seen_at = server.now().as_millisecond() - minutes * 60_000;
+    execute(
+        server,
+        &format!("DELETE FROM clock; INSERT INTO clock (id, seen_at) VALUES (1, {seen_at});"),
+    );
+}
+
+#[test]
+fn staff_at_a_laptop_confirm_a_short_sleep_and_only_the_operator_a_long_one() {
+    const CONFIRM: &str = "/api/v1/system/clock/confirm";
+
+    let server = start_laptop();
+    let operator = server.operator();
+    let chair = operator.brings(&operator.founds("湖光小区"), "chair");
+    let now = || json!({ "now": server.now().to_string() });
+    let is_doubted = || chair.get("/api/v1/system/clock").ok(200)["doubted"] == true;
+
+    record_sleep(&server, 90);
+    assert_eq!(chair.post(CONFIRM, &json!({ "now": "2020-01-01T00:00:00Z" })).status, 422);
+    assert!(is_doubted());
+    chair.post(CONFIRM, &now()).ok(204);
+    assert!(!is_doubted());
+
+    record_sleep(&server, 9 * 24 * 60);
+    chair.post(CONFIRM, &now()).problem(403, "forbidden");
+    server.get("/health/ready").problem(503, "clock_doubted");
+    operator.post(CONFIRM, &now()).ok(204);
+    assert!(!is_doubted());
+}
