@@ -18,7 +18,7 @@ import { keepFresh, load, now, poll, problem } from './poll.ts';
 import { has, opens, PARTS, type Part } from './states.ts';
 import { W as SHARED } from '../base/words.ts';
 import { isWide } from './wide.ts';
-import { PART_NAMES, W } from './words.ts';
+import { namePart, W } from './words.ts';
 import { isElsewhere } from './zone.ts';
 
 /** Only the first screen comes with the page; every other one when it is opened. */
@@ -59,7 +59,7 @@ watch(place, async (_, before) => {
   if (before) content.value?.querySelector('h1')?.focus();
 });
 
-const title = computed(() => say(part.value ? PART_NAMES[part.value] : poll.value ? W.noPart : W.untitled));
+const title = computed(() => say(part.value ? namePart(part.value, poll.value?.paper_only) : poll.value ? W.noPart : W.untitled));
 // WeChat puts the title on the card of a shared link.
 watch(
   () => [head.value?.title ? say(head.value.title) : part.value && title.value, poll.value ? fullTitleOf(poll.value) : say(W.untitled)].filter(Boolean).join(' · '),

@@ -77,6 +77,10 @@ export const LAPSED = said('原定的投票时间已经过了，投票没有开�
 export const slipsWithin = ({ zh, en }: Said): Said =>
   said(`投票通知单只送到${zh}各户，请留好。也可以要纸质选票。其他业主不用投票。`, `Slips go to ${en} only; please keep yours. A paper ballot can be had as well. Other owners do not vote.`);
 
+const PAPER_REQUEST = said('要纸质选票', 'Ask for a paper ballot');
+
+export const namePart = (part: Part, isPaperOnly = false): Said => (part === 'request' && isPaperOnly ? PAPER_REQUEST : PART_NAMES[part]);
+
 export const PART_NAMES: Readonly<Record<Part, Said>> = {
   items: said('表决什么', 'What is decided'),
   result: said('表决结果', 'The result'),

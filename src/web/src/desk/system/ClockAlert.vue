@@ -9,8 +9,10 @@ import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { api, clockRefusals, read } from '../client.ts';
 import { useRepeat } from '../repeat.ts';
+import { session } from '../session.ts';
 import { tell } from '../told.ts';
 import { loadWork } from '../work.ts';
+import { loadReport, reportRevision } from './findings.ts';
 
 /** The service doubts its clock after an hour, so shorter pauses need no request. */
 const LONG_PAUSE_MS = 50 * 60_000;
@@ -63,6 +65,12 @@ const confirmTime = (now: string): Promise<void> =>
     await api.POST('/api/v1/system/clock/confirm', { body: { now } });
     await Promise.all([check(), loadWork()]);
     tell(T.confirmed);
+
+    // The cached system report would go on complaining about the clock.
+    if (session.me?.operator) {
+      await loadReport(true);
+      reportRevision.value += 1;
+    }
   });
 </script>
 

@@ -1,18 +1,19 @@
 <script setup lang="ts">
 /** Warns the operator on the first screen if a system check has failed. */
-import { computed } from 'vue';
+import { computed, watch } from 'vue';
 import { said } from '../../audit/said.ts';
 import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import { linkTo } from '../link.ts';
 import { listed } from '../words.ts';
-import { filterByLevel, loadReport } from './findings.ts';
+import { filterByLevel, loadReport, reportRevision } from './findings.ts';
 
 const report = ask(() => loadReport(false));
+watch(reportRevision, () => report.again());
 const alert = computed(() => {
-  // The clock has an alert of its own, which is never out of date.
-  const findings = report.value?.findings.filter(({ topic }) => topic !== 'clock') ?? [];
-  const subjects = new Map(filterByLevel(findings, 'bad').map(({ subject }) => [subject.en, subject]));
+  const subjects = new Map(
+    filterByLevel(report.value?.findings ?? [], 'bad').map(({ subject }) => [subject.en, subject]),
+  );
   if (subjects.size === 0) return undefined;
   const { zh, en } = listed([...subjects.values()]);
   return said(`系统有问题要处理：${zh}。`, `The system needs attention: ${en}.`);

@@ -1,4 +1,5 @@
 /** Loads and formats the findings of the service's self-check. */
+import { ref } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 import { moment } from '../calendar.ts';
@@ -24,3 +25,6 @@ export const withLocalTimes = ({ zh, en }: Said): Said =>
     zh.replace(UTC_TIME, (time) => moment(time).zh),
     en.replace(UTC_TIME, (time) => moment(time).en),
   );
+
+/** Changes when the checks have been run again from another part of the page. */
+export const reportRevision = ref(0);

@@ -30,7 +30,7 @@ import AppIcon from '../../base/parts/AppIcon.vue';
 import { linkTo, place } from '../place.ts';
 import type { Poll } from '../poll.ts';
 import type { Part } from '../states.ts';
-import { PART_NAMES, W } from '../words.ts';
+import { namePart, W } from '../words.ts';
 
 const { poll } = defineProps<{ poll: Poll; parts: readonly Part[] }>();
 
@@ -60,7 +60,7 @@ function amountOf(part: Part): Said | undefined {
   return part === 'candidates' && candidates > 0 ? people(candidates) : undefined;
 }
 const lineOf = (part: Part): { name: Said; amount: Said | undefined } => ({
-  name: part === 'result' ? W.allFigures : PART_NAMES[part],
+  name: part === 'result' ? W.allFigures : namePart(part, poll.paper_only),
   amount: amountOf(part),
 });
 </script>
