@@ -91,7 +91,7 @@ const partsOf = (poll: Poll, now = NOW): string[] => PARTS.filter((part) => has(
 describe('parts', () => {
   const ALWAYS = ['items', 'notices', 'objections', 'calendar'];
   it.each([
-    ['roll_published', ['roll', 'claims']],
+    ['roll_published', ['roll', 'claims', 'nominate']],
     ['nominating', ['roll', 'claims', 'nominate']],
     ['candidates_published', ['roll', 'claims', 'nominate', 'candidates']],
     ['announced', ['request', 'roll', 'nominate', 'candidates', 'files']],

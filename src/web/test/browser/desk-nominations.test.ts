@@ -74,7 +74,7 @@ it('a member enters a paper form with its photo', async () => {
   expect(await axeViolations(page)).toEqual([]);
   await page.getByRole('link', { name: '打开这份报名' }).click();
   await page.getByRole('img', { name: '照片：欧阳明' }).waitFor();
-  await page.getByText('请另一位同事也来看一次').waitFor();
+  await page.getByText('看过证件的：').waitFor();
   expect([complaints, outside]).toEqual([[], []]);
   await close();
 });
@@ -82,7 +82,6 @@ it('a member enters a paper form with its photo', async () => {
 it('two colleagues see the document and review it, and the first can take the review back', async () => {
   const second = await sitDown(browser, program, stage.members[1]!, screen());
   await second.page.getByRole('link', { name: '审查下一份' }).click();
-  await second.page.getByRole('button', { name: '我看过本人和证件，姓名一致' }).click();
   await second.page.getByRole('button', { name: '不符合，不通过' }).click();
   await second.page.getByRole('button', { name: '记下：不通过' }).click();
   await second.page.getByText('请至少选一个原因').waitFor();
@@ -91,7 +90,7 @@ it('two colleagues see the document and review it, and the first can take the re
   await second.page.getByRole('button', { name: '记下：不通过' }).click();
   await second.page.getByText('等另一位同事审查').waitFor();
   await second.page.getByRole('button', { name: '撤销' }).click();
-  await second.page.getByRole('button', { name: '符合，通过', exact: true }).click();
+  await second.page.getByRole('button', { name: '看过本人和证件，通过', exact: true }).click();
   await second.page.getByText('等另一位同事审查').waitFor();
   expect(second.complaints).toEqual([]);
   await second.close();

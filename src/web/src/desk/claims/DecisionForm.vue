@@ -12,6 +12,7 @@ import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { said } from '../../audit/said.ts';
+import { hasSms } from '../../base/service.ts';
 import { api, read } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { useKeys } from '../keys.ts';
@@ -90,7 +91,7 @@ const sendLabel = computed(() => {
 const place = usePlace();
 const consequences = computed(() => {
   if (rejects.value) return [D.final];
-  if (fields.value === 'contact') return [D.phoneUse];
+  if (fields.value === 'contact') return hasSms() ? [D.phoneUse] : [];
   const states = place.community.value?.polls.map(({ state }) => state) ?? [];
   const hangs = states.some((state) => ['roll_published', 'nominating', 'candidates_published'].includes(state));
   const frozen = states.some((state) => ['announced', 'open', 'closed', 'counted', 'published'].includes(state));

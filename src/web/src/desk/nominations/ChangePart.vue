@@ -7,6 +7,7 @@ import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import PhotoPick from '../../public/parts/PhotoPick.vue';
+import { session } from '../session.ts';
 import { tell } from '../told.ts';
 import { loadWork } from '../work.ts';
 import ChangeProblem from './ChangeProblem.vue';
@@ -29,15 +30,21 @@ const emit = defineEmits<{ done: [] }>();
 const { sending, problem, send } = useForm();
 const standing = computed(() => looked.nomination.standing);
 const changes = computed(() => state === 'nominating' || state === 'candidates_published');
+const takesForms = computed<boolean>(() => changes.value || state === 'roll_published');
 const photographs = computed(
-  () => changes.value && !nominee.identified_by_code && !['awaits_consent', 'withdrawn'].includes(standing.value),
+  () =>
+    takesForms.value &&
+    !nominee.identified_by_code &&
+    !nominee.is_sent_without_code &&
+    !['awaits_consent', 'withdrawn'].includes(standing.value),
 );
 const canRecordDeath = computed(() => isChair && changes.value && !['rejected', 'withdrawn'].includes(standing.value));
 const hasDecision = computed(() => nominee.reviews.length > 0 || nominee.removal !== undefined);
 const reopens = computed(() => changes.value && hasDecision.value && standing.value !== 'withdrawn');
 const withdraws = computed(
   () =>
-    (changes.value || state === 'announced' || state === 'open') &&
+    (takesForms.value || state === 'announced' || state === 'open') &&
+    nominee.withdrawal_seen_by !== session.me?.id &&
     !nominee.identified_by_code &&
     standing.value !== 'withdrawn',
 );
@@ -52,7 +59,8 @@ const add = (photo: File): Promise<void> =>
 
 const open = ref<'reopen' | 'withdraw'>();
 async function ended(): Promise<void> {
-  const words = open.value === 'reopen' ? T.reopened : T.withdrawn;
+  const withdrawal = nominee.is_sent_without_code && !nominee.withdrawal_seen_by ? T.withdrawalWaits : T.withdrawn;
+  const words = open.value === 'reopen' ? T.reopened : withdrawal;
   open.value = undefined;
   tell(said(`${nominee.form.name}：${words.zh}`, `${nominee.form.name}: ${words.en}`));
   emit('done');

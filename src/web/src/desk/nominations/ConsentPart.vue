@@ -6,6 +6,7 @@ import { Refused } from '../../base/api.ts';
 import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
+import { hasSms } from '../../base/service.ts';
 import { useDraft } from '../draft.ts';
 import { tell } from '../told.ts';
 import { loadWork } from '../work.ts';
@@ -42,7 +43,7 @@ const save = (): Promise<void> =>
 <template>
   <section class="card">
     <h2>{{ say(T.consent) }}</h2>
-    <p>{{ say(T.consentHow) }}</p>
+    <p>{{ say(hasSms() ? T.consentHow : T.consentOnlyOnPaper) }}</p>
     <button v-if="works && !open" type="button" class="button main" @click="open = true">{{
       say(T.consentPaper)
     }}</button>

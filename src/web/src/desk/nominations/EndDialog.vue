@@ -41,7 +41,9 @@ const end = (): Promise<void> =>
   <DialogFrame :heading="say(said(`${words.zh}：${name}`, `${words.en}: ${name}`))" @close="$emit('close')">
     <p>{{ say(act === 'reopen' ? T.reopenMeans : T.withdrawMeans) }}</p>
     <p v-if="state === 'candidates_published'" class="panel warn">{{ say(T.reopenList) }}</p>
-    <p v-if="act === 'withdraw' && state === 'nominating'" class="panel warn">{{ say(T.withdrawErases) }}</p>
+    <p v-if="act === 'withdraw' && ['roll_published', 'nominating'].includes(state)" class="panel warn">{{
+      say(T.withdrawErases)
+    }}</p>
     <p v-if="act === 'withdraw' && (state === 'announced' || state === 'open')" class="panel warn">{{
       say(T.withdrawBallot)
     }}</p>

@@ -53,7 +53,11 @@ const facts = computed(
 </script>
 
 <template>
-  <section v-if="remarks.length > 0 || !looked.doubt" class="card" :class="{ warn: remarks.length > 0 }">
+  <section
+    v-if="remarks.length > 0 || !(looked.doubt || looked.form_state)"
+    class="card"
+    :class="{ warn: remarks.length > 0 }"
+  >
     <template v-if="remarks.length > 0">
       <h2>{{ say(T.check) }}</h2>
       <ul

@@ -3,27 +3,18 @@
 import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
-import { useForm } from '../../base/form.ts';
+import { groupedSerial } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import { day } from '../calendar.ts';
-import { session } from '../session.ts';
-import ChangeProblem from './ChangeProblem.vue';
-import { sendIdentity, type NominationPath } from './requests.ts';
 import { T } from './words.ts';
 
-const { path, version, nominee, names, works } = defineProps<{
-  path: NominationPath;
-  version: string;
+const { nominee, names } = defineProps<{
+  number: string;
   nominee: Schema<'Nominee'>;
   names: ReadonlyMap<string, string> | undefined;
-  /** Whether the reader may change something now. */
-  works: boolean;
 }>();
-const emit = defineEmits<{ done: [] }>();
-const { sending, problem, send } = useForm();
 const sawIt = computed(() => nominee.identified_by.map((account) => names?.get(account) ?? '…').join('、'));
 const complete = computed(() => nominee.identified_by_code || nominee.identified_by.length >= 2);
-const mine = computed(() => nominee.identified_by.includes(session.me?.id ?? ''));
 
 function sayPhoneChanged(at: string): Said {
   const { zh, en } = day(at);
@@ -32,12 +23,6 @@ function sayPhoneChanged(at: string): Said {
     `A code was entered, but the staff gave or changed this owner’s phone number on ${en}, so somebody else may have got it. Ask the owner in person before you review.`,
   );
 }
-
-const confirm = (): Promise<void> =>
-  send(async () => {
-    await sendIdentity(path, version);
-    emit('done');
-  });
 </script>
 
 <template>
@@ -47,15 +32,13 @@ const confirm = (): Promise<void> =>
     <p v-else-if="nominee.identified_by_code">{{ say(T.byCode) }}</p>
     <template v-else>
       <p v-if="!complete">{{ say(T.byDocument) }}</p>
+      <p v-if="!complete && nominee.is_sent_without_code"
+        >{{ say(T.compareReceipt) }}<strong class="keep">{{ groupedSerial(number) }}</strong></p
+      >
       <p>
         <template v-if="sawIt">{{ say(T.sawIt) }}<span lang="zh-CN">{{ sawIt }}</span></template>
         <template v-else>{{ say(T.nobodySaw) }}</template>
       </p>
-      <ChangeProblem :problem="problem" @stale="$emit('done')" />
-      <p v-if="!complete && works && mine">{{ say(T.otherSees) }}</p>
-      <button v-else-if="!complete && works" type="button" class="button main" :disabled="sending" @click="confirm">{{
-        say(T.iSaw)
-      }}</button>
     </template>
   </section>
 </template>

@@ -4,10 +4,12 @@
  * once.
  */
 import { computed, ref, shallowRef } from 'vue';
+import type { Said } from '../../audit/said.ts';
 import { asRefused } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import SheetHead from '../../base/parts/SheetHead.vue';
 import QrCode from '../../base/QrCode.vue';
+import { hasPublicAddress, hasSms } from '../../base/service.ts';
 import PhotoPick from '../../public/parts/PhotoPick.vue';
 import { COLON } from '../words.ts';
 import { usePlace } from '../work.ts';
@@ -25,6 +27,10 @@ const link = computed(
     `${location.origin}/p/${place.poll}#/nominate/${encodeURIComponent(`${place.made.number}.${place.made.secret}`)}`,
 );
 const asks = computed(() => !place.made.agreed || place.made.consentProblem !== '');
+const instructions = computed<Said>(() => {
+  if (asks.value) return hasSms() && hasPublicAddress() ? T.noteAsk : T.noteAskOnPaper;
+  return hasPublicAddress() ? T.noteWhy : T.noteOnPaper;
+});
 
 const problem = shallowRef(place.made.photoProblem);
 const busy = ref(false);
@@ -57,9 +63,9 @@ const print = (): void => window.print();
       <SheetHead class="brief" :issuer="estate?.name ?? ''" />
       <h2>{{ say(T.note) }}{{ say(COLON) }}<span lang="zh-CN">{{ made.name }}</span></h2>
       <div class="person">
-        <QrCode :text="link" :label="say(T.note)" />
+        <QrCode v-if="hasPublicAddress()" :text="link" :label="say(T.note)" />
         <div>
-          <p>{{ say(asks ? T.noteAsk : T.noteWhy) }}</p>
+          <p>{{ say(instructions) }}</p>
           <p>{{ say(T.noteNumber) }}{{ say(COLON) }}<strong>{{ made.number }}</strong></p>
         </div>
       </div>

@@ -11,6 +11,7 @@ import KeyHint from '../parts/KeyHint.vue';
 import { isInGroup, usePlace } from '../work.ts';
 import { addressOf, loadNominations, lookAt, nextToReview } from './nominations.ts';
 import OpenNomination from './OpenNomination.vue';
+import { loadForms, selectReady } from './unchecked.ts';
 import { T } from './words.ts';
 
 const place = defineProps<{ community: string; poll: string; nomination: string }>();
@@ -19,7 +20,10 @@ const open = ref(look === true);
 const here = usePlace();
 const works = computed(() => isInGroup(here.community.value));
 
-const all = ask(() => loadNominations(place));
+const all = ask(async () => {
+  const [nominations, forms] = await Promise.all([loadNominations(place), loadForms(place)]);
+  return here.poll.value?.state === 'candidates_published' ? nominations : [...nominations, ...selectReady(forms)];
+});
 const next = computed(() => (works.value ? nextToReview(all.value ?? [], place.nomination) : undefined));
 const router = useRouter();
 useKeys({ j: () => next.value && router.push(lookAt(place, next.value.id)) });
@@ -32,15 +36,16 @@ useKeys({ j: () => next.value && router.push(lookAt(place, next.value.id)) });
       >{{ say(T.next) }}<KeyHint name="J" /></RouterLink
     >
   </p>
+  <!-- The queue comes first, so that even a quick review leads on to the next form. -->
   <OpenNomination
-    v-if="open"
+    v-if="open && (all.value || all.problem)"
     :community="community"
     :poll="poll"
     :nomination="nomination"
     :next="next"
     @changed="all.again()"
   />
-  <template v-else>
+  <template v-else-if="!open">
     <h1>{{ say(T.heading) }}</h1>
     <div class="empty">
       <p>{{ say(T.gate) }}</p>

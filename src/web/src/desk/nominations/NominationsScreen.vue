@@ -7,6 +7,7 @@ import { ask } from '../../base/asked.ts';
 import { groupedSerial } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import { hasPublicAddress } from '../../base/service.ts';
 import { day } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import { useKeys } from '../keys.ts';
@@ -25,17 +26,20 @@ import {
   waitsForOthers,
   type Nomination,
 } from './nominations.ts';
+import { loadForms, selectReady } from './unchecked.ts';
+import UncheckedForms from './UncheckedForms.vue';
 import { ORIGINS, standingOf, T } from './words.ts';
 
 const place = defineProps<{ community: string; poll: string }>();
 const params = { path: { community: place.community, poll: place.poll } };
 const asked = ask(async () => {
-  const [poll, proposal, all] = await Promise.all([
+  const [poll, proposal, all, forms] = await Promise.all([
     read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params })),
     read(api.GET('/api/v1/communities/{community}/polls/{poll}/candidates', { params })),
     loadNominations(place, { names: true }),
+    loadForms(place),
   ]);
-  return { poll, proposal, all };
+  return { poll, proposal, all, forms };
 });
 const here = usePlace();
 const works = computed(() => isInGroup(here.community.value));
@@ -48,10 +52,17 @@ const strikes = computed(() => ['announced', 'open', 'closed'].includes(state.va
 const conducts = computed(() => rolesIn(here.community.value).includes('chair'));
 const changes = computed(() => state.value === 'nominating' || state.value === 'candidates_published');
 /** A vote between tied candidates takes no others. */
-const takes = computed(() => works.value && state.value === 'nominating' && asked.value?.poll.revote_of === undefined);
+const takes = computed(
+  () =>
+    works.value && ['roll_published', 'nominating'].includes(state.value) && asked.value?.poll.revote_of === undefined,
+);
 
 const accepted = computed(() => (asked.value?.proposal.groups ?? []).flatMap(({ members }) => members));
-const toReview = computed(() => (works.value ? nextToReview(all.value) : undefined));
+const readyForms = computed<Nomination[]>(() =>
+  asked.value && state.value === 'nominating' ? selectReady(asked.value.forms) : [],
+);
+const toReview = computed(() => (works.value ? nextToReview([...all.value, ...readyForms.value]) : undefined));
+const isEmpty = computed<boolean>(() => all.value.length === 0 && !asked.value?.forms.count);
 const waiting = computed(() => all.value.filter(({ standing }) => standing === 'in_review').length);
 const published = computed(() => state.value === 'candidates_published' && asked.value?.proposal.differs === false);
 const WAITING = computed(() =>
@@ -97,7 +108,7 @@ useKeys({
           <RouterLink class="button" :to="linkTo('', community, poll)">{{ say(T.toRoad) }}</RouterLink>
         </template>
         <template v-else-if="changes">
-          <p v-if="all.length === 0">{{ say(T.nobody) }}</p>
+          <p v-if="isEmpty">{{ say(hasPublicAddress() ? T.nobody : T.nobodyOnPaper) }}</p>
           <h2 v-if="waiting > 0">{{ say(WAITING) }}</h2>
           <component :is="waiting > 0 ? 'p' : 'h2'" v-if="accepted.length > 0"
             >{{ say(ACCEPTED) }} {{ published ? say(T.published) : '' }}</component
@@ -109,24 +120,20 @@ useKeys({
           <RouterLink
             v-if="accepted.length > 0"
             class="button"
-            :class="{ main: waiting === 0 && !published }"
+            :class="{ main: waiting === 0 && !toReview && !published }"
             :to="addressOf(place, 'list')"
             >{{
               say(published ? T.seeList : T.toList)
             }}</RouterLink
           >
-          <RouterLink v-if="takes" class="button" :class="{ main: all.length === 0 }" :to="addressOf(place, 'new')">{{
-            say(T.paper)
-          }}</RouterLink>
-          <SheetButton
-            v-if="takes"
-            :community="community"
-            :poll="poll"
-            sheet="nomination_form"
-            :name="say(T.blankForm)"
-          />
         </template>
         <p v-else>{{ say(state === 'cancelled' ? T.cancelled : T.fixed) }}</p>
+        <template v-if="takes">
+          <RouterLink class="button" :class="{ main: isEmpty }" :to="addressOf(place, 'new')">{{
+            say(T.paper)
+          }}</RouterLink>
+          <SheetButton :community="community" :poll="poll" sheet="nomination_form" :name="say(T.blankForm)" />
+        </template>
       </section>
 
       <section v-if="all.length > 0" class="card">
@@ -159,7 +166,7 @@ useKeys({
                     }}</span
                   >
                   <small v-if="row.standing === 'in_review' && waitsForOthers(row)"
-                    >{{ ' ' }}{{ say(seen.get(row.id)?.isReviewed ? T.mineDone : T.mineLater) }}</small
+                    >{{ ' ' }}{{ say(T.mineDone) }}</small
                   >
                 </td>
                 <td class="minor">{{ say(ORIGINS[row.origin]) }}</td>
@@ -171,6 +178,7 @@ useKeys({
         </div>
         <p v-if="usesKeyboard && all.length > 1" class="hint minor">{{ say(T.keys) }}</p>
       </section>
+      <UncheckedForms v-if="value.forms.count" :place="place" :first-page="value.forms" />
       <StrikePart v-if="strikes" :community="community" :poll="value.poll" :acts="conducts" @done="asked.again" />
     </template>
   </AskedPart>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** A nomination with its personal data: the form at the left, what is to be done with it at the right. */
 import { computed } from 'vue';
+import type { Said } from '../../audit/said.ts';
 import { ask } from '../../base/asked.ts';
 import { groupedSerial } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
@@ -12,12 +13,14 @@ import { session } from '../session.ts';
 import { isInGroup, rolesIn, usePlace } from '../work.ts';
 import ChangePart from './ChangePart.vue';
 import ConsentPart from './ConsentPart.vue';
+import DismissPart from './DismissPart.vue';
 import DoubtPart from './DoubtPart.vue';
 import FormSheet from './FormSheet.vue';
 import IdentityPart from './IdentityPart.vue';
 import './nominations.css';
 import { seen, type Nomination } from './nominations.ts';
 import ReviewPart from './ReviewPart.vue';
+import { FORM_OBSTACLES, FORM_STATES } from './unchecked.ts';
 import { ORIGINS, standingOf, T } from './words.ts';
 
 const place = defineProps<{
@@ -36,6 +39,7 @@ const isChair = computed(() => rolesIn(here.community.value).includes('chair'));
 const state = computed(() => here.poll.value?.state ?? '');
 /** Reviews and forms change until the meeting is announced. */
 const changes = computed(() => state.value === 'nominating' || state.value === 'candidates_published');
+const takesForms = computed<boolean>(() => changes.value || state.value === 'roll_published');
 
 const asked = ask(async () => {
   const own = await readVersion(
@@ -44,14 +48,16 @@ const asked = ask(async () => {
   const { nominee, nomination } = own.value;
   if (nominee) {
     const me = session.me?.id ?? '';
-    const identified = nominee.identified_by_code || nominee.identified_by.length >= 2;
     const isReviewed = nominee.reviews.some(({ by }) => by === me);
-    // Whoever saw the document waits for a colleague, too.
-    const done = isReviewed || (!identified && nominee.identified_by.includes(me));
-    seen.set(nomination.id, { name: nominee.form.name, doneIn: done ? nomination.version : 0, isReviewed });
+    seen.set(nomination.id, { name: nominee.form.name, doneIn: isReviewed ? nomination.version : 0 });
   }
   return own;
 });
+const obstacle = computed<Said | undefined>(() => {
+  const formState = asked.value?.value.form_state;
+  return formState && FORM_OBSTACLES[formState];
+});
+
 async function changed(): Promise<void> {
   await asked.again();
   emit('changed');
@@ -62,7 +68,9 @@ async function changed(): Promise<void> {
   <AskedPart v-slot="{ value: { value, version } }" :asked="asked">
     <h1>
       <span lang="zh-CN">{{ value.nominee?.form.name ?? value.nomination.number }}</span>{{ ' '
-      }}<span class="tag">{{ say(standingOf(value.nomination)) }}</span>
+      }}<span class="tag">{{
+        say(value.form_state ? FORM_STATES[value.form_state] : standingOf(value.nomination))
+      }}</span>
     </h1>
     <p class="soft">{{ groupedSerial(value.nomination.number) }} · {{ say(ORIGINS[value.nomination.origin]) }}</p>
     <DoubtPart
@@ -76,6 +84,10 @@ async function changed(): Promise<void> {
       @done="changed"
     />
     <p v-if="value.nominee?.removal" class="panel">{{ say(REMOVALS[value.nominee.removal]) }}</p>
+    <p v-if="value.nominee?.dismissal" class="panel">{{ say(T.dismissed) }}{{ value.nominee.dismissal }}</p>
+    <p v-if="value.nominee?.withdrawal_seen_by && value.nomination.standing !== 'withdrawn'" class="panel warn">{{
+      say(T.withdrawalWaits)
+    }}</p>
     <p v-if="!value.nominee" class="panel">{{ say(T.erased) }}</p>
     <div v-else class="grid halves">
       <div>
@@ -87,19 +99,15 @@ async function changed(): Promise<void> {
           :path="path"
           :version="version"
           :nominee="value.nominee"
-          :works="works && changes"
+          :works="works && takesForms"
           @done="changed"
         />
+        <p v-else-if="obstacle" class="panel warn">{{ say(obstacle) }}</p>
         <template v-else>
-          <IdentityPart
-            :path="path"
-            :version="version"
-            :nominee="value.nominee"
-            :names="names.value"
-            :works="works && changes"
-            @done="changed"
-          />
+          <IdentityPart :number="value.nomination.number" :nominee="value.nominee" :names="names.value" />
+          <p v-if="state === 'roll_published'" class="card">{{ say(T.notYet) }}</p>
           <ReviewPart
+            v-else
             :path="path"
             :version="version"
             :looked="value"
@@ -110,8 +118,14 @@ async function changed(): Promise<void> {
             @done="changed"
           />
         </template>
+        <DismissPart
+          v-if="works && takesForms && value.form_state && !value.nominee.dismissal"
+          :path="path"
+          :version="version"
+          @done="changed"
+        />
         <ChangePart
-          v-if="works"
+          v-if="works && !value.form_state"
           :path="path"
           :version="version"
           :looked="value"

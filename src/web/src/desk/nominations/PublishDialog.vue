@@ -18,6 +18,7 @@ import CandidateCards from './CandidateCards.vue';
 import { T } from './list-words.ts';
 import { loadNominations } from './nominations.ts';
 import { ageBand, type Listed } from './order.ts';
+import { loadForms, warnOfFormsLeftOut } from './unchecked.ts';
 
 const { community, poll, version, order, publication, warnings } = defineProps<{
   community: string;
@@ -62,7 +63,8 @@ const asked = ask(async () => {
   const road = await read(
     api.GET('/api/v1/communities/{community}/polls/{poll}/road', { params: { path: { community, poll } } }),
   );
-  return { shown, found: road.warnings };
+  const forms = await loadForms({ community, poll });
+  return { shown, found: road.warnings, formsLeftOut: forms.count };
 });
 const against = computed(() => asked.value?.found.filter((one) => speaksAgainst(one, 'publish_candidates')) ?? []);
 const isSettled = ref(false);
@@ -87,6 +89,7 @@ const publish = (): Promise<void> =>
         <h3>{{ say(T.warnings) }}</h3>
         <p v-for="warning in warnings" :key="warning.code">{{ say(warning.words) }}</p>
       </div>
+      <p v-if="value.formsLeftOut" class="panel warn">{{ say(warnOfFormsLeftOut(value.formsLeftOut)) }}</p>
       <h3>{{ say(T.ownersSee) }}</h3>
       <CandidateCards :candidates="value.shown" />
       <p v-if="publication.reason"

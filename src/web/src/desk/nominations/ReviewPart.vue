@@ -36,9 +36,11 @@ const { path, version, looked, nominee, names, works, next } = defineProps<{
 const emit = defineEmits<{ done: [] }>();
 
 const identified = computed(() => nominee.identified_by_code || nominee.identified_by.length >= 2);
-const inReview = computed(() => looked.nomination.standing === 'in_review');
+const isForm = computed<boolean>(() => looked.form_state !== undefined);
+/** A dismissed form can still be reviewed. */
+const inReview = computed(() => isForm.value || looked.nomination.standing === 'in_review');
 const mine = computed(() => nominee.reviews.some(({ by }) => by === session.me?.id));
-const asks = computed(() => works && inReview.value && identified.value && !mine.value);
+const asks = computed(() => works && inReview.value && !mine.value);
 const router = useRouter();
 
 interface Review {
@@ -63,7 +65,13 @@ const give = (verdict: 'accept' | 'reject'): Promise<void> =>
     const found = verdict === 'reject' ? faults(fields) : [];
     if (found.length > 0) throw new Refused('fields', say(T.fix), 422, 0, '', found);
     const { note } = fields;
-    const body = { verdict, note: note.trim(), ...(verdict === 'reject' && { reasons: fields.reasons }) };
+    const sawDocument = verdict === 'accept' ? !identified.value : isForm.value;
+    const body = {
+      verdict,
+      saw_document: sawDocument,
+      note: note.trim(),
+      ...(verdict === 'reject' && { reasons: fields.reasons }),
+    };
     const first = nominee.reviews.length === 0;
     const made = await readVersion(
       api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/reviews', {
@@ -84,7 +92,7 @@ const give = (verdict: 'accept' | 'reject'): Promise<void> =>
     };
     const { name } = nominee.form;
     // The next one opens without another look at this one, which would have noted it.
-    seen.set(path.nomination, { name, doneIn: made.value.version, isReviewed: true });
+    seen.set(path.nomination, { name, doneIn: made.value.version });
     const verb = verdict === 'accept' ? T.passes : T.fails;
     if (next) await router.push(lookAt(path, next.id));
     else emit('done');
@@ -104,8 +112,7 @@ const accept = ({ detail: clicks }: MouseEvent): Promise<void> | undefined => (c
       ></h2
     >
     <p v-if="inReview" class="hint">{{ say(T.rule) }}</p>
-    <p v-if="inReview && !identified">{{ say(T.firstIdentity) }}</p>
-    <p v-else-if="asks && nominee.reviews.length > 0" class="panel">{{ say(T.hidden) }}</p>
+    <p v-if="asks && nominee.reviews.length > 0" class="panel">{{ say(T.hidden) }}</p>
     <ul v-else-if="nominee.reviews.length > 0">
       <li v-for="own in nominee.reviews" :key="own.by">
         <span lang="zh-CN">{{ names?.get(own.by) ?? '…' }}</span>{{ say(COLON)
@@ -129,7 +136,7 @@ const accept = ({ detail: clicks }: MouseEvent): Promise<void> | undefined => (c
       <p><strong>{{ say(T.verdict) }}</strong></p>
       <p>
         <button type="button" class="button" :class="{ main: !fields.rejects }" :disabled="sending" @click="accept">{{
-          say(T.accept)
+          say(identified ? T.accept : T.acceptInPerson)
         }}</button>
         <button
           type="button"
@@ -160,7 +167,9 @@ const accept = ({ detail: clicks }: MouseEvent): Promise<void> | undefined => (c
         />
       </FoldPart>
       <ChangeProblem :problem="problem" @stale="$emit('done')" />
-      <button v-if="fields.rejects" type="submit" class="button main" :disabled="sending">{{ say(T.give) }}</button>
+      <button v-if="fields.rejects" type="submit" class="button main" :disabled="sending">{{
+        say(isForm ? T.rejectInPerson : T.give)
+      }}</button>
     </form>
   </section>
 </template>

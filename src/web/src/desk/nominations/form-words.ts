@@ -95,8 +95,8 @@ export const T = {
     'The consent was not stored. Open the nomination and enter it again: ',
   ),
   then: said(
-    '接下来：请另一位同事看一次本人和证件，再由两位同事审查。',
-    'Next, another colleague has to see the person and the document; then two colleagues review it.',
+    '接下来：两位同事各看一次本人和证件，同时审查。',
+    'Next, two colleagues each see the person and their ID, and review the form.',
   ),
   thenAsk: said(
     '接下来：把下面的回条交给本人。本人同意以后才审查。',
@@ -104,12 +104,20 @@ export const T = {
   ),
   note: said('给本人的报名回条', 'Note for the nominee'),
   noteWhy: said(
-    '用手机扫码，可以看审查结果、改报名表、退出。回条请不要给别人；丢了，可以在小区页的“我家”里办。',
-    'Scan it with a phone to see the result of the review, change the form or withdraw. Give this note to nobody. If it is lost, use My home on the estate’s page.',
+    '用手机扫码，可以看审查结果、改报名表、退出。回条请不要给别人。',
+    'Scan it with a phone to see the result of the review, change the form or withdraw. Give this note to nobody.',
   ),
   noteAsk: said(
     '有人推荐您当业主委员会候选人。请用手机扫码，看清楚再决定同意不同意。回条请不要给别人；丢了，可以在小区页的“我家”里办。',
     'You are recommended for the owners’ committee. Scan this with a phone, read it, and decide whether you agree. Give this note to nobody. If it is lost, use My home on the estate’s page.',
+  ),
+  noteOnPaper: said(
+    '报名表已经收到。要问结果或退出，请带这张回条找工作人员。',
+    'Your form has been received. Take this note to the staff to ask for the result or to withdraw.',
+  ),
+  noteAskOnPaper: said(
+    '有人推荐您当业主委员会候选人。同意的话，请带身份证找工作人员，在报名表上签字。',
+    'You have been recommended for the owners’ committee. If you agree, take your ID card to the staff and sign the form.',
   ),
   noteNumber: said('编号', 'Number'),
   print: said('打印回条', 'Print the note'),

@@ -45,8 +45,6 @@ interface Seen {
   readonly name: string;
   /** The version in which there was nothing for the reader to do; 0 if there was. */
   readonly doneIn: number;
-  /** Whether the reader has given their review; seeing the document is none. */
-  readonly isReviewed: boolean;
 }
 
 /**
@@ -55,10 +53,7 @@ interface Seen {
  */
 export const seen = reactive(new Map<string, Seen>());
 
-/**
- * Whether a nomination waits for others. After a colleague has seen the document, for example, it is the reader's turn
- * again.
- */
+/** Whether the reader has reviewed this version of a nomination. */
 export const waitsForOthers = ({ id, version }: Nomination): boolean => seen.get(id)?.doneIn === version;
 
 /** The next nomination that waits for a review by the reader, behind this one or from the top. */

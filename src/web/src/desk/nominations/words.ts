@@ -13,14 +13,18 @@ export const T = {
   noElection: said('这次表决没有选举，不用报名。', 'Nobody is elected in this vote, so there are no nominations.'),
   notYet: withTitles(({ chair }) =>
     said(
-      `报名还没有开始。名册公示期满以后，${chair.zh}在“进度”里开始报名。`,
-      `Nominations are not open yet. Once the roll has hung for its period, the ${chair.en} opens them under “Progress”.`,
+      `公布名册以后，业主就能报名。名册公示期满，${chair.zh}在“进度”里开始审查。`,
+      `Owners can stand once the roll is published. After its display period, the ${chair.en} starts the reviews under “Progress”.`,
     ),
   ),
   toRoad: said('去“进度”', 'Go to “Progress”'),
   nobody: said(
     '还没有人报名。业主可以在公开页上报名，也可以交纸质报名表。',
     'Nobody is nominated yet. Owners nominate themselves on the public page, or hand in the paper form.',
+  ),
+  nobodyOnPaper: said(
+    '还没有人报名。请业主交纸质报名表。',
+    'Nobody is nominated yet. Ask owners to hand in a paper form.',
   ),
   published: said('名单已经公布。', 'The list is published.'),
   differs: said(
@@ -52,7 +56,6 @@ export const T = {
   standing: said('现在', 'Now'),
   awaits: said('等本人同意', 'nominee has to agree'),
   mineDone: said('您做完了，等同事', 'done by you; waits for a colleague'),
-  mineLater: said('等同事核对证件，之后还要您审查', 'a colleague has to see the document; then you review it'),
   origin: said('怎么报名的', 'How'),
   since: said('报名时间', 'Since'),
   look: said('打开', 'Open'),
@@ -104,13 +107,16 @@ export const T = {
     'A code to the phone on the roll showed who it is; no document is needed.',
   ),
   byDocument: said(
-    '两位同事各看一次本人和证件原件，才能审查。',
-    'Two colleagues each have to see the person and the original document before the review.',
+    '两位审查的同事，都要看本人和证件原件。',
+    'Both reviewers must see the person and their original ID document.',
   ),
   sawIt: said('看过证件的：', 'Document seen by: '),
   nobodySaw: said('还没有同事看过证件。', 'No colleague has seen a document yet.'),
-  iSaw: said('我看过本人和证件，姓名一致', 'I saw the person and the document; the name fits'),
-  otherSees: said('您看过了。请另一位同事也来看一次。', 'You have seen it. Now another colleague has to.'),
+  compareReceipt: said(
+    '别人也能冒名交表。请对一下本人回执上的编号：',
+    'Anyone could have sent this form. Check that the person’s receipt has this number: ',
+  ),
+  dismissed: said('退回的原因：', 'Dismissed because: '),
 
   reviews: said('2 审查', '2 Review'),
   rule: said(
@@ -118,13 +124,14 @@ export const T = {
     'Two reviewers must agree; if they disagree, a third decides. Nominees and those who recommended them cannot review.',
   ),
   noReview: said('还没有同事审查。', 'Nobody has reviewed it yet.'),
-  firstIdentity: said('先核对本人，再审查。', 'First it has to be clear who it is.'),
   hidden: said(
     '已经有同事审查过。写完您的意见，再看同事的。',
     'A colleague has reviewed it. You see that review once you have given yours.',
   ),
   verdict: said('符合候选人条件吗？', 'Does the nominee qualify?'),
   accept: said('符合，通过', 'Yes, accept'),
+  acceptInPerson: said('看过本人和证件，通过', 'I saw the person and their ID: accept'),
+  rejectInPerson: said('看过本人和证件，不通过', 'I saw the person and their ID: reject'),
   reject: said('不符合，不通过', 'No, reject'),
   reasons: said('为什么不通过？本人能看到这些原因。', 'Why not? The nominee sees these reasons.'),
   note: said('查到了什么（只有同事看到，可以不填）', 'What you found (optional; only colleagues see it)'),
@@ -152,6 +159,10 @@ export const T = {
   consentHow: said(
     '别人推荐的，要本人同意。本人可以在公开页或“我家”里收验证码同意，也可以在纸上签字，由您录入。',
     'A recommended person has to agree: on the public page or in My home, with a code, or by signing the paper form, which you then enter.',
+  ),
+  consentOnlyOnPaper: said(
+    '别人推荐的，要本人在纸质报名表上签字同意，由您录入。',
+    'A recommended person must consent by signing a paper form, which you then enter.',
   ),
   consentPaper: said('录入本人签字的报名表', 'Enter the form that the nominee signed'),
   consentSave: said('记下：本人同意，我看过证件', 'Record the consent; I saw the document'),
@@ -186,6 +197,10 @@ export const T = {
     'The meeting is announced: the name stays on the ballot, and the notice board says that the person withdrew.',
   ),
   withdrawn: said('退出已经记下。', 'The withdrawal is recorded.'),
+  withdrawalWaits: said(
+    '一位同事记下了书面退出。另一位也记下以后才生效。',
+    'One colleague has recorded a written withdrawal. It takes effect when a second one records it.',
+  ),
   onlyNominee: said(
     '本人用手机报的名，退出和换照片由本人在公开页上做。',
     'This nomination was made by phone: only the nominee can withdraw it or change the photo, on the public page.',

@@ -13,7 +13,7 @@ import { address, now, path, type Poll } from '../poll.ts';
 import { takesObjections } from '../states.ts';
 import { aboutCandidate } from './about.ts';
 import './candidates.css';
-import { describeDropped } from './dropped.ts';
+import { describeDropped, describeFormsLeftOut } from './dropped.ts';
 import OrderPart from './OrderPart.vue';
 import { W } from './words.ts';
 import CodeFold from '../parts/CodeFold.vue';
@@ -46,6 +46,7 @@ const asked = ask(() => json<Schema<'CandidateList'>>(path('candidates')));
         </template>
       </li>
     </ol>
+    <p v-if="value.unchecked_forms + value.dismissed_forms > 0" class="card small">{{ say(describeFormsLeftOut(value)) }}</p>
     <OrderPart :list="value" />
     <CodeFold :name="W.digest" :code="value.digest" />
     <p class="small soft">{{ say(W.published) }} {{ say(day(value.published_at)) }}</p>

@@ -12,3 +12,10 @@ export function describeDropped({ standing, removal }: Schema<'DroppedCandidate'
   if (standing === 'withdrawn') return said('本人已退出，不再参选。', 'Has withdrawn.');
   return removal ? REMOVALS[removal] : said('重新审查没有通过，不再参选。', 'Rejected after a new review.');
 }
+
+export function describeFormsLeftOut({ unchecked_forms, dismissed_forms }: Schema<'CandidateList'>): Said {
+  return said(
+    `没有进入审查的网上报名表：未核对本人 ${unchecked_forms} 份，已退回 ${dismissed_forms} 份。`,
+    `Online forms that were not reviewed: ${unchecked_forms} without an ID check, and ${dismissed_forms} dismissed.`,
+  );
+}

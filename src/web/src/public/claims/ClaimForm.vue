@@ -11,7 +11,9 @@ import ChoiceField from '../../base/parts/ChoiceField.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import PrivacyNote from '../../base/parts/PrivacyNote.vue';
 import TextField from '../../base/parts/TextField.vue';
+import { hasSms } from '../../base/service.ts';
 import type { Kept } from '../parts/kept.ts';
+import { saveReceipt } from '../parts/receipts.ts';
 import { cleanPhone, fileClaim } from './claims.ts';
 import { BASES, W } from './words.ts';
 
@@ -43,6 +45,7 @@ const submit = (): Promise<void> =>
       ...(note.value.trim() && { note: note.value.trim() }),
     };
     const kept = await fileClaim(community, body, key, isCorrection || session.owner?.name === body.name);
+    if (!hasSms()) saveReceipt(community, kept);
     forget();
     emit('made', kept);
   });
@@ -71,7 +74,7 @@ const submit = (): Promise<void> =>
     <TextField
       v-model="phone"
       :label="say(W.phone)"
-      :hint="say(W.phoneHint)"
+      :hint="say(hasSms() ? W.phoneHint : W.phoneHintWithoutSms)"
       :most="20"
       type="tel"
       inputmode="tel"

@@ -10,8 +10,10 @@ import IdentityForm from '../../base/identity/IdentityForm.vue';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import TextField from '../../base/parts/TextField.vue';
+import { hasSms } from '../../base/service.ts';
 import FindKept from '../parts/FindKept.vue';
 import type { Kept } from '../parts/kept.ts';
+import SavedReceipts from '../parts/SavedReceipts.vue';
 import { requestCode, requestPass } from './claims.ts';
 import FocusedHeading from './FocusedHeading.vue';
 import { toThing } from './thing.ts';
@@ -49,6 +51,12 @@ async function submit({ challenge, code }: IdentityProof, key: Form['key']): Pro
         ><span class="soft small">{{ say(CLAIM_STATES[claim.state]) }}</span><AppIcon :icon="ChevronRight" />
       </button>
     </div>
+  </template>
+  <template v-else-if="!hasSms()">
+    <FocusedHeading>{{ say(W.findHeading) }}</FocusedHeading>
+    <SavedReceipts :scope="community" @found="emit('found', $event)" />
+    <p class="card">{{ say(W.findByReceipt) }}</p>
+    <FindKept @found="emit('found', $event)" />
   </template>
   <IdentityForm
     v-else

@@ -10,8 +10,10 @@ import { toAddress } from '../../base/identity/identity.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import { hasSms } from '../../base/service.ts';
 import { isToldBySms } from '../../base/sms-promise.ts';
 import { dropSecondTap } from '../../vote/taps.ts';
+import FormReceipt from '../parts/FormReceipt.vue';
 import { withSecret, type Kept } from '../parts/kept.ts';
 import { prepared } from '../parts/photo.ts';
 import PhotoPick from '../parts/PhotoPick.vue';
@@ -23,6 +25,8 @@ import { REASONS, W } from './words.ts';
 
 const { kept, unsent } = defineProps<{
   kept: Kept;
+  /** The community's id, if a receipt is to be shown. */
+  receiptScope?: string | undefined;
   /** Photos that were picked with the claim and did not arrive. */
   unsent?: readonly File[];
   /** Where a code finds it again. Without it, the reader knows the way. */
@@ -120,13 +124,16 @@ const withdraw = (): Promise<void> =>
         </ul>
         <PhotoPick v-if="value.files.length < 6" camera="environment" papers :busy="sending" @picked="add" />
         <FormProblem :problem="problem" />
-        <p v-if="eraseLink" class="claim-links small"><a :href="eraseLink">{{ say(W.toErase) }}</a></p>
+        <p v-if="eraseLink" class="claim-links small"
+          ><a :href="eraseLink">{{ say(hasSms() ? W.toErase : W.eraseByReceipt) }}</a></p
+        >
         <button v-else-if="!sure" type="button" class="quiet" @click="sure = true">{{ say(W.withdraw) }}</button>
         <button v-else type="button" class="button danger" :disabled="sending" @click="withdraw">{{
           say(W.withdrawSure)
         }}</button>
       </section>
-      <p v-if="findLink && value.state === 'open'" class="small">{{ say(W.later) }}</p>
+      <FormReceipt v-if="receiptScope" :scope="receiptScope" :kept="kept" :received-at="value.created_at" />
+      <p v-else-if="findLink && value.state === 'open'" class="small">{{ say(W.later) }}</p>
     </AskedPart>
   </template>
   <!-- Also where the service knows nothing of it any more. -->

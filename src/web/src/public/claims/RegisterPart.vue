@@ -4,8 +4,10 @@ import { computed, ref } from 'vue';
 import { useHead } from '../../base/frame.ts';
 import { useSession } from '../../base/identity/session.ts';
 import { say } from '../../base/lang.ts';
+import { hasSms } from '../../base/service.ts';
 import { W as SHARED } from '../../base/words.ts';
 import { useKept, type Kept } from '../parts/kept.ts';
+import SavedReceipts from '../parts/SavedReceipts.vue';
 import { linkTo } from '../place.ts';
 import ClaimForm from './ClaimForm.vue';
 import FindClaims from './FindClaims.vue';
@@ -56,6 +58,7 @@ useHead(() => ({ title: W.title }));
     v-if="opened"
     :key="opened.number"
     :kept="opened"
+    :receipt-scope="hasSms() || isOpenedByOwner ? undefined : community"
     :find-link="isFinding ? undefined : linkTo(part, 'find')"
     :erase-link="isOpenedByOwner ? linkTo(part, 'find') : undefined"
     @again="startAnew"
@@ -66,9 +69,10 @@ useHead(() => ({ title: W.title }));
     <FocusedHeading>{{ say(isCorrection ? W.correctHeading : W.heading) }}</FocusedHeading>
     <p class="small">{{ say(W.intro) }}</p>
     <p class="claim-links small">
-      <a v-if="hasEstatePage" :href="`/e/${community}#/phone`">{{ say(W.onlyPhone) }}</a>
+      <a v-if="hasEstatePage && hasSms()" :href="`/e/${community}#/phone`">{{ say(W.onlyPhone) }}</a>
       <a :href="linkTo(part, 'find')">{{ say(W.mine) }}</a>
     </p>
+    <SavedReceipts :scope="community" @found="kept = $event" />
     <ClaimForm :community="community" :is-correction="isCorrection" @made="kept = $event" />
   </template>
 </template>

@@ -16,12 +16,10 @@ const asked = ask(async () => {
   if (!poll.candidates) return [];
 
   const { candidates, dropped } = await fetchJson(path('candidates'));
-  return candidates.filter((_, position) => !dropped.some(({ candidate }) => candidate === position));
+  const gone = [...dropped, ...poll.struck];
+  return candidates.filter((_, position) => !gone.some(({ candidate }) => candidate === position));
 });
-watch(
-  () => poll.candidates?.digest,
-  () => void asked.again(),
-);
+watch([() => poll.candidates?.digest, () => poll.struck.length], () => void asked.again());
 
 const standing = (count: number): string => say(said(`${count} 位候选人`, `Candidates: ${count}`));
 const RESUMES = said('看简历', 'Résumés');

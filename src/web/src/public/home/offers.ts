@@ -13,6 +13,7 @@ type Wanted = Omit<Offers, 'folded'>;
 
 const COUNTING: Wanted = { buttons: ['check'], lines: ['items', 'candidates', 'notices', 'objections'] };
 const SETTLED: Wanted = { buttons: ['check', 'picture'], lines: ['result', 'notices', 'files'] };
+const ROLL_WITH_CALL: Wanted = { buttons: ['nominate', 'roll'], lines: ['claims', 'items', 'notices', 'objections'] };
 
 const WANTED: Readonly<Record<Stop | 'cancelled', Wanted>> = {
   roll_published: { buttons: ['claims', 'roll'], lines: ['items', 'notices', 'objections'] },
@@ -30,7 +31,8 @@ const WANTED: Readonly<Record<Stop | 'cancelled', Wanted>> = {
 
 export function offersOf(poll: Poll, now: number): Offers {
   const isThere = (part: Part): boolean => has(poll, part, now);
-  const { buttons, lines } = WANTED[poll.state as keyof typeof WANTED];
+  const hasCall = poll.state === 'roll_published' && isThere('nominate');
+  const { buttons, lines } = hasCall ? ROLL_WITH_CALL : WANTED[poll.state as keyof typeof WANTED];
   return {
     buttons: buttons.filter(isThere),
     lines: lines.filter(isThere),

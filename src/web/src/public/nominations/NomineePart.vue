@@ -15,16 +15,17 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import OtherPolls from '../../base/parts/OtherPolls.vue';
 import PrivacyNote from '../../base/parts/PrivacyNote.vue';
+import { hasSms } from '../../base/service.ts';
 import RoundLinks from '../parts/RoundLinks.vue';
 import type { Poll } from '../poll.ts';
-import { isUndecided } from '../states.ts';
+import { isUndecided, takesNominations } from '../states.ts';
 import { newAnswers, toForm } from './answers.ts';
 import FormFields from './FormFields.vue';
 import OwnNomination from './OwnNomination.vue';
 import PhotoStep from './PhotoStep.vue';
 import { handInAs, W } from './words.ts';
 
-const { poll, secret, number, name, mayAct } = defineProps<{
+const { poll, secret, number, name, mayAct, isJustSent } = defineProps<{
   poll: Poll;
   secret: string;
   /** Of a link. Without it, `secret` is an owner's pass. */
@@ -33,6 +34,8 @@ const { poll, secret, number, name, mayAct } = defineProps<{
   name?: string;
   /** False for an owner who is only remembered. */
   mayAct: boolean;
+  /** Whether the form was sent a moment ago, so that the photo comes next. */
+  isJustSent?: boolean;
 }>();
 const emit = defineEmits<{ /** The owner has to enter a code first. */ act: []; expired: []; leave: [] }>();
 
@@ -48,7 +51,8 @@ const own = computed(() => asked.value?.own);
 const answers = newAnswers();
 const forget = keepDraft(`nomination.${name ?? ''}`, answers);
 const progress = reactive({ needsPhoto: false });
-keepDraft(`nomination.photo.${name ?? ''}`, progress);
+keepDraft(`nomination.photo.${name ?? number ?? ''}`, progress);
+progress.needsPhoto ||= isJustSent;
 const isNew = ref(false);
 const standsAgain = ref(false);
 const { sending, problem, wrong, send } = useForm('form/');
@@ -58,9 +62,7 @@ watch(
 );
 
 const isRecommended = computed(() => own.value?.standing === 'awaits_consent');
-const takesForm = computed(
-  () => isRecommended.value || (poll.state === 'nominating' && (!own.value || standsAgain.value)),
-);
+const takesForm = computed(() => isRecommended.value || (takesNominations(poll) && (!own.value || standsAgain.value)));
 
 const handIn = (): Promise<void> =>
   send(async () => {
@@ -106,8 +108,9 @@ async function reload(): Promise<void> {
           }}</button></div
         >
       </form>
+      <p v-else-if="isRecommended && !hasSms()" class="card">{{ say(W.consentOnPaper) }}</p>
       <template v-else>
-        <p v-if="!isRecommended" class="card">{{ say(W.intro) }}</p>
+        <p v-if="!isRecommended" class="card">{{ say(hasSms() ? W.intro : W.introWithoutCode) }}</p>
         <div class="foot"
           ><button type="button" class="button main" @click="emit('act')">{{
             say(isRecommended ? W.answer : W.begin)
@@ -121,14 +124,22 @@ async function reload(): Promise<void> {
       <p v-if="isNew" class="note good" role="status"
         ><AppIcon :icon="Check" /><b class="grow">{{ say(W.taken) }}</b></p
       >
-      <OwnNomination :own="own" :secret="secret" :may-act="mayAct" :poll="poll" :reload="reload" @act="emit('act')" />
-      <template v-if="poll.state === 'cancelled' || poll.repeated_by || isUndecided(poll)">
+      <OwnNomination
+        :own="own"
+        :secret="secret"
+        :may-act="mayAct"
+        :has-receipt="number !== undefined"
+        :poll="poll"
+        :reload="reload"
+        @act="emit('act')"
+      />
+      <template v-if="!own.is_unchecked_form && (poll.state === 'cancelled' || poll.repeated_by || isUndecided(poll))">
         <p class="panel">{{ say(W.carriedOver) }}</p>
         <RoundLinks v-if="poll.repeated_by" :poll="poll" />
         <OtherPolls v-else :community="poll.community" :poll="poll.id" />
       </template>
       <button
-        v-if="name && own.standing === 'withdrawn' && poll.state === 'nominating'"
+        v-if="name && own.standing === 'withdrawn' && takesNominations(poll)"
         type="button"
         class="button"
         @click="standsAgain = true"

@@ -4,20 +4,24 @@ import { computed, ref, shallowRef } from 'vue';
 import { said } from '../../audit/said.ts';
 import { fetchJson } from '../../base/api.ts';
 import type { Schema } from '../../base/asked.ts';
-import { groupedSerial } from '../../base/figures.ts';
+import { groupedSerial, room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
+import HelperPart from '../../base/HelperPart.vue';
 import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import PrivacyNote from '../../base/parts/PrivacyNote.vue';
+import { hasSms } from '../../base/service.ts';
 import { isToldBySms } from '../../base/sms-promise.ts';
 import { dropSecondTap } from '../../vote/taps.ts';
 import { REMOVALS } from '../candidates/dropped.ts';
+import FormReceipt from '../parts/FormReceipt.vue';
 import type { Poll } from '../poll.ts';
-import { reached } from '../states.ts';
+import { reached, takesNominations } from '../states.ts';
 import { newAnswers, toForm, type Answers } from './answers.ts';
 import FormFields from './FormFields.vue';
 import PhotoPart from './PhotoPart.vue';
-import { REASONS, STANDINGS, W } from './words.ts';
+import { describeProgress, type Progress } from './progress.ts';
+import { REASONS, W } from './words.ts';
 
 const { own, secret, poll, reload } = defineProps<{
   own: Schema<'OwnNomination'>;
@@ -25,6 +29,8 @@ const { own, secret, poll, reload } = defineProps<{
   secret: string;
   /** False for an owner who is only remembered. */
   mayAct: boolean;
+  /** Whether `secret` is the nomination's own, and so belongs on a receipt. */
+  hasReceipt: boolean;
   poll: Poll;
   reload: () => Promise<void>;
 }>();
@@ -40,12 +46,12 @@ const { sending, problem, wrong, send } = useForm('form/');
 /** The form while it is being changed. */
 const answers = shallowRef<Answers>();
 const sure = ref(false);
-const isEditable = computed(() => poll.state === 'nominating' || poll.state === 'candidates_published');
-/** A nomination can be withdrawn until the count. */
+const progress = computed<Progress>(() => describeProgress(own, poll.state));
+const isEditable = computed(() => takesNominations(poll) || poll.state === 'candidates_published');
+/** A nomination can be withdrawn until the count, and an unchecked form at any time. */
 const open = computed(
   () =>
-    reached(poll, 'nominating') &&
-    !reached(poll, 'counted') &&
+    (own.is_unchecked_form || (reached(poll, 'roll_published') && !reached(poll, 'counted'))) &&
     ['in_review', 'accepted', 'rejected'].includes(own.standing),
 );
 
@@ -78,7 +84,9 @@ const withdraw = (): Promise<void> =>
 
 <template>
   <section class="card" aria-labelledby="own">
-    <h2 id="own">{{ say(STANDINGS[own.standing] ?? said(own.standing, own.standing)) }}</h2>
+    <h2 id="own">{{ say(progress.heading) }}</h2>
+    <p v-if="progress.advice">{{ say(progress.advice) }}</p>
+    <p v-if="own.dismissal && isEditable">{{ say(CONTEST_REMOVAL) }}</p>
     <p v-if="own.removal && own.standing === 'rejected'">
       {{ say(REMOVALS[own.removal]) }} {{ isEditable ? say(CONTEST_REMOVAL) : '' }}
     </p>
@@ -88,15 +96,24 @@ const withdraw = (): Promise<void> =>
         ><li v-for="reason in own.reasons" :key="reason">{{ say(REASONS[reason] ?? said(reason, reason)) }}</li></ul
       >
     </template>
-    <p v-if="poll.state === 'roll_published' && poll.round === 1">{{ say(W.notYetOpen) }}</p>
+    <p v-if="poll.state === 'roll_published' && own.standing === 'in_review'" class="small">{{ say(W.notYetOpen) }}</p>
     <p v-if="own.stays_on_ballot">{{ say(W.stays) }}</p>
-    <p v-if="own.standing === 'in_review'" class="small"
+    <p v-if="own.standing === 'in_review' && own.id_checks_needed === 0" class="small"
       >{{ isToldBySms('nomination') ? say(W.toldBySms) : '' }} {{ say(W.later) }}</p
     >
-    <p class="small soft">{{ groupedSerial(own.number) }}</p>
+    <p v-if="!hasReceipt" class="small soft">{{ groupedSerial(own.number) }}</p>
   </section>
 
-  <button v-if="open && !mayAct" type="button" class="button" @click="$emit('act')">{{ say(W.manage) }}</button>
+  <FormReceipt
+    v-if="hasReceipt && own.form"
+    :scope="poll.id"
+    :kept="{ number: own.number, secret }"
+    :received-at="own.created_at"
+  />
+  <HelperPart v-if="progress.showsContact" :poll="poll" />
+
+  <p v-if="open && !mayAct && !hasSms()" class="card">{{ say(W.manageByReceipt) }}</p>
+  <button v-else-if="open && !mayAct" type="button" class="button" @click="$emit('act')">{{ say(W.manage) }}</button>
   <template v-else-if="open">
     <section v-if="isEditable" class="card" aria-labelledby="photo">
       <h2 id="photo">{{ say(W.photo) }}</h2>
@@ -104,6 +121,10 @@ const withdraw = (): Promise<void> =>
     </section>
     <section v-if="own.form" class="card" aria-labelledby="edit" @click.capture="dropSecondTap">
       <h2 id="edit">{{ say(W.form) }}</h2>
+      <template v-if="own.is_unchecked_form && takesNominations(poll)">
+        <p>{{ say(room(own.form.address)) }} {{ own.form.name }}</p>
+        <p class="small soft">{{ say(W.wrongIdentity) }}</p>
+      </template>
       <form v-if="answers" @submit.prevent="change">
         <p>{{ say(W.editNote) }}</p>
         <FormFields :answers="answers" :wrong="wrong" />

@@ -3,9 +3,15 @@ import { said, type Said } from '../../audit/said.ts';
 
 export const W = {
   intro: said(
-    '先确认是您本人，再填报名表、传照片。报过名或被人推荐的，也从这里查看。名册上没有您的手机号，可以带身份证找工作人员报名。',
-    'Confirm that it is you, then fill in the form and add a photo. If you stand already or were recommended, go this way too. If the roll has no phone for you, you can take your ID card to the staff.',
+    '先确认是您本人，再填报名表、传照片。报过名或被人推荐的，也从这里查看。',
+    'Confirm that it is you, then fill in the form and add a photo. If you stand already or were recommended, go this way too.',
   ),
+  introWithoutCode: said('先填报名表，再带身份证找工作人员当面核对。', 'Fill in the form, then show your ID card to the staff.'),
+  withoutCode: said('不用验证码，直接填表', 'Fill in the form without a code'),
+  withCode: said('改用验证码', 'Use an SMS code instead'),
+  consentOnPaper: said('请带身份证找工作人员，在纸质报名表上签字。', 'Take your ID card to the staff and sign a paper form.'),
+  manageByReceipt: said('要修改或退出，请打开报名回执。回执丢了，可以找工作人员书面退出。', 'Open your receipt to edit or withdraw. If you have lost it, give the staff a written withdrawal.'),
+  wrongIdentity: said('姓名或房号填错了，请退出报名，再填一份。', 'If the name or flat is wrong, withdraw and send a new form.'),
   recommended: said('有人推荐您当候选人。同意的话，请填报名表；不同意，不用填。', 'Somebody recommended you. If you agree, fill in the form; if not, do nothing.'),
   begin: said('我要报名', 'Put myself forward'),
   answer: said('我同意，去填表', 'I agree: to the form'),
@@ -52,7 +58,7 @@ export const W = {
     '这次表决已经不再投票，这份报名不能再改。重新选举的，它可能已经带过去，换了新的编号，不用重报；在新的报名期间，到“我家”里可以查看、修改或退出。',
     'This vote is over, and the nomination can no longer be changed. If there is a new election, that may have taken it over under a new number: while its nominations are open, see, change or withdraw it under “My home”.',
   ),
-  notYetOpen: said('这份报名是从上一次带过来的。报名开始以后，可以在这里修改或退出。', 'It was taken over from the last vote. Once nominations open, you can change or withdraw it here.'),
+  notYetOpen: said('名册公示期满后开始审查，到时这里会更新。', 'Reviews begin after the roll’s display period. This page will be updated then.'),
   editNote: said('修改以后要重新审查；已经公示的，要重新公示满期。', 'A changed form is reviewed again; one that was published hangs out anew for its whole time.'),
   withdraw: said('退出报名', 'Withdraw'),
   withdrawSure: said('确定退出报名', 'Yes, withdraw'),

@@ -56,7 +56,8 @@ const ICONS: Readonly<Record<Part, IconNode>> = {
 
 function amountOf(part: Part): Said | undefined {
   if (part === 'items') return said(`${poll.items.length} 项`, `${poll.items.length}`);
-  const candidates = poll.items.flatMap((item) => (item.type === 'committee' ? item.candidates : [])).length;
+  const candidates =
+    poll.items.flatMap((item) => (item.type === 'committee' ? item.candidates : [])).length - poll.struck.length;
   return part === 'candidates' && candidates > 0 ? people(candidates) : undefined;
 }
 const lineOf = (part: Part): { name: Said; amount: Said | undefined } => ({

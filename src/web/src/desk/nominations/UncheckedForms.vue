@@ -1,0 +1,88 @@
+<script setup lang="ts">
+/** Lists the forms whose senders nobody has seen yet, and finds one by the number on its receipt. */
+import { computed, ref, shallowRef } from 'vue';
+import { said } from '../../audit/said.ts';
+import { groupedSerial, room } from '../../base/figures.ts';
+import { useForm } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import TextField from '../../base/parts/TextField.vue';
+import { day } from '../calendar.ts';
+import { lookAt, type Place } from './nominations.ts';
+import { FORM_STATES, loadForms, type FormPage } from './unchecked.ts';
+import { T } from './words.ts';
+
+const { place, firstPage } = defineProps<{ place: Place; firstPage: FormPage }>();
+
+const W = {
+  heading: said('网上交来的报名表', 'Forms sent online'),
+  hint: said(
+    '谁都能交表，看过本人和证件才算报名。没人来核对的，不耽误公布候选人。',
+    'Anyone can send a form, so it counts only once you have seen the person and their ID. The rest do not delay the list.',
+  ),
+  query: said('回执编号或姓名', 'Receipt number or name'),
+  search: said('查找', 'Search'),
+  nothing: said('没有找到。', 'No form was found.'),
+  more: said('显示更多', 'Show more'),
+};
+
+const { sending, problem, send } = useForm();
+const query = ref<string>('');
+const loaded = shallowRef<FormPage>();
+const page = computed<FormPage>(() => loaded.value ?? firstPage);
+let filter: { q?: string } = {};
+
+async function search(): Promise<void> {
+  const q = query.value.trim();
+  filter = q ? { q } : {};
+  loaded.value = await loadForms(place, filter);
+}
+
+async function loadMore(): Promise<void> {
+  const { items, next } = page.value;
+  if (!next) return;
+
+  const more = await loadForms(place, { ...filter, cursor: next });
+  loaded.value = { ...more, items: [...items, ...more.items] };
+}
+</script>
+
+<template>
+  <section class="card">
+    <h2>{{ say(W.heading) }} · {{ firstPage.count }}</h2>
+    <p class="hint">{{ say(W.hint) }} {{ say(T.listLooks) }}</p>
+    <form v-if="firstPage.next" role="search" @submit.prevent="send(search)">
+      <TextField v-model="query" :label="say(W.query)" :most="60" optional />
+      <button type="submit" class="button" :disabled="sending">{{ say(W.search) }}</button>
+    </form>
+    <p v-if="page.items.length === 0" role="status">{{ say(W.nothing) }}</p>
+    <div v-else class="scroll">
+      <table class="list">
+        <thead>
+          <tr>
+            <th scope="col">{{ say(T.number) }}</th>
+            <th scope="col">{{ say(T.name) }}</th>
+            <th scope="col" class="minor">{{ say(T.unit) }}</th>
+            <th scope="col">{{ say(T.standing) }}</th>
+            <th scope="col" class="minor">{{ say(T.since) }}</th>
+            <td></td>
+          </tr>
+        </thead>
+        <tbody>
+          <tr v-for="{ nomination, address, state } in page.items" :key="nomination.id">
+            <td>{{ groupedSerial(nomination.number) }}</td>
+            <td lang="zh-CN">{{ nomination.name }}</td>
+            <td class="minor">{{ say(room(address)) }}</td>
+            <td><span class="tag" :class="{ warn: state === 'ready' }">{{ say(FORM_STATES[state]) }}</span></td>
+            <td class="minor">{{ say(day(nomination.created_at)) }}</td>
+            <td><RouterLink class="small-button" :to="lookAt(place, nomination.id)">{{ say(T.look) }}</RouterLink></td>
+          </tr>
+        </tbody>
+      </table>
+    </div>
+    <FormProblem :problem="problem" />
+    <button v-if="page.next" type="button" class="button" :disabled="sending" @click="send(loadMore)">{{
+      say(W.more)
+    }}</button>
+  </section>
+</template>

@@ -1,0 +1,49 @@
+/** Loads the forms that were sent without a code, and holds their texts. */
+import { said, type Said } from '../../audit/said.ts';
+import type { Answer, Schema } from '../../base/asked.ts';
+import { api, read } from '../client.ts';
+import type { Nomination, Place } from './nominations.ts';
+
+const ROUTE = '/api/v1/communities/{community}/polls/{poll}/nominations/forms';
+const PAGE_SIZE = 20;
+
+export type FormPage = Answer<typeof ROUTE>;
+export type FormState = Schema<'UncheckedForm'>['state'];
+
+/** Loads one page, with the most plausible forms first. There may be thousands, so nothing loads them all. */
+export function loadForms({ community, poll }: Place, filter: { q?: string; cursor?: string } = {}): Promise<FormPage> {
+  const query = { order: 'priority', count: true, limit: PAGE_SIZE, ...filter } as const;
+  return read(api.GET(ROUTE, { params: { path: { community, poll }, query } }));
+}
+
+/** Returns the forms that belong in the reviewers' queue. */
+export function selectReady({ items }: FormPage): Nomination[] {
+  return items.filter(({ state }) => state === 'ready').map(({ nomination }) => nomination);
+}
+
+export const FORM_STATES: Readonly<Record<FormState, Said>> = {
+  ready: said('等待核对本人', 'Waiting for an ID check'),
+  bulk: said('同一网络交了很多份', 'One of many from one network'),
+  unmatched: said('和名册对不上', 'Does not match the roll'),
+  duplicate: said('这位业主已有报名', 'Already nominated'),
+  dismissed: said('已退回', 'Dismissed'),
+};
+
+/** Why a form cannot be reviewed, and what to do instead. */
+export const FORM_OBSTACLES: Readonly<Partial<Record<FormState, Said>>> = {
+  unmatched: said(
+    '名册上这一户没有这个人。表填错了，请本人再交一份；名册错了，请先更正名册。',
+    'The roll has no such owner of this flat. Ask the sender for a new form, or correct the roll if it is wrong.',
+  ),
+  duplicate: said(
+    '这位业主已经有一份报名，请到“全部报名”里办那一份。',
+    'This owner already has a nomination. Open it under “All nominations”.',
+  ),
+};
+
+export function warnOfFormsLeftOut(count: number): Said {
+  return said(
+    `有 ${count} 份网上报名表没有进入审查，不在名单里。《候选人公示》会写明份数。`,
+    `Online forms that were not reviewed and are left out: ${count}. The notice will give this number.`,
+  );
+}

@@ -1,0 +1,63 @@
+/** Tells nominees how far their form has come, and what they have to do next. */
+import { said, type Said } from '../../audit/said.ts';
+import type { Schema } from '../../base/asked.ts';
+import type { Poll } from '../poll.ts';
+import { STANDINGS } from './words.ts';
+
+export interface Progress {
+  readonly heading: Said;
+  readonly advice?: Said;
+  readonly showsContact?: boolean;
+}
+
+const WAITING: Progress = {
+  heading: said('等待审查', 'Waiting for review'),
+};
+const NEEDS_TWO_CHECKS: Progress = {
+  heading: said('还要当面核对', 'ID check needed'),
+  advice: said(
+    '请在公布候选人以前，带身份证和回执，找两位工作人员核对。不核对，不能当候选人。',
+    'Show your ID card and receipt to two staff members before the candidates are published. You cannot stand otherwise.',
+  ),
+  showsContact: true,
+};
+const NEEDS_ONE_CHECK: Progress = {
+  ...NEEDS_TWO_CHECKS,
+  advice: said(
+    '一位工作人员核对过了。请带身份证，再找另一位核对。',
+    'One staff member has checked your ID card. Please show it to a second one.',
+  ),
+};
+const LEFT_OUT: Progress = {
+  heading: said('没有进入审查', 'Not reviewed'),
+  advice: said(
+    '候选人已经公布，这份报名表没有核对过本人。有疑问，请马上凭回执找工作人员，或者提出异议。',
+    'The candidates were published before anyone recorded your ID check. If this is a mistake, take your receipt to the staff now, or object.',
+  ),
+  showsContact: true,
+};
+const CANCELLED: Progress = {
+  heading: LEFT_OUT.heading,
+  advice: said(
+    '这次表决已经取消。重新选举时，请再报一次名。',
+    'This poll was cancelled. If there is a new election, send another form.',
+  ),
+};
+
+export function describeProgress(own: Schema<'OwnNomination'>, state: Poll['state']): Progress {
+  if (own.dismissal) {
+    return {
+      heading: said('报名表已退回', 'Form dismissed'),
+      advice: said(`原因：${own.dismissal}`, `Reason: ${own.dismissal}`),
+      showsContact: true,
+    };
+  }
+
+  const plain: Progress = { heading: STANDINGS[own.standing] ?? said(own.standing, own.standing) };
+  if (own.standing !== 'in_review') return plain;
+  if (state === 'cancelled') return own.is_unchecked_form ? CANCELLED : plain;
+  if (own.is_unchecked_form && state !== 'roll_published' && state !== 'nominating') return LEFT_OUT;
+  if (own.id_checks_needed > 0) return own.id_checks_needed === 1 ? NEEDS_ONE_CHECK : NEEDS_TWO_CHECKS;
+
+  return state === 'roll_published' ? WAITING : plain;
+}
