@@ -12,6 +12,9 @@ export const reached = (poll: Poll, stop: Stop): boolean => ROAD.indexOf(poll.st
 
 export const elects = (poll: Poll): boolean => poll.items.some((item) => item.type === 'committee');
 
+/** Whether owners can stand. The call for candidates goes up with the roll. */
+export const takesNominations = (poll: Poll): boolean => poll.state === 'roll_published' || poll.state === 'nominating';
+
 /** Whether its published result leaves every question open. */
 export const isUndecided = (poll: Poll): boolean => poll.decided_nothing === true && (poll.state === 'published' || poll.state === 'final');
 
@@ -59,7 +62,7 @@ export function has(poll: Poll, part: Part, now: number): boolean {
       // The roll stands from the announcement on; later claims are objections.
       return poll.state !== 'cancelled' && !reached(poll, 'announced');
     case 'nominate':
-      return elects(poll) && poll.state !== 'cancelled' && reached(poll, 'nominating') && !reached(poll, 'open');
+      return elects(poll) && poll.state !== 'cancelled' && reached(poll, 'roll_published') && !reached(poll, 'open');
     case 'candidates':
       return poll.candidates !== undefined;
     case 'check':
@@ -91,8 +94,7 @@ export function opens(poll: Poll, part: Part, now: number): boolean {
     case 'participants':
       return reached(poll, 'published');
     case 'nominate':
-      // A nomination that was taken over is there before the nominations open.
-      return elects(poll) && (reached(poll, 'nominating') || poll.state === 'cancelled' || poll.began_from !== undefined);
+      return elects(poll);
     default:
       return has(poll, part, now);
   }
