@@ -115,7 +115,7 @@ fn each_tampering_is_refused_by_its_name() {
             headlines.insert(page.split("strong>").nth(1).unwrap().to_owned());
         }
     }
-    assert_eq!((checks.len(), headlines.len()), (22, 22));
+    assert_eq!((checks.len(), headlines.len()), (30, 30));
 }
 
 #[test]
@@ -189,7 +189,7 @@ fn the_report_has_the_owners_line_and_what_it_does_not_prove() {
 
     let (_, page) = Folder::with_kept("public vote", 0).write_report("en", &["--receipt", "kept"]);
     assert_has(&page, &["is in the list, unchanged", "not counted again", "only the staff's word"]);
-    assert_has(&page, &["not compared with the totals", "does not show whether it counts"]);
+    assert_has(&page, &["does not show whether it counts"]);
     let (_, page) = Folder::new(&decode_zip(find_case("survey"))).write_report("en", &[]);
     assert_has(&page, &["&lt;b&gt;怎么改", "No receipt or printed notice was compared"]);
     let (_, page) =
@@ -204,7 +204,7 @@ fn a_declared_restore_is_neither_a_pass_nor_an_accusation() {
     let (code, lost) =
         Folder::with_kept("honest restore", 1).write_report("zh", &["--receipt", "kept"]);
     assert_eq!(code, 3);
-    assert_has(&lost, &["<strong>您留存的内容在一次备份恢复中丢失了"]);
+    assert_has(&lost, &["<strong>您留存的内容不在记录里，原因无法证实", "也可能是被人改了或删了"]);
     assert!(!lost.contains("事后被改过") && !lost.contains("全部通过"), "{lost}");
     let (code, forked) = Folder::with_kept("a restore excuses nothing else", 0)
         .write_report("zh", &["--receipt", "kept"]);

@@ -88,7 +88,6 @@ inline_schemas!(
     duties::Duty,
     duties::Measure,
     fund::ShareBasis,
-    list::LineMark,
     list::State,
     meeting::Verdict,
     message::delivery::Failure,

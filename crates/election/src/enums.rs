@@ -63,6 +63,7 @@ text_column!(
 inline_schemas!(
     evidence::count::Status,
     evidence::count::Way,
+    evidence::marks::LineMark,
     evidence::list::Purpose,
     channels::line::Channel,
     log::opening::Maker,

@@ -61,7 +61,10 @@ describe('a receipt', () => {
     const { index } = withFate('counts');
     const leafHashes = report.leafHashes.map((own, at) => (at === index ? leafHash(utf8('another')) : own));
     const loss = { index: index + 1, kept: index, size: index + 1, root: '' };
-    const held = (losses: RecordReport['losses']) => hold(receipt(index), { ...report, leafHashes, losses });
+    const ballots = report.ballots.map((ballot) => ({ ...ballot, time: ballot.time + 1 }));
+    const held = (losses: RecordReport['losses']) => hold(receipt(index), { ...report, leafHashes, losses, ballots });
+    // A ballot that is as old as the receipt was not logged after a restore that lost the receipt's.
+    expect(hold(receipt(index), { ...report, leafHashes, losses: [loss] }).said.en).toContain('the promise was broken');
     expect(held([]).said.en).toContain('the promise was broken');
     const { holds, said } = held([loss]);
     expect(holds).toBe(false);

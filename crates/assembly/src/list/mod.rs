@@ -4,23 +4,20 @@
 //! ([`yepiao_election::evidence`]), but that an owner gave a line rests on the service's word and
 //! on the signatures.
 
-pub mod disclosure;
-mod marks;
-mod question;
 pub mod result;
-pub mod table;
 
 #[cfg(test)]
 mod tests;
 
 use jiff::civil::Date;
-pub use marks::{LineCounts, LineMark, mark, prefer_own_lines};
-pub use question::{Question, count};
 use serde::{Deserialize, Serialize};
 pub use yepiao_election::evidence::count::{
     Answer, Line, QuestionTotals, Signer, Source, Status, Totals, Way, decide, rank,
 };
 pub use yepiao_election::evidence::list::Purpose;
+pub use yepiao_election::evidence::marks::{LineCounts, LineMark, mark, prefer_own_lines};
+pub use yepiao_election::evidence::question::{Question, count};
+pub use yepiao_election::evidence::{disclosure, table};
 use yepiao_election::outcome::Subject;
 use yepiao_election::package::{Annex, Part};
 use yepiao_election::rules::{CalendarFault, DayUnit, Rules};

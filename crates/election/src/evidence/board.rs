@@ -40,7 +40,7 @@ impl BoardLeaf {
         Ok(tree::leaf_hash(&to_jcs(self)?))
     }
 
-    const fn time(&self) -> i64 {
+    pub(super) const fn time(&self) -> i64 {
         match *self {
             Self::Start { at, .. }
             | Self::Restore { at, .. }

@@ -5,9 +5,11 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use serde::Serialize;
 
 use super::LINK_PARAMETER;
+use super::audit::times::is_in_order;
 use super::audit::{CheckedBoard, CheckedList, Evidence};
 use super::board::{BoardHead, BoardLeaf, find_last_number};
-use super::list::LineReceipt;
+use super::list::{LineReceipt, Opening, Purpose, Restore};
+use super::recount::find_line;
 use crate::log::note::{Note, NoteFault};
 
 /// For so long after an entry's time, a file can be packed without it: the entry's transaction may
@@ -113,12 +115,13 @@ impl Kept {
             (Claim::Receipt(receipt), Some(list), _) if receipt.list == list.end.list => {
                 compare_receipt(receipt, list)
             }
+            (Claim::Receipt(receipt), Some(list), _) if is_renamed(receipt, list) => {
+                Outcome::ReceiptFork
+            }
             (Claim::Checkpoint(head), ..) if head.tree.origin != evidence.key.name() => {
                 Outcome::FalseNote
             }
-            (Claim::Checkpoint(head), _, Some(board)) => {
-                compare_checkpoint(head, board, evidence.made_at)
-            }
+            (Claim::Checkpoint(head), _, Some(board)) => compare_checkpoint(head, board, evidence),
             _ => Outcome::Unrelated,
         }
     }
@@ -129,19 +132,50 @@ fn compare_receipt(receipt: &LineReceipt, list: &CheckedList) -> Outcome {
         && list.hashes.get(&receipt.number) == Some(&receipt.hash)
     {
         Outcome::Included
-    } else if list
-        .end
-        .restores
-        .iter()
-        .any(|restore| receipt.number > restore.kept && receipt.recorded_at <= restore.at)
-    {
+    } else if list.end.restores.iter().any(|restore| could_have_lost(*restore, receipt, list)) {
         Outcome::Lost
     } else {
         Outcome::ReceiptFork
     }
 }
 
-fn compare_checkpoint(head: &BoardHead, board: &CheckedBoard, made_at: i64) -> Outcome {
+fn could_have_lost(restore: Restore, receipt: &LineReceipt, list: &CheckedList) -> bool {
+    // Only a backup without lines can have had the list as a draft, which is then published again.
+    let has_possible_opening = receipt.opening == list.end.opening || restore.kept == 0;
+    // Whatever follows the backup's lines was recorded after the restore, and so after a lost line.
+    let mut later_lines = list.lines.iter().filter(|line| line.number > restore.kept);
+
+    receipt.number > restore.kept
+        && receipt.recorded_at <= restore.at
+        && has_possible_opening
+        && later_lines.all(|line| line.recorded_at > receipt.recorded_at)
+}
+
+/// Whether this is the receipt's list under another id.
+fn is_renamed(receipt: &LineReceipt, list: &CheckedList) -> bool {
+    if list.hashes.values().any(|hash| *hash == receipt.hash) {
+        return true;
+    }
+
+    // Signed votes open at midnight, so two honest ones can differ in nothing but their ids. Other
+    // lists open at the millisecond of their publication.
+    let is_same_moment = list.opening.purpose != Purpose::SignedVote
+        || find_line(&list.lines, receipt.number)
+            .is_some_and(|line| line.recorded_at == receipt.recorded_at);
+    let original = Opening { list: receipt.list.clone(), ..list.opening.clone() };
+    is_same_moment && original.hash().ok() == Some(receipt.opening)
+}
+
+/// Whether the file can have been packed before this checkpoint was signed.
+fn is_packed_before(head: &BoardHead, board: &CheckedBoard, evidence: &Evidence) -> bool {
+    let stamp_times = evidence.stamps.values().map(|stamp| stamp.time);
+    let mut times = board.leaves.last().map(BoardLeaf::time).into_iter().chain(stamp_times);
+
+    head.last_time.saturating_add(POSTING_MS) >= evidence.made_at
+        && times.all(|time| is_in_order(time, head.last_time))
+}
+
+fn compare_checkpoint(head: &BoardHead, board: &CheckedBoard, evidence: &Evidence) -> Outcome {
     let leaves = &board.leaves;
     let size = usize::try_from(head.tree.size).unwrap_or(usize::MAX);
     let explains = |(position, leaf): (usize, &BoardLeaf)| {
@@ -166,7 +200,7 @@ fn compare_checkpoint(head: &BoardHead, board: &CheckedBoard, made_at: i64) -> O
         Outcome::Included
     } else if leaves.iter().enumerate().any(explains) {
         Outcome::Lost
-    } else if is_ahead && head.last_time.saturating_add(POSTING_MS) >= made_at {
+    } else if is_ahead && is_packed_before(head, board, evidence) {
         Outcome::Newer
     } else {
         Outcome::CheckpointFork

@@ -274,3 +274,10 @@ pub struct Voter {
     pub holders: Vec<String>,
     pub area: u64,
 }
+
+impl Voter {
+    /// Whether the line's copy of the roll is still what the electorate says about this voter.
+    pub(super) fn matches_line(&self, line: &LineLeaf) -> bool {
+        self.units == line.units && self.names == line.names && self.area == line.area
+    }
+}

@@ -8,11 +8,17 @@
 pub mod audit;
 pub mod board;
 pub mod count;
+pub mod disclosure;
 pub mod file;
 pub mod kept;
 pub mod list;
-mod recount;
+pub mod marks;
+pub mod question;
+pub mod recount;
+pub mod result;
+pub mod scope;
 pub mod signers;
+pub mod table;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};

@@ -3,17 +3,45 @@
 use std::collections::{BTreeMap, HashSet};
 use std::slice;
 
-use super::count::{Answer, Line, Signer, Source, Status, Totals, add_up, rank};
-use super::list::{LineLeaf, Opening, Purpose, Voters};
+use super::count::{Answer, Line, Signer, Source, Status, Totals, add_up, decide, rank};
+use super::list::{LineLeaf, Opening, Purpose, Voter, Voters};
+use super::marks::{LineCounts, LineMark, mark, prefer_own_lines};
 use super::signers::{People, VoterIndex};
+use crate::outcome::MatterVerdict;
 
-/// The totals without a verdict, and the status of each line by its number. `None` if the areas are
-/// too large to add.
-pub(super) fn recount(
+/// What the lines show about how a result came about.
+#[derive(Debug, Clone, Copy)]
+pub struct Conduct {
+    pub lines: LineCounts,
+    /// The verdict by [`prefer_own_lines`], if it differs.
+    pub verdict_by_own_lines: Option<MatterVerdict>,
+    /// How many voters were counted with other flats, names or another area than their line has.
+    pub changed_voters: usize,
+}
+
+/// A voter and the line that counts for them.
+pub(super) struct CountedLine<'l> {
+    pub(super) voter: &'l Voter,
+    pub(super) line: &'l LineLeaf,
+    pub(super) marks: Vec<LineMark>,
+}
+
+pub(super) struct Recount<'l> {
+    /// These have no verdict.
+    pub(super) totals: Totals,
+    /// The status of each line, by its number.
+    pub(super) statuses: BTreeMap<i64, Status>,
+    /// In the order of the electorate.
+    pub(super) counted: Vec<CountedLine<'l>>,
+    pub(super) conduct: Conduct,
+}
+
+/// Counts lines that are numbered from 1. Returns `None` if the areas are too large to add.
+pub(super) fn recount<'l>(
     opening: &Opening,
-    electorate: &Voters,
-    leaves: &[LineLeaf],
-) -> Option<(Totals, BTreeMap<i64, Status>)> {
+    electorate: &'l Voters,
+    leaves: &'l [LineLeaf],
+) -> Option<Recount<'l>> {
     let voters = &electorate.voters;
     let index = VoterIndex::new(
         electorate.has_roll,
@@ -45,12 +73,58 @@ pub(super) fn recount(
             positions.into_iter().map(|position| Line { signer: Signer::Voter(position), ..line }),
         );
     }
-    let areas: Vec<u64> = voters.iter().map(|voter| voter.area).collect();
+
+    let totals = add_up_lines(opening, electorate, &lines)?;
+    let own_totals = add_up_lines(opening, electorate, &prefer_own_lines(&lines))?;
+    let find_verdict = |totals: &Totals| decide(opening.subject?, totals).ok();
+
+    let counted = list_counted(opening.purpose, voters, leaves, &lines)?;
+    let conduct = Conduct {
+        lines: LineCounts::for_purpose(opening.purpose, &lines),
+        verdict_by_own_lines: find_verdict(&own_totals)
+            .filter(|other| Some(*other) != find_verdict(&totals)),
+        changed_voters: counted.iter().filter(|row| !row.voter.matches_line(row.line)).count(),
+    };
+    Some(Recount { totals, statuses: list_statuses(opening.purpose, &lines), counted, conduct })
+}
+
+/// Finds a line among lines that are numbered from 1.
+pub(super) fn find_line(leaves: &[LineLeaf], number: i64) -> Option<&LineLeaf> {
+    leaves.get(usize::try_from(number).ok()?.checked_sub(1)?)
+}
+
+fn list_counted<'l>(
+    purpose: Purpose,
+    voters: &'l [Voter],
+    leaves: &'l [LineLeaf],
+    lines: &[Line<'_>],
+) -> Option<Vec<CountedLine<'l>>> {
+    let mut by_voter = BTreeMap::new();
+    for ((line, status), mut marks) in lines.iter().zip(rank(lines)).zip(mark(lines)) {
+        let (Status::Counts, Signer::Voter(position)) = (status, line.signer) else { continue };
+        let leaf = find_line(leaves, line.number)?;
+
+        // A comment replaces nothing.
+        if purpose == Purpose::Comments {
+            marks.retain(|mark| matches!(mark, LineMark::ChangedNumber | LineMark::EnteredLate));
+        }
+        if let Some(typed) = &leaf.petition {
+            marks.extend(typed.is_from_changed_number.then_some(LineMark::ChangedNumber));
+            marks.extend(typed.is_entered_again.then_some(LineMark::EnteredAgain));
+        }
+
+        by_voter.insert(position, CountedLine { voter: voters.get(position)?, line: leaf, marks });
+    }
+    Some(by_voter.into_values().collect())
+}
+
+fn add_up_lines(opening: &Opening, electorate: &Voters, lines: &[Line<'_>]) -> Option<Totals> {
+    let areas: Vec<u64> = electorate.voters.iter().map(|voter| voter.area).collect();
     let mut totals =
-        add_up(opening.questions.iter().map(|question| question.options), &areas, &lines).ok()?;
+        add_up(opening.questions.iter().map(|question| question.options), &areas, lines).ok()?;
     totals.entitled = totals.entitled.plus(electorate.others)?;
     totals.silent = totals.silent.plus(electorate.others)?;
-    Some((totals, list_statuses(opening.purpose, &lines)))
+    Some(totals)
 }
 
 fn find_source<'l>(opening: &Opening, leaf: &'l LineLeaf) -> Source<'l> {

@@ -90,7 +90,7 @@ fn add_evidence(sheet: &mut Sheet, checked: &Checked, evidence: &Evidence) {
     });
     if let Some(board) = &evidence.board {
         add_board(sheet, board);
-        // A list's report has figures of its own, and the entry's text is not compared with them.
+        // A list's report has figures of its own, which the entry's text repeats.
         if let (Some(entry), None) = (&board.entry, &evidence.list) {
             let text = printable(
                 &entry.text.split_whitespace().collect::<Vec<_>>().join(" "),
@@ -170,19 +170,22 @@ fn conclude(verdict: Verdict, checked: &Checked, evidence: &Evidence) -> Text<[&
         ],
         (Verdict::Incomplete, _) if has(Outcome::Lost) => [
             [
-                "您留存的内容在一次备份恢复中丢失了",
-                "系统自己声明过这次恢复，文件的其余部分核对无误。请留好回执或印出的公告。",
+                "您留存的内容不在记录里，原因无法证实",
+                "系统自称是恢复备份时丢的，这个说法无法证实，也可能是被人改了或删了。请留好它，交给街道、社区查明。",
             ],
             [
-                "What you kept was lost in a restore",
-                "The service declared the restore itself, and the rest of the file is in order. Keep your note.",
+                "What you saved is missing, and the reason cannot be confirmed",
+                "The service blames a restore from a backup. That cannot be confirmed, and it may have been changed or deleted instead. Keep your copy, and ask the subdistrict office to investigate.",
             ],
         ],
         (Verdict::Incomplete, _) => [
-            ["文件本身无误，但您留存的还没有比对", "请下载对应的、最新的证据文件，再查一次。"],
             [
-                "The file is in order, but what you kept is not compared yet",
-                "Download the right, newest file and check again.",
+                "这个文件里找不到您留存的内容",
+                "请下载对应的、最新的证据文件再查。如果还是这样，记录可能被改过，请向街道、社区提出。",
+            ],
+            [
+                "This file does not contain what you saved",
+                "Download the latest file for this matter. If you get the same answer, the records may have been altered, so tell the subdistrict office.",
             ],
         ],
         (Verdict::Valid, Some(list)) if list.statuses.is_some() => [
@@ -318,7 +321,6 @@ fn add_totals(sheet: &mut Sheet, list: &CheckedList) {
         sheet.rows_heading =
             lang.pick("结束时系统签下的合计（没有重算）", "The signed totals (not counted again)");
     }
-    sheet.limits.push(words::OTHER_FIGURES);
     let row = |label: &str, weight| Row { label: label.to_owned(), weight, conclusion: "" };
     // A petition without a roll knows only its signers, so its totals are not those of all owners.
     if list.opening.purpose == Purpose::Petition {

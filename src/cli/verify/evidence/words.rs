@@ -29,13 +29,6 @@ pub(super) const NOT_RECOUNTED: Text<[&str; 2]> = [
         "The public form has no answers and cannot be counted again. Ask somebody who may read the full form.",
     ],
 ];
-pub(super) const OTHER_FIGURES: Text<[&str; 2]> = [
-    ["别处的数字", "公告正文和汇总表各行只核对了没有改过，没有与合计比对。以本报告的数字为准。"],
-    [
-        "Figures elsewhere",
-        "An entry's text and the table's rows are signed, but not compared with the totals. Go by this report's figures.",
-    ],
-];
 pub(super) const ROLL: Text<[&str; 2]> = [
     ["名册、程序是否无误", "须查不动产登记，以及公告、送达的原始材料。"],
     [
@@ -89,6 +82,35 @@ pub(super) fn describe_fault(fault: &EvidenceFault) -> Text<String> {
         Check::LineDropped => return of_line(["不见了", "was dropped"]),
         Check::LineReordered => return of_line(["的次序被调换了", "was reordered"]),
         Check::LineChanged => return of_line(["被改过", "was changed"]),
+        Check::ImpossibleLine => {
+            return of_line(["的时间或内容不合规则", "has an impossible date or content"]);
+        }
+        Check::ImpossibleOpening => {
+            ["题目、选项或期限前后矛盾", "The questions, options or dates contradict each other"]
+        }
+        Check::ImpossibleEnd => [
+            "结束的时间或方式不合规则",
+            "The consultation cannot have ended at this time or in this way",
+        ],
+        Check::ImpossibleElectorate => [
+            "业主名单有重复、超出范围，或与答复对不上",
+            "The voter list has duplicates, exceeds the scope or contradicts the responses",
+        ],
+        Check::ImpossibleTime => [
+            "文件的生成时间比内容还早：时间被改过，或服务器的时钟不准",
+            "The file is dated before its contents, so it was backdated or the server’s clock was wrong",
+        ],
+        Check::TableContradicts => {
+            ["汇总表与各户的答复对不上", "The table contradicts the responses"]
+        }
+        Check::EntryContradicts => [
+            "公告写的与文件里的数字或日期对不上",
+            "The posted notice contradicts the figures or dates in the file",
+        ],
+        Check::FalseRestore => [
+            "系统自称从备份恢复过，但与文件里的记录矛盾",
+            "The service claims a restore that the file contradicts",
+        ],
         Check::Container => {
             ["压缩包损坏了，或者夹带了别的内容", "The zip is damaged, or hides something"]
         }
@@ -143,24 +165,24 @@ pub(super) const fn describe_outcome(kept: &Kept, outcome: Outcome) -> Text {
             ["公告栏到这里为止没有改过", "the board is unchanged up to there"]
         }
         (Outcome::Unrelated, Claim::Receipt(_)) => [
-            "不是这份签名册的回执；请换用对应的证据文件",
-            "is not of this list; use the evidence file of its own list",
+            "不在这个文件里，写的是另一份签名册的编号。请确认没有拿错文件。如果确实是同一件事，记录可能被换过，请向街道、社区提出",
+            "is not in this file, and names a different consultation. Check that you have the right file. If you do, the records may have been replaced, so tell the subdistrict office",
         ],
         (Outcome::Unrelated, Claim::Checkpoint(_)) => [
             "这个文件里没有公告栏；请换用一份公告的证据文件",
             "this file has no board; use the evidence file of an entry",
         ],
         (Outcome::Lost, Claim::Receipt(_)) => [
-            "在系统声明过的一次备份恢复中丢失了，没有计入。后来没有重新答复的，请凭回执向街道、社区提出",
-            "was lost in a restore that the service declared, and does not count. Unless you answered again, show the receipt to the subdistrict office",
+            "不在签名册里，没有计入。系统自称是恢复备份时丢的，这个说法无法证实，也可能是被人改了或删了。请留好它，交给街道、社区查明",
+            "is missing and was not counted. The service blames a restore from a backup. That cannot be confirmed, and it may have been changed or deleted instead. Keep your copy, and ask the subdistrict office to investigate",
         ],
         (Outcome::Lost, Claim::Checkpoint(_)) => [
-            "这时的公告在系统声明过的一次备份恢复中丢失了。请留好印出的公告，请业委会重新发布",
-            "was lost in a restore that the service declared. Keep the printed notice, and ask for it to be posted again",
+            "与现在的公告栏对不上。系统自称是恢复备份时丢的，这个说法无法证实，也可能是被人改了或删了。请留好它，交给街道、社区查明",
+            "does not match the board. The service blames a restore from a backup. That cannot be confirmed, and it may have been changed or deleted instead. Keep your copy, and ask the subdistrict office to investigate",
         ],
         (Outcome::Newer, _) => [
-            "比这个文件新，还不能比对；请重新下载证据文件",
-            "is newer than this file; download the file again",
+            "不在这个文件里，文件自称生成得更早。请重新下载证据文件再查。如果还是这样，公告栏可能被改过，请向街道、社区提出",
+            "is not in this file, which claims to be older. Download the file again. If you get the same answer, the board may have been altered, so tell the subdistrict office",
         ],
         (Outcome::OtherKey, _) => [
             "上面的小区印记与这个文件的不同：两者不是出自同一个小区",

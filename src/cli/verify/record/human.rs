@@ -433,9 +433,9 @@ pub(super) fn conclude(checked: &Checked, lang: Language) -> String {
         )
     } else if checked.is_only_lost() {
         lang.pick(
-            "这份档案自身的检查都通过。您留存的内容在系统声明过的一次备份恢复中丢失了：请留好它；后来没有再投的，请提出异议。",
-            "The record's own checks passed. What you kept was lost in a restore that the service \
-             declared: keep it, and object unless you voted again.",
+            "这份档案自身的检查都通过。您留存的内容不在其中，系统自称是恢复备份时丢的，这个说法无法证实：请留好它；后来没有再投的，请提出异议。",
+            "The record's own checks passed. What you kept is missing. The service blames a \
+             restore, which cannot be confirmed: keep it, and object unless you voted again.",
         )
     } else if checked.record.report.is_valid() && !checked.holds() {
         // Praise of the record would contradict what follows.

@@ -169,8 +169,7 @@ impl Checked {
         let receipt = receipt.map(|note| {
             let receipt = promise(&note, &record)?;
             receipt.agrees_with(&record.leaf_hashes).inspect_err(|_| {
-                lost.receipt = explains(&|loss| loss.explains_receipt(&receipt))
-                    .map(|loss| (loss, receipt.clone()));
+                lost.receipt = record.find_loss(&receipt).map(|loss| (loss, receipt.clone()));
             })?;
             Ok(receipt)
         });

@@ -495,7 +495,7 @@ describe('an evidence file', () => {
     expect(await check('list/lines.jsonl: line changed')).toMatch(/failed[^]*有记录被改过（第 \d+ 条）[^]*不能采信/);
     expect(await check('line changed before the end', 'receipt_fork')).toMatch(/failed[^]*记录与您的回执不符[^]*提出异议/);
     const lost = await check('honest restore', 'lost');
-    expect(lost).toMatch(/open[^]*在恢复备份时丢了[^]*不说明有人篡改/);
+    expect(lost).toMatch(/open[^]*不在记录里[^]*也可能是被人改了或删了/);
     expect(lost).not.toMatch(/通过|异议/);
 
     await page.getByRole('button', { name: 'EN English' }).click();

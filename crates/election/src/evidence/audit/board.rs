@@ -5,6 +5,7 @@ use std::io::{Read, Seek};
 use serde_json::Value;
 
 use super::files::Files;
+use super::times::{UTC_OFFSETS, to_local_date};
 use super::{Check, CheckedBoard, Entry, EvidenceFault};
 use crate::evidence::board::{BoardHead, BoardLeaf};
 use crate::evidence::file::{self, CHECKPOINT, ENTRY, LEAVES};
@@ -42,6 +43,11 @@ pub(super) fn check_board<R: Read + Seek>(
             .zip(files.digest(name))
             .is_some_and(|(entry, digest)| entry.names.contains(&digest));
         Check::OtherAttachment.require(is_named, name)?;
+    }
+
+    if let Some(entry) = &entry {
+        let is_consistent = is_dated(entry, posted_at) && is_balanced(&entry.accounts);
+        Check::EntryContradicts.require(is_consistent, ENTRY)?;
     }
     Ok(CheckedBoard {
         leaves,
@@ -102,5 +108,24 @@ fn read_entry<R: Read + Seek>(
         Ok(entry)
     } else {
         Err(Check::EntryRewritten.at_number(ENTRY, number))
+    }
+}
+
+fn is_dated(entry: &Entry, posted_at: i64) -> bool {
+    UTC_OFFSETS
+        .into_iter()
+        .filter_map(|offset| to_local_date(posted_at, offset))
+        .any(|date| entry.date == format!("{}年{}月{}日", date.year(), date.month(), date.day()))
+}
+
+/// Whether an entry's financial accounts add up, if it has any.
+fn is_balanced(accounts: &Value) -> bool {
+    let amounts = ["opening", "income", "spent", "closing"]
+        .map(|name| accounts.get(name).and_then(Value::as_i64));
+    match amounts {
+        [Some(opening), Some(income), Some(spent), Some(closing)] => {
+            opening.saturating_add(income) == closing.saturating_add(spent)
+        }
+        _ => accounts.is_null(),
     }
 }

@@ -1,24 +1,71 @@
 //! Checks a list against its signed end: opening, lines, electorate, table, totals and verdict.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::io::{Read, Seek};
 
 use yepiao_crypto::hash::Digest;
 
 use super::files::Files;
-use super::{Check, CheckedList, EvidenceFault};
-use crate::evidence::count::{QuestionTotals, Status, Totals, decide};
-use crate::evidence::file::{END, Form, HASHES, LINES, OPENING, TABLE, VOTERS, WORDING};
+use super::opening::is_possible_opening;
+use super::{
+    Check, CheckedBoard, CheckedList, EvidenceFault, electorate, lines, posted, table, times,
+    totals,
+};
+use crate::evidence::count::Totals;
+use crate::evidence::file::{END, Form, HASHES, LEAVES, LINES, OPENING, TABLE, VOTERS, WORDING};
 use crate::evidence::list::{
-    End, LineHashes, LineLeaf, MISSING_LINE, Opening, QuestionShape, Voters, build_tree,
+    End, EndState, LineHashes, LineLeaf, MISSING_LINE, Opening, Purpose, Voters, build_tree,
 };
 use crate::evidence::recount::recount;
 use crate::evidence::{digest_note, parse_json, parse_number};
-use crate::weight::Weight;
 
 pub(super) fn check_list<R: Read + Seek>(
     files: &Files<'_, R>,
+    board: Option<&CheckedBoard>,
 ) -> Result<CheckedList, EvidenceFault> {
+    let mut list = read_list(files)?;
+    let voters = files.has(VOTERS).then(|| check_voters(files, &list.end)).transpose()?;
+
+    Check::ImpossibleOpening
+        .require(is_possible_opening(&list.opening, list.wording.as_ref()), OPENING)?;
+    Check::ImpossibleEnd.require(times::is_possible_end(&list.opening, &list.end), END)?;
+    check_parts(files, &list)?;
+    lines::check_contents(&list)?;
+    Check::FalseRestore.require(times::are_restores_possible(&list, board), END)?;
+    totals::check_totals(&list.opening, &list.end)?;
+
+    if let Some(voters) = &voters {
+        check_count(&mut list, voters, &files.read(TABLE)?)?;
+    }
+    if let Some(board) = board {
+        list.disclosure = posted::check_result(board, &list)?;
+    }
+    if let Some(voters) = &voters {
+        Check::ImpossibleElectorate
+            .require(electorate::agrees_with_lines(voters, &list), VOTERS)?;
+    }
+    Ok(list)
+}
+
+/// Whether the result is posted follows from the list. Otherwise, leaving out the board would
+/// avoid every check against it.
+fn check_parts<R: Read + Seek>(
+    files: &Files<'_, R>,
+    list: &CheckedList,
+) -> Result<(), EvidenceFault> {
+    let purpose = list.opening.purpose;
+    let is_posted = match list.end.state {
+        EndState::Closed => purpose != Purpose::Petition,
+        EndState::Cancelled => purpose == Purpose::SignedVote && !list.hashes.is_empty(),
+    };
+
+    let check = if is_posted { Check::FileMissing } else { Check::FileUnknown };
+    check.require(files.has(LEAVES) == is_posted, LEAVES)?;
+    Check::FileMissing.require(purpose != Purpose::Petition || files.has(LINES), LINES)
+}
+
+/// Reads the parts of a list, and checks that they are the ones that were signed.
+fn read_list<R: Read + Seek>(files: &Files<'_, R>) -> Result<CheckedList, EvidenceFault> {
     let note = files.read_note(END)?;
     let end = End::parse(note.text()).ok_or_else(|| Check::Malformed.in_file(END))?;
     let opening: Opening = files.read_json(OPENING)?;
@@ -35,16 +82,18 @@ pub(super) fn check_list<R: Read + Seek>(
     let wording = files.has(WORDING).then(|| files.read_json(WORDING)).transpose()?;
     let hashes = check_hashes(files, &end)?;
     let lines = if is_full { check_lines(files, &end, &hashes)? } else { Vec::new() };
-    let mut statuses = None;
-    if let Some(totals) = &end.totals {
-        let voters = is_full.then(|| check_voters(files, &end)).transpose()?;
-        Check::OtherTotals.require(is_consistent(&opening, totals), END)?;
-        statuses =
-            voters.map(|voters| check_count(&opening, &voters, &lines, totals)).transpose()?;
-        let verdict = opening.subject.map(|subject| decide(subject, totals)).transpose();
-        Check::OtherVerdict.require(verdict.is_ok_and(|verdict| verdict == totals.verdict), END)?;
-    }
-    Ok(CheckedList { opening, wording, end, digest: digest_note(&note), hashes, lines, statuses })
+    Ok(CheckedList {
+        opening,
+        wording,
+        end,
+        digest: digest_note(&note),
+        hashes,
+        lines,
+        statuses: None,
+        conduct: None,
+        has_roll: true,
+        disclosure: None,
+    })
 }
 
 /// Checks that the lines have the numbers from 1 to `size` − 1, in this order.
@@ -107,35 +156,18 @@ fn check_voters<R: Read + Seek>(files: &Files<'_, R>, end: &End) -> Result<Voter
     Ok(voters)
 }
 
-/// Whether some lines could have these totals. The public form can show no more.
-fn is_consistent(opening: &Opening, totals: &Totals) -> bool {
-    let fits = |(shape, QuestionTotals { options, skipped }): (&QuestionShape, &QuestionTotals)| {
-        let mut weights = options.iter().copied().chain([*skipped]);
-        options.len() == shape.options
-            && if shape.allows_several {
-                weights.all(|weight| weight.within(totals.answered))
-            } else {
-                Weight::sum(weights) == Some(totals.answered)
-            }
-    };
-    let is_vote = opening.questions == [QuestionShape { options: 3, allows_several: false }]
-        && totals.questions.iter().all(|question| question.skipped == Weight::ZERO);
-    opening.questions.len() == totals.questions.len()
-        && totals.answered.plus(totals.silent) == Some(totals.entitled)
-        && opening.questions.iter().zip(&totals.questions).all(fits)
-        && (opening.subject.is_none() || is_vote)
-}
+/// Counts the lines again, compares the totals and the table, and adds the findings to `list`.
+fn check_count(list: &mut CheckedList, voters: &Voters, csv: &[u8]) -> Result<(), EvidenceFault> {
+    Check::ImpossibleElectorate.require(electorate::is_possible(voters, &list.opening), VOTERS)?;
 
-fn check_count(
-    opening: &Opening,
-    voters: &Voters,
-    lines: &[LineLeaf],
-    signed: &Totals,
-) -> Result<BTreeMap<i64, Status>, EvidenceFault> {
-    match recount(opening, voters, lines) {
-        Some((totals, statuses)) if totals == (Totals { verdict: None, ..signed.clone() }) => {
-            Ok(statuses)
-        }
-        _ => Err(Check::OtherTotals.in_file(END)),
-    }
+    let signed = list.end.totals.clone().map(|totals| Totals { verdict: None, ..totals });
+    let count = recount(&list.opening, voters, &list.lines)
+        .filter(|count| Some(&count.totals) == signed.as_ref())
+        .ok_or_else(|| Check::OtherTotals.in_file(END))?;
+    Check::TableContradicts.require(table::agrees_with_count(csv, list, &count.counted), TABLE)?;
+
+    list.statuses = Some(count.statuses);
+    list.has_roll = voters.has_roll;
+    list.conduct = Some(count.conduct);
+    Ok(())
 }

@@ -2,20 +2,31 @@
 //! fails.
 
 mod board;
+mod electorate;
 mod files;
+mod lines;
 mod list;
+mod opening;
+mod posted;
+mod posted_figures;
+mod table;
+pub(super) mod times;
+mod totals;
 
 use std::collections::BTreeMap;
 use std::io::{Read, Seek};
 
 use files::Files;
 use serde::{Deserialize, Serialize};
+use serde_json::Value;
 use yepiao_crypto::hash::Digest;
 
 use super::board::{BoardHead, BoardLeaf};
 use super::count::Status;
+use super::disclosure::Disclosure;
 use super::file::{self, Form};
 use super::list::{End, LineHashes, LineLeaf, Opening, Wording};
+use super::recount::Conduct;
 use crate::log::note::NoteKey;
 use crate::record::container::Container;
 use crate::stamp::Stamp;
@@ -46,6 +57,14 @@ pub enum Check {
     OtherTotals,
     OtherVerdict,
     OtherStamp,
+    ImpossibleOpening,
+    ImpossibleEnd,
+    ImpossibleLine,
+    ImpossibleElectorate,
+    ImpossibleTime,
+    TableContradicts,
+    EntryContradicts,
+    FalseRestore,
 }
 
 /// The first check that failed.
@@ -116,6 +135,10 @@ pub struct Entry {
     number: i64,
     kind: String,
     names: Vec<Digest>,
+    #[serde(default)]
+    link: Value,
+    #[serde(default)]
+    accounts: Value,
     pub title: String,
     pub text: String,
     pub signature: String,
@@ -134,6 +157,13 @@ pub struct CheckedList {
     pub lines: Vec<LineLeaf>,
     /// The status of each line by its number, if the list was counted again.
     pub statuses: Option<BTreeMap<i64, Status>>,
+    /// Present if the list was counted again.
+    pub conduct: Option<Conduct>,
+    /// False for a petition whose signers declared their own flats.
+    pub has_roll: bool,
+    /// What the posted result discloses, if the file has its text. If people or area changed, the
+    /// text omits the number of roll versions, and `roll_versions` is 1.
+    pub disclosure: Option<Disclosure>,
 }
 
 /// Checks a container that was opened with [`file::find_limit`].
@@ -141,12 +171,8 @@ pub fn audit<R: Read + Seek>(container: &Container<R>) -> Result<Evidence, Evide
     let files = Files::open(container)?;
     let board =
         files.manifest.entry.map(|number| board::check_board(&files, number)).transpose()?;
-    let list = files.has(file::END).then(|| list::check_list(&files)).transpose()?;
-    if let Some((entry, list)) =
-        board.as_ref().and_then(|board| board.entry.as_ref()).zip(list.as_ref())
-    {
-        Check::OtherEnd.require(entry.names.contains(&list.digest), file::END)?;
-    }
+    let list =
+        files.has(file::END).then(|| list::check_list(&files, board.as_ref())).transpose()?;
     let mut stamps = BTreeMap::new();
     for name in files.names() {
         let digest = match (file::parse_stamped_size(name), &board) {
@@ -162,6 +188,7 @@ pub fn audit<R: Read + Seek>(container: &Container<R>) -> Result<Evidence, Evide
         stamps.insert(name.to_owned(), stamp.ok_or_else(|| Check::OtherStamp.in_file(name))?);
     }
     files.check_digests()?;
+    times::check_packing_time(files.manifest.made_at, board.as_ref(), list.as_ref())?;
     Ok(Evidence {
         form: files.manifest.form,
         made_at: files.manifest.made_at,

@@ -38,6 +38,7 @@ use crate::log::closing::{Closing, Statement};
 use crate::log::leaf::State;
 use crate::log::loss::{Loss, LostVotes};
 use crate::log::opening::Opening;
+use crate::log::receipt::Receipt;
 use crate::log::replay::{History, LoggedBallot};
 use crate::log::stage::Stage as LogStage;
 use crate::package::Agenda;
@@ -78,6 +79,17 @@ pub struct AuditedRecord {
 }
 
 impl AuditedRecord {
+    /// The declared loss that explains why the log lacks a receipt's ballot. Every ballot that was
+    /// logged after a restore is newer than those that the restore lost.
+    #[doc(hidden)]
+    pub fn find_loss(&self, receipt: &Receipt) -> Option<Loss> {
+        self.losses.iter().copied().find(|loss| {
+            let next_ballot = self.ballots.iter().find(|ballot| ballot.index >= loss.kept);
+            loss.explains_receipt(receipt)
+                && next_ballot.is_none_or(|ballot| ballot.time > receipt.leaf.time)
+        })
+    }
+
     /// The ballot that a receipt is about, by its leaf.
     pub fn ballot(&self, index: u64) -> Option<&LoggedBallot> {
         self.ballots

@@ -4,7 +4,7 @@
 use yepiao_assembly::list::disclosure::{
     DAYS_BEFORE_PUBLICATION, Disclosure, EarlierChanges, ElectorateChanges, Ending,
 };
-use yepiao_assembly::list::{self, Line, LineCounts, Purpose, Totals};
+use yepiao_assembly::list::{self, Line, LineCounts, Totals};
 use yepiao_election::outcome::MatterVerdict;
 use yepiao_store::owners::roll;
 
@@ -77,17 +77,12 @@ impl Tally {
             Ok(steps::decide(list, other)?
                 .filter(|other| ending != Ending::Cancelled && Some(*other) != verdict))
         };
-        let mut counts = LineCounts::new(&all_lines);
-        if list.row.purpose == Purpose::Comments {
-            // A comment replaces nothing.
-            (counts.own_replaced, counts.entered_replaced, counts.held_back) = (0, 0, 0);
-        }
         let published = self.as_published.as_ref().unwrap_or(&self.at_end);
         Ok(Disclosure {
             ending,
             electorate: compare_electorates(ctx, list, &published.electorate, electorate)?,
             earlier: find_earlier_changes(ctx, list, &published.electorate)?,
-            lines: counts,
+            lines: LineCounts::for_purpose(list.row.purpose, &all_lines),
             verdict_as_published: find_other_verdict(&published.totals)?,
             verdict_by_own_lines: find_other_verdict(&lines::add_up(
                 list,

@@ -143,7 +143,7 @@ pub(crate) fn write_entry(ctx: &mut Context<'_>, list: &NamedList) -> Result<(St
             write_result(row.purpose, content, totals, disclosure.as_ref())
         }
         (None, Some(head_count), Some(disclosure)) => {
-            write_cancellation(content, head_count, disclosure)
+            write_cancellation(&content.title, head_count, disclosure)
         }
         _ => return Err(Fault::Impossible("an entry for a list without figures").into()),
     };

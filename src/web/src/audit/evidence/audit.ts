@@ -8,12 +8,16 @@ import { digestOfText } from '../../crypto/hash.ts';
 import { leafHash, rootOf } from '../../crypto/log/merkle.ts';
 import type { NoteKey } from '../../crypto/log/note.ts';
 import type { Source } from '../input.ts';
-import { digestText, readCanonical, wholeNumber, type DigestText } from '../json.ts';
+import type { DigestText } from '../json.ts';
 import { openStamp, type Stamp } from '../stamp.ts';
 import { areNumbersRunning, deriveCheckpointText, readBoard, splitLines, type Board, type EntryLeaf } from './board.ts';
-import { areTotalsEqual, areTotalsPossible, countLines, decideList, type LineStatus } from './count.ts';
+import { areTotalsEqual, countLines, decideList, type Conduct, type LineStatus } from './count.ts';
+import type { Disclosure } from './disclosure.ts';
+import { agreesWithLines, isPossibleElectorate } from './electorate.ts';
+import { isConsistentEntry, readEntry, type Entry } from './entry.ts';
 import { Refusal, type EvidenceFault } from './fault.ts';
 import * as F from './files.ts';
+import { findImpossibleLine } from './lines.ts';
 import {
   readElectorate,
   readEnd,
@@ -21,18 +25,24 @@ import {
   readLine,
   readOpening,
   readWording,
+  type Electorate,
   type End,
   type Line,
   type Opening,
   type Wording,
 } from './list.ts';
 import { parseKey } from './notes.ts';
+import { isPossibleOpening } from './opening.ts';
+import { checkResult } from './posted.ts';
+import { agreesWithCount } from './table.ts';
+import { areRestoresPossible, isInOrder, isPossibleEnd } from './times.ts';
+import { areTotalsPossible } from './totals.ts';
 
 export interface BoardEvidence extends Board {
   /** Of the entry that the file is about. */
   readonly leaf: EntryLeaf;
   /** Missing if it was taken down. */
-  readonly entry: ReturnType<typeof readEntry> | undefined;
+  readonly entry: Entry | undefined;
   readonly attachments: readonly string[];
 }
 
@@ -49,6 +59,11 @@ export interface ListEvidence {
   readonly lines: readonly Line[] | undefined;
   /** Only where the lines were counted again. */
   readonly statuses: readonly LineStatus[] | undefined;
+  readonly conduct: Conduct | undefined;
+  /** False for a petition whose signers declared their own flats. */
+  readonly hasRoll: boolean;
+  /** What the posted result discloses, if the file has its text. */
+  readonly disclosure: Disclosure | undefined;
 }
 
 /** A file that passed every check, as plain data. */
@@ -84,10 +99,10 @@ function checkAll(files: F.Files): Evidence {
   const hasList = index.entry === undefined || [F.OPENING, F.HASHES, F.END].some((name) => files.has(name));
   checkPresence(files, index, hasList);
   const board = index.entry === undefined ? undefined : checkBoard(files, key, index.entry);
-  const list = hasList ? checkList(files, key, index.form === 'full') : undefined;
-  if (list && board?.entry && !board.entry.names.includes(list.digest)) throw new Refusal('other_end', F.ENTRY);
+  const list = hasList ? checkList(files, readList(files, key, index.form === 'full'), board) : undefined;
   const stamps = checkStamps(files, key, board, list);
   checkSeal(files, key, index);
+  if (!isInOrder(list?.end.endedAt ?? board?.leaf.at ?? 0, index.madeAt)) throw new Refusal('impossible_time', F.INDEX);
   return { form: index.form, key: index.key, madeAt: index.madeAt, board, list, stamps };
 }
 
@@ -116,18 +131,6 @@ function checkPresence(files: F.Files, { entry, form, files: named }: F.Index, h
   if (unknown !== undefined) throw new Refusal('file_unknown', unknown);
 }
 
-const readEntry = (bytes: Uint8Array) =>
-  readCanonical(bytes, (reader) => ({
-    community: reader.field('community').text(),
-    number: wholeNumber(reader.field('number')),
-    kind: reader.field('kind').text(),
-    title: reader.field('title').text(),
-    text: reader.field('text').text(),
-    signature: reader.field('signature').text(),
-    date: reader.field('date').text(),
-    names: reader.field('names').list(digestText),
-  }));
-
 /** Step 3. */
 function checkBoard(files: F.Files, key: NoteKey, number: number): BoardEvidence {
   const signed = files.readNote(F.CHECKPOINT, key, (text) => text);
@@ -144,11 +147,12 @@ function checkBoard(files: F.Files, key: NoteKey, number: number): BoardEvidence
   const attachments = files.names.filter((name) => F.ATTACHMENT.test(name));
   const foreign = attachments.find((name) => !entry.names.includes(files.digests.get(name) ?? ''));
   if (foreign !== undefined) throw new Refusal('other_attachment', foreign);
+  if (!isConsistentEntry(entry, leaf.at)) throw new Refusal('entry_contradicts', F.ENTRY);
   return { ...board, leaf, entry, attachments };
 }
 
-/** Steps 4 to 8. */
-function checkList(files: F.Files, key: NoteKey, isFull: boolean): ListEvidence {
+/** Steps 4 to 6. */
+function readList(files: F.Files, key: NoteKey, isFull: boolean): ListEvidence {
   const { end, digest } = files.readNote(F.END, key, (text, own) => ({ end: readEnd(text), digest: own }));
   const { opening, first } = files.read(F.OPENING, (bytes) => ({
     opening: readOpening(bytes),
@@ -169,7 +173,18 @@ function checkList(files: F.Files, key: NoteKey, isFull: boolean): ListEvidence 
   if (hex(rootOf([first, ...hashes.flatMap((hash) => fromHex(hash) ?? [])])) !== end.root)
     throw new Refusal('line_changed', F.HASHES);
   const lines = isFull ? checkLines(files, hashes) : undefined;
-  return { opening, wording, end, digest, hashes, lines, statuses: checkTotals(files, opening, end, lines) };
+  return {
+    opening,
+    wording,
+    end,
+    digest,
+    hashes,
+    lines,
+    statuses: undefined,
+    conduct: undefined,
+    hasRoll: true,
+    disclosure: undefined,
+  };
 }
 
 /** Demands the numbers from 1 to `size` − 1, each once and in order. */
@@ -201,24 +216,56 @@ function checkLines(files: F.Files, hashes: readonly DigestText[]): Line[] {
   return lines;
 }
 
-/** Steps 7 and 8. */
-function checkTotals(
-  files: F.Files,
-  opening: Opening,
-  end: End,
-  lines: readonly Line[] | undefined,
-): readonly LineStatus[] | undefined {
-  const { totals } = end;
-  if (!totals) return undefined;
-  if (lines && files.digests.get(F.VOTERS) !== end.voters) throw new Refusal('other_electorate', F.VOTERS);
-  const electorate = lines && files.read(F.VOTERS, readElectorate);
-  if (lines && files.digests.get(F.TABLE) !== end.table) throw new Refusal('other_table', F.TABLE);
-  if (!areTotalsPossible(opening, totals)) throw new Refusal('other_totals', F.END);
-  const count = lines && electorate && countLines(opening, lines, electorate);
-  if (count && !areTotalsEqual(count.totals, totals)) throw new Refusal('other_totals', F.END);
+/** Steps 7 to 9. */
+function checkList(files: F.Files, list: ListEvidence, board: BoardEvidence | undefined): ListEvidence {
+  const { opening, wording, end } = list;
+  const electorate = files.has(F.VOTERS) ? readSignedElectorate(files, end) : undefined;
+
+  if (!isPossibleOpening(opening, wording)) throw new Refusal('impossible_opening', F.OPENING);
+  if (!isPossibleEnd(opening, end)) throw new Refusal('impossible_end', F.END);
+  checkParts(files, list);
+  const impossible = findImpossibleLine(list);
+  if (impossible) throw new Refusal('impossible_line', F.LINES, impossible.number);
+  if (!areRestoresPossible(list, board)) throw new Refusal('false_restore', F.END);
+  checkTotals(opening, end);
+
+  const counted = electorate ? checkCount(files, list, electorate) : list;
+  const checked = { ...counted, disclosure: board && checkResult(board, counted) };
+  if (electorate && !agreesWithLines(electorate, checked)) throw new Refusal('impossible_electorate', F.VOTERS);
+  return checked;
+}
+
+function readSignedElectorate(files: F.Files, end: End): Electorate {
+  if (files.digests.get(F.VOTERS) !== end.voters) throw new Refusal('other_electorate', F.VOTERS);
+  const electorate = files.read(F.VOTERS, readElectorate);
+  if (files.digests.get(F.TABLE) !== end.table) throw new Refusal('other_table', F.TABLE);
+  return electorate;
+}
+
+/** Whether the result is posted follows from the list. Otherwise, leaving out the board would avoid checks. */
+function checkParts(files: F.Files, { opening: { purpose }, end }: ListEvidence): void {
+  const isPosted = end.state === 'closed' ? purpose !== 'petition' : purpose === 'signed_vote' && end.size > 1;
+  if (files.has(F.LEAVES) !== isPosted) throw new Refusal(isPosted ? 'file_missing' : 'file_unknown', F.LEAVES);
+  if (purpose === 'petition' && !files.has(F.LINES)) throw new Refusal('file_missing', F.LINES);
+}
+
+function checkTotals(opening: Opening, { totals, size }: End): void {
+  if (!totals) return;
+  if (!areTotalsPossible(opening, totals, size - 1)) throw new Refusal('other_totals', F.END);
   if (totals.verdict !== (opening.subject && decideList(opening.subject, totals)))
     throw new Refusal('other_verdict', F.END);
-  return count?.statuses;
+}
+
+/** Counts the lines again, compares the totals and the table, and returns the list with the findings. */
+function checkCount(files: F.Files, list: ListEvidence, electorate: Electorate): ListEvidence {
+  const { opening, end, lines = [] } = list;
+  if (!isPossibleElectorate(electorate, opening)) throw new Refusal('impossible_electorate', F.VOTERS);
+
+  const { totals, statuses, counted, conduct } = countLines(opening, lines, electorate);
+  if (!end.totals || !areTotalsEqual(totals, end.totals)) throw new Refusal('other_totals', F.END);
+  if (!files.read(F.TABLE, (csv) => agreesWithCount(csv, list, counted)))
+    throw new Refusal('table_contradicts', F.TABLE);
+  return { ...list, statuses, conduct, hasRoll: electorate.hasRoll };
 }
 
 /** Step 10. */

@@ -1,21 +1,45 @@
 /** Which lines of a list count, their totals and the verdict, by "The count" in docs/spec/evidence.md. */
 import { majorityOf, type Subject } from '../outcome/law.ts';
 import { readMatter, type MatterVerdict } from '../outcome/matter.ts';
-import { equals, isWithin, sumOf, ZERO, type Weight } from '../outcome/weight.ts';
-import type { Electorate, Flat, Line, Opening, Totals } from './list.ts';
+import { equals, ZERO, type Weight } from '../outcome/weight.ts';
+import type { Electorate, Flat, Line, Opening, Totals, Voter } from './list.ts';
+import { countMarks, isDirect, listMarks, preferOwnLines, type LineCounts, type Mark, type Standing } from './marks.ts';
 
 export type LineStatus = 'counts' | 'replaced' | 'withdrawal' | 'lapsed';
 
 /** A voter's position in the electorate, or the key that a former owner had. */
 type Signer = number | string;
 
+/** What the lines show about how a result came about. */
+export interface Conduct {
+  readonly lines: LineCounts;
+  /** The verdict if owners' own answers stood and changed numbers did not count, if it differs. */
+  readonly verdictByOwnLines: MatterVerdict | undefined;
+  /** How many voters were counted with other flats, names or another area than their line has. */
+  readonly changedVoters: number;
+}
+
+/** A voter and the line that counts for them. */
+export interface CountedLine {
+  readonly voter: Voter;
+  readonly line: Line;
+  readonly marks: readonly Mark[];
+}
+
 export interface Count {
   readonly totals: Omit<Totals, 'verdict'>;
   /** In the order of the lines. */
   readonly statuses: readonly LineStatus[];
+  /** In the order of the electorate. */
+  readonly counted: readonly CountedLine[];
+  readonly conduct: Conduct;
 }
 
-const nameFlat = ({ building, stair, room }: Flat): string => JSON.stringify([building, stair, room]);
+export const nameFlat = ({ building, stair, room }: Flat): string => JSON.stringify([building, stair, room]);
+
+/** Whether the line's copy of the roll is still what the electorate says about this voter. */
+export const matchesLine = (voter: Voter, line: Line): boolean =>
+  voter.area === line.area && JSON.stringify([voter.units, voter.names]) === JSON.stringify([line.units, line.names]);
 
 function groupBySigner(lines: readonly Line[], { voters, hasRoll, spellings }: Electorate): Map<Signer, Line[]> {
   const byKey = new Map(voters.map(({ key }, position) => [key, position]));
@@ -45,20 +69,21 @@ function groupBySigner(lines: readonly Line[], { voters, hasRoll, spellings }: E
   return groups;
 }
 
-function findStanding(lines: readonly Line[], corrected: ReadonlySet<number | undefined>): Line | undefined {
+function findStanding(lines: readonly Line[], corrected: ReadonlySet<number | undefined>): Standing | undefined {
+  const admitted: Line[] = [];
   let standing: Line | undefined;
   let latest = -Infinity;
   /** Of the direct lines that were not passed over; `undefined` for one without a sender. */
   const phones = new Set<string | undefined>();
   for (const line of lines) {
-    const isDirect = line.enteredBy === undefined;
     const phone = line.sender?.phone;
-    if (isDirect && line.sender?.isNumberChanged && phones.size > Number(phones.has(phone))) continue;
-    if (isDirect) phones.add(phone);
+    if (isDirect(line) && line.sender?.isNumberChanged && phones.size > Number(phones.has(phone))) continue;
+    admitted.push(line);
+    if (isDirect(line)) phones.add(phone);
     const date = corrected.has(line.number) ? -Infinity : line.signedAt;
-    if (isDirect || date >= latest) [standing, latest] = [line, Math.max(latest, date)];
+    if (isDirect(line) || date >= latest) [standing, latest] = [line, Math.max(latest, date)];
   }
-  return standing;
+  return standing && { line: standing, admitted, hasSkipped: admitted.length < lines.length };
 }
 
 const add = (one: Weight, other: Weight): Weight => ({
@@ -70,25 +95,55 @@ const add = (one: Weight, other: Weight): Weight => ({
  * Counts lines that are in the order of their numbers. The opening must have been compared with the end's totals, which
  * bounds its sizes.
  */
-export function countLines({ purpose, questions }: Opening, lines: readonly Line[], electorate: Electorate): Count {
+export function countLines(opening: Opening, lines: readonly Line[], electorate: Electorate): Count {
   const corrected = new Set(lines.map(({ corrects }) => corrects));
   const statuses = new Map<Line, LineStatus>();
-  const counting = new Map<Signer, Line>();
-  let lapsed = 0;
+  const standings = new Map<Signer, Standing>();
+  const ownStandings = new Map<Signer, Standing>();
   for (const [signer, own] of groupBySigner(lines, electorate)) {
     const asVoter = typeof signer === 'number' ? 'counts' : 'lapsed';
     const standing = findStanding(own, corrected);
-    const status = standing?.isWithdrawal ? 'withdrawal' : asVoter;
-    if (standing) statuses.set(standing, status);
-    if (standing && status === 'counts') counting.set(signer, standing);
-    if (standing && status === 'lapsed') lapsed += 1;
+    if (standing) {
+      standings.set(signer, standing);
+      statuses.set(standing.line, standing.line.isWithdrawal ? 'withdrawal' : asVoter);
+    }
     // A comment does not replace an earlier one.
-    if (purpose === 'comments') own.forEach((line) => statuses.set(line, asVoter));
+    if (opening.purpose === 'comments') own.forEach((line) => statuses.set(line, asVoter));
+
+    const ownStanding = findStanding(preferOwnLines(own), corrected);
+    if (ownStanding) ownStandings.set(signer, ownStanding);
   }
+
+  const counted = electorate.voters.flatMap((voter, position): CountedLine[] => {
+    const standing = standings.get(position);
+    return standing && !standing.line.isWithdrawal
+      ? [{ voter, line: standing.line, marks: listMarks(standing, opening) }]
+      : [];
+  });
+
+  const { subject } = opening;
+  const totals = addUp(opening, electorate, standings);
+  const verdict = subject && decideList(subject, totals);
+  const ownVerdict = subject && decideList(subject, addUp(opening, electorate, ownStandings));
+  const conduct = {
+    lines: countMarks(standings, corrected, opening),
+    verdictByOwnLines: ownVerdict === verdict ? undefined : ownVerdict,
+    changedVoters: counted.filter(({ voter, line }) => !matchesLine(voter, line)).length,
+  };
+  return { totals, statuses: lines.map((line) => statuses.get(line) ?? 'replaced'), counted, conduct };
+}
+
+function addUp(
+  { questions }: Opening,
+  electorate: Electorate,
+  standings: ReadonlyMap<Signer, Standing>,
+): Count['totals'] {
+  const counting = new Map([...standings].filter(([, { line }]) => !line.isWithdrawal));
+  const lapsed = [...counting.keys()].filter((signer) => typeof signer === 'string').length;
 
   const voters = electorate.voters.map(({ area }, position) => ({
     weight: { people: 1n, area: BigInt(area) },
-    line: counting.get(position),
+    line: counting.get(position)?.line,
   }));
   const weigh = (isAdded: (line: Line | undefined) => boolean): Weight =>
     voters.reduce((sum, { weight, line }) => (isAdded(line) ? add(sum, weight) : sum), ZERO);
@@ -103,24 +158,7 @@ export function countLines({ purpose, questions }: Opening, lines: readonly Line
     ),
     skipped: weigh((line) => line !== undefined && !line.answers[question]?.length),
   }));
-  return {
-    totals: { entitled: add(answered, silent), answered, silent, lapsed, questions: byQuestion },
-    statuses: lines.map((line) => statuses.get(line) ?? 'replaced'),
-  };
-}
-
-/** Whether totals can be those of a list with this opening. */
-export function areTotalsPossible({ questions, subject }: Opening, totals: Totals): boolean {
-  const { answered, silent, entitled } = totals;
-  const fits = ({ allowsSeveral, options }: Opening['questions'][number], index: number): boolean => {
-    const own = totals.questions[index];
-    if (own?.options.length !== options) return false;
-    if (subject && (allowsSeveral || options !== 3 || !equals(own.skipped, ZERO))) return false;
-    const parts = [...own.options, own.skipped];
-    return allowsSeveral ? parts.every((part) => isWithin(part, answered)) : equals(sumOf(parts), answered);
-  };
-  const hasQuestions = totals.questions.length === questions.length && (!subject || questions.length === 1);
-  return hasQuestions && equals(sumOf([answered, silent]), entitled) && questions.every(fits);
+  return { entitled: add(answered, silent), answered, silent, lapsed, questions: byQuestion };
 }
 
 export function areTotalsEqual(one: Count['totals'], other: Count['totals']): boolean {
@@ -135,7 +173,7 @@ export function areTotalsEqual(one: Count['totals'], other: Count['totals']): bo
 }
 
 /** The verdict of a signed vote with possible totals. */
-export function decideList(subject: Subject, { entitled, answered, questions }: Totals): MatterVerdict {
+export function decideList(subject: Subject, { entitled, answered, questions }: Count['totals']): MatterVerdict {
   const [favour = ZERO, against = ZERO, abstain = ZERO] = questions[0]?.options ?? [];
   const turnout = { total: entitled, valid: answered, blank: ZERO, invalid: ZERO };
   return readMatter(majorityOf(subject), { turnout, favour, against, abstain }, answered).verdict;

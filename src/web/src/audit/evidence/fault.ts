@@ -22,7 +22,15 @@ export type EvidenceCheck =
   | 'other_table'
   | 'other_totals'
   | 'other_verdict'
-  | 'other_stamp';
+  | 'other_stamp'
+  | 'impossible_opening'
+  | 'impossible_end'
+  | 'impossible_electorate'
+  | 'impossible_time'
+  | 'table_contradicts'
+  | 'entry_contradicts'
+  | 'false_restore'
+  | 'impossible_line';
 
 export interface EvidenceFault {
   readonly check: EvidenceCheck;

@@ -212,6 +212,7 @@ export function readEnd(text: string) {
 }
 
 export type Electorate = ReturnType<typeof readElectorate>;
+export type Voter = Electorate['voters'][number];
 export const readElectorate = (bytes: Uint8Array) =>
   readCanonical(bytes, (reader) => {
     const fields = reader.fields(['has_roll', 'others', 'salt', 'spellings', 'voters']);

@@ -11,7 +11,7 @@ import { said, shown, type Said } from '../said.ts';
 import { noteAsSent } from '../saved.ts';
 import { grown, laterPath } from './later.ts';
 import { counts, STATE_NAMES, type LoggedBallot, type LoggedVoid } from './log.ts';
-import { explainsEntry, explainsHead } from './losses.ts';
+import { explainsEntry, explainsHead, predatesRestore } from './losses.ts';
 import { cosignerKeys, logKey, receiptKey } from './opening.ts';
 import type { RecordReport } from './report.ts';
 
@@ -53,7 +53,7 @@ export function hold(bytes: Uint8Array, report: RecordReport, later: readonly Ui
   if (opened.fault) return refuse(opened.fault);
   const { leaf, leafHash } = opened.value;
   const found = leafHashes[leaf.index];
-  const lost = report.losses.find((loss) => explainsEntry(loss, leaf.index));
+  const lost = report.losses.find((loss) => explainsEntry(loss, leaf.index) && predatesRestore(loss, leaf.time, report.ballots));
   if (lost && (!found || !same(found, leafHash))) {
     const again = report.ballots.find((own) => own.credential === leaf.credential && counts(own));
     const [zh, en] = again

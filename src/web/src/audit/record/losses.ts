@@ -43,3 +43,13 @@ export const explainsEntry = ({ kept, size }: Loss, index: number): boolean => k
 /** Whether it explains that the log is another one than when a head was signed. */
 export const explainsHead = (loss: Loss, { size, root }: Checkpoint): boolean =>
   (loss.kept < size && size < loss.size) || (size === loss.size && hex(root) === loss.root);
+
+/** Every ballot that was logged after a restore is newer than those that the restore lost. */
+export function predatesRestore(
+  loss: Loss,
+  time: number,
+  ballots: readonly { readonly index: number; readonly time: number }[],
+): boolean {
+  const next = ballots.find(({ index }) => index >= loss.kept);
+  return next === undefined || next.time > time;
+}

@@ -238,13 +238,6 @@ function listLimits(evidence: Evidence, kept: readonly Judged[]): Row[] {
       'The public file has no answers: it shows neither the sums nor which line counts. Ask the committee or the supervisor to check the full file.',
     ),
   };
-  const otherFigures = {
-    label: said('别处的数字', 'Figures elsewhere'),
-    text: said(
-      '公告正文和汇总表各行有签名，但没有与合计比对。以本报告的数字为准。',
-      'An entry’s text and the table’s rows are signed, but not compared with the totals. Go by this report’s figures.',
-    ),
-  };
   return [
     {
       label: said('是否本人的意思', 'Who answered'),
@@ -254,7 +247,6 @@ function listLimits(evidence: Evidence, kept: readonly Judged[]): Row[] {
       ),
     },
     ...(form === 'public' && list.end.totals ? [sums] : []),
-    ...(list.end.totals ? [otherFigures] : []),
     anew,
     key,
     { label: S.rollLimit, text: S.rollRemedy },
@@ -348,7 +340,7 @@ export function describeEvidence({ report, digest }: AuditedEvidence, kept: read
     ? said('全部检查通过，重算结果一致', 'Every check passed, and the recount agrees')
     : W.good;
   const ended = list && moment(list.end.endedAt);
-  // A list has figures of its own, and the entry's text is not compared with them.
+  // A list has figures of its own, which the entry's text repeats.
   const notes = [
     ...(list ? listListNotes(list) : [board && quoteEntry(board)]),
     ...(board ? listBoardNotes(board) : []),

@@ -82,6 +82,26 @@ const FAULTS: Readonly<Record<EvidenceCheck, Said>> = {
   other_totals: said('合计算得不对', 'The totals are wrong'),
   other_verdict: said('结论与合计不符', 'The verdict does not follow from the totals'),
   other_stamp: said('时间戳不是给这份内容盖的', 'A time stamp is not for this content'),
+  impossible_opening: said('题目、选项或期限前后矛盾', 'The questions, options or dates contradict each other'),
+  impossible_end: said('结束的时间或方式不合规则', 'The consultation cannot have ended at this time or in this way'),
+  impossible_electorate: said(
+    '业主名单有重复、超出范围，或与答复对不上',
+    'The voter list has duplicates, exceeds the scope or contradicts the responses',
+  ),
+  impossible_time: said(
+    '文件的生成时间比内容还早：时间被改过，或服务器的时钟不准',
+    'The file is dated before its contents, so it was backdated or the server’s clock was wrong',
+  ),
+  table_contradicts: said('汇总表与各户的答复对不上', 'The table contradicts the responses'),
+  entry_contradicts: said(
+    '公告写的与文件里的数字或日期对不上',
+    'The posted notice contradicts the figures or dates in the file',
+  ),
+  false_restore: said(
+    '系统自称从备份恢复过，但与文件里的记录矛盾',
+    'The service claims a restore that the file contradicts',
+  ),
+  impossible_line: said('有记录的时间或内容不合规则', 'A response has an impossible date or content'),
 };
 
 export function describeFault({ check, number }: EvidenceFault): Said {
@@ -96,24 +116,24 @@ export function describeFault({ check, number }: EvidenceFault): Said {
 export const OUTCOMES: Readonly<Record<KeptOutcome, readonly [Said, Said]>> = {
   included: [said('留存的与记录相符', 'What you kept agrees'), said('在记录里，没有改过。', 'It is there, unchanged.')],
   lost: [
-    said('您留存的这一条在恢复备份时丢了', 'What you kept was lost in a restore'),
+    said('您留存的内容不在记录里，原因无法证实', 'What you saved is missing, and the reason cannot be confirmed'),
     said(
-      '系统自己声明过从备份恢复，这一条在丢失的那段时间里，已不在记录中。这不说明有人篡改。请留好它，告诉工作人员。',
-      'It was lost in a restore that the service declared, and is no longer there. This does not show tampering. Keep it, and tell the staff.',
+      '系统自称是恢复备份时丢的，这个说法无法证实，也可能是被人改了或删了。请留好它，交给街道、社区查明。',
+      'The service blames a restore from a backup. That cannot be confirmed, and it may have been changed or deleted instead. Keep your copy, and ask the subdistrict office to investigate.',
     ),
   ],
   newer: [
-    said('防改码比这份文件新，还没有比对', 'The checkpoint is newer than the file'),
+    said('这份文件里找不到您的防改码', 'This file does not contain your checkpoint'),
     said(
-      '它是文件做好以后签的。请重新下载证据文件，再查一次。',
-      'It was signed after the file was made. Fetch the file again, and check once more.',
+      '文件自称生成得更早。请重新下载证据文件再查。如果还是这样，公告栏可能被改过，请向街道、社区提出。',
+      'The file claims to be older. Download the file again. If you get the same answer, the board may have been altered, so tell the subdistrict office.',
     ),
   ],
   unrelated: [
-    said('您留存的不是这份文件的', 'What you kept is not about this file'),
+    said('这份文件里找不到您留存的内容', 'This file does not contain what you saved'),
     said(
-      '它是本小区另一件事的，没有比对。请打开那件事的证据文件。',
-      'It is about another matter of this estate, and was not compared. Open that matter’s evidence file.',
+      '两者写的不是同一件事。请确认没有拿错文件。如果确实是同一件事，记录可能被换过，请向街道、社区提出。',
+      'They name different matters. Check that you have the right file. If you do, the records may have been replaced, so tell the subdistrict office.',
     ),
   ],
   other_key: [

@@ -3,11 +3,9 @@
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
-use yepiao_election::evidence::count::{
-    Line, Signer, SignerLines, Source, Status, group_by_signer, rank,
-};
 
-use super::Way;
+use super::count::{Line, Signer, SignerLines, Source, Status, Way, group_by_signer, rank};
+use super::list::Purpose;
 
 /// What a reader has to know about a line.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -84,12 +82,22 @@ pub struct LineCounts {
     /// Those of `entered_replaced` that the staff declared to be corrections of a typing mistake.
     /// Nothing proves that.
     #[serde(default)]
-    pub(crate) entered_corrected: usize,
+    pub entered_corrected: usize,
     pub from_changed_numbers: usize,
     pub held_back: usize,
 }
 
 impl LineCounts {
+    /// The counts that a result discloses. A comment replaces nothing.
+    pub fn for_purpose(purpose: Purpose, lines: &[Line<'_>]) -> Self {
+        let counts = Self::new(lines);
+        if purpose == Purpose::Comments {
+            Self { own_replaced: 0, entered_replaced: 0, held_back: 0, ..counts }
+        } else {
+            counts
+        }
+    }
+
     pub fn new(lines: &[Line<'_>]) -> Self {
         let statuses = rank(lines);
         let marks = mark(lines);

@@ -1,12 +1,17 @@
-//! The table that is handed in, and the file whose digest is published.
+//! The table that is handed in, and the file whose digest is published. Verifiers compare the
+//! file with the lines, so its format must not change.
 
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
-use yepiao_election::package::Part;
-use yepiao_election::roll::UnitAddress;
-use yepiao_election::weight::SquareMetres;
 
-use super::{Answer, LineMark, Question, Way};
+use super::count::{Answer, Way};
+use super::marks::LineMark;
+use super::question::Question;
+use crate::package::Part;
+use crate::roll::UnitAddress;
+use crate::weight::SquareMetres;
+
+pub(super) const SALT_LABEL: &str = "随机数（使别人不能从校验码猜出内容）";
 
 /// A voter whose line counts.
 #[derive(Clone, Serialize, Deserialize)]
@@ -53,30 +58,41 @@ pub fn write_csv(
     salt: &str,
 ) -> String {
     let labels: Vec<String> = questions.iter().map(Question::label).collect();
-    let mut head = vec!["房号", "姓名", "面积（平方米）"];
-    head.extend(labels.iter().map(String::as_str));
-    head.extend(["日期", "方式"]);
-    let mut text = format!("\u{feff}{}{}", write_line(&[title]), write_line(&head));
+    let mut text = format!("\u{feff}{}{}", write_line(&[title]), write_headings(&labels));
     for (row, date) in rows {
-        let units: Vec<String> = row.units.iter().map(label_unit).collect();
-        let units = units.join("、");
-        let area = SquareMetres(row.area).to_string();
-        let date = date.to_string();
-        let way = row.describe_way();
-        let answers = questions.iter().zip(&row.answers);
-        let choices: Vec<String> = answers
-            .map(|(question, answer)| question.name_choices(answer).unwrap_or_default())
-            .collect();
-        let mut cells = vec![units.as_str(), row.name.as_str(), area.as_str()];
-        cells.extend(choices.iter().map(String::as_str));
-        cells.extend([date.as_str(), way.as_str()]);
-        text.push_str(&write_line(&cells));
+        text.push_str(&write_row(row, &name_choices(questions, row), *date));
     }
-    text.push_str(&write_line(&["随机数（使别人不能从校验码猜出内容）", salt]));
+
+    text.push_str(&write_line(&[SALT_LABEL, salt]));
     text
 }
 
-fn write_line(cells: &[&str]) -> String {
+pub(super) fn write_headings(question_labels: &[String]) -> String {
+    let mut cells = vec!["房号", "姓名", "面积（平方米）"];
+    cells.extend(question_labels.iter().map(String::as_str));
+    cells.extend(["日期", "方式"]);
+    write_line(&cells)
+}
+
+pub(super) fn name_choices(questions: &[Question], row: &TableRow) -> Vec<String> {
+    let answers = questions.iter().zip(&row.answers);
+    answers.map(|(question, answer)| question.name_choices(answer).unwrap_or_default()).collect()
+}
+
+pub(super) fn write_row(row: &TableRow, choices: &[String], date: Date) -> String {
+    let units: Vec<String> = row.units.iter().map(label_unit).collect();
+    let units = units.join("、");
+    let area = SquareMetres(row.area).to_string();
+    let date = date.to_string();
+    let way = row.describe_way();
+
+    let mut cells = vec![units.as_str(), row.name.as_str(), area.as_str()];
+    cells.extend(choices.iter().map(String::as_str));
+    cells.extend([date.as_str(), way.as_str()]);
+    write_line(&cells)
+}
+
+pub(super) fn write_line(cells: &[&str]) -> String {
     let quote = |cell: &&str| {
         // A spreadsheet would run such a cell as a formula.
         let guard = if cell.starts_with(['=', '+', '-', '@']) { "'" } else { "" };

@@ -1,8 +1,9 @@
 //! A question of a list.
 
 use serde::{Deserialize, Serialize};
-use yepiao_election::evidence::count::{Answer, Line, Totals, add_up};
-use yepiao_election::outcome::OutcomeFault;
+
+use super::count::{Answer, Line, Totals, add_up};
+use crate::outcome::OutcomeFault;
 
 /// A question with fixed options.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

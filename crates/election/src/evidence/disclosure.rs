@@ -3,17 +3,20 @@
 //!
 //! The staff keep the roll and enter lines, and they must be able to. So each such act that could
 //! have decided something is published, as a number without names.
+//!
+//! The Chinese sentences are signed and verifiers check them, so they must not be reworded.
 
 use serde::{Deserialize, Serialize};
-use yepiao_election::language::Text;
-use yepiao_election::outcome::MatterVerdict;
-use yepiao_election::weight::Weight;
 
+use super::count::Totals;
+use super::marks::LineCounts;
 use super::result::{name_verdict, spell};
-use super::{LineCounts, Totals};
+use crate::language::Text;
+use crate::outcome::MatterVerdict;
+use crate::weight::Weight;
 
 /// With fewer answers, the count of a cancelled vote would show what single neighbours chose.
-const MIN_ANSWERS_SHOWN: u64 = 5;
+pub(super) const MIN_ANSWERS_SHOWN: u64 = 5;
 
 /// Changes of the roll in so many days before the publication are disclosed too, because the staff
 /// choose when to publish.
@@ -71,7 +74,7 @@ pub struct Disclosure {
     pub lines: LineCounts,
     /// The verdict by the roll of the publication, if it is another one.
     pub verdict_as_published: Option<MatterVerdict>,
-    /// The verdict by [`super::prefer_own_lines`], if it is another one.
+    /// The verdict by [`super::marks::prefer_own_lines`], if it is another one.
     pub verdict_by_own_lines: Option<MatterVerdict>,
 }
 

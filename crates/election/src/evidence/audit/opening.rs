@@ -1,0 +1,96 @@
+//! Checks a list's opening against its wording, and derives from them what other checks need.
+
+use std::collections::HashSet;
+
+use crate::evidence::list::{Opening, Purpose, QuestionShape, QuestionWording, Wording};
+use crate::evidence::question::Question;
+use crate::package::ask::FAVOUR_AGAINST_ABSTAIN;
+use crate::roll::UnitAddress;
+
+const TITLE_TAKEN_DOWN: &str = "（标题已撤下）";
+
+pub(super) fn is_possible_opening(opening: &Opening, wording: Option<&Wording>) -> bool {
+    let questions = opening.questions.as_slice();
+    let fits_purpose = match opening.purpose {
+        Purpose::SignedVote => {
+            matches!(questions, [QuestionShape { options: 3, allows_several: false }])
+        }
+        Purpose::Opinion => {
+            !questions.is_empty() && questions.iter().all(|question| question.options >= 2)
+        }
+        Purpose::Comments => questions.is_empty(),
+        Purpose::Petition => questions.is_empty() && opening.extent.is_empty(),
+    };
+
+    fits_purpose
+        && opening.subject.is_some() == (opening.purpose == Purpose::SignedVote)
+        && opening.opens_at < opening.closes_at
+        && wording.is_none_or(|wording| fits_wording(opening, wording))
+}
+
+fn fits_wording(opening: &Opening, wording: &Wording) -> bool {
+    let option_counts = wording.questions.iter().map(|question| question.options.len());
+    // The verdict takes the first option for approval, whatever it is called.
+    let is_motion = |question: &QuestionWording| {
+        question.text == wording.title && question.options == FAVOUR_AGAINST_ABSTAIN
+    };
+
+    option_counts.eq(opening.questions.iter().map(|shape| shape.options))
+        && (opening.purpose != Purpose::SignedVote || wording.questions.iter().all(is_motion))
+}
+
+/// The words of a list that its table and its posted result quote.
+pub(super) struct Labels {
+    pub(super) title: String,
+    pub(super) questions: Vec<Question>,
+}
+
+impl Labels {
+    pub(super) fn published(opening: &Opening, wording: &Wording) -> Self {
+        let questions =
+            wording.questions.iter().zip(&opening.questions).map(|(words, shape)| Question {
+                text: words.text.clone(),
+                options: words.options.clone(),
+                allows_several: shape.allows_several,
+            });
+        Self { title: wording.title.clone(), questions: questions.collect() }
+    }
+
+    /// What is quoted if the list ended while its title was taken down. The number of options must
+    /// have been checked, since the opening alone can claim any.
+    pub(super) fn placeholders(opening: &Opening) -> Self {
+        let questions = opening.questions.iter().zip(1_usize..).map(|(shape, number)| {
+            let allows_several = shape.allows_several;
+            if opening.purpose == Purpose::SignedVote {
+                let options = FAVOUR_AGAINST_ABSTAIN.map(str::to_owned).into();
+                Question { text: TITLE_TAKEN_DOWN.to_owned(), options, allows_several }
+            } else {
+                let options = (1..=shape.options).map(|option| format!("选项 {option}")).collect();
+                Question { text: format!("问题 {number}"), options, allows_several }
+            }
+        });
+        Self { title: TITLE_TAKEN_DOWN.to_owned(), questions: questions.collect() }
+    }
+}
+
+/// The opening's extent, indexed so that a long one does not slow down the check of each flat.
+pub(super) struct Scope<'o>(HashSet<(&'o str, Option<&'o str>)>);
+
+impl<'o> Scope<'o> {
+    pub(super) fn new(opening: &'o Opening) -> Self {
+        Self(
+            opening
+                .extent
+                .iter()
+                .map(|part| (part.building.as_str(), part.stair.as_deref()))
+                .collect(),
+        )
+    }
+
+    pub(super) fn covers(&self, unit: &UnitAddress) -> bool {
+        let building = unit.building.as_str();
+        self.0.is_empty()
+            || self.0.contains(&(building, None))
+            || self.0.contains(&(building, Some(unit.stair.as_str())))
+    }
+}

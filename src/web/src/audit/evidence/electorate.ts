@@ -1,0 +1,47 @@
+/** Checks the electorate by itself, and against the copies of the roll that the lines have. */
+import { equals, ZERO } from '../outcome/weight.ts';
+import type { ListEvidence } from './audit.ts';
+import { matchesLine, nameFlat } from './count.ts';
+import type { Electorate, Line, Opening } from './list.ts';
+import { indexScope } from './opening.ts';
+
+const areDistinct = (items: readonly string[]): boolean => new Set(items).size === items.length;
+
+export function isPossibleElectorate({ voters, hasRoll, others }: Electorate, opening: Opening): boolean {
+  const flats = voters.flatMap(({ units }) => units);
+  // Two developers vote together for their unsold flats, and separately, under the same key, for a joint one.
+  const soleOwners = voters.filter(({ holders }) => holders.length <= 1);
+
+  return (
+    (opening.purpose === 'petition' || (hasRoll && equals(others, ZERO))) &&
+    voters.every(({ area, units }) => area > 0 && (!hasRoll || units.length > 0)) &&
+    flats.every(indexScope(opening)) &&
+    areDistinct(flats.map(nameFlat)) &&
+    areDistinct(soleOwners.map(({ key }) => key)) &&
+    areDistinct(soleOwners.flatMap(({ holders }) => holders))
+  );
+}
+
+/** A line may differ from its voter only if the roll changed while the list ran. */
+export function agreesWithLines(electorate: Electorate, list: ListEvidence): boolean {
+  if (list.opening.purpose !== 'petition') {
+    return list.disclosure?.electorate.rollVersions !== 0 || hasEverySigner(electorate, list);
+  }
+
+  const signers = new Set(list.lines?.map(({ voter }) => voter));
+  if (!electorate.voters.every(({ key }) => signers.has(key))) return false;
+  return electorate.hasRoll ? hasEverySigner(electorate, list) : list.conduct?.changedVoters === 0;
+}
+
+function hasEverySigner({ voters }: Electorate, { lines = [], end }: ListEvidence): boolean {
+  const byFlats = new Map(voters.map((voter) => [JSON.stringify(voter.units), voter]));
+  const hasSigner = (line: Line): boolean => {
+    const voter = byFlats.get(JSON.stringify(line.units));
+    if (voter?.key !== line.voter || !matchesLine(voter, line)) return false;
+    // A withdrawal from a petition has no holders.
+    return line.holders.length === 0 || JSON.stringify(line.holders) === JSON.stringify(voter.holders);
+  };
+
+  // Releases that signed nothing used the newest roll even after the deadline.
+  return lines.slice(end.joined).every(hasSigner);
+}

@@ -1,0 +1,89 @@
+/** Marks on lines, which show where the staff had a hand in what counts ("Marks" in docs/spec/evidence.md). */
+import type { Line, Opening } from './list.ts';
+
+/** The line that stands for a voter or a former owner. */
+export interface Standing {
+  readonly line: Line;
+  /** All of the signer's lines that were not skipped. */
+  readonly admitted: readonly Line[];
+  readonly hasSkipped: boolean;
+}
+
+export type Mark =
+  | 'changed_number'
+  | 'entered_late'
+  | 'kept_over_changed_number'
+  | 'replaces_own_line'
+  | 'replaces_entered_line'
+  | 'entered_again'
+  | 'remembered';
+
+/** How the counted lines were submitted, and how many standing lines have each mark. */
+export interface LineCounts extends Readonly<Record<Line['way'], number>> {
+  readonly enteredLate: number;
+  readonly ownReplaced: number;
+  readonly enteredReplaced: number;
+  /** The part of `enteredReplaced` that the staff declared to be typing mistakes. */
+  readonly enteredCorrected: number;
+  readonly fromChangedNumbers: number;
+  readonly heldBack: number;
+}
+
+export const isDirect = (line: Line): boolean => line.enteredBy === undefined;
+
+const saysSame = (one: Line, other: Line): boolean =>
+  one.isWithdrawal === other.isWithdrawal && JSON.stringify(one.answers) === JSON.stringify(other.answers);
+
+/** One signer's answers from an unchanged number, or else what the staff entered. */
+export function preferOwnLines(lines: readonly Line[]): Line[] {
+  const own = lines.filter((line) => isDirect(line) && !line.sender?.isNumberChanged);
+  return own.length > 0 ? own : lines.filter((line) => !isDirect(line));
+}
+
+export function listMarks({ line, admitted, hasSkipped }: Standing, { purpose, closesAt }: Opening): Mark[] {
+  const marks: Mark[] = [];
+  if (line.sender?.isNumberChanged) marks.push('changed_number');
+  if (!isDirect(line) && line.recordedAt >= closesAt) marks.push('entered_late');
+  // A comment replaces nothing.
+  if (purpose === 'comments') return marks;
+
+  if (hasSkipped) marks.push('kept_over_changed_number');
+  if (isDirect(line)) return marks;
+
+  if (admitted.some(isDirect)) marks.push('replaces_own_line');
+  else if (!admitted.every((other) => saysSame(other, line))) marks.push('replaces_entered_line');
+  return marks;
+}
+
+/** `standings` has voters under their positions, and former owners under their keys. */
+export function countMarks(
+  standings: ReadonlyMap<number | string, Standing>,
+  corrected: ReadonlySet<number | undefined>,
+  opening: Opening,
+): LineCounts {
+  const all = [...standings].map(([signer, standing]) => ({
+    line: standing.line,
+    isVoter: typeof signer === 'number',
+    isCorrection: standing.admitted.every((other) => corrected.has(other.number) || saysSame(other, standing.line)),
+    marks: listMarks(standing, opening),
+  }));
+  const counting = all.filter(({ isVoter, line }) => isVoter && !line.isWithdrawal);
+  const notLapsed = all.filter(({ isVoter, line }) => isVoter || line.isWithdrawal);
+  const corrections = all.filter(({ isVoter, isCorrection }) => isVoter && isCorrection);
+
+  const countWay = (way: Line['way']): number =>
+    counting.filter(({ line }) => (isDirect(line) ? 'phone' : line.way) === way).length;
+  const countMark = (mark: Mark, among: typeof all): number => among.filter(({ marks }) => marks.includes(mark)).length;
+  return {
+    phone: countWay('phone'),
+    door: countWay('door'),
+    paper: countWay('paper'),
+    mandate: countWay('mandate'),
+    enteredLate: countMark('entered_late', notLapsed),
+    ownReplaced: countMark('replaces_own_line', all),
+    enteredReplaced: countMark('replaces_entered_line', notLapsed),
+    enteredCorrected: countMark('replaces_entered_line', corrections),
+    fromChangedNumbers: countMark('changed_number', notLapsed),
+    heldBack: countMark('kept_over_changed_number', notLapsed),
+  };
+}
