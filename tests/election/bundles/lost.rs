@@ -81,3 +81,20 @@ fn a_receipt_must_be_signed_lost_logged_and_listed_once() {
         assert_eq!(make_record(&world, logged, listed).refused(), ["log"]);
     }
 }
+
+#[test]
+fn a_loss_does_not_explain_a_receipt_that_is_as_new_as_the_ballots_after_it() {
+    let world = World::new();
+    let mut record = Story::honest(&world).tell().audit();
+    let index = record.ballots[0].index;
+    let logged_at = record.ballots[0].time;
+    record.losses = vec![Loss { index, kept: index, root: Digest::of(b"root"), size: 12 }];
+
+    let is_explained = |time: u64| {
+        let leaf = Leaf { time, ..make_lost_leaf(&world, 7, index) };
+        let origin = world.opening.origin.clone();
+        record.find_loss(&Receipt { origin, phi: world.election.phi().into(), leaf }).is_some()
+    };
+    assert!(is_explained(logged_at - 1));
+    assert!(!is_explained(logged_at));
+}

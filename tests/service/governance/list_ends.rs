@@ -3,6 +3,7 @@
 
 use serde_json::{Value, json};
 
+use super::list_evidence::assert_evidence_passes;
 use super::named_lists::{Estate, counted, id_number, merge, name_of, phone_of};
 use crate::stories;
 use crate::support::server::{Answer, Server};
@@ -132,7 +133,11 @@ impl<'s> Vote<'s> {
     }
 
     pub(super) fn close(&self) -> Value {
-        self.estate.step(&self.list, "close").ok(200)
+        let ended = self.estate.step(&self.list, "close").ok(200);
+        if ended["state"] == "closed" {
+            assert_evidence_passes(&self.estate, &self.list);
+        }
+        ended
     }
 
     /// The id of the newest entry on the estate's board.
@@ -440,6 +445,7 @@ fn a_cancelled_vote_publishes_its_people_from_five_answers_on(server: &Server) {
                 &json!({ "reason": "方案要改" }),
             )
             .ok(200);
+        assert_evidence_passes(&vote.estate, &vote.list);
         let cancelled = vote.read_public();
         let entry = vote.read_entry();
         let count = &cancelled["head_count"];

@@ -115,6 +115,42 @@ fn download_full(estate: &Estate<'_>, list: &str) -> Vec<u8> {
     to_zip(estate.chair.get(&estate.path(&format!("{list}/evidence.zip"))))
 }
 
+/// Verifies both forms of a list that has ended. Tests of late entry, sales and corrections call
+/// this, so that no rule of the verifier can accuse an honest service.
+pub(super) fn assert_evidence_passes(estate: &Estate<'_>, list: &str) {
+    for file in [download_public(estate, list), download_full(estate, list)] {
+        assert_eq!(verify(&file, None)["fault"], Value::Null, "{:#?}", unpack(&file));
+    }
+}
+
+fn evidence_passes_when_a_list_ends_with_its_words_taken_down(server: &Server) {
+    let estate = Estate::new(server);
+    for scope in ["text", "everything"] {
+        let list = publish(&estate, &survey());
+        enter(&estate, &list, 101, &json!({ "answers": [1] }));
+
+        let id = list.trim_start_matches("lists/");
+        let take_down = json!({ "subject": "list", "id": id, "scope": scope });
+        estate.chair.post(&estate.path("take-downs"), &take_down).ok(200);
+        estate.step(&list, "close").ok(200);
+        assert_evidence_passes(&estate, &list);
+    }
+}
+
+fn evidence_passes_when_the_questions_look_like_parts_of_the_result(server: &Server) {
+    let estate = Estate::new(server);
+    let options = ["=\"甲\",\"乙\"", "” 9 人、1.00 平方米", "有 3 户是截止以后补录的。"];
+    for text in ["-答复的方式：手机 5 户", "先办哪件【本文按范本起草，请修改】？"]
+    {
+        let questions = json!([{ "text": text, "options": options }]);
+        let list = publish(&estate, &merge(survey(), &json!({ "questions": questions })));
+        enter(&estate, &list, 101, &json!({ "answers": [0] }));
+
+        estate.step(&list, "close").ok(200);
+        assert_evidence_passes(&estate, &list);
+    }
+}
+
 fn every_line_has_a_receipt_and_the_full_form_is_counted_again(server: &Server) {
     let mut estate = Estate::new(server);
     let extent = json!([{ "building": "3", "stair": "1" }]);
@@ -429,12 +465,17 @@ fn a_line_that_a_restore_lost_is_no_accusation() {
     );
 
     // The restore is no excuse for a line that the backup had, or that came afterwards.
-    execute(&server, "UPDATE list_lines SET signed_at = signed_at - 1 WHERE number > 1;");
+    execute(
+        &server,
+        "UPDATE list_lines SET signed_at = signed_at + 1, recorded_at = recorded_at + 1 WHERE number > 1;",
+    );
     chair.request("POST", &format!("{path}/close")).send().ok(200);
-    let file = to_zip(chair.get(&format!("{}/evidence.zip", path.replace("/v1/", "/v1/public/"))));
-    let outcomes =
-        [&kept[0], &kept[1], &lost[0], &lost[1], &later].map(|receipt| judge(&file, receipt));
-    assert_eq!(outcomes, ["included", "receipt_fork", "lost", "lost", "receipt_fork"]);
+    for path in [path.replace("/v1/", "/v1/public/"), path.clone()] {
+        let file = to_zip(chair.get(&format!("{path}/evidence.zip")));
+        assert!(judge(&file, &kept[0]).starts_with("included"));
+        let outcomes = [&kept[1], &lost[0], &lost[1], &later].map(|receipt| judge(&file, receipt));
+        assert_eq!(outcomes, ["receipt_fork", "lost", "lost", "receipt_fork"]);
+    }
 
     // The backup has the other list as a draft.
     ask_status(&server, &community, text(&lost[2]["note"])).problem(404, "not_found");
@@ -446,6 +487,8 @@ fn a_line_that_a_restore_lost_is_no_accusation() {
 }
 
 stories!(
+    evidence_passes_when_a_list_ends_with_its_words_taken_down,
+    evidence_passes_when_the_questions_look_like_parts_of_the_result,
     every_line_has_a_receipt_and_the_full_form_is_counted_again,
     a_kept_receipt_shows_that_a_row_was_changed,
     a_take_down_and_a_cancellation_leave_receipts_valid,

@@ -6,6 +6,7 @@ use std::cell::Cell;
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
+use super::list_evidence::assert_evidence_passes;
 use crate::stories;
 use crate::support::pictures::{PAPER, contains};
 use crate::support::server::{Answer, Person, Server};
@@ -463,6 +464,7 @@ fn a_stair_decides_on_a_lift_after_the_notice_and_a_sellers_line_lapses(server: 
     estate.enter(&estate.chair, &list, &estate.line(&list, "3", 501, &on_paper)).ok(200);
 
     let closed = estate.step(&list, "close").ok(200);
+    assert_evidence_passes(&estate, &list);
     assert_eq!(
         json!([closed["totals"]["verdict"], closed["totals"]["majority"]]),
         json!(["carried", "special"])
@@ -710,6 +712,7 @@ fn a_mistyped_paper_is_corrected_but_an_owners_own_answer_is_not(server: &Server
     assert!(counts(&estate.line(&list, "3", 103, &json!({ "answers": [0] }))));
     assert_eq!([102, 103].map(|room| counts(&correction(room))), [false, false]);
     let closed = estate.step(&list, "close").ok(200);
+    assert_evidence_passes(&estate, &list);
     assert_eq!(
         closed["totals"]["questions"][0]["options"],
         json!([counted(2, 14_650), counted(1, 5_810)])
