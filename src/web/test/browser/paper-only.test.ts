@@ -1,0 +1,207 @@
+/** An election on a laptop that has neither SMS nor a public address, and that sleeps while voting is open. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Page } from 'playwright-core';
+import { expect, it, onTestFinished } from 'vitest';
+import type { Schema } from '../../src/base/asked.ts';
+import { openTab } from './desk.ts';
+import { SPRING } from './engines.ts';
+import { acceptForms } from './forms.ts';
+import { countPapers, emptyBox, enter, handOver, printPapers, type Paper } from './paper-count.ts';
+import { Person, Program } from './program.ts';
+import { launch } from './site.ts';
+import { FORM, importRoll, OWNERS, type Stage } from './stage.ts';
+import { findLink, presses, Story } from './story.ts';
+import { decrypt, joinTeam, makeKeys, nameTeam } from './team.ts';
+import { expectVerified } from './verifiers.ts';
+
+const ROLL = ['楼栋,单元,房号,专有面积,权利人姓名', ...OWNERS.map(([room, name], at) => `3,2,${room},8${at}.56,${name}`)];
+const CANDIDATES = OWNERS.slice(0, 5);
+const VOTER_COUNT = 6;
+
+/** What such an election does not have. */
+const FALSE_OFFER = /短信|验证码|通知单|手机票|网上|扫码[看查报提打]|扫下方|127\.0\.0\.1/;
+
+interface Election {
+  readonly story: Story;
+  readonly stage: Stage;
+  readonly chair: Page;
+  readonly first: Page;
+  readonly second: Page;
+}
+
+/** Every line that was on a screen or printout when somebody clicked. */
+const seenLines = new Set<string>();
+
+async function recordLines(page: Page): Promise<void> {
+  await page.exposeFunction('recordText', (text: string) => {
+    for (const line of text.split(/[\n。]/)) seenLines.add(line);
+  });
+
+  const script = `addEventListener('click', () => {
+    const sheets = document.querySelector('.sheet-paper')?.shadowRoot?.querySelectorAll('section') ?? [];
+    for (const element of [document.body, ...sheets]) recordText(element.innerText);
+  }, true)`;
+  await page.addInitScript(script);
+  await page.evaluate(script);
+}
+
+const postNotices = ({ story, stage, chair }: Election): Promise<void> => story.posts(stage, chair, chair, ['3栋公告栏']);
+
+async function setUp(story: Story): Promise<Election> {
+  const operator = await story.program.operator();
+  const body = { name: '棉纺厂宿舍', address: '红旗街 1 号', rules: 'national', group_formed_on: '2026-03-02' };
+  const { id } = await operator.ok<{ id: string }>('POST', '/api/v1/communities', { body });
+  const { link } = await operator.ok<{ link: string }>('POST', `/api/v1/communities/${id}/invitations`, { body: { role: 'chair' } });
+  const chair = await story.joins(link, '林红', 'linhong');
+  await recordLines(chair);
+
+  const importer = new Person(story.program, 'linhong');
+  await importer.signIn();
+  await importRoll(importer, id, ROLL.join('\n'));
+  await story.returns(chair);
+
+  await findLink(chair, 'polls/new').click();
+  await chair.getByLabel('电话').fill('0431-88880000');
+  await chair.getByLabel(/^在哪里/).fill('社区服务站');
+  await presses(chair, '就用这份，新建');
+  await chair.getByText('本系统只有这台电脑能打开').waitFor();
+  const stage = await story.findStage(chair, []);
+
+  const accept = async (invitation: string, login: string): Promise<Page> => {
+    const page = await story.arrives(invitation, login);
+    await recordLines(page);
+    await joinTeam(page, login);
+    return page;
+  };
+  const [firstLink = '', secondLink = ''] = await nameTeam(chair, ['刘敏', '陈志远']);
+  return { story, stage, chair, first: await accept(firstLink, 'liumin'), second: await accept(secondLink, 'chenzy') };
+}
+
+/** The chair comes back on the morning on which the plan reaches this state. */
+async function waitForPlanned({ story, stage, chair }: Election, state: string): Promise<void> {
+  const { plan } = await stage.chair.ok<Schema<'PollRoad'>>('GET', `${stage.path}/road`);
+  await story.restsUntil(`${plan.find((planned) => planned.state === state)?.from}T09:00:00+08:00`);
+  await story.returns(chair);
+  await stage.chair.signIn();
+}
+
+async function publishCandidates(election: Election): Promise<void> {
+  const { story, stage, chair, first, second } = election;
+  await waitForPlanned(election, 'candidates_published');
+  await story.steps(chair, '开始审查报名');
+
+  for (const [room, name] of CANDIDATES) {
+    const body = { origin: { type: 'self_nominated' }, unit: { building: '3', stair: '2', room }, name, form: FORM };
+    await stage.chair.ok('POST', `${stage.path}/nominations`, { body });
+  }
+  for (const reviewer of [first, second]) {
+    await story.returns(reviewer);
+    await findLink(reviewer, 'nominations').click();
+    await acceptForms(reviewer, CANDIDATES.length);
+  }
+
+  await story.returns(chair);
+  await findLink(chair, 'nominations/list').click();
+  await presses(chair, '核对名单，准备公布');
+  await story.confirms(chair, '公布候选人');
+  await chair.getByText('名单已经公布').waitFor();
+  await postNotices(election);
+}
+
+async function lockSetup({ story, chair }: Election): Promise<void> {
+  await findLink(chair, 'opening').click();
+  await presses(chair, '锁定名册');
+  await chair.getByRole('dialog').getByRole('button', { name: '锁定名册' }).click();
+  await presses(chair, '全部锁定');
+  await story.confirms(chair, '全部锁定');
+  await chair.getByText('投票到时间会自动开始').waitFor();
+
+  expect(story.warnings['全部锁定']).toEqual([]);
+}
+
+async function receiveAfterSleep({ story, second }: Election, serial: string): Promise<void> {
+  await story.returns(second);
+  await openTab(second, '收票台');
+
+  await story.program.sleep(90 * 60, async () => {
+    await enter(second, [serial]);
+    await presses(second, '时间没错，继续');
+    await second.getByText('时间已经确认').waitFor();
+
+    await enter(second, [serial]);
+    await second.locator('.verdict.good', { hasText: serial }).first().waitFor();
+  });
+}
+
+/** Every home gets a ballot, and the first six return theirs. */
+async function vote(election: Election): Promise<Paper[]> {
+  const { story, stage, first, second } = election;
+  const { meeting } = await stage.chair.ok<Schema<'Poll'>>('GET', stage.path);
+  await story.restsUntil(meeting?.opens ?? '');
+  await stage.comesTo('open');
+
+  await story.returns(first);
+  const papers = await printPapers(first, ['3栋2单元']);
+  const serials = papers.map(({ serial }) => serial);
+  await handOver(first, serials);
+  await receiveAfterSleep(election, serials[0] ?? '');
+
+  await story.restsUntil(meeting?.closes ?? '');
+  await stage.comesTo('closed');
+  for (const teller of [first, second]) await story.returns(teller);
+  await emptyBox(first, second, serials.slice(1, VOTER_COUNT));
+  return papers.slice(0, VOTER_COUNT);
+}
+
+async function expectNoticesWithoutLinks({ story }: Election): Promise<void> {
+  const print = (kind: string): Promise<string> =>
+    story.program.ok<string>('GET', `/api/v1/public/notices/${story.notices[kind]?.digest}/print`);
+
+  for (const kind of Object.keys(story.notices)) expect(await print(kind), kind).not.toContain('class="scan"');
+  expect(story.notices['meeting']?.text).toContain('本次用纸质选票投票');
+
+  const [, list = ''] = (await print('result')).split('<h1>参加名单</h1>');
+  expect(OWNERS.filter(([, name]) => list.includes(`>${name.charAt(0)}`))).toEqual(OWNERS.slice(0, VOTER_COUNT));
+}
+
+it('a paper-only election offers no SMS or links, and its record verifies', { timeout: 900_000 }, async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'yepiao-keys-'));
+  const [browser, program] = await Promise.all([launch(), Program.start([...SPRING, '--test-without', 'sms,public-url'])]);
+  onTestFinished(async () => {
+    await browser.close();
+    program.stop();
+    rmSync(folder, { recursive: true });
+  });
+  expect((await program.ask('GET', '/api/test-outbox')).status).toBe(404);
+
+  const story = new Story(browser, program);
+  const election = await setUp(story);
+  const { stage, chair, first, second } = election;
+  expect(await story.steps(chair, '公布业主名册')).toContain('这次只用纸质选票');
+  await postNotices(election);
+  await publishCandidates(election);
+
+  await waitForPlanned(election, 'announced');
+  await story.steps(chair, '发布会议公告');
+  await postNotices(election);
+  const holders = await makeKeys([{ page: chair, name: '林红' }], folder);
+  await lockSetup(election);
+
+  await countPapers(first, second, await vote(election), ['12345', '1', '1']);
+  await story.returns(chair);
+  await decrypt(holders);
+  await stage.comesTo('counted');
+  await story.returns(chair);
+  await story.steps(chair, '公布结果');
+  await postNotices(election);
+
+  const record = await program.bytes(`/api/v1/public/polls/${stage.poll}/record`);
+  expect(expectVerified(record)).toMatchObject({ verdict: 'valid', log: { ballots: 0, papers: VOTER_COUNT } });
+  await expectNoticesWithoutLinks(election);
+
+  expect(seenLines).toContain('参加名单');
+  expect([...seenLines].filter((line) => FALSE_OFFER.test(line))).toEqual([]);
+  await story.ends();
+});
