@@ -48,3 +48,27 @@ it('tells the staff what to do instead', async () => {
   });
   expect(pages.map((page) => page.includes('只能发验证码。请上门。'))).toEqual([false, true]);
 });
+
+it('promises no reminder or code, and tells the chair, when there is no provider', async () => {
+  const { service } = await import('../src/base/service.ts');
+  const reminder = await import('../src/vote/parts/ReminderPart.vue');
+  const office = await import('../src/desk/office/words.ts');
+  const { explainMethod } = await import('../src/desk/items/voting-method.ts');
+
+  for (const available of [true, false]) {
+    service.sms = {
+      available,
+      signature: '',
+      codes_only: false,
+      slip_has_link: true,
+      phone_change_notices: 0,
+      tells_decisions: false,
+      tells_replies: false,
+    };
+    const page = await renderToString(createSSRApp(reminder.default as Component));
+
+    expect(page.includes('提醒我')).toBe(available);
+    expect(office.T.rehearsalFacts.zh.includes('验证码')).toBe(available);
+    expect(explainMethod(false).some(({ zh }) => zh.includes('身份证'))).toBe(!available);
+  }
+});

@@ -12,8 +12,8 @@ import { noticeClock } from '../base/service.ts';
 import { bearer, renew, signedInAgain } from './session.ts';
 import { counted } from './waiting.ts';
 
-/** Counts the requests that failed because the service doubts its clock. */
-export const clockRefusals = ref(0);
+/** Whether the service has said that its time needs confirming. `ClockAlert` clears it. */
+export const isClockDoubted = ref(false);
 
 async function once(request: Request): Promise<Response> {
   const own = request.clone();
@@ -33,7 +33,7 @@ async function explainRefusal(response: Response): Promise<Refused> {
     .json()
     .catch(() => ({}))) as { detail?: unknown };
   const refusal = await refused(response);
-  if (refusal.code === 'clock_doubted') clockRefusals.value += 1;
+  if (refusal.code === 'clock_doubted') isClockDoubted.value = true;
   if (typeof detail === 'string' && [409, 422].includes(response.status) && refusal.fields.length === 0)
     refusal.message = detail;
   return refusal;

@@ -16,7 +16,10 @@ import { findLink, presses, Story } from './story.ts';
 import { decrypt, joinTeam, makeKeys, nameTeam } from './team.ts';
 import { expectVerified } from './verifiers.ts';
 
-const ROLL = ['楼栋,单元,房号,专有面积,权利人姓名', ...OWNERS.map(([room, name], at) => `3,2,${room},8${at}.56,${name}`)];
+const ROLL = [
+  '楼栋,单元,房号,专有面积,权利人姓名',
+  ...OWNERS.map(([room, name], at) => `3,2,${room},8${at}.56,${name}`),
+];
 const CANDIDATES = OWNERS.slice(0, 5);
 const VOTER_COUNT = 6;
 
@@ -47,13 +50,16 @@ async function recordLines(page: Page): Promise<void> {
   await page.evaluate(script);
 }
 
-const postNotices = ({ story, stage, chair }: Election): Promise<void> => story.posts(stage, chair, chair, ['3栋公告栏']);
+const postNotices = ({ story, stage, chair }: Election): Promise<void> =>
+  story.posts(stage, chair, chair, ['3栋公告栏']);
 
 async function setUp(story: Story): Promise<Election> {
   const operator = await story.program.operator();
   const body = { name: '棉纺厂宿舍', address: '红旗街 1 号', rules: 'national', group_formed_on: '2026-03-02' };
   const { id } = await operator.ok<{ id: string }>('POST', '/api/v1/communities', { body });
-  const { link } = await operator.ok<{ link: string }>('POST', `/api/v1/communities/${id}/invitations`, { body: { role: 'chair' } });
+  const { link } = await operator.ok<{ link: string }>('POST', `/api/v1/communities/${id}/invitations`, {
+    body: { role: 'chair' },
+  });
   const chair = await story.joins(link, '林红', 'linhong');
   await recordLines(chair);
 
@@ -128,9 +134,6 @@ async function receiveAfterSleep({ story, second }: Election, serial: string): P
   await story.program.sleep(90 * 60, async () => {
     await enter(second, [serial]);
     await presses(second, '时间没错，继续');
-    await second.getByText('时间已经确认').waitFor();
-
-    await enter(second, [serial]);
     await second.locator('.verdict.good', { hasText: serial }).first().waitFor();
   });
 }
@@ -168,7 +171,10 @@ async function expectNoticesWithoutLinks({ story }: Election): Promise<void> {
 
 it('a paper-only election offers no SMS or links, and its record verifies', { timeout: 900_000 }, async () => {
   const folder = mkdtempSync(join(tmpdir(), 'yepiao-keys-'));
-  const [browser, program] = await Promise.all([launch(), Program.start([...SPRING, '--test-without', 'sms,public-url'])]);
+  const [browser, program] = await Promise.all([
+    launch(),
+    Program.start([...SPRING, '--test-without', 'sms,public-url']),
+  ]);
   onTestFinished(async () => {
     await browser.close();
     program.stop();

@@ -69,6 +69,17 @@ export class Program {
     return done;
   }
 
+  /** Lets time pass as on a sleeping laptop. The service watches its clock, as a real one does, until `awake` is done. */
+  async sleep(seconds: number, awake: () => Promise<void>): Promise<void> {
+    const options = [...this.#common, '--test-clock', '--test-clock-from', new Date(await this.now()).toISOString()];
+    run(['admin', 'confirm-clock', ...options]);
+    await this.wait(seconds);
+    await awake();
+
+    // Any other command with a test clock ends the watch.
+    run(['admin', 'invite', '--role', 'operator', ...options]);
+  }
+
   stop(): void {
     this.#child.kill();
     rmSync(this.#folder, { recursive: true, force: true });

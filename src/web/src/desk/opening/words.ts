@@ -73,8 +73,8 @@ export const PAPER_ONLY_REASONS: Readonly<Partial<Record<StepName, Said>>> = {
   ),
   voters: said('定下谁能投票，每户一张纸质选票。', 'Fixes who votes. Each home gets one paper ballot.'),
   keys: said(
-    '请收好钥匙文件和密码，丢了就出不了结果。',
-    'Keep the key file and its password safe. There is no result without them.',
+    '请收好钥匙文件和口令，丢了就出不了结果。',
+    'Keep the key file and its passphrase safe. There is no result without them.',
   ),
   opening: said(
     '把保管人、名册和规则锁在一起。锁定了，才能开始投票。',

@@ -5,7 +5,7 @@ import { ask, type Schema } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { deadline } from '../calendar.ts';
-import { api, read } from '../client.ts';
+import { api, isClockDoubted, read } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { closeOf } from '../road/dates.ts';
 import BalancePart from './BalancePart.vue';
@@ -123,7 +123,7 @@ function record(): void {
       <button type="submit" class="button" :class="{ main: !awaitsSeal }">{{ say(T.record) }}</button>
     </form>
     <p v-if="stuck.length > 0" class="panel bad" role="alert">
-      {{ say(T.unsent) }}{{ stuck.join(', ') }}
+      {{ say(isClockDoubted ? T.awaitsClock : T.unsent) }}{{ stuck.join(', ') }}
       <button type="button" class="small-button" @click="sendWaiting().then(() => input?.focus())">{{
         say(T.retry)
       }}</button>

@@ -2,12 +2,12 @@
  * Sends scanned serials one after another. A scanner is faster than the network, and no scan may be lost or sent as
  * two.
  */
-import { computed, ref, shallowRef } from 'vue';
+import { computed, ref, shallowRef, watch } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { asRefused, type Schema } from '../../base/asked.ts';
 import { room } from '../../base/figures.ts';
 import { randomKey } from '../../base/form.ts';
-import { api, read } from '../client.ts';
+import { api, isClockDoubted, read } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { session } from '../session.ts';
 import { playVerdict } from './sound.ts';
@@ -96,6 +96,8 @@ export function useScans(
     sending.value = false;
     if (fields.waiting.length === 0) await recorded();
   }
+
+  watch(isClockDoubted, (isDoubted) => isDoubted || sendWaiting());
 
   return {
     verdicts,

@@ -111,6 +111,10 @@ export const T = {
   scan: said('扫信封上的码，或输入编号后按回车', 'Scan the envelope, or type its serial and press Enter'),
   record: said('登记', 'Record it'),
   refused: said('没有登记', 'not recorded'),
+  awaitsClock: said(
+    '请先在上面确认时间，这些信封随后会自动登记：',
+    'Confirm the time above, and these envelopes will be recorded: ',
+  ),
   recordedBefore: said('登记过了', 'recorded before'),
   unsent: said('还没有登记上，请先把这些信封放在一边：', 'Not recorded yet; put these envelopes aside: '),
   retry: said('再试一次', 'Try again'),

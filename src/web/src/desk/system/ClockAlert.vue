@@ -7,7 +7,7 @@ import { moment } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
-import { api, clockRefusals, read } from '../client.ts';
+import { api, isClockDoubted, read } from '../client.ts';
 import { useRepeat } from '../repeat.ts';
 import { session } from '../session.ts';
 import { tell } from '../told.ts';
@@ -53,11 +53,15 @@ function check(): Promise<void> {
 function needsCheck(): boolean {
   hasSlept ||= Date.now() - tickedAt > LONG_PAUSE_MS;
   tickedAt = Date.now();
-  return hasSlept || doubted.value !== undefined;
+  return hasSlept || isClockDoubted.value;
 }
 
 useRepeat(needsCheck, check);
-watch(clockRefusals, check);
+watch(isClockDoubted, (isDoubted) => isDoubted && check());
+watch(
+  () => clock.value,
+  (state) => (isClockDoubted.value = state?.doubted === true),
+);
 watch(useTemplateRef<HTMLElement>('panel'), (panel) => panel?.scrollIntoView({ block: 'nearest' }));
 
 const confirmTime = (now: string): Promise<void> =>
