@@ -3,194 +3,13 @@
 //
 //     node tests/tools/evidence-vectors.mjs > tests/vectors/evidence-v1.json
 
-import { createHash, createPrivateKey, createPublicKey, sign } from "node:crypto";
-import { deflateRawSync } from "node:zlib";
+import { build, KEY, pack, STRANGER, writeCheckpoint } from "./evidence/build.mjs";
+import { digest, join, json, makeStamp, toLines, zip } from "./evidence/bytes.mjs";
+import { A, ABSTAIN, B, decide, flat, FOR, hour, makeList, NOBODY, petition, replacedVotes } from "./evidence/lists.mjs";
+import { SAME_ROLL, sentBy, survey, writeRollChanges } from "./evidence/lists.mjs";
+import { writeWays } from "./evidence/texts.mjs";
 
-const join = (...parts) => Buffer.concat(parts.map((part) => Buffer.from(part)));
-const hash = (...parts) => createHash("sha256").update(join(...parts)).digest();
-const digest = (bytes) => hash(bytes).toString("hex");
-const sortMembers = (_, value) =>
-  value?.constructor === Object ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))) : value;
-const json = (value) => JSON.stringify(value, sortMembers);
-const toLines = (items) => items.map((item) => `${item}\n`).join("");
-const hashLeaf = (value) => hash([0], json(value));
-
-function findRoot(hashes) {
-  if (hashes.length <= 1) return hashes[0] ?? hash();
-  const half = 2 ** Math.floor(Math.log2(hashes.length - 1));
-  return hash([1], findRoot(hashes.slice(0, half)), findRoot(hashes.slice(half)));
-}
-
-function makeKey(name, seed) {
-  const der = join(Buffer.from("302e020100300506032b657004220420", "hex"), hash(seed));
-  const secret = createPrivateKey({ key: der, format: "der", type: "pkcs8" });
-  const bytes = join([1], createPublicKey(secret).export({ format: "der", type: "spki" }).subarray(-32));
-  const id = hash(name, "\n", bytes).subarray(0, 4);
-  const signLine = (text) => `— ${name} ${join(id, sign(null, Buffer.from(text), secret)).toString("base64")}\n`;
-  return { text: `${name}+${id.toString("hex")}+${bytes.toString("base64")}`, signLine, sign: (text) => `${text}\n${signLine(text)}` };
-}
-
-function findCrc(bytes) {
-  let crc = ~0;
-  for (const byte of bytes) {
-    crc ^= byte;
-    for (let bit = 0; bit < 8; bit++) crc = (crc >>> 1) ^ (crc & 1 ? 0xedb88320 : 0);
-  }
-  return ~crc >>> 0;
-}
-
-const u16 = (number) => Buffer.from([number & 255, (number >>> 8) & 255]);
-const u32 = (number) => join(u16(number), u16(number >>> 16));
-
-function zip(entries) {
-  let [body, directory] = [join(), join()];
-  for (const [name, content] of entries) {
-    const [bytes, packed] = [Buffer.from(content), deflateRawSync(content)];
-    const sizes = [findCrc(bytes), packed.length, bytes.length].map(u32);
-    const common = join(u16(20), u16(0), u16(8), u32(0x210000), ...sizes, u16(name.length), u16(0));
-    directory = join(directory, "PK\x01\x02", u16(20), common, Buffer.alloc(10), u32(body.length), name);
-    body = join(body, "PK\x03\x04", common, name, packed);
-  }
-  const count = u16(entries.length);
-  return join(body, directory, "PK\x05\x06", u32(0), count, count, u32(directory.length), u32(body.length), u16(0));
-}
-
-/** A `TimeStampResp` without a signer, which the verifiers do not read. */
-function makeStamp(text) {
-  const der = (tag, ...parts) => {
-    const body = join(...parts);
-    return join([tag], body.length < 128 ? [body.length] : [0x81, body.length], body);
-  };
-  const oid = (hex) => der(6, Buffer.from(hex, "hex"));
-  const algorithm = der(0x30, oid("608648016503040201"), der(5));
-  const imprint = der(0x30, algorithm, der(4, hash(text)));
-  const info = der(0x30, der(2, [1]), oid("2a030401"), imprint, der(2, [7]), der(0x18, "20270601040000Z"));
-  const content = der(0x30, oid("2a864886f70d0109100104"), der(0xa0, der(4, info)));
-  const signedData = der(0x30, der(2, [3]), der(0x31, algorithm), content, der(0x31));
-  return der(0x30, der(0x30, der(2, [0])), der(0x30, oid("2a864886f70d010702"), der(0xa0, signedData)));
-}
-
-const ORIGIN = "yepiao/lakeside";
-const [KEY, STRANGER] = [makeKey(ORIGIN, "estate"), makeKey(ORIGIN, "stranger")];
-const hour = (count) => Date.UTC(2027, 4, 1) + count * 3_600_000;
-const [FOR, AGAINST, ABSTAIN] = [[[0]], [[1]], [[2]]];
-const NOBODY = { people: 0, area: 0 };
-const weigh = (...voters) => ({ people: voters.length, area: voters.reduce((sum, voter) => sum + voter.area, 0) });
-const flat = (room) => ({ building: "3", stair: "1", room });
-const voter = (key, name, room, area) => ({ key, names: [name], holders: [`h-${key}`], units: [flat(room)], area });
-
-const [A, B, C] = [voter("a", "王安", "101", 8950), voter("b", "李波", "102", 9010), voter("c", "陈晨", "201", 8875)];
-const [D, E, I] = [voter("d", "邓达", "202", 9120), voter("e", "鄂恩", "301", 8800), voter("i", "易依", "302", 9200)];
-const [SELLER, BUYER] = [voter("s", "孙山", "401", 8700), voter("j", "江杰", "401", 8700)];
-// The owner of two flats. One keeps her holder key; in the other she has a new key, another spelling and a co-owner.
-const BOTH = { ...voter("old", "郭 歌", "501", 18100), units: [flat("501"), flat("502")] };
-const G = { ...voter("g", "郭戈", "501", 9000), holders: ["h-old"] };
-const H = { ...voter("h", "郭歌", "502", 9100), names: ["何禾", "郭歌"] };
-
-function makeLines(rows) {
-  return rows.map(([{ key, ...owner }, answers, more], index) => ({
-    ...{ number: index + 1, salt: digest(`salt ${index}`).slice(0, 32), voter: key, ...owner, answers, comment: null },
-    ...{ is_withdrawal: false, way: "phone", signed_at: hour(index + 1), recorded_at: hour(index + 1), entered_by: null },
-    ...{ corrects: null, sender: null, agent: null, scan: null, signature: null, petition: null, ...more },
-  }));
-}
-const sentBy = (owner, phone, is_number_changed = false) => ({
-  sender: { holder: owner.holders[0], name: owner.names[0], phone, is_number_changed },
-});
-const onPaper = (signedHour, more) => ({ way: "paper", entered_by: "clerk", signed_at: hour(signedHour), ...more });
-
-/** A closed list with its entry, before anything is hashed. */
-function makeVote() {
-  const everybody = [A, B, C, D, E, BUYER, G, H, I];
-  return structuredClone({
-    form: "full",
-    madeAt: hour(900),
-    opening: { list: "lift", purpose: "signed_vote", subject: "rebuilding", extent: [{ building: "3", stair: "1" }] },
-    questions: [{ text: "是否同意加装电梯", options: ["同意", "反对", "弃权"], allows_several: false }],
-    lines: makeLines([
-      [A, AGAINST, sentBy(A, "p-a")],
-      [A, FOR, sentBy(A, "p-a")],
-      [B, FOR, onPaper(2.5, { scan: digest("scan") })],
-      [B, AGAINST, onPaper(0.5)],
-      [C, AGAINST, onPaper(4.5)],
-      [C, FOR, onPaper(0.5, { corrects: 5 })],
-      [D, FOR, sentBy(D, "p-d")],
-      [D, AGAINST, sentBy(D, "p-new", true)],
-      [E, FOR, sentBy(E, "p-e")],
-      [E, [], { ...sentBy(E, "p-e"), is_withdrawal: true }],
-      [SELLER, AGAINST, sentBy(SELLER, "p-s")],
-      [BOTH, FOR, { ...onPaper(11), way: "door", signature: digest("signature") }],
-      [I, ABSTAIN, { ...onPaper(12), way: "mandate", agent: "易尔" }],
-    ]),
-    voters: { salt: digest("voters"), voters: everybody, others: NOBODY, has_roll: true, spellings: { "郭 歌": "郭歌" } },
-    end: { state: "closed", proved_from: hour(0), joined: 0, restores: [] },
-    totals: {
-      ...{ entitled: weigh(...everybody), answered: weigh(A, B, C, D, G, H, I), silent: weigh(E, BUYER), lapsed: 1 },
-      ...{ questions: [{ options: [weigh(A, B, C, D, G, H), NOBODY, weigh(I)], skipped: NOBODY }], verdict: "carried" },
-    },
-    leaves: [
-      { type: "start", at: hour(-50), next: 1 },
-      { type: "entry", number: 1, kind: "notice", posted_at: hour(-40), digest: digest("first") },
-      { type: "entry", number: 2, kind: "accounts", posted_at: hour(-30), digest: digest("second") },
-    ],
-    entry: { community: "lakeside", number: 3, kind: "decision", title: "记名表决结果：加装电梯" },
-    attachments: {},
-  });
-}
 const VOTE_STATUSES = "replaced counts counts replaced replaced counts counts replaced replaced withdrawal lapsed counts counts";
-
-function writeCheckpoint(leaves) {
-  const number = leaves.findLast((leaf) => leaf.type === "entry")?.number ?? 0;
-  const root = findRoot(leaves.map(hashLeaf)).toString("base64");
-  return toLines([ORIGIN, leaves.length, root, `last ${number} ${leaves.at(-1).at ?? leaves.at(-1).posted_at}`]);
-}
-
-function addList(world, files) {
-  const questions = world.questions.map(({ text, options }) => ({ text, options }));
-  const wording = json({ title: "加装电梯", text: "三栋一单元加装电梯。", questions, annexes: [] });
-  const shapes = world.questions.map(({ options, allows_several }) => ({ options: options.length, allows_several }));
-  const opening = { ...world.opening, questions: shapes, opens_at: hour(0), closes_at: hour(360), text: digest(wording) };
-  const hashes = [hashLeaf(opening)];
-  for (const line of world.lines) hashes[line.number] = hashLeaf(line);
-  const figures = world.totals ? { "list/voters.json": json(world.voters), "list/table.csv": "房号,姓名\r\n随机数,5f1c\r\n" } : {};
-  const [voters = null, table = null] = Object.values(figures).map(digest);
-  const root = findRoot(Array.from(hashes, (one) => one ?? Buffer.alloc(32))).toString("hex");
-  const tree = { opening: hashes[0].toString("hex"), size: hashes.length, root };
-  const end = { list: opening.list, estate: "湖光小区", ended_at: hour(400), ...tree, totals: world.totals, voters, table, ...world.end };
-  const endText = toLines(["yepiao/list-end/v1", json(end)]);
-  Object.assign(files, { "list/opening.json": json(opening), "list/text.json": wording, "list/end.txt": KEY.sign(endText) });
-  files["list/hashes.txt"] = toLines(world.lines.map(({ number }) => `${number} ${hashes[number].toString("hex")}`));
-  if (world.form === "full") Object.assign(files, figures, { "list/lines.jsonl": toLines(world.lines.map(json)) });
-  const writeReceipt = (number) => {
-    const [first, own] = [hashes[0], hashes[number]].map((one) => one.toString("base64"));
-    return toLines(["yepiao/list-receipt/v1", opening.list, first, number, own, world.lines[number - 1].recorded_at]);
-  };
-  return { endText, writeReceipt };
-}
-
-/** What the service would sign and pack after `changes` have altered the honest vote. */
-function build(...changes) {
-  const [world, files] = [makeVote(), { "README.txt": "Test vector.\n" }];
-  for (const change of changes) change(world);
-  const list = world.opening ? addList(world, files) : {};
-  const leaves = [...world.leaves];
-  if (world.entry) {
-    const names = [list.endText, ...Object.values(world.attachments)].filter(Boolean).map(digest);
-    const { number, kind } = world.entry;
-    files["entry.json"] = json({ version: 1, text: "已经结束。", signature: "业主委员会", date: "2027年5月18日", names, ...world.entry });
-    leaves.push({ type: "entry", number, kind, posted_at: hour(400), digest: digest(files["entry.json"]), ...world.leaf });
-    files["board/leaves.jsonl"] = toLines(leaves.map(json));
-    files["board/checkpoint.txt"] = KEY.sign(writeCheckpoint(leaves));
-    Object.assign(files, world.attachments);
-  }
-  world.beforePacking?.(files, { ...list, leaves });
-  const manifest = { format: "yepiao/evidence/v1", form: world.form, key: KEY.text, made_at: world.madeAt };
-  const digests = Object.fromEntries(Object.entries(files).map(([name, bytes]) => [name, digest(bytes)]));
-  files["evidence.json"] = json({ ...manifest, entry: world.entry?.number ?? null, files: digests });
-  files["evidence.txt"] = KEY.sign(toLines(["yepiao/evidence/v1", digest(files["evidence.json"])]));
-  const receipt = (number) => KEY.sign(list.writeReceipt(number));
-  return { files, ...list, receipt, checkpoint: (size) => KEY.sign(writeCheckpoint(leaves.slice(0, size))) };
-}
 
 const set = (members) => (world) => Object.assign(world, structuredClone(members));
 const packing = (beforePacking) => (world) => Object.assign(world, { beforePacking });
@@ -198,7 +17,6 @@ const asPublic = set({ form: "public" });
 const withoutBoard = set({ entry: null });
 const cases = [];
 const add = (name, bytes, expected) => cases.push({ name, fault: null, kept: [], ...expected, zip: bytes.toString("base64") });
-const pack = ({ files }) => zip(Object.entries(files));
 
 /** A file that passes. Each of `kept` is `[text, outcome, status]`. */
 function pass(name, built, kept = []) {
@@ -241,7 +59,9 @@ pass("public vote", open, [
   [`  ${open.receipt(13).replace("\n\n", "\n").replaceAll("\n", " \r\n")}`, "included"],
   ...[1, 2, 4].map((size) => [open.checkpoint(size), "included"]),
 ]);
-pass("receipt of another list", open, [[build((world) => (world.opening.list = "gate")).receipt(1), "unrelated"]]);
+const rename = (world) => (world.opening.list = "gate");
+const twin = build(rename, (world) => Object.assign(world.lines[0], { salt: digest("twin"), recorded_at: hour(2) }));
+pass("receipt of another list", open, [[twin.receipt(1), "unrelated"]]);
 pass("notes that the estate did not sign", open, [
   [STRANGER.sign(open.writeReceipt(2)), "other_key"],
   [open.receipt(2).replace("\n2\n", "\n3\n"), "false_note"],
@@ -265,7 +85,7 @@ pass("newest entry dropped", build(asPublic, set({ madeAt: hour(1001) })), [[lon
 
 const restoreList = (world) => {
   world.end.restores = [{ at: hour(12.5), kept: 10 }];
-  for (const line of world.lines.slice(10)) Object.assign(line, { salt: digest("again"), recorded_at: hour(20) });
+  for (const line of world.lines.slice(10)) Object.assign(line, { salt: digest(`again ${line.number}`), recorded_at: hour(20) });
 };
 const restoreBoard = (world) => {
   world.leaves[2] = { type: "restore", at: hour(12.5), next: 1002 };
@@ -319,36 +139,16 @@ const stamp = packing((files, { endText, leaves }) => {
 const stamped = build(asPublic, stamp);
 pass("time stamps", stamped);
 
-const cancel = (world) => Object.assign(world, { totals: null, end: { ...world.end, state: "cancelled" } });
-const cancelled = build(withoutBoard, cancel);
+const cancel = (world) => Object.assign(world, { totals: null, end: { ...world.end, state: "cancelled", ended_at: hour(300) } });
+const cancelled = build(survey, withoutBoard, cancel);
 pass("cancelled without an entry", cancelled, [[cancelled.receipt(1), "included"], [open.checkpoint(2), "unrelated"]]);
 
-/** A list without a verdict, in which `answered` answer and the other `voters` do not. */
-const makeList = (purpose, voters, answered, rows, questions = [], sums = []) => (world) => {
-  const silent = weigh(...voters.filter((one) => !answered.includes(one)));
-  Object.assign(world.opening, { purpose, subject: null, extent: [] });
-  Object.assign(world, { lines: makeLines(rows), questions, voters: { ...world.voters, voters, spellings: {} } });
-  world.totals = { entitled: weigh(...voters), answered: weigh(...answered), silent, lapsed: 0, questions: structuredClone(sums), verdict: null };
-};
-const survey = makeList(
-  "opinion",
-  [A, B, C],
-  [A, B],
-  [[A, [[0, 1], []]], [B, [[1], [0]], { comment: { paragraph: null, text: '-1 "好" \\' } }]],
-  [true, false].map((allows_several) => ({ text: "<b>怎么改</b>", options: ["绿化", "车位"], allows_several })),
-  [{ options: [weigh(A), weigh(A, B)], skipped: NOBODY }, { options: [weigh(B), NOBODY], skipped: weigh(A) }],
-);
 pass("survey", build(survey));
 pass("list without lines", build(makeList("comments", [A], [], [])));
 const remark = { comment: { paragraph: 1, text: "第一条太严" } };
 const comments = build(makeList("comments", [A, B], [A], [[A, [], remark], [A, [], remark]]));
 pass("comments", comments, [1, 2].map((number) => [comments.receipt(number), "included", "counts"]));
-const typed = { petition: { unit: flat("101"), name: "王安", is_from_changed_number: false, is_entered_again: false } };
-const hideRoll = (world) => {
-  world.voters.others = world.totals.silent = weigh(B, C, D);
-  world.totals.entitled = weigh(A, B, C, D);
-};
-pass("petition", build(withoutBoard, makeList("petition", [A], [A], [[A, [], typed]]), hideRoll));
+pass("petition", build(petition));
 const withoutRoll = (world) => {
   world.voters.has_roll = false;
   world.totals.lapsed = 1;
@@ -357,23 +157,14 @@ const declared = build(withoutBoard, makeList("petition", [A], [A], [[A, []], [{
 pass("petition without a roll", declared, [[declared.receipt(2), "included", "lapsed"]]);
 const minutes = build(set({ opening: null, attachments: { "named/minutes.json": '{"salt":"77"}', "named/scan-1.pdf": "%PDF" } }));
 pass("resolution with minutes", minutes, [[open.receipt(1), "unrelated"]]);
-const accounts = build(asPublic, set({ opening: null }), (world) => (world.entry.accounts = { closing: -1 }));
+const accounts = build(asPublic, set({ opening: null }), (world) => (world.entry.accounts = { opening: 5, income: 2, spent: 8, closing: -1 }));
 pass("entry with a deficit", accounts);
 
-/** The public form of a vote whose voters have one square metre each. */
-const decide = (subject, [yes, no, abstain, silent], verdict, areaShift = 0) => (world) => {
-  const part = (people, shift = 0) => ({ people, area: people * 100 + shift });
-  const answered = yes + no + abstain;
-  const options = [part(yes, areaShift), part(no, -areaShift), part(abstain)];
-  Object.assign(world, { form: "public", entry: null, lines: [], opening: { ...world.opening, subject } });
-  world.totals = { entitled: part(answered + silent), answered: part(answered), silent: part(silent), lapsed: 0, verdict };
-  world.totals.questions = [{ options, skipped: NOBODY }];
-};
-pass("exactly two thirds and three quarters", build(decide("rebuilding", [6, 2, 0, 4], "carried")));
-pass("three quarters by people only", build(decide("rebuilding", [6, 2, 0, 4], "no_decision", -1)));
-pass("exactly one half", build(decide("use_of_fund", [4, 4, 0, 0], "no_decision")));
-pass("more than half against", build(decide("use_of_fund", [3, 5, 0, 0], "rejected")));
-pass("below two thirds", build(decide("use_of_fund", [7, 0, 0, 4], "too_few_took_part")));
+pass("exactly two thirds and three quarters", build(asPublic, decide("rebuilding", [6, 2, 0, 4], "carried")));
+pass("three quarters by people only", build(asPublic, decide("rebuilding", [6, 2, 0, 4], "no_decision", -1)));
+pass("exactly one half", build(asPublic, decide("use_of_fund", [4, 4, 0, 0], "no_decision")));
+pass("more than half against", build(asPublic, decide("use_of_fund", [3, 5, 0, 0], "rejected")));
+pass("below two thirds", build(asPublic, decide("use_of_fund", [7, 0, 0, 4], "too_few_took_part")));
 
 // Files that must be refused.
 
@@ -425,14 +216,200 @@ refuse("line dropped before the end", gap, "line_dropped", 7);
 tamper("gap filled with zeros", gap, replace("list/hashes.txt", "\n8 ", `\n7 ${"0".repeat(64)}\n8 `), "line_dropped", 7);
 tamper("another electorate", full, replace("list/voters.json", "8950", "8951"), "other_electorate");
 tamper("another table", full, replace("list/table.csv", "5f1c", "5f1d"), "other_table");
-const moveVote = (world) => (world.totals.questions[0].options = [weigh(A, B, C, D, G, H, I), NOBODY, NOBODY]);
+const moveVote = (world) => (world.totals.questions[0].options = [world.totals.answered, NOBODY, NOBODY]);
 refuse("other totals than the lines give", build(moveVote), "other_totals");
 refuse("totals that do not add up", build(asPublic, (world) => world.totals.silent.area++), "other_totals");
 refuse("option above those who answered", build(asPublic, survey, (world) => world.totals.questions[0].options[1].people++), "other_totals");
-refuse("other verdict", build(decide("rebuilding", [5, 3, 0, 0], "carried")), "other_verdict");
+refuse("other verdict", build(asPublic, decide("rebuilding", [5, 3, 0, 0], "carried")), "other_verdict");
 refuse("verdict of a survey", build(asPublic, survey, (world) => (world.totals.verdict = "carried")), "other_verdict");
 tamper("stamp for another digest", stamped, put("stamps/end.tsr", makeStamp("other")), "other_stamp");
 tamper("stamp of a longer board", stamped, put("stamps/board-5.tsr", stamped.files["stamps/board-4.tsr"]), "other_stamp");
+
+// Honest files that come close to a rule.
+
+const edit = (find, members) => (world) => Object.assign(find(world), members);
+const inOpening = (members) => edit((world) => world.opening, members);
+const inEnd = (members) => edit((world) => world.end, members);
+const inLine = (number, members) => edit((world) => world.lines[number - 1], members);
+const inVoter = (position, members) => edit((world) => world.voters.voters[position], members);
+const inEntry = (members) => edit((world) => world.entry, members);
+const inTable = (editTable) => (world) => Object.assign(world, { editTable });
+const inResult = (old, text) => (world) => (world.editResult = (result) => result.replace(old, text));
+const dated = (time) => ({ signed_at: time, recorded_at: time });
+const withoutWording = packing((files) => delete files["list/text.json"]);
+const smallVote = decide("use_of_fund", [2, 1, 0, 1], "carried");
+
+const replaced = build(replacedVotes);
+pass("phone votes replaced by the staff", replaced, [[replaced.receipt(1), "included", "replaced"]]);
+pass("phone votes replaced, public form", build(asPublic, replacedVotes));
+pass("full form after a restore", build(restoreList, restoreBoard, inLine(11, dated(hour(20)))), [[full.receipt(11), "lost"]]);
+const joined = build(
+  replacedVotes,
+  inEnd({ joined: 12, proved_from: hour(600), ended_at: hour(648) }),
+  inLine(1, { sender: null, holders: [] }),
+  inLine(12, { recorded_at: hour(500), area: 99 }),
+);
+pass("lines of a release that signed nothing", joined);
+const closeEarly = inResult(/.*$/, "由工作人员在截止时间以前结束。");
+pass("clocks that differ", build(survey, inEnd({ ended_at: hour(1) }), closeEarly, set({ madeAt: hour(0) })));
+pass("Urumqi time", build(survey, set({ utcOffset: 6 }), inLine(2, dated(hour(17)))));
+pass("remembered browser", build(survey, (world) => world.rows[0].push("未另收验证码")));
+const changeNumber = (world) => {
+  world.lines[0].sender.is_number_changed = true;
+  world.rows[0].push("号码改过");
+  world.circumstances.splice(2, 0, "有 1 户用发布以后更改或补登的手机号作了答复（撤回答复的也算在内）。");
+  world.circumstances.splice(1, 0, "发布前 30 天内，名册减少 0 户，增加 2 户；有 1 户更改或补登了手机号。");
+};
+pass("changed number", build(survey, changeNumber));
+const renamedOwner = [
+  "进行期间名册更正过 2 次，最后的人数和面积与发布时相同。",
+  "有 1 户在发布以后改了姓名或共有人。",
+  "发布前 30 天内名册有没有增减，因为当时的名册已过保存期限，无法核对；有 0 户更改或补登了手机号。",
+];
+pass("corrected name", build(survey, inVoter(0, { names: ["王岸"] }), inResult(SAME_ROLL, renamedOwner.join("\n"))));
+const correctedArea = [
+  "请注意：结果取决于发布以后对名册的更正。按发布时的名册计算，结果是“未形成有效决定”。",
+  writeRollChanges({ people: 4, area: 600 }, { people: 1, area: 300 }, { people: 1, area: 100 }),
+];
+pass("corrected area", build(smallVote, inLine(3, { area: 300 }), inResult(SAME_ROLL, correctedArea.join("\n"))));
+pass("long extent", build(survey, inOpening({ extent: ["东楼", "A", "2", "3"].map((building) => ({ building })) })));
+const oddOptions = (world) => (world.questions[0].options = ['="甲","乙"', "” 有 3 户是截止以后补录的。"]);
+pass("options that look like syntax", build(survey, oddOptions));
+const takenDown = inResult(/$/, "\n正文在公布以后由小区工作人员（成员）撤下，街道和社区可以查看原文。");
+pass("wording taken down before the end", build(survey, oddOptions, takenDown, withoutWording));
+const quotePlaceholders = (world) => {
+  const questions = world.questions.map((question, index) => ({ ...question, text: `问题 ${index + 1}`, options: ["选项 1", "选项 2"] }));
+  world.quoted = { title: "（标题已撤下）", questions };
+};
+pass("take-down undone after the end", build(survey, quotePlaceholders));
+const HINT = "【本文按范本起草】";
+pass("hint removed from the result", build(survey, (world) => (world.questions[0].text += HINT), inResult(HINT, "")));
+const cancelVote = (world) => {
+  decide("use_of_fund", [1, 4, 0, 1], null)(world);
+  cancel(world);
+  world.circumstances = ["取消时，6 位业主中有 5 位已经表决：同意 1 人，反对 4 人，弃权 0 人。", SAME_ROLL, writeWays({ phone: 5 })];
+};
+pass("cancelled vote", build(cancelVote));
+
+// Excuses that the file contradicts.
+
+const claimRestore = (kept, at = hour(12.5)) => inEnd({ restores: [{ at, kept }] });
+pass("restore claimed for a changed line", build(changeLine, claimRestore(0), restoreBoard), [[full.receipt(1), "receipt_fork"]]);
+pass("restore claimed for a changed opening", build(asPublic, restoreList, restoreBoard, inOpening({ extent: [] })), [
+  [open.receipt(11), "receipt_fork"],
+]);
+pass("list renamed", build(asPublic, rename), [[open.receipt(2), "receipt_fork"]]);
+pass("vote renamed and line changed", build(rename, changeLine), [[full.receipt(1), "receipt_fork"]]);
+pass("survey renamed and line changed", build(asPublic, survey, rename, changeLine), [[build(survey).receipt(1), "receipt_fork"]]);
+const beforeStamp = build((world) => (world.entry.number = 4), inEnd({ ended_at: hour(500) })).checkpoint(4);
+pass("backdated before its time stamp", build(asPublic, stamp, set({ madeAt: hour(450) })), [[beforeStamp, "checkpoint_fork"]]);
+
+// Files that were changed and signed again. Each row is a name and its changes.
+
+function refuseAll(check, rows) {
+  for (const [name, ...changes] of rows) refuse(name, build(...changes), check);
+}
+
+refuseAll("impossible_time", [
+  ["packed before the end", survey, set({ madeAt: hour(399) - 1 })],
+  ["packed before the entry", asPublic, set({ opening: null, madeAt: hour(300) })],
+]);
+refuseAll("false_restore", [
+  ["restore that the board does not show", asPublic, changeLine, claimRestore(0)],
+  ["restore at another time than on the board", asPublic, restoreBoard, claimRestore(0, hour(13))],
+  ["restore of more lines than there are", petition, claimRestore(3)],
+  ["restore after the end", petition, claimRestore(0, hour(302))],
+  ["restore before a line that it kept", petition, claimRestore(2, hour(0))],
+  ["restores out of order", petition, inEnd({ restores: [1, 0].map((kept) => ({ at: hour(5), kept })) })],
+]);
+refuseAll("file_missing", [["result without its board", asPublic, withoutBoard], ["petition without its lines", petition, asPublic]]);
+refuseAll("file_unknown", [["cancelled survey with a board", survey, cancel]]);
+refuseAll("impossible_opening", [
+  ["for and against swapped", asPublic, (world) => (world.questions[0].options = ["反对", "同意", "弃权"])],
+  ["vote without a subject", asPublic, inOpening({ subject: null })],
+  ["deadline before the start", asPublic, inOpening({ closes_at: hour(0) })],
+  ["wording with other questions", survey, inOpening({ questions: [{ options: 2, allows_several: true }] })],
+]);
+refuseAll("impossible_end", [
+  ["vote closed early with silent owners", asPublic, inEnd({ ended_at: hour(359) }), closeEarly],
+  ["vote cancelled after the deadline", cancelVote, inEnd({ ended_at: hour(360) })],
+  ["more joined lines than lines", asPublic, inEnd({ joined: 14 })],
+  ["proved from after the end", asPublic, inEnd({ proved_from: hour(401) })],
+]);
+for (const [name, number, members, ...changes] of [
+  ["line signed at the deadline", 2, dated(hour(360)), survey],
+  ["line signed before the start", 1, dated(hour(0) - 1), survey],
+  ["line recorded after the end", 13, { recorded_at: hour(401) + 1 }],
+  ["line recorded after late entry", 12, { recorded_at: hour(408) }, replacedVotes],
+  ["line recorded before it was signed", 4, { signed_at: hour(5) }],
+  ["line from a phone dated back", 2, { signed_at: hour(1) }, survey],
+  ["line with the salt of another", 2, { salt: digest("salt 0").slice(0, 32) }, survey],
+  ["line outside the extent", 11, { units: [{ ...flat("401"), stair: "2" }] }],
+  ["line with an unknown option", 1, { answers: [[3]] }],
+  ["line with two choices", 1, { answers: [[0, 1]] }],
+  ["withdrawal with an answer", 10, { answers: FOR }],
+  ["paper that nobody entered", 4, { entered_by: null, signed_at: hour(4) }],
+  ["line from a phone without a sender", 1, { sender: null }, survey],
+  ["line sent by a neighbour", 1, sentBy(B, "p-b"), survey],
+  ["mandate without a proxy", 13, { agent: null }],
+  ["correction of a neighbour's line", 6, { corrects: 3 }],
+  ["correction of an owner's own line", 4, { corrects: 1 }, replacedVotes],
+]) {
+  refuse(name, build(...changes, inLine(number, members)), "impossible_line", number);
+}
+
+/** Six of twelve answered, which is too few. Listing their flats again makes it twelve of eighteen. */
+function listFlatsTwice(world) {
+  decide("use_of_fund", [12, 0, 0, 6], "carried")(world);
+  world.lines.length = 6;
+  for (const [index, { units, names }] of world.lines.entries()) {
+    Object.assign(world.voters.voters[index + 6], { units, names });
+    world.rows[index + 6][1] = index + 1;
+  }
+}
+refuseAll("impossible_electorate", [
+  ["flats listed twice", listFlatsTwice],
+  ["key listed twice", inVoter(5, { key: "i" })],
+  ["owner listed twice", survey, inVoter(2, { holders: A.holders })],
+  ["voter without a flat", survey, inVoter(2, { units: [] })],
+  ["voter outside the extent", inVoter(5, { units: [{ ...flat("401"), building: "4" }] })],
+  ["survey without a roll", survey, (world) => (world.voters.has_roll = false)],
+  ["area changed on an unchanged roll", smallVote, inLine(3, { area: 300 })],
+  ["area changed in a petition", petition, inLine(1, { area: 300 })],
+]);
+refuseAll("other_totals", [
+  ["answers without lines", asPublic, set({ lines: [] })],
+  ["area without people", asPublic, decide("use_of_fund", [3, 0, 0, 0], "carried", -1)],
+  ["choices that cover too few", asPublic, survey, (world) => (world.totals.questions[0].options[1] = NOBODY)],
+]);
+refuseAll("table_contradicts", [
+  ["table with another answer", smallVote, inTable((rows) => (rows[4][3] = "同意"))],
+  ["table with another answer, without the wording", smallVote, withoutWording, inTable((rows) => (rows[4][3] = "同意"))],
+  ["table with a skipped answer filled in", survey, withoutWording, inTable((rows) => (rows[2][4] = "绿化"))],
+  ["table with a row left out", survey, inTable((rows) => rows.splice(2, 1))],
+  ["table with a row after the salt", survey, inTable((rows) => rows.push(rows[2]))],
+  ["table with another title", survey, inTable((rows) => (rows[0][0] = "别的事"))],
+  ["table without a mark", replacedVotes, (world) => world.rows[0].pop()],
+]);
+refuseAll("other_end", [["result that links to another list", asPublic, inEntry({ link: "lists/gate" })]]);
+refuseAll("entry_contradicts", [
+  ["more voters than lines on an unchanged roll", asPublic, listFlatsTwice],
+  ["result with another verdict", asPublic, inResult("表决通过", "表决未通过")],
+  ["result with another total", asPublic, withoutWording, inResult("“反对” 0 人", "“反对” 1 人")],
+  ["result with another option", asPublic, survey, inResult("绿化", "车位")],
+  ["result with another title", asPublic, inEntry({ title: "记名表决结果：拆除电梯" })],
+  ["result with an added sentence", asPublic, inResult(/$/, "\n以上作废。")],
+  ["result with ways that do not add up", asPublic, inResult("手机 2 户", "手机 3 户")],
+  ["result with roll changes that do not add up", asPublic, inResult("减少 2 人", "减少 1 人")],
+  ["result that hides replaced votes", replacedVotes, inResult(/有 3 户.*\n/, "")],
+  ["result that hides the other verdict", replacedVotes, inResult(/请注意.*\n/, "")],
+  ["result that hides an early end", survey, inEnd({ ended_at: hour(5) })],
+  ["result posted at another time", asPublic, set({ leaf: { posted_at: hour(401) } })],
+  ["survey posted as a decision", survey, inEntry({ kind: "decision" })],
+  ["head count that does not add up", cancelVote, inResult("反对 4", "反对 3")],
+  ["entry with another date", asPublic, set({ opening: null }), inEntry({ date: "2027年5月1日" })],
+  ["accounts that do not add up", asPublic, set({ opening: null }), inEntry({ accounts: { opening: 5, income: 2, spent: 8, closing: 1 } })],
+]);
 
 function findVerdict({ fault, kept }) {
   const outcomes = kept.map(({ outcome }) => outcome);
