@@ -81,6 +81,7 @@ pub fn build_router() -> Router {
     voting::counting::routes(&mut router);
     voting::opening::routes(&mut router);
     voting::doors::routes(&mut router);
+    voting::identity_checks::routes(&mut router);
     voting::paper::routes(&mut router);
     voting::mandates::routes(&mut router);
     governance::meetings::routes(&mut router);

@@ -119,9 +119,12 @@ fn a_public_page_has_the_card_of_its_poll(server: &Server) {
 }
 
 fn only_the_page_for_doors_may_use_the_camera(server: &Server) {
-    for (address, camera) in
-        [("/doors", "camera=(self),"), ("/desk", "camera=(),"), ("/r", "camera=(),")]
-    {
+    for (address, camera) in [
+        ("/doors", "camera=(self),"),
+        ("/desk", "camera=(self),"),
+        ("/trustee", "camera=(self),"),
+        ("/r", "camera=(),"),
+    ] {
         assert!(
             server.get(address).header("permissions-policy").unwrap().starts_with(camera),
             "{address}"

@@ -12,6 +12,7 @@ mod counting;
 mod credentials;
 mod doors;
 mod filing;
+mod identity_checks;
 mod issues;
 mod lengths;
 mod meetings;
@@ -410,6 +411,7 @@ fn table() -> impl Iterator<Item = &'static Known> {
         opening::TABLE,
         doors::TABLE,
         casting::TABLE,
+        identity_checks::TABLE,
         counting::TABLE,
         claims::TABLE,
         issues::TABLE,

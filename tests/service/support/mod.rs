@@ -3,6 +3,7 @@
 pub(crate) mod cluster;
 pub(crate) mod election;
 pub(crate) mod gateway;
+pub(crate) mod identity_check;
 pub(crate) mod lock_order;
 pub(crate) mod owner;
 pub(crate) mod pictures;

@@ -5,12 +5,15 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::http::visitor_cookie::VisitorCookie;
+use yepiao_api::views::identity_checks::AdvanceCheck;
 use yepiao_api::views::rolls::{Address, Unit};
 use yepiao_api::{
-    Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, to_rfc3339,
+    Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Result, Router, add_routes,
+    to_rfc3339,
 };
 use yepiao_flows::Context;
 use yepiao_flows::owners::claimed_identity::ClaimedIdentity;
+use yepiao_flows::owners::identity_checks;
 use yepiao_flows::owners::pass::{self, IssuedPass, Owner, RequestedCode};
 use yepiao_flows::owners::remembered::{self, End};
 use zeroize::Zeroizing;
@@ -101,23 +104,28 @@ struct OwnerPass {
     name: String,
     /// The flat that the owner named, as the roll spells it.
     unit: Address,
+    /// The in-person check with which the owner signed in, if they did not use a code.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    check: Option<AdvanceCheck>,
 }
 
 impl OwnerPass {
-    fn new(ctx: &Context<'_>, community: &str, issued: &IssuedPass) -> Self {
+    fn new(ctx: &mut Context<'_>, community: &str, issued: &IssuedPass) -> Result<Self> {
         let owner = issued.owner();
-        Self {
+        Ok(Self {
             secret: issued.secret.clone(),
             expires_at: to_rfc3339(issued.until),
             id: remembered::derive_id(ctx, community, owner),
             name: owner.name.to_string(),
             unit: owner.unit.clone().into(),
-        }
+            check: identity_checks::find_for_sign_in(ctx, community, owner)?.map(Into::into),
+        })
     }
 }
 
 /// Why an owner is no longer remembered: the staff changed their number, the newest roll no longer
-/// has them for the flat, or they signed out everywhere.
+/// has them for the flat, or they were signed out. After an in-person check, `check` has details.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 enum SignInEnd {
@@ -137,23 +145,28 @@ struct EndedSignIn {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     changed_at: Option<String>,
+    /// The in-person check with which the owner signed in, if they did not use a code.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    check: Option<AdvanceCheck>,
 }
 
 impl EndedSignIn {
-    fn new(ctx: &Context<'_>, community: &str, owner: &Owner, end: &End) -> Self {
+    fn new(ctx: &mut Context<'_>, community: &str, owner: &Owner, end: &End) -> Result<Self> {
         let (reason, changed_at) = match end {
             End::NumberChanged(at) => (SignInEnd::NumberChanged, Some(to_rfc3339(*at))),
             End::RollChanged => (SignInEnd::RollChanged, None),
             End::SignedOut => (SignInEnd::SignedOut, None),
         };
         let id = remembered::derive_id(ctx, community, owner);
-        Self {
+        Ok(Self {
             id,
             name: owner.name.to_string(),
             unit: owner.unit.clone().into(),
             reason,
             changed_at,
-        }
+            check: identity_checks::find_for_sign_in(ctx, community, owner)?.map(Into::into),
+        })
     }
 }
 
@@ -282,7 +295,7 @@ async fn create_owner_pass(
             Ok(issued) => issued,
             Err(refusal) => return Ok(Err(refusal)),
         };
-        let response = reply::json(201, &OwnerPass::new(ctx, &path.community, &issued))?;
+        let response = reply::json(201, &OwnerPass::new(ctx, &path.community, &issued)?)?;
         if remember != Some(true) {
             return Ok(Ok(response));
         }
@@ -312,12 +325,12 @@ fn resume_owners(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
             .passes
             .iter()
             .map(|issued| OwnerPass::new(ctx, &path.community, issued))
-            .collect();
+            .collect::<Result<_>>()?;
         let ended = resumed
             .ended
             .iter()
             .map(|(owner, end)| EndedSignIn::new(ctx, &path.community, owner, end))
-            .collect();
+            .collect::<Result<_>>()?;
         reply::json(200, &RememberedOwners { owners, ended })
     })
 }

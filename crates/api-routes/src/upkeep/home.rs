@@ -5,6 +5,7 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::views::agenda::convert_all;
 use yepiao_api::views::claims::OwnClaim;
+use yepiao_api::views::identity_checks::AdvanceCheck;
 use yepiao_api::views::nominations::OwnNominationRow;
 use yepiao_api::views::own_statements::{OwnIssueView, OwnObjectionView};
 use yepiao_api::views::requests::OwnRequest;
@@ -23,7 +24,7 @@ use yepiao_flows::upkeep::home::{self, Home};
 /// or opened a petition.
 #[derive(Serialize, ToSchema)]
 struct OwnerHome {
-    /// The owner's masked number. Missing if the roll has none, and the code went to a co-owner.
+    /// The owner's masked number. Missing if the roll has none.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     phone: Option<String>,
@@ -44,6 +45,8 @@ struct OwnerHome {
     objections: Vec<OwnObjectionView>,
     /// Requests for a slip or a paper ballot for the owner's flats.
     requests: Vec<OwnRequest>,
+    /// The last ten in-person checks in the owner's name, newest first.
+    checks: Vec<AdvanceCheck>,
     claims: Vec<OwnClaim>,
     nominations: Vec<OwnNominationRow>,
 }
@@ -59,6 +62,7 @@ impl From<Home> for OwnerHome {
             issues: convert_all(home.issues),
             objections: convert_all(home.objections),
             requests: convert_all(home.requests),
+            checks: convert_all(home.checks),
             claims: convert_all(home.claims),
             nominations: convert_all(home.nominations),
         }

@@ -5,6 +5,7 @@ pub(super) mod casting;
 pub(super) mod counting;
 pub(super) mod doors;
 pub(super) mod filing;
+pub(super) mod identity_checks;
 pub(super) mod mandates;
 pub(super) mod nominations;
 pub(super) mod notices;

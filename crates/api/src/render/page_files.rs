@@ -24,9 +24,10 @@ pub struct BuiltPages {
 pub(super) const START_PAGE: &str = "start.html";
 pub(super) const PUBLIC_PAGE: &str = "public.html";
 pub(super) const ESTATE_PAGE: &str = "estate.html";
-/// The page for door-to-door visits. Only this page may use the camera, which it needs to scan the
-/// stubs of slips.
-pub(super) const DOORS_PAGE: &str = "doors.html";
+/// The page for door-to-door visits.
+const DOORS_PAGE: &str = "doors.html";
+/// The pages that scan QR codes. No other page may use the camera.
+pub(super) const CAMERA_PAGES: [&str; 3] = [DOORS_PAGE, "desk.html", "trustee.html"];
 /// The viewer of the OpenAPI document.
 pub(super) const API_DOCS_PAGE: &str = "api-docs.html";
 /// Maps URL paths to page files. SMS messages link to `/r`, where owners who live elsewhere enter

@@ -25,7 +25,7 @@ use yepiao_flows::voting::polls;
 use crate::http::call::Call;
 use crate::http::problem::{Code, Problem};
 use crate::render::page_files::{
-    API_DOCS_PAGE, DOORS_PAGE, ESTATE_PAGE, OFFLINE_PAGES, PAGES, PUBLIC_PAGE, START_PAGE,
+    API_DOCS_PAGE, CAMERA_PAGES, ESTATE_PAGE, OFFLINE_PAGES, PAGES, PUBLIC_PAGE, START_PAGE,
     VERIFIER_PAGE,
 };
 use crate::render::share_card;
@@ -111,7 +111,7 @@ fn serve_page(request: &HttpRequest, service: &Service, name: &str) -> HttpRespo
         .files
         .get(name)
         .map_or_else(no_pages_response, |file| serve_file(request, file, policy, NO_CACHE));
-    if name == DOORS_PAGE {
+    if CAMERA_PAGES.contains(&name) {
         let camera_policy =
             header::HeaderValue::from_static("camera=(self), geolocation=(), microphone=()");
         response.headers_mut().insert(header::PERMISSIONS_POLICY, camera_policy);

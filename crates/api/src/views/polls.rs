@@ -621,6 +621,12 @@ pub struct PublicPoll {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     late_owners: Vec<LateOwner>,
+    /// How many in-person checks were made in the community from 180 days before the poll became
+    /// public until the end of voting, including those that were replaced or revoked. Missing if the
+    /// poll does not accept checks made in advance.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    identity_checks: Option<i64>,
     /// How many voters get their codes at a phone number that the staff changed or first gave in
     /// the 90 days before the roll was frozen. Missing if there are none.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -732,6 +738,7 @@ impl PublicPoll {
             slip_by_sms: false,
             roll_corrected: false,
             late_owners: Vec::new(),
+            identity_checks: None,
             changed_phones: None,
             record_access: match audience {
                 Audience::Public => RecordAccess::Public,
@@ -770,6 +777,12 @@ impl PublicPoll {
     /// Sets whether the roll has public corrections.
     pub fn with_roll_corrected(self, roll_corrected: bool) -> Self {
         Self { roll_corrected, ..self }
+    }
+
+    /// Sets the number of in-person checks made in advance.
+    #[must_use]
+    pub fn with_identity_checks(self, identity_checks: Option<i64>) -> Self {
+        Self { identity_checks, ..self }
     }
 
     /// Adds the owners who were approved after the announcement.

@@ -318,6 +318,18 @@ actions! {
         ),
         /// A teller or canvasser confirmed a voter's identity.
         VoterAttested => ("voting.voter_attested", ["确认业主身份", "Voter's identity confirmed"]),
+        OwnerChecked => (
+            "voting.owner_checked",
+            ["事先当面核验了一位业主", "Owner checked in advance"]
+        ),
+        CheckDeclined => (
+            "voting.check_declined",
+            ["当面核验：不是本人", "In-person check declined"]
+        ),
+        ChecksRevoked => (
+            "voting.checks_revoked",
+            ["撤销当面核验", "In-person checks revoked"]
+        ),
         LookedAtVoter => (
             "looked.voter",
             ["当面核验时查看业主姓名", "Looked at a voter's name for an in-person check"]

@@ -1753,6 +1753,60 @@ refusals! {
                 "Whoever printed slips, or issued or delivered one of this voter, may not confirm them; ask another member of the staff"
             ]
         ),
+        /// A password reset links the caller to someone who has handled the slip.
+        WitnessPasswordReset => (
+            403,
+            "witness_password_reset",
+            [
+                "经手过这户通知单的人给您重设过密码（或者您给他重设过），所以您不能核验这一户。请另一位工作人员来",
+                "A password reset links your account to someone who has handled this slip, so you cannot check this owner. Ask a colleague"
+            ]
+        ),
+        /// No request for an in-person check is waiting under this serial or secret.
+        CheckRequestEnded => (
+            410,
+            "check_request_ended",
+            [
+                "这个编号不对，或者已经失效。请业主在手机上重新申请核验",
+                "This number is wrong or no longer valid. The owner can request a new one on their phone"
+            ]
+        ),
+        /// The flat and name in the request are not on the newest roll.
+        CheckNotOnRoll => (
+            409,
+            "check_not_on_roll",
+            [
+                "业主填的房号或姓名和名册对不上。请业主改正后再扫；是名册错了，请先办业主登记",
+                "The flat or name does not match the roll. Ask the owner to correct it, or to register if the roll is wrong"
+            ]
+        ),
+        /// The poll is not public, or does not accept checks made in advance.
+        ChecksNotOffered => (
+            409,
+            "checks_not_offered",
+            [
+                "这次表决现在不能用事先核验。请在投票时找工作人员看证件，或者用纸质选票",
+                "Advance checks are not available for this poll. Show staff your ID when you vote, or vote on paper"
+            ]
+        ),
+        /// None of the passes comes from a valid check of this voter.
+        CheckMissing => (
+            403,
+            "check_missing",
+            [
+                "这部手机上没有这一户业主的有效核验。请带身份证找工作人员核验",
+                "This phone has no valid check for an owner of this flat. Take your ID card to a member of staff"
+            ]
+        ),
+        /// The witness has handled the slip, or has a conflict of interest in this poll.
+        CheckWitnessBarred => (
+            403,
+            "check_witness_barred",
+            [
+                "给您核验的人可能经手过您的通知单，或者这次表决需要回避。请找另一位工作人员再核验一次",
+                "The person who checked you may have handled your slip, or has a conflict of interest. Ask another member of staff to check you"
+            ]
+        ),
         /// This voter has too many delivery records.
         DeliveriesFull => (
             409,

@@ -73,6 +73,7 @@ impl ClaimedIdentity {
             unit: unit.address.clone(),
             name: Zeroizing::new(owner.name.clone()),
             phone_lender: None,
+            check: None,
             is_remembered: false,
         };
         positions

@@ -3,6 +3,7 @@
 pub mod claimed_identity;
 pub mod claims;
 pub mod codes;
+pub mod identity_checks;
 pub(crate) mod masked_lists;
 pub(super) mod message_spacing;
 pub mod messages;

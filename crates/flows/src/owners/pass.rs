@@ -16,13 +16,13 @@ use zeroize::Zeroizing;
 use crate::base::column;
 use crate::owners::claimed_identity::ClaimedIdentity;
 use crate::owners::codes::{self, CodeScope, Purpose, SentCode};
-use crate::owners::{phone_changes, remembered, rolls};
+use crate::owners::{identity_checks, phone_changes, remembered, rolls};
 use crate::{Context, Error, Refusal, Result};
 
 /// How long a pass is valid: an hour, enough to read a draft and to comment on it.
 pub(crate) const PASS_TTL_MS: Millis = 60 * 60 * 1000;
 
-/// An owner who has entered the code, within the hour or before the browser remembered them.
+/// An owner who has entered a code, or was checked in person.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Owner {
     /// The right holder's lookup key.
@@ -35,6 +35,9 @@ pub struct Owner {
     /// proves the one flat only.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) phone_lender: Option<String>,
+    /// The id of the in-person check that identified the owner instead of a code.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) check: Option<String>,
     /// Whether the pass came from the cookie. That follows from its scope, so that no earlier
     /// release takes it for a code's.
     #[serde(skip)]
@@ -83,7 +86,12 @@ pub(super) struct Claims {
 }
 
 impl Claims {
-    pub(super) fn has_same_number(&self, ctx: &mut Context<'_>, community: &str) -> Result<bool> {
+    /// Whether the owner's check is still valid or, after a code, their number is unchanged.
+    pub(super) fn is_current(&self, ctx: &mut Context<'_>, community: &str) -> Result<bool> {
+        if self.owner.check.is_some() {
+            let check = identity_checks::find_for_sign_in(ctx, community, &self.owner)?;
+            return Ok(check.is_some_and(|check| check.is_valid()));
+        }
         Ok(self.owner.find_number_version(ctx, community)? == self.number_version)
     }
 
@@ -180,6 +188,15 @@ pub fn issue_pass(
     Ok(Ok(Claims { owner, number_version }.into_pass(ctx, community)?))
 }
 
+/// Returns a pass for an owner who was checked in person. It never counts as a fresh code.
+pub(super) fn issue_checked_pass(
+    ctx: &Context<'_>,
+    community: &str,
+    owner: Owner,
+) -> Result<IssuedPass> {
+    Claims { owner, number_version: 0 }.into_pass(ctx, &remembered_scope(community))
+}
+
 /// Returns a pass without a code. Only the demo may call this.
 pub fn issue_demo_pass(
     ctx: &mut Context<'_>,
@@ -211,7 +228,7 @@ pub fn authenticate_remembered(
         Ok(claims) => (claims, false),
         Err(_) => (read_pass(ctx, &remembered_scope(community), pass)?, true),
     };
-    if !claims.has_same_number(ctx, community)?
+    if !claims.is_current(ctx, community)?
         || (is_remembered && !claims.owner.is_on_roll(ctx, community)?)
     {
         return Err(Refusal::OwnerPassEnded.into());

@@ -107,12 +107,16 @@ pub fn sign_statement(
     }
     let owner = pass::authenticate_remembered(ctx, community, pass)?;
     pass::check_on_roll(ctx, community, &owner)?;
-    let number = find_number(ctx, community, &owner)?.ok_or(Refusal::OwnerPassEnded)?;
+    let contact = match find_number(ctx, community, &owner)? {
+        Some(number) => number.to_string(),
+        None if owner.check.is_some() => "已当面核验，名册上没有手机号".to_owned(),
+        None => return Err(Refusal::OwnerPassEnded.into()),
+    };
     let person = &mut statement.person;
     // The roll allows longer names, those of firms, than a form does.
     person.name = owner.name.chars().take(40).collect();
     person.room = owner.unit.to_string().chars().take(60).collect();
-    person.contact = number.to_string();
+    person.contact = contact;
     person.sign_in = Some(SignIn {
         holder: owner.holder.clone(),
         phone_holder: owner.phone_holder().to_owned(),

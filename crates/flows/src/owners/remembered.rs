@@ -8,19 +8,20 @@ use serde::{Deserialize, Serialize};
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
 use yepiao_store::accounts::community;
+use yepiao_store::owners::identity_check::CheckEnd;
 use yepiao_store::owners::roll_contact;
 use zeroize::Zeroizing;
 
 use crate::owners::claimed_identity::ClaimedIdentity;
 use crate::owners::codes::Purpose;
 use crate::owners::pass::{self, Claims, IssuedPass, Owner};
-use crate::owners::{phone_changes, rolls};
+use crate::owners::{identity_checks, phone_changes, rolls};
 use crate::{Context, Result, reactions};
 
 /// How long a browser remembers an owner after the code. Using the cookie does not prolong that.
 const REMEMBERED_FOR_MS: Millis = 180 * DAY_MS;
 /// A family. The owner who was added first makes room for a fifth.
-const MAX_OWNERS: usize = 4;
+pub(crate) const MAX_OWNERS: usize = 4;
 /// Browsers drop a cookie whose name and value exceed 4,096 bytes (RFC 6265, 6.1).
 const MAX_COOKIE_LEN: usize = 4000;
 /// Stands between the entries of a cookie. It occurs in no pass.
@@ -111,8 +112,11 @@ fn find_end(
     if !claims.owner.is_on_roll(ctx, community)? {
         return Ok(Some(End::RollChanged));
     }
-    if claims.has_same_number(ctx, community)? {
+    if claims.is_current(ctx, community)? {
         return Ok(None);
+    }
+    if claims.owner.check.is_some() {
+        return Ok(Some(End::SignedOut));
     }
     let own_change = phone_changes::find_last_change(ctx, community, &claims.owner.holder)?;
     let change = own_change.max(phone_changes::find_last_change(
@@ -123,7 +127,7 @@ fn find_end(
     Ok(Some(change.filter(|change| change >= at).map_or(End::SignedOut, End::NumberChanged)))
 }
 
-/// Adds the owner who has just entered a code to a cookie, and drops the sign-ins that have ended.
+/// Adds the owner who has just been identified to a cookie, and drops the sign-ins that have ended.
 /// A former owner is not added.
 pub fn remember(
     ctx: &mut Context<'_>,
@@ -132,11 +136,15 @@ pub fn remember(
     issued: &IssuedPass,
 ) -> Result<NewCookie> {
     let mut sign_ins = read_cookie(ctx, community, cookie);
-    sign_ins.retain(|earlier| earlier.claims.owner.code_subject() != issued.owner().code_subject());
     sign_ins.insert(0, SignIn { claims: issued.claims.clone(), at: ctx.now });
-    let mut lasting = Vec::new();
+    // Only a check opens the ballot, so it is preferred to a newer code of the same owner.
+    sign_ins.sort_by_key(|sign_in| sign_in.claims.owner.check.is_none());
+
+    let mut lasting: Vec<SignIn> = Vec::new();
     for sign_in in sign_ins {
-        if find_end(ctx, community, &sign_in)?.is_none() {
+        let subject = sign_in.claims.owner.code_subject();
+        let is_duplicate = lasting.iter().any(|kept| kept.claims.owner.code_subject() == subject);
+        if !is_duplicate && find_end(ctx, community, &sign_in)?.is_none() {
             lasting.push(sign_in);
         }
     }
@@ -176,7 +184,8 @@ pub(super) fn find_phone(
 
     for sign_in in &sign_ins {
         let known = &sign_in.claims.owner;
-        let is_same = known.code_subject() == owner.code_subject()
+        let is_same = known.check.is_none()
+            && known.code_subject() == owner.code_subject()
             && known.phone_holder() == owner.phone_holder();
         if is_same && find_end(ctx, community, sign_in)?.is_none() {
             return Ok(phone);
@@ -201,7 +210,7 @@ pub fn forget(
     write_cookie(ctx, community, sign_ins)
 }
 
-/// Ends every pass and cookie for which a code went to this owner's number on the roll. It takes a
+/// Ends the owner's check, and every sign-in for which a code went to their number. It takes a
 /// code's pass, so that whoever finds a remembered phone cannot lock the owner out.
 pub fn sign_out_everywhere(ctx: &mut Context<'_>, community: &str, pass: &str) -> Result<()> {
     let owner = pass::authenticate(ctx, community, pass)?;
@@ -214,5 +223,6 @@ pub fn sign_out_everywhere(ctx: &mut Context<'_>, community: &str, pass: &str) -
         reactions::after_signed_out_everywhere(ctx, community, &phone)?;
     }
 
+    identity_checks::end_current(ctx, community, &owner.holder, CheckEnd::SignedOut, None)?;
     Ok(roll_contact::increment_number_version(ctx.conn, community, owner.phone_holder())?)
 }

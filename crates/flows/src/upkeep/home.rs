@@ -15,7 +15,7 @@ use crate::governance::lists::own::{self, Participation};
 use crate::governance::lists::{self, NamedList};
 use crate::owners::pass::{self, Owner};
 use crate::owners::rolls::{self, Unit, lookup};
-use crate::owners::{claims, phone_changes};
+use crate::owners::{claims, identity_checks, phone_changes};
 use crate::voting::casting::factor::mask_phone;
 use crate::voting::casting::request_states::{self, RequestProgress};
 use crate::voting::{nominations, own_objections, polls};
@@ -25,7 +25,7 @@ use crate::{Context, Error, Refusal, Result};
 const MAX_ENDED_LISTS: usize = 20;
 
 pub struct Home {
-    /// Masked. `None` if the code went to a co-owner.
+    /// Masked. `None` if the roll has no number for the owner.
     pub phone: Option<String>,
     pub phone_changed_at: Option<Millis>,
     pub units: Vec<HomeUnit>,
@@ -35,6 +35,7 @@ pub struct Home {
     pub issues: Vec<issues::own::OwnIssue>,
     pub objections: Vec<own_objections::OwnObjection>,
     pub requests: Vec<RequestProgress>,
+    pub checks: Vec<identity_checks::Check>,
     pub claims: Vec<claims::OwnClaim>,
     pub nominations: Vec<nominations::ListedNomination>,
 }
@@ -80,6 +81,7 @@ pub fn load(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<Hom
         issues: issues::own::list_own(ctx, community, owner)?,
         objections: own_objections::list_own(ctx, community, owner)?,
         requests: request_states::list_own(ctx, community, owner)?,
+        checks: identity_checks::list_own(ctx, community, owner)?,
         claims: claims::list_own(ctx, community, owner)?,
         nominations: nominations::list_own(ctx, community, owner)?,
         units,

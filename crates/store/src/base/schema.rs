@@ -1471,6 +1471,39 @@ diesel::table! {
         confirmed_at -> Nullable<BigInt>,
         reference -> Nullable<Text>,
         another_at -> Nullable<BigInt>,
+        check_id -> Nullable<Text>,
+    }
+}
+
+diesel::table! {
+    check_requests (id) {
+        id -> Text,
+        community_id -> Text,
+        serial_digest -> Text,
+        person -> Text,
+        expires_at -> BigInt,
+    }
+}
+
+diesel::table! {
+    identity_checks (id) {
+        id -> Text,
+        community_id -> Text,
+        number -> BigInt,
+        holder -> Text,
+        person -> Text,
+        witness_id -> Text,
+        reset_by -> Nullable<Text>,
+        checked_at -> BigInt,
+        ended -> Nullable<Text>,
+        ended_by -> Nullable<Text>,
+        ended_at -> Nullable<BigInt>,
+    }
+}
+
+diesel::table! {
+    polls_without_checks (poll_id) {
+        poll_id -> Text,
     }
 }
 
@@ -1630,6 +1663,7 @@ diesel::allow_tables_to_appear_in_same_query!(erasures, polls);
 diesel::allow_tables_to_appear_in_same_query!(term_polls, polls);
 diesel::allow_tables_to_appear_in_same_query!(poll_origins, polls);
 diesel::allow_tables_to_appear_in_same_query!(slip_origins, polls);
+diesel::allow_tables_to_appear_in_same_query!(identity_checks, erasure_holds);
 diesel::allow_tables_to_appear_in_same_query!(slip_deliveries, slip_deliveries_taken_back);
 diesel::allow_tables_to_appear_in_same_query!(cast_sessions, mandates);
 diesel::allow_tables_to_appear_in_same_query!(cast_sessions, slips);

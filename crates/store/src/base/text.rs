@@ -87,6 +87,7 @@ mod tests {
             ("claims.state", words::<crate::owners::claim::ClaimStatus>(&[])),
             ("files.media", words::<crate::base::file::StoredMediaType>(&[])),
             ("files.owner_kind", words::<crate::base::file::OwnerKind>(&[])),
+            ("identity_checks.ended", words::<crate::owners::identity_check::CheckEnd>(&[])),
             ("invitations.ended", words::<crate::accounts::invitation::InvitationEndReason>(&[])),
             ("invitations.role", words::<crate::accounts::invitation::Grant>(&[])),
             ("issues.party", words::<crate::governance::issue::Party>(&[])),

@@ -1,7 +1,9 @@
 //! Queries for the roll of owners, their claims, and the messages to their phones.
 
+pub mod check_request;
 pub mod claim;
 pub mod code;
+pub mod identity_check;
 pub mod message;
 pub mod message_payer;
 pub mod raiser;

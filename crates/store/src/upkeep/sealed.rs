@@ -3,11 +3,11 @@
 
 use crate::base::prelude::*;
 use crate::base::schema::{
-    accounts, claims, door_photos, door_visits, erasure_holds, file_contents, issues, list_lines,
-    list_shares, list_tables, mandates, meetings, memos, messages, nominations, objections, papers,
-    petition_phones, petition_tallies, petitions, poll_keys, poll_voters, roll_contacts,
-    roll_imports, roll_overlaps, roll_units, rolls, sign_ins, slips, sms_reports, take_downs,
-    terms, voter_requests,
+    accounts, check_requests, claims, door_photos, door_visits, erasure_holds, file_contents,
+    identity_checks, issues, list_lines, list_shares, list_tables, mandates, meetings, memos,
+    messages, nominations, objections, papers, petition_phones, petition_tallies, petitions,
+    poll_keys, poll_voters, roll_contacts, roll_imports, roll_overlaps, roll_units, rolls,
+    sign_ins, slips, sms_reports, take_downs, terms, voter_requests,
 };
 use crate::{Connection, Result};
 
@@ -111,6 +111,8 @@ pub const COLUMNS: &[Column] = &[
     column!(2, file_contents.sealed),
     column!(claims.person, is_not_null),
     column!(nominations.content, is_not_null),
+    column!(check_requests.person),
+    column!(identity_checks.person),
     column!(poll_keys.seed),
     column!(objections.person),
     column!(objections.text),

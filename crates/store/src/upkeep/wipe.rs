@@ -7,21 +7,21 @@ use crate::base::guards;
 use crate::base::prelude::*;
 use crate::base::schema::{
     announced_packages, audit_entries, ballots, board_entries, board_marks, budget_limits,
-    candidate_draws, candidate_orders, candidate_strikes, cast_sessions, chains, claims,
-    closing_signatures, codes, communities, community_rules, company_staff, counts, door_photos,
-    door_visits, duty_ticks, envelope_entries, envelope_notes, erasure_holds, erasures,
-    file_contents, files, held_receipts, invitations, issues, late_owners, list_comments,
-    list_lines, list_shares, list_tables, log_leaves, log_tiles, logs, lost_receipts, mandates,
-    meetings, memberships, memos, messages, named_lists, nominations, notices, number_floors,
-    objections, openings, paper_counts, paper_tallies, papers, participation, petition_readings,
-    petitions, photo_rules, poll_agendas, poll_contacts, poll_keys, poll_offices, poll_origins,
-    poll_staff, poll_steps, poll_timers, poll_voters, polls, postings, published_rolls, raisers,
-    releases, restored_logs, results, revotes, roll_contacts, roll_imports, roll_mappings,
-    roll_namesakes, roll_overlaps, roll_units, roll_words, rolls, slip_deliveries,
-    slip_deliveries_taken_back, slip_origins, slip_printers, slips, sms_counts, sms_reports,
-    stair_reminders, stored_bytes, take_downs, term_polls, terms, tie_lots, time_stamps,
-    trustee_boards, trustee_messages, trustee_seats, trustee_shares, turnouts, voter_lists,
-    voter_reminders, voter_requests,
+    candidate_draws, candidate_orders, candidate_strikes, cast_sessions, chains, check_requests,
+    claims, closing_signatures, codes, communities, community_rules, company_staff, counts,
+    door_photos, door_visits, duty_ticks, envelope_entries, envelope_notes, erasure_holds,
+    erasures, file_contents, files, held_receipts, identity_checks, invitations, issues,
+    late_owners, list_comments, list_lines, list_shares, list_tables, log_leaves, log_tiles, logs,
+    lost_receipts, mandates, meetings, memberships, memos, messages, named_lists, nominations,
+    notices, number_floors, objections, openings, paper_counts, paper_tallies, papers,
+    participation, petition_readings, petitions, photo_rules, poll_agendas, poll_contacts,
+    poll_keys, poll_offices, poll_origins, poll_staff, poll_steps, poll_timers, poll_voters, polls,
+    polls_without_checks, postings, published_rolls, raisers, releases, restored_logs, results,
+    revotes, roll_contacts, roll_imports, roll_mappings, roll_namesakes, roll_overlaps, roll_units,
+    roll_words, rolls, slip_deliveries, slip_deliveries_taken_back, slip_origins, slip_printers,
+    slips, sms_counts, sms_reports, stair_reminders, stored_bytes, take_downs, term_polls, terms,
+    tie_lots, time_stamps, trustee_boards, trustee_messages, trustee_seats, trustee_shares,
+    turnouts, voter_lists, voter_reminders, voter_requests,
 };
 use crate::base::stored_bytes::{release_community, release_door_photos};
 use crate::{Connection, Result};
@@ -141,6 +141,7 @@ pub fn delete_community(conn: &mut Connection, id: &str) -> Result<bool> {
     );
     delete!(conn, poll_id = &ids, [poll_steps, announced_packages, tie_lots, revotes, term_polls]);
     delete!(conn, poll_id = &ids, [poll_origins, poll_agendas]);
+    delete!(conn, poll_id = &ids, [polls_without_checks]);
     let community = [id];
     delete!(conn, community_id = community, [polls, claims, sms_reports, community_rules]);
     let lists: Vec<String> = named_lists::table
@@ -181,7 +182,7 @@ pub fn delete_community(conn: &mut Connection, id: &str) -> Result<bool> {
         community_id = community,
         [board_marks, number_floors, raisers, issues, company_staff, take_downs]
     );
-    delete!(conn, community_id = community, [terms]);
+    delete!(conn, community_id = community, [terms, check_requests, identity_checks]);
     delete!(conn, community_id = community, [time_stamps, meetings, duty_ticks]);
     delete!(conn, id = community, [erasure_holds]);
     delete!(conn, community_id = community, [stored_bytes]);

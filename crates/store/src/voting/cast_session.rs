@@ -38,6 +38,8 @@ pub struct CastSession {
     pub reference: Option<String>,
     /// When the real-name service reported a person other than the voter.
     pub another_at: Option<Millis>,
+    /// The in-person check, made in advance, by which the voter was identified.
+    pub check_id: Option<String>,
 }
 
 impl CastSession {

@@ -2,6 +2,7 @@
 //! for the poll.
 
 use yepiao_election::log::opening::Maker;
+use yepiao_election::roll::UnitAddress;
 
 use crate::base::prelude::*;
 use crate::base::schema::{poll_voters, slips, voter_lists};
@@ -282,4 +283,14 @@ pub fn set_masked_name(
         .filter(poll_voters::room.eq(room));
     diesel::update(row).set(poll_voters::masked_name.eq(name)).execute(conn)?;
     Ok(())
+}
+
+/// Finds the number of the voter whose slip is delivered to this address.
+pub fn find_number(conn: &mut Connection, poll: &str, unit: &UnitAddress) -> Result<Option<i64>> {
+    let row = poll_voters::table
+        .filter(poll_voters::poll_id.eq(poll))
+        .filter(poll_voters::building.eq(&unit.building))
+        .filter(poll_voters::stair.eq(&unit.stair))
+        .filter(poll_voters::room.eq(&unit.room));
+    Ok(row.select(poll_voters::number).first(conn).optional()?)
 }

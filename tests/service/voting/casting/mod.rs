@@ -1,5 +1,6 @@
 //! From the slip to the receipt: sessions, ballots, the public log, who took part.
 
+mod advance_checks;
 mod checkpoints;
 mod city;
 mod codes_only;
@@ -12,6 +13,7 @@ mod faults;
 mod full_disk;
 mod large_estate;
 mod log;
+mod lone_insider;
 mod many_polls;
 mod moved;
 mod official;

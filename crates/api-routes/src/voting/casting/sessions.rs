@@ -15,11 +15,19 @@ use yepiao_election::rules::{Identification, Revote};
 use yepiao_flows::Context;
 use yepiao_flows::owners::codes::SentCode;
 use yepiao_flows::voting::casting::session::{IdentifiedVoter, PossessionProofInput};
-use yepiao_flows::voting::casting::{self, factor, session};
+use yepiao_flows::voting::casting::{self, advance_check, factor, session};
 use zeroize::Zeroizing;
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, create_challenge, begin_session, send_code, confirm_code, renew_token);
+    add_routes!(
+        router,
+        create_challenge,
+        begin_session,
+        send_code,
+        confirm_code,
+        use_check,
+        renew_token
+    );
 }
 
 /// A nonce for one proof of possession.
@@ -202,6 +210,17 @@ struct SecondFactor {
     /// The code or characters that the voter typed.
     #[schema(value_type = String, max_length = 64)]
     typed: Zeroizing<String>,
+}
+
+/// A voting session, with the passes of the owners who were checked in person on this phone.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct CheckedPasses {
+    #[schema(value_type = String, max_length = 64)]
+    session: Zeroizing<String>,
+    /// Secrets from `GET …/owner/resume`.
+    #[schema(value_type = Vec<String>, max_items = 4)]
+    passes: Vec<Zeroizing<String>>,
 }
 
 /// A second factor that the voter types.
@@ -416,6 +435,31 @@ async fn confirm_code(
     });
     let voter = voter.await?.map_err(|refusal| call.problem(refusal.into()))?;
     token_response(&call, &poll_id, voter)
+}
+
+/// Confirm the voter's identity with an in-person check made in advance.
+///
+/// Returns a token with the level `witness`. A pass from an SMS sign-in is never accepted.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/polls/{poll}/cast-sessions/check",
+    tag = "voting",
+    security(()),
+    params(PublicPollPath),
+    request_body = CheckedPasses,
+    responses((status = 200, description = "Recognised", body = CastToken))
+)]
+async fn use_check(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    body: Body<CheckedPasses>,
+) -> Answer {
+    let CheckedPasses { session, passes } = body.read().map_err(|failure| call.problem(failure))?;
+    let poll = call.casting_poll(&path.poll).await?;
+    let voter = call.write_anonymous_value(move |ctx| {
+        Ok(advance_check::identify_voter(ctx, &poll, &session, &passes)?)
+    });
+    token_response(&call, &path.poll, voter.await?)
 }
 
 /// Get or renew a voting token.

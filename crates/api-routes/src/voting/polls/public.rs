@@ -147,6 +147,7 @@ fn show_poll(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
             view.with_delay(&poll, ctx.now).with_repeat(repeat::find_public_repeat(ctx, &poll)?);
         let approvals = late_owners::list_disclosures(ctx, &poll)?;
         let view = view.with_late_owners(approvals.into_iter().map(Into::into).collect());
+        let view = view.with_identity_checks(polls::check_offer::count_checks(ctx, &poll)?);
         let view = view.with_roll_corrected(polls::has_public_corrections(ctx, &poll)?);
         let view = view.with_changed_phones(voters::count_changed_phones(ctx, &poll.row.id)?);
         Ok(reply::with_one_minute_cache(reply::json(200, &view)?))

@@ -130,7 +130,9 @@ fn identify_sender(
             .as_deref()
             .map_or(Ok(false), |lender| has_new_number(ctx, list, lender))?
         || !(is_same_roll || held_at_publication(ctx, list, voter, owner, &number)?);
-    let phone = ctx.vault.keyed_digest("list_phone", &[list.row.id.as_str(), number.as_str()]);
+    // Checked owners who have no number must not appear to share one phone.
+    let device = owner.check.as_deref().unwrap_or(number.as_str());
+    let phone = ctx.vault.keyed_digest("list_phone", &[list.row.id.as_str(), device]);
     let holder = owner.holder.clone();
     let name = owner.name.as_str().to_owned();
     Ok(Sender { holder, name, phone, is_number_changed, is_remembered: owner.is_remembered })

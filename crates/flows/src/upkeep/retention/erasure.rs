@@ -28,7 +28,7 @@ use crate::base::expiry::{
 };
 use crate::governance::petitions::supervision::may_read_names;
 use crate::governance::{issues, lists, petitions, take_downs};
-use crate::owners::{claims, codes, rolls};
+use crate::owners::{claims, codes, identity_checks, rolls};
 use crate::upkeep::retention::unused_annexes;
 use crate::voting::{annexes, objections, polls};
 use crate::{CommunityAccess, Context, Result};
@@ -283,6 +283,7 @@ fn erase_poll(ctx: &mut Context<'_>, id: &str) -> Result<()> {
 pub fn delete_expired(ctx: &mut Context<'_>) -> Result<()> {
     codes::delete_expired(ctx)?;
     codes::staff::delete_expired(ctx)?;
+    identity_checks::delete_expired(ctx)?;
     known_browsers::delete_expired(ctx)?;
     sign_in_log::delete_expired(ctx)?;
     idempotency::delete_expired(ctx)

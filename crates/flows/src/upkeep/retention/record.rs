@@ -56,8 +56,8 @@ pub fn authorize_staff(
     )
 }
 
-/// Like [`authorize_staff`], but for an owner who has a code's pass, or a download token from
-/// [`issue_download_token`].
+/// Like [`authorize_staff`], but for an owner who has entered a code, was checked in person, or has
+/// a download token from [`issue_download_token`].
 pub fn authorize_owner(ctx: &mut Context<'_>, secret: &str, poll: &str, file: &str) -> Result<()> {
     let (_, community) = polls::load_public(ctx, poll)?;
     let unit = match read_download_token(ctx, poll, secret) {
@@ -76,10 +76,13 @@ pub fn authorize_owner(ctx: &mut Context<'_>, secret: &str, poll: &str, file: &s
 
 /// The id of the unit for which an owner has signed in.
 fn find_owners_unit(ctx: &mut Context<'_>, community: &str, secret: &str) -> Result<String> {
-    let owner = match pass::authenticate(ctx, community, secret) {
+    let owner = match pass::authenticate_remembered(ctx, community, secret) {
         Err(Error::Refused(Refusal::OwnerPassEnded)) => return Err(Refusal::RecordNotPublic.into()),
         owner => owner?,
     };
+    if owner.is_remembered && owner.check.is_none() {
+        return Err(Refusal::OwnerCodeNeeded.into());
+    }
     pass::check_on_roll(ctx, community, &owner)?;
     let unit = roll_unit::by_sort_key(ctx.conn, community, &owner.unit.sort_key())?;
     Ok(unit.ok_or(Refusal::FormerOwner)?.id)

@@ -9,6 +9,7 @@ use crate::base::expiry::{
     MAX_TERM_YEARS, PETITION_RETENTION_DAYS, RECORD_PUBLIC_DAYS, ROLL_RETENTION_YEARS,
     SIGN_IN_RETENTION_DAYS,
 };
+use crate::owners::identity_checks::RETENTION_YEARS as CHECK_RETENTION_YEARS;
 
 /// The national rules' `retention_years`: how long data are kept after a result or after a
 /// committee's term.
@@ -44,6 +45,7 @@ pub enum RetentionLimit {
     NextCommittee,
     Import,
     Claim,
+    IdentityCheck,
     Issue,
     WithinADay,
     SignIn,
@@ -118,6 +120,10 @@ impl RetentionLimit {
             Self::Claim => [
                 format!("处理后 {CLAIM_RETENTION_DAYS} 天；撤回的当即删除"),
                 format!("{CLAIM_RETENTION_DAYS} days after the decision; at once if withdrawn"),
+            ],
+            Self::IdentityCheck => [
+                format!("核验后 {CHECK_RETENTION_YEARS} 年；没有核验的申请，一天以内"),
+                format!("{CHECK_RETENTION_YEARS} years after the check; unconfirmed requests within a day"),
             ],
             Self::Issue => [
                 format!("最后一次办理后 {ISSUE_RETENTION_YEARS} 年"),
@@ -382,6 +388,15 @@ pub const DATA_KINDS: &[DataKind] = &[
         purpose: ["更正名册，有争议时作证据", "corrects the roll; evidence in a dispute"],
         audience: AUDIENCE_STAFF,
         until: RetentionLimit::Claim,
+    },
+    DataKind {
+        description: [
+            "当面核验：房号、姓名、核验人、时间",
+            "in-person checks: room, name, witness, time",
+        ],
+        purpose: ["不用短信也能投票，有争议时作证据", "voting without SMS; evidence in a dispute"],
+        audience: ["本人、有职责的工作人员", "the owner, and staff whose duty it is"],
+        until: RetentionLimit::IdentityCheck,
     },
     DataKind {
         description: [

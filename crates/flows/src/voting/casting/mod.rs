@@ -2,8 +2,8 @@
 //!
 //! 1. [`session`]: the page proves that it has the slip's credential. Owners who live elsewhere get
 //!    it through [`remote`].
-//! 2. [`factor`], [`witness`], [`official`]: the second factor; [`holders`] determines who may
-//!    provide it.
+//! 2. [`factor`], [`witness`], [`advance_check`], [`official`]: the second factor; [`holders`]
+//!    determines who may provide it.
 //! 3. [`cast`]: the ballot is appended to the log.
 //!
 //! [`notify`] tells voters by SMS what happened to their vote. [`turnout`] and [`participants`]
@@ -14,12 +14,14 @@
 //! attempt is counted. So somebody without the slip can neither use up a voter's codes nor lock the
 //! voter out.
 
+pub mod advance_check;
 pub mod callbacks;
 pub mod cast;
 pub mod cast_details;
 mod challenge;
 pub mod factor;
 pub mod holders;
+mod independence;
 mod notify;
 pub mod official;
 pub mod participants;

@@ -216,10 +216,13 @@ pub fn begin(
         confirmed_at: is_identified.then_some(ctx.now),
         reference: None,
         another_at: None,
+        check_id: None,
     };
     cast_session::add(ctx.conn, &row)?;
     let rules = poll.rules.rules();
-    let levels = holders::usable_levels(ctx, &poll.community, &voter, &rules.identity_level.value)?;
+    let mut levels =
+        holders::usable_levels(ctx, &poll.community, &voter, &rules.identity_level.value)?;
+    levels.retain(|level| *level != Identification::Sms || ctx.sms.is_available());
     if levels.is_empty() && !holders::is_owner_known(ctx, &poll.community, &voter)? {
         cast_refusal = cast_refusal.or(Some(Refusal::OwnerUnknown));
     }

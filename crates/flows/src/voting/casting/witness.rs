@@ -10,12 +10,14 @@ use yepiao_election::roll::UnitAddress;
 use yepiao_election::rules::Identification;
 use yepiao_election::serial::Serial;
 use yepiao_store::accounts::account;
+use yepiao_store::owners::identity_check;
 use yepiao_store::voting::cast_session::{self, CastSession};
 use yepiao_store::voting::voter::{self, Voter};
 
 use crate::accounts::audit::{self, Action};
 use crate::voting::casting::factor::{MAX_ATTEMPTS, check_level_allowed, confirm_session};
 use crate::voting::casting::holders::{self, ExpectedOwners};
+use crate::voting::casting::independence::WitnessAccount;
 use crate::voting::casting::load_opened_poll;
 use crate::voting::casting::session::pairing_digest;
 use crate::voting::opening::deliveries;
@@ -90,7 +92,11 @@ fn find_voter(
     if !access.may_work_in(&voter.building) {
         return Err(Refusal::OtherBuilding.into());
     }
-    if deliveries::may_know_credential(ctx, poll, number, &access.caller().account)? {
+    // An upgrade must not disqualify the witnesses of a running poll over an old password reset.
+    let witness = access.caller().account.as_str();
+    if !identity_check::predates_checks(ctx.conn, poll)? {
+        WitnessAccount::load(ctx, witness)?.check_independent(ctx, poll, number)?;
+    } else if deliveries::may_know_credential(ctx, poll, number, witness)? {
         return Err(Refusal::SameHand.into());
     }
     holders::check_owner_known(ctx, access.community(), &voter)?;

@@ -107,6 +107,7 @@ pub fn create(
     let mut text = text.ok_or(Refusal::NoticeTooEarly)?;
     copy_voting_place(ctx, poll, &mut text)?;
     extent::add_to_notice(&mut text, &poll.extent);
+    polls::check_offer::add_to_notice(ctx, poll, &mut text)?;
     super::roll_notes::add_to_notice(ctx, poll, &mut text)?;
     if kind == Kind::Meeting {
         add_costs(&mut text, poll);

@@ -14,6 +14,7 @@
 mod agenda;
 mod announce;
 mod begin;
+pub mod check_offer;
 mod cleanup;
 mod contact;
 mod corrections;

@@ -27,11 +27,11 @@ const FIRST_ON_PAPER: usize = 6 * REQUESTS;
 const HEADINGS: &str = "楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号,份额\n";
 
 /// Building, stair and room. Building 1 is that of [`OVERLAPPING`].
-fn locate(flat: usize) -> [usize; 3] {
+pub(super) fn locate(flat: usize) -> [usize; 3] {
     [2 + flat / 240, 1 + flat / 60 % 4, 100 * (1 + flat % 60 / 2) + 1 + flat % 2]
 }
 
-fn name(flat: usize) -> String {
+pub(super) fn name(flat: usize) -> String {
     let digits = ['甲', '乙', '丙', '丁', '戊', '己', '庚', '辛', '壬', '癸'];
     let to_character = |digit: u8| digits[usize::from(digit - b'0')];
     format!("业主{}", flat.to_string().bytes().map(to_character).collect::<String>())
@@ -535,6 +535,7 @@ pub(super) fn measure_poll(server: &Server, meter: &Meter<'_>, flats: usize) {
         drop(open.cast(&ballots[index].0, &ballots[index].1, None).ok(201));
     });
     measure_requests(meter, &open);
+    super::checks::measure_checks(meter, &open, &teller, flats);
     measure_poll_reads(meter, &open, &teller.login, "while voting");
     open.ends(None);
     open.opens();

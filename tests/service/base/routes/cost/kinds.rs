@@ -24,6 +24,8 @@ pub(super) const MEASURED: &str = "
     system_show_usage
     units_buildings units_card units_list
     voting_ask_challenge voting_attest voting_begin voting_cast_ballot voting_list_requests voting_public voting_renew
+    voting_show_check_offer voting_request_check voting_look_up_check voting_confirm_check voting_collect_check
+    voting_use_check voting_list_checks
     voting_create_own_request voting_show_own_request";
 
 /// Routes that read everything for the same reason.
@@ -39,6 +41,8 @@ pub(super) struct Reading {
 
 /// The routes that must read everything. Ten times the data may cost twelve times the time.
 pub(super) const READS_EVERYTHING: &[Reading] = &[
+    // Ends every check by one witness.
+    Reading { measured: "", once: "voting_revoke_checks", without_data: "" },
     // The whole record, or a whole archive.
     Reading {
         measured: "counting_record counting_people counting_area",
@@ -189,7 +193,7 @@ pub(super) const CONSTANT: &[(&str, &str)] = &[
          public_sign_owner_out
          voting_send_code voting_confirm voting_refer voting_report voting_request_reminder voting_request_with_slip
          voting_request_by_address voting_finish_request voting_ask_for_code voting_release voting_take_out
-         voting_show_callbacks voting_look_up_voter
+         voting_show_callbacks voting_look_up_voter voting_decline_check
          voting_find_receipt voting_find_trackers voting_hand_in_receipt
          slips_reissue slips_code slips_send slips_void slips_deliver slips_take_back slips_record_visit slips_withdraw_visit
          papers_issue papers_hand_over papers_receive papers_enter_envelope papers_discard_entries

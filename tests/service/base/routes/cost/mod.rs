@@ -1,5 +1,6 @@
 //! What each route costs with ten times the data. `benches/README.md` says how to run it.
 
+mod checks;
 mod estate;
 mod kinds;
 mod lines;

@@ -1,0 +1,150 @@
+//! Listing and revoking a community's in-person checks.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::http::reply;
+use yepiao_api::render::workbook::Cell;
+use yepiao_api::views::identity_checks::AdvanceCheck;
+use yepiao_api::views::rolls::Address;
+use yepiao_api::{
+    Body, Call, CommunityPath, PathParams, PendingAnswer, QueryParams, Router, add_routes,
+};
+use yepiao_assembly::search::Search;
+use yepiao_election::language::Text;
+use yepiao_election::roll::masked_name;
+use yepiao_flows::Right;
+use yepiao_flows::accounts::access;
+use yepiao_flows::owners::identity_checks::{self, Check, CheckState, RevocationScope};
+use yepiao_store::owners::identity_check;
+
+use crate::list::{Column, ListPage, ListQuery, ListRow, Order, send_list};
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_checks, revoke_checks);
+}
+
+impl ListRow for Check {
+    const NAME: &'static str = "identity-checks";
+    const TITLE: Text = ["核验记录", "Identity checks"];
+    const STATES: &'static [(&'static str, Text)] =
+        &[("valid", ["有效", "Valid"]), ("ended", ["已失效", "No longer valid"])];
+    const ORDERS: &'static [Order<Self>] =
+        &[Order::Natural("newest"), Order::Asc("unit", |check| check.owner.unit.sort_key())];
+    const COLUMNS: &'static [Column<Self>] = &[
+        Column(["房号", "Flat"], |check| Cell::Text(check.owner.unit.to_string())),
+        Column(["业主", "Owner"], |check| Cell::Text(masked_name(&check.owner.name, None))),
+        Column(["核验人", "Checked by"], |check| Cell::text(&check.witness_name)),
+        Column(["时间", "Time"], |check| Cell::Time(check.row.checked_at)),
+        Column(["情况", "Status"], Self::state_cell),
+    ];
+
+    fn key(&self) -> Vec<String> {
+        vec![self.row.number.to_string()]
+    }
+
+    fn state(&self) -> &str {
+        if self.state == CheckState::Valid { "valid" } else { "ended" }
+    }
+
+    fn matches(&self, search: &Search) -> bool {
+        search.is_unit(&self.owner.unit) || search.is_in(&self.witness_name)
+    }
+}
+
+/// A check and its owner.
+#[derive(Serialize, ToSchema)]
+struct CheckedOwner {
+    unit: Address,
+    /// The owner's masked name.
+    name: String,
+    check: AdvanceCheck,
+}
+
+impl From<Check> for CheckedOwner {
+    fn from(check: Check) -> Self {
+        Self {
+            unit: check.owner.unit.clone().into(),
+            name: masked_name(&check.owner.name, None),
+            check: check.into(),
+        }
+    }
+}
+
+/// The checks to revoke.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct CheckRevocation {
+    /// The id of a check.
+    #[schema(max_length = 64)]
+    check: String,
+    /// Also revokes every other check by the same witness.
+    all_by_witness: Option<bool>,
+}
+
+/// The result of a revocation.
+#[derive(Serialize, ToSchema)]
+struct RevokedChecks {
+    /// How many checks this request ended.
+    count: usize,
+}
+
+/// List the community's in-person checks.
+///
+/// Only the chair, members and supervisors may do this.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/identity-checks",
+    tag = "voting",
+    params(CommunityPath, ListQuery<Check>),
+    responses((
+        status = 200,
+        description = "A page, newest first",
+        body = inline(ListPage<CheckedOwner>)
+    ))
+)]
+fn list_checks(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    query: QueryParams<ListQuery<Check>>,
+) -> PendingAnswer {
+    send_list(call, query.into_inner(), CheckedOwner::from, move |ctx, caller, list| {
+        let access = access::authorize(ctx, caller, &path.community, Right::SeeClaims)?;
+        let total = identity_check::count_between(ctx.conn, access.community(), 0, i64::MAX)?;
+        list.read_with_total(ctx, access, Some(total), |ctx, access, [after], rows| {
+            // The key is empty on the first page.
+            let before = after.parse::<i64>().unwrap_or(i64::MAX);
+            Ok(identity_checks::page(ctx, access, before, rows)?)
+        })
+    })
+}
+
+/// Revoke an in-person check, or all checks by one witness.
+///
+/// Only the chair may do this. The owners are signed out and their voting sessions end. Ballots that
+/// have been cast stay counted unless you void them.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/identity-checks/revoke",
+    tag = "voting",
+    params(CommunityPath),
+    request_body = CheckRevocation,
+    responses((status = 200, description = "Revoked", body = RevokedChecks))
+)]
+fn revoke_checks(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    body: Body<CheckRevocation>,
+) -> PendingAnswer {
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        let CheckRevocation { check, all_by_witness } = body.read()?;
+        let scope = if all_by_witness == Some(true) {
+            RevocationScope::SameWitness
+        } else {
+            RevocationScope::ThisCheck
+        };
+
+        let count = identity_checks::revoke(ctx, &access, &check, scope)?;
+        reply::json(200, &RevokedChecks { count })
+    })
+}

@@ -1,0 +1,160 @@
+//! The routes that an owner's browser calls to be checked in person.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::http::reply;
+use yepiao_api::http::visitor_cookie::VisitorCookie;
+use yepiao_api::views::polls::PollContact;
+use yepiao_api::views::rolls::Unit;
+use yepiao_api::{
+    Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, to_rfc3339,
+};
+use yepiao_flows::owners::claimed_identity::ClaimedIdentity;
+use yepiao_flows::owners::identity_checks::requests;
+use yepiao_flows::owners::remembered;
+use yepiao_flows::voting::polls::check_offer;
+use zeroize::Zeroizing;
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, show_check_offer, request_check, collect_check);
+}
+
+/// Where owners can be checked in person.
+#[derive(Default, Serialize, ToSchema)]
+struct CheckOffer {
+    /// False until the community has published the roll of a poll.
+    is_available: bool,
+    /// Whether a check lets the owner vote in the current poll, as well as sign in.
+    opens_ballot: bool,
+    /// The names of up to four tellers. Canvassers can also check owners in their own buildings.
+    witnesses: Vec<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    contact: Option<PollContact>,
+}
+
+/// The flat and name of an owner who wants to be checked.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewCheckRequest {
+    unit: Unit,
+    /// The name as written on the roll.
+    #[schema(value_type = String, min_length = 1, max_length = 60, example = "王小明")]
+    name: Zeroizing<String>,
+}
+
+/// A request that is waiting for a witness.
+#[derive(Serialize, ToSchema)]
+struct CheckRequest {
+    /// Twelve digits to show to the witness, as text or as a QR code.
+    serial: String,
+    /// Needed to collect the result. Do not display it.
+    #[schema(value_type = String)]
+    secret: Zeroizing<String>,
+    #[schema(format = DateTime)]
+    expires_at: String,
+}
+
+/// The secret that was returned with a request.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct CheckRequestSecret {
+    #[schema(value_type = String, max_length = 200)]
+    secret: Zeroizing<String>,
+}
+
+/// Whether a witness has confirmed the owner.
+#[derive(Serialize, ToSchema)]
+struct CheckProgress {
+    /// The owner's `id` in `GET …/owner/resume`. Missing while the request is waiting.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    owner: Option<String>,
+}
+
+/// Find out who can check an owner in person.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities/{community}/check-offer",
+    tag = "voting",
+    security(()),
+    params(CommunityPath),
+    responses((status = 200, description = "The witnesses and their contact", body = CheckOffer))
+)]
+fn show_check_offer(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
+    call.query_anonymous(move |ctx| {
+        let view = check_offer::find(ctx, &path.community)?.map(|offer| CheckOffer {
+            is_available: true,
+            opens_ballot: offer.opens_ballot,
+            witnesses: offer.witnesses,
+            contact: offer.contact.as_ref().map(PollContact::from),
+        });
+        reply::json(200, &view.unwrap_or_default())
+    })
+}
+
+/// Ask to be checked in person, as an owner.
+///
+/// The request is valid for ten minutes. The response does not reveal whether the flat or the name
+/// is on the roll.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/communities/{community}/owner/check-requests",
+    tag = "voting",
+    security(()),
+    params(CommunityPath),
+    request_body = NewCheckRequest,
+    responses((status = 201, description = "The request", body = CheckRequest))
+)]
+async fn request_check(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    body: Body<NewCheckRequest>,
+) -> Answer {
+    call.check_attempt_limit()?;
+    let response = call.write_anonymous_value(move |ctx| {
+        let NewCheckRequest { unit, name } = body.read()?;
+        let identity = ClaimedIdentity { unit: unit.into(), name };
+        let request = requests::create(ctx, &path.community, &identity)?;
+
+        let view = CheckRequest {
+            serial: request.serial,
+            secret: request.secret,
+            expires_at: to_rfc3339(request.expires_at),
+        };
+        reply::json(201, &view)
+    });
+    Ok(reply::send(response.await?))
+}
+
+/// Collect the result of an in-person check.
+///
+/// Repeat this every few seconds. Once the witness has confirmed, the response sets the cookie
+/// `yepiao_owner`. A request that expired or was declined fails with `check_request_ended`.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/communities/{community}/owner/check-requests/collect",
+    tag = "voting",
+    security(()),
+    params(CommunityPath),
+    request_body = CheckRequestSecret,
+    responses((status = 200, description = "Waiting or confirmed", body = CheckProgress))
+)]
+fn collect_check(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    body: Body<CheckRequestSecret>,
+) -> PendingAnswer {
+    let cookie = VisitorCookie::of_owner(&call);
+    call.query_anonymous(move |ctx| {
+        let CheckRequestSecret { secret } = body.read()?;
+        let Some(issued) = requests::collect(ctx, &path.community, &secret)? else {
+            return reply::json(200, &CheckProgress { owner: None });
+        };
+
+        let owner = remembered::derive_id(ctx, &path.community, issued.owner());
+        let response = reply::json(200, &CheckProgress { owner: Some(owner) })?;
+        let new_cookie = remembered::remember(ctx, &path.community, &cookie.value, &issued)?;
+        Ok(cookie.set(response, &path.community, &new_cookie, ctx.now))
+    })
+}

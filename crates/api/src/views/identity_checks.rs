@@ -1,0 +1,63 @@
+//! In-person identity checks, as owners and staff see them.
+
+use serde::Serialize;
+use utoipa::ToSchema;
+use yepiao_flows::owners::identity_checks::{Check, CheckState};
+use yepiao_store::owners::identity_check::CheckEnd;
+
+use crate::state::clock::to_rfc3339;
+
+/// Whether a check is valid, or why it is not. `roll_changed` usually means that the flat was sold.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+enum AdvanceCheckState {
+    Valid,
+    Expired,
+    RollChanged,
+    Replaced,
+    Revoked,
+    SignedOut,
+}
+
+/// A witness's confirmation that they saw an owner with their identity document.
+#[derive(Serialize, ToSchema)]
+pub struct AdvanceCheck {
+    id: String,
+    state: AdvanceCheckState,
+    /// The witness's name.
+    witness: String,
+    #[schema(format = DateTime)]
+    checked_at: String,
+    #[schema(format = DateTime)]
+    expires_at: String,
+    /// The name of the person who revoked the check, or made a newer one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    ended_by: Option<String>,
+    /// When the check was replaced or revoked, or the owner signed out everywhere.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
+    ended_at: Option<String>,
+}
+
+impl From<Check> for AdvanceCheck {
+    fn from(check: Check) -> Self {
+        let state = match check.state {
+            CheckState::Valid => AdvanceCheckState::Valid,
+            CheckState::Expired => AdvanceCheckState::Expired,
+            CheckState::RollChanged => AdvanceCheckState::RollChanged,
+            CheckState::Ended(CheckEnd::Replaced) => AdvanceCheckState::Replaced,
+            CheckState::Ended(CheckEnd::Revoked) => AdvanceCheckState::Revoked,
+            CheckState::Ended(CheckEnd::SignedOut) => AdvanceCheckState::SignedOut,
+        };
+        Self {
+            id: check.row.id,
+            state,
+            witness: check.witness_name,
+            checked_at: to_rfc3339(check.row.checked_at),
+            expires_at: to_rfc3339(check.expires_at),
+            ended_by: check.ended_by_name,
+            ended_at: check.row.ended_at.map(to_rfc3339),
+        }
+    }
+}

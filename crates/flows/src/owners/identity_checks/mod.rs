@@ -1,0 +1,207 @@
+//! In-person identity checks (当面核验), which let an owner's browser sign in without an SMS code.
+//!
+//! The owner makes a [request](requests), a witness confirms it
+//! (`voting/casting/advance_check.rs`), and the browser then [remembers](super::remembered) the
+//! owner. Each owner has at most one valid check.
+
+pub mod requests;
+
+use yepiao_election::time::DAY_MS;
+use yepiao_store::Millis;
+use yepiao_store::accounts::{account, community, invitation};
+use yepiao_store::owners::check_request;
+use yepiao_store::owners::identity_check::{self, CheckEnd, CheckRow};
+
+use crate::accounts::audit::{self, Action};
+use crate::accounts::committee;
+use crate::base::expiry;
+use crate::base::vault::StorageLocation;
+use crate::owners::pass::Owner;
+use crate::{CommunityAccess, Context, Error, Result};
+
+pub(crate) const VALID_FOR_MS: Millis = 180 * DAY_MS;
+pub(crate) const RETENTION_YEARS: i64 = 3;
+/// How many of an owner's checks My Home shows.
+const MAX_LISTED: i64 = 10;
+const CHECKED_PERSON_COLUMN: &str = "identity_checks.person";
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum CheckState {
+    Valid,
+    Expired,
+    /// The newest roll does not list this owner for the flat.
+    RollChanged,
+    Ended(CheckEnd),
+}
+
+pub struct Check {
+    pub row: CheckRow,
+    pub owner: Owner,
+    pub state: CheckState,
+    pub expires_at: Millis,
+    pub witness_name: String,
+    /// The name of the person who revoked the check, or made a newer one.
+    pub ended_by_name: Option<String>,
+}
+
+impl Check {
+    fn open(ctx: &mut Context<'_>, row: CheckRow) -> Result<Self> {
+        let location = StorageLocation(CHECKED_PERSON_COLUMN, &row.id);
+        let mut owner: Owner = ctx.vault.open_json(location, &row.person)?;
+        owner.check = Some(row.id.clone());
+
+        let expires_at = row.checked_at.saturating_add(VALID_FOR_MS);
+        let state = if let Some(reason) = row.ended {
+            CheckState::Ended(reason)
+        } else if ctx.now >= expires_at {
+            CheckState::Expired
+        } else if owner.is_on_roll(ctx, &row.community_id)? {
+            CheckState::Valid
+        } else {
+            CheckState::RollChanged
+        };
+
+        let witness_name = load_name(ctx, &row.witness_id)?;
+        let ended_by_name = row.ended_by.as_deref().map(|id| load_name(ctx, id)).transpose()?;
+        Ok(Self { row, owner, state, expires_at, witness_name, ended_by_name })
+    }
+
+    pub(crate) fn is_valid(&self) -> bool {
+        self.state == CheckState::Valid
+    }
+}
+
+fn load_name(ctx: &mut Context<'_>, account: &str) -> Result<String> {
+    Ok(account::by_id(ctx.conn, account)?.ok_or(Error::NotFound)?.name)
+}
+
+fn find(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<Option<Check>> {
+    identity_check::by_id(ctx.conn, community, id)?.map(|row| Check::open(ctx, row)).transpose()
+}
+
+/// Finds the check with which an owner signed in, even if it is no longer valid.
+pub fn find_for_sign_in(
+    ctx: &mut Context<'_>,
+    community: &str,
+    owner: &Owner,
+) -> Result<Option<Check>> {
+    let Some(id) = &owner.check else { return Ok(None) };
+    find(ctx, community, id)
+}
+
+/// Turns a request into a check by the caller. The community must be locked.
+pub(crate) fn add(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    request_id: &str,
+    owner: &Owner,
+) -> Result<()> {
+    let community = access.community();
+    let witness = access.caller().account.as_str();
+    check_request::delete(ctx.conn, request_id)?;
+    end_current(ctx, community, &owner.holder, CheckEnd::Replaced, Some(witness))?;
+
+    let previous = identity_check::page(ctx.conn, community, i64::MAX, 1)?.pop();
+    let location = StorageLocation(CHECKED_PERSON_COLUMN, request_id);
+    let row = CheckRow {
+        id: request_id.to_owned(),
+        community_id: community.to_owned(),
+        number: previous.as_ref().map_or(1, |row| row.number.saturating_add(1)),
+        holder: owner.holder.clone(),
+        person: ctx.vault.seal_json(ctx.rng, location, owner)?,
+        witness_id: witness.to_owned(),
+        reset_by: invitation::find_last_resetter(ctx.conn, witness)?,
+        // Counting relies on times and numbers having the same order, even if clocks differ.
+        checked_at: previous.map_or(ctx.now, |row| row.checked_at.max(ctx.now)),
+        ended: None,
+        ended_by: None,
+        ended_at: None,
+    };
+    Ok(identity_check::add(ctx.conn, &row)?)
+}
+
+/// Ends an owner's current check, if they have one.
+pub(super) fn end_current(
+    ctx: &mut Context<'_>,
+    community: &str,
+    holder: &str,
+    reason: CheckEnd,
+    account: Option<&str>,
+) -> Result<()> {
+    if let Some(row) = identity_check::list_by_holder(ctx.conn, community, holder, 1)?.pop() {
+        identity_check::end(ctx.conn, &row.id, reason, account, ctx.now)?;
+    }
+    Ok(())
+}
+
+/// Lists the latest checks made in an owner's name, on any phone.
+pub(crate) fn list_own(
+    ctx: &mut Context<'_>,
+    community: &str,
+    owner: &Owner,
+) -> Result<Vec<Check>> {
+    let rows = identity_check::list_by_holder(ctx.conn, community, &owner.holder, MAX_LISTED)?;
+    rows.into_iter().map(|row| Check::open(ctx, row)).collect()
+}
+
+/// Lists the community's checks with a number below `before`, newest first.
+pub fn page(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    before: i64,
+    limit: i64,
+) -> Result<Vec<Check>> {
+    let rows = identity_check::page(ctx.conn, access.community(), before, limit)?;
+    rows.into_iter().map(|row| Check::open(ctx, row)).collect()
+}
+
+/// Which checks to revoke.
+#[derive(Clone, Copy)]
+pub enum RevocationScope {
+    ThisCheck,
+    SameWitness,
+}
+
+/// Revokes a check, or all checks by its witness, and returns how many were ended. Ballots that
+/// have been cast stay counted.
+pub fn revoke(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &str,
+    scope: RevocationScope,
+) -> Result<usize> {
+    community::lock(ctx.conn, access.community())?;
+    committee::check_not_under_recall(ctx, access)?;
+    let row = identity_check::by_id(ctx.conn, access.community(), id)?.ok_or(Error::NotFound)?;
+
+    let targets = match scope {
+        RevocationScope::ThisCheck => vec![row.id],
+        RevocationScope::SameWitness => {
+            let since = ctx.now.saturating_sub(VALID_FOR_MS);
+            identity_check::list_ids_by_witness(
+                ctx.conn,
+                access.community(),
+                &row.witness_id,
+                since,
+            )?
+        }
+    };
+    let chair = Some(access.caller().account.as_str());
+    let mut count = 0_usize;
+    for target in &targets {
+        if identity_check::end(ctx.conn, target, CheckEnd::Revoked, chair, ctx.now)? {
+            count = count.saturating_add(1);
+        }
+    }
+
+    let details = [("account", row.witness_id.into()), ("count", count.into())];
+    audit::record_in_community(ctx, access, Action::ChecksRevoked, id, &details)?;
+    Ok(count)
+}
+
+pub(crate) fn delete_expired(ctx: &mut Context<'_>) -> Result<()> {
+    check_request::delete_expired(ctx.conn, ctx.now)?;
+
+    let cutoff = expiry::add_years(ctx.now, RETENTION_YEARS.saturating_neg());
+    Ok(identity_check::delete_older(ctx.conn, cutoff)?)
+}

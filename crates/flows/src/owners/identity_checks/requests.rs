@@ -1,0 +1,113 @@
+//! An owner's request to be checked in person.
+//!
+//! Making a request does not read the roll, so the response reveals nothing about it. Requests do
+//! not replace each other and have no quota per flat or community, which a stranger could use up.
+//! Their short life limits the space that they take.
+
+use rand_core::Rng as _;
+use yepiao_assembly::roll_import::typed;
+use yepiao_election::roll::UnitAddress;
+use yepiao_store::Millis;
+use yepiao_store::owners::check_request::{self, CheckRequest};
+use zeroize::Zeroizing;
+
+use crate::base::vault::StorageLocation;
+use crate::owners::claimed_identity::ClaimedIdentity;
+use crate::owners::identity_checks::Check;
+use crate::owners::pass::{self, IssuedPass};
+use crate::{Context, Refusal, Result};
+
+const REQUEST_TTL_MS: Millis = 10 * 60_000;
+/// With twelve digits, a mistyped serial is very unlikely to be that of a stranger's request.
+const SERIAL_RANGE: u64 = 1_000_000_000_000;
+const CLAIMED_PERSON_COLUMN: &str = "check_requests.person";
+
+pub struct NewRequest {
+    /// The digits that the owner shows to the witness.
+    pub serial: String,
+    /// Lets the browser collect its pass. The witness never sees it.
+    pub secret: Zeroizing<String>,
+    pub expires_at: Millis,
+}
+
+pub(crate) struct WaitingRequest {
+    pub(crate) id: String,
+    pub(crate) identity: ClaimedIdentity,
+}
+
+fn secret_scope(community: &str) -> String {
+    format!("check_request|{community}")
+}
+
+fn digest_serial(ctx: &Context<'_>, community: &str, serial: &str) -> String {
+    let digits: String = typed::half_width(serial).chars().filter(char::is_ascii_digit).collect();
+    ctx.vault.keyed_digest("check_serial", &[community, &digits])
+}
+
+fn draw_unused_serial(ctx: &mut Context<'_>, community: &str) -> Result<String> {
+    loop {
+        let serial = format!("{:012}", ctx.rng.next_u64().rem_euclid(SERIAL_RANGE));
+        let digest = digest_serial(ctx, community, &serial);
+        if check_request::by_serial(ctx.conn, &digest)?.is_none() {
+            return Ok(serial);
+        }
+    }
+}
+
+pub fn create(
+    ctx: &mut Context<'_>,
+    community: &str,
+    identity: &ClaimedIdentity,
+) -> Result<NewRequest> {
+    pass::check_estate(ctx, community)?;
+    let ClaimedIdentity { unit, name } = identity.validate()?;
+    check_request::delete_expired(ctx.conn, ctx.now)?;
+
+    let id = ctx.new_id();
+    let serial = draw_unused_serial(ctx, community)?;
+    let location = StorageLocation(CLAIMED_PERSON_COLUMN, &id);
+    let person = ctx.vault.seal_json(ctx.rng, location, &(unit, name))?;
+    let row = CheckRequest {
+        id,
+        community_id: community.to_owned(),
+        serial_digest: digest_serial(ctx, community, &serial),
+        person,
+        expires_at: ctx.now.saturating_add(REQUEST_TTL_MS),
+    };
+    check_request::add(ctx.conn, &row)?;
+
+    // The phone may be locked or offline when the witness confirms.
+    let collect_until = row.expires_at.saturating_add(pass::PASS_TTL_MS);
+    let secret = pass::write_pass(ctx, &secret_scope(community), &row.id, collect_until)?;
+    Ok(NewRequest { serial, secret, expires_at: row.expires_at })
+}
+
+pub(crate) fn load_by_serial(
+    ctx: &mut Context<'_>,
+    community: &str,
+    serial: &str,
+) -> Result<WaitingRequest> {
+    let digest = digest_serial(ctx, community, serial);
+    let row = check_request::by_serial(ctx.conn, &digest)?;
+    let row = row.filter(|row| row.expires_at > ctx.now).ok_or(Refusal::CheckRequestEnded)?;
+
+    let location = StorageLocation(CLAIMED_PERSON_COLUMN, &row.id);
+    let (unit, name): (UnitAddress, Zeroizing<String>) =
+        ctx.vault.open_json(location, &row.person)?;
+    Ok(WaitingRequest { id: row.id, identity: ClaimedIdentity { unit, name } })
+}
+
+/// Returns the owner's pass, or `None` while the request is waiting for a witness.
+pub fn collect(ctx: &mut Context<'_>, community: &str, secret: &str) -> Result<Option<IssuedPass>> {
+    pass::check_estate(ctx, community)?;
+    let Ok(id) = pass::read_pass::<String>(ctx, &secret_scope(community), secret) else {
+        return Err(Refusal::CheckRequestEnded.into());
+    };
+    if check_request::is_waiting(ctx.conn, &id, ctx.now)? {
+        return Ok(None);
+    }
+
+    let check = super::find(ctx, community, &id)?;
+    let check = check.filter(Check::is_valid).ok_or(Refusal::CheckRequestEnded)?;
+    pass::issue_checked_pass(ctx, community, check.owner).map(Some)
+}

@@ -1,0 +1,99 @@
+//! Which polls accept in-person checks made in advance, and what owners are told about them.
+
+use yepiao_assembly::course::Phase;
+use yepiao_assembly::notice::{Kind, Notice, Part};
+use yepiao_election::rules::Identification;
+use yepiao_store::Millis;
+use yepiao_store::accounts::community;
+use yepiao_store::owners::identity_check;
+use yepiao_store::voting::{poll_staff, slip};
+
+use crate::accounts::roles::Role;
+use crate::owners::identity_checks::VALID_FOR_MS;
+use crate::voting::polls::{self, Contact, Poll, contact};
+use crate::{Context, Error, Result};
+
+const MAX_NAMED_WITNESSES: usize = 4;
+const NOTICE_SENTENCE: &str = "带身份证和手机，请工作人员事先当面核验一次，就能自己扫码投票。";
+
+/// Where an owner can be checked.
+pub struct CheckOffer {
+    /// Whether a check will let the owner vote in the poll, as well as open My Home.
+    pub opens_ballot: bool,
+    /// The names of some of the poll's tellers.
+    pub witnesses: Vec<String>,
+    pub contact: Option<Contact>,
+}
+
+/// Whether the poll's staff may check owners. They may continue after the poll has ended, because
+/// owners without SMS have no other way to sign in.
+pub(crate) const fn staff_may_check(poll: &Poll) -> bool {
+    !matches!(poll.phase(), Phase::Draft | Phase::Cancelled)
+}
+
+/// Whether an owner who was checked in advance can vote in this poll without a code.
+pub(crate) fn accepts_checks(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+    let rules = poll.rules.rules();
+    if poll.is_paper_only()
+        || !rules.takes_electronic_votes()
+        || !rules.identity_level.value.contains(&Identification::Witness)
+        || identity_check::predates_checks(ctx.conn, &poll.row.id)?
+    {
+        return Ok(false);
+    }
+
+    // Owners ask for a check on the community's page, which a rehearsal does not have.
+    let community = community::by_id(ctx.conn, &poll.row.community_id)?.ok_or(Error::NotFound)?;
+    Ok(community.rehearsal_of.is_none())
+}
+
+/// Counts the checks that were made late enough to be valid during this poll. Returns `None` if the
+/// poll does not accept checks.
+pub fn count_checks(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<i64>> {
+    if !accepts_checks(ctx, poll)? {
+        return Ok(None);
+    }
+
+    let from = poll.row.public_since.unwrap_or(ctx.now).saturating_sub(VALID_FOR_MS);
+    let until = poll.course.ends().unwrap_or(Millis::MAX);
+    Ok(Some(identity_check::count_between(ctx.conn, &poll.row.community_id, from, until)?))
+}
+
+/// Describes the poll that is closest to voting, or else the newest one.
+pub fn find(ctx: &mut Context<'_>, community: &str) -> Result<Option<CheckOffer>> {
+    let public_polls = polls::public_page(ctx, community, (Millis::MIN, ""), i64::MAX)?;
+    let progress = |poll: &Poll| (poll.phase() <= Phase::Open).then(|| poll.phase());
+    let Some(poll) = public_polls.into_iter().filter(staff_may_check).max_by_key(progress) else {
+        return Ok(None);
+    };
+
+    let opens_ballot = poll.phase() <= Phase::Open && accepts_checks(ctx, &poll)?;
+    let contact = if poll.has_ended() { None } else { contact::find(ctx, &poll.row.id)? };
+    Ok(Some(CheckOffer { opens_ballot, witnesses: list_witnesses(ctx, &poll)?, contact }))
+}
+
+/// Leaves out canvassers, who can check owners only in their own buildings.
+fn list_witnesses(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<String>> {
+    let mut names = Vec::new();
+    for (appointment, name) in poll_staff::page(ctx.conn, &poll.row.id, ("", ""), i64::MAX)? {
+        if names.len() < MAX_NAMED_WITNESSES
+            && appointment.role == Role::Teller
+            && !slip::has_exported_credentials(ctx.conn, &poll.row.id, &appointment.account_id)?
+        {
+            names.push(name);
+        }
+    }
+    Ok(names)
+}
+
+/// Announces the method in a draft of the meeting notice.
+pub(crate) fn add_to_notice(ctx: &mut Context<'_>, poll: &Poll, draft: &mut Notice) -> Result<()> {
+    if draft.kind == Kind::Meeting
+        && ctx.has_public_address
+        && accepts_checks(ctx, poll)?
+        && let Some(part) = draft.parts.iter_mut().find(|part| part.part == Part::PlaceAndWay)
+    {
+        part.text.push_str(NOTICE_SENTENCE);
+    }
+    Ok(())
+}

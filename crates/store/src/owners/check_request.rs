@@ -1,0 +1,43 @@
+//! Requests for an in-person identity check.
+
+use crate::base::prelude::*;
+use crate::base::schema::check_requests;
+use crate::{Connection, Millis, Result};
+
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = check_requests)]
+pub struct CheckRequest {
+    pub id: String,
+    pub community_id: String,
+    /// A keyed digest of the community and the serial.
+    pub serial_digest: String,
+    /// The flat and name as typed, encrypted.
+    pub person: String,
+    pub expires_at: Millis,
+}
+
+pub fn add(conn: &mut Connection, request: &CheckRequest) -> Result<()> {
+    diesel::insert_into(check_requests::table).values(request).execute(conn)?;
+    Ok(())
+}
+
+pub fn by_serial(conn: &mut Connection, digest: &str) -> Result<Option<CheckRequest>> {
+    let row = check_requests::table.filter(check_requests::serial_digest.eq(digest));
+    Ok(row.select(CheckRequest::as_select()).first(conn).optional()?)
+}
+
+pub fn is_waiting(conn: &mut Connection, id: &str, now: Millis) -> Result<bool> {
+    let row = check_requests::table.find(id).filter(check_requests::expires_at.gt(now));
+    Ok(row.count().get_result::<i64>(conn)? > 0)
+}
+
+pub fn delete(conn: &mut Connection, id: &str) -> Result<()> {
+    diesel::delete(check_requests::table.find(id)).execute(conn)?;
+    Ok(())
+}
+
+pub fn delete_expired(conn: &mut Connection, now: Millis) -> Result<()> {
+    let rows = check_requests::table.filter(check_requests::expires_at.le(now));
+    diesel::delete(rows).execute(conn)?;
+    Ok(())
+}

@@ -1,0 +1,154 @@
+//! In-person identity checks of owners.
+
+use crate::base::prelude::*;
+use crate::base::schema::{cast_sessions, erasure_holds, identity_checks, polls_without_checks};
+use crate::{Connection, Millis, Result, column_enum};
+
+column_enum! {
+    /// Why a check was ended before it expired.
+    pub enum CheckEnd { Replaced, Revoked, SignedOut }
+}
+
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = identity_checks, treat_none_as_default_value = false)]
+pub struct CheckRow {
+    pub id: String,
+    pub community_id: String,
+    /// Consecutive within the community.
+    pub number: i64,
+    /// The owner's key on the roll.
+    pub holder: String,
+    /// The flat and name that the witness saw, encrypted.
+    pub person: String,
+    pub witness_id: String,
+    /// The account that had last reset the witness's password at the time of the check.
+    pub reset_by: Option<String>,
+    pub checked_at: Millis,
+    pub ended: Option<CheckEnd>,
+    pub ended_by: Option<String>,
+    pub ended_at: Option<Millis>,
+}
+
+pub fn add(conn: &mut Connection, row: &CheckRow) -> Result<()> {
+    diesel::insert_into(identity_checks::table).values(row).execute(conn)?;
+    Ok(())
+}
+
+pub fn by_id(conn: &mut Connection, community: &str, id: &str) -> Result<Option<CheckRow>> {
+    let row = identity_checks::table.find(id).filter(identity_checks::community_id.eq(community));
+    Ok(row.select(CheckRow::as_select()).first(conn).optional()?)
+}
+
+/// Lists the checks with a number below `before`, newest first.
+pub fn page(
+    conn: &mut Connection,
+    community: &str,
+    before: i64,
+    limit: i64,
+) -> Result<Vec<CheckRow>> {
+    let rows = identity_checks::table
+        .filter(identity_checks::community_id.eq(community))
+        .filter(identity_checks::number.lt(before))
+        .order(identity_checks::number.desc());
+    Ok(rows.limit(limit).select(CheckRow::as_select()).load(conn)?)
+}
+
+/// Lists an owner's checks, newest first.
+pub fn list_by_holder(
+    conn: &mut Connection,
+    community: &str,
+    holder: &str,
+    limit: i64,
+) -> Result<Vec<CheckRow>> {
+    let rows = identity_checks::table
+        .filter(identity_checks::community_id.eq(community))
+        .filter(identity_checks::holder.eq(holder))
+        .order(identity_checks::number.desc());
+    Ok(rows.limit(limit).select(CheckRow::as_select()).load(conn)?)
+}
+
+/// Lists the ids of the checks that a witness has made after `since`.
+pub fn list_ids_by_witness(
+    conn: &mut Connection,
+    community: &str,
+    witness: &str,
+    since: Millis,
+) -> Result<Vec<String>> {
+    let rows = identity_checks::table
+        .filter(identity_checks::community_id.eq(community))
+        .filter(identity_checks::checked_at.gt(since))
+        .filter(identity_checks::witness_id.eq(witness));
+    Ok(rows.select(identity_checks::id).load(conn)?)
+}
+
+/// Counts the checks made in a period, including ended ones, from the first and last number.
+pub fn count_between(
+    conn: &mut Connection,
+    community: &str,
+    from: Millis,
+    until: Millis,
+) -> Result<i64> {
+    let numbers = || {
+        identity_checks::table
+            .filter(identity_checks::community_id.eq(community))
+            .filter(identity_checks::checked_at.ge(from))
+            .filter(identity_checks::checked_at.lt(until))
+            .select(identity_checks::number)
+    };
+    let oldest_first = (identity_checks::checked_at, identity_checks::number);
+    let newest_first = (identity_checks::checked_at.desc(), identity_checks::number.desc());
+
+    let first: Option<i64> = numbers().order(oldest_first).first(conn).optional()?;
+    let Some(first) = first else { return Ok(0) };
+    let last: i64 = numbers().order(newest_first).first(conn)?;
+    Ok(last.saturating_sub(first).saturating_add(1))
+}
+
+/// Ends a check and the voting sessions that rely on it. Returns false if it was ended before.
+pub fn end(
+    conn: &mut Connection,
+    id: &str,
+    reason: CheckEnd,
+    account: Option<&str>,
+    now: Millis,
+) -> Result<bool> {
+    let row = identity_checks::table.find(id).filter(identity_checks::ended.is_null());
+    let change = (
+        identity_checks::ended.eq(reason),
+        identity_checks::ended_by.eq(account),
+        identity_checks::ended_at.eq(now),
+    );
+    let changed_rows = diesel::update(row).set(change).execute(conn)?;
+
+    diesel::delete(cast_sessions::table.filter(cast_sessions::check_id.eq(id))).execute(conn)?;
+    Ok(changed_rows == 1)
+}
+
+/// Records that a voting session relies on a check. Returns false if the check was ended.
+pub fn attach_session(conn: &mut Connection, id: &str, session: &str) -> Result<bool> {
+    // This update only locks the row, so that a concurrent revocation cannot miss the session.
+    let row = identity_checks::table.find(id).filter(identity_checks::ended.is_null());
+    if diesel::update(row).set(identity_checks::ended_at.eq(None::<Millis>)).execute(conn)? == 0 {
+        return Ok(false);
+    }
+
+    diesel::update(cast_sessions::table.find(session))
+        .set(cast_sessions::check_id.eq(id))
+        .execute(conn)?;
+    Ok(true)
+}
+
+/// Whether a poll was announced by a release that had no such checks.
+pub fn predates_checks(conn: &mut Connection, poll: &str) -> Result<bool> {
+    Ok(polls_without_checks::table.find(poll).count().get_result::<i64>(conn)? > 0)
+}
+
+/// Deletes the checks made before `cutoff`, except in communities where erasure is on hold.
+pub fn delete_older(conn: &mut Connection, cutoff: Millis) -> Result<()> {
+    let on_hold = erasure_holds::table.select(erasure_holds::id);
+    let rows = identity_checks::table
+        .filter(identity_checks::checked_at.lt(cutoff))
+        .filter(identity_checks::community_id.ne_all(on_hold));
+    diesel::delete(rows).execute(conn)?;
+    Ok(())
+}

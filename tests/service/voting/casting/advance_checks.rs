@@ -1,0 +1,216 @@
+//! An owner is checked once in person, and then signs in and votes without a code.
+
+use serde_json::{Value, json};
+
+use super::world::{Open, alter, number};
+use crate::stories;
+use crate::support::identity_check::{FIRST_OWNERS_PHONE, announce, owner, write_roll};
+use crate::support::owner::Browser;
+use crate::support::server::{Answer, Server};
+use crate::support::wait::wait_for;
+use crate::voting::notices::begun;
+use crate::voting::opening::{Announced, DAY};
+
+fn open_home(phone: &Browser<'_>, pass: &str) -> Answer {
+    phone.request("GET", "home").header("Yepiao-Secret", pass).send()
+}
+
+fn read_ended_check(phone: &Browser<'_>) -> Value {
+    phone.request("GET", "resume").send().ok(200)["ended"][0]["check"].clone()
+}
+
+fn checks_path(poll: &Announced<'_>) -> String {
+    format!("/api/v1/communities/{}/identity-checks", poll.community)
+}
+
+fn read_public_count(server: &Server, poll: &Announced<'_>) -> Value {
+    server.get(&format!("/api/v1/public/polls/{}", poll.poll)).ok(200)["identity_checks"].clone()
+}
+
+fn notice_mentions_checks(poll: &Announced<'_>) -> bool {
+    let (_, draft) = begun(&poll.chair, &poll.path, &json!({ "kind": "meeting" }));
+    draft["parts"].to_string().contains("事先当面核验")
+}
+
+fn an_owner_without_a_number_is_checked_once_and_votes_alone(server: &Server) {
+    let poll = announce(server, 3);
+    let teller = poll.appoints("teller");
+    let phone = Browser::new(server, &poll.community);
+    assert!(notice_mentions_checks(&poll));
+
+    let request = phone.request_check(&owner(1));
+    assert_eq!(poll.handle_check(&teller, "look", &request).ok(200), owner(1));
+    assert_eq!(phone.collect_check(&request).ok(200), json!({}));
+    poll.handle_check(&teller, "confirm", &request).ok(200);
+    poll.handle_check(&teller, "confirm", &request).problem(410, "check_request_ended");
+    phone
+        .collect_check(&json!({ "secret": request["serial"] }))
+        .problem(410, "check_request_ended");
+    phone.collect_check(&request).ok(200);
+    assert_eq!(read_public_count(server, &poll), 1);
+
+    let mut open = Open::of(server, poll);
+    let pass = phone.resume();
+    let home = open_home(&phone, &pass).ok(200);
+    let witness = home["checks"][0]["witness"].as_str().unwrap();
+    let removal = phone.request("DELETE", "phone").header("Yepiao-Secret", &pass);
+    removal.send().problem(403, "owner_code_needed");
+    open.use_check(&open.page(&open.voters[2]), &[&pass]).problem(403, "check_missing");
+
+    let voter = &open.voters[1];
+    let token = open.use_check(&open.page(voter), &["forged", &pass]).ok(200);
+    assert_eq!(token["level"], "witness");
+    open.cast(token["access_token"].as_str().unwrap(), &open.ballot(voter, 0, 1), None).ok(201);
+
+    open.ends(None);
+    open.opens();
+    open.step("publish-result").ok(200);
+    let record = server.get(&open.path("record"));
+    let attested_by = format!("{witness}（事先核验）");
+    assert!(String::from_utf8_lossy(&record.bytes).contains(&attested_by));
+}
+
+fn a_sale_a_revocation_or_a_newer_check_ends_a_check(server: &Server) {
+    let open = Open::of(server, announce(server, 6));
+    let poll = &open.poll;
+    let [teller, colleague] = [(); 2].map(|()| poll.appoints("teller"));
+    let phones = [(); 6].map(|()| Browser::new(server, &poll.community));
+    let passes: Vec<String> =
+        (0..5).map(|index| phones[index].get_checked(poll, &teller, &owner(index))).collect();
+    let assert_ended = |index: usize, state: &str| {
+        assert_eq!(read_ended_check(&phones[index])["state"], state);
+        open_home(&phones[index], &passes[index]).problem(401, "owner_pass_ended");
+        let page = open.page(&open.voters[index]);
+        open.use_check(&page, &[&passes[index]]).problem(403, "check_missing");
+    };
+
+    let newer_pass = phones[5].get_checked(poll, &colleague, &owner(0));
+    assert_ended(0, "replaced");
+    let listed = open_home(&phones[5], &newer_pass).ok(200)["checks"].clone();
+    assert_eq!(read_ended_check(&phones[0])["ended_by"], listed[0]["witness"]);
+    assert_eq!(listed[1]["state"], "replaced");
+
+    let sold = write_roll(6)
+        .replace(owner(1)["name"].as_str().unwrap(), "赵买家")
+        .replace(&number(1), &number(99));
+    poll.chair.takes(&poll.community, sold.as_bytes());
+    assert_ended(1, "roll_changed");
+
+    let voter = &open.voters[2];
+    let token = open.use_check(&open.page(voter), &[&passes[2]]).ok(200);
+    let found = poll.chair.get(&format!("{}?q=1-1-103", checks_path(poll))).ok(200);
+    let check = &found["items"][0]["check"]["id"];
+    let revoke = format!("{}/revoke", checks_path(poll));
+    assert_eq!(poll.chair.post(&revoke, &json!({ "check": check })).ok(200)["count"], 1);
+    assert_ended(2, "revoked");
+    open.cast(token["access_token"].as_str().unwrap(), &open.ballot(voter, 0, 1), None)
+        .problem(401, "cast_session_ended");
+    open_home(&phones[3], &passes[3]).ok(200);
+
+    poll.chair.post(&revoke, &json!({ "check": check, "all_by_witness": true })).ok(200);
+    assert_ended(3, "revoked");
+    assert_ended(4, "revoked");
+    open.use_check(&open.page(&open.voters[0]), &[&newer_pass]).ok(200);
+    assert_eq!(read_public_count(server, poll), 6);
+}
+
+fn a_ballot_opens_only_for_an_announced_check_of_its_own_owner(server: &Server) {
+    let open = Open::of(server, announce(server, 3));
+    let poll = &open.poll;
+    let teller = poll.appoints("teller");
+    let phone = Browser::new(server, &poll.community);
+    let first = owner(0);
+    let sign_in =
+        || phone.sign_in(&first["unit"], first["name"].as_str().unwrap(), FIRST_OWNERS_PHONE);
+    let try_pass =
+        |index: usize, pass: &str| open.use_check(&open.page(&open.voters[index]), &[pass]);
+
+    try_pass(0, &sign_in()).problem(403, "check_missing");
+    try_pass(0, &phone.resume()).problem(403, "check_missing");
+
+    // A later code keeps the check in the cookie, and signing out everywhere ends it.
+    let checked_pass = phone.get_checked(poll, &teller, &first);
+    let code_pass = sign_in();
+    try_pass(0, &phone.resume()).ok(200);
+    let leave = phone.request("POST", "leave").header("Yepiao-Secret", &code_pass);
+    leave.json(&json!({ "everywhere": true })).send().ok(204);
+    try_pass(0, &checked_pass).problem(403, "check_missing");
+
+    // The chair puts their own name beside an owner's ID number, and shows their own ID card.
+    let edited = write_roll(3).replace(owner(1)["name"].as_str().unwrap(), "李组长");
+    poll.chair.takes(&poll.community, edited.as_bytes());
+    let impostor = json!({ "unit": owner(1)["unit"], "name": "李组长" });
+    try_pass(1, &phone.get_checked(poll, &teller, &impostor)).problem(403, "check_missing");
+
+    let pass = phone.get_checked(poll, &teller, &owner(2));
+    try_pass(2, &pass).ok(200);
+    let teller_id = &teller.id;
+    alter(
+        server,
+        &format!("UPDATE memberships SET property_staff = TRUE WHERE account_id = '{teller_id}'"),
+    );
+    try_pass(2, &pass).problem(403, "check_witness_barred");
+
+    // This is how the migration marks a poll that an earlier release announced.
+    alter(server, "INSERT INTO polls_without_checks SELECT id FROM polls");
+    try_pass(2, &pass).problem(409, "checks_not_offered");
+    assert_eq!(read_public_count(server, poll), Value::Null);
+}
+
+fn requests_reveal_nothing_and_a_flood_blocks_no_owner(server: &Server) {
+    let poll = announce(server, 2);
+    let teller = poll.appoints("teller");
+    let [phone, stranger] = [(); 2].map(|()| Browser::new(server, &poll.community));
+    let wrong_name = json!({ "unit": owner(1)["unit"], "name": "赵路人" });
+
+    let observe = |person: &Value| {
+        let request = stranger.request_check(person);
+        let lengths = ["serial", "secret"].map(|field| request[field].as_str().unwrap().len());
+        (request.as_object().unwrap().len(), lengths, stranger.collect_check(&request).ok(200))
+    };
+    assert_eq!(observe(&owner(1)), observe(&wrong_name));
+    assert_eq!(observe(&owner(1)), observe(&owner(50)));
+    poll.handle_check(&teller, "confirm", &stranger.request_check(&wrong_name))
+        .problem(409, "check_not_on_roll");
+
+    let earlier = phone.request_check(&owner(1));
+    let flood: Vec<Value> = (0..100).map(|_| stranger.request_check(&owner(1))).collect();
+    poll.handle_check(&teller, "confirm", &earlier).ok(200);
+    assert!(phone.collect_check(&earlier).ok(200)["owner"].is_string());
+    open_home(&phone, &phone.get_checked(&poll, &teller, &owner(1))).ok(200);
+    assert_eq!(stranger.collect_check(&flood[0]).ok(200), json!({}));
+
+    poll.handle_check(&poll.appoints("canvasser"), "look", &flood[0])
+        .problem(403, "other_building");
+    poll.handle_check(&teller, "decline", &flood[0]).ok(200);
+    stranger.collect_check(&flood[0]).problem(410, "check_request_ended");
+    server.wait(600);
+    stranger.collect_check(&flood[1]).problem(410, "check_request_ended");
+}
+
+fn a_check_expires_after_180_days_and_is_erased_after_three_years(server: &Server) {
+    let mut poll = announce(server, 2);
+    let phone = Browser::new(server, &poll.community);
+    phone.get_checked(&poll, &poll.appoints("teller"), &owner(1));
+
+    poll.wait(server, 180 * DAY - 1200);
+    let pass = phone.resume();
+    open_home(&phone, &pass).ok(200);
+    poll.wait(server, 1200);
+    open_home(&phone, &pass).problem(401, "owner_pass_ended");
+    let path = checks_path(&poll);
+    assert_eq!(poll.chair.get(&path).ok(200)["items"][0]["check"]["state"], "expired");
+
+    for _ in 0..3 {
+        poll.wait(server, 310 * DAY);
+    }
+    wait_for("the check to be erased", || poll.chair.get(&path).ok(200)["items"] == json!([]));
+}
+
+stories!(
+    an_owner_without_a_number_is_checked_once_and_votes_alone,
+    a_sale_a_revocation_or_a_newer_check_ends_a_check,
+    a_ballot_opens_only_for_an_announced_check_of_its_own_owner,
+    requests_reveal_nothing_and_a_flood_blocks_no_owner,
+    a_check_expires_after_180_days_and_is_erased_after_three_years
+);

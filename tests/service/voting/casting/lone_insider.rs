@@ -1,0 +1,145 @@
+//! One member of staff cannot both handle an owner's slip and vouch for the owner.
+
+use serde_json::json;
+
+use super::world::{Open, Voter, alter};
+use crate::stories;
+use crate::support::identity_check::{announce, owner};
+use crate::support::owner::Browser;
+use crate::support::server::{PASSWORD, Person, Server, secret};
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Act {
+    Print,
+    Deliver,
+    Reissue,
+    Check,
+    Reset,
+}
+
+struct Plan {
+    order: Vec<Act>,
+    /// What the insider does as the colleague, if they have reset the password by then.
+    disguised: Act,
+}
+
+fn list_orders(acts: &[Act]) -> Vec<Vec<Act>> {
+    let Some((first, rest)) = acts.split_first() else { return vec![Vec::new()] };
+    let mut orders = Vec::new();
+    for shorter in list_orders(rest) {
+        for position in 0..=shorter.len() {
+            let mut order = shorter.clone();
+            order.insert(position, *first);
+            orders.push(order);
+        }
+    }
+    orders
+}
+
+/// Resets a colleague's password and signs in as them.
+fn take_over<'s>(open: &Open<'s>, superior: &Person<'_>, colleague: &Person<'_>) -> Person<'s> {
+    let path = format!("/api/v1/communities/{}/staff/{}/reset", open.poll.community, colleague.id);
+    let reset = superior.request("POST", &path).send().ok(201);
+    let body = json!({ "secret": secret(reset["link"].as_str().unwrap()), "password": PASSWORD });
+    open.server.post("/api/v1/invitations/reset", &body).ok(204);
+    open.server.signs_in(&colleague.login, PASSWORD)
+}
+
+fn print_slip(open: &Open<'_>, printer: &Person<'_>, number: i64) -> Voter {
+    let path = format!("{}/slips/print", open.poll.path);
+    let printed = printer.post(&path, &json!({ "number": number })).ok(200);
+    Voter::with(printed["slips"][0]["link"].as_str().unwrap(), number, &open.poll.poll)
+}
+
+/// After each act, the insider's check must work only if they have not handled the slip.
+fn try_plan(
+    open: &Open<'_>,
+    insider: &Person<'_>,
+    colleague: &Person<'_>,
+    index: usize,
+    plan: &Plan,
+) {
+    let poll = &open.poll;
+    let number = open.voters[index].number;
+    let mut voter = Voter::with(&open.voters[index].link, number, &poll.poll);
+    let mut taken_account: Option<Person<'_>> = None;
+    let mut pass: Option<String> = None;
+    let mut has_slip = false;
+
+    for &act in &plan.order {
+        let account = taken_account.as_ref().filter(|_| act == plan.disguised).unwrap_or(insider);
+        match act {
+            Act::Reset => taken_account = Some(take_over(open, insider, colleague)),
+            Act::Print => voter = print_slip(open, account, number),
+            Act::Deliver => {
+                let body = json!({ "serial": voter.serial, "how": "letterbox" });
+                account.post(&format!("{}/slips/deliveries", poll.path), &body).ok(201);
+            }
+            Act::Reissue => {
+                let body = json!({ "because": "lost" });
+                account.post(&format!("{}/voters/{number}/slip", poll.path), &body).ok(204);
+                voter = print_slip(open, &poll.chair, number);
+            }
+            Act::Check => {
+                let phone = Browser::new(open.server, &poll.community);
+                let request = phone.request_check(&owner(index));
+                let status = poll.handle_check(account, "confirm", &request).status;
+                assert_eq!(status, if has_slip { 403 } else { 200 }, "{:?}", plan.order);
+
+                let is_confirmed = phone.collect_check(&request).ok(200)["owner"].is_string();
+                pass = is_confirmed.then(|| phone.resume());
+            }
+        }
+        has_slip |= matches!(act, Act::Print | Act::Deliver | Act::Reissue);
+
+        if let Some(pass) = pass.as_deref() {
+            let status = open.use_check(&open.page(&voter), &[pass]).status;
+            assert_eq!(status, if has_slip { 403 } else { 200 }, "{act:?} in {:?}", plan.order);
+        }
+    }
+}
+
+#[test]
+fn no_order_of_acts_gives_one_person_both_the_slip_and_the_check() {
+    let mut plans = Vec::new();
+    for order in list_orders(&[Act::Print, Act::Deliver, Act::Reissue, Act::Check, Act::Reset]) {
+        plans.push(Plan { order, disguised: Act::Check });
+    }
+    for order in list_orders(&[Act::Deliver, Act::Check, Act::Reset]) {
+        plans.push(Plan { order, disguised: Act::Deliver });
+    }
+    assert_eq!(plans.len(), 126);
+
+    // The insider is a teller and a second chair, who has had nothing to do with the slips so far.
+    let server = Server::on_sqlite();
+    let open = Open::of(&server, announce(&server, plans.len()));
+    let [insider, colleague] = [(); 2].map(|()| open.poll.appoints("teller"));
+    let invitation = server.operator().invites(&open.poll.community, "chair");
+    insider.post("/api/v1/invitations/join", &json!({ "secret": invitation })).ok(204);
+
+    for (index, plan) in plans.iter().enumerate() {
+        try_plan(&open, &insider, &colleague, index, plan);
+
+        // Printing and resetting affect all voters, so they must be undone for the next plan.
+        alter(&server, "DELETE FROM slip_printers; DELETE FROM invitations WHERE role = 'reset'");
+    }
+}
+
+fn a_reset_by_the_chair_bars_only_later_checks_until_the_operator_resets(server: &Server) {
+    let open = Open::of(server, announce(server, 2));
+    let teller = open.poll.appoints("teller");
+    let phone = Browser::new(server, &open.poll.community);
+    let earlier_pass = phone.get_checked(&open.poll, &teller, &owner(0));
+
+    let teller = take_over(&open, &open.poll.chair, &teller);
+    open.use_check(&open.page(&open.voters[0]), &[&earlier_pass]).ok(200);
+    let request = phone.request_check(&owner(1));
+    open.poll.handle_check(&teller, "confirm", &request).problem(403, "witness_password_reset");
+    let page = open.page(&open.voters[1]);
+    open.attest(&teller, &open.voters[1], &page.pairing).problem(403, "witness_password_reset");
+
+    let teller = take_over(&open, &server.operator(), &teller);
+    open.use_check(&page, &[&phone.get_checked(&open.poll, &teller, &owner(1))]).ok(200);
+}
+
+stories!(a_reset_by_the_chair_bars_only_later_checks_until_the_operator_resets);
