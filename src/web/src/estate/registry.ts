@@ -31,6 +31,7 @@ export const SCREENS: Readonly<Record<string, Screen>> = {
   issues: { tab: 'issues', load: () => import('./issues/IssuesScreen.vue') },
 
   me: { tab: 'me', load: () => import('./me/MeScreen.vue') },
+  check: { tab: '', isDetour: true, load: () => import('./me/CheckScreen.vue') },
 
   phone: { tab: '', isDetour: true, load: () => import('./claims/PhoneScreen.vue') },
   register: { tab: '', isDetour: true, load: () => import('./claims/RegisterScreen.vue') },

@@ -9,6 +9,8 @@ const LOADERS = {
   otherWays: () => import('../base/identity/OtherWays.vue'),
   receipt: () => import('./parts/ReceiptPicture.vue'),
   reminder: () => import('./parts/ReminderPart.vue'),
+  unchecked: () => import('./parts/UncheckedPart.vue'),
+  witnessNames: () => import('./parts/WitnessNames.vue'),
 };
 
 export const AsideScreen = defineAsyncComponent(LOADERS.aside);
@@ -18,6 +20,8 @@ export const OfficialPart = defineAsyncComponent(LOADERS.official);
 export const OtherWays = defineAsyncComponent(LOADERS.otherWays);
 export const ReceiptPicture = defineAsyncComponent(LOADERS.receipt);
 export const ReminderPart = defineAsyncComponent(LOADERS.reminder);
+export const UncheckedPart = defineAsyncComponent(LOADERS.unchecked);
+export const WitnessNames = defineAsyncComponent(LOADERS.witnessNames);
 
 /** The screens from the first question to the receipt, once they are loaded. */
 export const ballotScreens = shallowRef<typeof import('./ballot-screens.ts')>();

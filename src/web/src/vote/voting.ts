@@ -347,6 +347,17 @@ export async function confirm(level: 'sms' | 'digits', typed: string): Promise<v
   continueRecognised(state.session?.session ?? '');
 }
 
+/** Identifies the voter by an in-person check that this browser remembers. Returns the sign-ins that have ended. */
+export async function confirmByCheck(community: string): Promise<Schemas['EndedSignIn'][]> {
+  const { owners, ended } = await json<Schemas['RememberedOwners']>(`communities/${community}/owner/resume`, { withCookies: true });
+  const passes = owners.filter(({ check }) => check).map(({ secret }) => secret);
+  if (passes.length > 0) {
+    takeToken(await askSession<Schemas['CastToken']>('check', { passes }));
+    if (state.screen === 'factor') continueRecognised(state.session?.session ?? '');
+  }
+  return ended;
+}
+
 /** Goes on if a witness or a real-name service has confirmed the session by now; otherwise returns the refusal. */
 export async function checkConfirmation(of = state.session?.session ?? ''): Promise<Refused | undefined> {
   const refusal = await fetchToken(of);

@@ -45,6 +45,7 @@ export const W = {
   outageOtherWay: said('请点下面的按钮，换一种办法证明；也可以用纸质选票。', 'Choose another way below, or vote on paper.'),
   outagePaper: said('请过一会儿再试，或者找工作人员要纸质选票。', 'Try again later, or ask the staff for a paper ballot.'),
   witness: said('请工作人员看证件', 'Show the staff your ID'),
+  unchecked: said('还不能确认是您本人', 'We cannot confirm it is you yet'),
   witnessHow: said('请计票人，或您的楼栋长、单元长、网格长看身份证，并把这两个号码告诉他。', 'Show a teller or building chief your ID and tell both numbers.'),
   witnessCompany: said('请计票人，或您的楼栋长、单元长、网格长看营业执照和授权书，并把这两个号码告诉他。', 'Show a teller or building chief the business licence and your authorisation, and tell both numbers.'),
   witnessNot: said('送通知单来的人不能确认。', 'Whoever brought the slip may not confirm.'),

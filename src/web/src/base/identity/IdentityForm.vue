@@ -3,9 +3,9 @@
  * The identity step, in two screens with their own headings: flat and name, then the code sent to the phone. The
  * service answers strangers as it answers owners, so no text here may claim that a code was sent. Slots: the default
  * one stands above the flat and `after` below the name; `no-code` is advice above the other ways; `outage` says what to
- * do while SMS are out.
+ * do while SMS are out; `alternative` ends both screens.
  */
-import { computed, reactive, ref, useId, useTemplateRef, watch } from 'vue';
+import { computed, defineAsyncComponent, reactive, ref, useId, useTemplateRef, watch } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { Refused } from '../api.ts';
 import { keepDraft } from '../draft.ts';
@@ -16,6 +16,7 @@ import FormProblem from '../parts/FormProblem.vue';
 import OutageNote from '../parts/OutageNote.vue';
 import PrivacyNote from '../parts/PrivacyNote.vue';
 import SenderNote from '../parts/SenderNote.vue';
+import { hasSms } from '../service.ts';
 import CodeField from './CodeField.vue';
 import FlatField from './FlatField.vue';
 import './identity.css';
@@ -74,9 +75,13 @@ defineSlots<{
   after?(props: { wrong: Form['wrong']; claim: ClaimedIdentity }): unknown;
   'no-code'?(): unknown;
   outage?(): unknown;
+  alternative?(): unknown;
 }>();
 
+const NoSmsNote = defineAsyncComponent(() => import('./NoSmsNote.vue'));
+
 const T = {
+  seeStaff: said('办这件事，请找工作人员', 'Please see the staff for this'),
   whichFlat: said('您是哪一户？', 'Which flat is yours?'),
   name: said('业主姓名', 'Owner’s name'),
   nameHint: said('和房产证上的一样', 'As on the title deed'),
@@ -109,10 +114,13 @@ watch(subject, clear);
 function goBack(): void {
   [fields.asksForCode, problem.value] = [false, undefined];
 }
-const step = computed(
-  (): Step =>
-    fields.asksForCode ? { title, heading: T.enterCode, back: goBack } : { title, heading: heading ?? T.whichFlat },
-);
+const canSendCodes = computed(hasSms);
+const step = computed((): Step => {
+  if (!canSendCodes.value) return { title, heading: T.seeStaff };
+  return fields.asksForCode
+    ? { title, heading: T.enterCode, back: goBack }
+    : { title, heading: heading ?? T.whichFlat };
+});
 useStep(step, useTemplateRef<HTMLElement>('headingElement'));
 
 async function requestCode(request: Promise<{ challenge: string }>): Promise<void> {
@@ -149,7 +157,11 @@ async function submitCode(): Promise<void> {
 </script>
 
 <template>
-  <form v-if="fields.asksForCode" class="task identity" @submit.prevent="send(submitCode)">
+  <div v-if="!canSendCodes" class="task identity">
+    <h1 ref="headingElement" tabindex="-1">{{ say(step.heading) }}</h1>
+    <NoSmsNote :community="community" />
+  </div>
+  <form v-else-if="fields.asksForCode" class="task identity" @submit.prevent="send(submitCode)">
     <h1 ref="headingElement" class="above-claim" tabindex="-1">{{ say(step.heading) }}</h1>
     <p class="row small claim">
       <b class="grow"
@@ -173,6 +185,7 @@ async function submitCode(): Promise<void> {
     <OtherWays :community="community" :typed="phone === undefined ? 'identity' : 'phone'" :ways="ways"
       ><slot name="no-code" /></OtherWays
     >
+    <slot name="alternative" />
     <div class="foot"
       ><button type="submit" class="button main" :disabled="sending">{{ label ?? say(T.next) }}</button></div
     >
@@ -203,6 +216,7 @@ async function submitCode(): Promise<void> {
     <slot name="after" :wrong="wrong" :claim="claim" />
     <FormProblem :problem="problem" />
     <PrivacyNote />
+    <slot name="alternative" />
     <div class="foot"
       ><button type="submit" class="button main" :disabled="sending">{{ sendLabel ?? say(T.sendCode) }}</button></div
     >

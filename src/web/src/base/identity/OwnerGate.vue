@@ -3,7 +3,7 @@
  * Shows its slot to an owner who is signed in. Until then it fills the screen with the identity step, which has its own
  * heading.
  */
-import { computed, nextTick, reactive, ref, watch } from 'vue';
+import { computed, defineAsyncComponent, nextTick, reactive, ref, watch, watchEffect } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { fetchJson, Refused } from '../api.ts';
 import type { Schema } from '../asked.ts';
@@ -11,7 +11,9 @@ import { keepDraft } from '../draft.ts';
 import { day, moment, room, short } from '../figures.ts';
 import type { Form } from '../form.ts';
 import { say } from '../lang.ts';
+import { hasSms } from '../service.ts';
 import { W } from '../words.ts';
+import { describeEndedCheck } from './check/state.ts';
 import { toAddress, type Address, type ClaimedIdentity, type IdentityProof, type OtherWay } from './identity.ts';
 import IdentityForm from './IdentityForm.vue';
 import OwnerChoice from './OwnerChoice.vue';
@@ -23,7 +25,7 @@ type Reason = 'expired' | 'other_owner';
 const { community, needs, label, ways, advice } = defineProps<{
   community: string;
   /** `code`: being remembered is not enough, the owner must have entered a code within the hour. */
-  needs: 'remembered' | 'code';
+  needs: 'remembered' | 'code_or_check' | 'code';
   /** Another label for the button below the code. */
   label?: string | undefined;
   /** What helps here when no code comes, if not all the usual ways do. */
@@ -42,7 +44,10 @@ defineSlots<{
   }): unknown;
 }>();
 
+const CheckFlow = defineAsyncComponent(() => import('./check/CheckFlow.vue'));
+
 const T = {
+  byCheck: said('不用短信，改用当面核验', 'Show staff your ID instead'),
   remember: said('记住这部手机', 'Remember this phone'),
   notIfBorrowed: said('借别人的手机，不要勾', 'Not on a borrowed phone'),
   expired: said(
@@ -61,9 +66,27 @@ const options = reactive({ shouldRemember: false, isAdding: false });
 keepDraft('owner.options', options);
 const hasExpired = ref(false);
 const isRenewing = ref(false);
-const owner = computed(() => (needs === 'remembered' || session.owner?.hasCode ? session.owner : undefined));
+const owner = computed(() => {
+  const isEnough =
+    needs === 'remembered' || session.owner?.hasCode || (needs === 'code_or_check' && session.owner?.check);
+  return isEnough ? session.owner : undefined;
+});
+const mustChoose = computed(() => !session.owner && session.remembered.length > 0 && !options.isAdding);
 
-function describeEnd({ name, unit, reason, changed_at }: Session['ended'][number]): Said {
+/** Stays true after the owner is signed in, until they have read the result of the check. */
+const isChecking = ref(false);
+watchEffect(() => {
+  const mustSignIn = !session.isLoading && !isRenewing.value && !owner.value && !mustChoose.value;
+  if (mustSignIn && needs !== 'code' && !hasSms()) isChecking.value = true;
+});
+
+function closeCheck(): void {
+  isChecking.value = false;
+  options.isAdding = false;
+}
+
+function describeEnd({ name, unit, reason, changed_at, check }: Session['ended'][number]): Said {
+  if (check) return describeEndedCheck(name, check);
   if (changed_at) {
     const { zh, en } = day(changed_at);
     return said(
@@ -128,7 +151,7 @@ function leave(reason: Reason): void {
 
 // The step's heading had the focus, and is gone.
 watch(
-  () => owner.value?.id,
+  () => !isChecking.value && owner.value?.id,
   async (id) => {
     if (!id) return;
     await nextTick();
@@ -140,6 +163,16 @@ watch(
 
 <template>
   <p v-if="isRenewing || (session.isLoading && !owner)" class="soft" role="status">{{ say(W.waiting) }}</p>
+  <CheckFlow
+    v-else-if="isChecking"
+    :community="community"
+    :back="hasSms() || options.isAdding ? closeCheck : undefined"
+    @done="closeCheck"
+  >
+    <p v-for="ended in session.ended" :key="ended.id" class="panel warn small" role="status">{{
+      say(describeEnd(ended))
+    }}</p>
+  </CheckFlow>
   <template v-else-if="owner">
     <!-- The key mounts the slot anew for another owner. An attribute `name` would choose the slot. -->
     <template v-for="{ id, pass, name, unit, hasCode } in [owner]" :key="id">
@@ -147,7 +180,7 @@ watch(
     </template>
   </template>
   <OwnerChoice
-    v-else-if="!session.owner && session.remembered.length > 0 && !options.isAdding"
+    v-else-if="mustChoose"
     :owners="session.remembered"
     @choose="session.choose"
     @add="options.isAdding = true"
@@ -178,6 +211,9 @@ watch(
       </label>
     </template>
     <template v-if="advice" #no-code><p class="small">{{ say(advice) }}</p></template>
+    <template v-if="needs !== 'code'" #alternative>
+      <button type="button" class="quiet" @click="isChecking = true">{{ say(T.byCheck) }}</button>
+    </template>
     <template #outage>{{ say(T.outage) }}</template>
   </IdentityForm>
 </template>

@@ -16,6 +16,8 @@ export interface SignedInOwner extends ClaimedIdentity {
   readonly pass: string;
   /** Whether the pass is for a code within the hour, and not from the cookie. */
   readonly hasCode: boolean;
+  /** The in-person check with which the owner signed in. */
+  readonly check?: Schema<'AdvanceCheck'> | undefined;
 }
 
 export interface Session {
@@ -51,8 +53,8 @@ const NOBODY = 'nobody';
 /** A little less than the service's hour, so that nobody fills in a form with a pass that is about to end. */
 const CODE_PASS_MS = 55 * 60_000;
 
-function toOwner({ id, name, unit, secret }: Schema<'OwnerPass'>, hasCode: boolean): SignedInOwner {
-  return { id, name, unit: toAddress(unit), pass: secret, hasCode };
+function toOwner({ id, name, unit, secret, check }: Schema<'OwnerPass'>, hasCode: boolean): SignedInOwner {
+  return { id, name, unit: toAddress(unit), pass: secret, hasCode, check };
 }
 
 function loadOwnerWithCode(key: string): SignedInOwner | undefined {

@@ -100,7 +100,10 @@ export const T = {
   noPhone: said('没有登记手机号。', 'They gave no phone number.'),
   forgot: said('忘记密码了？', 'Password forgotten?'),
   reset: said('生成设新密码的链接', 'Make a link for a new password'),
-  resetHint: said('旧密码在新密码设好以前还能用。', 'The old password works until the new one is set.'),
+  resetHint: said(
+    '旧密码在新密码设好以前还能用。通知单是您印的话，他用了这个链接就不能再当面核验业主；要核验的人，请找系统管理员重设。',
+    'The old password works until the new one is set. If you print the slips, using this link bars them from checking owners’ IDs, so ask the operator to reset a witness’s password.',
+  ),
   remove: said('撤销身份', 'Remove a role'),
   removeHint: said(
     '马上生效：这个人看不到这个小区的内容了。做过的事都留在记录里。要恢复，请重新邀请。',

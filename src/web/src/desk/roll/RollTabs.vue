@@ -16,6 +16,7 @@ const TABS = [
   { path: '/versions', name: T.versions, not: ['canvasser'] },
   { path: '/namesakes', name: T.namesakes, not: ['canvasser', 'auditor', 'teller'] },
   { path: '/overlaps', name: T.overlaps, not: ['canvasser', 'auditor', 'teller'] },
+  { path: '/checks', name: T.checks, not: ['canvasser', 'auditor', 'teller'] },
 ] as const;
 const tabs = computed(() => {
   const roles = rolesIn(place.community.value);

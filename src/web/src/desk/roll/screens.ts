@@ -18,6 +18,13 @@ export const SCREENS: readonly Screen[] = [
     load: () => import('./VotersScreen.vue'),
   },
   {
+    path: 'roll/checks',
+    of: 'community',
+    name: said('名册：核验记录', 'Roll: ID checks'),
+    roles: ['chair', 'member', 'supervisor'],
+    load: () => import('../checks/ChecksScreen.vue'),
+  },
+  {
     path: 'roll/versions',
     of: 'community',
     name: said('名册的版本', 'Versions of the roll'),

@@ -106,6 +106,7 @@ export const T = {
   voters: said('谁算一票', 'Who has a vote'),
   versions: said('版本和改动', 'Versions'),
   namesakes: said('同名业主', 'Namesakes'),
+  checks: said('核验记录', 'ID checks'),
   overlaps: said('产权人部分相同', 'Partly the same owners'),
   building: said('楼栋', 'Building'),
   everywhere: said('全部楼栋', 'All buildings'),

@@ -7,13 +7,16 @@ import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
+import OwnerScanner from '../checks/OwnerScanner.vue';
 import { api, read } from '../client.ts';
 import { quiet, tell } from '../told.ts';
 import { labelled } from '../words.ts';
+import { usePlace } from '../work.ts';
 import { T } from './words.ts';
 import './voting.css';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
+const place = usePlace();
 const serial = ref('');
 const pairing = ref('');
 const entered = computed(() => ({ serial: serial.value, pairing: pairing.value.normalize('NFKC').trim() }));
@@ -68,11 +71,14 @@ const confirm = (body: Schema<'Attestation'>): Promise<void> =>
     }}</button>
     <button type="button" class="button" :disabled="sending" @click="startOver">{{ say(T.notTheOwner) }}</button>
   </section>
-  <form v-else class="card" @submit.prevent="lookUp">
-    <p>{{ say(T.witnessHow) }}</p>
-    <TextField v-model="serial" :label="say(T.serial)" :most="16" :wrong="wrong['serial']" />
-    <TextField v-model="pairing" :label="say(T.pairing)" :most="8" inputmode="numeric" :wrong="wrong['pairing']" />
-    <FormProblem :problem="problem" />
-    <button type="submit" class="button main" :disabled="sending">{{ say(T.showName) }}</button>
-  </form>
+  <OwnerScanner v-else :community="community" :poll="poll">
+    <form v-if="place.poll.value?.state === 'open'" class="card owner-scanner" @submit.prevent="lookUp">
+      <h2>{{ say(T.onlyThisVote) }}</h2>
+      <p>{{ say(T.witnessHow) }}</p>
+      <TextField v-model="serial" :label="say(T.serial)" :most="16" :wrong="wrong['serial']" />
+      <TextField v-model="pairing" :label="say(T.pairing)" :most="8" inputmode="numeric" :wrong="wrong['pairing']" />
+      <FormProblem :problem="problem" />
+      <button type="submit" class="button" :disabled="sending">{{ say(T.showName) }}</button>
+    </form>
+  </OwnerScanner>
 </template>

@@ -98,6 +98,7 @@ export const T = {
   extended: said('已经延长。', 'The voting is extended.'),
 
   witness: said('当面核验', 'Confirm a voter'),
+  onlyThisVote: said('业主的手机上是两个号码？', 'Does the phone show two numbers instead?'),
   witnessHow: said(
     '请填业主手机上的两个号码。送通知单的人不能核验同一户。',
     'Enter the two numbers from the owner’s phone. If you delivered the slip, somebody else has to do this.',

@@ -8,6 +8,7 @@ import { useSession } from '../../base/identity/session.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import { hasSms } from '../../base/service.ts';
 import { linkTo } from '../../public/place.ts';
 import { estateId } from '../estate.ts';
 import { T } from './words.ts';
@@ -40,10 +41,13 @@ function changeOwner(): void {
   <div class="card lines">
     <button type="button" class="go" :disabled="sending" @click="signOut">
       <AppIcon :icon="LogOut" />
-      <span class="grow">{{ say(T.signOut) }} <span class="soft below">{{ say(T.signOutHint) }}</span></span>
+      <span class="grow"
+        >{{ say(T.signOut) }}
+        <span class="soft below">{{ say(session.owner?.check ? T.signOutCheckedHint : T.signOutHint) }}</span></span
+      >
       <AppIcon :icon="ChevronRight" />
     </button>
-    <a class="go" :href="linkTo('me', 'leave-all')">
+    <a v-if="hasSms()" class="go" :href="linkTo('me', 'leave-all')">
       <AppIcon :icon="ShieldOff" />
       <span class="grow">{{ say(T.signOutAll) }} <span class="soft below">{{ say(T.signOutAllHint) }}</span></span>
       <AppIcon :icon="ChevronRight" />

@@ -5,10 +5,11 @@ import { computed, useTemplateRef } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { ask } from '../../base/asked.ts';
 import { area, day, left, room } from '../../base/figures.ts';
+import { describeCheckState } from '../../base/identity/check/state.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
-import { serviceNow } from '../../base/service.ts';
+import { hasSms, serviceNow } from '../../base/service.ts';
 import { linkTo } from '../../public/place.ts';
 import { listOpenPolls, type Estate } from '../estate.ts';
 import { W } from '../words.ts';
@@ -49,7 +50,7 @@ const describeChange = ({ zh, en }: Said): Said =>
       <h1 tabindex="-1" lang="zh-CN">{{ name }}</h1>
       <a class="quiet" :href="linkTo('me', 'leave')">{{ say(T.leave) }}</a>
     </div>
-    <p class="row">
+    <p v-if="hasSms()" class="row">
       <span>{{ phone }}</span>
       <a class="quiet" :href="linkTo('phone')">{{ say(W.changePhone) }}</a>
     </p>
@@ -128,8 +129,12 @@ const describeChange = ({ zh, en }: Said): Said =>
           <b>{{ say(T.phone) }}</b>{{ ' ' }}
           <span>{{ phone }}</span>
         </p>
-        <p v-else>{{ say(T.lentPhone) }}</p>
+        <p v-else>{{ say(home.checks.length > 0 ? T.noPhone : T.lentPhone) }}</p>
         <p v-if="home.phone_changed_at" class="soft">{{ say(describeChange(day(home.phone_changed_at))) }}</p>
+      </div>
+      <div v-for="check in home.checks" :key="check.id">
+        <p><b>{{ say(T.checkedBy(check.witness, day(check.checked_at))) }}</b></p>
+        <p class="soft">{{ say(describeCheckState(check)) }}</p>
       </div>
     </div>
     <p class="small soft">{{ say(T.notShown) }}</p>

@@ -43,7 +43,7 @@ async function download(pass: string): Promise<void> {
 <template>
   <!-- This comes before the sign-in, which the owner would have to repeat in the other browser. -->
   <p v-if="!canSaveFiles()" class="panel warn">{{ say(OPEN_IN_BROWSER) }}</p>
-  <OwnerGate v-else v-slot="{ pass, name }" :community="community" needs="code" :ways="PHONE_WAYS">
+  <OwnerGate v-else v-slot="{ pass, name }" :community="community" needs="code_or_check" :ways="PHONE_WAYS">
     <p class="card"><b lang="zh-CN">{{ name }}</b><br />{{ say(W.intro) }}</p>
     <p v-if="isSaved" class="card" role="status">{{ say(W.saved) }} <a href="/verify">{{ say(W.verify) }}</a></p>
     <FormProblem :problem="problem" />

@@ -30,6 +30,7 @@ const RoundLinks = defineAsyncComponent(() => import('../parts/RoundLinks.vue'))
 const loadResultCards = (): Promise<typeof import('./ResultCards.vue')> => import('./ResultCards.vue');
 const ResultCards = defineAsyncComponent(loadResultCards);
 const OtherPolls = defineAsyncComponent(() => import('../../base/parts/OtherPolls.vue'));
+const ChecksNote = defineAsyncComponent(() => import('./ChecksNote.vue'));
 const ChangedPhonesNote = defineAsyncComponent(() => import('./ChangedPhonesNote.vue'));
 const { poll } = defineProps<{ poll: Poll }>();
 
@@ -81,6 +82,7 @@ const rollStillHangs = computed(() => poll.state !== 'roll_published' && rollHan
     </template>
     <RoundLinks v-if="!poll.repeated_by && (poll.run_off || poll.follows)" :poll="poll" />
     <StruckNote v-if="!isCancelled" :struck="poll.struck" />
+    <ChecksNote v-if="poll.identity_checks !== undefined && !isCancelled" :poll="poll" :checks="poll.identity_checks" />
     <ChangedPhonesNote v-if="poll.changed_phones && !isCancelled" :voters="poll.changed_phones" />
     <OtherPolls :community="poll.community" :poll="poll.id" />
     <section v-if="isWide && !isCancelled" class="card" aria-labelledby="road">

@@ -2,13 +2,14 @@
 /** The second factor: a code to the phone on the roll, somebody who looks at a document, or where the rules allow it a real-name service or the last digits. */
 import { computed, nextTick, onBeforeUnmount, ref } from 'vue';
 import { Refused } from '../../base/api.ts';
+import type { Schema } from '../../base/asked.ts';
 import HelperPart from '../../base/HelperPart.vue';
 import CodeField from '../../base/identity/CodeField.vue';
 import { say } from '../../base/lang.ts';
 import OutageNote from '../../base/parts/OutageNote.vue';
 import { APART } from '../kept.ts';
-import { OfficialPart, OtherWays } from '../later.ts';
-import { checkConfirmation, confirm, sendCode, serialShown, state } from '../voting.ts';
+import { OfficialPart, OtherWays, UncheckedPart, WitnessNames } from '../later.ts';
+import { checkConfirmation, confirm, confirmByCheck, sendCode, serialShown, state } from '../voting.ts';
 import { W } from '../words.ts';
 import { guarding } from './guarding.ts';
 import ProblemPart from './ProblemPart.vue';
@@ -25,6 +26,12 @@ const way = computed(() => ways.value.find((level) => level === state.way) ?? wa
 const long = computed(() => (way.value === 'sms' ? 6 : 4));
 /** Names of people are masked, those of companies are not. */
 const isCompany = computed(() => !state.session?.voter.name.includes('*'));
+const acceptsChecks = state.poll?.identity_checks !== undefined && ways.value.includes('witness');
+const isLookingForCheck = ref(acceptsChecks);
+const endedSignIns = ref<Schema<'EndedSignIn'>[]>([]);
+/** A voter who can get no code is offered a lasting check first. */
+const offersCheck = ref(acceptsChecks && !isCompany.value && (!ways.value.includes('sms') || state.session?.lacks_phone === true));
+const showsCheck = computed(() => offersCheck.value && way.value === 'witness');
 const typed = ref('');
 const incomplete = ref(false);
 const field = ref<InstanceType<typeof CodeField>>();
@@ -85,7 +92,7 @@ function turn(to: Way): void {
   state.way = to;
   typed.value = '';
   incomplete.value = false;
-  if (to === 'witness') start();
+  if (to === 'witness' && !offersCheck.value) start();
   else stop();
   // Whoever comes back to a code that was sent needs no other one, as long as it is good.
   if (to === 'sms' && !(state.sent && Date.now() < state.sent.again + GOOD)) void send();
@@ -94,51 +101,75 @@ function choose(to: Way): void {
   problem.value = undefined;
   turn(to);
 }
-turn(way.value);
+
+function checkOnce(): void {
+  offersCheck.value = false;
+  choose('witness');
+}
+
+async function begin(): Promise<void> {
+  if (acceptsChecks && state.poll) {
+    try {
+      endedSignIns.value = await confirmByCheck(state.poll.community);
+    } catch (reason) {
+      if (reason instanceof Refused && reason.code !== 'check_missing') problem.value = reason;
+    }
+    if (state.screen !== 'factor') return;
+    isLookingForCheck.value = false;
+  }
+  turn(way.value === 'sms' && offersCheck.value ? 'witness' : way.value);
+}
+void begin();
 tick();
 </script>
 
 <template>
-  <TitleLine>{{ say(way === 'witness' ? W.witness : way === 'official' ? W.officialTitle : W.prove) }}</TitleLine>
-
-  <ProblemPart v-if="problem" :problem="problem" :words="way === 'digits' && problem.code === 'code_wrong' ? say(W.digitsWrong) : problem.message" />
-
-  <p v-else-if="incomplete" class="panel warn" role="alert">{{ say(W.incomplete) }}</p>
-  <p v-else-if="state.tooLate" class="panel warn">{{ say(W.tooLate) }}</p>
-
-  <OutageNote v-if="way === 'sms'" :when="['voting_codes_out']">{{ say(ways.length > 1 ? W.outageOtherWay : W.outagePaper) }}</OutageNote>
-
-  <OfficialPart v-if="way === 'official'" />
-
-  <form v-else-if="way !== 'witness'" novalidate @submit.prevent="submit">
-    <SentPart v-if="way === 'sms' && !sending && state.sent?.phone" :phone="state.sent.phone" :wait="wait - APART" />
-    <p v-else-if="way === 'sms'" role="status">{{ state.sent && !sending && wait <= APART ? say(W.sentJustNow) : '' }}</p>
-    <CodeField ref="field" v-model="typed" input-id="typed" hint-id="sent-to" :label="say(way === 'sms' ? W.code : W.digits)" :is-id-number="way !== 'sms'" @update:model-value="incomplete = false" />
-    <div class="foot"><button type="submit" class="button main" :disabled="busy">{{ say(W.confirm) }}</button></div>
-    <!-- Whoever presses it too early is led back to the field for the code that is on its way. -->
-    <button v-if="way === 'sms'" type="button" :class="early ? 'quiet' : 'button'" @click="early ? field?.focus() : send()">{{ early || say(W.resend) }}</button>
-  </form>
-
+  <TitleLine v-if="isLookingForCheck">{{ say(W.loading) }}</TitleLine>
   <template v-else>
-    <p>{{ say(isCompany ? W.witnessCompany : W.witnessHow) }}</p>
-    <dl class="panel two">
-      <dt>{{ say(W.serial) }}</dt>
-      <dd class="keep">{{ serialShown() }}</dd>
-      <dt>{{ say(W.pairing) }}</dt>
-      <dd class="keep">{{ state.session?.pairing }}</dd>
-    </dl>
-    <div class="foot centre" role="status">
-      <p><span class="wheel" aria-hidden="true"></span> <b>{{ say(W.waiting) }}</b></p>
-      <p class="soft small">{{ say(W.goesOn) }}</p>
-    </div>
-    <p class="soft">{{ say(W.witnessNot) }}</p>
-    <HelperPart :poll="state.poll" />
-  </template>
+    <TitleLine>{{ say(showsCheck ? W.unchecked : way === 'witness' ? W.witness : way === 'official' ? W.officialTitle : W.prove) }}</TitleLine>
 
-  <OtherWays v-if="state.poll && way === 'sms'" :community="state.poll.community" :poll="state.poll.id" :contact="state.poll.contact" />
-  <button v-if="way !== 'witness' && ways.includes('witness')" type="button" class="button" @click="choose('witness')">{{ say(W.witness) }}</button>
-  <OtherWays v-if="state.poll && way === 'witness'" :community="state.poll.community" :poll="state.poll.id" />
-  <button v-if="way !== 'sms' && ways.includes('sms')" type="button" class="quiet" @click="choose('sms')">{{ say(W.bySms) }}</button>
-  <button v-if="way !== 'official' && ways.includes('official')" type="button" class="quiet" @click="choose('official')">{{ say(W.official) }}</button>
-  <button v-if="way !== 'digits' && ways.includes('digits')" type="button" class="quiet" @click="choose('digits')">{{ say(W.byDigits) }}</button>
+    <ProblemPart v-if="problem" :problem="problem" :words="way === 'digits' && problem.code === 'code_wrong' ? say(W.digitsWrong) : problem.message" />
+
+    <p v-else-if="incomplete" class="panel warn" role="alert">{{ say(W.incomplete) }}</p>
+    <p v-else-if="state.tooLate" class="panel warn">{{ say(W.tooLate) }}</p>
+
+    <OutageNote v-if="way === 'sms'" :when="['voting_codes_out']">{{ say(ways.length > 1 ? W.outageOtherWay : W.outagePaper) }}</OutageNote>
+
+    <OfficialPart v-if="way === 'official'" />
+
+    <UncheckedPart v-else-if="showsCheck && state.poll" :poll="state.poll" :ended="endedSignIns" @once="checkOnce" />
+
+    <form v-else-if="way !== 'witness'" novalidate @submit.prevent="submit">
+      <SentPart v-if="way === 'sms' && !sending && state.sent?.phone" :phone="state.sent.phone" :wait="wait - APART" />
+      <p v-else-if="way === 'sms'" role="status">{{ state.sent && !sending && wait <= APART ? say(W.sentJustNow) : '' }}</p>
+      <CodeField ref="field" v-model="typed" input-id="typed" hint-id="sent-to" :label="say(way === 'sms' ? W.code : W.digits)" :is-id-number="way !== 'sms'" @update:model-value="incomplete = false" />
+      <div class="foot"><button type="submit" class="button main" :disabled="busy">{{ say(W.confirm) }}</button></div>
+      <!-- Whoever presses it too early is led back to the field for the code that is on its way. -->
+      <button v-if="way === 'sms'" type="button" :class="early ? 'quiet' : 'button'" @click="early ? field?.focus() : send()">{{ early || say(W.resend) }}</button>
+    </form>
+
+    <template v-else>
+      <p>{{ say(isCompany ? W.witnessCompany : W.witnessHow) }}</p>
+      <WitnessNames v-if="state.poll" :community="state.poll.community" />
+      <dl class="panel two">
+        <dt>{{ say(W.serial) }}</dt>
+        <dd class="keep">{{ serialShown() }}</dd>
+        <dt>{{ say(W.pairing) }}</dt>
+        <dd class="keep">{{ state.session?.pairing }}</dd>
+      </dl>
+      <div class="foot centre" role="status">
+        <p><span class="wheel" aria-hidden="true"></span> <b>{{ say(W.waiting) }}</b></p>
+        <p class="soft small">{{ say(W.goesOn) }}</p>
+      </div>
+      <p class="soft">{{ say(W.witnessNot) }}</p>
+      <HelperPart :poll="state.poll" />
+    </template>
+
+    <OtherWays v-if="state.poll && way === 'sms'" :community="state.poll.community" :poll="state.poll.id" :contact="state.poll.contact" />
+    <button v-if="way !== 'witness' && ways.includes('witness')" type="button" class="button" @click="choose('witness')">{{ say(W.witness) }}</button>
+    <OtherWays v-if="state.poll && way === 'witness' && !showsCheck && ways.includes('sms')" :community="state.poll.community" :poll="state.poll.id" />
+    <button v-if="way !== 'sms' && ways.includes('sms') && !state.session?.lacks_phone" type="button" class="quiet" @click="choose('sms')">{{ say(W.bySms) }}</button>
+    <button v-if="way !== 'official' && ways.includes('official')" type="button" class="quiet" @click="choose('official')">{{ say(W.official) }}</button>
+    <button v-if="way !== 'digits' && ways.includes('digits')" type="button" class="quiet" @click="choose('digits')">{{ say(W.byDigits) }}</button>
+  </template>
 </template>

@@ -1,0 +1,97 @@
+<script setup lang="ts">
+/** Shows a request's QR code until a witness has decided, or it expires. */
+import { Phone } from 'lucide';
+import { onBeforeUnmount, ref, shallowRef, useTemplateRef } from 'vue';
+import { fetchJson } from '../../api.ts';
+import { asRefused } from '../../asked.ts';
+import { room } from '../../figures.ts';
+import { say } from '../../lang.ts';
+import AppIcon from '../../parts/AppIcon.vue';
+import QrCode from '../../QrCode.vue';
+import { loadIdentity } from '../identity.ts';
+import { useSession, type SignedInOwner } from '../session.ts';
+import { useStep, type Step } from '../step.ts';
+import { groupSerial, nameWitnesses, toPhoneLink, type CheckOffer } from './offer.ts';
+import { T } from './words.ts';
+
+const { community, secret } = defineProps<{ community: string; offer: CheckOffer; serial: string; secret: string }>();
+const emit = defineEmits<{ back: []; ended: []; confirmed: [owner: SignedInOwner] }>();
+
+const POLL_INTERVAL_MS = 2000;
+
+const step = shallowRef<Step>({ title: T.title, heading: T.showCode, back: () => emit('back') });
+useStep(step, useTemplateRef<HTMLElement>('heading'));
+
+const claim = loadIdentity(community);
+const session = useSession(community);
+const warning = ref('');
+let isAsking = false;
+
+async function collect(): Promise<void> {
+  const route = `communities/${encodeURIComponent(community)}/owner/check-requests/collect` as const;
+  const { owner: id } = await fetchJson(route, { body: { secret }, withCookies: true });
+  warning.value = '';
+  if (!id) return;
+
+  await session.renew();
+  const owner = session.remembered.find((known) => known.id === id && known.check);
+  if (owner) {
+    session.choose(id);
+    emit('confirmed', owner);
+  } else {
+    warning.value = say(T.notRemembered);
+  }
+}
+
+async function poll(): Promise<void> {
+  if (isAsking || document.hidden) return;
+
+  isAsking = true;
+  try {
+    await collect();
+  } catch (reason) {
+    const { code, message } = asRefused(reason);
+    if (code === 'check_request_ended') emit('ended');
+    else warning.value = message;
+  } finally {
+    isAsking = false;
+  }
+}
+
+const timer = setInterval(() => void poll(), POLL_INTERVAL_MS);
+onBeforeUnmount(() => clearInterval(timer));
+</script>
+
+<template>
+  <div class="task identity id-check">
+    <h1 ref="heading" class="above-claim" tabindex="-1">{{ say(T.showCode) }}</h1>
+    <p class="small claim"
+      ><b>{{ say(room(claim.unit)) }}&emsp;<span lang="zh-CN">{{ claim.name }}</span></b></p
+    >
+    <QrCode :text="serial" :label="say(T.code)" />
+    <p class="centre">
+      <span class="small soft">{{ say(T.serial) }}</span>{{ ' '
+      }}<b class="keep check-serial">{{ groupSerial(serial) }}</b><br /><span class="small soft">{{
+        say(T.tenMinutes)
+      }}</span>
+    </p>
+    <p v-if="warning" class="panel warn small" role="alert">{{ warning }}</p>
+    <dl class="panel small">
+      <dt>{{ say(T.who) }}</dt>
+      <dd>{{ say(nameWitnesses(offer)) }}</dd>
+      <template v-if="offer.contact">
+        <dt>{{ say(T.where) }}</dt>
+        <dd lang="zh-CN">{{ offer.contact.place }}</dd>
+      </template>
+      <template v-if="offer.contact?.hours">
+        <dt>{{ say(T.when) }}</dt>
+        <dd lang="zh-CN">{{ offer.contact.hours }}</dd>
+      </template>
+      <dt>{{ say(T.bring) }}</dt>
+      <dd>{{ say(T.idAndPhone) }}</dd>
+    </dl>
+    <div v-if="offer.contact" class="foot">
+      <a class="button" :href="toPhoneLink(offer.contact)"><AppIcon :icon="Phone" />{{ say(T.call) }}</a>
+    </div>
+  </div>
+</template>

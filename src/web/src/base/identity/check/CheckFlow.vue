@@ -1,0 +1,74 @@
+<script setup lang="ts">
+/** The owner's side of an in-person check: the form, the code for the witness, and the result. */
+import { reactive, ref, shallowRef } from 'vue';
+import type { Said } from '../../../audit/said.ts';
+import { ask, type Schema } from '../../asked.ts';
+import { keepDraft } from '../../draft.ts';
+import { say } from '../../lang.ts';
+import AskedPart from '../../parts/AskedPart.vue';
+import '../identity.css';
+import type { SignedInOwner } from '../session.ts';
+import './check.css';
+import CheckCode from './CheckCode.vue';
+import CheckForm from './CheckForm.vue';
+import CheckResult from './CheckResult.vue';
+import { loadOffer } from './offer.ts';
+import { T } from './words.ts';
+
+const { community } = defineProps<{
+  community: string;
+  /** The label of the last button. */
+  doneLabel?: Said | undefined;
+  /** What the back button does on the first screen, instead of leaving it. */
+  back?: (() => void) | undefined;
+}>();
+defineEmits<{ done: [] }>();
+defineSlots<{ default?(): unknown }>();
+
+const offerQuery = ask(() => loadOffer(community));
+const request = reactive({ serial: '', secret: '' });
+keepDraft('owner.check', request);
+const hasRequestEnded = ref(false);
+const checkedOwner = shallowRef<SignedInOwner>();
+
+function showCode({ serial, secret }: Schema<'CheckRequest'>): void {
+  Object.assign(request, { serial, secret });
+  hasRequestEnded.value = false;
+}
+
+function dropRequest(): void {
+  Object.assign(request, { serial: '', secret: '' });
+}
+
+function askAgain(): void {
+  dropRequest();
+  hasRequestEnded.value = true;
+}
+
+function showResult(owner: SignedInOwner): void {
+  dropRequest();
+  checkedOwner.value = owner;
+}
+</script>
+
+<template>
+  <AskedPart v-slot="{ value: offer }" :asked="offerQuery">
+    <CheckResult v-if="checkedOwner" :owner="checkedOwner" :opens-ballot="offer.opens_ballot">
+      <button type="button" class="button main" @click="$emit('done')">{{ say(doneLabel ?? T.goOn) }}</button>
+    </CheckResult>
+    <CheckCode
+      v-else-if="request.secret"
+      :community="community"
+      :offer="offer"
+      :serial="request.serial"
+      :secret="request.secret"
+      @back="dropRequest"
+      @ended="askAgain"
+      @confirmed="showResult"
+    />
+    <CheckForm v-else :community="community" :offer="offer" :back="back" @requested="showCode">
+      <p v-if="hasRequestEnded" class="panel warn small" role="status">{{ say(T.requestEnded) }}</p>
+      <slot v-else />
+    </CheckForm>
+  </AskedPart>
+</template>

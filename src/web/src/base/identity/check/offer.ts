@@ -1,0 +1,18 @@
+/** Who can check owners in person, and where. */
+import { said, type Said } from '../../../audit/said.ts';
+import { fetchJson } from '../../api.ts';
+import type { Schema } from '../../asked.ts';
+
+export type CheckOffer = Schema<'CheckOffer'>;
+
+export const loadOffer = (community: string): Promise<CheckOffer> =>
+  fetchJson(`communities/${encodeURIComponent(community)}/check-offer`);
+
+export function nameWitnesses({ witnesses }: CheckOffer): Said {
+  if (witnesses.length === 0) return said('计票人或您的楼栋长', 'A teller or your building’s canvasser');
+  return said(witnesses.join('或'), witnesses.join(' or '));
+}
+
+export const toPhoneLink = ({ phone }: Schema<'PollContact'>): string => `tel:${phone.replace(/[^+\d]/g, '')}`;
+
+export const groupSerial = (serial: string): string => serial.replace(/\d{4}(?=\d)/g, '$& ');

@@ -1,0 +1,53 @@
+import { said } from '../../../audit/said.ts';
+
+export const T = {
+  title: said('当面核验', 'ID check'),
+  whichFlat: said('您是哪一户？', 'Which flat is yours?'),
+  whyToVote: said(
+    '请工作人员当面看一次证件，以后就能自己用手机投票。',
+    'Show staff your ID once, and you can then vote on your own phone.',
+  ),
+  whyToSignIn: said(
+    '请工作人员当面看一次证件，以后就能用这部手机打开“我家”。',
+    'Show staff your ID once, and you can then open My Home on this phone.',
+  ),
+  tooEarly: said(
+    '现在还不能核验。等表决的业主名册公示以后，请再来。',
+    'ID checks begin when the roll for a poll is published. Please come back then.',
+  ),
+  name: said('业主姓名', 'Owner’s name'),
+  ownPhone: said('请用您自己的手机', 'Use your own phone'),
+  remembersYou: said('核验后，这部手机会记住您。', 'It will remember you after the check.'),
+  paper: said('我想用纸质选票', 'I would rather vote on paper'),
+  next: said('下一步', 'Next'),
+  requestEnded: said(
+    '刚才的码过期了，或者没有通过核验。见到工作人员时，请再点“下一步”。',
+    'That code has expired or was declined. Tap Next again when you are with a member of staff.',
+  ),
+
+  showCode: said('请工作人员扫这个码', 'Let staff scan this code'),
+  code: said('给工作人员扫的二维码', 'QR code for staff to scan'),
+  serial: said('编号', 'Number'),
+  tenMinutes: said('10 分钟有效，见面时再打开就行', 'Valid for 10 minutes, so open it when you meet'),
+  who: said('找谁', 'Who'),
+  where: said('地点', 'Where'),
+  when: said('时间', 'When'),
+  bring: said('带上', 'Bring'),
+  idAndPhone: said('身份证和这部手机', 'Your ID card and this phone'),
+  call: said('去不了？打电话约上门', 'Call to ask for a home visit'),
+  notRemembered: said(
+    '工作人员已经确认，但这部手机还没记住您。请检查网络，并在浏览器设置里允许 Cookie。',
+    'Staff have confirmed you, but this phone has not saved the check. Check your connection and allow cookies.',
+  ),
+
+  done: said('核验好了', 'Your ID has been checked'),
+  canVote: said('您可以用这部手机投票', 'You can vote on this phone'),
+  owner: said('业主', 'Owner'),
+  flat: said('房号', 'Flat'),
+  witness: said('核验人', 'Checked by'),
+  validUntil: said('有效期到', 'Valid until'),
+  useWeChat: said('投票时，请还用微信扫码', 'Use WeChat again to vote'),
+  useBrowser: said('投票时，请还用这个浏览器', 'Use this browser again to vote'),
+  scanSlip: said('投票期间，扫一下您家的投票通知单，就能投票。', 'While voting is open, scan your voting slip.'),
+  goOn: said('继续', 'Continue'),
+};

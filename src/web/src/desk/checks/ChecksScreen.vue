@@ -1,0 +1,111 @@
+<script setup lang="ts">
+/** 核验记录: who has checked which owner in advance. The chair can revoke checks here. */
+import { ref, shallowRef } from 'vue';
+import type { Page, RowOf } from '../../base/asked.ts';
+import { room } from '../../base/figures.ts';
+import { useForm } from '../../base/form.ts';
+import { describeCheckState } from '../../base/identity/check/state.ts';
+import { say } from '../../base/lang.ts';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import { moment } from '../calendar.ts';
+import { api, read } from '../client.ts';
+import type { ListQuery } from '../pages.ts';
+import DialogFrame from '../parts/DialogFrame.vue';
+import ListFrame from '../parts/ListFrame.vue';
+import RollTabs from '../roll/RollTabs.vue';
+import { tell } from '../told.ts';
+import { rolesIn, usePlace } from '../work.ts';
+import { T } from './words.ts';
+
+const { community } = defineProps<{ community: string }>();
+
+const ROUTE = '/api/v1/communities/{community}/identity-checks';
+type Row = RowOf<typeof ROUTE>;
+
+const path = { community };
+const isChair = rolesIn(usePlace().community.value).includes('chair');
+const loadPage = (query: ListQuery): Promise<Page<Row>> => read(api.GET(ROUTE, { params: { path, query } }));
+
+const chosen = shallowRef<Row>();
+const revokesAll = ref(false);
+const listVersion = ref(0);
+const { sending, problem, clear, key, send } = useForm();
+
+function choose(row: Row): void {
+  chosen.value = row;
+  revokesAll.value = false;
+  clear();
+}
+
+const revoke = ({ check }: Row): Promise<void> =>
+  send(async () => {
+    const body = { check: check.id, all_by_witness: revokesAll.value };
+    const { count } = await read(api.POST(`${ROUTE}/revoke`, { params: { path, header: key(body) }, body }));
+    chosen.value = undefined;
+    listVersion.value += 1;
+    tell(T.revoked(count));
+  });
+</script>
+
+<template>
+  <h1 class="unseen">{{ say(T.list) }}</h1>
+  <RollTabs :community="community" />
+  <ListFrame
+    :key="listVersion"
+    :page="loadPage"
+    :search="say(T.find)"
+    :sheet="{ path: `/api/v1/communities/${community}/identity-checks`, name: say(T.list) }"
+  >
+    <template #default="{ rows }">
+      <div class="scroll">
+        <table class="list">
+          <thead>
+            <tr>
+              <th scope="col">{{ say(T.flat) }}</th>
+              <th scope="col">{{ say(T.witness) }}</th>
+              <th scope="col">{{ say(T.state) }}</th>
+            </tr>
+          </thead>
+          <tbody>
+            <tr v-for="row in rows" :key="row.check.id">
+              <td>{{ say(room(row.unit)) }}<br />{{ row.name }}</td>
+              <td>{{ row.check.witness }}<br />{{ say(moment(row.check.checked_at)) }}</td>
+              <td>
+                {{ say(describeCheckState(row.check)) }}
+                <button
+                  v-if="isChair && row.check.state === 'valid'"
+                  type="button"
+                  class="small-button"
+                  @click="choose(row)"
+                  >{{
+                    say(T.revoke)
+                  }}</button
+                >
+              </td>
+            </tr>
+          </tbody>
+        </table>
+      </div>
+    </template>
+    <template #none><p class="empty">{{ say(T.none) }}</p></template>
+  </ListFrame>
+  <DialogFrame
+    v-if="chosen"
+    :heading="say(T.revokeCheck)"
+    :hint="`${say(room(chosen.unit))} ${chosen.name}`"
+    @close="chosen = undefined"
+  >
+    <p>{{ say(T.revokeEffect) }}</p>
+    <p
+      ><label class="row"
+        ><input v-model="revokesAll" type="checkbox" />{{ say(T.revokeAll(chosen.check.witness)) }}</label
+      ></p
+    >
+    <FormProblem :problem="problem" />
+    <div class="actions">
+      <button type="button" class="button danger" :disabled="sending" @click="revoke(chosen)">{{
+        say(T.revokeCheck)
+      }}</button>
+    </div>
+  </DialogFrame>
+</template>

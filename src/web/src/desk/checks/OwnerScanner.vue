@@ -1,0 +1,136 @@
+<script setup lang="ts">
+/** The witness's side of a check in advance. The camera reopens after each owner, so a check takes one tap. */
+import { IdCard, Info, ScanLine, Smartphone, UserRound } from 'lucide';
+import { nextTick, ref, shallowRef, useTemplateRef, watch } from 'vue';
+import type { Said } from '../../audit/said.ts';
+import type { Schema } from '../../base/asked.ts';
+import { room } from '../../base/figures.ts';
+import { useForm } from '../../base/form.ts';
+import { groupSerial } from '../../base/identity/check/offer.ts';
+import { say } from '../../base/lang.ts';
+import AppIcon from '../../base/parts/AppIcon.vue';
+import CameraView from '../../base/parts/CameraView.vue';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import TextField from '../../base/parts/TextField.vue';
+import QrCode from '../../base/QrCode.vue';
+import { api, read } from '../client.ts';
+import { quiet, tell } from '../told.ts';
+import './checks.css';
+import { T } from './words.ts';
+
+const { community, poll } = defineProps<{ community: string; poll: string }>();
+defineSlots<{ default?(): unknown }>();
+
+const SERIAL = /^\d{12}$/;
+const ROUTE = '/api/v1/communities/{community}/polls/{poll}/check-requests';
+
+const ownersLink = `${location.origin}/e/${community}#/check`;
+const loadDecoder = (): Promise<typeof import('../../doors/decoder.ts')> => import('../../doors/decoder.ts');
+
+const isScanning = ref(false);
+const cameraProblem = shallowRef<Said>();
+const typed = ref('');
+const found = shallowRef<Schema<'OwnerToCheck'> & { serial: string }>();
+const heading = useTemplateRef<HTMLElement>('heading');
+const { sending, problem, clear, key, send } = useForm();
+/** The previous owner's phone may still be in front of the camera. */
+let lastScanned = '';
+
+async function lookUp(serial: string): Promise<void> {
+  quiet();
+  cameraProblem.value = undefined;
+  const owner = await read(api.POST(`${ROUTE}/look`, { params: { path: { community, poll } }, body: { serial } }));
+  found.value = { ...owner, serial };
+
+  await nextTick();
+  heading.value?.focus();
+}
+
+function readFrame(code: string | undefined): void {
+  if (!code || code === lastScanned || sending.value) return;
+
+  // Any other code is dropped, because it may be the credential on a slip.
+  if (!SERIAL.test(code)) {
+    cameraProblem.value = T.otherCode;
+    return;
+  }
+  lastScanned = code;
+  void send(() => lookUp(code));
+}
+
+function readTyped(): void {
+  const serial = typed.value.normalize('NFKC').replace(/\D/g, '');
+  if (SERIAL.test(serial)) void send(() => lookUp(serial));
+}
+watch(typed, readTyped);
+
+function toggleCamera(): void {
+  isScanning.value = !isScanning.value;
+  cameraProblem.value = undefined;
+  lastScanned = '';
+}
+
+function reportNoCamera(): void {
+  isScanning.value = false;
+  cameraProblem.value = T.noCamera;
+}
+
+function startOver(): void {
+  found.value = undefined;
+  typed.value = '';
+  clear();
+}
+
+const decide = (decision: 'confirm' | 'decline', serial: string): Promise<void> =>
+  send(async () => {
+    const params = { path: { community, poll }, header: key([decision, serial]) };
+    const { name } = await read(api.POST(`${ROUTE}/${decision}`, { params, body: { serial } }));
+    startOver();
+    tell(decision === 'confirm' ? T.confirmed(name) : T.declined);
+  });
+</script>
+
+<template>
+  <section v-if="found" class="card owner-scanner">
+    <h2 ref="heading" tabindex="-1">{{ say(T.isOwner) }}</h2>
+    <p class="panel good centre owner-on-roll">
+      <span>{{ say(T.onRoll) }}</span>
+      <b>{{ say(room(found.unit)) }}</b>
+      <strong lang="zh-CN">{{ found.name }}</strong>
+      <span>{{ groupSerial(found.serial) }}</span>
+    </p>
+    <p class="row"><AppIcon :icon="IdCard" />{{ say(T.sameName) }}</p>
+    <p class="row"><AppIcon :icon="UserRound" />{{ say(T.sameFace) }}</p>
+    <p class="row"><AppIcon :icon="Smartphone" />{{ say(T.ownPhone) }}</p>
+    <p class="note"><AppIcon :icon="Info" />{{ say(T.doNotDeliver) }}</p>
+    <FormProblem :problem="problem" />
+    <div class="decisions">
+      <button type="button" class="button" :disabled="sending" @click="decide('decline', found.serial)">{{
+        say(T.decline)
+      }}</button>
+      <button type="button" class="button main" :disabled="sending" @click="decide('confirm', found.serial)">{{
+        say(T.confirm)
+      }}</button>
+    </div>
+    <button type="button" class="quiet" @click="startOver">{{ say(T.cancel) }}</button>
+  </section>
+  <template v-else>
+    <section class="card owner-scanner">
+      <p>{{ say(T.how) }}</p>
+      <p v-if="cameraProblem" class="panel warn" role="status">{{ say(cameraProblem) }}</p>
+      <FormProblem :problem="problem" />
+      <CameraView v-if="isScanning" :load-decoder="loadDecoder" @frame="readFrame" @failed="reportNoCamera" />
+      <button type="button" class="button" :class="{ main: !isScanning }" @click="toggleCamera"
+        ><AppIcon :icon="ScanLine" />{{ say(isScanning ? T.stopScanning : T.scan) }}</button
+      >
+      <form @submit.prevent="readTyped">
+        <TextField v-model="typed" :label="say(T.serial)" :most="16" inputmode="numeric" />
+      </form>
+      <details>
+        <summary>{{ say(T.ownersEntry) }}</summary>
+        <QrCode :text="ownersLink" :label="ownersLink" />
+      </details>
+    </section>
+    <slot />
+  </template>
+</template>
