@@ -5,6 +5,7 @@
 //! decides the order of the locks.
 
 use yepiao_election::roll::Roll;
+use yepiao_store::accounts::invitation::Invitation;
 use yepiao_store::owners::claim::Claim;
 use yepiao_store::voting::objection::ObjectionTopic;
 
@@ -26,6 +27,15 @@ pub(super) fn check_staff_codes(
     entered: &[EnteredCode<'_>],
 ) -> Result<Result<(), crate::Refusal>> {
     crate::owners::codes::staff::check(ctx, account, entered)
+}
+
+/// An account has accepted an invitation: it joins the team that the invitation was for, if any.
+pub(super) fn after_invitation_accepted(
+    ctx: &mut Context<'_>,
+    invitation: &Invitation,
+    account: &str,
+) -> Result<()> {
+    crate::voting::team::admit_invited(ctx, invitation, account)
 }
 
 /// A person is about to lose a role: they are dismissed from the polls in which they have it.

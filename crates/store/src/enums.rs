@@ -26,6 +26,7 @@ inline_schemas!(
     owners::roll_import::ImportStatus,
     owners::sms_count::Share,
     upkeep::erasure::Kind,
+    voting::team::Side,
     voting::late_owner::LateOwnerState,
     voting::candidate_order::OrderRule,
     voting::mandate::MandateKind,

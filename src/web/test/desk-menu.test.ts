@@ -103,7 +103,24 @@ describe('the menu of the desk', () => {
     expect(tabsOf({ ...CHAIR, poll: undefined }).filter((to) => /\/p\/|polls/.test(to))).toEqual(['/c/c1/polls/new']);
   });
 
-  it('keeps its tabs from the first day of a poll to the last', () => {
+  it('adds the tabs of a first election as they become useful', () => {
+    const view: Viewpoint = { ...CHAIR, roles: ['chair', 'teller'], lacksCommittee: true, lacksSms: true };
+    const listTabs = (state: string): string[] => tabsOf({ ...view, poll: { id: 'p1', state, elects: true } });
+    const states = ['draft', 'roll_published', 'announced', 'open', 'closed', 'counted'];
+
+    expect(states.map((state) => listTabs(state).length)).toEqual([20, 22, 28, 30, 32, 33]);
+    for (const path of ['term', 'meetings', 'messages']) expect(listTabs('open')).not.toContain(`/c/c1/${path}`);
+  });
+
+  it('shows a hidden tab when a task leads there', () => {
+    const view: Viewpoint = { ...CHAIR, lacksCommittee: true };
+    const tasks = [createTask('finish_count', { screen: 'count', of_poll: true, poll: 'p1' })];
+
+    expect(tabsOf(view)).not.toContain('/c/c1/p/p1/count');
+    expect(tabsOf({ ...view, tasks })).toContain('/c/c1/p/p1/count');
+  });
+
+  it('keeps a committee’s tabs from the first day of a poll to the last', () => {
     for (const state of ['draft', 'closed', 'filed'] as const)
       expect(tabsOf({ ...CHAIR, poll: { id: 'p1', state, elects: true } }), state).toEqual(tabsOf(CHAIR));
   });

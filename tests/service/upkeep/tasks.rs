@@ -97,20 +97,14 @@ fn the_first_steps_follow_from_the_facts(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     assert_eq!(list_kinds(&read_list(&operator, &community)), ["chair_missing"]);
-    let chair = operator.brings(&community, "chair");
+    let link = operator.invites(&community, "chair");
+    let invited = read_list(&operator, &community);
+    assert_eq!(find_task(&invited, "chair_missing")["title"]["zh"], "邀请已经发出，对方还没有加入");
+    let chair = server.accepts(&link);
     assert_eq!(read_list(&operator, &community)["tasks"], json!([]));
-    assert_eq!(
-        list_kinds(&read_list(&chair, &community)),
-        ["member_missing", "roll_missing", "poll_missing"]
-    );
+    assert_eq!(list_kinds(&read_list(&chair, &community)), ["roll_missing", "poll_missing"]);
 
     let link = chair.invites(&community, "member");
-    let invited = read_list(&chair, &community);
-    assert_eq!(list_kinds(&invited), ["roll_missing", "poll_missing"]);
-    assert_eq!(
-        find_task(&invited, "member_missing")["title"]["zh"],
-        "邀请已经发出，对方还没有加入"
-    );
     let of_member = read_list(&server.accepts(&link), &community);
     assert_eq!(list_kinds(&of_member), ["roll_missing"]);
     let others = find_task(&of_member, "poll_missing");

@@ -26,5 +26,6 @@ pub(crate) mod preparation;
 pub(crate) mod publication;
 pub(crate) mod sheets;
 pub(crate) mod slept;
+mod team;
 pub(crate) mod time_stamps;
 pub(crate) mod whole;

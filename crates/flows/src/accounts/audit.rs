@@ -421,6 +421,10 @@ actions! {
             "poll.staff_named",
             ["指定监票、计票或送票人员", "Teller or canvasser appointed"]
         ),
+        /// A poll's team of three was named or changed.
+        TeamNamed => ("poll.team_named", ["定下三人分工", "Team named"]),
+        /// A member of a poll's team was given a role that their duties need.
+        TeamRoleGranted => ("poll.team_role_granted", ["按分工增加身份", "Role granted to a team member"]),
         /// A teller or canvasser of a poll was dismissed.
         PollStaffDismissed => (
             "poll.staff_dismissed",

@@ -16,7 +16,7 @@ use crate::accounts::password::Password;
 use crate::accounts::roles::handles_votes;
 use crate::accounts::{committee, invite, second_factor, session};
 use crate::base::{fields, token};
-use crate::{Context, Error, Refusal, Result, StorageLocation};
+use crate::{Context, Error, Refusal, Result, StorageLocation, reactions};
 
 text_enum! {
     /// The state of a link, as its holder sees it.
@@ -192,6 +192,7 @@ fn grant_role(ctx: &mut Context<'_>, invitation: &Invitation, account: &str) -> 
             };
             membership::add(ctx.conn, &row).map_err(refuse_duplicate)?;
             committee::link_account(ctx, community, invitation, account)?;
+            reactions::after_invitation_accepted(ctx, invitation, account)?;
         }
     }
     audit::record(ctx, chain, Some(account), Action::Joined, account, &details)

@@ -2313,6 +2313,15 @@ refusals! {
                 "A name stands twice; add an office or a building to tell them apart"
             ]
         ),
+        /// One account would fill two places on a poll's team.
+        TeamMemberTwice => (
+            409,
+            "team_member_twice",
+            [
+                "这个账号已经是三人之一；三个人要各用自己的账号",
+                "This account is already on the team; each of the three needs their own"
+            ]
+        ),
         /// This combination of holder count and threshold is invalid for a joint key.
         Threshold => (
             422,

@@ -24,6 +24,7 @@ pub mod restart;
 pub mod review;
 pub mod secrecy;
 pub mod shares;
+pub mod team;
 pub mod ties;
 pub mod time_stamps;
 pub mod timeline;

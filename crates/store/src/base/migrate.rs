@@ -98,6 +98,7 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (85, "public-url", include_str!("../../migrations/0085-public-url.sql")),
     (86, "identity-checks", include_str!("../../migrations/0086-identity-checks.sql")),
     (87, "nomination-forms", include_str!("../../migrations/0087-nomination-forms.sql")),
+    (89, "teams", include_str!("../../migrations/0089-teams.sql")),
     (91, "initiator-sign-out", include_str!("../../migrations/0091-initiator-sign-out.sql")),
 ];
 

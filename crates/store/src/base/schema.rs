@@ -403,6 +403,18 @@ diesel::table! {
 }
 
 diesel::table! {
+    team_members (poll_id, place) {
+        poll_id -> Text,
+        place -> BigInt,
+        name -> Text,
+        side -> Text,
+        account_id -> Nullable<Text>,
+        invitation_id -> Nullable<Text>,
+        is_trustee -> Bool,
+    }
+}
+
+diesel::table! {
     poll_staff (poll_id, account_id, role) {
         poll_id -> Text,
         account_id -> Text,

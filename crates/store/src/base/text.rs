@@ -126,6 +126,7 @@ mod tests {
                 words::<crate::voting::slip_delivery::CorrectionReason>(&[]),
             ),
             ("slips.because", words::<crate::voting::slip::VoidReason>(&[])),
+            ("team_members.side", words::<crate::voting::team::Side>(&[])),
             ("voter_lists.made_by", words::<Maker>(&[])),
             ("voter_requests.wants", words::<crate::voting::voter_request::RequestKind>(&[])),
         ] {

@@ -19,9 +19,9 @@ use crate::base::schema::{
     polls_without_checks, postings, published_rolls, raisers, releases, restored_logs, results,
     revotes, roll_contacts, roll_imports, roll_mappings, roll_namesakes, roll_overlaps, roll_units,
     roll_words, rolls, slip_deliveries, slip_deliveries_taken_back, slip_origins, slip_printers,
-    slips, sms_counts, sms_reports, stair_reminders, stored_bytes, take_downs, term_polls, terms,
-    tie_lots, time_stamps, trustee_boards, trustee_messages, trustee_seats, trustee_shares,
-    turnouts, voter_lists, voter_reminders, voter_requests,
+    slips, sms_counts, sms_reports, stair_reminders, stored_bytes, take_downs, team_members,
+    term_polls, terms, tie_lots, time_stamps, trustee_boards, trustee_messages, trustee_seats,
+    trustee_shares, turnouts, voter_lists, voter_reminders, voter_requests,
 };
 use crate::base::stored_bytes::{release_community, release_door_photos};
 use crate::{Connection, Result};
@@ -64,7 +64,7 @@ fn delete_personal_rows(conn: &mut Connection, ids: &[String]) -> Result<()> {
     );
     let notice_ids = notices::table.filter(notices::poll_id.eq_any(ids)).select(notices::id);
     diesel::delete(postings::table.filter(postings::notice_id.eq_any(notice_ids))).execute(conn)?;
-    delete!(conn, poll_id = ids, [notices, nominations, poll_staff, poll_contacts]);
+    delete!(conn, poll_id = ids, [notices, nominations, poll_staff, team_members, poll_contacts]);
     Ok(())
 }
 

@@ -32,6 +32,7 @@ pub mod revote;
 pub mod slip;
 pub mod slip_delivery;
 pub mod slip_origin;
+pub mod team;
 pub mod tie_lot;
 pub mod time_stamp;
 pub mod timer;

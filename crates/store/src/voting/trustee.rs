@@ -51,21 +51,25 @@ pub struct Message {
     pub at: Millis,
 }
 
-/// Appoints the trustees. Replaces earlier ones and deletes their messages.
+/// Appoints the trustees of a poll that has none.
 pub fn appoint(
     conn: &mut Connection,
     ceremony: &KeyCeremony,
     trustees: &[TrusteeRow],
 ) -> Result<()> {
-    let poll = &ceremony.poll_id;
-    diesel::delete(trustee_messages::table.filter(trustee_messages::poll_id.eq(poll)))
-        .execute(conn)?;
-    diesel::delete(trustee_seats::table.filter(trustee_seats::poll_id.eq(poll))).execute(conn)?;
-    diesel::delete(trustee_boards::table.find(poll)).execute(conn)?;
     diesel::insert_into(trustee_boards::table).values(ceremony).execute(conn)?;
     for trustee in trustees {
         diesel::insert_into(trustee_seats::table).values(trustee).execute(conn)?;
     }
+    Ok(())
+}
+
+/// Deletes a poll's trustees and their messages.
+pub fn remove_all(conn: &mut Connection, poll: &str) -> Result<()> {
+    diesel::delete(trustee_messages::table.filter(trustee_messages::poll_id.eq(poll)))
+        .execute(conn)?;
+    diesel::delete(trustee_seats::table.filter(trustee_seats::poll_id.eq(poll))).execute(conn)?;
+    diesel::delete(trustee_boards::table.find(poll)).execute(conn)?;
     Ok(())
 }
 

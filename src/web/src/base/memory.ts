@@ -29,3 +29,6 @@ export const OWN_LINE_KEY = 'yepiao.line';
 
 /** Under this key `/verify` tells the demo's tour which poll the visitor has verified. */
 export const DEMO_VERIFIED_KEY = 'yepiao.demo.verified';
+
+/** The staff console sets this key when it opens the trustee page, which then offers a way back. */
+export const TRUSTEE_FROM_DESK_KEY = 'yepiao.trustee-from-desk';

@@ -1,4 +1,4 @@
-/** The digits that trustees compare by telephone (protocol.md Part I, 7). */
+/** The digits that trustees compare by scanning or by telephone (protocol.md Part I, 7). */
 import type { DigestText } from '../audit/json.ts';
 import { hex } from '../crypto/bytes.ts';
 import { digestOfText } from '../crypto/hash.ts';
@@ -39,3 +39,12 @@ export const typedGroups = (typed: string): string[] =>
     .normalize('NFKC')
     .replace(/\D/g, '')
     .match(/.{1,3}/g) ?? [];
+
+export type ScanVerdict = 'same' | 'own' | 'different' | 'unrelated';
+
+/** Compares a scanned QR code, which holds a trustee's 39 digits, exactly as if they had been dictated. */
+export function judgeScan(code: string, digest: DigestText, own: number, speaker?: number): ScanVerdict {
+  if (!/^\d{39}$/.test(code)) return 'unrelated';
+  if (expectedGroups(digest, own, speaker).some((groups) => groups.join('') === code)) return 'same';
+  return groupsOfSpeaker(digest, own).join('') === code ? 'own' : 'different';
+}

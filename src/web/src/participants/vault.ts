@@ -17,6 +17,9 @@ export function workOf(file: Uint8Array): number | undefined {
   return work <= MOST_WORK ? work : undefined;
 }
 
+/** Firefox throws a bare string when an allocation fails, and other browsers throw a `RangeError`. */
+export const isOutOfMemory = (error: unknown): boolean => error instanceof RangeError || error === 'out of memory';
+
 export async function sealVault(plain: Uint8Array, passphrase: string, work = USUAL_WORK): Promise<Uint8Array> {
   const encrypter = new Encrypter();
   encrypter.setPassphrase(passphrase);
@@ -29,7 +32,7 @@ export async function openVault<T>(file: Uint8Array, passphrase: string, read: (
   decrypter.addPassphrase(passphrase);
   const plain = await decrypter.decrypt(file).catch((error: unknown) => {
     // Too little memory is no fault of the file.
-    if (error instanceof RangeError) throw error;
+    if (isOutOfMemory(error)) throw error;
     throw new Trouble(
       // The library has no types of errors.
       String(error).includes('no identity matched')

@@ -14,7 +14,8 @@ import { sealVault } from '../participants/vault.ts';
 import { fileOf, type Colleague } from './board.ts';
 import { plainBoard, recognizeFile } from './inbox.ts';
 import { Key } from './key.ts';
-import { board, link, looseMessages, me, ownPlace, record, state, step, unsent } from './state.ts';
+import { guardMemory, reportInterruption } from './low-memory.ts';
+import { board, isCounting, link, looseMessages, me, ownPlace, record, state, step, unsent } from './state.ts';
 import { falseMessage, KEY_FILES, TROUBLES } from './words.ts';
 
 /** Milliseconds for which a key stays open when there is nothing to do with it until the count. */
@@ -22,6 +23,9 @@ const IDLE = 15 * 60_000;
 
 /** Signatures that came as single files: the file's name by its text. */
 const looseSignatures = new Map<string, string>();
+
+/** The passphrase of a new key, kept only until its saved file has been opened. */
+let newPassphrase: string | undefined;
 
 /** The end of the poll's title, in characters: with it a file's name stays within the 255 bytes that disks allow. */
 const TITLE_IN_NAME = 30;
@@ -84,7 +88,13 @@ async function catchUp(): Promise<void> {
     state.told = await link.look();
     await advanceCeremony(key);
   }
+
+  const needsRecord = isCounting.value && step.value === 'check' && record.state.step === 'start';
+  if (link && needsRecord) await guardMemory(() => record.fetch());
   gatherSignatures(key);
+
+  // The signature has locked the key to this record, so there is nothing left to decide.
+  if (link && state.signature && step.value === 'decrypt') await submit('share');
 }
 
 /** Does something, and then all that follows from it. */
@@ -102,10 +112,16 @@ export const tryAgain = (): Promise<void> =>
 export const makeKey = (passphrase: string): Promise<void> =>
   runTask(async () => {
     if (ownPlace.value && !isPlace(ownPlace.value)) throw new Trouble(TROUBLES.shape);
-    state.fresh = await sealVault(
-      writeCustody(makeCustody(me.value?.name ?? '', ownPlace.value, systemRandom)),
-      passphrase,
-    );
+    const custody = makeCustody(me.value?.name ?? '', ownPlace.value, systemRandom);
+    state.fresh = await guardMemory(() => sealVault(writeCustody(custody), passphrase));
+    newPassphrase = passphrase;
+  });
+
+export const discardNewKey = (): Promise<void> =>
+  runTask(() => {
+    state.fresh = undefined;
+    state.chosen = undefined;
+    newPassphrase = undefined;
   });
 
 export function chooseKey(name: string, bytes: Uint8Array): void {
@@ -118,14 +134,20 @@ export function chooseKey(name: string, bytes: Uint8Array): void {
   state.chosen = { name: shown(name), bytes };
 }
 
-export const openKey = (passphrase: string): Promise<void> =>
-  act(async () => {
-    if (!state.chosen) return;
-    const key = await Key.open(state.chosen.bytes, passphrase);
-    if (!state.told?.poll) state.told = plainBoard(key.name, key.place);
-    checkOwner(key);
-    [state.key, state.fresh] = [key, undefined];
-  });
+async function openChosenKey(passphrase: string): Promise<void> {
+  const { chosen } = state;
+  if (!chosen) return;
+
+  const key = await guardMemory(() => Key.open(chosen.bytes, passphrase));
+  if (!state.told?.poll) state.told = plainBoard(key.name, key.place);
+  checkOwner(key);
+
+  state.key = key;
+  state.fresh = undefined;
+  newPassphrase = undefined;
+}
+
+export const openKey = (passphrase: string): Promise<void> => act(() => openChosenKey(passphrase));
 
 export function closeKey(): void {
   state.key = state.chosen = state.progress = state.count = undefined;
@@ -134,12 +156,16 @@ export function closeKey(): void {
 export const saveKey = (): Promise<void> =>
   runTask(async () => {
     const { key } = state;
-    if (key) saveFile(await key.seal(), keyFileName(key.isLocked ? 'locked' : state.progress?.item ? 'made' : 'first'));
+    if (key)
+      saveFile(
+        await guardMemory(() => key.seal()),
+        keyFileName(key.isLocked ? 'locked' : state.progress?.item ? 'made' : 'first'),
+      );
   });
 
 export const confirmCertificates = (digest: string): Promise<void> => act(() => void (state.compared = digest));
 
-export const fetchRecord = (): Promise<void> => act(() => record.fetch());
+export const fetchRecord = (): Promise<void> => act(() => guardMemory(() => record.fetch()));
 
 /**
  * Takes files of any kind that a trustee may be given. With a link, all but key and checkpoints comes from the service.
@@ -156,6 +182,8 @@ export const takeFiles = (files: readonly File[]): Promise<void> =>
       if (own.kind === 'signature') looseSignatures.set(own.text, shown(own.file.name));
       if (own.kind === 'record') await record.check(own.file);
     }
+    if (state.fresh && newPassphrase) await openChosenKey(newPassphrase);
+
     const checkpoints = all.flatMap((own) => (own.kind === 'checkpoint' ? [new File([own.text], own.file.name)] : []));
     if (checkpoints.length > 0) await record.hold(checkpoints);
   });
@@ -165,17 +193,24 @@ function keepLocked(file: Uint8Array): void {
   saveFile(file, state.lockedFile);
 }
 
+async function submit(kind: 'signature' | 'share'): Promise<void> {
+  const { key, count } = state;
+  if (!key || !count) return;
+
+  const text = await guardMemory(() =>
+    kind === 'signature' ? key.sign(count, keepLocked) : key.decrypt(count, keepLocked),
+  );
+  await link?.sendPart(kind, text);
+  state[kind] = text;
+  if (link) state.told = await link.look();
+  else if (kind === 'signature') looseSignatures.set(text, key.name);
+}
+
 /** Signs or decrypts the statement that is on the screen. */
 export function handIn(kind: 'signature' | 'share'): Promise<void> {
   const seen = state.count?.statement;
   return act(async () => {
-    const { key, count } = state;
-    if (!key || !count || count.statement !== seen) return;
-    const text = await (kind === 'signature' ? key.sign(count, keepLocked) : key.decrypt(count, keepLocked));
-    await link?.sendPart(kind, text);
-    state[kind] = text;
-    if (link) state.told = await link.look();
-    else if (kind === 'signature') looseSignatures.set(text, key.name);
+    if (state.count?.statement === seen) await submit(kind);
   });
 }
 
@@ -198,6 +233,8 @@ async function follow(): Promise<void> {
 }
 
 export function begin(): void {
+  reportInterruption();
+
   let idle = 0;
   watch(step, (now) => {
     clearTimeout(idle);
@@ -205,6 +242,9 @@ export function begin(): void {
     if (now === 'done' || now === 'cancelled') closeKey();
   });
   // The browser may keep a page that was left, for its button "back".
-  addEventListener('pagehide', closeKey);
+  addEventListener('pagehide', () => {
+    closeKey();
+    newPassphrase = undefined;
+  });
   void follow();
 }

@@ -12,11 +12,11 @@ export const STAGES = [
 /** Each step's stage and heading. */
 export const STEPS = {
   start: [0, said('从这里开始', 'Begin here')],
-  promise: [0, said('请您保管一把电子票箱的钥匙', 'You are asked to keep a key to the ballot box')],
+  promise: [0, said('请您保管一把钥匙', 'You are asked to keep a key')],
   keep: [0, said('把钥匙存好', 'Keep your key safe')],
   open: [1, said('请打开您的钥匙', 'Open your key')],
   rounds: [1, said('和其他保管人合钥匙', 'Join your key with the others')],
-  compare: [1, said('打电话，核对数字', 'Compare digits by telephone')],
+  compare: [1, said('互相扫一扫', 'Scan each other’s screens')],
   ready: [2, said('钥匙做好了', 'The key is made')],
   check: [3, said('核对选举档案', 'Check the record')],
   sign: [3, said('核对无误，请签名', 'The record is right; please sign')],
@@ -34,12 +34,12 @@ export const KEY_FILES = {
 
 export const PROMISES = [
   said(
-    '钥匙和它的口令（密码）自己保管，不给任何人，负责人和物业也不给。',
-    'I keep key and passphrase to myself. Not even the chair or the property company gets them.',
+    '钥匙和它的口令（密码）自己保管，不给任何人，负责人也不给。',
+    'I keep key and passphrase to myself. Not even the chair gets them.',
   ),
   said(
-    '要核对数字时，亲自打电话或者当面核对。',
-    'When digits are to be compared, I do it myself, by telephone or face to face.',
+    '要和别人核对时，亲自当面扫码，或者打电话。',
+    'I compare with the others myself, by scanning in person or by telephone.',
   ),
   said(
     '投票结束后回来签名、开票。只签一次，谁让我再签一份都不签。',
@@ -47,7 +47,34 @@ export const PROMISES = [
   ),
 ];
 
+const suggestComputer = ({ zh, en }: Said): Said =>
+  said(
+    `${zh}请换一台电脑，登录工作台或者打开您的链接。已经有钥匙文件的，请用数据线拷过去，或者用备份纸。`,
+    `${en} Please use a computer, and sign in to the staff console or open your link there. If you already have a key file, copy it over by cable or use the paper copy.`,
+  );
+
+export const SCAN_PROBLEMS = {
+  unrelated: said(
+    '这是别的二维码。请对方打开自己的钥匙页面，再扫一次。',
+    'This is some other QR code. Ask them to open their trustee page, and scan again.',
+  ),
+  own: said('这是您自己的二维码。请扫对方的屏幕。', 'This is your own QR code. Scan your colleague’s screen.'),
+  different: said(
+    '对不上。请看看是不是扫错了人；没有扫错的话，不要再做下去，马上告诉其他保管人和街道、社区。',
+    'The code does not match. Check that you scanned the right person. If you did, stop and tell the other trustees and the subdistrict office at once.',
+  ),
+} satisfies Record<string, Said>;
+
 export const TROUBLES = {
+  lowMemory: suggestComputer(
+    said('这台设备的内存不够，这一步没有做成。', 'This device does not have enough memory for this step.'),
+  ),
+  interrupted: suggestComputer(
+    said(
+      '刚才算到一半，页面中断了。如果不是您自己刷新的，多半是内存不够。',
+      'The page was interrupted while it was working. Unless you reloaded it yourself, it probably ran out of memory.',
+    ),
+  ),
   otherPlace: said(
     '这个钥匙文件是别的保管人的，或者是别的表决的。请换一个文件。',
     'This key file is of another trustee or another vote. Choose another file.',
@@ -98,38 +125,38 @@ export const T = {
     '网站如果被人控制，页面就可能偷走钥匙。离线版不联网，材料用文件和负责人来回传。要用离线版，请从做钥匙起就用，并告诉负责人。',
     'Whoever controls the site could make its page steal your key. The offline page has no network and exchanges files with the chair. Use it from the start, and tell the chair.',
   ),
+  toDesk: said('回工作台', 'Back to the staff console'),
   back: said('返回', 'Back'),
 
+  whatFor: said('钥匙是做什么用的？', 'What is the key for?'),
   why: said(
     '业主用手机投的票，都锁在电子票箱里。投票结束后，保管人用钥匙算出各项得了多少票，这叫“开票”。开出来的只有总数，不单独打开选票。',
     'The ballots from the owners’ phones are locked in an electronic box. After the voting the trustees use their keys to learn how many votes each choice got: they “open the sums”. Only totals come out; ballots are not opened one by one.',
   ),
   what: said(
-    '钥匙是一个小文件，就在您这台电脑上做。请准备好纸和笔。请留出半小时；要和别的保管人打电话核对的，页面会告诉您。投票结束后再来一次。',
-    'A key is a small file, made here on your computer. Have pen and paper at hand. Allow half an hour; the page says if you have to ring other trustees. One more visit follows after the voting.',
+    '钥匙是一个小文件，投票结束后要用它才能算出结果。请用自己的手机或电脑来做，不要几个人共用一台。',
+    'Your key is a small file that is needed to produce the result. Make it on your own phone or computer, not on one that another trustee uses.',
   ),
   weChat: said(
-    '微信里存不了钥匙文件。请回到聊天，复制那个链接，用电脑上的浏览器打开。',
-    'WeChat cannot save a key file. Go back to the chat, copy the link and open it in the browser of a computer.',
+    '微信里存不了钥匙文件。请改用手机自带的浏览器或者电脑：登录工作台，或者打开负责人发来的链接。',
+    'WeChat cannot save a key file. Use your phone’s own browser or a computer, and sign in to the staff console or open the chair’s link there.',
   ),
   promises: said('请您答应三件事', 'Three things to promise'),
-  agree: said('我答应，开始', 'I promise; begin'),
-  choosePassphrase: said('给钥匙定一个口令', 'Choose a passphrase for your key'),
-  make: said('做我的钥匙', 'Make my key'),
+  make: said('我答应，做我的钥匙', 'Agree and make my key'),
   have: said('我已经存过钥匙文件了', 'I have saved a key file already'),
 
-  keep1: said('一、存到电脑里', '1. Save it on this computer'),
-  save: said('存下钥匙文件', 'Save the key file'),
+  keep1: said('一、存下钥匙文件', '1. Save the key file'),
+  save: said('没有存上？再存一次', 'Not saved? Save it again'),
   keep2: said('二、留一个备份', '2. Make a copy'),
   paperWhy: said(
-    '电脑坏了，凭备份纸和口令也能开票。没有打印机，就把钥匙文件复制到 U 盘。',
-    'If the computer breaks, the paper and the passphrase will do. Without a printer, copy the key file to a USB stick.',
+    '手机或电脑坏了，凭备份纸和口令也能开票。没有打印机，就把钥匙文件复制到 U 盘。',
+    'If your device breaks, the paper and the passphrase will do. Without a printer, copy the key file to a USB stick.',
   ),
   print: said('打印备份纸', 'Print the paper copy'),
-  keep3: said('三、试着打开一次', '3. Open it once'),
+  keep3: said('三、找到刚存的文件', '3. Find the saved file'),
   tryWhy: said(
-    '打得开，这把钥匙才算数。开票那天也是这样打开。',
-    'Only then does the key count. You will open it the same way on the day of the count.',
+    '找得到、打得开，这把钥匙才算数。开票那天还要输入口令。',
+    'Your key counts only once the saved file has opened. At the count, you will also need the passphrase.',
   ),
   anew: said('口令想不起来了，重新做一把', 'I forgot the passphrase; make another key'),
 
@@ -162,8 +189,8 @@ export const T = {
     'The keys are made into a set, so that nobody opens the box alone. The computers do that; your key goes to nobody.',
   ),
   stay: said(
-    '请开着这一页，别人做好了它会自己往下走。关掉也不要紧：再打开链接和钥匙文件就行。',
-    'Leave this page open: it goes on when the others are done. If you close it, open link and key file again.',
+    '请开着这一页，别人做好了它会自己往下走。关掉也不要紧：再进来，打开钥匙文件就行。',
+    'Leave this page open: it goes on when the others are done. If you close it, come back and open your key file.',
   ),
   exchange: said(
     '一共三轮。每一轮把您的文件发给负责人；等他发来新文件，再放进来。',
@@ -177,14 +204,21 @@ export const T = {
   saveSignature: said('存下签好的文件', 'Save your signature'),
   savePart: said('存下算好的文件', 'Save your part'),
   compareKeys: said(
-    '请给下面每一位打电话（没有号码，问负责人要），或者当面核对：对方念，您输入；再换您念。每一位都打上 ✓，才说明没有人冒名顶替。',
-    'Ring each person below (ask the chair for numbers), or meet them: they read and you type, then you read. Only when each has a ✓ do you know that nobody has taken the place of one of you.',
+    '请当面扫每一位本人的屏幕，确认没有人冒名顶替。转发来的图片不算数。',
+    'Scan each colleague’s own screen in person, to be sure that nobody has taken their place. A forwarded picture proves nothing.',
   ),
+  ownCode: said('这是您的二维码，请别的保管人来扫', 'Your QR code, for the other trustees to scan'),
+  stopScan: said('关掉摄像头', 'Close the camera'),
+  noCamera: said(
+    '摄像头打不开。请允许浏览器使用摄像头，或者点下面的“改用念数字”。',
+    'The camera did not start. Allow your browser to use it, or choose “Dictate digits instead” below.',
+  ),
+  dictate: said('不在一起，或者扫不了？改用念数字', 'Apart, or unable to scan? Dictate digits instead'),
   speaker: said('现在和谁核对？（先后随意）', 'With whom are you comparing now? (in any order)'),
   same: said('对上了', 'has digits that fit'),
   compareRecord: said(
-    '请给另一位保管人打电话。对方念的数字能对上，就说明看到的是同一份档案。',
-    'Ring another trustee. If their digits fit, you see the same record.',
+    '请当面扫另一位保管人的屏幕，确认看到的是同一份档案。转发来的图片不算数。',
+    'Scan another trustee’s own screen in person, to be sure that you both see the same record. A forwarded picture proves nothing.',
   ),
   heard: said('请对方念，您输入听到的数字', 'Let them read, and type the digits that you hear'),
   ownDigits: said(
@@ -200,8 +234,8 @@ export const T = {
   goOn: said('核对，继续', 'Compare and go on'),
 
   ready: said(
-    '现在可以关掉这一页了。投票结束后负责人会通知您，到时要用链接、钥匙文件和口令，请都留好。',
-    'You can close this page now. The chair will call you after the voting; keep the link, the key file and the passphrase until then.',
+    '现在可以关掉这一页了。请留好钥匙文件和口令，投票结束后，从工作台或原来的链接再来一次。',
+    'You can close this page now. Keep your key file and passphrase. After the voting, come back through the staff console or your link.',
   ),
   readyOffline: said(
     '投票结束后，负责人会发来选举档案 record.zip（全部加密的选票都在里面）。到时再打开这一页，把它和钥匙文件放进来。',
@@ -225,7 +259,7 @@ export const T = {
     '选举档案里是全部锁着的选票。不用您一张张看：电脑会逐张查一遍，再自己加一遍，不打开任何一张。大的小区要等几分钟。',
     'The record has all the locked ballots. You need not read it: your computer checks each and adds them up itself, without opening any. A large estate takes some minutes.',
   ),
-  check: said('开始核对', 'Begin the check'),
+  check: said('重新核对', 'Check again'),
   needRecord: said(
     '请放进负责人发来的选举档案，文件名是 record.zip。',
     'Add the record, the file record.zip, which the chair sends you.',
@@ -262,6 +296,7 @@ export const T = {
     'This is your first key file or the paper copy. Ask the chair for the newest file and add it; then you can go on.',
   ),
   sign: said('签名', 'Sign'),
+  scanAndSign: said('扫对方的屏幕并签名', 'Scan their screen and sign'),
   compareAndSign: said('核对并签名', 'Compare and sign'),
   needSignatures: said(
     '等负责人发来别人的签名，再放进来。',
@@ -270,6 +305,10 @@ export const T = {
   decryptWhy: said(
     '开票就是用您的钥匙算出各项的总票数，不单独打开选票。用手机投票的人很少时，从总数也能看出他们的选择；请照常开票，不要对外说谁用了手机。',
     'Your key helps to compute how many votes each choice got. Only these sums are opened. If very few voted by phone, the sums show their choices: go on all the same, and tell nobody who they were.',
+  ),
+  signAndDecryptWhy: said(
+    '签名表示您认可这份档案。签名的人够了，这一页就自动开票，只算总票数。',
+    'By signing, you accept this record. Once enough trustees have signed, this page decrypts the totals automatically.',
   ),
   signWhy: said(
     '签名表示您认可这份档案，签了才能开票。',

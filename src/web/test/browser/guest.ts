@@ -32,6 +32,13 @@ export async function invite(desk: Page, name: string): Promise<string> {
   return new URL(pathname + hash, desk.url()).href;
 }
 
+/** Makes a key file quick to open. The page gives later versions the same cost, which would be seconds each time. */
+export async function cheapenKey(path: string): Promise<void> {
+  const file = new Uint8Array(readFileSync(path));
+  expect(workOf(file)).toBe(18);
+  writeFileSync(path, await sealVault(await openVault(file, PASSPHRASE, (plain) => plain.slice()), PASSPHRASE, 8));
+}
+
 export class Guest {
   page!: Page;
   /** Path of the newest key file. */
@@ -102,9 +109,9 @@ export class Guest {
   }
 
   async saveNewKey(): Promise<void> {
-    await this.press('我答应');
-    await this.typePassphrase();
-    this.key = await this.save('存下钥匙文件');
+    await this.page.getByLabel('口令', { exact: true }).fill(PASSPHRASE);
+    await this.page.getByLabel('再输一遍').fill(PASSPHRASE);
+    this.key = await this.save('做我的钥匙');
   }
 
   async openKey(path = this.key): Promise<void> {
@@ -114,28 +121,17 @@ export class Guest {
 
   async makeKey(): Promise<void> {
     await this.saveNewKey();
-    await this.openKey();
+    await this.pick('选择钥匙文件', this.key);
   }
 
-  /**
-   * Makes the key file quick to open. The page gives later versions the cost of the one it opened, which is seconds
-   * each time.
-   */
-  async cheapenKey(): Promise<void> {
-    const file = new Uint8Array(readFileSync(this.key));
-    expect(workOf(file)).toBe(18);
-    writeFileSync(
-      this.key,
-      await sealVault(await openVault(file, PASSPHRASE, (plain) => plain.slice()), PASSPHRASE, 8),
-    );
-  }
+  cheapenKey = (): Promise<void> => cheapenKey(this.key);
 
   /** The only trustee comes back after the voting, and has nobody to compare digits with. */
   async countAlone(): Promise<void> {
     await this.openTab();
     await this.sees('请打开您的钥匙');
     await this.openKey();
-    for (const button of ['开始核对', '签名', '开票']) await this.press(button);
+    await this.press('签名');
     await this.sees('钥匙用完了');
     await this.leave();
   }
@@ -145,10 +141,19 @@ export class Guest {
     return (await this.page.locator('.digits li').allTextContents()).join(' ');
   }
 
-  hear = (digits: string, speaker = '对方'): Promise<void> => this.page.getByLabel(`请${speaker}念`).fill(digits);
+  async #chooseDictation(): Promise<void> {
+    const fold = this.page.locator('details', { hasText: '改用念数字' });
+    if ((await fold.getAttribute('open')) === null) await this.unfold('改用念数字');
+  }
+
+  async hear(digits: string, speaker = '对方'): Promise<void> {
+    await this.#chooseDictation();
+    await this.page.getByLabel(`请${speaker}念`).fill(digits);
+  }
 
   /** Compares the digits of the certificates with one other member. */
   async ring(name: string, digits: string): Promise<void> {
+    await this.#chooseDictation();
     await this.page.getByRole('radio', { name }).check();
     await this.hear(digits, name);
     await this.press('核对，继续');

@@ -140,7 +140,7 @@ it('a key counts when its file was loaded once', async () => {
   await wang.sees('请您答应三件事');
   expect(wang.page.url()).toBe(`${program.url}/trustee`);
   await wang.inspect('trustee-promise');
-  expect(await inSight(wang.page.getByRole('button', { name: '我答应' }))).toBe(1);
+  expect(await inSight(wang.page.getByLabel('口令', { exact: true }))).toBe(1);
   await wang.saveNewKey();
   await wang.inspect('trustee-keep');
   const toPaper = wang.page.locator('summary', { hasText: '用备份纸' });
@@ -180,7 +180,7 @@ it('a key counts when its file was loaded once', async () => {
 });
 
 it('each compares the digits with every other before dealing', async () => {
-  await wang.sees('打电话，核对数字');
+  await wang.sees('互相扫一扫');
   await wang.openTab();
   await wang.openKey(at('3.key'));
   await wang.sees('别的保管人的');
@@ -261,7 +261,6 @@ it('three sign: one from paper on a new computer, after a reminder', async () =>
   await wang.inspect('trustee-lost');
   await wang.pick('选择照片', photos.slice(0, 1));
   await wang.typePassphrase();
-  await wang.press('开始核对');
   await wang.unfold('存过防改码');
   await wang.pick('放进防改码', checkpoint);
   await wang.sees('就是当时的那些');
@@ -303,15 +302,16 @@ it('three sign: one from paper on a new computer, after a reminder', async () =>
   await wang.sees('正在等：赵书记、孙老师');
   await wang.inspect('trustee-signed');
   trustee('sign', at('3.key'), at('record.zip'), '--heard', await wang.readDigits(), '--out', at('3.sig'));
+  // A tab that stayed open would decrypt by itself.
+  await wang.openTab();
   await post(3, 'signature', { signature: read('3.sig') });
-  await wang.sees('签名够了');
+  await wang.sees('还没有开票');
 });
 
 it('they open the sums, with key files of either side', async () => {
   await wang.openTab();
   await wang.pick('选择照片', photos);
   await wang.typePassphrase();
-  await wang.press('开始核对');
   await wang.sees('签名以前的备份');
   await wang.sees('从总数也能看出他们的选择');
   await wang.inspect('trustee-decrypt');
@@ -328,7 +328,6 @@ it('they open the sums, with key files of either side', async () => {
 
   const zhao = await Guest.come(browser, links[2] ?? '', folder);
   await zhao.openKey(at('3.key'));
-  await zhao.press('开始核对');
   await zhao.sees('签名够了');
   expect(await zhao.page.getByText(/签名以前的备份|只签一次名/).count()).toBe(0);
   await zhao.press('开票');

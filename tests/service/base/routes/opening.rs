@@ -14,6 +14,39 @@ pub(super) const TABLE: &[Known] = &[
         body: |_| json!({ "until": "2027-01-01T00:00:00Z" }),
         done: 409,
     },
+    Known {
+        method: "POST",
+        path: "/api/v1/communities/{community}/polls/{poll}/team",
+        who: Roles(&["chair"]),
+        body: |_| {
+            let colleagues =
+                ["刘敏", "陈志远"].map(|name| json!({ "name": name, "side": "owners" }));
+            json!({ "chair_side": "office", "colleagues": colleagues, "key_holders": "team" })
+        },
+        done: 201,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/communities/{community}/polls/{poll}/team",
+        who: Roles(&["operator", "chair", "member", "supervisor", "teller", "auditor"]),
+        body: none,
+        done: 200,
+    },
+    // The first place is the chair's, who needs no invitation.
+    Known {
+        method: "POST",
+        path: "/api/v1/communities/{community}/polls/{poll}/team/{place}/invitation",
+        who: Roles(&["chair"]),
+        body: none,
+        done: 404,
+    },
+    Known {
+        method: "POST",
+        path: "/api/v1/communities/{community}/polls/{poll}/team/trustee-link",
+        who: Roles(&["chair", "member"]),
+        body: none,
+        done: 201,
+    },
     // A draft is not far enough for most of these: the stories about openings go on.
     Known {
         method: "POST",

@@ -29,7 +29,7 @@ impl<'s> Estate<'s> {
         let path = &self.path;
         let meeting = format!("{path}/meetings/{}", task["subject"].as_str().unwrap_or_default());
         match text(&task["kind"]) {
-            "member_missing" => drop(self.find_colleague()),
+            "name_team" => drop(self.find_colleague()),
             "roll_missing" => drop(chair.takes(&self.community, write_roll().as_bytes())),
             "poll_missing" => {
                 let election = json!({

@@ -3,6 +3,7 @@
 
 mod deliveries;
 mod slips;
+mod team;
 mod trustee;
 mod trustees;
 mod voters;
@@ -97,6 +98,7 @@ struct VotingEnd {
 
 pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, prepare_opening, show_opening, extend_voting, download_file);
+    team::routes(router);
     trustees::routes(router);
     trustee::routes(router);
     voters::routes(router);

@@ -43,7 +43,7 @@ struct TrusteeLinks {
 
 /// A trustee's link. Whoever has it can act as this trustee.
 #[derive(Serialize, ToSchema)]
-struct TrusteeLink {
+pub(super) struct TrusteeLink {
     /// The trustee's number, from 1.
     place: i64,
     name: String,
@@ -134,7 +134,7 @@ pub(super) fn routes(router: &mut Router) {
     add_routes!(router, name_trustees, show_trustees, replace_link, list_trustees);
 }
 
-fn to_trustee_link(service: &Service, link: Link) -> TrusteeLink {
+pub(super) fn to_trustee_link(service: &Service, link: Link) -> TrusteeLink {
     TrusteeLink {
         place: link.seat.place,
         name: link.seat.name,

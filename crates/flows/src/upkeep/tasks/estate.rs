@@ -2,6 +2,7 @@
 //! lists and data.
 
 use jiff::civil::Date;
+use yepiao_assembly::course::Phase;
 use yepiao_store::TextEnum as _;
 use yepiao_store::accounts::community::Community;
 use yepiao_store::governance::issue::IssueState;
@@ -48,6 +49,12 @@ pub(super) fn list_estate_tasks(
         .filter_map(|kind| counted.tasks.iter().find(|backlog| backlog.kind == *kind))
     {
         if matches!(backlog.kind, BacklogKind::IssuesNew | BacklogKind::IssuesOpen) {
+            continue;
+        }
+        // Before the announcement, colleagues are invited by naming a poll's team.
+        if backlog.kind == BacklogKind::MemberMissing
+            && counted.polls.iter().all(|running| running.poll.phase() < Phase::Announced)
+        {
             continue;
         }
         let task = match (backlog.kind, last_cancellation) {

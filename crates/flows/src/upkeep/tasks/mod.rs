@@ -33,6 +33,7 @@ mod running;
 mod seats;
 mod summary;
 mod task;
+mod team;
 mod term;
 mod term_words;
 

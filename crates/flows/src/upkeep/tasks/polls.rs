@@ -135,6 +135,7 @@ pub(super) fn list_poll_tasks(
         })]);
     }
     let mut tasks = Vec::from_iter(find_question_task(poll));
+    tasks.extend(super::team::find_naming_task(ctx, &facts)?);
     if oversees {
         tasks.extend(seats::find_seat_task(ctx, poll)?);
     }
@@ -172,6 +173,7 @@ pub(super) fn list_poll_tasks(
             tasks.push(task);
         }
     }
+    super::team::add_key_task(ctx, &facts, &mut tasks)?;
     if tasks.iter().all(|task| task.kind != words::NAME_TELLERS.kind) {
         tasks.extend(papers::find_paper_task(ctx, &facts)?);
     }

@@ -16,6 +16,7 @@ mod prefill;
 mod result_text;
 mod roll_notes;
 mod seats;
+mod staff_list;
 mod write;
 
 pub use annex::{Annex, Audience, ResultFigures, list_annexes, read_result};

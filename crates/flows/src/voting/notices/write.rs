@@ -108,6 +108,7 @@ pub fn create(
     copy_voting_place(ctx, poll, &mut text)?;
     extent::add_to_notice(&mut text, &poll.extent);
     polls::check_offer::add_to_notice(ctx, poll, &mut text)?;
+    super::staff_list::add_to_notice(ctx, poll, &mut text)?;
     super::roll_notes::add_to_notice(ctx, poll, &mut text)?;
     if kind == Kind::Meeting {
         add_costs(&mut text, poll);

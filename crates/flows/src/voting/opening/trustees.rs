@@ -18,7 +18,7 @@ use yepiao_election::participants::ceremony::{
 use yepiao_election::participants::custody::Step;
 use yepiao_election::trustees::{Item, Trustees};
 use yepiao_store::voting::trustee::{self, KeyCeremony, Message, TrusteeRow};
-use yepiao_store::voting::{opening, poll};
+use yepiao_store::voting::{opening, poll, team};
 use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};
@@ -118,7 +118,7 @@ pub fn load_ceremony_state(ctx: &mut Context<'_>, poll: &str) -> Result<Option<C
 }
 
 /// Refuses once the opening is prepared: trustees and keys are then fixed.
-fn check_trustees_editable(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
+pub(crate) fn check_trustees_editable(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     if poll.phase() >= Phase::Open {
         return Err(Refusal::Course(CourseRefusal::WrongPhase(poll.phase())).into());
     }
@@ -129,6 +129,21 @@ fn check_trustees_editable(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     }
 }
 
+/// Dismisses the trustees. Unless `restart` is set, it refuses once any of them has made a key.
+pub(crate) fn dismiss_all(ctx: &mut Context<'_>, poll: &Poll, restart: bool) -> Result<()> {
+    check_trustees_editable(ctx, poll)?;
+
+    // Submitting a message takes the same lock, so a concurrent message is counted here or checked
+    // against the new trustees.
+    let existing = trustee::lock(ctx.conn, &poll.row.id)?;
+    if existing.is_some_and(|existing| existing.messages > 0) && !restart {
+        return Err(Refusal::TrusteesBegan.into());
+    }
+
+    team::clear_trustees(ctx.conn, &poll.row.id)?;
+    Ok(trustee::remove_all(ctx.conn, &poll.row.id)?)
+}
+
 /// Appoints the trustees and creates a link for each.
 pub fn appoint(
     ctx: &mut Context<'_>,
@@ -136,14 +151,8 @@ pub fn appoint(
     poll: &Poll,
     input: &TrusteeNames,
 ) -> Result<Vec<Link>> {
-    check_trustees_editable(ctx, poll)?;
+    dismiss_all(ctx, poll, input.restart)?;
     let id = poll.row.id.clone();
-    // Submitting a message takes the same lock, so a concurrent message is counted here or checked
-    // against the new trustees.
-    let existing = trustee::lock(ctx.conn, &id)?;
-    if existing.is_some_and(|existing| existing.messages > 0) && !input.restart {
-        return Err(Refusal::TrusteesBegan.into());
-    }
     let singles = validate_names("singles", &input.single_key_holders)?;
     let members = validate_names("members", &input.members)?;
     if singles.is_empty() && members.is_empty() {

@@ -45,6 +45,17 @@ pub fn appoint(
     if !memberships.iter().any(|membership| membership.role == role) {
         return Err(Refusal::Field { field: "role", reason: FieldFault::Unknown }.into());
     }
+    add_appointment(ctx, poll, account, role, &access.caller().account)
+}
+
+/// Appoints an account that has this role in the community, on the authority of `chair`.
+pub(crate) fn add_appointment(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    account: &str,
+    role: Role,
+    chair: &str,
+) -> Result<()> {
     // The caller has locked the poll, so a concurrent nomination is stored entirely before or
     // entirely after this check.
     check_no_conflict(ctx, poll, account)?;
@@ -52,7 +63,7 @@ pub fn appoint(
         poll_id: poll.row.id.clone(),
         account_id: account.to_owned(),
         role,
-        named_by: access.caller().account.clone(),
+        named_by: chair.to_owned(),
         named_at: ctx.now,
     };
     if poll_staff::list(ctx.conn, &poll.row.id, account)?
@@ -63,7 +74,8 @@ pub fn appoint(
     }
     poll_staff::add(ctx.conn, &appointment)?;
     let details = [("account", account.into()), ("role", role.as_str().into())];
-    audit::record_in_community(ctx, access, Entry::PollStaffNamed, &poll.row.id, &details)
+    let community = &poll.row.community_id;
+    audit::record(ctx, community, Some(chair), Entry::PollStaffNamed, &poll.row.id, &details)
 }
 
 /// Refuses people with a conflict of interest: the poll's candidates, a member whose recall it

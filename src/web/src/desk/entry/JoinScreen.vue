@@ -138,6 +138,11 @@ const T = {
 const asNewcomer = ref(false);
 /** Somebody who works for several estates signs in first, then joins with the same account. */
 const isKnown = ref(false);
+// A colleague may open their invitation on the computer where its sender is signed in.
+const isSenderSignedIn = computed(() => {
+  const { made_by: sender, name: invited } = link.value ?? {};
+  return sender === session.me?.name && invited !== undefined && invited !== sender;
+});
 const SELF = computed(() => {
   const { login: own = '', name: called = '' } = session.me ?? {};
   return said(`您现在以 ${called}（${own}）登录。`, `You are signed in as ${called} (${own}).`);
@@ -175,7 +180,7 @@ const whoElse = computed(() => {
     <template v-else>
       <h1>{{ say(resets ? T.reset : T.invited) }}</h1>
       <p v-if="!resets" class="panel good">{{ say(invitation) }}</p>
-      <template v-if="!resets && session.state === 'in' && !asNewcomer">
+      <template v-if="!resets && session.state === 'in' && !asNewcomer && !isSenderSignedIn">
         <p>{{ say(SELF) }}</p>
         <FormProblem :problem="refused" />
         <button type="button" class="button main" :disabled="sending" @click="join">{{ say(T.mine) }}</button>

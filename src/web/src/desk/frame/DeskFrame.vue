@@ -9,7 +9,7 @@ import { RouterLink, useRoute } from 'vue-router';
 import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
-import { service } from '../../base/service.ts';
+import { hasPublicAddress, hasSms, service } from '../../base/service.ts';
 import { DIALOG_SUBJECT } from '../parts/dialog-subject.ts';
 import type { Screen } from '../screen.ts';
 import { ESTATE_TABS } from '../screens.ts';
@@ -71,6 +71,9 @@ const entries = computed(() =>
     ],
     community: community.value?.community ?? '',
     poll: poll.value,
+    lacksCommittee: !community.value?.has_committee && !tasksOf(community.value)?.committee,
+    lacksSms: !hasSms(),
+    lacksPublicAddress: !hasPublicAddress(),
     tasks: tasksOf(community.value)?.tasks.filter(isDue) ?? [],
     hidesToday: offices.value !== undefined && !hasOtherWork.value,
     screen: screen.value,

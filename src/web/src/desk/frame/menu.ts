@@ -20,6 +20,7 @@ import type { Audience, Screen } from '../screen.ts';
 import { ESTATE_TABS, SCREENS } from '../screens.ts';
 import { W } from '../words.ts';
 import type { Task } from '../work.ts';
+import { BEFORE_VOTING, isUseful, type Situation } from './tab-rules.ts';
 
 interface Entry {
   readonly name: Said;
@@ -34,7 +35,6 @@ interface Entry {
 const BEFORE = said('会前准备', 'Preparing');
 const DURING = said('投票和计票', 'Voting and counting');
 const ALWAYS = said('平时', 'At any time');
-const BEFORE_VOTING = ['draft', 'roll_published', 'nominating', 'candidates_published', 'announced'];
 
 /** 今天 is no screen of a folder: it has the address `/`. */
 const TODAY = '/';
@@ -74,18 +74,16 @@ export const ENTRIES: readonly Entry[] = [
     name: said('人员与设置', 'Staff and settings'),
     icon: Settings,
     group: ALWAYS,
-    tabs: ['people', 'staff', 'settings', 'messages', 'rehearsal', 'log', 'retention', 'retention/taken-down'],
+    tabs: ['people', 'team', 'staff', 'settings', 'messages', 'rehearsal', 'log', 'retention', 'retention/taken-down'],
   },
   { name: said('系统', 'System'), icon: Server, group: ALWAYS, tabs: ['system', 'security', 'offices'] },
 ];
 
 /** Who looks at the menu, and from where. */
-export interface Viewpoint {
+export interface Viewpoint extends Situation {
   readonly roles: readonly Audience[];
   /** Empty if there is none. */
   readonly community: string;
-  /** `elects` is left out while it is not known. */
-  readonly poll: { readonly id: string; readonly state: string; readonly elects?: boolean | undefined } | undefined;
   /** What waits for this person in this community, in all its polls. */
   readonly tasks: readonly Task[];
   /** On an office's screens, for somebody with no other work: 今天 would open just any of its estates. */
@@ -125,24 +123,21 @@ function findTabOfTask(task: Task): string {
   return tabOf(SCREENS.find((screen) => screen.path === path)?.below ?? path, ALL_TABS) ?? TODAY;
 }
 
-/** Whether a screen has anything to say about this poll. */
-function applies(path: string, poll: Viewpoint['poll']): boolean {
-  if (path === 'polls/new') return poll === undefined;
-  if (path === 'nominations') return poll?.elects !== false;
-  return true;
+/** A tab without a use is still shown while it is open or has a task. */
+function isShown(path: string, view: Viewpoint): boolean {
+  const isOpen = tabOf(pathOf(view.screen), ALL_TABS) === path;
+  return isOpen || isUseful(path, view) || view.tasks.some((task) => findTabOfTask(task) === path);
 }
 
-function findTab(
-  path: string,
-  { roles, community, poll, screen: open, hidesToday }: Viewpoint,
-): { path: string; name: Said; to: string } | undefined {
+function findTab(path: string, view: Viewpoint): { path: string; name: Said; to: string } | undefined {
+  const { roles, community, poll, hidesToday } = view;
   if (path === TODAY) return hidesToday ? undefined : { path, name: W.today, to: TODAY };
   const screen = SCREENS.find((one) => one.path === path);
   if (!screen || (screen.of !== 'service' && !community) || (screen.of === 'poll' && !poll)) return undefined;
-  if (!screen.roles.some((role) => roles.includes(role)) || !(screen === open || applies(path, poll))) return undefined;
+  if (!screen.roles.some((role) => roles.includes(role)) || !isShown(path, view)) return undefined;
   return {
     path,
-    name: screen.name,
+    name: path === 'deliveries' && poll?.isPaperOnly ? said('选票送达', 'Deliver ballots') : screen.name,
     to: linkTo(path, screen.of === 'service' ? '' : community, screen.of === 'poll' ? poll?.id : ''),
   };
 }

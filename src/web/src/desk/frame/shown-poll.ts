@@ -13,6 +13,7 @@ export interface ShownPoll {
   readonly decided_nothing: boolean | undefined;
   /** Whether it has an election; undefined until the service has said so. */
   readonly elects: boolean | undefined;
+  readonly isPaperOnly: boolean | undefined;
 }
 
 export function useShownPoll(): ComputedRef<ShownPoll | undefined> {
@@ -44,6 +45,7 @@ export function useShownPoll(): ComputedRef<ShownPoll | undefined> {
         title: poll.title,
         state: poll.state,
         decided_nothing: poll.decided_nothing,
+        isPaperOnly: known?.paper_only,
         elects: known?.items.some(({ type }) => type === 'committee'),
       }
     );

@@ -3,9 +3,9 @@
  * The trustees, in the key ceremony and in the count: who has done what, whom to remind and with which words, and files
  * for those without a network.
  */
-import { computed, ref } from 'vue';
+import { computed, ref, watch } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
-import type { Schema } from '../../base/asked.ts';
+import { ask, type Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
@@ -14,8 +14,12 @@ import OfflinePage from '../../base/parts/OfflinePage.vue';
 import { saveBytes } from '../../base/save.ts';
 import { BOARD_FORMAT, boardOf, fileOf, owedRound, type Colleague } from '../../trustee/board.ts';
 import { STANDINGS } from '../../trustee/standings.ts';
+import { linkTo } from '../link.ts';
 import CopyButton from '../parts/CopyButton.vue';
 import { useRepeat } from '../repeat.ts';
+import { session } from '../session.ts';
+import { readTeam } from '../team/team.ts';
+import { T as TEAM } from '../team/words.ts';
 import { tell } from '../told.ts';
 import { handIn, linkOf, makeLink } from './links.ts';
 import type { Trustees } from './steps.ts';
@@ -23,7 +27,7 @@ import { askTrustee, type Task } from './trustee-words.ts';
 import { T } from './words.ts';
 import './opening.css';
 
-const { community, poll, title, table, count, leads } = defineProps<{
+const { community, poll, title, table, count, leads, needsLinks } = defineProps<{
   community: string;
   poll: string;
   title: string;
@@ -36,6 +40,15 @@ const { community, poll, title, table, count, leads } = defineProps<{
   needsLinks?: boolean;
 }>();
 const emit = defineEmits<{ changed: [] }>();
+
+/** Trustees on the team open their page from their own account, so they need no link. */
+const team = ask(async () => (await readTeam(community, poll)).filter((member) => member.is_trustee));
+const isTeam = computed(() => Boolean(team.value?.length));
+const ownPlace = computed(() => team.value?.find(({ account }) => account === session.me?.id)?.place);
+watch(
+  () => table,
+  () => team.again(),
+);
 
 const boardFor = (place: number) => boardOf({ poll, title, place, table }, count);
 const board = computed(() => boardFor(0));
@@ -66,6 +79,10 @@ const rows = computed(() =>
   }),
 );
 const missing = computed(() => rows.value.filter(({ task }) => task).map(({ name }) => name));
+const reminder = computed(() => {
+  if (isTeam.value) return TEAM.askToSignIn;
+  return needsLinks ? T.sendLinks : T.call;
+});
 const needed = computed(() => {
   const [all, least] = [rows.value.length, board.value.threshold + rows.value.filter(({ member }) => !member).length];
   return said(`一共 ${all} 位，开票要 ${least} 位到场。`, `Trustees: ${all}. Needed at the count: ${least}.`);
@@ -124,7 +141,7 @@ const SAVE = computed(() =>
 <template>
   <p>{{ say(needed) }}</p>
   <p v-if="missing.length > 0" class="panel warn"
-    >{{ say(needsLinks ? T.sendLinks : T.call) }}<strong lang="zh-CN">{{ missing.join('、') }}</strong></p
+    >{{ say(reminder) }}<strong lang="zh-CN">{{ missing.join('、') }}</strong></p
   >
   <p v-else-if="table.list && !count" class="is-good">✓ {{ say(T.allDid) }}</p>
   <FormProblem :problem="problem" />
@@ -133,7 +150,15 @@ const SAVE = computed(() =>
     <li v-for="own in rows" :key="own.place">
       <strong lang="zh-CN">{{ own.name }}</strong>
       <span :class="own.task ? 'tag' : 'is-good'">{{ say(own.says) }}</span>
-      <template v-if="leads && own.task">
+      <RouterLink
+        v-if="own.task && own.place === ownPlace"
+        class="small-button"
+        :to="linkTo('team/key', community, poll)"
+        >{{
+          say(TEAM.myKey)
+        }}</RouterLink
+      >
+      <template v-if="leads && own.task && !isTeam">
         <button
           type="button"
           class="small-button"

@@ -5,8 +5,8 @@ import { said, type Said } from '../../audit/said.ts';
 const TASKS = {
   1: said('请用电脑做您的钥匙，留出半小时。', 'Please make your key on a computer; allow half an hour.'),
   2: said(
-    '大家的钥匙都做了，现在等您打电话和其他保管人核对数字。',
-    'Everybody has a key; now please compare the digits with the other trustees by telephone.',
+    '大家的钥匙都做了，现在等您和其他保管人核对：当面扫码，或者打电话。',
+    'Everybody has a key; now please compare with the other trustees, by scanning in person or by telephone.',
   ),
   3: said('只差最后一步：请再打开一次您的钥匙。', 'One last step: please open your key once more.'),
   signing: said(
@@ -21,8 +21,8 @@ const TASKS = {
 
 /** Only those who share one key compare digits while they make it. */
 const CALL = said(
-  '中间要和其他保管人互相打电话核对一串数字，请先约好时间、留好电话。',
-  ' You will ring the other trustees to compare digits, so agree on a time and exchange numbers.',
+  '中间要和其他保管人当面互相扫码，或者打电话核对，请先约好时间。',
+  ' You will scan each other’s screens or compare digits by telephone, so please agree on a time.',
 );
 
 export type Task = keyof typeof TASKS;

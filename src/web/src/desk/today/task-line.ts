@@ -49,6 +49,7 @@ const KIND_ICONS: readonly (readonly [IconNode, readonly string[]])[] = [
     [
       'chair_missing',
       'member_missing',
+      'name_team',
       'name_tellers',
       'invite_director',
       'invite_members',
@@ -66,7 +67,7 @@ const KIND_ICONS: readonly (readonly [IconNode, readonly string[]])[] = [
   [Mail, ['voter_requests', 'door_wishes', 'envelopes']],
   [Stamp, ['seal_boxes', 'paper_seal']],
   [Landmark, ['file_result', 'report_decision', 'record_answer', 'correct_filing', 'record_filing', 'file_change']],
-  [KeyRound, ['return_papers', 'hand_over']],
+  [KeyRound, ['return_papers', 'hand_over', 'make_own_key', 'use_own_key']],
 ];
 
 function chooseTone({ urgency, days_left: daysLeft = 0 }: Task): TaskLine['tone'] {

@@ -16,6 +16,7 @@ import { T } from '../words.ts';
 import KeyCalls from './KeyCalls.vue';
 import KeyOpener from './KeyOpener.vue';
 import OutgoingFiles from './OutgoingFiles.vue';
+import OwnCode from './OwnCode.vue';
 import OwnDigits from './OwnDigits.vue';
 
 const files = computed(() =>
@@ -45,7 +46,8 @@ const saveCheckpoint = (): Promise<void> =>
   <template v-else-if="step === 'rounds'">
     <p v-if="!isCounting && me?.member">{{ say(T.joinWhy) }}</p>
     <p v-if="!task.trouble">{{ say(link ? T.stay : isCounting ? T.needBoard : T.exchange) }}</p>
-    <OwnDigits v-if="digest" :digest="digest" :own="me?.member ?? 0" :label="T.asked" open />
+    <OwnCode v-if="digest" :digest="digest" :own="me?.member ?? 0" />
+    <OwnDigits v-if="digest" :digest="digest" :own="me?.member ?? 0" :label="T.asked" />
   </template>
   <template v-else>
     <p v-if="state.key" class="note good"><AppIcon :icon="CircleCheck" />{{ say(T.keyGood) }}</p>

@@ -1,25 +1,29 @@
 <script setup lang="ts">
 /** After the voting: check the record, sign, open the sums. */
-import { FileText, TriangleAlert } from 'lucide';
+import { FileText, Phone, TriangleAlert } from 'lucide';
 import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
+import { task } from '../../guide/task.ts';
 import { digestOf } from '../../participants/digits.ts';
 import { fetchRecord, handIn } from '../actions.ts';
 import { board, link, me, record, state, step } from '../state.ts';
 import { STEPS, T } from '../words.ts';
 import DigitsForm from './DigitsForm.vue';
 import OutgoingFiles from './OutgoingFiles.vue';
+import OwnCode from './OwnCode.vue';
 import OwnDigits from './OwnDigits.vue';
 import RecordFacts from './RecordFacts.vue';
+import ScanButton from './ScanButton.vue';
 
 const { objection, report } = record;
 const digest = computed(() => digestOf(state.count?.statement ?? ''));
 const owner = computed(() => state.count?.owner ?? 0);
 const isAlone = computed(() => state.count?.trustees.owners.length === 1);
 const hasSigned = computed(() => state.count?.signatures.some((signature) => signature.owner === owner.value));
+const signWhy = link ? T.signAndDecryptWhy : T.signWhy;
 
 const files = computed(() => {
   const [{ signature, share }, place] = [state, me.value?.place];
@@ -49,9 +53,17 @@ const lockedIn = (name: string): Said =>
         record.state.timeLeft && say(record.state.timeLeft)
       }}
     </p>
-    <button v-else-if="link" type="button" class="button" :class="{ main: !report }" @click="fetchRecord">{{
-      say(T.check)
-    }}</button>
+    <button
+      v-else-if="link"
+      type="button"
+      :disabled="task.doing !== undefined"
+      class="button"
+      :class="{ main: !report }"
+      @click="fetchRecord"
+      >{{
+        say(T.check)
+      }}</button
+    >
     <p v-else-if="!report">{{ say(T.needRecord) }}</p>
   </template>
   <template v-else-if="step === 'done'">
@@ -66,19 +78,29 @@ const lockedIn = (name: string): Said =>
     <template v-if="step === 'sign' && !isAlone">
       <h3>{{ say(STEPS.compare[1]) }}</h3>
       <p>{{ say(T.compareRecord) }}</p>
-      <DigitsForm :digest="digest" :own="owner" :label="T.heard" :action="T.compareAndSign" @same="handIn('signature')"
-        ><p>{{ say(T.signWhy) }} {{ say(T.once) }}</p></DigitsForm
-      >
+      <OwnCode :digest="digest" :own="owner" />
+      <p>{{ say(signWhy) }} {{ say(T.once) }}</p>
+      <ScanButton :digest="digest" :own="owner" :label="T.scanAndSign" @same="handIn('signature')" />
+      <FoldPart :title="say(T.dictate)" :icon="Phone">
+        <DigitsForm
+          :digest="digest"
+          :own="owner"
+          :label="T.heard"
+          :action="T.compareAndSign"
+          @same="handIn('signature')"
+        />
+      </FoldPart>
     </template>
     <template v-else>
       <p v-if="step === 'signed'">{{ say(link ? T.stay : T.needSignatures) }}</p>
       <template v-else>
-        <p>{{ say(step === 'sign' ? T.signWhy : T.decryptWhy) }} {{ hasSigned ? '' : say(T.once) }}</p>
+        <p>{{ say(step === 'sign' ? signWhy : T.decryptWhy) }} {{ hasSigned ? '' : say(T.once) }}</p>
         <button type="button" class="button main" @click="handIn(step === 'sign' ? 'signature' : 'share')">{{
           say(step === 'sign' ? T.sign : T.decrypt)
         }}</button>
       </template>
-      <OwnDigits v-if="!isAlone" :digest="digest" :own="owner" :label="T.asked" :open="step === 'signed'" />
+      <OwnCode v-if="step === 'signed'" :digest="digest" :own="owner" />
+      <OwnDigits v-if="!isAlone" :digest="digest" :own="owner" :label="T.asked" />
     </template>
     <FoldPart :title="say(T.statement)" :icon="FileText"
       ><p><code>{{ state.count?.statement }}</code></p></FoldPart

@@ -63,7 +63,6 @@ function compare(): void {
   <form @submit.prevent="compare">
     <TextField v-model="typed" :label="say(label)" :hint="say(hint)" :lines="2" inputmode="numeric" />
     <p v-if="wrong" class="note bad" role="alert"><AppIcon :icon="CircleX" />{{ say(wrong) }}</p>
-    <slot />
     <button type="submit" class="button main">{{ say(action) }}</button>
   </form>
 </template>

@@ -1,17 +1,21 @@
 <script setup lang="ts">
 /**
- * One call with each other member of the joint key: two who agree could both have been given a stranger's certificate
+ * One comparison with each other member of the joint key: two who agree could both have been given a stranger's certificate
  * for the third.
  */
-import { CircleCheck } from 'lucide';
+import { CircleCheck, Phone } from 'lucide';
 import { computed, reactive, ref } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
+import FoldPart from '../../base/parts/FoldPart.vue';
 import { confirmCertificates } from '../actions.ts';
+import type { Colleague } from '../board.ts';
 import { board, me } from '../state.ts';
 import { T } from '../words.ts';
 import DigitsForm from './DigitsForm.vue';
+import OwnCode from './OwnCode.vue';
+import ScanButton from './ScanButton.vue';
 
 const { digest } = defineProps<{ digest: string }>();
 const others = computed(
@@ -23,47 +27,63 @@ const left = computed(() => others.value.filter(({ member }) => !ticked.has(memb
 const chosen = ref<number>();
 const speaker = computed(() => left.value.find(({ member }) => member === chosen.value) ?? left.value[0]);
 const agreed = ref<Said>();
+/** Only one colleague is scanned at a time, so that nobody can show another's code along with their own. */
+const scanned = ref<number>();
+const own = computed(() => me.value?.member ?? 0);
 
-function tick(): void {
-  if (!speaker.value) return;
-  const { member, name } = speaker.value;
+function tick({ member, name }: Colleague): void {
   ticked.add(member);
   const { length } = left.value;
   agreed.value = said(
-    `和${name}对上了。挂电话以前，请把您的也念给对方。还差 ${length} 位。`,
-    `The digits of ${name} fit. Read yours out too before you hang up. Still to ring: ${length}.`,
+    `和${name}对上了。也请对方核对您的。还差 ${length} 位。`,
+    `The digits of ${name} fit. Let them check yours too. Still to compare: ${length}.`,
   );
   if (length === 0) void confirmCertificates(digest);
 }
+const askToScan = (name: string): Said => said(`扫${name}的屏幕`, `Scan the screen of ${name}`);
 const askToRead = (name: string): Said =>
   said(`请${name}念，您输入听到的数字`, `Let ${name} read, and type the digits that you hear`);
 </script>
 
 <template>
   <p>{{ say(T.compareKeys) }}</p>
-  <fieldset class="calls">
-    <legend>{{ say(T.speaker) }}</legend>
-    <template v-for="{ member, name } in others" :key="member">
-      <p v-if="ticked.has(member)" class="choice ticked"
-        >✓&ensp;<span lang="zh-CN">{{ name }}</span>&ensp;{{ say(T.same) }}</p
+  <OwnCode :digest="digest" :own="own" />
+  <div class="calls">
+    <template v-for="other in others" :key="other.member">
+      <p v-if="ticked.has(other.member)" class="choice ticked"
+        >✓&ensp;<span lang="zh-CN">{{ other.name }}</span>&ensp;{{ say(T.same) }}</p
       >
-      <label v-else class="choice" lang="zh-CN"
-        ><input type="radio" name="speaker" :checked="member === speaker?.member" @change="chosen = member" />{{
-          name
-        }}</label
-      >
+      <ScanButton
+        v-else
+        :scanning="scanned === other.member"
+        :digest="digest"
+        :own="own"
+        :speaker="other.member"
+        :label="askToScan(other.name)"
+        @update:scanning="scanned = $event ? other.member : undefined"
+        @same="tick(other)"
+      />
     </template>
-  </fieldset>
+  </div>
   <div role="status"
     ><p v-if="agreed && speaker" class="note good"><AppIcon :icon="CircleCheck" />{{ say(agreed) }}</p></div
   >
-  <DigitsForm
-    v-if="speaker"
-    :digest="digest"
-    :own="me?.member ?? 0"
-    :speaker="speaker.member"
-    :label="askToRead(speaker.name)"
-    :action="T.goOn"
-    @same="tick"
-  />
+  <FoldPart v-if="speaker" :title="say(T.dictate)" :icon="Phone">
+    <fieldset class="calls">
+      <legend>{{ say(T.speaker) }}</legend>
+      <label v-for="{ member, name } in left" :key="member" class="choice" lang="zh-CN"
+        ><input type="radio" name="speaker" :checked="member === speaker.member" @change="chosen = member" />{{
+          name
+        }}</label
+      >
+    </fieldset>
+    <DigitsForm
+      :digest="digest"
+      :own="own"
+      :speaker="speaker.member"
+      :label="askToRead(speaker.name)"
+      :action="T.goOn"
+      @same="tick(speaker)"
+    />
+  </FoldPart>
 </template>

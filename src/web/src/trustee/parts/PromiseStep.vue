@@ -1,7 +1,6 @@
 <script setup lang="ts">
-/** What a trustee promises; then the passphrase for a new key. */
-import { KeyRound, TriangleAlert } from 'lucide';
-import { ref } from 'vue';
+/** What a trustee promises, and the passphrase for a new key. */
+import { CircleQuestionMark, KeyRound, TriangleAlert } from 'lucide';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
@@ -10,24 +9,19 @@ import { makeKey } from '../actions.ts';
 import { PROMISES, T } from '../words.ts';
 import KeyOpener from './KeyOpener.vue';
 
-const agreed = ref(false);
 const inWeChat = navigator.userAgent.includes('MicroMessenger');
 </script>
 
 <template>
   <p v-if="inWeChat" class="note warn"><AppIcon :icon="TriangleAlert" />{{ say(T.weChat) }}</p>
-  <template v-if="agreed">
-    <h3>{{ say(T.choosePassphrase) }}</h3>
-    <PassphraseForm fresh :action="T.make" @given="makeKey" />
-  </template>
   <template v-else>
-    <p>{{ say(T.why) }}</p>
     <p>{{ say(T.what) }}</p>
     <h3>{{ say(T.promises) }}</h3>
     <ol
       ><li v-for="(promise, index) in PROMISES" :key="index">{{ say(promise) }}</li></ol
     >
-    <button type="button" class="button main" @click="agreed = true">{{ say(T.agree) }}</button>
+    <PassphraseForm fresh :action="T.make" @given="makeKey" />
+    <FoldPart :title="say(T.whatFor)" :icon="CircleQuestionMark"><p>{{ say(T.why) }}</p></FoldPart>
     <FoldPart :title="say(T.have)" :icon="KeyRound"><KeyOpener /></FoldPart>
   </template>
 </template>

@@ -163,6 +163,7 @@ pub(super) const CONSTANT: &[(&str, &str)] = &[
          polls_show_estate_rules polls_save_estate_rules polls_rules_shown polls_choose_rules public_rules_text polls_set
          polls_history polls_cancel polls_go_back polls_open_nomination polls_announce_lot polls_enter_seed public_public_lot
          opening_show opening_extend slips_set_photo_rule voting_list_reminders notices_print_stair_poster
+         polls_name_team polls_show_team polls_renew_team_invitation trustees_create_own_link
          trustees_show trustees_name trustees_relink trustees_hand_in trustees_look
          filing_record_dealing filing_remove_dealing filing_write_minutes papers_record_box_opening papers_confirm_box",
     ),

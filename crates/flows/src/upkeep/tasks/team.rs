@@ -1,0 +1,155 @@
+//! The tasks of naming a poll's team, and of its members as trustees.
+
+use yepiao_assembly::course::Phase;
+use yepiao_store::voting::trustee;
+
+use crate::accounts::committee;
+use crate::upkeep::tasks::kind::{Errand, TaskKind};
+use crate::upkeep::tasks::polls::{PollFacts, find_eve_of_voting};
+use crate::upkeep::tasks::task::{Area, CHAIR, GROUP, Screen, Stakes, Task, Template, Wording};
+use crate::upkeep::tasks::{backlogs, poll_words};
+use crate::voting::counting;
+use crate::voting::polls::Poll;
+use crate::voting::team::{self, MemberState};
+use crate::voting::timeline::{self, PhaseProgress};
+use crate::{Context, Result, Right};
+
+const NAME_TEAM: Template = Template {
+    kind: TaskKind::Errand(Errand::NameTeam),
+    area: Area::Poll,
+    roles: CHAIR,
+    stakes: Stakes::High,
+    wording: Wording {
+        title: ["定下由哪三个人来办", "Name the team of three"],
+        hint: [
+            "您和两位同事。定一次，后面各步都照这个分工",
+            "Choose two colleagues once, and every later step will use them",
+        ],
+        button: ["去分工", "Name the team"],
+        screen: Screen::Poll("team"),
+    },
+};
+
+const AWAIT_MEMBER: Template = Template {
+    wording: Wording {
+        title: ["{}还没有加入", "{} has not joined yet"],
+        hint: ["请对方扫邀请的二维码，或者换一个人", "Show them their invitation, or replace them"],
+        button: ["去邀请", "Invite"],
+        screen: Screen::Poll("team"),
+    },
+    ..NAME_TEAM
+};
+
+const MAKE_OWN_KEY: Template = Template {
+    kind: TaskKind::Errand(Errand::MakeOwnKey),
+    area: Area::Poll,
+    roles: GROUP,
+    stakes: Stakes::Vote,
+    wording: Wording {
+        title: ["做好您保管的钥匙", "Make your key"],
+        hint: [
+            "用自己的手机或电脑。几个人分开保管的，请聚在一起做",
+            "Use your own phone or computer, and meet any other trustees in one room",
+        ],
+        button: ["去做钥匙", "Make my key"],
+        screen: Screen::Poll("team/key"),
+    },
+};
+
+const USE_OWN_KEY: Template = Template {
+    kind: TaskKind::Errand(Errand::UseOwnKey),
+    wording: Wording {
+        title: ["用您的钥匙开票", "Use your key to finish the count"],
+        hint: ["请准备好钥匙文件和口令", "Have your key file and passphrase ready"],
+        button: ["去开票", "Use my key"],
+        screen: Screen::Poll("team/key"),
+    },
+    ..MAKE_OWN_KEY
+};
+
+pub(super) fn find_naming_task(
+    ctx: &mut Context<'_>,
+    facts: &PollFacts<'_>,
+) -> Result<Option<Task>> {
+    let poll = facts.poll;
+    if poll.phase() > Phase::Announced || !facts.counted.access.has_right(Right::SeeTerm) {
+        return Ok(None);
+    }
+
+    let members = team::list(ctx, poll)?;
+    if let Some(invited) = members.iter().find(|member| member.state == MemberState::Invited) {
+        // The colleagues have no work before the nominations, so the chair can carry on.
+        let stakes = if poll.phase() < Phase::Nominating { Stakes::Nothing } else { Stakes::High };
+        return Ok(Some(AWAIT_MEMBER.build().with_name(&invited.row.name).with_stakes(stakes)));
+    }
+    if poll.phase() == Phase::Announced {
+        return Ok(None);
+    }
+
+    // The poll may have been paper only when the chair was given its only key.
+    let key_count = members.iter().filter(|member| member.row.is_trustee).count();
+    let lacks_keys = key_count == 1 && !poll.is_paper_only();
+    if lacks_keys || members.iter().any(|member| member.state == MemberState::Left) {
+        return Ok(Some(NAME_TEAM.build()));
+    }
+
+    let has_trustees = trustee::find_ceremony(ctx.conn, &poll.row.id)?.is_some();
+    if !members.is_empty() {
+        let task = poll_words::NAME_TRUSTEES.build().with_stakes(Stakes::High);
+        return Ok((!has_trustees).then_some(task));
+    }
+
+    let community = &poll.row.community_id;
+    if committee::find_current(ctx, community)?.is_some() {
+        return Ok(None);
+    }
+    if backlogs::lacks_colleague(ctx, community)? {
+        return Ok(Some(NAME_TEAM.build()));
+    }
+
+    // A chair who has invited people one by one may also prefer to appoint them that way.
+    let is_useful = poll.election().is_some() && !has_trustees;
+    Ok(is_useful.then(|| NAME_TEAM.build().with_stakes(Stakes::Nothing)))
+}
+
+/// Gives a trustee on the team their own task, in place of the task to remind the trustees.
+pub(super) fn add_key_task(
+    ctx: &mut Context<'_>,
+    facts: &PollFacts<'_>,
+    tasks: &mut Vec<Task>,
+) -> Result<()> {
+    let poll = facts.poll;
+    if !matches!(poll.phase(), Phase::Announced | Phase::Closed) {
+        return Ok(());
+    }
+    let account = &facts.counted.access.caller().account;
+    let Some(place) = team::find_trustee_place(ctx, poll, account)? else { return Ok(()) };
+
+    let ceremony = trustee::find_ceremony(ctx.conn, &poll.row.id)?;
+    if ceremony.is_some_and(|ceremony| ceremony.list.is_none()) {
+        tasks.retain(|task| task.kind != poll_words::MAKE_KEYS.kind);
+        tasks.push(MAKE_OWN_KEY.build().with_due(find_eve_of_voting(poll)?));
+    } else if is_share_awaited(ctx, poll, place)? {
+        tasks.retain(|task| task.kind != poll_words::CALL_TRUSTEES.kind);
+        tasks.push(USE_OWN_KEY.build());
+    }
+    Ok(())
+}
+
+fn is_share_awaited(ctx: &mut Context<'_>, poll: &Poll, place: i64) -> Result<bool> {
+    let Some(PhaseProgress::Counting {
+        papers_pending: false,
+        entries_until: None,
+        submitted_count,
+        required_trustee_count,
+        ..
+    }) = timeline::load_phase_progress(ctx, poll)?
+    else {
+        return Ok(false);
+    };
+
+    let trustees = counting::progress(ctx, &poll.row.id)?.trustees;
+    let has_submitted =
+        trustees.iter().any(|one| one.number == place && one.shares_submitted_at.is_some());
+    Ok(!has_submitted && submitted_count < required_trustee_count)
+}

@@ -1,0 +1,105 @@
+//! Lists in the meeting notice everybody who handles the vote. Owners can then notice a made-up
+//! colleague, which the service cannot.
+
+use yepiao_assembly::notice::{Kind, Notice, Part};
+use yepiao_store::accounts::membership;
+use yepiao_store::voting::team::Side;
+use yepiao_store::voting::{poll_staff, trustee};
+
+use crate::accounts::roles::Role;
+use crate::voting::polls::Poll;
+use crate::voting::team::{self, CHAIR_PLACE, MemberState};
+use crate::{Context, Result};
+
+/// A notice has to fit on a board, so a longer list ends with its total.
+const MAX_NAMES_PER_ROLE: usize = 60;
+
+#[derive(Default)]
+struct Staff {
+    chairs: Vec<String>,
+    members: Vec<String>,
+    tellers: Vec<String>,
+    canvassers: Vec<String>,
+}
+
+pub(super) fn add_to_notice(ctx: &mut Context<'_>, poll: &Poll, draft: &mut Notice) -> Result<()> {
+    if draft.kind != Kind::Meeting {
+        return Ok(());
+    }
+
+    let staff = load_staff(ctx, poll)?;
+    let seats = trustee::list(ctx.conn, &poll.row.id)?;
+    let trustees: Vec<String> = seats.into_iter().map(|seat| seat.name).collect();
+    let member_role = if poll.election().is_some() { "成员（审查报名）" } else { "成员" };
+    let sentences = [
+        describe("负责人", &staff.chairs),
+        describe(member_role, &staff.members),
+        describe("计票人（核对身份、清点纸质选票）", &staff.tellers),
+        describe("上门的工作人员", &staff.canvassers),
+        describe("钥匙保管人", &trustees),
+    ];
+
+    if let Some(part) = draft.parts.iter_mut().find(|part| part.part == Part::CountingRules) {
+        part.text.push('\n');
+        part.text.push_str(&sentences.concat());
+    }
+    Ok(())
+}
+
+fn load_staff(ctx: &mut Context<'_>, poll: &Poll) -> Result<Staff> {
+    let mut staff = Staff::default();
+    let mut team_accounts = Vec::new();
+    for member in team::list(ctx, poll)? {
+        if member.state == MemberState::Left {
+            continue;
+        }
+
+        let side = match member.row.side {
+            Side::Office => "街道或居委会",
+            Side::Owners => "业主",
+        };
+        let label = format!("{}（{side}）", member.row.name);
+        if member.row.place == CHAIR_PLACE {
+            staff.chairs.push(label);
+            team_accounts.push((member.row.account_id, Role::Chair));
+        } else {
+            staff.members.push(label);
+            staff.tellers.push(member.row.name);
+            team_accounts.push((member.row.account_id.clone(), Role::Member));
+            team_accounts.push((member.row.account_id, Role::Teller));
+        }
+    }
+
+    let is_listed = |account: String, role: Role| team_accounts.contains(&(Some(account), role));
+    for row in membership::page(ctx.conn, &poll.row.community_id, ("", ""), i64::MAX)? {
+        let names = match row.membership.role {
+            Role::Chair => &mut staff.chairs,
+            Role::Member => &mut staff.members,
+            _ => continue,
+        };
+        if !is_listed(row.membership.account_id, row.membership.role) {
+            names.push(row.name);
+        }
+    }
+    for (appointment, name) in poll_staff::page(ctx.conn, &poll.row.id, ("", ""), i64::MAX)? {
+        if appointment.role == Role::Canvasser {
+            staff.canvassers.push(name);
+        } else if !is_listed(appointment.account_id, appointment.role) {
+            staff.tellers.push(name);
+        }
+    }
+    Ok(staff)
+}
+
+fn describe(role: &str, names: &[String]) -> String {
+    if names.is_empty() {
+        return String::new();
+    }
+
+    let listed = names.get(..MAX_NAMES_PER_ROLE).unwrap_or(names).join("、");
+    if names.len() > MAX_NAMES_PER_ROLE {
+        format!("{role}：{listed}等 {} 人。", names.len())
+    } else {
+        format!("{role}：{listed}。")
+    }
+}

@@ -1,0 +1,218 @@
+//! Names or changes a poll's team.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use yepiao_store::accounts::{account, membership};
+use yepiao_store::text_enum;
+use yepiao_store::voting::team::{self as rows, Side, TeamMember};
+
+use crate::accounts::audit::{self, Action};
+use crate::accounts::committee;
+use crate::accounts::invite::InvitationLink;
+use crate::accounts::join::MAX_NAME_LEN;
+use crate::accounts::roles::Role;
+use crate::base::fields;
+use crate::voting::opening::trustees::{self, TrusteeNames};
+use crate::voting::polls::{self, Poll};
+use crate::voting::team::{CHAIR_PLACE, is_teller, joining};
+use crate::{CommunityAccess, Context, Error, Refusal, Result};
+
+/// With two of three, nobody decrypts alone and one lost key does no harm.
+const THRESHOLD: u32 = 2;
+
+text_enum! {
+    /// Who the poll's trustees are.
+    pub enum KeyHolders {
+        /// All three members.
+        Team,
+        /// Only the chair, which is enough when there are no electronic ballots.
+        Chair,
+        /// People who are appointed separately.
+        Others,
+    }
+}
+
+#[derive(Debug)]
+pub enum Person {
+    /// The account of somebody who is already on the community's staff.
+    Account(String),
+    /// The name of somebody who needs an invitation.
+    Newcomer(String),
+}
+
+#[derive(Debug)]
+pub struct Colleague {
+    pub person: Person,
+    pub side: Side,
+}
+
+#[derive(Debug)]
+pub struct TeamInput {
+    pub chair_side: Side,
+    pub colleagues: [Colleague; 2],
+    pub key_holders: KeyHolders,
+    /// Whether keys that were already made may be discarded if the trustees change.
+    pub restart: bool,
+}
+
+/// Names the caller and two colleagues as the team, and returns the new invitations by place.
+/// Anybody who keeps their place also keeps their invitation. The poll must be locked.
+pub fn appoint(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    input: &TeamInput,
+) -> Result<BTreeMap<i64, InvitationLink>> {
+    let chair = &access.caller().account;
+    committee::check_may_change_staff(ctx, access)?;
+    trustees::check_trustees_editable(ctx, poll)?;
+    polls::check_no_conflict(ctx, poll, chair)?;
+
+    let previous = rows::list(ctx.conn, &poll.row.id)?;
+    let mut members = build_members(ctx, access, poll, input)?;
+    for member in &mut members {
+        if let Some(earlier) = previous.iter().find(|earlier| is_same(earlier, member)) {
+            member.name.clone_from(&earlier.name);
+            member.invitation_id.clone_from(&earlier.invitation_id);
+        }
+    }
+    check_distinct(&members)?;
+
+    for earlier in &previous {
+        if !members.iter().any(|member| is_same(earlier, member)) {
+            release(ctx, access, poll, earlier)?;
+        }
+    }
+    if !has_same_trustees(&previous, &members) {
+        replace_trustees(ctx, access, poll, &members, input)?;
+    }
+
+    let mut links = BTreeMap::new();
+    for mut member in members {
+        match &member.account_id {
+            Some(account) if account != chair => joining::assign_duties(ctx, poll, account, chair)?,
+            None if member.invitation_id.is_none() => {
+                let link = joining::create_invitation(ctx, access, &member.name)?;
+                member.invitation_id = Some(link.id.clone());
+                links.insert(member.place, link);
+            }
+            _ => {}
+        }
+        rows::save(ctx.conn, &member)?;
+    }
+
+    audit::record_in_community(ctx, access, Action::TeamNamed, &poll.row.id, &[])?;
+    Ok(links)
+}
+
+fn build_members(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    input: &TeamInput,
+) -> Result<Vec<TeamMember>> {
+    let person = Person::Account(access.caller().account.clone());
+    let chair = Colleague { person, side: input.chair_side };
+    let [first, second] = &input.colleagues;
+
+    let mut members = Vec::new();
+    for (place, colleague) in (CHAIR_PLACE..).zip([&chair, first, second]) {
+        let (name, account_id) = match &colleague.person {
+            Person::Account(id) => (load_staff_name(ctx, access, id)?, Some(id.clone())),
+            Person::Newcomer(name) => (fields::line("colleagues", name, MAX_NAME_LEN)?, None),
+        };
+        let is_trustee = match input.key_holders {
+            KeyHolders::Team => true,
+            KeyHolders::Chair => place == CHAIR_PLACE,
+            KeyHolders::Others => false,
+        };
+        members.push(TeamMember {
+            poll_id: poll.row.id.clone(),
+            place,
+            name,
+            side: colleague.side,
+            account_id,
+            invitation_id: None,
+            is_trustee,
+        });
+    }
+    Ok(members)
+}
+
+/// Supervisors and auditors oversee the team, so the chair cannot put them on it without an
+/// invitation that they accept.
+fn load_staff_name(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<String> {
+    let memberships = membership::list_in_community(ctx.conn, access.community(), id)?;
+    if memberships.iter().all(|row| matches!(row.role, Role::Supervisor | Role::Auditor)) {
+        return Err(Error::NotFound);
+    }
+    Ok(account::by_id(ctx.conn, id)?.ok_or(Error::NotFound)?.name)
+}
+
+fn check_distinct(members: &[TeamMember]) -> Result<()> {
+    let mut accounts = BTreeSet::new();
+    let mut names = BTreeSet::new();
+    for member in members {
+        if member.account_id.as_ref().is_some_and(|account| !accounts.insert(account)) {
+            return Err(Refusal::TeamMemberTwice.into());
+        }
+        if !names.insert(&member.name) {
+            return Err(Refusal::NameTwice.into());
+        }
+    }
+    Ok(())
+}
+
+/// Whether both rows put the same person in the same place.
+fn is_same(one: &TeamMember, other: &TeamMember) -> bool {
+    one.place == other.place
+        && one.account_id == other.account_id
+        && (one.account_id.is_some() || one.name == other.name)
+}
+
+fn has_same_trustees(previous: &[TeamMember], members: &[TeamMember]) -> bool {
+    let before: Vec<_> = previous.iter().filter(|member| member.is_trustee).collect();
+    let after: Vec<_> = members.iter().filter(|member| member.is_trustee).collect();
+    before.len() == after.len() && before.iter().zip(after).all(|(one, other)| is_same(one, other))
+}
+
+/// Ends a replaced member's part in this poll. They keep their roles, which other polls may need.
+fn release(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    member: &TeamMember,
+) -> Result<()> {
+    if let Some(account) = &member.account_id
+        && is_teller(ctx, poll, account)?
+    {
+        polls::dismiss(ctx, access, poll, account, Role::Teller.as_str())?;
+    }
+    joining::withdraw_invitation(ctx, access, member)
+}
+
+fn replace_trustees(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    members: &[TeamMember],
+    input: &TeamInput,
+) -> Result<()> {
+    let holders = members.iter().filter(|member| member.is_trustee);
+    let names: Vec<String> = holders.map(|member| member.name.clone()).collect();
+    let mut trustee_names = TrusteeNames {
+        single_key_holders: Vec::new(),
+        members: Vec::new(),
+        threshold: THRESHOLD,
+        restart: input.restart,
+    };
+    match input.key_holders {
+        KeyHolders::Team => trustee_names.members = names,
+        KeyHolders::Chair => trustee_names.single_key_holders = names,
+        KeyHolders::Others => return trustees::dismiss_all(ctx, poll, input.restart),
+    }
+
+    // The links are discarded, because each member requests their own.
+    trustees::appoint(ctx, access, poll, &trustee_names)?;
+    Ok(())
+}

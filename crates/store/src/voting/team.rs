@@ -1,0 +1,54 @@
+//! The three people who run a poll.
+
+use crate::base::prelude::*;
+use crate::base::schema::team_members;
+use crate::{Connection, Result, column_enum};
+
+column_enum! {
+    /// Whom a team member represents.
+    pub enum Side {
+        /// The subdistrict office or the residents' committee.
+        Office,
+        Owners,
+    }
+}
+
+#[derive(Debug, Clone, Queryable, Selectable, Insertable)]
+#[diesel(table_name = team_members, treat_none_as_default_value = false)]
+pub struct TeamMember {
+    pub poll_id: String,
+    /// The member's number. The chair has number 1.
+    pub place: i64,
+    pub name: String,
+    pub side: Side,
+    /// `None` until the invitation is accepted.
+    pub account_id: Option<String>,
+    pub invitation_id: Option<String>,
+    /// Whether this person is the poll's trustee with the same number.
+    pub is_trustee: bool,
+}
+
+/// Stores a member, replacing whoever had that place. The poll must be locked.
+pub fn save(conn: &mut Connection, member: &TeamMember) -> Result<()> {
+    diesel::delete(team_members::table.find((&member.poll_id, member.place))).execute(conn)?;
+    diesel::insert_into(team_members::table).values(member).execute(conn)?;
+    Ok(())
+}
+
+/// Returns a poll's team, ordered by place.
+pub fn list(conn: &mut Connection, poll: &str) -> Result<Vec<TeamMember>> {
+    let rows = team_members::table.filter(team_members::poll_id.eq(poll));
+    Ok(rows.order(team_members::place).select(TeamMember::as_select()).load(conn)?)
+}
+
+pub fn by_invitation(conn: &mut Connection, invitation: &str) -> Result<Option<TeamMember>> {
+    let row = team_members::table.filter(team_members::invitation_id.eq(invitation));
+    Ok(row.select(TeamMember::as_select()).first(conn).optional()?)
+}
+
+/// Records that no member of the team is a trustee any more.
+pub fn clear_trustees(conn: &mut Connection, poll: &str) -> Result<()> {
+    let rows = team_members::table.filter(team_members::poll_id.eq(poll));
+    diesel::update(rows).set(team_members::is_trustee.eq(false)).execute(conn)?;
+    Ok(())
+}

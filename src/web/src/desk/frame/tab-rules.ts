@@ -1,0 +1,66 @@
+/** Which tabs have a use in a community's present situation. */
+
+interface MenuPoll {
+  readonly id: string;
+  readonly state: string;
+  /** Undefined until the service has answered. */
+  readonly elects?: boolean | undefined;
+  readonly isPaperOnly?: boolean | undefined;
+}
+
+export interface Situation {
+  readonly poll: MenuPoll | undefined;
+  /** Whether the community has never had a committee on record. */
+  readonly lacksCommittee?: boolean;
+  readonly lacksSms?: boolean;
+  readonly lacksPublicAddress?: boolean;
+}
+
+export const BEFORE_VOTING = ['draft', 'roll_published', 'nominating', 'candidates_published', 'announced'];
+const STATES = [...BEFORE_VOTING, 'open', 'closed', 'counted'];
+
+/** The state of a first election from which each tab is shown. */
+const SHOWN_FROM: Readonly<Record<string, string>> = {
+  nominations: 'roll_published',
+  objections: 'roll_published',
+  witness: 'roll_published',
+  staff: 'announced',
+  deliveries: 'announced',
+  requests: 'announced',
+  papers: 'announced',
+  envelopes: 'announced',
+  mandates: 'announced',
+  turnout: 'open',
+  offline: 'open',
+  count: 'closed',
+  result: 'closed',
+  filing: 'counted',
+};
+
+function isTooEarly(path: string, state: string): boolean {
+  const position = STATES.indexOf(state);
+  return position >= 0 && position < STATES.indexOf(SHOWN_FROM[path] ?? 'draft');
+}
+
+export function isUseful(path: string, { poll, lacksCommittee, lacksSms, lacksPublicAddress }: Situation): boolean {
+  if (lacksCommittee && poll && isTooEarly(path, poll.state)) return false;
+
+  switch (path) {
+    case 'polls/new':
+      return poll === undefined;
+    case 'nominations':
+      return poll?.elects !== false;
+    case 'messages':
+      return !lacksSms;
+    case 'witness':
+    case 'requests':
+      return !lacksPublicAddress;
+    case 'meetings':
+      return !lacksCommittee;
+    case 'term':
+      // Until an election is public, this is where an existing committee is put on record.
+      return !(lacksCommittee && poll?.elects && poll.state !== 'draft' && STATES.includes(poll.state));
+    default:
+      return true;
+  }
+}

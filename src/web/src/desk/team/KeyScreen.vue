@@ -1,0 +1,32 @@
+<script setup lang="ts">
+/** Takes a member of the team to their own trustee page. */
+import { ask } from '../../base/asked.ts';
+import { say } from '../../base/lang.ts';
+import { remember, TRUSTEE_FROM_DESK_KEY } from '../../base/memory.ts';
+import AskedPart from '../../base/parts/AskedPart.vue';
+import { api, read } from '../client.ts';
+import { session } from '../session.ts';
+import { readTeam } from './team.ts';
+import { T } from './words.ts';
+
+const { community, poll } = defineProps<{ community: string; poll: string }>();
+
+const status = ask(async () => {
+  const members = await readTeam(community, poll);
+  if (!members.some((member) => member.is_trustee && member.account === session.me?.id)) return T.noKey;
+
+  const { link } = await read(
+    api.POST('/api/v1/communities/{community}/polls/{poll}/team/trustee-link', {
+      params: { path: { community, poll } },
+    }),
+  );
+  remember(TRUSTEE_FROM_DESK_KEY, 'yes');
+  location.replace(`/trustee${new URL(link).hash}`);
+  return T.openingKey;
+});
+</script>
+
+<template>
+  <h1 class="unseen">{{ say(T.myKey) }}</h1>
+  <AskedPart v-slot="{ value }" :asked="status"><p class="panel">{{ say(value) }}</p></AskedPart>
+</template>

@@ -1,0 +1,152 @@
+<script setup lang="ts">
+/** Asks the chair for two colleagues, and for who keeps the keys. */
+import { computed, reactive, ref, useId } from 'vue';
+import type { Said } from '../../audit/said.ts';
+import type { Schema } from '../../base/asked.ts';
+import { useForm } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import { api, read } from '../client.ts';
+import { keepLinks } from '../opening/links.ts';
+import { session } from '../session.ts';
+import { ROLES, W } from '../words.ts';
+import { listDuties } from './duties.ts';
+import MemberCard from './MemberCard.vue';
+import RiskNote from './RiskNote.vue';
+import {
+  listAccounts,
+  proposeKeyHolders,
+  readTeam,
+  type KeyHolders,
+  type Member,
+  type Side,
+  type TeamFacts,
+} from './team.ts';
+import { labelColleague, SIDES, STATES, T } from './words.ts';
+
+interface Person {
+  name: string;
+  side: Side;
+}
+
+const { facts } = defineProps<{ facts: TeamFacts }>();
+const emit = defineEmits<{ named: [invitations: readonly Schema<'TeamInvitation'>[]]; cancel: [] }>();
+const id = useId();
+const { sending, problem, wrong, key, send } = useForm();
+
+const accounts = listAccounts(facts.staff, session.me?.id);
+const chair = reactive<Person>({ name: session.me?.name ?? '', side: facts.members[0]?.side ?? 'office' });
+const colleagues = reactive([proposeColleague(facts.members[1]), proposeColleague(facts.members[2])]);
+const keyHolders = ref(proposeKeyHolders(facts));
+const discardsKeys = ref(false);
+
+const isOneSided = computed(() => colleagues.every(({ side }) => side === chair.side));
+const alternative = computed((): { keyHolders: KeyHolders; label: Said } => {
+  if (keyHolders.value !== 'team') return { keyHolders: 'team', label: T.useTeam };
+  return facts.poll.paper_only
+    ? { keyHolders: 'chair', label: T.useChair }
+    : { keyHolders: 'others', label: T.useOthers };
+});
+
+function proposeColleague(member: Member | undefined): Person {
+  if (!member || member.state === 'left') return { name: '', side: 'owners' };
+  return { name: member.name, side: member.side };
+}
+
+function findAccount(name: string, members: readonly Member[]): string | undefined {
+  const member = members.find((one) => one.name === name.trim() && one.state === 'joined');
+  return member?.account ?? accounts.get(name.trim());
+}
+
+const submit = (): Promise<void> =>
+  send(async () => {
+    const { community, id: poll } = facts.poll;
+    // A colleague who joined while the form was open must not be invited again.
+    const members = await readTeam(community, poll);
+    const body = {
+      chair_side: chair.side,
+      colleagues: colleagues.map(({ name, side }) => {
+        const account = findAccount(name, members);
+        return account ? { account, side } : { name, side };
+      }),
+      key_holders: keyHolders.value,
+      anew: discardsKeys.value,
+    };
+
+    const { invitations } = await read(
+      api.POST('/api/v1/communities/{community}/polls/{poll}/team', {
+        params: { path: { community, poll }, header: key(body) },
+        body,
+      }),
+    );
+    if (keyHolders.value !== 'others') keepLinks(poll, []);
+    emit('named', invitations);
+  });
+</script>
+
+<template>
+  <form class="card team" @submit.prevent="submit">
+    <h2>{{ say(T.question) }}</h2>
+    <p class="soft">{{ say(T.who) }} {{ say(T.noCompany) }}</p>
+    <FormProblem :problem="problem" />
+    <div class="team-members">
+      <MemberCard
+        v-for="(person, index) in [chair, ...colleagues]"
+        :key="index"
+        :name="person.name"
+        :duties="listDuties(person === chair ? 'chair' : 'member', facts.poll, keyHolders)"
+      >
+        <template #title>
+          <template v-if="person === chair">
+            <h3 lang="zh-CN">{{ person.name }}</h3>
+            <span class="soft">{{ say(ROLES.chair) }}</span>
+          </template>
+          <div v-else class="field">
+            <label :for="`${id}-name-${index}`">{{ say(labelColleague(index)) }}</label>
+            <input
+              :id="`${id}-name-${index}`"
+              v-model="person.name"
+              type="text"
+              :list="id"
+              autocomplete="off"
+              required
+            />
+          </div>
+        </template>
+        <template #side>
+          <div class="team-sides" role="radiogroup" :aria-label="`${person.name} ${say(T.from)}`">
+            <span class="soft">{{ say(T.from) }}</span>
+            <label v-for="(label, side) in SIDES" :key="side" class="choice"
+              ><input v-model="person.side" type="radio" :name="`${id}-side-${index}`" :value="side" />{{
+                say(label)
+              }}</label
+            >
+          </div>
+        </template>
+        <span v-if="person === chair" class="tag good">{{ say(STATES.joined) }}</span>
+        <span v-else class="soft">{{
+          say(findAccount(person.name, facts.members) ? T.hasAccount : T.getsInvitation)
+        }}</span>
+      </MemberCard>
+    </div>
+    <datalist :id="id"><option v-for="name in accounts.keys()" :key="name" :value="name" /></datalist>
+    <p v-if="wrong['colleagues']" class="complaint">✗ {{ wrong['colleagues'] }}</p>
+    <p v-if="isOneSided" class="panel warn" role="status">{{ say(T.oneSide) }}</p>
+    <RiskNote :key-holders="keyHolders" :poll="facts.poll">
+      <button type="button" class="button" @click="keyHolders = alternative.keyHolders">{{
+        say(alternative.label)
+      }}</button>
+    </RiskNote>
+    <p v-if="facts.members.length > 0">{{ say(T.keepsAccount) }}</p>
+    <label v-if="problem?.code === 'trustees_began' || discardsKeys" class="tick"
+      ><input v-model="discardsKeys" type="checkbox" />{{ say(T.discardKeys) }}</label
+    >
+    <div class="team-actions">
+      <p class="soft">{{ say(facts.poll.meeting ? T.correctNotice : T.published) }}</p>
+      <button v-if="facts.members.length > 0" type="button" class="button" @click="$emit('cancel')">{{
+        say(W.cancel)
+      }}</button>
+      <button type="submit" class="button main" :disabled="sending">{{ say(T.confirm) }}</button>
+    </div>
+  </form>
+</template>

@@ -1,0 +1,110 @@
+<script setup lang="ts">
+/** Names the team of three, and then shows who has joined. */
+import { computed, reactive, ref } from 'vue';
+import { ask, type Schema } from '../../base/asked.ts';
+import { useForm } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import AskedPart from '../../base/parts/AskedPart.vue';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import { api, read } from '../client.ts';
+import { linkTo } from '../link.ts';
+import { useRepeat } from '../repeat.ts';
+import { session } from '../session.ts';
+import { ROLES } from '../words.ts';
+import { loadWork, rolesIn, usePlace } from '../work.ts';
+import { listDuties } from './duties.ts';
+import InvitationPart from './InvitationPart.vue';
+import MemberCard from './MemberCard.vue';
+import RiskNote from './RiskNote.vue';
+import { findKeyHolders, readTeamFacts, type Member } from './team.ts';
+import TeamForm from './TeamForm.vue';
+import { SIDES, STATES, T } from './words.ts';
+import './team.css';
+
+const { community, poll } = defineProps<{ community: string; poll: string }>();
+const place = usePlace();
+const asked = ask(() => readTeamFacts(community, poll));
+const { sending, problem, send } = useForm();
+
+const members = computed(() => asked.value?.members ?? []);
+const keyHolders = computed(() => findKeyHolders(members.value));
+const isChair = computed(() => rolesIn(place.community.value).includes('chair'));
+const mayChange = computed(() => isChair.value && !asked.value?.opening && asked.value?.poll.state !== 'cancelled');
+const isChanging = ref(false);
+/** Invitation links by place. The service shows each only once. */
+const links = reactive(new Map<number, string>());
+
+const roleOf = (member: Member): 'chair' | 'member' => (member.place === 1 ? 'chair' : 'member');
+const refresh = (): Promise<unknown> => Promise.all([asked.again(), loadWork()]);
+useRepeat(() => members.value.some(({ state }) => state === 'invited'), refresh);
+
+async function showInvitations(invitations: readonly Schema<'TeamInvitation'>[]): Promise<void> {
+  for (const invitation of invitations) links.set(invitation.place, invitation.link);
+  await refresh();
+  isChanging.value = false;
+}
+
+const renewInvitation = (member: Member): Promise<void> =>
+  send(async () => {
+    const params = { path: { community, poll, place: member.place } };
+    const { link } = await read(
+      api.POST('/api/v1/communities/{community}/polls/{poll}/team/{place}/invitation', { params }),
+    );
+    links.set(member.place, link);
+  });
+</script>
+
+<template>
+  <h1 class="unseen">{{ say(T.heading) }}</h1>
+  <AskedPart v-slot="{ value: facts }" :asked="asked">
+    <TeamForm
+      v-if="mayChange && (isChanging || members.length === 0)"
+      :facts="facts"
+      @named="showInvitations"
+      @cancel="isChanging = false"
+    />
+    <p v-else-if="members.length === 0" class="panel">{{ say(T.noTeam) }}</p>
+    <section v-else class="card team">
+      <h2>{{ say(T.named) }}</h2>
+      <FormProblem :problem="problem" />
+      <div class="team-members">
+        <MemberCard
+          v-for="member in members"
+          :key="member.place"
+          :name="member.name"
+          :duties="listDuties(roleOf(member), facts.poll, keyHolders)"
+        >
+          <template #title>
+            <h3 lang="zh-CN">{{ member.name }}</h3>
+            <span class="soft">{{ say(ROLES[roleOf(member)]) }} · {{ say(SIDES[member.side]) }}</span>
+          </template>
+          <span class="tag" :class="member.state === 'joined' ? 'good' : 'warn'">{{ say(STATES[member.state]) }}</span>
+          <template v-if="isChair && member.state === 'invited'">
+            <InvitationPart v-if="links.has(member.place)" :name="member.name" :link="links.get(member.place) ?? ''" />
+            <button v-else type="button" class="small-button" :disabled="sending" @click="renewInvitation(member)">{{
+              say(T.showInvitation)
+            }}</button>
+          </template>
+          <RouterLink
+            v-else-if="member.is_trustee && member.account === session.me?.id && facts.poll.state !== 'draft'"
+            class="small-button"
+            :to="linkTo('team/key', community, poll)"
+            >{{
+              say(T.myKey)
+            }}</RouterLink
+          >
+        </MemberCard>
+      </div>
+      <RiskNote :key-holders="keyHolders" :poll="facts.poll">
+        <RouterLink v-if="mayChange && !facts.trustees" class="button" :to="linkTo('opening', community, poll)">{{
+          say(T.nameOthers)
+        }}</RouterLink>
+      </RiskNote>
+      <div v-if="isChair" class="team-actions">
+        <p><RouterLink :to="linkTo('staff', community, poll)">{{ say(T.more) }}</RouterLink></p>
+        <button v-if="mayChange" type="button" class="button" @click="isChanging = true">{{ say(T.change) }}</button>
+        <RouterLink class="button main" to="/">{{ say(T.next) }}</RouterLink>
+      </div>
+    </section>
+  </AskedPart>
+</template>

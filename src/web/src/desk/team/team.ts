@@ -1,0 +1,64 @@
+/** Reads a poll's team and works out what the form proposes. */
+import type { Schema } from '../../base/asked.ts';
+import { api, read } from '../client.ts';
+import { readPreparation, type Preparation } from '../opening/steps.ts';
+import { readStaff, type Colleague } from '../people/staff.ts';
+import { newestVersion } from '../roll/voters.ts';
+
+export type Member = Schema<'TeamMember'>;
+export type Side = Member['side'];
+export type KeyHolders = Schema<'NewTeam'>['key_holders'];
+
+/** Larger communities can be expected to find trustees outside the team. */
+const MAX_VOTERS_FOR_TEAM_KEYS = 100;
+
+export interface TeamFacts extends Preparation {
+  readonly members: readonly Member[];
+  readonly staff: readonly Colleague[];
+  readonly voterCount: number;
+}
+
+export async function readTeam(community: string, poll: string): Promise<readonly Member[]> {
+  const params = { path: { community, poll } };
+  const team = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/team', { params }));
+  return team.members;
+}
+
+export async function readTeamFacts(community: string, poll: string): Promise<TeamFacts> {
+  const [preparation, members, staff, roll] = await Promise.all([
+    readPreparation(community, poll),
+    readTeam(community, poll),
+    readStaff(community),
+    newestVersion(community),
+  ]);
+  const totals = roll?.parking_counts ? roll.with_parking : roll?.without_parking;
+  return { ...preparation, members, staff, voterCount: totals?.people ?? 0 };
+}
+
+export function findKeyHolders(members: readonly Member[]): KeyHolders {
+  const count = members.filter((member) => member.is_trustee).length;
+  if (count === 0) return 'others';
+  return count === 1 ? 'chair' : 'team';
+}
+
+export function proposeKeyHolders({ members, trustees, poll, voterCount }: TeamFacts): KeyHolders {
+  const current = findKeyHolders(members);
+  const isDecided = members.length > 0 || trustees !== undefined;
+  if (isDecided && current !== 'chair') return current;
+  if (poll.paper_only) return 'chair';
+  return voterCount > MAX_VOTERS_FOR_TEAM_KEYS ? 'others' : 'team';
+}
+
+/** Maps the names that the chair can choose to their accounts. Namesakes are told apart by their logins. */
+export function listAccounts(staff: readonly Colleague[], chair: string | undefined): Map<string, string> {
+  const eligible = staff.filter(
+    ({ account, role }) => account !== chair && ['member', 'teller', 'canvasser'].includes(role),
+  );
+
+  const accounts = new Map<string, string>();
+  for (const { name, login, account } of eligible) {
+    const hasNamesake = eligible.some((other) => other.name === name && other.account !== account);
+    accounts.set(hasNamesake ? `${name} (${login})` : name, account);
+  }
+  return accounts;
+}

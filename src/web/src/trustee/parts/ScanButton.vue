@@ -1,0 +1,65 @@
+<script setup lang="ts">
+/**
+ * Scans another trustee's digits. It uses the live camera and takes no files, because a forwarded picture does not show
+ * whose screen it came from.
+ */
+import { CircleX, ScanLine } from 'lucide';
+import { ref } from 'vue';
+import type { Said } from '../../audit/said.ts';
+import { say } from '../../base/lang.ts';
+import AppIcon from '../../base/parts/AppIcon.vue';
+import CameraView from '../../base/parts/CameraView.vue';
+import { decodePicture } from '../../doors/decoder.ts';
+import { judgeScan } from '../../participants/digits.ts';
+import { SCAN_PROBLEMS, T } from '../words.ts';
+
+const {
+  digest,
+  own,
+  speaker = 0,
+} = defineProps<{
+  digest: string;
+  /** This trustee's number. */
+  own: number;
+  /** The number of the trustee to scan. Without it, any other trustee will do. */
+  speaker?: number;
+  label: Said;
+}>();
+const emit = defineEmits<{ same: [] }>();
+const isScanning = defineModel<boolean>('scanning', { default: false });
+const problem = ref<Said>();
+
+const loadDecoder = (): Promise<{ decodePicture: typeof decodePicture }> => Promise.resolve({ decodePicture });
+
+function start(): void {
+  problem.value = undefined;
+  isScanning.value = true;
+}
+
+function stop(reason?: Said): void {
+  problem.value = reason;
+  isScanning.value = false;
+}
+
+function compare(code: string | undefined): void {
+  if (!code) return;
+
+  const verdict = judgeScan(code, digest, own, speaker);
+  stop(verdict === 'same' ? undefined : SCAN_PROBLEMS[verdict]);
+  if (verdict === 'same') emit('same');
+}
+</script>
+
+<template>
+  <div>
+    <template v-if="isScanning">
+      <p role="status"><strong>{{ say(label) }}</strong></p>
+      <CameraView class="camera" :load-decoder="loadDecoder" @frame="compare" @failed="stop(T.noCamera)" />
+      <button type="button" class="button" @click="stop()">{{ say(T.stopScan) }}</button>
+    </template>
+    <button v-else type="button" class="button main" @click="start"
+      ><AppIcon :icon="ScanLine" />{{ say(label) }}</button
+    >
+    <p v-if="problem" class="note bad" role="alert"><AppIcon :icon="CircleX" />{{ say(problem) }}</p>
+  </div>
+</template>

@@ -1,0 +1,171 @@
+//! Naming the team of three, joining it, and changing it.
+
+use serde_json::{Value, json};
+
+use crate::stories;
+use crate::support::server::{Answer, Person, Server, secret};
+use crate::upkeep::tasks::{list_kinds, read_list};
+use crate::voting::notices::begun;
+use crate::voting::opening::{Announced, make_key};
+use crate::voting::polls::{Stage, election};
+
+fn newcomer(name: &str) -> Value {
+    json!({ "name": name, "side": "owners" })
+}
+
+fn colleague(person: &Person<'_>) -> Value {
+    json!({ "account": person.id, "side": "owners" })
+}
+
+fn name_team(chair: &Person<'_>, poll: &str, colleagues: &[Value], key_holders: &str) -> Answer {
+    let body =
+        json!({ "chair_side": "office", "colleagues": colleagues, "key_holders": key_holders });
+    chair.post(&format!("{poll}/team"), &body)
+}
+
+/// Returns the secrets of both invitations.
+fn invite_team(chair: &Person<'_>, poll: &str) -> [String; 2] {
+    let named = name_team(chair, poll, &[newcomer("刘敏"), newcomer("陈志远")], "team").ok(201);
+    [0, 1].map(|index| secret(named["invitations"][index]["link"].as_str().unwrap()))
+}
+
+fn request_own_link(person: &Person<'_>, poll: &str) -> Answer {
+    person.request("POST", &format!("{poll}/team/trustee-link")).send()
+}
+
+fn read_link_state(server: &Server, secret: &str) -> Value {
+    server.post("/api/v1/invitations/look", &json!({ "secret": secret })).ok(200)["state"].clone()
+}
+
+fn has_task(person: &Person<'_>, community: &str, kind: &str) -> bool {
+    list_kinds(&read_list(person, community)).contains(&kind)
+}
+
+fn one_invitation_makes_a_reviewer_teller_and_trustee(server: &Server) {
+    let Stage { chair, poll, community, .. } = Stage::new(server, &[election()]);
+    assert_eq!(list_kinds(&read_list(&chair, &community))[0], "name_team");
+
+    let members = invite_team(&chair, &poll).map(|link| server.accepts(&link));
+
+    let staff = chair.get(&format!("{poll}/staff")).ok(200);
+    let tellers = staff["items"].as_array().unwrap();
+    assert_eq!(tellers.len(), 2);
+    for (member, name) in members.iter().zip(["刘敏", "陈志远"]) {
+        assert!(tellers.iter().any(|row| row["account"] == member.id && row["role"] == "teller"));
+        member.get(&format!("{poll}/nominations")).ok(200);
+        assert_eq!(request_own_link(member, &poll).ok(201)["name"], name);
+    }
+    assert_eq!(chair.get(&format!("{poll}/trustees")).ok(200)["threshold"], 2);
+    assert!(!has_task(&chair, &community, "name_team"));
+}
+
+fn one_account_cannot_fill_two_places(server: &Server) {
+    let Stage { chair, poll, .. } = Stage::new(server, &[election()]);
+    name_team(&chair, &poll, &[colleague(&chair), newcomer("刘敏")], "team")
+        .problem(409, "team_member_twice");
+
+    let [first, second] = invite_team(&chair, &poll);
+    let body = json!({ "secret": second });
+    chair.post("/api/v1/invitations/join", &body).problem(409, "team_member_twice");
+    server.accepts(&first).post("/api/v1/invitations/join", &body).problem(409, "role_held");
+    assert_eq!(read_link_state(server, &second), "good");
+}
+
+fn property_staff_and_auditors_cannot_be_put_on_the_team(server: &Server) {
+    let Stage { chair, poll, community, .. } = Stage::new(server, &[election()]);
+    let id = community.rsplit('/').next().unwrap();
+    let [link, _] = invite_team(&chair, &poll);
+
+    let company = chair.brings(id, "property_company");
+    let body = json!({ "secret": link });
+    company.post("/api/v1/invitations/join", &body).problem(422, "conflict_of_interest");
+
+    let auditor = chair.brings(id, "auditor");
+    name_team(&chair, &poll, &[colleague(&auditor), newcomer("刘敏")], "team")
+        .problem(404, "not_found");
+}
+
+fn replaced_members_lose_their_invitation_appointment_and_key(server: &Server) {
+    let Stage { chair, poll, .. } = Stage::new(server, &[election()]);
+    let [first, second] = invite_team(&chair, &poll);
+    let member = server.accepts(&first);
+
+    name_team(&chair, &poll, &[newcomer("赵青"), newcomer("孙红")], "team").ok(201);
+
+    assert_eq!(read_link_state(server, &second), "withdrawn");
+    assert_eq!(chair.get(&format!("{poll}/staff")).ok(200)["items"], json!([]));
+    request_own_link(&member, &poll).problem(404, "not_found");
+}
+
+fn an_invitation_lasts_until_it_is_renewed(server: &Server) {
+    let Stage { chair, poll, community, .. } = Stage::new(server, &[election()]);
+    let [first, second] = invite_team(&chair, &poll);
+    let member = server.accepts(&first);
+
+    name_team(&chair, &poll, &[colleague(&member), newcomer("陈志远")], "others").ok(201);
+    assert_eq!(read_link_state(server, &second), "good");
+
+    let renewed = chair.request("POST", &format!("{poll}/team/3/invitation")).send().ok(201);
+    assert_eq!(read_link_state(server, &second), "withdrawn");
+    server.accepts(&secret(renewed["link"].as_str().unwrap()));
+    assert_eq!(chair.get(&format!("{poll}/team")).ok(200)["members"][2]["state"], "joined");
+    assert!(has_task(&chair, &community, "name_trustees"));
+}
+
+fn a_single_key_is_enough_only_for_a_paper_only_poll(server: &Server) {
+    for paper_only in [true, false] {
+        let operator = server.operator();
+        let community = operator.founds("柳岸小院");
+        let chair = operator.brings(&community, "chair");
+        let polls = format!("/api/v1/communities/{community}/polls");
+        let body = json!({ "title": "业主大会", "items": [election()], "paper_only": paper_only });
+        let poll = format!("{polls}/{}", chair.post(&polls, &body).ok(201)["id"].as_str().unwrap());
+        let members = ["刘敏", "陈志远"].map(newcomer);
+
+        let named = name_team(&chair, &poll, &members, "chair").ok(201);
+        for invitation in named["invitations"].as_array().unwrap() {
+            let member = server.accepts(&secret(invitation["link"].as_str().unwrap()));
+            request_own_link(&member, &poll).problem(404, "not_found");
+        }
+
+        request_own_link(&chair, &poll).ok(201);
+        assert_eq!(has_task(&chair, &community, "name_team"), !paper_only);
+    }
+}
+
+fn the_team_cannot_take_over_the_keys_of_outside_trustees(server: &Server) {
+    let poll = Announced::new(server);
+    let [link, _] = invite_team(&poll.chair, &poll.path);
+    let member = server.accepts(&link);
+    assert!(has_task(&member, &poll.community, "make_own_key"));
+
+    make_key(server, &poll);
+
+    request_own_link(&member, &poll.path).problem(404, "not_found");
+    name_team(&poll.chair, &poll.path, &[colleague(&member), newcomer("陈志远")], "team")
+        .problem(409, "trustees_began");
+}
+
+fn the_meeting_notice_lists_the_team_and_any_further_teller(server: &Server) {
+    let poll = Announced::new(server);
+    let [link, _] = invite_team(&poll.chair, &poll.path);
+    server.accepts(&link);
+    poll.appoints("teller");
+
+    let (_, draft) = begun(&poll.chair, &poll.path, &json!({ "kind": "meeting" }));
+
+    let expected = "负责人：王小明（街道或居委会）。成员：刘敏（业主）、陈志远（业主）。\
+        计票人（核对身份、清点纸质选票）：刘敏、陈志远、王小明。钥匙保管人：王小明、刘敏、陈志远。";
+    assert!(draft.to_string().contains(expected), "{draft}");
+}
+
+stories!(
+    one_invitation_makes_a_reviewer_teller_and_trustee,
+    one_account_cannot_fill_two_places,
+    property_staff_and_auditors_cannot_be_put_on_the_team,
+    replaced_members_lose_their_invitation_appointment_and_key,
+    an_invitation_lasts_until_it_is_renewed,
+    a_single_key_is_enough_only_for_a_paper_only_poll,
+    the_team_cannot_take_over_the_keys_of_outside_trustees,
+    the_meeting_notice_lists_the_team_and_any_further_teller,
+);
