@@ -1,6 +1,7 @@
 //! HTTP client of the service's API, for commands that use it as people do. Shows the service's own
 //! message when it refuses.
 
+use std::io::{self, Write};
 use std::time::Duration;
 
 use serde_json::Value;
@@ -13,6 +14,8 @@ use super::terminal::printable;
 
 /// How long anything may take.
 const PATIENCE: Duration = Duration::from_secs(60);
+/// A large record can have a gigabyte.
+const DOWNLOAD_PATIENCE: Duration = Duration::from_secs(2 * 60 * 60);
 /// Largest answer: a list of 150,000 credentials.
 const LARGEST: u64 = 32 << 20;
 /// Most sentences of a refusal that are shown.
@@ -83,6 +86,19 @@ impl Client {
     pub(super) fn get(&self, path: &str) -> Result<String, Refused> {
         let answer = self.ask("GET", path, &[], None)?;
         String::from_utf8(answer.body).map_err(|_| self.silent("UTF-8"))
+    }
+
+    /// Copies the file at the base URL itself to `out`, unless it has more than `limit` bytes.
+    pub(super) fn download(&self, out: &mut impl Write, limit: u64) -> Result<(), Refused> {
+        let request = self.agent.get(&self.base).header("Accept-Language", self.lang.tag());
+        let config = request.config().timeout_global(Some(DOWNLOAD_PATIENCE));
+        let mut response = match config.timeout_connect(Some(PATIENCE)).build().call() {
+            Ok(response) if response.status().is_success() => response,
+            failure => return self.answer(failure).map(drop),
+        };
+
+        let mut body = response.body_mut().with_config().limit(limit).reader();
+        io::copy(&mut body, out).map(drop).map_err(|error| self.silent(&error.to_string()))
     }
 
     /// JSON for JSON.

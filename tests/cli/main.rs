@@ -25,3 +25,5 @@ mod pack;
 #[cfg(unix)]
 mod trustee;
 mod verify;
+mod verify_inputs;
+mod verify_report;

@@ -31,12 +31,16 @@ use yepiao_election::log::note::NoteKey;
 use yepiao_election::log::opening::Opening;
 use yepiao_election::log::receipt::{Receipt, ReceiptFault};
 use yepiao_election::parameters::Election;
+use yepiao_election::record::files::MANIFEST;
 
 use super::files::{as_link, as_utf8};
 use super::terminal::{hanging, json_line, print, printable, shown};
 use super::text::Chinese;
 use super::vault::read_small;
-use super::verify::{BAD, GOOD, Within, check, kept_note, paint, read_note, receipt_within};
+use super::verify::{
+    BAD, GOOD, OTHER_POLL, Within, check, kept_note, names_other_poll, paint, read_note,
+    receipt_within,
+};
 use super::{Exit, Unusable};
 
 /// The longest opening, election and proof.
@@ -89,11 +93,12 @@ struct Found {
     receipt: Option<Receipt>,
     /// Whether the log was looked into.
     looked: bool,
+    is_other_poll: bool,
 }
 
 impl Found {
     const fn new() -> Self {
-        Self { steps: Vec::new(), receipt: None, looked: false }
+        Self { steps: Vec::new(), receipt: None, looked: false, is_other_poll: false }
     }
 
     fn holds(&self) -> bool {
@@ -117,6 +122,10 @@ impl Found {
     }
 }
 
+fn is_unpacked_record(folder: &Path) -> bool {
+    folder.join(MANIFEST).exists() && !folder.join(ELECTION).exists()
+}
+
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let path = |name: &str| matches.get_one::<PathBuf>(name).map(PathBuf::as_path);
     // clap requires the file.
@@ -134,7 +143,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let place = Path::new(poll);
     let found = if as_link(place).is_some() {
         given.at_service(poll)?
-    } else if place.is_dir() {
+    } else if place.is_dir() && !is_unpacked_record(place) {
         given.in_folder(place)?
     } else {
         given.in_record(place)?
@@ -201,8 +210,13 @@ impl Given<'_> {
 
     /// Whether the receipt is one, and true.
     fn promised(&self, found: &mut Found, anchor: &Anchor) -> Result<(), Unusable> {
-        let outcome =
-            Receipt::open(&read_note(self.file, self.lang)?, &anchor.receipts, &anchor.phi);
+        let note = read_note(self.file, self.lang)?;
+        found.is_other_poll = names_other_poll(&note, anchor.receipts.name());
+        let outcome = if found.is_other_poll {
+            Err(ReceiptFault::OtherElection)
+        } else {
+            Receipt::open(&note, &anchor.receipts, &anchor.phi)
+        };
         let lang = self.lang;
         let words = |_: &Receipt| {
             lang.pick(
@@ -299,7 +313,7 @@ impl Given<'_> {
                 "a record has the whole log: no --proof",
             ));
         }
-        let Within { sound, checkpoint, receipt } =
+        let Within { sound, checkpoint, receipt, is_other_poll } =
             receipt_within(record, self.file, self.checkpoint, lang)?;
         if let Some(Err(CheckpointFault::Shortened { .. })) = checkpoint {
             return Err(self.unusable(
@@ -325,6 +339,7 @@ impl Given<'_> {
             found.step(lang.pick("防改码", "Head"), outcome, words, lang);
         }
         found.looked = true;
+        found.is_other_poll = is_other_poll;
         let kept =
             found.step(lang.pick("回执", "Receipt"), receipt, |(_, fate)| fate.clone(), lang);
         found.receipt = kept.map(|(receipt, _)| receipt);
@@ -368,6 +383,7 @@ fn human(found: &Found, lang: Language) -> String {
             };
             format!("The receipt is true{log}. Tracker: {}", tracker(receipt))
         }
+        _ if found.is_other_poll => lang.select(OTHER_POLL).to_owned(),
         (_, Language::Chinese) => "没有通过核对。请保留回执和这段文字，提出异议。".to_owned(),
         (_, Language::English) => {
             "It does not hold. Keep the receipt and this text, and object.".to_owned()

@@ -8,12 +8,11 @@ use std::io::{self, BufRead as _, BufReader, Read, Seek, SeekFrom};
 use std::path::Path;
 
 use yepiao_crypto::hash::{Digest, Hasher};
-use yepiao_election::evidence::file as evidence_file;
 use yepiao_election::language::Language;
 use yepiao_election::log::note::NoteFault;
-use yepiao_election::record::container::{Container, NotAContainer};
-use yepiao_election::record::{NotARecord, Record};
+use yepiao_election::record::container::ContainerFault;
 
+use super::sheet::group_digits;
 use crate::cli::files::as_link;
 use crate::cli::terminal::{printable, shown};
 use crate::cli::text::Chinese as _;
@@ -35,6 +34,20 @@ pub(in crate::cli) enum Obstacle {
     Forbidden,
     /// A folder.
     Folder,
+    /// A folder that is not an unpacked record or evidence file.
+    OtherFolder,
+    /// An unpacked folder has a file that cannot be part of it.
+    StrayFile(ContainerFault),
+    /// A signed tally without its record.
+    Certificate(Digest),
+    /// A receipt or checkpoint without the file to compare it with.
+    NoteAlone,
+    /// A URL that names no poll.
+    OtherLink,
+    NotDownloaded {
+        url: String,
+        reason: String,
+    },
     /// A pipe, device or socket.
     Special,
     /// It does not begin like an archive, and is no zip; `true` if it is empty.
@@ -74,8 +87,40 @@ impl Obstacle {
                 "没有权限读取；请复制一份到自己的文件夹，或请管理员开放权限",
                 "no permission to read it; copy it to a folder of yours, or ask for permission",
             ),
-            Self::Folder => lang
-                .pick("这是文件夹；请指定里面的 .bel 文件", "a folder; give the .bel file in it"),
+            Self::Folder => lang.pick("这是文件夹；请指定里面的文件", "a folder; give the file in it"),
+            Self::OtherFolder => lang.pick(
+                "这个文件夹不是单独解压的选举档案或证据文件；请指定 record.zip 或 evidence.zip，或把它解压到一个空文件夹",
+                "a folder, but not just an unpacked record or evidence file; pass record.zip or evidence.zip, or unpack it into an empty folder",
+            ),
+            Self::StrayFile(fault) => {
+                let fault = printable(&fault.say(lang), 200);
+                return lang.select([
+                    format!("{file}：{fault}；请把它移出文件夹，或指定原来的 zip"),
+                    format!("{file}: {fault}; move it out of the folder, or pass the original zip"),
+                ]);
+            }
+            Self::Certificate(digest) => {
+                let code = group_digits(*digest);
+                return lang.select([
+                    format!("{file}：这是签名的计票结果，里面没有选票，不能重算，所以没有核对；请指定 record.zip 或公开页的网址，再看报告里的结果校验码是不是 {code}"),
+                    format!("{file}: a signed tally has no ballots to recount, so nothing was checked; pass record.zip or the poll's URL, and check that the report's result code is {code}"),
+                ]);
+            }
+            Self::NoteAlone => lang.pick(
+                "这是回执或防改码；请指定 record.zip、evidence.zip 或公开页的网址，把它写在 --receipt 或 --checkpoint 后面",
+                "a receipt or checkpoint; pass record.zip, evidence.zip or the poll's URL, and add this file with --receipt or --checkpoint",
+            ),
+            Self::OtherLink => lang.pick(
+                "不是表决公开页的网址（https://…/p/…）；请从那个页面下载 record.zip 或 evidence.zip，再指定文件",
+                "not the URL of a poll (https://…/p/…); download record.zip or evidence.zip from that page, and pass the file",
+            ),
+            Self::NotDownloaded { url, reason } => {
+                let url = printable(url, 400);
+                return lang.select([
+                    format!("{url}：没有下载到选举档案（{reason}）；请从公开页下载 record.zip，再指定文件"),
+                    format!("{url}: the record was not downloaded ({reason}); get record.zip from the poll's public page, and pass the file"),
+                ]);
+            }
             Self::Special => lang.pick(
                 "不是普通文件（是管道或设备）；请先存成文件再检查",
                 "not a regular file but a pipe or device; save it as a file first",
@@ -149,7 +194,13 @@ impl Input {
         if !found.is_file() {
             return Err(Obstacle::Special);
         }
-        let mut file = File::open(path).map_err(|error| why_not(path, error))?;
+        Self::from_file(File::open(path).map_err(|error| why_not(path, error))?)
+    }
+
+    pub(super) fn from_file(mut file: File) -> Result<Self, Obstacle> {
+        let found = file.metadata().map_err(|error| Obstacle::System(0, error))?;
+        file.rewind().map_err(|error| Obstacle::System(0, error))?;
+
         let mut start = Vec::new();
         (&mut file).take(9).read_to_end(&mut start).map_err(|error| Obstacle::System(0, error))?;
         if start.is_empty() {
@@ -165,19 +216,9 @@ impl Input {
         })
     }
 
-    /// A record, or why it is none.
-    pub(super) fn record(self) -> Result<Record<Watched<File>>, Obstacle> {
-        Record::open(Watched::new(self.file)).map_err(|not| match not {
-            NotARecord::Container(NotAContainer::Io(error)) => Obstacle::System(0, error),
-            NotARecord::Container(NotAContainer::NoDirectory) => Obstacle::Foreign(false),
-            NotARecord::NoManifest => Obstacle::NoManifest,
-        })
-    }
-
-    /// The container of an evidence file, if it is one.
-    pub(super) fn evidence(self) -> Option<Container<Watched<File>>> {
-        let container = Container::open(Watched::new(self.file), evidence_file::find_limit).ok()?;
-        (!self.is_archive && container.lists(evidence_file::MANIFEST)).then_some(container)
+    /// A second handle on the file. The two share their position, so seek before each use.
+    pub(super) fn share(&self) -> Result<File, Obstacle> {
+        self.file.try_clone().map_err(|error| Obstacle::System(0, error))
     }
 
     /// The digest of the whole file.

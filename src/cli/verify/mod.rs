@@ -19,15 +19,19 @@
 
 mod against;
 mod evidence;
+mod figures;
+mod folder;
 mod human;
 mod input;
 mod json;
+mod link;
 mod progress;
 mod record;
 mod sheet;
+mod subject;
 mod totals;
 
-use std::io::BufReader;
+use std::io::{self, BufReader, IsTerminal as _};
 use std::path::{Path, PathBuf};
 
 use against::{Against, Unreadable};
@@ -37,15 +41,38 @@ use input::Watched;
 pub(super) use input::{Input, Obstacle};
 use progress::Line;
 pub(super) use record::{
-    Within, address, audited, describe_exposure, describe_losses, entries, kept_note, read_note,
-    receipt_within,
+    OTHER_POLL, Within, address, audited, describe_exposure, describe_losses, entries, kept_note,
+    names_other_poll, read_note, receipt_within,
 };
+use subject::{Contents, Subject};
 use yepiao_election::audit::{Report, audit};
 use yepiao_election::language::Language;
 
+use super::files::as_link;
 use super::terminal::{print, shown};
 use super::vault::not_there;
 use super::{Exit, Unusable};
+
+/// What is printed to standard output.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Style {
+    /// The verdict, the warnings and the result, for a terminal.
+    Brief,
+    Full,
+    Json,
+}
+
+impl Style {
+    fn choose(matches: &ArgMatches) -> Self {
+        if matches.get_flag("json") {
+            Self::Json
+        } else if matches.get_flag("verbose") || !io::stdout().is_terminal() {
+            Self::Full
+        } else {
+            Self::Brief
+        }
+    }
+}
 
 pub(super) fn command(lang: Language) -> Command {
     let file = |id: &'static str| Arg::new(id).value_parser(value_parser!(PathBuf));
@@ -54,14 +81,14 @@ pub(super) fn command(lang: Language) -> Command {
         "verify a record.zip, an evidence.zip or a .bel archive",
     );
     let exits = lang.pick(
-        "退出码：\n  0  通过：各项检查都通过\n  1  不通过：是选举文件，但有任何一处不对；或与旧文件、防改码、回执对不上\n  2  无法检查：不是选举文件，读不出来，或参数有误\n  3  只用于证据文件：文件无误，但回执或防改码在恢复备份时丢失、更新或不相干\n选举文件：含有 manifest.json 的 zip（record.zip），或开头是 BELENIOS 的 .bel。\n含有 evidence.json 的 zip 是证据文件，退出码相同。\n旧文件自己不是选举文件，或读不出来，也是 2；在一条记录中间断了，是 1。\n只接受普通文件，不接受管道和设备。",
-        "Exit codes:\n  0  valid: every check passed\n  1  invalid: it is a record or an archive, and anything is wrong with it; or\n     it does not agree with the older copy, the head or the receipt\n  2  unusable: neither record nor archive, not readable, or wrong arguments\n  3  only evidence: valid, but the receipt or head was lost in a declared\n     restore, is newer, or is of something else\nA record is a zip with manifest.json in it, an archive begins with BELENIOS.\nA zip with evidence.json in it is evidence, with the same codes.\nAn older copy that is neither or cannot be read gives 2, an archive that breaks\noff in the middle of an event gives 1. Only regular files are taken, no\npipes or devices.",
+        "退出码：\n  0  通过：各项检查都通过\n  1  不通过：是选举文件，但有任何一处不对；或与旧文件、防改码、回执对不上\n  2  无法检查：不是选举文件，读不出来，或参数有误\n  3  只用于证据文件：文件无误，但回执或防改码在恢复备份时丢失、更新或不相干\n选举文件：含有 manifest.json 的 zip（record.zip），或开头是 BELENIOS 的 .bel。\n含有 evidence.json 的 zip 是证据文件，退出码相同。\n旧文件自己不是选举文件，或读不出来，也是 2；在一条记录中间断了，是 1。\n也接受重新压缩的文件和解压后的文件夹，不接受管道和设备。",
+        "Exit codes:\n  0  valid: every check passed\n  1  invalid: it is a record or an archive, and anything is wrong with it; or\n     it does not agree with the older copy, the head or the receipt\n  2  unusable: neither record nor archive, not readable, or wrong arguments\n  3  only evidence: valid, but the receipt or head was lost in a declared\n     restore, is newer, or is of something else\nA record is a zip with manifest.json in it, an archive begins with BELENIOS.\nA zip with evidence.json in it is evidence, with the same codes.\nAn older copy that is neither or cannot be read gives 2, an archive that breaks\noff in the middle of an event gives 1. Repacked files and unpacked folders\nare accepted, but pipes and devices are not.",
     );
     Command::new("verify")
         .about(about)
         .arg(file("file").value_name(lang.pick("文件", "FILE")).required(true).help(lang.pick(
-            "要检查的 record.zip、.bel 或 evidence.zip",
-            "the record.zip, .bel or evidence.zip to check",
+            "record.zip、evidence.zip、.bel、解压后的文件夹或公开页的网址",
+            "record.zip, evidence.zip, a .bel, an unpacked folder or a poll's URL",
         )))
         .arg(file("against").long("against").value_name(lang.pick("旧文件", "OLDER")).help(
             lang.pick(
@@ -86,10 +113,16 @@ pub(super) fn command(lang: Language) -> Command {
                     "for a head newer than the record: entries since",
                 )),
         )
-        .arg(file("receipt").long("receipt").value_name(lang.pick("文件", "FILE")).help(lang.pick(
-            "您的回执：证明您的选票或答复在里面",
-            "your receipt: your ballot or line must be in it",
-        )))
+        .arg(
+            file("receipt")
+                .long("receipt")
+                .value_name(lang.pick("文件", "FILE"))
+                .action(ArgAction::Append)
+                .help(lang.pick(
+                    "您的回执：证明选票或答复在里面；可写多次",
+                    "a receipt to look for; can be repeated",
+                )),
+        )
         .arg(
             file("extract")
                 .long("extract")
@@ -116,6 +149,9 @@ pub(super) fn command(lang: Language) -> Command {
             "另存一页可以打印的核验报告（.html）",
             "also write a one-page report to print (.html)",
         )))
+        .arg(Arg::new("verbose").long("verbose").action(ArgAction::SetTrue).help(
+            lang.pick("在终端上也列出全部检查和数字", "print the full report on a terminal too"),
+        ))
         .arg(Arg::new("json").long("json").action(ArgAction::SetTrue).help(lang.pick(
             "给程序读的 JSON（格式见 --help）",
             "JSON for machines (see --help for its fields)",
@@ -132,21 +168,29 @@ pub(super) fn command(lang: Language) -> Command {
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     // clap demands the file; without one there would be nothing to name.
-    let Some(path) = matches.get_one::<PathBuf>("file") else {
+    let Some(argument) = matches.get_one::<PathBuf>("file") else {
         return Err(Unusable(String::new()));
     };
+    let url = as_link(argument);
+    let path = url.map_or(argument.as_path(), |url| Path::new(link::without_fragment(url)));
     let older = matches.get_one::<PathBuf>("against").map(PathBuf::as_path);
-    let as_json = matches.get_flag("json");
-    let [checkpoint, receipt, sheet] = ["checkpoint", "receipt", "report"]
-        .map(|name| matches.get_one::<PathBuf>(name).map(PathBuf::as_path));
-    let [later, stamps, extracts] = ["later", "stamp", "extract"].map(|name| {
-        matches
-            .get_many::<PathBuf>(name)
-            .into_iter()
-            .flatten()
-            .map(PathBuf::as_path)
-            .collect::<Vec<_>>()
-    });
+    let style = Style::choose(matches);
+    let as_json = style == Style::Json;
+    let [checkpoint, sheet] =
+        ["checkpoint", "report"].map(|name| matches.get_one::<PathBuf>(name).map(PathBuf::as_path));
+    let [mut receipts, later, stamps, extracts] =
+        ["receipt", "later", "stamp", "extract"].map(|name| {
+            matches
+                .get_many::<PathBuf>(name)
+                .into_iter()
+                .flatten()
+                .map(PathBuf::as_path)
+                .collect::<Vec<_>>()
+        });
+    // The link on a receipt names the poll and also carries the receipt.
+    if url.is_some_and(|url| kept_note(url.as_bytes()).is_ok()) {
+        receipts.push(argument);
+    }
     // Told before minutes are spent.
     sheet.map(|sheet| not_there(sheet, lang)).transpose()?;
     let unusable = |culprit: &Path, obstacle: &Obstacle| {
@@ -161,26 +205,39 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         }
         Err(Unusable(obstacle.line(culprit, lang)))
     };
-    if let Some(container) = Input::open(path).ok().and_then(Input::evidence) {
-        refuse_options(matches, &["against", "later", "stamp", "extract"], lang)?;
-        let kept: Vec<&Path> = receipt.into_iter().chain(checkpoint).collect();
-        return match evidence::Checked::new(path, container, &kept) {
-            Ok(checked) => checked.report(sheet, as_json, lang),
-            Err((culprit, obstacle)) => unusable(culprit, &obstacle),
-        };
-    }
-    match Input::open(path) {
+
+    let Subject { contents, zip } = match Subject::open_or_download(path, lang) {
+        Ok(subject) => subject,
         Err(obstacle) => return unusable(path, &obstacle),
-        Ok(input) if !input.is_archive => {
-            let given = record::Given { path, older, checkpoint, later, receipt, stamps, extracts };
-            return match record::Checked::new(&given, input, lang) {
-                Ok(checked) => record::report(&given, &checked, sheet, as_json, lang),
+    };
+    // A record can have a gigabyte, and only its printed report shows the digest.
+    let needs_digest = sheet.is_some() || matches!(contents, Contents::Evidence(_));
+    let digest = match zip.filter(|_| needs_digest).map(Input::digest).transpose() {
+        Ok(digest) => digest,
+        Err(obstacle) => return unusable(path, &obstacle),
+    };
+
+    match contents {
+        Contents::Evidence(container) => {
+            refuse_options(matches, &["against", "later", "stamp", "extract"], lang)?;
+            let kept: Vec<&Path> = receipts.into_iter().chain(checkpoint).collect();
+            return match evidence::Checked::new(path, container, digest, &kept) {
+                Ok(checked) => checked.report(sheet, style, lang),
                 Err((culprit, obstacle)) => unusable(culprit, &obstacle),
             };
         }
-        Ok(_) => {}
+        Contents::Record(opened) => {
+            let given =
+                record::Given { path, older, checkpoint, later, receipts, stamps, extracts };
+            return match record::Checked::new(&given, opened, lang) {
+                Ok(checked) => record::report(&given, &checked, digest, sheet, style, lang),
+                Err((culprit, obstacle)) => unusable(culprit, &obstacle),
+            };
+        }
+        Contents::Archive => {}
     }
-    if checkpoint.is_some() || receipt.is_some() {
+
+    if checkpoint.is_some() || !receipts.is_empty() {
         return Err(Unusable(
             lang.pick(
                 "--checkpoint、--receipt: 只能与选举档案 record.zip 一起用，.bel 里没有公开记录",

@@ -10,8 +10,8 @@ use yepiao_election::audit::Status;
 use yepiao_election::evidence::kept::Verdict;
 use yepiao_election::language::{Language, Text};
 use yepiao_election::outcome::MatterVerdict;
-use yepiao_election::weight::{SquareMetres, Weight};
 
+use super::figures::Row;
 use super::human::{BAD, GOOD, HEADING, check, paint};
 use crate::cli::files::NewFile;
 use crate::cli::terminal::{hanging, printable, width};
@@ -47,13 +47,6 @@ impl Finding {
     }
 }
 
-/// A row of figures.
-pub(super) struct Row {
-    pub(super) label: String,
-    pub(super) weight: Weight,
-    pub(super) conclusion: &'static str,
-}
-
 /// A digest or fingerprint, and what to compare it with.
 pub(super) struct Code {
     pub(super) name: &'static str,
@@ -62,14 +55,33 @@ pub(super) struct Code {
 }
 
 impl Code {
-    /// A digest in groups of eight, as notices print it.
     pub(super) fn from_digest(name: &'static str, digest: Digest, advice: &'static str) -> Self {
-        Self {
-            name,
-            value: digest.0.chunks(4).map(hex::encode).collect::<Vec<_>>().join(" "),
-            advice,
-        }
+        Self { name, value: group_digits(digest), advice }
     }
+
+    /// The code is not wrapped, because people compare and copy it.
+    fn to_text(&self, lang: Language) -> String {
+        let Self { name, value, advice } = self;
+        format!("  {name}{}{advice}\n    {value}\n", lang.pick("：", ": "))
+    }
+}
+
+/// A digest in groups of eight, as notices print it.
+pub(super) fn group_digits(digest: Digest) -> String {
+    digest.0.chunks(4).map(hex::encode).collect::<Vec<_>>().join(" ")
+}
+
+/// A sentence for each thing that happened at least once.
+pub(super) fn describe_counts(counts: &[(usize, Text)], lang: Language) -> Vec<String> {
+    let mut sentences = Vec::new();
+    for (count, [zh, en]) in counts.iter().filter(|(count, _)| *count > 0) {
+        sentences.push(lang.select([format!("有 {count} {zh}"), format!("{en}: {count}.")]));
+    }
+    sentences
+}
+
+pub(super) fn write_warnings(warnings: &[String]) -> String {
+    warnings.iter().map(|warning| hanging("! ", warning)).collect()
 }
 
 /// What a report says. Texts from the file must have passed [`shorten`] or `printable`.
@@ -80,12 +92,21 @@ pub(super) struct Sheet {
     pub(super) headline: String,
     /// What the verdict does not mean, or what to do.
     pub(super) caveat: String,
+    pub(super) period: Option<String>,
+    /// Facts that could change a reader's conclusion. They stand beside the verdict.
+    pub(super) warnings: Vec<String>,
     pub(super) findings: Vec<Finding>,
+    /// What became of the receipts and other files that the reader saved.
+    pub(super) kept: Vec<Finding>,
+    /// Who was entitled to respond.
+    pub(super) electorate: String,
     pub(super) rows_heading: &'static str,
     pub(super) rows: Vec<Row>,
     pub(super) notes: Vec<String>,
     pub(super) limits: Vec<Text<[&'static str; 2]>>,
     pub(super) codes: Vec<Code>,
+    /// The code that ties the file to a posted notice. Even the brief report has it.
+    pub(super) main_code: Option<Code>,
     /// Commands that check what this program does not.
     pub(super) commands: Vec<String>,
     /// The usual name of the file.
@@ -94,14 +115,6 @@ pub(super) struct Sheet {
 
 pub(super) fn shorten(text: &str) -> String {
     printable(text, MAX_NAME_LEN)
-}
-
-/// The label of a row. Only the first row of a question has its `title`.
-pub(super) fn label_option(number: usize, title: Option<&str>, option: &str) -> String {
-    title.map_or_else(
-        || format!("{number}. {option}"),
-        |title| format!("{number}. {} — {option}", shorten(title)),
-    )
 }
 
 /// A time in Beijing, where the estates are. The report says so once.
@@ -154,35 +167,75 @@ impl Sheet {
         ]
     }
 
+    fn list_findings(&self) -> impl Iterator<Item = &Finding> {
+        self.findings.iter().chain(&self.kept)
+    }
+
+    fn list_codes(&self) -> impl Iterator<Item = &Code> {
+        self.codes.iter().chain(&self.main_code)
+    }
+
+    const fn status(&self) -> Status {
+        match self.verdict {
+            Verdict::Valid => Status::Passed,
+            Verdict::Incomplete => Status::Impossible,
+            Verdict::Invalid => Status::Failed,
+        }
+    }
+
+    fn write_text_figures(&self) -> String {
+        let mut text = String::new();
+        if !self.rows.is_empty() {
+            text.push_str(&hanging("", &self.electorate));
+        }
+        text.extend(self.rows.iter().map(Row::to_text));
+        text.extend(self.notes.iter().map(|note| hanging("", note)));
+        text
+    }
+
+    /// One screen with the verdict first. It leaves out the checks that passed.
+    pub(super) fn to_brief_text(&self) -> String {
+        let lang = self.lang;
+        let colour = if self.verdict == Verdict::Valid { GOOD } else { BAD };
+        let headline = hanging(&format!("{} ", sign(self.status())), &self.headline);
+        let mut lines = vec![
+            format!("{}\n", paint(colour, headline.trim_end())),
+            hanging("  ", &self.caveat),
+            write_warnings(&self.warnings),
+        ];
+
+        let open_findings = self.findings.iter().filter(|finding| finding.status != Status::Passed);
+        lines.extend(open_findings.chain(&self.kept).map(|finding| finding.to_line(lang)));
+        lines.extend(self.commands.iter().map(|command| format!("  {command}\n")));
+
+        lines.push(format!("\n{}\n", paint(HEADING, hanging("", &self.subject).trim_end())));
+        lines.push(self.write_text_figures());
+        lines.extend(self.main_code.as_ref().map(|code| code.to_text(lang)));
+        let hint = lang.pick(
+            "加 --verbose 看全部检查和数字；加 --report 报告.html 另存可以打印的报告。",
+            "Add --verbose for the full report, or --report report.html for one to print.",
+        );
+        lines.push(hanging("", hint));
+        lines.concat()
+    }
+
     pub(super) fn to_text(&self) -> String {
         let lang = self.lang;
         let [checked, unproved, codes] = self.headings();
         let heading = |text: &str| format!("\n{}\n", paint(HEADING, text));
         let colon = lang.pick("：", ": ");
         let mut lines = vec![hanging("", &self.subject), heading(checked)];
-        lines.extend(self.findings.iter().map(|finding| finding.to_line(lang)));
+        lines.extend(self.list_findings().map(|finding| finding.to_line(lang)));
         if !self.rows.is_empty() {
             lines.push(heading(self.rows_heading));
         }
-        for Row { label, weight, conclusion } in &self.rows {
-            let people = weight.people;
-            let area = SquareMetres(weight.area);
-            let figures = lang
-                .select([format!("{people} 人，{area} ㎡"), format!("{people} people, {area} m²")]);
-            lines.push(hanging("  ", format!("{label}{colon}{figures}  {conclusion}").trim_end()));
-        }
-        lines.extend(self.notes.iter().map(|note| hanging("  · ", note)));
+        lines.push(self.write_text_figures());
         lines.push(heading(unproved));
         lines.extend(
             self.list_limits().map(|[term, text]| hanging("  · ", &format!("{term}{colon}{text}"))),
         );
         lines.push(heading(codes));
-        // Codes and commands are not wrapped: they are there to be compared and copied.
-        lines.extend(
-            self.codes.iter().map(|Code { name, value, advice }| {
-                format!("  {name}{colon}{advice}\n    {value}\n")
-            }),
-        );
+        lines.extend(self.list_codes().map(|code| code.to_text(lang)));
         lines.extend(self.commands.iter().map(|command| format!("  {command}\n")));
         let program = version::label();
         lines.push(lang.select([
@@ -195,24 +248,26 @@ impl Sheet {
             "\n{}\n",
             paint(if self.verdict == Verdict::Valid { GOOD } else { BAD }, conclusion.trim_end())
         ));
+        lines.push(write_warnings(&self.warnings));
         lines.concat()
     }
 
     /// The largest type in which everything fits on one page.
     fn choose_type_size(&self) -> &'static str {
-        let beside_terms = self.findings.iter().map(|finding| width(&finding.text));
+        let beside_terms = self.list_findings().map(|finding| width(&finding.text));
         let beside_terms = beside_terms.chain(self.list_limits().map(|[_, text]| width(text)));
         let beside_terms = beside_terms.chain(
-            self.codes.iter().map(|code| width(&code.value).saturating_add(width(code.advice))),
+            self.list_codes().map(|code| width(&code.value).saturating_add(width(code.advice))),
         );
         let labels = self
             .rows
             .iter()
             .take(MAX_ROWS)
-            .map(|row| width(&row.label).saturating_add(TERM_COLUMNS));
+            .map(|row| width(&row.full_label(self.lang)).saturating_add(TERM_COLUMNS));
         let paragraphs = self
             .notes
             .iter()
+            .chain(&self.warnings)
             .chain(&self.commands)
             .chain([&self.subject, &self.caveat])
             .map(|text| width(text));
@@ -237,11 +292,14 @@ impl Sheet {
             let people = lang.pick("人数", "People");
             let area = lang.pick("面积（㎡）", "Area (m²)");
             html.push(format!("<h2>{}</h2><table class=\"totals\">", self.rows_heading));
-            html.push(format!("<tr><th></th><th>{people}</th><th>{area}</th><th></th></tr>"));
-            for Row { label, weight, conclusion } in self.rows.iter().take(MAX_ROWS) {
-                let label = escape(label);
-                let people = weight.people;
-                let area = SquareMetres(weight.area);
+            let electorate = escape(&self.electorate);
+            html.push(format!(
+                "<tr><th>{electorate}</th><th>{people}</th><th>{area}</th><th></th></tr>"
+            ));
+            for row in self.rows.iter().take(MAX_ROWS) {
+                let label = escape(&row.full_label(lang));
+                let [people, area] = row.format_cells();
+                let conclusion = row.conclusion;
                 html.push(format!(
                     "<tr><td>{label}</td><td>{people}</td><td>{area}</td><td>{conclusion}</td></tr>"
                 ));
@@ -267,12 +325,8 @@ impl Sheet {
     fn to_html(&self, now: i64) -> String {
         let lang = self.lang;
         let [checked, unproved, codes_heading] = self.headings();
-        let status = match self.verdict {
-            Verdict::Valid => Status::Passed,
-            Verdict::Incomplete => Status::Impossible,
-            Verdict::Invalid => Status::Failed,
-        };
-        let findings = write_terms(self.findings.iter().map(|Finding { status, name, text }| {
+        let status = self.status();
+        let findings = write_terms(self.list_findings().map(|Finding { status, name, text }| {
             (
                 format!(
                     "<span class=\"{}\">{}</span> {name}",
@@ -284,7 +338,7 @@ impl Sheet {
         }));
         let limits =
             write_terms(self.list_limits().map(|[term, text]| (term.to_owned(), text.to_owned())));
-        let codes = write_terms(self.codes.iter().map(|Code { name, value, advice }| {
+        let codes = write_terms(self.list_codes().map(|Code { name, value, advice }| {
             ((*name).to_owned(), format!("<code>{}</code> <small>{advice}</small>", escape(value)))
         }));
         let commands: Vec<String> = self
@@ -324,6 +378,10 @@ impl Sheet {
         let subject = escape(&self.subject);
         let headline = escape(&self.headline);
         let caveat = escape(&self.caveat);
+        let period = self.period.as_ref().map(|period| format!("{period}<br>")).unwrap_or_default();
+        let warnings: Vec<String> =
+            self.warnings.iter().map(|warning| format!("<li>{}</li>", escape(warning))).collect();
+        let warnings = warnings.concat();
         let colour = choose_colour(status);
         let mark = sign(status);
         let figures = self.write_figures();
@@ -331,8 +389,9 @@ impl Sheet {
         format!(
             "<!doctype html>\n<html lang=\"{tag}\"><meta charset=\"utf-8\"><title>{title}</title>\n\
              <style>{style}body {{ font-size: {size}pt; }}</style>\n\
-             <header><div><p>{subject}</p><h1>{title}</h1></div><p>{time}</p></header>\n\
+             <header><div><p>{subject}</p><h1>{title}</h1></div><p>{period}{time}</p></header>\n\
              <div class=\"verdict\"><i class=\"{colour}\">{mark}</i><p><strong>{headline}</strong>{caveat}</p></div>\n\
+             <ul class=\"warnings\">{warnings}</ul>\n\
              <h2>{checked}</h2>{findings}\n{figures}\n\
              <section class=\"framed\"><h2>{unproved}</h2>{limits}</section>\n\
              <h2>{codes_heading}</h2>{codes}{commands}<p>{again}</p>\n\

@@ -27,7 +27,15 @@ it.each(EVIDENCE.cases)('$name', (vector) => {
     vector.kept.map(({ outcome, status }) => [outcome, status]),
   );
   expect(report.fault ? 'invalid' : weighOutcomes(kept)).toBe(vector.verdict);
-  expect({ passed: 'valid', failed: 'invalid', open: 'incomplete' }[sheet.tone]).toBe(vector.verdict);
+  // A valid file gets no green tick if the staff's changes decided the vote.
+  const list = report.evidence?.list;
+  const otherVerdict = (list?.conduct ?? list?.disclosure)?.verdictByOwnLines ?? list?.disclosure?.verdictAsPublished;
+  const tones: Record<string, string> = {
+    valid: otherVerdict ? 'open' : 'passed',
+    invalid: 'failed',
+    incomplete: 'open',
+  };
+  expect(sheet.tone).toBe(tones[vector.verdict]);
   // A file that failed shows no figures, and only a contradiction is a reason to object.
   if (report.fault) expect(sheet.result).toBeUndefined();
   else

@@ -265,6 +265,44 @@ fn what_somebody_kept_is_held_against_the_record() {
 }
 
 #[test]
+fn each_of_several_receipts_is_checked_and_one_from_another_poll_is_not_called_false() {
+    let world = World::new();
+    let honest = Story::honest(&world);
+    let receipt = |index: usize| {
+        let leaf = Leaf::parse(&honest.leaves()[index]).unwrap();
+        let origin = world.opening.origin.clone();
+        let receipt = Receipt { origin, phi: world.election.phi().into(), leaf };
+        receipt.sign(&world.receipt_signer()).unwrap().to_string()
+    };
+    let release = crate::pack::files(include_bytes!("../../released/77508635/poll.tar.zst"));
+    let desk = Desk::with(&[
+        ("record.zip", &honest.tell().zip()),
+        ("counts", receipt(8).as_bytes()),
+        ("void", receipt(6).as_bytes()),
+        ("other", &release["receipt"]),
+        ("forged", receipt(8).replace("\n8\n", "\n9\n").as_bytes()),
+    ]);
+    let verify = |first: &str, second: &str, option: &str| {
+        desk.verify(&["record.zip", "--receipt", first, "--receipt", second, option])
+    };
+
+    let (code, json, _) = verify("counts", "void", "--json");
+    let report: Value = serde_json::from_str(&json).unwrap();
+    assert_eq!(code, Some(0));
+    assert_eq!([&report["receipt"]["fate"], &report["receipts"][1]["fate"]], ["counts", "void"]);
+
+    let alone = desk.run(&["receipt", "other", "--poll", "record.zip", "--lang=zh"]);
+    for (code, text, _) in [verify("counts", "other", "--lang=zh"), alone] {
+        let text = one_line(&text);
+        assert_eq!(code, Some(1));
+        assert!(text.contains("写的是另一次表决，没有比对") && !text.contains("是假的"), "{text}");
+    }
+
+    let (_, text, _) = verify("other", "forged", "--lang=zh");
+    assert!(one_line(&text).contains("两者至少有一份是假的"), "{text}");
+}
+
+#[test]
 fn what_became_of_ballots_is_told() {
     let world = World::new();
     let honest = Story::honest(&world);

@@ -112,7 +112,7 @@ fn a_path_trick() {
         "strong//1.json",
         "./x",
         "x\0",
-        "strong/",
+        "../",
         "",
     ] {
         assert_eq!(
@@ -241,7 +241,7 @@ fn numbers_of_the_format_that_a_record_does_not_use() {
         |change: &dyn Fn(&mut Entry)| faults(&files, |entries| change(at(entries, files::OPENING)));
     let changes: [(HeaderField, Change); 8] = [
         (HeaderField::Flags, |entry| entry.flags = 1),
-        (HeaderField::Flags, |entry| entry.flags = 8),
+        (HeaderField::Flags, |entry| entry.flags = 0x20),
         (HeaderField::Version, |entry| entry.needed = 45),
         (HeaderField::Method, |entry| entry.method = 9),
         (HeaderField::Comment, |entry| entry.comment = b"hi".to_vec()),

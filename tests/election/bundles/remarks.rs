@@ -54,7 +54,7 @@ fn choices_that_the_totals_show_are_told() {
         "投票历时 0 天 0 小时，规则是 5 到 60 天",
         "约定的见证人没有在公开记录的防改码上签名：jiedao.example.cn/w1",
         "没有法律出处，是假定的：extension、",
-        "怎样核验是不是本人：短信验证码 6 人，当面看证件 1 人",
+        "怎样核验是不是本人：短信验证码 6 人，纸质选票在信封上签名 1 人",
         "第 1 项“反对”，网上只有 1 人选：由面积看得出是哪一户",
     ] {
         assert!(zh.contains(&one_line(words)), "{words}\n{zh}");

@@ -177,10 +177,16 @@ fn every_line_has_a_receipt_and_the_full_form_is_counted_again(server: &Server) 
         text(&first["line"]),
         &[("phone", &phone_of(101)), ("ID number", &id_number(101))],
     );
+    let community = estate.community.clone();
+    let is_replaced = |receipt: &Value| {
+        ask_status(server, &community, text(&receipt["note"])).ok(200)["is_replaced"].as_bool()
+    };
+    assert_eq!(is_replaced(&first), Some(false));
     let by_proxy =
         json!({ "answers": [0], "way": "mandate", "scan": estate.scan(&list), "agent": "司马代" });
     let entered = enter(&estate, &list, 101, &by_proxy);
     assert!(entered.get("line").is_none());
+    assert_eq!([is_replaced(&first), is_replaced(&entered)], [Some(true), Some(false)]);
 
     // The owner gets the same receipts again, and reads only the line that stands.
     let receipts = estate.own(&list, &pass).ok(200)["receipts"].take();

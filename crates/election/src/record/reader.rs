@@ -26,7 +26,12 @@ pub struct Record<R> {
 impl<R: Read + Seek> Record<R> {
     /// Opens a record: a zip with a manifest.
     pub fn open(input: R) -> Result<Self, NotARecord> {
-        let container = Container::open(input, files::limit)?;
+        Self::from_container(Container::open(input, files::limit)?)
+    }
+
+    /// Takes a container that was opened with [`files::limit`].
+    #[doc(hidden)]
+    pub fn from_container(container: Container<R>) -> Result<Self, NotARecord> {
         if container.lists(MANIFEST) { Ok(Self { container }) } else { Err(NotARecord::NoManifest) }
     }
 

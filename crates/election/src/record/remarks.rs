@@ -192,16 +192,28 @@ fn levels(facts: &RecordFacts<'_>) -> BTreeMap<Identification, Weight> {
     let ballots = facts.history.counting().map(|ballot| (ballot.index, ballot.credential));
     let papers = facts.history.papers.iter().map(|paper| (paper.index, paper.credential));
     for (index, credential) in ballots.chain(papers) {
-        let line = facts
-            .lines
-            .binary_search_by_key(&index, |line| line.index)
-            .ok()
-            .and_then(|at| facts.lines.get(at));
+        let line = find_line(facts.lines, index);
         let (Some(line), Some(area)) = (line, area(facts, &credential)) else { continue };
         let sum = levels.entry(line.level).or_default();
         *sum = sum.plus(Weight { people: 1, area }).unwrap_or(*sum);
     }
     levels
+}
+
+pub(super) fn count_ballots_by_level(
+    history: &History,
+    lines: &[Line],
+) -> BTreeMap<Identification, usize> {
+    let mut counts: BTreeMap<Identification, usize> = BTreeMap::new();
+    for line in history.counting().filter_map(|ballot| find_line(lines, ballot.index)) {
+        let count = counts.entry(line.level).or_default();
+        *count = count.saturating_add(1);
+    }
+    counts
+}
+
+fn find_line(lines: &[Line], index: u64) -> Option<&Line> {
+    lines.get(lines.binary_search_by_key(&index, |line| line.index).ok()?)
 }
 
 fn area(facts: &RecordFacts<'_>, credential: &Encoding) -> Option<u64> {

@@ -2,9 +2,9 @@
 
 mod json;
 mod report;
+mod warnings;
 mod words;
 
-use std::fs::File;
 use std::path::Path;
 
 pub(super) use json::DESCRIPTION;
@@ -17,15 +17,17 @@ use yepiao_election::language::Language;
 use yepiao_election::log::note::MAX_NOTE;
 use yepiao_election::record::container::Container;
 
-use super::input::{Input, Obstacle, Watched};
+use super::Style;
+use super::input::{Input, Obstacle};
+use super::subject::Source;
 use crate::cli::files::{as_link, as_utf8};
 use crate::cli::terminal::print;
 use crate::cli::{Exit, Unusable};
 
 /// Everything found out.
 pub(super) struct Checked {
-    /// Of the whole file.
-    digest: Digest,
+    /// The digest of the zip. A folder has none.
+    digest: Option<Digest>,
     audited: Result<Evidence, EvidenceFault>,
     /// Empty after a fault.
     kept: Vec<(Kept, Outcome)>,
@@ -35,7 +37,8 @@ impl Checked {
     /// `Err`: the file that cannot be used, and why.
     pub(super) fn new<'p>(
         path: &'p Path,
-        container: Container<Watched<File>>,
+        container: Container<Source>,
+        digest: Option<Digest>,
         kept_paths: &[&'p Path],
     ) -> Result<Self, (&'p Path, Obstacle)> {
         let mut notes = Vec::new();
@@ -46,8 +49,6 @@ impl Checked {
         if let Some(obstacle) = container.into_inner().obstacle() {
             return Err((path, obstacle));
         }
-        let digest =
-            Input::open(path).and_then(Input::digest).map_err(|obstacle| (path, obstacle))?;
         let compare = |kept: Kept| {
             audited
                 .as_ref()
@@ -81,12 +82,17 @@ impl Checked {
     pub(super) fn report(
         &self,
         sheet_path: Option<&Path>,
-        as_json: bool,
+        style: Style,
         lang: Language,
     ) -> Result<Exit, Unusable> {
         let sheet = report::build_sheet(self, lang);
         sheet_path.map(|path| sheet.save(path)).transpose()?;
-        print(&if as_json { json::write_object(self) } else { sheet.to_text() }, lang)?;
+        let text = match style {
+            Style::Brief => sheet.to_brief_text(),
+            Style::Full => sheet.to_text(),
+            Style::Json => json::write_object(self),
+        };
+        print(&text, lang)?;
         Ok(match self.verdict() {
             Verdict::Valid => Exit::Good,
             Verdict::Incomplete => Exit::Incomplete,

@@ -2,35 +2,43 @@
 
 use yepiao_election::audit::Status;
 use yepiao_election::evidence::audit::{CheckedBoard, CheckedList, Evidence, EvidenceFault};
+use yepiao_election::evidence::count::{Status as LineStatus, Totals};
 use yepiao_election::evidence::file::Form;
 use yepiao_election::evidence::fingerprint;
 use yepiao_election::evidence::kept::{Claim, Kept, Outcome, Verdict};
 use yepiao_election::evidence::list::{LineLeaf, Purpose};
 use yepiao_election::language::{Language, Text};
+use yepiao_election::outcome::{Majority, Subject};
 
+use super::warnings::{list_other_verdicts, list_warnings};
 use super::{Checked, words};
 use crate::cli::terminal::printable;
-use crate::cli::verify::sheet::{
-    Code, Finding, Row, Sheet, format_time, label_option, name_verdict, shorten,
-};
+use crate::cli::verify::figures::{Row, describe_electorate};
+use crate::cli::verify::sheet::{Code, Finding, Sheet, format_time, name_verdict, shorten};
 
 /// The most characters of an entry's text that the report quotes.
 const MAX_QUOTE_LEN: usize = 200;
 
 pub(super) fn build_sheet(checked: &Checked, lang: Language) -> Sheet {
     let advice = lang.pick("相同即为同一个文件", "the same for the same file");
+    let to_code = |digest| Code::from_digest(lang.pick("文件校验码", "File"), digest, advice);
     let mut sheet = Sheet {
         lang,
         subject: lang.pick("证据文件", "Evidence file").to_owned(),
         verdict: checked.verdict(),
         headline: String::new(),
         caveat: String::new(),
+        period: None,
+        warnings: Vec::new(),
         findings: Vec::new(),
+        kept: Vec::new(),
+        electorate: String::new(),
         rows_heading: "",
         rows: Vec::new(),
         notes: Vec::new(),
         limits: Vec::new(),
-        codes: vec![Code::from_digest(lang.pick("文件校验码", "File"), checked.digest, advice)],
+        codes: checked.digest.map(to_code).into_iter().collect(),
+        main_code: None,
         commands: Vec::new(),
         file_name: "evidence.zip",
     };
@@ -83,7 +91,7 @@ fn add_evidence(sheet: &mut Sheet, checked: &Checked, evidence: &Evidence) {
     ];
     add_finding(sheet, Status::Passed, ["文件", "Files"], text);
     let advice = lang.pick("应与楼道海报上的相同", "compare with the poster in the stair");
-    sheet.codes.push(Code {
+    sheet.main_code = Some(Code {
         name: lang.pick("小区印记", "Estate's fingerprint"),
         value: fingerprint(&evidence.key),
         advice,
@@ -105,6 +113,7 @@ fn add_evidence(sheet: &mut Sheet, checked: &Checked, evidence: &Evidence) {
         Some(list) => add_list(sheet, list),
         None => sheet.limits.push(words::TRUTH),
     }
+    add_restores(sheet, evidence);
     let has_checkpoint = checked.kept.iter().any(|(kept, outcome)| {
         matches!((&kept.claim, outcome), (Claim::Checkpoint(_), Outcome::Included))
     });
@@ -137,6 +146,18 @@ fn add_evidence(sheet: &mut Sheet, checked: &Checked, evidence: &Evidence) {
     }
     let [headline, caveat] = lang.select(conclude(sheet.verdict, checked, evidence));
     (sheet.headline, sheet.caveat) = (headline.to_owned(), caveat.to_owned());
+
+    // The exit code stays 0, because the file is valid. A green tick would say more than that.
+    let has_other_verdict =
+        evidence.list.as_ref().is_some_and(|list| !list_other_verdicts(list, lang).is_empty());
+    if sheet.verdict == Verdict::Valid && has_other_verdict {
+        sheet.verdict = Verdict::Incomplete;
+        let headline = lang.pick(
+            "文件检查通过，但结果取决于工作人员的改动",
+            "The file is valid, but the result depends on changes by the staff",
+        );
+        headline.clone_into(&mut sheet.headline);
+    }
 }
 
 /// The headline, and what stands beside it.
@@ -241,20 +262,30 @@ fn add_board(sheet: &mut Sheet, board: &CheckedBoard) {
             format!("This entry is older than the signed board: it is proved only from {time} on."),
         ]));
     }
-    add_restores(sheet, ["公告栏", "board"], &board.list_restores());
 }
 
-fn add_restores(sheet: &mut Sheet, [zh, en]: Text, times: &[i64]) {
+/// A restore is a warning if it can have cost responses, and otherwise a note.
+fn add_restores(sheet: &mut Sheet, evidence: &Evidence) {
+    let lang = sheet.lang;
+    let list_restores = evidence.list.as_ref().map_or(0, |list| list.end.restores.len());
+    if list_restores > 0 {
+        sheet.warnings.push(lang.select([
+            format!("系统自称进行期间从备份恢复过 {list_restores} 次，可能少了答复。这个说法无法证实。"),
+            format!("The service claims restores from a backup while this was open: {list_restores}. That cannot be confirmed, and responses may be missing."),
+        ]));
+    }
+
+    let times: Vec<i64> = match (&evidence.board, &evidence.list) {
+        (Some(board), _) => board.list_restores(),
+        (None, Some(list)) => list.end.restores.iter().map(|restore| restore.at).collect(),
+        (None, None) => Vec::new(),
+    };
     let Some(last) = times.last() else { return };
     let count = times.len();
-    let time = format_time(*last, sheet.lang);
-    sheet.notes.push(sheet.lang.select([
-        format!(
-            "系统声明{zh}从备份恢复过 {count} 次，最近一次在 {time}；备份以后、恢复以前的内容丢失了。"
-        ),
-        format!(
-            "Restores of the {en} that the service declares: {count}, the last on {time}. What came after the backup was lost."
-        ),
+    let time = format_time(*last, lang);
+    sheet.notes.push(lang.select([
+        format!("系统自称从备份恢复过 {count} 次，最近一次在 {time}；备份以后、恢复以前的内容不在文件里。"),
+        format!("Restores that the service claims: {count}, the last on {time}. What came after the backup is missing."),
     ]));
 }
 
@@ -292,11 +323,8 @@ fn add_list(sheet: &mut Sheet, list: &CheckedList) {
             ),
         ]));
     }
-    add_restores(
-        sheet,
-        ["签名册", "list"],
-        &end.restores.iter().map(|restore| restore.at).collect::<Vec<_>>(),
-    );
+    sheet.warnings = list_warnings(list, lang);
+    sheet.codes.push(Code::from_digest(lang.pick("结果校验码", "Signed end"), list.digest, ""));
     sheet.limits.extend([words::OWN_WORD, words::OTHER_LINES]);
     if let Some(table) = end.table {
         let advice = lang.pick("应与汇总表上印的相同", "compare with the printed table");
@@ -311,8 +339,8 @@ fn add_totals(sheet: &mut Sheet, list: &CheckedList) {
     let Some(totals) = &list.end.totals else { return };
     if list.statuses.is_some() {
         let text = [
-            "按每份答复和结束时的业主名单重算，与公布的一致。",
-            "Counted again from the lines and the electorate, with the same result.",
+            "按每份答复和结束时的业主名单重算，与签名的合计和汇总表一致。",
+            "A recount of the responses agrees with the signed totals and the table.",
         ];
         add_finding(sheet, Status::Passed, ["合计", "Totals"], text.map(str::to_owned));
         sheet.rows_heading = lang.pick("重算的结果", "The result, counted again");
@@ -321,31 +349,73 @@ fn add_totals(sheet: &mut Sheet, list: &CheckedList) {
         sheet.rows_heading =
             lang.pick("结束时系统签下的合计（没有重算）", "The signed totals (not counted again)");
     }
-    let row = |label: &str, weight| Row { label: label.to_owned(), weight, conclusion: "" };
-    // A petition without a roll knows only its signers, so its totals are not those of all owners.
-    if list.opening.purpose == Purpose::Petition {
-        sheet.rows.push(row(lang.pick("签名的业主", "Owners who signed"), totals.answered));
-        return;
+    if list.disclosure.is_some() {
+        let text =
+            ["公布的结果与签名的合计一致。", "The posted result agrees with the signed totals."];
+        add_finding(sheet, Status::Passed, ["结果公告", "Posted result"], text.map(str::to_owned));
     }
-    sheet.rows.push(row(lang.pick("全体业主", "All owners"), totals.entitled));
-    sheet.rows.push(row(lang.pick("答复的业主", "Owners who answered"), totals.answered));
+
+    sheet.electorate = if list.has_roll {
+        describe_electorate(&list.opening.extent, totals.entitled, lang)
+    } else {
+        lang.pick("业主总数不详", "The number of owners is unknown").to_owned()
+    };
+    sheet.rows = match list.opening.subject {
+        Some(subject) => list_vote_rows(subject, totals, lang),
+        None => list_answer_rows(list, totals, lang),
+    };
+
+    let note = match list.opening.purpose {
+        Purpose::SignedVote => [
+            "同意、反对、弃权按参与表决的业主算。",
+            "For, against and abstentions are shares of those who took part.",
+        ],
+        Purpose::Petition => [
+            "联名要达到的比例由当地规定，不在文件里，本报告不判断是否达到。",
+            "Local law sets a petition's threshold. It is not in the file, so this report does not say whether it was reached.",
+        ],
+        Purpose::Opinion | Purpose::Comments => [
+            "比例按被征求意见的业主算。这不是表决，不产生决定。",
+            "Shares are of all owners who were asked. This is not a vote, and decides nothing.",
+        ],
+    };
+    sheet.notes.insert(0, lang.select(note).to_owned());
+}
+
+fn list_vote_rows(subject: Subject, totals: &Totals, lang: Language) -> Vec<Row> {
+    let favour = match subject.majority() {
+        Majority::Ordinary => ["同意（须过半）", "In favour (> 1/2 needed)"],
+        Majority::Special => ["同意（须达到四分之三）", "In favour (3/4 needed)"],
+    };
+    let verdict = totals.verdict.map_or("", |verdict| name_verdict(verdict, lang));
+    let answers = [(favour, verdict), (["反对", "Against"], ""), (["弃权", "Abstained"], "")];
+    let weights = totals.questions.iter().flat_map(|question| &question.options);
+
+    let mut rows = vec![Row::for_turnout(totals.answered, totals.entitled, lang)];
+    for ((label, conclusion), weight) in answers.into_iter().zip(weights) {
+        rows.push(Row {
+            conclusion,
+            ..Row::new(lang.select(label), *weight, Some(totals.answered))
+        });
+    }
+    rows
+}
+
+fn list_answer_rows(list: &CheckedList, totals: &Totals, lang: Language) -> Vec<Row> {
+    // A petition without a roll knows only its signers, who would seem to be 100% of the owners.
+    let whole = list.has_roll.then_some(totals.entitled);
+
+    let mut rows = vec![Row::new(lang.pick("参加", "Took part"), totals.answered, whole)];
     for (index, question) in totals.questions.iter().enumerate() {
         let wording = list.wording.as_ref().and_then(|wording| wording.questions.get(index));
+        let title = wording.map_or("", |question| question.text.as_str());
+
         for (option, weight) in question.options.iter().enumerate() {
-            let title = wording.filter(|_| option == 0).map(|question| question.text.as_str());
-            let label = label_option(
-                index.saturating_add(1),
-                title,
-                &name_option(list, index, option, lang),
-            );
-            let verdict = totals.verdict.filter(|_| option == 0);
-            sheet.rows.push(Row {
-                label,
-                weight: *weight,
-                conclusion: verdict.map_or("", |verdict| name_verdict(verdict, lang)),
-            });
+            let row = Row::new(&name_option(list, index, option, lang), *weight, whole);
+            rows.push(row.in_item(index.saturating_add(1), (option == 0).then_some(title)));
         }
     }
+    rows
 }
 
 fn name_option(list: &CheckedList, question: usize, option: usize, lang: Language) -> String {
@@ -386,7 +456,7 @@ fn add_kept(sheet: &mut Sheet, checked: &Checked, kept: &Kept, outcome: Outcome)
             ],
         ),
     };
-    add_finding(sheet, status, name, text);
+    sheet.kept.push(Finding { status, name: lang.select(name), text: lang.select(text) });
     let list = checked.audited.as_ref().ok().and_then(|evidence| evidence.list.as_ref());
     if let Some(((line, line_status), list)) = checked.find_line(kept, outcome).zip(list) {
         let status =
@@ -394,18 +464,15 @@ fn add_kept(sheet: &mut Sheet, checked: &Checked, kept: &Kept, outcome: Outcome)
         let parts: Vec<String> =
             describe_line(list, line, lang).into_iter().chain(status).collect();
         let text = format!("{}{}", parts.join(lang.pick("；", "; ")), lang.pick("。", "."));
-        sheet.findings.push(Finding {
-            status: Status::Passed,
+        let is_uncounted = matches!(line_status, Some(LineStatus::Replaced | LineStatus::Lapsed));
+        sheet.kept.push(Finding {
+            status: if is_uncounted { Status::Impossible } else { Status::Passed },
             name: lang.pick("您的答复", "Your line"),
             text,
         });
     } else if matches!((&kept.claim, outcome), (Claim::Receipt(_), Outcome::Included)) {
-        add_finding(
-            sheet,
-            Status::Impossible,
-            ["您的答复", "Your line"],
-            words::MAYBE_REPLACED.map(str::to_owned),
-        );
+        let name = lang.pick("您的答复", "Your line");
+        sheet.kept.push(Finding::new(Status::Impossible, name, lang.select(words::MAYBE_REPLACED)));
     }
 }
 

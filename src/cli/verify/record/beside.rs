@@ -11,6 +11,7 @@ use yepiao_election::record::RecordReport;
 use yepiao_election::record::files::{CERTIFICATE, OPENING};
 use yepiao_election::stamp::{MAX_STAMP_BYTES, Stamp, StampFault};
 
+use super::kept::Agreement;
 use super::{Given, Trouble, note};
 use crate::cli::terminal::printable;
 use crate::cli::verify::human::TEXT;
@@ -27,6 +28,8 @@ pub(super) struct BesideFiles<'p> {
 pub(super) struct Beside {
     stamps: Vec<Result<CheckedStamp, StampFault>>,
     extracts: Vec<Result<Extract, ExtractFault>>,
+    /// The worst outcome among them.
+    pub(super) agreement: Agreement,
 }
 
 struct CheckedStamp {
@@ -63,18 +66,18 @@ impl<'p> BesideFiles<'p> {
             Some(opening) => Extract::open(note, opening, report.digests.get(CERTIFICATE).copied()),
             None => Err(ExtractFault::OtherPoll),
         };
-        Beside {
-            stamps: self.stamps.iter().map(check_stamp).collect(),
-            extracts: self.extracts.iter().map(check_extract).collect(),
-        }
+        let stamps: Vec<_> = self.stamps.iter().map(check_stamp).collect();
+        let extracts: Vec<_> = self.extracts.iter().map(check_extract).collect();
+
+        let refused = self.extracts.iter().zip(&extracts).filter(|(_, checked)| checked.is_err());
+        let agreement = refused
+            .map(|(note, _)| Agreement::for_refused(note, report))
+            .fold(Agreement::from_match(stamps.iter().all(Result::is_ok)), Agreement::max);
+        Beside { stamps, extracts, agreement }
     }
 }
 
 impl Beside {
-    pub(super) fn holds(&self) -> bool {
-        self.stamps.iter().all(Result::is_ok) && self.extracts.iter().all(Result::is_ok)
-    }
-
     /// The commands that check the authorities' signatures.
     pub(super) fn list_commands(&self) -> Vec<String> {
         self.stamps.iter().flatten().map(|checked| checked.command.clone()).collect()

@@ -2,14 +2,16 @@
 
 use yepiao_election::audit::{Report, Status};
 use yepiao_election::certificate::{Decision, DecisionItem};
-use yepiao_election::envelope::EnvelopeCounts;
 use yepiao_election::language::Language;
+use yepiao_election::record::files::CERTIFICATE;
 use yepiao_election::record::{
     AuditedRecord, ContinuedLog, RecordCheck, RecordCheckResult, RecordComparison, RecordReport,
     Side,
 };
 use yepiao_election::weight::{SquareMetres, Weight};
 
+use super::kept::{Agreement, OTHER_POLL};
+use super::warnings::list_warnings;
 use super::{Checked, Given, ballots, remarks};
 use crate::cli::terminal::{hanging, pad, printable, shown, width, wrap};
 use crate::cli::text::{
@@ -17,12 +19,12 @@ use crate::cli::text::{
     record_stage, state_word,
 };
 use crate::cli::verify::human::{BAD, GOOD, HEADING, Page, TEXT, check, checked_by, paint};
-use crate::cli::verify::sheet::Finding;
+use crate::cli::verify::sheet::{Finding, group_digits, write_warnings};
 
 /// Columns of an answer beside its numbers.
 const ANSWER: usize = 30;
 /// Characters of an address at most.
-const ADDRESS: usize = 400;
+pub(super) const ADDRESS: usize = 400;
 
 /// The whole report.
 pub(super) fn report(given: &Given<'_>, checked: &Checked, lang: Language) -> String {
@@ -44,6 +46,11 @@ pub(super) fn report(given: &Given<'_>, checked: &Checked, lang: Language) -> St
     }
     text.push_str(&page.remarks(&checked.record));
     text.push_str(&page.not_proven());
+    let warnings = list_warnings(&checked.record, lang);
+    if !warnings.is_empty() {
+        text.push_str(&page.heading("请注意", "Please note"));
+        text.push_str(&write_warnings(&warnings));
+    }
     text.push_str(&page.last_sentence(checked));
     text
 }
@@ -76,6 +83,9 @@ impl RecordPage<'_> {
             ));
         }
         facts.push((lang.pick("进度", "Stage"), record_stage(self.report.stage, lang).to_owned()));
+        if let Some(digest) = self.report.digests.get(CERTIFICATE) {
+            facts.push((lang.pick("结果校验码", "Result code"), group_digits(*digest)));
+        }
         facts.push(checked_by(lang));
         let column = match lang {
             Language::Chinese => 10,
@@ -310,17 +320,8 @@ impl RecordPage<'_> {
             text.push_str(&self.warning());
             text.push_str(&remarks::second(second, self.lang));
         }
-        let mut said: String = ballots::describe_losses(record, self.lang)
-            .iter()
-            .map(|loss| hanging("  · ", loss))
-            .collect();
-        said.extend(
-            EnvelopeCounts::of(&record.envelopes)
-                .map(|counts| hanging("  · ", &remarks::envelopes(counts, self.lang))),
-        );
-        said.extend(
-            remarks::describe_exposure(record, self.lang).iter().map(|line| hanging("  · ", line)),
-        );
+        let exposure = remarks::describe_exposure(record, self.lang);
+        let mut said: String = exposure.iter().map(|line| hanging("  · ", line)).collect();
         said.push_str(&remarks::remarks(record, self.lang));
         if !said.is_empty() {
             text.push_str(&self.heading("还应该知道", "To be known besides"));
@@ -368,8 +369,8 @@ pub(super) fn list_given(checked: &Checked, lang: Language) -> Vec<Finding> {
             &compared(against, lang),
         ));
     }
-    if let Some(outcome) = &checked.checkpoint {
-        let found = match outcome {
+    if let Some(kept) = &checked.checkpoint {
+        let found = match &kept.outcome {
             Ok(checkpoint) => match lang {
                 Language::Chinese => format!("公开记录的前 {} 条就是当时的那些", checkpoint.size),
                 Language::English => format!(
@@ -387,13 +388,15 @@ pub(super) fn list_given(checked: &Checked, lang: Language) -> Vec<Finding> {
                     )
                 )
             }
-            Err(fault) => match &checked.lost.checkpoint {
+            Err(_) if kept.agreement == Agreement::OtherPoll => {
+                lang.pick("是另一次表决的防改码", "of another poll").to_owned()
+            }
+            Err(fault) => match &kept.lost {
                 Some(loss) => ballots::lost_part(loss, lang),
                 None => printable(&fault.say(lang), TEXT),
             },
         };
-        let status =
-            if checked.head_is_later() { Status::Impossible } else { status(outcome.is_ok()) };
+        let status = kept.agreement.status();
         findings.push(Finding::new(status, lang.pick("留存的防改码", "Kept head"), &found));
     }
     if let Some(outcome) = &checked.later {
@@ -407,15 +410,14 @@ pub(super) fn list_given(checked: &Checked, lang: Language) -> Vec<Finding> {
             &found,
         ));
     }
-    if let Some(outcome) = &checked.receipt {
-        let found = match outcome {
-            Ok(receipt) => ballots::found(&checked.record, receipt.leaf.index, lang),
-            Err(fault) => match &checked.lost.receipt {
-                Some((loss, receipt)) => ballots::lost(&checked.record, loss, receipt, lang),
-                None => printable(&fault.say(lang), TEXT),
-            },
+    for (number, kept) in (1_usize..).zip(&checked.receipts) {
+        let found = match (&kept.outcome, &kept.lost) {
+            (Ok(receipt), _) => ballots::found(&checked.record, receipt.leaf.index, lang),
+            (Err(_), Some((loss, receipt))) => ballots::lost(&checked.record, loss, receipt, lang),
+            (Err(fault), None) => printable(&fault.say(lang), TEXT),
         };
-        findings.push(Finding::new(status(outcome.is_ok()), lang.pick("回执", "Receipt"), &found));
+        let found = if checked.receipts.len() > 1 { format!("({number}) {found}") } else { found };
+        findings.push(Finding::new(kept.agreement.status(), lang.pick("回执", "Receipt"), &found));
     }
     findings.extend(checked.beside.list_findings(lang));
     findings
@@ -423,7 +425,15 @@ pub(super) fn list_given(checked: &Checked, lang: Language) -> Vec<Finding> {
 
 /// The conclusion in a sentence or two.
 pub(super) fn conclude(checked: &Checked, lang: Language) -> String {
-    let sentence = if checked.is_undecided() {
+    let report = &checked.record.report;
+    if !report.is_valid() {
+        return record_conclusion(report, lang);
+    }
+
+    let sentence = match checked.agreement() {
+        Agreement::Confirmed => return record_conclusion(report, lang),
+        Agreement::OtherPoll => lang.select(OTHER_POLL),
+        Agreement::Newer => {
         lang.pick(
             "这份档案自身的检查都通过。您的防改码是档案做好以后签的，\
              还没有比对：请下载后来的公开记录，加 --later 再查一次；下载不到，请提出异议。",
@@ -431,21 +441,22 @@ pub(super) fn conclude(checked: &Checked, lang: Language) -> String {
              compared yet: fetch the entries since and check again with --later. If they cannot \
              be had, object.",
         )
-    } else if checked.is_only_lost() {
+    }
+Agreement::Lost => {
         lang.pick(
             "这份档案自身的检查都通过。您留存的内容不在其中，系统自称是恢复备份时丢的，这个说法无法证实：请留好它；后来没有再投的，请提出异议。",
             "The record's own checks passed. What you kept is missing. The service blames a \
              restore, which cannot be confirmed: keep it, and object unless you voted again.",
         )
-    } else if checked.record.report.is_valid() && !checked.holds() {
+    }
+Agreement::Contradicted => {
         // Praise of the record would contradict what follows.
         lang.pick(
             "这份档案自身的检查都通过，但与您另外给的材料对不上：两者至少有一份是假的，请保留两份，提出异议。",
             "The record's own checks passed, but it does not agree with what you gave beside it: \
              one of them is false. Keep both, and object.",
         )
-    } else {
-        return record_conclusion(&checked.record.report, lang);
+    }
     };
     sentence.to_owned()
 }

@@ -54,7 +54,7 @@ pub(in crate::cli::verify) const DESCRIPTION: &str = r#"JSON (--json) for a reco
                 answer null: blank; few_papers: 1 to 9; exposed_voters: for at
                 least so many a choice follows from the totals, null without
                 totals or if the record is invalid; second: with all who did
-                not vote, not the result
+                not vote, not the result; levels includes paper voters
   statement     what the trustees sign, or null
   checks        [{check, status, examined, failures, findings: [{file,
                 message}]}], always all 20 in this order: container files
@@ -72,6 +72,8 @@ pub(in crate::cli::verify) const DESCRIPTION: &str = r#"JSON (--json) for a reco
   receipt       null, or {file, holds, index, fate: "counts" | "void" |
                 "replaced" | "paper", by, message}; by: the entry that decided
                 Both have lost_by, the entry of losses, if that explains it
+  receipts      only with several --receipt: all of them, in order. Then
+                receipt is the first that does not hold, or else the first
   stamps        only with --stamp: [{holds, of, time} or {holds, message}]
   extracts      only with --extract: [{holds, voter, flats} or the same]
   not_proven    [{code, text}]"#;
@@ -95,7 +97,9 @@ struct Object<'r> {
     checkpoint: Option<Kept>,
     #[serde(skip_serializing_if = "Option::is_none")]
     later: Option<Since>,
-    receipt: Option<KeptReceipt>,
+    receipt: Option<&'r KeptReceipt>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    receipts: Option<&'r [KeptReceipt]>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     stamps: Vec<Value>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -209,6 +213,7 @@ pub(super) fn object(given: &Given<'_>, checked: &Checked) -> String {
     let report = &checked.record.report;
     let [people, area] = &report.archives;
     let checks = |report: &Report| report.checks.iter().map(check).collect();
+    let receipts = list_receipts(given, checked);
     line(&Object {
         format: "yepiao/verify-record/v1",
         file: &given.path.to_string_lossy(),
@@ -249,10 +254,11 @@ pub(super) fn object(given: &Given<'_>, checked: &Checked) -> String {
             .older
             .zip(checked.against)
             .map(|(file, against)| compared(file.to_string_lossy().into_owned(), against)),
-        checkpoint: given.checkpoint.zip(checked.checkpoint.as_ref()).map(|(file, outcome)| {
+        checkpoint: given.checkpoint.zip(checked.checkpoint.as_ref()).map(|(file, kept)| {
+            let outcome = &kept.outcome;
             let size = outcome.as_ref().ok().map(|checkpoint| checkpoint.size);
             let message = outcome.as_ref().err().map(ToString::to_string);
-            let lost_by = checked.lost.checkpoint.map(|loss| loss.index);
+            let lost_by = kept.lost.map(|loss| loss.index);
             Kept {
                 file: file.to_string_lossy().into_owned(),
                 holds: message.is_none(),
@@ -267,24 +273,8 @@ pub(super) fn object(given: &Given<'_>, checked: &Checked) -> String {
             state: outcome.as_ref().ok().and_then(|grown| grown.state),
             message: outcome.as_ref().err().map(ToString::to_string),
         }),
-        receipt: given.receipt.zip(checked.receipt.as_ref()).map(|(file, outcome)| {
-            let index = outcome.as_ref().ok().map(|receipt| receipt.leaf.index);
-            let fate = index
-                .and_then(|index| checked.record.ballot(index))
-                .map(|ballot| became(ballot.fate));
-            let (fate, by) = (fate.map(|(fate, _)| fate), fate.and_then(|(_, by)| by));
-            let message = outcome.as_ref().err().map(ToString::to_string);
-            let lost_by = checked.lost.receipt.as_ref().map(|(loss, _)| loss.index);
-            KeptReceipt {
-                file: file.to_string_lossy().into_owned(),
-                holds: message.is_none(),
-                index,
-                fate,
-                by,
-                message,
-                lost_by,
-            }
-        }),
+        receipt: receipts.iter().find(|receipt| !receipt.holds).or(receipts.first()),
+        receipts: (receipts.len() > 1).then_some(receipts.as_slice()),
         stamps: checked.beside.stamps_to_json(),
         extracts: checked.beside.extracts_to_json(),
         not_proven: RECORD_LIMITS
@@ -295,6 +285,26 @@ pub(super) fn object(given: &Given<'_>, checked: &Checked) -> String {
             })
             .collect(),
     })
+}
+
+fn list_receipts(given: &Given<'_>, checked: &Checked) -> Vec<KeptReceipt> {
+    let mut receipts = Vec::new();
+    for (file, kept) in given.receipts.iter().zip(&checked.receipts) {
+        let index = kept.outcome.as_ref().ok().map(|receipt| receipt.leaf.index);
+        let ballot = index.and_then(|index| checked.record.ballot(index));
+        let (fate, by) = ballot.map(|ballot| became(ballot.fate)).unzip();
+
+        receipts.push(KeptReceipt {
+            file: file.to_string_lossy().into_owned(),
+            holds: kept.outcome.is_ok(),
+            index,
+            fate,
+            by: by.flatten(),
+            message: kept.outcome.as_ref().err().map(ToString::to_string),
+            lost_by: kept.lost.as_ref().map(|(loss, _)| loss.index),
+        });
+    }
+    receipts
 }
 
 fn ran(ran: &RecordCheckResult) -> RecordCheckObject<'_> {

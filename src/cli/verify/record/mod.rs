@@ -5,21 +5,23 @@ mod beside;
 mod human;
 mod json;
 mod json_remarks;
+mod kept;
 mod later;
 mod remarks;
 mod report;
+mod warnings;
 
-use std::fs::File;
 use std::path::Path;
 
 pub(in crate::cli) use ballots::describe_losses;
 pub(super) use json::DESCRIPTION;
+pub(in crate::cli) use kept::{OTHER_POLL, names_other_poll};
 pub(in crate::cli) use later::{address, entries};
 pub(in crate::cli) use remarks::describe_exposure;
+use yepiao_crypto::hash::Digest;
 use yepiao_election::evidence::kept::decode_link;
 use yepiao_election::language::Language;
 use yepiao_election::log::checkpoint::{Checkpoint, CheckpointFault};
-use yepiao_election::log::loss::Loss;
 use yepiao_election::log::note::{MAX_NOTE, Note, NoteFault};
 use yepiao_election::log::receipt::{Receipt, ReceiptFault};
 use yepiao_election::record::{
@@ -27,8 +29,11 @@ use yepiao_election::record::{
 };
 
 use self::beside::{Beside, BesideFiles};
-use super::input::{Input, Obstacle, Watched};
+use self::kept::{Agreement, KeptCheckpoint, KeptReceipt};
+use super::Style;
+use super::input::{Input, Obstacle};
 use super::progress::Line;
+use super::subject::{Contents, Source, Subject};
 use crate::cli::files::{as_link, as_utf8};
 use crate::cli::terminal::print;
 use crate::cli::vault::read_small;
@@ -38,7 +43,7 @@ use crate::cli::{Exit, Unusable};
 pub(in crate::cli) fn audited(
     path: &Path,
     lang: Language,
-) -> Result<(Record<Watched<File>>, AuditedRecord), Unusable> {
+) -> Result<(Record<Source>, AuditedRecord), Unusable> {
     let mut line = Line::new(lang, 0);
     let record = open(path).map_err(|(path, obstacle)| Unusable(obstacle.line(path, lang)))?;
     line.of(record.size());
@@ -54,6 +59,7 @@ pub(in crate::cli) struct Within {
     pub(in crate::cli) checkpoint: Option<Result<Checkpoint, CheckpointFault>>,
     /// The receipt, and in words where its ballot stands and whether it counts.
     pub(in crate::cli) receipt: Result<(Receipt, String), ReceiptFault>,
+    pub(in crate::cli) is_other_poll: bool,
 }
 
 /// The same for another command, which asks for nothing else.
@@ -69,20 +75,21 @@ pub(in crate::cli) fn receipt_within(
         older: None,
         checkpoint,
         later: Vec::new(),
-        receipt: Some(receipt),
+        receipts: vec![receipt],
         stamps: Vec::new(),
         extracts: Vec::new(),
     };
-    let input = Input::open(path).map_err(|obstacle| trouble((path, obstacle)))?;
-    let Checked { record, checkpoint, receipt, .. } =
-        Checked::new(&given, input, lang).map_err(trouble)?;
-    let placed = |receipt: Receipt| (ballots::found(&record, receipt.leaf.index, lang), receipt);
-    // One was given.
-    let receipt = receipt
-        .unwrap_or(Err(ReceiptFault::Form))
-        .map(placed)
-        .map(|(words, receipt)| (receipt, words));
-    Ok(Within { sound: record.report.is_valid(), checkpoint, receipt })
+    let Checked { record, checkpoint, mut receipts, .. } =
+        Checked::new(&given, open(path).map_err(trouble)?, lang).map_err(trouble)?;
+
+    let kept = receipts.pop();
+    let is_other_poll = kept.as_ref().is_some_and(|kept| kept.agreement == Agreement::OtherPoll);
+    let receipt = kept.map_or(Err(ReceiptFault::Form), |kept| kept.outcome).map(|receipt| {
+        let words = ballots::found(&record, receipt.leaf.index, lang);
+        (receipt, words)
+    });
+    let checkpoint = checkpoint.map(|kept| kept.outcome);
+    Ok(Within { sound: record.report.is_valid(), checkpoint, receipt, is_other_poll })
 }
 
 /// What was given on the command line.
@@ -92,7 +99,7 @@ pub(super) struct Given<'p> {
     pub(super) checkpoint: Option<&'p Path>,
     /// Pages of the log.
     pub(super) later: Vec<&'p Path>,
-    pub(super) receipt: Option<&'p Path>,
+    pub(super) receipts: Vec<&'p Path>,
     pub(super) stamps: Vec<&'p Path>,
     pub(super) extracts: Vec<&'p Path>,
 }
@@ -101,20 +108,10 @@ pub(super) struct Given<'p> {
 pub(super) struct Checked {
     record: AuditedRecord,
     against: Option<RecordComparison>,
-    checkpoint: Option<Result<Checkpoint, CheckpointFault>>,
+    checkpoint: Option<KeptCheckpoint>,
     later: Option<Result<ContinuedLog, LaterFault>>,
-    receipt: Option<Result<Receipt, ReceiptFault>>,
-    /// Why the log has not what the checkpoint or the receipt promises: the service was restored
-    /// from a backup, and the log says so.
-    lost: Lost,
+    receipts: Vec<KeptReceipt>,
     beside: Beside,
-}
-
-/// Losses of the log that explain what it has not.
-#[derive(Default)]
-struct Lost {
-    checkpoint: Option<Loss>,
-    receipt: Option<(Loss, Receipt)>,
 }
 
 /// The file that cannot be used, and why.
@@ -124,16 +121,16 @@ impl Checked {
     /// Checks the record and what was given beside it.
     pub(super) fn new<'p>(
         given: &Given<'p>,
-        input: Input,
+        newer: Record<Source>,
         lang: Language,
     ) -> Result<Self, Trouble<'p>> {
         let path = given.path;
         let mut line = Line::new(lang, 0);
-        let newer = input.record().map_err(|obstacle| (path, obstacle))?;
         // What cannot be used is told before minutes are spent.
         let older = given.older.map(|older| open(older)).transpose()?;
         let checkpoint = given.checkpoint.map(note).transpose()?;
-        let receipt = given.receipt.map(note).transpose()?;
+        let receipts: Vec<Note> =
+            given.receipts.iter().copied().map(note).collect::<Result<_, _>>()?;
         let beside_files = BesideFiles::read(given)?;
         let mut since = Vec::new();
         for &path in &given.later {
@@ -153,73 +150,37 @@ impl Checked {
             return Err((path, obstacle));
         }
         let later = (!given.later.is_empty()).then(|| record.grown(&since));
-        let known = later.as_ref().and_then(|later| later.as_ref().ok());
-        let known =
-            known.map_or(record.leaf_hashes.as_slice(), |grown| grown.leaf_hashes.as_slice());
-        let mut lost = Lost::default();
-        let explains =
-            |why: &dyn Fn(&Loss) -> bool| record.losses.iter().copied().find(|loss| why(loss));
-        let checkpoint = checkpoint.map(|note| {
-            let checkpoint = head(&note, &record)?;
-            checkpoint.agrees_with(known).inspect_err(|_| {
-                lost.checkpoint = explains(&|loss| loss.explains_checkpoint(&checkpoint));
-            })?;
-            Ok(checkpoint)
+        let longer_log = later.as_ref().map(|later| match later {
+            Ok(grown) => grown.leaf_hashes.as_slice(),
+            Err(_) => record.leaf_hashes.as_slice(),
         });
-        let receipt = receipt.map(|note| {
-            let receipt = promise(&note, &record)?;
-            receipt.agrees_with(&record.leaf_hashes).inspect_err(|_| {
-                lost.receipt = record.find_loss(&receipt).map(|loss| (loss, receipt.clone()));
-            })?;
-            Ok(receipt)
-        });
+        let checkpoint = checkpoint.map(|note| KeptCheckpoint::compare(&note, &record, longer_log));
+        let receipts = receipts.iter().map(|note| KeptReceipt::compare(note, &record)).collect();
         let beside = beside_files.check(&record.report);
-        Ok(Self { record, against, checkpoint, later, receipt, lost, beside })
+        Ok(Self { record, against, checkpoint, later, receipts, beside })
     }
 
     /// Whether everything holds that was asked.
     pub(super) fn holds(&self) -> bool {
-        self.record.report.is_valid()
-            && self
-                .against
-                .is_none_or(|against| matches!(against, RecordComparison::Continues { .. }))
-            && self.checkpoint.as_ref().is_none_or(Result::is_ok)
-            && self.later.as_ref().is_none_or(Result::is_ok)
-            && self.receipt.as_ref().is_none_or(Result::is_ok)
-            && self.beside.holds()
+        self.record.report.is_valid() && self.agreement() == Agreement::Confirmed
     }
 
-    /// Whether nothing is wrong but that something kept was lost in a restore, which the log
-    /// declares.
-    fn is_only_lost(&self) -> bool {
-        (self.lost.checkpoint.is_some() || self.lost.receipt.is_some())
-            && self.record.report.is_valid()
-            && self
-                .against
-                .is_none_or(|against| matches!(against, RecordComparison::Continues { .. }))
-            && (self.lost.checkpoint.is_some()
-                || self.checkpoint.as_ref().is_none_or(Result::is_ok))
-            && self.later.as_ref().is_none_or(Result::is_ok)
-            && (self.lost.receipt.is_some() || self.receipt.as_ref().is_none_or(Result::is_ok))
-            && self.beside.holds()
+    /// The worst outcome among the files that were given beside the record.
+    fn agreement(&self) -> Agreement {
+        let continues = self
+            .against
+            .is_none_or(|against| matches!(against, RecordComparison::Continues { .. }))
+            && self.later.as_ref().is_none_or(Result::is_ok);
+
+        let receipts = self.receipts.iter().map(|kept| kept.agreement);
+        receipts
+            .chain(self.checkpoint.as_ref().map(|kept| kept.agreement))
+            .chain([self.beside.agreement])
+            .fold(Agreement::from_match(continues), Agreement::max)
     }
 
-    /// Whether the head was signed for a longer log than the record has, and nobody gave what came
-    /// since: it proves nothing yet, neither for nor against the record.
     fn head_is_later(&self) -> bool {
-        self.later.is_none()
-            && matches!(self.checkpoint, Some(Err(CheckpointFault::Shortened { .. })))
-    }
-
-    /// Whether nothing is wrong but that a head cannot be compared yet.
-    fn is_undecided(&self) -> bool {
-        self.head_is_later()
-            && self.record.report.is_valid()
-            && self
-                .against
-                .is_none_or(|against| matches!(against, RecordComparison::Continues { .. }))
-            && self.receipt.as_ref().is_none_or(Result::is_ok)
-            && self.beside.holds()
+        self.checkpoint.as_ref().is_some_and(|kept| kept.agreement == Agreement::Newer)
     }
 
     /// Where the service shows the entries that the record has not.
@@ -228,8 +189,12 @@ impl Checked {
     }
 }
 
-fn open(path: &Path) -> Result<Record<Watched<File>>, Trouble<'_>> {
-    Input::open(path).and_then(Input::record).map_err(|obstacle| (path, obstacle))
+fn open(path: &Path) -> Result<Record<Source>, Trouble<'_>> {
+    match Subject::open(path).map_err(|obstacle| (path, obstacle))?.contents {
+        Contents::Record(record) => Ok(record),
+        Contents::Evidence(_) => Err((path, Obstacle::NoManifest)),
+        Contents::Archive => Err((path, Obstacle::Foreign(false))),
+    }
 }
 
 /// A signed note. What has not even the form of one says nothing about the record.
@@ -262,46 +227,23 @@ pub(in crate::cli) fn read_note(path: &Path, lang: Language) -> Result<Note, Unu
     kept_note(&bytes).map_err(|fault| Unusable(Obstacle::NoNote(fault).line(path, lang)))
 }
 
-/// The head that somebody kept, if the service signed it.
-fn head(note: &Note, record: &AuditedRecord) -> Result<Checkpoint, CheckpointFault> {
-    let keys = record
-        .report
-        .opening
-        .as_ref()
-        .and_then(|opening| Some((opening.log_key().ok()?, opening.cosigner_keys().ok()?)));
-    // Without a readable opening nobody's signature can be believed.
-    let (log, cosigners) = keys.ok_or(CheckpointFault::Form)?;
-    let (checkpoint, _) = Checkpoint::open(note, &log, &cosigners)?;
-    Ok(checkpoint)
-}
-
-/// The promise that a voter was given, if the service signed it.
-fn promise(note: &Note, record: &AuditedRecord) -> Result<Receipt, ReceiptFault> {
-    let opening = record.report.opening.as_ref();
-    let key = opening
-        .and_then(|opening| opening.receipt_key().ok())
-        .ok_or(ReceiptFault::OtherElection)?;
-    let [people, _] = &record.report.archives;
-    let phi =
-        people.election.as_ref().map(|(_, phi)| phi.as_str()).ok_or(ReceiptFault::OtherElection)?;
-    Receipt::open(note, &key, phi)
-}
-
 /// Prints what was found out, and writes the one-page report to `sheet_path`.
 pub(super) fn report(
     given: &Given<'_>,
     checked: &Checked,
+    digest: Option<Digest>,
     sheet_path: Option<&Path>,
-    as_json: bool,
+    style: Style,
     lang: Language,
 ) -> Result<Exit, Unusable> {
-    if let Some(sheet_path) = sheet_path {
-        let digest = Input::open(given.path).and_then(Input::digest);
-        let digest = digest.map_err(|obstacle| Unusable(obstacle.line(given.path, lang)))?;
-        report::build_sheet(checked, digest, lang).save(sheet_path)?;
-    }
-    let text =
-        if as_json { json::object(given, checked) } else { human::report(given, checked, lang) };
+    let sheet = report::build_sheet(checked, digest, lang);
+    sheet_path.map(|path| sheet.save(path)).transpose()?;
+
+    let text = match style {
+        Style::Brief => sheet.to_brief_text(),
+        Style::Full => human::report(given, checked, lang),
+        Style::Json => json::object(given, checked),
+    };
     print(&text, lang)?;
     Ok(if checked.holds() { Exit::Good } else { Exit::Invalid })
 }

@@ -21,14 +21,12 @@ const LISTED: usize = 20;
 pub(super) fn remarks(record: &AuditedRecord, lang: Language) -> String {
     let report = &record.report;
     let mut said = Vec::new();
-    said.extend(window(report, lang));
     said.extend(parking(report, lang));
-    said.extend(uncosigned(report, lang));
     said.extend(assumed(report, lang));
     said.extend(
         report.opening.as_ref().map(|opening| maker(opening.credentials.made_by, lang).to_owned()),
     );
-    said.extend(levels(report, lang));
+    said.extend(levels(record, lang));
     said.extend(unique(report, lang));
     if let Some(outcome) = &record.decision {
         let exposed = &report.remarks.exposed;
@@ -76,7 +74,7 @@ const fn maker(maker: Maker, lang: Language) -> &'static str {
 }
 
 /// How long people could vote, if not as long as the rules want.
-fn window(report: &RecordReport, lang: Language) -> Option<String> {
+pub(super) fn window(report: &RecordReport, lang: Language) -> Option<String> {
     const HOUR: u64 = 3_600_000;
     let window = report.remarks.window.filter(|window| !window.kept)?;
     let hours = window.until.saturating_sub(window.from).div_euclid(HOUR);
@@ -128,7 +126,7 @@ fn parking(report: &RecordReport, lang: Language) -> Option<String> {
     })
 }
 
-fn uncosigned(report: &RecordReport, lang: Language) -> Option<String> {
+pub(super) fn uncosigned(report: &RecordReport, lang: Language) -> Option<String> {
     let names: Vec<String> =
         report.remarks.uncosigned.iter().map(|name| printable(name, TEXT)).collect();
     let names = names.join(lang.pick("、", ", "));
@@ -158,21 +156,28 @@ fn assumed(report: &RecordReport, lang: Language) -> Option<String> {
 }
 
 /// How voters were recognised; the weak way is called so.
-fn levels(report: &RecordReport, lang: Language) -> Option<String> {
-    let levels = &report.remarks.levels;
-    if levels.is_empty() {
+pub(super) fn levels(record: &AuditedRecord, lang: Language) -> Option<String> {
+    let levels = record.ballots_by_level();
+    let papers = record.report.log.papers;
+    if levels.is_empty() && papers == 0 {
         return None;
     }
-    let each = levels.iter().map(|(level, weight)| match lang {
-        Language::Chinese => format!("{} {} 人", level_name(*level, lang), weight.people),
-        Language::English => format!("{} {}", weight.people, level_name(*level, lang)),
+
+    let electronic = levels.iter().map(|(level, count)| {
+        let name = level_name(*level, lang);
+        lang.select([format!("{name} {count} 人"), format!("{count} {name}")])
     });
+    let paper = lang.select([
+        format!("纸质选票在信封上签名 {papers} 人"),
+        format!("{papers} by a signature on the envelope of a paper ballot"),
+    ]);
+    let each = electronic.chain((papers > 0).then_some(paper));
     let each = each.collect::<Vec<_>>().join(lang.pick("，", ", "));
     let mut text = match lang {
         Language::Chinese => format!("怎样核验是不是本人：{each}。"),
         Language::English => format!("How those who took part were recognised: {each}."),
     };
-    if levels.get(&Identification::Digits).is_some_and(|weight| weight.people > 0) {
+    if levels.contains_key(&Identification::Digits) {
         text.push_str(lang.pick(
             "只核对身份证号后四位很弱：知道这四位的人都能冒充。",
             " The last digits of an id number prove little: whoever knows them can pretend to be the owner.",

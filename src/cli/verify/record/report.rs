@@ -6,13 +6,17 @@ use yepiao_election::certificate::{Decision, DecisionItem, OptionTotals};
 use yepiao_election::evidence::kept::Verdict;
 use yepiao_election::language::{Language, Text};
 use yepiao_election::log::opening::Maker;
+use yepiao_election::outcome::{CommitteeVerdict, Majority};
 use yepiao_election::record::files::CERTIFICATE;
 use yepiao_election::record::{RecordCheck, RecordCheckResult, RecordReport, RecordStage};
 
-use super::{Checked, ballots, human};
+use super::kept::Agreement;
+use super::warnings::list_warnings;
+use super::{Checked, human, remarks};
 use crate::cli::terminal::printable;
 use crate::cli::text::{Chinese as _, record_check};
-use crate::cli::verify::sheet::{Code, Finding, Row, Sheet, label_option, name_verdict, shorten};
+use crate::cli::verify::figures::{Row, describe_electorate};
+use crate::cli::verify::sheet::{Code, Finding, Sheet, format_time, name_verdict, shorten};
 
 /// The most characters of a fault on the page.
 const MAX_FAULT_LEN: usize = 200;
@@ -40,13 +44,14 @@ const LIMITS: [Text<[&str; 2]>; 4] = [
 ];
 
 /// `digest` is that of the whole file.
-pub(super) fn build_sheet(checked: &Checked, digest: Digest, lang: Language) -> Sheet {
+pub(super) fn build_sheet(checked: &Checked, digest: Option<Digest>, lang: Language) -> Sheet {
     let report = &checked.record.report;
     let [people, _] = &report.archives;
-    let verdict = match () {
-        () if checked.holds() => Verdict::Valid,
-        () if checked.is_undecided() || checked.is_only_lost() => Verdict::Incomplete,
-        () => Verdict::Invalid,
+    let verdict = match checked.agreement() {
+        _ if !report.is_valid() => Verdict::Invalid,
+        Agreement::Confirmed => Verdict::Valid,
+        Agreement::OtherPoll | Agreement::Newer | Agreement::Lost => Verdict::Incomplete,
+        Agreement::Contradicted => Verdict::Invalid,
     };
     let headline = match (verdict, report.stage) {
         (Verdict::Valid, RecordStage::Counted) => {
@@ -70,17 +75,16 @@ pub(super) fn build_sheet(checked: &Checked, digest: Digest, lang: Language) -> 
     } else {
         human::conclude(checked, lang)
     };
-    let mut findings = list_groups(report, lang);
-    findings.extend(human::list_given(checked, lang));
-    let decision = checked.record.decision.as_ref().filter(|_| report.is_valid());
-    let mut notes = ballots::describe_losses(&checked.record, lang);
-    notes.extend(decision.map(|_| {
-        let note = lang.pick(
-            "网上和纸质选票合计。只列同意票、当选人和得票最多的方案；全部数字和法定比例见结果公告。",
-            "Both channels together. Only votes in favour, those elected and the leading offer are listed; the result's notice has all.",
-        );
-        note.to_owned()
-    }));
+
+    let valid_record = report.is_valid().then_some(&checked.record);
+    let decision = valid_record.and_then(|record| record.decision.as_ref());
+    let majorities = decision.map(|decision| describe_majorities(decision, lang));
+    let levels = valid_record.and_then(|record| remarks::levels(record, lang));
+
+    let mut commands = checked.beside.list_commands();
+    let later_url = checked.later_at().filter(|_| checked.head_is_later());
+    commands.extend(later_url.map(|url| printable(&url, human::ADDRESS)));
+
     let [own_vote_zh, own_vote_en] = own_vote;
     Sheet {
         lang,
@@ -92,16 +96,26 @@ pub(super) fn build_sheet(checked: &Checked, digest: Digest, lang: Language) -> 
         verdict,
         headline: lang.select(headline).to_owned(),
         caveat,
-        findings,
+        period: valid_record.and_then(|record| describe_period(&record.report, lang)),
+        warnings: valid_record.map(|record| list_warnings(record, lang)).unwrap_or_default(),
+        findings: list_groups(report, lang),
+        kept: human::list_given(checked, lang),
+        electorate: decision.map_or_else(String::new, |decision| {
+            describe_electorate(&decision.extent, decision.participation.entitled, lang)
+        }),
         rows_heading: lang.pick("重算的结果", "The result, counted again"),
         rows: decision.map(|decision| list_rows(decision, lang)).unwrap_or_default(),
-        notes,
+        notes: majorities.into_iter().chain(levels).collect(),
         limits: [[["是否本人投票", own_vote_zh], ["Who voted", own_vote_en]]]
             .into_iter()
             .chain(LIMITS)
             .collect(),
         codes: list_codes(report, digest, lang),
-        commands: checked.beside.list_commands(),
+        main_code: report.digests.get(CERTIFICATE).map(|digest| {
+            let advice = lang.pick("开头应与结果公告上的相同", "begins as on the result's notice");
+            Code::from_digest(lang.pick("结果校验码", "Result code"), *digest, advice)
+        }),
+        commands,
         file_name: "record.zip",
     }
 }
@@ -216,21 +230,58 @@ fn describe_failure(result: &RecordCheckResult, lang: Language) -> String {
     format!("{}{}{fault}", record_check(result.check, lang), lang.pick("：", ": "))
 }
 
+fn describe_period(report: &RecordReport, lang: Language) -> Option<String> {
+    let window = report.remarks.window.filter(|_| report.stage != RecordStage::Cancelled)?;
+    let from = format_time(i64::try_from(window.from).ok()?, lang);
+    let until = format_time(i64::try_from(window.until).ok()?, lang);
+    Some(lang.select([format!("{from} 至 {until} 投票"), format!("Voting from {from} to {until}")]))
+}
+
+fn describe_majorities(decision: &Decision, lang: Language) -> String {
+    let is_special = |item: &DecisionItem| match item {
+        DecisionItem::Committee(_) => false,
+        DecisionItem::Matter(result) => result.majority == Majority::Special,
+        DecisionItem::Choice(result) => result.majority == Majority::Special,
+    };
+    let special: Vec<String> = (1_usize..)
+        .zip(&decision.items)
+        .filter(|(_, item)| is_special(item))
+        .map(|(number, _)| number.to_string())
+        .collect();
+    let special = special.join(lang.pick("、", ", "));
+
+    let mut text = if special.is_empty() {
+        let text = lang.pick(
+            "各事项按参与表决的业主算，须过半。",
+            "Shares are of those who took part; more than half is needed.",
+        );
+        text.to_owned()
+    } else {
+        lang.select([
+            format!("各事项按参与表决的业主算：第 {special} 项须达到四分之三，其余须过半。"),
+            format!("Shares are of those who took part: item {special} needs three quarters, any other more than half."),
+        ])
+    };
+    if decision.items.iter().any(|item| !matches!(item, DecisionItem::Matter(_))) {
+        text.push_str(lang.pick("没有当选、选中的不一一列出。", " Not all who lost are listed."));
+    }
+    text
+}
+
 fn list_rows(decision: &Decision, lang: Language) -> Vec<Row> {
-    let row = |label: &str, weight| Row { label: label.to_owned(), weight, conclusion: "" };
-    let mut rows = vec![
-        row(lang.pick("全体业主", "All owners"), decision.participation.entitled),
-        row(
-            lang.pick("参与表决（须达到三分之二）", "Took part (two thirds are needed)"),
-            decision.participation.took_part,
-        ),
-    ];
+    let turnout = decision.participation;
+    let mut rows = vec![Row::for_turnout(turnout.took_part, turnout.entitled, lang)];
     for (number, item) in (1_usize..).zip(&decision.items) {
+        let took_part = match item {
+            DecisionItem::Committee(result) => result.readings.by_rule.took_part,
+            DecisionItem::Matter(result) => result.readings.by_rule.took_part,
+            DecisionItem::Choice(result) => result.readings.by_rule.took_part,
+        };
+
         for (index, (option, conclusion)) in choose_options(item, lang).into_iter().enumerate() {
-            let title = (index == 0).then(|| item.title());
-            let label =
-                label_option(number, title, &shorten(&human::answer(item, &option.name, lang)));
-            rows.push(Row { label, weight: option.both, conclusion });
+            let label = shorten(&human::answer(item, &option.name, lang));
+            let row = Row { conclusion, ..Row::new(&label, option.both, Some(took_part)) };
+            rows.push(row.in_item(number, (index == 0).then(|| item.title())));
         }
     }
     rows
@@ -243,6 +294,12 @@ fn choose_options(item: &DecisionItem, lang: Language) -> Vec<(&OptionTotals, &'
         options.iter().take(count).max_by_key(|option| (option.both.people, option.both.area))
     };
     let (option, conclusion) = match item {
+        // Without enough members there is no committee, so even a majority gives nobody a seat.
+        DecisionItem::Committee(result)
+            if result.readings.by_rule.verdict == CommitteeVerdict::TooFewElected =>
+        {
+            (find_leader(options.len()), lang.pick("未能产生", "no committee"))
+        }
         DecisionItem::Committee(result) if !result.elected.is_empty() => {
             let elected =
                 result.elected.iter().filter_map(|candidate| options.get(candidate.position));
@@ -266,26 +323,23 @@ fn choose_options(item: &DecisionItem, lang: Language) -> Vec<(&OptionTotals, &'
     option.map(|option| (option, conclusion)).into_iter().collect()
 }
 
-fn list_codes(report: &RecordReport, digest: Digest, lang: Language) -> Vec<Code> {
+fn list_codes(report: &RecordReport, digest: Option<Digest>, lang: Language) -> Vec<Code> {
     let codes = [
-        (
-            ["文件校验码", "File"],
-            Some(digest),
-            ["相同即为同一份档案", "the same for the same record"],
-        ),
+        (["文件校验码", "File"], digest, ["相同即为同一份档案", "the same for the same record"]),
         (
             ["名册校验码", "Roll"],
             report.opening.as_ref().map(|opening| opening.masked_roll),
             ["开头应与名册公示上的相同", "begins as on the roll's notice"],
         ),
-        (
-            ["结果校验码", "Result"],
-            report.digests.get(CERTIFICATE).copied(),
-            ["开头应与结果公告上的相同", "begins as on the result's notice"],
-        ),
     ];
     let to_code = |(name, digest, advice): (Text, Option<Digest>, Text)| {
         Some(Code::from_digest(lang.select(name), digest?, lang.select(advice)))
     };
-    codes.into_iter().filter_map(to_code).collect()
+    let [people, _] = &report.archives;
+    let election = people.election.as_ref().map(|(_, fingerprint)| Code {
+        name: lang.pick("选举校验码", "Fingerprint"),
+        value: fingerprint.clone(),
+        advice: "",
+    });
+    codes.into_iter().filter_map(to_code).chain(election).collect()
 }

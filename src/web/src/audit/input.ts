@@ -1,8 +1,16 @@
 /** Reading files of any length piece by piece. */
 
+/** A file in a folder that somebody unpacked. Its path is within that folder. */
+export interface UnpackedFile {
+  readonly path: string;
+  readonly size: number;
+}
+
 /** A file that can be read anywhere. `read` gives fewer bytes only where the file ends. */
 export interface Source {
   readonly size: number;
+  /** Only for a folder: the files whose contents follow one another in this source. */
+  readonly listing?: readonly UnpackedFile[] | undefined;
   read(from: number, length: number): Uint8Array;
 }
 

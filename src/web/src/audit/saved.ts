@@ -34,3 +34,7 @@ export function noteAsSent(copy: string): string {
   // Old tables of GBK give U+2015 for the dash.
   return `${lines.filter(Boolean).join('\n').replace(/^―/gm, '—').replace('\n—', '\n\n—')}\n`;
 }
+
+/** Whether a text is a signed note that has the poll's ID neither in its body nor in a signature. */
+export const namesOtherPoll = (text: string, poll: string): boolean =>
+  noteAsSent(text).includes('\n\n— ') && !text.includes(poll);

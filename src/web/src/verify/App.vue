@@ -18,7 +18,9 @@ import { useEvidence } from './evidence/state.ts';
 import { E } from './evidence/words.ts';
 import { summarize } from './outcome.ts';
 import FilePick from './parts/FilePick.vue';
+import FolderPick from './parts/FolderPick.vue';
 import PasteForm from './parts/PasteForm.vue';
+import PublishedResults from './parts/PublishedResults.vue';
 import ReportScreen from './parts/ReportScreen.vue';
 import RevealPart from './parts/RevealPart.vue';
 import VersionLine from './parts/VersionLine.vue';
@@ -28,7 +30,7 @@ import { isSingleFile } from './work/start.ts';
 
 const evidenceState = useEvidence();
 const { audited: evidence, sheet: evidenceSheet, notes, receiptStatus, ownPage } = evidenceState;
-const { state, opened, held, ballots, reveal, revealed, holds, open, keep, begin, paste, stop, again } = useSession(evidenceState);
+const { state, opened, held, ballots, reveal, revealed, holds, open, openFolder, keep, begin, paste, stop, again } = useSession(evidenceState);
 onMounted(begin);
 // Another receipt's link, opened in the same tab.
 addEventListener('hashchange', () => location.hash.includes('note=') && location.reload());
@@ -38,17 +40,25 @@ addEventListener('popstate', () => receiptStatus.value !== undefined && location
 const ownBallot = computed(() => ballots.value[ballots.value.length - 1]);
 const title = computed(() => (evidence.value || notes.value.length > 0 ? E.title : W.title));
 
+/** A ballot from another poll must not be reported as missing from this record. */
+const ownTracker = computed(() => {
+  const poll = opened.value?.kind === 'record' ? opened.value.report.archives[0].election?.parameters.uuid : undefined;
+  return ballots.value.filter((ballot) => ballot.poll === poll).pop()?.tracker;
+});
+const isOnlyOtherPoll = computed(() => opened.value?.valid === true && !holds.value && held.value.every((own) => own.holds || own.isOtherPoll));
+
 /** Praise of the record would contradict a receipt that it breaks. */
 const conclusion = computed((): Said => {
   const own = opened.value;
   if (!own) return said('', '');
   if (!own.valid || holds.value) return own.conclusion;
-  return held.value.every(({ holds: good, needs }) => good || needs !== undefined) ? W.notCompared : W.disagrees;
+  if (isOnlyOtherPoll.value) return W.otherPoll;
+  return held.value.every(({ holds: good, needs, isOtherPoll }) => good || isOtherPoll || needs !== undefined) ? W.notCompared : W.disagrees;
 });
 
 /** Whether the file itself is damaged. The other checks then fail because of that, and their findings would blame somebody. */
 const damaged = computed(() => opened.value?.kind === 'record' && isDamaged(opened.value.report.checks));
-const verdict = computed(() => (holds.value ? W.good : damaged.value ? W.damaged : W.bad));
+const verdict = computed(() => (holds.value ? W.good : isOnlyOtherPoll.value ? W.otherPollVerdict : damaged.value ? W.damaged : W.bad));
 const percent = computed(() => Math.floor(state.progress.part * 100));
 
 watch([lang, title], () => (document.title = `${say(title.value)} · ${say(said('业票', 'Yepiao'))}`), { immediate: true });
@@ -69,8 +79,9 @@ function aloud(): string {
   if (!own) return [W.title, W.intro, E.intro, W.local].map(say).join('\n');
   const summary = holds.value ? summarize(own) : [];
   const caveat = document.querySelector<HTMLElement>('.caveat')?.innerText ?? '';
+  const warnings = document.querySelector<HTMLElement>('.warnings')?.innerText ?? '';
   const ballot = document.querySelector<HTMLElement>('.lookup [role=status]')?.innerText ?? '';
-  return [...[verdict.value, ...summary].map(say), caveat, ballot, say(conclusion.value)].filter(Boolean).join('\n');
+  return [...[verdict.value, ...summary].map(say), caveat, ballot, warnings, say(conclusion.value)].filter(Boolean).join('\n');
 }
 </script>
 
@@ -93,7 +104,8 @@ function aloud(): string {
         </template>
         <section class="card">
           <h2 class="row"><span class="tile good"><AppIcon :icon="ShieldCheck" /></span>{{ say(W.invitation) }}</h2>
-          <FilePick class="drop" :label="W.choose" :hint="W.drop" main @files="open" />
+          <FolderPick @folder="openFolder"><FilePick class="drop" :label="W.choose" :hint="W.drop" main @files="open" /></FolderPick>
+          <PublishedResults v-if="!isSingleFile" />
           <p>{{ say(W.intro) }}</p>
           <p>{{ say(E.intro) }}</p>
           <p class="soft">{{ say(W.local) }}</p>
@@ -113,7 +125,7 @@ function aloud(): string {
       </section>
 
       <template v-else-if="opened">
-        <ReportScreen :opened="opened" :file="state.file" :held="held" :tracker="ownBallot?.tracker" :holds="holds" :damaged="damaged" :verdict="verdict" :conclusion="conclusion" @kept="keep" />
+        <ReportScreen :opened="opened" :file="state.file" :held="held" :tracker="ownTracker" :is-undecided="isOnlyOtherPoll" :holds="holds" :damaged="damaged" :verdict="verdict" :conclusion="conclusion" @kept="keep" />
         <p><button type="button" class="button" @click="again">{{ say(W.again) }}</button></p>
       </template>
       <template v-else-if="evidenceSheet || receiptStatus">

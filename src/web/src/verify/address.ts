@@ -40,6 +40,12 @@ export function putNoteInAddress(note: string, query: string): void {
 /** Base58, as a poll's uuid. */
 export const isPoll = (text: string): boolean => /^[1-9A-HJ-NP-Za-km-z]{14,64}$/.test(text);
 
+/** The poll that a pasted URL points to. The fragment, which holds the secret of a slip, is ignored. */
+export function readPollLink(text: string): { readonly host: string; readonly poll: string } | undefined {
+  const [, host = '', poll = ''] = /https?:\/\/([^/\s]+)\/(?:[pv]\/|verify\?poll=|api\/v1\/public\/polls\/)(\w+)/.exec(text) ?? [];
+  return isPoll(poll) ? { host, poll } : undefined;
+}
+
 /** The poll that the text of a checked ballot names. */
 export const pollOf = (reveal: string): string | undefined => {
   const uuid = reveal.split('.')[1] ?? '';

@@ -9,6 +9,7 @@ import { said, shown, type Said } from '../audit/said.ts';
 import { describeChannels, TOTALS_MAY_SHOW } from '../base/secrecy.ts';
 import { KEYS } from '../public/items/words.ts';
 import { area, people } from './figures.ts';
+import { describeCount } from './sheet/sheet.ts';
 import { nameOf, W } from './words.ts';
 import type { RecordView } from './work/messages.ts';
 
@@ -16,13 +17,44 @@ import type { RecordView } from './work/messages.ts';
 const LISTED = 20;
 const HOUR = 3_600_000;
 
-/** What went otherwise than it should, although every check may have passed. */
+/** The facts that could change what a reader concludes from the result. */
 export const warningsOf = (report: RecordView): Said[] => [
+  ...(report.items ?? []).flatMap(listItemWarnings),
   ...report.losses.map(lossSaid),
   ...(report.lostVotes ? [lostVotesSaid(report.lostVotes)] : []),
   ...window(report),
   ...uncosigned(report),
+  ...describeCount(report.voids.length, '张选票被工作人员作废。', 'Ballots that the staff declared void'),
+  ...describeCount(countStruck(report), '名候选人在公告以后退出或被除名。', 'Candidates removed after the announcement'),
+  ...describeCount(Number(report.remarks.ballotLevels.get('digits')?.people ?? 0), '人只核对了身份证号后四位。', 'Voters identified only by the last four digits of their ID number'),
+  ...envelopes(report),
 ];
+
+const countStruck = ({ items = [] }: RecordView): number => items.flatMap((item) => (item.type === 'committee' ? item.struck : [])).length;
+
+function doReadingsDiffer(item: ItemResult): boolean {
+  if (item.readings.byRule.verdict !== item.readings.otherwise.verdict) return true;
+  if (item.type !== 'committee') return false;
+
+  const { byRule, otherwise } = item.readings;
+  return byRule.elected.length !== otherwise.elected.length || byRule.elected.some((candidate) => !otherwise.elected.includes(candidate));
+}
+
+function listItemWarnings(item: ItemResult, index: number): Said[] {
+  const { verdict } = item.readings.byRule;
+  const warnings: Said[] = [];
+  if (verdict === 'tied') warnings.push(said('有候选人得票相同，要另行决定。', 'a tie has to be decided separately.'));
+  if (verdict === 'seats_empty') warnings.push(said('有席位空缺。', 'some seats remain empty.'));
+  if (doReadingsDiffer(item)) {
+    warnings.push(
+      said(
+        '结果取决于空白票、无效票算不算参与，这里按本次的规则算。',
+        "the result depends on whether blank and invalid ballots count as turnout. This report follows the poll's rules.",
+      ),
+    );
+  }
+  return warnings.map(({ zh, en }) => said(`第 ${index + 1} 项：${zh}`, `Item ${index + 1}: ${en}`));
+}
 
 /** Everything else; empty if there is nothing. */
 export function remarksOf(report: RecordView): Said[] {
@@ -30,7 +62,6 @@ export function remarksOf(report: RecordView): Said[] {
   const items = report.items ?? [];
   const more = exposed.length - LISTED;
   return [
-    ...envelopes(report),
     ...parking(report),
     ...assumed(report),
     ...maker(report),
@@ -133,14 +164,15 @@ const LEVELS: Readonly<Record<Identification, Said>> = {
 const LEVEL_ORDER = Object.keys(LEVELS) as readonly Identification[];
 
 /** How voters were recognised; the weak way is called so. */
-function levels({ remarks }: RecordView): Said[] {
+export function levels({ remarks, log }: RecordView): Said[] {
   const each = LEVEL_ORDER.flatMap((level): Said[] => {
-    const weight = remarks.levels.get(level);
+    const weight = remarks.ballotLevels.get(level);
     const name = LEVELS[level];
     return weight ? [said(`${name.zh} ${people(weight.people).zh}`, `${people(weight.people).en} ${name.en}`)] : [];
   });
+  if (log.papers > 0) each.push(said(`纸质选票在信封上签名 ${log.papers} 人`, `${log.papers} by a signature on the envelope of a paper ballot`));
   if (each.length === 0) return [];
-  const weak = (remarks.levels.get('digits')?.people ?? 0n) > 0n ? W.weakDigits : said('', '');
+  const weak = (remarks.ballotLevels.get('digits')?.people ?? 0n) > 0n ? W.weakDigits : said('', '');
   return [
     said(
       `怎样核验是不是本人：${each.map(({ zh }) => zh).join('，')}。${weak.zh}`,

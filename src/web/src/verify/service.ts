@@ -1,4 +1,5 @@
 /** Requests of the page, only to the service that it came from: public documents. */
+import type { Answer } from '../base/asked.ts';
 import type { EvidenceAddress } from './address.ts';
 
 const base = (poll: string): string => `/api/v1/public/polls/${poll}`;
@@ -40,6 +41,15 @@ export async function fetchFile(path: string, signal: AbortSignal, progress: (pa
 export async function fetchRecordAccess(poll: string): Promise<unknown> {
   const response = await get(base(poll));
   return response?.json().then((told: { record_access?: unknown }) => told.record_access, () => undefined);
+}
+
+export type ListedPoll = Answer<'/api/v1/public/polls'>['items'][number];
+
+/** The polls with a published result among the newest ones. */
+export async function fetchPublishedPolls(): Promise<ListedPoll[]> {
+  const response = await get('/api/v1/public/polls?limit=200');
+  const polls = await response?.json().then((page: { items: ListedPoll[] }) => page.items, () => undefined);
+  return (polls ?? []).filter(({ state }) => state === 'published' || state === 'final' || state === 'filed');
 }
 
 /** The exact bytes of a poll's `election.json`. */

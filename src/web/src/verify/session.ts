@@ -4,9 +4,12 @@ import { said, type Said } from '../audit/said.ts';
 import { noteAsSent, readSavedText } from '../audit/saved.ts';
 import { readSavedBallot, type SavedBallot } from '../audit/saved-ballot.ts';
 import { shortCode } from '../base/short-code.ts';
-import { pollOf, putNoteInAddress, takeAddress, type EvidenceAddress } from './address.ts';
+import { pollOf, putNoteInAddress, readPollLink, takeAddress, type EvidenceAddress } from './address.ts';
 import { entriesOf } from '../audit/record/entries.ts';
 import type { EvidenceState } from './evidence/state.ts';
+import { explainCertificate, isCertificate } from './certificate.ts';
+import type { Folder } from './folder.ts';
+import { joinSentences } from './sheet/sheet.ts';
 import { fetchElection, fetchEntries, fetchFile, fetchRecordAccess, toEvidencePath, toRecordPath } from './service.ts';
 import { watchPace } from './time-left.ts';
 import { W } from './words.ts';
@@ -77,7 +80,7 @@ export function useSession(evidence?: EvidenceState) {
     team.stop();
   }
 
-  async function audit(file: Blob, name: string, query = ''): Promise<void> {
+  async function audit(file: Blob, name: string, query = '', listing?: Folder['listing']): Promise<void> {
     Object.assign(state, { step: 'working', file: name, progress: { part: 0, ballots: 0 }, timeLeft: undefined });
     [opened.value, held.value, later] = [undefined, [], []];
     evidence?.closeFile();
@@ -85,10 +88,10 @@ export function useSession(evidence?: EvidenceState) {
     const found = await team.audit(file, name, (progress) => {
       state.progress = progress;
       state.timeLeft = estimate(progress, performance.now());
-    });
+    }, listing);
     if (found.kind === 'neither') {
       state.step = 'start';
-      state.problem = { empty: W.empty, foreign: W.foreign, 'no-manifest': W.noManifest }[found.why];
+      state.problem = joinSentences([{ empty: W.empty, foreign: W.foreign, 'no-manifest': W.noManifest, folder: W.otherFolder }[found.why], found.fault]);
       return;
     }
     if (found.kind === 'evidence') {
@@ -114,12 +117,18 @@ export function useSession(evidence?: EvidenceState) {
     guarded(async () => {
       const sorted = await Promise.all(files.map(async (file) => ({ file, kind: await kindOf(file) })));
       const main = sorted.filter(({ kind }) => kind === 'record' || kind === 'archive' || kind === 'other');
-      const beside = sorted.filter(({ kind }) => kind === 'note' || kind === 'entries' || kind === 'picture' || kind === 'stamp');
+      const beside = sorted.filter(({ kind }) => kind === 'note' || kind === 'entries' || kind === 'picture' || kind === 'stamp' || kind === 'certificate');
       const election = sorted.find(({ kind }) => kind === 'election');
       const [first] = main;
       if (first) await audit(first.file, first.file.name);
       if (election) await checkReveal(new Uint8Array(await election.file.arrayBuffer()));
       await addAll(beside.map(({ file }) => file));
+    });
+
+  const openFolder = (folder: Folder | undefined): Promise<void> =>
+    guarded(async () => {
+      if (folder) await audit(folder.contents, folder.name, '', folder.listing);
+      else state.problem = W.otherFolder;
     });
 
   /** Receipts, heads and older copies, beside the record that was audited. */
@@ -129,7 +138,13 @@ export function useSession(evidence?: EvidenceState) {
   async function addAll(given: readonly File[]): Promise<void> {
     const files: File[] = [];
     for (const file of given) {
-      const isPicture = (await kindOf(file)) === 'picture';
+      const kind = await kindOf(file);
+      if (kind === 'certificate') {
+        state.problem = await explainCertificate(file);
+        continue;
+      }
+
+      const isPicture = kind === 'picture';
       const text = isPicture ? ((await evidence?.readPictureCode(file)) ?? '') : await readNote(file);
       if ((await addBallot(text, file.name)) || (await addNote(text))) continue;
       if (isPicture && evidence) state.problem = W.noCode;
@@ -252,6 +267,13 @@ export function useSession(evidence?: EvidenceState) {
     else if (!fetching.signal.aborted) state.problem = W.notFetched;
   }
 
+  async function openPasted(text: string): Promise<void> {
+    const link = text.includes('#c1.') ? undefined : readPollLink(text);
+    if (!link) await showReveal(text.trim().replace(/^.*#/, ''));
+    else if (isSingleFile || link.host !== location.host) state.problem = W.otherSite;
+    else await fetchAndAudit(link.poll);
+  }
+
   async function showReveal(text: string): Promise<void> {
     reveal.value = text;
     const poll = pollOf(text);
@@ -269,11 +291,12 @@ export function useSession(evidence?: EvidenceState) {
     /** Nothing that was checked is wrong, neither in the file nor in what was held against it. */
     holds: computed(() => opened.value?.valid === true && held.value.every((own) => own.holds)),
     open,
+    openFolder,
     keep,
     begin,
-    /** A note, a link with one, or the text of a checked ballot. */
+    /** A note, a link with one, a poll's URL, or the text of a checked ballot. */
     paste: (text: string) =>
-      guarded(() => (evidence?.audited.value || /note=|#\/check\/|—|―/.test(text) ? addNoteText(text) : showReveal(text.trim().replace(/^.*#/, '')))),
+      guarded(() => (evidence?.audited.value || /note=|#\/check\/|—|―/.test(text) ? addNoteText(text) : openPasted(text))),
     stop,
     again(): void {
       stop();
@@ -287,7 +310,7 @@ export function useSession(evidence?: EvidenceState) {
 }
 
 /** What a file is, by its first bytes. */
-async function kindOf(file: File): Promise<'record' | 'archive' | 'note' | 'election' | 'entries' | 'picture' | 'stamp' | 'other'> {
+async function kindOf(file: File): Promise<'record' | 'archive' | 'note' | 'election' | 'entries' | 'picture' | 'stamp' | 'certificate' | 'other'> {
   const first = new Uint8Array(await file.slice(0, 9).arrayBuffer());
   const begin = String.fromCharCode(...first);
   if (begin.startsWith('PK')) return 'record';
@@ -295,6 +318,7 @@ async function kindOf(file: File): Promise<'record' | 'archive' | 'note' | 'elec
   if (file.size <= MAX_ELECTION && begin.startsWith('{"version')) return 'election';
   if (file.size <= MAX_PAGE && begin.startsWith('{"items"')) return 'entries';
   if (/^(?:\x89PNG|\xff\xd8\xff|RIFF)/.test(begin)) return 'picture';
+  if (await isCertificate(file)) return 'certificate';
   if (file.size > MAX_NOTE) return 'other';
   if (/^0[\x81\x82]/.test(begin)) return 'stamp';
   const text = await readNote(file);

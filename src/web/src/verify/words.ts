@@ -157,6 +157,19 @@ export const W = {
     '这不是回执或防改码，或者复制时损坏了，没有核对。请用最初保存的那一份。',
     'This is no receipt or head, or it was damaged in copying, so it was not compared. Use the file as it was first saved.',
   ),
+  otherFolder: said(
+    '这个文件夹不是单独解压的选举档案或证据文件。请选择原来的 zip 文件，或把它解压到一个空文件夹。',
+    'This folder is not just an unpacked record or evidence file. Choose the original zip, or unpack it into an empty folder.',
+  ),
+  otherSite: said(
+    '这一页下载不了那个网址的档案。请打开它，在“文件下载”里下载 record.zip，再到这里选择文件。',
+    'This page cannot download from that address. Open it, download record.zip under Files, and then choose the file here.',
+  ),
+  otherPollVerdict: said('档案检查通过，但您留存的是另一次表决的', 'The record passed, but what you saved is from another poll'),
+  otherPoll: said(
+    '您留存的写的是另一次表决，没有比对，请用那一次的档案再查。如果确实是这次投票时拿到的，请留好它，提出异议。',
+    'What you saved names another poll and was not compared, so check it against that poll’s record. If you did get it in this poll, keep it and object.',
+  ),
   noManifest: said(
     '这是 zip，但不是选举档案，也不是证据文件（没有 manifest.json 或 evidence.json）。',
     'This is a zip, but no record or evidence file: there is no manifest.json or evidence.json.',
@@ -213,7 +226,7 @@ export const W = {
     '还没有这次表决的题目。请打开它的选举档案（record.zip、.bel 或 election.json）。',
     'The questions of this vote are not here yet. Open its record (record.zip, .bel or election.json).',
   ),
-  revealPaste: said('粘贴检查码或回执', 'Paste a check code or a receipt'),
+  revealPaste: said('粘贴检查码或回执，或表决的网址', 'Paste a check code or a receipt, or a poll’s URL'),
   revealGo: said('核对', 'Check'),
   chosenBlank: said('（一个也不选：空白票）', '(nothing: a blank vote)'),
 } satisfies Readonly<Record<string, Said>>;

@@ -30,6 +30,11 @@ struct ListReceiptStatus {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     line: Option<String>,
+    /// Whether another response or a withdrawal of the same voter stands in place of this one.
+    /// Missing after the list has ended, or if the service does not have the receipt's line.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    is_replaced: Option<bool>,
     restores: Vec<ListRestore>,
 }
 
@@ -124,7 +129,7 @@ async fn download_full_evidence(call: Call, path: PathParams<ListPath>) -> Answe
 fn show_receipt_status(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     let encoded_note = call.secret();
     call.query_anonymous(move |ctx| {
-        let ReceiptPlace { list, opening, line, restores } =
+        let ReceiptPlace { list, opening, line, is_replaced, restores } =
             receipts::find_place(ctx, &path.community, &encoded_note)?;
         let status = ListReceiptStatus {
             purpose: list.row.purpose,
@@ -132,6 +137,7 @@ fn show_receipt_status(call: Call, path: PathParams<CommunityPath>) -> PendingAn
             has_public_file: list.figures.end.is_some() && list.row.purpose != Purpose::Petition,
             opening: opening.to_string(),
             line: line.map(|hash| hash.to_string()),
+            is_replaced,
             restores: restores
                 .into_iter()
                 .map(|restore| ListRestore { at: restore.at, kept: restore.kept })

@@ -44,7 +44,7 @@ use crate::log::stage::Stage as LogStage;
 use crate::package::Agenda;
 use crate::parameters::Election;
 use crate::roll::MaskedRoll;
-use crate::rules::RuleSet;
+use crate::rules::{Identification, RuleSet};
 use crate::strike::Strike;
 use crate::trustees::Trustees;
 
@@ -63,6 +63,7 @@ pub struct AuditedRecord {
     pub leaf_hashes: Vec<Digest>,
     /// How far the log has got, to check entries that were added later.
     pub(super) log_stage: Option<LogStage>,
+    ballots_by_level: BTreeMap<Identification, usize>,
     /// Every ballot of the log, and whether it counts, by ascending leaf: for receipts.
     pub ballots: Vec<LoggedBallot>,
     /// The candidates struck off after the announcement.
@@ -88,6 +89,13 @@ impl AuditedRecord {
             loss.explains_receipt(receipt)
                 && next_ballot.is_none_or(|ballot| ballot.time > receipt.leaf.time)
         })
+    }
+
+    /// How the voters of the counted electronic ballots were identified. [`Remarks::levels`] also
+    /// includes paper voters, who only signed an envelope.
+    #[doc(hidden)]
+    pub const fn ballots_by_level(&self) -> &BTreeMap<Identification, usize> {
+        &self.ballots_by_level
     }
 
     /// The ballot that a receipt is about, by its leaf.
@@ -369,6 +377,10 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         let outcome =
             self.outcome(&setup, history.as_ref(), &sides, paper.as_ref(), participation, &strikes);
         let cosigned = self.checkpoint(&setup, history.as_ref());
+        let ballots_by_level = history
+            .as_ref()
+            .map(|history| super::remarks::count_ballots_by_level(history, &lines))
+            .unwrap_or_default();
         let remarks = match (&history, &setup.rules) {
             // The remarks depend on the rule set.
             (Some(history), Some(rules)) => Remarks::of(&RecordFacts {
@@ -443,6 +455,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             decryption,
             leaf_hashes: history.leaf_hashes,
             log_stage: history.stage,
+            ballots_by_level,
             ballots: history.ballots,
             losses: self.losses,
             lost_votes: None,

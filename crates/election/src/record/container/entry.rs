@@ -52,13 +52,14 @@ pub struct EntryReader<'c, R> {
     packed_size: u64,
     left: u64,
     crc: Crc,
-    expected: u32,
+    /// A file in a folder has no checksum.
+    expected: Option<u32>,
     fault: Option<EntryFault>,
     ended: bool,
 }
 
 impl<'c, R: Read + Seek> EntryReader<'c, R> {
-    pub(super) fn new(window: Window<'c, R>, deflated: bool, size: u64, crc: u32) -> Self {
+    pub(super) fn new(window: Window<'c, R>, deflated: bool, size: u64, crc: Option<u32>) -> Self {
         let packed_size = window.end.saturating_sub(window.at);
         let buffered = BufReader::with_capacity(BUFFER, window);
         let packed = if deflated {
@@ -122,7 +123,7 @@ impl<'c, R: Read + Seek> EntryReader<'c, R> {
             () if self.fault.is_some() => self.fault,
             () if more > 0 || self.left > 0 => Some(EntryFault::Length),
             () if unpacked != self.packed_size => Some(EntryFault::Hidden),
-            () if self.crc.sum() != self.expected => Some(EntryFault::Crc),
+            () if self.expected.is_some_and(|crc| crc != self.crc.sum()) => Some(EntryFault::Crc),
             () => None,
         };
         self.fault = fault;

@@ -1,5 +1,7 @@
 //! The three structures of a zip, as bytes. All numbers are little-endian.
 
+use super::headers::ExtraFields;
+
 /// The fields that an entry has both in its local header and in the directory.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Common {
@@ -23,6 +25,8 @@ pub(super) struct Common {
 #[derive(Debug, Clone)]
 pub(super) struct Central {
     pub(super) common: Common,
+    /// `None` if they are not allowed.
+    pub(super) fields: Option<ExtraFields>,
     pub(super) comment: u16,
     pub(super) disk: u16,
     /// External attributes: the upper half is a Unix mode.
@@ -65,7 +69,7 @@ impl<'a> Bytes<'a> {
         Some(taken)
     }
 
-    fn u16(&mut self) -> Option<u16> {
+    pub(super) fn u16(&mut self) -> Option<u16> {
         Some(u16::from_le_bytes(self.take(2)?.try_into().ok()?))
     }
 
@@ -143,9 +147,9 @@ impl Central {
         let attributes = bytes.u32()?;
         let offset = bytes.u32()?;
         common.name = bytes.take(usize::from(name_length))?.to_vec();
-        bytes.take(usize::from(common.extra))?;
+        let fields = ExtraFields::parse(bytes.take(usize::from(common.extra))?, &common.name);
         bytes.take(usize::from(comment))?;
-        Some(Self { common, comment, disk, attributes, offset })
+        Some(Self { common, fields, comment, disk, attributes, offset })
     }
 
     /// An entry as [`super::Writer`] writes it: made on Unix, a regular file that everybody may

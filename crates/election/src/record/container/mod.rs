@@ -7,13 +7,10 @@
 //! court is worse than none. A general library picks one of the readings; here each is refused.
 //! Only the compression itself comes from a library.
 //!
-//! Demanded: one disk, no comments, no extra fields, no encryption, no zip64, no data descriptors;
-//! method 0 (stored) or 8 (deflate); entries from the first byte on without a gap, then the
-//! directory, then its end record, then nothing; each local header says exactly what the directory
-//! says; no two entries of one name, also not by another case. Free: the order of the entries,
-//! times, and attributes other than those of links and folders, because any program may pack a
-//! record again; what is in it is fixed by the manifest. [`Writer`] always writes the same bytes
-//! for the same files.
+//! People unpack a record and zip it again, so the reader accepts what common tools add, as long as
+//! it cannot change the content: enclosing folders, times, data descriptors and the metadata files
+//! of Finder and Explorer. Section 17 of `docs/spec/protocol.md` has the exact rules. [`Writer`]
+//! uses none of these, and always writes the same bytes for the same files.
 //!
 //! Limits: [`MAX_ENTRIES`] entries; a file holds at most its [`Limit`] and at most [`RATIO`] times
 //! the bytes it takes in the container (plus [`RATIO_FREE`]); all files together at most
@@ -22,17 +19,24 @@
 
 mod entry;
 mod fault;
+mod headers;
 mod layout;
+mod paths;
 mod reader;
 mod writer;
 
 pub use entry::EntryReader;
 pub use fault::{ContainerFault, EntryFault, HeaderField};
+#[doc(hidden)]
+pub use reader::UnpackedFile;
 pub use reader::{Container, NotAContainer};
 pub use writer::{PackError, Writer};
 
 /// The most entries that are looked at.
 pub const MAX_ENTRIES: usize = 400;
+/// The most levels of folders around the files.
+#[doc(hidden)]
+pub const MAX_ENCLOSING_FOLDERS: usize = 3;
 /// The most bytes in all files together: 16 GiB.
 pub const MAX_TOTAL: u64 = 16 << 30;
 /// The most bytes that one byte of the container may unpack to.

@@ -6,9 +6,9 @@ use std::sync::{Mutex, PoisonError};
 
 use super::entry::{EntryReader, Window};
 use super::fault::{ContainerFault, EntryFault, HeaderField};
-use super::layout::{
-    Bytes, Central, Common, DEFLATED, END_LENGTH, End, LOCAL_LENGTH, NEEDED, STORED,
-};
+use super::headers::{self, ExtraFields, Local};
+use super::layout::{Bytes, Central, DEFLATED, END_LENGTH, End};
+use super::paths::{Role, assign_roles};
 use super::{Limit, MAX_ENTRIES, MAX_TOTAL, RATIO, RATIO_FREE};
 
 /// Why the input is not a container at all.
@@ -36,10 +36,30 @@ struct Entry {
     data: u64,
     packed: u64,
     size: u64,
-    crc: u32,
+    crc: Option<u32>,
     deflated: bool,
 }
 
+/// A file in a folder that somebody unpacked.
+#[doc(hidden)]
+#[derive(Debug, Clone)]
+pub struct UnpackedFile {
+    /// The path within that folder, with `/` between its parts.
+    pub path: Vec<u8>,
+    pub size: u64,
+}
+
+/// An entry of a zip or folder whose name and size have not been checked yet.
+struct Candidate<'p> {
+    path: &'p [u8],
+    role: Role,
+    entry: Entry,
+    header_faults: Vec<EntryFault>,
+    position_fault: Option<EntryFault>,
+}
+
+/// The most bytes of a file such as `.DS_Store`.
+const MAX_METADATA: u64 = 1 << 20;
 /// The longest directory that is read: [`MAX_ENTRIES`] with names of more than a hundred
 /// characters.
 const MAX_DIRECTORY: u64 = 1 << 16;
@@ -72,14 +92,43 @@ impl<R: Read + Seek> Container<R> {
         (&mut input).take(size).read_to_end(&mut directory)?;
         let centrals = read_directory(&directory, end.entries, &mut faults)
             .ok_or(NotAContainer::NoDirectory)?;
-        let mut container = Self {
-            input: Mutex::new(input),
-            entries: BTreeMap::new(),
-            listed: BTreeSet::new(),
-            faults,
-        };
+        let mut container = Self::new(input, faults);
         container.check_entries(centrals, start, limit)?;
         Ok(container)
+    }
+
+    /// Opens an unpacked folder, with the same limits as a zip. `input` has the contents of
+    /// `files`, one after another.
+    #[doc(hidden)]
+    pub fn open_unpacked(input: R, files: &[UnpackedFile], limit: Limit) -> io::Result<Self> {
+        let mut container = Self::new(input, Vec::new());
+        if files.len() > MAX_ENTRIES {
+            container.faults.push(ContainerFault::TooMany);
+        }
+
+        let paths: Vec<&[u8]> =
+            files.iter().take(MAX_ENTRIES).map(|file| file.path.as_slice()).collect();
+        let mut seen = HashSet::new();
+        let mut total = 0_u64;
+        for (file, role) in files.iter().zip(assign_roles(&paths)) {
+            let size = file.size;
+            let candidate = Candidate {
+                path: &file.path,
+                role,
+                entry: Entry { data: total, packed: size, size, crc: None, deflated: false },
+                header_faults: Vec::new(),
+                position_fault: None,
+            };
+            container.admit(candidate, &mut seen, limit)?;
+            total = total.saturating_add(size);
+        }
+
+        container.check_total(total);
+        Ok(container)
+    }
+
+    const fn new(input: R, faults: Vec<ContainerFault>) -> Self {
+        Self { input: Mutex::new(input), entries: BTreeMap::new(), listed: BTreeSet::new(), faults }
     }
 
     /// Faults of the structure and the headers. Faults in a file's bytes are reported by its
@@ -105,9 +154,12 @@ impl<R: Read + Seek> Container<R> {
 
     /// Begins to read a file.
     pub fn read(&self, name: &str) -> Option<EntryReader<'_, R>> {
-        let entry = self.entries.get(name)?;
+        self.entries.get(name).map(|entry| self.read_entry(entry))
+    }
+
+    fn read_entry(&self, entry: &Entry) -> EntryReader<'_, R> {
         let window = Window::new(&self.input, entry.data, entry.packed);
-        Some(EntryReader::new(window, entry.deflated, entry.size, entry.crc))
+        EntryReader::new(window, entry.deflated, entry.size, entry.crc)
     }
 
     fn check_entries(
@@ -118,70 +170,105 @@ impl<R: Read + Seek> Container<R> {
     ) -> io::Result<()> {
         // Sorted by position to find gaps. Of two entries with one name the first is read.
         centrals.sort_by_key(|central| central.offset);
+        let locals: Vec<Option<Local>> = centrals
+            .iter()
+            .map(|central| Local::read(&self.input, central))
+            .collect::<io::Result<_>>()?;
+
+        // A reader may take the paths from any of three places, and must find the same files.
+        let roles = assign_roles_by(&centrals, |_| None);
+        let other_readings = [
+            assign_roles_by(&centrals, |index| centrals.get(index)?.fields.as_ref()),
+            assign_roles_by(&centrals, |index| Some(&locals.get(index)?.as_ref()?.fields)),
+        ];
+
         let mut position = 0_u64;
         let mut total = 0_u64;
-        let mut seen: HashSet<String> = HashSet::new();
-        for central in centrals {
-            let name = String::from_utf8_lossy(&central.common.name).into_owned();
-            self.listed.insert(name.clone());
-            let mut found = header_faults(&central);
-            let allowed = name_fault(&name, limit);
-            if !seen.insert(name.to_lowercase()) {
-                found.push(EntryFault::Twice);
+        let mut seen = HashSet::new();
+        for (index, (central, role)) in centrals.iter().zip(roles).enumerate() {
+            let mut header_faults = headers::list_faults(central, &role);
+            if other_readings.iter().any(|roles| roles.get(index) != Some(&role)) {
+                header_faults.push(EntryFault::Header(HeaderField::Extra));
             }
-            let packed = u64::from(central.common.packed);
-            let size = u64::from(central.common.size);
-            total = total.saturating_add(size);
-            match allowed {
-                Err(fault) => found.push(fault),
-                Ok(limit) if size > limit => found.push(EntryFault::TooLong { size, limit }),
-                Ok(_) if size > packed.saturating_mul(RATIO).saturating_add(RATIO_FREE) => {
-                    found.push(EntryFault::Bomb { packed, size });
-                }
-                Ok(_) => {}
-            }
+
+            let common = &central.common;
             let offset = u64::from(central.offset);
-            if let Some(bytes) = offset.checked_sub(position).filter(|bytes| *bytes > 0) {
-                self.faults.push(ContainerFault::Gap { offset: position, bytes });
-            }
-            let data = central.common.data_offset(offset);
-            let end = data.saturating_add(packed);
-            if offset < position || end > directory {
-                found.push(EntryFault::Overlap);
-            } else if !self.has_local(&central.common, offset)? {
-                found.push(EntryFault::Local);
-            }
-            position = position.max(end);
-            if found.is_empty() {
-                let deflated = central.common.method == DEFLATED;
-                self.entries
-                    .insert(name, Entry { data, packed, size, crc: central.common.crc, deflated });
+            let local = locals.get(index).and_then(Option::as_ref);
+            let entry = Entry {
+                data: local.map_or_else(|| common.data_offset(offset), |local| local.data),
+                packed: common.packed.into(),
+                size: common.size.into(),
+                crc: Some(common.crc),
+                deflated: common.method == DEFLATED,
+            };
+            let end = local.map_or(entry.data.saturating_add(entry.packed), |local| local.end);
+            let position_fault = if offset < position || end > directory {
+                Some(EntryFault::Overlap)
             } else {
-                let entry = |fault| ContainerFault::Entry { name: name.clone(), fault };
-                self.faults.extend(found.into_iter().map(entry));
-            }
+                local.is_none().then_some(EntryFault::Local)
+            };
+
+            self.check_gap(position, offset);
+            position = position.max(end);
+            total = total.saturating_add(entry.size);
+
+            let path = common.name.as_slice();
+            let candidate = Candidate { path, role, entry, header_faults, position_fault };
+            self.admit(candidate, &mut seen, limit)?;
         }
-        if let Some(bytes) = directory.checked_sub(position).filter(|bytes| *bytes > 0) {
-            self.faults.push(ContainerFault::Gap { offset: position, bytes });
-        }
-        if total > MAX_TOTAL {
-            self.faults.push(ContainerFault::Total { size: total });
-            self.entries.clear();
-        }
+
+        self.check_gap(position, directory);
+        self.check_total(total);
         Ok(())
     }
 
-    /// Whether the bytes at `offset` are the local header of this entry.
-    fn has_local(&self, expected: &Common, offset: u64) -> io::Result<bool> {
-        let name = u64::try_from(expected.name.len()).unwrap_or_default();
-        let mut bytes = Vec::new();
-        Window::new(&self.input, offset, LOCAL_LENGTH.saturating_add(name))
-            .read_to_end(&mut bytes)?;
-        let fixed = usize::try_from(LOCAL_LENGTH).unwrap_or_default();
-        let Some((header, found)) = bytes.split_at_checked(fixed) else { return Ok(false) };
-        let Some((mut local, length)) = Common::read_local(header) else { return Ok(false) };
-        local.name = found.to_vec();
-        Ok(local == *expected && usize::from(length) == expected.name.len())
+    /// Makes a file readable, or records why it is refused. `seen` has the earlier paths.
+    fn admit(
+        &mut self,
+        candidate: Candidate<'_>,
+        seen: &mut HashSet<Vec<u8>>,
+        limit: Limit,
+    ) -> io::Result<()> {
+        let Candidate { path, role, entry, header_faults: mut faults, position_fault } = candidate;
+        let bare_path = path.strip_suffix(b"/").or_else(|| path.strip_suffix(b"\\"));
+        if !seen.insert(bare_path.unwrap_or(path).to_ascii_lowercase()) {
+            faults.push(EntryFault::Twice);
+        }
+        faults.extend(check_size(&role, &entry, limit).err());
+        faults.extend(position_fault);
+
+        let name = if let Role::Content(name) = role {
+            self.listed.insert(name.clone());
+            if faults.is_empty() {
+                self.entries.insert(name.clone(), entry);
+            }
+            name
+        } else {
+            // No audit reads this entry, and its packed bytes could hide another one.
+            if faults.is_empty() {
+                let mut reader = self.read_entry(&entry);
+                io::copy(&mut reader, &mut io::sink())?;
+                faults.extend(reader.fault());
+            }
+            String::from_utf8_lossy(path).into_owned()
+        };
+
+        let to_entry_fault = |fault| ContainerFault::Entry { name: name.clone(), fault };
+        self.faults.extend(faults.into_iter().map(to_entry_fault));
+        Ok(())
+    }
+
+    fn check_gap(&mut self, end: u64, next: u64) {
+        if next > end {
+            self.faults.push(ContainerFault::Gap { offset: end, bytes: next.saturating_sub(end) });
+        }
+    }
+
+    fn check_total(&mut self, size: u64) {
+        if size > MAX_TOTAL {
+            self.faults.push(ContainerFault::Total { size });
+            self.entries.clear();
+        }
     }
 
     /// Gives back the input.
@@ -234,39 +321,34 @@ fn read_directory(
     Some(centrals)
 }
 
-fn header_faults(central: &Central) -> Vec<EntryFault> {
-    /// The name is UTF-8: true of every name that is allowed.
-    const UTF8: u16 = 0x0800;
-    /// How hard a deflater tried.
-    const EFFORT: u16 = 0x0006;
-    let Central { common, comment, disk, attributes, .. } = central;
-    let free = if common.method == DEFLATED { UTF8 | EFFORT } else { UTF8 };
-    // A regular file or nothing said; not a folder of MS-DOS.
-    let kind = attributes >> 28;
-    let checks = [
-        (common.needed <= NEEDED, HeaderField::Version),
-        (common.flags & !free == 0, HeaderField::Flags),
-        (matches!(common.method, STORED | DEFLATED), HeaderField::Method),
-        (common.extra == 0, HeaderField::Extra),
-        (*comment == 0, HeaderField::Comment),
-        (*disk == 0, HeaderField::Disk),
-        (matches!(kind, 0 | 8) && attributes & 0x10 == 0, HeaderField::Attributes),
-        (common.method != STORED || common.packed == common.size, HeaderField::StoredSize),
-    ];
-    checks
-        .into_iter()
-        .filter(|(good, _)| !good)
-        .map(|(_, field)| EntryFault::Header(field))
-        .collect()
+/// Returns the entries' roles for a reader that prefers the Unicode paths in `find_fields`.
+fn assign_roles_by<'f>(
+    centrals: &[Central],
+    find_fields: impl Fn(usize) -> Option<&'f ExtraFields>,
+) -> Vec<Role> {
+    let mut paths = Vec::new();
+    for (index, central) in centrals.iter().enumerate() {
+        let unicode_path = find_fields(index).and_then(|fields| fields.unicode_path.as_deref());
+        paths.push(unicode_path.unwrap_or(central.common.name.as_slice()));
+    }
+    assign_roles(&paths)
 }
 
-/// The most bytes a file of this name may have.
-fn name_fault(name: &str, limit: Limit) -> Result<u64, EntryFault> {
-    let tricky = name.contains(|c: char| matches!(c, '\\' | ':') || c.is_control())
-        || name.split('/').any(|part| matches!(part, "" | "." | ".."));
-    match limit(name) {
-        _ if tricky => Err(EntryFault::Path),
-        None => Err(EntryFault::Unknown),
-        Some(limit) => Ok(limit),
+/// Checks that an entry with this role may exist, and may be this large.
+fn check_size(role: &Role, entry: &Entry, limit: Limit) -> Result<(), EntryFault> {
+    let limit = match role {
+        Role::Content(name) => limit(name).ok_or(EntryFault::Unknown)?,
+        Role::Folder => 0,
+        Role::Metadata => MAX_METADATA,
+        Role::Unsafe => return Err(EntryFault::Path),
+    };
+
+    let Entry { packed, size, .. } = *entry;
+    if size > limit {
+        return Err(EntryFault::TooLong { size, limit });
     }
+    if size > packed.saturating_mul(RATIO).saturating_add(RATIO_FREE) {
+        return Err(EntryFault::Bomb { packed, size });
+    }
+    Ok(())
 }

@@ -4,7 +4,7 @@
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use yepiao_crypto::hash::Digest;
-use yepiao_election::evidence::list::{LineLeaf, LineReceipt, Restore};
+use yepiao_election::evidence::list::{LineLeaf, LineReceipt, Purpose, Restore};
 use yepiao_election::log::note::Note;
 use yepiao_store::governance::named_list::{self, LineRow};
 
@@ -12,7 +12,9 @@ use crate::base::column;
 use crate::governance::board::log::derive_signer;
 use crate::governance::lists::lines::{self, LineContent, RankedLine};
 use crate::governance::lists::signed_end::{self, StoredEnd};
+use crate::governance::lists::voters::Electorate;
 use crate::governance::lists::{self, NamedList, leaves};
+use crate::owners::rolls::lookup::Wanted;
 use crate::{Context, Error, Refusal, Result, ResultExt as _};
 
 /// A receipt, with what its holder needs to check it.
@@ -32,6 +34,8 @@ pub struct ReceiptPlace {
     pub opening: Digest,
     /// `None` if there is no line of that number.
     pub line: Option<Digest>,
+    /// Whether another line of the same voter stands in its place. Only known while a list runs.
+    pub is_replaced: Option<bool>,
     pub restores: Vec<Restore>,
 }
 
@@ -99,21 +103,52 @@ pub fn find_place(
     if let Some(StoredEnd { opening, hashes, .. }) = signed_end::find_end(ctx, &list.row.id)? {
         let opening = leaves::hash_opening(&opening)?;
         let line = hashes.get(&receipt.number).copied();
-        return Ok(ReceiptPlace { list, opening, line, restores });
+        return Ok(ReceiptPlace { list, opening, line, is_replaced: None, restores });
     }
     list.check_not_erased(ctx)?;
     let mut line = None;
+    let mut is_replaced = None;
     if let Some(row) = named_list::find_line_by_number(ctx.conn, &list.row.id, receipt.number)? {
         let content = lines::decrypt_content(ctx, &row)?;
         line = load_leaves(ctx, &list, &[(&row, &content)])?
             .first()
             .map(leaves::hash_line)
             .transpose()?;
+        // After a restore, the number may belong to a neighbour's line.
+        if line == Some(receipt.hash) {
+            is_replaced = Some(is_line_replaced(ctx, &list, &row, &content)?);
+        }
     }
     Ok(ReceiptPlace {
         opening: leaves::hash_opening(&leaves::build_opening(&list)?)?,
         list,
         line,
+        is_replaced,
         restores,
     })
+}
+
+fn is_line_replaced(
+    ctx: &mut Context<'_>,
+    list: &NamedList,
+    row: &LineRow,
+    content: &LineContent,
+) -> Result<bool> {
+    let mut ranked_lines = Vec::new();
+    match list.row.purpose {
+        // A comment replaces nothing.
+        Purpose::Comments => {}
+        Purpose::Petition => ranked_lines = lines::load_lines_of_key(ctx, list, &row.voter)?,
+        Purpose::Opinion | Purpose::SignedVote => {
+            let electorate = Electorate::look_up(ctx, list, Wanted::Units(&content.units))?;
+            let (holders, names) = content.signers();
+            for position in electorate.find_signers(&row.voter, &content.units, holders, names) {
+                ranked_lines.extend(lines::load_lines_of_voter(ctx, list, &electorate, position)?);
+            }
+        }
+    }
+
+    // A line that belongs to two voters is replaced only if it is replaced for both.
+    ranked_lines.retain(|line| line.row.number == row.number);
+    Ok(!ranked_lines.is_empty() && !ranked_lines.iter().any(RankedLine::is_latest))
 }

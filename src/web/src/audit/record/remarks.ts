@@ -56,6 +56,8 @@ export interface Remarks {
   readonly fewPapers: boolean;
   /** Those who took part, by what proved who they were. */
   readonly levels: ReadonlyMap<Identification, Weight>;
+  /** The same without paper voters, who only signed an envelope. */
+  readonly ballotLevels: ReadonlyMap<Identification, Weight>;
   readonly exposed: readonly Exposed[];
   /**
    * The second tally, where the rule set lets the silent follow the majority. They count in it only with proof of delivery and a
@@ -72,6 +74,7 @@ export const NO_REMARKS: Remarks = {
   uniqueAreas: 0,
   fewPapers: false,
   levels: new Map(),
+  ballotLevels: new Map(),
   exposed: [],
   second: undefined,
 };
@@ -103,7 +106,8 @@ export function remarksOf(told: Told): Remarks {
     uncosigned: (opening?.cosigners ?? []).map((own) => own.name).filter((own) => !cosigned.includes(own)),
     uniqueAreas: [...tally(areas.entries.map(({ weight }) => weight)).values()].filter((count) => count === 1).length,
     fewPapers: papers > 0 && papers < FEW_PAPERS,
-    levels: levelsOf(told),
+    levels: levelsOf(told, told.history.papers),
+    ballotLevels: levelsOf(told, []),
     exposed: items ? exposedOf(told, items) : [],
     second: secondOf(told),
   };
@@ -126,10 +130,10 @@ function tally(numbers: readonly bigint[]): Map<bigint, number> {
   return counts;
 }
 
-function levelsOf({ areas, history, lines }: Told): Remarks['levels'] {
+function levelsOf({ areas, history, lines }: Told, papers: Told['history']['papers']): Remarks['levels'] {
   const byIndex = new Map(lines.map(({ index, level }) => [index, level]));
   const levels = new Map<Identification, Weight>();
-  for (const { index, credential } of [...counting(history), ...history.papers]) {
+  for (const { index, credential } of [...counting(history), ...papers]) {
     const [level, area] = [byIndex.get(index), areas.find(credential)?.weight];
     if (!level || area === undefined) continue;
     const sum = levels.get(level) ?? ZERO;

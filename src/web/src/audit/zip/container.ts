@@ -5,18 +5,15 @@
  * bytes that no entry claims), and a record that shows one thing to the auditor and another to the court is worse than none. A
  * general library picks one of the readings; here each is refused.
  *
- * Demanded: one disk, no comments, no extra fields, no encryption, no zip64, no data descriptors; stored or deflated; entries from the
- * first byte on without a gap, then the directory, then its end record, then nothing; each local header says exactly what the
- * directory says; no two entries of one name, also not by another case. Free: the order of the entries, times, and attributes other
- * than those of links and folders.
+ * What common tools add when a record is zipped again is accepted, as long as it cannot change the content. So is an unpacked folder.
  */
-import { same } from '../../crypto/bytes.ts';
-import { cutSource, type Source } from '../input.ts';
+import { utf8 } from '../../crypto/bytes.ts';
+import { cutSource, type Source, type UnpackedFile } from '../input.ts';
 import { at, said, shown, type Said } from '../said.ts';
 import { EntryStream } from './entry.ts';
+import { DEFLATED, EXTRA_FAULT, listHeaderFaults, LOCAL_LENGTH, readCentral, readLocal, STORED, view, type Central } from './headers.ts';
+import { assignRoles, decodePath, foldPath, MAX_ENTRIES, type Role } from './paths.ts';
 
-/** The most entries that are looked at. */
-export const MAX_ENTRIES = 400;
 /** The most bytes in all files together: 16 GiB. */
 const MAX_TOTAL = 16 * 2 ** 30;
 /** The most bytes that one byte of the container may unpack to, and bytes of a file that count for no ratio. */
@@ -27,57 +24,37 @@ const MAX_DIRECTORY = 2 ** 16;
 const MAX_COMMENT = 2 ** 16;
 
 const END_LENGTH = 22;
-const LOCAL_LENGTH = 30;
-const CENTRAL_LENGTH = 46;
-/** The only version that is needed for files stored or deflated. */
-const NEEDED = 20;
-const STORED = 0;
-const DEFLATED = 8;
+/** The most bytes of a file such as `.DS_Store`. */
+const MAX_METADATA = 2 ** 20;
 
 /** Why there is nothing to check. */
 export class NotAZip extends Error {}
-
-/** What local header and directory say of an entry alike. */
-interface Common {
-  readonly needed: number;
-  readonly flags: number;
-  readonly method: number;
-  readonly crc: number;
-  /** Bytes in the container, and unpacked. */
-  readonly packed: number;
-  readonly size: number;
-  /** Bytes of extra fields. */
-  readonly extra: number;
-  readonly name: Uint8Array;
-}
-
-/** An entry of the directory. */
-interface Central extends Common {
-  readonly comment: number;
-  readonly disk: number;
-  /** External attributes: the upper half is a Unix mode. */
-  readonly attributes: number;
-  /** Where the local header begins. */
-  readonly offset: number;
-  /** The bytes that the local header repeats: from the version to the length of extra fields. */
-  readonly repeated: Uint8Array;
-}
 
 /** A file that can be read. */
 interface File {
   readonly data: number;
   readonly packed: number;
   readonly size: number;
-  readonly crc: number;
+  readonly crc: number | undefined;
   readonly deflated: boolean;
 }
 
-const view = (bytes: Uint8Array): DataView => new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+/** An entry of a zip or folder whose name and size have not been checked yet. */
+interface Candidate {
+  readonly path: Uint8Array;
+  readonly role: Role;
+  readonly file: File;
+  readonly headerFaults?: readonly Said[];
+  readonly positionFault?: Said | undefined;
+}
+
+type Limit = (name: string) => number | undefined;
 
 export class Container {
   private readonly source: Source;
   private readonly files = new Map<string, File>();
   private readonly listedNames = new Set<string>();
+  private readonly seenPaths = new Set<string>();
   /** What is wrong with the structure and the headers. What is wrong with a file's bytes, its stream knows. */
   readonly faults: Said[] = [];
   /** Names that the directory has more than once. */
@@ -92,6 +69,7 @@ export class Container {
    * many bytes a file of a name may have; `undefined`: there is no file of this name.
    */
   static open(source: Source, limitOf: (name: string) => number | undefined): Container {
+    if (source.listing) return Container.openUnpacked(source, source.listing, limitOf);
     const found = findEnd(source);
     if (!found) throw new NotAZip();
     const { end, at: position } = found;
@@ -104,6 +82,21 @@ export class Container {
     const entries = readDirectory(source.read(start, end.directorySize), end.entries, container.faults);
     if (!entries) throw new NotAZip();
     container.checkEntries(entries, start, limitOf);
+    return container;
+  }
+
+  private static openUnpacked(source: Source, listing: readonly UnpackedFile[], limitOf: Limit): Container {
+    const container = new Container(source);
+    if (listing.length > MAX_ENTRIES) container.faults.push(TOO_MANY);
+
+    let total = 0;
+    assignRoles(listing.slice(0, MAX_ENTRIES).map(({ path }) => utf8(path))).forEach((role, index) => {
+      const { path, size } = listing[index] as UnpackedFile;
+      const file = { data: total, packed: size, size, crc: undefined, deflated: false };
+      container.admit({ path: utf8(path), role, file }, limitOf);
+      total += size;
+    });
+    container.checkTotal(total);
     return container;
   }
 
@@ -130,65 +123,80 @@ export class Container {
   /** A file to be read piece by piece. */
   stream(name: string): EntryStream | undefined {
     const file = this.files.get(name);
-    return file && new EntryStream(cutSource(this.source, file.data, file.packed), file.deflated, file.size, file.crc);
+    return file && this.streamFile(file);
+  }
+
+  private streamFile(file: File): EntryStream {
+    return new EntryStream(cutSource(this.source, file.data, file.packed), file.deflated, file.size, file.crc);
   }
 
   private checkEntries(entries: Central[], directory: number, limitOf: (name: string) => number | undefined): void {
     // By place, so that gaps show; a name that stands twice is read where it stands first.
     entries.sort((a, b) => a.offset - b.offset);
+    const locals = entries.map((entry) => readLocal(this.source, entry));
+
+    // A reader may take the paths from any of three places, and must find the same files.
+    const roles = assignRoles(entries.map(({ name }) => name));
+    const otherReadings = [entries, locals].map((headers) =>
+      assignRoles(entries.map(({ name }, index) => headers[index]?.fields?.unicodePath ?? name)),
+    );
+
     let [position, total] = [0, 0];
-    const seen = new Set<string>();
-    for (const entry of entries) {
-      const name = new TextDecoder('utf-8', { ignoreBOM: true }).decode(entry.name);
-      if (this.listedNames.has(name)) this.doubled.push(name);
-      this.listedNames.add(name);
-      const found = headerFaults(entry);
-      const { packed, size, offset } = entry;
-      const folded = name.toLowerCase();
-      if (seen.has(folded)) found.push(said('同名的文件有两个（大小写不同也算）', 'the name stands twice'));
-      seen.add(folded);
-      total += size;
-      const limit = limitOf(name);
-      if (isTricky(name)) found.push(said('文件名暗藏路径，解压时会写到别处', 'the name is a path trick'));
-      else if (limit === undefined) found.push(said('选举档案里没有这种文件', 'no file of a record'));
-      else if (size > limit) {
-        found.push(said(`${size} 字节，超过了上限 ${limit}`, `${size} bytes, more than the ${limit} allowed`));
-      } else if (size > packed * RATIO + RATIO_FREE) {
-        found.push(said(`${packed} 字节解压成 ${size} 字节：压缩炸弹`, `${packed} bytes that unpack to ${size}: a bomb`));
-      }
-      if (offset > position) this.faults.push(gap(position, offset - position));
-      const data = offset + LOCAL_LENGTH + entry.name.length + entry.extra;
-      const end = data + packed;
+    entries.forEach((entry, index) => {
+      const role = roles[index] as Role;
+      const headerFaults = listHeaderFaults(entry, role);
+      if (otherReadings.some((other) => other[index]?.kind !== role.kind || other[index]?.name !== role.name)) headerFaults.push(EXTRA_FAULT);
+
+      const { packed, size, offset, crc } = entry;
+      const local = locals[index];
+      const data = local?.data ?? offset + LOCAL_LENGTH + entry.name.length + entry.extra;
+      const end = local?.end ?? data + packed;
+      let positionFault: Said | undefined;
       if (offset < position || end > directory) {
-        found.push(said('与别的文件或目录占着同样的字节', 'shares bytes with another entry or with the directory'));
-      } else if (!this.hasLocal(entry)) {
-        found.push(said('文件前面的说明与目录不一致', 'the header before the file contradicts the directory'));
+        positionFault = said('与别的文件或目录占着同样的字节', 'shares bytes with another entry or with the directory');
+      } else if (!local) {
+        positionFault = said('文件前面的说明与目录不一致', 'the header before the file contradicts the directory');
       }
+
+      if (offset > position) this.faults.push(gap(position, offset - position));
       position = Math.max(position, end);
-      if (found.length === 0) {
-        this.files.set(name, { data, packed, size, crc: entry.crc, deflated: entry.method === DEFLATED });
-      } else {
-        this.faults.push(...found.map((fault) => at(shown(name), shown(name), fault)));
-      }
-    }
+      total += size;
+
+      const file = { data, packed, size, crc, deflated: entry.method === DEFLATED };
+      this.admit({ path: entry.name, role, file, headerFaults, positionFault }, limitOf);
+    });
     if (directory > position) this.faults.push(gap(position, directory - position));
+    this.checkTotal(total);
+  }
+
+  /** Makes a file readable, or records why it is refused. */
+  private admit({ path, role, file, headerFaults = [], positionFault }: Candidate, limitOf: Limit): void {
+    const folded = foldPath(path);
+    const twice = this.seenPaths.has(folded) ? said('同名的文件有两个（大小写不同也算）', 'the name stands twice') : undefined;
+    this.seenPaths.add(folded);
+    const found = [...headerFaults, twice, findSizeFault(role, file, limitOf), positionFault].flatMap((fault) => fault ?? []);
+
+    if (role.kind !== 'content' && found.length === 0) {
+      // No audit reads this entry, and its packed bytes could hide another one.
+      const { fault } = this.streamFile(file).finish();
+      if (!fault) return;
+      found.push(fault);
+    }
+
+    const name = role.name ?? decodePath(path);
+    if (this.listedNames.has(name)) this.doubled.push(name);
+    this.listedNames.add(name);
+    if (found.length === 0) this.files.set(name, file);
+    this.faults.push(...found.map((fault) => at(shown(name), shown(name), fault)));
+  }
+
+  private checkTotal(total: number): void {
     if (total > MAX_TOTAL) {
       this.faults.push(
         said(`所有文件合计 ${total} 字节，太大`, `the files are ${total} bytes together, more than ${MAX_TOTAL}`),
       );
       this.files.clear();
     }
-  }
-
-  /** Whether the bytes where an entry should begin are its local header. */
-  private hasLocal({ offset, repeated, name }: Central): boolean {
-    const bytes = this.source.read(offset, LOCAL_LENGTH + name.length);
-    return (
-      bytes.length === LOCAL_LENGTH + name.length &&
-      view(bytes).getUint32(0, true) === 0x04034b50 &&
-      same(bytes.subarray(4, LOCAL_LENGTH), repeated) &&
-      same(bytes.subarray(LOCAL_LENGTH), name)
-    );
   }
 }
 
@@ -212,14 +220,21 @@ export function findStored(source: Source, name: string): Source | undefined {
   return undefined;
 }
 
+const TOO_MANY = said('文件太多', `more than ${MAX_ENTRIES} entries`);
 const END = said('目录的位置或长度与实际不符', 'the end record of the directory does not say where and how long it is');
 
 const gap = (offset: number, bytes: number): Said =>
   said(`字节 ${offset}：有 ${bytes} 字节不属于任何文件`, `byte ${offset}: ${bytes} bytes that belong to no file`);
 
-/** A name that would lead out of the folder, or is none. */
-const isTricky = (name: string): boolean =>
-  /[\\:\u0000-\u001f\u007f-\u009f]/.test(name) || name.split('/').some((part) => ['', '.', '..'].includes(part));
+/** Checks that an entry with this role may exist, and may be this large. */
+function findSizeFault(role: Role, { packed, size }: File, limitOf: Limit): Said | undefined {
+  if (role.kind === 'unsafe') return said('文件名暗藏路径，解压时会写到别处', 'the name is a path trick');
+  const limit = role.kind === 'content' ? limitOf(role.name) : role.kind === 'folder' ? 0 : MAX_METADATA;
+  if (limit === undefined) return said('选举档案里没有这种文件', 'no file of a record');
+  if (size > limit) return said(`${size} 字节，超过了上限 ${limit}`, `${size} bytes, more than the ${limit} allowed`);
+  if (size > packed * RATIO + RATIO_FREE) return said(`${packed} 字节解压成 ${size} 字节：压缩炸弹`, `${packed} bytes that unpack to ${size}: a bomb`);
+  return undefined;
+}
 
 interface EndRecord {
   readonly oneDisk: boolean;
@@ -258,7 +273,7 @@ function readDirectory(bytes: Uint8Array, entries: number, faults: Said[]): Cent
   for (let from = 0; from < bytes.length; ) {
     const read = readCentral(bytes.subarray(from));
     if (read && found.length >= MAX_ENTRIES) {
-      faults.push(said('文件太多', `more than ${MAX_ENTRIES} entries`));
+      faults.push(TOO_MANY);
       return found;
     }
     if (!read) {
@@ -271,49 +286,4 @@ function readDirectory(bytes: Uint8Array, entries: number, faults: Said[]): Cent
   }
   if (entries !== found.length) faults.push(END);
   return found;
-}
-
-function readCentral(bytes: Uint8Array): { readonly entry: Central; readonly length: number } | undefined {
-  if (bytes.length < CENTRAL_LENGTH) return undefined;
-  const data = view(bytes);
-  const [u16, u32] = [(field: number) => data.getUint16(field, true), (field: number) => data.getUint32(field, true)];
-  if (u32(0) !== 0x02014b50) return undefined;
-  const [nameLength, extra, comment] = [u16(28), u16(30), u16(32)];
-  const length = CENTRAL_LENGTH + nameLength + extra + comment;
-  if (bytes.length < length) return undefined;
-  const entry: Central = {
-    needed: u16(6),
-    flags: u16(8),
-    method: u16(10),
-    crc: u32(16),
-    packed: u32(20),
-    size: u32(24),
-    name: bytes.slice(CENTRAL_LENGTH, CENTRAL_LENGTH + nameLength),
-    extra,
-    comment,
-    disk: u16(34),
-    attributes: u32(38),
-    offset: u32(42),
-    repeated: bytes.slice(6, 32),
-  };
-  return { entry, length };
-}
-
-/** Numbers that may have one value only. */
-function headerFaults({ needed, flags, method, extra, comment, disk, attributes, packed, size }: Central): Said[] {
-  // The name is UTF-8: true of every name that is allowed. How hard a deflater tried is no content.
-  const free = method === DEFLATED ? 0x0806 : 0x0800;
-  // A regular file or nothing said; not a folder of MS-DOS.
-  const kind = attributes >>> 28;
-  const checks: readonly (readonly [boolean, string, string])[] = [
-    [needed <= NEEDED, '格式版本', 'Version'],
-    [(flags & ~free) === 0, '标志（加密等）', 'Flags'],
-    [method === STORED || method === DEFLATED, '压缩方法', 'Method'],
-    [extra === 0, '附加字段', 'Extra'],
-    [comment === 0, '注释', 'Comment'],
-    [disk === 0, '分卷', 'Disk'],
-    [(kind === 0 || kind === 8) && (attributes & 0x10) === 0, '文件属性（链接、文件夹等）', 'Attributes'],
-    [method !== STORED || packed === size, '长度', 'StoredSize'],
-  ];
-  return checks.filter(([good]) => !good).map(([, zh, en]) => said(`${zh}不是选举档案该有的`, `${en}: not as a record has it`));
 }

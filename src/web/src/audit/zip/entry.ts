@@ -24,7 +24,8 @@ export class EntryStream implements Input {
   private readonly pieces: Pieces;
   private readonly hasher = new Hasher();
   private readonly crc = new Crc();
-  private readonly expected: number;
+  /** A file in a folder has no checksum. */
+  private readonly expected: number | undefined;
   private readonly packed: Source;
   /** `undefined` for a stored file. */
   private readonly inflate: Inflate | undefined;
@@ -34,7 +35,7 @@ export class EntryStream implements Input {
   private ended = false;
   private fault: Said | undefined;
 
-  constructor(packed: Source, deflated: boolean, size: number, crc: number) {
+  constructor(packed: Source, deflated: boolean, size: number, crc: number | undefined) {
     this.packed = packed;
     this.inflate = deflated ? new Inflate(packed) : undefined;
     this.left = size;
@@ -62,7 +63,7 @@ export class EntryStream implements Input {
   /** Reads what is left, and gives the digest of the whole and what is wrong with it in the container. */
   finish(): Finished {
     while (this.take(PIECE).length > 0);
-    if (this.crc.sum !== this.expected) this.fault ??= said('内容与校验码不符', 'not the bytes whose CRC-32 the header has');
+    if (this.expected !== undefined && this.crc.sum !== this.expected) this.fault ??= said('内容与校验码不符', 'not the bytes whose CRC-32 the header has');
     return { digest: hex(this.hasher.finish()), fault: this.fault };
   }
 

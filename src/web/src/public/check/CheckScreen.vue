@@ -16,7 +16,7 @@ import FoldPart from '../../base/parts/FoldPart.vue';
 import { parseShortCode, shortCode } from '../../base/short-code.ts';
 import type { Poll } from '../poll.ts';
 import { reached } from '../states.ts';
-import { checkReceipt, parseTracker, receiptOf, trackersOf, type Checked } from './check.ts';
+import { checkReceipt, checkSavedReceipt, parseTracker, receiptOf, trackersOf, type Checked } from './check.ts';
 import CheckedPart from './CheckedPart.vue';
 import { ownTracker } from './own.ts';
 import { W } from './words.ts';
@@ -88,7 +88,7 @@ const byTracker = (): Promise<void> =>
   });
 
 async function checkGiven(receipt: string): Promise<void> {
-  checked.value = await checkReceipt(receipt, reached(poll, 'closed'));
+  checked.value = await checkSavedReceipt(receipt, reached(poll, 'closed'));
   given.value = note.value = receipt;
 }
 

@@ -3,7 +3,7 @@
  * verified here.
  */
 import { said, type Said } from '../../audit/said.ts';
-import { noteAsSent } from '../../audit/saved.ts';
+import { namesOtherPoll, noteAsSent } from '../../audit/saved.ts';
 import { json, Refused } from '../../base/api.ts';
 import { utf8 } from '../../crypto/bytes.ts';
 import { Note } from '../../crypto/log/note.ts';
@@ -13,6 +13,7 @@ import { anchor } from '../log/anchor.ts';
 import { leafOf } from '../log/entry.ts';
 import { isGrave, wordsOf } from '../log/faults.ts';
 import { allEntries, demandWhole, hashesOf, newestHead } from '../log/head.ts';
+import { pollId } from '../place.ts';
 import { path } from '../poll.ts';
 import { W } from './words.ts';
 
@@ -60,6 +61,12 @@ export async function checkReceipt(text: string, ended: boolean, isAskedFor: (tr
     steps.push({ ok: false, said: words });
     return { verdict: reason instanceof Refused ? 'unclear' : 'bad', steps, receipt, later, looked, grave: isGrave(reason) };
   }
+}
+
+/** Checks a receipt that the reader brought, which may well be a genuine one from another poll. */
+export async function checkSavedReceipt(text: string, ended: boolean): Promise<Checked> {
+  if (!namesOtherPoll(text, pollId)) return checkReceipt(text, ended);
+  return { verdict: 'unclear', steps: [], receipt: undefined, later: [W.otherPoll], looked: false, grave: false };
 }
 
 /** Void, voted again, voted on paper. */

@@ -14,6 +14,7 @@ export const W = {
     'One character may be mistyped. Compare it with the receipt, or scan the code instead. If it is still missing, show the receipt to the staff.',
   ),
   several: said('有几张票的查票码相同。请对照回执文件，选您的完整查票码：', 'Several ballots have this short tracker. Choose the whole one that your receipt\'s file has:'),
+  otherPoll: said('这张回执写的是另一次表决，请到那一次的页面去查。', 'This receipt names another poll. Check it on that poll’s page.'),
   otherReceipt: said('系统给的是另一张票的回执', 'the service answered with the receipt of another ballot'),
   withReceipt: said('我有回执文件或图片', 'I have a receipt file or picture'),
   whole: said('完整查票码', 'Whole tracker'),

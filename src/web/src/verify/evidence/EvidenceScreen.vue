@@ -12,6 +12,7 @@ import { toOpensslCommand } from '../../audit/stamp.ts';
 import { langOf, say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import { saveBytes } from '../../base/save.ts';
+import { area, people } from '../figures.ts';
 import FilePick from '../parts/FilePick.vue';
 import MajorityBars from '../parts/MajorityBars.vue';
 import PasteForm from '../parts/PasteForm.vue';
@@ -19,7 +20,7 @@ import CodeList from '../sheet/CodeList.vue';
 import PrintButton from '../sheet/PrintButton.vue';
 import RowList from '../sheet/RowList.vue';
 import { S, type Sheet } from '../sheet/sheet.ts';
-import { summarizeEvidence } from './describe.ts';
+import WarningList from '../sheet/WarningList.vue';
 import FingerprintCard from './FingerprintCard.vue';
 import VerdictBand from './VerdictBand.vue';
 import { E } from './words.ts';
@@ -50,10 +51,11 @@ const commands = computed(() => evidence?.stamps.map((stamp) => toOpensslCommand
 <template>
   <div class="narrow">
     <VerdictBand :subject="sheet.subject" :tone="sheet.tone" :headline="sheet.headline">
-      <p v-if="evidence && sheet.tone === 'passed'"><b>{{ say(summarizeEvidence(evidence)) }}</b></p>
+      <p v-if="sheet.summary"><b>{{ say(sheet.summary) }}</b></p>
       <p v-for="(row, index) in sheet.kept" :key="index" class="own"
         ><b class="label">{{ say(row.label) }}</b>{{ say(row.text) }}</p
       >
+      <WarningList :warnings="sheet.warnings" />
       <p class="hint caveat">{{ say(sheet.caveat) }}</p>
     </VerdictBand>
     <PrintButton :sheet="sheet" main />
@@ -70,6 +72,7 @@ const commands = computed(() => evidence?.stamps.map((stamp) => toOpensslCommand
     <section v-if="sheet.result || sheet.notes.length > 0" class="card figures">
       <template v-if="sheet.result">
         <h2>{{ say(sheet.result.title) }}</h2>
+        <p class="hint" :lang="langOf(sheet.result.electorate)">{{ say(sheet.result.electorate) }}</p>
         <div
           v-for="({ name, part, whole, needed, verdict }, index) in sheet.result.figures"
           :key="index"
@@ -79,7 +82,8 @@ const commands = computed(() => evidence?.stamps.map((stamp) => toOpensslCommand
             <h3 class="grow" :lang="langOf(name)">{{ say(name).trim() }}</h3>
             <b v-if="verdict">{{ say(verdict) }}</b>
           </div>
-          <MajorityBars :part="part" :whole="whole" :needed="needed" />
+          <MajorityBars v-if="whole" :part="part" :whole="whole" :needed="needed" />
+          <p v-else>{{ say(people(part.people)) }} · {{ say(area(part.area)) }}</p>
         </div>
       </template>
       <p v-for="(note, index) in sheet.notes" :key="index" class="hint">{{ say(note) }}</p>

@@ -18,6 +18,11 @@ defineEmits<{ files: [files: File[]] }>();
 
 const T = {
   genuine: said('回执是真的，记录还在', 'The receipt is genuine, and its line is there'),
+  replacedHeadline: said('回执是真的，但这一条现在不计入', 'The receipt is genuine, but this response does not count'),
+  replaced: said(
+    '您家另有一条答复或撤回，以那一条为准。如果不是您或家人改的，请留好回执，在截止以前重新答复，并向街道、社区提出。',
+    'Another response or a withdrawal for your flat stands in its place. If nobody in your household made that change, keep this receipt, respond again before the deadline, and tell the subdistrict office.',
+  ),
   goneHeadline: said('回执是真的，系统里却没有这件事', 'The receipt is genuine, but the service has no such list'),
   gone: said(
     '可能是保存期满删除了，或在恢复备份时丢了。请留好回执，问工作人员；说不清的，请提出异议。',
@@ -44,6 +49,8 @@ const finding = computed((): { tone: Tone; headline: Said; label?: Said; text: S
   const { outcome, receipt } = status;
   if (outcome === 'gone') return { tone: 'open', headline: T.goneHeadline, text: T.gone };
   if (outcome === 'erased') return { tone: 'open', headline: T.erasedHeadline, text: T.erased };
+  if (outcome === 'included' && status.isReplaced)
+    return { tone: 'open', headline: T.replacedHeadline, text: T.replaced };
   return {
     ...describeKept({ ...receipt, outcome }),
     tone: findTone(outcome),
@@ -56,7 +63,7 @@ const finding = computed((): { tone: Tone; headline: Said; label?: Said; text: S
   <div class="narrow">
     <VerdictBand :subject="status.title" :tone="finding.tone" :headline="finding.headline">
       <p><b v-if="finding.label" class="label">{{ say(finding.label) }}</b>{{ say(finding.text) }}</p>
-      <p v-if="status.outcome === 'included'" class="hint caveat">{{
+      <p v-if="finding.tone === 'passed'" class="hint caveat">{{
         say(status.isRunning ? T.running : T.noPublicFile)
       }}</p>
       <p v-else-if="status.outcome === 'lost' && status.isRunning"><b>{{ say(T.again) }}</b></p>

@@ -10,9 +10,20 @@ import { said, shown, type Said } from '../../audit/said.ts';
 import { extentSaid } from '../../base/extent.ts';
 import { moment } from '../../base/figures.ts';
 import { VERDICTS } from '../../public/result/verdict.ts';
-import { groupDigits, joinSentences, quote, S, type Code, type Figure, type Row, type Sheet } from '../sheet/sheet.ts';
+import {
+  describeElectorate,
+  groupDigits,
+  joinSentences,
+  quote,
+  S,
+  type Code,
+  type Figure,
+  type Row,
+  type Sheet,
+} from '../sheet/sheet.ts';
 import { W } from '../words.ts';
 import type { AuditedEvidence } from '../work/messages.ts';
+import { listOtherVerdicts, listWarnings } from './warnings.ts';
 import { describeFault, describeKept, E, findTone, OUTCOMES } from './words.ts';
 
 const PURPOSES: Readonly<Record<Opening['purpose'], Said>> = {
@@ -21,6 +32,29 @@ const PURPOSES: Readonly<Record<Opening['purpose'], Said>> = {
   petition: said('联名', 'Petition'),
   signed_vote: said('记名表决', 'Signed vote'),
 };
+
+const NOT_A_VOTE = said(
+  '比例按被征求意见的业主算。这不是表决，不产生决定。',
+  'Shares are of all owners who were asked. This is not a vote, and decides nothing.',
+);
+
+const SHARE_NOTES: Readonly<Record<Opening['purpose'], Said>> = {
+  opinion: NOT_A_VOTE,
+  comments: NOT_A_VOTE,
+  petition: said(
+    '联名要达到的比例由当地规定，不在文件里，本报告不判断是否达到。',
+    'Local law sets a petition’s threshold. It is not in the file, so this report does not say whether it was reached.',
+  ),
+  signed_vote: said(
+    '同意、反对、弃权按参与表决的业主算。',
+    'For, against and abstentions are shares of those who took part.',
+  ),
+};
+
+const DEPENDS_ON_STAFF = said(
+  '文件检查通过，但结果取决于工作人员的改动',
+  'The file is valid, but the result depends on changes by the staff',
+);
 
 const toPassedRow = (label: Said, text: Said): Row => ({ label, text, tone: 'passed' });
 
@@ -39,7 +73,7 @@ function listBoardChecks({ leaf, entry, attachments }: BoardEvidence): Row[] {
   return [toPassedRow(said('公告', 'Entry'), text)];
 }
 
-function listListChecks({ hashes, lines, statuses, end: { totals } }: ListEvidence): Row[] {
+function listListChecks({ hashes, lines, statuses, disclosure, end: { totals } }: ListEvidence): Row[] {
   const all = hashes.length;
   const seen = lines
     ? said(
@@ -52,8 +86,9 @@ function listListChecks({ hashes, lines, statuses, end: { totals } }: ListEviden
       );
   const counted = joinSentences([
     statuses
-      ? said('人数、面积逐条重算，与签名的合计相同。', 'People and area were counted again, and agree.')
+      ? said('人数、面积逐条重算，与签名的合计和汇总表一致。', 'A recount agrees with the signed totals and the table.')
       : said('各项合计彼此相符。', 'The totals agree with each other.'),
+    disclosure && said('公布的结果与签名的合计一致。', 'The posted result agrees with the signed totals.'),
     totals?.verdict !== undefined &&
       said('结论符合民法典第二百七十八条。', 'The verdict follows by article 278 of the Civil Code.'),
   ]);
@@ -86,7 +121,7 @@ function listChecks({ board, list, stamps }: Evidence): Row[] {
   ];
 }
 
-function listFigures({ opening: { subject }, wording, end: { totals } }: ListEvidence): Figure[] {
+function listFigures({ opening: { subject }, wording, hasRoll, end: { totals } }: ListEvidence): Figure[] {
   if (!totals) return [];
   const { answered, entitled, questions, verdict } = totals;
   if (subject && verdict) {
@@ -121,30 +156,15 @@ function listFigures({ opening: { subject }, wording, end: { totals } }: ListEvi
       };
     }),
   );
-  return [{ name: said('参加', 'Took part'), part: answered, whole: entitled }, ...options];
+  // A petition without a roll knows only its signers, who would seem to be 100% of the owners.
+  return [{ name: said('参加', 'Took part'), part: answered, whole: hasRoll ? entitled : undefined }, ...options];
 }
 
 function listListNotes({ opening, wording, end }: ListEvidence): (Said | false)[] {
-  const [extent, proved, lapsed] = [extentSaid(opening.extent), moment(end.provedFrom), end.totals?.lapsed ?? 0];
+  const proved = moment(end.provedFrom);
   return [
-    opening.extent.length > 0 &&
-      said(`范围：${shown(extent.zh)}的业主。`, `Asked were the owners of ${shown(extent.en)}.`),
-    end.totals !== undefined &&
-      (opening.subject
-        ? said(
-            '同意、反对、弃权按参与表决的业主算。',
-            'For, against and abstentions are shares of those who took part.',
-          )
-        : said(
-            '比例按全体业主算。这不是表决，不产生决定。',
-            'Shares are of all owners. This is no vote, and decides nothing.',
-          )),
+    end.totals !== undefined && SHARE_NOTES[opening.purpose],
     !wording && said('正文已撤下，文件里没有。', 'The text was taken down, and is not in the file.'),
-    lapsed > 0 &&
-      said(
-        `另有 ${lapsed} 人结束时已不在名册上，没有计入。`,
-        `Not counted, as no longer on the roll at the end: ${lapsed}.`,
-      ),
     end.joined > 0 &&
       said(
         `前 ${end.joined} 条是系统升级以前记的，只能证明 ${proved.zh} 以后没有改过。`,
@@ -152,8 +172,8 @@ function listListNotes({ opening, wording, end }: ListEvidence): (Said | false)[
       ),
     ...end.restores.map(({ at, kept }) =>
       said(
-        `系统声明 ${moment(at).zh} 从备份恢复过：备份里有前 ${kept} 条，此后到恢复时记下的都丢了。`,
-        `The service declares a restore on ${moment(at).en}, from a backup with ${kept} lines. Any recorded between the two were lost.`,
+        `系统自称 ${moment(at).zh} 从备份恢复过：备份里有前 ${kept} 条，此后到恢复时记下的都丢了。`,
+        `The service claims a restore on ${moment(at).en}, from a backup with ${kept} lines. Any recorded between the two were lost.`,
       ),
     ),
   ];
@@ -165,8 +185,8 @@ const listBoardNotes = ({ leaves, leaf }: BoardEvidence): (Said | false)[] =>
     const { zh, en } = moment(own.at);
     if (own.type === 'restore')
       return said(
-        `系统声明 ${zh} 从备份恢复过公告栏，备份以后发的公告丢了。`,
-        `The service declares a restore of the board on ${en}. Entries since the backup were lost.`,
+        `系统自称 ${zh} 从备份恢复过公告栏，备份以后发的公告丢了。`,
+        `The service claims a restore of the board on ${en}. Entries since the backup were lost.`,
       );
     return (
       leaf.number < own.next &&
@@ -272,7 +292,7 @@ function listCodes({ key, board, list }: Evidence): Code[] {
 }
 
 /** What the file is about, and how it ended. */
-export function summarizeEvidence({ board, list }: Evidence): Said {
+function summarizeEvidence({ board, list }: Evidence): Said {
   if (!list)
     return said(
       `第 ${board?.leaf.number ?? 0} 号公告与系统签过名的一致`,
@@ -303,6 +323,7 @@ function describeRefusal(fault: EvidenceFault): Omit<Sheet, 'codes' | 'file' | '
     checked: [
       { label: W.failures, text: quote(shown([fault.check, fault.file].filter(Boolean).join(' · '))), tone: 'failed' },
     ],
+    warnings: [],
     kept: [],
     result: undefined,
     notes: [],
@@ -329,9 +350,9 @@ function findQuery({ key, list }: Evidence): string | undefined {
 /** `query` is that of the page, if it fetched the file. */
 export function describeEvidence({ report, digest }: AuditedEvidence, kept: readonly Judged[], query: string): Sheet {
   const hint = said('每次下载不同，请保存核验过的这一份', 'new with each download: keep the file that was checked');
-  const fileCode = { label: S.fileCode, code: groupDigits(digest, 64), hint };
+  const fileCodes = digest === undefined ? [] : [{ label: S.fileCode, code: groupDigits(digest, 64), hint }];
   const file = 'evidence.zip';
-  if (report.fault) return { ...describeRefusal(report.fault), codes: [fileCode], file, query };
+  if (report.fault) return { ...describeRefusal(report.fault), codes: fileCodes, file, query };
   const { evidence } = report;
   const { board, list } = evidence;
   const tone = ({ valid: 'passed', invalid: 'failed', incomplete: 'open' } as const)[weighOutcomes(kept)];
@@ -339,6 +360,8 @@ export function describeEvidence({ report, digest }: AuditedEvidence, kept: read
   const passed = list?.statuses
     ? said('全部检查通过，重算结果一致', 'Every check passed, and the recount agrees')
     : W.good;
+  // The file is valid, but a green tick would say more than that.
+  const dependsOnStaff = tone === 'passed' && list !== undefined && listOtherVerdicts(list).length > 0;
   const ended = list && moment(list.end.endedAt);
   // A list has figures of its own, which the entry's text repeats.
   const notes = [
@@ -356,8 +379,10 @@ export function describeEvidence({ report, digest }: AuditedEvidence, kept: read
       (list.end.totals
         ? said(`${ended.zh} 结束`, `Ended on ${ended.en}`)
         : said(`${ended.zh} 取消`, `Cancelled on ${ended.en}`)),
-    tone,
-    headline: worst ? OUTCOMES[worst.outcome][0] : passed,
+    tone: dependsOnStaff ? 'open' : tone,
+    headline: worst ? OUTCOMES[worst.outcome][0] : dependsOnStaff ? DEPENDS_ON_STAFF : passed,
+    summary: worst ? undefined : summarizeEvidence(evidence),
+    warnings: list ? listWarnings(list) : [],
     caveat: list ? E.notOwnersWord : said('这不证明公告写的属实。', 'This does not prove that what it says is true.'),
     checked: listChecks(evidence),
     kept: kept.map((own) => describeKept(own, list?.wording, evidence.form === 'public')),
@@ -365,12 +390,14 @@ export function describeEvidence({ report, digest }: AuditedEvidence, kept: read
       title: list.statuses
         ? S.recounted
         : said('结束时系统签下的结果（没有重算）', 'The signed result (not counted again)'),
-      all: list.end.totals.entitled,
+      electorate: list.hasRoll
+        ? describeElectorate(extentSaid(list.opening.extent), list.end.totals.entitled)
+        : said('业主总数不详', 'The number of owners is unknown'),
       figures: listFigures(list),
     },
     notes: notes.flatMap((note) => (note ? [note] : [])),
     limits: listLimits(evidence, kept),
-    codes: [...listCodes(evidence), fileCode],
+    codes: [...listCodes(evidence), ...fileCodes],
     file,
     query: findQuery(evidence) ?? query,
   };

@@ -16,6 +16,8 @@ export interface ReceiptStatus {
   readonly fingerprint: string;
   readonly title?: string;
   readonly isRunning?: boolean;
+  /** Whether another response of the same owner stands in its place. */
+  readonly isReplaced?: boolean;
 }
 
 async function askService(
@@ -41,10 +43,17 @@ async function askService(
     has_public_file: hasFile,
     opening,
     line,
+    is_replaced: isReplaced = false,
     restores,
   } = (await response.json()) as Schema<'ListReceiptStatus'>;
   if (hasFile) return { estate, list: receipt.list };
-  return { ...known, title, isRunning: state === 'open', outcome: judgeReceipt(receipt, opening, line, restores) };
+  return {
+    ...known,
+    title,
+    isReplaced,
+    isRunning: state === 'open',
+    outcome: judgeReceipt(receipt, opening, line, restores),
+  };
 }
 
 /**

@@ -209,12 +209,12 @@ export function describeKept(
 ): Row {
   const when = moment(time);
   const isReceipt = kind === 'receipt';
-  const receipt =
-    status === 'replaced' || status === 'lapsed'
-      ? said(`回执：第 ${number} 条（没有计入）`, `Receipt: line ${number} (not counted)`)
-      : said(`回执：第 ${number} 条`, `Receipt: line ${number}`);
+  const isUncounted = status === 'replaced' || status === 'lapsed';
+  const receipt = isUncounted
+    ? said(`回执：第 ${number} 条（没有计入）`, `Receipt: line ${number} (not counted)`)
+    : said(`回执：第 ${number} 条`, `Receipt: line ${number}`);
   return {
-    tone: findTone(outcome),
+    tone: isUncounted ? 'open' : findTone(outcome),
     label: isReceipt ? receipt : said(`防改码：第 ${number} 号及以前的公告`, `Checkpoint: up to entry ${number}`),
     text: joinSentences([
       isReceipt

@@ -14,7 +14,7 @@ const emit = defineEmits<{ files: [files: File[]] }>();
 
 const here = location.origin;
 /** What waits for entries of the log is not compared yet: no accusation. */
-const statusOf = ({ holds, needs }: Held): Status => (holds ? 'passed' : needs === undefined ? 'failed' : 'impossible');
+const statusOf = ({ holds, needs, isOtherPoll }: Held): Status => (holds ? 'passed' : needs === undefined && !isOtherPoll ? 'failed' : 'impossible');
 </script>
 
 <template>

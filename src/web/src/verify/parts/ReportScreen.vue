@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** What an audit found: the verdict, whatever failed, the reader's own ballot and the result. The rest is folded. */
-import { Eye, ListChecks, TriangleAlert } from 'lucide';
+import { Eye, ListChecks } from 'lucide';
 import { computed } from 'vue';
 import { ARCHIVE_LIMITS, RECORD_LIMITS } from '../../audit/limits.ts';
 import { said, type Said } from '../../audit/said.ts';
@@ -8,10 +8,12 @@ import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import { saveBytes } from '../../base/save.ts';
+import { ownTracker } from '../../public/check/own.ts';
 import { nameChecks, sortChecks } from '../checks.ts';
 import { exposureOf, warningsOf } from '../remarks.ts';
 import { describePoll } from '../sheet/poll.ts';
 import PrintButton from '../sheet/PrintButton.vue';
+import WarningList from '../sheet/WarningList.vue';
 import { W } from '../words.ts';
 import type { Audited, Held } from '../work/messages.ts';
 import ArchiveTotals from './ArchiveTotals.vue';
@@ -26,7 +28,7 @@ import RemarksPart from './RemarksPart.vue';
 import ResultCards from './ResultCards.vue';
 import VerdictCard from './VerdictCard.vue';
 
-const { opened, file, held, damaged, conclusion } = defineProps<{
+const { opened, file, held, tracker, damaged, conclusion } = defineProps<{
   opened: Audited;
   file: string;
   held: readonly (Held & { readonly name: string })[];
@@ -34,6 +36,8 @@ const { opened, file, held, damaged, conclusion } = defineProps<{
   tracker: string | undefined;
   /** Nothing is wrong, neither in the file nor in what was held against it. */
   holds: boolean;
+  /** The record is valid, but something that was saved could not be compared with it. */
+  isUndecided: boolean;
   damaged: boolean;
   verdict: Said;
   conclusion: Said;
@@ -42,9 +46,18 @@ defineEmits<{ kept: [files: File[]] }>();
 
 const record = computed(() => (opened.kind === 'record' && !damaged ? opened.report : undefined));
 const sheet = computed(() => (opened.kind === 'record' ? describePoll(opened, held, damaged, conclusion) : undefined));
+const poll = computed(() => record.value?.archives[0].election?.parameters.uuid ?? '');
+const warnings = computed(() => (record.value ? warningsOf(record.value) : []));
+/** A reader who came for their own ballot sees it on the first screen, and the warnings right below it. */
+const hasOwnBallot = computed(() => Boolean(tracker ?? ownTracker(poll.value)));
 const checks = computed(() => sortChecks(opened, damaged));
 const failing = computed(() =>
-  damaged ? [] : [...nameChecks(checks.value.failed), ...held.filter(({ holds }) => !holds).map(({ what }) => W[what])],
+  damaged
+    ? []
+    : [
+        ...nameChecks(checks.value.failed),
+        ...held.filter(({ holds, isOtherPoll }) => !holds && !isOtherPoll).map(({ what }) => W[what]),
+      ],
 );
 const passed = computed(() => {
   const count = checks.value.others.flatMap((group) => group.checks).filter(({ status }) => status === 'passed').length;
@@ -63,25 +76,24 @@ function save(): void {
 </script>
 
 <template>
-  <VerdictCard :opened="opened" :holds="holds" :verdict="verdict" :failing="failing" />
+  <VerdictCard :opened="opened" :holds="holds" :is-undecided="isUndecided" :verdict="verdict" :failing="failing" />
   <section v-if="checks.failed.length > 0" class="card" aria-labelledby="failures">
     <h2 id="failures">{{ say(W.failures) }}</h2>
     <CheckList v-for="(group, index) in checks.failed" :key="index" v-bind="group" />
   </section>
 
+  <WarningList v-if="!hasOwnBallot" :warnings="warnings" />
   <BallotLookup
     v-if="record"
     :key="tracker ?? ''"
     :tracker="tracker"
     :report="record"
-    :poll="record.archives[0].election?.parameters.uuid ?? ''"
+    :poll="poll"
     :valid="opened.valid"
   />
+  <WarningList v-if="hasOwnBallot" :warnings="warnings" />
   <PrintButton v-if="sheet" :sheet="sheet" />
   <template v-if="record">
-    <p v-for="(warning, index) in warningsOf(record)" :key="index" class="note warn"
-      ><AppIcon :icon="TriangleAlert" />{{ say(warning) }}</p
-    >
     <ResultCards v-if="opened.valid && record.items" :items="record.items" />
     <p v-for="(sentence, index) in exposureOf(record)" :key="`exposure${index}`" class="note"
       ><AppIcon :icon="Eye" />{{ say(sentence) }}</p
@@ -101,7 +113,11 @@ function save(): void {
     <button type="button" class="button" @click="save">{{ say(W.save) }}</button>
     <p class="hint">{{ say(W.saveHint) }}</p>
   </FoldPart>
-  <section class="card band conclusion" :class="holds ? 'passed' : 'failed'" aria-labelledby="conclusion">
+  <section
+    class="card band conclusion"
+    :class="holds ? 'passed' : isUndecided ? 'open' : 'failed'"
+    aria-labelledby="conclusion"
+  >
     <h2 id="conclusion">{{ say(W.conclusion) }}</h2>
     <p>{{ say(conclusion) }}</p>
     <p v-if="holds">{{ say(W.scope) }}</p>

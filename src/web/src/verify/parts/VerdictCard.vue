@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Whether the file holds; if so what was decided and how many took part, else which checks failed. */
-import { Check, X } from 'lucide';
+import { Check, CircleHelp, X } from 'lucide';
 import { computed, onMounted, useTemplateRef } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
@@ -11,7 +11,13 @@ import type { Audited } from '../work/messages.ts';
 import { isSingleFile } from '../work/start.ts';
 import MajorityBars from './MajorityBars.vue';
 
-const { opened } = defineProps<{ opened: Audited; holds: boolean; verdict: Said; failing: readonly Said[] }>();
+const { opened } = defineProps<{
+  opened: Audited;
+  holds: boolean;
+  isUndecided: boolean;
+  verdict: Said;
+  failing: readonly Said[];
+}>();
 const poll = computed(
   () => (opened.kind === 'record' ? opened.report.archives[0] : opened.report).election?.parameters,
 );
@@ -32,8 +38,14 @@ const COMMA = said('、', ', ');
 
 <template>
   <p v-if="poll?.name" class="poll" lang="zh-CN">{{ poll.name }}</p>
-  <div ref="card" class="card band verdict" :class="holds ? 'passed' : 'failed'" tabindex="-1" role="status">
-    <span class="tile"><AppIcon :icon="holds ? Check : X" /></span>
+  <div
+    ref="card"
+    class="card band verdict"
+    :class="holds ? 'passed' : isUndecided ? 'open' : 'failed'"
+    tabindex="-1"
+    role="status"
+  >
+    <span class="tile"><AppIcon :icon="holds ? Check : isUndecided ? CircleHelp : X" /></span>
     <h2>{{ say(verdict) }}</h2>
     <template v-if="holds">
       <p><b>{{ say(summary[0]) }}</b></p>

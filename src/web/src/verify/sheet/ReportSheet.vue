@@ -2,20 +2,21 @@
 /** The printed report: one page of A4. Its print gets smaller until all fits. */
 import { CircleCheck, CircleHelp, CircleX } from 'lucide';
 import { computed, onMounted, useTemplateRef } from 'vue';
-import { squareMetres, type Weight } from '../../audit/outcome/weight.ts';
+import { squareMetres } from '../../audit/outcome/weight.ts';
 import { said, type Said } from '../../audit/said.ts';
 import { grouped, moment, shortPercent } from '../../base/figures.ts';
 import { langOf, say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import QrCode from '../../base/QrCode.vue';
 import { hasPublicAddress, service, serviceNow } from '../../base/service.ts';
-import { area, count, people } from '../figures.ts';
+import { count } from '../figures.ts';
 import { VERSION } from '../version.ts';
 import { W } from '../words.ts';
 import { isSingleFile } from '../work/start.ts';
 import CodeList from './CodeList.vue';
 import RowList from './RowList.vue';
 import { S, type Sheet } from './sheet.ts';
+import WarningList from './WarningList.vue';
 import './sheet.css';
 
 const { sheet } = defineProps<{ sheet: Sheet }>();
@@ -62,8 +63,8 @@ function numberTitle(title: Said): string {
   const index = titles.value.indexOf(title);
   return say(said(`${NUMERALS.zh.charAt(index)}、`, `${NUMERALS.en.charAt(index)}. `)) + say(title);
 }
-const describeAll = (all: Weight): Said =>
-  said(`全体 ${people(all.people).zh}，${area(all.area).zh}`, `All: ${count(all.people)} people, ${area(all.area).en}`);
+const formatShare = (part: bigint, whole: bigint | undefined): string =>
+  whole ? ` (${shortPercent(Number(part), Number(whole))})` : '';
 
 /** In points. Below the last, a second page is the lesser evil. */
 const SIZES = [10.5, 10, 9.5, 9, 8.5, 8, 7.5, 7, 6.5];
@@ -97,6 +98,7 @@ onMounted(() => {
       <AppIcon :icon="ICONS[sheet.tone]" />
       <p><b>{{ say(sheet.headline) }}</b>{{ say(sheet.caveat) }}</p>
     </div>
+    <WarningList :warnings="sheet.warnings" />
 
     <h3>{{ numberTitle(S.checked) }}</h3>
     <RowList :rows="sheet.checked" />
@@ -109,7 +111,7 @@ onMounted(() => {
       <table>
         <thead>
           <tr>
-            <th scope="col">{{ say(describeAll(sheet.result.all)) }}</th>
+            <th scope="col">{{ say(sheet.result.electorate) }}</th>
             <th scope="col">{{ say(W.people) }}</th>
             <th scope="col">{{ say(T.area) }}</th>
             <th v-if="hasVerdicts" scope="col">{{ say(W.conclusion) }}</th>
@@ -118,12 +120,8 @@ onMounted(() => {
         <tbody>
           <tr v-for="({ name, part, whole, verdict }, index) in sheet.result.figures" :key="index">
             <th scope="row" :lang="langOf(name)">{{ say(name) }}</th>
-            <td>{{ count(part.people) }} ({{ shortPercent(Number(part.people), Number(whole.people)) }})</td>
-            <td
-              >{{ squareMetres(part.area).replace(/^\d+/, grouped) }} ({{
-                shortPercent(Number(part.area), Number(whole.area))
-              }})</td
-            >
+            <td>{{ count(part.people) + formatShare(part.people, whole?.people) }}</td>
+            <td>{{ squareMetres(part.area).replace(/^\d+/, grouped) + formatShare(part.area, whole?.area) }}</td>
             <td v-if="hasVerdicts"><b v-if="verdict">{{ say(verdict) }}</b></td>
           </tr>
         </tbody>

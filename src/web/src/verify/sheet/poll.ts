@@ -9,10 +9,20 @@ import { tagOf } from '../../public/result/verdict.ts';
 import { nameChecks, sortChecks } from '../checks.ts';
 import { count } from '../figures.ts';
 import { listOffers, outcomeOf, rankCandidates, stageOf } from '../outcome.ts';
-import { warningsOf } from '../remarks.ts';
+import { levels, warningsOf } from '../remarks.ts';
 import { W } from '../words.ts';
 import type { Audited, Held, RecordView } from '../work/messages.ts';
-import { groupDigits, joinSentences, quote, S, type Code, type Figure, type Row, type Sheet } from './sheet.ts';
+import {
+  describeElectorate,
+  groupDigits,
+  joinSentences,
+  quote,
+  S,
+  type Code,
+  type Figure,
+  type Row,
+  type Sheet,
+} from './sheet.ts';
 
 type AuditedRecord = Extract<Audited, { kind: 'record' }>;
 
@@ -58,8 +68,8 @@ function listPassed(report: RecordView): Row[] {
       said('选票', 'Ballots'),
       countPassed(listAllChecks(report)) - files - opening - counting,
       said(
-        `网上 ${report.log.ballots} 张逐张验过，纸质 ${paper} 张票数相符，没有重复计入。`,
-        `${report.log.ballots} online ballots were checked one by one, ${paper} on paper add up, and none counts twice.`,
+        `网上 ${report.log.counting} 张逐张验过，纸质 ${paper} 张票数相符，没有重复计入。`,
+        `${report.log.counting} online ballots were checked one by one, ${paper} on paper add up, and none counts twice.`,
       ),
     ),
   ];
@@ -92,7 +102,7 @@ function listItemFigures(item: ItemResult, index: number): Figure[] {
   }));
 }
 
-function describeResult({ participation: turnout, items }: RecordView): Sheet['result'] {
+function describeResult({ participation: turnout, items, extent }: RecordView): Sheet['result'] {
   if (!turnout || !items) return undefined;
   const { tookPart, entitled } = turnout;
   const quorum = {
@@ -101,7 +111,11 @@ function describeResult({ participation: turnout, items }: RecordView): Sheet['r
     whole: entitled,
     verdict: participation(tookPart, entitled).reached ? S.reached : S.notReached,
   };
-  return { title: S.recounted, all: entitled, figures: [quorum, ...items.flatMap(listItemFigures)] };
+  return {
+    title: S.recounted,
+    electorate: describeElectorate(quote(extent), entitled),
+    figures: [quorum, ...items.flatMap(listItemFigures)],
+  };
 }
 
 function listNotes(report: RecordView): Said[] {
@@ -109,8 +123,6 @@ function listNotes(report: RecordView): Said[] {
     item.type !== 'committee' && item.majority === 'special' ? [index + 1] : [],
   );
   const majorities = joinSentences([
-    report.extent !== '' &&
-      said(`表决范围：${shown(report.extent)}。`, `Only the owners of ${shown(report.extent)} decide.`),
     special.length > 0
       ? said(
           `各事项按参与表决的业主算：第 ${special.join('、')} 项须达到四分之三，其余须过半。`,
@@ -120,7 +132,7 @@ function listNotes(report: RecordView): Said[] {
     report.items?.some(({ type }) => type !== 'matter') &&
       said('没有当选、选中的不一一列出。', 'Not all who lost are listed.'),
   ]);
-  return [...(report.items ? [majorities] : []), ...warningsOf(report)];
+  return [...(report.items ? [majorities] : []), ...levels(report)];
 }
 
 const listLimits = ({ madeBy }: RecordView, held: readonly Held[]): Row[] => [
@@ -141,7 +153,8 @@ const listLimits = ({ madeBy }: RecordView, held: readonly Held[]): Row[] => [
     label: said('是否漏收选票', 'Missing ballots'),
     text: joinSentences([
       said('须用每位业主留存的回执核对。', 'Only each voter’s receipt shows that.'),
-      !held.some(({ what }) => what === 'receipt') && said('本次没有核对回执。', 'None was checked here.'),
+      !held.some(({ what, isOtherPoll }) => what === 'receipt' && !isOtherPoll) &&
+        said('本次没有核对回执。', 'None was checked here.'),
     ]),
   },
   {
@@ -158,7 +171,7 @@ const listLimits = ({ madeBy }: RecordView, held: readonly Held[]): Row[] => [
 function listCodes({ report, digests }: AuditedRecord): Code[] {
   const phi = report.archives[0].election?.phi;
   const codes = [
-    { label: S.fileCode, code: groupDigits(digests.file, 64) },
+    { label: S.fileCode, code: groupDigits(digests.file ?? '', 64) },
     { label: W.fingerprint, code: phi ?? '' },
     {
       label: said('名册校验码', 'Roll'),
@@ -182,6 +195,8 @@ function describePeriod(opened: AuditedRecord): Said {
   const [first, last] = [toDay(remarks.window.from), toDay(Math.max(remarks.window.from, remarks.window.until - 1))];
   return said(`${first.zh}至${last.zh}投票`, `Voting from ${first.en} to ${last.en}`);
 }
+
+const isUncompared = ({ needs, isOtherPoll }: Held): boolean => needs !== undefined || isOtherPoll === true;
 
 function writeHeadline(opened: AuditedRecord, holds: boolean): Said {
   const all = listAllChecks(opened.report);
@@ -213,7 +228,7 @@ export function describePoll(
   return {
     subject: shown(parameters?.name ?? ''),
     period: valid ? describePeriod(opened) : undefined,
-    tone: holds ? 'passed' : 'failed',
+    tone: holds ? 'passed' : valid && held.every((own) => own.holds || isUncompared(own)) ? 'open' : 'failed',
     headline: writeHeadline(opened, holds),
     caveat: holds
       ? said(
@@ -222,10 +237,11 @@ export function describePoll(
         )
       : conclusion,
     checked: valid ? listPassed(report) : [{ label: W.failures, text: names, tone: 'failed' }],
-    kept: held.map(({ what, holds: isKept, needs, said: text }) => ({
-      label: W[what],
-      text,
-      tone: isKept ? 'passed' : needs === undefined ? 'failed' : 'open',
+    warnings: valid ? warningsOf(report) : [],
+    kept: held.map((own) => ({
+      label: W[own.what],
+      text: own.said,
+      tone: own.holds ? 'passed' : isUncompared(own) ? 'open' : 'failed',
     })),
     result: valid ? describeResult(report) : undefined,
     notes: valid ? listNotes(report) : [],

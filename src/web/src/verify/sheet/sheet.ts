@@ -1,8 +1,9 @@
 /** What the printed report (核验报告) says. A poll and an evidence file each fill it in their own way. */
 import type { Weight } from '../../audit/outcome/weight.ts';
-import { said, type Said } from '../../audit/said.ts';
+import { said, shown, type Said } from '../../audit/said.ts';
+import { area, count } from '../figures.ts';
 
-/** `open`: nothing is wrong, but something that was kept is not confirmed. */
+/** `open`: no check failed, but a receipt is unconfirmed, or the result depends on what the staff changed. */
 export type Tone = 'passed' | 'failed' | 'open';
 
 export interface Row {
@@ -14,7 +15,8 @@ export interface Row {
 export interface Figure {
   readonly name: Said;
   readonly part: Weight;
-  readonly whole: Weight;
+  /** What the percentages refer to, if that is known. */
+  readonly whole: Weight | undefined;
   /** The share that the law demands, from 0 to 1. */
   readonly needed?: number;
   readonly verdict?: Said | undefined;
@@ -32,12 +34,16 @@ export interface Sheet {
   readonly period: Said | undefined;
   readonly tone: Tone;
   readonly headline: Said;
+  /** The outcome in a few words, for the screen. */
+  readonly summary?: Said | undefined;
   /** What the verdict does not prove. It stands beside it. */
   readonly caveat: Said;
+  /** Facts that could change a reader's conclusion. They stand beside the verdict too. */
+  readonly warnings: readonly Said[];
   readonly checked: readonly Row[];
   /** What the reader kept, and what became of it. */
   readonly kept: readonly Row[];
-  readonly result: { readonly title: Said; readonly all: Weight; readonly figures: readonly Figure[] } | undefined;
+  readonly result: { readonly title: Said; readonly electorate: Said; readonly figures: readonly Figure[] } | undefined;
   readonly notes: readonly Said[];
   readonly limits: readonly Row[];
   readonly codes: readonly Code[];
@@ -79,6 +85,21 @@ export const joinSentences = (parts: readonly (Said | undefined | false)[]): Sai
   const given = parts.flatMap((part) => (part ? [part] : []));
   return said(given.map(({ zh }) => zh).join(''), given.map(({ en }) => en).join(' '));
 };
+
+/** A sentence about how often something happened, unless it never did. */
+export const describeCount = (times: number, zh: string, en: string): Said[] =>
+  times > 0 ? [said(`有 ${times} ${zh}`, `${en}: ${times}.`)] : [];
+
+/** Says who was entitled to respond. An empty `scope` is the whole community. */
+export function describeElectorate(scope: Said, entitled: Weight): Said {
+  const who =
+    scope.zh === '' ? said('全体业主', 'All owners') : said(`${shown(scope.zh)}的业主`, `Owners of ${shown(scope.en)}`);
+  const people = count(entitled.people);
+  return said(
+    `${who.zh} ${people} 人，${area(entitled.area).zh}`,
+    `${who.en}: ${people}, with ${area(entitled.area).en}`,
+  );
+}
 
 /** In groups of eight and in small letters, as notices print the first 32 digits. */
 export const groupDigits = (digest: string, digits = 32): string =>

@@ -6,6 +6,7 @@ import { auditArchive } from '../../audit/archive/audit.ts';
 import { conclusion, isValid } from '../../audit/archive/report.ts';
 import type { Checker } from '../../audit/checker.ts';
 import { auditEvidence } from '../../audit/evidence/audit.ts';
+import { openEvidenceContainer } from '../../audit/evidence/files.ts';
 import { inputOf, type Source } from '../../audit/input.ts';
 import { archiveObject, recordObject } from '../../audit/machine.ts';
 import { auditRecord } from '../../audit/record/audit.ts';
@@ -13,10 +14,11 @@ import { compare } from '../../audit/record/compare.ts';
 import { holdExtract, holdStamp } from '../../audit/record/extract.ts';
 import { CERTIFICATE } from '../../audit/record/files.ts';
 import { hold } from '../../audit/record/kept.ts';
-import { findFiledRecord, recordSize } from '../../audit/record/reader.ts';
+import { findFiledRecord, openContainer, recordSize } from '../../audit/record/reader.ts';
 import { isRecordValid, recordConclusion, type RecordReport } from '../../audit/record/report.ts';
 import { rebuild } from '../../audit/reveal.ts';
 import { said } from '../../audit/said.ts';
+import { namesOtherPoll } from '../../audit/saved.ts';
 import { STAMP_FAULTS } from '../../audit/stamp.ts';
 import { hex, textOf } from '../../crypto/bytes.ts';
 import { Hasher } from '../../crypto/hash.ts';
@@ -51,11 +53,9 @@ export class Auditor {
     try {
       switch (task.kind) {
         case 'audit':
-          return this.reply({ kind: 'opened', opened: await this.audit(sourceOfBlob(task.file), task.name) });
-        case 'note': {
-          const extract = holdExtract(task.bytes, this.needRecord());
-          return this.reply({ kind: 'held', held: extract ? { what: 'extract', ...extract } : hold(task.bytes, this.needRecord(), task.later) });
-        }
+          return this.reply({ kind: 'opened', opened: await this.audit({ ...sourceOfBlob(task.file), listing: task.listing }, task.name) });
+        case 'note':
+          return this.reply({ kind: 'held', held: holdNote(task.bytes, this.needRecord(), task.later) });
         case 'stamp': {
           const verdict = holdStamp(task.bytes, task.name, this.needRecord()) ?? { holds: false, said: STAMP_FAULTS.form, unreadable: true as const };
           return this.reply({ kind: 'held', held: { what: 'stamp', ...verdict } });
@@ -78,8 +78,10 @@ export class Auditor {
 
   private async audit(source: Source, name: string, isFiled = false): Promise<Opened> {
     [this.record, this.election] = [undefined, undefined];
+    const refusal = source.listing && refuseFolder(source);
+    if (refusal) return refusal;
     if (source.size === 0) return { kind: 'neither', why: 'empty' };
-    const isArchive = textOf(source.read(0, MAGIC.length)) === MAGIC;
+    const isArchive = !source.listing && textOf(source.read(0, MAGIC.length)) === MAGIC;
     const evidence = isArchive || isFiled ? undefined : auditEvidence(source);
     if (evidence) return { kind: 'evidence', report: evidence, digest: digestSource(source) };
     const filed = isArchive || isFiled ? undefined : findFiledRecord(source);
@@ -101,7 +103,25 @@ export class Auditor {
   }
 }
 
-function digestSource(source: Source): string {
+/** People save their own files in an unpacked folder, which is no reason to accuse anybody. */
+export function refuseFolder(source: Source): Opened | undefined {
+  const container = openEvidenceContainer(source) ?? openContainer(source);
+  if (typeof container === 'string') return { kind: 'neither', why: 'folder' };
+
+  const [fault] = container.faults;
+  return fault && { kind: 'neither', why: 'folder', fault };
+}
+
+function holdNote(bytes: Uint8Array, record: RecordReport, later: readonly Uint8Array[]): Held {
+  const extract = holdExtract(bytes, record);
+  const held: Held = extract ? { what: 'extract', ...extract } : hold(bytes, record, later);
+
+  const isOther = !held.holds && record.opening && namesOtherPoll(textOf(bytes) ?? '', record.opening.uuid);
+  return isOther ? { ...held, said: said('是另一次表决的，没有比对', 'it names another poll, and was not compared'), isOtherPoll: true } : held;
+}
+
+function digestSource(source: Source): string | undefined {
+  if (source.listing) return undefined;
   const [hasher, input] = [new Hasher(), inputOf(source)];
   for (let piece = input.take(1 << 20); piece.length > 0; piece = input.take(1 << 20)) hasher.update(piece);
   return hex(hasher.finish());

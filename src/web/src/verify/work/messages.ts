@@ -2,6 +2,7 @@
 import type { ArchiveReport } from '../../audit/archive/report.ts';
 import type { Checked } from '../../audit/checker.ts';
 import type { EvidenceReport } from '../../audit/evidence/audit.ts';
+import type { UnpackedFile } from '../../audit/input.ts';
 import type { RecordReport } from '../../audit/record/report.ts';
 import type { Revealed } from '../../audit/reveal.ts';
 import type { Said } from '../../audit/said.ts';
@@ -29,7 +30,7 @@ export type CheckReply =
 /** From the page to the auditor, one at a time. */
 export type Task =
   /** Audit a file: a record, an archive or an evidence file. */
-  | { readonly kind: 'audit'; readonly file: Blob; readonly name: string }
+  | { readonly kind: 'audit'; readonly file: Blob; readonly name: string; readonly listing: readonly UnpackedFile[] | undefined }
   /** Hold a receipt or a kept head of the log against the record that was audited, and entries that the log got later. */
   | { readonly kind: 'note'; readonly bytes: Uint8Array; readonly later: readonly Uint8Array[] }
   /** Hold a time stamp against the record. */
@@ -47,16 +48,16 @@ export type RecordView = Omit<RecordReport, 'opening' | 'digests' | 'leafHashes'
 
 /** What the printed report names a record by: the whole file, the masked roll and the certificate. */
 export interface RecordDigests {
-  readonly file: string;
+  readonly file: string | undefined;
   readonly roll: string | undefined;
   readonly result: string | undefined;
 }
 
-/** `digest` is that of the whole file. */
+/** `digest` is that of the whole file. A folder has none. */
 export interface AuditedEvidence {
   readonly kind: 'evidence';
   readonly report: EvidenceReport;
-  readonly digest: string;
+  readonly digest: string | undefined;
 }
 
 /** A file that was audited. `machine`: the report for machines. */
@@ -65,7 +66,7 @@ export type Opened =
   | { readonly kind: 'archive'; readonly report: ArchiveReport; readonly valid: boolean; readonly conclusion: Said; readonly machine: object }
   | AuditedEvidence
   /** None of these. */
-  | { readonly kind: 'neither'; readonly why: 'empty' | 'foreign' | 'no-manifest' };
+  | { readonly kind: 'neither'; readonly why: 'empty' | 'foreign' | 'no-manifest' | 'folder'; readonly fault?: Said | undefined };
 
 /** A record or an archive. */
 export type Audited = Exclude<Opened, { kind: 'neither' | 'evidence' }>;
@@ -79,6 +80,8 @@ export interface Held {
   readonly needs?: string;
   /** Of a head: the log says itself that it lost these entries, or that the poll was cancelled after the record was made. */
   readonly since?: 'lost' | 'cancelled';
+  /** It names another poll, so it was not compared. */
+  readonly isOtherPoll?: true;
   /** Of a time stamp: what checks its signature. */
   readonly command?: string;
   /** It has not even the form of a note, which says nothing about the record. */

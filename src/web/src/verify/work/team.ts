@@ -1,5 +1,6 @@
 /** The auditor and its checkers, one for each processor, as the page sees them. */
 import type { Held, Opened, Reply, Start, Task } from './messages.ts';
+import type { UnpackedFile } from '../../audit/input.ts';
 import type { Revealed } from '../../audit/reveal.ts';
 import { startWorker } from './start.ts';
 
@@ -21,9 +22,9 @@ export class Team {
   #reject: ((reason: GivenUp) => void) | undefined;
 
   /** Audits a file. What was audited before is forgotten. */
-  async audit(file: Blob, name: string, progress: (progress: Progress) => void): Promise<Opened> {
+  async audit(file: Blob, name: string, progress: (progress: Progress) => void, listing?: readonly UnpackedFile[]): Promise<Opened> {
     this.stop();
-    const reply = await this.#ask({ kind: 'audit', file, name }, 'opened', ({ bytes, total, ballots }) =>
+    const reply = await this.#ask({ kind: 'audit', file, name, listing }, 'opened', ({ bytes, total, ballots }) =>
       progress({ part: total > 0 ? Math.min(bytes / total, 1) : 0, ballots }),
     );
     return reply.opened;

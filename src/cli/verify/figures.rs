@@ -1,0 +1,103 @@
+//! The table of results in a report.
+
+use yepiao_election::language::Language;
+use yepiao_election::outcome::least_participation;
+use yepiao_election::package::{Part, extent_label};
+use yepiao_election::weight::{SquareMetres, Weight};
+
+use super::sheet::shorten;
+use crate::cli::terminal::{hanging, pad, width};
+
+/// The columns that a label may take beside its figures on a terminal.
+const LABEL_COLUMNS: usize = 26;
+
+pub(super) struct Row {
+    /// The number and title of the item, in its first row.
+    pub(super) item: Option<String>,
+    pub(super) label: String,
+    pub(super) part: Weight,
+    /// What the percentages refer to, if that is known.
+    pub(super) whole: Option<Weight>,
+    pub(super) conclusion: &'static str,
+}
+
+impl Row {
+    pub(super) fn new(label: &str, part: Weight, whole: Option<Weight>) -> Self {
+        Self { item: None, label: label.to_owned(), part, whole, conclusion: "" }
+    }
+
+    pub(super) fn for_turnout(took_part: Weight, entitled: Weight, lang: Language) -> Self {
+        let label = lang.pick("参与表决（须达到三分之二）", "Took part (2/3 needed)");
+        let is_reached = took_part.people > 0 && least_participation(entitled).within(took_part);
+        let conclusion =
+            if is_reached { ["达到", "reached"] } else { ["未达到", "not reached"] };
+        Self { conclusion: lang.select(conclusion), ..Self::new(label, took_part, Some(entitled)) }
+    }
+
+    /// An option of an item. Only the first one has the item's `title`.
+    pub(super) fn in_item(self, number: usize, title: Option<&str>) -> Self {
+        Self {
+            item: title.map(|title| format!("{number}. {}", shorten(title))),
+            label: format!("\u{3000}{}", self.label),
+            ..self
+        }
+    }
+
+    /// The people and the area, each with its percentage.
+    pub(super) fn format_cells(&self) -> [String; 2] {
+        let whole = self.whole.unwrap_or(Weight::ZERO);
+        let Weight { people, area } = self.part;
+        [
+            format!("{people}{}", format_share(people, whole.people)),
+            format!("{}{}", SquareMetres(area), format_share(area, whole.area)),
+        ]
+    }
+
+    pub(super) fn full_label(&self, lang: Language) -> String {
+        match &self.item {
+            Some(item) => format!("{item}{}{}", lang.pick("：", ": "), self.label.trim_start()),
+            None => self.label.clone(),
+        }
+    }
+
+    pub(super) fn to_text(&self) -> String {
+        let mut text = self.item.as_ref().map(|item| hanging("", item)).unwrap_or_default();
+        let mut label = self.label.as_str();
+        if width(label) > LABEL_COLUMNS {
+            text.push_str(&hanging("", label));
+            label = "";
+        }
+
+        let [people, area] = self.format_cells();
+        let label = pad(label, LABEL_COLUMNS);
+        let line = format!("{label} {people:>13} {area:>18}  {}", self.conclusion);
+        format!("{text}{}\n", line.trim_end())
+    }
+}
+
+/// Rounds down, except that a share which reaches a legal threshold never seems to miss it.
+fn format_share(part: u64, whole: u64) -> String {
+    let Some(tenths) = part.saturating_mul(1000).checked_div(whole) else { return String::new() };
+    let least = match () {
+        () if part.saturating_mul(3) >= whole.saturating_mul(2) => 667,
+        () if part.saturating_mul(2) > whole => 501,
+        () => 0,
+    };
+
+    let tenths = tenths.max(least);
+    format!(" ({}.{}%)", tenths.div_euclid(10), tenths.rem_euclid(10))
+}
+
+/// Says who was entitled to respond.
+pub(super) fn describe_electorate(extent: &[Part], entitled: Weight, lang: Language) -> String {
+    let scope = shorten(&extent_label(extent));
+    let [zh, en] = if extent.is_empty() {
+        ["全体业主".to_owned(), "All owners".to_owned()]
+    } else {
+        [format!("{scope}的业主"), format!("Owners of {scope}")]
+    };
+
+    let people = entitled.people;
+    let area = SquareMetres(entitled.area);
+    lang.select([format!("{zh} {people} 人，{area} ㎡"), format!("{en}: {people}, with {area} m²")])
+}

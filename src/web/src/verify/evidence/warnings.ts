@@ -1,0 +1,164 @@
+/** The facts of a valid evidence file that could change what a reader concludes from its result. */
+import type { ListEvidence } from '../../audit/evidence/audit.ts';
+import type { Line } from '../../audit/evidence/list.ts';
+import type { MatterVerdict } from '../../audit/outcome/matter.ts';
+import { squareMetres } from '../../audit/outcome/weight.ts';
+import { said, type Said } from '../../audit/said.ts';
+import { describeCount } from '../sheet/sheet.ts';
+
+const VERDICT_NAMES: Readonly<Record<MatterVerdict, Said>> = {
+  carried: said('表决通过', 'passed'),
+  rejected: said('表决未通过', 'failed'),
+  no_decision: said('未形成有效决定', 'no decision'),
+  too_few_took_part: said('未达参与比例', 'too few took part'),
+};
+
+/** The verdicts that the vote would have had without the staff's changes. */
+export function listOtherVerdicts({ conduct, disclosure }: ListEvidence): Said[] {
+  const describe = (verdict: MatterVerdict | undefined, zh: string, en: string): Said[] =>
+    verdict
+      ? [
+          said(
+            `${zh}，结果是“${VERDICT_NAMES[verdict].zh}”。`,
+            `${en}, the result would be: ${VERDICT_NAMES[verdict].en}.`,
+          ),
+        ]
+      : [];
+
+  return [
+    ...describe(
+      (conduct ?? disclosure)?.verdictByOwnLines,
+      '如果以业主自己用原手机号作的答复为准',
+      "If the responses from the owners' original phone numbers stood",
+    ),
+    ...describe(disclosure?.verdictAsPublished, '如果按发布时的名册计算', 'With the roll as it was at publication'),
+  ];
+}
+
+function describeResponses({ conduct, disclosure }: ListEvidence): Said[] {
+  const counts = (conduct ?? disclosure)?.lines;
+  if (!counts) {
+    return [
+      said(
+        '这个文件看不出有多少答复由工作人员登记或取代，须核验完整版。',
+        'This file does not show how many responses the staff entered or replaced. Verify the full file.',
+      ),
+    ];
+  }
+
+  const { phone, door, paper, mandate } = counts;
+  return [
+    said(
+      `业主用手机答复 ${phone} 户；工作人员登记的：上门 ${door} 户、纸质 ${paper} 户、委托 ${mandate} 户。`,
+      `Responses by phone: ${phone}. Entered by the staff: ${door} at the door, ${paper} on paper, ${mandate} by proxy.`,
+    ),
+    ...describeCount(
+      counts.ownReplaced,
+      '户的手机答复被工作人员的登记取代。',
+      'Phone responses that the staff replaced',
+    ),
+    ...describeCount(counts.enteredReplaced, '户的登记后来被工作人员改过。', 'Entries that the staff changed later'),
+    ...describeCount(counts.enteredLate, '户是截止以后补录的。', 'Responses entered after the deadline'),
+    ...describeCount(counts.fromChangedNumbers, '户用新改的手机号答复。', 'Responses from recently changed numbers'),
+    ...describeCount(
+      counts.heldBack,
+      '户改号以后的答复没有计入。',
+      'Responses from changed numbers that did not count',
+    ),
+  ];
+}
+
+function describeSignatures({ lines = [], statuses, hasRoll }: ListEvidence): Said[] {
+  const signatures = lines.filter((_, index) => statuses?.[index] === 'counts');
+  const count = (matches: (line: Line) => boolean | undefined): number => signatures.filter(matches).length;
+  const all = signatures.length;
+  const entered = count(({ way }) => way !== 'phone');
+  const withoutRoll = said(
+    '没有对照业主名册：房号和面积是自己填的，也算不出比例。',
+    'There was no roll: the flats and areas are self-declared, and their share of all owners is unknown.',
+  );
+
+  return [
+    said(
+      `${all} 个签名中，${entered} 个由发起人登记，${all - entered} 个是业主用手机签的。`,
+      `The initiator entered ${entered} of the ${all} signatures, and ${all - entered} came from owners' phones.`,
+    ),
+    ...describeCount(
+      count(({ petition }) => petition?.isFromChangedNumber),
+      '个签名来自新改的手机号。',
+      'Signatures from recently changed numbers',
+    ),
+    ...describeCount(
+      count(({ petition }) => petition?.isEnteredAgain),
+      '个签名是撤回以后重新登记的。',
+      'Signatures entered again after a withdrawal',
+    ),
+    ...(hasRoll ? [] : [withoutRoll]),
+  ];
+}
+
+function describeDisclosure({ disclosure }: ListEvidence): Said[] {
+  if (!disclosure) return [];
+  const { removed, added } = disclosure.electorate;
+  const { earlier } = disclosure;
+  const warnings: Said[] = [];
+
+  if (removed.people > 0 || added.people > 0) {
+    warnings.push(
+      said(
+        `发布以后，名册减少 ${removed.people} 人（${squareMetres(removed.area)} ㎡），增加 ${added.people} 人（${squareMetres(added.area)} ㎡）。`,
+        `Owners removed from the roll after publication: ${removed.people} (${squareMetres(removed.area)} m²). Added: ${added.people} (${squareMetres(added.area)} m²).`,
+      ),
+    );
+  }
+  if (earlier.removed > 0 || earlier.added > 0 || earlier.numbers > 0) {
+    warnings.push(
+      said(
+        `发布前不久，名册减少 ${earlier.removed} 人，增加 ${earlier.added} 人，${earlier.numbers} 户改了手机号。`,
+        `Owners removed shortly before publication: ${earlier.removed}. Added: ${earlier.added}. Phone numbers changed: ${earlier.numbers}.`,
+      ),
+    );
+  }
+  return warnings;
+}
+
+function describeRestores({ end: { restores } }: ListEvidence): Said[] {
+  if (restores.length === 0) return [];
+  return [
+    said(
+      `系统自称进行期间从备份恢复过 ${restores.length} 次，可能少了答复。这个说法无法证实。`,
+      `The service claims restores from a backup while this was open: ${restores.length}. That cannot be confirmed, and responses may be missing.`,
+    ),
+  ];
+}
+
+export function listWarnings(list: ListEvidence): Said[] {
+  const { opening, end, conduct, hashes } = list;
+  if (!end.totals) return describeRestores(list);
+
+  const isPetition = opening.purpose === 'petition';
+  const isCutShort = !isPetition && end.endedAt < opening.closesAt;
+  const withoutOwnLine = Number(end.totals.answered.people) - hashes.length;
+  return [
+    ...listOtherVerdicts(list),
+    ...(isPetition ? describeSignatures(list) : describeResponses(list)),
+    ...describeDisclosure(list),
+    ...describeCount(
+      conduct?.changedVoters ?? 0,
+      '户计票时的房屋、姓名或面积与答复时不同。',
+      'Voters whose flats, names or area changed after they responded',
+    ),
+    ...describeCount(
+      withoutOwnLine,
+      '人没有单独的答复却被计入，请查名册的更正。',
+      'Voters counted without a response of their own',
+    ),
+    ...describeCount(
+      end.totals.lapsed,
+      '人答复以后不在名册上了，没有计入。',
+      'Responses not counted because the owner left the roll',
+    ),
+    ...(isCutShort ? [said('工作人员在截止时间以前就结束了。', 'The staff closed it before the deadline.')] : []),
+    ...describeRestores(list),
+  ];
+}

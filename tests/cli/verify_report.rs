@@ -1,0 +1,105 @@
+//! What `yepiao verify` says beside its verdict. The web app's report is tested with the same
+//! vectors.
+
+use std::fs;
+use std::path::Path;
+use std::process::Command;
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use serde::Deserialize;
+use serde_json::Value;
+use tempfile::TempDir;
+
+use crate::pack;
+
+#[derive(Deserialize)]
+struct Case {
+    source: Source,
+    name: String,
+    tone: String,
+    warnings: Vec<String>,
+    shares: Vec<String>,
+    phrases: Vec<String>,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum Source {
+    Evidence,
+    Forged,
+    File,
+}
+
+fn read_vector(name: &str) -> Vec<u8> {
+    fs::read(Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/vectors").join(name)).unwrap()
+}
+
+fn print_report(zip: &[u8]) -> String {
+    let folder = TempDir::new().unwrap();
+    fs::write(folder.path().join("file.zip"), zip).unwrap();
+
+    let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
+    command.args(["verify", "file.zip", "--lang", "zh", "--report", "report.html"]);
+    let output = command.current_dir(&folder).output().unwrap();
+    assert!(output.status.success(), "{output:?}");
+
+    fs::read_to_string(folder.path().join("report.html")).unwrap()
+}
+
+fn list_between<'t>(text: &'t str, start: &str, end: &str) -> Vec<&'t str> {
+    text.split(start).skip(1).filter_map(|part| Some(part.split_once(end)?.0)).collect()
+}
+
+#[test]
+fn the_printed_report_has_the_facts_of_the_shared_vectors() {
+    let cases: Vec<Case> = serde_json::from_slice(&read_vector("report-v1.json")).unwrap();
+    let evidence: Value = serde_json::from_slice(&read_vector("evidence-v1.json")).unwrap();
+    let forged = pack::files(&read_vector("forged.tar.zst"));
+
+    for Case { source, name, tone, warnings, shares, phrases } in cases {
+        let zip = match source {
+            Source::Evidence => {
+                let mut files = evidence["cases"].as_array().unwrap().iter();
+                let file = files.find(|file| file["name"] == name).unwrap();
+                STANDARD.decode(file["zip"].as_str().unwrap()).unwrap()
+            }
+            Source::Forged => forged[&name].clone(),
+            Source::File => read_vector(&name),
+        };
+        let page = print_report(&zip);
+
+        let (verdict, rest) = page.split_once("<h2>").unwrap();
+        assert_eq!(list_between(verdict, "<i class=\"", "\""), [tone], "{name}");
+        assert_eq!(list_between(verdict, "<li>", "</li>"), warnings, "{name}");
+        assert_eq!(list_between(rest, " (", ")</td>"), shares, "{name}");
+        for phrase in phrases {
+            assert!(page.contains(&phrase), "{name}: {phrase}");
+        }
+    }
+}
+
+// Other systems have a `script` with different options.
+#[cfg(target_os = "linux")]
+#[test]
+fn a_terminal_gets_the_verdict_first_on_one_screen_unless_verbose_is_given() {
+    let show = |option: &str| {
+        let line = format!("\"$PROGRAM\" verify record-struck.zip --lang zh {option} 2>/dev/null");
+        let output = Command::new("script")
+            .args(["--quiet", "--command", &line, "/dev/null"])
+            .env("PROGRAM", env!("CARGO_BIN_EXE_yepiao"))
+            .env("NO_COLOR", "1")
+            .current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/vectors"))
+            .output()
+            .unwrap();
+        String::from_utf8(output.stdout).unwrap()
+    };
+
+    let brief = show("");
+    assert!(brief.starts_with("✓ 检查全部通过") && brief.lines().count() <= 25, "{brief}");
+    for words in ["! 有 1 张选票被工作人员作废", "参与表决", "当选", "结果校验码", "--verbose"]
+    {
+        assert!(brief.contains(words), "{words}: {brief}");
+    }
+    assert!(show("--verbose").contains("逐项检查"));
+}
