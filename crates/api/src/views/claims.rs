@@ -41,9 +41,9 @@ pub fn to_claimed_unit(claim: &Claim) -> Unit {
 }
 
 impl From<claims::OwnClaim> for OwnClaim {
-    fn from(claims::OwnClaim { claim, answer }: claims::OwnClaim) -> Self {
+    fn from(claims::OwnClaim { claim, answer, was_signed_in }: claims::OwnClaim) -> Self {
         Self {
-            signed_in: claim.holder.is_some().then_some(true),
+            signed_in: was_signed_in.then_some(true),
             due_on: claims::find_due_day(&claim).map(|day| day.to_string()),
             unit: to_claimed_unit(&claim),
             number: claim.number,

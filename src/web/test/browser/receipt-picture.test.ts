@@ -62,7 +62,7 @@ it('holds the signed receipt and nothing else, and says that it can be traced', 
   const voter = await openSlip(browser, voting.slip(1), USUAL_PHONE);
   const { page } = voter;
   onTestFinished(() => voter.context.close());
-  await recogniseByDigits(voter, lastFour(0));
+  await recogniseByDigits(voter, lastFour(1));
   await chooseAll(voter);
   await castIt(voter);
 

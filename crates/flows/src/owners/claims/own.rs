@@ -29,6 +29,7 @@ const MAX_LISTED: u8 = 50;
 /// A claim with the staff's answer.
 pub struct OwnClaim {
     pub claim: Claim,
+    pub was_signed_in: bool,
     pub answer: Option<Zeroizing<String>>,
 }
 
@@ -157,7 +158,7 @@ fn select_own(
         if let Some(person) =
             PersonalData::unseal(ctx, &claim)?.filter(|person| is_own(holder, person))
         {
-            claims.push(OwnClaim { claim, answer: person.answer });
+            claims.push(OwnClaim { claim, answer: person.answer, was_signed_in: holder.is_some() });
         }
     }
     claims.truncate(MAX_LISTED.into());
