@@ -34,7 +34,7 @@ export function fileOf(files: Files, end: string): Buffer {
   return found[1];
 }
 
-const readCertificate = (files: Files): Schema<'Certificate'> =>
+export const readCertificate = (files: Files): Schema<'Certificate'> =>
   JSON.parse(
     Buffer.from(fileOf(files, 'certificate.jws').toString().split('.')[1] ?? '', 'base64url').toString(),
   ) as Schema<'Certificate'>;

@@ -7,6 +7,7 @@ import { inspect, sitDown } from './desk.ts';
 import { Program, type Person } from './program.ts';
 import { axeViolations, launch, open, shoot } from './site.ts';
 import { Stage } from './stage.ts';
+import { SCAN } from './story.ts';
 import { readCode } from './voter.ts';
 
 let browser: Browser;
@@ -126,6 +127,46 @@ it('a canvasser photographs each place with a phone, also after the signal was g
   await page.getByRole('button', { name: '看照片 小区东门' }).click();
   await page.getByRole('dialog').getByRole('img').waitFor();
   expect(await axeViolations(page)).toEqual([]);
+  expect(complaints).toEqual([]);
+  await close();
+});
+
+it('notices of one round wait for each other’s gaps, and share one print job and each photo', async () => {
+  const { page, complaints, close } = await sitDown(browser, program, stage.chair, `${screen}/write/counting,reminder`);
+  const finalise = page.getByRole('button', { name: '都读过了，一起定稿' });
+  await finalise.click();
+  await page.getByLabel('监票人有谁').and(page.locator(':focus')).waitFor();
+  const paths =
+    page
+      .url()
+      .split('/')
+      .pop()
+      ?.split(',')
+      .map((id) => `${stage.path}/notices/${id}`) ?? [];
+  for (const path of paths) expect(await stage.chair.ok('GET', path)).not.toHaveProperty('digest');
+  await inspect(page, 'notice-round');
+
+  await page.getByLabel('监票人有谁').fill('刘敏、陈志远');
+  await page.getByLabel('在哪里举行').fill('门卫室');
+  await page.getByLabel('贴在哪里').fill('西门');
+  await finalise.click();
+  await page.getByRole('button', { name: '打印', exact: true }).click();
+  await page.locator('.sheet-paper').getByText('刘敏、陈志远').waitFor();
+  const pdf = await page.pdf({ preferCSSPageSize: true });
+  expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(2);
+  await page.getByRole('button', { name: '关闭' }).click();
+  await inspect(page, 'notice-round-final');
+
+  // The signal is lost after the photo has been recorded for the first notice.
+  await page.route(new RegExp(`${paths[1]}/postings\\?place`), (route) => route.abort(), { times: 1 });
+  await page.getByLabel(/拍照\s*西门/).setInputFiles(SCAN);
+  await page.getByRole('button', { name: '再传一次' }).click();
+  await page.getByText('每个位置都有照片了').waitFor();
+
+  const postings = await Promise.all(
+    paths.map((path) => stage.chair.ok<{ items: unknown[] }>('GET', `${path}/postings`)),
+  );
+  expect(postings.map(({ items }) => items.length)).toEqual([1, 1]);
   expect(complaints).toEqual([]);
   await close();
 });

@@ -85,7 +85,7 @@ const timeOf = ({ action, at }: Step): Said => (action === 'close' && poll.meeti
 
 const ACTIONS: Readonly<Record<string, Said>> = {
   publish_roll: said('公示名册', 'The roll was published'),
-  open_nomination: said('开始报名', 'Nominations began'),
+  open_nomination: said('开始审查报名', 'Reviews began'),
   publish_candidates: said('公示候选人', 'The candidates were published'),
   announce: said('公告会议', 'The meeting was announced'),
   excuse_notice: said('决定照常开始投票', 'The voting was allowed to begin at its time'),
