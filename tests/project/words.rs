@@ -11,7 +11,7 @@ const SEARCHED: [&str; 7] =
 const SKIPPED: [&str; 2] = [GLOSSARY, "src/web"];
 
 /// Where a retired word stays: the beginning of a path, and the text around the word.
-const KEPT: [(&str, &str); 13] = [
+const KEPT: [(&str, &str); 15] = [
     // The tellers' count sheet only ends like the slip's old name.
     ("", "计票单"),
     // "By an ID document".
@@ -23,6 +23,7 @@ const KEPT: [(&str, &str); 13] = [
     ("crates/election/src/record/readme.zh.txt", "凭证"),
     ("crates/election/src/record/readme.zh.txt", "公示栏"),
     ("crates/election/src/record/readme.zh.txt", "纸质票"),
+    ("crates/election/src/record/readme.zh.txt", "计票受托人"),
     // Others write these, in a pasted agenda and in a roll's remarks.
     ("crates/assembly/src/spelling/", "议题"),
     ("crates/assembly/src/roll_import/layout/standing.rs", "冻结"),
@@ -30,6 +31,7 @@ const KEPT: [(&str, &str); 13] = [
     ("crates/store/migrations/0010-opening.sql", "票单"),
     ("crates/store/migrations/0012-paper.sql", "纸质票"),
     ("crates/store/migrations/0021-remote-slips.sql", "票单"),
+    ("crates/store/migrations/0010-opening.sql", "计票受托人"),
     // Programs may look for this file in the bundle.
     ("crates/api-routes/src/voting/filing/bundle.rs", "计票/纸质票"),
 ];

@@ -12,8 +12,7 @@ use maud::Render as _;
 /// previews for a long time.
 pub(crate) const POLL_DESCRIPTION: &str =
     "业主大会的公开页：表决什么、进行到哪一步、结果怎样，都在这里。";
-pub(crate) const ESTATE_DESCRIPTION: &str =
-    "小区的公开页：业委会、公告、账目、表决和议事，都在这里。";
+pub(crate) const ESTATE_DESCRIPTION: &str = "小区的公开页：公告、账目、表决和议事，都在这里。";
 
 /// Returns the path of the first image on a page.
 pub(crate) fn first_image_path(html: &str) -> Option<&str> {

@@ -254,7 +254,7 @@ impl CourseRefusal {
             Self::TooLate => plain("时间已经过了。", "It is too late."),
             Self::NoOpening => plain(
                 "还没有“全部锁定”；请在“投票准备”里做完剩下的步骤。",
-                "The preparations are not locked yet; finish the remaining steps under “Trustees and slips”.",
+                "The preparations are not locked yet; finish the remaining steps under “Prepare for voting”.",
             ),
             Self::OpeningDiffers(_) => plain(
                 "投票开始前准备的内容与公告不同。",

@@ -51,11 +51,11 @@ export const W = {
   id: said('编号', 'Id'),
   fingerprint: said('选举校验码', 'Fingerprint'),
   stage: said('进度', 'Stage'),
-  trustees: said('计票受托人', 'Trustees'),
+  trustees: said('钥匙保管人', 'Trustees'),
   unnamed: said('（未署名）', '(no name)'),
   result: said('结果', 'Result'),
   unpublished: said(
-    '结果（还没有公布，由受托人已开出的数据算得）',
+    '结果（还没有公布，由保管人已开出的数据算得）',
     "Result (not published yet: opened from the trustees' shares)",
   ),
   sentences: said('法律表述', 'Legal wording'),

@@ -69,7 +69,7 @@ itOnBothEngines('a leak is raised and answered', async (program) => {
 
   const owner = await open(browser, program.url + estate.page);
   await owner.page.getByRole('link', { name: '报修、提问题' }).click();
-  await owner.page.getByText('急事请直接找物业').waitFor();
+  await owner.page.getByText('急事请直接打电话').waitFor();
   await owner.page.getByLabel('什么事').fill(`我是${name}，卧室顶上一下雨就滴水。`);
   await owner.page
     .getByLabel('拍照')

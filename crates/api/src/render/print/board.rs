@@ -21,7 +21,7 @@ const POSTER_STYLE: &str = include_str!("styles/stair.css");
 
 /// What the poster says that the code does.
 const USES: [(&str, &str); 4] = [
-    ("看公告", "业委会成员、合同、公共收益的账目"),
+    ("看公告", "小区的通知、合同、公共收益的账目"),
     ("看表决", "正在表决什么，结果怎样"),
     ("说意见", "回答意见调查，发起或参加联名"),
     ("提问题", "小区里的事，看谁来办、办得怎样"),

@@ -232,8 +232,8 @@ pub(super) const MAKE_KEYS: Template = Template {
     wording: Wording {
         title: ["请钥匙保管人制作钥匙", "Have the trustees make their keys"],
         hint: [
-            "每人在自己的电脑上打开链接来做；都做完了，才能开始投票",
-            "Each opens a link on their own computer. Until all have finished, the voting cannot begin",
+            "每人用自己的手机或电脑来做；都做完了，才能开始投票",
+            "Each uses their own phone or computer. Until all have finished, the voting cannot begin",
         ],
         button: ["发链接、看进度", "Send links, see progress"],
         screen: Screen::Poll("opening"),
@@ -456,8 +456,8 @@ pub(super) const CALL_TRUSTEES: Template = Template {
     wording: Wording {
         title: ["请钥匙保管人签名、开票", "Have the trustees sign and decrypt the totals"],
         hint: [
-            "保管人在各自的电脑上做，做完就有结果",
-            "Each does it on their own computer; then the result is there",
+            "保管人各用自己的手机或电脑来做，做完就有结果",
+            "Each uses their own phone or computer; then the result is there",
         ],
         button: ["看还在等谁", "See who is still to act"],
         screen: Screen::Poll("result"),

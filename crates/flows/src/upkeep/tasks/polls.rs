@@ -173,6 +173,7 @@ pub(super) fn list_poll_tasks(
             tasks.push(task);
         }
     }
+    super::team::warn_before_announcing(ctx, poll, &mut tasks)?;
     super::team::add_key_task(ctx, &facts, &mut tasks)?;
     if tasks.iter().all(|task| task.kind != words::NAME_TELLERS.kind) {
         tasks.extend(papers::find_paper_task(ctx, &facts)?);

@@ -112,6 +112,24 @@ pub(super) fn find_naming_task(
     Ok(is_useful.then(|| NAME_TEAM.build().with_stakes(Stakes::Nothing)))
 }
 
+/// Asks for missing trustees while they can still be listed in the meeting notice.
+pub(super) fn warn_before_announcing(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    tasks: &mut [Task],
+) -> Result<()> {
+    if let Some(task) = tasks.iter_mut().find(|task| task.kind == poll_words::ANNOUNCE.kind)
+        && trustee::find_ceremony(ctx.conn, &poll.row.id)?.is_none()
+    {
+        let words = [
+            "还没有钥匙保管人。请先在“本次分工”或“投票准备”里定好，会议公告才会写上他们的姓名。",
+            "There are no trustees yet. Name them first, under Team or Prepare for voting, so that the meeting notice lists them.",
+        ];
+        task.details.push(words.map(str::to_owned));
+    }
+    Ok(())
+}
+
 /// Gives a trustee on the team their own task, in place of the task to remind the trustees.
 pub(super) fn add_key_task(
     ctx: &mut Context<'_>,

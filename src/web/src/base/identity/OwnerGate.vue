@@ -55,10 +55,7 @@ const T = {
     'It has been a while, so confirm again. What you wrote is still here.',
   ),
   needsCode: said('这件事要再收一次验证码', 'This takes a new code'),
-  outage: said(
-    '可以过一会儿再试，或者找业委会、居委会当面办。',
-    'Try again later, or see the owners’ or the residents’ committee.',
-  ),
+  outage: said('可以过一会儿再试，或者找工作人员当面办。', 'Try again later, or see the staff in person.'),
 };
 
 const session = useSession(community);

@@ -7,10 +7,7 @@ import { service } from '../../base/service.ts';
 import SignInForm from './SignInForm.vue';
 
 const HEADING = said('登录工作台', 'Sign in to the desk');
-const WHO = said(
-  '给筹备组、业委会、监督、计票人、三长（网格长、楼栋长、单元长）和管理员用。',
-  'For those who convene a vote, supervisors, tellers, canvassers and operators.',
-);
+const WHO = said('给小区、街道和社区的工作人员用。', 'For the staff of communities and local offices.');
 const FIRST = said(
   '第一次来？请打开别人发给您的邀请链接，在那里设登录名和密码。',
   'Here for the first time? Open the invitation link you were given; you choose login and password there.',

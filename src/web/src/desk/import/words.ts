@@ -55,8 +55,8 @@ export const T = {
   formats: said('Excel、WPS 表格或 CSV 都可以，写得乱也没关系。', 'Excel, WPS or CSV; it need not be tidy.'),
   reading: said('正在读取', 'Reading'),
   noFile: said(
-    '还没有名册？把空白表发给开发商或物业填：',
-    'No roll yet? Let the developer or property company fill in the empty one:',
+    '还没有名册？下载空白表，自己填或者请人填：',
+    'No roll yet? Fill in the blank spreadsheet, or ask someone to:',
   ),
   template: said('下载空白表', 'Download the empty roll'),
   templateName: said('业主名册空白表', 'roll'),
@@ -155,14 +155,14 @@ export const T = {
   // Questions to others.
   send: said('自己不清楚？', 'Not sure yourself?'),
   sendNote: said(
-    '请发给物业或开发商，填好黄色的格子再传回来。',
-    'Send it to the property company or the developer, and upload it when they have filled in the yellow cells.',
+    '请发给知道情况的人，填好黄色的格子再传回来。',
+    'Send it to someone who knows the answers, and upload it when they have filled in the yellow cells.',
   ),
   sendPrivacy: said(
     '文件里有房号和业主姓名，没有证件号码和电话。会记录是谁下载的。',
     'It has addresses and names, no ID numbers or phones. The download is recorded.',
   ),
-  save: said('存成表格，请物业填', 'Save it for the property company'),
+  save: said('存成表格，请别人填', 'Save it for someone else to fill in'),
   questionsName: said('名册补填', 'questions'),
   back: said('传回填好的表', 'Upload the filled-in file'),
   // Decisions.

@@ -43,7 +43,7 @@ export const STATES: Readonly<Record<MandateState, Said>> = {
 export const T = {
   heading: said('委托与帮扶', 'Proxies and help'),
   when: said(
-    '发布会议公告以后、投票截止以前，由计票人或三长（网格长、楼栋长、单元长）登记。',
+    '发布会议公告以后、投票截止以前，由计票人或上门的工作人员登记。',
     'Tellers and canvassers record these between the announcement and the end of the voting.',
   ),
   proxyForm: said('空白委托书', 'blank authority'),

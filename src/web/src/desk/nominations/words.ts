@@ -136,8 +136,8 @@ export const T = {
   reasons: said('为什么不通过？本人能看到这些原因。', 'Why not? The nominee sees these reasons.'),
   note: said('查到了什么（只有同事看到，可以不填）', 'What you found (optional; only colleagues see it)'),
   noteHint: said(
-    '例如：物业公司 6 月 3 日书面答复，没有欠费。',
-    'For example: the property company wrote on 3 June that nothing is owed.',
+    '例如：居委会 6 月 3 日书面答复，情况属实。',
+    'For example: the residents’ committee confirmed this in writing on 3 June.',
   ),
   noteNeeded: said('选了这个原因，要写明查到了什么。', 'This reason needs a note of what you found.'),
   chooseReason: said('请至少选一个原因。', 'Please choose at least one reason.'),

@@ -121,7 +121,7 @@ export const T = {
   next: said('下一步', 'Next step'),
   done: said('已完成', 'done'),
   waits: said('等别人', 'waits for others'),
-  needsLinks: said('先发链接', 'send the links'),
+  needsLinks: said('请通知大家', 'tell the trustees'),
   later: said('还没轮到', 'later'),
 
   who: said(

@@ -12,7 +12,7 @@ export const SCREENS: readonly Screen[] = [
   {
     path: 'staff',
     of: 'poll',
-    name: said('计票人和三长', 'Tellers and canvassers'),
+    name: said('计票和上门人员', 'Tellers and canvassers'),
     roles: ['chair', 'member', 'supervisor', 'teller', 'auditor'],
     load: () => import('./ServingScreen.vue'),
   },

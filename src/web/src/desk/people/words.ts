@@ -115,7 +115,7 @@ export const T = {
     'This is you. It works at once and you cannot undo it. Without another role you can no longer open this estate’s desk.',
   ),
 
-  serving: said('计票人和三长', 'Tellers and canvassers'),
+  serving: said('计票和上门人员', 'Tellers and canvassers'),
   servingWhy: said(
     '每次表决单独指定。没有指定的人，这次不能发放、收回、清点选票，也不能送纸质选票；指定过任何人以后，也不能确认业主身份。指定过三长以后，没有指定的三长也不能再送通知单；计票人也一样。',
     'They are named for each vote. Whoever is not named can neither hand out, take in nor count paper ballots, nor, once anybody is named, confirm owners. Once a canvasser was named, those who are not deliver no slips either; the same holds for tellers.',

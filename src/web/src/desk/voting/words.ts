@@ -83,7 +83,7 @@ export const T = {
     'It goes to the owners of this stair who have a mobile number and have not voted; you do not see who. At most every three days, and not between 21:00 and 08:00.',
   ),
   remindInstead: said(
-    '发不了提醒；请张贴投票提醒，或请三长上门。',
+    '发不了提醒；请张贴投票提醒，或请人上门。',
     'No reminder can be sent; put up a notice, or ask the canvassers to visit.',
   ),
   remindNow: said('发送', 'Send'),
@@ -177,7 +177,7 @@ export const D = {
   how: saidIf(
     hasPublicAddress,
     said(
-      '三长（网格长、楼栋长、单元长）用手机记，楼道里没有信号也行。出门前先在有网的地方打开一次。',
+      '上门的人用手机记，楼道里没有信号也行。出门前先在有网的地方打开一次。',
       'Canvassers note visits on their phones, also without signal. Open the page once before leaving.',
     ),
     said(

@@ -91,8 +91,8 @@ export const T = {
     'It is not sent yet. If the company has to come, tick flat and phone; otherwise just press “Send” again.',
   ),
   urgentHint: said(
-    '这里的答复可能要等几天。急事请直接找物业：值班电话一般贴在楼门口，或者问门卫。有危险，打 119。',
-    'An answer here may take days. If it is urgent, call the property company: its number usually hangs at the stair’s door, or ask the gatekeeper. In danger, call 119.',
+    '这里的答复可能要等几天。急事请直接打电话：有物业的找物业，没有的找居委会。有危险，打 119。',
+    'An answer here may take days. If it is urgent, call the property company if you have one, or the residents’ committee. In danger, call 119.',
   ),
   sendingPhotos: said('正在传照片，请先不要关掉这一页…', 'The photos are being sent; please keep this page open…'),
   seeProgress: said('看进展', 'See its progress'),
@@ -155,8 +155,8 @@ export const ISSUE_FORM = {
   ...REPORTER_FIELDS,
   heading: T.reportOrRaise,
   readers: said(
-    '您填的都不公开，先交给业委会（筹备组）和街道社区的工作人员看。公开的是他们写的摘要和答复。',
-    'Nothing that you enter is published. The committee (or preparatory group) and the supervising office read it, and publish a summary and the answer.',
+    '您填的都不公开，先交给小区和街道社区的工作人员看。公开的是他们写的摘要和答复。',
+    'Nothing that you enter is published. The community’s staff and the supervising office read it, and publish a summary and the answer.',
   ),
   text: said('什么事', 'What is the matter'),
   textHint: said(

@@ -83,8 +83,8 @@ export const ACTS = {
     ],
     done: said('手机号已删除', 'The number is removed'),
     next: said(
-      '想再登记，在小区主页点“换手机号”。物业的名册里如果还有这个号码，下次导入会带回来，请让物业也删掉。',
-      'To give a number again, use “New number” on the estate’s page. If the property company’s file still has it, the next import brings it back; ask them to remove it too.',
+      '想再登记，在小区主页点“换手机号”。原来的名册文件里如果还有这个号码，下次导入会带回来，请让提供名册的人也删掉。',
+      'To give a number again, use “New number” on the estate’s page. If the original spreadsheet still has it, the next import brings it back; ask whoever keeps that file to remove it too.',
     ),
   },
 };

@@ -50,8 +50,8 @@ const AWAY: Topic = {
       ),
     ),
     said(
-      '也可以写一份委托书，签上名，请亲友带给业委会，替您在纸上签字。',
-      'Or sign an authority, with which somebody goes to the committee and signs on paper for you.',
+      '也可以写一份委托书，签上名，请亲友带给工作人员，替您在纸上签字。',
+      'Or sign an authority, with which somebody goes to the staff and signs on paper for you.',
     ),
   ],
 };
@@ -65,8 +65,8 @@ const PAPER: Topic = {
   ),
   inLists: [
     said(
-      '请找楼栋长或业委会：上门记下您的回答，或者给您一张表，由您签字。',
-      'Ask your building’s chief or the committee. They note your answer at the door, or give you a form to sign.',
+      '请找楼栋长或工作人员：上门记下您的回答，或者给您一张表，由您签字。',
+      'Ask your building’s chief or the staff. They note your answer at the door, or give you a form to sign.',
     ),
     said('经手的人看得到您的回答。', 'Whoever takes your answer sees it.'),
   ],

@@ -14,7 +14,7 @@ export const W = {
   onlyPhone: said('只是换手机号', 'Only my number is new'),
   findHeading: said('查看办理结果', 'See the answer'),
   findPhone: said('办理时填的手机号', 'The phone that you gave'),
-  findNoCode: said('也可以向业委会、筹备组或居委会问结果。', 'You can also ask the owners’ committee, the preparatory group or the residents’ committee.'),
+  findNoCode: said('也可以向工作人员或居委会问结果。', 'You can also ask the staff or the residents’ committee.'),
   findNone: said('这个手机号没有办过，或者已经撤回。', 'Nothing was handed in with this number, or it was taken back.'),
   later: said('以后看结果：回到这一页，点“办过了，查看结果”，用您填的手机收验证码。', 'To see the answer later, come back to this page and get a code at the phone that you gave.'),
   toldBySms: said('核对以后，会发短信告诉您。', 'You are told by SMS once it is checked.'),
