@@ -3,7 +3,6 @@
 use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
-use ::{yepiao_flows as flows, yepiao_store as store};
 use tokio::sync::Semaphore;
 use yepiao_election::rules::HolidayTable;
 use yepiao_flows as flows;
