@@ -13,7 +13,7 @@ const BYTE_ORDER_MARK = '\ufeff';
 const VOTER_HEADINGS = ['房号', '姓名', '面积（平方米）'];
 const SALT_ROW = /^"随机数（使别人不能从校验码猜出内容）","[0-9a-f]{32}"\r\n$/;
 const WAYS: Readonly<Record<Line['way'], string>> = { phone: '手机', door: '上门', paper: '纸质', mandate: '委托' };
-const MARKS: Readonly<Record<Mark, string>> = {
+export const MARKS: Readonly<Record<Mark, string>> = {
   changed_number: '号码改过',
   entered_late: '截止后补录',
   kept_over_changed_number: '改号后另有答复，未计入',

@@ -42,12 +42,12 @@ const VERDICTS: Record<Finding, { tone: string; verdict: Said; advice: Said }> =
   lost: {
     tone: 'warn',
     verdict: said(
-      '纸上二维码对应的记录，在服务器恢复备份时丢了。',
-      'What the printed QR code refers to was lost when the server was restored from a backup.',
+      '纸上二维码对应的记录不见了，系统自称是恢复备份时丢的。',
+      'What the printed QR code refers to is missing. The service blames a restore from a backup.',
     ),
     advice: said(
-      '这次恢复是系统自己声明的，不表示有人改过公告。请留着这张纸；公告不见了的，请业委会重新发布。',
-      'The service declared the restore itself; it does not mean that somebody changed an entry. Keep the paper. If the entry is gone, ask the committee to post it again.',
+      '这个说法无法证实。请留着这张纸；公告不见了或者不一样的，请业委会重新发布，并告诉街道、社区。',
+      'That cannot be confirmed. Keep the paper. If the entry is gone or differs, ask the committee to post it again, and tell the subdistrict office.',
     ),
   },
   fork: {
