@@ -84,7 +84,7 @@ export const size = (bytes: number): string => (bytes < 1024 * 1024 ? `${Math.ce
 /** A building as people say it: `3栋`. Some have names instead. */
 export const building = (name: string): Said => (/[0-9A-Za-z]$/.test(name) ? said(`${name}栋`, `building ${name}`) : said(name, name));
 
-/** A flat as people say it, and as the service prints it (`label_unit` in `crates/assembly/src/list/table.rs`). */
+/** A flat as people say it, and as the service prints it (`label_unit` in `crates/election/src/evidence/table.rs`). */
 export function room(unit: { readonly building: string; readonly stair?: string; readonly room: string }): Said {
   const { stair = '', room: number } = unit;
   const own = building(unit.building);
