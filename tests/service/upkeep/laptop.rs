@@ -82,6 +82,7 @@ fn a_paper_only_poll_gives_out_no_slips_and_starts_no_ballot_sessions() {
     for (route, body) in [
         ("slips/print", json!({})),
         ("slips/sheet", json!({})),
+        ("slips/deliveries", json!({ "serial": "K7P4-92XD", "how": "in_person" })),
         ("voters/1/slip", json!({ "because": "other" })),
         ("voters/1/slip/send", json!({})),
     ] {

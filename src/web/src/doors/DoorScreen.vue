@@ -22,6 +22,7 @@ const { door, poll, photoRule } = defineProps<{ door: Door; poll: string; photoR
 const emit = defineEmits<{ note: [Note]; withdraw: [id: string] }>();
 const form = ref<'hand_over' | 'appointment'>();
 const status = computed(() => judgeDoor(door));
+const isPaperOnly = computed(() => phone.snapshot?.rounds.some((round) => round.poll === poll && round.isPaperOnly));
 const WISHES = ['wants_paper', 'wants_help', 'wants_reminder'] as const;
 const wishes = computed(() => WISHES.filter((wish) => wish !== 'wants_reminder' || offersReminders.value));
 
@@ -73,7 +74,8 @@ function handToOwner(slip: string): void {
     </p>
     <p v-if="status === 'no_slip'" class="panel warn">{{ say(T.noSlip) }}</p>
     <p v-if="door.state === 'handed_over' && door.deliverer">{{ say(labelled(T.deliverer, door.deliverer)) }}</p>
-    <template v-if="door.state === 'waiting' && door.slip">
+    <p v-if="isPaperOnly" class="panel">{{ say(T.paperOnly) }}</p>
+    <template v-else-if="door.state === 'waiting' && door.slip">
       <button type="button" class="button main" @click="handToOwner(door.slip)"
         ><AppIcon :icon="Check" />{{ say(T.quick) }}</button
       >

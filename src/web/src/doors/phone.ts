@@ -174,6 +174,7 @@ async function readRounds({ id, name, login }: Schema<'Me'>): Promise<void> {
           title: title.includes(estate) ? title : `${estate} ${title}`,
           extent,
           photoRule: list.photo_rule,
+          isPaperOnly: list.paper_only === true,
           doors: list.doors,
         });
       } catch (reason) {

@@ -14,6 +14,8 @@ export interface Round {
   readonly title: string;
   /** The buildings and stairs that decide alone; missing for the whole estate. */
   readonly extent?: readonly Schema<'ExtentPart'>[] | undefined;
+  /** Missing in what an older page stored. */
+  readonly isPaperOnly?: boolean;
   readonly photoRule: Schema<'PhotoRule'>;
   readonly doors: readonly Schema<'Door'>[];
 }

@@ -78,6 +78,10 @@ export const T = {
       `There is no slip for this door; ask the ${chair.en} for a new one.`,
     ),
   ),
+  paperOnly: said(
+    '这次只用纸质选票。送到了的，请计票人在截止以前到“收票台”登记；没送到的，记在这里。',
+    'This poll is on paper only. A teller must record each hand-over at the envelope desk before voting ends. Note failed visits here.',
+  ),
   slipLost: said('通知单丢了', 'Slip is lost'),
   slipLostNeedsSignal: said(
     '这一条要有信号才能报。没有信号，请先点“要人帮忙”。',

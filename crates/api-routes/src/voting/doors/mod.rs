@@ -28,6 +28,10 @@ struct HouseholdList {
     #[schema(format = DateTime)]
     now: String,
     photo_rule: PhotoRule,
+    /// Whether the poll is on paper only. Visits then cannot record a delivery.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    paper_only: bool,
     /// The number of households that could not be reached and are not yet listed in a public
     /// notice.
     unreachable: usize,
@@ -75,6 +79,7 @@ fn list_doors(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
         let list = HouseholdList {
             now: to_rfc3339(ctx.now),
             photo_rule: photos::read_rule(ctx, &poll)?,
+            paper_only: poll.is_paper_only(),
             unreachable: households
                 .iter()
                 .filter(|household| notice_index.needs_notice(household))

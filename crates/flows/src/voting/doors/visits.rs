@@ -181,7 +181,7 @@ pub fn record(
     // Every upload locks the estate's count before its audit log, which a delivery writes to.
     let photo =
         photo.map(|photo| photos::seal(ctx, access.community(), &row.id, photo)).transpose()?;
-    row.delivery_id = record_delivery_if_missing(ctx, access, &household, &row)?;
+    row.delivery_id = record_delivery_if_missing(ctx, access, poll, &household, &row)?;
     rows::add(ctx.conn, &row, photo.as_deref())?;
     if report.outcome == Outcome::RequestFulfilled {
         requests::end_at_door(ctx, (id, number), RequestKind::Paper, row.visited_at)?;
@@ -203,10 +203,14 @@ pub fn record(
 fn record_delivery_if_missing(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
+    poll: &Poll,
     household: &Household,
     visit: &Visit,
 ) -> Result<Option<String>> {
     let Some(method) = visit.outcome.delivery() else { return Ok(None) };
+    // The home would look served, although its ballot counts only once a teller records it.
+    poll.check_uses_slips()?;
+
     let mut slips = slip::list_by_voter(ctx.conn, &visit.poll_id, visit.number)?.into_iter();
     let slip = slips
         .find(|slip| visit.slip_id.as_ref() == Some(&slip.id) && slip.sent.is_none())

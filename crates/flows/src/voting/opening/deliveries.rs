@@ -53,6 +53,7 @@ pub fn record_delivery(
     poll: &Poll,
     report: DeliveryReport,
 ) -> Result<(Delivery, Voter)> {
+    poll.check_uses_slips()?;
     check_delivery_phase(poll)?;
     let id = poll.row.id.as_str();
     let slip = slips::load_by_serial(ctx, id, &report.serial)?;

@@ -113,7 +113,7 @@ export const T = {
   notPublished: said('还没有发布', 'Not published yet'),
   readFirst: said('请先核对上面的日期和下面的内容。', 'First check the dates above and the text below.'),
   previewHeading: said('业主会看到的内容', 'What owners will read'),
-  firstScreen: said('扫码以后先看到', 'First, after scanning the code'),
+  firstScreen: said('业主先看到', 'What owners see first'),
   secondScreen: said('填写的时候看到（在这里试填不会保存）', 'When they respond (what you try here is not saved)'),
   content: said('全文和附件', 'Text and annexes'),
   alreadyVoting: said(

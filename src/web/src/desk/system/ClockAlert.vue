@@ -32,10 +32,7 @@ const T = {
     'Ask the operator (the first account) to sign in and confirm it here.',
   ),
   confirm: said('时间没错，继续', 'The time is right'),
-  confirmed: said(
-    '时间已经确认。刚才没办成的，请再办一次。',
-    'The time is confirmed. Please repeat anything that failed.',
-  ),
+  confirmed: said('时间已经确认，可以接着办了。', 'The time is confirmed. You can carry on.'),
 };
 
 const clock = ask(() => read(api.GET('/api/v1/system/clock')));
