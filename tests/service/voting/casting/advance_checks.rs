@@ -3,6 +3,7 @@
 use serde_json::{Value, json};
 
 use super::world::{Open, alter, number};
+use crate::governance::issues::leak;
 use crate::stories;
 use crate::support::identity_check::{FIRST_OWNERS_PHONE, announce, owner, write_roll};
 use crate::support::owner::Browser;
@@ -207,7 +208,25 @@ fn a_check_expires_after_180_days_and_is_erased_after_three_years(server: &Serve
     wait_for("the check to be erased", || poll.chair.get(&path).ok(200)["items"] == json!([]));
 }
 
+fn a_checked_owner_without_a_number_reports_issues_and_reads_old_records(server: &Server) {
+    let mut open = Open::of(server, announce(server, 2));
+    let phone = Browser::new(server, &open.poll.community);
+    let pass = phone.get_checked(&open.poll, &open.poll.appoints("teller"), &owner(1));
+
+    let issues = format!("/api/v1/public/communities/{}/issues", open.poll.community);
+    server.request("POST", &issues).header("Yepiao-Secret", &pass).json(&leak()).send().ok(201);
+    assert_eq!(open_home(&phone, &pass).ok(200)["issues"].as_array().unwrap().len(), 1);
+
+    open.poll.step("cancel", &json!({ "reason": "重新表决" }));
+    open.poll.wait(server, 31 * DAY);
+    let record = open.path("record");
+    server.get(&record).problem(410, "record_not_public");
+    let download = server.request("GET", &record).header("Yepiao-Secret", &phone.resume());
+    assert_eq!(download.send().status, 200);
+}
+
 stories!(
+    a_checked_owner_without_a_number_reports_issues_and_reads_old_records,
     an_owner_without_a_number_is_checked_once_and_votes_alone,
     a_sale_a_revocation_or_a_newer_check_ends_a_check,
     a_ballot_opens_only_for_an_announced_check_of_its_own_owner,
