@@ -281,7 +281,7 @@ pub fn withdraw_delivery(
     let household = load(ctx, access, poll, number)?;
     if let Some(conflicting) = household.visits.iter().find(|entry| entry.has_conflict)
         && let Some(delivery) =
-            record_delivery_if_missing(ctx, access, &household, &conflicting.row)?
+            record_delivery_if_missing(ctx, access, poll, &household, &conflicting.row)?
     {
         rows::link_delivery(ctx.conn, &conflicting.row.id, &delivery)?;
     }
