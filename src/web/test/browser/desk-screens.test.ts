@@ -202,7 +202,7 @@ it('a dialog gives the keyboard back to the button that opened it', async () => 
 
 it('a browser without Object.hasOwn and showModal opens screens and dialogs; menu and foot stay in sight', async () => {
   const { page, complaints, close } = await sitDown(browser, program, stage.chair);
-  await page.locator('.menu a').nth(7).waitFor();
+  await page.locator('.menu a').nth(6).waitFor();
   await page.addInitScript(
     () => Reflect.deleteProperty(Object, 'hasOwn') && Reflect.deleteProperty(HTMLDialogElement.prototype, 'showModal'),
   );
@@ -211,7 +211,7 @@ it('a browser without Object.hasOwn and showModal opens screens and dialogs; men
   for (const name of ['poll result', 'poll nominations/list', 'poll rules'])
     await show(page, addresses.get(name) ?? '');
   await page.evaluate(() => window.scrollTo(0, document.body.scrollHeight));
-  expect(await inSight(page.locator('.menu a'))).toBe(8);
+  expect(await inSight(page.locator('.menu a'))).toBe(7);
 
   await show(page, addresses.get('community people') ?? '');
   await page.setViewportSize({ width: 360, height: 400 });
