@@ -1830,6 +1830,173 @@ paths:
           $ref: "#/components/responses/TooManyRequests"
         default:
           $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/identity-checks":
+    get:
+      tags:
+      - voting
+      summary: List the community's in-person checks.
+      description: Only the chair, members and supervisors may do this.
+      operationId: voting_list_checks
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: q
+        in: query
+        description: "Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number."
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+      - name: state
+        in: query
+        description: "Only rows in this state: `valid`, `ended`, `all`."
+        required: false
+        schema:
+          type: string
+      - name: order
+        in: query
+        description: "The order: `newest`, `unit`; by default `newest`."
+        required: false
+        schema:
+          type: string
+      - name: count
+        in: query
+        description: Whether the answer has the number of all rows that fit.
+        required: false
+        schema:
+          type: boolean
+      - name: cursor
+        in: query
+        description: "`next` of the previous page, with the same filter and order; omitted for the first page."
+        required: false
+        schema:
+          type: string
+          maxLength: 4000
+      - name: limit
+        in: query
+        description: "Most items on the page: 1 to 200, by default 50."
+        required: false
+        schema:
+          type: integer
+          format: int64
+          maximum: 200
+          minimum: 1
+      responses:
+        "200":
+          description: A page, newest first; or all rows that fit as `.xlsx`, if `Accept` asks for it
+          content:
+            application/json:
+              schema:
+                type: object
+                description: One page of a list for staff.
+                required:
+                - items
+                properties:
+                  count:
+                    type: integer
+                    description: The number of all matching rows, if `count=true` was sent.
+                    minimum: 0
+                  items:
+                    type: array
+                    items:
+                      type: object
+                      description: A check and its owner.
+                      required:
+                      - unit
+                      - name
+                      - check
+                      properties:
+                        check:
+                          $ref: "#/components/schemas/AdvanceCheck"
+                        name:
+                          type: string
+                          description: The owner's masked name.
+                        unit:
+                          $ref: "#/components/schemas/Address"
+                    description: The items, in the requested order.
+                  next:
+                    type: string
+                    description: |-
+                      The `cursor` for the next page; use it with the same filter and order. Missing on the last
+                      page.
+            application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
+              schema:
+                type: string
+                format: binary
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/identity-checks/revoke":
+    post:
+      tags:
+      - voting
+      summary: Revoke an in-person check, or all checks by one witness.
+      description: |-
+        Only the chair may do this. The owners are signed out and their voting sessions end. Ballots that
+        have been cast stay counted unless you void them.
+      operationId: voting_revoke_checks
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CheckRevocation"
+        required: true
+      responses:
+        "200":
+          description: Revoked
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RevokedChecks"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "413":
+          $ref: "#/components/responses/ContentTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
   "/api/v1/communities/{community}/invitations":
     get:
       tags:
@@ -4477,7 +4644,9 @@ paths:
       tags:
       - messages
       summary: List the community's messages.
-      description: Only the preparatory group, supervisors and operators may do this.
+      description: |-
+        Only the preparatory group, supervisors and operators may do this. Verification codes are not
+        listed, because they could reveal who is voting.
       operationId: messages_list
       parameters:
       - name: community
@@ -6005,6 +6174,189 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/Poll"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "413":
+          $ref: "#/components/responses/ContentTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/polls/{poll}/check-requests/confirm":
+    post:
+      tags:
+      - voting
+      summary: Confirm an owner's identity in advance.
+      description: |-
+        Compare the owner's document with the roll first. For 180 days, their browser can then sign in,
+        and vote with their slip. This replaces the owner's previous check.
+      operationId: voting_confirm_check
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CheckSerial"
+        required: true
+      responses:
+        "200":
+          description: The owner on the roll
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OwnerToCheck"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "413":
+          $ref: "#/components/responses/ContentTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/polls/{poll}/check-requests/decline":
+    post:
+      tags:
+      - voting
+      summary: Decline a request because the person is not the owner.
+      operationId: voting_decline_check
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CheckSerial"
+        required: true
+      responses:
+        "200":
+          description: The owner on the roll
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OwnerToCheck"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "413":
+          $ref: "#/components/responses/ContentTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/polls/{poll}/check-requests/look":
+    post:
+      tags:
+      - voting
+      summary: See which owner is asking to be checked.
+      description: |-
+        Only a teller or canvasser who could confirm this owner may do this. The access is recorded in
+        the audit log.
+      operationId: voting_look_up_check
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CheckSerial"
+        required: true
+      responses:
+        "200":
+          description: The owner on the roll
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OwnerToCheck"
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -7656,6 +8008,217 @@ paths:
           $ref: "#/components/responses/TooManyRequests"
         default:
           $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/polls/{poll}/nominations/forms":
+    get:
+      tags:
+      - nominations
+      summary: List the forms whose senders have not been checked.
+      description: |-
+        Open and review a form like a nomination. Its first review moves it to the list of nominations.
+        Access to the names is recorded in the audit log.
+      operationId: nominations_list_forms
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: q
+        in: query
+        description: "Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number."
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+      - name: state
+        in: query
+        description: "Only rows in this state: `open`, `ready`, `bulk`, `unmatched`, `duplicate`, `dismissed`, `all`."
+        required: false
+        schema:
+          type: string
+      - name: order
+        in: query
+        description: "The order: `oldest`, `priority`; by default `oldest`."
+        required: false
+        schema:
+          type: string
+      - name: count
+        in: query
+        description: Whether the answer has the number of all rows that fit.
+        required: false
+        schema:
+          type: boolean
+      - name: cursor
+        in: query
+        description: "`next` of the previous page, with the same filter and order; omitted for the first page."
+        required: false
+        schema:
+          type: string
+          maxLength: 4000
+      - name: limit
+        in: query
+        description: "Most items on the page: 1 to 200, by default 50."
+        required: false
+        schema:
+          type: integer
+          format: int64
+          maximum: 200
+          minimum: 1
+      responses:
+        "200":
+          description: A page, oldest first; or all rows that fit as `.xlsx`, if `Accept` asks for it
+          content:
+            application/json:
+              schema:
+                type: object
+                description: One page of a list for staff.
+                required:
+                - items
+                properties:
+                  count:
+                    type: integer
+                    description: The number of all matching rows, if `count=true` was sent.
+                    minimum: 0
+                  items:
+                    type: array
+                    items:
+                      type: object
+                      description: A form whose sender no reviewer has seen yet.
+                      required:
+                      - nomination
+                      - address
+                      - state
+                      properties:
+                        address:
+                          $ref: "#/components/schemas/Address"
+                          description: The flat as the sender entered it.
+                        nomination:
+                          $ref: "#/components/schemas/Nomination"
+                        state:
+                          type: string
+                          description: |-
+                            `ready`: the name and flat are on the roll. `bulk`: they are too, but the sender's IP
+                            address has sent many forms. `unmatched`: they are not. `duplicate`: this owner already has
+                            a nomination. `dismissed`: a reviewer has set the form aside.
+                          enum:
+                          - ready
+                          - bulk
+                          - unmatched
+                          - duplicate
+                          - dismissed
+                    description: The items, in the requested order.
+                  next:
+                    type: string
+                    description: |-
+                      The `cursor` for the next page; use it with the same filter and order. Missing on the last
+                      page.
+            application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
+              schema:
+                type: string
+                format: binary
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/dismiss":
+    post:
+      tags:
+      - nominations
+      summary: Dismiss an unchecked form.
+      description: |-
+        The sender sees the reason, and the published list counts the form. Any reviewer can still
+        review it.
+      operationId: nominations_dismiss_form
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: nomination
+        in: path
+        description: The nomination's id.
+        required: true
+        schema:
+          type: string
+      - name: If-Match
+        in: header
+        description: The version read last, in quotation marks
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/FormDismissal"
+        required: true
+      responses:
+        "200":
+          description: The dismissed form
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Nomination"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "412":
+          $ref: "#/components/responses/PreconditionFailed"
+        "413":
+          $ref: "#/components/responses/ContentTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "428":
+          $ref: "#/components/responses/PreconditionRequired"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
   "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/identify":
     post:
       tags:
@@ -8306,6 +8869,8 @@ paths:
             - [`no_consent`](/problems/no_consent): The nominee has not agreed yet; they have to agree first, or to sign the paper form
             - [`not_identified`](/problems/not_identified): Nobody has checked who it is: by a code, or two people of the staff with a document
             - [`not_in_group`](/problems/not_in_group): Only chair and members review; ask one of them
+            - [`nominated_already`](/problems/nominated_already): This person is nominated already; to correct the name or the form, withdraw that nomination first, then nominate again
+            - [`candidate_in_group`](/problems/candidate_in_group): A chair or member who stands must give up that role first.
             - [`reviewed_twice`](/problems/reviewed_twice): You have reviewed this nomination; another member has to, too
             - [`reviewer_partial`](/problems/reviewer_partial): Whoever stands, or recommended the nominee, does not review; ask another member
             - [`review_decided`](/problems/review_decided): The review is decided; nothing needs to be done
@@ -8329,7 +8894,18 @@ paths:
         "415":
           $ref: "#/components/responses/UnsupportedMediaType"
         "422":
-          $ref: "#/components/responses/UnprocessableContent"
+          description: |-
+            - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
+            - [`nominee_mismatch`](/problems/nominee_mismatch): This owner is not on the roll, or is not the nominee. Enter the name and flat as the roll shows them, or correct the roll first
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "428":
           $ref: "#/components/responses/PreconditionRequired"
         "429":
@@ -8341,7 +8917,9 @@ paths:
       tags:
       - nominations
       summary: Record a withdrawal that was submitted on paper.
-      description: This is possible only if the nomination was also submitted on paper.
+      description: |-
+        This is not possible if the nominee was identified by a code. If they sent the form online
+        without one, the withdrawal takes effect when a second staff member records it.
       operationId: nominations_record_withdrawal
       parameters:
       - name: community
@@ -8379,7 +8957,7 @@ paths:
           pattern: ^[!-~]+$
       responses:
         "200":
-          description: Withdrawn
+          description: The nomination
           headers:
             ETag:
               schema:
@@ -13602,6 +14180,214 @@ paths:
                   next:
                     type: string
                     description: "`cursor` for the next page; missing on the last page."
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/polls/{poll}/team":
+    get:
+      tags:
+      - polls
+      summary: Get a poll's team.
+      operationId: polls_show_team
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          description: The team
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Team"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+    post:
+      tags:
+      - polls
+      summary: Name or change the team of three.
+      description: |-
+        The two colleagues become members of the community's staff and tellers of this poll. A `side` is
+        `office` for the subdistrict office or residents' committee, or `owners`.
+
+        `key_holders` selects the trustees: `team` for any two of the three, `chair` for the chair alone
+        in a paper-only poll, or `others` if you appoint them separately. Only the chair may do this,
+        until the opening is prepared.
+      operationId: polls_name_team
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewTeam"
+        required: true
+      responses:
+        "201":
+          description: The new invitations
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TeamInvitations"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "413":
+          $ref: "#/components/responses/ContentTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/polls/{poll}/team/trustee-link":
+    post:
+      tags:
+      - trustees
+      summary: Create your own trustee link.
+      description: Your previous link stops working. The response is 404 unless you are on the team and hold a key.
+      operationId: trustees_create_own_link
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      responses:
+        "201":
+          description: The link
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TrusteeLink"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/polls/{poll}/team/{place}/invitation":
+    post:
+      tags:
+      - polls
+      summary: Create a new invitation for a colleague who has not joined yet.
+      description: The previous invitation stops working. Only the chair may do this.
+      operationId: polls_renew_team_invitation
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: place
+        in: path
+        description: "The member's number: 2 or 3."
+        required: true
+        schema:
+          type: integer
+          format: int64
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      responses:
+        "201":
+          description: The invitation
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TeamInvitation"
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -22271,6 +23057,34 @@ paths:
           $ref: "#/components/responses/OtherError"
       security:
       - {}
+  "/api/v1/public/communities/{community}/check-offer":
+    get:
+      tags:
+      - voting
+      summary: Find out who can check an owner in person.
+      operationId: voting_show_check_offer
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          description: The witnesses and their contact
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/CheckOffer"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - {}
   "/api/v1/public/communities/{community}/claims":
     post:
       tags:
@@ -23662,6 +24476,98 @@ paths:
           $ref: "#/components/responses/OtherError"
       security:
       - {}
+  "/api/v1/public/communities/{community}/owner/check-requests":
+    post:
+      tags:
+      - voting
+      summary: Ask to be checked in person, as an owner.
+      description: |-
+        The request is valid for ten minutes. The response does not reveal whether the flat or the name
+        is on the roll.
+      operationId: voting_request_check
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewCheckRequest"
+        required: true
+      responses:
+        "201":
+          description: The request
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/CheckRequest"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "413":
+          $ref: "#/components/responses/ContentTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - {}
+  "/api/v1/public/communities/{community}/owner/check-requests/collect":
+    post:
+      tags:
+      - voting
+      summary: Collect the result of an in-person check.
+      description: |-
+        Repeat this every few seconds. Once the witness has confirmed, the response sets the cookie
+        `yepiao_owner`. A request that expired or was declined fails with `check_request_ended`.
+
+        **Authentication:** `secret` in the request body.
+      operationId: voting_collect_check
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CheckRequestSecret"
+        required: true
+      responses:
+        "200":
+          description: Waiting or confirmed
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/CheckProgress"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "413":
+          $ref: "#/components/responses/ContentTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - {}
   "/api/v1/public/communities/{community}/owner/code":
     post:
       tags:
@@ -23669,7 +24575,8 @@ paths:
       summary: Request an SMS code, as an owner.
       description: |-
         The code is sent to the owner's phone number on the roll. A former owner of the flat gets one
-        too, to see their lines. The reply does not reveal whether there is such a number.
+        too, to see their lines. The reply does not reveal whether there is such a number. A browser
+        that remembers the owner has its own allowance of codes.
       operationId: public_request_owner_code
       parameters:
       - name: community
@@ -25819,6 +26726,52 @@ paths:
           $ref: "#/components/responses/OtherError"
       security:
       - {}
+  "/api/v1/public/polls/{poll}/cast-sessions/check":
+    post:
+      tags:
+      - voting
+      summary: Confirm the voter's identity with an in-person check made in advance.
+      description: |-
+        Returns a token with the level `witness`. A pass from an SMS sign-in is never accepted.
+
+        **Authentication:** `session` in the request body.
+      operationId: voting_use_check
+      parameters:
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CheckedPasses"
+        required: true
+      responses:
+        "200":
+          description: Recognised
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/CastToken"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "413":
+          $ref: "#/components/responses/ContentTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - {}
   "/api/v1/public/polls/{poll}/cast-sessions/code":
     post:
       tags:
@@ -27033,6 +27986,61 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/CodeSent"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "413":
+          $ref: "#/components/responses/ContentTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - {}
+  "/api/v1/public/polls/{poll}/nominations/forms":
+    post:
+      tags:
+      - nominations
+      summary: Submit a self-nomination without a code.
+      description: |-
+        Forms are accepted from the publication of the roll until that of the candidates. The response
+        does not reveal who is on the roll. The sender then shows the number and an identity document to
+        two reviewers. With the secret, they can read, change and withdraw the form like any nomination.
+      operationId: nominations_submit_form
+      parameters:
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewUncheckedForm"
+        required: true
+      responses:
+        "201":
+          description: Number and secret
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/NominationMade"
         "400":
           $ref: "#/components/responses/BadRequest"
         "404":
@@ -29794,6 +30802,71 @@ paths:
           $ref: "#/components/responses/TooManyRequests"
         default:
           $ref: "#/components/responses/OtherError"
+  /api/v1/system/clock:
+    get:
+      tags:
+      - system
+      summary: Get whether the time has to be confirmed.
+      operationId: system_show_clock
+      responses:
+        "200":
+          description: The state of the clock
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ClockState"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+  /api/v1/system/clock/confirm:
+    post:
+      tags:
+      - system
+      summary: Confirm that the service's clock is right.
+      description: |-
+        Polls whose end has passed then close, which cannot be undone. Operators may do this. On a
+        service without a public address, other staff may confirm a gap of up to eight days.
+      operationId: system_confirm_clock
+      parameters:
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ClockConfirmation"
+        required: true
+      responses:
+        "204":
+          description: The clock is trusted
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "413":
+          $ref: "#/components/responses/ContentTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
   /api/v1/system/holidays:
     get:
       tags:
@@ -30605,6 +31678,14 @@ components:
           maxItems: 50
         offer_seed:
           $ref: "#/components/schemas/IgnoredField"
+        paper_only:
+          type:
+          - boolean
+          - "null"
+          description: |-
+            Whether owners vote only on paper. Slips and ballot sessions then fail with `paper_only`.
+            It is fixed when the roll is published. If omitted, a poll keeps its value, which is false
+            for a new one.
         petition:
           type:
           - string
@@ -30784,6 +31865,46 @@ components:
         override_reasons:
           $ref: "#/components/schemas/OverrideReasons"
       additionalProperties: false
+    AdvanceCheck:
+      type: object
+      description: A witness's confirmation that they saw an owner with their identity document.
+      required:
+      - id
+      - state
+      - witness
+      - checked_at
+      - expires_at
+      properties:
+        checked_at:
+          type: string
+          format: date-time
+        ended_at:
+          type: string
+          format: date-time
+          description: When the check was replaced or revoked, or the owner signed out everywhere.
+        ended_by:
+          type: string
+          description: The name of the person who revoked the check, or made a newer one.
+        expires_at:
+          type: string
+          format: date-time
+        id:
+          type: string
+        state:
+          $ref: "#/components/schemas/AdvanceCheckState"
+        witness:
+          type: string
+          description: The witness's name.
+    AdvanceCheckState:
+      type: string
+      description: Whether a check is valid, or why it is not. `roll_changed` usually means that the flat was sold.
+      enum:
+      - valid
+      - expired
+      - roll_changed
+      - replaced
+      - revoked
+      - signed_out
     Annex:
       type: object
       description: A document that belongs to a poll, a question or an offer (附件).
@@ -31586,6 +32707,8 @@ components:
       - digest
       - candidates
       - dropped
+      - unchecked_forms
+      - dismissed_forms
       - rule
       - undecided
       - warnings
@@ -31600,6 +32723,10 @@ components:
           description: |-
             SHA-256 of the candidates' canonical JSON. The announced package contains the same
             candidates.
+        dismissed_forms:
+          type: integer
+          format: int64
+          description: The number of forms that were dismissed without a review.
         dropped:
           type: array
           items:
@@ -31623,6 +32750,10 @@ components:
           enum:
           - strokes
           - draw
+        unchecked_forms:
+          type: integer
+          format: int64
+          description: The number of forms that were left out because no reviewer has seen their senders.
         undecided:
           type: array
           items:
@@ -31999,6 +33130,106 @@ components:
         nonce:
           type: string
           description: 32 bytes in hexadecimal.
+    CheckOffer:
+      type: object
+      description: Where owners can be checked in person.
+      required:
+      - is_available
+      - opens_ballot
+      - witnesses
+      properties:
+        contact:
+          $ref: "#/components/schemas/PollContact"
+        is_available:
+          type: boolean
+          description: False until the community has published the roll of a poll.
+        opens_ballot:
+          type: boolean
+          description: Whether a check lets the owner vote in the current poll, as well as sign in.
+        witnesses:
+          type: array
+          items:
+            type: string
+          description: The names of up to four tellers. Canvassers can also check owners in their own buildings.
+    CheckProgress:
+      type: object
+      description: Whether a witness has confirmed the owner.
+      properties:
+        owner:
+          type: string
+          description: The owner's `id` in `GET …/owner/resume`. Missing while the request is waiting.
+    CheckRequest:
+      type: object
+      description: A request that is waiting for a witness.
+      required:
+      - serial
+      - secret
+      - expires_at
+      properties:
+        expires_at:
+          type: string
+          format: date-time
+        secret:
+          type: string
+          description: Needed to collect the result. Do not display it.
+        serial:
+          type: string
+          description: Twelve digits to show to the witness, as text or as a QR code.
+    CheckRequestSecret:
+      type: object
+      description: The secret that was returned with a request.
+      required:
+      - secret
+      properties:
+        secret:
+          type: string
+          maxLength: 200
+      additionalProperties: false
+    CheckRevocation:
+      type: object
+      description: The checks to revoke.
+      required:
+      - check
+      properties:
+        all_by_witness:
+          type:
+          - boolean
+          - "null"
+          description: Also revokes every other check by the same witness.
+        check:
+          type: string
+          description: The id of a check.
+          maxLength: 64
+      additionalProperties: false
+    CheckSerial:
+      type: object
+      description: Identifies an owner's request to be checked.
+      required:
+      - serial
+      properties:
+        serial:
+          type: string
+          description: The twelve digits on the owner's screen.
+          example: 5820 4719 3366
+          maxLength: 64
+      additionalProperties: false
+    CheckedPasses:
+      type: object
+      description: A voting session, with the passes of the owners who were checked in person on this phone.
+      required:
+      - session
+      - passes
+      properties:
+        passes:
+          type: array
+          items:
+            type: string
+          description: Secrets from `GET …/owner/resume`.
+          maxItems: 4
+        session:
+          type: string
+          maxLength: 64
+      additionalProperties: false
     ChoiceDecided:
       type: object
       description: The decision on a choice among offers.
@@ -32335,6 +33566,36 @@ components:
           type: string
           maxLength: 20
       additionalProperties: false
+    ClockConfirmation:
+      type: object
+      description: A time that a person has checked.
+      required:
+      - now
+      properties:
+        now:
+          type: string
+          format: date-time
+          description: It must be within ten minutes of the service's clock.
+      additionalProperties: false
+    ClockState:
+      type: object
+      description: The service's clock.
+      required:
+      - now
+      - doubted
+      - may_confirm
+      properties:
+        doubted:
+          type: boolean
+          description: |-
+            Whether the clock has jumped. Until it is corrected or confirmed, polls neither open nor
+            close, and ballots fail with `clock_doubted`.
+        may_confirm:
+          type: boolean
+          description: Whether you may confirm the time.
+        now:
+          type: string
+          format: date-time
     CodeSent:
       type: object
       description: |-
@@ -33355,6 +34616,9 @@ components:
           type: string
           format: date-time
           description: The server time, which a phone uses to correct its own clock.
+        paper_only:
+          type: boolean
+          description: Whether the poll is on paper only. Visits then cannot record a delivery.
         photo_rule:
           $ref: "#/components/schemas/PhotoRule"
         unreachable:
@@ -33557,6 +34821,9 @@ components:
           type: string
           format: date-time
           description: When the number was last changed. Only with `number_changed`.
+        check:
+          $ref: "#/components/schemas/AdvanceCheck"
+          description: The in-person check with which the owner signed in, if they did not use a code.
         id:
           type: string
         name:
@@ -34157,6 +35424,18 @@ components:
           description: |-
             The voter who owns the flat, with all their units, according to the newest roll. Missing if
             the flat has no vote or the caller is a canvasser.
+    FormDismissal:
+      type: object
+      description: Why a form is set aside.
+      required:
+      - reason
+      properties:
+        reason:
+          type: string
+          description: The sender reads this and may be a stranger, so do not say what the roll contains.
+          maxLength: 200
+          minLength: 1
+      additionalProperties: false
     FormTold:
       type: object
       description: The nomination form as submitted.
@@ -34959,6 +36238,11 @@ components:
         phone:
           type: string
           maxLength: 20
+        sign_out_others:
+          type:
+          - boolean
+          - "null"
+          description: Revokes all earlier passes and cookies for this number, for example after losing a phone.
       additionalProperties: false
     IssueAssignment:
       type: object
@@ -36094,6 +37378,11 @@ components:
           description: |-
             Whether the list's public `evidence.zip` exists. It proves more than this reply, which is
             not signed.
+        is_replaced:
+          type: boolean
+          description: |-
+            Whether another response or a withdrawal of the same voter stands in place of this one.
+            Missing after the list has ended, or if the service does not have the receipt's line.
         line:
           type: string
           description: |-
@@ -37726,6 +39015,22 @@ components:
             $ref: "#/components/schemas/RowNamed"
           description: Limits the decision to these rows. By default, it applies to all rows with this problem.
       additionalProperties: false
+    NewCheckRequest:
+      type: object
+      description: The flat and name of an owner who wants to be checked.
+      required:
+      - unit
+      - name
+      properties:
+        name:
+          type: string
+          description: The name as written on the roll.
+          example: 王小明
+          maxLength: 60
+          minLength: 1
+        unit:
+          $ref: "#/components/schemas/Unit"
+      additionalProperties: false
     NewClaim:
       type: object
       description: A claim by somebody who is missing from the roll or wrongly listed.
@@ -39121,6 +40426,12 @@ components:
             `owes_property_fee`, `owes_maintenance_fund`, `illegal_building`, `dishonest_or_convicted`,
             `untrue_statement`, `conflict_of_office`, `objection_upheld` or `local_rule`.
           maxItems: 11
+        saw_document:
+          type: boolean
+          description: |-
+            Whether you have seen the nominee in person with an identity document, and they confirmed
+            that the form is theirs. Required for an unchecked form, and to accept anyone who has not
+            been identified by a code or by two staff members.
         verdict:
           $ref: "#/components/schemas/NewVerdict"
           description: "`accept` or `reject`."
@@ -39271,6 +40582,55 @@ components:
           - petition
           - issue
       additionalProperties: false
+    NewTeam:
+      type: object
+      description: The team to name. The caller is its first member.
+      required:
+      - chair_side
+      - colleagues
+      - key_holders
+      properties:
+        anew:
+          type: boolean
+          description: Whether keys that were already made may be discarded if the trustees change.
+        chair_side:
+          type: string
+          enum:
+          - office
+          - owners
+        colleagues:
+          type: array
+          items:
+            $ref: "#/components/schemas/NewTeamMember"
+          maxItems: 2
+          minItems: 2
+        key_holders:
+          type: string
+          enum:
+          - team
+          - chair
+          - others
+      additionalProperties: false
+    NewTeamMember:
+      type: object
+      description: One of the chair's two colleagues. Give either `account` or `name`.
+      required:
+      - side
+      properties:
+        account:
+          type: string
+          description: The account of a member, teller or canvasser of the community.
+          maxLength: 64
+        name:
+          type: string
+          description: The name of somebody to invite.
+          maxLength: 40
+        side:
+          type: string
+          enum:
+          - office
+          - owners
+      additionalProperties: false
     NewTerm:
       type: object
       description: A committee that was elected outside this service.
@@ -39418,6 +40778,31 @@ components:
             How many holders of the joint key are needed to decrypt: more than half, but not all. Use 0
             if there is no joint key.
           minimum: 0
+      additionalProperties: false
+    NewUncheckedForm:
+      type: object
+      description: A self-nomination without proof of identity.
+      required:
+      - unit
+      - name
+      - form
+      properties:
+        form:
+          $ref: "#/components/schemas/NominationForm"
+        name:
+          type: string
+          description: The name as written on the roll.
+          example: 王小明
+          maxLength: 60
+          minLength: 1
+        phone:
+          type:
+          - string
+          - "null"
+          description: A mobile number that the reviewers can call.
+          maxLength: 20
+        unit:
+          $ref: "#/components/schemas/Unit"
       additionalProperties: false
     NewUnit:
       type: object
@@ -39728,6 +41113,15 @@ components:
           enum:
           - not_on_roll
           - duplicate
+        form_state:
+          type: string
+          description: How an unchecked form compares with the roll. Missing once it is a nomination.
+          enum:
+          - ready
+          - bulk
+          - unmatched
+          - duplicate
+          - dismissed
         nomination:
           $ref: "#/components/schemas/Nomination"
         nominee:
@@ -39844,8 +41238,12 @@ components:
       - form
       - identified_by_code
       - identified_by
+      - is_sent_without_code
       - reviews
       properties:
+        dismissal:
+          type: string
+          description: Why a reviewer set the unchecked form aside. Missing unless it was dismissed.
         form:
           $ref: "#/components/schemas/FormTold"
         identified_by:
@@ -39858,6 +41256,9 @@ components:
           description: |-
             Whether the nominee's identity was verified with a code sent to the phone number on the
             roll.
+        is_sent_without_code:
+          type: boolean
+          description: Whether the nominee sent the form online without a code.
         phone:
           type: string
         phone_changed_at:
@@ -39877,6 +41278,9 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ReviewMade"
+        withdrawal_seen_by:
+          type: string
+          description: The first of the two accounts that must record such a nominee's written withdrawal.
     NomineeMatch:
       type: object
       description: A nominee's entry on the latest roll.
@@ -40841,6 +42245,9 @@ components:
           description: Whether it asks for nothing but another phone number.
         number:
           type: string
+        signed_in:
+          type: boolean
+          description: True if an owner was signed in when it was submitted. Otherwise, it is missing.
         state:
           type: string
           enum:
@@ -41057,12 +42464,29 @@ components:
       - poll
       - standing
       - reasons
+      - is_unchecked_form
+      - id_checks_needed
+      - created_at
       - stays_on_ballot
       - version
       properties:
+        created_at:
+          type: string
+          format: date-time
+          description: When the form was received.
+        dismissal:
+          type: string
+          description: Why a reviewer set the unchecked form aside. Missing unless it was dismissed.
         form:
           $ref: "#/components/schemas/FormTold"
           description: The submitted form. Missing after the personal data has been erased.
+        id_checks_needed:
+          type: integer
+          description: How many staff members still have to see the nominee and an identity document.
+          minimum: 0
+        is_unchecked_form:
+          type: boolean
+          description: Whether this is a form whose sender no reviewer has seen yet.
         number:
           type: string
         poll:
@@ -41391,6 +42815,12 @@ components:
         expires_at:
           type: string
           format: date-time
+        limited_until:
+          type: string
+          format: date-time
+          description: |-
+            No code was sent, because the phone has had too many. Ask again at this time. It is present
+            only if the cookie `yepiao_owner` remembers this owner.
     OwnerCorrection:
       type: object
       description: A right holder of a corrected unit.
@@ -41435,9 +42865,15 @@ components:
       - issues
       - objections
       - requests
+      - checks
       - claims
       - nominations
       properties:
+        checks:
+          type: array
+          items:
+            $ref: "#/components/schemas/AdvanceCheck"
+          description: The last ten in-person checks in the owner's name, newest first.
         claims:
           type: array
           items:
@@ -41463,7 +42899,7 @@ components:
             $ref: "#/components/schemas/OwnObjection"
         phone:
           type: string
-          description: The owner's masked number. Missing if the roll has none, and the code went to a co-owner.
+          description: The owner's masked number. Missing if the roll has none.
         phone_changed_at:
           type: string
           format: date-time
@@ -41497,6 +42933,9 @@ components:
       - name
       - unit
       properties:
+        check:
+          $ref: "#/components/schemas/AdvanceCheck"
+          description: The in-person check with which the owner signed in, if they did not use a code.
         expires_at:
           type: string
           format: date-time
@@ -41687,13 +43126,24 @@ components:
           - "null"
           description: |-
             Also ends the passes and cookies of the owner whose pass is sent, in every browser. The pass
-            must be for a code.
+            must be for a code. This includes access to petitions that were started with their number.
         id:
           type:
           - string
           - "null"
           description: The `id` of the owner whom this browser is to forget. Without it, the browser forgets all.
       additionalProperties: false
+    OwnerToCheck:
+      type: object
+      description: The flat and full name, as written on the newest roll.
+      required:
+      - unit
+      - name
+      properties:
+        name:
+          type: string
+        unit:
+          $ref: "#/components/schemas/Address"
     OwnersMatterCue:
       type: object
       description: |-
@@ -42787,7 +44237,8 @@ components:
           format: date
           description: |-
             The last day of the publication, nomination or voting period. For `filed`, the filing
-            deadline. Missing if it has passed.
+            deadline. Missing if it has passed. Owners can stand while the roll is on display, so for
+            `nominating` it can be before `from`.
     Poll:
       allOf:
       - $ref: "#/components/schemas/PollStands"
@@ -43314,6 +44765,9 @@ components:
           items:
             $ref: "#/components/schemas/OverrideShown"
           description: Legal periods that the chair overrode.
+        paper_only:
+          type: boolean
+          description: Whether owners vote only on paper.
         periods:
           type: array
           items:
@@ -44032,6 +45486,13 @@ components:
             type: string
             format: date
             description: "After a late notice: the day after its period, on which the chair can begin the voting."
+          identity_checks:
+            type: integer
+            format: int64
+            description: |-
+              How many in-person checks were made in the community from 180 days before the poll became
+              public until the end of voting, including those that were replaced or revoked. Missing if the
+              poll does not accept checks made in advance.
           late_owners:
             type: array
             items:
@@ -44060,9 +45521,9 @@ components:
             type: string
             format: date-time
             description: |-
-              The nomination deadline that was announced to owners. Present only in the state
-              `nominating`. Even after this deadline, nominations are accepted until the candidates are
-              published.
+              The nomination deadline that was announced to owners. Present only in the states
+              `roll_published` and `nominating`. Even after this deadline, nominations are accepted until
+              the candidates are published.
           record_access:
             type: string
             description: "Who can download a record: anybody, the estate's staff and owners, or nobody."
@@ -44648,6 +46109,16 @@ components:
             - objection_upheld
             - local_rule
           description: Reasons for a rejection.
+    RevokedChecks:
+      type: object
+      description: The result of a revocation.
+      required:
+      - count
+      properties:
+        count:
+          type: integer
+          description: How many checks this request ended.
+          minimum: 0
     RoadStop:
       type: object
       description: A state on the timeline.
@@ -45587,6 +47058,7 @@ components:
       - demo
       - test_clock
       - needs_first_account
+      - has_public_address
       - now
       - offline_pages
       - sms
@@ -45596,6 +47068,9 @@ components:
           description: |-
             Whether this is the demo: one process generated all keys and credentials, and nothing is
             secret.
+        has_public_address:
+          type: boolean
+          description: Whether owners' phones can reach the service. If not, printouts carry no links.
         needs_first_account:
           type: boolean
           description: |-
@@ -45963,7 +47438,7 @@ components:
       type: string
       description: |-
         Why an owner is no longer remembered: the staff changed their number, the newest roll no longer
-        has them for the flat, or they signed out everywhere.
+        has them for the flat, or they were signed out. After an in-person check, `check` has details.
       enum:
       - number_changed
       - roll_changed
@@ -46195,6 +47670,7 @@ components:
       type: object
       description: How the service sends SMS.
       required:
+      - available
       - signature
       - codes_only
       - slip_has_link
@@ -46202,6 +47678,9 @@ components:
       - tells_decisions
       - tells_replies
       properties:
+        available:
+          type: boolean
+          description: Whether an SMS provider is configured. If not, no code or other message will arrive.
         codes_only:
           type: boolean
           description: |-
@@ -46988,6 +48467,75 @@ components:
           type: string
           format: date-time
           description: When the oldest pending item was created.
+    Team:
+      type: object
+      description: A poll's team.
+      required:
+      - members
+      properties:
+        members:
+          type: array
+          items:
+            $ref: "#/components/schemas/TeamMember"
+          description: The chair and the two colleagues, or an empty list if no team has been named.
+    TeamInvitation:
+      type: object
+      description: A one-time link that gives a colleague all their roles. It is shown only once.
+      required:
+      - place
+      - link
+      - expires_at
+      properties:
+        expires_at:
+          type: string
+          format: date-time
+        link:
+          type: string
+        place:
+          type: integer
+          format: int64
+    TeamInvitations:
+      type: object
+      description: The invitations of the colleagues who are new to the team and have no account.
+      required:
+      - invitations
+      properties:
+        invitations:
+          type: array
+          items:
+            $ref: "#/components/schemas/TeamInvitation"
+    TeamMember:
+      type: object
+      description: A member of a poll's team.
+      required:
+      - place
+      - name
+      - side
+      - state
+      - is_trustee
+      properties:
+        account:
+          type: string
+          description: Missing until the invitation is accepted.
+        is_trustee:
+          type: boolean
+        name:
+          type: string
+        place:
+          type: integer
+          format: int64
+          description: The member's number. The chair has number 1.
+        side:
+          type: string
+          enum:
+          - office
+          - owners
+        state:
+          type: string
+          enum:
+          - invited
+          - joined
+          - left
     Term:
       type: object
       description: The term of a committee (一届业主委员会).
@@ -48125,6 +49673,9 @@ components:
           enum:
           - authority
           - service
+        paper_only:
+          type: boolean
+          description: Whether the poll is on paper only, so that its slips are never printed.
         papers:
           type: array
           items:
@@ -48705,7 +50256,7 @@ tags:
   description: Freeze the voter list of a poll, and have its credentials generated.
   x-displayName: Voter list
 - name: trustees
-  description: Appoint the trustees 计票受托人, who generate the poll's key together.
+  description: Appoint the trustees 钥匙保管人, who generate the poll's key together.
   x-displayName: Trustees
 - name: opening
   description: Sign the opening, which fixes everything decided before the voting, or extend the voting.

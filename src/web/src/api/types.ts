@@ -466,6 +466,47 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/communities/{community}/identity-checks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the community's in-person checks.
+         * @description Only the chair, members and supervisors may do this.
+         */
+        get: operations["voting_list_checks"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/identity-checks/revoke": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Revoke an in-person check, or all checks by one witness.
+         * @description Only the chair may do this. The owners are signed out and their voting sessions end. Ballots that
+         *     have been cast stay counted unless you void them.
+         */
+        post: operations["voting_revoke_checks"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/communities/{community}/invitations": {
         parameters: {
             query?: never;
@@ -1265,7 +1306,8 @@ export interface paths {
         };
         /**
          * List the community's messages.
-         * @description Only the preparatory group, supervisors and operators may do this.
+         * @description Only the preparatory group, supervisors and operators may do this. Verification codes are not
+         *     listed, because they could reveal who is voting.
          */
         get: operations["messages_list"];
         put?: never;
@@ -1629,6 +1671,65 @@ export interface paths {
          *     paper ballots are counted. Before the announcement, use `…/nominations/{nomination}/remove`.
          */
         post: operations["nominations_strike"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/check-requests/confirm": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Confirm an owner's identity in advance.
+         * @description Compare the owner's document with the roll first. For 180 days, their browser can then sign in,
+         *     and vote with their slip. This replaces the owner's previous check.
+         */
+        post: operations["voting_confirm_check"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/check-requests/decline": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Decline a request because the person is not the owner. */
+        post: operations["voting_decline_check"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/check-requests/look": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * See which owner is asking to be checked.
+         * @description Only a teller or canvasser who could confirm this owner may do this. The access is recorded in
+         *     the audit log.
+         */
+        post: operations["voting_look_up_check"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2095,6 +2196,48 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/communities/{community}/polls/{poll}/nominations/forms": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the forms whose senders have not been checked.
+         * @description Open and review a form like a nomination. Its first review moves it to the list of nominations.
+         *     Access to the names is recorded in the audit log.
+         */
+        get: operations["nominations_list_forms"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/dismiss": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Dismiss an unchecked form.
+         * @description The sender sees the reason, and the published list counts the form. Any reviewer can still
+         *     review it.
+         */
+        post: operations["nominations_dismiss_form"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/identify": {
         parameters: {
             query?: never;
@@ -2273,7 +2416,8 @@ export interface paths {
         put?: never;
         /**
          * Record a withdrawal that was submitted on paper.
-         * @description This is possible only if the nomination was also submitted on paper.
+         * @description This is not possible if the nominee was identified by a code. If they sent the form online
+         *     without one, the withdrawal takes effect when a second staff member records it.
          */
         post: operations["nominations_record_withdrawal"];
         delete?: never;
@@ -3465,6 +3609,72 @@ export interface paths {
         get: operations["polls_history"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/team": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get a poll's team. */
+        get: operations["polls_show_team"];
+        put?: never;
+        /**
+         * Name or change the team of three.
+         * @description The two colleagues become members of the community's staff and tellers of this poll. A `side` is
+         *     `office` for the subdistrict office or residents' committee, or `owners`.
+         *
+         *     `key_holders` selects the trustees: `team` for any two of the three, `chair` for the chair alone
+         *     in a paper-only poll, or `others` if you appoint them separately. Only the chair may do this,
+         *     until the opening is prepared.
+         */
+        post: operations["polls_name_team"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/team/trustee-link": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Create your own trustee link.
+         * @description Your previous link stops working. The response is 404 unless you are on the team and hold a key.
+         */
+        post: operations["trustees_create_own_link"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/team/{place}/invitation": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Create a new invitation for a colleague who has not joined yet.
+         * @description The previous invitation stops working. Only the chair may do this.
+         */
+        post: operations["polls_renew_team_invitation"];
         delete?: never;
         options?: never;
         head?: never;
@@ -6005,6 +6215,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/public/communities/{community}/check-offer": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Find out who can check an owner in person. */
+        get: operations["voting_show_check_offer"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/public/communities/{community}/claims": {
         parameters: {
             query?: never;
@@ -6525,6 +6752,50 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/public/communities/{community}/owner/check-requests": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Ask to be checked in person, as an owner.
+         * @description The request is valid for ten minutes. The response does not reveal whether the flat or the name
+         *     is on the roll.
+         */
+        post: operations["voting_request_check"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/owner/check-requests/collect": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Collect the result of an in-person check.
+         * @description Repeat this every few seconds. Once the witness has confirmed, the response sets the cookie
+         *     `yepiao_owner`. A request that expired or was declined fails with `check_request_ended`.
+         *
+         *     **Authentication:** `secret` in the request body.
+         */
+        post: operations["voting_collect_check"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/public/communities/{community}/owner/code": {
         parameters: {
             query?: never;
@@ -6537,7 +6808,8 @@ export interface paths {
         /**
          * Request an SMS code, as an owner.
          * @description The code is sent to the owner's phone number on the roll. A former owner of the flat gets one
-         *     too, to see their lines. The reply does not reveal whether there is such a number.
+         *     too, to see their lines. The reply does not reveal whether there is such a number. A browser
+         *     that remembers the owner has its own allowance of codes.
          */
         post: operations["public_request_owner_code"];
         delete?: never;
@@ -7273,6 +7545,28 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/public/polls/{poll}/cast-sessions/check": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Confirm the voter's identity with an in-person check made in advance.
+         * @description Returns a token with the level `witness`. A pass from an SMS sign-in is never accepted.
+         *
+         *     **Authentication:** `session` in the request body.
+         */
+        post: operations["voting_use_check"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/public/polls/{poll}/cast-sessions/code": {
         parameters: {
             query?: never;
@@ -7661,6 +7955,28 @@ export interface paths {
          * @description This is possible only once, and at least a minute after the first request.
          */
         post: operations["nominations_ask_again"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/polls/{poll}/nominations/forms": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Submit a self-nomination without a code.
+         * @description Forms are accepted from the publication of the roll until that of the candidates. The response
+         *     does not reveal who is on the roll. The sender then shows the number and an identity document to
+         *     two reviewers. With the secret, they can read, change and withdraw the form like any nomination.
+         */
+        post: operations["nominations_submit_form"];
         delete?: never;
         options?: never;
         head?: never;
@@ -8547,6 +8863,44 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/system/clock": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get whether the time has to be confirmed. */
+        get: operations["system_show_clock"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/system/clock/confirm": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Confirm that the service's clock is right.
+         * @description Polls whose end has passed then close, which cannot be undone. Operators may do this. On a
+         *     service without a public address, other staff may confirm a gap of up to eight days.
+         */
+        post: operations["system_confirm_clock"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/system/holidays": {
         parameters: {
             query?: never;
@@ -8873,6 +9227,12 @@ export interface components {
             items: components["schemas"]["NewItem"][];
             offer_seed?: components["schemas"]["IgnoredField"];
             /**
+             * @description Whether owners vote only on paper. Slips and ballot sessions then fail with `paper_only`.
+             *     It is fixed when the roll is published. If omitted, a poll keeps its value, which is false
+             *     for a new one.
+             */
+            paper_only?: boolean | null;
+            /**
              * @description The id of a petition that was handed in and that this poll answers. Its deadline then shapes
              *     the proposed days. If omitted, a poll keeps the one that it has.
              */
@@ -8969,6 +9329,29 @@ export interface components {
             override_reason?: string | null;
             override_reasons?: components["schemas"]["OverrideReasons"];
         };
+        /** @description A witness's confirmation that they saw an owner with their identity document. */
+        AdvanceCheck: {
+            /** Format: date-time */
+            checked_at: string;
+            /**
+             * Format: date-time
+             * @description When the check was replaced or revoked, or the owner signed out everywhere.
+             */
+            ended_at?: string;
+            /** @description The name of the person who revoked the check, or made a newer one. */
+            ended_by?: string;
+            /** Format: date-time */
+            expires_at: string;
+            id: string;
+            state: components["schemas"]["AdvanceCheckState"];
+            /** @description The witness's name. */
+            witness: string;
+        };
+        /**
+         * @description Whether a check is valid, or why it is not. `roll_changed` usually means that the flat was sold.
+         * @enum {string}
+         */
+        AdvanceCheckState: "valid" | "expired" | "roll_changed" | "replaced" | "revoked" | "signed_out";
         /** @description A document that belongs to a poll, a question or an offer (附件). */
         Annex: {
             /**
@@ -9406,6 +9789,11 @@ export interface components {
              */
             digest: string;
             /**
+             * Format: int64
+             * @description The number of forms that were dismissed without a review.
+             */
+            dismissed_forms: number;
+            /**
              * @description The candidates who have dropped out since this list was published. After the announcement,
              *     see the poll's `struck` instead.
              */
@@ -9424,6 +9812,11 @@ export interface components {
              * @enum {string}
              */
             rule: "strokes" | "draw";
+            /**
+             * Format: int64
+             * @description The number of forms that were left out because no reviewer has seen their senders.
+             */
+            unchecked_forms: number;
             /** @description Groups of names whose order could not be decided by `rule`. */
             undecided: string[][];
             /** @description Warnings to check before anything is printed. */
@@ -9649,6 +10042,55 @@ export interface components {
             /** @description 32 bytes in hexadecimal. */
             nonce: string;
         };
+        /** @description Where owners can be checked in person. */
+        CheckOffer: {
+            contact?: components["schemas"]["PollContact"];
+            /** @description False until the community has published the roll of a poll. */
+            is_available: boolean;
+            /** @description Whether a check lets the owner vote in the current poll, as well as sign in. */
+            opens_ballot: boolean;
+            /** @description The names of up to four tellers. Canvassers can also check owners in their own buildings. */
+            witnesses: string[];
+        };
+        /** @description Whether a witness has confirmed the owner. */
+        CheckProgress: {
+            /** @description The owner's `id` in `GET …/owner/resume`. Missing while the request is waiting. */
+            owner?: string;
+        };
+        /** @description A request that is waiting for a witness. */
+        CheckRequest: {
+            /** Format: date-time */
+            expires_at: string;
+            /** @description Needed to collect the result. Do not display it. */
+            secret: string;
+            /** @description Twelve digits to show to the witness, as text or as a QR code. */
+            serial: string;
+        };
+        /** @description The secret that was returned with a request. */
+        CheckRequestSecret: {
+            secret: string;
+        };
+        /** @description The checks to revoke. */
+        CheckRevocation: {
+            /** @description Also revokes every other check by the same witness. */
+            all_by_witness?: boolean | null;
+            /** @description The id of a check. */
+            check: string;
+        };
+        /** @description Identifies an owner's request to be checked. */
+        CheckSerial: {
+            /**
+             * @description The twelve digits on the owner's screen.
+             * @example 5820 4719 3366
+             */
+            serial: string;
+        };
+        /** @description A voting session, with the passes of the owners who were checked in person on this phone. */
+        CheckedPasses: {
+            /** @description Secrets from `GET …/owner/resume`. */
+            passes: string[];
+            session: string;
+        };
         /** @description The decision on a choice among offers. */
         ChoiceDecided: {
             /**
@@ -9821,6 +10263,26 @@ export interface components {
             /** @description The six-digit code from the SMS. */
             code: string;
             phone: string;
+        };
+        /** @description A time that a person has checked. */
+        ClockConfirmation: {
+            /**
+             * Format: date-time
+             * @description It must be within ten minutes of the service's clock.
+             */
+            now: string;
+        };
+        /** @description The service's clock. */
+        ClockState: {
+            /**
+             * @description Whether the clock has jumped. Until it is corrected or confirmed, polls neither open nor
+             *     close, and ballots fail with `clock_doubted`.
+             */
+            doubted: boolean;
+            /** @description Whether you may confirm the time. */
+            may_confirm: boolean;
+            /** Format: date-time */
+            now: string;
         };
         /**
          * @description The reply to a request for a code. It does not reveal whether the roll has a phone number for
@@ -10375,6 +10837,8 @@ export interface components {
              * @description The server time, which a phone uses to correct its own clock.
              */
             now: string;
+            /** @description Whether the poll is on paper only. Visits then cannot record a delivery. */
+            paper_only?: boolean;
             photo_rule: components["schemas"]["PhotoRule"];
             /**
              * @description The number of households that could not be reached and are not yet listed in a public
@@ -10486,6 +10950,8 @@ export interface components {
              * @description When the number was last changed. Only with `number_changed`.
              */
             changed_at?: string;
+            /** @description The in-person check with which the owner signed in, if they did not use a code. */
+            check?: components["schemas"]["AdvanceCheck"];
             id: string;
             name: string;
             reason: components["schemas"]["SignInEnd"];
@@ -10791,6 +11257,11 @@ export interface components {
              *     the flat has no vote or the caller is a canvasser.
              */
             voter?: components["schemas"]["RollVoter"];
+        };
+        /** @description Why a form is set aside. */
+        FormDismissal: {
+            /** @description The sender reads this and may be a stranger, so do not say what the roll contains. */
+            reason: string;
         };
         /** @description The nomination form as submitted. */
         FormTold: {
@@ -11192,6 +11663,8 @@ export interface components {
             /** @description The six-digit code from the SMS. */
             code: string;
             phone: string;
+            /** @description Revokes all earlier passes and cookies for this number, for example after losing a phone. */
+            sign_out_others?: boolean | null;
         };
         /** @description The summary, responsible party and deadline of an issue. All three are published. */
         IssueAssignment: {
@@ -11837,6 +12310,11 @@ export interface components {
              *     not signed.
              */
             has_public_file: boolean;
+            /**
+             * @description Whether another response or a withdrawal of the same voter stands in place of this one.
+             *     Missing after the list has ended, or if the service does not have the receipt's line.
+             */
+            is_replaced?: boolean;
             /**
              * @description The hash of the line with the receipt's number, in hexadecimal. Missing if there is no such
              *     line.
@@ -12703,6 +13181,15 @@ export interface components {
             /** @description Limits the decision to these rows. By default, it applies to all rows with this problem. */
             rows?: components["schemas"]["RowNamed"][] | null;
         };
+        /** @description The flat and name of an owner who wants to be checked. */
+        NewCheckRequest: {
+            /**
+             * @description The name as written on the roll.
+             * @example 王小明
+             */
+            name: string;
+            unit: components["schemas"]["Unit"];
+        };
         /** @description A claim by somebody who is missing from the roll or wrongly listed. */
         NewClaim: {
             /**
@@ -13435,6 +13922,12 @@ export interface components {
              *     `untrue_statement`, `conflict_of_office`, `objection_upheld` or `local_rule`.
              */
             reasons?: string[];
+            /**
+             * @description Whether you have seen the nominee in person with an identity document, and they confirmed
+             *     that the form is theirs. Required for an unchecked form, and to accept anyone who has not
+             *     been identified by a code or by two staff members.
+             */
+            saw_document?: boolean;
             /** @description `accept` or `reject`. */
             verdict: components["schemas"]["NewVerdict"];
         };
@@ -13505,6 +13998,25 @@ export interface components {
              */
             subject: "entry" | "list" | "comment" | "petition" | "issue";
         };
+        /** @description The team to name. The caller is its first member. */
+        NewTeam: {
+            /** @description Whether keys that were already made may be discarded if the trustees change. */
+            anew?: boolean;
+            /** @enum {string} */
+            chair_side: "office" | "owners";
+            colleagues: components["schemas"]["NewTeamMember"][];
+            /** @enum {string} */
+            key_holders: "team" | "chair" | "others";
+        };
+        /** @description One of the chair's two colleagues. Give either `account` or `name`. */
+        NewTeamMember: {
+            /** @description The account of a member, teller or canvasser of the community. */
+            account?: string;
+            /** @description The name of somebody to invite. */
+            name?: string;
+            /** @enum {string} */
+            side: "office" | "owners";
+        };
         /** @description A committee that was elected outside this service. */
         NewTerm: {
             /** @description The alternate members, in the order in which they fill vacancies. */
@@ -13570,6 +14082,18 @@ export interface components {
              *     if there is no joint key.
              */
             threshold?: number;
+        };
+        /** @description A self-nomination without proof of identity. */
+        NewUncheckedForm: {
+            form: components["schemas"]["NominationForm"];
+            /**
+             * @description The name as written on the roll.
+             * @example 王小明
+             */
+            name: string;
+            /** @description A mobile number that the reviewers can call. */
+            phone?: string | null;
+            unit: components["schemas"]["Unit"];
         };
         /** @description A unit to be added to the roll. */
         NewUnit: {
@@ -13756,6 +14280,11 @@ export interface components {
              * @enum {string}
              */
             doubt?: "not_on_roll" | "duplicate";
+            /**
+             * @description How an unchecked form compares with the roll. Missing once it is a nomination.
+             * @enum {string}
+             */
+            form_state?: "ready" | "bulk" | "unmatched" | "duplicate" | "dismissed";
             nomination: components["schemas"]["Nomination"];
             /** @description The nominee's personal data. Missing after it has been erased. */
             nominee?: components["schemas"]["Nominee"];
@@ -13811,6 +14340,8 @@ export interface components {
         };
         /** @description The personal data of a nomination. */
         Nominee: {
+            /** @description Why a reviewer set the unchecked form aside. Missing unless it was dismissed. */
+            dismissal?: string;
             form: components["schemas"]["FormTold"];
             /** @description Accounts of the staff members who checked an identity document. */
             identified_by: string[];
@@ -13819,6 +14350,8 @@ export interface components {
              *     roll.
              */
             identified_by_code: boolean;
+            /** @description Whether the nominee sent the form online without a code. */
+            is_sent_without_code: boolean;
             phone?: string;
             /**
              * Format: date-time
@@ -13832,6 +14365,8 @@ export interface components {
              */
             removal?: "died" | "not_on_roll" | "duplicate";
             reviews: components["schemas"]["ReviewMade"][];
+            /** @description The first of the two accounts that must record such a nominee's written withdrawal. */
+            withdrawal_seen_by?: string;
         };
         /** @description A nominee's entry on the latest roll. */
         NomineeMatch: {
@@ -14289,6 +14824,8 @@ export interface components {
             /** @description Whether it asks for nothing but another phone number. */
             is_phone_change: boolean;
             number: string;
+            /** @description True if an owner was signed in when it was submitted. Otherwise, it is missing. */
+            signed_in?: boolean;
             /** @enum {string} */
             state: "open" | "confirmed" | "rejected" | "withdrawn";
             unit: components["schemas"]["Unit"];
@@ -14392,8 +14929,19 @@ export interface components {
         };
         /** @description A nomination as shown to the nominee. */
         OwnNomination: {
+            /**
+             * Format: date-time
+             * @description When the form was received.
+             */
+            created_at: string;
+            /** @description Why a reviewer set the unchecked form aside. Missing unless it was dismissed. */
+            dismissal?: string;
             /** @description The submitted form. Missing after the personal data has been erased. */
             form?: components["schemas"]["FormTold"];
+            /** @description How many staff members still have to see the nominee and an identity document. */
+            id_checks_needed: number;
+            /** @description Whether this is a form whose sender no reviewer has seen yet. */
+            is_unchecked_form: boolean;
             number: string;
             /** @description The poll's id. */
             poll: string;
@@ -14576,6 +15124,12 @@ export interface components {
             challenge: string;
             /** Format: date-time */
             expires_at: string;
+            /**
+             * Format: date-time
+             * @description No code was sent, because the phone has had too many. Ask again at this time. It is present
+             *     only if the cookie `yepiao_owner` remembers this owner.
+             */
+            limited_until?: string;
         };
         /** @description A right holder of a corrected unit. */
         OwnerCorrection: {
@@ -14601,6 +15155,8 @@ export interface components {
          *     or opened a petition.
          */
         OwnerHome: {
+            /** @description The last ten in-person checks in the owner's name, newest first. */
+            checks: components["schemas"]["AdvanceCheck"][];
             claims: components["schemas"]["OwnClaim"][];
             issues: components["schemas"]["OwnIssue"][];
             /**
@@ -14610,7 +15166,7 @@ export interface components {
             lists: components["schemas"]["HomeList"][];
             nominations: components["schemas"]["OwnNominationRow"][];
             objections: components["schemas"]["OwnObjection"][];
-            /** @description The owner's masked number. Missing if the roll has none, and the code went to a co-owner. */
+            /** @description The owner's masked number. Missing if the roll has none. */
             phone?: string;
             /**
              * Format: date-time
@@ -14632,6 +15188,8 @@ export interface components {
         };
         /** @description A pass with which an owner acts on the estate's page. */
         OwnerPass: {
+            /** @description The in-person check with which the owner signed in, if they did not use a code. */
+            check?: components["schemas"]["AdvanceCheck"];
             /** Format: date-time */
             expires_at: string;
             /** @description Tells the owners in one browser apart. */
@@ -14729,11 +15287,16 @@ export interface components {
         OwnerSignOut: {
             /**
              * @description Also ends the passes and cookies of the owner whose pass is sent, in every browser. The pass
-             *     must be for a code.
+             *     must be for a code. This includes access to petitions that were started with their number.
              */
             everywhere?: boolean | null;
             /** @description The `id` of the owner whom this browser is to forget. Without it, the browser forgets all. */
             id?: string | null;
+        };
+        /** @description The flat and full name, as written on the newest roll. */
+        OwnerToCheck: {
+            name: string;
+            unit: components["schemas"]["Address"];
         };
         /**
          * @description A text suggests a matter of the owners (民法典 278) if it contains one of `acts` and one of
@@ -15336,7 +15899,8 @@ export interface components {
             /**
              * Format: date
              * @description The last day of the publication, nomination or voting period. For `filed`, the filing
-             *     deadline. Missing if it has passed.
+             *     deadline. Missing if it has passed. Owners can stand while the roll is on display, so for
+             *     `nominating` it can be before `from`.
              */
             until?: string;
         };
@@ -15629,6 +16193,8 @@ export interface components {
             offer_seed?: string;
             /** @description Legal periods that the chair overrode. */
             overrides: components["schemas"]["OverrideShown"][];
+            /** @description Whether owners vote only on paper. */
+            paper_only?: boolean;
             /** @description Legal periods that have begun. */
             periods: components["schemas"]["PeriodShown"][];
             /**
@@ -16029,6 +16595,13 @@ export interface components {
              */
             expected_start?: string;
             /**
+             * Format: int64
+             * @description How many in-person checks were made in the community from 180 days before the poll became
+             *     public until the end of voting, including those that were replaced or revoked. Missing if the
+             *     poll does not accept checks made in advance.
+             */
+            identity_checks?: number;
+            /**
              * @description The flats whose owner registered after the announcement and may vote. Missing if there are
              *     none.
              */
@@ -16050,9 +16623,9 @@ export interface components {
             never_began?: boolean;
             /**
              * Format: date-time
-             * @description The nomination deadline that was announced to owners. Present only in the state
-             *     `nominating`. Even after this deadline, nominations are accepted until the candidates are
-             *     published.
+             * @description The nomination deadline that was announced to owners. Present only in the states
+             *     `roll_published` and `nominating`. Even after this deadline, nominations are accepted until
+             *     the candidates are published.
              */
             nomination_ends?: string;
             /**
@@ -16358,6 +16931,11 @@ export interface components {
             note: string;
             /** @description Reasons for a rejection. */
             reasons: ("not_an_owner" | "no_full_capacity" | "serves_property_company" | "owes_property_fee" | "owes_maintenance_fund" | "illegal_building" | "dishonest_or_convicted" | "untrue_statement" | "conflict_of_office" | "objection_upheld" | "local_rule")[];
+        };
+        /** @description The result of a revocation. */
+        RevokedChecks: {
+            /** @description How many checks this request ended. */
+            count: number;
         };
         /** @description A state on the timeline. */
         RoadStop: {
@@ -16854,6 +17432,8 @@ export interface components {
              *     secret.
              */
             demo: boolean;
+            /** @description Whether owners' phones can reach the service. If not, printouts carry no links. */
+            has_public_address: boolean;
             /**
              * @description Whether the first account has yet to be created. Its invitation link is available only on
              *     the server, from `yepiao serve` or `yepiao admin invite`.
@@ -17072,7 +17652,7 @@ export interface components {
         };
         /**
          * @description Why an owner is no longer remembered: the staff changed their number, the newest roll no longer
-         *     has them for the flat, or they signed out everywhere.
+         *     has them for the flat, or they were signed out. After an in-person check, `check` has details.
          * @enum {string}
          */
         SignInEnd: "number_changed" | "roll_changed" | "signed_out";
@@ -17209,6 +17789,8 @@ export interface components {
         };
         /** @description How the service sends SMS. */
         SmsInfo: {
+            /** @description Whether an SMS provider is configured. If not, no code or other message will arrive. */
+            available: boolean;
             /**
              * @description Whether the provider sends only one-time codes: no slips, reminders, confirmations of a
              *     ballot or decisions.
@@ -17613,6 +18195,39 @@ export interface components {
              * @description When the oldest pending item was created.
              */
             oldest?: string;
+        };
+        /** @description A poll's team. */
+        Team: {
+            /** @description The chair and the two colleagues, or an empty list if no team has been named. */
+            members: components["schemas"]["TeamMember"][];
+        };
+        /** @description A one-time link that gives a colleague all their roles. It is shown only once. */
+        TeamInvitation: {
+            /** Format: date-time */
+            expires_at: string;
+            link: string;
+            /** Format: int64 */
+            place: number;
+        };
+        /** @description The invitations of the colleagues who are new to the team and have no account. */
+        TeamInvitations: {
+            invitations: components["schemas"]["TeamInvitation"][];
+        };
+        /** @description A member of a poll's team. */
+        TeamMember: {
+            /** @description Missing until the invitation is accepted. */
+            account?: string;
+            is_trustee: boolean;
+            name: string;
+            /**
+             * Format: int64
+             * @description The member's number. The chair has number 1.
+             */
+            place: number;
+            /** @enum {string} */
+            side: "office" | "owners";
+            /** @enum {string} */
+            state: "invited" | "joined" | "left";
         };
         /** @description The term of a committee (一届业主委员会). */
         Term: {
@@ -18245,6 +18860,8 @@ export interface components {
              * @enum {string}
              */
             made_by: "authority" | "service";
+            /** @description Whether the poll is on paper only, so that its slips are never printed. */
+            paper_only?: boolean;
             /** @description The voter's paper ballots, oldest first. Missing unless the caller is a teller of the poll. */
             papers?: components["schemas"]["PaperListed"][];
             /** @description The poll's id. */
@@ -19916,6 +20533,104 @@ export interface operations {
             401: components["responses"]["Unauthorized"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    voting_list_checks: {
+        parameters: {
+            query?: {
+                /** @description Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
+                q?: string;
+                /** @description Only rows in this state: `valid`, `ended`, `all`. */
+                state?: string;
+                /** @description The order: `newest`, `unit`; by default `newest`. */
+                order?: string;
+                /** @description Whether the answer has the number of all rows that fit. */
+                count?: boolean;
+                /** @description `next` of the previous page, with the same filter and order; omitted for the first page. */
+                cursor?: string;
+                /** @description Most items on the page: 1 to 200, by default 50. */
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page, newest first; or all rows that fit as `.xlsx`, if `Accept` asks for it */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description The number of all matching rows, if `count=true` was sent. */
+                        count?: number;
+                        /** @description The items, in the requested order. */
+                        items: {
+                            check: components["schemas"]["AdvanceCheck"];
+                            /** @description The owner's masked name. */
+                            name: string;
+                            unit: components["schemas"]["Address"];
+                        }[];
+                        /**
+                         * @description The `cursor` for the next page; use it with the same filter and order. Missing on the last
+                         *     page.
+                         */
+                        next?: string;
+                    };
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    voting_revoke_checks: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CheckRevocation"];
+            };
+        };
+        responses: {
+            /** @description Revoked */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RevokedChecks"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            413: components["responses"]["ContentTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableContent"];
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
         };
@@ -22963,6 +23678,129 @@ export interface operations {
             default: components["responses"]["OtherError"];
         };
     };
+    voting_confirm_check: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CheckSerial"];
+            };
+        };
+        responses: {
+            /** @description The owner on the roll */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OwnerToCheck"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            413: components["responses"]["ContentTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    voting_decline_check: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CheckSerial"];
+            };
+        };
+        responses: {
+            /** @description The owner on the roll */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OwnerToCheck"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            413: components["responses"]["ContentTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    voting_look_up_check: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CheckSerial"];
+            };
+        };
+        responses: {
+            /** @description The owner on the roll */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OwnerToCheck"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            413: components["responses"]["ContentTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
     polls_set: {
         parameters: {
             query?: never;
@@ -24022,6 +24860,121 @@ export interface operations {
             default: components["responses"]["OtherError"];
         };
     };
+    nominations_list_forms: {
+        parameters: {
+            query?: {
+                /** @description Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
+                q?: string;
+                /** @description Only rows in this state: `open`, `ready`, `bulk`, `unmatched`, `duplicate`, `dismissed`, `all`. */
+                state?: string;
+                /** @description The order: `oldest`, `priority`; by default `oldest`. */
+                order?: string;
+                /** @description Whether the answer has the number of all rows that fit. */
+                count?: boolean;
+                /** @description `next` of the previous page, with the same filter and order; omitted for the first page. */
+                cursor?: string;
+                /** @description Most items on the page: 1 to 200, by default 50. */
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page, oldest first; or all rows that fit as `.xlsx`, if `Accept` asks for it */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description The number of all matching rows, if `count=true` was sent. */
+                        count?: number;
+                        /** @description The items, in the requested order. */
+                        items: {
+                            /** @description The flat as the sender entered it. */
+                            address: components["schemas"]["Address"];
+                            nomination: components["schemas"]["Nomination"];
+                            /**
+                             * @description `ready`: the name and flat are on the roll. `bulk`: they are too, but the sender's IP
+                             *     address has sent many forms. `unmatched`: they are not. `duplicate`: this owner already has
+                             *     a nomination. `dismissed`: a reviewer has set the form aside.
+                             * @enum {string}
+                             */
+                            state: "ready" | "bulk" | "unmatched" | "duplicate" | "dismissed";
+                        }[];
+                        /**
+                         * @description The `cursor` for the next page; use it with the same filter and order. Missing on the last
+                         *     page.
+                         */
+                        next?: string;
+                    };
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    nominations_dismiss_form: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The version read last, in quotation marks */
+                "If-Match": string;
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+                /** @description The nomination's id. */
+                nomination: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["FormDismissal"];
+            };
+        };
+        responses: {
+            /** @description The dismissed form */
+            200: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Nomination"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["ContentTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableContent"];
+            428: components["responses"]["PreconditionRequired"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
     nominations_identify: {
         parameters: {
             query?: never;
@@ -24450,6 +25403,8 @@ export interface operations {
              *     - [`no_consent`](/problems/no_consent): The nominee has not agreed yet; they have to agree first, or to sign the paper form
              *     - [`not_identified`](/problems/not_identified): Nobody has checked who it is: by a code, or two people of the staff with a document
              *     - [`not_in_group`](/problems/not_in_group): Only chair and members review; ask one of them
+             *     - [`nominated_already`](/problems/nominated_already): This person is nominated already; to correct the name or the form, withdraw that nomination first, then nominate again
+             *     - [`candidate_in_group`](/problems/candidate_in_group): A chair or member who stands must give up that role first.
              *     - [`reviewed_twice`](/problems/reviewed_twice): You have reviewed this nomination; another member has to, too
              *     - [`reviewer_partial`](/problems/reviewer_partial): Whoever stands, or recommended the nominee, does not review; ask another member
              *     - [`review_decided`](/problems/review_decided): The review is decided; nothing needs to be done
@@ -24471,7 +25426,20 @@ export interface operations {
             412: components["responses"]["PreconditionFailed"];
             413: components["responses"]["ContentTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
-            422: components["responses"]["UnprocessableContent"];
+            /**
+             * @description - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
+             *     - [`nominee_mismatch`](/problems/nominee_mismatch): This owner is not on the roll, or is not the nominee. Enter the name and flat as the roll shows them, or correct the roll first
+             */
+            422: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             428: components["responses"]["PreconditionRequired"];
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
@@ -24498,7 +25466,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Withdrawn */
+            /** @description The nomination */
             200: {
                 headers: {
                     ETag?: string;
@@ -28432,6 +29400,149 @@ export interface operations {
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    polls_show_team: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The team */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Team"];
+                };
+            };
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    polls_name_team: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewTeam"];
+            };
+        };
+        responses: {
+            /** @description The new invitations */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TeamInvitations"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            413: components["responses"]["ContentTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    trustees_create_own_link: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The link */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TrusteeLink"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    polls_renew_team_invitation: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+                /** @description The member's number: 2 or 3. */
+                place: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The invitation */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TeamInvitation"];
                 };
             };
             400: components["responses"]["BadRequest"];
@@ -34463,6 +35574,32 @@ export interface operations {
             default: components["responses"]["OtherError"];
         };
     };
+    voting_show_check_offer: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The witnesses and their contact */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CheckOffer"];
+                };
+            };
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
     claims_submit: {
         parameters: {
             query?: never;
@@ -35471,6 +36608,74 @@ export interface operations {
                 };
             };
             404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    voting_request_check: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewCheckRequest"];
+            };
+        };
+        responses: {
+            /** @description The request */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CheckRequest"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            404: components["responses"]["NotFound"];
+            413: components["responses"]["ContentTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    voting_collect_check: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CheckRequestSecret"];
+            };
+        };
+        responses: {
+            /** @description Waiting or confirmed */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CheckProgress"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            404: components["responses"]["NotFound"];
+            413: components["responses"]["ContentTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableContent"];
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
         };
@@ -37168,6 +38373,40 @@ export interface operations {
             default: components["responses"]["OtherError"];
         };
     };
+    voting_use_check: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CheckedPasses"];
+            };
+        };
+        responses: {
+            /** @description Recognised */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CastToken"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            404: components["responses"]["NotFound"];
+            413: components["responses"]["ContentTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
     voting_send_code: {
         parameters: {
             query?: never;
@@ -38239,6 +39478,43 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["CodeSent"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            404: components["responses"]["NotFound"];
+            413: components["responses"]["ContentTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    nominations_submit_form: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewUncheckedForm"];
+            };
+        };
+        responses: {
+            /** @description Number and secret */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["NominationMade"];
                 };
             };
             400: components["responses"]["BadRequest"];
@@ -40622,6 +41898,63 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthorized"];
             403: components["responses"]["Forbidden"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    system_show_clock: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The state of the clock */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ClockState"];
+                };
+            };
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    system_confirm_clock: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ClockConfirmation"];
+            };
+        };
+        responses: {
+            /** @description The clock is trusted */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            413: components["responses"]["ContentTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["UnprocessableContent"];
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
