@@ -9,14 +9,14 @@
 //! File names below `/assets/` contain a digest of the content, so browsers may cache these files
 //! for ever.
 //!
-//! A program compiled with `YEPIAO_PAGES=none` has no pages and says so when one is requested.
-//! Everything else works.
+//! A binary built with `YEPIAO_PAGES=none` has no pages, and answers a request for one with an
+//! explanation. The API still works.
 
 use std::sync::{LazyLock, OnceLock};
 
 use actix_web::dev::ResourceDef;
 use actix_web::http::{Method, StatusCode, header};
-use actix_web::web::{self, Bytes};
+use actix_web::web;
 use actix_web::{HttpRequest, HttpResponse, ResponseError as _};
 use yepiao_election::language::Language;
 use yepiao_flows::accounts::communities;
@@ -309,11 +309,12 @@ pub fn mount(config: &mut web::ServiceConfig) {
 #[cfg(test)]
 mod tests {
     use actix_web::test::TestRequest;
+    use actix_web::web::Bytes;
 
     use super::*;
 
     #[test]
-    fn a_file_is_packed_for_whoever_unpacks_it_and_not_sent_twice() {
+    fn compresses_when_accepted_and_answers_304_for_a_matching_etag() {
         let file = StaticFile::new("assets/vote-0123abcd.js", b"let a = 1;".repeat(100));
         let get = |name: &'static str, value: &str| {
             let request = TestRequest::default().insert_header((name, value)).to_http_request();
@@ -356,7 +357,7 @@ mod tests {
     }
 
     #[test]
-    fn the_policy_names_no_other_host_and_no_text_that_runs() {
+    fn policy_forbids_other_hosts_and_inline_scripts() {
         assert!(
             !PAGE_POLICY.contains("unsafe")
                 && !PAGE_POLICY.contains("://")
