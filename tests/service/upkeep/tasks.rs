@@ -722,9 +722,9 @@ fn a_title_has_the_year_in_which_the_owners_will_vote(server: &Server) {
         read_list(&chair, &community)["voting_years"],
         json!({ "election": 2026, "other": 2026 })
     );
-    // To the middle of November: only an election takes until the new year.
+    // To late November: only an election takes until the new year.
     for _ in 0..6 {
-        wait_days(server, &mut chair, 43);
+        wait_days(server, &mut chair, 44);
     }
     assert_eq!(
         read_list(&chair, &community)["voting_years"],

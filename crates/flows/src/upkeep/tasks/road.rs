@@ -162,6 +162,10 @@ fn find_nomination_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<
         return Ok(None);
     }
     let (candidates, _) = nominations::preview_candidates(ctx, facts.poll)?;
+    if candidates.is_empty() && nominations::count_forms(ctx, facts.poll)?.waiting > 0 {
+        return Ok(None);
+    }
+
     let mut task =
         if candidates.is_empty() { words::FIND_CANDIDATES } else { words::PUBLISH_CANDIDATES }
             .build();

@@ -198,6 +198,9 @@ pub fn review(
         (false, _) => Verdict::Reject(reasons),
     };
     let Actor::Person(role) = access.actor() else { return Err(Refusal::Forbidden.into()) };
+    // A member who also counts the ballots reviews as a member.
+    let is_member = access.roles().contains(&Role::Member);
+    let role = if role == Office::Teller && is_member { Office::Member } else { role };
     let review = Review {
         by: Person(access.caller().account.clone()),
         role,
