@@ -90,8 +90,7 @@ fn a_paper_only_poll_gives_out_no_slips_and_starts_no_ballot_sessions() {
     }
 
     let public = format!("/api/v1/public/polls/{}", poll.poll);
-    let unit = json!({ "building": "1", "stair": "1", "room": "101" });
-    let request = json!({ "unit": unit, "way": "slip" });
+    let request = json!({ "building": "1", "stair": "1", "room": "101", "wants": "slip" });
     server.post(&format!("{public}/voter-requests"), &request).problem(409, "paper_only");
 
     make_key(&server, &poll);

@@ -9,9 +9,9 @@ import { openTab } from './desk.ts';
 import { SPRING } from './engines.ts';
 import { acceptForms } from './forms.ts';
 import { countPapers, emptyBox, enter, handOver, printPapers, type Paper } from './paper-count.ts';
-import { Person, Program } from './program.ts';
+import { Program } from './program.ts';
 import { launch } from './site.ts';
-import { FORM, importRoll, OWNERS, type Stage } from './stage.ts';
+import { FORM, OWNERS, type Stage } from './stage.ts';
 import { findLink, presses, Story } from './story.ts';
 import { decrypt, joinTeam, makeKeys, nameTeam } from './team.ts';
 import { expectVerified } from './verifiers.ts';
@@ -53,6 +53,22 @@ async function recordLines(page: Page): Promise<void> {
 const postNotices = ({ story, stage, chair }: Election): Promise<void> =>
   story.posts(stage, chair, chair, ['3栋公告栏']);
 
+async function importRoll(chair: Page): Promise<void> {
+  await findLink(chair, 'roll/import').click();
+  const file = { name: '名册.csv', mimeType: 'text/csv', buffer: Buffer.from(ROLL.join('\n')) };
+  await chair.getByLabel('选择名册文件').setInputFiles(file);
+
+  const question = chair.locator('.import-question[aria-busy=false]');
+  await question.getByRole('radio', { name: /不写号码/ }).check();
+  for (const sameForOthers of await question.getByRole('checkbox').all()) await sameForOthers.check();
+  await question.getByRole('button', { name: /^记下/ }).click();
+  await chair.getByText('都核对好了').waitFor();
+
+  await presses(chair, '采用这份名册');
+  await chair.getByRole('dialog').getByRole('button', { name: '采用这份名册' }).click();
+  await chair.getByText(/业主名册第 1 版/).waitFor();
+}
+
 async function setUp(story: Story): Promise<Election> {
   const operator = await story.program.operator();
   const body = { name: '棉纺厂宿舍', address: '红旗街 1 号', rules: 'national', group_formed_on: '2026-03-02' };
@@ -63,9 +79,7 @@ async function setUp(story: Story): Promise<Election> {
   const chair = await story.joins(link, '林红', 'linhong');
   await recordLines(chair);
 
-  const importer = new Person(story.program, 'linhong');
-  await importer.signIn();
-  await importRoll(importer, id, ROLL.join('\n'));
+  await importRoll(chair);
   await story.returns(chair);
 
   await findLink(chair, 'polls/new').click();
