@@ -105,7 +105,7 @@ async function changed(): Promise<void> {
         <p v-else-if="obstacle" class="panel warn">{{ say(obstacle) }}</p>
         <template v-else>
           <IdentityPart :number="value.nomination.number" :nominee="value.nominee" :names="names.value" />
-          <p v-if="state === 'roll_published'" class="card">{{ say(T.notYet) }}</p>
+          <p v-if="state === 'roll_published'" class="card">{{ say(T.reviewLater) }}</p>
           <ReviewPart
             v-else
             :path="path"

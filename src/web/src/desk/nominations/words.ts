@@ -17,6 +17,10 @@ export const T = {
       `Owners can stand once the roll is published. After its display period, the ${chair.en} starts the reviews under “Progress”.`,
     ),
   ),
+  reviewLater: said(
+    '名册公示期满后才能审查。本人现在来了，可以先看证件，到时再记下意见。',
+    'Reviews begin after the roll’s display period. You can check the person’s ID now and record your verdict then.',
+  ),
   toRoad: said('去“进度”', 'Go to “Progress”'),
   nobody: said(
     '还没有人报名。业主可以在公开页上报名，也可以交纸质报名表。',
@@ -113,8 +117,8 @@ export const T = {
   sawIt: said('看过证件的：', 'Document seen by: '),
   nobodySaw: said('还没有同事看过证件。', 'No colleague has seen a document yet.'),
   compareReceipt: said(
-    '别人也能冒名交表。请对一下本人回执上的编号：',
-    'Anyone could have sent this form. Check that the person’s receipt has this number: ',
+    '别人也能冒名交表。请本人报出回执编号，应当是：',
+    'Anyone could have sent this form. Ask the person for their receipt number. It must be: ',
   ),
   dismissed: said('退回的原因：', 'Dismissed because: '),
 

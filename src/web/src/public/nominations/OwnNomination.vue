@@ -46,7 +46,7 @@ const { sending, problem, wrong, send } = useForm('form/');
 /** The form while it is being changed. */
 const answers = shallowRef<Answers>();
 const sure = ref(false);
-const progress = computed<Progress>(() => describeProgress(own, poll.state));
+const progress = computed<Progress>(() => describeProgress(own, poll));
 const isEditable = computed(() => takesNominations(poll) || poll.state === 'candidates_published');
 /** A nomination can be withdrawn until the count, and an unchecked form at any time. */
 const open = computed(

@@ -53,6 +53,7 @@ async function submit(): Promise<void> {
 
 <template>
   <form class="task" @submit.prevent="send(submit)">
+    <h2>{{ say(W.form) }}</h2>
     <p class="card">{{ say(W.introWithoutCode) }}</p>
     <FlatField v-model="fields.unit" :community="poll.community" :wrong="findFlatComplaint(wrong)" />
     <TextField

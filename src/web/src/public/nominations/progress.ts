@@ -1,6 +1,8 @@
 /** Tells nominees how far their form has come, and what they have to do next. */
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
+import { deadline, short } from '../../base/figures.ts';
+import { serviceNow } from '../../base/service.ts';
 import type { Poll } from '../poll.ts';
 import { STANDINGS } from './words.ts';
 
@@ -13,16 +15,9 @@ export interface Progress {
 const WAITING: Progress = {
   heading: said('等待审查', 'Waiting for review'),
 };
-const NEEDS_TWO_CHECKS: Progress = {
-  heading: said('还要当面核对', 'ID check needed'),
-  advice: said(
-    '请在公布候选人以前，带身份证和回执，找两位工作人员核对。不核对，不能当候选人。',
-    'Show your ID card and receipt to two staff members before the candidates are published. You cannot stand otherwise.',
-  ),
-  showsContact: true,
-};
 const NEEDS_ONE_CHECK: Progress = {
-  ...NEEDS_TWO_CHECKS,
+  heading: said('还要当面核对', 'ID check needed'),
+  showsContact: true,
   advice: said(
     '一位工作人员核对过了。请带身份证，再找另一位核对。',
     'One staff member has checked your ID card. Please show it to a second one.',
@@ -44,7 +39,19 @@ const CANCELLED: Progress = {
   ),
 };
 
-export function describeProgress(own: Schema<'OwnNomination'>, state: Poll['state']): Progress {
+/** Asks only for the receipt's number, because its QR code would let staff withdraw the form. */
+function describeTwoChecks({ nomination_ends: end }: Poll): Progress {
+  const due =
+    end && Date.parse(end) > serviceNow() ? short(deadline(end)) : said('公布候选人', 'the candidates are published');
+  const advice = said(
+    `请在${due.zh}以前，带身份证找两位工作人员核对，报上回执编号。不核对，不能当候选人。`,
+    `Show your ID card to two staff members before ${due.en}, and tell them your receipt number. You cannot stand otherwise.`,
+  );
+  return { ...NEEDS_ONE_CHECK, advice };
+}
+
+export function describeProgress(own: Schema<'OwnNomination'>, poll: Poll): Progress {
+  const { state } = poll;
   if (own.dismissal) {
     return {
       heading: said('报名表已退回', 'Form dismissed'),
@@ -57,7 +64,7 @@ export function describeProgress(own: Schema<'OwnNomination'>, state: Poll['stat
   if (own.standing !== 'in_review') return plain;
   if (state === 'cancelled') return own.is_unchecked_form ? CANCELLED : plain;
   if (own.is_unchecked_form && state !== 'roll_published' && state !== 'nominating') return LEFT_OUT;
-  if (own.id_checks_needed > 0) return own.id_checks_needed === 1 ? NEEDS_ONE_CHECK : NEEDS_TWO_CHECKS;
+  if (own.id_checks_needed > 0) return own.id_checks_needed === 1 ? NEEDS_ONE_CHECK : describeTwoChecks(poll);
 
   return state === 'roll_published' ? WAITING : plain;
 }
