@@ -78,7 +78,7 @@ export async function emptyBox(first: Page, second: Page, serials: readonly stri
 
 async function tally(teller: Page, papers: readonly Paper[], marks: readonly string[]): Promise<void> {
   await teller.getByLabel('有效', { exact: true }).fill(String(papers.length));
-  await teller.getByLabel('面积（㎡）').focus();
+  await teller.getByLabel('面积（㎡）').click();
   for (const { area } of papers) await enter(teller, [area, ...marks]);
   await teller.getByText(`${papers.length} 张都录完了`).waitFor();
   await presses(teller, '交上我的计票');

@@ -31,13 +31,16 @@ function reportInputs(): void {
   addEventListener('pointerdown', onClick, true);
   addEventListener('keydown', onKey, true);
   addEventListener('input', onInput, true);
+
+  const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+  if (navigation?.type === 'reload') report('action');
 }
 
 export class Stopwatch {
   readonly #lines: string[] = [];
   readonly #counts: Record<Input, number> = { action: 0, confirmation: 0 };
 
-  /** A click, a field or a file counts as one. */
+  /** A click, a field, a file or a reload counts as one. */
   get actions(): number {
     return this.#counts.action;
   }

@@ -1,0 +1,373 @@
+/**
+ * Three people hold a first election without SMS or ID numbers. Everything that they and the owners do happens in a
+ * browser, and the staff's actions are counted, including each sign-in.
+ */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { Page } from 'playwright-core';
+import { expect, it, onTestFinished } from 'vitest';
+import type { Schema } from '../../src/base/asked.ts';
+import { DAY } from '../../src/desk/local-time.ts';
+import { readCertificate, unzip } from './bundle.ts';
+import { readCodes } from './copier.ts';
+import { goTo, openTab } from './desk.ts';
+import { SPRING } from './engines.ts';
+import { acceptForms, sendForm, sendRegistration } from './forms.ts';
+import { checkOwner, openScanner } from './identity-check.ts';
+import { countPapers, emptyBox, enter, handOver, printPapers, type Paper } from './paper-count.ts';
+import { Program } from './program.ts';
+import { launch } from './site.ts';
+import type { Stage } from './stage.ts';
+import { findLink, presses, printSheet, Story } from './story.ts';
+import { decrypt, joinTeam, makeKeys, nameTeam, type KeyHolder } from './team.ts';
+import { expectVerified } from './verifiers.ts';
+import { main, seeTitle } from './voter.ts';
+
+const MAX_ACTIONS = 330;
+const MAX_DAYS = 45;
+
+const ROLL = fileURLToPath(new URL('../../../../tests/data/rolls/without-ids.xlsx', import.meta.url));
+const BOARDS = ['1栋公告栏', '2栋公告栏'];
+const STAFF = { chair: '林红', first: '刘敏', second: '陈志远' };
+
+interface Owner {
+  readonly flat: string;
+  readonly name: string;
+}
+/** The roll lists this flat without an owner. */
+const NEWCOMER: Owner = { flat: '1-2-102', name: '黄文华' };
+const CANDIDATES: readonly Owner[] = [
+  { flat: '1-1-101', name: '王建国' },
+  { flat: '1-1-102', name: '李秀英' },
+  { flat: '1-2-101', name: '赵德华' },
+  { flat: '2-1-101', name: '马春花' },
+  NEWCOMER,
+];
+const PHONE_VOTERS: readonly Owner[] = [
+  ...CANDIDATES,
+  { flat: '1-2-201', name: '周海燕' },
+  { flat: '1-2-202', name: '吴国庆' },
+  { flat: '1-2-302', name: '孙立军' },
+  { flat: '2-1-202', name: '郭丽萍' },
+  { flat: '2-2-102', name: '罗小红' },
+];
+const PAPER_FLATS = ['1-1-202', '1-1-302', '2-1-102', '2-1-302', '2-2-301', '2-2-302'];
+const UNKNOWN_FLATS = ['2-1-201', '2-2-202'];
+
+function toUnit(flat: string): { building: string; stair: string; room: string } {
+  const [building = '', stair = '', room = ''] = flat.split('-');
+  return { building, stair, room };
+}
+const spellFlat = (flat: string): string => flat.replace('-', '栋').replace('-', '单元');
+
+interface Election {
+  readonly story: Story;
+  readonly stage: Stage;
+  readonly chair: Page;
+  readonly first: Page;
+  readonly second: Page;
+  /** The owners' phones, by flat. */
+  readonly phones: Map<string, Page>;
+}
+
+async function openOnPhone({ story, phones }: Election, flat: string, address: string): Promise<Page> {
+  const phone =
+    phones.get(flat) ?? (await story.browser.newPage({ viewport: { width: 390, height: 844 }, locale: 'zh-CN' }));
+  phones.set(flat, phone);
+  await phone.goto('about:blank');
+  await phone.goto(new URL(address, story.program.url).href);
+  return phone;
+}
+
+/** All three come back at this time and sign in. */
+async function meet({ story, chair, first, second }: Election, time: string): Promise<void> {
+  await story.restsUntil(time);
+  for (const page of [chair, first, second]) await story.returns(page);
+}
+
+async function findPlannedMorning({ stage }: Election, state: string): Promise<string> {
+  const { plan } = await stage.chair.ok<Schema<'PollRoad'>>('GET', `${stage.path}/road`);
+  return `${plan.find((planned) => planned.state === state)?.from}T09:00:00+08:00`;
+}
+
+const postNotices = ({ story, stage, chair }: Election): Promise<void> => story.posts(stage, chair, chair, BOARDS);
+
+/** The operator's part belongs to the installation, and is not counted. */
+async function inviteChair(program: Program): Promise<string> {
+  const operator = await program.operator();
+  const body = { name: '棉纺厂宿舍', address: '红旗街 1 号', rules: 'national', group_formed_on: '2026-03-02' };
+  const { id } = await operator.ok<{ id: string }>('POST', '/api/v1/communities', { body });
+  const invitations = `/api/v1/communities/${id}/invitations`;
+  return (await operator.ok<{ link: string }>('POST', invitations, { body: { role: 'chair' } })).link;
+}
+
+async function importRoll(chair: Page): Promise<void> {
+  await findLink(chair, 'roll/import').click();
+  await chair.getByLabel('选择名册文件').setInputFiles(ROLL);
+
+  const question = chair.locator('.import-question[aria-busy=false]');
+  const done = chair.getByText('都核对好了');
+  await question.waitFor();
+  while ((await done.count()) === 0) {
+    await question.getByRole('radio', { name: /^业主暂时不详|不写号码/ }).check();
+    for (const sameForOthers of await question.getByRole('checkbox').all()) await sameForOthers.check();
+    const saved = chair.waitForResponse(/\/causes\/answers$/);
+    await question.getByRole('button', { name: /^记下/ }).click();
+    await saved;
+    await question.or(done).waitFor();
+  }
+
+  await presses(chair, '采用这份名册');
+  await chair.getByRole('dialog').getByRole('button', { name: '采用这份名册' }).click();
+  await chair.getByRole('link', { name: '下一步：核对同名业主' }).click();
+  await chair.getByLabel('是同一个人', { exact: true }).check();
+  await presses(chair, '保存核对结果');
+  await chair.getByText('同名业主都核对好了').waitFor();
+}
+
+async function setUp(story: Story): Promise<Election> {
+  const chair = await story.joins(await inviteChair(story.program), STAFF.chair, 'linhong');
+  await importRoll(chair);
+
+  await goTo(chair, '今天');
+  await findLink(chair, 'polls/new').click();
+  await chair.getByLabel('电话').fill('0431-88880000');
+  await chair.getByLabel(/^在哪里/).fill('社区服务站');
+  await presses(chair, '就用这份，新建');
+  await chair.getByRole('link', { name: '没有问题，去看下一步' }).waitFor();
+  const stage = await story.findStage(chair, []);
+
+  const [firstLink = '', secondLink = ''] = await nameTeam(chair, [STAFF.first, STAFF.second]);
+  const first = await story.arrives(firstLink, 'liumin');
+  await joinTeam(first, 'liumin');
+  const second = await story.arrives(secondLink, 'chenzy');
+  await joinTeam(second, 'chenzy');
+
+  return { story, stage, chair, first, second, phones: new Map() };
+}
+
+async function publishRoll(election: Election): Promise<void> {
+  await election.story.steps(election.chair, '公布业主名册');
+  await postNotices(election);
+}
+
+/** The newcomer stands before being on the roll. */
+async function sendForms(election: Election): Promise<void> {
+  const { page } = election.stage;
+  const newcomer = await openOnPhone(election, NEWCOMER.flat, `${page}#/claims`);
+  await sendRegistration(newcomer, { unit: toUnit(NEWCOMER.flat), name: NEWCOMER.name, phone: '19999990107' });
+
+  for (const { flat, name } of CANDIDATES) {
+    const phone = await openOnPhone(election, flat, page);
+    await sendForm(phone, { unit: toUnit(flat), name });
+    await phone.goto('about:blank');
+  }
+}
+
+async function confirmRegistration(chair: Page): Promise<void> {
+  await findLink(chair, 'claims').click();
+  await chair.getByRole('button', { name: /^开始审核/ }).click();
+  await chair.getByRole('button', { name: '查明了业主，补上姓名' }).click();
+  await chair.getByLabel(/^权证号/).fill('长房权字第1号');
+  await chair.getByRole('button', { name: '确认，看下一份' }).click();
+  await chair.getByText('都审完了').waitFor();
+}
+
+async function publishCandidates(election: Election): Promise<void> {
+  const { story, chair, first, second } = election;
+  await story.restsUntil(await findPlannedMorning(election, 'candidates_published'));
+  await story.returns(chair);
+  await confirmRegistration(chair);
+  await goTo(chair, '今天');
+  await story.steps(chair, '开始审查报名');
+
+  for (const reviewer of [first, second]) {
+    await story.returns(reviewer);
+    await findLink(reviewer, 'nominations').click();
+    await acceptForms(reviewer, CANDIDATES.length);
+  }
+
+  await chair.reload();
+  await findLink(chair, 'nominations/list').click();
+  await presses(chair, '核对名单，准备公布');
+  await story.confirms(chair, '公布候选人');
+  await chair.getByText('名单已经公布').waitFor();
+  await postNotices(election);
+}
+
+async function announce(election: Election): Promise<void> {
+  await meet(election, await findPlannedMorning(election, 'announced'));
+  await election.story.steps(election.chair, '发布会议公告');
+  await postNotices(election);
+}
+
+function shareKeys({ chair, first, second }: Election, folder: string): Promise<KeyHolder[]> {
+  const trustees = [
+    { page: chair, name: STAFF.chair },
+    { page: first, name: STAFF.first },
+    { page: second, name: STAFF.second },
+  ];
+  return makeKeys(trustees, folder);
+}
+
+async function lockSetup({ story, chair }: Election): Promise<void> {
+  await findLink(chair, 'opening').click();
+  await presses(chair, '锁定名册');
+  await chair.getByLabel(/^本系统/).check();
+  await chair.getByLabel(/^小区没有/).check();
+  await presses(chair, '锁定名册');
+  await presses(chair, '全部锁定');
+  await story.confirms(chair, '全部锁定');
+  await chair.getByText('投票到时间会自动开始').waitFor();
+}
+
+/** Every known owner gets a slip. Returns the links on those of the phone voters, by flat. */
+async function deliverSlips({ chair }: Election): Promise<Record<string, string>> {
+  await presses(chair, '打印通知单');
+  await chair.getByRole('button', { name: /全部/ }).click();
+  const slips = chair.locator('.sheet-paper article');
+  await slips.first().waitFor();
+
+  const links: Record<string, string> = {};
+  for (const { flat } of PHONE_VOTERS) {
+    const code = slips.filter({ hasText: spellFlat(flat) }).locator('.code');
+    links[flat] = (await readCodes(code, `slip-${flat}`, 'print'))[0] ?? '';
+  }
+  const known = slips.filter({ hasNotText: new RegExp(UNKNOWN_FLATS.map(spellFlat).join('|')) });
+  const serials = await known.locator('.serial').allInnerTexts();
+  await printSheet(chair);
+
+  await goTo(chair, '投票', '通知单送达');
+  await chair.getByLabel('通知单编号').click();
+  await enter(chair, serials);
+  await chair.getByText('已送到 21 张').waitFor();
+  return links;
+}
+
+async function checkOwners(election: Election): Promise<void> {
+  const { stage, second } = election;
+  await openTab(second, '当面核验');
+  await openScanner(second);
+
+  for (const { flat, name } of PHONE_VOTERS)
+    await checkOwner(await openOnPhone(election, flat, `/e/${stage.community}#/me`), second, flat, name);
+}
+
+async function handOutPapers({ first }: Election): Promise<Paper[]> {
+  const printed = await printPapers(first, ['1栋1单元', '2栋1单元', '2栋2单元']);
+  const papers = printed.filter(({ label }) => PAPER_FLATS.some((flat) => label.includes(spellFlat(flat))));
+  await handOver(
+    first,
+    papers.map(({ serial }) => serial),
+  );
+  return papers;
+}
+
+/** Approves both sets of rules and chooses every candidate. */
+async function voteByPhone(phone: Page): Promise<void> {
+  await seeTitle(phone, /这是您家的选票/);
+  await main(phone).click();
+
+  for (const step of [1, 2, 3]) {
+    await phone.locator('.step', { hasText: new RegExp(`^\\D*${step}`) }).waitFor();
+    const candidates = await phone.locator('button.person').all();
+    for (const choice of candidates.length > 0 ? candidates : [phone.locator('button.answer').first()])
+      await choice.click();
+    await main(phone).click();
+  }
+
+  await phone.locator('main code').waitFor();
+  await main(phone).click();
+  await seeTitle(phone, /已投票/);
+  await phone.goto('about:blank');
+}
+
+async function vote(election: Election, links: Readonly<Record<string, string>>): Promise<void> {
+  const { story, stage } = election;
+  const { meeting } = await stage.chair.ok<Schema<'Poll'>>('GET', stage.path);
+  await story.restsUntil(meeting?.opens ?? '');
+  await stage.comesTo('open');
+
+  for (const [flat, link] of Object.entries(links)) await voteByPhone(await openOnPhone(election, flat, link));
+
+  await story.restsUntil(meeting?.closes ?? '');
+  await stage.comesTo('closed');
+}
+
+async function countBox({ story, first, second }: Election, papers: readonly Paper[]): Promise<void> {
+  for (const teller of [first, second]) await story.returns(teller);
+  await emptyBox(
+    first,
+    second,
+    papers.map(({ serial }) => serial),
+  );
+  await countPapers(first, second, papers, ['12345', '1', '1']);
+}
+
+async function publishResult(election: Election): Promise<void> {
+  const { story, stage, chair } = election;
+  await stage.comesTo('counted');
+  await story.returns(chair);
+  await story.steps(chair, '公布结果');
+  await postNotices(election);
+}
+
+async function expectLawfulResult({ story, stage }: Election): Promise<void> {
+  const record = await story.program.bytes(`/api/v1/public/polls/${stage.poll}/record`);
+  expectVerified(record);
+  const { participation, items } = readCertificate(unzip(Buffer.from(record)));
+  expect(participation).toMatchObject({ entitled: { people: 23 }, electronic: { people: 10 }, paper: { people: 6 } });
+  expect(items[0]).toHaveProperty('elected.length', CANDIDATES.length);
+
+  const { overrides } = await stage.chair.ok<Schema<'Poll'>>('GET', stage.path);
+  const { warnings } = await stage.chair.ok<Schema<'PollRoad'>>('GET', `${stage.path}/road`);
+  expect(overrides).toEqual([]);
+  expect(Object.values(story.warnings).flat()).toEqual([expect.stringContaining('候选人数与应选人数相同')]);
+  // The two unknown owners got no slip, and the new committee has not met yet.
+  expect(warnings.map(({ code }) => code)).toEqual(['unreached', 'officers_missing']);
+  expect(story.rounds).toEqual([
+    ['roll', 'call_for_candidates', 'group_formed'],
+    ['candidates'],
+    ['meeting', 'counting'],
+    ['result'],
+  ]);
+}
+
+it('three people elect a committee without SMS, within 330 actions and 45 days', { timeout: 900_000 }, async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'yepiao-keys-'));
+  const [browser, program] = await Promise.all([launch(), Program.start([...SPRING, '--test-without', 'sms'])]);
+  onTestFinished(async () => {
+    await browser.close();
+    program.stop();
+    rmSync(folder, { recursive: true });
+  });
+  const story = new Story(browser, program);
+  const { watch } = story;
+  const began = await program.now();
+
+  const election = await watch.at('roll, agenda and team', () => setUp(story));
+  await watch.at('publishing the roll', () => publishRoll(election));
+  await watch.at('owners’ forms', () => sendForms(election));
+  await watch.at('candidates', () => publishCandidates(election));
+  await watch.at('announcement', () => announce(election));
+  const holders = await watch.at('keys', () => shareKeys(election, folder));
+  await watch.at('locking the setup', () => lockSetup(election));
+  const links = await watch.at('slips', () => deliverSlips(election));
+  await watch.at('in-person checks', () => checkOwners(election));
+  const papers = await watch.at('paper ballots', () => handOutPapers(election));
+  await watch.at('voting', () => vote(election, links));
+  await watch.at('paper count', () => countBox(election, papers));
+  await watch.at('decryption', () => decrypt(holders.slice(1)));
+  await watch.at('result', () => publishResult(election));
+  await watch.at('verification', () => expectLawfulResult(election));
+
+  const days = Math.ceil(((await program.now()) - began) / DAY);
+  console.log(`${days} days`);
+  await story.ends();
+  expect(days).toBeLessThanOrEqual(MAX_DAYS);
+  expect(watch.actions).toBeLessThanOrEqual(MAX_ACTIONS);
+  // Entering six papers twice and delivering the slips alone take 69, so a lower count is a broken one.
+  expect(watch.actions).toBeGreaterThan(69);
+});
