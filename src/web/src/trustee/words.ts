@@ -134,8 +134,8 @@ export const T = {
     'The ballots from the owners’ phones are locked in an electronic box. After the voting the trustees use their keys to learn how many votes each choice got: they “open the sums”. Only totals come out; ballots are not opened one by one.',
   ),
   what: said(
-    '钥匙是一个小文件，投票结束后要用它才能算出结果。请用自己的手机或电脑来做，不要几个人共用一台。',
-    'Your key is a small file that is needed to produce the result. Make it on your own phone or computer, not on one that another trustee uses.',
+    '钥匙是一个小文件，投票结束后要用它才能算出结果。不要和别的保管人共用一台手机或电脑。',
+    'Your key is a small file that is needed to produce the result. Do not make it on a phone or computer that another trustee uses.',
   ),
   weChat: said(
     '微信里存不了钥匙文件。请改用手机自带的浏览器或者电脑：登录工作台，或者打开负责人发来的链接。',

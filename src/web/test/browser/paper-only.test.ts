@@ -24,7 +24,9 @@ const CANDIDATES = OWNERS.slice(0, 5);
 const VOTER_COUNT = 6;
 
 /** What such an election does not have. */
-const FALSE_OFFER = /短信|验证码|通知单|手机票|网上|扫码[看查报提打]|扫下方|127\.0\.0\.1/;
+const FALSE_OFFER = /短信|验证码|通知单|手机票|自己的手机|网上|扫码[看查报提打]|扫下方|127\.0\.0\.1/;
+/** The model rules of procedure also govern later polls, which may use slips. */
+const MODEL_ARTICLE = /^第十条/;
 
 interface Election {
   readonly story: Story;
@@ -222,6 +224,6 @@ it('a paper-only election offers no SMS or links, and its record verifies', { ti
   await expectNoticesWithoutLinks(election);
 
   expect(seenLines).toContain('参加名单');
-  expect([...seenLines].filter((line) => FALSE_OFFER.test(line))).toEqual([]);
+  expect([...seenLines].filter((line) => FALSE_OFFER.test(line) && !MODEL_ARTICLE.test(line))).toEqual([]);
   await story.ends();
 });

@@ -16,6 +16,10 @@ pub(super) fn adapt_task(task: Task, poll: &Poll) -> Task {
             "只用纸质选票，一位就够；出结果时要用他的钥匙",
             "One is enough for a paper-only poll. Their key is needed for the result",
         ],
+        TaskKind::Errand(Errand::MakeKeys | Errand::MakeOwnKey) => [
+            "做好了才能开始投票，出结果时还要用它",
+            "Voting cannot begin without it, and it is needed again for the result",
+        ],
         TaskKind::Errand(Errand::LockVoters) => {
             ["锁定以后才能印发纸质选票", "Paper ballots can be issued after that"]
         }

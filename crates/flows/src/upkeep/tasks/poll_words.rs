@@ -456,8 +456,8 @@ pub(super) const CALL_TRUSTEES: Template = Template {
     wording: Wording {
         title: ["请钥匙保管人签名、开票", "Have the trustees sign and decrypt the totals"],
         hint: [
-            "保管人各用自己的手机或电脑来做，做完就有结果",
-            "Each uses their own phone or computer; then the result is there",
+            "保管人各用自己的钥匙来做，做完就有结果",
+            "Each uses their own key; then the result is there",
         ],
         button: ["看还在等谁", "See who is still to act"],
         screen: Screen::Poll("result"),

@@ -33,7 +33,7 @@ const NAME_TEAM: Template = Template {
 const AWAIT_MEMBER: Template = Template {
     wording: Wording {
         title: ["{}还没有加入", "{} has not joined yet"],
-        hint: ["请对方扫邀请的二维码，或者换一个人", "Show them their invitation, or replace them"],
+        hint: ["请对方打开邀请，或者换一个人", "Show them their invitation, or replace them"],
         button: ["去邀请", "Invite"],
         screen: Screen::Poll("team"),
     },

@@ -2,6 +2,8 @@
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 import { count, room } from '../../base/figures.ts';
+import { saidIf } from '../../base/said-if.ts';
+import { hasSms } from '../../base/service.ts';
 
 export type Cause = Pick<Schema<'ImportCause'>, 'code' | 'topic' | 'column' | 'word'>;
 type Row = Schema<'QuestionRow'>;
@@ -89,9 +91,16 @@ const TYPE_AREA: Typing = {
 };
 const TYPE_OWNER: Typing = { name: said('填现在的业主', 'Type the present owner'), blanks: OWNER };
 const TYPE_PLACE: Typing = { name: said('填房号', 'Type the flat'), blanks: PLACE };
-const WITHOUT_NUMBER = said(
-  '没有号码也能投票：开通了短信的，凭名册上的手机号收验证码，否则当面看证件；同名的业主，导入后会请您核对是不是同一个人',
-  'Without a number an owner can vote with a code by SMS, where that is set up, or else by showing a document. You will be asked whether owners who share a name are one person',
+const WITHOUT_NUMBER = saidIf(
+  hasSms,
+  said(
+    '没有号码也能投票：开通了短信的，凭名册上的手机号收验证码，否则当面看证件；同名的业主，导入后会请您核对是不是同一个人',
+    'Without a number an owner can vote with a code by SMS, where that is set up, or else by showing a document. You will be asked whether owners who share a name are one person',
+  ),
+  said(
+    '没有号码也能投票；同名的业主，导入后会请您核对是不是同一个人',
+    'Owners can vote without a number. You will be asked whether owners who share a name are one person',
+  ),
 );
 const ASK_NUMBER = asking(said('{flat} 的证件号是多少？', 'What is the ID number for {flat}?'));
 const ASK_AREA = asking(said('{flat} 的面积是多少？', 'What is the area of {flat}?'));

@@ -60,8 +60,8 @@ export const T = {
     "Nobody is named yet. Slips, notices and the voting page show this person's phone.",
   ),
   contactOnce: said(
-    '这次表决只问一次：会印在每份公告和通知单上。纸质选票在这个地点领，投票箱也先放在那里，以后可以改。',
-    'Asked once for this vote, and printed on every notice and slip. Paper ballots and the ballot box are at this place, until you change it.',
+    '这次表决只问一次：会印在每份公告上。纸质选票在这个地点领，投票箱也先放在那里，以后可以改。',
+    'Asked once for this vote, and printed on every notice. Paper ballots and the ballot box are at this place, until you change it.',
   ),
   helperPlace: said('在哪里找（例：社区服务站）', 'Where (such as the community office)'),
   boxesSaid: said('投票箱：', 'Ballot boxes: '),

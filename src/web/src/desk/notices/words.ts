@@ -84,9 +84,10 @@ export const T = {
     '定稿以后，一个字也不能再改，也不能收回。写错了，只能再贴一份更正公告。',
     'After this no word can ever be changed or taken back. A mistake can only be corrected by another notice.',
   ),
-  freezePublic: said(
-    '一定稿，所有人在公开页上就能看到全文。',
-    'Once it is final, everybody can read it on the public page.',
+  freezePublic: saidIf(
+    hasPublicAddress,
+    said('一定稿，所有人在公开页上就能看到全文。', 'Once it is final, everybody can read it on the public page.'),
+    said('定稿以后，请打印、张贴。', 'Once it is final, print and post it.'),
   ),
   freezeRead: said('请从头到尾读一遍：', 'Please read it from beginning to end:'),
   freezeBack: said('再改改', 'Change it again'),

@@ -167,8 +167,8 @@ export const T = {
   closes: said('投票截止', 'The voting ends'),
   asideFirst: said('负责人可以不等，但要写明原因，原因会公开', 'The chair can go on with a public reason'),
   whoTrusteesAre: said(
-    '保管人保管手机票的开票钥匙；清点纸质选票的叫计票人，要另外指定。',
-    'Trustees keep the key to the phone ballots. Tellers count the paper ballots, and are named separately.',
+    '保管人保管出结果要用的钥匙；清点纸质选票的叫计票人。',
+    'Trustees keep the key that is needed for the result. Tellers count the paper ballots.',
   ),
   back: said('退回上一步', 'Go back a step'),
   backTo: said('退回到', 'Back to'),

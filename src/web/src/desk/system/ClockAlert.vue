@@ -19,8 +19,8 @@ const LONG_PAUSE_MS = 50 * 60_000;
 
 const T = {
   paused: said(
-    '电脑休眠或关机过，请先核对时间。确认以前不能收票，投票也不会开始或截止。',
-    'The computer has slept or been off. Until the time is confirmed, no ballot is accepted and polls neither open nor close.',
+    '系统的时间跳了一大段，可能是电脑休眠或关机过。确认以前不能收票，投票也不会开始或截止。',
+    'The clock has jumped, perhaps because the computer slept or was off. Until the time is confirmed, no ballot is accepted and polls neither open nor close.',
   ),
   now: said('系统认为现在是北京时间：', 'The service thinks that the time in Beijing is '),
   compare: said(

@@ -50,7 +50,7 @@ const exposure = computed(() =>
   }),
 );
 const DOUBT = said(
-  '参加表决的人数和面积，应当和网上公开页“多少人投了票”里的一样。对不上就先不要往下做，问问其他保管人，或者街道、社区。',
+  '参加表决的人数和面积，应当和公开页“多少人投了票”里的一样。对不上就先不要往下做，问问其他保管人，或者街道、社区。',
   'The people and the area that took part should be those under “How many have voted” on the public page. If not, stop and ask the other trustees or the subdistrict office.',
 );
 const GO_ON = said(
