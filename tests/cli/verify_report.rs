@@ -97,7 +97,8 @@ fn a_terminal_gets_the_verdict_first_on_one_screen_unless_verbose_is_given() {
 
     let brief = show("");
     assert!(brief.starts_with("✓ 检查全部通过") && brief.lines().count() <= 25, "{brief}");
-    for words in ["! 有 1 张选票被工作人员作废", "参与表决", "当选", "结果校验码", "--verbose"]
+    for words in
+        ["! 有 1 张选票被工作人员作废", "重算的结果", "参与表决", "当选", "结果校验码", "--verbose"]
     {
         assert!(brief.contains(words), "{words}: {brief}");
     }

@@ -209,6 +209,10 @@ impl Sheet {
         lines.extend(self.commands.iter().map(|command| format!("  {command}\n")));
 
         lines.push(format!("\n{}\n", paint(HEADING, hanging("", &self.subject).trim_end())));
+        if !self.rows.is_empty() {
+            // The heading says whether the figures were recounted.
+            lines.push(hanging("", self.rows_heading));
+        }
         lines.push(self.write_text_figures());
         lines.extend(self.main_code.as_ref().map(|code| code.to_text(lang)));
         let hint = lang.pick(

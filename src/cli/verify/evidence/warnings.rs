@@ -101,8 +101,8 @@ fn describe_responses(list: &CheckedList, lang: Language) -> Vec<String> {
 
     let LineCounts { phone, door, paper, mandate, .. } = lines;
     let ways = lang.select([
-        format!("业主用手机答复 {phone} 户；工作人员登记的：上门 {door} 户、纸质 {paper} 户、委托 {mandate} 户。"),
-        format!("Responses by phone: {phone}. Entered by the staff: {door} at the door, {paper} on paper, {mandate} by proxy."),
+        format!("计入的答复：手机 {phone} 户；工作人员登记的：上门 {door} 户、纸质 {paper} 户、委托 {mandate} 户。"),
+        format!("Counted responses by phone: {phone}. Entered by the staff: {door} at the door, {paper} on paper, {mandate} by proxy."),
     ]);
     let counts = [
         (

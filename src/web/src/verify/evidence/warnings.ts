@@ -49,8 +49,8 @@ function describeResponses({ conduct, disclosure }: ListEvidence): Said[] {
   const { phone, door, paper, mandate } = counts;
   return [
     said(
-      `业主用手机答复 ${phone} 户；工作人员登记的：上门 ${door} 户、纸质 ${paper} 户、委托 ${mandate} 户。`,
-      `Responses by phone: ${phone}. Entered by the staff: ${door} at the door, ${paper} on paper, ${mandate} by proxy.`,
+      `计入的答复：手机 ${phone} 户；工作人员登记的：上门 ${door} 户、纸质 ${paper} 户、委托 ${mandate} 户。`,
+      `Counted responses by phone: ${phone}. Entered by the staff: ${door} at the door, ${paper} on paper, ${mandate} by proxy.`,
     ),
     ...describeCount(
       counts.ownReplaced,
