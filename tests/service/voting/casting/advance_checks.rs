@@ -66,9 +66,10 @@ fn an_owner_without_a_number_is_checked_once_and_votes_alone(server: &Server) {
     open.ends(None);
     open.opens();
     open.step("publish-result").ok(200);
-    let record = server.get(&open.path("record"));
-    let attested_by = format!("{witness}（事先核验）");
-    assert!(String::from_utf8_lossy(&record.bytes).contains(&attested_by));
+    let record = server.get(&open.path("record")).bytes;
+    let mut archive = zip::ZipArchive::new(std::io::Cursor::new(record)).unwrap();
+    let annex = std::io::read_to_string(archive.by_name("ballots.jsonl").unwrap()).unwrap();
+    assert!(annex.contains(&format!("{witness}（事先核验）")), "{annex}");
 }
 
 fn a_sale_a_revocation_or_a_newer_check_ends_a_check(server: &Server) {
@@ -194,7 +195,8 @@ fn a_check_expires_after_180_days_and_is_erased_after_three_years(server: &Serve
     let phone = Browser::new(server, &poll.community);
     phone.get_checked(&poll, &poll.appoints("teller"), &owner(1));
 
-    poll.wait(server, 180 * DAY - 1200);
+    let checked_at = poll.waited;
+    server.catch_up(checked_at + 180 * DAY - 1200);
     let pass = phone.resume();
     open_home(&phone, &pass).ok(200);
     poll.wait(server, 1200);
@@ -202,9 +204,8 @@ fn a_check_expires_after_180_days_and_is_erased_after_three_years(server: &Serve
     let path = checks_path(&poll);
     assert_eq!(poll.chair.get(&path).ok(200)["items"][0]["check"]["state"], "expired");
 
-    for _ in 0..3 {
-        poll.wait(server, 310 * DAY);
-    }
+    server.catch_up(checked_at + 3 * 366 * DAY);
+    poll.wait(server, DAY);
     wait_for("the check to be erased", || poll.chair.get(&path).ok(200)["items"] == json!([]));
 }
 

@@ -36,6 +36,11 @@ fn list_orders(acts: &[Act]) -> Vec<Vec<Act>> {
     orders
 }
 
+/// The first account on a test server is the operator's.
+fn sign_in_operator(server: &Server) -> Person<'_> {
+    server.signs_in("person-0", PASSWORD)
+}
+
 /// Resets a colleague's password and signs in as them.
 fn take_over<'s>(open: &Open<'s>, superior: &Person<'_>, colleague: &Person<'_>) -> Person<'s> {
     let path = format!("/api/v1/communities/{}/staff/{}/reset", open.poll.community, colleague.id);
@@ -114,9 +119,10 @@ fn no_order_of_acts_gives_one_person_both_the_slip_and_the_check() {
     let server = Server::on_sqlite();
     let open = Open::of(&server, announce(&server, plans.len()));
     let [insider, colleague] = [(); 2].map(|()| open.poll.appoints("teller"));
-    let invitation = server.operator().invites(&open.poll.community, "chair");
+    let invitation = sign_in_operator(&server).invites(&open.poll.community, "chair");
     insider.post("/api/v1/invitations/join", &json!({ "secret": invitation })).ok(204);
 
+    alter(&server, "DROP TRIGGER slip_printers_no_delete");
     for (index, plan) in plans.iter().enumerate() {
         try_plan(&open, &insider, &colleague, index, plan);
 
@@ -138,7 +144,7 @@ fn a_reset_by_the_chair_bars_only_later_checks_until_the_operator_resets(server:
     let page = open.page(&open.voters[1]);
     open.attest(&teller, &open.voters[1], &page.pairing).problem(403, "witness_password_reset");
 
-    let teller = take_over(&open, &server.operator(), &teller);
+    let teller = take_over(&open, &sign_in_operator(server), &teller);
     open.use_check(&page, &[&phone.get_checked(&open.poll, &teller, &owner(1))]).ok(200);
 }
 
