@@ -364,8 +364,10 @@ fn a_remembered_owner_still_gets_codes_after_a_neighbour_has_used_them_up(server
 
 fn a_removed_co_owner_sees_only_responses_from_before_the_removal(server: &Server) {
     let estate = Estate::new(server);
-    let co_owner = format!("3,1,101,80,诸葛新,{},13904319999\n", id_number(300));
-    estate.change_roll("3,1,102,", &format!("{co_owner}3,1,102,"));
+    let halves =
+        format!("{},1/2\n3,1,101,80,诸葛新,{},13904319999,1/2", phone_of(101), id_number(300));
+    let shared = roll().replace("手机号", "手机号,份额").replace(&phone_of(101), &halves);
+    estate.chair.takes(&estate.community, shared.as_bytes());
     let lists = format!("/api/v1/communities/{}/lists", estate.community);
     let vote = json!({
         "purpose": "signed_vote",
