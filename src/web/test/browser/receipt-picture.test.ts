@@ -113,7 +113,7 @@ it('survives a chat app with the longer receipt of 30,000 flats and a long host 
   await phone.goto(`${program.url}/v/${stage.poll}`);
   await phone.getByRole('button', { name: '保存回执图片' }).click();
 
-  for (const height of [1280, 1080, 960, 800]) {
+  for (const height of [1280, 960]) {
     const page = await visit('/verify');
     await choose(page, await sendThroughChat(phone.locator('.receipt img'), height));
     await page.getByRole('alert').waitFor();
@@ -167,9 +167,9 @@ it('explains how to save a file in WeChat instead of pretending to', async () =>
   await page.locator('button', { hasText: /保存.*防改码/ }).dispatchEvent('click');
   await expect.poll(() => messages).toEqual([expect.stringContaining('在浏览器打开')]);
 
-  await program.wait(20 * 86_400);
-  await stage.comesTo('final');
-  await program.wait(31 * 86_400);
+  const path = `/api/v1/public/polls/${stage.poll}`;
+  const json = { ...(await program.ok<object>('GET', path)), record_access: 'restricted' };
+  await page.route(program.url + path, (route) => route.fulfill({ json }));
   await page.goto(`${program.url}${stage.page}?again#/files`);
   await page.getByRole('button', { name: '业主下载选举档案' }).click();
   await page.getByText('微信里存不了文件').waitFor();

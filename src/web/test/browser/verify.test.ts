@@ -425,6 +425,7 @@ describe('what somebody kept', () => {
 
   it('waits for its record', async () => {
     const { page, context } = await visit();
+    await page.route('**/record', (route) => route.fulfill({ status: 404 }));
     await choose(page, named('receipt.txt', receipt(5)));
     await page.getByRole('alert').waitFor();
     await page.getByText('已经读到您的回执，还没有核对').waitFor();
