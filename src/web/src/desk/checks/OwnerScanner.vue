@@ -44,6 +44,8 @@ async function lookUp(serial: string): Promise<void> {
 
   await nextTick();
   heading.value?.focus();
+  // On a phone, the tabs would push the buttons off the screen.
+  heading.value?.scrollIntoView();
 }
 
 function readFrame(code: string | undefined): void {

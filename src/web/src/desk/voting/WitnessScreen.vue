@@ -72,7 +72,11 @@ const confirm = (body: Schema<'Attestation'>): Promise<void> =>
     <button type="button" class="button" :disabled="sending" @click="startOver">{{ say(T.notTheOwner) }}</button>
   </section>
   <OwnerScanner v-else :community="community" :poll="poll">
-    <form v-if="place.poll.value?.state === 'open'" class="card owner-scanner" @submit.prevent="lookUp">
+    <form
+      v-if="['announced', 'open'].includes(place.poll.value?.state ?? '')"
+      class="card owner-scanner"
+      @submit.prevent="lookUp"
+    >
       <h2>{{ say(T.onlyThisVote) }}</h2>
       <p>{{ say(T.witnessHow) }}</p>
       <TextField v-model="serial" :label="say(T.serial)" :most="16" :wrong="wrong['serial']" />
