@@ -116,7 +116,11 @@ fn the_weak_way_to_recognise_voters_is_called_so() {
     let desk = Desk::with(&[("record.zip", &bundle.zip())]);
     let (code, said, _) = desk.verify(&["record.zip", "--lang", "zh"]);
     assert_eq!(code, Some(0), "{said}");
-    assert!(one_line(&said).contains("身份证号后四位2人。只核对身份证号后四位很弱"), "{said}");
+    assert!(
+        one_line(&said)
+            .contains("身份证号后四位2人，纸质选票在信封上签名1人。只核对身份证号后四位很弱"),
+        "{said}"
+    );
 }
 
 #[test]
