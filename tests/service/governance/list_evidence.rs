@@ -125,13 +125,15 @@ pub(super) fn assert_evidence_passes(estate: &Estate<'_>, list: &str) {
 
 fn evidence_passes_when_a_list_ends_with_its_words_taken_down(server: &Server) {
     let estate = Estate::new(server);
+    let supervisor = server.operator().brings(&estate.community, "supervisor");
     for scope in ["text", "everything"] {
         let list = publish(&estate, &survey());
         enter(&estate, &list, 101, &json!({ "answers": [1] }));
 
         let id = list.trim_start_matches("lists/");
-        let take_down = json!({ "subject": "list", "id": id, "scope": scope });
-        estate.chair.post(&estate.path("take-downs"), &take_down).ok(200);
+        let take_down =
+            json!({ "subject": "list", "id": id, "scope": scope, "reason": "含个人信息" });
+        supervisor.post(&estate.path("take-downs"), &take_down).ok(200);
         estate.step(&list, "close").ok(200);
         assert_evidence_passes(&estate, &list);
     }
