@@ -108,16 +108,16 @@ describe('the menu of the desk', () => {
     const listTabs = (state: string): string[] => tabsOf({ ...view, poll: { id: 'p1', state, elects: true } });
     const states = ['draft', 'roll_published', 'announced', 'open', 'closed', 'counted'];
 
-    expect(states.map((state) => listTabs(state).length)).toEqual([20, 22, 28, 30, 32, 33]);
+    expect(states.map((state) => listTabs(state).length)).toEqual([20, 22, 28, 31, 32, 33]);
     for (const path of ['term', 'meetings', 'messages']) expect(listTabs('open')).not.toContain(`/c/c1/${path}`);
   });
 
   it('shows a hidden tab when a task leads there', () => {
     const view: Viewpoint = { ...CHAIR, lacksCommittee: true };
-    const tasks = [createTask('finish_count', { screen: 'count', of_poll: true, poll: 'p1' })];
+    const tasks = [createTask('finish_count', { screen: 'result', of_poll: true, poll: 'p1' })];
 
-    expect(tabsOf(view)).not.toContain('/c/c1/p/p1/count');
-    expect(tabsOf({ ...view, tasks })).toContain('/c/c1/p/p1/count');
+    expect(tabsOf(view)).not.toContain('/c/c1/p/p1/result');
+    expect(tabsOf({ ...view, tasks })).toContain('/c/c1/p/p1/result');
   });
 
   it('keeps a committee’s tabs from the first day of a poll to the last', () => {

@@ -646,6 +646,7 @@ fn a_part_of_the_estate_has_the_step_only_when_its_roll_can_be_published(server:
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
+    chair.brings(&community, "member");
     let roll_with =
         |building: u8| format!("{OVERLAPPING}{building},1,101,80.00,王五,99010419781216883X,,\n");
     chair.takes(&community, roll_with(2).as_bytes());

@@ -7,6 +7,7 @@ import { confirmWarnings, goTo, inspect, open, openTab, sitDown } from './desk.t
 import { PASSWORD, Program } from './program.ts';
 import { launch } from './site.ts';
 import { FORM, HELPER, idNumber, Stage } from './stage.ts';
+import { nameTeam } from './team.ts';
 
 const addDays = (day: string, days: number) => new Date(Date.parse(day) + days * DAY).toISOString().slice(0, 10);
 
@@ -58,13 +59,12 @@ it('what blocks the publication of the roll leads to where it is settled', async
   const made = await chair.ok<{ id: string }>('POST', imports, { raw: new TextEncoder().encode(roll) });
   await chair.ok('POST', `${imports}/${made.id}/take`, { body: {}, headers: { 'If-Match': '"1"' } });
   const { page, complaints, close } = await sitDown(browser, program, chair);
-  // Alone, nobody comes further than the nominations.
-  await page.getByRole('link', { name: /还没有同事加入/ }).waitFor();
   await page.getByRole('link', { name: /还没有表决/ }).click();
   await page.getByLabel('电话').fill('12345');
   await page.getByLabel(/^在哪里/).fill('门卫室');
   await page.getByRole('button', { name: '就用这份，新建' }).click();
   await page.getByText('已经新建').waitFor();
+  await nameTeam(page, ['刘敏', '陈志远']);
   await openTab(page, '进度');
   await page.getByRole('link', { name: '去处理' }).click();
   await page.getByRole('button', { name: /一套单独所有/ }).click();

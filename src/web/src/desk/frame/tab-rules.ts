@@ -32,7 +32,8 @@ const SHOWN_FROM: Readonly<Record<string, string>> = {
   mandates: 'announced',
   turnout: 'open',
   offline: 'open',
-  count: 'closed',
+  // Voting closes by itself, often while the tellers have the console open.
+  count: 'open',
   result: 'closed',
   filing: 'counted',
 };

@@ -41,6 +41,10 @@ function stop(reason?: Said): void {
   isScanning.value = false;
 }
 
+function bringIntoView({ target }: Event): void {
+  if (target instanceof Element) target.scrollIntoView({ block: 'center' });
+}
+
 function compare(code: string | undefined): void {
   if (!code) return;
 
@@ -54,7 +58,13 @@ function compare(code: string | undefined): void {
   <div>
     <template v-if="isScanning">
       <p role="status"><strong>{{ say(label) }}</strong></p>
-      <CameraView class="camera" :load-decoder="loadDecoder" @frame="compare" @failed="stop(T.noCamera)" />
+      <CameraView
+        class="camera"
+        :load-decoder="loadDecoder"
+        @playing="bringIntoView"
+        @frame="compare"
+        @failed="stop(T.noCamera)"
+      />
       <button type="button" class="button" @click="stop()">{{ say(T.stopScan) }}</button>
     </template>
     <button v-else type="button" class="button main" @click="start"
