@@ -147,6 +147,7 @@ it('notices of one round wait for each other’s gaps, and share one print job a
   await inspect(page, 'notice-round');
 
   await page.getByLabel('监票人有谁').fill('刘敏、陈志远');
+  await page.getByLabel('什么时候开箱').fill('次日 9 点');
   await page.getByLabel('在哪里举行').fill('门卫室');
   await page.getByLabel('贴在哪里').fill('西门');
   await finalise.click();

@@ -97,20 +97,24 @@ it('今天 lists the tasks of every draft, and offers nothing that cannot be use
   expect(titles.filter((title) => !rows.some((row) => row.includes(title)))).toEqual([]);
   // The page keeps the service's order, across all polls.
   const { tasks } = await first.chair.ok<Schema<'EstateTasks'>>('GET', `/api/v1/communities/${first.community}/tasks`);
-  const due = tasks.filter(({ mine, urgency }) => mine && urgency !== 'optional');
-  expect(due.map(({ title }, index) => rows[index]?.includes(title.zh))).toEqual(rows.map(() => true));
+  const own = tasks.filter(({ mine }) => mine);
+  const due = own.filter(({ urgency }) => urgency !== 'optional');
+  expect(own.map(({ title }, index) => rows[index]?.includes(title.zh))).toEqual(rows.map(() => true));
   const badges = await page.locator('.menu .badge').allTextContents();
   // 今天 has no badge, so the steps that are taken on a poll's 进度 are counted only above the list.
   const links = await page
     .locator('.tasks > li')
     .evaluateAll((all) => all.map((row) => row.querySelector('a')?.hash ?? ''));
-  expect(links.map((link) => /\/p\/(\w+)/.exec(link)?.[1])).toEqual(due.map(({ poll }) => poll));
-  const elsewhere = links.filter((link) => !/\/p\/[^/]+$/.test(link));
+  expect(links.map((link) => /\/p\/(\w+)/.exec(link)?.[1])).toEqual(own.map(({ poll }) => poll));
+  const elsewhere = links.slice(0, due.length).filter((link) => !/\/p\/[^/]+$/.test(link));
   expect(
     badges.reduce((sum, badge) => sum + parseInt(badge), 0),
     links.join(' '),
   ).toBe(elsewhere.length);
-  await page.getByText(`${rows.length} 件，急的在前`).waitFor();
+  await page
+    .locator('.task-card header')
+    .getByText(new RegExp(`^${due.length} 件`))
+    .waitFor();
   // There is no committee that could meet, and the first poll is not filed.
   expect(await page.locator('.page-actions a').allInnerTexts()).toEqual(['发公告', '问问业主']);
   await inspect(page, 'today-drafts');
@@ -190,7 +194,7 @@ it('after a step the page says which notice is due, and leads there', async () =
   await close();
 });
 
-it('once a colleague has seen the document it is one’s own turn again', async () => {
+it('whoever entered a paper form can review it at once, and then waits for a colleague', async () => {
   const body = {
     origin: { type: 'self_nominated' },
     name: '丁建国',
@@ -200,7 +204,7 @@ it('once a colleague has seen the document it is one’s own turn again', async 
     form: FORM,
   };
   // Whoever enters a paper form has seen the document; somebody else has to see it too.
-  const { id } = await stage.chair.ok<{ id: string }>('POST', `${stage.path}/nominations`, { body });
+  await stage.chair.ok('POST', `${stage.path}/nominations`, { body });
 
   const { page, complaints, close } = await sitDown(
     browser,
@@ -208,16 +212,10 @@ it('once a colleague has seen the document it is one’s own turn again', async 
     stage.chair,
     `/c/${stage.community}/p/${stage.poll}/nominations`,
   );
-  await page.getByRole('link', { name: /^审查下一份/ }).click();
-  await page.getByText('请另一位同事也来看一次').waitFor();
-  await page.getByRole('link', { name: '← 全部报名' }).click();
-  await page.getByText('等同事核对证件，之后还要您审查').waitFor();
-  const own = `${stage.path}/nominations/${id}`;
-  await stage.members[0]!.change('POST', `${own}/identify`, {}, `${own}/look`, 'POST');
   await goTo(page, '今天');
   await page.getByRole('link', { name: '1 份报名等待审查' }).click();
   await page.getByRole('link', { name: /^审查下一份/ }).click();
-  await page.getByRole('button', { name: '符合，通过', exact: true }).click();
+  await page.getByRole('button', { name: /，通过$/ }).click();
   await page.getByText('等另一位同事审查').waitFor();
   expect(complaints).toEqual([]);
   await close();
