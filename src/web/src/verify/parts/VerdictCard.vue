@@ -14,7 +14,7 @@ import MajorityBars from './MajorityBars.vue';
 const { opened } = defineProps<{
   opened: Audited;
   holds: boolean;
-  isUndecided: boolean;
+  isUndecided?: boolean;
   verdict: Said;
   failing: readonly Said[];
 }>();
