@@ -208,7 +208,7 @@ async function nominate({ story, stage, chair, first, second }: Election, owners
     await story.watch.at('报名 a paper form', () => enterNomination(first, owner));
   await story.returns(second);
   await story.watch.at('审查 reviews', () => reviewNominations(second, BY_FORM));
-  for (const member of stage.members) await member.signIn();
+  for (const person of [stage.chair, ...stage.members]) await person.signIn();
   for (const [name, building, stair, room] of owners.slice(BY_FORM)) {
     const body = { origin: { type: 'self_nominated' }, unit: { building, stair, room }, name, form: FORM };
     const { id } = await stage.chair.ok<{ id: string }>('POST', `${stage.path}/nominations`, { body });
