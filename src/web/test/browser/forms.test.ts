@@ -6,6 +6,7 @@ import { acceptForms, sendForm, sendRegistration, type Sender } from './forms.ts
 import { Program, type Person } from './program.ts';
 import { axeViolations, launch, shoot } from './site.ts';
 import { FORM, HELPER, OWNERS, Stage } from './stage.ts';
+import { readCode } from './voter.ts';
 
 let browser: Browser;
 let program: Program;
@@ -110,13 +111,17 @@ it('a reviewer finds a form in a flood and dismisses it, and its sender reads wh
   expect(complaints).toEqual([]);
   await close();
 
-  await phone.reload();
+  const link = await readCode(phone, phone.getByRole('img', { name: '回执的二维码' }));
+  await phone.getByRole('button', { name: '不在这部手机上保存' }).click();
+  await openNewTab();
+  await phone.goto(link);
   await phone.getByText('原因：请补全简历').waitFor();
   await phone.getByRole('button', { name: '退出报名' }).press('Enter');
   await phone.getByRole('button', { name: '确定退出报名' }).press('Enter');
   await phone.getByText('已经退出。').waitFor();
   await phone.getByRole('button', { name: '返回报名' }).click();
   await inspectPhone('blank');
+  expect(await phone.getByRole('button', { name: number }).count()).toBe(0);
 });
 
 it('the published list counts the forms that were left out', async () => {
