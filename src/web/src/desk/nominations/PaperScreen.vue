@@ -18,7 +18,7 @@ import { T } from './form-words.ts';
 import FormPart from './FormPart.vue';
 import MadeNote from './MadeNote.vue';
 import './nominations.css';
-import { addressOf, seen } from './nominations.ts';
+import { addressOf } from './nominations.ts';
 import { lacksOf, newForm, toForm, type Made, type PaperForm, type Recommender } from './paper.ts';
 import RecommenderField from './RecommenderField.vue';
 import { sendIdentity, sendPhoto } from './requests.ts';
@@ -131,22 +131,19 @@ const save = (): Promise<void> =>
       photoProblem: '',
     };
     const nomination = { ...path, nomination: access.id };
-    let doneIn = 1;
     try {
       if (!self.value && signed.value) {
         const identified = await sendIdentity(nomination, own.version, form);
-        [own.version, doneIn] = [identified.version, identified.value.version];
+        own.version = identified.version;
       }
     } catch (reason) {
       own.consentProblem = asRefused(reason).message;
     }
     try {
-      if (photo.value && signed.value && !own.consentProblem)
-        doneIn = (await sendPhoto(nomination, own.version, photo.value)).value.version;
+      if (photo.value && signed.value && !own.consentProblem) await sendPhoto(nomination, own.version, photo.value);
     } catch (reason) {
       own.photoProblem = asRefused(reason).message;
     }
-    seen.set(access.id, { name: own.name, doneIn, isReviewed: false });
     made.value = own;
     clear();
     [idNumber.value, present.value] = ['', false];

@@ -1,6 +1,6 @@
 /** Loads the forms that were sent without a code, and holds their texts. */
 import { said, type Said } from '../../audit/said.ts';
-import type { Answer, Schema } from '../../base/asked.ts';
+import type { Answer, RowOf } from '../../base/asked.ts';
 import { api, read } from '../client.ts';
 import type { Nomination, Place } from './nominations.ts';
 
@@ -8,7 +8,7 @@ const ROUTE = '/api/v1/communities/{community}/polls/{poll}/nominations/forms';
 const PAGE_SIZE = 20;
 
 export type FormPage = Answer<typeof ROUTE>;
-export type FormState = Schema<'UncheckedForm'>['state'];
+export type FormState = RowOf<typeof ROUTE>['state'];
 
 /** Loads one page, with the most plausible forms first. There may be thousands, so nothing loads them all. */
 export function loadForms({ community, poll }: Place, filter: { q?: string; cursor?: string } = {}): Promise<FormPage> {
