@@ -37,6 +37,8 @@ function nameUnit({ address, purpose }: Home['units'][number]): string {
 const countDone = (count: number): Said => said(`${count} 件，在下面`, `${count} below`);
 const nameCoOwners = (names: readonly string[]): Said =>
   said(`共有人：${names.join('、')}`, `Co-owners: ${names.join(', ')}`);
+const describeCheck = (witness: string, { zh, en }: Said): Said =>
+  said(`${zh}，${witness}当面核验`, `ID checked by ${witness} on ${en}`);
 const describeChange = ({ zh, en }: Said): Said =>
   said(
     `${zh}登记或更改。不是您要改的，请找居委会或街道。`,
@@ -133,7 +135,7 @@ const describeChange = ({ zh, en }: Said): Said =>
         <p v-if="home.phone_changed_at" class="soft">{{ say(describeChange(day(home.phone_changed_at))) }}</p>
       </div>
       <div v-for="check in home.checks" :key="check.id">
-        <p><b>{{ say(T.checkedBy(check.witness, day(check.checked_at))) }}</b></p>
+        <p><b>{{ say(describeCheck(check.witness, day(check.checked_at))) }}</b></p>
         <p class="soft">{{ say(describeCheckState(check)) }}</p>
       </div>
     </div>

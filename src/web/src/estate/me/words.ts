@@ -29,8 +29,6 @@ export const T = {
   data: said('我的资料', 'My data'),
   phone: said('手机号', 'Phone'),
   noPhone: said('名册上没有您的手机号。', 'The roll has no phone number for you.'),
-  checkedBy: (witness: string, { zh, en }: Said): Said =>
-    said(`${zh}，${witness}当面核验`, `ID checked by ${witness} on ${en}`),
   signOutCheckedHint: said('以后再用，要重新当面核验', 'You will need a new ID check to sign in again'),
   lentPhone: said(
     '名册上没有您的手机号，验证码发给共有人。',
