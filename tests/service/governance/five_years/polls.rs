@@ -128,8 +128,11 @@ impl<'s> Estate<'s> {
 
     /// Owners put themselves forward once a poll calls for candidates. Returns whether any did.
     pub(super) fn stand_for_election(&mut self, list: &Value) -> bool {
-        let Some(poll) = items(&list["polls"]).iter().find(|poll| poll["state"] == "nominating")
-        else {
+        let has_call = |poll: &&Value| {
+            let key = (text(&poll["id"]).to_owned(), "call_for_candidates".to_owned());
+            poll["state"] == "roll_published" && self.notices.contains_key(&key)
+        };
+        let Some(poll) = items(&list["polls"]).iter().find(has_call) else {
             return false;
         };
         if !self.nominated_in.insert(text(&poll["id"]).to_owned()) {
