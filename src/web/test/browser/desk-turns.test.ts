@@ -104,7 +104,7 @@ it('今天 lists the tasks of every draft, and offers nothing that cannot be use
   // 今天 has no badge, so the steps that are taken on a poll's 进度 are counted only above the list.
   const links = await page
     .locator('.tasks > li')
-    .evaluateAll((all) => all.slice(0, -1).map((row) => row.querySelector('a')?.hash ?? ''));
+    .evaluateAll((all) => all.map((row) => row.querySelector('a')?.hash ?? ''));
   expect(links.map((link) => /\/p\/(\w+)/.exec(link)?.[1])).toEqual(own.map(({ poll }) => poll));
   const elsewhere = links.slice(0, due.length).filter((link) => !/\/p\/[^/]+$/.test(link));
   expect(
