@@ -86,7 +86,9 @@ export class Tourist {
     await this.#readHint(/核对名单|Check the list/, 'publish');
 
     await this.press(/核对名单，准备公布|Check the list, then/);
-    await this.#click(this.#page.locator('.warnings-tick input'));
+    // There is no warning if the other community's voting was extended past the deadline for nominations.
+    await this.#page.getByRole('dialog').locator('.checks').waitFor();
+    for (const tick of await this.#page.locator('.warnings-tick input').all()) await this.#click(tick);
     await shoot(this.#page, `tour-confirm-${this.#language}`);
     await this.press(/^(?:公布候选人|Publish the candidates)$/);
   }
