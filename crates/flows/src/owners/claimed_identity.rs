@@ -68,6 +68,7 @@ impl ClaimedIdentity {
         if positions.is_empty() {
             positions = name::find_several(&self.name, &names);
         }
+
         let to_owner = |owner: &rolls::Owner| Owner {
             holder: owner.key(ctx.vault, community, &unit.address),
             unit: unit.address.clone(),
@@ -101,6 +102,7 @@ impl ClaimedIdentity {
             }
             first = first.or(Some(owner));
         }
+
         let Some(owner) = first else { return Ok(None) };
         if fallback == Fallback::CoOwner {
             for lender in unit
@@ -130,11 +132,13 @@ impl ClaimedIdentity {
         // A nomination is about the person, not about the flat.
         let fallback =
             if purpose == Purpose::SelfNomination { Fallback::Nobody } else { Fallback::CoOwner };
+
         if let Some(unit) = version::find_typed_unit(ctx, community, &self.unit)?
             && let Some(found) = self.find_in_unit(ctx, (community, &unit), fallback, find_phone)?
         {
             return Ok(Some(found));
         }
+
         if purpose == Purpose::Owner {
             for unit in version::list_former_units(ctx, community, &self.unit)? {
                 if let Some(found) =

@@ -78,6 +78,7 @@ impl MaskedList {
             names.chain(units().flat_map(|(_, unit)| address_parts(&unit.address))).collect();
         let strings: Vec<String> = strings.into_iter().cloned().collect();
         let position = |text: &String| strings.partition_point(|other| other < text);
+
         let buildings: BTreeSet<&String> =
             units().map(|(_, unit)| &unit.address.building).collect();
         let only_building =
@@ -87,6 +88,7 @@ impl MaskedList {
             .filter(|name| address::part_of(name).is_some())
             .cloned()
             .collect();
+
         let voter_row = |voter: &MaskedVoter| VoterRow {
             number: voter.number,
             name: position(&voter.name),
@@ -101,6 +103,7 @@ impl MaskedList {
         };
         let voters = roll.voters.iter().map(voter_row).collect();
         let units: Vec<UnitRow> = units().map(unit_row).collect();
+
         let mut by_address: Vec<usize> = (0..units.len()).collect();
         by_address.sort_by_key(|index| units.get(*index).map(|unit| unit.address));
         Self {

@@ -42,11 +42,12 @@ pub(crate) fn take_turn(
     message: &OutgoingMessage,
     is_unlisted: bool,
 ) -> Result<Option<Millis>> {
-    // A code got its turn when it was asked for, and whoever tries the gateway twice wants to see
-    // what it does.
+    // A code's slot was reserved when it was requested. Test messages are not spaced out either,
+    // because someone who tests the gateway twice wants to see how it responds.
     if matches!(message.kind, Topic::Standard(Kind::Code | Kind::Trial)) {
         return Ok(None);
     }
+
     let mut parts = vec![message.phone.as_str(), message.kind.as_str()];
     parts.extend(message.values.values().map(|value| value.as_str()));
     let key = ctx
@@ -57,6 +58,7 @@ pub(crate) fn take_turn(
         Some(stored) => column::from_json(TURNS_COLUMN, stored)?,
         None => Turns::default(),
     };
+
     if turns.last_message == message.id {
         turns.times.pop();
     }
@@ -64,6 +66,7 @@ pub(crate) fn take_turn(
     if turn > ctx.now {
         return Ok(Some(turn));
     }
+
     turns.times.push(turn);
     turns.times.drain(..turns.times.len().saturating_sub(KEPT_TURNS));
     turns.last_message.clone_from(&message.id);

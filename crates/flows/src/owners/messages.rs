@@ -278,6 +278,7 @@ fn build_row(
         Err(reason) => (None, Delivery::Failed { at: ctx.now, because: reason }),
     };
     log_failure(&id, new.kind, delivery);
+
     let (phone, parameters) = sealed.unzip();
     let State { state, failures, at, reason } = to_stored_state(delivery);
     message::Message {
@@ -313,6 +314,7 @@ fn seal_message(
         .iter()
         .map(|(name, value)| ((*name).to_owned(), Zeroizing::new((*value).to_owned())))
         .collect();
+
     let [signature, host] = SAMPLE_SIGNATURE_AND_HOST;
     let template = match new.kind {
         Topic::Standard(kind) => kind.template(signature, host),
@@ -321,6 +323,7 @@ fn seal_message(
         Topic::Alert(alert) => alert.text().template(signature, host),
     };
     template.and_then(|template| template.render(&values)).map_err(|_| Failure::Refused)?;
+
     let log_and_refuse = |error: Fault| {
         tracing::error!(%error, "a message cannot be sealed");
         Failure::Refused
@@ -363,11 +366,13 @@ pub fn send_test_message(
         .and_then(|account| account.phone)
         .ok_or(Refusal::NoPhone)?;
     let phone = ctx.vault.open_text(StorageLocation(ACCOUNT_PHONE, account_id), &sealed)?;
+
     let estate = stored_bytes::find_payer(ctx.conn, access.community())?;
     let key = ctx.vault.keyed_digest("test_messages", &[estate.as_str()]);
     if let Some(until) = code::consume_rate_limit(ctx.conn, &key, ctx.now, TEST_MESSAGE_LIMIT)? {
         return Err(Refusal::TestMessagesSpent { until }.into());
     }
+
     let new = NewMessage {
         recipient: Some(account_id),
         ..NewMessage::without_values(Kind::Trial, Some(&phone))

@@ -68,6 +68,7 @@ impl Addition {
         if self.withdraws && fields::is_blank(&self.text) {
             return Ok(());
         }
+
         let text = Zeroizing::new(fields::text("text", &self.text, MAX_TEXT_LEN)?);
         let estate = community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?;
         let today = communities::local_date(&estate, ctx.now)?;
@@ -78,6 +79,7 @@ impl Addition {
             "{}\n\n【{year}年{month}月{day}日补充】{}",
             *statement.text, *text
         ));
+
         if statement.text.chars().count() > MAX_TOTAL_LEN {
             Err(Refusal::StatementClosed.into())
         } else {
@@ -105,6 +107,7 @@ pub fn sign_statement(
     if pass.is_empty() {
         return Ok(());
     }
+
     let owner = pass::authenticate_remembered(ctx, community, pass)?;
     pass::check_on_roll(ctx, community, &owner)?;
     let contact = match find_number(ctx, community, &owner)? {
@@ -112,8 +115,9 @@ pub fn sign_statement(
         None if owner.check.is_some() => "已当面核验，名册上没有手机号".to_owned(),
         None => return Err(Refusal::OwnerPassEnded.into()),
     };
+
     let person = &mut statement.person;
-    // The roll allows longer names, those of firms, than a form does.
+    // The roll allows longer names than the form does, such as company names.
     person.name = owner.name.chars().take(40).collect();
     person.room = owner.unit.to_string().chars().take(60).collect();
     person.contact = contact;

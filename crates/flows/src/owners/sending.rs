@@ -152,6 +152,7 @@ pub fn claim_due(
 fn claim(ctx: &mut Context<'_>, id: &str, keeps_quiet: bool) -> Result<Option<OutgoingMessage>> {
     let attempt = token::generate(ctx.rng);
     let Some(row) = message::claim(ctx.conn, id, ctx.now, &attempt)? else { return Ok(None) };
+
     let pause = sms_budget::find_pause(ctx, &row)?;
     if pause.is_some() || (keeps_quiet && !row.urgent) {
         let next = postpone(ctx, &row, pause.unwrap_or(0))?;
@@ -160,6 +161,7 @@ fn claim(ctx: &mut Context<'_>, id: &str, keeps_quiet: bool) -> Result<Option<Ou
             return Ok(None);
         }
     }
+
     let next = match decrypt_message(ctx, &row, &attempt) {
         Ok(message) => match message_spacing::take_turn(ctx, &message, row.unlisted)? {
             None => return Ok(Some(message)),
@@ -229,6 +231,7 @@ pub fn record_result(
     if let SendOutcome::Submitted { reference: Some(reference), sent_at, .. } = &result.outcome {
         sms_reports::schedule(ctx, &row, &message.phone, reference, *sent_at)?;
     }
+
     let (id, outcome) = match result.outcome {
         SendOutcome::Accepted | SendOutcome::Submitted { .. } => (row.id, LegOutcome::Passed),
         SendOutcome::Refused | SendOutcome::NumberRefused => (ctx.new_id(), LegOutcome::Failed),
@@ -282,6 +285,7 @@ fn apply_outcome(ctx: &mut Context<'_>, row: &Message, outcome: &SendOutcome) ->
             postpone(ctx, row, sms_holds::RETRY_MS)?
         }
     };
+
     transition(ctx, row, next)
 }
 
@@ -300,11 +304,13 @@ pub fn record_delivery_report(
     } else {
         (Event::NotArrived, LegOutcome::Failed)
     };
+
     let current = delivery_state(&row)?;
     let next = current.after(event, ctx.now, Some(row.expires_at));
     if next == current {
         return Ok(());
     }
+
     transition(ctx, &row, next)?;
     let stored = SmsResult {
         id: ctx.new_id(),

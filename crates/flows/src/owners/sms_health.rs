@@ -74,6 +74,7 @@ impl Trouble {
                 format!("{failed} of the last {judged} reported messages were not delivered"),
             ],
         };
+
         let [zh_advice, en_advice] = match self.kind {
             TroubleKind::Unanswered => [
                 "请检查服务器能不能上网，再看短信公司有没有故障公告。恢复以后短信会自动接着发；在“系统”页点“发送测试短信”，可以马上知道好了没有",
@@ -88,6 +89,7 @@ impl Trouble {
                 "Read the reasons in the provider's list of sent messages; often the signature's filing with the carriers has lapsed. This finding ends when later messages arrive",
             ],
         };
+
         let [zh_code, en_code] = if code.is_empty() {
             [String::new(), String::new()]
         } else {

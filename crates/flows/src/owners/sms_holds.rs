@@ -123,6 +123,7 @@ pub fn explain(reason: HoldReason, detail: &str) -> Text<String> {
             ],
         ],
     };
+
     if detail.is_empty() {
         [format!("{zh}。{zh_advice}"), format!("{en}. {en_advice}")]
     } else {
@@ -140,6 +141,7 @@ pub fn describe(hold: &Hold) -> Text<String> {
     );
     let en =
         format!("{en}. Messages then go on by themselves; a test message ends the hold at once");
+
     if hold.covers_all() {
         [format!("所有短信暂停发送：{zh}"), format!("all messages are held: {en}")]
     } else {

@@ -63,10 +63,12 @@ pub fn has_due(conn: &mut Connection, now: Millis) -> Result<bool, StoreError> {
 pub fn claim_next(ctx: &mut Context<'_>) -> Result<Option<ReportQuery>> {
     sms_report::delete_old(ctx.conn, ctx.now, ctx.now.saturating_sub(RETENTION_MS))?;
     let Some(row) = sms_report::first_due(ctx.conn, ctx.now)? else { return Ok(None) };
+
     let pause = ctx.now.saturating_sub(row.sent_at).max(FIRST_PAUSE_MS);
     let due_at = ctx.now.saturating_add(pause).min(row.sent_at.saturating_add(RETENTION_MS));
     let is_claimed = sms_report::postpone(ctx.conn, &row, due_at)?;
     let Some(sealed) = row.phone.as_deref().filter(|_| is_claimed) else { return Ok(None) };
+
     match ctx.vault.open_text(StorageLocation(REPORT_PHONE_COLUMN, &row.id), sealed) {
         Ok(phone) => Ok(Some(ReportQuery {
             id: row.id,

@@ -71,6 +71,7 @@ pub fn explain(faults: &[CarrierFault]) -> Option<Text<String>> {
             "It takes 5 to 10 working days; tell the estates that vote soon",
         ]
     };
+
     (!faults.is_empty()).then(|| {
         [
             format!(

@@ -53,6 +53,7 @@ pub fn list(poll: &Poll) -> Vec<PlacedAnnex<'_>> {
             }
         }
     }
+
     let mut placed = Vec::new();
     for (annexes, item, offer, parent) in lists {
         for (index, annex) in annexes.iter().enumerate() {
@@ -97,6 +98,7 @@ pub fn upload(
         file::set_created_at(ctx.conn, &existing.id, ctx.now)?;
         return Ok(existing);
     }
+
     let file = match files::save(ctx, community, owner(community), upload, None) {
         Err(Error::Refused(Refusal::FilesFull)) => return Err(Refusal::AnnexesFull.into()),
         saved => saved?,
@@ -143,6 +145,7 @@ pub(crate) fn check_named(
             [format!("附件最多 {MAX_NAMED} 份"), format!("There are {MAX_NAMED} annexes at most")];
         return Err(Error::field(pointer, "too_long", messages));
     }
+
     let placed: Vec<_> = annexes
         .iter()
         .enumerate()
@@ -157,6 +160,7 @@ pub(crate) fn check_named(
         ];
         return Err(Error::field(format!("{pointer}/title"), "annex_title", messages));
     }
+
     check_stored(ctx, community, placed)
 }
 
@@ -169,6 +173,7 @@ fn check_stored(
     if annexes.is_empty() {
         return Ok(());
     }
+
     // Erasure takes the same lock, so a file that is found here is still there when the draft is
     // saved.
     community::lock(ctx.conn, community)?;

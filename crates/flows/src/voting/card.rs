@@ -63,6 +63,7 @@ pub fn load_overview(
     let address = unit.unit.clone();
     let latest_roll = rolls::latest(ctx, access.community())?.ok_or(Error::NotFound)?;
     let current_voter = find_voter(ctx, access, &latest_roll.id, &address)?;
+
     let mut poll_statuses = Vec::new();
     if access.has_right(Right::SeeTurnout) {
         for id in task::active_poll_ids(ctx.conn, access.community(), MAX_POLLS)? {
@@ -99,6 +100,7 @@ pub fn load_overview(
             });
         }
     }
+
     let UnitAddress { building, stair, room } = &address;
     let claims = match access.has_right(Right::SeeClaims) {
         true => Some(claim::list_by_unit(ctx.conn, access.community(), [building, stair, room])?),

@@ -46,6 +46,7 @@ pub fn check_access(
             Err(Refusal::Forbidden)
         }
     };
+
     let is_locked = if let Some(id) = folder.strip_prefix(mandates::FOLDER_PREFIX) {
         require_right(Right::SeeMandates, Right::HandOverPapers)?;
         let mandate = mandates::load(ctx, access, poll, id)?;
@@ -85,6 +86,7 @@ pub fn check_access(
         }
         operation == Operation::Remove && poll.phase() == Phase::Filed
     };
+
     if is_locked && operation != Operation::View {
         Err(Refusal::DocumentsFixed.into())
     } else {
@@ -171,6 +173,7 @@ pub fn add(
     {
         return Ok(existing);
     }
+
     let file = files::save(
         ctx,
         access.community(),
@@ -178,6 +181,7 @@ pub fn add(
         upload,
         None,
     )?;
+
     let details =
         [("folder", folder.into()), ("file", file.id.as_str().into()), ("digest", digest.into())];
     audit::record_in_community(ctx, access, Action::DocumentAdded, &poll.row.id, &details)?;

@@ -133,6 +133,7 @@ fn list_returning_staff(
     if !access.has_right(Right::Conduct) {
         return Ok(staff);
     }
+
     for (appointment, name) in polls::list_staff(ctx, last, ("", ""), i64::MAX)? {
         let account = appointment.account_id;
         let role = appointment.role;

@@ -75,6 +75,7 @@ pub fn submit(
     let poll = polls::lock_as_system(ctx, &unlocked_poll.row.id)?;
     let topic = fields::parse_enum::<ObjectionTopic>("about", &new.about)?;
     let statement = new.statement.validate()?;
+
     // No new objections are accepted after the deadline. Only earlier objections that are
     // unanswered can still delay the result.
     let is_past_deadline = poll.phase() == Phase::Published
@@ -85,6 +86,7 @@ pub fn submit(
     if !is_published(&poll, topic) {
         return Err(Refusal::NotPublished.into());
     }
+
     let masked = statement.masked_name();
     for previous_row in objection::newest_unanswered(
         ctx.conn,
@@ -96,6 +98,7 @@ pub fn submit(
             return Ok(previous_row.number);
         }
     }
+
     // Objections to ballots (我没投过) have a separate limit of the same size.
     let same_quota_topics: Vec<ObjectionTopic> = ObjectionTopic::ALL
         .iter()
@@ -108,6 +111,7 @@ pub fn submit(
     ) {
         return Err(Refusal::TooManyObjections.into());
     }
+
     let number = objection::reserve_next_number(ctx.conn, &poll.row.id)?.ok_or(Error::NotFound)?;
     let id = ctx.new_id();
     let [person, text] = statement.seal(ctx, locations(&id))?;
@@ -136,6 +140,7 @@ pub fn submit(
         (StatementKind::Objection, &row.id),
         &statement.person,
     )?;
+
     let details = [("number", number.into()), ("about", topic.as_str().into())];
     audit::record(ctx, &community.id, None, Action::ObjectionRaised, &poll.row.id, &details)?;
     Ok(number)
@@ -264,7 +269,9 @@ fn save_answer(
     let summary = fields::line("summary", &answer.summary, MAX_SUMMARY_LEN);
     let text = fields::text("answer", &answer.answer, MAX_TEXT_LEN);
     fields::accept_all!(summary, text);
-    (row.summary, row.answer) = (Some(summary), Some(text));
+
+    row.summary = Some(summary);
+    row.answer = Some(text);
     let is_new_decision = row.decision.replace(decision) != Some(decision);
     row.answered_at = Some(ctx.now);
     (row.disputed_people, row.disputed_area) = match (is_after_announcement(&row), answer.disputed)
@@ -280,11 +287,13 @@ fn save_answer(
             return Err(Refusal::Field { field: "disputed", reason: FieldFault::Unknown }.into());
         }
     };
+
     row.version = version;
     if !objection::save_answer(ctx.conn, &row)? {
         return Err(Refusal::Stale.into());
     }
     row.version = version.saturating_add(1);
+
     if is_new_decision {
         notify_objector(ctx, access, &row)?;
     }
@@ -336,6 +345,7 @@ pub fn answer_many(
         let reason = if numbers.is_empty() { FieldFault::Empty } else { FieldFault::Large };
         return Err(Refusal::Field { field: "numbers", reason }.into());
     }
+
     let mut answered = Vec::new();
     for &number in numbers {
         let unknown_error = Refusal::Field { field: "numbers", reason: FieldFault::Unknown };

@@ -64,20 +64,23 @@ pub fn add_to_objection(
     if addition.withdraws && row.about == ObjectionTopic::Ballot {
         return Err(Refusal::ObjectionStands.into());
     }
+
     let mut statement = objections::open_statement(ctx, &row)?;
     addition.append_to(ctx, &community.id, &owner, &mut statement)?;
     // On PostgreSQL the number can be changed back between two statements, so the pass is checked
     // again.
     addition.authenticate(ctx, &community.id, pass)?;
+
     let [_, text] = statement.seal(ctx, objections::locations(&row.id))?;
     row.text = text;
     let action = if addition.withdraws {
-        // The table wants an answer with every time of one.
+        // The table requires an answer whenever `answered_at` is set.
         (row.answered_at, row.answer) = (Some(ctx.now), Some(String::new()));
         Action::ObjectionWithdrawn
     } else {
         Action::ObjectionAddedTo
     };
+
     objection::save_addition(ctx.conn, &row)?;
     audit::record(ctx, &community.id, None, action, &poll.row.id, &[("number", number.into())])
 }

@@ -62,6 +62,7 @@ fn find_repeat_of_items(
     if open_items.is_empty() {
         return Ok(Repeat::Impossible);
     }
+
     let later_rows = poll::page(
         ctx.conn,
         &poll.row.community_id,

@@ -36,6 +36,7 @@ pub fn restart(
         let first_round = polls::lock(ctx, access, first_round)?;
         return ties::create_run_off(ctx, access, &first_round);
     }
+
     let mut row = polls::copy_poll_row(ctx, last)?;
     if wants_new_title {
         let (title, title_number) =
@@ -44,6 +45,7 @@ pub fn restart(
         row.title = title;
         row.meaning = column::to_json("polls.meaning", &meaning)?;
     }
+
     poll::add(ctx.conn, &row)?;
     polls::record_origin(ctx, last, &row.id, last.origin.convener)?;
     polls::copy_agenda(ctx, last, &row.id, None)?;
@@ -51,6 +53,7 @@ pub fn restart(
     let mut poll = Poll::read(ctx, row)?;
     polls::link_petition(ctx, &mut poll, last.origin.petition_id.clone())?;
     let copied_count = nominations::copy_active_nominations(ctx, last, &poll)?;
+
     let count = i64::try_from(copied_count)?;
     let details = [
         ("rules", poll.rules.digest().to_string().into()),

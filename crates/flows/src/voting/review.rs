@@ -73,6 +73,7 @@ pub fn review(
     {
         return Ok(Vec::new());
     }
+
     let mut concerns = Vec::new();
     // `read_history` returns `None` for rehearsals, because they need no posted notices or legal
     // periods.
@@ -86,6 +87,7 @@ pub fn review(
         concerns.extend(find_delivery_concern(ctx, poll)?);
         concerns.extend(find_officer_concern(ctx, poll)?);
     }
+
     concerns.extend(find_extent_concern(ctx, poll)?);
     concerns.extend(find_namesake_concern(ctx, poll)?);
     concerns.extend(find_law_concerns(poll));
@@ -95,6 +97,7 @@ pub fn review(
     if poll.phase() < Phase::Announced && !sms_signature::list_faults(ctx.conn)?.is_empty() {
         concerns.push(Concern::for_step(WarnedStep::Announce, Finding::SmsSignature));
     }
+
     let lacks_https = options.origin.is_some_and(|origin| !origin.starts_with("https://"));
     if lacks_https && !poll.is_paper_only() && poll.phase() == Phase::Announced {
         let lacks_credentials = opening::voters::find_frozen_list(ctx, &poll.row.id)?
@@ -194,11 +197,13 @@ fn find_trustee_concerns(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Conce
     let Some(state) = opening::trustees::load_ceremony_state(ctx, &poll.row.id)? else {
         return Ok(Vec::new());
     };
+
     let count = state.seats.len();
     let is_below_total = |needed: i64| usize::try_from(needed).is_ok_and(|needed| needed < count);
     let has_spare_trustee =
         state.joint_holder_count() == count && state.ceremony.threshold.is_some_and(is_below_total);
     let finding = if count == 1 { Finding::SingleTrustee } else { Finding::NoSpareTrustee };
+
     let is_candidate = |trustee: &String| {
         poll.election().is_some_and(|election| {
             election.candidates.iter().any(|one| name::is_same(&one.name, trustee))
@@ -206,6 +211,7 @@ fn find_trustee_concerns(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Conce
     };
     let candidates: Vec<String> =
         state.seats.into_iter().map(|seat| seat.name).filter(is_candidate).collect();
+
     // Without electronic ballots, a sole trustee has no choices to decrypt.
     let is_enough = has_spare_trustee || (count == 1 && poll.is_paper_only());
     let findings = [
@@ -264,10 +270,12 @@ fn find_ballot_concerns(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Concer
     if poll.phase() >= Phase::Announced {
         return Ok(Vec::new());
     }
+
     let mut concerns: Vec<_> = list_text_findings(poll)
         .into_iter()
         .map(|finding| Concern::for_step(WarnedStep::Announce, finding))
         .collect();
+
     let (step, candidates) = match poll.phase() {
         Phase::Nominating => {
             (WarnedStep::PublishCandidates, nominations::preview_candidates(ctx, poll)?.0)
@@ -281,6 +289,7 @@ fn find_ballot_concerns(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Concer
         notices::find_outdated_seats(ctx, poll)?
             .map(|seats| Concern::for_step(step, Finding::SeatsChanged(seats))),
     );
+
     let mut seen = BTreeSet::new();
     let duplicate_names: BTreeSet<String> = candidates
         .into_iter()
@@ -291,6 +300,7 @@ fn find_ballot_concerns(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Concer
         (!duplicate_names.is_empty())
             .then(|| Concern::for_step(step, Finding::Namesakes(Vec::from_iter(duplicate_names)))),
     );
+
     concerns.extend(
         poll.warnings()
             .into_iter()
@@ -311,6 +321,7 @@ fn find_date_concerns(
     if history.voting.is_some() {
         return Ok(Vec::new());
     }
+
     let planner = Planner::new(rules);
     let calendar = &rules.calendar.value;
     let (announced_on, first_date, last_date) = match meeting {
@@ -346,6 +357,7 @@ fn find_date_concerns(
             (history.today, Some(calendar.date_at(opens)?), Some(last_date))
         }
     };
+
     if let Some(limit) = history.petition_limit.filter(|limit| first_date > Some(*limit)) {
         findings.push(Finding::PetitionLimit {
             limit,
@@ -358,6 +370,7 @@ fn find_date_concerns(
             .filter(|limit| last_date.is_some_and(|last_date| last_date > *limit))
             .map(Finding::GroupLimit),
     );
+
     let nomination = history
         .nomination_until
         .filter(|until| poll.phase() == Phase::Nominating && history.today <= *until);
@@ -438,6 +451,7 @@ fn find_period_concern(
         Some(LegalPeriod::ResultComment) => rules.result_comment_days.value,
         _ => return Ok(None),
     };
+
     let next_phase_date =
         history.reached.iter().find(|(reached, _)| **reached > phase).map(|(_, day)| *day);
     let next = match history.voting {
@@ -451,6 +465,7 @@ fn find_period_concern(
     else {
         return Ok(None);
     };
+
     let is_waived =
         poll.course.overrides().iter().any(|waiver| waiver.period == LegalPeriod::Notice);
     let finding = Finding::PeriodsOverlap {

@@ -25,6 +25,7 @@ pub fn read_areas(ctx: &mut Context<'_>, poll: &str) -> Result<VoterAreas> {
     if voter::find_voter_list(ctx.conn, poll)?.is_none() {
         return Ok(areas);
     }
+
     let voted: HashSet<String> = log::voted_credentials(ctx.conn, poll)?.into_iter().collect();
     let on_paper: HashSet<String> =
         log::paper_voter_credentials(ctx.conn, poll)?.into_iter().collect();
@@ -56,6 +57,7 @@ pub fn read_totals(
         Err(Error::Refused(Refusal::PapersNotAgreed)) => None,
         Err(error) => return Err(error),
     };
+
     let Some(outcome) = count::outcome(ctx.conn, &poll.row.id)? else {
         return Ok(ByChannel { electronic: None, paper });
     };

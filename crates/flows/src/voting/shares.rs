@@ -215,6 +215,7 @@ pub(crate) fn split_any_final_sum(
         return Err(Error::field("/final_sum", "out_of_range", messages));
     }
     expiry::check_not_erased(ctx, &poll.row.id)?;
+
     if amount > cost.amount {
         cost.name = format!(
             "{}（含未经表决的 {} 元）",
@@ -223,6 +224,7 @@ pub(crate) fn split_any_final_sum(
         );
     }
     let costs = vec![Cost { amount, ..cost }];
+
     let cache = ctx.cache;
     let name = format!("final {version} {:?} {costs:?}", poll.extent);
     cache.get_or_load(&name, || {

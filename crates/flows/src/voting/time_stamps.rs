@@ -51,12 +51,14 @@ pub fn request(
     if rehearsal::is_rehearsal(ctx, community)? || time_stamp::exists(ctx.conn, &digest)? {
         return Ok(());
     }
+
     let (kind, poll, board_size) = match subject {
         Subject::Board { size } => (StampedKind::Board, None, Some(i64::try_from(size)?)),
         Subject::ListEnd => (StampedKind::ListEnd, None, None),
         Subject::Opening { poll } => (StampedKind::Opening, Some(poll), None),
         Subject::Certificate { poll } => (StampedKind::Certificate, Some(poll), None),
     };
+
     let mut due_at = ctx.now;
     if kind == StampedKind::Board {
         // A checkpoint covers the earlier ones.
@@ -64,6 +66,7 @@ pub fn request(
         let last_attempt = time_stamp::find_last_board_attempt(ctx.conn, community)?;
         due_at = last_attempt.map_or(due_at, |at| at.saturating_add(BOARD_INTERVAL_MS).max(due_at));
     }
+
     let request = StampRequest {
         digest,
         community_id: community.to_owned(),

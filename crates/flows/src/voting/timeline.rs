@@ -140,12 +140,14 @@ pub fn load_timeline(
         }
         _ => None,
     };
+
     // An announced poll is not adjusted: even in a rehearsal, the voting begins at the announced
     // time.
     let is_rehearsal =
         poll.phase() != Phase::Announced && rehearsal::is_rehearsal(ctx, access.community())?;
     let next =
         next.map(|next| if is_rehearsal { adjust_for_rehearsal(next, ctx.now) } else { next });
+
     let progress =
         if access.has_right(Right::SeeTurnout) { load_phase_progress(ctx, poll)? } else { None };
     Ok(Timeline { milestones: list_milestones(ctx, poll)?, next, progress })
@@ -217,6 +219,7 @@ fn build_step(actor: Actor, ctx: &Context<'_>, poll: &Poll, action: Action) -> U
         _ => None,
     });
     let earliest = earliest.map(|act| act.at);
+
     UpcomingStep {
         action: action_name,
         missing: Vec::new(),

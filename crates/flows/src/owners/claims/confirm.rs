@@ -177,6 +177,7 @@ fn build_unit_content(
 ) -> Result<(Option<UnitContent>, String)> {
     let community = access.community();
     let current = rolls::amend::find_unit(ctx, community, unit)?;
+
     if let RollChange::NewUnit { purpose, area, area_basis, document } = roll_change {
         if current.is_some() {
             return Err(field_error("becomes", FieldFault::Taken).into());
@@ -196,6 +197,7 @@ fn build_unit_content(
         };
         return Ok((Some(content), holder));
     }
+
     let mut content = current.ok_or(field_error("becomes", FieldFault::Unknown))?;
     let document = match roll_change {
         RollChange::UpdateContact => {
@@ -223,11 +225,13 @@ fn build_unit_content(
             return Err(Fault::Impossible("a new unit, handled above").into());
         }
     };
+
     content.owners.retain(|owner| !owner.is_unknown());
     // A unit that was sold is no longer the developer's, and its new owners have to choose their
     // representative again.
     content.developer = None;
     content.representative = None;
+
     let owner = build_owner(ctx, community, person, document)?;
     let holder = owner.key(ctx.vault, community, unit);
     content.owners.push(owner);

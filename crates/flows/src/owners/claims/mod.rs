@@ -146,16 +146,19 @@ pub fn submit(
     let name = fields::line("name", &input.name, 60).map(Zeroizing::new);
     let phone = fields::phone(&input.phone).map(Zeroizing::new);
     fields::accept_all!(unit, note, name, phone);
+
     let UnitAddress { building, stair, room } =
         super::rolls::normalize_address(ctx, community, &unit)?;
     let is_phone_proven =
         input.phone_pass.is_some_and(|secret| own::proves_phone(ctx, community, &secret, &phone));
     let phone_key = own::digest_phone(ctx, community, &phone);
     let person = PersonalData { name, phone, note, answer: None, is_phone_proven };
+
     community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?;
     if !submitter.may_submit(claim::count_open_claims(ctx.conn, community)?, MAX_PENDING_CLAIMS) {
         return Err(Refusal::ClaimsFull.into());
     }
+
     let id = ctx.new_id();
     let person = person.seal(ctx, &id)?;
     let credentials =
@@ -177,6 +180,7 @@ pub fn submit(
         is_phone_change: input.is_phone_change,
         id,
     };
+
     claim::add(ctx.conn, &row)?;
     audit::record(ctx, community, None, audit::Action::ClaimMade, &row.id, &[])?;
     Ok(credentials)

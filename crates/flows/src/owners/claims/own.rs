@@ -173,10 +173,12 @@ pub fn find_by_secret(ctx: &mut Context<'_>, number: &str, secret: &str) -> Resu
     if claim::has_secret(ctx.conn, &claim.id, &token::sha256_hex(secret))? {
         return Ok(claim);
     }
+
     let person = PersonalData::unseal(ctx, &claim)?.ok_or(Refusal::ClaimUnknown)?;
     if proves_phone(ctx, &claim.community_id, secret, &person.phone) {
         return Ok(claim);
     }
+
     let owner = find_pass_owner(ctx, &claim.community_id, secret)?.ok_or(Refusal::ClaimUnknown)?;
     let phone = rolls::find_sms_number(ctx, &claim.community_id, owner.phone_holder())?;
     let holder = claim::find_holder(ctx.conn, &claim.id)?;

@@ -123,6 +123,7 @@ pub fn reject(
 ) -> Result<Claim> {
     let (claim, person) = load_undecided_claim(ctx, access, (id, version))?;
     let reason: RejectionReason = fields::parse_enum("reason", reason)?;
+
     messages::notify_of_decision(
         ctx,
         access.community(),
@@ -130,6 +131,7 @@ pub fn reject(
         &person.phone,
         &[],
     )?;
+
     let decision = Decision {
         state: ClaimStatus::Rejected,
         decided_at: ctx.now,
@@ -139,6 +141,7 @@ pub fn reject(
         erase_at: Some(ctx.now.saturating_add(RETENTION_MS)),
     };
     save_decision(ctx, &claim, &decision)?;
+
     audit::record_in_community(
         ctx,
         access,

@@ -213,18 +213,21 @@ fn send_from_share(
 ) -> Result<(SentCode, bool), Error> {
     let subject_digest = scope.digest(ctx);
     consume_rate_limit(ctx, &subject_digest, requester)?;
+
     let challenge = token::generate(ctx.rng);
     let id = token::sha256_hex(&challenge);
     let recipient = reserve_slot(ctx, scope, phone, share, requester)?;
     let is_queued = recipient.is_some();
     let entered_key =
         recipient.as_ref().map(|(phone, _)| derive_entered_key(ctx, scope.purpose, phone));
+
     let delay_ms = recipient
         .as_ref()
         .filter(|_| requires_slip(scope.purpose))
         .map_or(0, |(_, send_at)| send_at.saturating_sub(ctx.now));
     let sent_at = ctx.now.saturating_add(delay_ms);
     let expires_at = sent_at.saturating_add(CODE_TTL_MS);
+
     let code = generate_and_send_code(ctx, scope, recipient, expires_at, share)?;
     let digest = code_digest(ctx, scope.purpose, (&id, phone), &code);
     let row = OneTimeCode {
@@ -240,6 +243,7 @@ fn send_from_share(
         used_at: None,
         entered_key,
     };
+
     delete_expired(ctx)?;
     code::add(ctx.conn, &row)?;
     Ok((
@@ -285,11 +289,13 @@ fn resend_for(
     // left.
     let is_valid = |row: &OneTimeCode| row.expires_at > ctx.now && row.attempts < MAX_ATTEMPTS;
     let expires_at = row.filter(is_valid).ok_or(Refusal::CodeWorthless)?.expires_at;
+
     consume_rate_limit(ctx, &subject_digest, requester)?;
     let share = budget_share(scope.purpose);
     let recipient = reserve_slot(ctx, scope, phone, share, requester)?;
     let code = generate_and_send_code(ctx, scope, recipient, expires_at, share)?;
     let digest = code_digest(ctx, scope.purpose, (&id, phone), &code);
+
     let sent_before = ctx.now.saturating_sub(MIN_INTERVAL_MS);
     let expires_at = code::add_second_code(ctx.conn, &id, ctx.now, sent_before, &digest)?
         .ok_or(Refusal::CodeSentTwice)?;
@@ -374,6 +380,7 @@ fn check_stored_code<'w>(
     if !matches_scope(&row, scope, &subject_digest) {
         return Ok(Err(Refusal::CodeWorthless));
     }
+
     let input = Zeroizing::new(typed_characters(input).collect::<String>());
     let input_digest = code_digest(ctx, scope.purpose, (id, phone), &input);
     let is_match = |stored: &str| bool::from(stored.as_bytes().ct_eq(input_digest.as_bytes()));
@@ -383,6 +390,7 @@ fn check_stored_code<'w>(
     if let Err(refusal) = extra_check(ctx)? {
         return Ok(Err(refusal));
     }
+
     if !code::mark_used(ctx.conn, id, ctx.now)? {
         return Ok(Err(Refusal::CodeWorthless));
     }
@@ -487,6 +495,7 @@ fn reserve_slot(
             Ok(None)
         };
     }
+
     // Treat a number that cannot receive SMS as missing, because an error would reveal that a
     // number is stored.
     let phone = phone
@@ -494,6 +503,7 @@ fn reserve_slot(
         .map(Zeroizing::new)
         .filter(|phone| takes_sms(phone));
     let Some(phone) = phone else { return Ok(None) };
+
     let listed_key = derive_phone_key(ctx, &phone);
     let (key, mut all_times) = if scope.purpose == Purpose::Petition {
         let listed_times =
@@ -504,6 +514,7 @@ fn reserve_slot(
     };
     let previous = code::find_phone_counter(ctx.conn, &key)?;
     let send_times = read_send_times(previous.as_ref())?;
+
     if let Some(max_unentered) = max_unentered_codes(scope.purpose) {
         let entered_key = derive_entered_key(ctx, scope.purpose, &phone);
         let entered_times =
@@ -516,6 +527,7 @@ fn reserve_slot(
             return Ok(None);
         }
     }
+
     all_times.extend_from_slice(&send_times);
     all_times.sort_unstable();
     let send_at = next_turn(&all_times, ctx.now);
@@ -526,6 +538,7 @@ fn reserve_slot(
             Ok(None)
         };
     }
+
     add_time(ctx, &key, previous.as_ref(), send_at)?;
     Ok(Some((phone, send_at)))
 }

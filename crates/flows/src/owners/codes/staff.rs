@@ -105,6 +105,7 @@ fn find_group(ctx: &mut Context<'_>, id: &str) -> Result<Group> {
             .chain(company_staff::list_communities(ctx.conn, id)?);
         ("staff", estates.next().unwrap_or_default(), Share::SignIn)
     };
+
     let [key, unproved_key] = ["staff_code_group", "staff_code_unproved"]
         .map(|purpose| ctx.vault.keyed_digest(purpose, &[kind, place.as_str()]));
     Ok(Group { key, unproved_key, share })
@@ -114,6 +115,7 @@ pub fn create(ctx: &mut Context<'_>, recipient: &CodeRecipient) -> Result<Issued
     let account = recipient.account.as_str();
     let recipient_digest = digest_recipient(ctx, account, &recipient.phone);
     let Group { key, unproved_key, share } = find_group(ctx, account)?;
+
     let mut limits = vec![(recipient_digest.clone(), PHONE_LIMIT)];
     if recipient.is_typed {
         limits.push((ctx.vault.keyed_digest("staff_code_typed", &[account]), TYPED_LIMIT));
@@ -122,11 +124,13 @@ pub fn create(ctx: &mut Context<'_>, recipient: &CodeRecipient) -> Result<Issued
         limits.push((unproved_key, UNPROVED_LIMIT));
     }
     limits.push((key, GROUP_LIMIT));
+
     for (key, limit) in &limits {
         if let Some(until) = code::consume_rate_limit(ctx.conn, key, ctx.now, *limit)? {
             return Err(Refusal::CodeTooSoon { until }.into());
         }
     }
+
     let expires_at = ctx.now.saturating_add(CODE_TTL_MS);
     let resend_at = ctx.now.saturating_add(MIN_INTERVAL_MS);
     let (id, code) = store_code(ctx, recipient_digest, expires_at)?;
@@ -196,6 +200,7 @@ pub(crate) fn check(
         };
         matched_ids.push(id);
     }
+
     for id in matched_ids {
         if !staff_code::delete(ctx.conn, &id)? {
             return Ok(Err(Refusal::CodeWorthless));

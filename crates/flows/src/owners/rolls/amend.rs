@@ -79,6 +79,7 @@ pub fn amend(
     let previous = version::lock_latest_version(ctx, access.community())?
         .filter(|latest| latest.id == base)
         .ok_or(Refusal::Stale)?;
+
     let units = apply_change(ctx, &previous, amendment.change)?;
     let counting = previous.counting();
     let new = NewVersion {
@@ -91,6 +92,7 @@ pub fn amend(
         phones: amendment.phones,
         removal_limit: RemovalLimit::Any,
     };
+
     match create_version(ctx, access, new, cause)? {
         SavedVersion::Created(version) => {
             let details =

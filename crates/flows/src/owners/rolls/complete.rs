@@ -127,6 +127,7 @@ pub fn prepare_import(
     if base.as_deref() != options.overwritten_version_id.as_deref().or(base_at_upload.as_deref()) {
         return Err(Refusal::RollMoved.into());
     }
+
     let mut phones = collect_phones(ctx, community, &checked.holders);
     let rows = checked.holders.iter().map(|holder| holder.row.clone());
     let mut units = Unit::from_rows(ctx.vault, community, rows);
@@ -136,6 +137,7 @@ pub fn prepare_import(
     if let Some(previous) = &previous {
         carry_merges(ctx, previous, &mut units, &mut phones)?;
     }
+
     let new = NewVersion {
         id: ctx.new_id(),
         previous,
@@ -200,6 +202,7 @@ pub fn write_batch(
     let unit_rows = prepared.unit_row_count();
     let phones = rows.start.saturating_sub(unit_rows)
         ..rows.end.saturating_sub(unit_rows).min(prepared.phones.len());
+
     match &prepared.next {
         NextVersion::Unchanged(_) => lock_base_version(ctx, access, prepared)?,
         NextVersion::New(next) => {
@@ -212,6 +215,7 @@ pub fn write_batch(
             next.write(ctx, rows)?;
         }
     }
+
     phone_changes::save(
         ctx,
         access,
@@ -231,6 +235,7 @@ pub fn complete_import(
     if prepared.version != version {
         return Err(Refusal::Stale.into());
     }
+
     let saved = match &prepared.next {
         NextVersion::New(next) if prepared.batch_count() > 0 => {
             SavedVersion::Created(next.publish(ctx)?)
@@ -246,10 +251,12 @@ pub fn complete_import(
             }
         }
     };
+
     let roll = saved.version();
     if !roll_import::finish(ctx.conn, id, version, Some(&roll.id), ctx.now)? {
         return Err(Refusal::Stale.into());
     }
+
     let details = [
         ("import", id.into()),
         ("number", roll.number.into()),

@@ -68,6 +68,7 @@ impl Owner {
             }
             None => (None, None),
         };
+
         Self {
             name,
             identity,
@@ -165,6 +166,7 @@ impl Unit {
             });
             unit.content.owners.push(owner);
         }
+
         let mut units: Vec<Self> = units.into_values().collect();
         for unit in &mut units {
             unit.content.owners.sort();

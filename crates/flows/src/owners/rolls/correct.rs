@@ -108,6 +108,7 @@ fn build_amendment(
             phones: GivenPhones::new(),
         });
     };
+
     let mut new_content = UnitContent {
         purpose: correction.purpose.unwrap_or(content.purpose),
         area: correction.area.unwrap_or(content.area),
@@ -118,6 +119,7 @@ fn build_amendment(
         (!(1..=MAX_AREA_CENTI_M2).contains(&new_content.area))
             .then_some(field_refusal("area_centi_m2", FieldFault::Unknown)),
     ];
+
     let mut phones = GivenPhones::new();
     if let Some(owners) = &correction.owners {
         if owners.is_empty() || owners.len() > MAX_OWNERS {
@@ -146,6 +148,7 @@ fn build_amendment(
             (new_content.developer, new_content.representative) = (None, None);
         }
     }
+
     faults.push(fields::line("reason", reason, super::amend::MAX_REASON_LEN).err());
     fields::check_all(&faults)?;
     Ok(Amendment { change: UnitChange { unit: address, new_content: Some(new_content) }, phones })

@@ -209,6 +209,7 @@ pub(super) fn compare_units(
     let mut old_units: BTreeMap<String, (String, Unit)> =
         old_units.into_iter().map(|(id, unit)| (unit.address.sort_key(), (id, unit))).collect();
     let old_unit_count = old_units.len();
+
     let mut ended_row_ids = Vec::new();
     let mut added_units = Vec::new();
     let mut new_keys = Vec::new();
@@ -225,6 +226,7 @@ pub(super) fn compare_units(
         }
         added_units.push(unit);
     }
+
     // A flat that comes back is compared with what it was, so that leaving it out first hides
     // nothing.
     let ended_rows = roll_unit::list_ended(
@@ -240,11 +242,13 @@ pub(super) fn compare_units(
             successions.compare(&Unit::open(ctx.vault, row)?, unit);
         }
     }
+
     let mut removed = Vec::new();
     for (id, unit) in old_units.into_values() {
         ended_row_ids.push(id);
         removed.push(unit.address);
     }
+
     Ok(Difference {
         old_unit_count,
         ended_row_ids,
@@ -268,6 +272,7 @@ pub(super) fn prepare_version(
     if !new.removal_limit.allows(removed.len(), old_unit_count) {
         return Err(missing_units_error(removed.iter()));
     }
+
     if let Some(previous) =
         previous.filter(|previous| previous.parking_as_area == new.counting.parking_as_area)
         && ended_row_ids.is_empty()
@@ -275,6 +280,7 @@ pub(super) fn prepare_version(
     {
         return Ok((NextVersion::Unchanged(previous), phones));
     }
+
     let row =
         build_row(ctx, access, (new.id, number, new.origin, new.reason), &roll, new.counting)?;
     Ok((NextVersion::New(PreparedVersion { row, ended_row_ids, added_units }), phones))
@@ -307,6 +313,7 @@ impl PreparedVersion {
             .get(rows.start.min(ended_count)..rows.end.min(ended_count))
             .unwrap_or_default();
         roll_unit::set_end_version(ctx.conn, ended_ids, number)?;
+
         let added_range = rows.start.saturating_sub(ended_count)
             ..rows.end.saturating_sub(ended_count).min(self.added_units.len());
         for units in self.added_units.get(added_range).unwrap_or_default().chunks(SEAL_BATCH_SIZE) {
@@ -374,6 +381,7 @@ fn build_row(
     ctx.rng.fill_bytes(salt.as_mut_slice());
     let digest = roll.digest(&salt).or_corrupt("rolls.digest")?.to_string();
     let masked_digest = roll.masked().digest().or_corrupt("rolls.masked_digest")?.to_string();
+
     let salt = ctx.vault.seal(ctx.rng, StorageLocation(SALT_COLUMN, &id), salt.as_slice())?;
     let reason = match reason {
         Some(reason) => {
@@ -381,6 +389,7 @@ fn build_row(
         }
         None => None,
     };
+
     let made_at: Millis = ctx.now;
     Ok(Version {
         id,

@@ -54,10 +54,12 @@ pub fn set_column_mapping(
     if checked.version != version {
         return Err(Refusal::Stale.into());
     }
+
     let json = column::to_json("roll_imports.mapping", mapping)?;
     if !stored_import::set_mapping(ctx.conn, id, version, &json)? {
         return Err(Refusal::Stale.into());
     }
+
     // Column letters differ between files, so they are not saved for the next import.
     let is_column_letter =
         |column: &str| column.len() <= 2 && column.bytes().all(|byte| byte.is_ascii_uppercase());
@@ -71,6 +73,7 @@ pub fn set_column_mapping(
     );
     let by_heading = column::to_json("roll_mappings.mapping", &heading_mapping)?;
     stored_import::save_mapping(ctx.conn, access.community(), &by_heading)?;
+
     audit::record_in_community(
         ctx,
         access,
@@ -97,6 +100,7 @@ impl NewDecision {
             }
             (_, reason) => fields::line("reason", reason, 500)?,
         };
+
         if let roll_import::Action::Fix { column, text } = &self.decision.action {
             if text.chars().count() > 200 {
                 return Err(Refusal::Field { field: "text", reason: FieldFault::Long });
@@ -110,6 +114,7 @@ impl NewDecision {
         {
             return Err(Refusal::Field { field: "code", reason: FieldFault::Unknown });
         }
+
         Ok(Self { reason, ..self })
     }
 
@@ -154,6 +159,7 @@ pub fn check_decision(
         return Err(Refusal::DecidesNothing);
     }
     decisions.push(added.clone());
+
     let last = decisions.len().saturating_sub(1);
     let preview = draft.preview_with(&draft.mapping, decisions.iter())?;
     if preview.unused.contains(&last) {
@@ -204,6 +210,7 @@ pub fn undo_decision(
     if draft.version != version {
         return Err(Refusal::Stale.into());
     }
+
     let remaining: Vec<RecordedDecision> = draft
         .decisions
         .iter()
@@ -212,6 +219,7 @@ pub fn undo_decision(
         .collect();
     save_decisions(ctx, id, version, &remaining)?;
     super::words::delete(ctx, access, decision_id)?;
+
     match undone_decisions.as_slice() {
         [decision] => {
             audit::record_in_community(ctx, access, Action::RowUndone, id, &audit_details(decision))

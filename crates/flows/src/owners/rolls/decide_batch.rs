@@ -99,6 +99,7 @@ pub fn check_batch_decision(
         .into_iter()
         .find(|candidate| candidate.id == cause)
         .ok_or(Refusal::DecidesNothing)?;
+
     let mut checked_reason = String::new();
     let mut valid_actions = Vec::new();
     for action in actions {
@@ -109,6 +110,7 @@ pub fn check_batch_decision(
         checked_reason = new.reason;
         valid_actions.push(new.decision.action);
     }
+
     let rows = cause
         .rows
         .iter()
@@ -119,6 +121,7 @@ pub fn check_batch_decision(
             valid_actions.iter().map(move |action| Decision { at, action: action.clone() })
         })
         .collect();
+
     let meta = DecisionMeta { id, by, at, reason: checked_reason };
     let is_similar = |other: &&Cause| other.code == cause.code && other.column == cause.column;
     let batch = check_batch(draft, requested, meta, |preview| {
@@ -158,6 +161,7 @@ pub fn check_offer(
         .iter()
         .find(|offer| offer.id == chosen.offer)
         .ok_or(Refusal::DecidesNothing)?;
+
     let alike = if chosen.alike {
         question.list_alike(offer, &questions, count_room(draft))
     } else {
@@ -165,12 +169,14 @@ pub fn check_offer(
     };
     let offers = [offer].into_iter().chain(alike.iter().map(|(_, offer)| *offer));
     let requested = offers.flat_map(|offer| offer.decisions.iter().cloned()).collect();
+
     let reason = match chosen.reason.trim() {
         "" => offer.reason.to_owned(),
         reason => fields::line("reason", reason, 500)?,
     };
     let batch =
         check_batch(draft, requested, DecisionMeta { id, by, at, reason }, |_| BTreeSet::new())?;
+
     // Only an answer for all rows says what their word means.
     let actions: Vec<roll_import::Action> =
         offer.decisions.iter().map(|decision| decision.action.clone()).collect();
@@ -187,6 +193,7 @@ pub fn check_answers(
 ) -> Result<CheckedBatch, Refusal> {
     let workbook = roll_import::read(bytes).map_err(Refusal::RollFile)?;
     let answers = roll_import::answers(&workbook, &draft.file_digest).map_err(Refusal::Answers)?;
+
     let preview = draft.preview()?;
     let mut codes_by_row: BTreeMap<RowPosition, Vec<RowCode>> = BTreeMap::new();
     for waiting_row in &preview.waiting {
@@ -196,6 +203,7 @@ pub fn check_answers(
     // overwrite it.
     let manual_fixes: BTreeSet<(RowPosition, roll_import::Field)> =
         draft.decisions.iter().filter_map(manual_fix_target).collect();
+
     let mut requested = Vec::new();
     for answer in answers {
         let at = answer.at;
@@ -220,6 +228,7 @@ pub fn check_answers(
             );
         }
     }
+
     check_batch(
         draft,
         requested,
@@ -250,6 +259,7 @@ fn check_batch(
     if old_count.saturating_add(requested.len()) > MAX_DECISIONS {
         return Err(Refusal::DecidesNothing);
     }
+
     let requested_rows: BTreeSet<RowPosition> =
         requested.iter().map(|decision| decision.at).collect();
     let numbers: BTreeMap<RowPosition, usize> = requested_rows.iter().copied().zip(1..).collect();
@@ -265,6 +275,7 @@ fn check_batch(
     };
     let mut decisions = draft.decisions.clone();
     decisions.extend(requested.into_iter().map(record));
+
     let preview = draft.preview_with(&draft.mapping, decisions.iter())?;
     let unresolved_rows = unsettled(&preview);
     let unused: BTreeSet<usize> = preview.unused.iter().copied().collect();
@@ -275,11 +286,13 @@ fn check_batch(
         index < old_count
             || !(unused.contains(&index) || unresolved_rows.contains(&recorded.decision.at))
     });
+
     let rows: BTreeSet<RowPosition> =
         decisions.iter().skip(old_count).map(|recorded| recorded.decision.at).collect();
     if rows.is_empty() {
         return Err(Refusal::DecidesNothing);
     }
+
     let waiting_rows: BTreeSet<RowPosition> = preview.waiting.iter().map(|row| row.at).collect();
     let pending_count = requested_rows.intersection(&waiting_rows).count();
     Ok(CheckedBatch {

@@ -106,12 +106,14 @@ pub fn load(
     let (Some(cells), Some(decisions)) = (import.cells.take(), import.decisions.take()) else {
         return Ok((import, None));
     };
+
     let workbook = Book::of_bytes(&ctx.vault.open(StorageLocation(CELLS_COLUMN, id), &cells)?)
         .or_corrupt(CELLS_COLUMN)?;
     let decisions = ctx.vault.open_json(StorageLocation(DECISIONS_COLUMN, id), &decisions)?;
     let mapping = column::from_json(MAPPING_COLUMN, &import.mapping)?;
     let (counting, today) = counting_rule_and_today(ctx, access)?;
     let estate = super::words::load_estate(ctx, access, id)?;
+
     let draft = ImportDraft {
         version: import.version,
         file_digest: import.file_digest.clone(),

@@ -36,6 +36,7 @@ pub fn compare_with_latest(
     let Some(base) = latest(ctx, community)? else {
         return Ok(ImportChanges { base: None, units_before: 0, changes: Vec::new() });
     };
+
     // Hash the import's ID numbers, so that they can be compared with the keyed digests in the
     // stored roll.
     let mut units = Unit::from_rows(
@@ -46,6 +47,7 @@ pub fn compare_with_latest(
     carry_merges(ctx, &base, &mut units, &mut GivenPhones::new())?;
     let new = Unit::build_roll(&units, counting).map_err(|_| Refusal::RollContradicts)?;
     let old = load_roll(ctx, community, &base.id)?.1;
+
     let waiting_units = list_waiting_units(preview);
     let mut changes = unknown::list_labelled_changes(&old, &new);
     changes.retain(|change| {
@@ -79,6 +81,7 @@ pub fn predict_import(
             keep_other_units || waiting_units.contains(key)
         })?;
     }
+
     let mut phones = collect_phones(ctx, community, &preview.taken);
     carry_merges(ctx, base, &mut units, &mut phones)?;
     match effects::predict(ctx, base, counting, units, phones) {

@@ -162,6 +162,7 @@ impl Search<'_> {
                 self.add_keys(ctx, keys)?;
             }
         }
+
         if may_be_developer || self.units.values().any(|unit| unit.content.developer.is_some()) {
             self.add_keys(ctx, vec![DEVELOPER.to_owned()])?;
             // The developer's units without the mark.
@@ -200,6 +201,7 @@ pub(crate) fn load_voters(
     } else {
         load_part(ctx, community, version, extent)?
     };
+
     let holder_keys = compute_holder_keys(ctx, community, &roll);
     Ok((roll, holder_keys))
 }
@@ -226,6 +228,7 @@ pub(crate) fn list_held_units(
     } else {
         Unit::list_by_version(ctx, community, number)?.into_iter().map(|(_, unit)| unit).collect()
     };
+
     units.retain(|unit| unit.list_holder_keys(vault, community).iter().any(|key| key == holder));
     Ok(units)
 }
@@ -255,6 +258,7 @@ pub(crate) fn may_have_been_developer(
     if !is_indexed(ctx, community)? {
         return Ok(true);
     }
+
     let vault = ctx.vault;
     let mut holders = BTreeSet::new();
     for Unit { address, content } in list_history(ctx, community, addresses)? {
@@ -264,6 +268,7 @@ pub(crate) fn may_have_been_developer(
             .filter(|owner| names.iter().any(|name| typed::name(name) == typed::name(&owner.name)));
         holders.extend(named.map(|owner| owner.key(vault, community, &address)));
     }
+
     let to_digest = |holder: &String| {
         digest_key(vault, community, &derive_voter_key(vault, &[holder.as_str()]))
     };
@@ -315,6 +320,7 @@ pub fn index_next_units(ctx: &mut Context<'_>, community: &str) -> Result<()> {
     let Some(after) = roll_lookup::find_unindexed_place(ctx.conn, community)? else {
         return Ok(());
     };
+
     let places = roll_unit::page_places(ctx.conn, community, &after, PLACES_PER_BATCH)?;
     let rows = roll_unit::list_by_places(ctx.conn, community, &places)?;
     let mut lookups = Vec::new();
@@ -323,6 +329,7 @@ pub fn index_next_units(ctx: &mut Context<'_>, community: &str) -> Result<()> {
     }
     roll_lookup::delete(ctx.conn, &rows.iter().map(|row| row.id.as_str()).collect::<Vec<_>>())?;
     roll_lookup::add(ctx.conn, &lookups)?;
+
     let last_place = places.last().filter(|_| i64::try_from(places.len()) == Ok(PLACES_PER_BATCH));
     if last_place.is_none() {
         let number = roll::latest_version_number(ctx.conn, community)?;

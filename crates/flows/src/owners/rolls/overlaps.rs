@@ -124,6 +124,7 @@ fn add_decisions(
             OverlapDecision { reason, decided_by: row.decided_by, decided_at: row.decided_at },
         );
     }
+
     Ok(overlaps
         .into_iter()
         .map(|overlap| Overlap { decision: decisions.get(&overlap.pair).cloned(), ..overlap })
@@ -181,6 +182,7 @@ pub fn decide(
         .into_iter()
         .find(|overlap| overlap.pair == pair)
         .ok_or(Error::NotFound)?;
+
     let id = ctx.new_id();
     let row = OverlapDecisionRow {
         community_id: access.community().to_owned(),
@@ -198,6 +200,7 @@ pub fn decide(
         &stored.version.id,
         &[("pair", pair.into())],
     )?;
+
     overlap.decision =
         Some(OverlapDecision { reason, decided_by: row.decided_by, decided_at: row.decided_at });
     Ok(overlap)

@@ -69,6 +69,7 @@ pub(crate) fn copy_for_rehearsal(
             content.representative.as_ref().and_then(|name| names.get(name).cloned());
         units.push(Unit { address, content: UnitContent { representative, owners, ..content } });
     }
+
     let id = ctx.new_id();
     let counting = version.counting();
     let new = NewVersion {

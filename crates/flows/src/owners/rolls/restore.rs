@@ -30,9 +30,11 @@ pub fn restore(
     let newest = lock_latest_version(ctx, community)?;
     let old = roll::by_id(ctx.conn, community, version)?.ok_or(Error::NotFound)?;
     let previous = newest.filter(|newest| newest.id == base).ok_or(Refusal::Stale)?;
+
     let units = load_units(ctx, &old)?;
     // Going back and forth between two versions stores a whole roll each time, without any upload.
     room::check(ctx, community, units.len().saturating_mul(UNIT_BYTES), Allowance::Staff)?;
+
     let new = NewVersion {
         id: ctx.new_id(),
         previous: Some(previous),

@@ -31,6 +31,7 @@ pub fn list(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Vec<Stair
             stair.voters.insert(voter.number);
         }
     }
+
     let mut stairs: Vec<Stair> = stairs
         .into_iter()
         .map(|((building, name), stair)| Stair { building, name, ..stair })

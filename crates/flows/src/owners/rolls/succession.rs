@@ -66,13 +66,15 @@ impl<'s> Successions<'s> {
         if !is_flat(old) && !is_flat(new) {
             return;
         }
+
         // So if one becomes a flat, all its holders count as new. Otherwise calling a flat a
         // parking space would hide a change.
         let mut left = if is_flat(old) { self.list_holders(old) } else { BTreeMap::new() };
-        let mut came = self.list_holders(new);
-        came.retain(|key, _| left.remove(key).is_none());
-        let mut strangers = Vec::new();
-        for (key, name) in came {
+        let mut arrived = self.list_holders(new);
+        arrived.retain(|key, _| left.remove(key).is_none());
+
+        let mut newcomers = Vec::new();
+        for (key, name) in arrived {
             match left
                 .iter()
                 .find(|(_, old_name)| **old_name == name)
@@ -88,11 +90,12 @@ impl<'s> Successions<'s> {
                     };
                     self.add_arrival(&key, arrival);
                 }
-                None => strangers.push(key),
+                None => newcomers.push(key),
             }
         }
+
         let mut left = left.into_keys();
-        for key in strangers {
+        for key in newcomers {
             self.add_arrival(&key, left.next().map_or(Arrival::Joins, Arrival::Replaces));
         }
         for key in left {

@@ -85,6 +85,7 @@ pub(crate) fn find_by_address(
             .into_iter()
             .find(matches_text);
     }
+
     let row = row.filter(|row| {
         visible_buildings(access).is_none_or(|visible| visible.contains(&row.building))
     });
@@ -101,6 +102,7 @@ fn summarize_unit(
     let mut names: Vec<String> =
         content.owners.iter().map(|owner| masked_name(&owner.name, kind(owner))).collect();
     names.sort();
+
     let may_see_owners = access.has_right(Right::LookAtOwners);
     Ok(UnitSummary {
         id: row.id,
@@ -180,6 +182,7 @@ pub fn read_owners(
     if visible_buildings(access).is_some_and(|visible| !visible.contains(&row.building)) {
         return Err(Error::NotFound);
     }
+
     audit::record_in_community(
         ctx,
         access,
@@ -187,6 +190,7 @@ pub fn read_owners(
         id,
         &[("purpose", purpose.into())],
     )?;
+
     let Unit { address, content } = Unit::open(ctx.vault, &row)?;
     let is_canvasser = access.allowed_buildings().is_some();
     let mut owners = Vec::new();
@@ -209,5 +213,6 @@ pub fn read_owners(
             phone_changed_at,
         });
     }
+
     Ok(UnitOwners { unit: address, owners, representative: content.representative })
 }

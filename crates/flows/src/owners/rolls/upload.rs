@@ -75,6 +75,7 @@ pub fn begin(ctx: &mut Context<'_>, access: &CommunityAccess, file: &File) -> Re
     // Check the community's time zone and rule set now, so that the error does not first appear
     // when the import is opened.
     counting_rule_and_today(ctx, access)?;
+
     let saved_json =
         stored_import::saved_mapping(ctx.conn, community)?.unwrap_or_else(|| "{}".into());
     let saved_mapping: Mapping = column::from_json("roll_mappings.mapping", &saved_json)?;
@@ -83,6 +84,7 @@ pub fn begin(ctx: &mut Context<'_>, access: &CommunityAccess, file: &File) -> Re
     let applies =
         file.source == Source::Spreadsheet && recognise(&file.workbook, &saved_mapping).is_ok();
     let mapping = if applies { saved_json } else { "{}".into() };
+
     let base_id = latest(ctx, community)?.map(|latest| latest.id);
     let id = ctx.new_id();
     let cells = file.workbook.to_bytes().or_corrupt(CELLS_COLUMN)?;
@@ -103,6 +105,7 @@ pub fn begin(ctx: &mut Context<'_>, access: &CommunityAccess, file: &File) -> Re
         id,
     };
     stored_import::add(ctx.conn, &import)?;
+
     let details = [("file", Value::from(import.file_digest.as_str()))];
     audit::record_in_community(ctx, access, Action::ImportBegun, &import.id, &details)?;
     Ok(import)

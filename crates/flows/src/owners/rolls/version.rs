@@ -250,6 +250,7 @@ fn load_with_digest(
 ) -> Result<(Version, Roll, Digest)> {
     let version = roll::by_id(ctx.conn, community, version)?.ok_or(Error::NotFound)?;
     expiry::check_not_erased(ctx, &version.id)?;
+
     let build = |rows: &[HolderRow]| {
         Roll::build(rows, version.counting()).map_err(Faults).or_corrupt("roll_units.content")
     };
@@ -263,6 +264,7 @@ fn load_with_digest(
         rows.retain(|row| extent_covers(extent, &row.address));
         (whole, if extent.is_empty() { None } else { Some(build(&rows)?) })
     };
+
     let plain = ctx.vault.open(StorageLocation(SALT_COLUMN, &version.id), &version.salt)?;
     let salt =
         Zeroizing::new(<[u8; SALT_BYTES]>::try_from(plain.as_slice()).or_corrupt(SALT_COLUMN)?);
@@ -270,6 +272,7 @@ fn load_with_digest(
     if digest.to_string() != version.digest {
         return Err(DIGEST_MISMATCH.into());
     }
+
     let Some(part) = part else { return Ok((version, whole, digest)) };
     // A court may be shown a poll's roll with its salt. That must not allow guesses about the rest
     // of the estate.
@@ -287,6 +290,7 @@ pub(super) fn compute_holder_keys(ctx: &Context<'_>, community: &str, roll: &Rol
     for unit in roll.units() {
         unit_by_holder.extend(unit.holders.iter().map(|(holder, _)| (*holder, &unit.address)));
     }
+
     let holder_key = |(position, holder): (usize, &yepiao_election::roll::Holder)| match (
         &holder.identity,
         unit_by_holder.get(&position),
@@ -347,6 +351,7 @@ pub(crate) fn find_holder(
     number: Option<&str>,
 ) -> Result<Option<NamedHolder>> {
     let Some(stored) = find_typed_unit(ctx, community, unit)? else { return Ok(None) };
+
     let number = number.map(|number| {
         typed::number(number)
             .map(|identity| ctx.vault.digest_id_number(community, &identity.number))
@@ -363,6 +368,7 @@ pub(crate) fn find_holder(
         .filter(|owner| !owner.is_unknown())
         .filter(has_number)
         .collect();
+
     let names: Vec<String> = owners.iter().map(|owner| typed::name(&owner.name)).collect();
     let owner =
         name::find(&typed::name(typed_name), &names).and_then(|position| owners.get(position));

@@ -99,6 +99,7 @@ fn commit_locked_batches(
     let sessions = cast_session::list_standings(ctx.conn, &session_ids)?;
     let sessions: HashMap<&str, &SessionStanding> =
         sessions.iter().map(|row| (row.session.id.as_str(), row)).collect();
+
     let mut logs = Vec::new();
     let mut admitted = Vec::new();
     for (batch, writer) in batches {
@@ -106,6 +107,7 @@ fn commit_locked_batches(
         logs.push((writer, casts));
         admitted.push((batch, admissions));
     }
+
     let appended = log::Writer::cast_all(ctx, &mut logs)?;
     let mut committed = Vec::with_capacity(logs.len());
     for (((batch, admissions), appended), (writer, _)) in
@@ -121,6 +123,7 @@ fn commit_locked_batches(
             head,
         });
     }
+
     Ok(committed)
 }
 
@@ -142,6 +145,7 @@ fn admit_ballots<'b>(
         .filter(|row| row.has_helper);
     let helped: Vec<String> = helped.map(|row| row.session.credential.clone()).collect();
     let help_mandates = mandates::find_assisted_voters(ctx, batch.poll.poll_id(), &helped)?;
+
     let mut casts = Vec::new();
     let mut admissions = Vec::new();
     for incoming in &batch.ballots {
@@ -164,6 +168,7 @@ fn admit_ballots<'b>(
             },
         });
     }
+
     Ok((casts, admissions))
 }
 
@@ -190,6 +195,7 @@ fn settle_ballots(
             Err(refusal) => find_leaf(ctx, batch.poll.poll_id(), &incoming.digest)?.ok_or(refusal),
         });
     }
+
     Ok(results)
 }
 
@@ -222,10 +228,12 @@ fn to_checked_ballot<'i>(
 pub fn send_cast_notifications(ctx: &mut Context<'_>, limit: i64) -> Result<bool> {
     let pending = ballot::list_unnotified(ctx.conn, limit)?;
     let has_more = i64::try_from(pending.len())? >= limit;
+
     let mut polls: BTreeMap<String, Vec<i64>> = BTreeMap::new();
     for (poll, idx) in pending {
         polls.entry(poll).or_default().push(idx);
     }
+
     for (poll_id, leaves) in polls {
         // Only newly marked ballots are returned, so two instances that read the same ballots do
         // not both send messages.
@@ -248,6 +256,7 @@ pub fn send_cast_notifications(ctx: &mut Context<'_>, limit: i64) -> Result<bool
         }
         notify_voters(ctx, &community, &voters, Kind::BallotReceived)?;
     }
+
     Ok(has_more)
 }
 

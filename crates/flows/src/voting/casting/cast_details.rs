@@ -65,9 +65,11 @@ fn load_casts(ctx: &mut Context<'_>, poll: &str, number: i64) -> Result<Vec<Cast
     else {
         return Ok(Vec::new());
     };
-    // A paper that the log took prevails over every ballot.
+
+    // A paper ballot in the log takes precedence over any electronic ballot.
     let standing_index = logs::participation(ctx.conn, poll, &credential)?
         .and_then(|row| row.paper_idx.or(row.ballot_idx));
+
     let mut entries = Vec::new();
     for row in ballot::list_cast_methods_by_credential(ctx.conn, poll, &credential)? {
         let witnesses: Vec<String> = column::from_json("ballots.attested_by", &row.attested_by)?;
@@ -83,6 +85,7 @@ fn load_casts(ctx: &mut Context<'_>, poll: &str, number: i64) -> Result<Vec<Cast
         ));
     }
     entries.sort_by_key(|(index, ..)| *index);
+
     let mut casts = Vec::new();
     for (index, channel, level, witnesses) in entries {
         let at = Millis::try_from(minute(log::leaf(ctx, poll, index)?.time))?;

@@ -46,11 +46,13 @@ pub(super) fn check_nonce(ctx: &mut Context<'_>, poll: &str, nonce: &str) -> Res
     if !bool::from(compute_tag(ctx, poll, head).as_bytes().ct_eq(nonce_tag.as_bytes())) {
         return Err(invalid);
     }
+
     let mut expiry_bytes = [0; 8];
     let decode_result = head.get(..16).map(|head| hex::decode_to_slice(head, &mut expiry_bytes));
     if !matches!(decode_result, Some(Ok(()))) || Millis::from_be_bytes(expiry_bytes) <= ctx.now {
         return Err(invalid);
     }
+
     if cast_session::is_nonce_used(ctx.conn, &token::sha256_hex(nonce))? {
         Err(invalid)
     } else {

@@ -134,11 +134,13 @@ fn build_casting_poll(
 ) -> Result<CastingPoll> {
     let ParsedOpening { opening, election, rules, .. } = opening::load_active_opening(ctx, poll)?;
     let (_, area_credentials) = opening::load_credentials(ctx, &poll.row.id)?;
+
     let id = &poll.row.id;
     let origin = &opening.origin;
     let receipt_signer = log::note_signer(ctx, id, origin, log::Purpose::Receipt)?;
     let checkpoint_signer = log::note_signer(ctx, id, origin, log::Purpose::Log)?;
     let serial_secret = derive_serial_secret(ctx, id)?;
+
     Ok(CastingPoll {
         community,
         poll: id.clone(),

@@ -109,6 +109,7 @@ fn find_destinations(
     if voters_without_number.is_empty() {
         return Ok(destinations);
     }
+
     let holders: Vec<String> =
         voters_without_number.iter().flat_map(|(_, holders)| holders.iter().cloned()).collect();
     let phones_by_holder = rolls::load_sms_numbers(ctx, community, &holders)?;
@@ -116,6 +117,7 @@ fn find_destinations(
         .values()
         .filter_map(|number| number.as_ref().err())
         .for_each(log_unreadable_number);
+
     for (index, holders) in voters_without_number {
         let numbers: Vec<&SmsNumber> =
             holders.iter().filter_map(|holder| phones_by_holder.get(holder)).collect();
@@ -129,6 +131,7 @@ fn find_destinations(
             }
         }
     }
+
     Ok(destinations)
 }
 

@@ -86,8 +86,10 @@ pub fn handle_report(ctx: &mut Context<'_>, person: &IdentifiedPerson<'_>) -> Re
     if !slip::voided_ids(ctx.conn, &[&session.slip_id])?.is_empty() {
         return Err(Refusal::ReferenceWorthless.into());
     }
+
     let (poll, community) = polls::load_public(ctx, &session.poll_id)?;
     check_level_allowed(&poll.rules, Identification::Official)?;
+
     let row = voter::by_number(ctx.conn, &session.poll_id, session.number)?;
     let voter = row.ok_or(Fault::Impossible("a session of nobody"))?;
     let matches_voter =
@@ -97,6 +99,7 @@ pub fn handle_report(ctx: &mut Context<'_>, person: &IdentifiedPerson<'_>) -> Re
         ("session", session.short_id().into()),
         ("same", matches_voter.into()),
     ];
+
     let was_updated = if matches_voter {
         match confirm_session(ctx, session, Identification::Official, &[]) {
             Err(Error::Refused(Refusal::CastSessionEnded)) => false,
@@ -110,5 +113,6 @@ pub fn handle_report(ctx: &mut Context<'_>, person: &IdentifiedPerson<'_>) -> Re
     if !was_updated {
         return Ok(());
     }
+
     audit::record(ctx, &community.id, None, Action::VoterIdentified, &poll.row.id, &details)
 }

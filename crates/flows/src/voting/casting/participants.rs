@@ -95,6 +95,7 @@ pub(super) fn sign_extract(
     let Some(result) = poll.course.result().filter(|_| poll.phase() != Phase::Cancelled) else {
         return Ok(None);
     };
+
     let id = poll.row.id.as_str();
     let cache = ctx.cache;
     check_may_sign(ctx, id)?;
@@ -103,6 +104,7 @@ pub(super) fn sign_extract(
             log::by_poll(ctx.conn, id)?.ok_or(Fault::Impossible("a counted poll without a log"))?;
         note_signer(ctx, id, &log_row.origin, Purpose::Receipt).map(ExtractSigner)
     })?;
+
     let extract = Extract {
         origin: signer.0.key().name().to_owned(),
         certificate: result.digest,

@@ -123,12 +123,14 @@ pub fn remind_stair(
         return Err(Refusal::Course(CourseRefusal::WrongPhase(poll.phase())).into());
     }
     ctx.sms.check_sends_notices()?;
+
     let id = &poll.row.id;
     let now = ctx.now;
     let mut voters = voter::list_by_stair(ctx.conn, id, &building, &stair)?;
     if voters.is_empty() {
         return Err(Error::NotFound);
     }
+
     let send_time = pick_send_time(ctx, poll, &[now])?.ok_or(Refusal::ReminderTooLate)?;
     let previous = reminder::list_stair_reminders(ctx.conn, id)?;
     if previous.iter().any(|row| {
@@ -138,10 +140,12 @@ pub fn remind_stair(
     }) {
         return Err(Refusal::StairReminded.into());
     }
+
     let used_credentials = turnout::voted_credentials(ctx, id)?;
     voters
         .retain(|voter| voter.point.as_ref().is_none_or(|point| !used_credentials.contains(point)));
     send(ctx, poll, &voters)?;
+
     let details = [("building", building.as_str().into()), ("stair", stair.as_str().into())];
     audit::record_in_community(ctx, access, Action::StairReminded, id, &details)?;
     let row = StairReminder { poll_id: id.clone(), building, stair, sent_at: send_time };

@@ -79,6 +79,7 @@ fn find(ctx: &mut Context<'_>, serial: &str) -> Result<SentSlip> {
     let serial = Serial::parse(serial).map_err(|_| Refusal::SlipNotSent)?;
     let slip = slips::find_by_sms_serial(ctx, &serial)?.ok_or(Refusal::SlipNotSent)?;
     let (poll, community) = polls::load_public(ctx, &slip.poll_id)?;
+
     // It is safe to say why the slip cannot be used, because only a caller who has the serial gets
     // this far.
     if slip.void_at.is_some() {
@@ -90,6 +91,7 @@ fn find(ctx: &mut Context<'_>, serial: &str) -> Result<SentSlip> {
         phase if phase < Phase::Open => return Err(Refusal::NotOpenYet.into()),
         _ => return Err(Refusal::VotingEnded.into()),
     }
+
     factor::check_level_allowed(&poll.rules, Identification::Sms)?;
     let voter = voter::by_number(ctx.conn, &slip.poll_id, slip.number)?
         .ok_or(Fault::Impossible("a slip of nobody"))?;
@@ -131,6 +133,7 @@ pub fn release(
     )? {
         return Ok(Err(refusal));
     }
+
     let credential = voters::credential(ctx, &sent_slip.voter)?
         .ok_or(Fault::Impossible("an open poll whose credentials are gone"))?;
     let secret = token::generate(ctx.rng);
@@ -140,6 +143,7 @@ pub fn release(
         expires_at: ctx.now.saturating_add(RELEASE_TTL_MS),
     };
     release::add(ctx.conn, &row, ctx.now)?;
+
     let poll = sent_slip.poll.row.id;
     audit::record(
         ctx,

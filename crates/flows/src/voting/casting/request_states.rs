@@ -91,7 +91,7 @@ pub(crate) fn pick_newest(rows: &[VoterRequest]) -> Vec<&VoterRequest> {
 }
 
 /// `slips` are all of the voter's; `delivery_recorded_at` belongs to the valid one.
-pub(crate) fn judge(
+pub(crate) fn derive_state(
     poll: &Poll,
     row: &VoterRequest,
     slips: &[Slip],
@@ -112,6 +112,7 @@ pub(crate) fn judge(
             }
         }
     };
+
     if state.is_pending() && !requests::accepts_requests(poll) {
         RequestState::Expired
     } else {
@@ -130,7 +131,7 @@ fn load_state(ctx: &mut Context<'_>, poll: &Poll, row: &VoterRequest) -> Result<
     let delivery = records
         .iter()
         .rfind(|record| retractions.iter().all(|retraction| retraction.delivery_id != record.id));
-    Ok(judge(poll, row, &slips, delivery.map(|record| record.recorded_at)))
+    Ok(derive_state(poll, row, &slips, delivery.map(|record| record.recorded_at)))
 }
 
 /// The earliest time that was promised to an owner in the caller's buildings whose new slip is made
@@ -154,12 +155,14 @@ fn find_canvasser(ctx: &mut Context<'_>, poll: &Poll, number: i64) -> Result<Opt
     let id = poll.row.id.as_str();
     let voter =
         voter::by_number(ctx.conn, id, number)?.ok_or(Fault::Impossible("a request of nobody"))?;
+
     let needs_appointment =
         poll_staff::assigned_roles(ctx.conn, community, id)?.contains(&Role::Canvasser);
     let appointments = poll_staff::page(ctx.conn, id, ("", ""), i64::MAX)?;
     let is_appointed = |account: &str| {
         appointments.iter().any(|(row, _)| row.role == Role::Canvasser && row.account_id == account)
     };
+
     let mut names = Vec::new();
     let mut buildings = Vec::new();
     for person in membership::page(ctx.conn, community, ("", ""), i64::MAX)? {
@@ -170,6 +173,7 @@ fn find_canvasser(ctx: &mut Context<'_>, poll: &Poll, number: i64) -> Result<Opt
             names.resize(buildings.len(), person.name);
         }
     }
+
     let buildings = normalize_buildings(ctx, community, &buildings)?;
     Ok(names
         .into_iter()
@@ -265,5 +269,6 @@ pub fn list_own(
             }
         }
     }
+
     Ok(own)
 }

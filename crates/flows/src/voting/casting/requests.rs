@@ -138,6 +138,7 @@ pub fn find_offer(ctx: &mut Context<'_>, poll: &Poll) -> Result<Offer> {
     let Some(list) = voter::find_voter_list(ctx.conn, &poll.row.id)? else {
         return Ok(Offer::default());
     };
+
     let allows_sms = ctx
         .sms
         .check_sends_notices()
@@ -187,10 +188,12 @@ pub fn create_by_address(
             return Err(Refusal::Field { field, reason: FieldFault::Long }.into());
         }
     }
+
     let (loaded_poll, community) = polls::load_public(ctx, poll)?;
     if !accepts_requests(&loaded_poll) || voter::find_voter_list(ctx.conn, poll)?.is_none() {
         return Err(Refusal::RequestsClosed.into());
     }
+
     let unit = rolls::normalize_address(ctx, &community.id, address)?;
     let mut request = None;
     for number in addresses::list_voters_of_unit(ctx, poll, &unit)? {
@@ -224,6 +227,7 @@ fn save_request(
         ];
         return Err(fields::invalid_field("way", "unknown", messages));
     }
+
     let wants = wish.way.kind();
     let existing = voter_request::find_open_request(ctx.conn, (poll, number), wants)?;
     let is_new = existing.is_none();
@@ -239,11 +243,13 @@ fn save_request(
         callbacks: None,
         is_remote: true,
     });
+
     row.with_slip |= with_slip;
     match &wish.phone {
         Some(phone) => callbacks::add(ctx, &mut row, wish.way, phone)?,
         None => row.is_remote = false,
     }
+
     if is_new {
         voter_request::add(ctx.conn, &row)?;
     } else {
@@ -278,6 +284,7 @@ pub(crate) fn end(
     if audience == Audience::Nobody {
         return Ok(());
     }
+
     let mut phones: Vec<Zeroizing<String>> =
         callbacks::open(ctx, &row)?.into_iter().map(|callback| callback.phone).collect();
     phones.retain(|phone| !phone.starts_with('+'));
@@ -287,6 +294,7 @@ pub(crate) fn end(
         let owner_phone = voters::phone(ctx, &voter)?.filter(|phone| !phones.contains(phone));
         phones.extend(owner_phone);
     }
+
     phones.iter().try_for_each(|phone| {
         messages::notify_of_decision(ctx, access.community(), Decision::RequestAnswered, phone, &[])
     })
@@ -336,8 +344,10 @@ pub fn list(
     if !accepts_requests(poll) {
         return Ok(Vec::new());
     }
+
     let mut rows = voter_request::list_open_requests(ctx.conn, &poll.row.id)?;
     rows.retain(|(_, voter)| access.may_work_in(&voter.building));
+
     let requests = rows.into_iter().map(|(row, voter)| {
         let callbacks = callbacks::open(ctx, &row)?;
         let is_asked = |way: &Way| {

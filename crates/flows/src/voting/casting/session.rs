@@ -178,24 +178,29 @@ pub fn begin(
     if voter.point.as_deref() != Some(&credential) {
         return Err(Refusal::SlipUnknown.into());
     }
+
     let current_ballot = find_current_ballot(ctx, poll, &credential)?;
     let last_ballot = ballot::last_digest(ctx.conn, poll.poll_id(), &credential)?;
     let last_ballot = last_ballot.map(|digest| digest.parse::<Digest>()).transpose();
     let last_ballot = last_ballot.or_fault("invalid ballot digest")?;
+
     // Checks whether this voter may cast a ballot at all. There is no ballot yet, so a dummy digest
     // is used.
     let dry_run =
         log::dry_run(ctx, &[(poll.poll_id(), vec![(claim.credential, Digest([0; 32]))])])?;
     let mut cast_refusal = dry_run.into_iter().flatten().find_map(Result::err);
+
     let is_identified = match release {
         Some(release) => remote::consume_release_secret(ctx, &slip_id, release)?,
         None => false,
     };
+
     let secret = token::generate(ctx.rng);
     let id = token::sha256_hex(&secret);
     let mut random = [0; 8];
     ctx.rng.fill_bytes(&mut random);
     let pairing = format!("{:04}", u64::from_be_bytes(random).rem_euclid(10_000));
+
     let row = CastSession {
         pairing: pairing_digest(ctx, &id, &pairing),
         id,
@@ -219,6 +224,7 @@ pub fn begin(
         check_id: None,
     };
     cast_session::add(ctx.conn, &row)?;
+
     let rules = poll.rules.rules();
     let mut levels =
         holders::usable_levels(ctx, &poll.community, &voter, &rules.identity_level.value)?;
@@ -226,6 +232,7 @@ pub fn begin(
     if levels.is_empty() && !holders::is_owner_known(ctx, &poll.community, &voter)? {
         cast_refusal = cast_refusal.or(Some(Refusal::OwnerUnknown));
     }
+
     // A number that cannot be decrypted must not keep the voter from using another method.
     let lacks_phone = matches!(voters::phone(ctx, &voter), Ok(None));
     let revote = rules.revote.value;
@@ -237,6 +244,7 @@ pub fn begin(
             RequestKind::Paper,
         )?
         .is_some();
+
     Ok(NewVotingSession {
         secret,
         pairing,

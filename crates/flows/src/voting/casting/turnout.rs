@@ -121,11 +121,13 @@ pub fn daily_turnout(
     load_opened_poll(ctx, access, poll)?;
     let community = communities::get(ctx, access)?;
     let local_date = |time| communities::local_date(&community, time);
+
     let log_row =
         log::by_poll(ctx.conn, poll)?.ok_or(Fault::Impossible("an open poll without a log"))?;
     let first_day = local_date(leaf_time(&crate::voting::log::leaf(ctx, poll, 0)?)?)?;
     let last_day = local_date(log_row.closed_at.unwrap_or(ctx.now))?.max(first_day);
     let vote_times = first_vote_times(ctx, poll, log_row.size)?;
+
     let mut total = Turnout::default();
     let mut added_by_day = HashMap::<Date, Turnout>::new();
     let mut after = 0;
@@ -144,6 +146,7 @@ pub fn daily_turnout(
             }
         }
     }
+
     let mut took_part = Vec::new();
     for day in std::iter::successors(Some(first_day), |day| day.tomorrow().ok())
         .take_while(|day| *day <= last_day)
@@ -153,6 +156,7 @@ pub fn daily_turnout(
             total.took_part.plus(day_weight).ok_or(Fault::Impossible("areas above 2^53"))?;
         took_part.push((day, total.took_part));
     }
+
     Ok(DailyTurnout { took_part, entitled: total.entitled })
 }
 
@@ -184,6 +188,7 @@ fn first_vote_times(
         }
         from = to;
     }
+
     // Iterate in reverse, so that a credential's earliest vote is inserted last and stays in the
     // map.
     Ok(votes.into_values().rev().map(|(credential, time)| (credential.to_string(), time)).collect())

@@ -32,6 +32,7 @@ pub fn void(
     let name = account::by_id(ctx.conn, &access.caller().account)?
         .ok_or(Fault::Impossible("nobody who is signed in"))?
         .name;
+
     // Lock the log first, so that the voter's counted ballot cannot change between finding and
     // voiding it.
     let mut writer = log::Writer::lock(ctx, id)?;
@@ -42,6 +43,7 @@ pub fn void(
     if paper::offline::envelope_deadline(ctx, poll)?.is_some() {
         return Err(Refusal::VotingEnded.into());
     }
+
     let appended_leaf = writer.append(
         ctx,
         Entry::Void {
@@ -51,9 +53,11 @@ pub fn void(
         },
     )?;
     writer.finish(ctx)?;
+
     // Notify the voter automatically while they can still vote again. Do not rely on the person who
     // voided the ballot to do it.
     notify_voters(ctx, access.community(), &[&row], Kind::BallotVoided)?;
+
     let details = [("voter", number.into()), ("ballot", ballot_index.into())];
     audit::record_in_community(ctx, access, Action::BallotVoided, id, &details)?;
     Ok(appended_leaf.leaf.index)

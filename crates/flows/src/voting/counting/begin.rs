@@ -60,10 +60,12 @@ pub fn begin(ctx: &mut Context<'_>, id: &str) -> Result<bool> {
     if !paper::offline::close_if_due(ctx, &poll)? || !paper::is_ready(ctx, &poll)? {
         return Ok(false);
     }
+
     let bytes = paper::sheet(ctx, &poll)?;
     let digest = Digest::of(&bytes);
     let text = String::from_utf8(bytes).or_corrupt("counts.sheet")?;
     count::begin(ctx.conn, id, &text, ctx.now)?;
+
     audit::record(
         ctx,
         &poll.row.community_id,

@@ -116,6 +116,7 @@ pub fn write_record<F: Read + Write + Seek>(
         let inputs = load_cancelled_poll_inputs(ctx, poll)?;
         return Ok(write(ctx, &inputs, files)?.0);
     }
+
     let row = count::find(ctx.conn, id)?.ok_or(Refusal::RecordNotReady)?;
     let sheet_index = rows::by_poll(ctx.conn, id)?.and_then(|log| log.sheet_at);
     let size = sheet_index.ok_or(Fault::Impossible("sums without a sheet"))?.saturating_add(1);
@@ -127,6 +128,7 @@ pub fn write_record<F: Read + Write + Seek>(
         Some(outcome) => Some((parse_results(outcome)?, load_shares(ctx, id)?)),
         None => None,
     };
+
     let (files, certificate) = {
         let sheet = Some(row.sheet.clone());
         write(
@@ -141,6 +143,7 @@ pub fn write_record<F: Read + Write + Seek>(
             files,
         )?
     };
+
     // The recomputed certificate must equal the stored certificate. If it does not, the database
     // was tampered with.
     if certificate != outcome.map(|outcome| outcome.certificate) {
@@ -159,6 +162,7 @@ fn load_cancelled_poll_inputs(ctx: &mut Context<'_>, poll: Poll) -> Result<Recor
     let size =
         rows::by_poll(ctx.conn, &id)?.ok_or(Fault::Impossible("an open poll without a log"))?.size;
     let source = RecordSource::load(ctx, poll, size)?;
+
     // Leaves out entries logged after the cancellation, such as objections, so that the record does
     // not change any more.
     let end = source
@@ -169,6 +173,7 @@ fn load_cancelled_poll_inputs(ctx: &mut Context<'_>, poll: Poll) -> Result<Recor
         .index;
     let end = i64::try_from(end)?.saturating_add(1);
     let source = if end == size { source } else { RecordSource::load(ctx, source.poll, end)? };
+
     let sheet = match &source.history.sheet {
         Some(_) => Some(paper::load_logged_sheet(ctx, &id)?),
         None => None,
@@ -211,6 +216,7 @@ pub(super) fn write<F: Read + Write + Seek>(
     let source = &inputs.source;
     let opened = &inputs.source.parsed_opening;
     let mut writer = RecordWriter::new(BufWriter::new(record));
+
     // Older results keep the old README, because a record must not change after its digest is
     // published.
     let uses_revised_readme =
@@ -226,6 +232,7 @@ pub(super) fn write<F: Read + Write + Seek>(
     let [zh_note, en_note] = if is_version_2 { VERSION_2_NOTES } else { [""; 2] };
     writer.file(files::README_ZH, [zh_note, &zh].concat().as_bytes())?;
     writer.file(files::README_EN, [en_note, &en].concat().as_bytes())?;
+
     writer.file(files::OPENING, opened.row.opening.as_bytes())?;
     writer.file(files::RULES, source.poll.row.rules.as_bytes())?;
     writer.file(files::PACKAGE, package.as_bytes())?;
@@ -233,6 +240,7 @@ pub(super) fn write<F: Read + Write + Seek>(
     writer.file(files::ROLL, &to_jcs(&masked).or_corrupt("roll.json")?)?;
     let totals = masked.totals;
     drop(masked);
+
     writer.file(files::LOG, &source.leaves)?;
     writer.stream(files::CAST, |out| {
         source.for_each_ballot_page(ctx, |page| {
@@ -246,10 +254,12 @@ pub(super) fn write<F: Read + Write + Seek>(
     })?;
     let lines = source.lines(ctx)?;
     writer.file(files::CHANNELS, &channels::line::to_bytes(&lines).or_corrupt("ballots.jsonl")?)?;
+
     for (name, archive) in [(files::PEOPLE, &mut people), (files::AREA, &mut area)] {
         archive.seek(SeekFrom::Start(0)).map_err(write_error)?;
         writer.stream(name, |out| io::copy(archive, out).map(drop).map_err(write_error))?;
     }
+
     if let Some(sheet) = &inputs.sheet {
         writer.file(files::PAPER, sheet.as_bytes())?;
     }
@@ -265,9 +275,11 @@ pub(super) fn write<F: Read + Write + Seek>(
     if !notes.is_empty() {
         writer.file(files::ENVELOPES, notes.as_bytes())?;
     }
+
     let participation = Participation::of(&source.history, &lines, &source.area_credentials);
     let participation = participation.or_corrupt("turnout.json")?;
     writer.file(files::TURNOUT, &participation.to_bytes().or_corrupt("turnout.json")?)?;
+
     let size = u64::try_from(source.history.leaf_hashes.len()).unwrap_or(u64::MAX);
     let losses = log::losses(ctx, source.id())?.into_iter().map(|(loss, _)| loss);
     let losses: Vec<Loss> = losses.filter(|loss| loss.index < size).collect();
@@ -281,10 +293,12 @@ pub(super) fn write<F: Read + Write + Seek>(
             &to_jcs(&lost_receipts).or_corrupt("lost-receipts.json")?,
         )?;
     }
+
     writer.file(files::CHECKPOINT, &sign_checkpoint(ctx, source)?)?;
     if let Some(closing) = &inputs.closing {
         writer.file(files::CLOSING, closing)?;
     }
+
     let mut certificate = None;
     if let Some(([people, area], shares)) = &inputs.decryption {
         for share in shares {
@@ -317,6 +331,7 @@ pub(super) fn write<F: Read + Write + Seek>(
         writer.file(files::CERTIFICATE, text.as_bytes())?;
         certificate = Some(text);
     }
+
     let record = writer.finish()?.into_inner().map_err(|error| write_error(error.into_error()))?;
     Ok((OutputFiles { people, area, record }, certificate))
 }

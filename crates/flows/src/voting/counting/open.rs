@@ -48,6 +48,7 @@ where
     };
     let size =
         rows::by_poll(ctx.conn, id)?.ok_or(Fault::Impossible("a closed poll without a log"))?.size;
+
     let trustee_shares = load_shares(ctx, id)?;
     let results = decrypt_sums(ctx, &poll, &row, &trustee_shares)?;
     let [people, area] = results.each_ref().map(|result| {
@@ -56,6 +57,7 @@ where
     });
     let people = people?;
     let area = area?;
+
     let closing = Some(build_closing(ctx, &row)?);
     let source = RecordSource::load(ctx, poll, size)?;
     let sheet = Some(row.sheet.clone());
@@ -67,9 +69,11 @@ where
         decryption: Some((results, trustee_shares)),
     };
     let (files, certificate) = write(ctx, &inputs, files)?;
+
     // Free the inputs' memory first, because the audit loads the whole record again.
     drop(inputs);
     let (record, digest) = audit_record_file(files.record)?;
+
     let outcome = Outcome {
         poll_id: id.to_owned(),
         size,
@@ -162,6 +166,7 @@ pub fn save_result<F>(
 ) -> Result<bool> {
     polls::lock_as_system(ctx, id)?;
     let Some(mut poll) = load_closed_poll(ctx, id)? else { return Ok(false) };
+
     let outcome = Outcome { counted_at: ctx.now, ..result.outcome.clone() };
     count::save_outcome(ctx.conn, &outcome)?;
     time_stamps::request(
@@ -170,9 +175,11 @@ pub fn save_result<F>(
         Subject::Certificate { poll: id },
         &outcome.certificate,
     )?;
+
     let certificate = Digest::of(outcome.certificate.as_bytes());
     let action = course::Action::Count { sheet_logged: true, audit_passed: true, certificate };
     polls::apply_as_system(ctx, &mut poll, action)?;
+
     let details =
         [("certificate", certificate.to_string().into()), ("record", outcome.record.into())];
     audit::record(ctx, &poll.row.community_id, None, Action::Counted, id, &details)?;

@@ -53,6 +53,7 @@ pub(super) fn load_progress(ctx: &mut Context<'_>, poll: &Poll) -> Result<Progre
         Some(ceremony) => (ceremony.ceremony.threshold, ceremony.seats),
         None => (None, Vec::new()),
     };
+
     let signatures = count::signatures(ctx.conn, id)?;
     let shares = count::shares(ctx.conn, id)?;
     let submitted_at = |given: &[SubmissionRow], number| {
@@ -68,6 +69,7 @@ pub(super) fn load_progress(ctx: &mut Context<'_>, poll: &Poll) -> Result<Progre
         shares_submitted_at: submitted_at(&shares, trustee.place),
         name: trustee.name,
     });
+
     Ok(Progress {
         poll: id.clone(),
         title: poll.title_with_extent(),
@@ -101,10 +103,12 @@ pub fn certified_result(ctx: &mut Context<'_>, id: &str) -> Result<CertifiedResu
     let (poll, _) = polls::load_public(ctx, id)?;
     let Outcome { certificate, record, counted_at, .. } =
         count::outcome(ctx.conn, id)?.ok_or(Refusal::NotCounted)?;
+
     let opening = opening::find_opening(ctx, id)?
         .ok_or(Fault::Impossible("a counted poll without an opening"))?;
     jws::open::<Value>(Purpose::Certificate, &opening.keys.certificate, certificate.as_bytes())
         .or_fault("a certificate that the service did not sign")?;
+
     let result = SignedResult::parse(&certificate)?;
     let digest = Digest::of(certificate.as_bytes());
     let objection_deadline = polls::objection_deadline(&poll);

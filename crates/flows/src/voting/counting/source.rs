@@ -42,6 +42,7 @@ impl RecordSource {
         let parsed_opening = opening::load_opened_or_cancelled(ctx, &poll)?;
         let mut replay =
             Replay::new(Rules::of(parsed_opening.rules.rules(), parsed_opening.opening.closing));
+
         let mut leaves = Vec::new();
         let mut from = 0;
         while from < size {
@@ -53,11 +54,13 @@ impl RecordSource {
             }
             from = to;
         }
+
         let history = replay.finish();
         let is_complete = u64::try_from(history.leaf_hashes.len()).ok() == u64::try_from(size).ok();
         if !is_complete || !history.faults.is_empty() {
             return Err(Fault::Impossible("a log that does not keep its own rules").into());
         }
+
         // Compare the loaded entries with the root that was signed when they were written.
         // Otherwise a log that was modified in the database would be signed by the trustees and put
         // in the record, although it contradicts the receipts.
@@ -65,6 +68,7 @@ impl RecordSource {
         if log::root_from_stored_hashes(ctx, &poll.row.id, size)? != root(&history.leaf_hashes) {
             return Err(Fault::Impossible("a log whose entries are not what they were").into());
         }
+
         let (credentials, area) = opening::load_credentials(ctx, &poll.row.id)?;
         Ok(Self { poll, parsed_opening, credentials, area_credentials: area, leaves, history })
     }
@@ -93,6 +97,7 @@ impl RecordSource {
             count = count.saturating_add(page.len());
             f(&page)?;
         }
+
         if count == self.history.ballots.len() {
             Ok(())
         } else {

@@ -94,15 +94,18 @@ pub fn tally(ctx: &mut Context<'_>, id: &str) -> Result<Option<Tally>> {
     let log =
         rows::by_poll(ctx.conn, id)?.ok_or(Fault::Impossible("a closed poll without a log"))?;
     let Some(sheet_index) = log.sheet_at else { return Ok(None) };
+
     let source = RecordSource::load(ctx, poll, sheet_index.saturating_add(1))?;
     let ArchiveSums { mut pair, ballots, area } =
         sum_ballots(ctx, &source, [io::sink(), io::sink()])?;
     let [people_tally, area_tally] = pair.close().map_err(internal_error)?.map(tally_to_json);
     let tally_events = pair.tally_events().ok_or(Fault::Impossible("sums without events"))?;
+
     let sheet =
         source.history.sheet.as_ref().ok_or(Fault::Impossible("a sheet that is not in the log"))?;
     let statement =
         Statement::new(source.parsed_opening.election.phi(), sheet, tally_events).to_string();
+
     let area = i64::try_from(area)?;
     Ok(Some(Tally {
         people_tally: people_tally?,

@@ -163,6 +163,7 @@ pub fn submit_signature(
     if submission.is_duplicate(&submissions, text)? {
         return submission.into_progress(ctx);
     }
+
     let Ok(signed) = from_canonical::<SignedStatement>(text.as_bytes()) else {
         return Err(submission.submission_error(
             FIELD,
@@ -191,10 +192,12 @@ pub fn submit_signature(
             ["签名不对", "the signature is false"],
         ));
     }
+
     let row = SubmissionRow { place: submission.trustee.place, text: text.to_owned(), at: ctx.now };
     count::add_signature(ctx.conn, &submission.trustee.poll_id, &row)?;
     submission.record_audit(ctx, Action::ClosingSigned)?;
     submissions.push(row);
+
     if submission.row.signed_at.is_none()
         && assemble_closing(&submission.input.statement, &submissions)?
             .faults(&submission.input.trustees, &submission.input.statement)
@@ -202,6 +205,7 @@ pub fn submit_signature(
     {
         count::mark_signed(ctx.conn, &submission.trustee.poll_id, ctx.now)?;
     }
+
     submission.into_progress(ctx)
 }
 
@@ -218,6 +222,7 @@ pub fn submit_shares(ctx: &mut Context<'_>, secret: &str, text: &str) -> Result<
     if submission.row.signed_at.is_none() {
         return Err(Refusal::TooFewSigned.into());
     }
+
     let checked = Contribution::parse(text.as_bytes()).and_then(|share| {
         if share.owner != submission.number() {
             return Ok(false);
@@ -238,10 +243,12 @@ pub fn submit_shares(ctx: &mut Context<'_>, secret: &str, text: &str) -> Result<
             return Err(submission.submission_error(FIELD, code, messages));
         }
     }
+
     let row = SubmissionRow { place: submission.trustee.place, text: text.to_owned(), at: ctx.now };
     count::add_share(ctx.conn, &submission.trustee.poll_id, &row)?;
     submission.record_audit(ctx, Action::ShareGiven)?;
     submissions.push(row);
+
     let has_share =
         |owner: usize| submissions.iter().any(|row| usize::try_from(row.place) == Ok(owner));
     let has_enough_shares = submission.input.trustees.groups().iter().all(|group| match *group {
@@ -254,6 +261,7 @@ pub fn submit_shares(ctx: &mut Context<'_>, secret: &str, text: &str) -> Result<
     if has_enough_shares {
         count::mark_complete(ctx.conn, &submission.trustee.poll_id, ctx.now)?;
     }
+
     submission.into_progress(ctx)
 }
 

@@ -167,7 +167,7 @@ fn load_households(
         let door_requests =
             request_states::pick_newest(&request_rows).into_iter().map(|row| DoorRequest {
                 kind: row.wants,
-                state: request_states::judge(poll, row, &issued_slips, delivery_recorded_at),
+                state: request_states::derive_state(poll, row, &issued_slips, delivery_recorded_at),
                 is_remote: row.is_remote,
                 due_at: requests::due_at(poll, row.asked_at),
             });

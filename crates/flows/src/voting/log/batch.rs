@@ -43,6 +43,7 @@ impl Batch {
             keys.iter().map(|(credential, _)| (*poll, credential.to_string()))
         });
         let mut rows = log::participations(ctx.conn, &Vec::from_iter(voters))?;
+
         let mut batches = Vec::with_capacity(polls.len());
         for (poll, keys) in polls {
             let own_rows = rows.extract_if(.., |row| row.poll_id == *poll);
@@ -86,6 +87,7 @@ impl Batch {
                 false,
             )
         };
+
         let (row, _) = self.voters.entry(key).or_insert_with(new_entry);
         let is_new = !row.took_part();
         row.ballots = row.ballots.saturating_add(1);

@@ -92,6 +92,7 @@ fn missing_heads<'h>(
     let rows = log::by_polls(ctx.conn, &polls)?;
     let rows_by_poll: HashMap<&str, &log::Log> =
         rows.iter().map(|row| (row.poll_id.as_str(), row)).collect();
+
     let mut missing = Vec::new();
     for head in heads {
         // A missing log means that the poll was erased, or that it is already paused because its
@@ -110,6 +111,7 @@ fn missing_heads<'h>(
             missing.push(head);
         }
     }
+
     Ok(missing)
 }
 
@@ -138,6 +140,7 @@ pub fn adopt_database(
     for head in &missing {
         is_restored |= !restoration::awaits_checkpoint(ctx.conn, &head.poll)?;
     }
+
     if is_restored {
         let id = ctx.new_id();
         restoration::mark_restored(ctx.conn, &id, ctx.now, "recognised")?;
@@ -146,6 +149,7 @@ pub fn adopt_database(
     for head in missing {
         record_lost_checkpoint(ctx, &head.poll, &head.checkpoint)?;
     }
+
     if let Some(current) = current {
         identity::save(ctx.conn, current)?;
     }

@@ -73,6 +73,7 @@ pub fn begin(ctx: &mut Context<'_>, new_log: &NewLog<'_>) -> Result<AppendedLeaf
         appended: 0,
     };
     log::create(ctx.conn, &row)?;
+
     let opened = append(
         ctx,
         new_log.poll,

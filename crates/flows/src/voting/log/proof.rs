@@ -140,6 +140,7 @@ pub(super) fn range_root(conn: &mut Connection, poll: &str, range: Range<u64>) -
     let count = range.end.saturating_sub(range.start);
     let mut parts = Vec::new();
     let mut remaining_range = range.clone();
+
     if count > TILE_SIZE {
         let full_tiles = range.start.div_euclid(TILE_SIZE)..range.end.div_euclid(TILE_SIZE);
         remaining_range.start = full_tiles.end.saturating_mul(TILE_SIZE);
@@ -152,6 +153,7 @@ pub(super) fn range_root(conn: &mut Connection, poll: &str, range: Range<u64>) -
             return Err(Fault::Impossible("a log with a gap").into());
         }
     }
+
     if !remaining_range.is_empty() {
         let hashes = parse_hashes(&log::hashes(
             conn,
@@ -165,6 +167,7 @@ pub(super) fn range_root(conn: &mut Connection, poll: &str, range: Range<u64>) -
         }
         parts.push(root(&hashes));
     }
+
     Ok(root(&parts))
 }
 

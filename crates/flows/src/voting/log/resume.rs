@@ -74,10 +74,12 @@ impl SignedEvidence {
             // taken from the origin.
             None => origin.rsplit('/').next().unwrap_or_default().to_owned(),
         };
+
         if receipt_origin.is_some() {
             let receipt = SignedReceipt::verify(ctx, &poll, note)?;
             return Ok((poll, Self::Receipt(receipt)));
         }
+
         let key = match load_key(ctx, &poll) {
             Err(Error::NotFound) => return Err(Refusal::CheckpointFalse.into()),
             key => key?,
@@ -154,6 +156,7 @@ pub fn confirm_restore(
         let verdict = resume_log(ctx, &poll, accept_loss)?.unwrap_or(verdict_without_loss);
         return Ok((poll, verdict));
     }
+
     // Find the restore in which the signed entries were lost: the latest one whose backup is
     // shorter than the signed log.
     let signed_size = to_i64(proof.size())?;
@@ -177,6 +180,7 @@ pub fn confirm_restore(
         }
         _ => return Err(Refusal::CopyForked.into()),
     };
+
     Ok((poll, verdict))
 }
 
@@ -205,6 +209,7 @@ fn handle_late_checkpoint(
     if row.lost_size.is_some() {
         return Err(Refusal::LossLogged.into());
     }
+
     let row = RestoredLog {
         lost_size: Some(signed_size),
         lost_root: Some(checkpoint.root.to_string()),
@@ -250,6 +255,7 @@ fn resume_log(
     // Lock first, so that no new pending receipt can be added after the pending receipts have been
     // logged.
     let log_exists = log::lock(ctx.conn, poll)?.is_some();
+
     let rows = restoration::list(ctx.conn, poll)?;
     let proven_loss =
         rows.into_iter().filter(|row| row.confirmed_at.is_none() && row.signed_size > row.kept);
@@ -261,6 +267,7 @@ fn resume_log(
     if proven_loss.is_some() && !accept_loss {
         return Ok(verdict);
     }
+
     restoration::confirm(ctx.conn, poll, ctx.now)?;
     // A receipt contains no tree root. If it is the only proof, the loss is recorded by the
     // receipt's own log entry.
@@ -272,6 +279,7 @@ fn resume_log(
         };
         restoration::record_lost_entries(ctx.conn, &row)?;
     }
+
     if log_exists {
         append_losses(ctx, poll)?;
     }

@@ -159,6 +159,7 @@ impl Writer {
         let mut results = Vec::with_capacity(casts.len());
         let mut people = 0_i64;
         let mut area = 0_i64;
+
         for cast in casts {
             if let Some(index) = batch.leaf_index(&cast.digest)?.filter(|index| *index < first) {
                 results.push(Ok(super::leaf(ctx, &poll, to_i64(index)?)?));
@@ -186,6 +187,7 @@ impl Writer {
             }
             results.push(Ok(appended.leaf));
         }
+
         rows.participations.extend(batch.save_known_voters(ctx.conn, first)?);
         let size = to_i64(self.tree.size())?;
         let last_at = to_i64(self.stage.time)?;
@@ -239,11 +241,13 @@ impl Writer {
         let leaf = Leaf { index, nonce, time, entry };
         let stage = Stage { size: index, ..self.stage.clone() };
         stage.check(&leaf, lookup)?.map_err(problem_to_error)?;
+
         let bytes = leaf.to_bytes().or_corrupt("log_leaves.leaf")?;
         let hash = leaf_hash(&bytes);
         let text = String::from_utf8(bytes.clone()).or_corrupt("log_leaves.leaf")?;
         let poll_id = self.row.poll_id.clone();
         let row = log::Leaf { poll_id, idx: to_i64(index)?, leaf: text, hash: hash.to_string() };
+
         self.tree.push(hash);
         self.stage.advance(&leaf);
         match &leaf.entry {
@@ -303,12 +307,14 @@ impl Writer {
             ballot_idx: None,
             paper_idx: None,
         });
+
         let took_part_before = row.took_part();
         change(&mut row);
         log::save_participation(ctx.conn, &row, row_exists)?;
         if row.took_part() == took_part_before {
             return Ok(());
         }
+
         let area = voter::area(ctx.conn, poll_id, &row.credential)?.unwrap_or(0);
         let (people, area) = if took_part_before { (-1, area.saturating_neg()) } else { (1, area) };
         Ok(log::add_turnout(ctx.conn, poll_id, people, area)?)
@@ -349,6 +355,7 @@ fn dry_run_in_log(
     let poll = row.poll_id.as_str();
     let stage = parse_stage(row)?;
     let now = to_u64(ctx.now)?;
+
     let check_ballot = |&(credential, sha256): &(Encoding, Digest)| -> Result<_> {
         if let Some(index) = batch.leaf_index(&sha256)? {
             return Ok(Ok(Some(super::leaf(ctx, poll, to_i64(index)?)?)));

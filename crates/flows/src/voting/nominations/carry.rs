@@ -45,6 +45,7 @@ pub(crate) fn copy_active_nominations(
     };
     let nominations: Vec<StoredNomination> =
         load_all(ctx, source)?.into_iter().filter(is_active).collect();
+
     let count = nominations.len();
     for stored in nominations {
         let current_photo = stored
@@ -74,6 +75,7 @@ fn copy_nomination(
 ) -> Result<()> {
     let content =
         stored.content.ok_or(Fault::Impossible("a candidate whose nomination was erased"))?;
+
     let copy_id = ctx.new_id();
     for photo in files::list(ctx, Owner(Kind::Nomination, &stored.row.id))? {
         if include_photo(&photo.digest) {
@@ -85,6 +87,7 @@ fn copy_nomination(
             )?;
         }
     }
+
     let row = Row {
         poll_id: target.row.id.clone(),
         version: 1,

@@ -52,6 +52,7 @@ fn list_recommenders(
     let Origin::Owners { voters } = origin else { return Ok(Vec::new()) };
     let version = polls::current_version_id(ctx, poll)?.ok_or(Refusal::Recommenders)?;
     let stored = rolls::open(ctx, &poll.row.community_id, &version)?;
+
     let mut people = Vec::new();
     for number in voters {
         let voter = stored
@@ -68,6 +69,7 @@ fn list_recommenders(
             ));
         }
     }
+
     Ok(people)
 }
 
@@ -81,6 +83,7 @@ pub fn record_nomination(
 ) -> Result<NominationCredentials> {
     let poll = polls::lock(ctx, access, poll)?;
     check_nominations_open(&poll)?;
+
     let community = access.community();
     let unit = crate::owners::claims::validate_unit(&entry.unit);
     let name = fields::line("name", &entry.name, 60).map(|name| typed::name(&name));
@@ -93,6 +96,7 @@ pub fn record_nomination(
     let phone =
         entry.phone.as_ref().map(|phone| fields::phone(phone).map(Zeroizing::new)).transpose();
     fields::accept_all!(unit, name, origin, phone);
+
     let number = entry.id_number.as_ref().map(|number| number.as_str());
     let unit = rolls::normalize_address(ctx, community, &unit)?;
     let holder = rolls::find_holder(ctx, community, &unit, &name, number)?;
@@ -104,6 +108,7 @@ pub fn record_nomination(
         None => rolls::list_phones(ctx, community, &holder)?.into_iter().next(),
     };
     let is_owner_on_roll = is_on_roll(ctx, &poll, &unit, &holder)?;
+
     let matching_staff =
         find_staff(ctx, community, &[RollPerson::new(&holder, &name, phone.clone())])?;
     let offices: Vec<_> =
@@ -116,6 +121,7 @@ pub fn record_nomination(
         .cloned()
         .chain(recommenders.into_iter().map(|member| member.account))
         .map(Person);
+
     let form = entry.form.to_form(&name, &super::address_for_form(&unit), None);
     let by_document = if origin == Origin::SelfNominated {
         vec![access.caller().account.clone()]
@@ -127,6 +133,7 @@ pub fn record_nomination(
         .map_err(convert_refusal)?;
     let identity_proof = IdentityProof { by_code: false, by_document };
     let content = Content::new(nomination, phone, entry.form.surname_len, identity_proof);
+
     let created = super::add(ctx, &poll, &holder, account, &content)?;
     let details = [
         ("poll", poll.row.id.as_str().into()),
@@ -197,6 +204,7 @@ pub fn record_id_check(
     if content.identified.by_document.contains(account_id) {
         return Err(Refusal::IdentifiedAlready.into());
     }
+
     if stored.row.standing == NominationStatus::AwaitsConsent {
         let input = signed.ok_or(Refusal::NoConsent)?;
         let previous = content.nomination.form().clone();
@@ -213,6 +221,7 @@ pub fn record_id_check(
             content.nomination.consent(form, circumstances).map_err(convert_refusal)?;
         content.surname = input.surname_len;
     }
+
     content.identified.by_document.push(account_id.clone());
     stored.save_content(ctx, content)?;
     audit::record_in_community(

@@ -80,6 +80,7 @@ pub fn self_nominate(
 ) -> Result<Result<NominationCredentials, Refusal>> {
     let poll = lock_public_poll(ctx, poll)?;
     check_nominations_open(&poll)?;
+
     let identity = identity.validate()?;
     let form =
         input.to_form(&typed::name(&identity.name), &super::address_for_form(&identity.unit), None);
@@ -87,6 +88,7 @@ pub fn self_nominate(
     if !missing.is_empty() {
         return Err(convert_refusal(NominationRefusal::Lacks(missing)));
     }
+
     let community = poll.row.community_id.clone();
     let subject = identity.subject(&poll.row.id);
     let scope =
@@ -111,6 +113,7 @@ pub(super) fn add_self_nomination(
     let offices: Vec<_> =
         matching_staff.iter().flat_map(|member| member.offices.iter().copied()).collect();
     let account = matching_staff.into_iter().next().map(|member| member.account);
+
     let form = input.to_form(name, &super::address_for_form(unit), None);
     let is_owner_on_roll = is_on_roll(ctx, poll, unit, holder)?;
     let circumstances = build_circumstances(ctx, poll, is_owner_on_roll, &offices)?;
@@ -119,6 +122,7 @@ pub(super) fn add_self_nomination(
         .map_err(convert_refusal)?;
     let identity_proof = IdentityProof { by_code: true, by_document: Vec::new() };
     let content = Content::new(nomination, phone, input.surname_len, identity_proof);
+
     let credentials = super::add(ctx, poll, holder, account, &content)?;
     let details = [
         ("poll", poll.row.id.as_str().into()),
@@ -200,12 +204,14 @@ pub fn accept_recommendation(
     if stored.row.standing != NominationStatus::AwaitsConsent {
         return Err(Refusal::NominationClosed.into());
     }
+
     let previous = content.nomination.form();
     let form = input.to_form(&previous.name, &previous.unit, previous.photo);
     let missing = form.lacks(circumstances_without_offices(ctx, &poll, true)?.today, true);
     if !missing.is_empty() {
         return Err(convert_refusal(NominationRefusal::Lacks(missing)));
     }
+
     let community = poll.row.community_id.clone();
     let scope =
         CodeScope { community: &community, purpose: Purpose::Consent, subject: &stored.row.id };
@@ -215,6 +221,7 @@ pub fn accept_recommendation(
     {
         return Ok(Err(refusal));
     }
+
     Ok(Ok(save_consent(ctx, &poll, &mut stored, phone, input)?))
 }
 
@@ -230,21 +237,26 @@ pub(super) fn save_consent(
     let mut content = stored.content()?;
     let previous = content.nomination.form();
     let form = input.to_form(&previous.name, &previous.unit, previous.photo);
+
     let nominee = RollPerson::new(&stored.row.holder, &previous.name, phone.clone());
     let matching_staff = find_staff(ctx, &poll.row.community_id, &[nominee])?;
     let offices: Vec<_> =
         matching_staff.iter().flat_map(|member| member.offices.iter().copied()).collect();
     let circumstances = build_circumstances(ctx, poll, true, &offices)?;
+
     content.nomination =
         content.nomination.consent(form, circumstances).map_err(convert_refusal)?;
     content.identified.by_code = true;
-    (content.phone, content.surname) = (phone, input.surname_len);
+    content.phone = phone;
+    content.surname = input.surname_len;
+
     let credentials = NominationCredentials {
         id: stored.row.id.clone(),
         number: Serial::parse(&stored.row.number).map_err(|_| Refusal::NominationUnknown)?,
         secret: token::generate(ctx.rng),
     };
     stored.row.secret_digest = token::sha256_hex(&credentials.secret);
+
     stored.save_content(ctx, content)?;
     record_audit(ctx, poll, stored, Action::NominationChanged)?;
     Ok(credentials)
@@ -265,6 +277,7 @@ pub fn update_form(
     if content.nomination.standing() == Standing::AwaitsConsent {
         return Err(Refusal::NoConsent.into());
     }
+
     let previous = content.nomination.form().clone();
     let form = input.to_form(&previous.name, &previous.unit, previous.photo);
     content.nomination = content
@@ -275,6 +288,7 @@ pub fn update_form(
     content.removal = None;
     content.dismissal = None;
     content.withdrawal_seen_by = None;
+
     stored.save_content(ctx, content)?;
     record_audit(ctx, &poll, &stored, Action::NominationChanged)?;
     Ok((stored, poll))

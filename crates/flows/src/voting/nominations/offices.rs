@@ -142,6 +142,7 @@ pub(crate) fn is_nominee(ctx: &mut Context<'_>, poll: &Poll, account: &str) -> R
     if nominees.is_empty() {
         return Ok(false);
     }
+
     Ok(has_phone_of(ctx, account, &nominees)?
         || list_seat_accounts(ctx, &poll.row.community_id, &nominees)?
             .iter()
@@ -159,6 +160,7 @@ pub(super) fn find_seat_remark(
     else {
         return Ok(None);
     };
+
     let own: Vec<&Member> =
         term.members.iter().filter(|member| nominee.is_member(ctx, community, member)).collect();
     if own.iter().any(|member| member.standing() == Standing::Sitting) {
@@ -167,6 +169,7 @@ pub(super) fn find_seat_remark(
         return Ok((fills_vacancies && poll.revote_of.is_none() && !poll.has_ended())
             .then_some(SeatRemark::Sitting));
     }
+
     let mut own_events =
         term.events.iter().rev().filter(|event| own.iter().any(|member| member.id == event.member));
     Ok(own_events.find_map(|event| match event.kind {

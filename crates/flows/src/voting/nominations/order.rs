@@ -127,6 +127,7 @@ fn build_entrants(accepted: &[AcceptedCandidate]) -> Vec<Entrant> {
             name.clone()
         }
     };
+
     accepted.iter().map(|entry| Entrant { id: entry.id.clone(), text: text(entry) }).collect()
 }
 
@@ -200,6 +201,7 @@ pub fn announce_draw(
     check_list_editable(&poll)?;
     let source = fields::line("source", source, 200)?;
     fields::require_future("seed_from", seed_known_at, ctx.now)?;
+
     let (accepted, undecided) = accepted_candidates(ctx, &poll)?;
     if undecided > 0 {
         return Err(Refusal::Course(CourseRefusal::NominationsUndecided(undecided)).into());
@@ -208,10 +210,12 @@ pub fn announce_draw(
         return Err(Refusal::Course(CourseRefusal::NoCandidates).into());
     }
     check_candidates(ctx, &poll)?;
+
     let earlier_draws = list_draws(ctx, &poll)?;
     if earlier_draws.last().is_some_and(|last| last.includes_all(&accepted)) {
         return Err(Refusal::DrawnAlready.into());
     }
+
     let entrants = build_entrants(&accepted);
     draw_order("-", &entrants)?;
     let row = Row {
@@ -225,6 +229,7 @@ pub fn announce_draw(
         seeded_at: None,
     };
     candidate_draw::add(ctx.conn, &row)?;
+
     audit::record_in_community(
         ctx,
         access,
@@ -245,6 +250,7 @@ pub fn enter_seed(
     let poll = polls::lock(ctx, access, poll)?;
     check_list_editable(&poll)?;
     let seed = fields::line("seed", seed, 200)?;
+
     let last = list_draws(ctx, &poll)?
         .pop()
         .filter(|last| last.row.seed.is_none())
@@ -252,10 +258,12 @@ pub fn enter_seed(
     if last.row.seed_from > ctx.now {
         return Err(Refusal::DrawTooEarly.into());
     }
+
     draw_order(&seed, &last.entrants)?;
     if !candidate_draw::set_seed(ctx.conn, &poll.row.id, last.row.seq, &seed, ctx.now)? {
         return Err(Refusal::DrawMissing.into());
     }
+
     audit::record_in_community(
         ctx,
         access,
@@ -300,6 +308,7 @@ pub fn preview_candidate_list(
 ) -> Result<CandidateListPreview> {
     let poll = polls::load(ctx, access, poll)?;
     let (accepted, undecided) = accepted_candidates(ctx, &poll)?;
+
     let to_list_item = |position: &usize| {
         accepted.get(*position).map(|entry| ListedCandidate {
             number: entry.number.clone(),
@@ -314,12 +323,14 @@ pub fn preview_candidate_list(
             (propose_order(&names, group).iter().filter_map(to_list_item).collect(), group.doubt)
         })
         .collect();
+
     let mut items = poll.items.clone();
     for item in &mut items {
         if let AgendaItem::Committee(item) = item {
             item.candidates = accepted.iter().map(|entry| entry.candidate.clone()).collect();
         }
     }
+
     let differs = poll.row.candidates.is_some() && super::differs_from_published(ctx, &poll)?;
     Ok(CandidateListPreview {
         groups,

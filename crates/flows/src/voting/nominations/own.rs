@@ -113,16 +113,19 @@ pub(super) fn find_by_pass(
     if owner.holder != row.holder || owner.phone_lender.is_some() {
         return Err(Refusal::NominationUnknown.into());
     }
+
     let community = poll.row.community_id.as_str();
     let stored = StoredNomination::open(ctx, row)?;
     let phone = rolls::find_sms_number(ctx, community, &owner.holder)?;
     let changed_at = phone_changes::find_last_change(ctx, community, &owner.holder)?;
-    // Only the nominee is told that it takes a fresh code. Checked last, because the number may
-    // have changed meanwhile.
+
+    // Only the nominee is told that a fresh code is required. This is checked last, because the
+    // phone number may have changed in the meantime.
     pass::authenticate(ctx, community, secret)?;
     let is_new = changed_at.is_some_and(|at| ctx.now < expiry::add_days(at, NEW_NUMBER_WAIT_DAYS));
     if is_new && stored.content.as_ref().is_some_and(|content| content.phone != phone) {
         return Err(Refusal::NomineeNumberNew.into());
     }
+
     Ok((stored, poll))
 }

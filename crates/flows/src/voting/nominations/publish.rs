@@ -57,11 +57,13 @@ fn resolve_order(
         }
         OrderMethod::Strokes(manual_order) => manual_order,
     };
+
     let groups = group_by_strokes(accepted);
     let name = |position: &usize| accepted.get(*position).map(|entry| entry.candidate.name.clone());
     let tied_groups = groups.iter().filter(|group| group.doubt.is_some());
     let tied_names: Vec<Vec<String>> =
         tied_groups.map(|group| group.members.iter().filter_map(name).collect()).collect();
+
     let (positions, reason) = match manual_order {
         None if tied_names.is_empty() => {
             (groups.iter().flat_map(|group| group.members.clone()).collect(), None)
@@ -121,6 +123,7 @@ pub fn publish(
             may_stand(&member.offices).map_err(Refusal::Stands)?;
         }
     }
+
     let order = resolve_order(ctx, poll, &accepted, method)?;
     let ordered_entries = || order.positions.iter().filter_map(|position| accepted.get(*position));
     let candidates: Vec<Candidate> =
@@ -134,6 +137,7 @@ pub fn publish(
         reason: order.reason.clone(),
         nominations: column::to_json("candidate_orders.nominations", &ids)?,
     };
+
     polls::publish_candidates(ctx, access, poll, candidates, undecided)?;
     Ok(candidate_order::save_order(ctx.conn, &row)?)
 }
@@ -260,11 +264,13 @@ pub fn list(ctx: &mut Context<'_>, id: &str) -> Result<PublishedList> {
         .candidates()
         .filter(|_| poll.row.candidates.is_some())
         .ok_or(Error::NotFound)?;
+
     let order = candidate_order::find(ctx.conn, id)?
         .ok_or(Fault::Impossible("a published list without its order"))?;
     let undecided = column::from_json("candidate_orders.undecided", &order.undecided)?;
     let candidates =
         poll.election().map(|election| election.candidates.clone()).unwrap_or_default();
+
     Ok(PublishedList {
         publication,
         candidates,

@@ -98,6 +98,7 @@ pub fn get_details(
         id,
         &[("poll", poll.row.id.as_str().into())],
     )?;
+
     let person = stored
         .content
         .as_ref()
@@ -105,15 +106,18 @@ pub fn get_details(
     let matching_staff = find_staff(ctx, access.community(), person.as_slice())?;
     let seat = person.map(|person| find_seat_remark(ctx, &poll, &person)).transpose()?.flatten();
     let offices = matching_staff.into_iter().flat_map(|member| member.offices).collect();
+
     let name = stored.content.as_ref().map(|content| content.nomination.form().name.clone());
     let staff = membership::page(ctx.conn, access.community(), ("", ""), 1000)?;
     let same_name = staff.into_iter().filter(|member| Some(&member.name) == name.as_ref());
     let same_name = same_name.map(|member| member.membership.role).collect();
+
     let photos = files::list(ctx, Owner(Kind::Nomination, id))?;
     let phone_changed_at = find_phone_change(ctx, access.community(), &stored)?;
     let doubt = find_doubt(ctx, &poll, &stored)?;
     let nominations = nomination::all(ctx.conn, &poll.row.id)?;
     let form_state = classify_form(ctx, &poll, &stored, &nominations)?;
+
     Ok(NominationDetails {
         form_state,
         stored,

@@ -55,6 +55,7 @@ pub fn record_delivery(
 ) -> Result<(Delivery, Voter)> {
     poll.check_uses_slips()?;
     check_delivery_phase(poll)?;
+
     let id = poll.row.id.as_str();
     let slip = slips::load_by_serial(ctx, id, &report.serial)?;
     let voter = voter::by_number(ctx.conn, id, slip.number)?
@@ -62,6 +63,7 @@ pub fn record_delivery(
     if !access.may_work_in(&voter.building) {
         return Err(Refusal::OtherBuilding.into());
     }
+
     let caller_id = &access.caller().account;
     polls::check_no_conflict(ctx, poll, caller_id)?;
     let handed_by = report.delivered_by.unwrap_or_else(|| caller_id.clone());
@@ -69,10 +71,12 @@ pub fn record_delivery(
         check_may_deliver(ctx, access, &handed_by)?;
         polls::check_no_conflict(ctx, poll, &handed_by)?;
     }
+
     let at = report.at.unwrap_or(ctx.now);
     if at < slip.issued_at || at > ctx.now.saturating_add(MAX_CLOCK_SKEW_MS) {
         return Err(Refusal::Field { field: "at", reason: FieldFault::Unknown }.into());
     }
+
     Ok((save_delivery(ctx, access, slip, report.method, handed_by, at)?, voter))
 }
 
@@ -96,6 +100,7 @@ pub(crate) fn save_delivery(
     if rows::list_by_voter(ctx.conn, id, slip.number)?.len() >= MAX_RECORDS_PER_VOTER {
         return Err(Refusal::DeliveriesFull.into());
     }
+
     let row = Delivery {
         id: ctx.new_id(),
         poll_id: id.to_owned(),
@@ -111,6 +116,7 @@ pub(crate) fn save_delivery(
     if slip.void_at.is_none() {
         requests::end_at_door(ctx, (id, slip.number), RequestKind::Slip, at)?;
     }
+
     let details = [
         ("voter", row.number.into()),
         ("delivery", row.id.as_str().into()),
@@ -138,6 +144,7 @@ pub(crate) fn retract(
     if !access.may_work_in(&voter.building) {
         return Err(Refusal::OtherBuilding.into());
     }
+
     let caller_id = &access.caller().account;
     if *caller_id != row.handed_by
         && *caller_id != row.recorded_by
@@ -145,6 +152,7 @@ pub(crate) fn retract(
     {
         return Err(Refusal::Forbidden.into());
     }
+
     let retraction = Retraction {
         delivery_id: row.id,
         poll_id: row.poll_id,
@@ -157,6 +165,7 @@ pub(crate) fn retract(
         other => other.into(),
     })?;
     requests::reopen(ctx, (id, row.number), RequestKind::Slip, row.recorded_at)?;
+
     let details = [
         ("voter", row.number.into()),
         ("delivery", delivery.into()),
@@ -201,6 +210,7 @@ pub(crate) fn may_know_credential(
     if slip::has_exported_credentials(ctx.conn, poll, account)? {
         return Ok(true);
     }
+
     let issued_slips = slip::list_by_voter(ctx.conn, poll, number)?;
     let deliveries = rows::list_by_voter(ctx.conn, poll, number)?;
     let was_in_transit = |at: Millis| {
@@ -212,6 +222,7 @@ pub(crate) fn may_know_credential(
                 && !deliveries.iter().any(|row| row.slip_id == slip.id && row.handed_at < at)
         })
     };
+
     Ok(issued_slips.iter().any(|slip| slip.issued_by == account)
         || visits::has_carried_slip(ctx, (poll, number), account, was_in_transit)?
         || deliveries.iter().any(|row| row.handed_by == account || row.recorded_by == account))
@@ -279,6 +290,7 @@ impl SlipBatch {
                     row: record,
                 }
             });
+
         let VoterSummary { number, area, building, stair, room, masked_name: name, .. } = voter;
         let unit = UnitAddress { building, stair, room };
         SlipSummary {
@@ -344,6 +356,7 @@ pub fn count_slips_by_stair(
 ) -> Result<BTreeMap<(String, String), StairCounts>> {
     let id = poll.row.id.as_str();
     voter::find_voter_list(ctx.conn, id)?.ok_or(Refusal::VotersNotFrozen)?;
+
     let mut stairs: BTreeMap<(String, String), StairCounts> = BTreeMap::new();
     for_each_voter(ctx, access, id, |voter, state| {
         let stair = stairs.entry((voter.building, voter.stair)).or_default();
@@ -489,6 +502,7 @@ pub fn list(
 ) -> Result<Vec<SlipSummary>> {
     let id = poll.row.id.as_str();
     voter::find_voter_list(ctx.conn, id)?.ok_or(Refusal::VotersNotFrozen)?;
+
     let address = UnitAddress {
         building: filter.building.unwrap_or_default().to_owned(),
         stair: filter.stair.unwrap_or_default().to_owned(),
@@ -501,6 +515,7 @@ pub fn list(
             && (filter.stair.is_none() || voter.stair == stair)
             && access.may_work_in(&voter.building)
     };
+
     let batch_size = if filter.selects_all(access) { limit } else { BATCH_SIZE };
     let max = usize::try_from(limit).unwrap_or_default();
     let mut summaries = Vec::new();

@@ -197,6 +197,7 @@ pub fn prepare(
     if opening::is_prepared(ctx.conn, id)? {
         return Err(Refusal::OpeningPrepared.into());
     }
+
     let list = voter::find_voter_list(ctx.conn, id)?.ok_or(Refusal::VotersNotFrozen)?;
     let trustees = trustee::find_ceremony(ctx.conn, id)?
         .ok_or(Refusal::TrusteesUnnamed)?
@@ -207,6 +208,7 @@ pub fn prepare(
     let package = Agenda::parse(package.as_bytes()).or_corrupt("announced_packages.package")?;
     let roll = rolls::open_part(ctx, access.community(), &list.roll_version_id, &poll.extent)?;
     let [people, area] = build_credential_lists(ctx, id)?;
+
     let opening = Opening {
         uuid: id.to_owned(),
         origin: format!("{}/{id}", plan.host),
@@ -228,6 +230,7 @@ pub fn prepare(
         },
     };
     let election = build_election(id, &package, &trustees, &opening)?;
+
     let row = Row {
         poll_id: id.to_owned(),
         opening: into_string(opening.to_bytes().or_corrupt("openings.opening")?)?,
@@ -241,8 +244,10 @@ pub fn prepare(
     };
     let files = CredentialFiles { people: into_string(people)?, area: into_string(area)? };
     check(&row, &files, &opening, &election, &package, poll, &roll)?;
+
     opening::add(ctx.conn, &row, &files)?;
     timer::set(ctx.conn, id, TimerAction::Open, announcement.opens)?;
+
     let details = [
         ("opening", Digest::of(row.opening.as_bytes()).to_string().into()),
         ("phi", row.phi.as_str().into()),
@@ -263,6 +268,7 @@ fn build_election(
         .joint_key()
         .filter(|_| faults.is_empty())
         .ok_or(Fault::Impossible("a list of trustees without a valid joint key"))?;
+
     let parameters = Parameters {
         version: 1,
         description: package.text.clone(),
@@ -299,6 +305,7 @@ fn extension_error(poll: &Poll, package: &Agenda) -> Error {
             fields: Vec::new(),
         },
     };
+
     Error::Explained(Refusal::ExtensionNotAllowed, Box::new(explanation))
 }
 
@@ -325,6 +332,7 @@ fn check(
         people: (&people, Digest::of(files.people.as_bytes())),
         area: (&area, Digest::of(files.area.as_bytes())),
     });
+
     use yepiao_election::log::opening::OpeningFault;
     // Mistakes in the chair's input cause a refusal. Any other fault is an internal error.
     match faults.first() {
@@ -336,6 +344,7 @@ fn check(
         Some(OpeningFault::Origin) => return Err(Refusal::NoWebOrigin.into()),
         Some(_) => return Err(Fault::Impossible("an opening that does not fit its record").into()),
     }
+
     let rule = poll.rules.rules().extension.value;
     opening
         .check_extension(rule, package.has_election())

@@ -43,12 +43,14 @@ pub fn send(
         return Err(Refusal::SentByAuthority.into());
     }
     factor::check_level_allowed(&poll.rules, Identification::Sms)?;
+
     let row = voter::by_number(ctx.conn, id, number)?.ok_or(Error::NotFound)?;
     holders::check_level_usable(ctx, access.community(), &row, Identification::Sms)?;
     let phone = voters::phone(ctx, &row)?.ok_or(Refusal::SlipNeedsPhone)?;
     if !holders::has_last_four(ctx, access.community(), &row)? {
         return Err(Refusal::SlipNeedsIdNumber.into());
     }
+
     // Fail if the message would arrive after the voting ends: it would be useless, and the voter's
     // current slip would be voided.
     let community = communities::get(ctx, access)?;
@@ -58,6 +60,7 @@ pub fn send(
     {
         return Err(Refusal::SlipTooLate.into());
     }
+
     let serial =
         slips::replace_slip(ctx, access, id, number, VoidReason::Other, SlipChannel::Sent)?;
     let serial = serial.grouped();
@@ -68,6 +71,7 @@ pub fn send(
     };
     let message_id = messages::queue(ctx, access.community(), &new)?;
     slip::set_message_id(ctx.conn, (id, number), &message_id)?;
+
     let details = [("voter", number.into()), ("message", message_id.as_str().into())];
     audit::record_in_community(ctx, access, Action::SlipSent, id, &details)?;
     Ok(message::by_id(ctx.conn, &message_id)?
@@ -87,6 +91,7 @@ pub(super) fn notify_slip_voided(
     if slip.sent.is_none() {
         return Ok(());
     }
+
     let poll = slip.poll_id.as_str();
     let number = slip.number;
     let mut last = None;
@@ -102,6 +107,7 @@ pub(super) fn notify_slip_voided(
         }
     }
     let Some(last) = last.filter(|_| new_channel != Some(SlipChannel::Sent)) else { return Ok(()) };
+
     let row =
         voter::by_number(ctx.conn, poll, number)?.ok_or(Fault::Impossible("a slip of nobody"))?;
     // A failure here must not prevent voiding the slip.
@@ -109,6 +115,7 @@ pub(super) fn notify_slip_voided(
         tracing::error!(%error, "a voter's phone number cannot be read");
         None
     });
+
     let serial = slips::decrypt_serial(ctx, &last)?.grouped();
     let phone = phone.as_ref().map(|phone| phone.as_str());
     let new = NewMessage {

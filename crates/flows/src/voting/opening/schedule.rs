@@ -128,6 +128,7 @@ fn begin_log(ctx: &mut Context<'_>, poll: &Poll, row: &opening::Opening) -> Resu
         rules: Rules::of(poll.rules.rules(), opening.closing),
     };
     log::begin(ctx, &new_log)?;
+
     time_stamps::request(
         ctx,
         &poll.row.community_id,
@@ -135,6 +136,7 @@ fn begin_log(ctx: &mut Context<'_>, poll: &Poll, row: &opening::Opening) -> Resu
         &row.opening,
     )?;
     polls::log_pending_removals(ctx, poll)?;
+
     let ends = poll.course.ends().ok_or(Fault::Impossible("an open poll without an end"))?;
     Ok(timer::set(ctx.conn, &id, TimerAction::Close, ends)?)
 }

@@ -91,6 +91,7 @@ pub(super) fn issue(
             break (serial, sent);
         }
     };
+
     let row = build_row(ctx, access, poll, number, &serial, sent)?;
     slip::add(ctx.conn, &[row])?;
     Ok(serial)
@@ -305,6 +306,7 @@ pub fn load_for_printing(
     check_can_issue_slips(poll)?;
     let id = poll.row.id.as_str();
     voter::find_voter_list(ctx.conn, id)?.ok_or(Refusal::VotersNotFrozen)?;
+
     let serials = serials_by_voter(ctx, id)?;
     let mut printed = Vec::new();
     let mut voters = voter::all(ctx.conn, id)?;
@@ -313,6 +315,7 @@ pub fn load_for_printing(
     if voters.is_empty() {
         return Err(filter.no_match_refusal().into());
     }
+
     for row in voters {
         // Skip voters whose slip was voided without a replacement or was sent by SMS.
         let Some(serial) = serials.get(&row.number) else { continue };
@@ -327,6 +330,7 @@ pub fn load_for_printing(
             fragment,
         });
     }
+
     if printed.is_empty() {
         let slips = filter
             .number
@@ -336,6 +340,7 @@ pub fn load_for_printing(
         let was_sent = slips.iter().any(|slip| slip.void_at.is_none() && slip.sent.is_some());
         return Err(if was_sent { Refusal::SlipSent } else { Refusal::NoSlips }.into());
     }
+
     let has_credentials = printed.iter().any(|slip| slip.fragment.is_some());
     if has_credentials {
         slip_origins::record(ctx, id, origin)?;
@@ -344,6 +349,7 @@ pub fn load_for_printing(
     if has_credentials && !slip::has_exported_credentials(ctx.conn, id, caller_id)? {
         slip::record_credential_export(ctx.conn, id, caller_id)?;
     }
+
     let action = if has_credentials { Action::LookedAtCredentials } else { Action::SlipsPrinted };
     audit::record_in_community(ctx, access, action, id, &[("slips", printed.len().into())])?;
     Ok(printed)

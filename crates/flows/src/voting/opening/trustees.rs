@@ -152,6 +152,7 @@ pub fn appoint(
     input: &TrusteeNames,
 ) -> Result<Vec<Link>> {
     dismiss_all(ctx, poll, input.restart)?;
+
     let id = poll.row.id.clone();
     let singles = validate_names("singles", &input.single_key_holders)?;
     let members = validate_names("members", &input.members)?;
@@ -167,6 +168,7 @@ pub fn appoint(
     if !members.is_empty() {
         Shape::new(members.len(), input.threshold).map_err(|_| Refusal::Threshold)?;
     }
+
     let ceremony = KeyCeremony {
         poll_id: id.clone(),
         threshold: (!members.is_empty()).then_some(i64::from(input.threshold)),
@@ -175,6 +177,7 @@ pub fn appoint(
         named_at: ctx.now,
         list: None,
     };
+
     let numbered_members = (1..).zip(members).map(|(number, name)| (name, Some(number)));
     let trustees = singles.into_iter().map(|name| (name, None)).chain(numbered_members);
     let mut links = Vec::new();
@@ -189,6 +192,7 @@ pub fn appoint(
         };
         links.push(Link { seat, secret });
     }
+
     trustee::appoint(
         ctx.conn,
         &ceremony,
@@ -278,6 +282,7 @@ pub fn submit_message(
     if !state.seats.iter().any(|current| current.link_digest == seat.link_digest) {
         return Err(Refusal::TrusteeLinkWorthless.into());
     }
+
     match state.message(step, seat.place) {
         Some(stored) if stored == message => {
             return Ok(TrusteeCeremony { seat, title: row.title, state });
@@ -285,9 +290,11 @@ pub fn submit_message(
         Some(_) => return Err(Refusal::MessageGiven.into()),
         None => {}
     }
+
     let poll = crate::voting::polls::load_as_system(ctx, &seat.poll_id)?;
     check_trustees_editable(ctx, &poll)?;
     check(&state, &seat, step, message)?;
+
     let new_message = Message {
         poll_id: seat.poll_id.clone(),
         place: seat.place,
@@ -299,6 +306,7 @@ pub fn submit_message(
     state.messages.push(new_message);
     let details = [("place", seat.place.into()), ("step", step.into())];
     audit::record(ctx, &row.community_id, None, Action::TrusteeMessage, &seat.poll_id, &details)?;
+
     if let Some(list) = build_trustees_json(&state)? {
         trustee::complete_ceremony(ctx.conn, &seat.poll_id, &list)?;
         let digest = Digest::of(list.as_bytes()).to_string();
@@ -312,6 +320,7 @@ pub fn submit_message(
             &[("digest", digest.into())],
         )?;
     }
+
     Ok(TrusteeCeremony { seat, title: row.title, state })
 }
 
@@ -323,6 +332,7 @@ fn check(state: &CeremonyState, seat: &TrusteeRow, step: i64, message: &str) -> 
             Err(Refusal::StepTooEarly.into())
         };
     };
+
     let member = usize::try_from(member)?;
     let shape = state.shape()?.ok_or(Fault::Impossible("a member of no joint key"))?;
     let to_error = |fault| message_error(seat, fault);
@@ -330,18 +340,21 @@ fn check(state: &CeremonyState, seat: &TrusteeRow, step: i64, message: &str) -> 
     if Step::ALL.iter().all(|valid_step| i64::try_from(valid_step.number()) != Ok(step)) {
         return Err(Refusal::StepTooEarly.into());
     }
+
     if step == 1 {
         let other_messages = state.member_messages(1);
         let other_messages =
             other_messages.into_iter().map(|(number, other)| (number, other.as_bytes()));
         return Certificates::admit(shape, member, bytes, other_messages).map_err(to_error);
     }
+
     let certificates =
         Certificates::read(shape, &state.step_messages(1).ok_or(Refusal::StepTooEarly)?)
             .map_err(internal_error)?;
     if step == 2 {
         return certificates.admit_polynomial(member, bytes).map_err(to_error);
     }
+
     let polynomials =
         Polynomials::read(&certificates, &state.step_messages(2).ok_or(Refusal::StepTooEarly)?)
             .map_err(internal_error)?;
@@ -364,6 +377,7 @@ fn check_individual_key(state: &CeremonyState, seat: &TrusteeRow, message: &str)
     if !Trustees::parse(format!("[{message}]").as_bytes()).1.is_empty() {
         return refuse("key", ["公钥或者它的证明不对", "the key or its proof is false"]);
     }
+
     let has_same_key = |other: &Message| {
         let other = json::from_canonical::<Item>(other.message.as_bytes());
         matches!(other, Ok(Item::Single(other)) if other.public_key == key.public_key)
@@ -422,6 +436,7 @@ fn message_error(seat: &TrusteeRow, fault: CeremonyFault) -> Error {
             ["得出的钥匙与公开的系数不符", "the key does not follow from the public coefficients"],
         ),
     };
+
     let place = seat.place;
     let name = &seat.name;
     let messages = [
@@ -440,6 +455,7 @@ fn build_trustees_json(state: &CeremonyState) -> Result<Option<String>> {
         items
             .push(json::from_canonical(message.as_bytes()).or_corrupt("trustee_messages.message")?);
     }
+
     if let Some(shape) = state.shape()? {
         let [Some(certificates), Some(polynomials), Some(keys)] =
             [1, 2, 3].map(|step| state.step_messages(step))
@@ -452,6 +468,7 @@ fn build_trustees_json(state: &CeremonyState) -> Result<Option<String>> {
             .map_err(internal_error)?;
         items.push(Item::Pedersen(assembled_key.joint));
     }
+
     let bytes = json::to_canonical(&items).or_corrupt("trustee_boards.list")?;
     let (trustees, faults) = Trustees::parse(&bytes);
     if !faults.is_empty() || trustees.joint_key().is_none_or(|key| key.is_identity()) {

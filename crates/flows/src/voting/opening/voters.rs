@@ -145,6 +145,7 @@ pub fn prepare_list(
     if voter::find_voter_list(ctx.conn, id)?.is_some() {
         return Err(Refusal::VotersFrozen.into());
     }
+
     let (made_by, reason) = match source {
         CredentialSource::Authority => {
             // An authority would print slips.
@@ -155,6 +156,7 @@ pub fn prepare_list(
             (CredentialMaker::Service, Some(fields::line("because", &reason, MAX_REASON_LEN)?))
         }
     };
+
     let version = poll
         .row
         .roll_version_id
@@ -164,6 +166,7 @@ pub fn prepare_list(
     if poll.course.roll().is_none_or(|roll| roll.digest != stored.digest) {
         return Err(Fault::Impossible("an announced poll with another roll").into());
     }
+
     let total = stored.roll.total();
     let (mut voters, changed_phones) = build_voter_rows(ctx, poll, &stored)?;
     let list = VoterList {
@@ -179,6 +182,7 @@ pub fn prepare_list(
         changed_phones,
     };
     drop(stored);
+
     if list.because.is_some() {
         generate_credentials(ctx, id, &mut voters)?;
     }
@@ -283,16 +287,19 @@ fn build_voter_rows(
         .filter_map(|index| stored.holder_key(*index))
         .map(str::to_owned)
         .collect();
+
     let mut phones = BTreeMap::new();
     for (holder, number) in rolls::load_sms_numbers(ctx, &poll.row.community_id, &all_holders)? {
         if let Some(number) = number? {
             phones.insert(holder, number);
         }
     }
+
     let since = ctx.now.saturating_sub(phone_changes::MARKED_FOR_MS);
     let changes = phone_changes::list_changes_since(ctx, &poll.row.community_id, since)?;
     let mut changed_count = 0_i64;
     let shown_names = late_owners::list_shown_names(ctx, &poll.row.id, &stored.roll)?;
+
     for (voter, masked) in stored.roll.voters().iter().zip(&stored.masked.voters) {
         let address =
             delivery_address(masked).ok_or(Fault::Impossible("a voter without a unit"))?;
@@ -334,6 +341,7 @@ fn build_voter_rows(
             credential: None,
         });
     }
+
     Ok((rows, changed_count))
 }
 
@@ -402,6 +410,7 @@ pub fn export_voter_list(
     weborigin: &str,
 ) -> Result<String> {
     check_has_registrar(ctx, poll)?;
+
     let serials = slips::serials_by_voter(ctx, &poll.row.id)?;
     let mut voters = Vec::new();
     for row in voter::all(ctx.conn, &poll.row.id)? {
@@ -417,9 +426,11 @@ pub fn export_voter_list(
             weight: Weight { people: 1, area },
         });
     }
+
     let document = Voters::new(poll.row.id.clone(), weborigin.to_owned(), voters)
         .map_err(|_| Refusal::NoWebOrigin)?;
     let bytes = document.to_bytes().or_corrupt("voters.json")?;
+
     slip_origins::record(ctx, &poll.row.id, weborigin)?;
     audit::record_in_community(
         ctx,
@@ -449,12 +460,15 @@ pub fn import(
     if opening::is_prepared(ctx.conn, id)? {
         return Err(Refusal::OpeningPrepared.into());
     }
+
     let voters = voter::all(ctx.conn, id)?;
     points.check(id, voters.iter().map(|row| row.id.as_str())).map_err(to_field_error)?;
+
     voter::clear_credentials(ctx.conn, id)?;
     for entry in &points.points {
         voter::set_credential(ctx.conn, id, &entry.voter, &entry.point.to_string())?;
     }
+
     audit::record_in_community(
         ctx,
         access,

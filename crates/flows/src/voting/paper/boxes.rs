@@ -47,6 +47,7 @@ pub fn record(
     if !(Phase::Closed..Phase::Filed).contains(&poll.phase()) {
         return Err(wrong_phase_error(poll));
     }
+
     let place = fields::line("place", &new.place, 100);
     let boxes = fields::line("boxes", &new.boxes, 200);
     let validate_remark = if new.seals_intact { fields::text_or_empty } else { fields::text };
@@ -60,6 +61,7 @@ pub fn record(
         ];
         return Err(fields::invalid_field("opened_at", "unknown", messages));
     }
+
     if !offline::close_if_due(ctx, poll)? {
         if !envelope::entries(ctx.conn, &poll.row.id)?.is_empty() {
             return Err(Refusal::EntriesWaiting.into());

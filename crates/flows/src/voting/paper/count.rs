@@ -79,6 +79,7 @@ pub fn restart_count(
         return Err(wrong_phase_error(poll));
     }
     let reason = fields::line("reason", reason, MAX_REASON_LEN)?;
+
     let id = poll.row.id.as_str();
     let mut count = paper::find_count(ctx.conn, id)?
         .filter(|count| count.agreed)
@@ -86,6 +87,7 @@ pub fn restart_count(
     if count.sheet.is_some() {
         return Err(Refusal::PapersCounted.into());
     }
+
     let mut history = parse_restarts(&count)?;
     history.push(CountRestart { at: ctx.now, by: caller.name, reason });
     let history_json = column::to_json("paper_counts.begun_anew", &history)?;
@@ -96,6 +98,7 @@ pub fn restart_count(
         ..new_paper_count(id)
     };
     paper::save_count(ctx.conn, &count, true)?;
+
     audit::record_in_community(
         ctx,
         access,
@@ -121,11 +124,13 @@ pub fn submit_tally(
     if !offline::close_if_due(ctx, poll)? {
         return Err(Refusal::BoxesNotOpened.into());
     }
+
     let id = poll.row.id.as_str();
     let recorded = count_papers_by_state(ctx, id)?;
     if recorded.returned == 0 {
         return Err(Refusal::NoPapers.into());
     }
+
     let stored = paper::find_count(ctx.conn, id)?;
     let exists = stored.is_some();
     let mut count = stored.unwrap_or_else(|| new_paper_count(id));
@@ -136,12 +141,14 @@ pub fn submit_tally(
     if other_tallies.iter().any(|other| other.account_id == caller.account) {
         return Err(Refusal::TallyGiven.into());
     }
+
     let mut faults: Vec<InvalidField> =
         tally.pile.unbalanced(&recorded).into_iter().map(count_mismatch_error).collect();
     faults.extend(find_implausible_fields(ctx, poll, &tally.questions)?);
     if !faults.is_empty() {
         return Err(Error::InvalidFields(faults));
     }
+
     let name = caller.distinct_name(other_tallies.first().map_or("", |other| &other.name));
     let row = paper::Tally {
         poll_id: id.to_owned(),
@@ -155,6 +162,7 @@ pub fn submit_tally(
         None => None,
         Some(other) => Some(differences(&parse_totals(&other.content)?, &tally.questions)),
     };
+
     // Write the count first, because the tallies refer to it.
     let round = count.round;
     match &mismatches {
@@ -169,6 +177,7 @@ pub fn submit_tally(
         paper::save_count(ctx.conn, &count, exists)?;
     }
     paper::add_tally(ctx.conn, &row)?;
+
     let mut details = vec![("round", round.into())];
     if let Some(mismatches) = mismatches {
         details.push(("differences", mismatches.len().into()));
@@ -220,6 +229,7 @@ fn find_implausible_fields(
     if faults.is_empty() {
         faults = find_impossible_totals(questions, &areas);
     }
+
     let mut faults: Vec<InvalidField> = faults
         .iter()
         .map(|fault| add_difference_hint(to_field_error(fault), fault, questions, &areas))
@@ -250,6 +260,7 @@ fn find_impossible_totals(questions: &[QuestionTotals], areas: &[u64]) -> Vec<Pa
                 .map(|(index, total)| (question, format!("options[{index}]"), *total)),
         );
     }
+
     let impossible_totals =
         find_impossible(areas, &fields.iter().map(|(.., total)| *total).collect::<Vec<_>>());
     let impossible_fields =
@@ -307,6 +318,7 @@ fn add_difference_hint(
     let (PaperFault::NotAll { question } | PaperFault::Impossible { question, .. }) = fault else {
         return error;
     };
+
     let expected = areas
         .iter()
         .try_fold(Weight::ZERO, |sum, area| sum.plus(Weight { people: 1, area: *area }));
@@ -318,6 +330,7 @@ fn add_difference_hint(
     else {
         return error;
     };
+
     let [expected_area, entered_area, difference] =
         [expected.area, entered.area, expected.area.abs_diff(entered.area)].map(SquareMetres);
     let papers = expected.people;

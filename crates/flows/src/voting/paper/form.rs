@@ -22,9 +22,11 @@ pub fn list_printable_papers(
 ) -> Result<(Agenda, Vec<IssuedPaper>)> {
     check_teller(ctx, access, poll)?;
     check_can_issue_papers(poll)?;
+
     let id = poll.row.id.as_str();
     let mut papers = paper::all(ctx.conn, id)?;
     papers.sort_by(|a, b| (a.number, a.issued_at, &a.id).cmp(&(b.number, b.issued_at, &b.id)));
+
     let mut printable_papers = Vec::new();
     let voters: Vec<Voter> =
         voter::all(ctx.conn, id)?.into_iter().filter(|voter| filter.matches(voter)).collect();
@@ -44,6 +46,7 @@ pub fn list_printable_papers(
     if printable_papers.is_empty() {
         return Err(Refusal::PaperNotIssued.into());
     }
+
     audit::record_in_community(
         ctx,
         access,
@@ -51,6 +54,7 @@ pub fn list_printable_papers(
         id,
         &[("papers", printable_papers.len().into())],
     )?;
+
     let mut package = polls::package(ctx, poll)?;
     polls::mark_removed_candidates(&mut package, &poll.removed_candidates);
     Ok((package, printable_papers))

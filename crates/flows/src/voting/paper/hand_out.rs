@@ -46,6 +46,7 @@ pub fn create_stock(
     {
         return Err(count_too_large.into());
     }
+
     let mut serials = Vec::new();
     for _ in 0..count {
         let (serial, digest) = generate_unused_serial(ctx, id)?;
@@ -75,6 +76,7 @@ pub fn create_stock(
         paper::add(ctx.conn, &row)?;
         serials.push(serial);
     }
+
     audit::record_in_community(
         ctx,
         access,
@@ -159,6 +161,7 @@ pub fn issue(
     check_can_issue_papers(poll)?;
     let id = poll.row.id.as_str();
     voter::find_voter_list(ctx.conn, id)?.ok_or(Refusal::VotersNotFrozen)?;
+
     let selected_voters = select_voters(ctx, access.community(), id, recipients)?;
     let from_stock_count = selected_voters.iter().filter(|(_, chosen)| chosen.is_none()).count();
     let limit =
@@ -170,6 +173,7 @@ pub fn issue(
     let mut unused_papers = paper::list_unused_papers(ctx.conn, id, limit)?
         .into_iter()
         .filter(|paper| !chosen_ids.contains(&paper.id));
+
     let mut issued = Vec::new();
     for (voter, chosen) in &selected_voters {
         let next;
@@ -189,6 +193,7 @@ pub fn issue(
         }
         issued.push(IssuedPaper::new(voter, &decrypt_serial(ctx, paper)?));
     }
+
     let mut details = vec![("papers", issued.len().into()), ("handed", is_handed_over.into())];
     if let [paper] = issued.as_slice() {
         details.push(("voter", paper.number.into()));
@@ -279,6 +284,7 @@ pub fn record_handover(
 ) -> Result<IssuedPaper> {
     let caller = check_appointed(ctx, access, poll, &[Role::Teller, Role::Canvasser])?;
     check_can_issue_papers(poll)?;
+
     let (paper, serial) = find(ctx, poll, serial_text)?;
     let number = paper.number.ok_or(Refusal::PaperNotIssued)?;
     let id = poll.row.id.as_str();
@@ -291,6 +297,7 @@ pub fn record_handover(
     if paper.returned_at.is_some() {
         return Err(Refusal::PaperReturned.into());
     }
+
     if paper::mark_handed_over(ctx.conn, &paper.id, &caller.account, ctx.now)? {
         requests::end(ctx, access, (id, number), RequestKind::Paper, Audience::Callers)?;
         audit::record_in_community(

@@ -140,6 +140,7 @@ pub(crate) fn load_ballot_lines(ctx: &mut Context<'_>, poll: &str) -> Result<Vec
             attested_by: vec![name],
         });
     }
+
     lines.sort_by_key(|line| line.index);
     Ok(lines)
 }

@@ -111,6 +111,7 @@ pub fn enter_form_line(
     if documents::list(ctx, poll, documents::OFFLINE_FORMS_FOLDER)?.is_empty() {
         return Err(Refusal::OfflineFormMissing.into());
     }
+
     let paper = find_outstanding_paper(ctx, poll, serial_text)?;
     let earliest = minute(
         log::leaf(ctx, id, 0)?.time.max(paper.row.issued_at.unwrap_or_default().unsigned_abs()),
@@ -124,6 +125,7 @@ pub fn enter_form_line(
         ];
         return Err(fields::invalid_field("received_at", "unknown", messages));
     };
+
     let mut other_entries = envelope::entries(ctx.conn, id)?;
     other_entries
         .retain(|other| other.paper_id == paper.row.id && other.account_id != caller.account);
@@ -134,6 +136,7 @@ pub fn enter_form_line(
         id,
         &[("voter", paper.number.into()), ("received", received_at.into())],
     )?;
+
     if let Some(other) = other_entries
         .iter()
         .find(|other| other.envelope == condition && other.received_at == received_at)
@@ -152,6 +155,7 @@ pub fn enter_form_line(
         )
         .map(EntryOutcome::Decided);
     }
+
     let entry = envelope::Entry {
         paper_id: paper.row.id,
         account_id: caller.account,

@@ -124,6 +124,7 @@ pub fn receive(
     if paper::find_count(ctx.conn, &poll.row.id)?.is_some() {
         return Err(Refusal::PapersCounted.into());
     }
+
     let paper = find_outstanding_paper(ctx, poll, serial_text)?;
     // The envelope may have arrived in time and be scanned late because of a network outage, so it
     // must not be voided here.
@@ -136,6 +137,7 @@ pub fn receive(
     if paper.was_handed_out_by(&caller) {
         return Err(Refusal::PaperSameHand.into());
     }
+
     record_return(ctx, access, poll, (caller, paper), envelope, None)
 }
 
@@ -158,6 +160,7 @@ pub(super) fn record_return(
     let id = poll.row.id.as_str();
     let voter =
         voter::by_number(ctx.conn, id, number)?.ok_or(Fault::Impossible("a paper of nobody"))?;
+
     let arrived_at = delayed_record.as_ref().map_or(ctx.now, DelayedRecord::latest_arrival);
     let late = is_late(poll, arrived_at) || delayed_record.is_none() && poll.phase() != Phase::Open;
     let is_newest =
@@ -165,6 +168,7 @@ pub(super) fn record_return(
     let fault = void_reason(envelope)
         .or(late.then_some(InvalidReason::Late))
         .or((!is_newest).then_some(InvalidReason::Replaced));
+
     let mut logged = None;
     let verdict = if let Some(reason) = fault {
         Verdict::Invalid(reason)
@@ -214,6 +218,7 @@ pub(super) fn record_return(
             Err(error) => return Err(error),
         }
     };
+
     let reason = verdict.reason();
     let (log_idx, serial_digest) = logged.unzip();
     let change = PaperReturn {
@@ -228,9 +233,11 @@ pub(super) fn record_return(
         return Err(Refusal::PaperReturned.into());
     }
     envelopes::remove_entries(ctx.conn, &row.id)?;
+
     if reason.is_none() {
         casting::notify_voters(ctx, access.community(), &[&voter], Kind::PaperReceived)?;
     }
+
     let status = PaperStatus::from_reason(reason).as_str();
     let reason_code = reason.map_or("", InvalidReason::as_str);
     let details =

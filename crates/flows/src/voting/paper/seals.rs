@@ -126,6 +126,7 @@ pub fn list(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<SealedBox>> {
             }),
         }
     }
+
     for text in envelope::notes(ctx.conn, &poll.row.id)? {
         let note: Note = column::from_json("envelope_notes.document", &text)?;
         if let Some(sealed_box) = boxes
@@ -149,6 +150,7 @@ pub fn confirm(
 ) -> Result<()> {
     let caller = check_teller(ctx, access, poll)?;
     let end = check_accepts_envelopes(ctx, poll)?;
+
     let name = fields::line("box", &seal.name, MAX_NAME_LEN)?;
     if seal.envelopes == 0 {
         return Err(Refusal::Field { field: "envelopes", reason: FieldFault::Empty }.into());
@@ -171,6 +173,7 @@ pub fn confirm(
     {
         return Err(Refusal::BoxConfirmed.into());
     }
+
     memos::add(
         ctx,
         access,
@@ -198,6 +201,7 @@ pub fn receive(
         ballot_box.seal.name == clean_line(name) && ballot_box.confirmed_by.is_some()
     };
     let sealed_box = list(ctx, poll)?.into_iter().find(is_match).ok_or(Refusal::BoxUnconfirmed)?;
+
     let paper = find_outstanding_paper(ctx, poll, serial_text)?;
     if paper.was_handed_out_by(&caller) {
         return Err(Refusal::PaperSameHand.into());
@@ -212,6 +216,7 @@ pub fn receive(
     {
         return Err(Refusal::BoxEmpty.into());
     }
+
     let entry = LaterEntry { received: sealed_at, tellers: sealed_box.tellers() };
     record_return(
         ctx,

@@ -118,6 +118,7 @@ pub fn seal(
     let [first, second] = tallies.as_slice() else {
         return Err(Fault::Impossible("not two tallies").into());
     };
+
     let opened = opening::load_active_opening(ctx, poll)?;
     let sheet = Sheet {
         phi: opened.election.phi().to_owned(),
@@ -129,6 +130,7 @@ pub fn seal(
         questions: parse_totals(&first.content)?,
     };
     let digest = log_sheet(ctx, poll, &mut count, &sheet)?;
+
     let details = [("sheet", digest.to_string().into()), ("scan", scan.into())];
     audit::record_in_community(ctx, access, Action::PaperSheetSealed, &poll.row.id, &details)?;
     Ok(digest)
@@ -176,6 +178,7 @@ pub fn sheet(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<u8>> {
     if let Some(sheet) = stored.as_ref().and_then(|count| count.sheet.clone()) {
         return Ok(sheet.into_bytes());
     }
+
     if poll.phase() != Phase::Closed {
         return Err(wrong_phase_error(poll));
     }
@@ -183,11 +186,13 @@ pub fn sheet(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<u8>> {
     if recorded.returned > 0 {
         return Err(Refusal::PapersNotAgreed.into());
     }
+
     let opened = opening::load_active_opening(ctx, poll)?;
     let questions =
         opened.election.parameters().questions.iter().map(|question| question.answers.len());
     let mut sheet = Sheet::empty(opened.election.phi(), questions);
     sheet.serials = recorded;
+
     let mut count = super::count::new_paper_count(id);
     log_sheet(ctx, poll, &mut count, &sheet)?;
     Ok(count.sheet.unwrap_or_default().into_bytes())

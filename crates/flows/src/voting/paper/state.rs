@@ -52,6 +52,7 @@ fn count_by_state(rows: &[paper::Paper]) -> (Serials, BTreeMap<String, u64>) {
         u64::try_from(rows.iter().filter(|row| predicate(row)).count()).unwrap_or(u64::MAX)
     };
     let count_with_status = |status: PaperStatus| count(&|row| row.fate == Some(status));
+
     let printed = count(&|_| true);
     let issued = count(&|row| row.number.is_some());
     let returned = count(&|row| row.returned_at.is_some());
@@ -65,6 +66,7 @@ fn count_by_state(rows: &[paper::Paper]) -> (Serials, BTreeMap<String, u64>) {
         void: count_with_status(PaperStatus::Void),
         duplicate: count_with_status(PaperStatus::Duplicate),
     };
+
     let mut reasons: BTreeMap<String, u64> = BTreeMap::new();
     for reason in rows.iter().filter_map(|row| row.because) {
         let sum = reasons.entry(reason.as_str().to_owned()).or_default();
@@ -87,6 +89,7 @@ pub fn state(ctx: &mut Context<'_>, poll: &Poll) -> Result<PaperProgress> {
     let entered =
         paper::tallies(ctx.conn, id, round)?.iter().map(to_teller).collect::<Result<_>>()?;
     let differences = count.as_ref().map_or("[]", |count| &count.differences);
+
     Ok(PaperProgress {
         may_reveal_choices: is_small(serials.valid),
         serials,

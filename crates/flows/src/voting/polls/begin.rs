@@ -167,15 +167,18 @@ pub fn create(
     let community = communities::get(ctx, access)?;
     let last_rules = last.map(|last| last.row.rules.as_str());
     let rules = estate_rules::load_starting_rules(ctx, &community, last_rules)?.text;
+
     let convener = content.convener;
     let row = new_poll_row(ctx, community.id.clone(), rules)?;
     let petition = content.petition.clone();
     let mut poll = Poll::from_row(row)?;
     set_content(ctx, access, &mut poll, content)?;
+
     poll::add(ctx.conn, &poll.row)?;
     super::origin::set_convener(ctx, access, &mut poll, convener)?;
     super::link_petition(ctx, &mut poll, petition)?;
     super::agenda::save_agenda(ctx, &poll)?;
+
     audit::record_in_community(
         ctx,
         access,
@@ -230,6 +233,7 @@ fn set_content(
     if poll.revote_of.is_some() && !differ_only_in_wording(&items, &poll.items) {
         return Err(Refusal::RevoteFixed.into());
     }
+
     poll.meaning = super::meaning::merge(poll, &items, &content.meaning)?;
     poll.items = items;
     let elections =
@@ -238,6 +242,7 @@ fn set_content(
         let messages = ["一次表决只能有一个选举事项", "a poll elects one committee"];
         return Err(Error::field(format!("/items/{second}"), "second_election", messages));
     }
+
     term_guards::link_recalls(ctx, poll)?;
     term_guards::check_not_recalled(ctx, poll, &access.caller().account)?;
     committee::note_recall_drafts(
@@ -246,21 +251,27 @@ fn set_content(
         &poll.row.id,
         &committee::list_recalls(&poll.items, &poll.meaning),
     )?;
+
     let is_new_extent = content.extent != poll.extent;
-    (poll.extent, poll.annexes) = (content.extent, clean_annexes(content.annexes));
+    poll.extent = content.extent;
+    poll.annexes = clean_annexes(content.annexes);
     poll.row.items = column::to_json("polls.items", &poll.items)?;
     poll.row.meaning = column::to_json("polls.meaning", &poll.meaning)?;
+
     let community = communities::get(ctx, access)?;
     let is_rehearsal = community.rehearsal_of.is_some();
     let title = clean_line(&content.title);
     let title =
         if is_rehearsal { rehearsal::add_title_prefix(&title, MAX_TITLE_LEN) } else { title };
-    (poll.row.title, poll.row.text) = (title, clean_document(&content.text));
+    poll.row.title = title;
+    poll.row.text = clean_document(&content.text);
+
     poll.draft_package(&community).check_draft(&poll.rules).map_err(to_field_error)?;
     annexes::check_uploaded(ctx, poll)?;
     if is_new_extent {
         super::extent::check_new_extent(ctx, poll)?;
     }
+
     let candidates = poll
         .row
         .candidates

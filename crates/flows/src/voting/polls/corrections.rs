@@ -31,6 +31,7 @@ impl Corrections {
         };
         let current = roll::by_id(ctx.conn, community, id)?
             .ok_or(Fault::Impossible("a poll of a roll that is gone"))?;
+
         if poll.phase() < Phase::Announced {
             let Some(latest) =
                 rolls::latest(ctx, community)?.filter(|latest| latest.number > current.number)
@@ -48,6 +49,7 @@ impl Corrections {
             let last = newer_versions.into_iter().rev().take_while(Version::is_amendment).last();
             return Ok(last.map(|corrected| Self { published: current, corrected }));
         }
+
         // After the announcement, the poll refers to the corrected version instead of the published
         // one.
         let Some((since, _)) = published::roll_publication_period(ctx.conn, &poll.row.id)? else {
@@ -57,6 +59,7 @@ impl Corrections {
         if !is_correction(&current) {
             return Ok(None);
         }
+
         let older_versions = roll::page(ctx.conn, community, current.number, current.number)?;
         Ok(older_versions
             .into_iter()

@@ -28,6 +28,7 @@ pub fn retention_deadlines(
         return Ok(None);
     }
     let Some(ended_at) = poll_step::ended_at(ctx.conn, &poll.row.id)? else { return Ok(None) };
+
     let years = poll.rules.rules().retention_years.value;
     let record = add_days(ended_at, RECORD_PUBLIC_DAYS);
     let mut erasure = add_years(ended_at, years.after_result.into());
@@ -36,6 +37,7 @@ pub fn retention_deadlines(
         candidates = add_years(ended_at, MAX_TERM_YEARS);
         erasure = erasure.max(add_years(candidates, years.after_term.into()));
     }
+
     Ok(Some(RetentionDeadlines {
         record_until: record,
         candidates_until: candidates,

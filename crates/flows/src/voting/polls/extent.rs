@@ -44,6 +44,7 @@ pub(super) fn check_new_extent(ctx: &mut Context<'_>, poll: &Poll) -> Result<()>
     if poll.extent.is_empty() {
         return Ok(());
     }
+
     let community = &poll.row.community_id;
     let Some(version) = rolls::latest(ctx, community)? else {
         let messages = [
@@ -52,6 +53,7 @@ pub(super) fn check_new_extent(ctx: &mut Context<'_>, poll: &Poll) -> Result<()>
         ];
         return Err(Error::field("/extent", "no_roll", messages));
     };
+
     let roll = rolls::load_part(ctx, community, &version.id, &poll.extent)?;
     let Some(position) = find_empty_part(&poll.extent, &roll) else { return Ok(()) };
     let label = poll.extent.get(position).map(Part::label).unwrap_or_default();
@@ -135,6 +137,7 @@ pub fn check_in_extent(ctx: &mut Context<'_>, poll: &Poll, typed: &UnitAddress) 
     if poll.extent.is_empty() {
         return Ok(());
     }
+
     let unit = rolls::normalize_address(ctx, &poll.row.community_id, typed)?;
     // An address without building or stair may be an incomplete one inside the extent.
     let may_cover = |part: &Part| {
@@ -143,6 +146,7 @@ pub fn check_in_extent(ctx: &mut Context<'_>, poll: &Poll, typed: &UnitAddress) 
     if unit.building.is_empty() || poll.extent.iter().any(may_cover) {
         return Ok(());
     }
+
     let label = extent_label(&poll.extent);
     let messages = [
         format!("这次只由{label}的业主表决。您填的房号不在这个范围里，不用投票，不是名册漏登"),

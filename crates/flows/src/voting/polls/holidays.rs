@@ -66,6 +66,7 @@ pub fn find_missing_holidays(
             .collect::<Result<Vec<_>, _>>()?
             .concat(),
     };
+
     let mut polls = Vec::new();
     for id in ids {
         let Some(row) = poll::by_id(conn, &id)?.filter(|row| RUNNING_PHASES.contains(&row.state))
@@ -81,6 +82,7 @@ pub fn find_missing_holidays(
             });
         }
     }
+
     Ok((polls, missing_year_for_new_polls(conn, now, table)?))
 }
 

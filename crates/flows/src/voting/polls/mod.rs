@@ -165,6 +165,7 @@ impl Poll {
             rules = estate_rules::parse_rules(&text)?;
             row.rules = text;
         }
+
         gaps::remove_stored_hints(&mut row, course.phase())?;
         let items: Vec<AgendaItem> = column::from_json("polls.items", &row.items)?;
         let candidates: Option<Vec<Candidate>> = row
@@ -172,6 +173,7 @@ impl Poll {
             .as_deref()
             .map(|text| column::from_json("polls.candidates", text))
             .transpose()?;
+
         let mut poll = Self {
             meaning: column::from_json("polls.meaning", &row.meaning)?,
             extent: Vec::new(),
@@ -501,6 +503,7 @@ pub(crate) fn apply(
         term_guards::check_convener(ctx, access, poll)?;
         origin::record_mark(ctx, access, poll)?;
     }
+
     let act = Act { by: actor, at: ctx.now, action, override_reason: reasons.general.clone() };
     let evidence = PeriodEvidence { notices: poll.notices(), reasons: reasons.by_period.clone() };
     match poll.course.apply_with(&act, &evidence, &poll.rules) {
@@ -573,6 +576,7 @@ fn transition(
         Action::MakeFinal { .. } => cleanup::delete_voting_secrets(ctx, &poll.row.id)?,
         _ => {}
     }
+
     // Once the poll has opened, every state change is recorded in its log.
     if poll.course.opening().is_some()
         && let Some(state) = poll.phase().logged()
@@ -580,6 +584,7 @@ fn transition(
         let reason = action.reason().map(str::to_owned);
         log::append(ctx, &poll.row.id, LogEntry::State { state, reason })?;
     }
+
     record_step(
         ctx,
         account,
@@ -612,12 +617,14 @@ fn record_step(
         reason,
         override_reason,
     };
+
     poll.row.next_step = poll.row.next_step.saturating_add(1);
     poll.row.state = phase;
     poll.row.course = serialize_course(&poll.course)?;
     save(ctx, poll)?;
     poll_step::add(ctx.conn, &step)?;
     reasons::reload_notice(ctx, poll)?;
+
     let details = [
         ("action", action.as_str().into()),
         ("state", phase.word().into()),

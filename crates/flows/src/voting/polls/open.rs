@@ -60,6 +60,7 @@ pub(crate) fn waive_notice_period(
                 .collect(),
         ));
     }
+
     poll.course = next;
     let reason = Some(reason.to_owned());
     record_step(ctx, Some(&access.caller().account), poll, StepAction::ExcuseNotice, None, reason)

@@ -37,6 +37,7 @@ pub(crate) fn read_history(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<
     if poll.phase() == Phase::Cancelled || community.rehearsal_of.is_some() {
         return Ok(None);
     }
+
     let planner = Planner::new(poll.rules.rules());
     // Ignore the preparatory group's deadline if another body convenes, or if the poll was created
     // after that deadline.
@@ -46,6 +47,7 @@ pub(crate) fn read_history(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<
         .filter(|formed_date| {
             planner.group_limit(*formed_date).is_ok_and(|limit| created_on <= limit)
         });
+
     let mut history =
         History::new(local_day(poll, ctx.now)?, group_formed_on, poll.election().is_some());
     history.petition_limit = super::petition::find_petition_limit(ctx, poll)?;
@@ -53,6 +55,7 @@ pub(crate) fn read_history(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<
     if history.elects {
         history.voters = count_voters(ctx, &community)?;
     }
+
     for milestone in list_milestones(ctx, poll)? {
         if let Some(at) = milestone.reached_at {
             history.reached.insert(milestone.phase, local_day(poll, at)?);
@@ -255,6 +258,7 @@ pub fn list_milestones(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Milesto
         reached_phases.retain(|(earlier_phase, _)| *earlier_phase < phase);
         reached_phases.push((phase, step.at));
     }
+
     let reached_at = |phase: Phase| {
         reached_phases.iter().find(|(reached_phase, _)| *reached_phase == phase).map(|(_, at)| *at)
     };
@@ -264,6 +268,7 @@ pub fn list_milestones(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Milesto
         // For a cancelled poll, list only the states that it reached.
         _ => poll.phase() != Phase::Cancelled || reached_at(*phase).is_some(),
     };
+
     let milestones = Phase::ALL
         .into_iter()
         .filter(is_on_timeline)

@@ -59,6 +59,7 @@ pub(super) fn step_error(
     if reasons.has_any_reason() && !fields.is_empty() {
         return Error::InvalidFields(fields);
     }
+
     let messages = [Language::Chinese, Language::English].map(|language| refusal.words(language));
     let base = explanation(poll, refusal).unwrap_or(Explanation {
         messages,
@@ -79,6 +80,7 @@ pub(super) fn missing_reason_error(poll: &Poll, period: &Override) -> InvalidFie
         }
         _ => Default::default(),
     };
+
     InvalidField {
         pointer: format!("/override_reasons/{}", period.period.word()),
         code: "reason_missing",

@@ -42,6 +42,7 @@ pub fn publish_result(
         reasons.general = Some(fields::text("reason", reason, MAX_REASON_LEN)?);
     }
     apply(ctx, access, poll, action, reasons)?;
+
     let act = Act {
         by: Actor::Schedule,
         at: ctx.now,

@@ -39,6 +39,7 @@ pub fn publish_roll(
         stored => stored?,
     };
     check_publishable(ctx, access, poll, &stored)?;
+
     add_new_holidays(ctx, access, poll)?;
     poll.row.roll_version_id = Some(stored.version.id.clone());
     poll.row.masked_digest = Some(stored.masked_digest.to_string());
@@ -132,6 +133,7 @@ pub(super) fn apply_corrections(
     if keep_version == Some(published.as_str()) {
         return Ok(());
     }
+
     let old = rolls::open_part(ctx, access.community(), &published, &poll.extent)?;
     let new = rolls::open_part(ctx, access.community(), &latest.id, &poll.extent)?;
     let newer_versions = rolls::version::page(
@@ -148,6 +150,7 @@ pub(super) fn apply_corrections(
     if !are_all_corrections || check_publishable(ctx, access, poll, &new).is_err() {
         return Err(newer_roll_error(&new, &old, &published));
     }
+
     poll.row.roll_version_id = Some(new.version.id.clone());
     poll.row.masked_digest = Some(new.masked_digest.to_string());
     poll.course = poll.course.clone().with_corrected_roll(new.digest);
@@ -173,6 +176,7 @@ fn newer_roll_error(new: &StoredRoll, old: &StoredRoll, published: &str) -> Erro
         };
         InvalidField { pointer: "/keep_roll".into(), code: "unit_differs", messages }
     };
+
     let messages = [
         format!(
             "公示以后又收进了另一份名册，有 {count} 套房屋不同。请退回名册公示，公示新的一版；确实要用公示的那一版，请确认（keep_roll: \"{published}\"），这些修改本次不算"

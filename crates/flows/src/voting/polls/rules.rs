@@ -22,9 +22,11 @@ pub fn choose_variants(
     if poll.phase() != Phase::Draft {
         return Err(Refusal::Course(CourseRefusal::OtherRules).into());
     }
+
     let base_rules = rules_for_region(ctx, &poll.rules.rules().id)?;
     (poll.row.rules, poll.rules) = apply_changes(&base_rules, changes)?;
     poll.set_voting_method();
+
     let community = communities::get(ctx, access)?;
     // The existing questions must also be valid under the new rules.
     poll.draft_package(&community).check_draft(&poll.rules).map_err(|fault| match fault {
@@ -33,6 +35,7 @@ pub fn choose_variants(
         }
         AgendaFault::Json(_) => Fault::Impossible("a package of ours that is no JSON").into(),
     })?;
+
     save(ctx, poll)?;
     let keys: Vec<&str> = changes.iter().map(|change| change.key.as_str()).collect();
     let details = [("rules", poll.rules.digest().to_string().into()), ("chosen", keys.into())];

@@ -59,6 +59,7 @@ pub(crate) fn add_appointment(
     // The caller has locked the poll, so a concurrent nomination is stored entirely before or
     // entirely after this check.
     check_no_conflict(ctx, poll, account)?;
+
     let appointment = Appointment {
         poll_id: poll.row.id.clone(),
         account_id: account.to_owned(),
@@ -72,6 +73,7 @@ pub(crate) fn add_appointment(
     {
         return Ok(());
     }
+
     poll_staff::add(ctx.conn, &appointment)?;
     let details = [("account", account.into()), ("role", role.as_str().into())];
     let community = &poll.row.community_id;

@@ -92,6 +92,7 @@ pub(crate) fn remove_candidate(
         }
         _ => return Err(Refusal::CountedAlready.into()),
     }
+
     let election = poll.items.iter().enumerate().find_map(|(index, item)| match item {
         AgendaItem::Committee(election) => Some((index, election.labels())),
         AgendaItem::Matter(_) | AgendaItem::Choice(_) => None,
@@ -101,10 +102,12 @@ pub(crate) fn remove_candidate(
     if poll.removed_candidates.iter().any(|struck| struck.strike.candidate == new.candidate) {
         return Err(Refusal::StruckAlready.into());
     }
+
     let reason = new.reason.map(|reason| fields::line("reason", reason, MAX_REASON)).transpose()?;
     if reason.is_none() && new.cause != StrikeCause::Withdrew {
         return Err(Refusal::Field { field: "reason", reason: FieldFault::Empty }.into());
     }
+
     let account = new.recorded_by.as_ref().map(|(account, _)| *account);
     let authority =
         new.recorded_by.as_ref().map_or_else(|| name.clone(), |(_, title)| title.clone());
@@ -124,6 +127,7 @@ pub(crate) fn remove_candidate(
     if poll.course.opening().is_some() {
         log_candidate_removal(ctx, &poll.row.id, &strike)?;
     }
+
     let details = [("candidate", candidate.into())];
     audit::record(
         ctx,

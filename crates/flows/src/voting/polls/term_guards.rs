@@ -118,6 +118,7 @@ pub(super) fn check_convener(
     poll: &Poll,
 ) -> Result<()> {
     check_not_recalled(ctx, poll, &access.caller().account)?;
+
     // The estate's own rules are often revised with a renewal. A re-vote only finishes an election.
     let belongs_to_renewal = |item: &AgendaItem| {
         matches!(
@@ -152,6 +153,7 @@ pub(super) fn check_renewal_pause(
     if !is_outgoing_side || poll.items.iter().all(|item| item.subject() == Subject::Committee) {
         return Ok(None);
     }
+
     let (law, today) = load_law_and_today(ctx, &poll.row.community_id)?;
     let Some(stored_term) =
         find_current(ctx, &poll.row.community_id)?.filter(|_| law.renewal_pause.value)
@@ -164,6 +166,7 @@ pub(super) fn check_renewal_pause(
     if !is_electing && !stored_term.term.is_renewal_due(law, today) {
         return Ok(None);
     }
+
     let Some(reason) = reason else {
         let source = &law.renewal_pause.source;
         let messages = [

@@ -84,6 +84,7 @@ fn load_unresolved_ties(ctx: &mut Context<'_>, id: &str) -> Result<UnresolvedTie
             ties.push(Tie { candidates: (first..entrants.len()).collect(), ..tie.clone() });
         }
     }
+
     if ties.is_empty() {
         Err(Refusal::NoTie.into())
     } else {
@@ -151,6 +152,7 @@ pub fn announce_lot(
     if poll.rules.rules().tie.value != TieRule::Lot {
         return Err(Refusal::TieByRevote.into());
     }
+
     let source = fields::line("source", source, 200)?;
     fields::require_future("seed_from", seed_from, ctx.now)?;
     let unresolved_ties = load_unresolved_ties(ctx, &poll.row.id)?;
@@ -159,6 +161,7 @@ pub fn announce_lot(
     }
     // Before announcing the draw, check that it can be run with these entrants.
     draw_order("-", &unresolved_ties.entrants)?;
+
     let announcement = Announcement {
         poll: poll.row.id.clone(),
         certificate: unresolved_ties.certificate.to_string(),
@@ -178,6 +181,7 @@ pub fn announce_lot(
         seeded_index: None,
     };
     tie_lot::add(ctx.conn, &row)?;
+
     audit::record_in_community(
         ctx,
         access,
@@ -204,6 +208,7 @@ pub fn set_tie_draw_seed(
     if row.seed_from > ctx.now {
         return Err(Refusal::DrawTooEarly.into());
     }
+
     let lot = load_state(ctx, row)?;
     draw_order(&seed, &lot.announcement.entrants)?;
     let seeded_json = to_canonical_json(&SeededAnnouncement {
@@ -214,6 +219,7 @@ pub fn set_tie_draw_seed(
     if !tie_lot::set_seed(ctx.conn, id, &seed, ctx.now, index)? {
         return Err(Refusal::DrawMissing.into());
     }
+
     audit::record_in_community(ctx, access, Entry::DrawSeeded, id, &[("index", index.into())])?;
     reactions::after_lot_drawn(ctx, id)?;
     get_tie_draw(ctx, id)

@@ -43,6 +43,7 @@ pub fn create_revote(
             return Err(Refusal::RevoteBegun.into());
         }
     }
+
     let item = AgendaItem::Committee(CommitteeItem {
         title: SecondRound::Revote.mark_title(&election.title),
         text: election.text.clone(),
@@ -52,6 +53,7 @@ pub fn create_revote(
         vote: election.vote,
         candidates: Vec::new(),
     });
+
     let poll =
         SecondRound::Revote.create(ctx, access, tied_poll, vec![(item, ItemMeaning::default())])?;
     nominations::copy_tied_candidates(ctx, tied_poll, &tie.candidates, &poll)?;
