@@ -210,9 +210,15 @@ fn assign_buildings(
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Staff)?;
         let row = staff::find_membership(ctx, &access, &path.account, path.role()?)?;
-        let key = (row.account_id.as_str(), row.role);
         let version = version?;
-        let row = staff::assign_buildings(ctx, &access, key, version, &body.read()?.buildings)?;
+        let row = staff::assign_buildings(
+            ctx,
+            &access,
+            row.account_id.as_str(),
+            row.role,
+            version,
+            &body.read()?.buildings,
+        )?;
         Ok(reply::with_version(reply::json(200, &role_view(&row)?)?, row.version))
     })
 }
@@ -236,7 +242,7 @@ fn remove_role(call: Call, path: PathParams<RolePath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Staff)?;
         staff::find_membership(ctx, &access, &path.account, path.role()?)?;
-        staff::remove(ctx, &access, (&path.account, path.role()?), version?)?;
+        staff::remove(ctx, &access, &path.account, path.role()?, version?)?;
         Ok(reply::no_content())
     })
 }

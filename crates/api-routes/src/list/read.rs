@@ -106,7 +106,8 @@ impl<R: ListRow, P> RowScanner<'_, R, P> {
     fn for_each<const N: usize>(
         &mut self,
         ctx: &mut Context<'_>,
-        (mut after, mut batch_size): ([String; N], usize),
+        mut after: [String; N],
+        mut batch_size: usize,
         mut f: impl FnMut(R) -> ControlFlow<()>,
     ) -> Result<()>
     where
@@ -140,7 +141,7 @@ impl<R: ListRow, P> RowScanner<'_, R, P> {
     {
         let order = self.selection.order;
         let mut rows = Vec::new();
-        self.for_each(ctx, (key_to_array(None)?, BATCH_SIZE), |row| {
+        self.for_each(ctx, key_to_array(None)?, BATCH_SIZE, |row| {
             rows.push((order.sort_position(&row), row));
             continue_if(rows.len() < max)
         })?;
@@ -168,7 +169,7 @@ impl<R: ListRow, P> RowScanner<'_, R, P> {
         // For the first page, the rows are counted while they are read.
         let count_while_reading = must_count && after.is_none();
         if must_count && !count_while_reading {
-            self.for_each(ctx, (key_to_array(None)?, BATCH_SIZE), |_| {
+            self.for_each(ctx, key_to_array(None)?, BATCH_SIZE, |_| {
                 count = count.saturating_add(1);
                 continue_if(true)
             })?;
@@ -176,7 +177,7 @@ impl<R: ListRow, P> RowScanner<'_, R, P> {
         // The first batch may be all that is needed, also of a search: the database has done some
         // searches already.
         let batch_size = if count_while_reading { BATCH_SIZE } else { limit };
-        self.for_each(ctx, (after.map_or_else(|| key_to_array(None), Ok)?, batch_size), |row| {
+        self.for_each(ctx, after.map_or_else(|| key_to_array(None), Ok)?, batch_size, |row| {
             if count_while_reading {
                 count = count.saturating_add(1);
             }

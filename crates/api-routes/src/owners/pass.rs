@@ -291,7 +291,7 @@ async fn create_owner_pass(
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let OwnerProof { unit, name, challenge, code, remember } = body.read()?;
         let identity = ClaimedIdentity { unit: unit.into(), name };
-        let issued = match pass::issue_pass(ctx, &path.community, &identity, (&challenge, &code))? {
+        let issued = match pass::issue_pass(ctx, &path.community, &identity, &challenge, &code)? {
             Ok(issued) => issued,
             Err(refusal) => return Ok(Err(refusal)),
         };

@@ -253,7 +253,7 @@ fn list_estate_usage(
                     return Ok(Vec::new());
                 }
                 let estates =
-                    usage::page_estates(ctx, caller, (month, reader.search_text()), &after, limit)?;
+                    usage::page_estates(ctx, caller, month, reader.search_text(), &after, limit)?;
                 let to_row = |estate: EstateUse| UsageRow {
                     month,
                     sent_in_month: estate.sent_in_month,

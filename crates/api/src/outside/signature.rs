@@ -90,8 +90,10 @@ impl SignatureKeys {
     fn verify(
         &self,
         subject: SignatureSubject,
-        (key, signature): (&str, &str),
-        (seconds, now): (i64, i64),
+        key: &str,
+        signature: &str,
+        seconds: i64,
+        now: i64,
         body: &[u8],
     ) -> bool {
         let Some(key) = self.keys.get(key) else { return false };
@@ -118,7 +120,7 @@ impl<'r> SignedRequest<'r> {
     pub fn is_valid(&self, subject: SignatureSubject, keys: &SignatureKeys, now: i64) -> bool {
         let [Some(seconds), Some(key), Some(signature)] = self.headers else { return false };
         let Ok(seconds) = seconds.parse() else { return false };
-        keys.verify(subject, (key, signature), (seconds, now.div_euclid(1000)), self.body)
+        keys.verify(subject, key, signature, seconds, now.div_euclid(1000), self.body)
     }
 }
 
@@ -136,7 +138,7 @@ mod tests {
         let signatures = SignatureKeys::new(&ring);
         let (key, signature) = signatures.sign(SignatureSubject::Report, NOW, b"{}").unwrap();
         let verifies = |subject, key: &str, signature: &str, at, body: &[u8]| {
-            signatures.verify(subject, (key, signature), (at, NOW), body)
+            signatures.verify(subject, key, signature, at, NOW, body)
         };
         assert!(verifies(SignatureSubject::Report, key, &signature, NOW, b"{}"));
         assert!(!verifies(SignatureSubject::Send, key, &signature, NOW, b"{}"), "sent back");

@@ -58,9 +58,12 @@ fn display_width(text: &str) -> u16 {
 /// Writes a cell and returns its display width, in digit widths.
 fn write_cell(
     sheet: &mut Worksheet,
-    (row, column): (u32, u16),
+    row: u32,
+    column: u16,
     cell: Cell,
-    (formats, language, offset): (&Formats, Language, i32),
+    formats: &Formats,
+    language: Language,
+    offset: i32,
 ) -> Result<u16, XlsxError> {
     let text = match cell {
         Cell::Empty => return Ok(0),
@@ -121,8 +124,8 @@ pub fn build_table_xlsx(
     }
     for (line, row) in (1_u32..).zip(rows) {
         for ((column, cell), max_width) in (0_u16..).zip(row).zip(&mut widths) {
-            *max_width = write_cell(sheet, (line, column), cell, (&formats, language, offset))?
-                .max(*max_width);
+            *max_width =
+                write_cell(sheet, line, column, cell, &formats, language, offset)?.max(*max_width);
         }
     }
     for (column, max_width) in (0_u16..).zip(widths) {

@@ -34,7 +34,8 @@ pub(crate) fn is_rehearsal(ctx: &mut Context<'_>, community: &str) -> Result<boo
 /// role left in the real community loses all roles, including those granted only in the rehearsal.
 pub(crate) fn remove_role(
     ctx: &mut Context<'_>,
-    (source, by): (&str, Option<&str>),
+    source: &str,
+    by: Option<&str>,
     account: &str,
     role: Role,
 ) -> Result<()> {
@@ -49,7 +50,7 @@ pub(crate) fn remove_role(
                 poll_staff::remove(ctx.conn, &poll_id, account, member.role)?;
             }
         }
-        if !membership::remove(ctx.conn, (&id, account, member.role), member.version)? {
+        if !membership::remove(ctx.conn, &id, account, member.role, member.version)? {
             return Err(Refusal::Stale.into());
         }
         audit::record(
@@ -93,7 +94,9 @@ pub(crate) fn assign_buildings(
     {
         if !membership::assign_buildings(
             ctx.conn,
-            (&id, account, member.role),
+            &id,
+            account,
+            member.role,
             member.version,
             buildings,
         )? {

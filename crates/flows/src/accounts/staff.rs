@@ -60,7 +60,8 @@ pub fn find_membership(
 pub fn assign_buildings(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    (account, role): (&str, Role),
+    account: &str,
+    role: Role,
     version: i64,
     buildings: &[String],
 ) -> Result<Membership> {
@@ -74,8 +75,7 @@ pub fn assign_buildings(
     }
     let buildings = fields::buildings(buildings)?;
     let json = column::to_json("memberships.buildings", &buildings)?;
-    if !membership::assign_buildings(ctx.conn, (access.community(), account, role), version, &json)?
-    {
+    if !membership::assign_buildings(ctx.conn, access.community(), account, role, version, &json)? {
         return Err(Refusal::Stale.into());
     }
     audit::record_in_community(
@@ -94,7 +94,8 @@ pub fn assign_buildings(
 pub fn remove(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    (account, role): (&str, Role),
+    account: &str,
+    role: Role,
     version: i64,
 ) -> Result<()> {
     let member = find_membership(ctx, access, account, role)?;
@@ -129,10 +130,10 @@ pub fn remove(
     if role == Role::Chair && membership::count(ctx.conn, access.community(), role)? < 2 {
         return Err(Refusal::LastChair.into());
     }
-    if !membership::remove(ctx.conn, (access.community(), account, role), version)? {
+    if !membership::remove(ctx.conn, access.community(), account, role, version)? {
         return Err(Refusal::Stale.into());
     }
-    rehearsal::remove_role(ctx, (access.community(), Some(&access.caller().account)), account, role)
+    rehearsal::remove_role(ctx, access.community(), Some(&access.caller().account), account, role)
 }
 
 /// Returns a staff member's phone number. The access is recorded in the audit log first, with the

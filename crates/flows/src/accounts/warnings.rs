@@ -58,7 +58,7 @@ fn list_many_looks(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Ve
             continue;
         }
         let newest_first =
-            look::list_times(ctx.conn, (access.community(), &id), &actions, since, MAX_LOOKS_READ)?;
+            look::list_times(ctx.conn, access.community(), &id, &actions, since, MAX_LOOKS_READ)?;
         let began_at = newest_first.windows(MANY_LOOKS).rev().find_map(|looks| {
             let (last, first) = looks.first().zip(looks.last())?;
             (last.saturating_sub(*first) < DAY_MS).then_some(*first)

@@ -91,7 +91,8 @@ impl ClaimedIdentity {
     pub(crate) fn find_in_unit(
         &self,
         ctx: &mut Context<'_>,
-        (community, unit): (&str, &Unit),
+        community: &str,
+        unit: &Unit,
         fallback: Fallback,
         find_phone: impl Fn(&mut Context<'_>, &str) -> Result<Option<Zeroizing<String>>>,
     ) -> Result<Option<OwnerContact>> {
@@ -134,7 +135,7 @@ impl ClaimedIdentity {
             if purpose == Purpose::SelfNomination { Fallback::Nobody } else { Fallback::CoOwner };
 
         if let Some(unit) = version::find_typed_unit(ctx, community, &self.unit)?
-            && let Some(found) = self.find_in_unit(ctx, (community, &unit), fallback, find_phone)?
+            && let Some(found) = self.find_in_unit(ctx, community, &unit, fallback, find_phone)?
         {
             return Ok(Some(found));
         }
@@ -142,7 +143,7 @@ impl ClaimedIdentity {
         if purpose == Purpose::Owner {
             for unit in version::list_former_units(ctx, community, &self.unit)? {
                 if let Some(found) =
-                    self.find_in_unit(ctx, (community, &unit), Fallback::Nobody, find_phone)?
+                    self.find_in_unit(ctx, community, &unit, Fallback::Nobody, find_phone)?
                 {
                     return Ok(Some(found));
                 }
@@ -178,7 +179,8 @@ impl ClaimedIdentity {
         &self,
         ctx: &mut Context<'_>,
         scope: CodeScope<'_>,
-        code: (&str, &str),
+        challenge: &str,
+        code: &str,
     ) -> Result<Result<(Owner, Zeroizing<String>), Refusal>> {
         let found = self
             .find_on_roll(ctx, scope.community, scope.purpose)?
@@ -187,6 +189,7 @@ impl ClaimedIdentity {
             ctx,
             scope,
             found.as_ref().map(|(_, phone)| phone.as_str()),
+            challenge,
             code,
         )?;
         // Without a phone no code was sent, so a right one was guessed.

@@ -71,6 +71,6 @@ pub(crate) fn take_turn(
     turns.times.drain(..turns.times.len().saturating_sub(KEPT_TURNS));
     turns.last_message.clone_from(&message.id);
     let stored = column::to_json(TURNS_COLUMN, &turns)?;
-    code::reserve_slot(ctx.conn, &key, previous.as_ref(), (turn, &stored))?;
+    code::reserve_slot(ctx.conn, &key, previous.as_ref(), turn, &stored)?;
     Ok(None)
 }

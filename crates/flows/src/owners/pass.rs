@@ -169,13 +169,14 @@ pub fn issue_pass(
     ctx: &mut Context<'_>,
     community: &str,
     identity: &ClaimedIdentity,
-    code: (&str, &str),
+    challenge: &str,
+    code: &str,
 ) -> Result<Result<IssuedPass, Refusal>> {
     check_estate(ctx, community)?;
     let identity = identity.validate()?;
     let scope =
         CodeScope { community, purpose: Purpose::Owner, subject: &identity.subject(community) };
-    let (owner, phone) = match identity.check_code(ctx, scope, code)? {
+    let (owner, phone) = match identity.check_code(ctx, scope, challenge, code)? {
         Ok(found) => found,
         Err(refusal) => return Ok(Err(refusal)),
     };

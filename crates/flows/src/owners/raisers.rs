@@ -144,7 +144,8 @@ fn digest_typed(ctx: &Context<'_>, community: &str, name: &str, number: &str) ->
 pub(crate) fn link_statement(
     ctx: &mut Context<'_>,
     community: &str,
-    statement: (StatementKind, &str),
+    kind: StatementKind,
+    id: &str,
     sender: &Objector,
 ) -> Result<()> {
     let digest = match (&sender.sign_in, find_mobile(&sender.contact).map(Zeroizing::new)) {
@@ -152,7 +153,7 @@ pub(crate) fn link_statement(
         (None, Some(number)) => digest_typed(ctx, community, &sender.name, &number),
         (None, None) => return Ok(()),
     };
-    Ok(raiser::add(ctx.conn, community, statement, &digest)?)
+    Ok(raiser::add(ctx.conn, community, kind, id, &digest)?)
 }
 
 fn list_digests(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<Vec<String>> {

@@ -70,7 +70,8 @@ pub fn begin(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Communit
         .transpose()?;
     rolls::copy_for_rehearsal(
         ctx,
-        (access, &version),
+        access,
+        &version,
         &rehearsal_access,
         phone.as_ref().map(|phone| phone.as_str()),
     )?;

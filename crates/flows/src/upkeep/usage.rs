@@ -124,7 +124,8 @@ pub fn count_estates(ctx: &mut Context<'_>) -> Result<i64> {
 pub fn page_estates(
     ctx: &mut Context<'_>,
     caller: &Caller,
-    (month, search): (Month, Option<&str>),
+    month: Month,
+    search: Option<&str>,
     after: &str,
     limit: i64,
 ) -> Result<Vec<EstateUse>> {

@@ -118,7 +118,7 @@ pub fn review(
     let address = claims::address(&claim);
     for poll in &waiting_polls {
         let poll_id = poll.row.id.as_str();
-        late_owner::save_review(ctx.conn, (poll_id, claim_id), state, reviewer, ctx.now)?;
+        late_owner::save_review(ctx.conn, poll_id, claim_id, state, reviewer, ctx.now)?;
 
         match verdict {
             Verdict::Approve => {

@@ -88,12 +88,9 @@ pub fn submit(
     }
 
     let masked = statement.masked_name();
-    for previous_row in objection::newest_unanswered(
-        ctx.conn,
-        &poll.row.id,
-        (topic, &masked),
-        DUPLICATE_CHECK_LIMIT,
-    )? {
+    for previous_row in
+        objection::newest_unanswered(ctx.conn, &poll.row.id, topic, &masked, DUPLICATE_CHECK_LIMIT)?
+    {
         if open_statement(ctx, &previous_row)? == statement {
             return Ok(previous_row.number);
         }
@@ -137,7 +134,8 @@ pub fn submit(
     raisers::link_statement(
         ctx,
         &community.id,
-        (StatementKind::Objection, &row.id),
+        StatementKind::Objection,
+        &row.id,
         &statement.person,
     )?;
 
@@ -248,10 +246,11 @@ pub fn answer(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &Poll,
-    (number, version): (i64, i64),
+    number: i64,
+    version: i64,
     answer: &Answer,
 ) -> Result<Objection> {
-    let row = save_answer(ctx, access, poll, (number, version), answer)?;
+    let row = save_answer(ctx, access, poll, number, version, answer)?;
     // Only now, when the texts are known to be short. A refusal rolls the answer back.
     check_answer_is_anonymous(ctx, &row, answer)?;
     Ok(row)
@@ -261,7 +260,8 @@ fn save_answer(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &Poll,
-    (number, version): (i64, i64),
+    number: i64,
+    version: i64,
     answer: &Answer,
 ) -> Result<Objection> {
     let mut row = find(ctx, poll, number)?;
@@ -355,7 +355,7 @@ pub fn answer_many(
                 disputed: template.disputed.filter(|_| is_after_announcement(&row)),
                 ..template.clone()
             };
-            let row = save_answer(ctx, access, poll, (number, row.version), &adjusted_answer)?;
+            let row = save_answer(ctx, access, poll, number, row.version, &adjusted_answer)?;
             if numbers.len() <= MAX_CHECKED_OBJECTORS {
                 check_answer_is_anonymous(ctx, &row, template)?;
             }

@@ -75,7 +75,8 @@ pub fn add_to_objection(
     row.text = text;
     let action = if addition.withdraws {
         // The table requires an answer whenever `answered_at` is set.
-        (row.answered_at, row.answer) = (Some(ctx.now), Some(String::new()));
+        row.answered_at = Some(ctx.now);
+        row.answer = Some(String::new());
         Action::ObjectionWithdrawn
     } else {
         Action::ObjectionAddedTo

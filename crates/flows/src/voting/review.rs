@@ -397,7 +397,8 @@ pub(crate) fn find_meeting_posting_day(poll: &Poll) -> Result<Option<Date>> {
 pub(crate) fn find_posting_day(
     poll: &Poll,
     history: &History,
-    (kind, phase): (Kind, Phase),
+    kind: Kind,
+    phase: Phase,
 ) -> Result<Option<Date>> {
     let planner = Planner::new(poll.rules.rules());
     let start_date = history.reached.get(&phase).copied();
@@ -426,10 +427,10 @@ fn find_notice_concern(
         PostingStatus::Unwritten | PostingStatus::Draft => Finding::NoticeUnwritten(kind),
         PostingStatus::Unposted { missing, .. } => Finding::NoticeUnposted(kind, missing),
         PostingStatus::Posted(since) => {
-            return find_period_concern(poll, history, (kind, phase), since);
+            return find_period_concern(poll, history, kind, phase, since);
         }
     };
-    let last_day = find_posting_day(poll, history, (kind, phase))?;
+    let last_day = find_posting_day(poll, history, kind, phase)?;
     let due = last_day.and_then(|day| poll.rules.rules().calendar.value.end_of(day).ok());
     let is_overdue = poll.phase() > phase || due.is_some_and(|due| now >= due);
     Ok(Some(Concern { finding, step: None, due, is_overdue }))
@@ -440,7 +441,8 @@ fn find_notice_concern(
 fn find_period_concern(
     poll: &Poll,
     history: &History,
-    (kind, phase): (Kind, Phase),
+    kind: Kind,
+    phase: Phase,
     since: Millis,
 ) -> Result<Option<Concern>> {
     let rules = poll.rules.rules();

@@ -23,7 +23,8 @@ pub fn count_by_account(
 /// The times of up to `limit` such entries of one account, newest first.
 pub fn list_times(
     conn: &mut Connection,
-    (chain, account): (&str, &str),
+    chain: &str,
+    account: &str,
     actions: &[&str],
     since: Millis,
     limit: i64,

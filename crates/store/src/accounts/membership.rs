@@ -123,7 +123,9 @@ pub fn all(conn: &mut Connection, limit: i64) -> Result<Vec<StaffRow>> {
 /// updated.
 pub fn assign_buildings(
     conn: &mut Connection,
-    (community, account, role): (&str, &str, Role),
+    community: &str,
+    account: &str,
+    role: Role,
     version: i64,
     buildings: &str,
 ) -> Result<bool> {
@@ -140,7 +142,9 @@ pub fn assign_buildings(
 /// Removes a role, unless the row was changed since `version`. Returns whether it was removed.
 pub fn remove(
     conn: &mut Connection,
-    (community, account, role): (&str, &str, Role),
+    community: &str,
+    account: &str,
+    role: Role,
     version: i64,
 ) -> Result<bool> {
     let row = memberships::table

@@ -117,7 +117,8 @@ pub fn by_number(conn: &mut Connection, community: &str, number: i64) -> Result<
 pub fn page(
     conn: &mut Connection,
     community: &str,
-    (scope, states): (IssueScope<'_>, &[IssueState]),
+    scope: IssueScope<'_>,
+    states: &[IssueState],
     before: i64,
     limit: i64,
 ) -> Result<Vec<Issue>> {

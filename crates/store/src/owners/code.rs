@@ -208,7 +208,8 @@ pub fn reserve_slot(
     conn: &mut Connection,
     key: &str,
     previous: Option<&PhoneCodeCounter>,
-    (send_at, slots): (Millis, &str),
+    send_at: Millis,
+    slots: &str,
 ) -> Result<()> {
     let times =
         (limits::began_at.eq(send_at), limits::last_at.eq(send_at), limits::turns.eq(slots));

@@ -16,7 +16,8 @@ column_enum! {
 pub fn add(
     conn: &mut Connection,
     community: &str,
-    (kind, id): (StatementKind, &str),
+    kind: StatementKind,
+    id: &str,
     digest: &str,
 ) -> Result<()> {
     let row = (

@@ -133,7 +133,8 @@ pub fn list_rooms(
     conn: &mut Connection,
     community: &str,
     building: &str,
-    (after, before): (&str, &str),
+    after: &str,
+    before: &str,
     limit: i64,
 ) -> Result<Vec<(String, String)>> {
     let number = roll::latest_version_number(conn, community)?;

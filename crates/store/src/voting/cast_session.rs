@@ -179,7 +179,8 @@ pub fn mark_identity_mismatch(conn: &mut Connection, reference: &str, now: Milli
 pub fn confirm(
     conn: &mut Connection,
     id: &str,
-    (level, attested_by): (Identification, &str),
+    level: Identification,
+    attested_by: &str,
     now: Millis,
     expires_at: Millis,
 ) -> Result<bool> {

@@ -45,7 +45,8 @@ pub fn list_by_claim(conn: &mut Connection, claim: &str) -> Result<Vec<LateOwner
 /// Stores the second person's decision.
 pub fn save_review(
     conn: &mut Connection,
-    (poll, claim): (&str, &str),
+    poll: &str,
+    claim: &str,
     state: LateOwnerState,
     account: &str,
     now: Millis,

@@ -168,7 +168,8 @@ pub fn count_unanswered(
 pub fn newest_unanswered(
     conn: &mut Connection,
     poll: &str,
-    (topic, masked_name): (ObjectionTopic, &str),
+    topic: ObjectionTopic,
+    masked_name: &str,
     limit: i64,
 ) -> Result<Vec<Objection>> {
     let rows = objections::table

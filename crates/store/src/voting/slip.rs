@@ -120,11 +120,7 @@ pub fn list_sent_by_sms(
 }
 
 /// Stores the id of the SMS in which a voter's valid slip was sent.
-pub fn set_message_id(
-    conn: &mut Connection,
-    (poll, number): (&str, i64),
-    message: &str,
-) -> Result<()> {
+pub fn set_message_id(conn: &mut Connection, poll: &str, number: i64, message: &str) -> Result<()> {
     let row = slips::table
         .filter(slips::poll_id.eq(poll))
         .filter(slips::number.eq(number))
@@ -136,7 +132,8 @@ pub fn set_message_id(
 /// Voids a voter's valid slip and returns it, if there is one.
 pub fn void(
     conn: &mut Connection,
-    (poll, number): (&str, i64),
+    poll: &str,
+    number: i64,
     account: &str,
     reason: VoidReason,
     now: Millis,

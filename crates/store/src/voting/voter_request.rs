@@ -58,7 +58,8 @@ pub fn by_id(conn: &mut Connection, poll: &str, id: &str) -> Result<Option<Voter
 /// Finds a voter's open request of this kind.
 pub fn find_open_request(
     conn: &mut Connection,
-    (poll, number): (&str, i64),
+    poll: &str,
+    number: i64,
     kind: RequestKind,
 ) -> Result<Option<VoterRequest>> {
     let rows = voter_requests::table

@@ -226,11 +226,11 @@ fn list_issues(
         let page = PageQuery::new(query.cursor.clone(), query.limit.clone());
         let limit = page.fetch_limit()?;
         let [before] = page.after_key()?;
-        let filter = (query.list.as_deref(), query.closed);
         let (rows, count) = issues::list_staff_page(
             ctx,
             &access,
-            filter,
+            query.list.as_deref(),
+            query.closed,
             parse_cursor_key(&before, i64::MAX)?,
             limit,
         )?;

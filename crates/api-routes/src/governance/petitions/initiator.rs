@@ -160,11 +160,11 @@ async fn create_initiator_pass(
     call.check_attempt_limit()?;
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let InitiatorProof { phone, challenge, code, sign_out_others } = body.read()?;
-        let proven =
-            match initiator::verify_phone(ctx, &path.community, &phone, (&challenge, &code))? {
-                Ok(proven) => proven,
-                Err(refusal) => return Ok(Err(refusal)),
-            };
+        let proven = match initiator::verify_phone(ctx, &path.community, &phone, &challenge, &code)?
+        {
+            Ok(proven) => proven,
+            Err(refusal) => return Ok(Err(refusal)),
+        };
 
         if sign_out_others == Some(true) {
             proven.sign_out_everywhere(ctx, &path.community)?;

@@ -305,8 +305,10 @@ async fn open_petition(
         match opening::open_petition(
             ctx,
             &path.community,
-            (&owner.into(), submitter),
-            (&challenge, &code),
+            &owner.into(),
+            submitter,
+            &challenge,
+            &code,
             &new_petition,
         )? {
             Ok((petition, initiator)) => {
@@ -411,7 +413,7 @@ async fn create_signer_pass(
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let PetitionerProof { owner, challenge, code } = body.read()?;
         let petition = petitions::load_petition(ctx, &path.community, &path.petition)?;
-        match signing::issue_pass(ctx, &petition, &owner.into(), (&challenge, &code))? {
+        match signing::issue_pass(ctx, &petition, &owner.into(), &challenge, &code)? {
             Ok(pass) => Ok(Ok(reply::json(201, &PetitionPass::from(pass))?)),
             Err(refusal) => Ok(Err(refusal)),
         }

@@ -220,7 +220,8 @@ fn parse_day(field: &str, text: &str) -> Result<Date, Error> {
 fn respond_with_term(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    (status, submission): (u16, Submission),
+    status: u16,
+    submission: Submission,
     stored_term: &StoredTerm,
 ) -> Result<Reply> {
     let status = if submission == Submission::Waiting { 202 } else { status };
@@ -332,7 +333,7 @@ fn create_term(call: Call, path: PathParams<CommunityPath>, body: Body<NewTerm>)
             alternates: convert_all(alternates),
         };
         let (stored_term, submission) = terms::create_term(ctx, &access, &new_term)?;
-        respond_with_term(ctx, &access, (201, submission), &stored_term)
+        respond_with_term(ctx, &access, 201, submission, &stored_term)
     })
 }
 
@@ -371,7 +372,7 @@ fn update_term(call: Call, path: PathParams<TermPath>, body: Body<TermUpdate>) -
             &mut stored_term,
             Settings { starts_on, ends_on, director, deputies },
         )?;
-        respond_with_term(ctx, &access, (200, submission), &stored_term)
+        respond_with_term(ctx, &access, 200, submission, &stored_term)
     })
 }
 
@@ -399,7 +400,7 @@ fn add_member(call: Call, path: PathParams<TermPath>, body: Body<ElectedMember>)
         let day = day.map(|day| parse_day("day", &day)).transpose()?;
         let new_member = NewMember { name, unit: unit.map(Into::into), office: Office::default() };
         let submission = terms::add_member(ctx, &access, &mut stored_term, &new_member, day)?;
-        respond_with_term(ctx, &access, (201, submission), &stored_term)
+        respond_with_term(ctx, &access, 201, submission, &stored_term)
     })
 }
 
@@ -435,10 +436,11 @@ fn update_member(
             ctx,
             &access,
             &mut stored_term,
-            (&path.member, account.as_deref()),
+            &path.member,
+            account.as_deref(),
             &new_member,
         )?;
-        respond_with_term(ctx, &access, (200, submission), &stored_term)
+        respond_with_term(ctx, &access, 200, submission, &stored_term)
     })
 }
 
@@ -467,8 +469,8 @@ fn record_event(call: Call, path: PathParams<TermPath>, body: Body<NewTermEvent>
         let (access, mut stored_term) = lock_term(ctx, caller, &path.community, &path.term)?;
         let NewTermEvent { kind, member, day } = body.read()?;
         let day = day.map(|day| parse_day("day", &day)).transpose()?;
-        let submission = terms::record_event(ctx, &access, &mut stored_term, (kind, &member), day)?;
-        respond_with_term(ctx, &access, (201, submission), &stored_term)
+        let submission = terms::record_event(ctx, &access, &mut stored_term, kind, &member, day)?;
+        respond_with_term(ctx, &access, 201, submission, &stored_term)
     })
 }
 
@@ -497,7 +499,7 @@ fn withdraw_event(call: Call, path: PathParams<EventPath>) -> PendingAnswer {
         match terms::withdraw_event(ctx, &access, &mut stored_term, &path.event)? {
             Submission::InForce => Ok(reply::no_content()),
             Submission::Waiting => {
-                respond_with_term(ctx, &access, (202, Submission::Waiting), &stored_term)
+                respond_with_term(ctx, &access, 202, Submission::Waiting, &stored_term)
             }
         }
     })

@@ -99,7 +99,7 @@ async fn create_claimant_pass(
     call.check_attempt_limit()?;
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let ClaimantProof { phone, challenge, code } = body.read()?;
-        match claims::issue_pass(ctx, &path.community, &phone, (&challenge, &code))? {
+        match claims::issue_pass(ctx, &path.community, &phone, &challenge, &code)? {
             Ok(pass) => {
                 let claims = pass.claims.into_iter().map(OwnClaim::from).collect();
                 Ok(Ok(reply::json(201, &ClaimantPass { secret: pass.secret, claims })?))

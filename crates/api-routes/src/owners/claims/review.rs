@@ -421,7 +421,8 @@ fn confirm_claim(
         let row = claims::confirm(
             ctx,
             &access,
-            (&path.claim, version),
+            &path.claim,
+            version,
             &request.base,
             &request.to_roll_change()?,
             &request.answer,
@@ -452,7 +453,7 @@ fn reject_claim(call: Call, path: PathParams<ClaimPath>, body: Body<Rejection>) 
         let access = access::authorize(ctx, caller, &path.community, Right::DecideClaims)?;
         let version = version?;
         let Rejection { reason, answer } = body.read()?;
-        let row = claims::reject(ctx, &access, (&path.claim, version), &reason, &answer)?;
+        let row = claims::reject(ctx, &access, &path.claim, version, &reason, &answer)?;
         let version = row.version;
         Ok(reply::with_version(reply::json(200, &Claim::from(row))?, version))
     })

@@ -114,7 +114,7 @@ async fn list_import_changes(
             .as_ref()
             .filter(|_| kind_filter.is_none() && query.cursor.is_none())
         {
-            Some(base) => predict_import(ctx, base, (&preview, draft.counting), keep_others),
+            Some(base) => predict_import(ctx, base, &preview, draft.counting, keep_others),
             None => Ok(None),
         };
         let effects = predict(false)?.map(RollEffects::from);

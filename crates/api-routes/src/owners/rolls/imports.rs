@@ -394,7 +394,7 @@ async fn complete_import(
         import::check_open(ctx, &access, &path.import, version)?;
         body.read()?;
         let saved =
-            complete::complete_import(ctx, &access, (&path.import, version), prepared.get()?)?;
+            complete::complete_import(ctx, &access, &path.import, version, prepared.get()?)?;
         let changed = matches!(saved, SavedVersion::Created(_));
         let roll = saved.version();
         let location = format!("/api/v1/communities/{}/roll/versions/{}", path.community, roll.id);

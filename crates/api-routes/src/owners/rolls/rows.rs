@@ -183,7 +183,7 @@ async fn list_rows(
     let RowsQuery { state, cause, names, cursor, limit } = params.into_inner();
     let query = PageQuery::new(cursor, limit);
     respond_with_names(&call, path.into_inner(), names, move |draft, preview, names| {
-        build_rows_page(draft, &preview, names, (&state, cause.as_deref()), &query)
+        build_rows_page(draft, &preview, names, &state, cause.as_deref(), &query)
     })
     .await
 }
@@ -223,7 +223,8 @@ fn build_rows_page(
     draft: &ImportDraft,
     preview: &Preview,
     names: &mut NameMasker,
-    (state, cause): (&str, Option<&str>),
+    state: &str,
+    cause: Option<&str>,
     query: &PageQuery,
 ) -> Result<Reply> {
     let row_positions: Vec<Row> = match state {

@@ -108,7 +108,7 @@ fn remind_stair(
         let NewStairReminder { building, stair } = body.read()?;
         reply::json(
             202,
-            &StairReminder::from(reminders::remind_stair(ctx, &access, &poll, (building, stair))?),
+            &StairReminder::from(reminders::remind_stair(ctx, &access, &poll, building, stair)?),
         )
     })
 }

@@ -429,7 +429,7 @@ async fn confirm_code(
     let poll_id = poll.poll_id().to_owned();
     let voter = call.write_anonymous_value(move |ctx| {
         Ok(match level {
-            Level::Sms => factor::confirm_code(ctx, &poll, &session, (&challenge, &input))?,
+            Level::Sms => factor::confirm_code(ctx, &poll, &session, &challenge, &input)?,
             Level::Digits => factor::confirm_id_digits(ctx, &poll, &session, &input)?,
         })
     });

@@ -54,7 +54,7 @@ async fn look_up_voter(call: Call, path: PathParams<PollPath>, body: Body<Attest
     let result = call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Attest)?;
         let Attestation { serial, pairing } = body.read()?;
-        Ok(witness::look_up(ctx, &access, &path.poll, (&serial, &pairing))?)
+        Ok(witness::look_up(ctx, &access, &path.poll, &serial, &pairing)?)
     });
     let (unit, owners) = result.await?.map_err(|refusal| call.problem(Failure::from(refusal)))?;
 
@@ -83,7 +83,7 @@ async fn attest_voter(call: Call, path: PathParams<PollPath>, body: Body<Attesta
     let result = call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Attest)?;
         let Attestation { serial, pairing } = body.read()?;
-        Ok(witness::confirm(ctx, &access, &path.poll, (&serial, &pairing))?)
+        Ok(witness::confirm(ctx, &access, &path.poll, &serial, &pairing)?)
     });
     result.await?.map_err(|refusal| call.problem(Failure::from(refusal)))?;
     Ok(reply::send(reply::no_content()))

@@ -121,7 +121,8 @@ async fn create_record_pass(
             ctx,
             &path.poll,
             &ClaimedIdentity { unit: unit.into(), name },
-            (&challenge, &code),
+            &challenge,
+            &code,
         )?)
     });
     let (secret, expires_at) =

@@ -373,7 +373,8 @@ fn strike_candidate(
             &access,
             &poll,
             path.candidate,
-            (cause, reason.as_deref()),
+            cause,
+            reason.as_deref(),
         )?;
         poll_reply(200, &polls::load(ctx, &access, &path.poll)?)
     })

@@ -158,7 +158,8 @@ fn record_identity(
             ctx,
             &access,
             &path.poll,
-            (&path.nomination, version),
+            &path.nomination,
+            version,
             form.as_ref(),
         )?)
     })
@@ -199,7 +200,8 @@ async fn record_photo(call: Call, path: PathParams<NominationPath>, payload: Pay
                 ctx,
                 &access,
                 &path_copy.poll,
-                (&path_copy.nomination, version),
+                &path_copy.nomination,
+                version,
             )?;
             Ok(version)
         })
@@ -211,7 +213,8 @@ async fn record_photo(call: Call, path: PathParams<NominationPath>, payload: Pay
             ctx,
             &access,
             &path.poll,
-            (&path.nomination, version),
+            &path.nomination,
+            version,
             &upload,
         )?)
     })
@@ -246,7 +249,8 @@ fn record_withdrawal(call: Call, path: PathParams<NominationPath>) -> PendingAns
             ctx,
             &access,
             &path.poll,
-            (&path.nomination, version?),
+            &path.nomination,
+            version?,
         )?)
     })
 }

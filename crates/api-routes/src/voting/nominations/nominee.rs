@@ -271,7 +271,7 @@ async fn nominate_oneself(
         let identity = ClaimedIdentity { unit: unit.into(), name };
         let form = form.into();
         let result =
-            nominations::self_nominate(ctx, &path.poll, &identity, (&challenge, &code), &form)?;
+            nominations::self_nominate(ctx, &path.poll, &identity, &challenge, &code, &form)?;
         result.map_or_else(
             |refusal| Ok(Err(refusal)),
             |created| Ok(Ok(reply::json(201, &CreatedNomination::from(created))?)),
@@ -415,8 +415,7 @@ async fn update_nomination(
         nominations::find_by_secret(ctx, &path.number, &secret)?;
         let version = version?;
         let form = body.read()?.into();
-        let (stored, poll) =
-            nominations::update_form(ctx, (&path.number, &secret), version, &form)?;
+        let (stored, poll) = nominations::update_form(ctx, &path.number, &secret, version, &form)?;
         nominee_reply(200, stored, &poll)
     });
     call.to_response(Ok(response.await?))
@@ -555,8 +554,10 @@ async fn give_consent(call: Call, path: PathParams<NumberPath>, body: Body<Conse
         let Consent { challenge, code, form } = body.read()?;
         let result = nominations::accept_recommendation(
             ctx,
-            (&path.number, &secret),
-            (&challenge, &code),
+            &path.number,
+            &secret,
+            &challenge,
+            &code,
             &form.into(),
         )?;
         result.map_or_else(

@@ -366,7 +366,7 @@ async fn show_photo(call: Call, path: PathParams<PhotoPath>) -> Answer {
     let (row, bytes) = call
         .write_signed_in_value(move |ctx, caller| {
             let access = access::authorize(ctx, caller, &path.community, Right::SeeNominations)?;
-            Ok(nominations::get_photo(ctx, &access, &path.poll, (&path.nomination, &path.photo))?)
+            Ok(nominations::get_photo(ctx, &access, &path.poll, &path.nomination, &path.photo)?)
         })
         .await?;
     Ok(reply::file(row.media.as_str(), &row.id, &bytes))
@@ -447,7 +447,8 @@ fn reopen_review(call: Call, path: PathParams<NominationPath>) -> PendingAnswer 
             ctx,
             &access,
             &path.poll,
-            (&path.nomination, version?),
+            &path.nomination,
+            version?,
         )?)
     })
 }

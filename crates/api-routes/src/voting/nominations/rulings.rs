@@ -66,10 +66,17 @@ fn remove_nominee(
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
         polls::load(ctx, &access, &path.poll)?;
-        let nomination = (path.nomination.as_str(), version?);
+        let version = version?;
 
         let NewNomineeRemoval { cause } = body.read()?;
-        nomination_reply(nominations::remove_nominee(ctx, &access, &path.poll, nomination, cause)?)
+        nomination_reply(nominations::remove_nominee(
+            ctx,
+            &access,
+            &path.poll,
+            &path.nomination,
+            version,
+            cause,
+        )?)
     })
 }
 
@@ -103,11 +110,18 @@ fn match_nominee(
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
         polls::load(ctx, &access, &path.poll)?;
-        let nomination = (path.nomination.as_str(), version?);
+        let version = version?;
 
         let NomineeMatch { unit, name } = body.read()?;
         let address: UnitAddress = unit.into();
-        let entry = (&address, name.as_str());
-        nomination_reply(nominations::match_nominee(ctx, &access, &path.poll, nomination, entry)?)
+        nomination_reply(nominations::match_nominee(
+            ctx,
+            &access,
+            &path.poll,
+            &path.nomination,
+            version,
+            &address,
+            name.as_str(),
+        )?)
     })
 }

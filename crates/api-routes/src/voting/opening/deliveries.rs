@@ -328,7 +328,7 @@ fn list_deliveries(
         let total = deliveries::find_total(ctx, &access, &poll, filter)?;
         list.read_with_total(ctx, access, total, |ctx, access, [after], rows| {
             let after: i64 = parse_cursor_key(&after, 0)?;
-            let mut slips = deliveries::list(ctx, access, &poll, filter, (after, rows))?;
+            let mut slips = deliveries::list(ctx, access, &poll, filter, after, rows)?;
             register::mark_served(ctx, &poll, &mut slips)?;
             Ok(slips)
         })

@@ -365,7 +365,7 @@ fn receive_paper(
         let ReturnedPaperBody { serial, envelope, ballot_box } = body.read()?;
         let received_paper = match ballot_box {
             None => paper::receive(ctx, &access, &poll, &serial, envelope)?,
-            Some(name) => paper::seals::receive(ctx, &access, &poll, &name, (&serial, envelope))?,
+            Some(name) => paper::seals::receive(ctx, &access, &poll, &name, &serial, envelope)?,
         };
         reply::json(200, &ReceivedPaperView::from(received_paper))
     })

@@ -137,14 +137,15 @@ fn enter_envelope(
             access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         let NewEnvelopeEntry { serial, envelope, received_at } = body.read()?;
-        let entry = (envelope, parse_time_field("received_at", &received_at)?);
-        let result = match offline::enter_form_line(ctx, &access, &poll, &serial, entry)? {
-            EntryOutcome::Waiting => EnvelopeEntryResult::Waiting,
-            EntryOutcome::Differing => EnvelopeEntryResult::Differing,
-            EntryOutcome::Decided(received) => {
-                EnvelopeEntryResult::Decided { received: received.into() }
-            }
-        };
+        let received_at = parse_time_field("received_at", &received_at)?;
+        let result =
+            match offline::enter_form_line(ctx, &access, &poll, &serial, envelope, received_at)? {
+                EntryOutcome::Waiting => EnvelopeEntryResult::Waiting,
+                EntryOutcome::Differing => EnvelopeEntryResult::Differing,
+                EntryOutcome::Decided(received) => {
+                    EnvelopeEntryResult::Decided { received: received.into() }
+                }
+            };
         reply::json(200, &result)
     })
 }

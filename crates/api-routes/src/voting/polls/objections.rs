@@ -513,7 +513,7 @@ fn answer_objection(
         let number = path.parse_number()?;
         objections::find(ctx, &poll, number)?;
         let version = version?;
-        let row = objections::answer(ctx, &access, &poll, (number, version), &body.read()?.into())?;
+        let row = objections::answer(ctx, &access, &poll, number, version, &body.read()?.into())?;
         let version = row.version;
         Ok(reply::with_version(reply::json(200, &ObjectionListItem::from(row))?, version))
     })

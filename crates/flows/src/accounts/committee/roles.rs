@@ -59,7 +59,8 @@ pub(crate) fn is_chair(ctx: &mut Context<'_>, community: &str, account: &str) ->
 /// Gives an account this committee role and removes its other one. `None` removes both.
 fn set_role(
     ctx: &mut Context<'_>,
-    (community, actor): (&str, Option<&str>),
+    community: &str,
+    actor: Option<&str>,
     account: &str,
     role: Option<Role>,
 ) -> Result<()> {
@@ -86,7 +87,7 @@ fn set_role(
         )?;
     }
     for old in current_roles.into_iter().filter(|old| Some(old.role) != role) {
-        membership::remove(ctx.conn, (community, account, old.role), old.version)?;
+        membership::remove(ctx.conn, community, account, old.role, old.version)?;
         audit::record(
             ctx,
             community,
@@ -95,7 +96,7 @@ fn set_role(
             account,
             &[("role", old.role.as_str().into())],
         )?;
-        rehearsal::remove_role(ctx, (community, actor), account, old.role)?;
+        rehearsal::remove_role(ctx, community, actor, account, old.role)?;
     }
     Ok(())
 }
@@ -125,9 +126,9 @@ pub(crate) fn sync_roles_with_offices(
     if highest_office == Office::Director
         || membership::count(ctx.conn, community, Role::Chair)? == 0
     {
-        set_role(ctx, (community, actor), first, Some(Role::Chair))?;
+        set_role(ctx, community, actor, first, Some(Role::Chair))?;
         for (_, account) in others {
-            set_role(ctx, (community, actor), account, Some(Role::Member))?;
+            set_role(ctx, community, actor, account, Some(Role::Member))?;
         }
     }
     Ok(())
@@ -171,7 +172,7 @@ pub(crate) fn end_access(
     let Some(member) = stored_term.term.find_member_mut(id) else { return Ok(()) };
     withdraw_invitation(ctx, &stored_term.community, member)?;
     if let Some(account) = member.account.clone() {
-        set_role(ctx, (&stored_term.community, actor), &account, None)?;
+        set_role(ctx, &stored_term.community, actor, &account, None)?;
         withdraw_invitations_by(ctx, stored_term, &account)?;
     }
     sync_roles_with_offices(ctx, stored_term, actor)
@@ -191,7 +192,7 @@ pub(crate) fn restore_access(
         .and_then(|member| member.account.as_deref())
         && list_roles(ctx, &stored_term.community, account)?.is_empty()
     {
-        set_role(ctx, (&stored_term.community, actor), account, Some(Role::Member))?;
+        set_role(ctx, &stored_term.community, actor, account, Some(Role::Member))?;
     }
     sync_roles_with_offices(ctx, stored_term, actor)
 }
@@ -231,7 +232,7 @@ pub(crate) fn link_staff_account(
     let member = stored_term.term.find_member_mut(id).ok_or(Refusal::NotSitting)?;
     withdraw_invitation(ctx, &stored_term.community, member)?;
     if let Some(earlier) = member.account.replace(account.to_owned()) {
-        set_role(ctx, (&stored_term.community, Some(actor)), &earlier, None)?;
+        set_role(ctx, &stored_term.community, Some(actor), &earlier, None)?;
     }
     Ok(())
 }
@@ -422,7 +423,7 @@ pub(crate) fn link_account(
     if let Some(earlier) =
         member.account.replace(account.to_owned()).filter(|earlier| earlier != account)
     {
-        set_role(ctx, (community, Some(account)), &earlier, None)?;
+        set_role(ctx, community, Some(account), &earlier, None)?;
     }
     sync_roles_with_offices(ctx, &stored_term, Some(account))?;
     stored_term.save(ctx)
@@ -479,7 +480,7 @@ pub fn hand_over(
     let givers: Vec<String> =
         leaving_staff.into_iter().map(|row| row.membership.account_id).collect();
     for account in &givers {
-        set_role(ctx, (community, actor), account, None)?;
+        set_role(ctx, community, actor, account, None)?;
     }
     let (_, today) = load_law_and_today(ctx, community)?;
     if !givers.is_empty() {

@@ -182,7 +182,8 @@ pub fn list_public_page(
     Ok(issue::page(
         ctx.conn,
         community,
-        (public_scope(list), &[IssueState::Open, IssueState::Closed]),
+        public_scope(list),
+        &[IssueState::Open, IssueState::Closed],
         before,
         limit,
     )?)
@@ -193,7 +194,8 @@ pub fn list_public_page(
 pub fn list_staff_page(
     ctx: &mut Context<'_>,
     access: &IssueAccess,
-    (list, is_closed): (Option<&str>, Option<bool>),
+    list: Option<&str>,
+    is_closed: Option<bool>,
     before: i64,
     limit: i64,
 ) -> Result<(Vec<Issue>, IssueCount)> {
@@ -207,7 +209,7 @@ pub fn list_staff_page(
         is_closed.is_none_or(|is_closed| is_closed == (*state == IssueState::Closed))
     };
     let states: Vec<IssueState> = IssueState::ALL.iter().copied().filter(is_wanted).collect();
-    let rows = issue::page(ctx.conn, access.community(), (scope, &states), before, limit)?;
+    let rows = issue::page(ctx.conn, access.community(), scope, &states, before, limit)?;
     Ok((rows, count_in_scope(ctx, access.community(), scope)?))
 }
 

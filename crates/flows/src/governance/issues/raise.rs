@@ -103,7 +103,7 @@ pub fn submit_issue(
         erase_at: Some(expiry::issue_erasure_time(ctx.now)),
     };
     issue::add(ctx.conn, &row)?;
-    raisers::link_statement(ctx, community_id, (StatementKind::Issue, &row.id), &statement.person)?;
+    raisers::link_statement(ctx, community_id, StatementKind::Issue, &row.id, &statement.person)?;
     audit::record(
         ctx,
         community_id,

@@ -182,7 +182,8 @@ impl PhoneDirectory {
             if let Some(unit) = rolls::find_unit(ctx, community, &self.roll_id, &address)? {
                 return identity.find_in_unit(
                     ctx,
-                    (community, &unit),
+                    community,
+                    &unit,
                     Fallback::CoOwner,
                     |ctx, holder| self.find_phone(ctx, holder),
                 );

@@ -168,10 +168,11 @@ pub fn verify_phone(
     ctx: &mut Context<'_>,
     community: &str,
     phone: &str,
-    code: (&str, &str),
+    challenge: &str,
+    code: &str,
 ) -> Result<Result<Initiator, Refusal>> {
     let initiator = Initiator::from_phone(ctx, community, &proof::parse_phone(phone)?);
-    let code_check = proof::check_code(ctx, community, initiator.digest(), code)?;
+    let code_check = proof::check_code(ctx, community, initiator.digest(), challenge, code)?;
     Ok(code_check.map(|()| initiator))
 }
 

@@ -108,8 +108,10 @@ pub fn send_code(
 pub fn open_petition(
     ctx: &mut Context<'_>,
     community: &str,
-    (claimant, submitter): (&Claimant, Submitter),
-    code: (&str, &str),
+    claimant: &Claimant,
+    submitter: Submitter,
+    challenge: &str,
+    code: &str,
     new_petition: &NewPetition,
 ) -> Result<Result<(Petition, Initiator), Refusal>> {
     let estate = communities::load_public(ctx, community)?;
@@ -126,7 +128,9 @@ pub fn open_petition(
     } else {
         claimant.validate_declared_area(Some(declared_totals.area))?
     };
-    if let Err(refusal) = proof::check_code(ctx, community, &applicant.code_subject(), code)? {
+    if let Err(refusal) =
+        proof::check_code(ctx, community, &applicant.code_subject(), challenge, code)?
+    {
         return Ok(Err(refusal));
     }
     // No code is sent without a phone number, so a matching code must be a guess.

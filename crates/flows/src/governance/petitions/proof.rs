@@ -129,7 +129,8 @@ pub(super) fn check_code(
     ctx: &mut Context<'_>,
     community: &str,
     subject: &str,
-    (challenge, code): (&str, &str),
+    challenge: &str,
+    code: &str,
 ) -> Result<Result<(), Refusal>> {
     let scope = CodeScope { community, purpose: Purpose::Petition, subject };
     Ok(codes::check(ctx, scope, challenge, code)?.or(Err(Refusal::PetitionCodeWrong)))

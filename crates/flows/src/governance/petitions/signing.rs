@@ -111,7 +111,8 @@ pub fn issue_pass(
     ctx: &mut Context<'_>,
     petition: &Petition,
     claimant: &Claimant,
-    code: (&str, &str),
+    challenge: &str,
+    code: &str,
 ) -> Result<Result<(Zeroizing<String>, Millis), Refusal>> {
     let community = &petition.row.community_id;
     let identity = claimant.identity.validate()?;
@@ -122,6 +123,7 @@ pub fn issue_pass(
             ctx,
             community,
             &to_owner_subject(petition, &identity, found.as_ref()),
+            challenge,
             code,
         )? {
             return Ok(Err(refusal));
@@ -137,7 +139,7 @@ pub fn issue_pass(
     } else {
         let phone = claimant.parse_declared_phone()?;
         if let Err(refusal) =
-            proof::check_code(ctx, community, &to_phone_subject(petition, &phone), code)?
+            proof::check_code(ctx, community, &to_phone_subject(petition, &phone), challenge, code)?
         {
             return Ok(Err(refusal));
         }

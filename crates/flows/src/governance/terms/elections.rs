@@ -84,7 +84,7 @@ pub(crate) fn apply_tie_draw(ctx: &mut Context<'_>, poll: &str) -> Result<()> {
         && !stored_term.term.has_ended(today)
         && let Some((ranking, names)) = load_ranking(ctx, &poll)?
     {
-        seat_winners(ctx, &mut stored_term, &poll, (&ranking, &names), Some(today))?;
+        seat_winners(ctx, &mut stored_term, &poll, &ranking, &names, Some(today))?;
         stored_term.save(ctx)?;
     }
     Ok(())
@@ -128,7 +128,7 @@ fn apply_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
             &stored_term.id,
             &[("poll", id.into())],
         )?;
-        seat_winners(ctx, &mut stored_term, poll, (&ranking, &names), None)?;
+        seat_winners(ctx, &mut stored_term, poll, &ranking, &names, None)?;
         stored_term.save(ctx)?;
     } else if let Some(stored_term) =
         current_term.as_mut().filter(is_running).filter(|_| election.scope == Scope::Vacancies)
@@ -136,7 +136,7 @@ fn apply_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
         // If a re-vote fails, the tied seats become ordinary vacancies.
         stored_term.term.tied_seats = None;
         if has_winners {
-            seat_winners(ctx, stored_term, poll, (&ranking, &names), Some(day))?;
+            seat_winners(ctx, stored_term, poll, &ranking, &names, Some(day))?;
         }
         stored_term.save(ctx)?;
     }
@@ -219,7 +219,8 @@ fn seat_winners(
     ctx: &mut Context<'_>,
     stored_term: &mut StoredTerm,
     poll: &Poll,
-    (ranking, names): (&Ranking, &[String]),
+    ranking: &Ranking,
+    names: &[String],
     day: Option<Date>,
 ) -> Result<()> {
     let tied_count = ranking.ties.iter().map(|tie| tie.seats).fold(0, u16::saturating_add);

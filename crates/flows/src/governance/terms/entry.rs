@@ -100,7 +100,7 @@ fn build_member(
                     "The roll has no owner “{name_on_roll}” at {unit}. Check both, or leave the flat out"
                 ),
             ];
-            let holding = sales::find_holding(ctx, (community, number), &unit, name_on_roll)?;
+            let holding = sales::find_holding(ctx, community, number, &unit, name_on_roll)?;
             Some(
                 holding.ok_or_else(|| {
                     Error::field(format!("{pointer}/unit"), "not_on_roll", messages)
@@ -207,7 +207,7 @@ pub fn create_term(
     let mut term = build_term(ctx, community, new_term)?;
     term.entered_by = Some(sides::find_side(access, previous_term.as_ref()));
     let Some(mut stored_term) = previous_term else {
-        return Ok((begin_term(ctx, (community, caller), None, term, false)?, Submission::InForce));
+        return Ok((begin_term(ctx, community, caller, None, term, false)?, Submission::InForce));
     };
     let submission = submit(ctx, access, &mut stored_term, Change::NewTerm(Box::new(term)))?;
     Ok((stored_term, submission))
@@ -217,7 +217,8 @@ pub fn create_term(
 /// second party.
 pub(super) fn begin_term(
     ctx: &mut Context<'_>,
-    (community, by): (&str, &str),
+    community: &str,
+    by: &str,
     previous_term: Option<StoredTerm>,
     mut term: Term,
     is_checked: bool,
@@ -350,7 +351,8 @@ pub fn update_member(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     stored_term: &mut StoredTerm,
-    (id, account): (&str, Option<&str>),
+    id: &str,
+    account: Option<&str>,
     new_member: &NewMember,
 ) -> Result<Submission> {
     let old_account = stored_term.term.find_member(id).ok_or(Error::NotFound)?.account.clone();
@@ -406,6 +408,6 @@ pub fn add_member(
     let mut member =
         build_member(ctx, access.community(), "", new_member, &stored_term.term.members)?;
     sales::match_flats_by_name(ctx, access.community(), std::slice::from_mut(&mut member))?;
-    let event = build_typed_event(ctx, stored_term, (EventKind::Elected, &member.id), day)?;
+    let event = build_typed_event(ctx, stored_term, EventKind::Elected, &member.id, day)?;
     submit(ctx, access, stored_term, Change::NewMember(Box::new(member), event))
 }

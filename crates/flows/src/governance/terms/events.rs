@@ -87,7 +87,8 @@ pub(super) fn apply_event(
 pub(super) fn build_typed_event(
     ctx: &mut Context<'_>,
     stored_term: &StoredTerm,
-    (kind, member): (EventKind, &str),
+    kind: EventKind,
+    member: &str,
     day: Option<Date>,
 ) -> Result<Event> {
     let (_, today) = load_law_and_today(ctx, &stored_term.community)?;
@@ -109,10 +110,11 @@ pub fn record_event(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     stored_term: &mut StoredTerm,
-    kind_and_member: (EventKind, &str),
+    kind: EventKind,
+    member: &str,
     day: Option<Date>,
 ) -> Result<Submission> {
-    let event = build_typed_event(ctx, stored_term, kind_and_member, day)?;
+    let event = build_typed_event(ctx, stored_term, kind, member, day)?;
     submit(ctx, access, stored_term, Change::Event(event))
 }
 

@@ -121,7 +121,8 @@ fn needs_committee(
     community: &str,
     effect: &Effect<'_>,
     footing: Footing,
-    (law, today): (&Law, Date),
+    law: &Law,
+    today: Date,
     is_own_entry: bool,
 ) -> Result<bool> {
     let before = effect.before;
@@ -156,7 +157,8 @@ fn find_second_party(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     stored_term: &StoredTerm,
-    (change, after): (&Change, &Term),
+    change: &Change,
+    after: &Term,
 ) -> Result<Option<Side>> {
     let community = access.community();
     let caller = access.caller().account.as_str();
@@ -189,7 +191,7 @@ fn find_second_party(
         }
     }
     if side == Side::Street {
-        return Ok(needs_committee(ctx, community, &effect, footing, (law, today), is_own_entry)?
+        return Ok(needs_committee(ctx, community, &effect, footing, law, today, is_own_entry)?
             .then_some(Side::Committee));
     }
     let latest_end =
@@ -214,7 +216,8 @@ fn apply(
             let community = stored_term.community.clone();
             *stored_term = entry::begin_term(
                 ctx,
-                (&community, by),
+                &community,
+                by,
                 Some(stored_term.clone()),
                 *term,
                 is_checked,
@@ -270,7 +273,7 @@ pub(super) fn submit(
 ) -> Result<Submission> {
     let by = access.caller().account.as_str();
     let after = preview(&stored_term.term, &change)?;
-    match find_second_party(ctx, access, stored_term, (&change, &after))? {
+    match find_second_party(ctx, access, stored_term, &change, &after)? {
         None => apply(ctx, stored_term, by, change, false)?,
         Some(Side::Street) if !sides::has_supervisor(ctx, access.community(), None)? => {
             apply_unconfirmed(ctx, stored_term, by, change)?;

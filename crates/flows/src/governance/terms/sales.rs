@@ -18,7 +18,8 @@ use crate::{Context, Result};
 /// as the user typed it.
 pub(super) fn find_holding(
     ctx: &mut Context<'_>,
-    (community, number): (&str, i64),
+    community: &str,
+    number: i64,
     unit: &UnitAddress,
     name: &str,
 ) -> Result<Option<Holding>> {

@@ -80,13 +80,14 @@ const fn field_error(field: &'static str, reason: FieldFault) -> Refusal {
 pub fn confirm(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    (id, version): (&str, i64),
+    id: &str,
+    version: i64,
     base: &str,
     roll_change: &RollChange,
     answer: &str,
 ) -> Result<Claim> {
     let frozen_polls = late::lock_frozen_polls(ctx, access.community())?;
-    let (claim, person) = load_undecided_claim(ctx, access, (id, version))?;
+    let (claim, person) = load_undecided_claim(ctx, access, id, version)?;
     let unit = address(&claim);
     let (content, holder) = build_unit_content(ctx, access, &unit, &person, roll_change)?;
 
@@ -109,7 +110,8 @@ pub fn confirm(
                 access,
                 base,
                 amendment,
-                (cause, &format!("业主登记 {}", claim.number)),
+                cause,
+                &format!("业主登记 {}", claim.number),
             )?
             .id
         }

@@ -93,12 +93,13 @@ pub fn issue_pass(
     ctx: &mut Context<'_>,
     community: &str,
     phone: &str,
-    code: (&str, &str),
+    challenge: &str,
+    code: &str,
 ) -> Result<Result<PhonePass, Refusal>> {
     let phone = Zeroizing::new(fields::phone(phone)?);
     let key = digest_phone(ctx, community, &phone);
     let scope = CodeScope { community, purpose: Purpose::Owner, subject: &key };
-    if let Err(refusal) = codes::check_sent_to(ctx, scope, Some(&phone), code)? {
+    if let Err(refusal) = codes::check_sent_to(ctx, scope, Some(&phone), challenge, code)? {
         return Ok(Err(refusal));
     }
     let mut rows = claim::list_by_phone(ctx.conn, community, &key, MAX_LISTED.into())?;
@@ -121,13 +122,14 @@ pub fn list_own(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result
         let key = digest_phone(ctx, community, phone);
         rows.extend(claim::list_by_phone(ctx.conn, community, &key, MAX_LISTED.into())?);
     }
-    select_own(ctx, rows, |holder, person| belongs_to((holder, person), owner, phone.as_ref()))
+    select_own(ctx, rows, |holder, person| belongs_to(holder, person, owner, phone.as_ref()))
 }
 
 /// A family or an agent shares one number, so the name must agree too. A co-owner's phone opens
 /// only what was filed with it.
 fn belongs_to(
-    (holder, person): (Option<&str>, &PersonalData),
+    holder: Option<&str>,
+    person: &PersonalData,
     owner: &Owner,
     phone: Option<&Zeroizing<String>>,
 ) -> bool {
@@ -182,7 +184,7 @@ pub fn find_by_secret(ctx: &mut Context<'_>, number: &str, secret: &str) -> Resu
     let owner = find_pass_owner(ctx, &claim.community_id, secret)?.ok_or(Refusal::ClaimUnknown)?;
     let phone = rolls::find_sms_number(ctx, &claim.community_id, owner.phone_holder())?;
     let holder = claim::find_holder(ctx.conn, &claim.id)?;
-    if belongs_to((holder.as_deref(), &person), &owner, phone.as_ref()) {
+    if belongs_to(holder.as_deref(), &person, &owner, phone.as_ref()) {
         Ok(claim)
     } else {
         Err(Refusal::ClaimUnknown.into())

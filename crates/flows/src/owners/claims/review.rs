@@ -89,7 +89,8 @@ pub fn get_file(
 pub(super) fn load_undecided_claim(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    (id, version): (&str, i64),
+    id: &str,
+    version: i64,
 ) -> Result<(Claim, PersonalData)> {
     let claim = get(ctx, access, id)?;
     if claim.version != version {
@@ -117,11 +118,12 @@ pub(super) fn save_decision(
 pub fn reject(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    (id, version): (&str, i64),
+    id: &str,
+    version: i64,
     reason: &str,
     answer: &str,
 ) -> Result<Claim> {
-    let (claim, person) = load_undecided_claim(ctx, access, (id, version))?;
+    let (claim, person) = load_undecided_claim(ctx, access, id, version)?;
     let reason: RejectionReason = fields::parse_enum("reason", reason)?;
 
     messages::notify_of_decision(

@@ -229,7 +229,7 @@ fn send_from_share(
     let expires_at = sent_at.saturating_add(CODE_TTL_MS);
 
     let code = generate_and_send_code(ctx, scope, recipient, expires_at, share)?;
-    let digest = code_digest(ctx, scope.purpose, (&id, phone), &code);
+    let digest = code_digest(ctx, scope.purpose, &id, phone, &code);
     let row = OneTimeCode {
         id,
         community_id: scope.community.to_owned(),
@@ -294,7 +294,7 @@ fn resend_for(
     let share = budget_share(scope.purpose);
     let recipient = reserve_slot(ctx, scope, phone, share, requester)?;
     let code = generate_and_send_code(ctx, scope, recipient, expires_at, share)?;
-    let digest = code_digest(ctx, scope.purpose, (&id, phone), &code);
+    let digest = code_digest(ctx, scope.purpose, &id, phone, &code);
 
     let sent_before = ctx.now.saturating_sub(MIN_INTERVAL_MS);
     let expires_at = code::add_second_code(ctx.conn, &id, ctx.now, sent_before, &digest)?
@@ -326,9 +326,10 @@ pub(crate) fn check_sent_to(
     ctx: &mut Context<'_>,
     scope: CodeScope<'_>,
     phone: Option<&str>,
-    (challenge, input): (&str, &str),
+    challenge: &str,
+    input: &str,
 ) -> Result<Result<(), Refusal>, Error> {
-    check_stored_code(ctx, scope, (&token::sha256_hex(challenge), phone), input, |_| Ok(Ok(())))
+    check_stored_code(ctx, scope, &token::sha256_hex(challenge), phone, input, |_| Ok(Ok(())))
 }
 
 /// Like [`check`], with an extra condition that is evaluated only if the code is correct. If the
@@ -341,7 +342,7 @@ pub(crate) fn check_with_condition<'w>(
     input: &str,
     extra_check: impl FnOnce(&mut Context<'w>) -> Result<Result<(), Refusal>, Error>,
 ) -> Result<Result<(), Refusal>, Error> {
-    check_stored_code(ctx, scope, (&token::sha256_hex(challenge), None), input, extra_check)
+    check_stored_code(ctx, scope, &token::sha256_hex(challenge), None, input, extra_check)
 }
 
 /// Like [`check`], but without the challenge: it tries every valid code of the subject. Use it for
@@ -357,7 +358,7 @@ pub(crate) fn check_without_challenge(
     let subject_digest = scope.digest(ctx);
     let mut refusal = Refusal::CodeWorthless;
     for id in code::valid_ids(ctx.conn, &subject_digest, ctx.now)? {
-        match check_stored_code(ctx, scope, (&id, None), input, |_| Ok(Ok(())))? {
+        match check_stored_code(ctx, scope, &id, None, input, |_| Ok(Ok(())))? {
             Ok(()) => return Ok(Ok(())),
             Err(Refusal::CodeWrong) => refusal = Refusal::CodeWrong,
             Err(_) => {}
@@ -369,7 +370,8 @@ pub(crate) fn check_without_challenge(
 fn check_stored_code<'w>(
     ctx: &mut Context<'w>,
     scope: CodeScope<'_>,
-    (id, phone): (&str, Option<&str>),
+    id: &str,
+    phone: Option<&str>,
     input: &str,
     extra_check: impl FnOnce(&mut Context<'w>) -> Result<Result<(), Refusal>, Error>,
 ) -> Result<Result<(), Refusal>, Error> {
@@ -382,7 +384,7 @@ fn check_stored_code<'w>(
     }
 
     let input = Zeroizing::new(typed_characters(input).collect::<String>());
-    let input_digest = code_digest(ctx, scope.purpose, (id, phone), &input);
+    let input_digest = code_digest(ctx, scope.purpose, id, phone, &input);
     let is_match = |stored: &str| bool::from(stored.as_bytes().ct_eq(input_digest.as_bytes()));
     if !(is_match(&row.digest) | row.again_digest.as_deref().is_some_and(is_match)) {
         return Ok(Err(Refusal::CodeWrong));
@@ -419,7 +421,8 @@ fn matches_scope(row: &OneTimeCode, scope: CodeScope<'_>, subject_digest: &str) 
 fn code_digest(
     ctx: &Context<'_>,
     purpose: Purpose,
-    (id, phone): (&str, Option<&str>),
+    id: &str,
+    phone: Option<&str>,
     code: &str,
 ) -> String {
     match phone.filter(|_| follows_roll(purpose)) {
@@ -471,7 +474,7 @@ fn add_time(
     times.push(at);
     times.drain(..times.len().saturating_sub(KEPT));
     let text = column::to_json("code_limits.turns", &times)?;
-    Ok(code::reserve_slot(ctx.conn, key, previous, (at, &text))?)
+    Ok(code::reserve_slot(ctx.conn, key, previous, at, &text)?)
 }
 
 /// Reserves the next time at which a code can be sent to the phone. `None` if it cannot get SMS,

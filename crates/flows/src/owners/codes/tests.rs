@@ -86,10 +86,8 @@ impl Fixture {
     }
 
     fn check(&mut self, scope: CodeScope<'_>, sent: &SentCode, input: &str) -> Result<(), Refusal> {
-        self.in_transaction(|work| {
-            check_sent_to(work, scope, Some(PHONE), (&sent.challenge, input))
-        })
-        .unwrap()
+        self.in_transaction(|work| check_sent_to(work, scope, Some(PHONE), &sent.challenge, input))
+            .unwrap()
     }
 
     /// The codes of the messages that are due.
@@ -160,7 +158,7 @@ fn a_code_is_for_the_number_that_got_it() {
     let code = fixture.codes().remove(0);
     for phone in [Some("13904310000"), None] {
         let checked = fixture
-            .in_transaction(|work| check_sent_to(work, SCOPE, phone, (&sent.challenge, &code)));
+            .in_transaction(|work| check_sent_to(work, SCOPE, phone, &sent.challenge, &code));
         assert_eq!(checked.unwrap(), Err(Refusal::CodeWrong));
     }
     assert_eq!(fixture.check(SCOPE, &sent, &code), Ok(()));

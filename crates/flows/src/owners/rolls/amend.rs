@@ -73,7 +73,8 @@ pub fn amend(
     access: &CommunityAccess,
     base: &str,
     amendment: Amendment,
-    (cause, reason): (Cause<'_>, &str),
+    cause: Cause<'_>,
+    reason: &str,
 ) -> Result<Version> {
     let reason = fields::line("reason", reason, MAX_REASON_LEN)?;
     let previous = version::lock_latest_version(ctx, access.community())?

@@ -229,7 +229,8 @@ pub fn write_batch(
 pub fn complete_import(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    (id, version): (&str, i64),
+    id: &str,
+    version: i64,
     prepared: &PreparedImport,
 ) -> Result<SavedVersion> {
     if prepared.version != version {

@@ -72,7 +72,7 @@ pub fn correct(
 ) -> Result<Version> {
     let base = lock_latest_version(ctx, access.community())?.ok_or(Error::NotFound)?;
     let amendment = build_amendment(ctx, access.community(), id, correction, reason)?;
-    amend(ctx, access, &base.id, amendment, (Cause::Correction(id), reason))
+    amend(ctx, access, &base.id, amendment, Cause::Correction(id), reason)
 }
 
 /// What [`correct`] would do to the owners. Writes nothing.
@@ -145,7 +145,8 @@ fn build_amendment(
                 .any(|new_owner| typed::name(&new_owner.name) == typed::name(&owner.name))
         };
         if !old_owners.iter().all(is_still_owner) {
-            (new_content.developer, new_content.representative) = (None, None);
+            new_content.developer = None;
+            new_content.representative = None;
         }
     }
 

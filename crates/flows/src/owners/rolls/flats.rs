@@ -40,7 +40,8 @@ pub fn list_flats(
         ctx.conn,
         community,
         building,
-        (&format!("{prefix}00"), &format!("{prefix}01")),
+        &format!("{prefix}00"),
+        &format!("{prefix}01"),
         MAX_FLATS,
     )?;
     Ok(rooms

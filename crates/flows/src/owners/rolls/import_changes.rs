@@ -66,7 +66,8 @@ fn list_waiting_units(preview: &Preview) -> BTreeSet<String> {
 pub fn predict_import(
     ctx: &mut Context<'_>,
     base: &Version,
-    (preview, counting): (&Preview, Counting),
+    preview: &Preview,
+    counting: Counting,
     keep_other_units: bool,
 ) -> Result<Option<Effects>> {
     let community = base.community_id.as_str();

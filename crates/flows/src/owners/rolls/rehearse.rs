@@ -34,7 +34,8 @@ fn fake_name(kind: IdentityKind, number: usize) -> String {
 /// `phone` as phone number.
 pub(crate) fn copy_for_rehearsal(
     ctx: &mut Context<'_>,
-    (from, version): (&CommunityAccess, &Version),
+    from: &CommunityAccess,
+    version: &Version,
     to: &CommunityAccess,
     phone: Option<&str>,
 ) -> Result<()> {

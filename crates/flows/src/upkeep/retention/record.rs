@@ -145,7 +145,8 @@ pub fn issue_download_token(
     ctx: &mut Context<'_>,
     poll: &str,
     identity: &ClaimedIdentity,
-    (challenge, code): (&str, &str),
+    challenge: &str,
+    code: &str,
 ) -> Result<Result<(Zeroizing<String>, Millis), Refusal>> {
     let community = check_record_restricted(ctx, poll)?;
     let identity = identity.validate()?;
@@ -154,7 +155,7 @@ pub fn issue_download_token(
         purpose: Purpose::Record,
         subject: &identity.subject(poll),
     };
-    if let Err(refusal) = identity.check_code(ctx, scope, (challenge, code))? {
+    if let Err(refusal) = identity.check_code(ctx, scope, challenge, code)? {
         return Ok(Err(refusal));
     }
     let sort_key = rolls::normalize_address(ctx, &community, &identity.unit)?.sort_key();

@@ -239,7 +239,7 @@ pub(super) fn load_estate(
     let ids = if roles.is_empty() { Vec::new() } else { ids };
     let law = law::of_community(&community)?;
     let polls: Vec<PollBacklogs> =
-        ids.iter().map(|id| load_poll(ctx, access, (law, reach), id)).collect::<Result<_, _>>()?;
+        ids.iter().map(|id| load_poll(ctx, access, law, reach, id)).collect::<Result<_, _>>()?;
     let duties = duties::list_open_duties(
         ctx,
         access,
@@ -391,7 +391,8 @@ fn find_restore_task(ctx: &mut Context<'_>, community: &Community) -> Result<Opt
 fn load_poll(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    (law, reach): (&Law, Reach),
+    law: &Law,
+    reach: Reach,
     id: &str,
 ) -> Result<PollBacklogs> {
     let poll_access = access.restrict_to_poll(ctx, id)?;

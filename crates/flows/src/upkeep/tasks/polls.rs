@@ -285,7 +285,7 @@ fn list_notice_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec
             continue;
         };
         let mut task =
-            task.with_due(review::find_posting_day(poll, history, (notice.kind, notice.phase))?);
+            task.with_due(review::find_posting_day(poll, history, notice.kind, notice.phase)?);
         task.details.extend(petitions::explain_posting_day(poll, history, notice.phase, task.due));
         tasks.push(match (notice.kind, poll.phase()) {
             (Kind::Meeting, Phase::Announced) => urge_meeting_notice(task, poll, ctx.now)?,

@@ -78,7 +78,8 @@ pub fn confirm_code(
     ctx: &mut Context<'_>,
     poll: &CastingPoll,
     secret: &str,
-    (challenge, code): (&str, &str),
+    challenge: &str,
+    code: &str,
 ) -> Result<Result<IdentifiedVoter, Refusal>> {
     check_level_allowed(&poll.rules, Identification::Sms)?;
     let session = load_active_session(ctx, poll, secret)?;
@@ -129,9 +130,10 @@ pub(super) fn confirm_session(
 ) -> Result<IdentifiedVoter> {
     let names = column::to_json("cast_sessions.attested_by", attested_by)?;
     let until = ctx.now.saturating_add(RENEWAL_PERIOD_MS);
-    if !cast_session::confirm(ctx.conn, &session.id, (level, &names), ctx.now, until)? {
+    if !cast_session::confirm(ctx.conn, &session.id, level, &names, ctx.now, until)? {
         return Err(Refusal::CastSessionEnded.into());
     }
-    (session.level, session.expires_at) = (Some(level), until);
+    session.level = Some(level);
+    session.expires_at = until;
     require_identified(session)
 }

@@ -117,7 +117,8 @@ pub fn remind_stair(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &Poll,
-    (building, stair): (String, String),
+    building: String,
+    stair: String,
 ) -> Result<StairReminder> {
     if poll.phase() != Phase::Open {
         return Err(Refusal::Course(CourseRefusal::WrongPhase(poll.phase())).into());

@@ -171,7 +171,7 @@ pub fn create_with_slip(
     wish: &Wish,
 ) -> Result<String> {
     let session = session::load_active_session(ctx, poll, secret)?;
-    save_request(ctx, (poll.poll_id(), session.number), wish, true)
+    save_request(ctx, poll.poll_id(), session.number, wish, true)
 }
 
 /// Records a request for the home at an address, in any format, and returns its id.
@@ -197,7 +197,7 @@ pub fn create_by_address(
     let unit = rolls::normalize_address(ctx, &community.id, address)?;
     let mut request = None;
     for number in addresses::list_voters_of_unit(ctx, poll, &unit)? {
-        request = Some(save_request(ctx, (poll, number), wish, false)?);
+        request = Some(save_request(ctx, poll, number, wish, false)?);
     }
     if request.is_none() {
         polls::check_in_extent(ctx, &loaded_poll, address)?;
@@ -207,7 +207,8 @@ pub fn create_by_address(
 
 fn save_request(
     ctx: &mut Context<'_>,
-    (poll, number): (&str, i64),
+    poll: &str,
+    number: i64,
     wish: &Wish,
     with_slip: bool,
 ) -> Result<String> {
@@ -229,7 +230,7 @@ fn save_request(
     }
 
     let wants = wish.way.kind();
-    let existing = voter_request::find_open_request(ctx.conn, (poll, number), wants)?;
+    let existing = voter_request::find_open_request(ctx.conn, poll, number, wants)?;
     let is_new = existing.is_none();
     let mut row = existing.unwrap_or_else(|| VoterRequest {
         id: ctx.new_id(),
@@ -273,11 +274,12 @@ pub(crate) enum Audience {
 pub(crate) fn end(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    (poll, number): (&str, i64),
+    poll: &str,
+    number: i64,
     kind: RequestKind,
     audience: Audience,
 ) -> Result<()> {
-    let Some(row) = voter_request::find_open_request(ctx.conn, (poll, number), kind)? else {
+    let Some(row) = voter_request::find_open_request(ctx.conn, poll, number, kind)? else {
         return Ok(());
     };
     voter_request::set_end(ctx.conn, &row.id, Some(ctx.now))?;
@@ -304,11 +306,12 @@ pub(crate) fn end(
 /// and does not meet a later request.
 pub(crate) fn end_at_door(
     ctx: &mut Context<'_>,
-    voter: (&str, i64),
+    poll: &str,
+    number: i64,
     kind: RequestKind,
     visited_at: Millis,
 ) -> Result<()> {
-    let row = voter_request::find_open_request(ctx.conn, voter, kind)?;
+    let row = voter_request::find_open_request(ctx.conn, poll, number, kind)?;
     match row.filter(|row| row.callbacks.is_none() && row.asked_at <= visited_at) {
         Some(row) => Ok(voter_request::set_end(ctx.conn, &row.id, Some(ctx.now))?),
         None => Ok(()),
@@ -318,7 +321,8 @@ pub(crate) fn end_at_door(
 /// Opens the request again that a record of this time has ended, because the record was wrong.
 pub(crate) fn reopen(
     ctx: &mut Context<'_>,
-    (poll, number): (&str, i64),
+    poll: &str,
+    number: i64,
     kind: RequestKind,
     recorded_at: Millis,
 ) -> Result<()> {
@@ -394,7 +398,7 @@ pub fn mark_done(
     if row.ended_at.is_some() {
         return Ok(());
     }
-    end(ctx, access, (poll, row.number), row.wants, Audience::Requester)?;
+    end(ctx, access, poll, row.number, row.wants, Audience::Requester)?;
     audit::record_in_community(
         ctx,
         access,

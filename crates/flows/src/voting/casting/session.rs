@@ -238,12 +238,8 @@ pub fn begin(
     let revote = rules.revote.value;
     let other_units = column::from_json("poll_voters.other_units", &voter.other_units)?;
     let paper_requested = current_ballot.is_none()
-        && voter_request::find_open_request(
-            ctx.conn,
-            (poll.poll_id(), number),
-            RequestKind::Paper,
-        )?
-        .is_some();
+        && voter_request::find_open_request(ctx.conn, poll.poll_id(), number, RequestKind::Paper)?
+            .is_some();
 
     Ok(NewVotingSession {
         secret,

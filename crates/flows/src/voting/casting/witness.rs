@@ -30,7 +30,8 @@ pub fn look_up(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &str,
-    (serial, pairing): (&str, &str),
+    serial: &str,
+    pairing: &str,
 ) -> Result<Result<(UnitAddress, ExpectedOwners), Refusal>> {
     let (voter, slip_id) = find_voter(ctx, access, poll, serial)?;
     let session = match find_session(ctx, &slip_id, pairing)? {
@@ -51,7 +52,8 @@ pub fn confirm(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &str,
-    (serial, pairing): (&str, &str),
+    serial: &str,
+    pairing: &str,
 ) -> Result<Result<(), Refusal>> {
     let (voter, slip_id) = find_voter(ctx, access, poll, serial)?;
     let session = match find_session(ctx, &slip_id, pairing)? {

@@ -77,7 +77,7 @@ pub fn list(
     let mut households: Vec<Household> = Vec::new();
     loop {
         let after = households.last().map_or(0, |household| household.summary.number);
-        let page = deliveries::list(ctx, access, poll, filter, (after, BATCH_SIZE))?;
+        let page = deliveries::list(ctx, access, poll, filter, after, BATCH_SIZE)?;
         if page.is_empty() {
             return Ok(households);
         }

@@ -184,7 +184,7 @@ pub fn record(
     row.delivery_id = record_delivery_if_missing(ctx, access, poll, &household, &row)?;
     rows::add(ctx.conn, &row, photo.as_deref())?;
     if report.outcome == Outcome::RequestFulfilled {
-        requests::end_at_door(ctx, (id, number), RequestKind::Paper, row.visited_at)?;
+        requests::end_at_door(ctx, id, number, RequestKind::Paper, row.visited_at)?;
     }
     if report.outcome == Outcome::WantsReminder {
         reminders::schedule_reminder(ctx, poll, number)?.ok_or(Refusal::ReminderTooLate)?;
@@ -248,7 +248,7 @@ pub fn withdraw(
     deliveries::check_delivery_phase(poll)?;
     rows::withdraw(ctx.conn, visit, ctx.now)?;
     if row.outcome == Outcome::RequestFulfilled {
-        requests::reopen(ctx, (id, row.number), RequestKind::Paper, row.recorded_at)?;
+        requests::reopen(ctx, id, row.number, RequestKind::Paper, row.recorded_at)?;
     }
     audit::record_in_community(
         ctx,
@@ -323,7 +323,8 @@ pub(crate) fn pending_request_times(
 /// visit.
 pub(crate) fn has_carried_slip(
     ctx: &mut Context<'_>,
-    (poll, number): (&str, i64),
+    poll: &str,
+    number: i64,
     account: &str,
     was_out_for_delivery: impl Fn(Millis) -> bool,
 ) -> Result<bool> {

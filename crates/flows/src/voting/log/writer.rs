@@ -167,7 +167,7 @@ impl Writer {
             }
             let entry = Entry::Ballot { credential: cast.credential, sha256: cast.digest };
             let (appended, row) =
-                match self.next_leaf((ctx.now, Nonce::random(ctx.rng)), entry, &mut batch) {
+                match self.next_leaf(ctx.now, Nonce::random(ctx.rng), entry, &mut batch) {
                     Ok(next) => next,
                     Err(Error::Refused(refusal)) => {
                         results.push(Err(refusal));
@@ -178,8 +178,8 @@ impl Writer {
             rows.ballots.push(ballot_row(&poll, row.idx, cast)?);
             rows.leaves.push(row);
             if batch.add_ballot(&cast.credential, &cast.digest, appended.leaf.index)? {
-                (people, area) =
-                    (people.saturating_add(1), area.saturating_add(to_i64(cast.area)?));
+                people = people.saturating_add(1);
+                area = area.saturating_add(to_i64(cast.area)?);
             }
             if self.tree.size().is_multiple_of(TILE_SIZE) {
                 log::add_leaves(ctx.conn, &std::mem::take(&mut rows.leaves))?;
@@ -219,9 +219,9 @@ impl Writer {
     /// Checks an entry and appends its leaf.
     fn push(&mut self, ctx: &mut Context<'_>, entry: Entry) -> Result<AppendedLeaf> {
         let poll = self.row.poll_id.clone();
-        let time_and_nonce = (ctx.now, Nonce::random(ctx.rng));
+        let nonce = Nonce::random(ctx.rng);
         let (appended, row) =
-            self.next_leaf(time_and_nonce, entry, &mut DbLookup { conn: ctx.conn, poll: &poll })?;
+            self.next_leaf(ctx.now, nonce, entry, &mut DbLookup { conn: ctx.conn, poll: &poll })?;
         log::add_leaves(ctx.conn, &[row])?;
         if self.tree.size().is_multiple_of(TILE_SIZE) {
             self.save_tile(ctx)?;
@@ -232,7 +232,8 @@ impl Writer {
     /// Checks an entry and builds its leaf. The leaf is not stored.
     fn next_leaf<L: Lookup<Fault = Error>>(
         &mut self,
-        (now, nonce): (Millis, Nonce),
+        now: Millis,
+        nonce: Nonce,
         entry: Entry,
         lookup: &mut L,
     ) -> Result<(AppendedLeaf, log::Leaf)> {

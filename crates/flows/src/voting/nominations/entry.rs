@@ -148,7 +148,8 @@ pub(super) fn lock(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &str,
-    (id, version): (&str, i64),
+    id: &str,
+    version: i64,
 ) -> Result<(StoredNomination, Poll)> {
     let (stored, poll) = lock_any(ctx, access, poll, id, version)?;
     if stored.is_unchecked_form() {
@@ -183,7 +184,8 @@ pub fn check_unchanged(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &str,
-    (id, version): (&str, i64),
+    id: &str,
+    version: i64,
 ) -> Result<()> {
     let poll = polls::load(ctx, access, poll)?;
     if load(ctx, &poll, id)?.row.version == version { Ok(()) } else { Err(Refusal::Stale.into()) }
@@ -195,10 +197,11 @@ pub fn record_id_check(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &str,
-    nomination: (&str, i64),
+    id: &str,
+    version: i64,
     signed: Option<&FormInput>,
 ) -> Result<StoredNomination> {
-    let (mut stored, poll) = lock(ctx, access, poll, nomination)?;
+    let (mut stored, poll) = lock(ctx, access, poll, id, version)?;
     let mut content = stored.content()?;
     let account_id = &access.caller().account;
     if content.identified.by_document.contains(account_id) {
@@ -239,10 +242,11 @@ pub fn replace_photo(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &str,
-    nomination: (&str, i64),
+    id: &str,
+    version: i64,
     photo: &SanitisedFile,
 ) -> Result<StoredNomination> {
-    let (mut stored, poll) = lock(ctx, access, poll, nomination)?;
+    let (mut stored, poll) = lock(ctx, access, poll, id, version)?;
     let content = stored.content()?;
     if content.identified.by_code || content.is_sent_without_code {
         return Err(Refusal::NomineeOnly.into());
@@ -265,9 +269,10 @@ pub fn record_paper_withdrawal(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &str,
-    nomination: (&str, i64),
+    id: &str,
+    version: i64,
 ) -> Result<StoredNomination> {
-    let (mut stored, poll) = lock(ctx, access, poll, nomination)?;
+    let (mut stored, poll) = lock(ctx, access, poll, id, version)?;
     let mut content = stored.content()?;
     if content.identified.by_code {
         return Err(Refusal::NomineeOnly.into());

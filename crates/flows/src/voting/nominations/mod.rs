@@ -303,7 +303,8 @@ impl StoredNomination {
     fn erase(&mut self, ctx: &mut Context<'_>) -> Result<()> {
         files::delete_all(ctx, Owner(Kind::Nomination, &self.row.id))?;
         self.row.standing = NominationStatus::Withdrawn;
-        (self.row.content, self.content) = (None, None);
+        self.row.content = None;
+        self.content = None;
         self.save(ctx)
     }
 

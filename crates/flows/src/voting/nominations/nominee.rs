@@ -75,7 +75,8 @@ pub fn self_nominate(
     ctx: &mut Context<'_>,
     poll: &str,
     identity: &ClaimedIdentity,
-    (challenge, code): (&str, &str),
+    challenge: &str,
+    code: &str,
     input: &FormInput,
 ) -> Result<Result<NominationCredentials, Refusal>> {
     let poll = lock_public_poll(ctx, poll)?;
@@ -93,7 +94,7 @@ pub fn self_nominate(
     let subject = identity.subject(&poll.row.id);
     let scope =
         CodeScope { community: &community, purpose: Purpose::SelfNomination, subject: &subject };
-    match identity.check_code(ctx, scope, (challenge, code))? {
+    match identity.check_code(ctx, scope, challenge, code)? {
         Ok((owner, phone)) => Ok(Ok(add_self_nomination(ctx, &poll, &owner, Some(phone), input)?)),
         Err(refusal) => Ok(Err(refusal)),
     }
@@ -195,8 +196,10 @@ pub fn send_consent_code(ctx: &mut Context<'_>, number: &str, secret: &str) -> R
 /// secret that staff have not seen.
 pub fn accept_recommendation(
     ctx: &mut Context<'_>,
-    (number, secret): (&str, &str),
-    (challenge, code): (&str, &str),
+    number: &str,
+    secret: &str,
+    challenge: &str,
+    code: &str,
     input: &FormInput,
 ) -> Result<Result<NominationCredentials, Refusal>> {
     let (mut stored, poll) = lock(ctx, number, secret)?;
@@ -217,7 +220,7 @@ pub fn accept_recommendation(
         CodeScope { community: &community, purpose: Purpose::Consent, subject: &stored.row.id };
     let phone = rolls::find_sms_number(ctx, &community, &stored.row.holder)?;
     if let Err(refusal) =
-        codes::check_sent_to(ctx, scope, phone.as_deref().map(String::as_str), (challenge, code))?
+        codes::check_sent_to(ctx, scope, phone.as_deref().map(String::as_str), challenge, code)?
     {
         return Ok(Err(refusal));
     }
@@ -265,7 +268,8 @@ pub(super) fn save_consent(
 /// Changes the form. The review then starts again, even after a removal or a dismissal.
 pub fn update_form(
     ctx: &mut Context<'_>,
-    (number, secret): (&str, &str),
+    number: &str,
+    secret: &str,
     version: i64,
     input: &FormInput,
 ) -> Result<(StoredNomination, Poll)> {

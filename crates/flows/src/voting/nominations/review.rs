@@ -135,7 +135,8 @@ pub fn get_photo(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &str,
-    (id, photo): (&str, &str),
+    id: &str,
+    photo: &str,
 ) -> Result<(File, Zeroizing<Vec<u8>>)> {
     let poll = polls::load(ctx, access, poll)?;
     load(ctx, &poll, id)?;
@@ -246,9 +247,10 @@ pub fn reset_reviews(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &str,
-    nomination: (&str, i64),
+    id: &str,
+    version: i64,
 ) -> Result<StoredNomination> {
-    let (mut stored, poll) = lock(ctx, access, poll, nomination)?;
+    let (mut stored, poll) = lock(ctx, access, poll, id, version)?;
     let mut content = stored.content()?;
     content.nomination = content.nomination.reopen(poll.phase()).map_err(convert_refusal)?;
     content.removal = None;

@@ -30,10 +30,11 @@ pub fn remove_nominee(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &str,
-    nomination: (&str, i64),
+    id: &str,
+    version: i64,
     cause: RemovalCause,
 ) -> Result<StoredNomination> {
-    let (mut stored, poll) = lock(ctx, access, poll, nomination)?;
+    let (mut stored, poll) = lock(ctx, access, poll, id, version)?;
     check_list_editable(&poll)?;
     if matches!(stored.row.standing, NominationStatus::Rejected | NominationStatus::Withdrawn) {
         return Err(Refusal::StruckAlready.into());
@@ -98,10 +99,12 @@ pub fn match_nominee(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &str,
-    nomination: (&str, i64),
-    (address, name): (&UnitAddress, &str),
+    id: &str,
+    version: i64,
+    address: &UnitAddress,
+    name: &str,
 ) -> Result<StoredNomination> {
-    let (stored, poll) = lock(ctx, access, poll, nomination)?;
+    let (stored, poll) = lock(ctx, access, poll, id, version)?;
     let address = claims::validate_unit(address)?;
     let name = fields::line("name", name, 60)?;
     if find_doubt(ctx, &poll, &stored)? != Some(RollDoubt::NotOnRoll) {

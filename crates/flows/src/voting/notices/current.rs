@@ -86,7 +86,7 @@ pub(crate) fn load_meeting_notices(ctx: &mut Context<'_>, polls: &mut [Poll]) ->
             current.add(
                 notice,
                 package,
-                summarize_postings(entries, (digest, &notice.places), ctx.now)?,
+                summarize_postings(entries, digest, &notice.places, ctx.now)?,
             );
         }
         poll.notice = Some(current);

@@ -110,13 +110,14 @@ pub fn posting_summary(
         after.clone_from(&last.id);
         entries.extend(page);
     }
-    summarize_postings(entries, (digest, &notice.places), until).map(Some)
+    summarize_postings(entries, digest, &notice.places, until).map(Some)
 }
 
 /// `entries` are all postings of the notice with this digest and these places, oldest first.
 pub(super) fn summarize_postings(
     entries: Vec<rows::Posting>,
-    (digest, places): (Digest, &[String]),
+    digest: Digest,
+    places: &[String],
     until: Millis,
 ) -> Result<PostingSummary> {
     let to_posting = |row: rows::Posting| {

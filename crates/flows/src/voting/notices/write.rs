@@ -251,7 +251,8 @@ pub fn update(
             places.push(place);
         }
     }
-    (notice.text.window, notice.text.parts) = (change.window, change.parts);
+    notice.text.window = change.window;
+    notice.text.parts = change.parts;
     for part in &mut notice.text.parts {
         part.text = if part.part.is_one_line() {
             clean_line(&part.text)

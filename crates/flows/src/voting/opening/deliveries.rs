@@ -114,7 +114,7 @@ pub(crate) fn save_delivery(
     };
     rows::add(ctx.conn, &row)?;
     if slip.void_at.is_none() {
-        requests::end_at_door(ctx, (id, slip.number), RequestKind::Slip, at)?;
+        requests::end_at_door(ctx, id, slip.number, RequestKind::Slip, at)?;
     }
 
     let details = [
@@ -164,7 +164,7 @@ pub(crate) fn retract(
         StoreError::Duplicate => Error::Refused(Refusal::DeliveryTakenBack),
         other => other.into(),
     })?;
-    requests::reopen(ctx, (id, row.number), RequestKind::Slip, row.recorded_at)?;
+    requests::reopen(ctx, id, row.number, RequestKind::Slip, row.recorded_at)?;
 
     let details = [
         ("voter", row.number.into()),
@@ -224,7 +224,7 @@ pub(crate) fn may_know_credential(
     };
 
     Ok(issued_slips.iter().any(|slip| slip.issued_by == account)
-        || visits::has_carried_slip(ctx, (poll, number), account, was_in_transit)?
+        || visits::has_carried_slip(ctx, poll, number, account, was_in_transit)?
         || deliveries.iter().any(|row| row.handed_by == account || row.recorded_by == account))
 }
 
@@ -498,7 +498,8 @@ pub fn list(
     access: &CommunityAccess,
     poll: &Poll,
     filter: Filter<'_>,
-    (mut after, limit): (i64, i64),
+    mut after: i64,
+    limit: i64,
 ) -> Result<Vec<SlipSummary>> {
     let id = poll.row.id.as_str();
     voter::find_voter_list(ctx.conn, id)?.ok_or(Refusal::VotersNotFrozen)?;

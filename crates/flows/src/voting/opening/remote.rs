@@ -70,7 +70,7 @@ pub fn send(
         ..NewMessage::without_values(Kind::SlipSent, Some(&phone))
     };
     let message_id = messages::queue(ctx, access.community(), &new)?;
-    slip::set_message_id(ctx.conn, (id, number), &message_id)?;
+    slip::set_message_id(ctx.conn, id, number, &message_id)?;
 
     let details = [("voter", number.into()), ("message", message_id.as_str().into())];
     audit::record_in_community(ctx, access, Action::SlipSent, id, &details)?;

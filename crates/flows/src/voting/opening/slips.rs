@@ -237,7 +237,7 @@ pub(super) fn replace_slip(
     // The caller has locked the poll, so if two calls run concurrently, the second voids the slip
     // issued by the first. If the voter's slip is already void, there is nothing to void.
     if let Some(voided) =
-        slip::void(ctx.conn, (poll, number), &access.caller().account, reason, ctx.now)?
+        slip::void(ctx.conn, poll, number, &access.caller().account, reason, ctx.now)?
     {
         remote::notify_slip_voided(ctx, access, &voided, Some(channel))?;
     }
@@ -246,7 +246,7 @@ pub(super) fn replace_slip(
     }
     let audience =
         if channel == SlipChannel::Sent { Audience::Nobody } else { Audience::Requester };
-    requests::end(ctx, access, (poll, number), RequestKind::Slip, audience)?;
+    requests::end(ctx, access, poll, number, RequestKind::Slip, audience)?;
     issue(ctx, access, poll, number, channel)
 }
 
@@ -265,7 +265,7 @@ pub fn void(
         return Err(Refusal::Course(CourseRefusal::WrongPhase(poll.phase())).into());
     }
     voter::by_number(ctx.conn, id, number)?.ok_or(Error::NotFound)?;
-    let voided = slip::void(ctx.conn, (id, number), &access.caller().account, reason, ctx.now)?;
+    let voided = slip::void(ctx.conn, id, number, &access.caller().account, reason, ctx.now)?;
     remote::notify_slip_voided(ctx, access, &voided.ok_or(Refusal::SlipVoid)?, None)?;
     audit::record_in_community(
         ctx,

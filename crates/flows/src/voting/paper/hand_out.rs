@@ -189,7 +189,7 @@ pub fn issue(
         }
         if is_handed_over {
             paper::mark_handed_over(ctx.conn, &paper.id, &caller.account, ctx.now)?;
-            requests::end(ctx, access, (id, voter.number), RequestKind::Paper, Audience::Callers)?;
+            requests::end(ctx, access, id, voter.number, RequestKind::Paper, Audience::Callers)?;
         }
         issued.push(IssuedPaper::new(voter, &decrypt_serial(ctx, paper)?));
     }
@@ -299,7 +299,7 @@ pub fn record_handover(
     }
 
     if paper::mark_handed_over(ctx.conn, &paper.id, &caller.account, ctx.now)? {
-        requests::end(ctx, access, (id, number), RequestKind::Paper, Audience::Callers)?;
+        requests::end(ctx, access, id, number, RequestKind::Paper, Audience::Callers)?;
         audit::record_in_community(
             ctx,
             access,

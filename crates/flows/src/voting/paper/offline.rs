@@ -99,7 +99,8 @@ pub fn enter_form_line(
     access: &CommunityAccess,
     poll: &Poll,
     serial_text: &str,
-    (condition, received_at): (EnvelopeVerdict, Millis),
+    condition: EnvelopeVerdict,
+    received_at: Millis,
 ) -> Result<EntryOutcome> {
     let caller = check_teller(ctx, access, poll)?;
     let id = poll.row.id.as_str();

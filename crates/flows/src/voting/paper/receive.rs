@@ -193,7 +193,8 @@ pub(super) fn record_return(
                 if mandate.is_some() || delayed_record.is_some() {
                     let mut note = Note { index: appended.leaf.index, ..Note::default() };
                     if let Some(DelayedRecord { entry, ballot_box }) = delayed_record {
-                        (note.afterwards, note.ballot_box) = (Some(entry), ballot_box);
+                        note.afterwards = Some(entry);
+                        note.ballot_box = ballot_box;
                     }
                     if let Some(mandate) = mandate {
                         mandate.apply_to_note(ctx, poll, &mut note)?;

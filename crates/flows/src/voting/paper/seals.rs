@@ -117,7 +117,10 @@ pub fn list(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<SealedBox>> {
                 ballot_box.confirmed_by =
                     Some(appointee.distinct_name(&ballot_box.described_by.name));
             }
-            Some(ballot_box) => (ballot_box.seal, ballot_box.described_by) = (seal, appointee),
+            Some(ballot_box) => {
+                ballot_box.seal = seal;
+                ballot_box.described_by = appointee;
+            }
             None => boxes.push(SealedBox {
                 seal,
                 described_by: appointee,
@@ -193,7 +196,8 @@ pub fn receive(
     access: &CommunityAccess,
     poll: &Poll,
     name: &str,
-    (serial_text, envelope): (&str, EnvelopeVerdict),
+    serial_text: &str,
+    envelope: EnvelopeVerdict,
 ) -> Result<ReceivedPaper> {
     let caller = check_teller(ctx, access, poll)?;
     check_accepts_envelopes(ctx, poll)?;

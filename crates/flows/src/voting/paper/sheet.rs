@@ -84,7 +84,8 @@ pub fn save_scan(
     let owner = Owner(Kind::PaperSheet, &poll.row.id);
     files::delete_all(ctx, owner)?;
     let file = files::save(ctx, access.community(), owner, scan, None)?;
-    (count.scan, count.scan_by) = (Some(file.digest.clone()), Some(caller.account));
+    count.scan = Some(file.digest.clone());
+    count.scan_by = Some(caller.account);
     paper::save_count(ctx.conn, &count, true)?;
     let details = [("scan", file.digest.as_str().into())];
     audit::record_in_community(ctx, access, Action::PaperSheetScanned, &poll.row.id, &details)?;

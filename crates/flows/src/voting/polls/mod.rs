@@ -521,7 +521,7 @@ pub(crate) fn apply(
                     reason.into_iter().chain([despite_renewal]).collect::<Vec<_>>().join("\n"),
                 );
             }
-            transition(ctx, Some(&access.caller().account), poll, (act.action, reason), next)
+            transition(ctx, Some(&access.caller().account), poll, act.action, reason, next)
         }
         Err(refusal) => Err(reasons::step_error(poll, &act, &reasons, refusal)),
     }
@@ -536,7 +536,7 @@ pub(crate) fn apply_as_system(
     let act = Act { by: Actor::Schedule, at: ctx.now, action, override_reason: None };
     let evidence = PeriodEvidence { notices: poll.notices(), ..PeriodEvidence::default() };
     let next = poll.course.apply_with(&act, &evidence, &poll.rules).map_err(Refusal::Course)?;
-    transition(ctx, None, poll, (act.action, None), next)
+    transition(ctx, None, poll, act.action, None, next)
 }
 
 /// The reasons for the periods that this step waived. If there are several, each is labelled with
@@ -559,7 +559,8 @@ fn transition(
     ctx: &mut Context<'_>,
     account: Option<&str>,
     poll: &mut Poll,
-    (action, override_reason): (Action, Option<String>),
+    action: Action,
+    override_reason: Option<String>,
     next: Course,
 ) -> Result<()> {
     poll.course = next;
@@ -638,7 +639,8 @@ fn update_after_revert(ctx: &mut Context<'_>, poll: &mut Poll, to: Phase) -> Res
     poll.set_candidates(None)?;
     match to {
         Phase::Draft => {
-            (poll.row.roll_version_id, poll.row.masked_digest) = (None, None);
+            poll.row.roll_version_id = None;
+            poll.row.masked_digest = None;
             Ok(published::unpublish_roll(ctx.conn, &poll.row.id)?)
         }
         // The roll is published again for its whole period.

@@ -60,7 +60,8 @@ pub fn remove_candidate_by_chair(
     access: &CommunityAccess,
     poll: &Poll,
     candidate: usize,
-    (cause, reason): (StrikeCause, Option<&str>),
+    cause: StrikeCause,
+    reason: Option<&str>,
 ) -> Result<()> {
     let account = access.caller().account.as_str();
     let name = account::by_id(ctx.conn, account)?
