@@ -141,7 +141,7 @@ it('a tower whose roll names no building has no blank for a name, and its candid
     nameBuilding('').zh,
     nameStair({ building: '', stair: '' }).zh,
     nameStair({ building: '', stair: '2' }).en,
-  ]).toEqual(['整栋楼', '整栋楼', 'stair 2']);
+  ]).toEqual(['整栋楼', '整栋楼', 'stairwell 2']);
   expect(['本小区', '101室', '3栋'].map((building) => buildingOf({ building }))).toEqual(['', '101室', '3栋']);
 });
 

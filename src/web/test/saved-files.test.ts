@@ -56,7 +56,7 @@ it.each([
   ['for-Li.json', `{"format":"${BOARD_FORMAT}"}`, 'is incomplete'],
   ['signature-1.json', `Here it is: ${signature.file}`, 'is incomplete'],
   ['record.zip', '', 'is empty'],
-  ['voters.json', authority.voters, 'is no file that this page knows'],
+  ['voters.json', authority.voters, 'was not recognised'],
 ])('says what is wrong with %s', (name, content, words) =>
   expect(recognize(content, name)).rejects.toThrow(`${name} ${words}`),
 );

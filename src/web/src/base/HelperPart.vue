@@ -10,7 +10,7 @@ const contact = computed(() => (poll?.state === 'final' || poll?.state === 'file
 const dialled = computed(() => contact.value?.phone.replace(/[^+\d]/g, ''));
 const boxes = computed(() => (poll?.state === 'cancelled' || poll?.never_began ? '' : contact.value?.boxes?.join(lang.value === 'zh' ? '、' : ', ')));
 const W = {
-  helper: said('找谁帮忙：', 'Who helps: '),
+  helper: said('找谁帮忙：', 'Contact: '),
   call: said('打电话', 'Call'),
   place: said('地点：', 'Place: '),
   hours: said('时间：', 'Hours: '),

@@ -41,7 +41,7 @@ export class Refused extends Error {
   }
 }
 
-const OFFLINE = said('网络断了', 'There is no connection');
+const OFFLINE = said('网络断了', 'No connection');
 const BUSY = said('现在人太多，系统忙不过来', 'The service is busy');
 const words = (own: Said): string => (tag() === 'en' ? own.en : own.zh);
 

@@ -30,11 +30,11 @@ export const ACCOUNT_FIGURES: readonly (readonly [keyof Accounts, Said])[] = [
   ['closing', CLOSING_BALANCE],
 ];
 
-export const TAKEN_DOWN = said('已撤下的公告', 'An entry that was taken down');
+export const TAKEN_DOWN = said('已撤下的公告', 'Removed entry');
 /** The tag of a result. A survey or a consultation has totals, but no votes. */
 export const tagResult = ({ kind }: BoardItem): Said =>
   kind === 'decision' ? said('系统计票', 'Counted by the service') : said('系统汇总', 'Summed up by the service');
-export const TYPED_RESULT = said('工作人员填写', 'Typed by the staff');
+export const TYPED_RESULT = said('工作人员填写', 'Entered by staff');
 export const CORRECTED = said('已有更正', 'Corrected');
 export const ABOVE_VOTE = said('超出表决金额', 'Above the voted sum');
 

@@ -24,7 +24,7 @@ export const AMOUNT = said('金额', 'Amount');
 export const OWN_SHARE = said('您家预计分摊', 'Your estimated share');
 export const ESTIMATE = said(
   '分摊是按面积估算的，以最后核定的金额为准。',
-  'Shares are estimates by area. What is debited in the end may differ.',
+  'Shares are estimates by area. The final charge may differ.',
 );
 const NOT_GIVEN = said('未写明', 'not stated');
 

@@ -12,7 +12,7 @@ const isBare = (name: string): boolean => /[0-9a-z]$/i.test(name);
 export const buildingSaid = (name: string): Said =>
   isBare(name) ? said(`${name}栋`, `building ${name}`) : said(name, name);
 export const stairSaid = (name: string): Said =>
-  isBare(name) ? said(`${name}单元`, `stair ${name}`) : said(name, name);
+  isBare(name) ? said(`${name}单元`, `stairwell ${name}`) : said(name, name);
 
 function partSaid({ building, stair }: Part): Said {
   const names = [buildingSaid(building), ...(stair ? [stairSaid(stair)] : [])];

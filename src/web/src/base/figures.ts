@@ -88,6 +88,6 @@ export const building = (name: string): Said => (/[0-9A-Za-z]$/.test(name) ? sai
 export function room(unit: { readonly building: string; readonly stair?: string; readonly room: string }): Said {
   const { stair = '', room: number } = unit;
   const own = building(unit.building);
-  const inStair = /[0-9A-Za-z]$/.test(stair) ? said(`${stair}单元`, `stair ${stair}`) : said(stair, stair);
+  const inStair = /[0-9A-Za-z]$/.test(stair) ? said(`${stair}单元`, `stairwell ${stair}`) : said(stair, stair);
   return said(own.zh + inStair.zh + number, [own.en, inStair.en, number].filter(Boolean).join(', '));
 }

@@ -47,7 +47,7 @@ export const canHandIn = ({ reached, threshold }: Petition): boolean => reached 
 /** Says how many owners must sign: as numbers if the estate's totals are known, otherwise as a percentage. */
 export function describeThreshold(threshold: Petition['threshold']): Said {
   if (threshold.percent === undefined && threshold.people === 1)
-    return said('法律没有人数要求，签名的人越多越好', 'The law asks for no number of owners; more is better');
+    return said('法律没有人数要求，签名的人越多越好', 'There is no legal minimum, but more is better');
   const share = said(`${threshold.percent}%`, `${threshold.percent}%`);
   const peopleText = threshold.people === undefined ? share : people(threshold.people);
   if (!isBinding(threshold))
@@ -72,7 +72,7 @@ export function describeThreshold(threshold: Petition['threshold']): Said {
 /** Says who must act on a petition that was handed in, and by when. */
 export function describeDue({ kind, answering_poll: poll }: Petition, day: string): Said {
   const { zh, en } = dayNamed(day);
-  if (poll) return said(`开始投票的期限是 ${zh}。`, `The limit for the voting to begin is ${en}.`);
+  if (poll) return said(`开始投票的期限是 ${zh}。`, `Voting must begin by ${en}.`);
   return kind === 'first_meeting'
     ? said(
         `请街道在 ${zh}以前（含当天）组建筹备组。`,
@@ -96,7 +96,7 @@ export function describeLateness({
   if (!votingDay && poll && late)
     return said(
       `投票还没有开始，预计至少晚 ${late.zh}。业主可以找街道。`,
-      `The voting has not begun; expect it at least ${late.en} late. Owners can turn to the subdistrict office.`,
+      `Voting has not begun; expect it at least ${late.en} late. Owners can turn to the subdistrict office.`,
     );
   if (!votingDay) return late ? said(`这个日子已经过了 ${late.zh}。`, `That day passed ${late.en} ago.`) : undefined;
   const { zh, en } = dayNamed(votingDay);
@@ -112,11 +112,11 @@ export function describeLateness({
 export const DEFAULT_PERIOD_NOTES = {
   answer_petition: said(
     '开会是法定义务（《物业管理条例》第 13 条）。条例没有规定多少天内办理，这个期限是本系统建议的；当地另有规定的，按当地的。',
-    'The law requires the assembly (Property Management Regulation, article 13). Only the number of days is this program’s; a local rule goes first.',
+    'The law requires the assembly (Property Management Regulation, article 13). The deadline is Yepiao’s suggestion, and local rules take priority.',
   ),
   form_group: said(
     '期限的天数是本系统定的，当地另有规定的，按当地的。',
-    'The number of days is this program’s; a local rule goes first.',
+    'The deadline is Yepiao’s suggestion, and local rules take priority.',
   ),
 };
 

@@ -5,11 +5,11 @@ import type { Schema } from './asked.ts';
 export type Enterer = Schema<'TakeDownMark'>['by'];
 
 export const ENTERERS: Readonly<Record<Enterer, Said>> = {
-  chair: said('小区工作人员（负责人）', 'the estate’s chair'),
-  member: said('小区工作人员（成员）', 'a member of the estate’s staff'),
+  chair: said('小区工作人员（负责人）', 'the community’s chair'),
+  member: said('小区工作人员（成员）', 'a member of the community’s staff'),
   supervisor: said('街道社区监督', 'a supervisor'),
   operator: said('系统管理员', 'the operator'),
-  staff: said('小区工作人员', 'the estate’s staff'),
+  staff: said('小区工作人员', 'the community’s staff'),
   director: said('业委会主任', 'the committee’s director'),
   committee_member: said('业委会委员', 'a member of the committee'),
 };

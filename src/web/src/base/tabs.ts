@@ -5,7 +5,7 @@ export const TABS = ['', 'votes', 'board', 'issues', 'me'] as const;
 export type Tab = (typeof TABS)[number];
 
 export const TAB_NAMES: Readonly<Record<Tab, Said>> = {
-  '': said('小区', 'Estate'),
+  '': said('小区', 'Community'),
   votes: said('表决', 'Votes'),
   board: said('公告', 'Notices'),
   issues: said('议事', 'Issues'),

@@ -102,7 +102,7 @@ const T = {
   again: said('请重新登录', 'Please sign in again'),
   keeps: said(
     '这里的登录已经结束：可能是时间到了，也可能是在别处点了退出或者改了密码。您填的内容都还在，登录后接着做。',
-    'Your session has ended: it ran out, or was ended or the password changed elsewhere. What you wrote is still here; sign in to go on.',
+    'Your session expired, or you signed out or changed your password elsewhere. What you wrote is still here. Sign in to continue.',
   ),
 };
 </script>

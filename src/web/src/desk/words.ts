@@ -76,8 +76,8 @@ export function nameStair(place: { readonly building: string; readonly stair: st
   const { zh, en } = nameBuilding(place.building);
   if (!place.stair) return said(zh, en);
   return place.building
-    ? said(`${zh}${place.stair}单元`, `${en}, stair ${place.stair}`)
-    : said(`${place.stair}单元`, `stair ${place.stair}`);
+    ? said(`${zh}${place.stair}单元`, `${en}, stairwell ${place.stair}`)
+    : said(`${place.stair}单元`, `stairwell ${place.stair}`);
 }
 
 /** The roll of a single tower may name no building. */

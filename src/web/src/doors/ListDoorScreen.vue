@@ -20,13 +20,13 @@ import { T as DOORS } from './words.ts';
 
 const T = {
   wording: said('给业主看原文', 'Show the owner the text'),
-  annexes: said('附件（请带上打印件）：', 'Annexes (bring them on paper): '),
+  annexes: said('附件（请带上打印件）：', 'Attachments (bring them on paper): '),
   answered: said(
     '这一户已经参加过。业主要改，请重新填写并签字，以最后一次为准。',
     'This owner has taken part. To change it they enter and sign again; the last entry counts.',
   ),
   commented: said('这一户已经提过意见，还可以再提。', 'This owner has commented, and may add more.'),
-  answerAgain: said('重新填写', 'Enter it anew'),
+  answerAgain: said('重新填写', 'Enter it again'),
   withdrawLine: said('业主要撤回', 'The owner withdraws'),
   withdrawing: said('签字以后，这一户就算没有参加。', 'Once they sign, this owner counts as not having taken part.'),
   ownerSigns: said('请业主本人签字，家人不能代签。', 'The owner signs in person; family cannot sign for them.'),

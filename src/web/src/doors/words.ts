@@ -4,7 +4,7 @@ import type { Outcome, Status } from './doors.ts';
 import type { Household } from './households.ts';
 
 export const T = {
-  heading: said('我的楼栋', 'My stairs'),
+  heading: said('我的楼栋', 'My stairwells'),
   none: withTitles(({ chair }) =>
     said(
       `现在没有要送的投票通知单，也没有要上门问的事。有了任务、${chair.zh}给您分了楼栋以后，这里就有了。`,
@@ -13,8 +13,8 @@ export const T = {
   ),
   back: said('返回', 'Back'),
   extent: said('表决范围：', 'Who decides: '),
-  promised: said('业主在等的', 'Owners who wait'),
-  care: said('要再去的', 'To see to'),
+  promised: said('业主在等的', 'Owners waiting'),
+  care: said('要再去的', 'To follow up'),
   sent: said('都已上传', 'All sent'),
   noSignal: said('现在连不上，可以照常记。', 'No connection; carry on as usual.'),
   refresh: said('上传并刷新', 'Send and refresh'),
@@ -22,7 +22,7 @@ export const T = {
   signOut: said('退出登录', 'Sign out'),
   others: said(
     '这部手机里还有别人没上传的记录，请他在这里登录一次。',
-    'This phone holds unsent notes of somebody else. Ask them to sign in here once.',
+    'This phone holds someone else’s unsent notes. Ask them to sign in here once.',
   ),
   ready: said('没有信号也能打开这一页。', 'This page opens without signal too.'),
   keepOpen: said('没有信号时请不要关掉这一页。', 'Keep this page open while there is no signal.'),
@@ -40,13 +40,13 @@ export const T = {
   ),
   noDatabase: said(
     '这个浏览器现在存不了记录。请再试一次；还不行，就关掉浏览器重新打开，不要用无痕模式。',
-    'This browser cannot store notes now. Try again; if that fails, close the browser and open it anew, not in private mode.',
+    'This browser cannot store notes now. Try again; if that fails, close the browser and reopen it, not in private mode.',
   ),
   noStorage: said(
     '手机存不下，这一条没有记上。请清理手机空间，不要用无痕模式；先记在纸上。',
     'The phone cannot store this, so it is not noted. Free some space and leave private mode; use paper meanwhile.',
   ),
-  refused: said('这一条系统没有收', 'The service did not take this'),
+  refused: said('这一条系统没有收', 'This was not accepted'),
   retry: said('再传一次', 'Send again'),
   discard: said('知道了，删掉', 'Delete it'),
   undo: said('撤销', 'Undo'),
@@ -59,7 +59,7 @@ export const T = {
   ),
   unknown: said(
     '没找到这张通知单：不是您楼栋的、已经作废，或者是补发的。补发的请返回，点房号。',
-    'This slip is not of your stairs, is void, or is a replacement. For a replacement, go back and tap the door.',
+    'This slip is not for your stairwells, is void, or is a replacement. For a replacement, go back and tap the door.',
   ),
   noCamera: said(
     '打不开相机。请允许使用相机；或者返回，直接点房号。',
@@ -85,7 +85,7 @@ export const T = {
   slipLost: said('通知单丢了', 'Slip is lost'),
   slipLostNeedsSignal: said(
     '这一条要有信号才能报。没有信号，请先点“要人帮忙”。',
-    'This needs signal. Without, tap “Wants help” for now.',
+    'This needs a signal. If you have none, tap “Wants help” for now.',
   ),
   askedSlip: withTitles(({ chair }) =>
     said(
@@ -102,7 +102,7 @@ export const T = {
   awaitsSlip: withTitles(({ chair }) =>
     said(
       `业主在等通知单。补发过的，请找${chair.zh}领新的，旧的不能用。`,
-      `The owner waits for the slip. If it was replaced, get the new one from the ${chair.en}.`,
+      `The owner is waiting for the slip. If it was replaced, get the new one from the ${chair.en}.`,
     ),
   ),
   askedPaper: said(
@@ -129,7 +129,7 @@ export const T = {
   signed: said('签字', 'Signature'),
   sendLinesSoon: said(
     '签好的请当天联网上传。结束以后传不上去；最迟截止后 48 小时自动结束。',
-    'Send signatures the same day. None is taken once the list is closed, at the latest 48 hours after its deadline.',
+    'Send signatures the same day. None is accepted once the list is closed, at the latest 48 hours after its deadline.',
   ),
   signHere: said('请用手指在框里签名', 'Sign in the box with a finger'),
   signAgain: said('擦掉重签', 'Clear'),
@@ -138,7 +138,7 @@ export const T = {
     '拍门牌和存根。不要拍人脸，不要拍通知单上的大码。',
     'Show door number and stub; no faces, and not the large code.',
   ),
-  photoNeeded: said('这样送达，按规定要拍一张照片。', 'The rules want a photo of such a delivery.'),
+  photoNeeded: said('这样送达，按规定要拍一张照片。', 'The rules require a photo of this kind of delivery.'),
   photoBad: said('这张照片用不了，请重拍。', 'This photo cannot be used; take another.'),
   save: said('记下', 'Note it'),
   day: said('哪一天', 'Which day'),
@@ -204,8 +204,7 @@ export const RELATIONS = [
 export const HOURS = { 10: said('上午', 'Morning'), 15: said('下午', 'Afternoon'), 19: said('晚上', 'Evening') };
 
 export const promisedBy = ({ zh, en }: Said): Said => said(`${zh} 前送到`, `due by ${en}`);
-export const unsent = (taps: number): Said =>
-  said(`${taps} 条存在手机里，待上传`, `${taps} kept in the phone, to be sent`);
+export const unsent = (taps: number): Said => said(`${taps} 条存在手机里，待上传`, `${taps} waiting to upload`);
 export const toDeliver = (doors: number): Said =>
   doors === 0 ? said('✓ 没有待送的', '✓ none left') : said(`还有 ${doors} 户`, `${doors} left`);
 export const toAsk = (doors: number): Said =>

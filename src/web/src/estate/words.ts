@@ -7,16 +7,13 @@ export const W = {
   changePhone: said('换手机号', 'New number'),
   register: said('业主登记', 'Register as an owner'),
   all: said('全部', 'All'),
-  unknownEstate: said('没有找到这个小区', 'There is no such estate'),
+  unknownEstate: said('没有找到这个小区', 'Community not found'),
   unknownEstateHint: said(
     '可能网址不完整。请重新扫描楼道里的二维码，或者到首页找您的小区。',
-    'The address may be incomplete. Scan the code in your stair again, or look for your estate on the front page.',
+    'The address may be incomplete. Scan the code in your stairwell again, or look for your community on the front page.',
   ),
-  toFrontPage: said('去首页找小区', 'To the front page'),
+  toFrontPage: said('去首页找小区', 'Find your community'),
   unknownScreen: said('这里没有内容', 'There is nothing here'),
-  backToEstate: said('返回小区首页', 'Back to the estate'),
-  untranslatedNote: said(
-    '公告的内容是中文原文。',
-    'What the staff and the owners wrote is shown in the Chinese original.',
-  ),
+  backToEstate: said('返回小区首页', 'Back to the community'),
+  untranslatedNote: said('公告的内容是中文原文。', 'Notices are in the Chinese original.'),
 } satisfies Record<string, Said>;

@@ -72,7 +72,7 @@ export async function recognizeFile(file: File): Promise<Received> {
   throw new Trouble(
     said(
       `不认识 ${name} 这个文件。请看看是不是选错了；收到的文件不要改名，record.zip 不要解压。`,
-      `${name} is no file that this page knows. See whether it is the right one; files that you are sent must keep their names, and record.zip is not to be unpacked.`,
+      `${name} was not recognised. Check that it is the right file. Do not rename files or unzip record.zip.`,
     ),
   );
 }

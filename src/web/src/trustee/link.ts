@@ -74,10 +74,7 @@ export const fetchCheckpoint = (poll: string): Promise<string> =>
   text(`polls/${poll}/log/checkpoint`, { fresh: true }).catch((reason: unknown) => {
     if (reason instanceof Refused && reason.status === 404)
       throw new Trouble(
-        said(
-          '投票开始以后才有防改码，请到时再来。',
-          'There is a checkpoint once the voting has begun; come back then.',
-        ),
+        said('投票开始以后才有防改码，请到时再来。', 'There is a checkpoint once voting has begun; come back then.'),
       );
     return explain(reason);
   });

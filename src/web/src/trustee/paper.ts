@@ -33,7 +33,7 @@ export function readCodes(scanned: string): Uint8Array | number[] {
     throw new Trouble(
       said(
         '这不是备份纸上的码。每个码以 YPK1 开头，以一个点结尾。',
-        'This is no code of the paper copy. Each begins with YPK1 and ends with a full stop.',
+        'This code is not from the paper copy. Each begins with YPK1 and ends with a full stop.',
       ),
     );
   if (codes.some((code) => code[3] !== check))

@@ -11,7 +11,7 @@ export async function readPhoto(file: File): Promise<string> {
   const name = shown(file.name);
   const picture = await createImageBitmap(file).catch(() => {
     throw new Trouble(
-      said(`${name} 打不开。请用 JPG 或 PNG 格式的照片。`, `${name} does not open. Use a photo as JPG or PNG.`),
+      said(`${name} 打不开。请用 JPG 或 PNG 格式的照片。`, `${name} could not be opened. Use a JPG or PNG photo.`),
     );
   });
   for (const size of SIZES) {

@@ -16,7 +16,7 @@ const OTHER_ZIP = said(
   '这个压缩包不是选举档案。record.zip 要原样放进来，不要解压再压缩；别的压缩包请先解压，再选里面的文件。',
   'This zip is not the record. Add record.zip as it came, not unpacked and packed again. Unpack any other zip, and choose the files in it.',
 );
-const CANCELLED = said('这次表决已经取消，不开票。', 'The vote was cancelled; nothing is opened.');
+const CANCELLED = said('这次表决已经取消，不开票。', 'The vote was cancelled; nothing is decrypted.');
 const OTHER_POLL = said('这是另一次表决的档案。', 'This is the record of another vote.');
 const NOT_FETCHED = said(
   '档案没有下载下来。请检查网络，再试一次。',

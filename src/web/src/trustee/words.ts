@@ -17,13 +17,13 @@ export const STEPS = {
   open: [1, said('请打开您的钥匙', 'Open your key')],
   rounds: [1, said('和其他保管人合钥匙', 'Join your key with the others')],
   compare: [1, said('互相扫一扫', 'Scan each other’s screens')],
-  ready: [2, said('钥匙做好了', 'The key is made')],
+  ready: [2, said('钥匙做好了', 'The key is ready')],
   check: [3, said('核对选举档案', 'Check the record')],
-  sign: [3, said('核对无误，请签名', 'The record is right; please sign')],
+  sign: [3, said('核对无误，请签名', 'The record is verified; please sign')],
   signed: [3, said('您签好了，等其他保管人', 'You have signed; waiting for the others')],
-  decrypt: [4, said('签名够了，请开票', 'Enough have signed; please open the sums')],
-  done: [5, said('谢谢您，钥匙用完了', 'Thank you; your key is needed no more')],
-  cancelled: [-1, said('这次表决已经取消，不用开票', 'The vote was cancelled; nothing is opened')],
+  decrypt: [4, said('签名够了，请开票', 'Enough have signed; please decrypt the totals')],
+  done: [5, said('谢谢您，钥匙用完了', 'Thank you; your key is no longer needed')],
+  cancelled: [-1, said('这次表决已经取消，不用开票', 'The vote was cancelled; nothing is decrypted')],
 } as const;
 
 export const KEY_FILES = {
@@ -35,15 +35,15 @@ export const KEY_FILES = {
 export const PROMISES = [
   said(
     '钥匙和它的口令（密码）自己保管，不给任何人，负责人也不给。',
-    'I keep key and passphrase to myself. Not even the chair gets them.',
+    'I will keep my key and passphrase secret, even from the chair.',
   ),
   said(
     '要和别人核对时，亲自当面扫码，或者打电话。',
-    'I compare with the others myself, by scanning in person or by telephone.',
+    'I will compare codes with the others myself, by scanning in person or by telephone.',
   ),
   said(
     '投票结束后回来签名、开票。只签一次，谁让我再签一份都不签。',
-    'After the voting I come back to sign and to open the sums. I sign once, whoever asks for a second time.',
+    'After voting, I will return to sign and decrypt the totals. I will sign only once, no matter who asks.',
   ),
 ];
 
@@ -77,11 +77,11 @@ export const TROUBLES = {
   ),
   otherPlace: said(
     '这个钥匙文件是别的保管人的，或者是别的表决的。请换一个文件。',
-    'This key file is of another trustee or another vote. Choose another file.',
+    'This key file belongs to another trustee or another vote. Choose another file.',
   ),
   used: said(
     '这把钥匙以前用过。每次都要做新的：请点“返回”，做一把新钥匙。',
-    'This key was used before. Each time needs a new one: go back and make it.',
+    'This key has been used before. Go back and make a new one.',
   ),
   notFresh: said(
     '这不是刚才存的那个文件。请选最新的那个，名字后面可能带 (1)。',
@@ -93,7 +93,7 @@ export const TROUBLES = {
   ),
   shape: said(
     '人数不对：开票要的人数须超过一半、少于全体，自己的号数不能大于总人数。',
-    'The numbers do not fit: more than half but not all are needed, and your number is at most that of all.',
+    'The trustees needed must be more than half but fewer than all, and your number cannot exceed the total.',
   ),
 } satisfies Record<string, Said>;
 
@@ -106,14 +106,14 @@ export const damagedMessage = (name: string): Said =>
 export const falseMessage = (name: string, { zh, en }: Said): Said =>
   said(
     `${name}的材料不对：${zh}。请打电话问他本人，并告诉负责人；问清楚以前不要再做下去。`,
-    `The message of ${name} is not right: ${en}. Ring this trustee and tell the chair; do not go on before it is clear.`,
+    `The message from ${name} is invalid: ${en}. Call them and tell the chair. Do not continue until this is resolved.`,
   );
 
 export const T = {
   title: said('钥匙保管人', 'Trustee'),
   noLink: said(
     '请打开负责人发给您的专用链接。找不到了，请负责人再发一个；您的钥匙不受影响。',
-    'Open the link that the chair sent you. If it is lost, ask for a new one; your key stays good.',
+    'Open the link that the chair sent you. If it is lost, ask for a new one; your key is not affected.',
   ),
   offline: said(
     '这一页不用联网。请放进负责人发给您的文件；已经做过钥匙的，把钥匙文件也放进来。',
@@ -131,7 +131,7 @@ export const T = {
   whatFor: said('钥匙是做什么用的？', 'What is the key for?'),
   why: said(
     '业主用手机投的票，都锁在电子票箱里。投票结束后，保管人用钥匙算出各项得了多少票，这叫“开票”。开出来的只有总数，不单独打开选票。',
-    'The ballots from the owners’ phones are locked in an electronic box. After the voting the trustees use their keys to learn how many votes each choice got: they “open the sums”. Only totals come out; ballots are not opened one by one.',
+    'Ballots cast by phone are encrypted. After voting closes, the trustees use their keys to decrypt the total for each choice. Individual ballots are not decrypted.',
   ),
   what: said(
     '钥匙是一个小文件，投票结束后要用它才能算出结果。不要和别的保管人共用一台手机或电脑。',
@@ -162,7 +162,7 @@ export const T = {
 
   where: said(
     '文件名以“业票钥匙”开头，一般在“下载”文件夹里。有好几个，就选写着这次表决名称的、最新的那个。',
-    'Its name begins with “yepiao-key”, and it is usually in the folder Downloads. Of several, choose the newest that names this vote.',
+    'Its name begins with “yepiao-key”, and it is usually in Downloads. If there are several, choose the newest that names this vote.',
   ),
   notMine: said(
     '您从来没有做过钥匙？那就是别人用了您的名义，请马上告诉街道、社区。',
@@ -186,7 +186,7 @@ export const T = {
 
   joinWhy: said(
     '合钥匙，就是把几位的钥匙配成一套，一个人开不了票箱。这由电脑来做，您的钥匙不会交给别人。',
-    'The keys are made into a set, so that nobody opens the box alone. The computers do that; your key goes to nobody.',
+    'The keys form a set, so that nobody can decrypt alone. This is automatic, and your key is never shared.',
   ),
   stay: said(
     '请开着这一页，别人做好了它会自己往下走。关掉也不要紧：再进来，打开钥匙文件就行。',
@@ -202,7 +202,7 @@ export const T = {
   ),
   savePublic: said('存下给负责人的文件', 'Save the file for the chair'),
   saveSignature: said('存下签好的文件', 'Save your signature'),
-  savePart: said('存下算好的文件', 'Save your part'),
+  savePart: said('存下算好的文件', 'Save your partial decryption'),
   compareKeys: said(
     '请当面扫每一位本人的屏幕，确认没有人冒名顶替。转发来的图片不算数。',
     'Scan each colleague’s own screen in person, to be sure that nobody has taken their place. A forwarded picture proves nothing.',
@@ -214,8 +214,8 @@ export const T = {
     'The camera did not start. Allow your browser to use it, or choose “Dictate digits instead” below.',
   ),
   dictate: said('不在一起，或者扫不了？改用念数字', 'Apart, or unable to scan? Dictate digits instead'),
-  speaker: said('现在和谁核对？（先后随意）', 'With whom are you comparing now? (in any order)'),
-  same: said('对上了', 'has digits that fit'),
+  speaker: said('现在和谁核对？（先后随意）', 'Who are you comparing with? (any order)'),
+  same: said('对上了', 'has matching digits'),
   compareRecord: said(
     '请当面扫另一位保管人的屏幕，确认看到的是同一份档案。转发来的图片不算数。',
     'Scan another trustee’s own screen in person, to be sure that you both see the same record. A forwarded picture proves nothing.',
@@ -223,19 +223,19 @@ export const T = {
   heard: said('请对方念，您输入听到的数字', 'Let them read, and type the digits that you hear'),
   ownDigits: said(
     '这是您自己的数字。每人的数字不同，请输入对方念的。',
-    'These are your own digits. Each trustee has others: type those that are read to you.',
+    'These are your own digits. Type the ones that the other trustee reads out.',
   ),
   mine: said('轮到我念：显示我的数字', 'My turn to read: show my digits'),
   asked: said('别的保管人来电话，就念这些数字', 'If another trustee rings, read out these digits'),
   largeOnly: said(
     '只念大字，一组一组慢慢念。每人的数字不同，电脑会核对。这些数字不是口令，可以放心念。',
-    'Read the large digits only, slowly, group by group. Each trustee has others; the computer compares them. They are no secret.',
+    'Read out the large digits slowly, group by group. They differ for each trustee and are not secret. The computer checks them.',
   ),
-  goOn: said('核对，继续', 'Compare and go on'),
+  goOn: said('核对，继续', 'Compare and continue'),
 
   ready: said(
     '现在可以关掉这一页了。请留好钥匙文件和口令，投票结束后，从工作台或原来的链接再来一次。',
-    'You can close this page now. Keep your key file and passphrase. After the voting, come back through the staff console or your link.',
+    'You can close this page now. Keep your key file and passphrase. After voting, come back through the staff console or your link.',
   ),
   readyOffline: said(
     '投票结束后，负责人会发来选举档案 record.zip（全部加密的选票都在里面）。到时再打开这一页，把它和钥匙文件放进来。',
@@ -244,20 +244,20 @@ export const T = {
   saveMade: said('存下做好的钥匙文件（自己留着）', 'Save the finished key file (for you alone)'),
   counting: said(
     '投票已经结束，正在点纸质选票、汇总选票。好了这一页会请您签名。',
-    'The voting has ended; papers are counted and ballots added up. Then this page asks you to sign.',
+    'Voting has ended and the ballots are being counted. This page will then ask you to sign.',
   ),
-  tryKey: said('试试钥匙还打不打得开', 'Try whether my key still opens'),
+  tryKey: said('试试钥匙还打不打得开', 'Test my key'),
   keyGood: said('您的钥匙打开了，是对的。', 'Your key is open, and it is the right one.'),
-  watch: said('投票期间多把一道关（可以不做）', 'One more safeguard during the voting (optional)'),
+  watch: said('投票期间多把一道关（可以不做）', 'One more safeguard during voting (optional)'),
   watchWhy: said(
     '防改码好比票箱此刻的封条，是一个小文件。隔几天存一份，签名前放进来，就能查出有没有人删过选票。',
     'A checkpoint is a small file, like a seal on the box as it is now. Save one every few days and add them before you sign: they show whether ballots were removed.',
   ),
-  saveCheckpoint: said('存下现在的防改码', 'Save the checkpoint of now'),
+  saveCheckpoint: said('存下现在的防改码', 'Save the current checkpoint'),
 
   checkWhy: said(
     '选举档案里是全部锁着的选票。不用您一张张看：电脑会逐张查一遍，再自己加一遍，不打开任何一张。大的小区要等几分钟。',
-    'The record has all the locked ballots. You need not read it: your computer checks each and adds them up itself, without opening any. A large estate takes some minutes.',
+    'The record has all the locked ballots. You need not read it: your computer checks each and adds them up itself, without opening any. A large community takes some minutes.',
   ),
   check: said('重新核对', 'Check again'),
   needRecord: said(
@@ -268,7 +268,7 @@ export const T = {
     '不要签名。请告诉其他保管人和街道、社区。',
     'Do not sign. Tell the other trustees and the subdistrict office.',
   ),
-  kept: said('投票期间存过防改码？', 'Did you save checkpoints during the voting?'),
+  kept: said('投票期间存过防改码？', 'Did you save checkpoints during voting?'),
   noneKept: said(
     '没有比对防改码：有没有删过选票，只能看别人保存的。',
     'No checkpoint was compared: only those of others can show whether ballots were removed.',
@@ -281,7 +281,7 @@ export const T = {
   statement: said('要签的声明原文', 'The statement to be signed, in full'),
   once: said(
     '不用写字，点下面的按钮就行。页面会另存一个新的钥匙文件，它只认这一份档案，口令不变。',
-    'You write nothing; the button does it. From then on your key is locked to this one record. The page saves a new key file with that lock and the same passphrase.',
+    'Press the button to sign. From then on your key is locked to this one record. The page saves a new key file with that lock and the same passphrase.',
   ),
   copy: said(
     '您打开的是签名以前的备份。请只为这一份档案开票，不要用它签别的。',
@@ -304,7 +304,7 @@ export const T = {
   ),
   decryptWhy: said(
     '开票就是用您的钥匙算出各项的总票数，不单独打开选票。用手机投票的人很少时，从总数也能看出他们的选择；请照常开票，不要对外说谁用了手机。',
-    'Your key helps to compute how many votes each choice got. Only these sums are opened. If very few voted by phone, the sums show their choices: go on all the same, and tell nobody who they were.',
+    'Your key helps decrypt only the totals. If very few voted by phone, the totals reveal their choices. Continue anyway, and do not tell anyone who they were.',
   ),
   signAndDecryptWhy: said(
     '签名表示您认可这份档案。签名的人够了，这一页就自动开票，只算总票数。',
@@ -312,9 +312,9 @@ export const T = {
   ),
   signWhy: said(
     '签名表示您认可这份档案，签了才能开票。',
-    'By signing you accept this record; only then can the sums be opened.',
+    'By signing you accept this record; only then can the totals be decrypted.',
   ),
-  decrypt: said('开票', 'Open the sums'),
+  decrypt: said('开票', 'Decrypt the totals'),
   lastFile: said('最后一步：把文件发给负责人', 'Last step: send the file to the chair'),
   destroy: said(
     '结果确定、异议期过了以后，请删掉钥匙文件，撕掉备份纸。',
@@ -327,7 +327,7 @@ export const T = {
   ),
 
   more: said('备份和其他', 'Copies and more'),
-  saveNow: said('再存一份钥匙文件', 'Save the key file as it is now'),
+  saveNow: said('再存一份钥匙文件', 'Save another copy of the key file'),
   saveItem: said('存下公开的 joint-key.json', 'Save joint-key.json, which is public'),
   close: said('收起钥匙（离开电脑前点一下）', 'Put the key away (before you leave the computer)'),
 } satisfies Record<string, Said>;

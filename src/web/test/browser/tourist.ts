@@ -82,7 +82,7 @@ export class Tourist {
   async #publish(name: string): Promise<void> {
     await this.press(/去公布名单|Publish the list/);
     // A name without Chinese characters has no stroke order, so the chair has to explain its place.
-    if (!/\p{Script=Han}/u.test(name)) await this.#page.getByLabel(/Why in this order/).fill('Latin names go last');
+    if (!/\p{Script=Han}/u.test(name)) await this.#page.getByLabel(/Reason for this order/).fill('Latin names go last');
     await this.#readHint(/核对名单|Check the list/, 'publish');
 
     await this.press(/核对名单，准备公布|Check the list, then/);

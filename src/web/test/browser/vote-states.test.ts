@@ -215,10 +215,10 @@ it('by a real-name service, which somebody else tries first; a tab that is loade
 
 it('who was seen while the page was away is past it; who went back before the answer is left in peace', async () => {
   const english = await openSlip(browser, voting.slip(4), { locale: 'en-US' });
-  const link = english.page.getByRole('link', { name: 'Go to the real-name service' });
+  const link = english.page.getByRole('link', { name: 'Start the official ID check' });
   await seeTitle(english.page, /your household/);
   await main(english.page).click();
-  await english.page.getByRole('button', { name: 'A real-name service' }).click();
+  await english.page.getByRole('button', { name: 'Official ID check' }).click();
   await link.waitFor();
   await isFitForTheOld(english.page, 'vote-official-english');
   const reference = new URL((await link.getAttribute('href')) as string).searchParams.get('reference') as string;
@@ -403,7 +403,7 @@ it('an owner far away: from the message with the serial, by a code and four char
   expect(await alert(warned.page)).toMatch(/短信出了故障.*纸质选票/);
   await warned.context.close();
   const english = await openSlip(browser, `${program.url}/r`, { locale: 'en-US' });
-  await seeTitle(english.page, /Type the number of your slip/);
+  await seeTitle(english.page, /Enter your slip number/);
   await isFitForTheOld(english.page, 'vote-remote-english');
   await english.context.close();
 

@@ -21,8 +21,8 @@ defineEmits<{ again: [] }>();
 const code = defineModel<string>({ required: true });
 
 const T = {
-  code: said('短信里的六位数字', 'The six digits in the message'),
-  again: said('没收到，再发一次', 'It did not come: send another'),
+  code: said('短信里的六位数字', '6-digit SMS code'),
+  again: said('没收到，再发一次', 'Resend code'),
 };
 const RESEND_AFTER_MS = 61_000;
 
@@ -83,7 +83,7 @@ watch(
     <p v-if="wrong" :id="`${id}-wrong`" class="complaint" role="alert"><span aria-hidden="true">✗ </span>{{ wrong }}</p>
     <template v-if="sentAt !== undefined">
       <p v-if="secondsLeft > 0" class="small soft">{{
-        say(said(`${secondsLeft} 秒后可以重新发送`, `Another can be sent in ${secondsLeft} s`))
+        say(said(`${secondsLeft} 秒后可以重新发送`, `Resend in ${secondsLeft} s`))
       }}</p>
       <button v-else type="button" class="quiet" @click="$emit('again')">{{ say(T.again) }}</button>
     </template>

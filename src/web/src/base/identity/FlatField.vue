@@ -29,7 +29,7 @@ const T = {
   building: said('楼栋', 'Building'),
   whichFlat: said('哪一户', 'Which one'),
   unnamed: said('不分楼栋', 'No building'),
-  needsBuilding: said('请连楼栋、单元一起写，如 3-2-501', 'Write building and stair too, as in 3-2-501'),
+  needsBuilding: said('请连楼栋、单元一起写，如 3-2-501', 'Include the building and stairwell, e.g. 3-2-501'),
   suggestions: said('可能是这几户', 'Suggestions'),
 };
 const MAX_SUGGESTIONS = 3;

@@ -54,7 +54,7 @@ const T = {
     '时间久了，请再验证一次。您填的内容还在。',
     'It has been a while, so confirm again. What you wrote is still here.',
   ),
-  needsCode: said('这件事要再收一次验证码', 'This takes a new code'),
+  needsCode: said('这件事要再收一次验证码', 'You need a new code'),
   outage: said('可以过一会儿再试，或者找工作人员当面办。', 'Try again later, or see the staff in person.'),
 };
 
@@ -88,7 +88,7 @@ function describeEnd({ name, unit, reason, changed_at, check }: Session['ended']
     const { zh, en } = day(changed_at);
     return said(
       `${name}在名册上的手机号，${zh}改过，请重新验证。不是您要改的，请马上找居委会或街道。`,
-      `The number of ${name} on the roll was changed on ${en}, so confirm again. If you did not ask for that, tell the residents’ committee or the street office at once.`,
+      `The number of ${name} on the roll was changed on ${en}, so confirm again. If you did not ask for that, tell the residents’ committee or the subdistrict office at once.`,
     );
   }
   if (reason !== 'roll_changed')

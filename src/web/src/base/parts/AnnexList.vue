@@ -30,9 +30,9 @@ const {
   erased?: boolean;
 }>();
 const T = {
-  annex: said('附件', 'Annex'),
+  annex: said('附件', 'Attachment'),
   pending: said('会议公告发布后可以打开', 'opens once the meeting is announced'),
-  erased: said('保存期限已满，已经删除', 'erased after the period of retention'),
+  erased: said('保存期限已满，已经删除', 'erased after the retention period'),
   inWeChat: said(
     '微信里打不开的，请长按下面的网址，复制到手机浏览器里打开。',
     'If WeChat does not open it, press and hold this address and copy it into the phone’s browser.',

@@ -7,9 +7,9 @@ import { say } from '../lang.ts';
 import { W } from '../words.ts';
 
 const { problem } = defineProps<{ problem: Refused | undefined }>();
-const NOT_SENT = said('还没有提交成功，您填的内容还在。', 'It was not taken yet; what you wrote is still here.');
+const NOT_SENT = said('还没有提交成功，您填的内容还在。', 'Not submitted yet. What you wrote is still here.');
 const FAILED = said('这一步没有办成。', 'That did not work.');
-const FIELDS = said('请改一下标出来的地方，再提交一次。', 'Please correct what is marked and send it again.');
+const FIELDS = said('请改一下标出来的地方，再提交一次。', 'Please correct the marked fields and try again.');
 
 /** Beside a lone button, or after the form has gone, no input is left to speak of. */
 const panel = useTemplateRef<HTMLElement>('panel');

@@ -8,10 +8,7 @@ import { say } from '../lang.ts';
 const { poll } = defineProps<{ poll: Schema<'PublicPoll'> }>();
 
 function words({ since }: Schema<'LostEntries'>): Said {
-  const [from, open] = [
-    since === undefined ? said('开始投票', 'the voting began') : moment(since),
-    poll.state === 'open',
-  ];
+  const [from, open] = [since === undefined ? said('开始投票', 'voting began') : moment(since), poll.state === 'open'];
   return open
     ? said(
         `服务器出过故障，${from.zh} 以后投的票没有保存下来。这以后投过票的，请用原来的通知单再投一次，或者用纸质选票。`,
@@ -25,7 +22,7 @@ function words({ since }: Schema<'LostEntries'>): Said {
 
 /** Without a known loss: nothing proves that there is none. */
 function askToCheck(since: string | undefined): Said {
-  const from = since === undefined ? said('开始投票', 'the voting began') : moment(since);
+  const from = since === undefined ? said('开始投票', 'voting began') : moment(since);
   return said(
     `服务器出过故障，${from.zh} 以后投的票可能没有保存下来。请在“查我的票”里核对。`,
     `The server failed, and votes cast after ${from.en} may be lost. Please check your ballot.`,

@@ -53,7 +53,7 @@ const titles = computed(() => offers.map(({ annexes = [] }) => annexes.map(({ ti
 const hasHead = computed(
   () => points.value.some((point) => point.isAbreast) || (titles.value.some(Boolean) && isAbreast(titles.value)),
 );
-const T = { annexes: said('附件', 'Annexes'), none: said('没有', 'none') };
+const T = { annexes: said('附件', 'Attachments'), none: said('没有', 'none') };
 </script>
 
 <template>

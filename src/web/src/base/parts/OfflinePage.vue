@@ -14,7 +14,7 @@ const asked = ask(
 
 const SAVE = said('下载', 'Save');
 const DIGEST = said('文件校验码', 'The file’s SHA-256');
-const DIGEST_HINT = said('给懂电脑的人核对用', 'for whoever wants to check it');
+const DIGEST_HINT = said('给懂电脑的人核对用', 'for verification');
 </script>
 
 <template>

@@ -21,7 +21,7 @@ const STATES: Readonly<Record<string, Said>> = {
   counted: said('计票完成', 'Counted'),
   published: said('结果公示', 'Result'),
 };
-const HEADING = said('本小区还有别的表决', 'Other votes in this estate');
+const HEADING = said('本小区还有别的表决', 'Other votes in this community');
 const APART = said(
   '每次表决各有一张投票通知单，收到几张就分别投几次。',
   'Each vote has its own slip: vote with each one that you get.',

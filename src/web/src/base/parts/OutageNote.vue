@@ -7,7 +7,7 @@ import type { Schema } from '../asked.ts';
 import { say } from '../lang.ts';
 import { hasSms, serviceKnown } from '../service.ts';
 
-const HEADING = said('系统的短信出了故障，现在可能收不到。', 'The service’s SMS are out, and may not arrive now. ');
+const HEADING = said('系统的短信出了故障，现在可能收不到。', 'SMS is down, so messages may not arrive. ');
 /** The code that was just asked for may be the one that shows the fault, so the second look comes soon. */
 const FIRST_PAUSE_MS = 4_000;
 const PAUSE_MS = 20_000;

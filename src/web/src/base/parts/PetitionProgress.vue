@@ -36,13 +36,13 @@ const T = {
   ),
   wasCancelled: said(
     '按这份联名发起的表决已经取消，要重新发起。',
-    'The vote on this petition was cancelled, and has to be begun again.',
+    'The vote on this petition was cancelled, and must be restarted.',
   ),
   seeReason: said('看取消的原因', 'See why'),
   notCounted: said('不看这一项', 'does not count here'),
   uncheckedNote: said(
     '未核对：发起时小区还没有业主名册，总数、姓名和面积都是各人自己填的。',
-    'Not checked: the estate had no roll when this began, so totals, names and areas are as people stated them.',
+    'Not checked: the community had no roll when this began, so totals, names and areas are as people stated them.',
   ),
 };
 

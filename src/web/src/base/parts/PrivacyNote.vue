@@ -6,7 +6,7 @@
 import { said } from '../../audit/said.ts';
 import { lang, say } from '../lang.ts';
 
-const INTRO = said('您填的信息怎样使用，请看', 'What happens to your data: ');
+const INTRO = said('您填的信息怎样使用，请看', 'How your data is used: ');
 const NAME = said('个人信息处理规则', 'privacy notice');
 </script>
 

@@ -19,7 +19,7 @@ const ICONS: Readonly<Record<Tab, IconNode>> = {
   issues: MessagesSquare,
   me: House,
 };
-const LABEL = said('小区的各个栏目', 'Parts of the estate’s page');
+const LABEL = said('小区的各个栏目', 'Community sections');
 </script>
 
 <template>

@@ -31,7 +31,7 @@ const text = defineModel<string>({ required: true });
 const id = useId();
 const tooLong = computed(() => {
   const over = [...text.value.trim()].length - most;
-  return over > 0 ? say(said(`太长了：最多 ${most} 个字，请删去 ${over} 个字`, `Too long: ${most} characters at most; take out ${over}`)) : '';
+  return over > 0 ? say(said(`太长了：最多 ${most} 个字，请删去 ${over} 个字`, `Too long: ${most} characters at most; remove ${over}`)) : '';
 });
 const complaint = computed(() => tooLong.value || wrong);
 const field = useTemplateRef<HTMLInputElement | HTMLTextAreaElement>('field');

@@ -20,10 +20,10 @@ const T = {
     'Anybody can ask for a flat, so this page does not say whether the ballot was issued.',
   ),
   slipStays: said('换发新的以前，原来的通知单仍然能用。', 'Your old slip works until it is replaced.'),
-  slipReplaced: said('新的通知单已经做好，旧的不能用了。', 'The new slip is made, and the old one no longer works.'),
+  slipReplaced: said('新的通知单已经做好，旧的不能用了。', 'The new slip is ready, and the old one no longer works.'),
   paperIsNoVote: said(
     '这还不是投票：请填好选票，在截止前交回。用手机投了票，就不用再填。',
-    'This is no vote yet: hand the paper back before the end. If you vote by phone, you need not.',
+    'To vote, return the paper ballot before the deadline. There is no need if you vote by phone.',
   ),
 };
 

@@ -26,7 +26,7 @@ const TITLES: Readonly<Record<Way, Said>> = {
   proxy: said('委托别人代投', 'Voting by proxy'),
 };
 
-const OVER = said('这次投票已经结束。', 'The voting is over.');
+const OVER = said('这次投票已经结束。', 'Voting is over.');
 
 export const isForPaper = (way: Way): boolean => way !== 'slip' && way !== 'sms';
 export const isRemote = (way: Way): boolean => way !== 'slip' && way !== 'paper';
@@ -63,7 +63,7 @@ function describePending(request: OwnRequest, due: string): Progress {
     const contact = nameContact(request);
     const line = said(
       `过了约好的时间。还没办好的话，请打电话问${contact.zh}。`,
-      `The time has passed. If you still wait, call ${contact.en}.`,
+      `This is overdue. If you are still waiting, call ${contact.en}.`,
     );
     return { tag: said('已过时间', 'Overdue'), tone: 'warn', line };
   }
@@ -103,7 +103,7 @@ function describeClosed(request: OwnRequest): Progress {
   const line = isForPaper(request.way)
     ? said(
         `选票已经发出，或者不用再发。还在等选票的，请打电话问${contact.zh}。`,
-        `The ballot was issued, or is no longer needed. If you still wait for it, call ${contact.en}.`,
+        `The ballot was issued, or is no longer needed. If you are still waiting, call ${contact.en}.`,
       )
     : said(
         `手里还没有能用的通知单，请打电话问${contact.zh}，或再申请一次。`,

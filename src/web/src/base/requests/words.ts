@@ -3,29 +3,26 @@ import type { Way } from './request.ts';
 
 export const W = {
   what: said('您需要什么', 'What you need'),
-  how: said('选一种办法', 'Choose a way'),
-  phone: said('您现在用的电话', 'The number that you use now'),
+  how: said('选一种办法', 'Choose an option'),
+  phone: said('您现在用的电话', 'Your current number'),
   phoneHint: said(
     '工作人员打这个电话。国外号码前面加 + 和区号',
     'The staff call it. Abroad, begin with + and the country code',
   ),
-  wholeFlat: said('请连楼栋、单元一起填，如 3-2-501。', 'Enter building and stair too, e.g. 3-2-501.'),
+  wholeFlat: said('请连楼栋、单元一起填，如 3-2-501。', 'Include the building and stairwell, e.g. 3-2-501.'),
   send: said('告诉工作人员', 'Tell the staff'),
   taken: said('工作人员已经收到', 'The staff have your request'),
   whoDoesWhat: said('接下来怎么办', 'What comes next'),
   ifBallotCame: said('如果收到了选票', 'If a ballot reaches you'),
-  lookAgain: said(
-    '办到哪一步，用这部手机再打开这一页就能看到。',
-    'Open this page again on this phone to see how far it is.',
-  ),
+  lookAgain: said('办到哪一步，用这部手机再打开这一页就能看到。', 'Reopen this page on this phone to check progress.'),
   toldBySms: said('办好以后，会发短信告诉您。', 'An SMS will tell you when it is done.'),
   askAgain: said('再申请一次', 'Ask again'),
-  toEstate: said('回小区首页', 'To the estate’s page'),
+  toEstate: said('回小区首页', 'Community page'),
   tooEarly: said(
     '投票通知单还没有做好，做好以后才能在这里申请。等不及，请打电话。',
-    'The slips are not made yet; you can ask here once they are. If you cannot wait, call.',
+    'The slips are not ready yet; you can ask here once they are. If you cannot wait, call.',
   ),
-  tooLate: said('这次表决现在不在投票，不能申请。', 'This vote takes no ballots now, so nothing can be asked for.'),
+  tooLate: said('这次表决现在不在投票，不能申请。', 'This vote is not accepting requests now.'),
 } satisfies Record<string, Said>;
 
 export const CHOICES: Readonly<Record<Way, Said>> = {
@@ -66,7 +63,7 @@ export function listSteps(way: Way, place: Said, end: Said): Said[] {
       ];
     case 'proxy':
       return [
-        said('工作人员打电话核对，把空白委托书发给您。', 'The staff call to check, and send you the blank authority.'),
+        said('工作人员打电话核对，把空白委托书发给您。', 'The staff call to check, and send you a proxy form.'),
         said(
           '您填好、签名，交给或寄给一位满 18 周岁的亲友。',
           'You fill it in, sign it, and give or post it to an adult whom you trust.',

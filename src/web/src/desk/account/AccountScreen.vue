@@ -24,11 +24,11 @@ const isMakingToken = ref(false);
 const madeCount = ref(0);
 const T = {
   heading: said('我的账号', 'My account'),
-  tokens: said('程序令牌', 'Tokens for programs'),
-  tokensHint: said('不写程序的人用不到', 'only for those who write programs'),
+  tokens: said('程序令牌', 'API tokens'),
+  tokensHint: said('不写程序的人用不到', 'for developers only'),
   tokensNote: said(
     '程序收不到短信，所以用令牌代替密码登录。改了密码，令牌照样能用；这里有您不认识的，请作废。',
-    'A program reads no SMS, so it signs in with a token in the place of the password. Tokens outlast a change of password; revoke any that you do not know.',
+    'API clients sign in with a token instead of a password and SMS code. Tokens stay valid when you change your password, so revoke any that you do not recognise.',
   ),
   make: said('生成程序令牌', 'Make a token'),
 };

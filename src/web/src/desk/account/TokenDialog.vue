@@ -29,10 +29,10 @@ const create = (): Promise<void> =>
     emit('made');
   });
 const T = {
-  heading: said('生成程序令牌', 'Make a token for a program'),
+  heading: said('生成程序令牌', 'Create an API token'),
   warning: said(
     '拿到令牌的人不用验证码就能以您的名义办事。别人向您要令牌，请不要给。',
-    'Whoever has the token acts in your name without any code. Give it to nobody who asks for it.',
+    'Anyone with this token can act as you without a code. Never give it to someone who asks for it.',
   ),
   name: said('给哪个程序用', 'Which program gets it'),
   password: said('您的密码', 'Your password'),
@@ -40,7 +40,7 @@ const T = {
   create: said('生成', 'Make it'),
   once: said(
     '令牌只显示这一次。请把它填在程序里原来填密码的地方，登录名不变。',
-    'It is shown this once. Put it where the program had the password; the login stays.',
+    'The token is shown only once. Use it in place of the password, with the same login.',
   ),
   token: said('程序令牌', 'Token'),
   copy: said('复制令牌', 'Copy the token'),

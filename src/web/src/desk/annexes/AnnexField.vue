@@ -28,20 +28,20 @@ const {
 }>();
 const annexes = defineModel<readonly Annex[] | undefined>({ required: true });
 const T = {
-  annexes: said('附件', 'Annexes'),
+  annexes: said('附件', 'Attachments'),
   add: said('添加附件', 'Attach a file'),
   kinds: said(
     'PDF 或照片，每份最大 10 MB。Word、WPS、Excel 文件请先另存为 PDF。',
     'PDF or pictures of at most 10 MB each. Save Word, WPS and Excel files as PDF first.',
   ),
-  title: said('附件名称', 'Title of the annex'),
-  look: said('下载查看', 'Download to look'),
+  title: said('附件名称', 'Attachment title'),
+  look: said('下载查看', 'Download to view'),
   remove: said('移除', 'Remove'),
-  sending: said('附件正在上传，请稍候。', 'The annex is being uploaded; please wait.'),
+  sending: said('附件正在上传，请稍候。', 'The attachment is being uploaded; please wait.'),
   twice: said('这份文件已经添加过了。', 'This file is attached already.'),
   published: said(
     '会议公告发布后，任何人都能打开附件，不能再更换或撤下。PDF 按原样公开，包括批注和作者信息；请先下载查看，确认没有身份证号、手机号等个人信息。',
-    'Once the meeting is announced, anybody can open the annexes, and they cannot be changed or withdrawn. A PDF is published as it is, with its comments and author: download it first, and see that it has no ID numbers, phone numbers or other personal data.',
+    'Once the meeting is announced, anybody can open the attachments, and they cannot be changed or withdrawn. A PDF is published as it is, with its comments and author: download it first, and see that it has no ID numbers, phone numbers or other personal data.',
   ),
 };
 const id = useId();

@@ -20,7 +20,7 @@ const tooLarge = (bytes: number): Refused =>
     say(
       said(
         `文件有 ${size(bytes)}，附件最大 10 MB。扫描件请用黑白或 150 dpi 重新扫描，或者分成几份；Word、WPS 文件请先另存为 PDF。`,
-        `The file has ${size(bytes)}; an annex has at most 10 MB. Scan it again in black and white or at 150 dpi, or split it; save a Word or WPS file as PDF first.`,
+        `The file is ${size(bytes)}, and the limit is 10 MB. Scan it again in black and white or at 150 dpi, or split it; save a Word or WPS file as PDF first.`,
       ),
     ),
   );
@@ -58,9 +58,9 @@ export const printedCopiesSaid = (place: string | undefined): Said =>
   place === undefined
     ? said(
         '请把每份附件打印一份：纸质选票和公告都告诉业主，可以向工作人员索取。',
-        'Print each annex: paper ballots and the notice tell owners to ask the staff for it.',
+        'Print each attachment: paper ballots and the notice tell owners to ask the staff for it.',
       )
     : said(
         `请把每份附件打印一份，放在${place}：纸质选票和公告都告诉业主到那里查阅。`,
-        `Print each annex and put it at ${place}: paper ballots and the notice send owners there.`,
+        `Print each attachment and put it at ${place}: paper ballots and the notice send owners there.`,
       );

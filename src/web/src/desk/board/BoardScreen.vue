@@ -36,7 +36,7 @@ const place = usePlace();
 const isRehearsal = computed(() => place.community.value?.rehearsal_of !== undefined);
 const tasks = computed(() => listTasks(place.community.value, ({ area }) => area === 'board'));
 const estatePost = {
-  title: said('小区主页', 'The estate’s page').zh,
+  title: said('小区主页', 'The community page').zh,
   lines: [
     said(
       '看公告、参加表决、报修、提问题，都在这里。不用注册，不用下载。',

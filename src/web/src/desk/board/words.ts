@@ -4,14 +4,17 @@ import type { EntryKind } from '../../base/board.ts';
 export const T = {
   board: said('公告栏', 'Board'),
   writeNotice: said('发公告', 'Post a notice'),
-  estatePage: said('公告都在小区主页上', 'Notices are on the estate’s page'),
-  pageHint: said('每个楼道贴一张二维码，长期有效，业主扫码就能看。', 'Hang its code in each stair. It stays valid.'),
+  estatePage: said('公告都在小区主页上', 'Notices are on the community page'),
+  pageHint: said(
+    '每个楼道贴一张二维码，长期有效，业主扫码就能看。',
+    'Post its QR code in each stairwell. It does not expire.',
+  ),
   noPage: said(
     '彩排的小区没有主页，这里发的公告只有工作人员看得到。',
     'A rehearsal has no page; only the staff see what is posted here.',
   ),
-  printPoster: said('打印楼道二维码', 'Print the code for the stairs'),
-  openPage: said('打开小区主页', 'Open the estate’s page'),
+  printPoster: said('打印楼道二维码', 'Print the code for the stairwells'),
+  openPage: said('打开小区主页', 'Open the community page'),
   postedEntries: said('已发的公告', 'What is posted'),
   noEntries: said(
     '还没有公告。通知、合同、公共收益的账目、维修的结算，都在这里发。',
@@ -31,11 +34,11 @@ export const T = {
   until: said('截止日期', 'Last day'),
   periodOptional: said(
     '这份公告说的是哪段时间，如合同的期限。没有就不填。',
-    'The time that it is about, such as a contract’s term. Leave it empty if there is none.',
+    'The period it covers, such as a contract’s term. Leave it empty if there is none.',
   ),
   maybeContract: said(
     '这是和物业公司签的合同吗？类别选“物业服务合同”，到期以前才有提醒。',
-    'Is this the property company’s contract? Only under that kind are you reminded before it ends.',
+    'Is this the property company’s contract? Choose that kind to be reminded before it ends.',
   ),
   makeContract: said('改为物业服务合同', 'Change the kind'),
   contractPeriod: said(
@@ -85,21 +88,21 @@ export const T = {
     '可以改成自己的话。没有写明取消的是哪次表决，系统会在末尾补一句。',
     'You may use your own words. If they do not say which vote is cancelled, a sentence is added at the end.',
   ),
-  delayedTitle: (poll: string): Said => said(`关于《${poll}》推迟开始投票的通知`, `“${poll}”: the voting begins later`),
+  delayedTitle: (poll: string): Said => said(`关于《${poll}》推迟开始投票的通知`, `“${poll}”: voting begins later`),
   delayedText: (poll: string, planned: string, expected: string, end: string): Said =>
     said(
       `《${poll}》原定 ${planned} 开始投票。因为会议公告贴晚了，要等公告期满，投票预计推迟到${expected}开始。\n截止时间不变，仍是 ${end}。\n对会议公告有异议的，可以提到投票开始以前，其他内容不变；推迟不影响已经收到的投票通知单。`,
-      `The voting on “${poll}” was to begin on ${planned}. Its notice was hung late, so it is expected to begin on ${expected}.\nIt still ends on ${end}.\nObjections to the notice can be raised until the voting begins. All else stands, and the delay voids no slip.`,
+      `Voting on “${poll}” was to begin on ${planned}. Its notice was posted late, so it is expected to begin on ${expected}.\nIt still ends on ${end}.\nObjections to the notice can be raised until voting begins. All else stands, and the delay voids no slip.`,
     ),
   delayedWord: said('推迟', 'delayed'),
-  isDelayed: (poll: string): Said => said(`《${poll}》推迟开始投票。`, `The voting on “${poll}” is delayed.`),
+  isDelayed: (poll: string): Said => said(`《${poll}》推迟开始投票。`, `Voting on “${poll}” is delayed.`),
   delayedNote: said(
     '可以改成自己的话。打算公开写明理由、按原定时间开始的，不要发这份通知。',
     'You may use your own words. Do not post this if you mean to begin on time, with a public reason.',
   ),
   rulesFilledIn: said(
     '已经填好业主大会通过的文本。表决时有附件的，请一并添加；只改了几条的，请换成改好的全文。',
-    'The adopted text is filled in. Add its annexes, if it had any. If it only amends the rules, put in the whole amended text.',
+    'The adopted text is filled in. Add its attachments, if it had any. If it only amends the rules, put in the whole amended text.',
   ),
   accountsTitle: (period: string): Said =>
     said(`${period}公共收益收支情况`, `Accounts of the common income, ${period}`),
@@ -137,25 +140,25 @@ export const T = {
   cancel: said('取消', 'Cancel'),
   entryPosted: said(
     '已发布到小区主页。请打印、盖章，贴到小区的公告栏。',
-    'It is on the estate’s page. Print it, stamp it and hang it up.',
+    'It is on the community page. Print it, stamp it and post it.',
   ),
   relayedPosted: said(
     '已发布到小区主页。要张贴的，请贴对方盖了章的原件；这里打印的是代录件，不用盖章。',
-    'It is on the estate’s page. Hang up the stamped original; a print from here needs no seal.',
+    'It is on the community page. Post the stamped original; a print from here needs no seal.',
   ),
 
   entryIsPublic: (number: number): Said => said(`第 ${number} 号公告已发布`, `No. ${number} is posted`),
   entryIsDown: (number: number): Said => said(`第 ${number} 号公告已撤下`, `No. ${number} is taken down`),
   entryIsCorrected: (number: number): Said => said(`第 ${number} 号公告已被更正`, `No. ${number} was corrected`),
   printNotice: said('打印公告', 'Print the notice'),
-  onPage: said('在小区主页上看', 'See it on the estate’s page'),
+  onPage: said('在小区主页上看', 'See it on the community page'),
   correctionPrefix: said('更正：', 'Correction: '),
   postCorrection: said('发更正', 'Post a correction'),
   toCorrection: said('这份公告已有更正，看更正后的', 'This entry is corrected: see the correction'),
   openingMismatch: ({ zh, en }: Said): Said =>
     said(
       `上一期现在的期末余额是 ${zh}，和这一期的期初余额不一致。请给这一期也发更正。`,
-      `The period before now closes with ${en}, which differs from this opening balance. Correct this entry too.`,
+      `The previous period now closes with ${en}, which differs from this opening balance. Correct this entry too.`,
     ),
   remainder: said('仍然公开的部分', 'What stays public'),
   resultStays: said(

@@ -51,7 +51,7 @@ export const REJECTIONS: readonly Decision[] = [
     name: said('证明不够', 'Not proven'),
     answer: said(
       '材料看不出房子是您的。请拍不动产权证或者购房合同，重新登记一次。',
-      'The papers do not show that the flat is yours. Register again with the title deed or the contract.',
+      'The documents do not show that the flat is yours. Register again with the title deed or the contract.',
     ),
   },
   {
@@ -69,7 +69,7 @@ export const REJECTIONS: readonly Decision[] = [
     name: said('产权人是别人', 'Somebody else owns it'),
     answer: said(
       '材料上写的产权人不是您。请产权人本人来登记。',
-      'The papers name somebody else as the owner. That person has to register.',
+      'The documents name somebody else as the owner. That person has to register.',
     ),
   },
   {
@@ -85,14 +85,17 @@ export const REJECTIONS: readonly Decision[] = [
     value: 'repeated',
     key: '9',
     name: said('已经登记过', 'Registered before'),
-    answer: said('您已经登记过，请看前一份的结果。', 'You registered before; look at the answer to that.'),
+    answer: said(
+      '您已经登记过，请看前一份的结果。',
+      'You have already registered. See the answer to your earlier request.',
+    ),
   },
   {
     // Tells whoever filed the claim that the name is on the roll.
     value: 'nothing_to_change',
     key: '0',
     name: said('名册已经是对的（先确认是本人）', 'The roll is right (make sure it is the owner)'),
-    answer: said('名册上已经是对的，不用改。', 'The roll is right as it is.'),
+    answer: said('名册上已经是对的，不用改。', 'The roll is already correct.'),
   },
 ];
 

@@ -5,7 +5,7 @@ export const SCREENS: readonly Screen[] = [
   {
     path: 'claims',
     of: 'community',
-    name: said('登记与更正', 'Claims of owners'),
+    name: said('登记与更正', 'Owner registrations'),
     roles: ['chair', 'member', 'supervisor'],
     load: () => import('./ClaimsScreen.vue'),
   },

@@ -9,29 +9,29 @@ export const STATES: Readonly<Record<ClaimState, Said>> = {
 };
 
 export const T = {
-  heading: said('业主登记与更正', 'Claims of owners'),
+  heading: said('业主登记与更正', 'Owner registrations'),
   start: said('开始审核', 'Begin'),
   logged: said(
     '打开登记能看到姓名、电话和证件照片。谁打开过，都会记下来。',
-    'A claim shows names, phones and papers. Who opened it is recorded.',
+    'A request contains names, phone numbers and documents. Opening it is logged.',
   ),
-  openIt: said('打开这份登记', 'Open this claim'),
+  openIt: said('打开这份登记', 'Open this request'),
   find: said('房号或登记号', 'Address or number'),
   all: said('全部', 'All'),
-  none: said('没有这样的登记。', 'There is no such claim.'),
-  allDone: said('都审完了。', 'All are decided.'),
+  none: said('没有这样的登记。', 'No matching requests.'),
+  allDone: said('都审完了。', 'All requests have been reviewed.'),
   unit: said('房号', 'Address'),
   filed: said('登记时间', 'Filed'),
   state: said('情况', 'State'),
   number: said('登记号', 'Number'),
   phoneChange: said('换手机号', 'New number'),
   promised: said('答应业主的答复期限：', 'Answer promised by '),
-  phoneProven: said('这个号码收到过验证码', 'a code to this number was entered'),
+  phoneProven: said('这个号码收到过验证码', 'verified by SMS code'),
   checkPapers: said(
     '谁都能填这份申请。请先对照证件，确认是业主本人。',
-    'Anybody can file this. Check the papers first: is it the owner?',
+    'Anyone can submit this. Check the documents to confirm that it is the owner.',
   ),
-  phoneUnproven: said('这个号码没有验证过，请打一下', 'not proven by a code; call it'),
+  phoneUnproven: said('这个号码没有验证过，请打一下', 'not verified; call to check'),
   list: said('全部登记', 'All claims'),
   next: said('下一份', 'Next'),
   previous: said('上一份', 'Previous'),
@@ -53,7 +53,7 @@ export const T = {
   sameName: said('和名册上同名', 'same name as on the roll'),
   otherName: said('名册上没有这个名字', 'not a name on the roll'),
   flat: said('原来的电话在这里看', 'See the old number here'),
-  erased: said('登记人的资料已经按期删除。', 'The claimant’s data were erased when their time was over.'),
+  erased: said('登记人的资料已经按期删除。', 'The applicant’s data was erased after the retention period.'),
   answered: said('给业主的答复', 'Answer to the owner'),
   files: said('证明材料', 'Papers'),
   noFiles: said(
@@ -66,14 +66,14 @@ export const T = {
   savePaper: said('下载 PDF 文件', 'Download the PDF'),
   changed: said(
     '名册或者这份登记刚刚在别处改过。上面已经换成现在的内容，请再看一眼，再按一次。您填的都还在。',
-    'The roll or this claim has just been changed elsewhere. What you see above is up to date now: look again, then send again. What you wrote is still here.',
+    'The roll or this request was just changed elsewhere. Check the latest version above and submit again. What you wrote is still here.',
   ),
 } satisfies Record<string, Said>;
 
 /** Of the form in which a claim is decided. */
 export const D = {
   heading: said('您的决定', 'Your decision'),
-  confirm: said('属实，名册这样改：', 'It is true. Change the roll:'),
+  confirm: said('属实，名册这样改：', 'Approve and update the roll:'),
   reject: said('不通过，因为：', 'Reject it, because:'),
   areaElsewhere: said('面积写错了？到这一户更正', 'A wrong area? Correct the flat'),
   idNumber: said('证件号码', 'ID number'),
@@ -81,8 +81,8 @@ export const D = {
     '可以不填。号码相同的几套房自动合成一票。号码本身不保存，只留尾号和比对用的加密值。',
     'Optional. Flats with the same number count as one vote. Only the last digits and a keyed digest are stored.',
   ),
-  idWrong: said('证件号码不对，请对着证件再看一遍。', 'This is no valid ID number; compare it with the document.'),
-  share: said('份额（没写就不填）', 'Share (if it is named)'),
+  idWrong: said('证件号码不对，请对着证件再看一遍。', 'This ID number is invalid. Check it against the document.'),
+  share: said('份额（没写就不填）', 'Share (if stated)'),
   certificate: said('权证号（没有就不填）', 'Certificate number (if there is one)'),
   requiredCertificate: said(
     '权证号（没有传照片，请看过原件后填写）',
@@ -96,17 +96,17 @@ export const D = {
   areaWrong: said('请填数字，例如 89.56', 'Write a number, such as 89.56'),
   areaBasis: said('面积从哪里来？', 'Where does the area come from?'),
   answer: said('给业主的答复', 'Answer to the owner (in Chinese)'),
-  sendConfirm: said('确认，看下一份', 'Confirm, then the next one'),
-  sendPhoneChange: said('换成新号码，看下一份', 'Change the number, then the next one'),
-  sendReject: said('不通过，看下一份', 'Reject, then the next one'),
-  final: said('按了以后不能撤回。', 'This cannot be taken back.'),
+  sendConfirm: said('确认，看下一份', 'Confirm and continue'),
+  sendPhoneChange: said('换成新号码，看下一份', 'Change the number and continue'),
+  sendReject: said('不通过，看下一份', 'Reject and continue'),
+  final: said('按了以后不能撤回。', 'This cannot be undone.'),
   phoneUse: said(
     '以后的验证码都发到这个新号码；已经锁定名册的表决除外。请先确认是本人：看证件，或者打原来的电话问。',
     'Codes will go to the new number, except in a vote whose roll is frozen. Make sure that it is the owner: see an ID, or call the old number.',
   ),
   answersLapse: said(
     '原业主在还没截止的记名表决、调查里作过的答复，会随之失效，请新业主重新填写。',
-    'What the former owner answered in a signed vote or survey that is still running lapses; ask the new owner to answer.',
+    'The former owner’s responses to open recorded votes and surveys will no longer count. Ask the new owner to respond.',
   ),
   newRoll: said('名册会出新的一版。', 'This makes a new version of the roll.'),
   shownAsCorrected: said(

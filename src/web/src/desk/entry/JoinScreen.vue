@@ -109,7 +109,7 @@ const ENDED: Readonly<Record<Exclude<LinkState, 'good'>, Said>> = {
 const T = {
   invited: said('邀请您加入', 'You are invited'),
   reset: said('设新密码', 'Set a new password'),
-  dead: said('链接不能用了', 'This link is no longer good'),
+  dead: said('链接不能用了', 'This link is no longer valid'),
   opened: said('已经设过登录名的，请直接登录。', 'If you have set your login already, just sign in.'),
   madeHead: said('账号设好了', 'Your account is ready'),
   madeNote: said('刚才没有登录成功，请再登录一次。', 'Signing in did not work just now. Please sign in.'),
@@ -121,8 +121,8 @@ const T = {
   ),
   name: said('姓名', 'Name'),
   nameHint: said('同事看到的名字。', 'What your colleagues see.'),
-  phone: said('手机号（可以不填）', 'Mobile phone (may be left out)'),
-  phoneHint: said('加密保存；同事查看会留下记录。', 'Stored encrypted; each look at it is logged.'),
+  phone: said('手机号（可以不填）', 'Mobile phone (optional)'),
+  phoneHint: said('加密保存；同事查看会留下记录。', 'Stored encrypted. Each access is logged.'),
   password: said('密码', 'Password'),
   passwordHint: said(
     '至少 10 个字，里面不要有登录名；一句好记的话最好。',
@@ -133,7 +133,7 @@ const T = {
   mine: said('用现在的账号加入', 'Join with the account signed in now'),
   other: said('我还没有账号，新建一个', 'I have no account yet: make one'),
   leave: said('先不用这个链接', 'Leave this link for now'),
-  known: said('我在别的小区已经有账号', 'I have an account from another estate'),
+  known: said('我在别的小区已经有账号', 'I have an account from another community'),
 };
 const asNewcomer = ref(false);
 /** Somebody who works for several estates signs in first, then joins with the same account. */

@@ -61,7 +61,7 @@ const T = {
   in: said('登录', 'Sign in'),
   forgot: said(
     '忘记密码：请小区的负责人在“人员与设置”里给您一个新链接；负责人自己忘记了，请系统管理员给。',
-    'Forgotten? The chair makes you a new link under “People”; for the chair, the operator does.',
+    'Forgot your password? Ask the chair for a reset link from “People”. If you are the chair, ask the operator.',
   ),
   needsCode: said('还差一步：请输入短信里的验证码。', 'One more step: enter the code from the SMS.'),
   needsPhone: said(

@@ -6,7 +6,7 @@ import { say } from '../../base/lang.ts';
 import { service } from '../../base/service.ts';
 import SignInForm from './SignInForm.vue';
 
-const HEADING = said('登录工作台', 'Sign in to the desk');
+const HEADING = said('登录工作台', 'Sign in to the staff console');
 const WHO = said('给小区、街道和社区的工作人员用。', 'For the staff of communities and local offices.');
 const FIRST = said(
   '第一次来？请打开别人发给您的邀请链接，在那里设登录名和密码。',

@@ -17,7 +17,7 @@ const KEY = 'yepiao.desk.weak-password';
 const WEAK = said('这个密码太容易被猜到', 'This password is too easy to guess');
 const ADVICE = said(
   '请不要用手机号、生日、姓名、小区名和常用词的拼音、连续的数字或常见的密码。最好写一句只有自己知道的话。',
-  'Use no phone number, birthday, name, common word in pinyin, run of digits or common password. A sentence that only you know is best.',
+  'Avoid phone numbers, birthdays, names, common pinyin words, sequences and common passwords. A sentence that only you know is best.',
 );
 
 /** The id of the account that signed in here with a weak password. */

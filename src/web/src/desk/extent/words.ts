@@ -4,49 +4,49 @@ import { area, count, people } from '../../base/figures.ts';
 
 export const T = {
   extent: said('表决范围', 'Who decides'),
-  whole: said('全小区', 'The whole estate'),
+  whole: said('全小区', 'The whole community'),
   part: said(
     '只由部分楼栋或单元表决（例如修一栋楼的屋顶）',
-    'Only some buildings or stairs, as for the roof of one building',
+    'Only some buildings or stairwells, as for the roof of one building',
   ),
   hint: said(
     '人数和面积只算范围内的房屋。公布名册以后，范围不能再改。',
-    'Only the flats inside count, by people and by area. The extent is fixed once the roll is published.',
+    'Only the flats inside count, by people and by area. The scope is fixed once the roll is published.',
   ),
   noRoll: said(
     '还没有业主名册。请先导入名册，再选楼栋和单元。',
-    'There is no roll yet. Import it first, then choose buildings and stairs.',
+    'There is no roll yet. Import it first, then choose buildings and stairwells.',
   ),
   noBuildings: said(
     '名册上没有楼栋名称，不能按楼栋或单元划范围。',
     'The roll names no buildings, so none can be chosen.',
   ),
-  none: said('请勾选楼栋或单元。', 'Tick buildings or stairs.'),
+  none: said('请勾选楼栋或单元。', 'Tick buildings or stairwells.'),
   wholeOnly: said(
     '业主委员会、物业公司、议事规则和管理规约，要由全小区表决。请改选“全小区”，或者把这些事项放到另一次表决。',
-    'Committee, property company and both sets of rules are for the whole estate. Choose it, or ask these in another vote.',
+    'Committee, property company and both sets of rules are for the whole community. Choose it, or ask these in another vote.',
   ),
   allPay: said(
     '范围是全小区：所有业主都要投票，费用也由所有业主分摊。只修一栋楼或一个单元的，请把表决范围改成那一栋或那个单元。',
-    'The whole estate decides: all owners vote, and all owners pay. For work on one building or stair, let only its owners decide.',
+    'The whole community decides: all owners vote, and all owners pay. For work on one building or stairwell, let only its owners decide.',
   ),
   onlyNamed: (named: readonly Part[]): Said =>
     said(
       `事项里写的是${extentSaid(named).zh}，表决范围却是全小区。`,
-      `The question names ${extentSaid(named).en}, but is put to the whole estate.`,
+      `The question names ${extentSaid(named).en}, but is put to the whole community.`,
     ),
   apart: said(
     '这次还有要由全小区表决的事项，请把维修的事放到另一次表决。',
-    'Other questions here are for the whole estate: ask about the work in another vote.',
+    'Other questions here are for the whole community: ask about the work in another vote.',
   ),
   narrow: (named: readonly Part[]): Said =>
     said(`改为只由${extentSaid(named).zh}表决`, `Let only ${extentSaid(named).en} decide`),
   few: (limit: number): Said =>
     said(
       `范围内不到 ${limit} 位业主：从公布的面积合计，可能推算出谁投了什么。请事先告诉业主，不要承诺保密。`,
-      `Fewer than ${limit} owners: the published totals of area can show who chose what. Tell the owners beforehand, and promise no secrecy.`,
+      `Fewer than ${limit} owners: the published totals of area can show who chose what. Tell the owners beforehand, and do not promise secrecy.`,
     ),
-  onlyStair: (stair: Said): Said => said(`整栋只有${stair.zh}`, `its only stair is ${stair.en}`),
+  onlyStair: (stair: Said): Said => said(`整栋只有${stair.zh}`, `its only stairwell is ${stair.en}`),
   weight: (own: { people: number; area: number }): Said =>
     said(`${people(own.people).zh} · ${area(own.area).zh}`, `${people(own.people).en} · ${area(own.area).en}`),
   named: (extent: readonly Part[]): Said =>

@@ -26,7 +26,7 @@ const KNOWN: Readonly<Record<string, Partial<Paper>>> = {
   application: { name: said('备案申请表', 'Application'), source: said('用街道的表', 'the office’s own form') },
   minutes: {
     name: said('会议记录和决定', 'Minutes and decisions'),
-    note: said('主持人、记录人签字', 'signed by who chaired and who wrote them'),
+    note: said('主持人、记录人签字', 'signed by the chair and the minute-taker'),
     sheet: 'minutes',
   },
   summary: {
@@ -37,7 +37,7 @@ const KNOWN: Readonly<Record<string, Partial<Paper>>> = {
   procedure: { sheet: 'procedure' },
   covenant: { sheet: 'covenant' },
   members: {
-    name: said('当选名单', 'List of the elected'),
+    name: said('当选名单', 'Elected members'),
     note: said('分工空着的请手填；主任签字', 'write in missing offices; the head signs'),
     sheet: 'members',
   },

@@ -34,7 +34,7 @@ export function judgeFiling(
   if (state === 'filed')
     return settled(
       said('已经备案', 'Filed'),
-      said('材料还可以打印、下载。', 'The papers can still be printed and downloaded.'),
+      said('材料还可以打印、下载。', 'The documents can still be printed and downloaded.'),
     );
   if (state === 'cancelled')
     return settled(
@@ -46,7 +46,7 @@ export function judgeFiling(
       said('没有形成决定，不用备案', 'Nothing is decided, so nothing is filed'),
       said(
         '请把结果告诉街道。要留底的，可以下载或打印全部材料。',
-        'Tell the office the result. You can download or print all papers to keep.',
+        'Tell the office the result. You can download or print all documents to keep.',
       ),
     );
   if (!isCounted(state))
@@ -77,7 +77,7 @@ export function judgeFiling(
   if (event === 'handed_in' && !owesPaper) {
     const upload = said(
       `还有 ${missing} 份没有上传留底；没有交给街道的，请补交。`,
-      `Papers without a copy here: ${missing}. Hand in any that the office lacks.`,
+      `Documents without a copy here: ${missing}. Hand in any that the office lacks.`,
     );
     const advice = missing > 0 ? upload : said('有了答复，请在这里记下。', 'Record its answer here.');
     return settled(said('已经递交，等街道答复', 'Handed in: waiting for the office'), advice);
@@ -95,11 +95,11 @@ export function judgeFiling(
   if (missing > 0) {
     const heading = said(
       `还差 ${missing} 份${until.zh}`,
-      `${missing} ${missing === 1 ? 'paper' : 'papers'} missing${until.en}`,
+      `${missing} ${missing === 1 ? 'document' : 'documents'} missing${until.en}`,
     );
     return { heading, advice: SIGN, next: 'print', isDue: true };
   }
-  const heading = said(`材料齐了${until.zh}`, `All papers are ready${until.en}`);
+  const heading = said(`材料齐了${until.zh}`, `All documents are ready${until.en}`);
   if (gaps.length > 0)
     return {
       heading,

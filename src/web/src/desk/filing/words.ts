@@ -11,17 +11,17 @@ export const ATTACHED = {
 /** What can happen at the office, and what is written down with it. */
 export const EVENTS = {
   asked: {
-    name: said('要求另交材料', 'Asked for another paper'),
-    text: said('材料名称（会加进清单）', 'Which paper (it joins the checklist)'),
+    name: said('要求另交材料', 'Requested another document'),
+    text: said('材料名称（会加进清单）', 'Document name (added to the checklist)'),
   },
   handed_in: {
     name: said('已递交', 'Handed in'),
-    text: said('收件回执的编号（可以不填）', 'Number of the receipt (optional)'),
+    text: said('收件回执的编号（可以不填）', 'Receipt number (optional)'),
   },
   returned: { name: said('退回补正', 'Returned for correction'), text: said('要补正什么', 'What is to be completed') },
   accepted: {
     name: said('准予备案', 'Accepted'),
-    text: said('备案编号（可以不填）', 'Number of the filing (optional)'),
+    text: said('备案编号（可以不填）', 'Filing number (optional)'),
   },
   refused: { name: said('不予备案', 'Refused'), text: said('理由', 'Reason') },
 };
@@ -36,7 +36,7 @@ export const T = {
   download: said('下载备案包', 'Download the bundle'),
   fileName: said('备案包.zip', 'filing.zip'),
   printAll: said('全部打印', 'Print all'),
-  allSheets: said('备案材料', 'Papers for the filing'),
+  allSheets: said('备案材料', 'Filing documents'),
   remedy: said('去处理', 'Resolve'),
   boxPhotos: said('开箱照片', 'Photos of the opening'),
 
@@ -59,7 +59,7 @@ export const T = {
   ),
   askOffice: said(
     '清单上是常见的材料。请先问街道还要什么。',
-    'These are the usual papers. Ask the office what else it wants.',
+    'These are the usual documents. Ask the office what else it wants.',
   ),
 
   minutes: said('填写会议记录', 'Write the minutes'),
@@ -92,7 +92,7 @@ export const T = {
   recordHandedIn: said('记下已递交', 'Record the submission'),
   recordHandedInAgain: said('记下再次递交', 'Record another submission'),
   recordAnswer: said('记下街道的答复', 'Record the office’s answer'),
-  recordAsked: said('记下街道另外要的材料', 'Add a paper that the office wants'),
+  recordAsked: said('记下街道另外要的材料', 'Add a document that the office wants'),
   event: said('街道的答复', 'The answer'),
   which: said('受理单位', 'Office'),
   day: said('哪一天', 'Day'),
@@ -100,7 +100,7 @@ export const T = {
   remove: said('记错了，删除', 'A mistake: delete'),
   removeNote: said(
     '这一条和附在它上面的文件会删除，不能恢复。别的材料不受影响。',
-    'This entry and the files attached to it are deleted for good. Other papers stay.',
+    'This entry and the files attached to it are deleted for good. Other documents stay.',
   ),
   answer: said('收件回执和书面答复', 'Receipts and written answers'),
   finish: said('最后一步：公开“已经备案”', 'Last step: make the filing public'),
@@ -112,13 +112,13 @@ export const T = {
   newPoll: said('新建表决', 'New vote'),
   keptByEstate: said(
     '这一页由小区的工作人员填写。街道的答复请直接告诉他们。',
-    'The estate’s staff keep this page. The office gives its answer to them.',
+    'The community’s staff keep this page. The office gives its answer to them.',
   ),
   toProgress: said('看进度', 'See the progress'),
   toCancelled: said('查看或重新开始', 'See it, or begin again'),
   noneFiled: said(
     '还没有哪次业主大会表决办完。结果生效以后，它的结果和材料会留在这里。记名表决在“意见与签名”里。',
-    'No vote has a final result yet. Signed votes are under Asking owners.',
+    'No vote has a final result yet. Recorded votes are under Asking owners.',
   ),
   result: said('结果', 'Result'),
 };

@@ -36,10 +36,10 @@ async function choose(id: string): Promise<void> {
   await router.push('/');
   choosePlace(id);
 }
-const SWITCH = said('切换小区：', 'Switch the estate: ');
+const SWITCH = said('切换小区：', 'Switch community: ');
 const REHEARSAL = said('彩排', 'rehearsal');
-const FIND = said('找别的小区', 'Find another estate');
-const NEW = said('新建小区', 'New estate');
+const FIND = said('找别的小区', 'Find another community');
+const NEW = said('新建小区', 'New community');
 </script>
 
 <template>

@@ -69,7 +69,7 @@ export const ENTRIES: readonly Entry[] = [
     tabs: ['count', 'result', 'filing'],
     opens: { tab: 'result', states: ['counted', 'published', 'final', 'filed'] },
   },
-  { name: said('小区事务', 'Estate'), icon: Building2, group: ALWAYS, tabs: [...ESTATE_TABS, 'filed'] },
+  { name: said('小区事务', 'Community'), icon: Building2, group: ALWAYS, tabs: [...ESTATE_TABS, 'filed'] },
   {
     name: said('人员与设置', 'Staff and settings'),
     icon: Settings,

@@ -91,7 +91,7 @@ const LEFT_OUT = (rows: number) => said(`不收 ${count(rows)} 行`, `${count(ro
 const OVERLAPS = (pairs: number) =>
   said(
     `有 ${count(pairs)} 对业主的产权人部分相同。采用以后要逐对确认算两票，才能公布名册。`,
-    `Pairs of voters with partly the same owners: ${count(pairs)}. Once the roll is in use, each is confirmed as two votes before it can be published.`,
+    `Pairs of voters with overlapping ownership: ${count(pairs)}. Once the roll is in use, each is confirmed as two votes before it can be published.`,
   );
 const NUMBER = (version: Schema<'RollVersion'>) =>
   said(

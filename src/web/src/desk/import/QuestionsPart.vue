@@ -37,7 +37,7 @@ async function take(event: Event): Promise<void> {
     const { id: decision, rows, waiting } = await draft.change((header) => sendAnswers(path, file, header));
     const open =
       waiting > 0
-        ? said(`，其中 ${count(waiting)} 行还要核对`, `; ${count(waiting)} of them still need a look`)
+        ? said(`，其中 ${count(waiting)} 行还要核对`, `; ${count(waiting)} of them still need review`)
         : said('', '');
     tell(
       said(

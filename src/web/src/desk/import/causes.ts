@@ -76,7 +76,7 @@ const OWNER: readonly Blank[] = [
 ];
 const PLACE: readonly Blank[] = [
   { column: 'building', name: said('楼栋', 'Building'), optional: true },
-  { column: 'stair', name: said('单元（没有就空着）', 'Stair (empty if there is none)'), optional: true },
+  { column: 'stair', name: said('单元（没有就空着）', 'Stairwell (empty if there is none)'), optional: true },
   { column: 'room', name: said('房号', 'Room') },
 ];
 const AREA: Blank = {
@@ -113,7 +113,7 @@ const ASK_OWNER = asking(said('{flat} 现在是谁的？', 'Who owns {flat} now?
 const QUESTIONS: Readonly<Record<string, Question>> = {
   odd_place: {
     name: said('房号不像房号', 'Flats with odd names'),
-    ask: asking(said('第 {line} 行的房号真是这样的吗？', 'Is the flat in line {line} really called so?')),
+    ask: asking(said('第 {line} 行的房号真是这样的吗？', 'Is the flat name in line {line} correct?')),
     means: said(
       '多半是读错了列：请先看下面的“每一列是什么”',
       'Probably the wrong column was read: look at “What each column is” below first',
@@ -123,13 +123,13 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
   unit_missing: {
     name: said('看不出是哪套房', 'Which flat is it?'),
     ask: asking(said('第 {line} 行是哪套房？', 'Which flat is line {line} about?')),
-    means: said('房号没有写，或者被 Excel 变成了日期', 'The room is missing, or Excel made a date of it'),
+    means: said('房号没有写，或者被 Excel 变成了日期', 'The room is missing, or Excel turned it into a date'),
     typing: TYPE_PLACE,
   },
   outdated: {
-    name: said('标着已经不算数', 'Marked as no longer true'),
+    name: said('标着已经不算数', 'Marked as out of date'),
     ask: ASK_OWNER,
-    typing: { ...TYPE_OWNER, name: said('换了业主，填现在的', 'It has a new owner: type who') },
+    typing: { ...TYPE_OWNER, name: said('换了业主，填现在的', 'Enter the new owner') },
   },
   number_twice: {
     name: said('一个证件号，两个姓名', 'One ID number, two names'),
@@ -144,7 +144,7 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
   one_number: {
     name: said('两个人，一个证件号', 'Two people, one ID number'),
     ask: asking(said('第 {line} 行的证件号是谁的？', 'Whose is the ID number in line {line}?')),
-    means: said('不论是谁的，几位都收进名册', 'Whoever’s it is, all of them come onto the roll'),
+    means: said('不论是谁的，几位都收进名册', 'All of them are added to the roll either way'),
     typing: {
       name: said('每位的号码都有：按顺序填，用顿号分开', 'Type all numbers, in order, with 、 between them'),
       blanks: [NUMBER],
@@ -164,7 +164,7 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
     typing: TYPE_AREA,
   },
   owner_placeholder: {
-    name: said('没有写业主的姓名', 'A word in the place of a name'),
+    name: said('没有写业主的姓名', 'Placeholder instead of a name'),
     ask: ASK_OWNER,
     means: said('开发商没卖出去的房，填公司全称和信用代码', 'For an unsold flat, type the company and its number'),
     typing: { ...TYPE_OWNER, alike: true },
@@ -178,7 +178,7 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
     typing: TYPE_NUMBER,
   },
   id_check_digit: {
-    name: said('证件号码不对', 'ID numbers that cannot be right'),
+    name: said('证件号码不对', 'Invalid ID numbers'),
     ask: ASK_NUMBER,
     means: said(
       '这样的号码不存在：可能抄错了，也可能少了或多了几位',
@@ -213,14 +213,14 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
     },
   },
   column_unknown: {
-    name: said('不认识的词', 'A word that is not known'),
+    name: said('不认识的词', 'Unrecognised word'),
     ask: asking(said('“{found}”是什么意思？', 'What does “{found}” mean?')),
-    means: said('对所有行一起答的，下次导入不再问', 'An answer for all rows holds for the next file too'),
+    means: said('对所有行一起答的，下次导入不再问', 'An answer for all rows applies to the next file too'),
   },
 };
 
 const SHARES: Question = {
-  name: said('份额不是一整套', 'Shares that do not make a whole'),
+  name: said('份额不是一整套', 'Shares that do not total 100%'),
   ask: asking(said('{flat} 的份额“{found}”对吗？', 'Is the share “{found}” of {flat} right?')),
   means: said('可能少写了一位共有人', 'Perhaps a co-owner is missing'),
   typing: {

@@ -95,7 +95,7 @@ function nameAnswer(cause: Cause, question: Question, answer: Answer): Said {
     case 'drop_row':
       return kind === 'outdated'
         ? said('这一行是旧的记录', 'This row is an old record')
-        : said(`只有${names}不是业主`, `Only ${names} is no owner`);
+        : said(`只有${names}不是业主`, `Only ${names} is not an owner`);
     case 'leave_out':
       return kind === 'outdated'
         ? said('这套房不该在名册里', 'This flat does not belong on the roll')
@@ -119,7 +119,7 @@ function describeEffect(
   if (kind === 'number_of' && cause.topic === 'number_twice')
     return said('别人先不写号码', 'The others get no number for now');
   if (kind === 'confirm' && cause.code === 'owner_deceased')
-    return said('继承人投票时带上证明', 'The heirs bring a proof when they vote');
+    return said('继承人投票时带上证明', 'The heirs bring proof when they vote');
   if (kind !== 'together') return undefined;
   if (size) return said(`算一票，面积 ${area(size).zh}`, `One vote, of ${area(size).en}`);
   return said(

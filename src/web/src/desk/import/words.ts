@@ -4,7 +4,7 @@ import { withTitles } from '../../base/titles.ts';
 /** The columns of a roll, as in the template. */
 export const COLUMNS: Readonly<Record<string, Said>> = {
   building: said('楼栋', 'building'),
-  stair: said('单元', 'stair'),
+  stair: said('单元', 'stairwell'),
   room: said('房号', 'room'),
   address: said('整个地址（楼栋、单元、房号在一格）', 'whole address in one cell'),
   use: said('用途', 'use'),
@@ -26,15 +26,15 @@ export const COLUMNS: Readonly<Record<string, Said>> = {
 /** What the program put right by itself. */
 export const REPAIRS: Readonly<Record<string, Said>> = {
   spacing: said('去掉空格，统一字形', 'spaces and forms of characters'),
-  place: said('统一写法', 'another way of writing'),
+  place: said('统一写法', 'spelling standardised'),
   address_divided: said('拆开地址', 'address divided'),
   leading_zeros: said('补上开头的 0', 'leading zeros'),
   filled_down: said('照上一行补上', 'as in the row above'),
   from_same_unit: said('照同一套房的另一行补上', 'from another row of the flat'),
-  area_written: said('去掉单位和多余的小数', 'unit and further decimals'),
+  area_written: said('去掉单位和多余的小数', 'unit and extra decimals removed'),
   basis_assumed: said('按有没有权证判断', 'by whether there is a title'),
   use_assumed: said('按房号判断', 'by the name of the place'),
-  id_written: said('统一号码写法', 'writing of the number'),
+  id_written: said('统一号码写法', 'number format standardised'),
   owners_divided: said('分开几位业主', 'owners divided'),
   share_written: said('把日期还原成份额', 'a share that had become a date'),
   phones_divided: said('分开几个电话', 'phones divided'),
@@ -45,7 +45,7 @@ export const REPAIRS: Readonly<Record<string, Said>> = {
 
 export const T = {
   // Upload.
-  upload: said('导入业主名册', 'Import the roll of owners'),
+  upload: said('导入业主名册', 'Import the owner roll'),
   uploadFile: said('上传名册文件', 'Upload the file'),
   uploadNote: said(
     '上传以后先核对，您点“采用”之前，现在的名册不会变。',
@@ -61,10 +61,10 @@ export const T = {
   template: said('下载空白表', 'Download the empty roll'),
   templateName: said('业主名册空白表', 'roll'),
   unfinished: said('没做完的', 'Not finished'),
-  goOn: said('接着核对', 'Go on checking'),
+  goOn: said('接着核对', 'Continue checking'),
   begun: said('上传', 'uploaded'),
   discard: said('丢弃', 'Throw away'),
-  discardTitle: said('丢弃这份文件？', 'Throw this file away?'),
+  discardTitle: said('丢弃这份文件？', 'Discard this file?'),
   discardNote: said(
     '上传的文件和您已经做的决定都会删除，不能恢复。现在的名册不变。',
     'The file and everything decided about it will be deleted for good. The roll stays as it is.',
@@ -72,14 +72,14 @@ export const T = {
   noneOpen: said('现在没有要核对的名册。', 'No roll is being checked now.'),
   // What the file gives.
   check: said('核对名册', 'Check the roll'),
-  gives: said('按这份文件，名册是这样', 'What this file gives'),
+  gives: said('按这份文件，名册是这样', 'The roll from this file'),
   flats: said('套住宅', 'homes'),
   shops: said('间商铺', 'shops'),
   parking: said('个车位', 'parking spaces'),
   storage: said('间储藏室', 'storage rooms'),
   voters: said('位业主有表决权', 'voters'),
   notCounted: said('还没决定的行没有算在里面。', 'Rows that are not decided yet are not in it.'),
-  corrected: said('已自动改好', 'Put right automatically'),
+  corrected: said('已自动改好', 'Corrected automatically'),
   skippedNote: said('行没有收：小计、标题、说明等', 'lines were skipped: sums, headings, notes and the like'),
   toCheck: said('请核对：', 'Please check:'),
   hiddenTaken: said(
@@ -132,7 +132,7 @@ export const T = {
   look: said('看整行', 'Whole row'),
   namesLogged: said('系统会记下是谁看了业主信息。', 'Who saw the owners’ data is logged.'),
   skip: said('先跳过', 'Skip for now'),
-  saveAndNext: said('记下，问下一个', 'Save, and ask the next'),
+  saveAndNext: said('记下，问下一个', 'Save and continue'),
   saved: said('已记下', 'saved'),
   chooseFirst: said('请先选一个答案。', 'Choose an answer first.'),
   documentSaysSo: said('证件上就是这样', 'The document says so'),
@@ -191,19 +191,19 @@ export const T = {
   ),
   published: said(
     '名册正在公示。采用以后名册变了，要重新公示满规定的天数。',
-    'The roll is published now. If it changes, it has to hang for the whole period again.',
+    'The roll is published now. If it cbe displayedes, it has to post for the whole period again.',
   ),
   others: said('这些房屋怎么办？', 'What about these flats?'),
-  keepOthers: said('保留不变：这份文件只写了一部分房屋', 'Keep them: the file has only a part of the estate'),
+  keepOthers: said('保留不变：这份文件只写了一部分房屋', 'Keep them: the file has only a part of the community'),
   dropOthers: said('从名册去掉：它们的业主不能再投票', 'Remove them: their owners can no longer vote'),
   othersFirst: said('请先选这些房屋怎么办。', 'Choose what happens to these flats first.'),
   // Afterwards.
   taken: said('这份名册已经采用', 'This roll is in use'),
-  gone: said('这份文件已经丢弃', 'This file was thrown away'),
+  gone: said('这份文件已经丢弃', 'This file was discarded'),
   where: said('接下来', 'What next'),
   seeRoll: said('看名册', 'See the roll'),
   toNamesakes: said('下一步：核对同名业主', 'Next: check owners with the same name'),
-  toOverlaps: said('下一步：核对产权人部分相同的业主', 'Next: check the voters with partly the same owners'),
+  toOverlaps: said('下一步：核对产权人部分相同的业主', 'Next: check overlapping ownership'),
   toRoad: said('回到表决：公布名册', 'Back to the vote: publish the roll'),
   toToday: said('看今天还要做什么', 'See what else there is today'),
   again: said('再传一份', 'Upload another file'),
@@ -212,6 +212,6 @@ export const T = {
 /** Why rows are left out. A sale is no reason: the flat still has an owner. */
 export const REASONS = [
   said('重复登记', 'written twice'),
-  said('不是本小区的房屋', 'not of this estate'),
+  said('不是本小区的房屋', 'not in this community'),
   said('这套房已经没有了（合并或拆除）', 'the flat no longer exists'),
 ] as const;

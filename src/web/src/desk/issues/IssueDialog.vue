@@ -89,8 +89,8 @@ function describeSharedDetails({ shares }: Schema<'IssueDetails'>): string {
   const names = listed(shares.map((detail) => PERSONAL_DETAILS[detail]));
   const suffix =
     shares.length > 0
-      ? said(`，还有提出人的${names.zh}。`, `, and the raiser’s ${names.en}.`)
-      : said('；提出人没有同意把姓名、房号、电话告诉物业。', '; the raiser agreed to no details.');
+      ? said(`，还有提出人的${names.zh}。`, `, and the reporter’s ${names.en}.`)
+      : said('；提出人没有同意把姓名、房号、电话告诉物业。', '; the reporter chose not to share their details.');
   return say(T.companySees) + say(suffix);
 }
 

@@ -82,20 +82,20 @@ const save = (chosen: Schema<'Variant'>): Promise<void> =>
 const T = {
   heading: said('全部规则', 'All rules'),
   place: said('用的是这里的规则：', 'These are the rules of: '),
-  enough: said('大多数小区不用改，看完这几句就可以了', 'Most estates change nothing; these sentences are enough'),
+  enough: said('大多数小区不用改，看完这几句就可以了', 'Most communities keep the defaults, summarised here'),
   until: withTitles(({ chair }) =>
     said(
       `名册公布以前，${chair.zh}可以改；公布以后就定了。`,
-      `The ${chair.en} can change them until the roll is published; then they stand.`,
+      `The ${chair.en} can change them until the roll is published.`,
     ),
   ),
-  fixed: said('名册已经公布，规则不能再改。', 'The roll is published: the rules stand.'),
-  often: said('各地不一样、常有人问的', 'Those that differ by place and are asked about'),
+  fixed: said('名册已经公布，规则不能再改。', 'The roll is published, so the rules are locked.'),
+  often: said('各地不一样、常有人问的', 'Rules that often vary by location'),
   rest: said('其余的规则', 'All others'),
   change: said('改', 'Change'),
   law: said('法律规定，不能改', 'Fixed by law'),
-  text: said('有规定可以参考', 'By a text'),
-  assumed: said('没有明文，先这样定', 'No text fixes it'),
+  text: said('有规定可以参考', 'Based on a written rule'),
+  assumed: said('没有明文，先这样定', 'No written rule'),
   changed: said('规则改好了', 'The rule is changed'),
   back: said('返回表决事项', 'Back to the questions'),
 };
@@ -106,7 +106,7 @@ const ASSUMED = computed(() => {
   const count = assumed(asked.value?.rules ?? []);
   return said(
     `有 ${count} 条没有查到明文规定，本次先这样定。请向街道核实。`,
-    `No text was found for ${count} of them; this is how this vote is done. Ask the subdistrict to confirm.`,
+    `No written rule was found for ${count} of these settings. Confirm them with the subdistrict office.`,
   );
 });
 </script>

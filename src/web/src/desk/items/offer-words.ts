@@ -20,7 +20,7 @@ export const O = {
   ordered: said('方案的顺序由系统抽签排定。', 'The order of the offers was drawn by lot.'),
   lastAnswers: said(
     '选票最后自动加上“都不同意”和“弃权”。',
-    'The ballot ends with “none of them” and “abstain” by itself.',
+    '“None of them” and “abstain” are added to the ballot automatically.',
   ),
   scatter: said(
     '方案越多，票越分散，越难选出。',
@@ -39,15 +39,15 @@ export const O = {
   paste: said('有现成的表格？粘贴到这里', 'Have a table? Paste it here'),
   pasteHint: said(
     '在 Excel 或 WPS 里连表头一起复制。粘贴后，替换下面的内容。',
-    'Copy it in Excel or WPS with its headings. It replaces what stands below.',
+    'Copy it in Excel or WPS with its headings. It replaces what is below.',
   ),
   no_table: said(
     '这不是表格。请在 Excel 或 WPS 里选中表头和各个方案，复制后再粘贴。',
-    'This is no table. Select the headings and the offers in Excel or WPS, copy, and paste again.',
+    'This is not a table. Select the headings and the offers in Excel or WPS, copy, and paste again.',
   ),
   too_large: said(
     `表格太大：最多 ${MAX_OFFERS} 个方案、${MAX_COLUMNS} 个比较项目。请少选几行或几列；详细的内容可以作为附件。`,
-    `The table is too large: at most ${MAX_OFFERS} offers and ${MAX_COLUMNS} points. Select fewer rows or columns; details can be an annex.`,
+    `The table is too large: at most ${MAX_OFFERS} offers and ${MAX_COLUMNS} points. Select fewer rows or columns; details can be an attachment.`,
   ),
   transpose: said('行和列反了，对调', 'Swap rows and columns'),
 
@@ -55,7 +55,7 @@ export const O = {
   addColumn: said('加一个比较项目', 'Add a point'),
   addOffer: said('加一个方案', 'Add an offer'),
   name: said('名称', 'Name'),
-  amount: said('金额（元，可以不写）', 'Amount in yuan (may be empty)'),
+  amount: said('金额（元，可以不写）', 'Amount in yuan (optional)'),
   amountShared: said(
     '写了总金额，选票上会显示每户预计分摊多少。',
     "With the total amount, the ballot shows each home's estimated share.",
@@ -64,7 +64,7 @@ export const O = {
     '指合同总价。每平方米的物业费不要写在这里。',
     'The price of the whole contract. A fee per square metre does not go here.',
   ),
-  annexes: said('这个方案的附件', "This offer's annexes"),
+  annexes: said('这个方案的附件', "This offer's attachments"),
   commonAnnexes: said(
     '各个方案共用的文件。某一家的报价、合同，请加在那个方案里。',
     'Files for all the offers. A quote or contract goes with its own offer.',

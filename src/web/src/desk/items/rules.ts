@@ -82,9 +82,9 @@ export function summaryOf(
     ),
     said(
       `名册公示 ${roll.zh}，${listed.zh}会议提前 ${notice.zh}公告。`,
-      `The roll hangs out for ${roll.en}${listed.en}; the meeting is announced ${notice.en} before.`,
+      `The roll is displayed for ${roll.en}${listed.en}; the meeting is announced ${notice.en} before.`,
     ),
-    said(`投票 ${window.zh}。${channel.zh}。`, `The voting takes ${window.en} days. Ways of voting: ${channel.en}.`),
+    said(`投票 ${window.zh}。${channel.zh}。`, `Voting lasts ${window.en} days. Voting methods: ${channel.en}.`),
     said(`重新投票：${revote.zh}。`, `Voting again: ${revote.en}.`),
     ...(seats === undefined ? [] : [each ? onEach : mostNamed(seats)]),
     said(`算票数时，车位面积${parking.zh}。`, `For the votes, the area of parking ${parking.en}.`),

@@ -36,7 +36,10 @@ export const SUBJECTS: Readonly<Record<string, Subject>> = {
     title: said('选举业主委员会委员', "Election of the owners' committee"),
   },
   management_rules: {
-    name: said('管理规约（大家住在小区里要遵守的约定）', 'Management rules, which everybody in the estate has to keep'),
+    name: said(
+      '管理规约（大家住在小区里要遵守的约定）',
+      'Management rules, which everybody in the community must follow',
+    ),
     title: said('是否通过《管理规约》', 'Whether to adopt the management rules'),
     document: true,
   },
@@ -68,7 +71,7 @@ export const SUBJECTS: Readonly<Record<string, Subject>> = {
     special: true,
   },
   rebuilding: {
-    name: said('改建、重建楼房和附属设施', 'Rebuild houses or what belongs to them'),
+    name: said('改建、重建楼房和附属设施', 'Alter or rebuild buildings and facilities'),
     title: said('', ''),
     example: said('例：是否重建小区围墙和大门', 'For example: whether to rebuild the wall and the gate'),
     special: true,
@@ -76,7 +79,7 @@ export const SUBJECTS: Readonly<Record<string, Subject>> = {
   common_parts: {
     name: said(
       '改变公共部分的用途，或者用来经营（停车、广告）',
-      'Use common parts otherwise, or for business: parking, adverts',
+      'Change the use of common areas, or use them commercially (parking, adverts)',
     ),
     title: said('', ''),
     example: said('例：是否把东侧绿地改成停车位', 'For example: whether to turn the green in the east into parking'),
@@ -116,7 +119,7 @@ const SPECIAL = said(
 );
 const ELECTED = said(
   '参加表决的业主中，人数、面积都超过一半同意，这位候选人才能当选。',
-  'Elected is who has more than half of those who take part, by people and by area.',
+  'A candidate needs more than half of those who take part, by people and by area.',
 );
 
 /** What majority a subject needs. */

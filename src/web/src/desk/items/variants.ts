@@ -24,13 +24,13 @@ export const CHOICES: Readonly<Record<string, Readonly<Record<string, Said>>>> =
   ranking: {
     people_then_area: said(
       '同意的人多的排前面；一样多，再比面积。',
-      'Who has more people comes first; with as many, who has more area.',
+      'Candidates are ranked by people, with ties decided by area.',
     ),
     area_then_people: said(
       '同意的面积大的排前面；一样大，再比人数。',
-      'Who has more area comes first; with as much, who has more people.',
+      'Candidates are ranked by area, with ties decided by people.',
     ),
-    sum_of_ratios: said('人数比例加上面积比例，大的排前面。', 'Who has the larger sum of both shares comes first.'),
+    sum_of_ratios: said('人数比例加上面积比例，大的排前面。', 'Candidates are ranked by the sum of both percentages.'),
   },
   tie: {
     revote: said(
@@ -45,7 +45,7 @@ export const CHOICES: Readonly<Record<string, Readonly<Record<string, Said>>>> =
   blank_or_invalid: {
     participates: said(
       '交了空白票也算参加，三分之二容易达到，过半数难一些。',
-      'Two thirds are reached more easily, more than half less so.',
+      'Blank ballots count towards turnout, which makes the quorum easier to reach and a majority harder.',
     ),
     does_not_participate: said('交了空白票不算参加，三分之二难达到一些。', 'Two thirds are harder to reach.'),
   },
@@ -65,12 +65,15 @@ export const CHOICES: Readonly<Record<string, Readonly<Record<string, Said>>>> =
     paper: said('交了纸质选票，手机上投的就不算。', 'If there is a paper ballot, the electronic one does not count.'),
   },
   revote: {
-    no: said('投出就定了，最简单。', 'The simplest way: what is cast is cast.'),
-    once: said('投错了还可以改一次。', 'A mistake can be mended once.'),
-    until_close: said('被人当面催着投的业主，过后还可以自己改。', 'Who was pressed to vote can change it later alone.'),
+    no: said('投出就定了，最简单。', 'The simplest option: a cast ballot is final.'),
+    once: said('投错了还可以改一次。', 'A mistake can be corrected once.'),
+    until_close: said(
+      '被人当面催着投的业主，过后还可以自己改。',
+      'An owner who was pressured can change their vote later in private.',
+    ),
   },
   proxy_ban: {
-    property_staff: said('物业公司的人不能替业主投票。', 'Staff of the property company vote for nobody.'),
+    property_staff: said('物业公司的人不能替业主投票。', 'Property company staff cannot act as proxies.'),
     nobody: said('谁都可以受托。', 'Anybody may be a proxy.'),
   },
   live_turnout: {
@@ -83,18 +86,21 @@ export const CHOICES: Readonly<Record<string, Readonly<Record<string, Said>>>> =
   non_response: {
     not_participating: said(
       '没有投票的，不算参加，也不算同意。',
-      'Who does not vote takes no part and is not in favour.',
+      'Non-voters count neither towards turnout nor in favour.',
     ),
     follows_majority: said(
       '议事规则写明、票送到了、也提醒过后果的，才可以这样；另外单独统计。',
-      'Only if the rules of procedure say so, the ballot was delivered and warned of it; counted apart.',
+      'Allowed only if the rules of procedure say so, the ballot was delivered and the owner was warned. These are counted separately.',
     ),
   },
   chair_body: {
     community: said('由社区居委会的人当筹备组组长。', "An officer of the residents' committee leads the group."),
     subdistrict: said('由街道办事处的人当筹备组组长。', 'An officer of the subdistrict leads the group.'),
     community_or_subdistrict: said('两边的人都可以当筹备组组长。', 'An officer of either leads the group.'),
-    named_by_subdistrict: said('街道办事处指定谁，谁当筹备组组长。', 'Whom the subdistrict names leads the group.'),
+    named_by_subdistrict: said(
+      '街道办事处指定谁，谁当筹备组组长。',
+      'The subdistrict office appoints the group’s leader.',
+    ),
   },
 };
 
@@ -114,12 +120,12 @@ export const NUMBERS: Readonly<
   small_households: {
     name: said(
       '不超过多少户算小的小区（0 是没有这种规定）',
-      'Up to how many households an estate is small (0: no such rule)',
+      'Maximum households in a small community (0: no such rule)',
     ),
     least: 0,
     most: 10_000,
   },
-  small_seats: { name: said('小的小区选几位委员', 'Seats of a small estate'), least: 0, most: 3 },
+  small_seats: { name: said('小的小区选几位委员', 'Seats of a small community'), least: 0, most: 3 },
 };
 /** Seats are odd, and 5 to 11. */
 export const SEATS = { least: 5, most: 11, step: 2 };
@@ -138,9 +144,9 @@ export const OFTEN = [
   'proxy_cap',
 ];
 
-const longer = said('法律规定的最少天数，可以延长', 'The least by law; it can be longer');
-const shorter = said('法律规定的期限，可以提前', 'The latest by law; it can be earlier');
-const within = said('法律规定的范围，可以从严', 'The limit by law; it can be narrower');
+const longer = said('法律规定的最少天数，可以延长', 'Legal minimum; it can be longer');
+const shorter = said('法律规定的期限，可以提前', 'Legal deadline; it can be earlier');
+const within = said('法律规定的范围，可以从严', 'Legal limit; it can be stricter');
 /** What a statute leaves open of a rule, by its key. Of the others it leaves nothing. */
 const LATITUDE: Readonly<Record<string, Said>> = {
   roll_publish_days: longer,
@@ -156,7 +162,7 @@ const LATITUDE: Readonly<Record<string, Said>> = {
   channel: within,
   non_response: said(
     '法律这样算；议事规则可以要求另算一份',
-    'So by law; the rules of procedure can ask for a second count',
+    'Set by law; the rules of procedure can ask for a second count',
   ),
 };
 

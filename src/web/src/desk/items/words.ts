@@ -3,7 +3,7 @@ import { withTitles } from '../../base/titles.ts';
 
 export const T = {
   newHeading: said('新建表决', 'A new vote'),
-  first: said('小区第一次开业主大会', 'The first assembly of the estate'),
+  first: said('小区第一次开业主大会', 'The first assembly of the community'),
   firstNote: said(
     '规约和议事规则先用范本。建好以后，事项和全文都可以改。',
     'Both sets of rules begin with a model text. You can change the questions and their texts afterwards.',
@@ -16,10 +16,10 @@ export const T = {
   ),
   firstGo: said('就用这份，新建', 'Begin with these'),
   otherGo: said('自己写', 'Write them'),
-  again: said('重新选举业主委员会', 'Elect the committee anew'),
+  again: said('重新选举业主委员会', 'Elect a new committee'),
   againGo: said('从这三项改起', 'Begin with these three'),
   create: said('新建', 'Begin'),
-  created: said('已经新建。请看一遍下面的内容。', 'The vote is there. Please read it through once.'),
+  created: said('已经新建。请看一遍下面的内容。', 'The vote has been created. Please check it below.'),
 
   heading: said('表决事项与规则', 'Questions and rules'),
   changeable: said('发布会议公告以前，事项都可以改。', 'The questions can be changed until the meeting is announced.'),
@@ -41,7 +41,7 @@ export const T = {
   ),
   isModel: said(
     '全文还是范本的原文。请按本小区的情况改，并请律师或街道看一遍。',
-    'The text is still the model. Adapt it, and have a lawyer or the street office read it.',
+    'The text is still the model. Adapt it, and have a lawyer or the subdistrict office read it.',
   ),
   evidenceClause: said(
     '其中关于证据文件的约定只是草稿，要请律师看。',
@@ -54,7 +54,7 @@ export const T = {
       `To change it: the ${chair.en} goes back to the preparation under “Progress”, then chooses “for, against or abstain on each” under “All rules”.`,
     ),
   ),
-  contact: said('业主找谁帮忙', 'Who helps owners'),
+  contact: said('业主找谁帮忙', 'Contact for owners'),
   contactNone: said(
     '还没有写。通知单、公告和投票页面都要印上这个人的电话。',
     "Nobody is named yet. Slips, notices and the voting page show this person's phone.",
@@ -65,19 +65,19 @@ export const T = {
   ),
   helperPlace: said('在哪里找（例：社区服务站）', 'Where (such as the community office)'),
   boxesSaid: said('投票箱：', 'Ballot boxes: '),
-  contactSet: said('写上找谁帮忙', 'Name who helps'),
+  contactSet: said('写上找谁帮忙', 'Add a contact'),
   change: said('修改', 'Change'),
-  rules: said('按什么规则', 'By which rules'),
+  rules: said('按什么规则', 'Voting rules'),
   rulesAll: said('看全部规则，或者改一条', 'See all rules, or change one'),
   rulesSee: said('看全部规则', 'See all rules'),
   finish: said('去把事项填完整', 'Complete the questions'),
-  next: said('没有问题，去看下一步', 'All is well: on to the next step'),
+  next: said('没有问题，去看下一步', 'Continue to the next step'),
 
   editHeading: said('修改表决事项', 'Change the questions'),
   saved: said('已经保存', 'Saved'),
   title: said('这次会议叫什么', 'What this vote is called'),
   titleHint: said('印在选票和公告上。', 'Printed on the ballot and on notices.'),
-  text: said('说明（可以不写）', 'Explanation (may be empty)'),
+  text: said('说明（可以不写）', 'Explanation (optional)'),
   pollAnnexesHint: said(
     '只和某一项有关的文件（方案、预算、合同），请加在那一项里。',
     'What belongs to one question, such as a plan, a budget or a contract, goes with that question.',
@@ -86,27 +86,27 @@ export const T = {
     '这一项的方案、预算、合同等。业主在选票上这一项里就能打开。',
     'Plan, budget or contract of this question. Owners open them beside it on the ballot.',
   ),
-  pollAnnexes: said('整个会议的附件', 'Annexes of the whole meeting'),
-  more: said('不常用的设置', 'Settings that are rarely needed'),
-  itemAnnexes: said('附件（一般不用）', 'Annexes (rarely needed)'),
+  pollAnnexes: said('整个会议的附件', 'Attachments of the whole meeting'),
+  more: said('不常用的设置', 'Advanced settings'),
+  itemAnnexes: said('附件（一般不用）', 'Attachments (rarely needed)'),
   questions: said('选票上的事项，按这个顺序', 'The questions, in the order of the ballot'),
-  question: said('选票上怎么问', 'As the ballot asks it'),
-  full: said('全文（可以不写）', 'Full text (may be empty)'),
+  question: said('选票上怎么问', 'Wording on the ballot'),
+  full: said('全文（可以不写）', 'Full text (optional)'),
   fullDocument: said('全文', 'Full text'),
   useModel: said('用范本起草', 'Start from a model text'),
   modelNote: said(
     '范本只是草稿，不是法律意见。请按本小区情况修改，并请律师或街道审阅。',
-    'The model is a draft in Chinese, not legal advice. Adapt it to the estate, and have a lawyer or the street office read it.',
+    'The model is a draft in Chinese, not legal advice. Adapt it to the community, and have a lawyer or the subdistrict office read it.',
   ),
   fullHint: said(
     '业主点“看全文”就能看到。可以从 Word 里复制、粘贴。',
-    'Owners see it when they choose “The whole text”. You can paste it from Word.',
+    'Owners see it when they choose “Read the full text”. You can paste it from Word.',
   ),
   scope: said('选什么', 'What is elected'),
   wholeCommittee: said('整个委员会', 'The whole committee'),
   vacancies: said('只补选空缺的委员', 'Vacant seats only'),
   seats: said('应选几位委员', 'How many seats'),
-  seatsHint: said('整个委员会必须是单数。', 'A whole committee has an odd number.'),
+  seatsHint: said('整个委员会必须是单数。', 'A full committee needs an odd number of seats.'),
   alternates: said('候补委员最多几位', 'How many alternates at most'),
   up: said('上移', 'Up'),
   down: said('下移', 'Down'),
@@ -123,7 +123,7 @@ export const T = {
     '手机上一次显示一项，顺序和文字就是这样。纸质选票的内容相同。',
     'A phone shows one question at a time, in this order and these words. The paper ballot says the same.',
   ),
-  candidatesLater: said('候选人公布以后，会排在这里。', 'The candidates will stand here once they are published.'),
+  candidatesLater: said('候选人公布以后，会排在这里。', 'The candidates will appear here once they are published.'),
   back: said('返回表决事项', 'Back to the questions'),
 
   name: said('姓名', 'Name'),
@@ -136,9 +136,9 @@ export const T = {
   phoneHint: said('只写数字、空格和“-”，例：0431-88880000', 'Digits, spaces and “-” only, for example 0431-88880000'),
   place: said('在哪里（也可以领纸质选票）', 'Where (paper ballots are there too)'),
   placeHint: said('例：社区服务站', 'For example: the community office'),
-  hours: said('什么时间（可以不写）', 'When (may be empty)'),
+  hours: said('什么时间（可以不写）', 'When (optional)'),
   hoursHint: said('例：每天 9 点到 17 点', 'For example: every day from 9 to 17'),
-  boxes: said('投票箱放在哪里（可以不写）', 'Where the ballot boxes are (may be empty)'),
+  boxes: said('投票箱放在哪里（可以不写）', 'Where the ballot boxes are (optional)'),
   boxesHint: said(
     '每行写一个地方，最多 4 个，每个不超过 40 个字。',
     'One place a line, at most 4, each of 40 characters at most.',
@@ -158,5 +158,5 @@ export const seatsSaid = (seats: number, alternates: number) =>
 export const seatsChanged = (before: Said): Said =>
   said(
     `报名开始时定的是：${before.zh}。改了名额，已经贴出的报名通知就不对了，要写更正公告。`,
-    `Nominations began with ${before.en}. With other numbers, a call for candidates that hangs is wrong and needs a correction.`,
+    `Nominations began with ${before.en}. If you change the numbers, any posted call for candidates needs a correction.`,
   );

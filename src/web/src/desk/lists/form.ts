@@ -58,7 +58,7 @@ export const newQuestion = (): ListFields['questions'][number] => ({ text: '', o
 /** These are only suggested, never prefilled, so that no question is published by accident. */
 export const EXAMPLE_QUESTIONS = [
   toQuestion(
-    said('您对小区现在的管理和服务满意吗？', 'Are you content with how the estate is run?'),
+    said('您对小区现在的管理和服务满意吗？', 'Are you content with how the community is run?'),
     said('满意|一般|不满意', 'Yes|So-so|No'),
   ),
   toQuestion(
@@ -87,7 +87,7 @@ interface Template {
 export const TEMPLATES = {
   opinion: {
     name: said('意见调查', 'Survey'),
-    use: said('先问问大家怎么想。不是表决，不产生决定', 'Ask what owners think. It is no vote and decides nothing'),
+    use: said('先问问大家怎么想。不是表决，不产生决定', 'Ask what owners think. It is not a vote and decides nothing'),
     fill: () => ({
       purpose: 'opinion',
       text: said(
@@ -104,7 +104,10 @@ export const TEMPLATES = {
   },
   lift: {
     name: said('加装电梯', 'Adding a lift'),
-    use: said('一个单元的业主逐户记名表决，不用全小区投票', 'A signed vote of one stair, not of the whole estate'),
+    use: said(
+      '一个单元的业主逐户记名表决，不用全小区投票',
+      'A recorded vote of one stairwell, not of the whole community',
+    ),
     fill: () => ({
       purpose: 'signed_vote',
       title: said('是否同意加装电梯', 'Whether to add a lift').zh,
@@ -113,8 +116,8 @@ export const TEMPLATES = {
     }),
   },
   signed_vote: {
-    name: said('其他记名表决', 'Another signed vote'),
-    use: said('一栋楼或一个单元自己的事，例如修屋顶', 'What one building or stair decides alone, such as its roof'),
+    name: said('其他记名表决', 'Another recorded vote'),
+    use: said('一栋楼或一个单元自己的事，例如修屋顶', 'What one building or stairwell decides alone, such as its roof'),
     fill: () => ({ purpose: 'signed_vote', subject: 'use_of_fund', days: 15 }),
   },
 } satisfies Record<string, Template>;

@@ -9,7 +9,7 @@ export const PURPOSES: Readonly<Record<NamedList['purpose'], Said>> = {
   opinion: said('意见调查', 'Survey'),
   comments: said('草案意见', 'Comments on a draft'),
   petition: said('联名', 'Petition'),
-  signed_vote: said('记名表决', 'Signed vote'),
+  signed_vote: said('记名表决', 'Recorded vote'),
 };
 
 const STATES: Readonly<Record<NamedList['state'], Said>> = {
@@ -43,7 +43,7 @@ export const formatChoices = ({ questions }: NamedList, choices: RecordedLine['c
     .join(' / ');
 
 export const extentLabel = (extent: readonly Part[]): Said =>
-  extent.length > 0 ? extentSaid(extent) : said('全小区', 'The whole estate');
+  extent.length > 0 ? extentSaid(extent) : said('全小区', 'The whole community');
 
 /** The period ends at the actual closing time if the list was closed before its deadline. */
 export function periodLabel({ opens_at: from, closes_at: closes, ended_at: ended = closes, state }: NamedList): Said {
@@ -60,7 +60,7 @@ export const T = {
       `All of these are by name and not secret: ${chair.en}, members and supervisors see what each home answered. Only totals and each floor’s share of a cost are published, which can give a home’s choice away.`,
     ),
   ),
-  noDecision: said('不是表决，不产生决定。', 'It is no vote and decides nothing.'),
+  noDecision: said('不是表决，不产生决定。', 'This is not a vote and decides nothing.'),
   newPoll: said('新建表决', 'New vote'),
   running: (lists: number): Said =>
     lists > 0
@@ -74,7 +74,7 @@ export const T = {
   title: said('标题', 'Title'),
   state: said('状态', 'State'),
   convener: said('由谁署名', 'In whose name'),
-  annexesAndConvener: said('附件和署名', 'Annexes and signature'),
+  annexesAndConvener: said('附件和署名', 'Attachments and signature'),
 
   text: said('说明', 'Text'),
   draftText: said('草案全文', 'The whole draft'),
@@ -83,7 +83,7 @@ export const T = {
     'Paste it from Word or WeChat. Each line becomes a numbered paragraph.',
   ),
   placeholdersHint: said('下面几项会填进说明里。', 'These go into the text.'),
-  contact: said('联系人和电话', 'Whom to ask, and their phone'),
+  contact: said('联系人和电话', 'Contact name and phone'),
   contactHint: said('业主有疑问找谁。会写在说明的末尾，对外公开。', 'It goes at the end of the text, and is public.'),
   subject: said('属于哪类事项', 'Kind of matter'),
   question: (number: number): Said => said(`第 ${number} 题`, `Question ${number}`),
@@ -102,12 +102,12 @@ export const T = {
   toPreview: said('下一步：预览', 'Next: preview'),
   annexWarning: said(
     '发布以后，任何人都能打开附件，不能再更换；撤下会留下公开的记录。请先下载查看，确认没有身份证号、手机号等个人信息。',
-    'Once the list is published, anybody can open the annexes, and they cannot be changed; taking them down leaves a public mark. Download them first, and see that they have no personal data.',
+    'Once the list is published, anybody can open the attachments, and they cannot be changed; taking them down leaves a public mark. Download them first, and see that they have no personal data.',
   ),
-  toSignedVote: said('改为记名表决', 'Make it a signed vote'),
+  toSignedVote: said('改为记名表决', 'Make it a recorded vote'),
   toSignedVoteHint: said(
     '人少的时候，不如直接记名表决：不用找人保管计票的钥匙，也不用印投票通知单，写好的内容和范围会带过去。',
-    'With so few, a signed vote is simpler: it needs no keys or slips, and takes over text and extent.',
+    'With so few, a recorded vote is simpler: it needs no keys or slips, and takes over text and scope.',
   ),
 
   notPublished: said('还没有发布', 'Not published yet'),
@@ -115,43 +115,40 @@ export const T = {
   previewHeading: said('业主会看到的内容', 'What owners will read'),
   firstScreen: said('业主先看到', 'What owners see first'),
   secondScreen: said('填写的时候看到（在这里试填不会保存）', 'When they respond (what you try here is not saved)'),
-  content: said('全文和附件', 'Text and annexes'),
+  content: said('全文和附件', 'Text and attachments'),
   alreadyVoting: said(
     '这些住户里，有人还有一项记名表决没有结束。如果是同一件事，请不要再发布。那一项是：',
-    'Some of these homes have another signed vote that has not ended. If it is the same matter, do not publish this one. It is: ',
+    'Some of these homes have another recorded vote that has not ended. If it is the same matter, do not publish this one. It is: ',
   ),
   publishWarning: said(
     '发布以后，内容、范围和时间都不能再改。标题、说明、题目和附件是公开的；各户的回答只公布合计，但人少的时候，从面积合计可能推算出某一户的选择。',
-    'Once it is published, text, extent and dates are fixed. Title, text, questions and annexes are public; of the answers only totals are, but where few take part, those by area can give a home’s choice away.',
+    'After publishing, the text, scope and dates are fixed. The title, text, questions and attachments are public. Answers are published only as totals, but if few take part, the totals by area can reveal a home’s choice.',
   ),
   placeholdersLeft: said('说明里还有没填的空，请先点“修改”。', 'The text still has gaps. Edit it first.'),
   publishList: said('发布', 'Publish'),
   listPublished: said(
     '已发布。请把链接发到业主群，把公告贴到楼门口。',
-    'Published. Send the link to the owners’ group, and hang the notice at the doors.',
+    'Published. Send the link to the owners’ group, and post the notice at the doors.',
   ),
   editButton: said('修改', 'Edit'),
   removeDraft: said('删除', 'Delete'),
-  removeNote: said(
-    '这份还没有发布。删除以后不能恢复。',
-    'It was not published. What is deleted cannot be brought back.',
-  ),
+  removeNote: said('这份还没有发布。删除以后不能恢复。', 'This has not been published. Deleting it cannot be undone.'),
 
   announceHeading: said('通知业主', 'Tell the owners'),
   announceHint: said(
     '系统不会自动通知业主。安排了三长（上门的人）的，他们在上门页面能看到这一份。',
-    'The service tells nobody by itself. Canvassers find the list on their page.',
+    'Owners are not notified automatically. Canvassers find the list on their page.',
   ),
   rehearsalNote: said(
     '彩排没有公开页，这个链接业主打不开。',
     'A rehearsal has no public page, so owners cannot open this link.',
   ),
   printNotice: said('打印公告', 'Print the notice'),
-  printResult: said('打印结果，用来张贴', 'Print the result to hang up'),
+  printResult: said('打印结果，用来张贴', 'Print the result to post'),
   printForm: said('打印纸质签名表', 'Print the paper form'),
   printTable: said('打印汇总表', 'Print the table to hand in'),
   saveTable: said('汇总表存为 Excel', 'Save the table for Excel'),
-  saveCsv: said('下载原始数据', 'Download the file it is made from'),
+  saveCsv: said('下载原始数据', 'Download the source data'),
   table: said('汇总表', 'table to hand in'),
   evidenceFile: said('证据文件', 'Evidence file'),
   evidenceNote: said(
@@ -165,11 +162,11 @@ export const T = {
   ),
   ownLineHint: said(
     '业主要查自己那一条是否计入的，在核对页打开完整的文件和该业主的回执图片，只把打印的报告交给本人。',
-    'To show an owner that their line counts, open the full file with their receipt on the checking page, and give them only the report.',
+    'To show an owner that their response counts, open the full file with their receipt on the checking page, and give them only the report.',
   ),
   tableHint: said(
     '汇总表上有姓名和每户的回答，只交给受理的部门，不要张贴，不要发到群里。',
-    'The table has names and answers. Hand it to the office; never hang it up or send it to a group.',
+    'The table has names and answers. Hand it to the office; never post it or send it to a group.',
   ),
   digest: said('汇总表校验码', 'Digest of the table'),
 
@@ -181,13 +178,16 @@ export const T = {
   everybodyAnswered: said('每户都填写了，可以结束。', 'Every home has answered, so it can be closed.'),
   timeIsUp: said(
     '已经截止。请录完纸质签名表，等它自动结束。现在就结束，业主会看到“工作人员没有等满两天就结束了”。',
-    'Its time is up. Enter the paper forms, and let it close by itself. If you close it now, owners read that the staff did not wait the two days.',
+    'Its time is up. Enter the paper forms, and let it close automatically. If you close it now, owners read that the staff did not wait the two days.',
   ),
   answerBy: ({ closes_at: at }: NamedList): Said =>
     said(`${deadline(at).zh} 截止。`, `It runs until ${deadline(at).en}.`),
   endingRules: said('结束、补录和取消', 'Closing, late entry and cancelling'),
   opensLater: ({ opens_at: at }: NamedList): Said =>
-    said(`${moment(at).zh} 自动开始，之前不能签字。`, `It opens by itself on ${moment(at).en}. Nobody signs before.`),
+    said(
+      `${moment(at).zh} 自动开始，之前不能签字。`,
+      `It opens automatically on ${moment(at).en}. Nobody can sign before then.`,
+    ),
   progressHint: said(
     '结束以前，这些数字只有工作人员看得到，请不要外传。',
     'Until the list is closed only the staff see these figures. Do not pass them on.',
@@ -212,7 +212,7 @@ export const T = {
   voteAgain: said('照这一份重新起草', 'Draft a new vote from this one'),
   noPermit: said(
     '表决结果和异议是两件事。通过不等于可以开工，还要按本地的规定处理异议、办理手续。',
-    'The verdict and the objections are two things. A passed vote is no permit: objections and the local procedure remain.',
+    'Passing a vote is not a permit to start work. You must still handle objections and follow the local procedure.',
   ),
 
   closeList: said('结束并公布合计', 'Close and publish the totals'),
@@ -224,7 +224,7 @@ export const T = {
         )
       : said(
           '现在结束，业主会在结果上看到“工作人员没有等满两天就结束了”。不着急的，请等它自动结束。',
-          'Owners will read that the staff did not wait the two days of late entry. Unless it is urgent, let it close by itself.',
+          'Owners will read that the staff did not wait the two days of late entry. Unless it is urgent, let it close automatically.',
         );
     return said(
       `${timing.zh}结束以后不能再填写，也不能补录。请先录完纸质签名表；有人上门收签名的，请他们联网上传。合计会对外公布。结果上还会写明：各种方式答复的户数，登记、名册和手机号更正过几处。`,
@@ -238,21 +238,21 @@ export const T = {
   entryEnds: (at: string): Said =>
     said(
       `按截止时的名册计算。截止以前签的，可以补录到 ${deadline(at).zh}，到时自动结束。名册的更正、改过的手机号和补录的户数，会随结果公布。`,
-      `The roll at the deadline decides. What was signed in time can be entered until ${deadline(at).en}; the list then closes by itself. The result counts corrections of the roll, changed numbers and late entries.`,
+      `The roll at the deadline decides. What was signed in time can be entered until ${deadline(at).en}; the list then closes automatically. The result counts corrections of the roll, changed numbers and late entries.`,
     ),
   listClosed: said('已结束，合计已经公布。', 'Closed; the totals are public.'),
   cancelList: said('取消这一份', 'Cancel this list'),
   cancelNote: said('取消以后不能恢复，已经填写的都不作数。', 'It cannot be undone, and no answer counts.'),
   cancelVoteNote: said(
     '已经有人表决的，会公布表决的人数；满 5 人的，同意、反对、弃权的人数也会公布。',
-    'If owners have voted, their number is published, and from five on also how many chose what.',
+    'If owners have voted, their number is published, and so are the totals for each choice if five or more voted.',
   ),
   cancelReason: said('取消的原因（会公布）', 'Why (it is published)'),
   cancelledReasonLabel: said('取消的原因', 'Why it was cancelled'),
 
   households: said('各户情况', 'Homes'),
   responses: said('每户填了什么', 'What each home answered'),
-  responsesHint: said('不公开；查看会记入操作记录', 'Not public; each look is logged'),
+  responsesHint: said('不公开；查看会记入操作记录', 'Not public; each access is logged'),
   flat: said('房号', 'Flat'),
   name: said('姓名', 'Name'),
   everybody: said('全部', 'All'),
@@ -268,15 +268,15 @@ export const T = {
   enterPaperForms: said('录入纸质签名表', 'Enter paper forms'),
   enterHint: said(
     '照着纸上写的录入。一户填过几次的，以签字最晚的为准。',
-    'Enter what the paper says. Of a home’s several answers the one signed last counts.',
+    'Enter what the paper says. If a home has answered more than once, the one signed last counts.',
   ),
   enterFlat: said('例：101 或 3-1-101', 'For example: 101 or 3-1-101'),
   chooseHousehold: said('是哪一户', 'Which home'),
   noFlat: said(
     '范围内没有这个房号。名册漏了的，请先到“业主名册”补上。',
-    'No such flat is asked. If the roll lacks it, add it there first.',
+    'This flat is not in scope. If the roll lacks it, add it there first.',
   ),
-  manyFlats: said('符合的太多，请连楼栋、单元一起写。', 'Too many fit. Add building and stair.'),
+  manyFlats: said('符合的太多，请连楼栋、单元一起写。', 'Too many matches. Add the building and stairwell.'),
   alreadyWithdrawn: said('这一户的答复已经撤回。', 'This home’s answer was withdrawn.'),
   withdrawnLabel: said('已撤回', 'Withdrawn'),
   alreadyAnswered: said('这一户已经填写过。', 'This home has answered before.'),
@@ -289,7 +289,10 @@ export const T = {
   chooseParagraph: said('针对哪一段', 'On which paragraph'),
   signedOn: said('签字日期', 'Signed on'),
   agentField: said('代理人姓名（本人签的不用填）', 'Name of the agent (leave empty if the owner signed)'),
-  agentHint: said('代签的，扫描件里要有委托书。', 'If an agent signed, the scan has to include the mandate.'),
+  agentHint: said(
+    '代签的，扫描件里要有委托书。',
+    'If an agent signed, the scan has to include the proxy authorisation.',
+  ),
   scanField: said('照片或扫描件', 'Photo or scan'),
   scanHint: said(
     '要看得清签名。许多张扫成一个 PDF 的，选一次就行。',
@@ -317,7 +320,7 @@ export const T = {
   paperCorrects: said('上次录错了，用这一张更正', 'The last form was mistyped; this corrects it'),
   commentIsNoObjection: said(
     '这里的话不算异议，也不印在汇总表上。业主写了采光、噪音等影响的，请关闭以后再点“录入书面异议”。',
-    'This is no objection, and is not printed in the table. If the owner names harm such as lost light or noise, enter a written objection as well.',
+    'This is not an objection, and is not printed in the table. If the owner names harm such as lost light or noise, enter a written objection as well.',
   ),
   ownerNotified: said('会发短信告知业主。', 'The owner will be told by SMS.'),
 
@@ -381,7 +384,7 @@ export const T = {
 /** Labels for the extent picker. They differ from a poll's, because a list has no roll to publish. */
 export const EXTENT_WORDS = {
   extent: said('问哪些业主', 'Who is asked'),
-  part: said('只问部分楼栋或单元', 'Only some buildings or stairs'),
+  part: said('只问部分楼栋或单元', 'Only some buildings or stairwells'),
   hint: said('人数和面积只算范围内的房屋。', 'Only the flats inside count, by people and by area.'),
   describeExtent: (extent: readonly Part[]): Said =>
     said(`范围：${extentSaid(extent).zh}`, `Who is asked: ${extentSaid(extent).en}`),

@@ -9,7 +9,7 @@ export const KINDS = {
       '业主书面委托别人投票。代理人用纸质选票，在信封上签自己的名字。',
       'The owner authorises somebody in writing. The proxy votes on paper and signs the envelope.',
     ),
-    paper: said('签好字的委托书', 'The signed authority'),
+    paper: said('签好字的委托书', 'The signed proxy authorisation'),
   },
   guardian: {
     name: said('监护', 'guardian'),
@@ -44,7 +44,7 @@ export const T = {
   heading: said('委托与帮扶', 'Proxies and help'),
   when: said(
     '发布会议公告以后、投票截止以前，由计票人或上门的工作人员登记。',
-    'Tellers and canvassers record these between the announcement and the end of the voting.',
+    'Tellers and canvassers record these between the announcement and the end of voting.',
   ),
   proxyForm: said('空白委托书', 'blank authority'),
   helpForm: said('空白帮扶记录', 'blank note of help'),
@@ -54,11 +54,11 @@ export const T = {
   roomHint: said('例如 3-2-501', 'For example 3-2-501'),
   find: said('找这一户', 'Find the flat'),
   noVoter: said('本次表决的投票人里没有这一户，请核对房号。', 'This flat is not among the voters; check its number.'),
-  agent: said('代投的人的姓名', 'Name of who votes'),
+  agent: said('代投的人的姓名', 'Name of the person voting'),
   idNumber: said('代投的人的证件号码', 'Their ID number'),
   idHint: said(
     '只用来认出同一个人代理了几户，这里填的号码不保存。',
-    'It only serves to count for how many one person acts, and is not kept.',
+    'Used only to count how many owners one person represents. It is not stored.',
   ),
   witness: said('见证人', 'Witness'),
   staff: said('是物业公司的人吗？', 'Working for the property company?'),
@@ -80,6 +80,6 @@ export const T = {
   withdraw: said('撤回', 'Withdraw'),
   withdrawNote: said(
     '撤回以后，不能再凭它投票。这条登记留在表里，可以另登记一条。',
-    'No vote can come by it afterwards. It stays in the list, and another can be recorded.',
+    'It can no longer be used to vote. It stays in the list, and another can be recorded.',
   ),
 };

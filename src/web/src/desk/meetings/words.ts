@@ -2,8 +2,8 @@ import { said, type Said } from '../../audit/said.ts';
 import { hasPassed, type Answer, type Meeting, type Verdict } from './meeting.ts';
 
 export const T = {
-  meetings: said('业委会会议', 'Meetings of the committee'),
-  meeting: said('业委会会议', 'Meeting of the committee'),
+  meetings: said('业委会会议', 'Committee meetings'),
+  meeting: said('业委会会议', 'Committee meeting'),
   planMeeting: said('安排会议', 'Plan a meeting'),
   nothingPlanned: said('还没有安排下一次会议', 'No meeting is planned'),
   nextSteps: said('下一步', 'Next'),
@@ -26,7 +26,7 @@ export const T = {
   ),
   missedHalfByDefault: said(
     '一年里缺席一半的会议，请对照本小区的议事规则处理。',
-    'For a member who misses half of a year’s meetings, see the estate’s own rules.',
+    'For a member who misses half of a year’s meetings, see the community’s own rules.',
   ),
 
   changePlan: said('修改草稿', 'Change the draft'),
@@ -51,22 +51,22 @@ export const T = {
     '这一天已经过了：可以补填会议记录，不能再公告议程。',
     'That day is past: the minutes can be entered, but no agenda can be posted.',
   ),
-  saveAndContinue: said('保存，下一步', 'Save and go on'),
+  saveAndContinue: said('保存，下一步', 'Save and continue'),
   powersNote: said(
     '业委会不能决定业主大会的事：选聘和解聘物业、使用和筹集维修资金、改建重建、改变共有部分的用途或者用它经营、修改议事规则和管理规约、罢免委员。这些事在会上只能决定“提请业主大会表决”（《民法典》第 278 条）。',
-    'The committee cannot decide the assembly’s matters: hiring or dismissing the company, using or raising the fund, rebuilding, changing or letting common parts, the estate’s rules, recalling a member. It can only resolve to put them to the owners (Civil Code 278).',
+    'The committee cannot decide the assembly’s matters: hiring or dismissing the company, using or raising the fund, rebuilding, changing or letting common parts, the community’s rules, recalling a member. It can only resolve to put them to the owners (Civil Code 278).',
   ),
 
   postAgenda: said('公告议程', 'Post the agenda'),
   postAgendaHint: said(
     '公告以后，所有人都能在小区主页上看到。以后要换日期、地点或议程，得点“改期”：先公告取消，再重新公告。',
-    'Everybody can then read it on the estate’s page. To change day, place or agenda later, choose “Move it”: it is called off in public and posted anew.',
+    'Everybody can then read it on the community page. To change day, place or agenda later, choose “Move it”: it is called off in public and posted again.',
   ),
   readFirst: said('先看一遍业主会看到的公告，再确认。', 'You see the notice first, and then confirm.'),
   confirmPost: said('确认公告', 'Post it'),
   noticePosted: said(
     '已经公告。请打印出来，贴到小区的公告栏。',
-    'It is posted. Print it and hang it on the estate’s boards.',
+    'Published. Print it and post it on the community’s boards.',
   ),
   printAgenda: said('打印会议通知', 'Print the agenda'),
   printNotice: said('打印公告', 'Print the notice'),
@@ -93,13 +93,13 @@ export const T = {
   waitForDay: said('等待开会', 'Wait for the meeting'),
   waitForDayHint: said(
     '把会议通知贴到公告栏，通知各位委员。开会那天回到这里填写会议记录。',
-    'Hang the agenda on the boards and tell the members. Come back on the day to enter the minutes.',
+    'Post the agenda on the boards and tell the members. Come back on the day to enter the minutes.',
   ),
 
   recordMinutes: said('填写会议记录', 'Enter the minutes'),
   recordHint: said(
     '勾选谁来了、每项决定各人怎么表决，系统会算出是否通过。',
-    'Tick who came and how each voted; the verdicts follow.',
+    'Record who attended and how each voted. The outcomes are calculated for you.',
   ),
   changeMinutes: said('修改会议记录', 'Change the minutes'),
   membersPresent: said('到会的委员', 'Members who came'),
@@ -117,11 +117,11 @@ export const T = {
   ownersDecide: said('要由业主共同决定：提请业主大会表决', 'Only the owners can: put it to the assembly'),
   ownersSuggested: said(
     '从文字看，这像是要由业主共同决定的事，所以先替您选了“提请业主大会表决”。',
-    'By its words this seems a matter of the owners, so that answer is chosen for you.',
+    'This looks like a matter for the owners, so that answer is chosen for you.',
   ),
   suggestionOverruled: said(
     '从文字看，这像是要由业主共同决定的事。仍由业委会决定的，公告里会向业主提示这一点。',
-    'By its words this seems a matter of the owners. If the committee still decides it, the notice tells them so.',
+    'This looks like a matter for the owners. If the committee still decides it, the notice tells them so.',
   ),
   putToOwners: said('提请业主大会表决', 'put to the assembly'),
   assembly: said('业委会提请的事项', 'The committee’s motion'),
@@ -146,7 +146,7 @@ export const T = {
   otherVote: said('表决别的事', 'A vote on something else'),
   resolutionHint: said(
     '写清楚谁、在哪天以前、做什么，例如：请物业在 1 月 20 日前修好 8 栋屋顶。这段话会公开，请不要写业主的姓名、房号和电话。',
-    'Say who does what by when, such as: the company mends the roof of building 8 by 20 January. It is published: name no owner, flat or phone.',
+    'Say who does what by when, such as: the company repairs the roof of building 8 by 20 January. It is published: name no owner, flat or phone.',
   ),
   howEachVoted: said('各人怎么表决', 'How each member voted'),
   noAnswerAbstains: said('到会了却没有选的，记为弃权。', 'A member who came and has no answer counts as abstaining.'),
@@ -184,7 +184,7 @@ export const T = {
   postResolutions: said('公告会议结果', 'Post the outcome'),
   postResolutionsHint: said(
     '公告以后，所有人都能在小区主页上看到，会议记录不能再改。',
-    'Everybody can then read it on the estate’s page, and the minutes can no longer change.',
+    'Everybody can then read it on the community page, and the minutes can no longer change.',
   ),
   quorumLabel: said('到会人数，', 'Attendance. '),
   majorityLabel: said('同意人数，', 'Majority. '),
@@ -238,7 +238,7 @@ export const describeAttendance = (present: number, needed: number): Said =>
     ? said(`到会 ${present} 人，人数够了。`, `${present} came, which is enough.`)
     : said(
         `到会 ${present} 人，不足 ${needed} 人，不能作出决定。`,
-        `${present} came. Fewer than ${needed} can resolve nothing.`,
+        `${present} attended. At least ${needed} are needed to make decisions.`,
       );
 export const describeQuorum = ({ members, needed }: Meeting): Said =>
   said(

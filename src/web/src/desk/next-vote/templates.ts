@@ -74,7 +74,7 @@ export const TEMPLATES: Readonly<Record<string, Template>> = {
     hints: [
       said(
         '续聘没有通过，不等于解聘：物业公司继续服务的，原合同继续有效，变成不定期（民法典 948）。',
-        'A failed renewal is no dismissal: if the company goes on, so does the contract, without a fixed term (Civil Code 948).',
+        'A failed renewal is not a dismissal. If the company keeps working, the contract continues without a fixed term (Civil Code 948).',
       ),
       said(
         '请早点表决，留出另选的时间。有的地方定了期限：北京在合同到期前 6 个月，重庆、西安在到期前 90 天。',
@@ -93,10 +93,7 @@ export const TEMPLATES: Readonly<Record<string, Template>> = {
         '通过以后，要提前 60 天书面通知物业公司，合同另有约定的除外；造成损失的，业主可能要赔偿（民法典 946）。请先看合同。',
         'The company gets 60 days’ written notice unless the contract says otherwise, and owners may owe damages (Civil Code 946). Read the contract first.',
       ),
-      said(
-        '解聘不会带来新的物业公司，选聘要另外表决。',
-        'A dismissal hires nobody: the next company takes a question of its own.',
-      ),
+      said('解聘不会带来新的物业公司，选聘要另外表决。', 'Hiring a replacement needs a separate question.'),
     ],
   },
   fee: {
@@ -120,7 +117,7 @@ export const TEMPLATES: Readonly<Record<string, Template>> = {
     hints: [
       said(
         '维修资金只能用于共有部分的维修、更新和改造（民法典 281）。只修一栋楼或一个单元的，由那里的业主表决、分摊：请在下一步选好范围。',
-        'The fund pays only for repairing, renewing and altering common parts (Civil Code 281). Work on one building or stair is decided and paid by its owners: choose them in the next step.',
+        'The fund pays only for repairing, renewing and altering common parts (Civil Code 281). Work on one building or stairwell is decided and paid by its owners: choose them in the next step.',
       ),
       said(
         '紧急维修不用表决，可以直接向维修资金管理部门申请（民法典 281）。',
@@ -136,7 +133,7 @@ export const TEMPLATES: Readonly<Record<string, Template>> = {
     hints: [
       said(
         '法定的参与比例和通过比例（民法典 278）不能改低。通过以后，请在下一次表决的“全部规则”里照着改，存为本小区的规则。',
-        'The law’s quorum and majorities (Civil Code 278) cannot be lowered. Once it is passed, enter it under “All rules” of the next vote and save it for the estate.',
+        'The law’s quorum and majorities (Civil Code 278) cannot be lowered. Once it is passed, enter it under “All rules” of the next vote and save it for the community.',
       ),
       WHOLE_TEXT,
     ],
@@ -149,7 +146,7 @@ export const TEMPLATES: Readonly<Record<string, Template>> = {
     hints: [
       said(
         '管理规约对全体业主有约束力，不能违反法律法规。',
-        'The management rules bind every owner, and must keep the law.',
+        'The management rules bind every owner, and must comply with the law.',
       ),
       WHOLE_TEXT,
     ],
@@ -222,7 +219,7 @@ const GAPS: readonly Gap[] = [
     name: said('准备怎么修', 'The work'),
     example: said(
       '例：铲除旧防水层，重铺约 600 平方米，保修五年',
-      'For example: 600 m² are sealed anew, with five years’ warranty',
+      'For example: 600 m² are sealed again, with five years’ warranty',
     ),
     lines: 2,
   },
@@ -239,8 +236,8 @@ const GAPS: readonly Gap[] = [
     example: said('例：业主代表、业主委员会和物业公司共同验收', 'For example owners, committee and company together'),
   },
   { name: said('改哪一条', 'Which article'), example: said('例：第九条', 'For example article 9') },
-  { name: said('现在的条文', 'The article as it is'), example: PASTE, lines: 4 },
-  { name: said('修改后的条文', 'The article as it is to be'), example: PASTE, lines: 4 },
+  { name: said('现在的条文', 'Current wording'), example: PASTE, lines: 4 },
+  { name: said('修改后的条文', 'Proposed wording'), example: PASTE, lines: 4 },
 ];
 
 const GAP = new RegExp(`${GAP_START}(.+?)\\u3011(\\u3002|\\u5143|\\u5e74)?`, 'g');

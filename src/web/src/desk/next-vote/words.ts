@@ -2,13 +2,13 @@ import { said, type Said } from '../../audit/said.ts';
 
 export const T = {
   pick: said('这次要表决什么？', 'What is to be decided?'),
-  pickNote: said('选一个范本，只要填几个空。', 'Take a template: only a few gaps are left to fill in.'),
+  pickNote: said('选一个范本，只要填几个空。', 'Choose a template and fill in a few blanks.'),
   law: said('请先知道', 'Good to know'),
   gapsNote: said(
     '下面还不知道的可以先空着，但填好以前不能公布。',
     'What you do not know yet can wait, but nothing is published until it is filled in.',
   ),
-  amount: said('最多用多少钱（元）', 'The amount at most, in yuan'),
+  amount: said('最多用多少钱（元）', 'Maximum amount (yuan)'),
   amountMissing: said(
     '请先填金额：各户分摊多少，要按它来算。',
     'Enter the amount first: each flat’s share follows from it.',
@@ -21,7 +21,7 @@ export const T = {
   preview: said('业主会看到', 'Owners will read'),
   noAdvice: said(
     '范本不是法律意见。下一步可以改任何一个字。',
-    'A template is no legal advice. You can change every word in the next step.',
+    'A template is not legal advice. You can change every word in the next step.',
   ),
   onward: said('下一步', 'Next'),
   back: said('返回', 'Back'),
@@ -37,13 +37,13 @@ export const T = {
     'It signs the notices and the papers for filing: the preparatory group at first, later usually the owners’ committee. If you enter it for another body (an authority, or the renewal group while a committee is in office), owners see that, and your role.',
   ),
 
-  handover: said('沿用上一次的安排', 'Taken over from the last vote'),
+  handover: said('沿用上一次的安排', 'Copied from the last vote'),
   handoverNote: said('新建以后都可以改。', 'All of it can be changed afterwards.'),
   erased: said(
     '上一次表决的个人信息已经到期删除，联系人、张贴位置和人员要重新填。',
     'The personal data of the last vote were erased when their time was up. Contact, places and staff have to be entered again.',
   ),
-  roll: said('业主名册', 'Roll of owners'),
+  roll: said('业主名册', 'Owner roll'),
   rollSame: said(
     '用现在的名册，不用再导入。上一次以后没有改过；有房屋过户的，请先在名册里更正。',
     'The present roll, without an import. It has not changed since; correct it first if flats were sold.',
@@ -55,12 +55,12 @@ export const T = {
   seeChanges: said('看改了什么', 'See what changed'),
   rules: said('规则', 'Rules'),
   rulesUsual: said('本地的通用规则。', 'The usual rules of this place.'),
-  rulesSaved: said('本小区存下的规则：', 'The rules that the estate has saved:'),
+  rulesSaved: said('本小区存下的规则：', 'The rules that the community has saved:'),
   rulesLast: said('上一次改过的规则：', 'What was chosen last time:'),
   rulesDropped: said('本地规定已经不允许，这次不用：', 'No longer allowed here, and left out:'),
-  contact: said('业主找谁帮忙', 'Who helps owners'),
+  contact: said('业主找谁帮忙', 'Contact for owners'),
   boxes: said('投票箱', 'Ballot boxes'),
-  places: said('公告贴在哪里', 'Where notices hang'),
+  places: said('公告贴在哪里', 'Posting locations'),
   staff: said('计票人和三长', 'Tellers and canvassers'),
   trustees: said('钥匙保管人', 'Trustees'),
   trusteesNote: said(
@@ -83,10 +83,10 @@ export const T = {
   estateRules: said('以后的表决也用这些规则', 'Use these rules for later votes too'),
   estateRulesNote: said(
     '议事规则定下的天数和办法，请在这里改好，再存为本小区的规则。以后每次新建表决都从它开始；已经新建的表决不变。',
-    'Enter here what the rules of procedure say, and save it for the estate. Every new vote then starts from it; votes that exist do not change.',
+    'Enter here what the rules of procedure say, and save it for the community. Every new vote then starts from it; votes that exist do not change.',
   ),
-  saveRules: said('存为本小区的规则', 'Save as the estate’s rules'),
-  rulesStored: said('已经存为本小区的规则', 'Saved as the estate’s rules'),
+  saveRules: said('存为本小区的规则', 'Save as the community’s rules'),
+  rulesStored: said('已经存为本小区的规则', 'Saved as the community’s rules'),
 } satisfies Record<string, Said>;
 
 export const basedOn = (title: string): Said => said(`上一次是“${title}”。`, `The last vote was “${title}”.`);

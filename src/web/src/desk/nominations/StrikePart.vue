@@ -26,7 +26,7 @@ const T = {
   heading: said('候选人退出或不能任职', 'Candidates who withdraw or may not serve'),
   hint: said(
     '选票已经定下，名字留在选票上。登记以后不能当选，由得票在后的依次递补；立刻向所有业主公布，不能撤回。',
-    'The ballot is fixed and keeps the name. Whoever is struck off gets no seat, and the next by votes follow. Everybody sees it at once, and it cannot be undone.',
+    'The name stays on the ballot, but the seat goes to the next candidate by votes. This is published immediately and cannot be undone.',
   ),
   strike: said('登记退出或除名', 'Strike off'),
   cause: said('什么情况', 'What happened'),

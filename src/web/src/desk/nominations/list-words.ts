@@ -8,21 +8,21 @@ export const T = {
     '还有报名没有审查完，审查完才能公布。',
     'Some nominations are still under review. The list can be published once they are decided.',
   ),
-  nobody: said('还没有人通过审查。', 'Nobody is accepted yet.'),
+  nobody: said('还没有人通过审查。', 'Nobody has been accepted yet.'),
   published: said('名单已经公布。', 'The list is published.'),
-  until: said('公示到', 'It hangs until'),
+  until: said('公示到', 'On display until'),
   hang: said(
     '接下来，请写好候选人公示，贴到公告栏，拍照存档。',
-    'Next, write the notice of the candidates, hang it on the boards and photograph it.',
+    'Next, write the candidate notice, post it and photograph it.',
   ),
   toNotices: said('去写公告', 'Write the notice'),
   publicPage: said('业主看到的名单', 'The list that owners see'),
   differs: said(
     '公布以后候选人有变动。请重新公布，公示从头算。',
-    'The candidates have changed since the list was published. Publish it again; the period begins anew.',
+    'The candidates have changed since the list was published. Publish it again; the period restarts.',
   ),
   rule: said('按什么排顺序？', 'What decides the order?'),
-  strokes: said('按姓氏笔画（通常的做法）', 'The strokes of the surname (as is usual)'),
+  strokes: said('按姓氏笔画（通常的做法）', 'Surname stroke order (the usual method)'),
   draw: said('公开抽签', 'A public lot'),
   why: said(
     '排在前面的人容易多得票，所以按笔画或抽签来排。',
@@ -30,7 +30,7 @@ export const T = {
   ),
   strokesHow: said(
     '姓的笔画少的在前。笔画一样多，比起笔：横、竖、撇、点、折。姓一样，再用同样的办法比名字。系统已经排好。',
-    'Fewer strokes in the surname come first; then the kinds of strokes decide, in the order of writing; then the given name by the same rule. The service has done it.',
+    'Surnames with fewer strokes come first. Ties are decided by stroke type, in writing order, and then by the given name. The list is already sorted.',
   ),
   drawHow: said(
     '先公告：用哪个号码来抽签。这个号码要大家都能查到、现在谁也不知道，例如下一期双色球的开奖号码。开奖以后填进来，系统按公开的算法排出顺序，谁都可以自己再算一遍。',
@@ -41,13 +41,13 @@ export const T = {
     '只有这几位的先后由召集人定，例如按房号：用“上移”排好，并写明理由。也可以改用公开抽签。',
     'The group orders only these, for example by flat: move them with “Up”, and say why. Or use a public lot.',
   ),
-  reason: said('这样排的理由（会公开）', 'Why in this order (published)'),
+  reason: said('这样排的理由（会公开）', 'Reason for this order (published)'),
   reasonHint: said(
     '例如：两人同名，房号小的在前；或者：经查《汉字字序规范》，“王”在“丰”前。',
-    'For example: of two namesakes the lower flat number comes first; or: by the standard for the order of characters.',
+    'For example: the names are identical, so the lower flat number comes first. Or cite the character ordering standard.',
   ),
   up: said('上移', 'Up'),
-  order: said('现在的顺序', 'The order now'),
+  order: said('现在的顺序', 'Current order'),
   lookHint: said(
     '下一步会打开每位候选人的报名表和照片，系统会记下是您看的。公布前还可以返回。',
     'The next step opens the form and photo of every candidate; the service records that you looked. You can still go back.',
@@ -77,7 +77,7 @@ export const T = {
     '双色球每周二、四、日开奖，春节和国庆休市。改成别的号码也可以。',
     'The lottery is drawn on Tuesday, Thursday and Sunday, not around Spring Festival and National Day. Any other such number will do.',
   ),
-  from: said('什么时候能知道这个号码？', 'When can the number be known?'),
+  from: said('什么时候能知道这个号码？', 'When will the number be known?'),
   announcePublic: said(
     '公告马上公开：参加抽签的人、用哪个号码、什么时候知道。',
     'Public at once: who takes part, which number decides, and when it will be known.',
@@ -98,14 +98,14 @@ export const T = {
   enter: said('填号码，排出顺序', 'Enter the number'),
   seed: said('号码（照公告的写法）', 'The number, written as announced'),
   seedAgain: said('再填一次', 'Once more'),
-  seedDiffers: said('两次填的不一样。', 'The two differ.'),
+  seedDiffers: said('两次填的不一样。', 'The two entries do not match.'),
   seedFixed: said(
     '只能填一次，填错了不能改。请对照官方公布的号码。',
     'It can be entered once and never changed. Compare it with the official result.',
   ),
-  drawn: said('抽签完成，顺序已经排好。', 'The lot is drawn and the order is there.'),
-  empty: said('这里还没有填。', 'This is still empty.'),
-  fix: said('有的地方还没有填好', 'Some fields need another look'),
+  drawn: said('抽签完成，顺序已经排好。', 'The lot is drawn and the order is set.'),
+  empty: said('这里还没有填。', 'This field is required.'),
+  fix: said('有的地方还没有填好', 'Please correct the marked fields'),
 } satisfies Record<string, Said>;
 
 /** Why the strokes leave an order open, by the service's word for it. */

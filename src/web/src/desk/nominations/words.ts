@@ -37,7 +37,7 @@ export const T = {
   ),
   fixed: said(
     '会议已经公告，候选人名单不能再改。本人书面退出的，仍然要在这里记下。',
-    'The meeting is announced, so the list of candidates stands. Withdrawals on paper are still recorded here.',
+    'The meeting is announced, so the list of candidates is fixed. Withdrawals on paper are still recorded here.',
   ),
   cancelled: said('这次表决已经取消，报名不再审查。', 'This vote was cancelled; nominations are no longer reviewed.'),
   review: said('审查下一份', 'Review the next one'),
@@ -48,7 +48,7 @@ export const T = {
   all: said('全部报名', 'All nominations'),
   listLooks: said(
     '谁看过这里的姓名、打开过哪份报名，系统都会记下。',
-    'Who saw these names, and who opened which form, is logged.',
+    'Viewing these names or opening a form is logged.',
   ),
   looks: said(
     '打开一份会看到报名表和照片，系统会记下是谁、什么时候看的。',
@@ -58,8 +58,8 @@ export const T = {
   name: said('姓名', 'Name'),
   unseen: said('打开后显示', 'shown once opened'),
   standing: said('现在', 'Now'),
-  awaits: said('等本人同意', 'nominee has to agree'),
-  mineDone: said('您做完了，等同事', 'done by you; waits for a colleague'),
+  awaits: said('等本人同意', 'awaiting consent'),
+  mineDone: said('您做完了，等同事', 'reviewed by you; awaiting a colleague'),
   origin: said('怎么报名的', 'How'),
   since: said('报名时间', 'Since'),
   look: said('打开', 'Open'),
@@ -82,9 +82,9 @@ export const T = {
   publicPart: said('通过以后会公开', 'Becomes public once accepted'),
   namesakesFlat: said(
     '有同名的候选人时，为了分清是谁，单元或房号也会公开。',
-    'If candidates share a name, their stair or flat is published to tell them apart.',
+    'If candidates share a name, their stairwell or flat is published to tell them apart.',
   ),
-  privatePart: said('只给审查的人看', 'Seen only by those who review'),
+  privatePart: said('只给审查的人看', 'Visible only to reviewers'),
   photo: said('照片', 'Photo'),
   noPhoto: said('还没有照片', 'No photo yet'),
   born: said('出生', 'Born'),
@@ -96,20 +96,17 @@ export const T = {
   nothing: said('表上没有要特别核对的地方。', 'Nothing in the form stands out.'),
   phoneWasChanged: said(
     '工作人员改过本人的手机号，请另外核对是不是本人。',
-    'The staff changed this person’s phone number; check in another way who it is.',
+    'The staff changed this person’s phone number. Confirm their identity another way.',
   ),
-  saysYes: said('本人写明：', 'By the form: '),
+  saysYes: said('本人写明：', 'Stated on the form: '),
   holds: said('本人现在担任工作，要先退出才能参选：', 'Holds an office that has to be given up first: '),
   sameName: said(
     '工作人员里有同名的人，请核对是不是同一个人：',
-    'Somebody of the staff has the same name; see whether it is the same person: ',
+    'A staff member has the same name. Check whether it is the same person: ',
   ),
 
-  identity: said('1 核对本人', '1 Who it is'),
-  byCode: said(
-    '本人手机收到过验证码，不用再看证件。',
-    'A code to the phone on the roll showed who it is; no document is needed.',
-  ),
+  identity: said('1 核对本人', '1 Identity'),
+  byCode: said('本人手机收到过验证码，不用再看证件。', 'Identity was confirmed by SMS code, so no document is needed.'),
   byDocument: said(
     '两位审查的同事，都要看本人和证件原件。',
     'Both reviewers must see the person and their original ID document.',
@@ -156,7 +153,7 @@ export const T = {
 
   stale: said(
     '这份报名刚刚在别处改过。下面已经是最新的内容，您写的还在；请看一遍再提交。',
-    'This nomination was just changed elsewhere. What you see is the newest; what you wrote is still here. Look again, then send it.',
+    'This nomination was just changed elsewhere. The latest version is shown, and what you wrote is still here. Check it and submit again.',
   ),
 
   consent: said('1 本人同意', '1 Consent'),
@@ -175,7 +172,7 @@ export const T = {
   more: said('换照片、重新审查、退出或去世', 'Photo, new review, withdrawal or death'),
   newPhoto: said('换照片', 'Another photo'),
   addPhoto: said('加照片', 'Add a photo'),
-  photoVoids: said('换照片以后，做过的审查作废，要重新审查。', 'A new photo makes the reviews void; they begin again.'),
+  photoVoids: said('换照片以后，做过的审查作废，要重新审查。', 'Changing the photo restarts the review.'),
   photoTaken: said('照片已经存好。', 'The photo is stored.'),
   reopen: said('重新审查', 'Review it again'),
   reopenMeans: said(
@@ -190,7 +187,7 @@ export const T = {
   withdraw: said('记下书面退出', 'Record a withdrawal'),
   withdrawMeans: said(
     '只在本人交来签了字的退出说明时做。记下以后不能恢复。',
-    'Only if the nominee handed in a signed withdrawal. It cannot be taken back.',
+    'Only if the nominee handed in a signed withdrawal. It cannot be undone.',
   ),
   withdrawErases: said(
     '还没有公布过的，报名表和照片马上删除。',
@@ -238,7 +235,7 @@ export const SEAT_REMARKS = {
   ),
   recalled: said(
     '本人在本届被业主大会罢免过。请对照议事规则，看能不能再参选。',
-    'The assembly recalled this person in this term. See whether the estate’s rules let them stand.',
+    'The assembly recalled this person in this term. See whether the community’s rules let them stand.',
   ),
   sold_flat: said(
     '本人因为卖房离开了业委会。请核对现在还是不是业主。',

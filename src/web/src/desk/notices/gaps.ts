@@ -75,7 +75,7 @@ const KNOWN: readonly (Gap & { readonly after: Said })[] = [
   {
     key: 'until',
     after: said('请在', 'until'),
-    label: said('有异议的，哪天以前提', 'Before which day owners can object'),
+    label: said('有异议的，哪天以前提', 'Deadline for objections'),
     example: UNTIL,
   },
   {

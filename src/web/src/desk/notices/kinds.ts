@@ -89,7 +89,7 @@ export const KINDS: readonly Kind[] = [
   {
     kind: 'meeting',
     from: 'announced',
-    why: said('全部贴好并拍了照，投票才能开始', 'the voting begins only if it hangs everywhere, with photos'),
+    why: said('全部贴好并拍了照，投票才能开始', 'must be posted and photographed everywhere before voting can open'),
   },
   {
     kind: 'voting_opens',
@@ -101,7 +101,7 @@ export const KINDS: readonly Kind[] = [
   {
     kind: 'extension',
     from: 'open',
-    why: said('延长了投票时间才写', 'only if the voting was extended'),
+    why: said('延长了投票时间才写', 'only if voting was extended'),
     optional: true,
   },
   {
@@ -113,7 +113,7 @@ export const KINDS: readonly Kind[] = [
   {
     kind: 'result',
     from: 'published',
-    why: said('结果和异议的期限；要一直贴到公示期满', 'the result, and until when one can object'),
+    why: said('结果和异议的期限；要一直贴到公示期满', 'the result and the deadline for objections'),
   },
   {
     kind: 'first_committee_meeting',

@@ -7,16 +7,16 @@ export const T = {
   heading: said('公告与张贴', 'Notices'),
   now: said('现在要做的', 'To do now'),
   cancelled: said('这次表决已经取消，没有公告要写。', 'This vote was cancelled; there are no notices to write.'),
-  nothing: said('这次表决现在没有要写、要贴的公告。', 'No notice of this vote has to be written or hung now.'),
+  nothing: said('这次表决现在没有要写、要贴的公告。', 'There are no notices to write or post for this vote now.'),
   all: said('全部公告，按先后次序', 'All notices, in their order'),
   notice: said('公告', 'Notice'),
   state: said('情况', 'State'),
   record: said('原来的公告和张贴记录', 'The notice and its posting record'),
   write: said('起草', 'Draft it'),
-  late: said('补写', 'Write it still'),
+  late: said('补写', 'Write it now'),
   another: said('再写一份', 'Write another'),
-  goOn: said('接着写', 'Go on writing'),
-  hang: said('去张贴、拍照', 'Hang and photograph it'),
+  goOn: said('接着写', 'Continue writing'),
+  hang: said('去张贴、拍照', 'Post and photograph it'),
   spare: said('别的公告，需要时再写', 'Other notices, if you need them'),
   ready: said('草稿写完了，还没有定稿', 'the draft is complete, but not final'),
   onlyStaff: withTitles(({ chair, member }) =>
@@ -37,7 +37,7 @@ export const T = {
   ),
   reword: said('改公告的文字', 'Change the wording'),
   oldDate: said('落款的日期不是今天。', 'The notice does not bear today’s date.'),
-  toNextStep: said('去看下一步', 'On to the next step'),
+  toNextStep: said('去看下一步', 'Next step'),
   days: said('公告说的是哪几天', 'Which days the notice is about'),
   from: said('从', 'From'),
   until: said('到（当天算在内）', 'To (included)'),
@@ -46,13 +46,16 @@ export const T = {
     '投票时间改过了。请删掉这份草稿，重新起草。',
     'The days of the voting have changed. Discard this draft and begin a new one.',
   ),
-  places: said('贴在哪里', 'Where it hangs'),
-  placesHint: said('每行一个位置，下一份公告会沿用。', 'One place a line. The next notice remembers them.'),
+  places: said('贴在哪里', 'Posting locations'),
+  placesHint: said('每行一个位置，下一份公告会沿用。', 'One location per line. The next notice will reuse them.'),
   today: said('改成今天', 'Change to today'),
   save: said('保存草稿', 'Save the draft'),
   saved: said('草稿已经保存', 'The draft is saved'),
   discard: said('删掉草稿', 'Discard the draft'),
-  discardAsk: said('删掉以后找不回来。公告可以重新起草。', 'It cannot be brought back. You can draft the notice anew.'),
+  discardAsk: said(
+    '删掉以后找不回来。公告可以重新起草。',
+    'It cannot be brought back. You can draft the notice again.',
+  ),
   discarded: said('草稿已经删掉', 'The draft is discarded'),
   check: said('写好了，定稿', 'It is ready: make it final'),
   chairOnly: withTitles(({ chair }) =>
@@ -78,11 +81,11 @@ export const T = {
   freeze: said('定稿', 'Make it final'),
   staleContact: said(
     '公告里写着“筹备组”，这次却不是筹备组召集。如果是上一次留下的联系人，请先改公告再定稿；表决事项里的“业主找谁帮忙”也要改。',
-    'The notice names the preparatory group, which does not convene this vote. If that is the last vote’s contact, change it here, and beside the questions under “Who helps owners”.',
+    'The notice names the preparatory group, which does not convene this vote. If that is the last vote’s contact, change it here, and beside the questions under “Contact for owners”.',
   ),
   freezeForever: said(
     '定稿以后，一个字也不能再改，也不能收回。写错了，只能再贴一份更正公告。',
-    'After this no word can ever be changed or taken back. A mistake can only be corrected by another notice.',
+    'After this, the notice cannot be edited or withdrawn. To fix a mistake, you must post a correction.',
   ),
   freezePublic: saidIf(
     hasPublicAddress,
@@ -90,26 +93,26 @@ export const T = {
     said('定稿以后，请打印、张贴。', 'Once it is final, print and post it.'),
   ),
   freezeRead: said('请从头到尾读一遍：', 'Please read it from beginning to end:'),
-  freezeBack: said('再改改', 'Change it again'),
-  frozenNow: said('已经定稿。现在打印、张贴、拍照。', 'It is final. Now print it, hang it and take the photos.'),
+  freezeBack: said('再改改', 'Keep editing'),
+  frozenNow: said('已经定稿。现在打印、张贴、拍照。', 'It is final. Now print it, post it and take the photos.'),
 
   print: said('打印', 'Print'),
   printStep: said('一、打印', '1. Print'),
-  printNote: said('每个位置一份，盖章后张贴。', 'One copy a place; put the seal on it.'),
-  annexNote: said('附件贴在公告旁边。', 'The annexes hang beside it.'),
+  printNote: said('每个位置一份，盖章后张贴。', 'Print and stamp one copy per location.'),
+  annexNote: said('附件贴在公告旁边。', 'Post the attachments beside it.'),
   rollNote: said(
     '附件是名册，按楼栋分页：各栋贴本栋的那几张。',
-    'The annex is the roll by building: each building gets its own pages.',
+    'The attachment is the roll by building: each building gets its own pages.',
   ),
-  printAll: said('打印公告和附件', 'Print it with its annexes'),
+  printAll: said('打印公告和附件', 'Print it with its attachments'),
   printAlone: said('只打印公告', 'Print the notice alone'),
-  hangStep: said('二、张贴并拍照', '2. Hang it and take photos'),
-  hangOnly: said('张贴并拍照', 'Hang it and take photos'),
+  hangStep: said('二、张贴并拍照', '2. Post it and take photos'),
+  hangOnly: said('张贴并拍照', 'Post it and take photos'),
   hangNote: saidIf(
     hasPublicAddress,
     said(
       '用手机扫码打开这一页并登录，到了地方贴好，就在那一行点“拍照”。照片证明公告贴过。',
-      'Scan the code to open this page on your phone, and sign in. At each place hang the notice, then tap “Photo” in its line. The photo proves that it was posted.',
+      'Scan the code to open this page on your phone, and sign in. At each place post the notice, then tap “Photo” in its line. The photo proves that it was posted.',
     ),
     said(
       '贴好以后拍照，把照片传到这台电脑，再在那一行选照片。照片证明公告贴过。',
@@ -120,17 +123,17 @@ export const T = {
   batch: said('一次上传多张照片', 'Upload several photos at once'),
   batchCheck: said(
     '请核对每张照片是哪个位置，上传以后不能改。张贴时间按上传的时间算。',
-    'Check the place of each photo; it cannot be changed afterwards. A notice hangs from the time of its upload.',
+    'Check the place of each photo; it cannot be changed afterwards. The upload time counts as the posting time.',
   ),
   skip: said('不用这张', 'Leave this one out'),
   photo: said('拍照', 'Photo'),
-  photoOfNotice: said('贴出的公告的照片', 'Photo of the notice where it hangs'),
+  photoOfNotice: said('贴出的公告的照片', 'Photo of the posted notice'),
   album: said('选照片', 'Choose a photo'),
   again: said('再传一次', 'Send it again'),
   kept: said('照片还在，没有传上去。', 'The photo is still here, but was not sent.'),
   sending: said('正在上传…', 'Sending…'),
-  gone: said('不见了，拍照记下', 'It is gone: photograph that'),
-  isGone: said('公告不见了，请重新贴好再拍照', 'The notice is gone: hang it again and take a photo'),
+  gone: said('不见了，拍照记下', 'Report it missing with a photo'),
+  isGone: said('公告不见了，请重新贴好再拍照', 'The notice is gone: post it again and take a photo'),
   see: said('看照片', 'See the photo'),
   seeNote: said('看照片会写进操作记录。', 'Looking at a photo is logged.'),
   allHang: said('每个位置都有照片了。', 'Every place has its photo.'),
@@ -138,18 +141,18 @@ export const T = {
   missing: said('还没有照片的位置', 'Places without a photo'),
   mustHang: said(
     '会议公告贴满规定的天数，投票才能开始。',
-    'The voting begins only after the meeting notice has been posted for its legal period.',
+    'Voting begins only after the meeting notice has been posted for its legal period.',
   ),
   lateForOpening: said(
     '已经晚了：投票到时间不会自动开始。请马上贴好、拍照；“今天”会告诉您哪天能开始，怎样通知业主。',
-    'It is late: the voting will not begin by itself. Hang and photograph it now. “Today” then says when it can begin, and how to tell the owners.',
+    'It is late: voting will not begin automatically. Post and photograph it now. “Today” then says when it can begin, and how to tell the owners.',
   ),
-  unfilled: said('这里还没有填。', 'This is still empty.'),
+  unfilled: said('这里还没有填。', 'This field is required.'),
   text: said('公告全文', 'The text of the notice'),
   mistake: said('发现写错了', 'There is a mistake in it'),
   mistakeNote: said(
     '定稿的公告不能改。可以写一份更正公告，贴在旁边。',
-    'A final notice cannot be changed. Write a correction and hang it beside.',
+    'A final notice cannot be changed. Write a correction and post it alongside.',
   ),
   correct: said('写更正公告', 'Write a correction'),
   wasCorrected: said('这份公告后来有更正。', 'This notice was corrected later.'),
@@ -161,11 +164,11 @@ export const PARTS: Readonly<Record<string, Said>> = {
   legal_basis: said('法律依据', 'Legal basis'),
   matter: said('事项', 'What it is about'),
   time_window: said('时间', 'Time'),
-  place_and_way: said('地点和方式', 'Place and way'),
+  place_and_way: said('地点和方式', 'Place and method'),
   counting_rules: said('计票规则', 'How votes count'),
   effect_of_silence: said('不投票的后果', 'If one does not vote'),
   objections: said('异议', 'Objections'),
-  annexes: said('附件', 'Annexes'),
+  annexes: said('附件', 'Attachments'),
   signature: said('落款', 'Signature'),
   date: said('日期', 'Date'),
 };
@@ -177,8 +180,8 @@ export const missingPlaces = (count: number): Said =>
 export const missingParts = (count: number): Said =>
   said(`草稿，还差 ${count} 处`, `a draft, ${count} thing${count === 1 ? '' : 's'} missing`);
 export const hangBy = (day: Said): Said =>
-  said(`最晚 ${day.zh}，要全部贴好、拍好照。`, `It has to hang everywhere, with photos, on ${day.en} at the latest.`);
-export const postedAt = (time: Said): Said => said(`${time.zh} 已全部贴出`, `Hangs everywhere since ${time.en}`);
+  said(`最晚 ${day.zh}，要全部贴好、拍好照。`, `Post and photograph it at every location by ${day.en}.`);
+export const postedAt = (time: Said): Said => said(`${time.zh} 已全部贴出`, `Posted at all locations on ${time.en}`);
 export const sendPhotos = (count: number): Said => said(`上传 ${count} 张`, `Upload ${count}`);
 export const photosCount = (done: number, all: number): Said =>
   said(`${all} 个位置，${done} 个已拍照`, `${done} of ${all} places have a photo`);

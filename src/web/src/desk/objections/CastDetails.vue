@@ -18,11 +18,11 @@ const T = {
   show: said('看这一户的票是怎么来的', 'See how this flat’s ballots came'),
   logged: said(
     '只有监督人员能看，每次都记入操作日志。看不到选了什么。',
-    'Only supervisors may see it, and each look is logged. The choices are not shown.',
+    'Only supervisors may see it, and each access is logged. The choices are not shown.',
   ),
   unknown: said(
     '名册上找不到异议里写的房号。请联系提出人，按名册上的房号重新提一条。',
-    'The roll has no flat as the objection writes it. Ask the objector to object again, with the flat as on the roll.',
+    'The flat in this objection is not on the roll. Ask the objector to object again, with the flat as on the roll.',
   ),
   none: said('这一户名下没有票。', 'There is no ballot in this flat’s name.'),
   time: said('时间', 'Time'),
@@ -34,9 +34,9 @@ const T = {
   replaced: said('已作废或被替换', 'void or replaced'),
   discreet: said(
     '投票方式和见证人请不要写进公开的答复：用纸质选票的人少时，别人能由此推算这一户的选择。',
-    'Keep the way and the witness out of the public answer: where few use paper, they can show this flat’s choice.',
+    'Keep the voting method and the witness out of the public answer: where few use paper, they can show this flat’s choice.',
   ),
-  extract: said('下载参加证明', 'Download the extract'),
+  extract: said('下载参加证明', 'Download proof of participation'),
   file: said('参加证明', 'extract'),
 };
 const CHANNELS: Readonly<Record<Ballot['channel'], Said>> = {

@@ -24,7 +24,7 @@ export const T = {
   addedTo: said('有补充', 'added to'),
   holds: said(
     '对公示内容的异议答复完，才能进入下一步、发布会议公告；全部答复完，再公布结果，结果才能生效。投票和计票不用等答复。提出人撤回的，不用答复。',
-    'Those about what was published hold up the steps to the announcement; any of them, the result’s publication and its becoming final. Voting and counting do not wait. A withdrawn objection needs no answer.',
+    'Objections to published material must be answered before each step up to the announcement. All objections must be answered before the result is published or becomes final. They do not delay voting or counting. A withdrawn objection needs no answer.',
   ),
   looks: said(
     '打开一条会看到提出人的姓名和电话，系统会记下是谁、什么时候看的。',
@@ -33,8 +33,8 @@ export const T = {
   waiting: said('等答复的', 'to be answered'),
   answered: said('已经答复的', 'answered'),
   find: said('编号、姓名或内容', 'Number, name or words'),
-  none: said('没有等答复的异议。', 'No objection waits for an answer.'),
-  noneAnswered: said('还没有答复过异议。', 'No objection was answered yet.'),
+  none: said('没有等答复的异议。', 'There are no unanswered objections.'),
+  noneAnswered: said('还没有答复过异议。', 'No objections have been answered yet.'),
   number: said('编号', 'No.'),
   about: said('关于什么', 'About'),
   by: said('提出人', 'By'),
@@ -71,7 +71,7 @@ export const T = {
   area: said('最多牵涉多少平方米', 'Square metres concerned, at most'),
   whole: said('请填整数，例如 1。', 'A whole number, such as 1.'),
   decimal: said('请填数字，最多两位小数，例如 89.56。', 'A number with two decimals at most, such as 89.56.'),
-  missing: said('这里还没有填。', 'This is still empty.'),
+  missing: said('这里还没有填。', 'This field is required.'),
   choose: said('请选一项。', 'Please choose one.'),
   common: said('别的几条也这样答复', 'Give others the same answer'),
   numbers: said('别的几条的编号', 'Their numbers'),
@@ -92,7 +92,7 @@ export const T = {
   done: said('答复已经公开。', 'The answer is published.'),
   nowShown: said(
     '这一条刚刚在别处答复或改过。您写的还在下面；现在公开的是：',
-    'This one was just answered or changed elsewhere. What you wrote is still below; published now is:',
+    'This one was just answered or changed elsewhere. What you wrote is still below; the published answer is:',
   ),
 } satisfies Record<string, Said>;
 

@@ -35,7 +35,7 @@ const W = {
     '删除以后不能恢复。要留底，请先下载备案材料，选举档案也在里面。表决结果、结果证书和最新的名册不会删除。',
     'Erasure cannot be undone. To keep a copy, download the filing, which has the record too. Results, certificates and the newest roll stay.',
   ),
-  filing: said('去备案页下载', 'To the filing'),
+  filing: said('去备案页下载', 'Go to the filing'),
   toPetitions: said('去查看', 'View'),
   dispute: said('有诉讼或投诉？', 'Is there a lawsuit or a complaint?'),
   disputeHint: withTitles(({ chair }) =>
@@ -92,11 +92,11 @@ function describeErasure({ kind, title = '', count, of_petitions }: Schema<'Upco
     );
   if (kind === 'poll') return said(`“${title}”的选举档案和材料`, `The record and papers of “${title}”`);
   if (kind === 'list')
-    return said(`${count} 份意见征集、记名表决里的姓名和签名`, `Names and signatures of named lists: ${count}`);
+    return said(`${count} 份意见征集、记名表决里的姓名和签名`, `Names and signatures in consultations: ${count}`);
   if (kind === 'roll') return said(`${count} 份旧版名册`, `Older versions of the roll: ${count}`);
   if (kind === 'import') return said(`${count} 份没有导入完的名册文件`, `Roll files that nobody finished: ${count}`);
   if (kind === 'issue') return said(`议事厅 ${count} 个问题的原文和照片`, `Texts and photos of issues: ${count}`);
-  return said(`${count} 份处理过的业主登记`, `Decided claims: ${count}`);
+  return said(`${count} 份处理过的业主登记`, `Decided registrations: ${count}`);
 }
 
 const reason = ref('');

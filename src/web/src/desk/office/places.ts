@@ -17,7 +17,7 @@ interface Place {
 const namedVotes = (articles: Said): Said =>
   said(
     `本地要求实名投票（${articles.zh}）。本系统的保密选票记下谁投了票，不记谁选了什么，街道可能不认可，请先问街道。选举以外的事项，也可以用记名表决。`,
-    `Votes have to be named here (${articles.en}). A secret ballot records who voted, not who chose what, so the subdistrict may reject it; ask first. A signed vote can decide other matters than elections.`,
+    `Votes have to be named here (${articles.en}). A secret ballot records who voted, not who chose what, so the subdistrict may reject it; ask first. A recorded vote can decide other matters than elections.`,
   );
 
 const heldBack = (value: string, name: Said, address: readonly Said[], why: Said): Place => ({
@@ -27,7 +27,7 @@ const heldBack = (value: string, name: Said, address: readonly Said[], why: Said
   isHeldBack: true,
   note: said(
     `${why.zh}本系统没有${name.zh}的规则，请不要用它正式表决。小区会按全国规定建立，可以用来整理名册、受理报名、起草公告和彩排；天数和表决办法请问街道。`,
-    `${why.en} There is no rule set for ${name.en}: do not hold a real vote here. The estate is kept under national law, for the roll, nominations, drafts of notices and a rehearsal. Ask the subdistrict about days and voting.`,
+    `${why.en} There is no rule set for ${name.en}: do not hold a real vote here. The community is kept under national law, for the roll, nominations, drafts of notices and a rehearsal. Ask the subdistrict about days and voting.`,
   ),
 });
 
@@ -47,7 +47,7 @@ export const PLACES: readonly Place[] = [
     texts: said('《北京市物业管理条例》2024 年的文本', 'the city’s text of 2024'),
     note: said(
       '在北京，网上表决必须用市里的电子投票系统（《北京市物业管理条例》第 35 条），所以本系统不收手机投的票，记名表决也一样，也不合并那边的票。名册、报名、公告、纸质选票的发放和计票、备案材料，都可以在这里办。',
-      'In Beijing, votes by internet must use the city’s system (article 35 of its regulation). This service takes no votes by phone there, in signed votes either, and adds none from that system. Roll, nominations, notices, paper ballots, their count and the filing work here.',
+      'In Beijing, votes by internet must use the city’s system (article 35 of its regulation). This service takes no votes by phone there, in recorded votes either, and adds none from that system. Roll, nominations, notices, paper ballots, their count and the filing work here.',
     ),
   },
   {
@@ -60,7 +60,7 @@ export const PLACES: readonly Place[] = [
     ),
     note: said(
       '据一份第二手资料，从 2026 年 11 月 1 日起，上海的网上表决要通过市里统一的平台（新的第 21 条）。没有查到原文，所以本系统仍然收手机投的票，但这些票可能不被认可。请先问街道；不能用手机的，到“全部规则”把“投票方式”改为“电子投票只在官方平台”，再点“存为本小区的规则”。纸质选票不受影响。',
-      'According to one secondary source, votes by internet in Shanghai must use the city’s platform from 1 November 2026 (new article 21). The text itself was not found, so this service still takes votes by phone, but they may not be accepted. Ask the subdistrict first, and if so, choose the official platform under “All rules” and save it as the estate’s rules. Paper ballots are not affected.',
+      'According to one secondary source, votes by internet in Shanghai must use the city’s platform from 1 November 2026 (new article 21). The text itself was not found, so this service still takes votes by phone, but they may not be accepted. Ask the subdistrict first, and if so, choose the official platform under “All rules” and save it as the community’s rules. Paper ballots are not affected.',
     ),
   },
   {
@@ -90,7 +90,7 @@ export const PLACES: readonly Place[] = [
     texts: said('《山东省物业管理条例》2021 年的文本', 'the province’s text of 2021'),
     note: said(
       '这是省里的规定，各市可能不同，请问街道。潍坊的网上表决只能用政府的平台：在那里，请到“全部规则”把“投票方式”改为“电子投票只在官方平台”，再点“存为本小区的规则”，本系统只办纸质选票。',
-      'This is the province’s text; ask the subdistrict about your city. Weifang allows electronic votes only on its own platform: there, choose that under “All rules”, save it as the estate’s rules, and use this service for paper ballots.',
+      'This is the province’s text; ask the subdistrict about your city. Weifang allows electronic votes only on its own platform: there, choose that under “All rules”, save it as the community’s rules, and use this service for paper ballots.',
     ),
   },
   {
@@ -124,7 +124,7 @@ export const PLACES: readonly Place[] = [
     [said('深圳市', 'Shenzhen')],
     said(
       '深圳的网上表决必须用市里的系统，票数的算法也不同。',
-      'Shenzhen requires its own system for votes by internet, and counts votes otherwise.',
+      'Shenzhen requires its own system for votes by internet, and counts votes differently.',
     ),
   ),
   heldBack(

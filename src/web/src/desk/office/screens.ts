@@ -5,7 +5,7 @@ export const SCREENS: readonly Screen[] = [
   {
     path: 'new',
     of: 'service',
-    name: said('新建小区', 'New estate'),
+    name: said('新建小区', 'New community'),
     roles: ['operator'],
     load: () => import('./NewEstateScreen.vue'),
   },
@@ -19,7 +19,7 @@ export const SCREENS: readonly Screen[] = [
   {
     path: 'log',
     of: 'community',
-    name: said('操作记录', 'Who did what'),
+    name: said('操作记录', 'Audit log'),
     roles: ['chair', 'supervisor', 'auditor'],
     load: () => import('./LogScreen.vue'),
   },
@@ -40,7 +40,7 @@ export const SCREENS: readonly Screen[] = [
   {
     path: 'settings',
     of: 'community',
-    name: said('小区资料', 'The estate'),
+    name: said('小区资料', 'The community'),
     roles: ['chair', 'operator', 'estate_office'],
     load: () => import('./SettingsScreen.vue'),
   },

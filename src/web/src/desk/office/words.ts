@@ -54,7 +54,7 @@ export const T = {
   messages: said('短信', 'Messages'),
   smsOut: said(
     '请马上告诉系统管理员，“系统”页写着原因。这段时间，投票的业主可以由工作人员当面确认，或者用纸质选票；签名可以上门或在纸上签。修好以后，没有过期的短信会自动接着发。',
-    'Tell the operator now; the page “System” has the cause. Meanwhile the staff can confirm voters in person, and owners can vote and sign on paper. Once it is mended, messages that have not expired go out.',
+    'Tell the operator now; the page “System” has the cause. Meanwhile the staff can confirm voters in person, and owners can vote and sign on paper. Once it is fixed, messages that have not expired go out.',
   ),
   signatureUnfiled: said(
     '短信签名在有的运营商那里还没有报备好。请告诉系统管理员；报备要 5 到 10 个工作日，赶不上投票的话，请多安排当面确认和纸质选票。',
@@ -86,7 +86,7 @@ export const T = {
   state: said('情况', 'State'),
   noMessage: said('没有这样的短信。', 'There is no such message.'),
 
-  log: said('操作记录', 'Who did what'),
+  log: said('操作记录', 'Audit log'),
   logNote: said(
     '谁、什么时候、做了什么，都在这里，不能删改。有业主问“谁看过我的资料”，查他的房号。',
     'Who did what, and when; nobody can change it. If an owner asks who saw their data, search for the flat.',
@@ -110,7 +110,7 @@ export const T = {
   rehearsalHeading: said('先练一遍，不作数', 'A practice run that does not count'),
   rehearsalIntro: said(
     '正式开始以前，先把整个过程走一遍：同样的房子，编出来的业主，还是这些同事。不用等公示期，一两个小时就能从名册走到结果。',
-    'Go through the whole vote once before it begins in earnest: the same flats, made-up owners, the same colleagues. No legal period is waited for, so that it takes an hour or two from the roll to the result.',
+    'Practise the whole vote with your real flats and colleagues, and made-up owners. Legal periods are skipped, so it takes only an hour or two.',
   ),
   rehearsalFacts: saidIf(
     hasSms,
@@ -131,9 +131,9 @@ export const T = {
   endRehearsal: said('结束彩排，全部删除', 'End the rehearsal and delete it'),
   rehearsalEnded: said('彩排结束了，里面的东西已经全部删除', 'The rehearsal is over and deleted'),
 
-  settings: said('小区资料', 'The estate'),
-  newEstate: said('新建小区', 'New estate'),
-  name: said('小区名称', 'Name of the estate'),
+  settings: said('小区资料', 'The community'),
+  newEstate: said('新建小区', 'New community'),
+  name: said('小区名称', 'Community name'),
   address: said('地址', 'Address'),
   rules: said('按哪里的规定？', 'Which rules apply?'),
   formed: said('筹备组哪天成立的？', 'When was the preparatory group formed?'),
@@ -146,9 +146,9 @@ export const T = {
   create: said('新建', 'Create'),
   namesake: said(
     '已经有一个同名的小区。确实是另一个小区的，请再点一次“新建”。',
-    'An estate has this name already. If yours is another one, press the button again.',
+    'A community has this name already. If yours is another one, press the button again.',
   ),
   created: withTitles(({ chair }) =>
-    said(`小区建好了。下一步：邀请${chair.zh}。`, `The estate is entered. Next, invite its ${chair.en}.`),
+    said(`小区建好了。下一步：邀请${chair.zh}。`, `The community has been created. Next, invite its ${chair.en}.`),
   ),
 } satisfies Record<string, Said>;

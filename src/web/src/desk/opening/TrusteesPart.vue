@@ -104,7 +104,7 @@ const take = (own: Colleague, input: HTMLInputElement): Promise<void> =>
     input.value = '';
     if (!file || !task) return;
     await handIn(community, poll, own.place, task, file);
-    tell(said(`收下了${own.name}的文件`, `The file of ${own.name} is taken`));
+    tell(said(`收下了${own.name}的文件`, `Received ${own.name}’s file`));
     emit('changed');
   });
 const relink = ({ place }: Colleague): Promise<void> => send(async () => void (await makeLink(community, poll, place)));
@@ -133,7 +133,7 @@ function saveRound(): void {
 const SAVE = computed(() =>
   said(
     `给用命令行程序的保管人：存下第 ${done.value} 轮的文件`,
-    `For trustees who use the program: save the files of round ${done.value}`,
+    `For command-line trustees: save the files for round ${done.value}`,
   ),
 );
 </script>

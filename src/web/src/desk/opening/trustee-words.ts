@@ -11,11 +11,11 @@ const TASKS = {
   3: said('只差最后一步：请再打开一次您的钥匙。', 'One last step: please open your key once more.'),
   signing: said(
     '投票结束了，现在等您核对档案、签名。请准备好钥匙文件和口令。',
-    'The voting has ended; please check the record and sign. Have your key file and passphrase at hand.',
+    'Voting has ended; please check the record and sign. Have your key file and passphrase at hand.',
   ),
   decrypting: said(
     '签名够了，现在等您开票。请准备好钥匙文件和口令。',
-    'Enough have signed; please open the sums. Have your key file and passphrase at hand.',
+    'Enough have signed; please decrypt the totals. Have your key file and passphrase at hand.',
   ),
 };
 

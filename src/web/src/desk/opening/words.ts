@@ -10,7 +10,7 @@ export const STEPS: Readonly<Record<StepName, { readonly name: Said; readonly wh
     name: said('指定钥匙保管人', 'Name the trustees'),
     why: said(
       '他们分开保管电子票箱的钥匙。没有他们，谁也算不出手机票的票数，管系统的人也不行。清点纸质选票的是计票人，另外指定。',
-      'They keep the key to the result between them. Without them nobody opens the sum of the phones’ ballots, not even who runs the service. Paper ballots are counted by tellers, who are named separately.',
+      'Trustees share the key to the result. Without them, nobody can decrypt the online totals, not even the operator. Paper ballots are counted by tellers, who are appointed separately.',
     ),
     act: said('指定保管人', 'Name the trustees'),
   },
@@ -23,7 +23,7 @@ export const STEPS: Readonly<Record<StepName, { readonly name: Said; readonly wh
     name: said('制作投票资格码', 'The authority makes the credentials'),
     why: said(
       '把业主名单交给资格码制作方，再把他们做好的文件放进来。',
-      'Give the authority the list of voters, then take in the file that they make.',
+      'Give the authority the list of voters, then upload the file they return.',
     ),
     act: said('交接文件', 'Exchange the files'),
   },
@@ -51,7 +51,7 @@ export const STEPS: Readonly<Record<StepName, { readonly name: Said; readonly wh
  * Why the service may make the credentials. The Chinese is published, so none claims a meeting or the owners' consent.
  */
 export const REASONS = {
-  nobody: said('小区没有合适的独立制作方', 'The estate has no suitable independent authority'),
+  nobody: said('小区没有合适的独立制作方', 'The community has no suitable independent authority'),
   time: said('时间紧，来不及另请制作方', 'There is no time to find an authority'),
   simple: said('为了省事，通知单由工作人员统一打印、补发', 'It is simpler: the staff print and replace all slips'),
 };
@@ -84,10 +84,10 @@ export const PAPER_ONLY_REASONS: Readonly<Partial<Record<StepName, Said>>> = {
 
 export const T = {
   heading: said('投票准备', 'Prepare for voting'),
-  begins: said('投票开始：', 'The voting begins: '),
+  begins: said('投票开始：', 'Voting begins: '),
   delayed: said(
     '公告没有按时贴好，投票不会自动开始。请先做完下面各步，再照“今天”的提示办。',
-    'The notice was late, so it will not begin by itself. Finish the steps below, then follow “Today”.',
+    'The notice was late, so it will not begin automatically. Finish the steps below, then follow “Today”.',
   ),
   planned: said('原定开始：', 'It was to begin: '),
   before: said('下面各步都要在那以前做完。', 'Everything below has to be done by then.'),
@@ -97,7 +97,7 @@ export const T = {
   ),
   late: said(
     '这个时间已经过了；做完下面各步，才能开始投票。',
-    'That time has passed. The voting can begin once everything below is done.',
+    'That time has passed. Voting can begin once everything below is done.',
   ),
   notYet: said(
     '会议公告发布以后才能做完。保管人可以现在就指定，他们需要时间。',
@@ -110,23 +110,23 @@ export const T = {
     ),
   ),
   toTellers: said('去选计票人', 'Choose the tellers'),
-  ready: said('都锁定好了，投票到时间会自动开始。', 'All is locked. The voting begins by itself.'),
-  blocked: said('还有别的事会拦住投票开始：', 'Something else still keeps the voting from beginning:'),
+  ready: said('都锁定好了，投票到时间会自动开始。', 'Everything is locked. Voting will open automatically.'),
+  blocked: said('还有别的事会拦住投票开始：', 'Other problems still prevent voting from opening:'),
   road: said('去“进度”看看', 'See “Progress”'),
   past: said(
     '投票已经开始。保管人和名册不能再改；通知单还可以补印。',
-    'The voting has begun. Trustees and voters are fixed; slips can still be printed.',
+    'Voting has begun. Trustees and voters are fixed; slips can still be printed.',
   ),
   chairActs: withTitles(({ chair }) => said(`这些由${chair.zh}来做。`, `The ${chair.en} does this.`)),
   next: said('下一步', 'Next step'),
   done: said('已完成', 'done'),
-  waits: said('等别人', 'waits for others'),
+  waits: said('等别人', 'waiting for others'),
   needsLinks: said('请通知大家', 'tell the trustees'),
   later: said('还没轮到', 'later'),
 
   who: said(
     '请找互相独立、开票那天一定能来的人，例如街道、居委会和业主代表各一位。候选人、物业公司和管系统的人不合适。',
-    'Choose people who are independent of each other and sure to come on the day of the count, such as one each of the subdistrict, the residents’ committee and the owners. Candidates, the property company and whoever runs the service are a poor choice.',
+    'Choose people who are independent of each other and sure to come on the day of the count, such as one each from the subdistrict, the residents’ committee and the owners. Candidates, the property company and whoever runs the service are a poor choice.',
   ),
   trustee: said('保管人', 'Trustee'),
   names: said('保管人的姓名或单位（会公开）', 'Names of people or offices (published)'),
@@ -138,14 +138,14 @@ export const T = {
     'With fewer, the count does not fail when somebody is ill; with more, it is harder to collude.',
   ),
   advised: said('推荐', 'advised'),
-  allHint: said('有一位来不了，就永远开不了票', 'if one cannot come, the result can never be opened'),
+  allHint: said('有一位来不了，就永远开不了票', 'if one cannot come, the result can never be decrypted'),
   twoNote: said(
     '只有两位时，一位来不了或者丢了钥匙，手机票就无法计票。建议指定三位。',
-    'With two trustees, no phone ballot can be counted if one stays away or loses the key. Better name three.',
+    'With two trustees, no phone ballot can be counted if one stays away or loses the key. We recommend three.',
   ),
   oneNote: said(
     '只有一位很不安全：他一个人就能打开每一张手机票；他丢了钥匙，手机票就无法计票。建议指定三位。',
-    'A single trustee is unsafe: they could open every phone ballot alone, and if the key is lost none can be counted. Better name three.',
+    'A single trustee is unsafe: they could open every phone ballot alone, and if the key is lost none can be counted. We recommend three.',
   ),
   anew: said('重新指定', 'Name others'),
   anewNote: said(
@@ -156,7 +156,7 @@ export const T = {
 
   sendLinks: said('请点名字后面的“通知、提醒他”，把链接发给：', 'Choose “Invite or remind” to send the link to: '),
   call: said('过一会儿还没好，请打电话给：', 'If nothing happens soon, ring: '),
-  allDid: said('钥匙做好了。', 'The key is made.'),
+  allDid: said('钥匙做好了。', 'The key is ready.'),
   lastRound: said(
     '钥匙做好以后，请把最新的文件再发给他一次，直到他那边也说做好了。',
     'Once the key is made, send them the newest file once more, until their side too says that it is finished.',
@@ -167,10 +167,10 @@ export const T = {
     'A link stays only in the window that made it, so this message has none. If they never got one, make a new one first.',
   ),
   noLink: said('他没有链接：生成一个新的', 'They have no link: make a new one'),
-  byFiles: said('有人不联网，用文件来回传', 'Somebody works without a network, by files'),
+  byFiles: said('有人不联网，用文件来回传', 'Exchange files with an offline trustee'),
   byFilesHow: said(
     '把下面的网页和“给他的文件”发给他，再放进他发回的文件。每一轮都重新存一份发给他。',
-    'Send them the page below and the file for them, and take in what they send back. Save and send a new file in each round.',
+    'Send them the page below and the file for them, and upload what they send back. Save and send a new file in each round.',
   ),
   saveBoard: said('存下给他的文件', 'Save the file for them'),
   sendRecord: said(
@@ -179,11 +179,11 @@ export const T = {
   ),
   hide: said('收起', 'Hide'),
   copy: said('复制，发给他', 'Copy it, and send it'),
-  takeFile: said('放进他发来的文件', 'Take in the file they sent'),
+  takeFile: said('放进他发来的文件', 'Upload their file'),
   link: said('专用链接', 'Own link'),
   linkNote: said(
     '链接只发给本人，不要发到群里。生成新链接，旧的就不能用了；钥匙不受影响。',
-    'Send a link to that trustee alone, not to a group. A new link ends the one before; the key stays good.',
+    'Send each link only to its trustee, never to a group. A new link replaces the old one and does not affect the key.',
   ),
   makeLink: said('生成新链接', 'Make a new link'),
   copyLink: said('复制链接', 'Copy the link'),
@@ -241,8 +241,8 @@ export const T = {
     '资格码制作方只把 points.json 发回来。credentials.age 他们自己留着，用来打印通知单，不能给任何人。',
     'The authority sends back points.json alone. It keeps credentials.age to print the slips, and gives it to nobody.',
   ),
-  import: said('放进 points.json', 'Take in points.json'),
-  imported: said('资格码收齐了', 'All credentials are there'),
+  import: said('放进 points.json', 'Upload points.json'),
+  imported: said('资格码收齐了', 'All credentials received'),
   again: said(
     '通知单补发过以后，重新导出名单交给机构，请他们用“补印一张”。',
     'After a slip was replaced, export the list again; with it the authority prints that one slip.',
@@ -254,15 +254,15 @@ export const T = {
   ),
   openingFix: said(
     '保管人、名册、规则，一样都不能再换。错了只能取消这次表决，重新开始。',
-    'Trustees, voters and rules can never be changed. After a mistake the vote can only be cancelled and begun anew.',
+    'The trustees, voters and rules cannot be changed. To fix a mistake, you must cancel the vote and start again.',
   ),
   extend: said('参加的人不够时，可以延长投票吗？', 'May the voting be extended if too few take part?'),
   extendHint: said(
     '现在只是留着这个可能，到截止以前再决定。现在不留，以后就不能延长。',
-    'This only keeps it possible; you decide before the voting ends. Without it, the voting can never be extended.',
+    'This keeps the option open until voting closes. If you do not allow it now, you cannot extend later.',
   ),
   noExtension: said('不延长', 'No'),
-  noRule: said('按本次的规则，投票不能延长。', 'By the rules of this vote it cannot be extended.'),
+  noRule: said('按本次的规则，投票不能延长。', 'This vote’s rules do not allow an extension.'),
 
   authorityPrints: said(
     '通知单由资格码制作方打印，寄给或交给三长。',
@@ -283,15 +283,15 @@ export const S = {
   heading: said('打印通知单', 'Print the slips'),
   secret: said(
     '通知单上的二维码是用来投票的，落到别人手里可能被冒用。打印时请守在打印机旁，不要拍照、不要存成文件。每次打开都有记录。',
-    'The QR code on a slip is used to vote, so someone else could misuse it. Stay at the printer, take no photos, save no file. Each look is logged.',
+    'The QR code on a slip is used to vote, so someone else could misuse it. Stay at the printer, take no photos, save no file. Each access is logged.',
   ),
-  trial: said('先试印一张', 'Try one first'),
+  trial: said('先试印一张', 'Print a test slip'),
   trialHint: said(
     '看看边距和二维码清不清楚，用手机扫一下。',
     'See whether margins and code are right, and scan it with a phone.',
   ),
   all: said('全部打印', 'Print all'),
-  place: said('楼栋单元', 'Stair'),
+  place: said('楼栋单元', 'Stairwell'),
   count: said('通知单', 'Slips'),
   state: said('送达', 'Delivered'),
   print: said('打印', 'Print'),
@@ -306,7 +306,7 @@ export const S = {
     '本系统没有公开网址，业主的手机扫不开通知单。请改发纸质选票，或者先请系统管理员设置网址。',
     'This service has no public address, so phones could not open the slips. Issue paper ballots, or ask the operator to set an address first.',
   ),
-  none: said('名册锁定以后才有通知单。', 'There are slips once the voters are locked.'),
+  none: said('名册锁定以后才有通知单。', 'Slips are available once the voters are locked.'),
   wholePages: said(
     '每户一张 A4 纸，大字，有图示。下面的存根，送到时签字撕下。',
     'A sheet of A4 for each home, in large type and with pictures. The stub below is signed and torn off at the door.',

@@ -58,7 +58,7 @@ export const askForUnused = (unused: number): Said =>
   );
 
 export const T = {
-  balance: said('纸质选票的张数', 'Balance of papers'),
+  balance: said('纸质选票的张数', 'Paper ballot totals'),
   explain: said('“发出”含还没交到手的。这些数怎么算', 'Issued includes those not handed over. How these are counted'),
   countsSerials: said(
     '“印制”数的是编号，重印不另算。印发给某一户就算“发出”，没交到手里也算；“未用”是还没分给哪一户的备用票。',
@@ -69,14 +69,14 @@ export const T = {
   print: said('印发纸质选票', 'Print paper ballots'),
   printWhen: said(
     '从通知单做好到投票截止，可以印发纸质选票。',
-    'Paper ballots can be printed from when the slips are made until the voting ends.',
+    'Paper ballots can be printed from when the slips are made until voting ends.',
   ),
   printHow: said(
     '按单元印，每户一张；再点一次，印出的还是原来的编号。交给业主时，要在“收票台”选“交给业主的票”登记，否则收不回来；把票交给业主的人，不能再收回这张票。只给一户的，到“名册”里点那一户。',
-    'By stair, one for each voter; printing again gives the same serials. Record each hand-over at the envelope desk, or the paper cannot be taken in; whoever hands it over cannot take it in. For a single voter, open their flat in the roll.',
+    'Print one ballot per voter, by stairwell. Reprints keep the same serials. Record each hand-over at the envelope desk, or the ballot cannot be accepted. Whoever hands out a ballot cannot also receive it. For a single voter, open their flat in the roll.',
   ),
   spare: said('加 20 张备用票', 'Add 20 spare papers'),
-  stair: said('单元', 'Stair'),
+  stair: said('单元', 'Stairwell'),
   voters: said('户数', 'Voters'),
   printStair: said('印发', 'Issue and print'),
   all: said('每一张票', 'Every paper'),
@@ -105,7 +105,7 @@ export const T = {
   handing: said('交给业主的票', 'papers handed to owners'),
   sameHand: said(
     '这张票记在您名下发出（没有登记交给业主的，算印票的人），要另一个人来收。如果还没截止，现在是把票交给业主，请把上面的“现在登记”改成“交给业主的票”，再扫一次。',
-    'This paper is on record as handed out by you (without a record, whoever printed it counts), so another person has to take it in. If the voting has not ended and you are handing it out, choose “papers handed to owners” above and scan it again.',
+    'This paper is on record as handed out by you (without a record, whoever printed it counts), so another person has to take it in. If voting has not ended and you are handing it out, choose “papers handed to owners” above and scan it again.',
   ),
   envelope: said('下一个信封', 'The next envelope is'),
   scan: said('扫信封上的码，或输入编号后按回车', 'Scan the envelope, or type its serial and press Enter'),
@@ -123,18 +123,18 @@ export const T = {
   count: said('计票', 'Count paper ballots'),
   countWhen: said(
     '投票截止以后，两位计票人在这里各自计票。',
-    'When the voting has ended, two tellers count here, each alone.',
+    'When voting has ended, two tellers count here, independently.',
   ),
   noPapers: said(
     '没有收回纸质选票，这一页不用清点。手机上投的票，由钥匙保管人开票。',
-    'No paper came back, so nothing is counted on this page. The trustees open the sums of the phone ballots.',
+    'No paper ballots were returned, so there is nothing to count here. The trustees decrypt the online totals.',
   ),
-  toTrustees: said('看开票进展和结果', 'Follow it, and see the result'),
+  toTrustees: said('看开票进展和结果', 'See the progress and result'),
   waitsForSecond: said('待第二人录入。已经录入：', 'Waiting for the second teller. Entered by: '),
   look: said('看看好了没有', 'Look again'),
   differ: said(
     '两个人录的不一样。请各自重数下面几项，再交一次：',
-    'The two entries differ. Each of you counts these again, and hands in once more:',
+    'The two entries differ. Both tellers must recount these and submit again:',
   ),
   piles: said('一、点张数', '1. Count the piles'),
   pilesHint: said(
@@ -151,7 +151,7 @@ export const T = {
   ),
   keys: said(
     '回车到下一格。没有填的写 0，无效的写减号（-）。',
-    'Enter goes on. Type 0 for a blank answer, - for an invalid one.',
+    'Press Enter for the next field. Type 0 for a blank answer, - for an invalid one.',
   ),
   area: said('面积（㎡）', 'Area (m²)'),
   people: said('人数', 'People'),
@@ -167,7 +167,7 @@ export const T = {
   ),
   areaUsed: said(
     '这个面积的票都录过了。请看是不是输错了，或者在“已录的票”里录重了',
-    'All papers with this area are entered. Check this one, and look for a double among those entered',
+    'All papers with this area are entered. Check this one, and look for a duplicate among those entered',
   ),
   badMarks: said('看不懂，请照上面的说明写', 'Not understood; type it as described above'),
   tooMany: said(
@@ -178,16 +178,16 @@ export const T = {
     '只能选一个。票上真是选了几个，这一项就无效：请写 -',
     'Only one can be chosen. If the paper has several, this answer is invalid: type -',
   ),
-  badNumber: said('人数写整数，面积最多两位小数', 'People are a whole number, areas have at most two decimals'),
+  badNumber: said('人数写整数，面积最多两位小数', 'Use a whole number for people and at most two decimals for areas'),
   add: said('录下这一张', 'Add this paper'),
   entered: said('已录的票', 'Papers entered'),
   change: said('改', 'Change'),
   remove: said('删', 'Delete'),
-  totals: said('三、看合计，交上去', '3. Check the totals and hand them in'),
+  totals: said('三、看合计，交上去', '3. Check the totals and submit'),
   validPapers: said('有效票', 'valid papers'),
   blank: said('空白', 'blank'),
   invalid: said('无效', 'invalid'),
-  handIn: said('交上我的计票', 'Hand in my count'),
+  handIn: said('交上我的计票', 'Submit my count'),
 
   agreed: said('两个人录的一致。', 'Both entries agree.'),
   sheet: said('计票单', 'Count sheet'),
@@ -209,12 +209,12 @@ export const T = {
     'The filing needs photos of the opening. Upload them below first.',
   ),
   withoutPhotos: said('照片不在手边，先封存，以后补传', 'The photos are not at hand: seal now, and add them later'),
-  seal: said('看过了，封存', 'It is right: seal it'),
+  seal: said('看过了，封存', 'Confirm and seal'),
   sealed: said('计票单已封存：', 'The count sheet was sealed: '),
-  toResult: said('看结果', 'To the result'),
-  anew: said('有一位计票人来不了，重新计票', 'A teller cannot come: count anew'),
+  toResult: said('看结果', 'See the result'),
+  anew: said('有一位计票人来不了，重新计票', 'A teller cannot come: restart the count'),
   why: said('原因（会记下来）', 'Reason (it is recorded)'),
-  beginAnew: said('重新计票', 'Count anew'),
+  beginAnew: said('重新计票', 'Count again'),
 };
 
 export const paperNumber = (number: number, of: number): Said =>
@@ -224,7 +224,7 @@ export const answersHint = (answers: readonly string[]): Said => said(answers.jo
 export const candidatesHint = (most: number): Said =>
   said(
     `打了勾的序号，用空格或小数点隔开；最多 ${most} 人`,
-    `The numbers that are ticked, divided by spaces or points; at most ${most}`,
+    `The ticked numbers, separated by spaces or dots; at most ${most}`,
   );
 
 export const OFFLINE = {
@@ -232,29 +232,29 @@ export const OFFLINE = {
   form: said('断网登记表', 'form for a network failure'),
   prepare: said(
     '请打印一份断网登记表备用：不能上网时照表收票，事后两人补录。',
-    'Keep the form for a network failure at hand: without a network, write envelopes on it, and two of you enter them later.',
+    'Keep a printed form for a network failure. While offline, list the envelopes on it. Two tellers enter them later.',
   ),
   until: said(
     '投票已经截止。票箱里的信封和断网时收的信封，都要在登记开箱以前录完，最晚到 ',
-    'The voting has ended. Record all envelopes, from the boxes and from the form for a network failure, before you record the opening. The deadline is ',
+    'Voting has ended. Record all envelopes, from the boxes and from the form for a network failure, before you record the opening. The deadline is ',
   ),
   late: said(
     '投票已经截止。现在登记的信封，一律作废。',
-    'The voting has ended. Every envelope that is recorded now is void.',
+    'Voting has ended. Every envelope that is recorded now is void.',
   ),
   upload: said('1. 上传两人签字的登记表', '1. Upload the form that both have signed'),
   enter: said('2. 两人用自己的账号，照表各录一遍', '2. Each of you enters its lines, under your own account'),
   received: said('收到时间', 'Received'),
   waiting: said('待第二人录入', 'waits for a second teller'),
   differing: said('两人录的不一样，请对表重录', 'the entries differ; enter it again from the form'),
-  open: said('还没有录完的信封', 'Envelopes that are not settled'),
+  open: said('还没有录完的信封', 'Unfinished envelopes'),
   discard: said('编号录错了，删除', 'Wrong serial: discard'),
 };
 
 export const SEALS = {
   sealBefore: said(
     '票箱里的信封，截止后 48 小时内还能登记。截止以前，要登记完交给业主的票，并由两人给票箱贴封条、写时间。截止：',
-    'Envelopes in boxes can be recorded within 48 hours after the end. Before the end, record every hand-over, and have two of you seal each box and note the time. The voting ends: ',
+    'Envelopes in boxes can be recorded within 48 hours after the end. Before the end, record every hand-over, and have two of you seal each box and note the time. Voting ends: ',
   ),
   heading: said('票箱里的信封：先确认封箱', 'Envelopes in the boxes: confirm the seal first'),
   how: said(
@@ -266,13 +266,13 @@ export const SEALS = {
   sealed: said('封箱时间', 'Sealed'),
   sealedHint: said(
     '已经填上截止时间，请照封条上写的改。截止以后才封的票箱，里面的信封不能计入。',
-    'The end of the voting is filled in; change it to the time on the seal. Envelopes of a box that was sealed later cannot count.',
+    'The end of voting is filled in; change it to the time on the seal. Envelopes of a box that was sealed later cannot count.',
   ),
   describe: said('填好了，请另一位确认', 'Save it for the other teller'),
   confirm: said('我是另一位，确认无误', 'I am the other teller: confirm'),
   correct: said('不对，重填', 'Wrong: fill it in again'),
   further: said('下一个票箱', 'Next box'),
-  look: said('另一位已经填了，看一看', 'The other has filled it in: look'),
+  look: said('另一位已经填了，看一看', 'Review the other teller’s entry'),
   from: said('从哪个票箱取出的', 'Taken from the box'),
   first: said(
     '打开票箱以后，先登记里面的信封，再填这份开箱记录。按时投进票箱的信封，登记了才能计入。空的票箱不用登记。',
@@ -354,14 +354,14 @@ export const PROGRESS = {
     '当着见证人开箱，登记箱里的信封，再登记开箱',
     'Open the boxes before witnesses, record their envelopes, then the opening',
   ),
-  count: said('两人各数一遍，数字要一致', 'Count apart, until both have the same figures'),
+  count: said('两人各数一遍，数字要一致', 'Count separately until your figures match'),
   seal: said('在计票单上签字，上传并封存', 'Sign, upload and seal the count sheet'),
   meanwhile: said('这段时间您可以做', 'What you can do meanwhile'),
   trustees: said(
     '请钥匙保管人准备好钥匙文件和口令：封存以后就轮到他们。',
     'Ask the trustees to have their key files and passphrases at hand: it is their turn once the sheet is sealed.',
   ),
-  answer: said('看看有没有异议要答复', 'See whether an objection waits'),
+  answer: said('看看有没有异议要答复', 'Check for unanswered objections'),
   post: said('看看有没有公告要张贴', 'See whether a notice is due'),
   replace: said('计票人来不了：另外指定一位', 'A teller cannot come: name another'),
 };

@@ -35,7 +35,7 @@ async function copy(): Promise<void> {
 const COPIED = said('已复制', 'Copied');
 const FAILED = said(
   '这个浏览器不让复制，请用鼠标选中文字再复制。',
-  'This browser does not let the page copy; mark the text and copy it by hand.',
+  'This browser blocks copying. Select the text and copy it manually.',
 );
 </script>
 

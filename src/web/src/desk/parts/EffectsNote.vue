@@ -10,7 +10,7 @@ defineProps<{ effects: Schema<'RollEffects'> }>();
 const sayLapsing = (lines: number) =>
   said(
     `正在进行的记名表决和意见调查里，有 ${count(lines)} 户已经交的回答会不再计入，因为签名的人不再是那套房的业主。`,
-    `Answers in running signed votes and surveys that will stop counting, because their signer no longer owns the flat: ${count(lines)}.`,
+    `Answers in running recorded votes and surveys that will stop counting, because their signer no longer owns the flat: ${count(lines)}.`,
   );
 const sayChanged = (owners: number) =>
   said(

@@ -17,7 +17,10 @@ const isOpen = ref(false);
 const NAME = said('发到业主群', 'Tell the WeChat group');
 const HINT = saidIf(
   hasPublicAddress,
-  said('复制文字或图片，粘贴到小区的微信群里。', 'Copy the text or the picture, and paste it into the estate’s group.'),
+  said(
+    '复制文字或图片，粘贴到小区的微信群里。',
+    'Copy the text or the picture, and paste it into the community’s group.',
+  ),
   said('复制文字，粘贴到小区的微信群里。', 'Copy the text, and paste it into the community’s group.'),
 );
 </script>

@@ -35,13 +35,13 @@ const T = {
     '这个链接只能在这台电脑上打开。请复制链接，退出您的账号，再请本人在这里打开。',
     'This link opens only on this computer. Copy it, sign out, and let the person open it here.',
   ),
-  until: said('有效到', 'It is good until'),
+  until: said('有效到', 'Valid until'),
   message: said('要发的话', 'What to send'),
   copy: said('复制要发的话', 'Copy the message'),
   onlyLink: said('只复制链接', 'Copy the link alone'),
   done: said('发好了', 'Done'),
   scan: said('本人就在旁边？可以直接用微信扫这个码。', 'Is the person next to you? They can scan this with WeChat.'),
-  code: said('邀请链接的二维码', 'Code of the link'),
+  code: said('邀请链接的二维码', 'QR code for the link'),
 } satisfies Record<string, Said>;
 </script>
 

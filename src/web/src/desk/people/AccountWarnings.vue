@@ -23,7 +23,7 @@ function describeLooks({ name, count, began_at: beganAt }: Schema<'ManyLooks'>):
 const describeOutlived = (names: readonly string[]): Said =>
   said(
     `任期已满，账号仍然能查看业主的姓名和手机号：${names.join('、')}。请办理交接，或者请系统管理员撤销他们的身份。`,
-    `Their term has ended, and their accounts still open owners’ names and phones: ${names.join(', ')}. Hand the desk over, or ask the operator to take their roles away.`,
+    `Their term has ended, and their accounts still open owners’ names and phones: ${names.join(', ')}. Hand the staff console over, or ask the operator to take their roles away.`,
   );
 const T = {
   toLog: said('看操作记录', 'See the log'),

@@ -11,11 +11,11 @@ export const JOBS: Readonly<Record<Exclude<Grant, 'operator'>, Said>> = {
   ),
   supervisor: said(
     '街道或社区的人，看着每一步是否合规。',
-    'Somebody of the subdistrict or the residents’ committee who watches that each step follows the rules.',
+    'Someone from the subdistrict office or residents’ committee who checks that each step follows the rules.',
   ),
   teller: said(
     '管纸质选票：发出、收回、清点，兼监票；至少两人。',
-    'Hands out, takes in and counts paper ballots; there have to be two at least.',
+    'Issues, receives and counts paper ballots. At least two are needed.',
   ),
   canvasser: said(
     '网格长、楼栋长或单元长。上门送投票通知单，只看得到自己的楼栋。',
@@ -57,7 +57,7 @@ export const T = {
   noChair: withTitles(({ chair }) =>
     said(
       `这个小区还没有${chair.zh}。请邀请一位；如果就是您自己，不用发邀请。`,
-      `This estate has no ${chair.en} yet. Invite one; if it is you, no invitation is needed.`,
+      `This community has no ${chair.en} yet. Invite one; if it is you, no invitation is needed.`,
     ),
   ),
   secretary: withTitles(({ chair }) =>
@@ -68,7 +68,7 @@ export const T = {
   ),
   iAmChair: withTitles(({ chair }) => said(`我就是${chair.zh}`, `I am the ${chair.en}`)),
   nowChair: withTitles(({ chair }) =>
-    said(`您现在是这个小区的${chair.zh}`, `You are now the ${chair.en} of this estate`),
+    said(`您现在是这个小区的${chair.zh}`, `You are now the ${chair.en} of this community`),
   ),
 
   names: said('邀请谁？', 'Whom?'),
@@ -86,7 +86,7 @@ export const T = {
   linkReady: said('邀请链接', 'The invitation'),
 
   alone: said('没有人', 'nobody'),
-  noRoll: said('名册导入以后才能分配楼栋。', 'Buildings can be assigned once the roll is there.'),
+  noRoll: said('名册导入以后才能分配楼栋。', 'Buildings can be assigned once the roll is imported.'),
   saved: said('楼栋分配好了', 'The buildings are assigned'),
   stale: said(
     '这个人的楼栋刚刚在别处改过。下面标出了现在的分配，您勾选的还在；再保存一次，就以您的为准。',
@@ -107,35 +107,35 @@ export const T = {
   remove: said('撤销身份', 'Remove a role'),
   removeHint: said(
     '马上生效：这个人看不到这个小区的内容了。做过的事都留在记录里。要恢复，请重新邀请。',
-    'Works at once: they no longer see this estate. What they did stays in the log. To bring them back, invite them again.',
+    'This takes effect immediately: they no longer see this community. What they did stays in the log. To bring them back, invite them again.',
   ),
   stepDown: withTitles(({ chair }) => said(`不再当${chair.zh}`, 'Step down')),
   stepDownHint: said(
     '这是您本人。马上生效，自己不能恢复；没有别的身份的，就不能再进入这个小区的工作台。',
-    'This is you. It works at once and you cannot undo it. Without another role you can no longer open this estate’s desk.',
+    'This is you. It takes effect immediately and you cannot undo it. Without another role you can no longer open this community’s staff console.',
   ),
 
   serving: said('计票和上门人员', 'Tellers and canvassers'),
   servingWhy: said(
     '每次表决单独指定。没有指定的人，这次不能发放、收回、清点选票，也不能送纸质选票；指定过任何人以后，也不能确认业主身份。指定过三长以后，没有指定的三长也不能再送通知单；计票人也一样。',
-    'They are named for each vote. Whoever is not named can neither hand out, take in nor count paper ballots, nor, once anybody is named, confirm owners. Once a canvasser was named, those who are not deliver no slips either; the same holds for tellers.',
+    'They are appointed for each vote. Only those appointed can issue, receive or count paper ballots. Once anyone is appointed, only they can confirm owners’ identities. Once a canvasser is appointed, other canvassers cannot deliver slips. The same applies to tellers.',
   ),
   all: said('全部指定', 'Name them all'),
   few: said(
     '计票要两个人分别录入，请至少指定两名计票人。',
     'Two people enter the count independently: name two tellers at least.',
   ),
-  none: said('这个小区还没有这样的人。请先邀请。', 'The estate has nobody for this yet. Invite them first.'),
+  none: said('这个小区还没有这样的人。请先邀请。', 'The community has nobody for this yet. Invite them first.'),
   toPeople: said('去邀请人员', 'Invite somebody first'),
   counted: said('已经计票，人员不能再改。', 'The vote is counted: nobody can be named any more.'),
   chairNames: withTitles(({ chair }) => said(`由${chair.zh}指定。`, `The ${chair.en} names them.`)),
   otherRoles: said('其他身份…', 'Other roles…'),
-  servingRule: said('没有指定的人，这次不能做什么？', 'What can those who are not named not do?'),
+  servingRule: said('没有指定的人，这次不能做什么？', 'Which tasks need an appointment?'),
   servingHint: said(
     '光有账号不够，要在这里选进这次表决。上一次表决的人可能已经带过来，请核对。',
     'An account is not enough: choose them for this vote here. Those of the last vote may have been taken over, so check them.',
   ),
   nobodyJoined: said('还没有人加入', 'Nobody has joined yet'),
-  missingRoles: said('还没有工作台账号的', 'Nobody has an account yet as'),
+  missingRoles: said('还没有工作台账号的', 'Roles still to fill'),
   allRoles: said('办表决要用的身份都有人了。', 'Each role that a vote needs is filled.'),
 } satisfies Record<string, Said>;

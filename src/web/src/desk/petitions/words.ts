@@ -6,11 +6,11 @@ export const T = {
   heading: said('业主联名', 'Petitions'),
   forCommittee: said(
     '联名由业主在小区页面自己发起。递交以后才在这里显示，只有内容和总数；签名的业主只有发起人和街道、社区能看到。',
-    'Owners open petitions themselves, on the estate’s page. One is shown here once it is handed in, with text and totals; only its initiator and the supervisor see names.',
+    'Owners open petitions themselves, on the community page. One is shown here once it is handed in, with text and totals; only its initiator and the supervisor see names.',
   ),
   forSupervisor: said(
     '这里有全部联名，包括还没有递交的。业委会只能看到已递交联名的内容和总数，请不要把名单或没有递交的联名转告他们。',
-    'These are all petitions, also those that are not handed in. The committee sees only text and totals of those that are; pass on neither names nor the others.',
+    'This list includes petitions that have not been submitted. The committee sees only the text and totals of submitted ones. Do not tell it about signers or unsubmitted petitions.',
   ),
   superviseMeeting: said(
     '街道要做的：核对名单和签名的原件，督促业委会按期开会；到期不开的，责令限期召开。办完以后，在“今天”里点这件事的“详情”，标为已办。',

@@ -38,7 +38,7 @@ const STEPS: Readonly<Partial<Record<Callback['way'], Said>>> = {
   ),
   proxy: said(
     '把空白委托书发给业主。代理人带来原件，登记委托以后发纸质选票。',
-    'Send the blank authority. When the proxy brings the original, record it and issue a paper ballot.',
+    'Send the blank proxy form. When the proxy brings the original, record it and issue a paper ballot.',
   ),
 };
 

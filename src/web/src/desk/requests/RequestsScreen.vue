@@ -52,12 +52,12 @@ const T = {
   intro: withTitles(({ chair }) =>
     said(
       `业主申请的纸质选票由计票人发，投票通知单由${chair.zh}补，都在那一户的页面上办。办完以后，申请自动从这里消失；补好的通知单还要打印，交给楼栋长送上门。`,
-      `Tellers give out paper ballots and the ${chair.en} replaces slips, both on the page of the flat. The request then leaves this list by itself; a new slip has still to be printed and brought.`,
+      `Tellers give out paper ballots and the ${chair.en} replaces slips, both on the page of the flat. The request then leaves this list automatically; a new slip has still to be printed and brought.`,
     ),
   ),
   when: said(
     '从发布会议公告到投票截止，业主可以在手机上申请纸质选票或新的投票通知单。现在不在这段时间，没有申请要办。',
-    'From the announcement until the voting ends, owners can ask on their phones for a paper ballot or a new slip. Outside of that time no request waits.',
+    'From the announcement until voting ends, owners can ask on their phones for a paper ballot or a new slip. Requests are closed now.',
   ),
   find: said('房号', 'Flat'),
   open: said('去办理', 'Open the flat'),
@@ -69,7 +69,7 @@ const T = {
   finishSure: said('确定结束', 'Close the request'),
   keep: said('不结束', 'Keep it'),
   finished: said('申请已结束', 'The request is closed'),
-  none: said('没有等着办的申请。', 'No request waits.'),
+  none: said('没有等着办的申请。', 'There are no open requests.'),
 };
 </script>
 

@@ -3,10 +3,7 @@ import { withTitles } from '../../base/titles.ts';
 
 export const T = {
   result: said('结果', 'Result'),
-  when: said(
-    '投票截止、计票完成以后，结果在这里。',
-    'The result appears here when the voting has ended and is counted.',
-  ),
+  when: said('投票截止、计票完成以后，结果在这里。', 'The result appears here when voting has ended and is counted.'),
   papers: said('纸质选票还没有计完、封存。', 'The paper ballots are not counted and sealed yet.'),
   toCount: said('看计票进展', 'Follow the count'),
   trustees: said('等保管人签名、开票', 'The trustees sign and decrypt the totals'),
@@ -30,13 +27,13 @@ export const TIE = {
   byLot: withTitles(({ chair }) =>
     said(
       `按本次规则抽签决定。公布结果以后，由${chair.zh}公告抽签。`,
-      `The rules have a lot decide. The ${chair.en} announces it once the result is published.`,
+      `The tie is decided by lot. The ${chair.en} announces it once the result is published.`,
     ),
   ),
   byRevote: withTitles(({ chair }) =>
     said(
       `按本次规则，在这几位之间再次表决。公布结果以后，由${chair.zh}发起。`,
-      `The rules have the owners vote again between them. The ${chair.en} begins that once the result is published.`,
+      `The rules require another vote between them. The ${chair.en} begins that once the result is published.`,
     ),
   ),
   onlyAlternates: said('只关系到候补，不用再次表决。', 'This concerns only alternates, so there is no further vote.'),
@@ -45,7 +42,7 @@ export const TIE = {
     '会新建一次表决，候选人只有这几位。名册、候选人和会议公告都要重新公示。',
     'This makes a new vote with only these candidates. Roll, candidates and meeting are published again.',
   ),
-  toRevote: said('去再次表决', 'To the further vote'),
+  toRevote: said('去再次表决', 'Open the further vote'),
 };
 
 export const RUN_OFF = {
@@ -60,9 +57,9 @@ export const RUN_OFF = {
     '会新建一次表决，只有领先的方案，内容不能修改。名册和会议公告要重新公示，通知单要重新发，仍要三分之二以上参加。第二轮是最后一轮。',
     'This makes a new vote with only the leading offers, which cannot be changed. Roll and meeting are published again, there are new slips, and two thirds have to take part again. It is the last round.',
   ),
-  begun: said('第二轮表决已经建好。', 'The run-off is there.'),
-  exists: said('第二轮表决已经发起。', 'The run-off has been begun.'),
-  toRunOff: said('去第二轮表决', 'To the run-off'),
+  begun: said('第二轮表决已经建好。', 'The run-off has been created.'),
+  exists: said('第二轮表决已经发起。', 'The run-off has been started.'),
+  toRunOff: said('去第二轮表决', 'See the run-off'),
   isRunOff: said(
     '这是第二轮表决，只在第一轮领先的方案中选。',
     'This is a run-off among the offers that led the first round.',

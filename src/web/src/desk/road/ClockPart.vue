@@ -28,8 +28,8 @@ const jump = (seconds: number): Promise<void> =>
     emit('jumped');
   });
 const T = {
-  heading: said('演示：不用真的等', 'In this demo you need not wait'),
-  day: said('过一天', 'One day on'),
+  heading: said('演示：不用真的等', 'You can skip the wait in this demo'),
+  day: said('过一天', 'Skip one day'),
 };
 const TO = computed(() => said(`直接到 ${moment(until ?? '').zh}`, `Go to ${moment(until ?? '').en}`));
 </script>

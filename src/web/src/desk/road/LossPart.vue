@@ -12,11 +12,11 @@ const asked = ask(() => fetchJson(`polls/${poll}`, { fresh: true }));
 const TITLE = said('有选票丢失', 'Votes were lost');
 const WHILE_OPEN = said(
   '请张贴公告，并上门通知到户；那段时间收到的信封要重新登记。时间不够可以延期。',
-  'Put up a notice and have canvassers tell each household; take in the envelopes of that time again. Extend the voting if time is short.',
+  'Post a notice and have canvassers tell each household. Record the envelopes from that period again, and extend voting if time is short.',
 );
 const AFTERWARDS = said(
   '可以照常计票：档案会写明丢了多少。也可以在计票前取消，再重新发起，名册、候选人和事项都会带过去。丢的票足以改变结果时，应当重新表决。',
-  'You can count as usual: the record says how much was lost. Or cancel before the count and begin again, with the same roll, candidates and matters. If the lost votes could change the result, hold a new poll.',
+  'You can count as usual: the record says how much was lost. Or cancel before the count and begin again, with the same roll, candidates and agenda. If the lost votes could change the result, hold a new poll.',
 );
 const sayReceipts = (count: number): Said =>
   said(`业主已交回 ${count} 份回执。`, `Receipts that owners handed in: ${count}.`);

@@ -54,12 +54,9 @@ export interface Dates {
 }
 
 const POSTED: Readonly<Record<string, readonly [begins: Said, ends: Said]>> = {
-  roll: [said('名册公示', 'Roll published'), said('名册公示期满', 'Publication of the roll ends')],
-  candidates: [
-    said('候选人公示', 'Candidates published'),
-    said('候选人公示期满', 'Publication of the candidates ends'),
-  ],
-  notice: [said('会议公告', 'Meeting announced'), said('会议公告期满', 'Notice of the meeting ends')],
+  roll: [said('名册公示', 'Roll published'), said('名册公示期满', 'Roll display period ends')],
+  candidates: [said('候选人公示', 'Candidates published'), said('候选人公示期满', 'Candidate display period ends')],
+  notice: [said('会议公告', 'Meeting announced'), said('会议公告期满', 'Meeting notice period ends')],
   result_comment: [said('结果公示', 'Result published'), said('结果公示期满', 'Last day to object to the result')],
 };
 const PERIOD_OF: Partial<Record<Phase, string>> = {
@@ -81,7 +78,7 @@ const NOTICE_OF: Readonly<Record<string, string>> = {
   result_comment: 'result',
 };
 const FILE = said('备案期限', 'file');
-const HANG = said('贴好', 'hang');
+const HANG = said('贴好', 'post');
 /** The kinds of tasks whose date the calendar does not have anyway, with what its cell says. */
 const DEADLINES: Readonly<Record<string, Said>> = {
   write_notice: HANG,
@@ -178,7 +175,7 @@ export function listDates(
     if (!road.start_delayed) spans.push({ kind: 'voting', first, last });
     const [name, brief] =
       road.start_delayed && !road.expected_start
-        ? [said('原定开始投票，开始时间待定', 'Voting was to begin; its start is open'), said('原定', 'was due')]
+        ? [said('原定开始投票，开始时间待定', 'Planned start of voting (not confirmed)'), said('原定', 'was due')]
         : [said('投票开始', 'Voting begins'), said('投票', 'opens')];
     milestones.push(
       road.expected_start
@@ -210,15 +207,12 @@ export function listDates(
     const brief = DEADLINES[kind];
     // Writing is only the first part of what has to be done by that day.
     const what =
-      kind === 'write_notice' ? said(`${title.zh}，贴好并拍照`, `${title.en}; hang it and take photos`) : title;
+      kind === 'write_notice' ? said(`${title.zh}，贴好并拍照`, `${title.en}; post it and take photos`) : title;
     if (brief && due && id === poll.id)
       milestones.push({ day: dayFrom(due), name: said(`最晚这天：${what.zh}`, `Last day: ${what.en}`), brief });
   }
   if (groupUntil && !poll.meeting && poll.convener === 'preparatory_group') {
-    const name = said(
-      '筹备期限：投票最好在这天以前截止',
-      'The preparatory group’s time is up: best end the voting by then',
-    );
+    const name = said('筹备期限：投票最好在这天以前截止', 'Preparation deadline: aim to close voting by then');
     milestones.push({ day: dayFrom(groupUntil), name, brief: said('筹备期限', 'limit') });
   }
   // On one day, what is planned follows what is fixed: the result follows the end of the voting.

@@ -38,7 +38,7 @@ const sentence = ({ zh, en }: Said): Said =>
   withShortDays(said(/[。！？]$/.test(zh) ? zh : `${zh}。`, /[.!?]$/.test(en) ? en : `${en}.`));
 const TO_RESULT: Way = { name: said('看结果', 'See the result'), path: 'result' };
 const TO_TURNOUT: Way = { name: NEXT.toTurnout, path: 'turnout' };
-const TO_DOORS: Way = { name: said('打开“我的楼栋”', 'Open “My stairs”'), href: '/doors' };
+const TO_DOORS: Way = { name: said('打开“我的楼栋”', 'Open “My stairwells”'), href: '/doors' };
 
 /** A step that only waits for the end of a period can be taken earlier, with a reason. */
 function isPossible({ action, blockers }: Schema<'NextStep'>): boolean {
@@ -58,7 +58,7 @@ function byDecision(next: Schema<'NextStep'>, poll: Schema<'Poll'>, roles: reado
   const step = possible && hasDialog ? 'aside' : undefined;
   const blockers = next.blockers.filter(({ code }) => code !== 'too_early' || next.action !== 'open');
   const isInGroup = isChair || roles.includes('member');
-  const afterwards = possible ? NEXT.despite : said(`办好以后才能${name.zh}。`, `Only then: ${name.en.toLowerCase()}.`);
+  const afterwards = possible ? NEXT.despite : said(`办好以后才能${name.zh}。`, `Next: ${name.en.toLowerCase()}.`);
   const despite = next.action === 'open' ? undefined : said(`仍要${name.zh}`, `${name.en} nevertheless`);
 
   for (const own of blockers) {

@@ -15,13 +15,13 @@ const VERSIONS: Remedy = {
   path: 'roll/versions',
   name: said('先核对名册的版本', 'First check the roll’s version'),
 };
-const ITEMS: Remedy = { of: 'poll', path: 'items', name: said('先改好表决事项', 'First mend the questions') };
+const ITEMS: Remedy = { of: 'poll', path: 'items', name: said('先改好表决事项', 'First correct the questions') };
 const NOMINATIONS: Remedy = {
   of: 'poll',
   path: 'nominations',
   name: said('先办完报名和审查', 'First finish the nominations'),
 };
-const OPENING: Remedy = { of: 'poll', path: 'opening', name: said('做好投票前的准备', 'Prepare the voting') };
+const OPENING: Remedy = { of: 'poll', path: 'opening', name: said('做好投票前的准备', 'Prepare for voting') };
 
 /** Where a blocker is removed: the path of a screen, and whether it belongs to the poll. */
 export const REMEDIES: Readonly<Record<string, Remedy>> = {
@@ -42,7 +42,7 @@ export const REMEDIES: Readonly<Record<string, Remedy>> = {
   gaps_unfilled: {
     of: 'poll',
     path: 'items/edit',
-    name: said('先填好表决事项里的空', 'First fill in the gaps of the questions'),
+    name: said('先填好表决事项里的空', 'First fill in the blanks in the questions'),
   },
   objections_unanswered: { of: 'poll', path: 'objections', name: said('先答复异议', 'First answer the objections') },
   no_candidates: NOMINATIONS,
@@ -60,7 +60,7 @@ export const REMEDIES: Readonly<Record<string, Remedy>> = {
   points_missing: OPENING,
   no_opening: OPENING,
   opening_differs: OPENING,
-  notice_not_posted: { of: 'poll', path: 'notices', name: said('先把公告贴出去', 'First hang the notice') },
+  notice_not_posted: { of: 'poll', path: 'notices', name: said('先把公告贴出去', 'First post the notice') },
   sheet_missing: { of: 'poll', path: 'count', name: said('先清点纸质选票', 'First count the paper ballots') },
 };
 

@@ -15,16 +15,19 @@ export interface StepWords {
 }
 
 const BEGIN_AFTER_WAIT: StepWords = {
-  name: said('开始投票', 'Begin the voting'),
+  name: said('开始投票', 'Open voting'),
   publishes: said(
     '公告期已经满了。投票马上开始，截止时间不变。',
-    'The notice period is over. The voting begins at once, and its end does not move.',
+    'The notice period is over. Voting opens immediately, and the deadline is unchanged.',
   ),
-  fixes: said('投票开始以后不能停下来重来，只能取消。', 'A voting that has begun can only be cancelled.'),
+  fixes: said(
+    '投票开始以后不能停下来重来，只能取消。',
+    'Once voting has opened, it can be cancelled but not restarted.',
+  ),
 };
 
 /** 照常 alone would sound like the lawful way. */
-const BEGIN_EARLY = said('不等期满，照常开始投票', 'Begin the voting without waiting');
+const BEGIN_EARLY = said('不等期满，照常开始投票', 'Open voting without waiting');
 
 export function findStepWords({ action, blockers }: Schema<'NextStep'>): StepWords | undefined {
   const words = STEP_WORDS[action];
@@ -38,11 +41,11 @@ export const STEP_WORDS: Readonly<Partial<Record<StepAction, StepWords>>> = {
     name: said('公布业主名册', 'Publish the roll'),
     publishes: said(
       '每户的房号、面积和姓氏（如“王**”）会公开，业主可以提异议。',
-      'Address, area and surname (such as 王**) of every flat become public, and owners can object.',
+      'The address, area and surname (such as 王**) of every flat become public, and owners can object.',
     ),
     fixes: said(
       '表决规则从现在起锁定，要改只能退回、重新公示。公示天数从公告全部贴好的第二天算起。之后逐户更正的，会在公开页上标明；换一份名册文件，要重新公示满天数。',
-      'The rules are locked from now on; changing them means going back and publishing again. The legal period begins the day after the notice hangs everywhere, and anew with another file. Corrections of single flats are marked on the public page.',
+      'The rules will be locked. To change them, you must go back and publish again. The display period begins the day after the notice is posted everywhere, and restarts if you import another file. Corrections to individual flats are marked on the public page.',
     ),
   },
   open_nomination: {
@@ -51,7 +54,7 @@ export const STEP_WORDS: Readonly<Partial<Record<StepAction, StepWords>>> = {
       '名册公示结束，可以审查收到的报名了。公布候选人以前，业主仍可以报名。',
       'The roll’s display period ends and reviews begin. Owners can still stand until the candidates are published.',
     ),
-    fixes: said('可以退回上一步，但要写明原因，原因会公开。', 'You can go back, but with a reason that is published.'),
+    fixes: said('可以退回上一步，但要写明原因，原因会公开。', 'You can go back, but must publish a reason.'),
   },
   publish_candidates: {
     name: said('公布候选人', 'Publish the candidates'),
@@ -66,62 +69,62 @@ export const STEP_WORDS: Readonly<Partial<Record<StepAction, StepWords>>> = {
   },
   announce: {
     name: said('发布会议公告', 'Announce the meeting'),
-    publishes: said('表决的事项、规则和投票时间会公开。', 'Questions, rules and the days of the voting become public.'),
+    publishes: said('表决的事项、规则和投票时间会公开。', 'The agenda, rules and voting dates become public.'),
     fixes: said(
       '发布以后不能撤回：选票的内容和规则不能再改，谁有投票权以公示的名册为准。有错只能取消这次表决，重新开始。',
-      'This cannot be taken back: the ballot and the rules are fixed, and the published roll says who votes. After a mistake the vote can only be cancelled and begun anew.',
+      'This cannot be undone. The ballot and rules are fixed, and the published roll decides who can vote. To fix a mistake, you must cancel the vote and start again.',
     ),
   },
   open: {
-    name: said('照常开始投票', 'Begin the voting nevertheless'),
+    name: said('照常开始投票', 'Open voting anyway'),
     publishes: said(
       '理由会公开。公告的开始时间还没到的，到时间自动开始，投票天数不变；已经过了的，马上开始。',
-      'The reason becomes public. Before the announced time, the voting begins at that time and keeps its length; afterwards it begins at once.',
+      'Your reason will be published. Voting opens as announced and runs for its full period. If the start time has passed, it opens immediately.',
     ),
-    fixes: said('投票开始以后不能停下来重来，只能取消。', 'A voting that has begun can only be cancelled.'),
+    fixes: said(
+      '投票开始以后不能停下来重来，只能取消。',
+      'Once voting has opened, it can be cancelled but not restarted.',
+    ),
   },
   publish_result: {
     name: said('公布结果', 'Publish the result'),
-    publishes: said('结果、参加名单和选举档案会公开。', 'Result, participants and the record become public.'),
+    publishes: said('结果、参加名单和选举档案会公开。', 'The result, participant list and record become public.'),
     fixes: said('结果不能再改；业主可以提异议。', 'The result cannot be changed; owners can object.'),
   },
   make_final: {
     name: said('让结果生效', 'Make the result final'),
-    publishes: said('公开页会写明结果已经生效。', 'The public page says that the result is final.'),
+    publishes: said('公开页会写明结果已经生效。', 'The public page will show that the result is final.'),
     fixes: said('之后不能再提异议。', 'Nobody can object any more.'),
   },
   file: {
     name: said('公开“已经备案”', 'Make the filing public'),
-    publishes: said('公开页会写明已经备案。', 'The public page says that the result is filed.'),
+    publishes: said('公开页会写明已经备案。', 'The public page will show that the result is filed.'),
     fixes: said('这次表决到此结束。', 'This ends the vote.'),
   },
 };
 
 /** Legal periods by their names in the API. */
 export const PERIODS: Readonly<Record<string, Said>> = {
-  roll: said('名册公示期', 'The publication of the roll'),
-  candidates: said('候选人公示期', 'The publication of the candidates'),
-  notice: said('会议公告期', 'The notice of the meeting'),
-  vote_window: said('投票期', 'The days of the voting'),
-  result_comment: said('结果公示期', 'The publication of the result'),
-  renewal: said('换届期（其间不表决重大事项）', 'The renewal of the committee, in which no major matter is voted on'),
+  roll: said('名册公示期', 'The roll display period'),
+  candidates: said('候选人公示期', 'The candidate display period'),
+  notice: said('会议公告期', 'The meeting notice period'),
+  vote_window: said('投票期', 'The voting period'),
+  result_comment: said('结果公示期', 'The result display period'),
+  renewal: said('换届期（其间不表决重大事项）', 'The re-election period, when major matters cannot be put to a vote'),
 };
 
 export const T = {
   next: said('下一步', 'Next step'),
   now: said('现在', 'Now'),
-  notOpenYet: said('还没有到投票开始的时间。', 'It is not yet time for the voting to begin.'),
+  notOpenYet: said('还没有到投票开始的时间。', 'It is not yet time for voting to begin.'),
   periodAwaitsNotice: said(
     '公告还没有贴齐。贴好并传上照片以后，才知道公示期哪天满。',
     'The notice is not up everywhere. The end of its period is known once all photos are in.',
   ),
   missing: said('还差这些', 'Still missing'),
   handle: said('去处理', 'Go there'),
-  beside: said('还有这些要做', 'There is also this to do'),
-  byItself: said(
-    '现在没有要您做的一步，到时间会自动进行。',
-    'There is no step for you now; the next one comes by itself.',
-  ),
+  beside: said('还有这些要做', 'Other tasks'),
+  byItself: said('现在没有要您做的一步，到时间会自动进行。', 'You have nothing to do now. The next step is automatic.'),
   chairOnly: said('这一步由负责人来做。', 'The chair takes this step.'),
   fixes: said('请注意', 'Please note'),
   why: said('为什么不等满？原因会公开。', 'why not wait until it ends? The reason is published.'),
@@ -131,41 +134,41 @@ export const T = {
   ),
   whyUnanswered: said(
     '还有异议没有答复，为什么现在公布？原因会公开。',
-    'Objections are not answered yet. Why publish the result now? The reason is published.',
+    'Some objections are unanswered. Why publish the result now? The reason is published.',
   ),
   offersDrawn: said(
     '发布时抽签排定方案的顺序，可能和预览不同。',
     'The order of the offers is drawn now, and may differ from the preview.',
   ),
-  beginAgain: said('用这些内容重新开始', 'Begin again with these contents'),
-  repeat: said('用这些内容重新表决', 'Vote again with these contents'),
-  repeatOpen: said('没有定下来的，重新表决', 'Vote again on what is undecided'),
+  beginAgain: said('用这些内容重新开始', 'Start again from a copy'),
+  repeat: said('用这些内容重新表决', 'Vote again from a copy'),
+  repeatOpen: said('没有定下来的，重新表决', 'Vote again on undecided items'),
   groupLimitUnchecked: said(
     '筹备期限只按“小区资料”里的成立日期检查，那里还空着；有没有超期，请自己核对。',
-    'The estate’s settings lack the day on which the group was formed, so check its time limit yourself.',
+    'The date the group was formed is missing from the settings, so check its time limit yourself.',
   ),
   electAgain: said('新建一次选举', 'Create the new election'),
   repeatNote: said(
     '没有形成决定的事项可以重新表决：内容会抄到新的表决里，名册、公告都要重新公示满天数。',
-    'What is undecided can be asked again. Its texts are taken along, and all is published for its whole period again.',
+    'Undecided items can be copied to a new vote. The roll and notices must be displayed again for their full periods.',
   ),
   repeatBegun: said(
     '新的表决已经建好。请核对内容；有报名抄过来的，换了新编号，请问问他们是不是还参选。',
-    'The new vote is made. Check its texts. Any copied nominations have new numbers; ask whether they still stand.',
+    'The new vote has been created. Check its contents. Copied nominations have new numbers. Ask the nominees whether they still want to stand.',
   ),
-  toRepeat: said('去看重新发起的表决', 'To the new vote'),
+  toRepeat: said('去看重新发起的表决', 'Open the new vote'),
   ended: said('结束', 'Ended'),
   beginAgainNote: said(
     '填好的内容会抄到新的表决里；公示过的，要重新公示满天数。',
-    'All that was entered is taken along; what was published is published for its whole period again.',
+    'Everything you entered is copied to the new vote. All display periods start again.',
   ),
   begunAgain: said(
     '新的表决已经建好，内容和上次一样；上次有错的，请先改过来。',
-    'The new vote has the earlier texts; first correct what was wrong in them.',
+    'The new vote is a copy of the previous one. Correct any mistakes first.',
   ),
-  opens: said('投票开始', 'The voting begins'),
-  closes: said('投票截止', 'The voting ends'),
-  asideFirst: said('负责人可以不等，但要写明原因，原因会公开', 'The chair can go on with a public reason'),
+  opens: said('投票开始', 'Voting begins'),
+  closes: said('投票截止', 'Voting ends'),
+  asideFirst: said('负责人可以不等，但要写明原因，原因会公开', 'The chair can proceed early by publishing a reason'),
   whoTrusteesAre: said(
     '保管人保管出结果要用的钥匙；清点纸质选票的叫计票人。',
     'Trustees keep the key that is needed for the result. Tellers count the paper ballots.',
@@ -181,7 +184,7 @@ export const T = {
   ),
   cancelPetitionNote: said(
     '这次表决是按业主的联名发起的。取消以后还要重新发起，联名的期限不会重算；重新发起以前，业主在联名的页面上看得到取消了。',
-    'This vote answers a petition, so it will have to be begun again. The petition’s limit stays, and its page tells the owners of the cancellation.',
+    'This vote was requested by petition, so you will have to start another. The petition’s deadline is unchanged, and its page will show the cancellation.',
   ),
   otherSteps: said('退回或取消', 'Go back or cancel'),
   done: said('已完成', 'Done'),
@@ -189,7 +192,7 @@ export const T = {
     hasPublicAddress,
     said(
       '已经定下投票的时间，业主在网上能看到。纸质的会议公告还要写好、贴出去。',
-      'The days of the voting are fixed and online. The paper notice is still to be written and hung.',
+      'The voting dates are fixed and published online. The paper notice still has to be written and posted.',
     ),
     said(
       '已经定下投票的时间。会议公告还要写好、贴出去。',
@@ -198,11 +201,11 @@ export const T = {
   ),
   noticeLater: said('做完这一步，还要到“公告与异议”', 'After this step, under “Notices”'),
   noticeFinal: said('核对公告全文，定稿、打印。', 'Read the whole notice, make it final and print it.'),
-  noticeHang: said('在每个位置贴好，拍照上传。', 'Hang it in each place, and take a photo there.'),
+  noticeHang: said('在每个位置贴好，拍照上传。', 'Post it at each location and take a photo.'),
   noticeWhen: said('各项都填好以后，这里显示公告。', 'The notice appears here once everything is filled in.'),
-  noticeGaps: said('补上标着【请填写】的地方。', 'Fill the marked gaps.'),
+  noticeGaps: said('补上标着【请填写】的地方。', 'Fill in the marked blanks.'),
   allDates: said('全部日程', 'All dates'),
-  plannedDates: said('预计的日子会随实际进度变动', 'expected days move with the actual progress'),
+  plannedDates: said('预计的日子会随实际进度变动', 'estimated dates may change'),
   howDaysCount: said(
     '公示期从贴好的第二天算起；它的最后一天是休息日的，顺延到下一个工作日（调休上班的周末也算工作日）。',
     'The day of posting is not counted, and a period that would end on a rest day ends on the next working day.',
@@ -211,7 +214,7 @@ export const T = {
   provisional: said('暂定', 'provisional'),
   provisionalWhy: said(
     '那一年的放假安排还没有录入，日期是暂定的，遇到节假日会往后推。',
-    'The holidays of that year are not known yet, so these days are provisional and may move.',
+    'That year’s holidays have not been entered, so these dates are provisional.',
   ),
   earlyPosting: said(
     '公告期从贴好的第二天算起。早贴好就早期满；投票仍按上面选的日期开始。',
@@ -220,19 +223,19 @@ export const T = {
   noticeDays: said('公告期', 'Notice'),
   voting: said('投票', 'Voting'),
   checks: said('做这一步以前的检查', 'Checked before this step'),
-  readWarnings: said('我看过上面的提醒，仍要继续', 'I have read the warnings above and want to go on'),
-  nothingFound: said('没有发现影响这一步的问题', 'Nothing speaks against this step'),
+  readWarnings: said('我看过上面的提醒，仍要继续', 'I have read the warnings above and want to continue'),
+  nothingFound: said('没有发现影响这一步的问题', 'All checks passed'),
   notNow: said('（不影响这一步）', ' (does not affect this step)'),
-  noDates: said('公布业主名册以后，这里会有日期。', 'There will be dates once the roll is published.'),
+  noDates: said('公布业主名册以后，这里会有日期。', 'Dates appear once the roll is published.'),
 } satisfies Record<string, Said>;
 
 /** For a day that is only proposed. */
 export const aboutDay = ({ zh, en }: Said): Said => said(`约${zh}`, `c. ${en}`);
-export const votingEnds = (time: Said): Said => said(`投票 ${time.zh} 截止`, `The voting ends ${time.en}`);
+export const votingEnds = (time: Said): Said => said(`投票 ${time.zh} 截止`, `Voting ends ${time.en}`);
 export const postBy = (day: Said): Said =>
   said(
     `所有公告栏须在 ${day.zh} 24:00 前贴好并拍照，否则投票不能按时开始。`,
-    `The notice has to hang everywhere, with photos, by the end of ${day.en}, or the voting does not begin at its time.`,
+    `Post and photograph the notice at every location by the end of ${day.en}, or voting will not open on time.`,
   );
 
 /** The stages of the road, by the states of a poll. */
@@ -257,7 +260,7 @@ export const STEPS: Readonly<Partial<Record<StepAction, Said>>> = {
   open_nomination: said('开始审查报名', 'Start reviewing nominations'),
   publish_candidates: said('公布候选人', 'Publish the candidates'),
   announce: said('发布会议公告', 'Announce the meeting'),
-  open: said('开始投票', 'Begin the voting'),
+  open: said('开始投票', 'Open voting'),
   publish_result: said('公布结果', 'Publish the result'),
   make_final: said('让结果生效', 'Make the result final'),
   file: said('报街道备案', 'File the result'),
@@ -275,31 +278,34 @@ export const NEXT = {
   toList: said('去公布名单', 'Publish the list'),
   waitsForFinal: said('等公示期满，结果就生效', 'The result is final after the period'),
   mayObject: said('公示期间，业主可以提异议。', 'Meanwhile owners can object.'),
-  early: said('要提前，须写明原因，原因会公开。', 'Going on early takes a reason, which is published.'),
-  despite: said('也可以不等，但要写明原因，原因会公开。', 'You can also go on now, with a reason that is published.'),
+  early: said('要提前，须写明原因，原因会公开。', 'To proceed early, you must publish a reason.'),
+  despite: said('也可以不等，但要写明原因，原因会公开。', 'You can also proceed now by publishing a reason.'),
   groupOnly: said('这一步由负责人和同事来做。', 'The chair and members see to this.'),
   deliver: said('上门送达，每一户都要送到', 'Deliver to every home'),
-  waitsForVoting: said('等投票开始', 'Waiting for the voting to begin'),
+  waitsForVoting: said('等投票开始', 'Waiting for voting to begin'),
   isFinal: said('结果已经生效', 'The result is final'),
-  undecided: said('这次表决没有形成决定', 'This vote has decided nothing'),
+  undecided: said('这次表决没有形成决定', 'This vote reached no decision'),
   nothingToFile: said('不用备案。', 'There is nothing to file.'),
-  isRepeated: said('已经重新发起了一次表决。', 'A new vote has been begun.'),
+  isRepeated: said('已经重新发起了一次表决。', 'A new vote has been started.'),
   startDelayed: said(
     '投票不会自动开始，要等负责人来开始。',
-    'The voting will not begin by itself; the chair has to begin it.',
+    'Voting will not open automatically. The chair must open it.',
   ),
-  opensByItself: said('到时间投票会自动开始。', 'The voting begins by itself at its time.'),
+  opensByItself: said('到时间投票会自动开始。', 'Voting will open automatically.'),
   voting: said('业主正在投票', 'Voting is open'),
   auditLater: said('计票完成以后，可以核对全部记录。', 'Once the count is done, the whole record can be checked.'),
-  envelopes: said('收到纸质选票，请随时登记', 'Take in paper ballots as they come'),
-  envelopesHow: said('信封不要拆，截止以后才清点。', 'Leave the envelopes shut until the voting has ended.'),
-  toEnvelopes: said('去登记信封', 'Take in envelopes'),
+  envelopes: said('收到纸质选票，请随时登记', 'Record paper ballots as they arrive'),
+  envelopesHow: said('信封不要拆，截止以后才清点。', 'Keep the envelopes sealed until voting closes.'),
+  toEnvelopes: said('去登记信封', 'Record envelopes'),
   reached: said('人数和面积都够了，等投票截止', 'Turnout has reached two thirds'),
   reachedHow: said(
     '截止以前业主还可以投票。多一些人参加，结果更稳妥。',
     'Owners can vote until the close. A higher turnout makes the result harder to dispute.',
   ),
-  orInvalid: said('到截止时不够三分之二，就不能形成有效决定。', 'Without two thirds at the end, nothing is decided.'),
+  orInvalid: said(
+    '到截止时不够三分之二，就不能形成有效决定。',
+    'If turnout is below two thirds at the close, nothing is decided.',
+  ),
   papersOut: said(
     '发出去的纸质选票，登记收回以后才算进来；请提醒业主在截止以前交回。',
     'Paper ballots count here once their envelopes are recorded. Remind owners to return them before the end.',
@@ -328,7 +334,7 @@ export const NEXT = {
   trustees: said('请钥匙保管人签名、开票', 'The trustees sign and decrypt the totals'),
   trusteesHow: said(
     '保管人在各自的电脑上做，做完就有结果。',
-    'Each does it on their own computer; then the result is there.',
+    'Each trustee uses their own computer. The result appears when they finish.',
   ),
   toTrustees: said('看还在等谁', 'See who is still to act'),
   toVerify: said('核对结果', 'Check the result'),
@@ -340,5 +346,5 @@ export const NEXT = {
 export const warnOfPeriods = (names: Said): Said =>
   said(
     `不合规定的有：${names.zh}。写明原因可以继续，但业主可以因为程序不对，请求法院撤销决定。`,
-    `Not as the rules ask: ${names.en}. With a reason you can go on, but owners can ask a court to set the decision aside for it.`,
+    `These do not meet the rules: ${names.en}. You can proceed with a reason, but owners can ask a court to overturn the decision.`,
   );

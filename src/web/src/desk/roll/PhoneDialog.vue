@@ -30,7 +30,7 @@ const T = {
     '新号码换掉原来的手机号，座机不变。只有已经锁定名册的不记名表决换不了，那一次还用原来的手机号。',
     'It replaces the old mobile numbers; landlines stay. Only secret ballots whose roll is frozen still use the old ones.',
   ),
-  reason: said('依据', 'By which document'),
+  reason: said('依据', 'Supporting document'),
   reasonHint: said('例：业主本人带身份证来更改', 'For example: the owner came with their ID card'),
   save: said('保存', 'Save'),
   saved: said('已保存新的手机号。', 'The new number is saved.'),

@@ -55,7 +55,7 @@ const T = {
   paper: said('纸质选票', 'Paper ballot'),
   paperOnly: said('这次只用纸质选票，由计票人印发。', 'This poll uses only paper ballots, which the tellers issue.'),
   oldSlip: said('原来的通知单', 'The earlier slip'),
-  slip: said('现在的通知单', 'The present slip'),
+  slip: said('现在的通知单', 'The current slip'),
 };
 /** Under a request, the state alone would read as its answer. */
 const slipName = computed(() =>

@@ -5,7 +5,7 @@ export const SCREENS: readonly Screen[] = [
   {
     path: 'roll',
     of: 'community',
-    name: said('名册', 'Roll of owners'),
+    name: said('名册', 'Owner roll'),
     roles: ['chair', 'member', 'supervisor', 'teller', 'canvasser'],
     load: () => import('./FlatsScreen.vue'),
   },
@@ -48,7 +48,7 @@ export const SCREENS: readonly Screen[] = [
   {
     path: 'roll/overlaps',
     of: 'community',
-    name: said('产权人部分相同', 'Partly the same owners'),
+    name: said('产权人部分相同', 'Overlapping ownership'),
     roles: ['chair', 'member', 'supervisor'],
     load: () => import('./OverlapsScreen.vue'),
   },

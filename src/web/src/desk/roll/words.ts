@@ -100,14 +100,14 @@ export const RULE = said(
 );
 
 export const T = {
-  heading: said('业主名册', 'Roll of owners'),
+  heading: said('业主名册', 'Owner roll'),
   parts: said('名册的内容', 'Parts of the roll'),
   flats: said('房屋', 'Flats'),
   voters: said('谁算一票', 'Who has a vote'),
   versions: said('版本和改动', 'Versions'),
   namesakes: said('同名业主', 'Namesakes'),
   checks: said('核验记录', 'ID checks'),
-  overlaps: said('产权人部分相同', 'Partly the same owners'),
+  overlaps: said('产权人部分相同', 'Overlapping ownership'),
   building: said('楼栋', 'Building'),
   everywhere: said('全部楼栋', 'All buildings'),
   room: said('房号', 'Address'),
@@ -154,7 +154,7 @@ export const T = {
   ),
   inBoth: said('两边都有', 'In both'),
   noOverlap: said('没有这样的业主，不用核对。', 'There are no such voters, so there is nothing to check.'),
-  whyTwo: said('为什么是两票？', 'Why are they two votes?'),
+  whyTwo: said('为什么是两票？', 'Why do they count as two votes?'),
   keepTwo: said('记下：算两票', 'Record: two votes'),
   again: said('改写原因', 'Write another reason'),
 } satisfies Record<string, Said>;
@@ -185,7 +185,7 @@ export const F = {
   replace: said('补一张通知单', 'Replace the slip'),
   replaceNote: said(
     '旧通知单马上作废，谁拿着都不能再用。新的现在就打印，当面交给业主，或者请楼栋长送上门。',
-    'The old slip is void at once, in anybody’s hands. Print the new one now, and hand it to the owner or have the canvasser bring it.',
+    'The old slip stops working immediately. Print the new one now, and hand it to the owner or have the canvasser bring it.',
   ),
   replaceByAuthority: said(
     '旧通知单马上作废。新的由资格码制作方打印，请通知他们。',
@@ -236,7 +236,7 @@ export const F = {
   names: said('姓名', 'Names'),
   purpose: said(
     '您为什么要看？点一下就显示。谁、什么时候、为什么看，都会记下来。',
-    'Why do you need them? One click shows them. Who looked, when and why is recorded.',
+    'Choose a reason to see them. Your name, the time and the reason are logged.',
   ),
   noPhone: said('名册上没有电话', 'no phone on the roll'),
   phoneChanged: said('工作人员登记或更改手机号：', 'number given or changed by the staff on'),
@@ -244,11 +244,11 @@ export const F = {
   guardian: said('监护人', 'guardian'),
   representative: said('表决代表', 'Votes for the owners:'),
   organisation: said('单位', 'organisation'),
-  countsAs: said('算几票', 'What it counts'),
+  countsAs: said('算几票', 'Voting weight'),
   noWeight: said('这一户没有票：车位不单独计票。', 'This unit has no vote: parking spaces alone do not count.'),
   claims: said('业主登记', 'Claims'),
   noClaim: said(
     '没有人为这户提交过业主登记。已经在名册上的不用登记。',
-    'Nobody has filed a claim for this flat. Owners on the roll need none.',
+    'Nobody has registered for this flat. Owners already on the roll do not need to.',
   ),
 } satisfies Record<string, Said>;

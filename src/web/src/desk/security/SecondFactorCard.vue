@@ -50,7 +50,7 @@ const describePrograms = (logins: readonly string[]): Said =>
 const T = {
   on: said('登录验证码已开启', 'Sign-in codes are on'),
   off: said('登录验证码没有开启', 'Sign-in codes are off'),
-  onNote: said('在新的电脑或手机上登录，还要输入短信里的验证码。', 'A new computer or phone also takes a code by SMS.'),
+  onNote: said('在新的电脑或手机上登录，还要输入短信里的验证码。', 'A new computer or phone also needs a code by SMS.'),
   offNote: said('只凭密码就能看到业主的姓名和手机号。', 'A password alone opens owners’ names and phones.'),
   details: said('验证码怎么用，收不到怎么办', 'How the codes work, and what to do if none arrives'),
   what: said(
@@ -60,7 +60,7 @@ const T = {
   obstacle: said('现在发不出登录验证码。', 'No sign-in code can be sent now: '),
   noPhone: said(
     '开启或关闭，都要先往您自己的手机发一个验证码，而您的账号还没有手机号。',
-    'The switch takes a code to your own phone, and your account has none.',
+    'Changing this requires an SMS code, but your account has no phone number.',
   ),
   toAccount: said('去登记手机号', 'Add your phone'),
   turnOn: said('开启登录验证码', 'Turn sign-in codes on'),
@@ -77,7 +77,7 @@ const T = {
   confirmOff: said('确定关闭', 'Turn off'),
   turnedOn: said(
     '已开启。请告诉各小区：下次登录要用到手机。',
-    'They are on. Tell the estates that the next sign-in takes their phone.',
+    'They are on. Tell the communities that the next sign-in needs their phone.',
   ),
   turnedOff: said('已关闭。工作人员只凭密码就能登录。', 'They are off. A password alone signs staff in.'),
   help: said(

@@ -14,14 +14,14 @@ const loadPage = ({ q, cursor }: ListQuery) =>
   read(api.GET('/api/v1/system/sign-ins', { params: { query: { ...(q && { q }), ...(cursor && { cursor }) } } }));
 const T = {
   heading: said('登录安全', 'Sign-ins'),
-  tokens: said('程序令牌', 'Tokens of programs'),
+  tokens: said('程序令牌', 'API tokens'),
   tokensHint: said(
     '各人在“我的账号”里生成。用它登录不要验证码；不认识的请作废。',
     'People make them under My account. They need no code, so revoke any that you do not know.',
   ),
   log: said('所有账号的登录记录', 'Sign-ins of all accounts'),
   logHint: said('保存 6 个月', 'Kept for six months'),
-  search: said('完整的登录名', 'A whole login'),
+  search: said('完整的登录名', 'Full login name'),
 };
 </script>
 

@@ -66,7 +66,7 @@ async function loadPage(cursor: string | undefined) {
 const tiles = computed(() => {
   if (!summary.value || !figures.value) return [];
   const { owners, polls, voting, waiting, overdue } = figures.value;
-  const estatesCaption = said('个小区', 'of the estates');
+  const estatesCaption = said('个小区', 'of the communities');
   return [
     {
       state: '',
@@ -82,7 +82,7 @@ const tiles = computed(() => {
       icon: Vote,
       tone: 'good',
       total: polls,
-      caption: said(`场，${voting} 个小区正在投票`, `with voting in ${voting} of the estates`),
+      caption: said(`场，${voting} 个小区正在投票`, `with voting in ${voting} of the communities`),
     },
     {
       state: 'waiting',

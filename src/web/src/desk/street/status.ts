@@ -41,7 +41,7 @@ export function describeStatus({ community, tasks, poll, chair_invited: isChairI
   const lapsed = lines.find(({ task }) => task.kind === 'cancel_lapsed');
   if (lapsed) return { tone: 'bad', icon: CircleAlert, tag: NEVER_BEGAN, line: lapsed };
   const own = lines.find(({ task }) => task.mine && !(task.kind === 'chair_missing' && isChairInvited));
-  if (own) return { tone: 'warn', icon: Clock, tag: said('等您办理', 'waits for you'), line: own };
+  if (own) return { tone: 'warn', icon: Clock, tag: said('等您办理', 'waiting for you'), line: own };
   for (const line of lines) {
     const tag = WORRIES[line.task.kind];
     if (tag) return { tone: 'warn', icon: Clock, tag, line };

@@ -42,10 +42,10 @@ const verdict = computed(() => {
     );
   return notes > 0
     ? said(`运行正常，有 ${notes} 项请注意`, `The service works. Notes: ${notes}`)
-    : said('各项检查都正常', 'All checks are good');
+    : said('各项检查都正常', 'All checks passed');
 });
 const T = {
-  heading: said('系统检查', 'Checks of the system'),
+  heading: said('系统检查', 'System checks'),
   checkAgain: said('重新检查', 'Check again'),
   checkInProgress: said('正在检查…', 'Checking…'),
   checkedAt: said('检查时间：', 'Checked: '),
@@ -54,7 +54,7 @@ const T = {
     '命令要登录服务器运行。用安装包或 yepiao setup 装的：除了 sudo yepiao setup，其他命令请把 yepiao 换成 sudo yepiaoctl。',
     'Commands are run on the server. If you used the package or yepiao setup, write sudo yepiaoctl for yepiao, except in sudo yepiao setup.',
   ),
-  goodFindings: said('正常的项目', 'What is good'),
+  goodFindings: said('正常的项目', 'Passed checks'),
 };
 </script>
 

@@ -44,7 +44,7 @@ const T = {
     '马上发一条验证码，和业主投票时收到的一样。连发 5 条以后要等一会儿；操作日志里不记手机号。',
     'Sends a code at once, like the one that owners get. After five you have to wait a while; the audit log does not keep the number.',
   ),
-  phone: said('接收的手机号', 'Phone that gets it'),
+  phone: said('接收的手机号', 'Recipient’s phone'),
   sendTestMessage: said('发送测试短信', 'Send a test message'),
   notReceivedHint: said(
     '几分钟还没收到的话，请到短信公司的控制台查发送记录。',

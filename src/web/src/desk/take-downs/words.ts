@@ -8,8 +8,8 @@ export type Subject = Schema<'NewTakeDown'>['subject'];
 export type Scope = 'files' | 'text' | 'everything';
 
 export const SUBJECTS: Readonly<Record<Subject, Said>> = {
-  entry: said('公告栏的公告', 'Entry of the board'),
-  list: said('调查、草案或记名表决', 'Survey, draft or signed vote'),
+  entry: said('公告栏的公告', 'Notice board entry'),
+  list: said('调查、草案或记名表决', 'Survey, draft or recorded vote'),
   comment: said('对草案的意见', 'Comment on a draft'),
   petition: said('联名', 'Petition'),
   issue: said('议事厅的摘要或答复', 'An issue’s summary or reply'),
@@ -95,7 +95,7 @@ export const T = {
     'Files do not open here, but everybody can open them once they are back. Check your own copies first. Supervisors can open them under “Read the original”.',
   ),
   confirmUndo: said('确定恢复', 'Put it back'),
-  undone: said('已经恢复。', 'It is back.'),
+  undone: said('已经恢复。', 'Restored.'),
   scope: said('撤下哪些', 'What goes'),
   ground: said('理由（会公开）', 'Reason (published)'),
   reason: said('具体说明（只给街道和社区看）', 'Details (for supervisors only)'),
@@ -123,11 +123,11 @@ export const T = {
   byLink: said('按网址撤下', 'Take down by address'),
   byLinkHint: said(
     '收到投诉的，把业主看到的那一页的网址粘贴在这里。可以是本小区的联名、公告、调查或记名表决。',
-    'After a complaint, paste the address of the page that owners see: a petition, an entry or a list of this estate.',
+    'After a complaint, paste the address of the page that owners see: a petition, an entry or a list of this community.',
   ),
   address: said('网址', 'Address'),
   unknownAddress: said(
     '这不是本小区的联名、公告、调查或记名表决的网址。',
-    'This is not the address of a petition, an entry or a list of this estate.',
+    'This is not the address of a petition, an entry or a list of this community.',
   ),
 };

@@ -11,13 +11,13 @@ import VerdictCard from './VerdictCard.vue';
 
 const handOvers = ask(async () => (await read(api.GET('/api/v1/me/hand-overs'))).hand_overs);
 const THANKS = said('交接完成了，谢谢您', 'The hand-over is done. Thank you');
-const ESTATE_PAGE = said('看小区主页', 'The estate’s page');
+const ESTATE_PAGE = said('看小区主页', 'The community page');
 
 function describe({ community_name: estate, day, taken_by: taker }: Schema<'OwnHandOver'>): Said {
   const { zh, en } = dayNamed(day);
   return said(
     `${estate}的工作已于${zh}交给${taker}。以后要查资料，请找${taker}；公告和表决结果在小区主页上随时能看。`,
-    `${taker} took over the work for ${estate} on ${en}, and is the one to ask for papers. Notices and results stay on the estate’s page.`,
+    `${taker} took over the work for ${estate} on ${en}, and is the one to ask for papers. Notices and results stay on the community page.`,
   );
 }
 </script>

@@ -2,13 +2,13 @@ import { said, type Said } from '../../audit/said.ts';
 import { withTitles } from '../../base/titles.ts';
 
 export const PROPOSALS = {
-  heading: said('等待确认的变动', 'Changes that wait for confirmation'),
+  heading: said('等待确认的变动', 'Changes awaiting confirmation'),
   submitted: said(
     '已经登记，还没有生效：要等另一方确认。',
     'It is entered, but not in force until the other side confirms it.',
   ),
-  nothingWaits: said('现在没有等待确认的变动。', 'No change waits for confirmation.'),
-  waitsForYou: said('还没有生效，等您确认', 'Not in force yet: it waits for you'),
+  nothingWaits: said('现在没有等待确认的变动。', 'No changes are awaiting confirmation.'),
+  waitsForYou: said('还没有生效，等您确认', 'Not in force until you confirm it'),
   waitsForChair: withTitles(({ chair }) =>
     said(
       `还没有生效，等${chair.zh}确认。${chair.zh}不能确认的，请联系网站的运营方`,
@@ -21,7 +21,7 @@ export const PROPOSALS = {
   ),
   inForce: said(
     '已经生效，小区主页上注明“未经街道确认”',
-    'In force, and marked for the owners as not confirmed by the street office',
+    'In force, and marked for the owners as not confirmed by the subdistrict office',
   ),
   confirm: said('确认属实', 'Confirm it'),
   reject: said('不同意', 'Turn it down'),
@@ -37,7 +37,7 @@ export const PROPOSALS = {
   replaceEffect: withTitles(({ chair, member }) =>
     said(
       `确认以后，现在这一届马上成为往届，不能恢复。交接以后，不在新名单上的${chair.zh}和${member.zh}不能再进入工作台。`,
-      `The present committee then becomes an earlier one for good. After the hand-over, a ${chair.en} or member who is not on the new list loses the desk.`,
+      `The present committee then becomes an earlier one for good. After the hand-over, a ${chair.en} or member who is not on the new list loses access.`,
     ),
   ),
   rejectEffect: said('这项变动不会生效，一切照旧。', 'The change does not take effect, and all stays as it is.'),

@@ -12,7 +12,7 @@ export const T = {
   enterNextCommittee: said('登记别处选出的新一届', 'Enter a next committee elected elsewhere'),
   enterHint: said(
     '名单会马上发布到小区主页，请先核对姓名。',
-    'The names go on the estate’s page at once, so check them first.',
+    'The names go on the community page at once, so check them first.',
   ),
   enterNextHint: withTitles(({ chair }) =>
     said(
@@ -35,7 +35,7 @@ export const T = {
   enterAndPost: said('登记并公告', 'Enter and post'),
   startsOn: said('任期的第一天', 'First day of the term'),
   endsOn: said('任期的最后一天', 'Last day of the term'),
-  endsHint: said('以本小区的议事规则为准。', 'As the estate’s rules of procedure say.'),
+  endsHint: said('以本小区的议事规则为准。', 'As the community’s rules of procedure say.'),
   endsProposed: said(
     '已按在这里通过的议事规则填好；没有写明或不合本地规定的，按法定的年限。请核对。',
     'Filled in from the rules of procedure adopted here, or else from the law. Please check it.',
@@ -60,7 +60,7 @@ export const T = {
   makeLink: said('生成链接', 'Make the link'),
   existingAccountHint: said(
     '本人已经能登录这个工作台？选出账号，就不用再邀请：',
-    'If this person works at this desk already, choose their account instead:',
+    'If this person works at this staff console already, choose their account instead:',
   ),
   linkAccount: said('就是这个账号', 'This is the account'),
   inviteCaretaker: said('邀请临时负责人', 'Invite a caretaker'),
@@ -72,11 +72,11 @@ export const T = {
   editHint: withTitles(({ chair }) =>
     said(
       `姓名要和名册上的一样。改了姓名会重新公告名单；改成另一个人的，本小区有街道/社区的账号时，要${chair.zh}和他们都同意才生效。`,
-      `The name has to be the roll’s. A new name is posted with the list of members; another person’s needs both the ${chair.en} and a supervisor, if the estate has one.`,
+      `The name has to be the roll’s. A new name is posted with the list of members; another person’s needs both the ${chair.en} and a supervisor, if the community has one.`,
     ),
   ),
   building: said('楼栋', 'Building'),
-  stair: said('单元', 'Stair'),
+  stair: said('单元', 'Stairwell'),
   flatHint: said(
     '房号可以不填，系统会按姓名在名册里找。名册上对不上的，卖房不会自动发现。',
     'Without a flat, the name is looked up on the roll. If it is not found, a sale goes unnoticed.',
@@ -98,7 +98,7 @@ export const T = {
   ),
   leaveLinked: said(
     '这位在工作台上的权限随即取消。登记错了可以撤销。',
-    'The person’s role at the desk ends with it. A mistake can be taken back.',
+    'The person’s role at the staff console ends with it. A mistake can be undone.',
   ),
   saleHint: said(
     '这里只结束委员资格，不改业主名册。登记以后，请把名册上这一户改成新业主。',
@@ -106,23 +106,23 @@ export const T = {
   ),
   leaveUnlinked: said(
     '系统不知道这位的账号。如果本人能登录工作台，请另外到“人员与设置”里取消角色。登记错了可以撤销。',
-    'This person’s account is not known. If they can sign in at the desk, remove their role among the staff as well. A mistake can be taken back.',
+    'This person’s account is not known. If they can sign in at the staff console, remove their role among the staff as well. A mistake can be undone.',
   ),
   leaveSelf: said(
     '这是您本人：登记以后您就不能再进入这个小区的工作台，也不能自己撤销。',
-    'This is you: afterwards you can neither open this estate’s desk nor take it back.',
+    'This is you: afterwards you can neither open this community’s staff console nor take it back.',
   ),
   stillOwner: said('还是业主，更正资料', 'Still an owner: correct'),
   hasSold: said('已经卖房', 'Has sold'),
   stepInEffect: said(
     '请先由业委会开会决定。登记以后，递补的公告马上发布到小区主页。',
-    'The committee decides this at a meeting first. The notice goes on the estate’s page at once.',
+    'The committee decides this at a meeting first. The notice goes on the community page at once.',
   ),
   stepIn: said('递补并公告', 'Seat and post'),
   setOffices: said('登记分工和任期', 'Set offices and dates'),
   officesHint: said(
     '分工由业委会开会推选。保存以后名单发布到小区主页，委员在工作台上的权限跟着分工走。',
-    'The committee chooses its offices at a meeting. Saving posts the list, and the members’ rights at the desk follow their offices.',
+    'The committee chooses its offices at a meeting. Saving posts the list, and the members’ rights at the staff console follow their offices.',
   ),
   saveAndPost: said('保存并公告', 'Save and post'),
   handOver: said('完成交接', 'Hand over'),
@@ -162,31 +162,31 @@ export const T = {
   ),
   renewalHint: said(
     '换届是由全体业主重新选举全部委员，通常要两个多月。请先报告街道，成立换届小组。',
-    'All owners elect all members anew, which usually takes over two months. First tell the street office, which forms the renewal group.',
+    'The owners elect a whole new committee, which usually takes over two months. First tell the subdistrict office, which forms the renewal group.',
   ),
   onlyDraft: said(
     '现在只是建好一次表决的草稿，公示名册以前业主看不到。',
     'This only creates the draft of a vote. Owners see nothing until its roll is published.',
   ),
-  changes: said('委员的离任和补入', 'Who left and who joined'),
+  changes: said('委员的离任和补入', 'Membership changes'),
   viewNotice: said('查看、打印公告', 'See and print the notice'),
   printNotice: said('打印公告', 'Print the notice'),
   eventWithdrawn: said(
     '已经公告更正。请到“公告栏”里打印出来张贴。',
-    'A correction is posted. Print it from the board and hang it up.',
+    'The correction is published. Print it from the board and post it.',
   ),
   listNotice: said('任期和分工的公告', 'Notice of dates and offices'),
   withdrawEvent: said('撤销', 'Take back'),
-  withdrawHeading: said('撤销这项变动', 'Take this change back'),
+  withdrawHeading: said('撤销这项变动', 'Undo this change'),
   withdrawEffect: said(
     '只用于登记错了的。小区主页上会发布更正，席位和角色恢复原样。',
     'Only for a mistake. A correction is posted, and seat and role are as before.',
   ),
-  withdrawAndPost: said('撤销并公告更正', 'Take back and post a correction'),
+  withdrawAndPost: said('撤销并公告更正', 'Undo and post a correction'),
   earlierTerms: said('往届', 'Earlier committees'),
   printNotices: said(
     '公告已经发布到小区主页，请再打印出来，贴到小区的公告栏。',
-    'Each notice is on the estate’s page. Print it and hang it on the estate’s boards too.',
+    'Each notice is on the community page. Print it and post it on the community’s boards too.',
   ),
   caretaker: said('临时负责人', 'caretaker'),
   handOverSelf: said(

@@ -43,7 +43,7 @@ const date = computed(() => {
   return said(`${name.zh} 星期${weekday.zh}`, `${weekday.en} ${name.en}`);
 });
 
-const ONLY_SOME = said('小区很多，这里只列了一部分。', 'There are many estates; these are only some of them.');
+const ONLY_SOME = said('小区很多，这里只列了一部分。', 'There are many communities; these are only some of them.');
 /**
  * Each costs a request. An office has its overview, and the operator is asked only into estates where something waits.
  */

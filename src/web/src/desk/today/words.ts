@@ -7,7 +7,7 @@ export const T = {
   tasks: said('待办', 'To do'),
   nothing: said('现在没有等您办的事。', 'Nothing needs your attention now.'),
   nothingElse: said('没有别的事等您处理。', 'Nothing else needs your attention.'),
-  elsewhere: said('其他小区的待办', 'In other estates'),
+  elsewhere: said('其他小区的待办', 'In other communities'),
   noHurry: said('不急', 'no hurry'),
   more: said('详情', 'Details'),
   doneElsewhere: said('在系统外面办完了？', 'Done outside this service?'),
@@ -30,20 +30,20 @@ export const T = {
   calendar: said('日程', 'Calendar'),
   votingDays: said('投票期', 'voting'),
   postedDays: said('公示、公告期', 'on display'),
-  expectedDays: said('贴好后公示（预计）', 'on display once hung'),
+  expectedDays: said('贴好后公示（预计）', 'on display once posted'),
 
-  noPoll: said('这个小区现在没有进行中的业主大会表决。', 'No vote of the assembly is under way in this estate.'),
+  noPoll: said('这个小区现在没有进行中的业主大会表决。', 'No vote of the assembly is under way in this community.'),
   toFiled: said('看以往的表决', 'See past votes'),
   onlyOperator: said(
     '这个小区由它的负责人办理。您是系统管理员，看不到其中的表决。设置街道，请到“系统”。',
-    'This estate is in the hands of its chair. As the operator you do not see its votes. Street offices are under System.',
+    'This community is in the hands of its chair. As the operator you do not see its votes. Subdistrict offices are under System.',
   ),
-  newCommunity: said('新建小区', 'New estate'),
+  newCommunity: said('新建小区', 'New community'),
   noRole: said(
     '您还没有加入任何小区。请打开邀请链接，或请负责人发一个。',
-    'You belong to no estate yet. Open your invitation link, or ask the chair for one.',
+    'You have not joined a community yet. Open your invitation link, or ask the chair for one.',
   ),
-  noEstate: said('还没有小区，请先新建一个', 'Enter the first estate'),
+  noEstate: said('还没有小区，请先新建一个', 'Create the first community'),
   noEstateHint: said(
     '然后邀请负责人，由负责人导入业主名册、发起表决。',
     'Then invite its chair, who imports the roll and begins the vote.',
@@ -64,12 +64,12 @@ export const WEEKDAYS = [
 export const goFirst = (stairs: number, people: number): Said =>
   said(
     `先去最要紧的 ${stairs} 个单元，那里还有 ${people} 人没有投。`,
-    `Stairs to visit first: ${stairs}. Not voted there: ${people}.`,
+    `Stairwells to visit first: ${stairs}. Not voted there: ${people}.`,
   );
 export const groupUntil = (day: Said): Said =>
   said(
     `筹备期限是 ${day.zh}，投票最好在这天以前截止`,
-    `The preparatory group has until ${day.en}: best end the voting by then`,
+    `The preparatory group has until ${day.en}: aim to close voting by then`,
   );
 /**
  * Badges count only the tasks that are due, so the others are named apart. `isRest` says that the first task has a card
@@ -79,7 +79,7 @@ export function countTasks(due: number, unhurried: number, isRest: boolean): Sai
   if (due === 0) return said(`${unhurried} 件，都不急`, `${unhurried}, none urgent`);
   const { zh, en } = isRest ? said(`还有 ${due} 件`, `${due} more`) : said(`${due} 件`, String(due));
   if (unhurried === 0) return said(`${zh}，急的在前`, `${en}, most urgent first`);
-  return said(`${zh}，急的在前；另有 ${unhurried} 件不急`, `${en}, most urgent first; and ${unhurried} in no hurry`);
+  return said(`${zh}，急的在前；另有 ${unhurried} 件不急`, `${en}, most urgent first; and ${unhurried} not urgent`);
 }
 export const countOthers = (tasks: number): Said => said(`等别人办的 ${tasks} 件`, `Waiting for others: ${tasks}`);
 

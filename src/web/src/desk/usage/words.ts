@@ -33,20 +33,24 @@ export const SHARES: Readonly<Record<Usage['today'][number]['share'], Said>> = {
 
 const SHARES_HINT = said(
   '额度按用途分开，其中三成只给投票验证码。一次表决，每户一天最多要 7 条。',
-  'The limit is divided by use, and three tenths are only for voting codes. A poll needs up to 7 messages a day for each flat.',
+  'The limit is divided by use, and 30% is reserved for voting codes. A poll needs up to 7 messages a day for each flat.',
 );
 const MESSAGES = said('每天最多发几条', 'Messages a day');
 const GIGABYTES = said('最多多少 GB', 'Size in GB');
 
 export const LIMITS: Readonly<Record<LimitName, { readonly name: Said; readonly label: Said; readonly hint: Said }>> = {
-  sms_per_day: { name: said('整个系统每天的短信', 'The service’s messages a day'), label: MESSAGES, hint: SHARES_HINT },
+  sms_per_day: {
+    name: said('整个系统每天的短信', 'Daily messages for the service'),
+    label: MESSAGES,
+    hint: SHARES_HINT,
+  },
   sms_per_estate: {
-    name: said('每个小区每天的短信', 'An estate’s messages a day'),
+    name: said('每个小区每天的短信', 'Daily messages per community'),
     label: MESSAGES,
     hint: SHARES_HINT,
   },
   estate_mib: {
-    name: said('每个小区的文件', 'An estate’s files'),
+    name: said('每个小区的文件', 'A community’s files'),
     label: GIGABYTES,
     hint: said('1 GB 是 1024 MB。调低额度不会删掉已有的文件。', '1 GB is 1024 MB. A lower quota deletes no file.'),
   },
@@ -90,13 +94,13 @@ export const T = {
       `这个月整个系统共发 ${count(sent)} 条。联名、登录和报警的短信只算在这个总数里。`,
       `The service sent ${count(sent)} in this month. Messages of petitions, sign-ins and alerts are only in this total.`,
     ),
-  estate: said('小区', 'Estate'),
+  estate: said('小区', 'Community'),
   sentInMonth: said('这个月的短信', 'Messages in the month'),
   sentToday: said('今天的短信 / 额度', 'Today / limit'),
   files: said('文件 / 额度', 'Files / quota'),
-  changeMessages: (estate: string): Said => said(`调整${estate}的短信额度`, `Change the messages of ${estate}`),
-  changeFiles: (estate: string): Said => said(`调整${estate}的文件额度`, `Change the files of ${estate}`),
-  noEstate: said('没有找到小区。', 'No estate was found.'),
+  changeMessages: (estate: string): Said => said(`调整${estate}的短信额度`, `Change the SMS limit for ${estate}`),
+  changeFiles: (estate: string): Said => said(`调整${estate}的文件额度`, `Change the file quota for ${estate}`),
+  noEstate: said('没有找到小区。', 'No community was found.'),
 };
 
 export const ORDERS = {

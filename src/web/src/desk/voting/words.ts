@@ -17,9 +17,9 @@ export const T = {
     '填 8 位编号，或者用扫码枪扫存根上的小码。不要扫大码：那是业主投票用的。',
     'Type the 8 characters, or scan the small code on the stub. Never scan the large code: the owner votes with it.',
   ),
-  byHand: said('在这里登记一张投票通知单', 'Note a slip here'),
+  byHand: said('在这里登记一张投票通知单', 'Record a slip'),
   how: said('怎么送到的', 'How'),
-  noteDelivery: said('记下已送达', 'Note the delivery'),
+  noteDelivery: said('记下已送达', 'Record the delivery'),
   undelivered: said('没有送达记录的', 'no delivery on record'),
   reachedOtherwise: said(
     '已经领到纸质选票的、已经公告送达的，不算没有送到。',
@@ -27,7 +27,7 @@ export const T = {
   ),
   notWhoVoted: said(
     '这里只看登记过的送达，不显示谁投了票。已经投票的业主，送达也要登记。',
-    'This shows recorded deliveries, never who has voted. Record the delivery also for owners who have.',
+    'This shows deliveries, never who has voted. Record each delivery even if the owner has already voted.',
   ),
   deliveriesEnded: said(
     '计票已经完成，送达不能再补登。有签收存根的请留好，备案时向街道说明。',
@@ -41,36 +41,36 @@ export const T = {
   turnout: said('投票情况', 'Turnout'),
   when: said(
     '投票开始以后，这里显示还差多少、该去哪个单元。',
-    'Once the voting has begun, this shows what is missing and which stairs to visit.',
+    'Once voting has begun, this shows what is missing and which stairwells to visit.',
   ),
-  byStair: said('全部单元的数字', 'The figures of all stairs'),
+  byStair: said('全部单元的数字', 'Figures for all stairwells'),
   gap: said('离三分之二还差多少', 'How far from two thirds'),
   tookPart: said('参与表决', 'Turnout'),
   ownBuildings: said('这里只有您负责的楼栋。', 'Only your own buildings are shown.'),
   ownBuildingsButGap: said(
     '“还差多少”是全小区的；其余只有您负责的楼栋。',
-    'The gap is that of the whole estate; all else is about your own buildings.',
+    'The shortfall is for the whole community. The other figures are for your buildings.',
   ),
-  mostOpen: said('未投最多的单元', 'Where most have not voted'),
-  allVoted: said('每个单元都投完了。', 'Every stair has voted.'),
+  mostOpen: said('未投最多的单元', 'Most outstanding votes'),
+  allVoted: said('每个单元都投完了。', 'Every stairwell has voted.'),
   canvasser: said('谁上门', 'Canvasser'),
   open: said('未投', 'Left'),
   area: said('面积', 'Area'),
   sum: said('合计', 'In all'),
   remindHow: said(
     '上门提醒投票：系统不显示哪一户没投，请到没投的人多的单元挨户提醒。要纸质选票的，请计票人印给他。',
-    'To remind owners: no screen shows which home has not voted, so visit every door of the stairs where most are missing. Tellers print paper ballots.',
+    'To remind owners: no screen shows which home has not voted, so visit every door of the stairwells where most are missing. Tellers print paper ballots.',
   ),
-  toStairs: said('看哪些单元人多', 'See those stairs'),
+  toStairs: said('看哪些单元人多', 'See those stairwells'),
   forgetMissed: said('知道了', 'Dismiss'),
   missed: said(
     '这些没有登记上，请核对编号再输一次：',
     'These were not recorded. Check each serial and enter it again:',
   ),
   visit: said('安排上门', 'Arrange visits'),
-  whichStair: said('提醒哪个单元', 'Which stair'),
+  whichStair: said('提醒哪个单元', 'Which stairwell'),
   notVoted: (who: Said) => said(`${who.zh}未投`, `${who.en} left`),
-  stair: said('单元', 'Stair'),
+  stair: said('单元', 'Stairwell'),
   voted: said('已投', 'Voted'),
   openPeople: said('未投人数', 'People left'),
   openArea: said('未投面积', 'Area left'),
@@ -80,7 +80,7 @@ export const T = {
   remind: said('短信提醒', 'Remind by SMS'),
   remindNote: said(
     '只发给这个单元还没有投、留了手机号的业主，您看不到是谁。三天最多一次；晚上 9 点以后的，早上 8 点发。',
-    'It goes to the owners of this stair who have a mobile number and have not voted; you do not see who. At most every three days, and not between 21:00 and 08:00.',
+    'It goes to the owners of this stairwell who have a mobile number and have not voted; you do not see who. At most every three days, and not between 21:00 and 08:00.',
   ),
   remindInstead: said(
     '发不了提醒；请张贴投票提醒，或请人上门。',
@@ -89,13 +89,13 @@ export const T = {
   remindNow: said('发送', 'Send'),
   reminded: said('提醒已经安排发送。', 'The reminders are queued.'),
   messages: said('看短信送到没有', 'See whether messages arrived'),
-  extend: said('延长投票', 'Extend the voting'),
+  extend: said('延长投票', 'Extend voting'),
   extendNote: said(
     '只能延长一次，不能撤回，所有人都看得到。延长以后请贴出公告。',
-    'Possible once. It cannot be taken back, and everybody sees it. Put up a notice afterwards.',
+    'You can extend only once. This is public and cannot be undone. Post a notice afterwards.',
   ),
   newEnd: said('新的截止时间', 'New end'),
-  extended: said('已经延长。', 'The voting is extended.'),
+  extended: said('已经延长。', 'Voting is extended.'),
 
   witness: said('当面核验', 'Confirm a voter'),
   onlyThisVote: said('业主的手机上是两个号码？', 'Does the phone show two numbers instead?'),
@@ -111,12 +111,12 @@ export const T = {
   developerVotes: said('这套房由建设单位投票。', 'The developer votes for this flat.'),
   representative: said('表决代表', 'Voting representative'),
   notTheOwner: said('不是本人，返回', 'Not the owner: go back'),
-  serial: said('通知单编号', 'Serial of the slip'),
+  serial: said('通知单编号', 'Slip number'),
   pairing: said('确认码', 'Four digits'),
   confirm: said('证件看过了，确认是本人', 'I saw the document: confirm'),
   confirmed: said(
     '已确认，业主的手机会自动继续。请不要看业主怎么选。',
-    'Confirmed; the owner’s phone goes on by itself. Please do not watch them choose.',
+    'Confirmed; the owner’s phone continues automatically. Please do not watch them choose.',
   ),
 };
 
@@ -133,7 +133,10 @@ export const CHART = {
 export const neededEachDay = (days: number, people: number): Said =>
   days === 1
     ? said(`最后一天，还要 ${people} 人`, `The last day: ${people} more are needed`)
-    : said(`连今天还有 ${days} 天，平均每天要 ${people} 人`, `${days} days with today: ${people} a day are needed`);
+    : said(
+        `连今天还有 ${days} 天，平均每天要 ${people} 人`,
+        `${days} days left, including today: ${people} needed per day`,
+      );
 
 export function forecastSaid(days: number, people: number, missing: number): Said {
   const gap = missing > 0 ? said(`，仍少 ${missing} 人`, `, still ${missing} short`) : said('', '');
@@ -144,7 +147,7 @@ export function forecastSaid(days: number, people: number, missing: number): Sai
 }
 
 export const MAP = {
-  heading: said('各单元还有几人没投', 'Not voted, by stair'),
+  heading: said('各单元还有几人没投', 'Not voted, by stairwell'),
   first: T.first,
   /** A roof has no room for the English word. */
   roof: ({ zh, en }: Said): Said => said(zh, en.replace(/^building /, '')),
@@ -153,18 +156,18 @@ export const peopleFromTo = (least: number, most: number): Said => {
   const range = least === most ? `${least}` : `${least}–${most}`;
   return said(`${range} 人`, `${range} left`);
 };
-export const stairNamed = (stair: string): Said => said(`${stair}单元`, `stair ${stair}`);
+export const stairNamed = (stair: string): Said => said(`${stair}单元`, `stairwell ${stair}`);
 export const mapSummary = (stairs: number, people: number): Said =>
   said(
     `一格是一个单元。${stairs} 个单元共 ${people} 人未投；不显示是哪一户。`,
-    `A cell is a stair. Stairs: ${stairs}; not voted: ${people}. Who they are is not shown.`,
+    `Each cell is one stairwell. Stairwells: ${stairs}; not voted: ${people}. Who they are is not shown.`,
   );
 
 export const endsAt = (end: Said): Said => said(`${end.zh} 截止`, `ends ${end.en}`);
 export const enoughStairs = (stairs: number): Said =>
   stairs === 1
-    ? said('这个单元都投了就够', 'This stair would be enough')
-    : said(`这 ${stairs} 个单元都投了就够`, `These ${stairs} stairs would be enough`);
+    ? said('这个单元都投了就够', 'This stairwell would be enough')
+    : said(`这 ${stairs} 个单元都投了就够`, `These ${stairs} stairwells would be enough`);
 export const otherStairs = (stairs: number): Said => said(`另 ${stairs} 个单元`, `${stairs} more`);
 export const requestedReminders = (people: number): Said =>
   said(
@@ -178,22 +181,22 @@ export const D = {
     hasPublicAddress,
     said(
       '上门的人用手机记，楼道里没有信号也行。出门前先在有网的地方打开一次。',
-      'Canvassers note visits on their phones, also without signal. Open the page once before leaving.',
+      'Canvassers note visits on their phones, even without a signal. Open the page once before leaving.',
     ),
     said(
       '上门时记在纸上，回来在这台电脑上录入。',
       'Take notes on paper at the doors, and enter them on this computer afterwards.',
     ),
   ),
-  open: said('打开“我的楼栋”', 'Open “My stairs”'),
+  open: said('打开“我的楼栋”', 'Open “My stairwells”'),
   rule: said('要不要在送达时拍照', 'Photos of deliveries'),
   ruleHint: said('议事规则或街道有要求的才改。', 'Change this only if your rules or the office ask for them.'),
-  ruleSet: said('已保存。手机下次联网后生效。', 'Saved. Phones follow when they next have signal.'),
-  which: said('查看和打印哪个单元', 'Stair to show and print'),
-  lists: said('上门名单', 'Lists by stair'),
+  ruleSet: said('已保存。手机下次联网后生效。', 'Saved. Phones update when they next connect.'),
+  which: said('查看和打印哪个单元', 'Stairwell to show and print'),
+  lists: said('上门名单', 'Lists by stairwell'),
   register: said('送达登记表', 'Register of deliveries'),
   notice: said('起草送达公告', 'Draft the public notice'),
-  care: said('要处理的', 'To see to'),
+  care: said('要处理的', 'To follow up'),
   paperWay: said(
     '要纸质选票的：由计票人在“印发纸质选票”里印好，送到业主手里，再在“收票台”登记为“交给业主的票”。',
     'For a paper ballot, a teller prints it under “Print paper ballots”, has it brought to the owner, and records that at the envelope desk.',

@@ -21,7 +21,7 @@ const loadPage = (cursor: string | undefined): Promise<Page<BoardItem>> =>
   fetchJson(path(`board${query({ kind: kind.value, cursor, limit: 20 })}`));
 
 const T = {
-  kind: said('只看一类', 'Only one kind'),
+  kind: said('只看一类', 'Filter by type'),
   allKinds: said('全部公告', 'All notices'),
   noEntries: said('还没有公告。', 'Nothing is posted yet.'),
   noneOfKind: said('这一类还没有公告。', 'Nothing of this kind is posted yet.'),

@@ -62,7 +62,7 @@ const WARNINGS: Record<Exclude<Outcome, 'included'>, { verdict: Said; advice: Sa
   unsigned: {
     verdict: said(
       '小区印记（好比公告上盖的章）和您上次来的时候不一样。',
-      'The estate’s fingerprint is not that of your last visit.',
+      'The community’s fingerprint has changed since your last visit.',
     ),
     advice: said(
       '以前的公告和回执没法再核对了。请保存上次的防改码（能证明公告栏原样的图片），告诉居委会。',
@@ -74,13 +74,13 @@ const WARNINGS: Record<Exclude<Outcome, 'included'>, { verdict: Said; advice: Sa
 const T = {
   save: said('保存上次的防改码', 'Save the earlier checkpoint'),
   dismiss: said('知道了，不再提醒', 'Do not warn me again'),
-  fingerprint: said('小区印记', 'The estate’s fingerprint'),
-  onlyForChecks: said('核对时才用', 'only for a check'),
-  compare: said('应当和楼道里那张二维码上印的一样。', 'It should be the one on the poster in your stair.'),
+  fingerprint: said('小区印记', 'The community’s fingerprint'),
+  onlyForChecks: said('核对时才用', 'for verification'),
+  compare: said('应当和楼道里那张二维码上印的一样。', 'It should match the poster in your stairwell.'),
   provedFrom: ({ zh, en }: Said): Said =>
     said(
       `从 ${zh}起，公告改没改过可以核对：扫纸质公告上的二维码就行。`,
-      `Since ${en}, any change of an entry shows: scan the QR code on a printed notice.`,
+      `Changes since ${en} can be detected by scanning the QR code on a printed notice.`,
     ),
 };
 </script>

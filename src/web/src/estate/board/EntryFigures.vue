@@ -16,7 +16,7 @@ const T = {
   openingMismatch: ({ zh, en }: Said): Said =>
     said(
       `上一期现在的期末余额是 ${zh}，和这里的期初余额不一致。`,
-      `The period before now closes with ${en}, which differs from this opening balance.`,
+      `The previous period now closes with ${en}, which differs from this opening balance.`,
     ),
   period: said('期间：', 'Period: '),
   displayPeriod: said('公示期：', 'On display: '),

@@ -41,7 +41,7 @@ const T = {
     '这份公告的内容和它的校验码对不上，请告诉居委会。',
     'This text does not match its digest. Tell the residents’ committee.',
   ),
-  correctedNote: said('这份公告已有更正，以更正后的为准。', 'This entry was corrected; the correction holds.'),
+  correctedNote: said('这份公告已有更正，以更正后的为准。', 'This entry was replaced by a correction.'),
   toCorrection: said('看更正后的公告', 'Read the correction'),
   viewCorrectedEntry: said('这是一份更正，看原来的公告', 'This is a correction: read the earlier entry'),
   counted: said(
@@ -55,7 +55,7 @@ const T = {
   relayed: ({ zh, en }: Said): Said =>
     said(
       `这份公告是${zh}替落款单位录入的（代录），内容以落款单位的原件为准。`,
-      `This was entered by ${en}. The original of the body that signs it holds.`,
+      `This was entered by ${en}. The issuing body’s original prevails.`,
     ),
   firstFigures: said('更正以前，最初公布的数字', 'The figures as they were first posted'),
   toPoll: said('看这次表决的结果', 'See the result of the vote'),

@@ -62,11 +62,11 @@ const VERDICTS: Record<Finding, { tone: string; verdict: Said; advice: Said }> =
     tone: 'bad',
     verdict: said(
       '✗ 纸上的二维码不是本小区为这份公告签的。',
-      '✗ The estate did not sign the printed QR code for this entry.',
+      '✗ The community did not sign the printed QR code for this entry.',
     ),
     advice: said(
       '请再扫一次。还是这样，请把这张纸拍下来，告诉居委会。',
-      'Scan it again. If it stays so, photograph the paper and tell the residents’ committee.',
+      'Scan it again. If it still fails, photograph the paper and tell the residents’ committee.',
     ),
   },
 };

@@ -41,7 +41,7 @@ const T = {
   submit: said('提交', 'Hand in'),
   noCode: said(
     '不填验证码也能提交，由工作人员核对号码。',
-    'You can hand it in without one, and the staff check the number.',
+    'You can submit without a code. Staff will check the number.',
   ),
   withoutCode: said('不用验证码，直接提交', 'Hand in without a code'),
 };

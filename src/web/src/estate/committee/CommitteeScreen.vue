@@ -18,14 +18,14 @@ const termQuery = ask(readCommittee);
 
 const T = {
   heading: said('业主委员会', 'The owners’ committee'),
-  noCommittee: said('这里还没有本小区业委会的记录。', 'No committee of this estate is recorded here.'),
+  noCommittee: said('这里还没有本小区业委会的记录。', 'No committee of this community is recorded here.'),
   termEnded: said(
     '本届任期已满，不能再召集业主大会或作决定，要换届选举。',
     'The term has ended. The committee can neither convene nor decide, and the next one has to be elected.',
   ),
   unconfirmed: said(
     '本届的任期或成员有业委会自行登记的内容，未经街道确认。',
-    'The committee entered this term, more time or a member by itself. The street office has not confirmed it.',
+    'This term, an extension or a member was entered by the committee itself and is not confirmed by the subdistrict office.',
   ),
   tooFewMembers: said(
     '在任委员人数不足，需要重新选举。',
@@ -33,7 +33,7 @@ const T = {
   ),
   members: said('委员', 'Members'),
   alternates: said('候补委员', 'Alternates'),
-  changes: said('委员的离任和补入', 'Who left and who joined'),
+  changes: said('委员的离任和补入', 'Membership changes'),
   leftSeat: said('离任', 'left'),
   tookSeat: said('出任委员', 'took a seat'),
   election: said('查看选举结果', 'See the election’s result'),

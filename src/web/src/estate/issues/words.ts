@@ -19,7 +19,7 @@ export const PERSONAL_DETAILS: Readonly<Record<Schema<'IssueDetails'>['shares'][
 
 export const LINK_LABELS: Readonly<Record<Link['kind'], Said>> = {
   meeting: said('已提交业委会会议', 'Brought to a committee meeting'),
-  list: said('已发起意见调查或签名', 'Led to a survey or a named list'),
+  list: said('已发起意见调查或签名', 'Led to a consultation'),
   poll: said('已提交业主大会表决', 'Brought to a vote of the owners'),
 };
 
@@ -43,11 +43,11 @@ export const T = {
   reportOrRaise: said('报修、提问题', 'Report a fault or raise an issue'),
   noIssues: said(
     '小区里有事要办，点“提问题”。办到哪一步、怎么答复，都在这里公开。',
-    'If something needs doing in the estate, raise an issue. Progress and answer are published here.',
+    'If something needs doing in the community, raise an issue. Progress and answer are published here.',
   ),
   myIssues: said('我提的', 'Raised by me'),
   myObjection: said('我的异议', 'My objection'),
-  otherIssues: said('小区的问题', 'The estate’s issues'),
+  otherIssues: said('小区的问题', 'The community’s issues'),
   allIssues: said('全部', 'All'),
   findByNumber: said('按编号查', 'Find by number'),
   number: said('编号', 'Number'),
@@ -56,11 +56,11 @@ export const T = {
   waiting: said('等待受理', 'not taken up yet'),
   waitingNote: said(
     '已经收到。工作人员受理以后，这里会写明由谁办理。',
-    'It is received. Once the staff take it up, this page says who is responsible.',
+    'Received. Once staff accept it, this page will show who is responsible.',
   ),
   open: said('办理中', 'in hand'),
   overdue: said('已超期', 'overdue'),
-  pastFirstDue: said('已过原定期限', 'past its first date'),
+  pastFirstDue: said('已过原定期限', 'past its original deadline'),
   closed: said('已办结', 'closed'),
   answered: said('已答复', 'answered'),
   unresolved: said('未解决', 'unresolved'),
@@ -73,7 +73,7 @@ export const T = {
   noObjections: said('还没有人提出异议', 'Nobody has objected so far'),
   objectionNote: said(
     '受影响的人都可以提，不住在这个范围里也可以。异议和结果分开记，不改变结果。',
-    'Anybody affected may object, also from elsewhere. Objections are kept apart from the result and do not change it.',
+    'Anyone affected may object, wherever they live. Objections are recorded separately and do not change the result.',
   ),
   raiseObjection: said('我有异议', 'Object'),
   toList: said('看异议针对的事项', 'See what it objects to'),
@@ -84,7 +84,7 @@ export const T = {
   sharedDetails: said('如果交给物业办，可以告诉物业哪些？', 'If it goes to the property company, what may it be told?'),
   sharedDetailsHint: said(
     '不勾的不告诉物业。要上门修的，请勾上房号和联系方式。',
-    'It is not told what you leave unticked. If somebody has to come, tick flat and phone.',
+    'Only ticked details are shared. If you need a visit, tick flat and phone.',
   ),
   sharedDetailsReminder: said(
     '还没有提交。要物业上门的，请勾上“房号”和“联系方式”；不用上门的，直接再点“提交”。',
@@ -96,14 +96,14 @@ export const T = {
   ),
   sendingPhotos: said('正在传照片，请先不要关掉这一页…', 'The photos are being sent; please keep this page open…'),
   seeProgress: said('看进展', 'See its progress'),
-  photoFailed: said('问题已经收到，但照片没有传上去。', 'The issue is received, but a photo was not.'),
+  photoFailed: said('问题已经收到，但照片没有传上去。', 'Your issue was received, but a photo failed to upload.'),
   retryPhotos: said('再传一次照片', 'Send the photos again'),
   sendIssue: said('提交', 'Send'),
 } satisfies Record<string, Said>;
 
 /** Texts about an owner's own issue or objection. */
 export const OWN = {
-  words: said('我的原话（不公开）', 'My words (not published)'),
+  words: said('我的原话（不公开）', 'My message (not published)'),
   inMyName: said('用我的名字提的', 'Raised in my name'),
   unconfirmed: said('未确认是本人：提交时只填了姓名和手机号', 'Unconfirmed: the sender was not signed in'),
   typedWords: said('提交的原话（不公开）', 'The submitted text (not published)'),
@@ -123,7 +123,7 @@ export const OWN = {
   noCode: said('也可以当面告诉工作人员。', 'You can also tell the staff in person.'),
   notYours: said('这条异议不是您提的。', 'This objection is not yours.'),
   add: said('补充', 'Add to it'),
-  addition: said('还要说什么', 'What else there is to say'),
+  addition: said('还要说什么', 'Further details'),
   notPublished: said('不公开，接在您的原话后面。', 'It is not published, and follows your earlier words.'),
   sameReaders: said(
     '不公开，接在您的原话后面。交给物业办的，物业也能看到。',
@@ -139,13 +139,13 @@ export const OWN = {
     '撤回以后，这一条公开写“已撤回”，不再算未解决的异议。不能恢复，但可以另提一条。',
     'It is then shown as withdrawn, and no longer as unresolved. This cannot be undone, but you can raise a new one.',
   ),
-  reason: said('为什么撤回（可以不写）', 'Why you withdraw it (optional)'),
+  reason: said('为什么撤回（可以不写）', 'Reason (optional)'),
 } satisfies Record<string, Said>;
 
 const REPORTER_FIELDS = {
   name: said('您的姓名', 'Your name'),
   room: said('您家的房号', 'Your flat'),
-  roomHint: said('例如：3 栋 2 单元 501', 'e.g. building 3, stair 2, flat 501'),
+  roomHint: said('例如：3 栋 2 单元 501', 'e.g. building 3, stairwell 2, flat 501'),
   contact: said('怎么联系您', 'How to reach you'),
   contactHint: said('手机号就可以', 'A phone number will do'),
 };
@@ -158,7 +158,7 @@ export const ISSUE_FORM = {
     '您填的都不公开，先交给小区和街道社区的工作人员看。公开的是他们写的摘要和答复。',
     'Nothing that you enter is published. The community’s staff and the supervising office read it, and publish a summary and the answer.',
   ),
-  text: said('什么事', 'What is the matter'),
+  text: said('什么事', 'Describe the issue'),
   textHint: said(
     '在哪里，怎么了。如果交给物业办，物业能看到这段话和照片。',
     'Where, and what is wrong. If it goes to the property company, it reads this and sees the photos.',

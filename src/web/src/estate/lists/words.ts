@@ -6,7 +6,7 @@ import type { RecordedResponse, NamedList, Purpose } from './list.ts';
 
 export const T = {
   notSecret: said('记名，不保密。', 'Not secret.'),
-  noDecision: said('不是表决，不产生决定', 'This is no vote and decides nothing'),
+  noDecision: said('不是表决，不产生决定', 'This is not a binding vote'),
   evidenceLater: said(
     '每条记录都有一张回执。结束以后，凭回执可以核对自己那一条有没有被改。',
     'Each entry gets a receipt. After the end, it shows whether your entry was changed.',
@@ -45,7 +45,7 @@ export const T = {
   toIdentity: said('下一步：确认是您本人', 'Next: confirm who you are'),
   beginComment: said('我要提意见', 'Comment'),
   chosen: said('已选', 'Chosen'),
-  maySkip: said('不想答的题可以不选。', 'Leave out what you do not want to answer.'),
+  maySkip: said('不想答的题可以不选。', 'You can skip any question.'),
   several: said('（可多选）', ' (several answers allowed)'),
   severalNote: said(
     '可多选的题，各项相加可能超过 100%。',
@@ -54,14 +54,14 @@ export const T = {
   chooseOne: said('请先选一个答案。', 'Choose an answer first.'),
   writeComment: said('请写下您的意见。', 'Write your comment first.'),
   tooLong: said('写得太长了，请删去一些。', 'This is too long; shorten it.'),
-  paragraph: said('对哪一段有意见', 'On which paragraph'),
+  paragraph: said('对哪一段有意见', 'Which paragraph?'),
   wholeDraft: said('整个草案', 'The whole draft'),
   comment: said('您的意见', 'Your comment'),
   remark: said('还有什么想说的（可以不填）', 'Anything to add (optional)'),
   remarkIsNoObjection: said('这里写的不算异议；异议要另外提。', 'This is not an objection, which is made separately.'),
   objectionIsSeparate: said(
     '投反对票不算提异议。受到影响、要求处理的，请点“我有异议”。',
-    'A vote against is no objection. If you are affected and want that dealt with, object as well.',
+    'Voting against is not an objection. If you are affected and want action, object as well.',
   ),
   questionSkipped: said('没选', 'No answer'),
 
@@ -74,7 +74,7 @@ export const T = {
   responseWithdrawn: said('已撤回，现在算您没有参加。', 'Withdrawn: you count as not having taken part.'),
   cancel: said('取消', 'Cancel'),
   toHome: said('回我家', 'My home'),
-  toList: said('看原文和进展', 'The text, and how it stands'),
+  toList: said('看原文和进展', 'See the text and progress'),
   alsoAtHome: said('以后在“我家”也找得到', 'You will also find it under “My home”'),
   notSentYet: said('还没有提交，请点下面的按钮。', 'Not sent yet: press the button below.'),
   replacesEarlier: said(
@@ -121,25 +121,25 @@ export const T = {
   otherOwner: said('换一位业主', 'Another owner'),
 
   result: said('结果', 'Result'),
-  circumstances: said('名册变动和答复方式', 'Changes of the roll, and how the answers came'),
+  circumstances: said('名册变动和答复方式', 'Roll changes and response methods'),
   verdictDepends: said(
     '工作人员的更正或登记影响了这个结果，详见下面。',
-    'Corrections or entries of the staff decided this result; see below.',
+    'Corrections or entries by staff decided this result; see below.',
   ),
   objectionsPrefix: said('另有', 'Apart from it: '),
   didNotAnswer: said('没有回答', 'Did not answer'),
-  percentOfAll: said('百分比按范围内的全体业主计算。', 'Per cents are of all owners who were asked.'),
+  percentOfAll: said('百分比按范围内的全体业主计算。', 'Percentages are of all owners who were asked.'),
   percentOfParticipants: said(
     '同意、反对、弃权的百分比，按参与的业主计算。',
-    'Per cents of the answers are of those who took part.',
+    'Percentages of the answers are of those who took part.',
   ),
   roundingNote: said(
     '百分比只留一位小数，加起来可能不正好是 100%。',
-    'Per cents have one decimal, so they may not add up to exactly 100.',
+    'Percentages have one decimal, so they may not add up to exactly 100.',
   ),
   smallGroupWarning: said(
     '人少的时候，从面积的总数可能推算出某一户的选择。',
-    'Where few take part, the totals by area can give a home’s choice away.',
+    'If few take part, the totals by area can give a home’s choice away.',
   ),
   noticePeriodNote: said(
     '表决要至少提前 15 天通知业主（《物业管理条例》第 14 条），发布当天不算，所以先公示，期满才开始。',
@@ -153,7 +153,7 @@ export const T = {
   didNotTakePart: said('没有参与', 'Did not take part'),
   objectionsNote: said(
     '表决结果和异议分开记。表决通过，不等于异议已经解决，也不代替有关部门的手续。',
-    'Verdict and objections are kept apart. A vote that passes settles no objection and replaces no permit.',
+    'Objections are recorded separately. Passing a vote does not resolve them or replace a permit.',
   ),
   commentAdopted: said('采纳', 'Adopted'),
   commentDeclined: said('未采纳', 'Not adopted'),
@@ -167,7 +167,7 @@ export const ACTION_LABELS: Readonly<Record<Purpose, Readonly<Record<'taken' | '
     again: said('您已回答：查看或修改', 'You have answered: see or change it'),
   },
   comments: {
-    taken: said('已收到您的意见', 'Your comment is received'),
+    taken: said('已收到您的意见', 'Comment received'),
     again: said('查看我的意见，或再提一条', 'See my comments, or add one'),
   },
   signed_vote: {
@@ -242,7 +242,7 @@ export function describeReaders({ purpose, convener }: NamedList): Said {
   const isConvenedByEstate = convener === 'owners_committee' || convener === 'preparatory_group';
   const staff = isConvenedByEstate
     ? said(zh, en)
-    : said(`业委会或筹备组、${zh}`, `The estate’s committee and ${en.toLowerCase()}`);
+    : said(`业委会或筹备组、${zh}`, `The community’s committee and ${en.toLowerCase()}`);
   const published = {
     opinion: said(`对外只公布总数。${T.smallGroupWarning.zh}`, `Only totals are published. ${T.smallGroupWarning.en}`),
     comments: said('意见和答复会公布，不带房号和姓名。', 'Comments and answers are published without flat or name.'),

@@ -42,7 +42,7 @@ const describeCheck = (witness: string, { zh, en }: Said): Said =>
 const describeChange = ({ zh, en }: Said): Said =>
   said(
     `${zh}登记或更改。不是您要改的，请找居委会或街道。`,
-    `Given or changed on ${en}. If you did not ask for that, tell the residents’ committee or the street office.`,
+    `Given or changed on ${en}. If you did not ask for that, tell the residents’ committee or the subdistrict office.`,
   );
 </script>
 

@@ -4,19 +4,19 @@ export const T = {
   leave: said('换人或退出', 'Switch or sign out'),
   otherPerson: said('换一位业主', 'Another owner'),
   signOut: said('退出', 'Sign out'),
-  signOutHint: said('这部手机不再记住我', 'This phone forgets me'),
+  signOutHint: said('这部手机不再记住我', 'Forget me on this phone'),
   signOutAll: said('在所有手机上退出', 'Sign out everywhere'),
   signOutAllHint: said('手机丢了，或借过别人的手机', 'If a phone was lost or borrowed'),
-  polls: said('小区的投票', 'Votes in the estate'),
-  waiting: said('等我办的', 'Waiting for me'),
-  nothingWaits: said('现在没有要您办的事。', 'Nothing waits for you now.'),
+  polls: said('小区的投票', 'Votes in the community'),
+  waiting: said('等我办的', 'To do'),
+  nothingWaits: said('现在没有要您办的事。', 'You have nothing to do now.'),
   noSecondVote: said('已经投过的，不用再投', 'If you have voted, there is nothing more to do'),
   ballotNotShown: said('投没投过，这里不显示', 'Whether you have voted is not shown here'),
   flats: said('我的房屋', 'My flats'),
   correct: said('更正', 'Correct'),
   parking: said('车位', 'Parking'),
   storage: said('储藏室', 'Storage'),
-  done: said('我办过的', 'What I did'),
+  done: said('我办过的', 'My activity'),
   nothingDone: said(
     '回答过的调查、提过的问题和申请，都会列在这里。',
     'Your answers, issues and requests will be listed here.',
@@ -32,7 +32,7 @@ export const T = {
   signOutCheckedHint: said('以后再用，要重新当面核验', 'You will need a new ID check to sign in again'),
   lentPhone: said(
     '名册上没有您的手机号，验证码发给共有人。',
-    'The roll has no number of yours, so codes go to a co-owner.',
+    'Your number is not on the roll, so codes go to a co-owner.',
   ),
   removePhone: said('删除我的手机号', 'Remove my number'),
   notShown: said('保密的投票和联名，这里都不显示。', 'Secret ballots and petitions are never shown here.'),
@@ -52,7 +52,7 @@ export const ACTS = {
     effects: [
       said(
         '办过的事都还在。下次打开“我家”，要再收一次验证码。',
-        'What you did is kept. The next visit takes a new code.',
+        'Your activity is kept. You will need a new code to sign in.',
       ),
       said(
         '如果用这个手机号发起过联名，也一起退出，联名照常进行。用别的号码发起的，请到“我发起的联名”里勾“手机丢了”。',
@@ -62,7 +62,7 @@ export const ACTS = {
     done: said('已在所有手机上退出', 'Signed out everywhere'),
     next: said(
       '手机卡也丢了的，请挂失，或者在小区主页点“换手机号”。',
-      'If the SIM card was lost too, have it blocked, or ask for a new number on the estate’s page.',
+      'If the SIM card was lost too, have it blocked, or ask for a new number on the community page.',
     ),
   },
   'remove-phone': {
@@ -82,7 +82,7 @@ export const ACTS = {
     done: said('手机号已删除', 'The number is removed'),
     next: said(
       '想再登记，在小区主页点“换手机号”。原来的名册文件里如果还有这个号码，下次导入会带回来，请让提供名册的人也删掉。',
-      'To give a number again, use “New number” on the estate’s page. If the original spreadsheet still has it, the next import brings it back; ask whoever keeps that file to remove it too.',
+      'To give a number again, use “New number” on the community page. If the original spreadsheet still has it, the next import brings it back; ask whoever keeps that file to remove it too.',
     ),
   },
 };

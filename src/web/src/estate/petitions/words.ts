@@ -9,11 +9,11 @@ export const T = {
     'Owners can ask for an assembly or a recall without the committee’s consent.',
   ),
   startPetition: said('发起联名', 'Open a petition'),
-  pollBegun: said('已发起表决', 'A vote was begun'),
+  pollBegun: said('已发起表决', 'Put to a vote'),
   myPetitions: said('我发起的联名', 'Petitions that I opened'),
   unknownPetition: said(
     '没有这份联名。也许链接不完整，或者它结束以后已经删除。',
-    'There is no such petition. The link may be cut short, or it ended and was erased.',
+    'Petition not found. The link may be incomplete, or the petition has ended and been erased.',
   ),
 
   notSecret: said('记名，不保密。', 'Not secret.'),
@@ -38,21 +38,21 @@ export const T = {
     '这一页不写发起人是谁，请只签您信得过的人发来的联名。',
     'This page does not name the initiator, so sign only what somebody whom you trust has sent you.',
   ),
-  noVote: said('联名不是表决，事情还要由业主大会决定。', 'A petition is no vote: the assembly still has to decide.'),
+  noVote: said('联名不是表决，事情还要由业主大会决定。', 'A petition is not a vote: the assembly still has to decide.'),
   linkReaders: said(
     '拿到链接的人都能看到这段话，递交以后公开。请不要写别人的隐私。',
-    'Whoever has the link reads this, and everybody once it is handed in. Leave out what is private.',
+    'Anyone with the link can read this, and it is public once submitted. Leave out private details.',
   ),
 
   purpose: said('要办什么', 'What for'),
   reason: said('说几句：要决定什么，为什么', 'In a few words: what is to be decided, and why'),
-  recallReason: said('说几句：罢免谁，为什么', 'In a few words: whom, and why'),
+  recallReason: said('说几句：罢免谁，为什么', 'In a few words: who should be recalled, and why'),
   optionalText: said('想说的话（可以不填）', 'Anything to say (optional)'),
   noRoll: said(
     '小区还没有业主名册。请填全小区的总数，可以问物业或居委会；签名会标“未核对”，有了名册再由街道核对。',
-    'The estate has no roll yet. Enter its totals; signatures are marked “not checked” until the subdistrict office can compare them with a roll.',
+    'The community has no roll yet. Enter its totals; signatures are marked “not checked” until the subdistrict office can compare them with a roll.',
   ),
-  totalOwners: said('全小区业主人数', 'Number of all owners'),
+  totalOwners: said('全小区业主人数', 'Total number of owners'),
   totalArea: said('全小区各户面积合计（㎡）', 'Area of all flats (m²)'),
   goToNextStep: said('下一步', 'Next'),
   changeText: said('改一下内容', 'Change the text'),
@@ -64,7 +64,7 @@ export const T = {
 
   phone: said('您的手机号', 'Your mobile number'),
   area: said('房产证上的面积（㎡）', 'Area on the title deed (m²)'),
-  areaHint: said('有几套房的，填面积的总和', 'For several flats, their sum'),
+  areaHint: said('有几套房的，填面积的总和', 'For several flats, enter the total'),
   invalidArea: said('请填数字，例如 89.56', 'Enter a number, such as 89.56'),
   invalidCount: said('请填整数，例如 780', 'Enter a whole number, such as 780'),
   outage: said(
@@ -100,7 +100,7 @@ export const T = {
   ),
   signOnPaper: said(
     '一个手机号只能签一户。请换一个手机号，或者签在纸上，交给发起人。',
-    'One number signs for one flat. Use another, or sign on paper and give it to the initiator.',
+    'Each number can sign for only one flat. Use another, or sign on paper and give it to the initiator.',
   ),
   withdrawOther: said('上面的房号填错了，撤回', 'The flat above was a mistake: withdraw'),
   phoneNotSigned: said('这个手机号没有签过名。', 'This number has not signed.'),
@@ -117,14 +117,14 @@ export const T = {
   withdrawSignature: said('撤回签名', 'Withdraw'),
   done: said('完成', 'Done'),
   backToPetition: said('回到联名', 'Back to the petition'),
-  answeringPoll: said('已按这份联名安排表决：去看看', 'A vote answers this petition: see it'),
+  answeringPoll: said('已按这份联名安排表决：去看看', 'See the vote on this petition'),
   otherOwner: said('换一位业主', 'Another owner'),
   onPaperHeading: said('联名请在纸上签', 'Petitions are signed on paper'),
   onPaperOnly: said(
     '这里没有开通短信，不能在网上发起联名。请在纸上写明提议，请业主写上房号、面积并签名，再交给业委会或街道。要多少人签，请问街道。',
     'This service has no SMS, so you cannot start a petition online. Write your proposal on paper, have owners sign it with their flat and area, and give it to the committee or the subdistrict office, which can tell you how many signatures you need.',
   ),
-  passExpired: said('时间有点久了，请再收一次验证码。', 'Some time has passed; please get another code.'),
+  passExpired: said('时间有点久了，请再收一次验证码。', 'Your session has expired. Please get a new code.'),
 
   phoneHint: said('请填发起时收验证码的手机号。', 'Enter the number that got the code when you opened it.'),
   signOutOthers: said('手机丢了，让别的手机都退出', 'I lost my phone: sign out all other devices'),
@@ -137,7 +137,7 @@ export const T = {
 
   initiatorNote: said(
     '您是发起人，以后在小区页面点“我发起的联名”就能回来。发起时用的手机或电脑会记住您，不是自己的才需要退出；退出以后或者在别处打开，要再收验证码。',
-    'You are the initiator. To come back, choose “Petitions that I opened” on the estate’s page. The device on which you opened it remembers you, so leave only if it is not yours. After that, or elsewhere, you need a code.',
+    'You are the initiator. To come back, choose “Petitions that I opened” on the community page. The device on which you opened it remembers you, so leave only if it is not yours. After that, or elsewhere, you need a code.',
   ),
   petitionOpened: said('发起成功', 'Your petition is open'),
   openedHint: said(
@@ -151,7 +151,7 @@ export const T = {
   ),
   qrCodeLabel: said('联名的二维码', 'QR code of the petition'),
   copyLink: said('复制链接', 'Copy the link'),
-  printSheet: said('打印签名纸', 'Print the sheet to sign'),
+  printSheet: said('打印签名纸', 'Print the signature sheet'),
   enterSignatures: said('登记上门或纸上的签名', 'Enter signatures from doors or paper'),
   signersHeading: said('签名的业主', 'Who has signed'),
   onlyAsTyped: said(
@@ -164,21 +164,21 @@ export const T = {
   ),
   removeSignature: said('去掉', 'Take out'),
   removeWarning: said('去掉以后，这个签名不再计入。', 'This signature will no longer count.'),
-  confirmRemove: said('确定去掉', 'Take it out'),
+  confirmRemove: said('确定去掉', 'Remove it'),
   namesNotRead: said('街道、社区还没有人看过名单。', 'No supervisor has read the names yet.'),
   tooFewSignatures: said('签名还不够，够了才能递交。', 'There are too few signatures to hand it in.'),
-  handIn: said('递交联名', 'Hand it in'),
+  handIn: said('递交联名', 'Submit the petition'),
   handInWarning: said(
     '递交以后，不能再签名或撤回，办理的期限开始计算。业委会和其他业主能看到内容和总数，仍然看不到名单。签名册要您自己送到街道。',
-    'Then nobody can sign or withdraw, and the period for the answer begins. The committee and other owners see text and totals, but no names. You take the table to the subdistrict office yourself.',
+    'After you submit, nobody can sign or withdraw, and the response period begins. The committee and other owners see the text and totals, but no names. You must take the table to the subdistrict office yourself.',
   ),
-  confirmHandIn: said('确定递交', 'Hand it in now'),
-  abandonPetition: said('放弃这份联名', 'Give it up'),
+  confirmHandIn: said('确定递交', 'Submit now'),
+  abandonPetition: said('放弃这份联名', 'Abandon the petition'),
   abandonWarning: said(
     '放弃以后，已有的签名全部作废，不能恢复。',
     'All signatures will be void. This cannot be undone.',
   ),
-  confirmAbandon: said('确定放弃', 'Give it up now'),
+  confirmAbandon: said('确定放弃', 'Abandon it now'),
   cancel: said('取消', 'Cancel'),
   deliverTable: said('网上已递交，签名册请送街道', 'Handed in online: now take the table to the subdistrict office'),
   askForAddress: said(
@@ -195,7 +195,7 @@ export const T = {
   ),
   noSupervisor: said(
     '街道、社区还没有人在本系统里监督这个小区。您不把签名册送去，他们就收不到。',
-    'Nobody of the subdistrict office supervises this estate in this service. Unless you take the table there, they never get it.',
+    'Nobody from the subdistrict office supervises this community in this service. Unless you take the table there, they never get it.',
   ),
   showTable: said('查看、打印签名册', 'See and print the table'),
   receiptIsPrivate: said(
@@ -204,7 +204,7 @@ export const T = {
   ),
   evidenceWithheld: said(
     '证据文件里有业主名册的内容，要由街道、社区下载。',
-    'The evidence file has data of the roll, so only the supervisor can download it.',
+    'The evidence file contains data from the roll, so only the supervisor can download it.',
   ),
   saveAsFile: said('存成文件', 'Save as a file'),
   saveTable: said('保存签名册', 'Save the table'),
@@ -279,7 +279,7 @@ export const describeQueued = (signer: Said): Said =>
   said(`先存在手机里了：${signer.zh}`, `Kept in this phone for now: ${signer.en}`);
 
 export const describeQueueSize = (count: number): Said =>
-  said(`${count} 个签名存在手机里，还没有上传`, `Signatures that wait in this phone: ${count}`);
+  said(`${count} 个签名存在手机里，还没有上传`, `Signatures waiting to upload: ${count}`);
 
 export const describeRefused = (count: number): Said =>
   said(

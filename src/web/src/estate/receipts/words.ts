@@ -8,7 +8,7 @@ export const T = {
   noName: said('图上不写姓名，也不写选择', 'It shows no name and no choice'),
   why: said(
     '请存好这张回执。以后记录如果被改，凭它就查得出来。',
-    'Keep this receipt. If your entry is ever changed, it shows that.',
+    'Keep this receipt. It reveals any later change to your entry.',
   ),
   picture: said('要保存的图片', 'The picture to keep'),
   hold: said(

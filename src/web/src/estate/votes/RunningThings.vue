@@ -39,7 +39,7 @@ const ended = computed(() => (isFirstScreen ? [] : listThings((list) => !isRunni
 
 const T = {
   running: said('正在进行的表决和调查', 'Votes and surveys under way'),
-  ended: said('已结束的调查和记名表决', 'Surveys and signed votes that have ended'),
+  ended: said('已结束的调查和记名表决', 'Surveys and recorded votes that have ended'),
 };
 </script>
 

@@ -30,7 +30,7 @@ const { estate, subpath } = defineProps<{ estate: Estate; subpath: string }>();
 
 const AWAY: Topic = {
   title: said('人在外地', 'Away'),
-  heading: said('在外地也能参加', 'You can take part from afar'),
+  heading: said('在外地也能参加', 'You can take part remotely'),
   ways: ['sms', 'post', 'proxy'],
   intro: saidIf(
     hasSms,
@@ -51,13 +51,13 @@ const AWAY: Topic = {
     ),
     said(
       '也可以写一份委托书，签上名，请亲友带给工作人员，替您在纸上签字。',
-      'Or sign an authority, with which somebody goes to the staff and signs on paper for you.',
+      'Or sign a proxy authorisation, so that someone can see the staff and sign on paper for you.',
     ),
   ],
 };
 const PAPER: Topic = {
   title: said('用纸质', 'On paper'),
-  heading: said('不用手机也能参加', 'You need no phone'),
+  heading: said('不用手机也能参加', 'No phone needed'),
   ways: ['paper'],
   intro: said(
     '纸质选票一样算数，工作人员送上门。',
@@ -81,9 +81,9 @@ const SLIP: Topic = {
 const T = {
   polls: said('业主大会投票', 'Votes of the owners’ assembly'),
   noPoll: said('现在没有要用通知单的投票。', 'No vote needs a slip at present.'),
-  lists: said('意见调查、记名表决', 'Surveys and signed votes'),
+  lists: said('意见调查、记名表决', 'Surveys and recorded votes'),
   changePhone: said('换手机号', 'Change my number'),
-  leaveWord: said('留言，请工作人员联系我', 'Leave word for the staff'),
+  leaveWord: said('留言，请工作人员联系我', 'Ask staff to contact me'),
 };
 
 const screen = place.value.part;

@@ -19,37 +19,37 @@ const steps = (cursor: string | undefined): Promise<Page<Step>> => json(path(`st
 
 const W = {
   voting: said('投票时间', 'The voting'),
-  voidVoting: said('原定的投票时间（已作废）', 'The voting as it was planned (void)'),
+  voidVoting: said('原定的投票时间（已作废）', 'Original voting period (void)'),
   voidPeriods: said('取消以前的期限（已作废）', 'Periods before the cancellation (void)'),
   opens: said('开始', 'begins'),
   wasDue: said('原定开始', 'was to begin'),
   expected: said('预计开始', 'expected'),
   closes: said('截止', 'ends'),
-  periods: said('法律和表决规则定的期限', 'Periods set by law and by the rules'),
+  periods: said('法律和表决规则定的期限', 'Legal periods and deadlines'),
   none: said('还没有开始的期限。', 'No period has begun yet.'),
   began: said('开始', 'from'),
   last: said('最后一天', 'last day'),
   online: said('网上公布', 'published online'),
-  earliest: said('最早到', 'It ends at the earliest on'),
+  earliest: said('最早到', 'Earliest end:'),
   to24: said('（到 24:00）', ' (to 24:00)'),
   over: said('已满', 'over'),
   open: said('期限未到', 'not yet due'),
   past: said('期限已过', 'past'),
-  handIn: said('以材料交到街道的那天为准；准予备案以后，这里才显示是否按期。', 'The day of handing in counts. Whether it was in time shows here once the filing is accepted.'),
+  handIn: said('以材料交到街道的那天为准；准予备案以后，这里才显示是否按期。', 'The submission date counts. Once the filing is accepted, this shows whether it was on time.'),
   handedIn: said(
     '以材料交到街道的那天为准。这一天是工作人员自己填的，系统无法核实，有疑问请问街道。下面“备案”的日期，是街道答复以后登记的日期。',
-    'The day of handing in counts. The staff entered that day, and this service cannot check it; the office can. The filing’s date below is when the office’s answer was entered.',
+    'The submission date counts. Staff entered it, and only the subdistrict office can confirm it. The filing date below is when the office’s answer was entered.',
   ),
   met: said('已按期完成', 'done in time'),
   missed: said('逾期完成', 'done late'),
-  notHung: said('公告还没有贴齐，期限按最后一处贴出的日子算。', 'Its notice does not hang at all places yet; the period begins when it hangs at the last one.'),
+  notHung: said('公告还没有贴齐，期限按最后一处贴出的日子算。', 'The period begins once the notice is posted at every location.'),
   runs: said('未满', 'still running'),
-  first: said('除了投票期，开始的当天不算，从第二天起算；最后一天是节假日的，顺延到下一个工作日。《民法典》第二百零一条、二百零三条', 'Except for the voting, the first day is not counted; a period that would end on a rest day ends on the next working day. Civil Code, articles 201 and 203'),
-  overrides: said('未满期限就进行的', 'Periods that were not waited for'),
+  first: said('除了投票期，开始的当天不算，从第二天起算；最后一天是节假日的，顺延到下一个工作日。《民法典》第二百零一条、二百零三条', 'Except for voting, the first day is not counted. A period ending on a non-working day runs to the next working day. Civil Code, articles 201 and 203'),
+  overrides: said('未满期限就进行的', 'Periods cut short'),
   overridden: said('期限本应到', 'should have lasted to'),
   why: said('理由：', 'Reason given: '),
-  early: said('未满期限的理由：', 'Why a period was not waited for: '),
-  late: said('逾期完成的', 'Done too late'),
+  early: said('未满期限的理由：', 'Reason for proceeding early: '),
+  late: said('逾期完成的', 'Completed late'),
   due: said('应当在此之前', 'was due by'),
   at: said('实际', 'done'),
   steps: said('每一步', 'Every step'),
@@ -77,7 +77,7 @@ function describeHanging(step: Step, steps: readonly Step[]): Said | undefined {
   const began = period(poll, PERIOD_OF[step.action] ?? '')?.began;
   const isLast = steps.filter(({ action }) => action === step.action).pop() === step;
   if (!began || !isLast || day(began).zh === day(step.at).zh) return undefined;
-  return said(`这是网上公布的时间；公告${day(began).zh}贴好，期限按这个日子算。`, `That was online. Its notice was hung on ${day(began).en}, and its period follows from that day.`);
+  return said(`这是网上公布的时间；公告${day(began).zh}贴好，期限按这个日子算。`, `This is the online date. The period runs from ${day(began).en}, when the notice was posted.`);
 }
 
 /** The voting ends as announced, even if the service closes it later. */
@@ -88,10 +88,10 @@ const ACTIONS: Readonly<Record<string, Said>> = {
   open_nomination: said('开始审查报名', 'Reviews began'),
   publish_candidates: said('公示候选人', 'The candidates were published'),
   announce: said('公告会议', 'The meeting was announced'),
-  excuse_notice: said('决定照常开始投票', 'The voting was allowed to begin at its time'),
-  open: said('开始投票', 'The voting began'),
-  extend: said('延长投票', 'The voting was extended'),
-  close: said('投票截止', 'The voting ended'),
+  excuse_notice: said('决定照常开始投票', 'Voting was allowed to open on time'),
+  open: said('开始投票', 'Voting began'),
+  extend: said('延长投票', 'Voting was extended'),
+  close: said('投票截止', 'Voting ended'),
   count: said('计票', 'The ballots were counted'),
   publish_result: said('公布结果', 'The result was published'),
   make_final: said('结果生效', 'The result became final'),
@@ -103,7 +103,7 @@ const ACTIONS: Readonly<Record<string, Said>> = {
 const lacks = (year: number): Said =>
   said(
     `规则里没有 ${year} 年的放假安排（国务院在 ${year - 1} 年 11 月公布），日期算不出来；由负责人写明理由后继续，理由会公开。`,
-    `The rules lack the holidays of ${year}, which the State Council announces in November ${year - 1}, so the date cannot be computed; the chair goes on with a published reason.`,
+    `The holidays for ${year} (announced in November ${year - 1}) are missing, so the date is unknown. The chair can proceed with a published reason.`,
   );
 const nameOf = (name: string): Said => period(poll, name)?.name ?? W.otherPeriod;
 </script>

@@ -15,20 +15,20 @@ const asked = ask(() => json<Schema<'CountShown'>>(path('count')));
 watch(() => poll, () => void asked.again());
 
 const STAGES: Readonly<Record<Schema<'CountShown'>['stage'], Said>> = {
-  voting: said('投票还没有截止。', 'The voting has not ended.'),
-  paper: said('现在轮到计票人：开箱，清点纸质选票。', 'It is the tellers’ turn to open the boxes and count the paper ballots.'),
-  adding: said('正在把加密的选票合计，不拆开任何一张。', 'The encrypted ballots are being added; none of them is opened.'),
+  voting: said('投票还没有截止。', 'Voting has not ended.'),
+  paper: said('现在轮到计票人：开箱，清点纸质选票。', 'The tellers now open the boxes and count the paper ballots.'),
+  adding: said('正在把加密的选票合计，不拆开任何一张。', 'The encrypted ballots are being added up without being opened.'),
   signing: said('现在轮到钥匙保管人：核对全部记录，并签字。', 'The trustees check the whole record, and sign.'),
-  decrypting: said('签字够了，等钥匙保管人一起开票。', 'Enough have signed; the trustees open the sums together.'),
+  decrypting: said('签字够了，等钥匙保管人一起开票。', 'Enough trustees have signed. They now decrypt the totals.'),
   opening: said('正在算出结果。', 'The result is being computed.'),
   counted: said('票已经数完。', 'The ballots are counted.'),
   cancelled: said('这次表决已经取消。', 'The vote was cancelled.'),
 };
 const W = {
-  who: said('保管开票钥匙的人', 'Who keeps the key to the count'),
-  needed: said('开票至少要几位一起：', 'How many of them are needed: '),
+  who: said('保管开票钥匙的人', 'Key trustees'),
+  needed: said('开票至少要几位一起：', 'Trustees needed to decrypt: '),
   signed: said('已核对签字', 'checked and signed'),
-  shared: said('已开票', 'opened their part'),
+  shared: said('已开票', 'decryption done'),
   waits: said('还没有签字', 'not yet'),
 };
 </script>

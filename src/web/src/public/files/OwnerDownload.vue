@@ -19,7 +19,7 @@ const W = {
   download: said('下载选举档案', 'Download the record'),
   saved: said(
     '已下载 record.zip：里面是名册、规则、全部加密的选票和签名的结果。请原样保存，不要解压；谁都可以在核对页验证它完整、没有改过。',
-    'record.zip is saved, with roll, rules, all encrypted ballots and the signed result. Keep it as it is: anybody can check that it is whole and unchanged.',
+    'Saved record.zip, with the roll, rules, encrypted ballots and signed result. Do not unzip it. Anyone can verify that it is complete and unchanged.',
   ),
   verify: said('去核对', 'Check it'),
 };

@@ -11,11 +11,11 @@ import AppIcon from '../../base/parts/AppIcon.vue';
 import { address, path } from '../poll.ts';
 
 const T = {
-  opening: said('时间戳：投票开始时锁定的内容', 'Time stamp of what stood when the voting began'),
+  opening: said('时间戳：投票开始时锁定的内容', 'Time stamp of the data frozen when voting opened'),
   certificate: said('时间戳：结果证书', 'Time stamp of the certificate'),
   meaning: said(
     '时间戳由外面的机构签发，证明文件在这个时间已经存在。请和选举档案一起保存。',
-    'A time stamp is an outside authority’s word that the file existed at that time. Keep it with the record.',
+    'An independent time stamp certifies that the file existed at that time. Keep it with the record.',
   ),
 };
 

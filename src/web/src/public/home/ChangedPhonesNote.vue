@@ -9,7 +9,7 @@ defineProps<{ voters: number }>();
 const words = (voters: number) =>
   said(
     `有 ${count(voters)} 户的手机号，是工作人员在锁定名册前 90 天内登记或更改的。投票的验证码发到这些号码。如果投票时显示的不是您家的号码，请找街道或居委会。`,
-    `Homes whose phone number the staff gave or changed in the 90 days before the roll was frozen: ${count(voters)}. Codes for voting go to these numbers. If the number shown when you vote is not yours, tell the street office or residents’ committee.`,
+    `Homes whose phone number the staff gave or changed in the 90 days before the roll was frozen: ${count(voters)}. Codes for voting go to these numbers. If the number shown when you vote is not yours, tell the subdistrict office or residents’ committee.`,
   );
 </script>
 

@@ -23,9 +23,9 @@ watch([() => poll.candidates?.digest, () => poll.struck.length], () => void aske
 
 const standing = (count: number): string => say(said(`${count} 位候选人`, `Candidates: ${count}`));
 const RESUMES = said('看简历', 'Résumés');
-const ANNEXES = said('看附件', 'See the annexes');
+const ANNEXES = said('看附件', 'See the attachments');
 /** The files open only with the announcement. */
-const ANNEX_LIST = said('看附件目录', 'See the list of annexes');
+const ANNEX_LIST = said('看附件目录', 'See the list of attachments');
 const annexes = computed(() => [poll, ...poll.items].flatMap((own) => ('annexes' in own ? (own.annexes ?? []) : [])));
 const ITEMS = said('这次要表决', 'To be decided');
 </script>

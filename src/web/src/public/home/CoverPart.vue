@@ -64,7 +64,7 @@ const until = computed((): Said | undefined => {
     );
   if (awaitsPhotos.value)
     return Date.parse(ends.value) > now.value ? said(`至少到 ${to.zh}`, `at least until ${to.en}`) : undefined;
-  if (poll.state === 'announced') return said(`${from.zh} 开始投票`, `The voting begins ${from.en}`);
+  if (poll.state === 'announced') return said(`${from.zh} 开始投票`, `Voting begins ${from.en}`);
   if (poll.state === 'open') return said(`${to.zh} 截止`, `Ends ${to.en}`);
   if (poll.state === 'nominating' && Date.parse(ends.value) < now.value)
     return said(

@@ -16,17 +16,20 @@ const W = {
   title: said('查别人传来的文件是不是原件', 'Check a file that somebody sent you'),
   how: said(
     '下面的文件校验码，前 32 位应当和会议公告的附件目录上印的相同。手里有一份文件，想知道是不是公告的那一份，可以在这里核对，文件不会上传。',
-    'The first 32 digits of each digest should be those in the list of annexes that hangs with the notice. To see whether a file of yours is the announced one, check it here; it is not uploaded.',
+    'The first 32 characters of each digest should match the posted list of attachments. You can check your own copy here without uploading it.',
   ),
   pick: said('选一份文件来核对', 'Choose a file to check'),
   differs: said(
     '这份文件和公告的附件都不相同。用微信转发过的照片、重新保存过的文件也会不同；请以本页的附件为准。',
-    'This file is none of the announced annexes. A photo forwarded in WeChat, or a file that was saved again, differs too; the annexes on this page are what counts.',
+    'This file matches no announced attachment. Forwarding a photo in WeChat or re-saving a file also changes it. Rely on the attachments on this page.',
   ),
   unreadable: said('这份文件读不出来，请再选一次。', 'This file cannot be read; choose it again.'),
 };
 const same = (title: string): Said =>
-  said(`这份文件就是公告的附件《${title}》，没有改过。`, `This file is the announced annex “${title}”, unchanged.`);
+  said(
+    `这份文件就是公告的附件《${title}》，没有改过。`,
+    `This file is the announced attachment “${title}”, unchanged.`,
+  );
 const id = useId();
 const verdict = ref<{ readonly holds: boolean; readonly words: Said }>();
 

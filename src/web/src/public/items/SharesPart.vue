@@ -64,17 +64,17 @@ const T = {
   find: said('查分摊', 'Look up'),
   none: said(
     '分摊的房屋里没有这个房号。请检查写法；不在表决范围里的房屋不分摊。',
-    'No such flat shares the cost. Check how you wrote it; flats outside the extent bear nothing.',
+    'This flat is not listed. Check the number. Flats outside the vote’s scope pay nothing.',
   ),
   outside: said(
     '这个房号不在这次的表决范围里：不用分摊这笔钱，也不用投票。',
-    'This flat lies outside the extent: it pays nothing of this, and has no vote.',
+    'This flat is outside the vote’s scope, so it neither pays nor votes.',
   ),
   incomplete: said(
     '没有查到。请点上面列出的房号，或者把楼栋、单元都填上，再查一次。',
-    'Not found. Choose a flat that is offered above, or fill in both building and stair, and look again.',
+    'Not found. Choose a flat above, or add the building and stairwell and try again.',
   ),
-  more: said('还有同样房号的，请填上楼栋和单元。', 'More flats have this number: fill in building and stair.'),
+  more: said('还有同样房号的，请填上楼栋和单元。', 'Several flats have this number. Add the building and stairwell.'),
 };
 </script>
 

@@ -22,7 +22,7 @@ export function valueSaid(key: string, value: unknown): Said {
   if (after_term !== undefined) return said(`任期届满后 ${after_term} 年，结果公布后至少 ${after_result} 年`, `${after_term} years after the term, at least ${after_result} after the result`);
   if (fields['small_seats']) return said(`${min}–${max} 人，单数；不超过 ${fields['small_households']} 户的可以是 ${fields['small_seats']} 人`, `${min} to ${max}, an odd number; ${fields['small_seats']} for up to ${fields['small_households']} homes`);
   if (min !== undefined && max !== undefined) return key === 'seats' ? said(`${min}–${max} 人，单数`, `${min} to ${max}, an odd number`) : said(`${min}–${max} 天`, `${min} to ${max}`);
-  if (key === 'calendar') return said('按国务院办公厅每年的安排', 'as the State Council arranges them each year');
+  if (key === 'calendar') return said('按国务院办公厅每年的安排', 'set each year by the State Council');
   const text = JSON.stringify(value);
   return said(text, text);
 }

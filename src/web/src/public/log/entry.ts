@@ -20,7 +20,7 @@ export function leafOf(entry: string): Leaf | undefined {
 export function entrySaid(leaf: Leaf): Said {
   switch (leaf.type) {
     case 'open':
-      return said('投票开始', 'the voting begins');
+      return said('投票开始', 'voting begins');
     case 'ballot':
       return said('收到一张电子选票', 'an electronic ballot');
     case 'paper':
@@ -28,11 +28,11 @@ export function entrySaid(leaf: Leaf): Said {
     case 'void':
       return said(`第 ${leaf.ballot} 条的选票作废：${leaf.reason}（${leaf.authority}）`, `the ballot of entry ${leaf.ballot} is void: ${leaf.reason} (${leaf.authority})`);
     case 'extend':
-      return said(`投票延长到 ${moment(leaf.until).zh}`, `the voting is extended until ${moment(leaf.until).en}`);
+      return said(`投票延长到 ${moment(leaf.until).zh}`, `voting is extended until ${moment(leaf.until).en}`);
     case 'close':
-      return said('投票截止', 'the voting ends');
+      return said('投票截止', 'voting ends');
     case 'sheet':
-      return said('纸质选票清点表', 'the sheet of the paper ballots');
+      return said('纸质选票清点表', 'the paper ballot tally sheet');
     case 'notice':
       return said('张贴了一份公告', 'a notice was posted');
     case 'objection':

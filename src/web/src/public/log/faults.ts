@@ -4,16 +4,16 @@ import { Refused } from '../../base/api.ts';
 import { Fault, type Code } from '../../crypto/fault.ts';
 import { asRefused } from '../../base/asked.ts';
 
-const NOT_WHOLE = said('内容不完整，或者被改过', 'it is not whole, or was changed');
+const NOT_WHOLE = said('内容不完整，或者被改过', 'it is incomplete or was changed');
 const WORDS: Readonly<Partial<Record<Code, Said>>> = {
   note: NOT_WHOLE,
   json: NOT_WHOLE,
   'not-canonical': NOT_WHOLE,
-  'note-false': said('签名是假的：内容被改过', 'the signature is false: it was changed'),
+  'note-false': said('签名是假的：内容被改过', 'the signature is invalid: it was changed'),
   'note-unsigned': said('不是本次表决的系统签的', 'it is not signed by the service of this vote'),
-  receipt: said('不是本次表决的回执，或者被改过', 'it is no receipt of this vote, or was changed'),
+  receipt: said('不是本次表决的回执，或者被改过', 'it is not a receipt for this vote, or was changed'),
   'receipt-early': said('公开记录里还没有这张票。刚投的票请等一分钟再查', 'the log has no such entry yet. If you voted just now, wait a minute'),
-  checkpoint: said('不是本次表决的防改码', 'it is no checkpoint of this vote'),
+  checkpoint: said('不是本次表决的防改码', 'it is not a checkpoint for this vote'),
   'checkpoint-refutes': said('公开记录被改过或缩短过', 'the log was changed or shortened'),
   proof: said('公开记录与它矛盾', 'the log contradicts it'),
   election: said('系统给出的文件互相矛盾', 'the files of the service contradict each other'),

@@ -24,7 +24,7 @@ const T = {
   notMe: said('不是我，另外填', 'Not me: enter other details'),
   typed: said(
     '业主填名册上的姓名和手机号，以后在“我家”里能看原话、补充。',
-    'An owner who gives the name and number on the roll can later read it, and add to it, under “My home”.',
+    'If your name and number match the roll, you can read and add to this under “My home”.',
   ),
 };
 </script>
@@ -40,7 +40,7 @@ const T = {
   <div v-else-if="sender.isTyping" class="field">
     <p ref="heading" class="hint" tabindex="-1">{{ say(T.typed) }}</p>
     <button v-for="{ id, name } in sender.choices" :key="id" type="button" class="quiet" @click="choose(id)">{{
-      say(said(`我是${name}，不用填`, `I am ${name}: nothing to enter`))
+      say(said(`我是${name}，不用填`, `Continue as ${name}`))
     }}</button>
   </div>
 </template>

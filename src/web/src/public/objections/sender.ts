@@ -62,10 +62,7 @@ export function describeWhatFollows(subject: 'issue' | 'objection', { owner }: S
   const sms =
     hasMobile && isToldBySms(subject)
       ? said('有了答复，会发短信告诉您。', 'You will get an SMS when there is an answer.')
-      : said(
-          '答复不会另外通知，请过几天再来看。',
-          'No message will tell you of the answer, so look again in a few days.',
-        );
+      : said('答复不会另外通知，请过几天再来看。', 'You will not be notified, so check back in a few days.');
   const where = owner
     ? said(
         '原话和答复都在“我家”里，不用记编号。',
@@ -74,7 +71,7 @@ export function describeWhatFollows(subject: 'issue' | 'objection', { owner }: S
     : subject === 'issue'
       ? said(
           '答复公开在小区主页的“议事”里，按这个编号找。',
-          'The answer is published under “Issues” on the estate’s page, with this number.',
+          'The answer is published under “Issues” on the community page, with this number.',
         )
       : said(
           '答复公开在“异议与答复”里，按这个编号找。',

@@ -14,7 +14,7 @@ export interface Statement {
 
 export const emptyStatement = (): Statement => ({ text: '', name: '', room: '', contact: '' });
 
-const WRONG_PHONE = said('号码的位数不对，请核对：手机号是 11 位', 'Count the digits: a mobile number has 11');
+const WRONG_PHONE = said('号码的位数不对，请核对：手机号是 11 位', 'A mobile number has 11 digits');
 
 /** The statement as it is sent. It throws what a form shows at the field. */
 export function readStatement({ text, name, room, contact }: Statement): Statement {

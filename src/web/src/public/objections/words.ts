@@ -4,7 +4,7 @@ import { said, type Said } from '../../audit/said.ts';
 export const W = {
   intro: said(
     '对已经公布的内容有不同意见，可以在这里提。每一条都要答复，答复公开；您的全名、房号、联系方式不公开。',
-    'Whoever disagrees with what has been published can say so here. Each objection is answered in public; your full name, flat and contact are not shown.',
+    'You can object here to anything published. Each objection is answered in public; your full name, flat and contact are not shown.',
   ),
   new: said('我要提异议', 'Object'),
   over: said('异议期已过，不能再提。', 'The time to object is over.'),
@@ -21,18 +21,18 @@ export const W = {
   name: said('您的姓名', 'Your name'),
   nameHint: said('公开时只显示姓，例如 王**', 'Only the first character is shown, e.g. 王**'),
   room: said('您家的房号', 'Your flat'),
-  roomHint: said('例如：3 栋 2 单元 501。不公开', 'e.g. building 3, stair 2, flat 501. Not shown'),
+  roomHint: said('例如：3 栋 2 单元 501。不公开', 'e.g. building 3, stairwell 2, flat 501. Not shown'),
   contact: said('怎么联系您', 'How to reach you'),
   contactHint: said('手机号就可以。不公开', 'A phone number will do. Not shown'),
   text: said('您的意见', 'Your objection'),
-  textHint: said('写清楚哪里不对、应该是什么。公开的是工作人员写的摘要', 'Say what is wrong and what would be right. Shown is a summary written by the staff'),
+  textHint: said('写清楚哪里不对、应该是什么。公开的是工作人员写的摘要', 'Explain what needs correcting. Only a summary by staff is published'),
   send: said('提出异议', 'Send'),
   sending: said('正在发送…', 'Sending…'),
-  taken: said('已经收到', 'It is received'),
+  taken: said('已经收到', 'Received'),
   takenNumber: said('您的编号是', 'Your number is'),
   seeOwn: said('看我的异议', 'See my objection'),
   list: said('看全部异议', 'See all objections'),
-  fix: said('有的地方要改一下', 'Some answers need another look'),
+  fix: said('有的地方要改一下', 'Please correct the marked fields'),
 } satisfies Record<string, Said>;
 
 export const ABOUT: Readonly<Record<string, Said>> = {

@@ -6,10 +6,7 @@ import { say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 
 defineProps<{ name: Said; code: string }>();
-const HOW = said(
-  '和纸质公告上印的相同，就说明内容没有改过。',
-  'If it is the one printed on the posted notice, nothing was changed.',
-);
+const HOW = said('和纸质公告上印的相同，就说明内容没有改过。', 'If it matches the posted notice, nothing was changed.');
 </script>
 
 <template>

@@ -12,10 +12,10 @@ const [number, secret] = [ref(''), ref('')];
 /** The fields are there once somebody asks for them. */
 const isLooking = ref(false);
 const W = {
-  title: said('我存着以前的编号', 'I kept a number earlier'),
+  title: said('我存着以前的编号', 'I have a reference number'),
   number: said('编号', 'Number'),
   secret: said('口令', 'Secret'),
-  hint: said('在您保存的文件里；有链接的话，打开链接就行', 'In the file that you kept; if you have the link, simply open it'),
+  hint: said('在您保存的文件里；有链接的话，打开链接就行', 'See your saved file, or open your link'),
   open: said('打开', 'Open'),
 };
 const submit = (): void => emit('found', { number: number.value.trim().toUpperCase(), secret: secret.value.trim() });

@@ -19,7 +19,7 @@ const T = {
     ),
   staff: said(
     '小区工作人员指本小区的业委会、筹备组等，不是物业。',
-    ' The staff are the estate’s own committee or group, not the property company.',
+    ' The staff are the community’s own committee or group, not the property company.',
   ),
 };
 </script>

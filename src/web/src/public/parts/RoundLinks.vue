@@ -8,8 +8,8 @@ import type { Poll } from '../poll.ts';
 
 defineProps<{ poll: Poll }>();
 const T = {
-  forward: said('去第二轮表决', 'To the run-off'),
-  repeat: said('已经重新发起：去看新的表决', 'It is asked again: to the new vote'),
+  forward: said('去第二轮表决', 'See the run-off'),
+  repeat: said('已经重新发起：去看新的表决', 'See the new vote'),
   back: said('这是第二轮，看第一轮的结果', 'This is a run-off: see the first round'),
 };
 </script>

@@ -5,7 +5,7 @@ import { say } from '../../base/lang.ts';
 import { struckSaid, type Struck } from '../../base/struck.ts';
 
 defineProps<{ struck: readonly Struck[] }>();
-const HEADING = said('候选人有变动', 'A change among the candidates');
+const HEADING = said('候选人有变动', 'Candidate changes');
 const MEANS = said(
   '选票上仍有他们的名字，投给他们的票照常计数；席位由得票在后的候选人依次递补。',
   'Their names stay on the ballot and votes for them are counted; the next by votes get the seats.',

@@ -18,10 +18,7 @@ const { poll } = defineProps<{ poll: Poll }>();
 const asked = ask(() => loadSummary(poll));
 
 const W = {
-  hold: said(
-    '按住图片，选“保存图片”，就可以发给邻居。',
-    'Hold the picture and choose “save”; then you can pass it on.',
-  ),
+  hold: said('按住图片，选“保存图片”，就可以发给邻居。', 'Press and hold the picture to save and share it.'),
   save: said('下载图片', 'Download the picture'),
   notDrawn: said(
     '这部手机画不出图片，请返回后截屏。',

@@ -79,7 +79,7 @@ export function describeChoice(item: Choice): Said {
   const then =
     item.run_off.length > 0
       ? said('可以在领先的方案中进行第二轮表决。', 'There can be a run-off among the leading offers.')
-      : said('没有第三轮；要再表决，须重新发起。', 'There is no third round; another vote begins anew.');
+      : said('没有第三轮；要再表决，须重新发起。', 'There is no third round; a new vote is needed.');
   return said(meaning.zh + then.zh, `${meaning.en} ${then.en}`);
 }
 
@@ -90,9 +90,6 @@ export function describeOtherReading({ readings: { by_rule: byRule, otherwise },
   const { word } = tagOf({ type: 'choice', verdict: otherwise.verdict, chosen });
   const end = isSame
     ? W.same
-    : said(
-        `${W.differs.zh}（${word.zh}），以上面的结果为准`,
-        `${W.differs.en} (${word.en}); the result above is the one that holds`,
-      );
+    : said(`${W.differs.zh}（${word.zh}），以上面的结果为准`, `${W.differs.en} (${word.en}); the result above applies`);
   return said(W.compared.zh + end.zh, W.compared.en + end.en);
 }

@@ -52,7 +52,7 @@ const MEANINGS: Readonly<Record<string, Said>> = {
 const CHOICE_MEANINGS: Readonly<Record<string, Said>> = {
   no_decision: said(
     '没有一个方案在人数和面积上都得到足够的同意；得票最多的也不算选中。',
-    'No offer has the majority of both people and area; to lead is not enough.',
+    'No offer has the majority of both people and area; coming first is not enough.',
   ),
   rejected: said(
     '选“都不同意”的，人数和面积都过半。没有第二轮。',
@@ -110,10 +110,10 @@ function electionSaid(outcome: Outcome): { done?: Said; open?: Said } {
   if (outcome.type !== 'committee' || outcome.verdict === 'too_few_took_part') return {};
   if (outcome.verdict === 'too_few_elected') {
     const { least } = outcome;
-    const number = least === undefined ? said('', '') : said(`（${least} 人）`, ` (it takes ${least})`);
+    const number = least === undefined ? said('', '') : said(`（${least} 人）`, ` (minimum ${least})`);
     const open = said(
       `得票过半的候选人不足最低人数${number.zh}，他们也不就任，要重新选举。`,
-      `Too few candidates have both majorities${number.en}, so none takes a seat. It takes a new election.`,
+      `Too few candidates have both majorities${number.en}, so none takes a seat. A new election is needed.`,
     );
     return { done: said('业主委员会未能产生', 'no committee is elected'), open };
   }
@@ -128,10 +128,10 @@ function electionSaid(outcome: Outcome): { done?: Said; open?: Said } {
       done,
       open: said(
         `有 ${String(left)} 席得票相同，要另行决定。`,
-        `A tie leaves ${several(left, 'seat')} to be decided apart.`,
+        `A tie leaves ${several(left, 'seat')} to be decided separately.`,
       ),
     };
-  return { done, open: said(`有 ${String(left)} 席空缺。`, `Left empty: ${several(left, 'seat')}.`) };
+  return { done, open: said(`有 ${String(left)} 席空缺。`, `Vacant: ${several(left, 'seat')}.`) };
 }
 
 const NO_QUORUM: Verdict = {
@@ -139,7 +139,7 @@ const NO_QUORUM: Verdict = {
   headline: said('参与不足，没有形成有效决定', 'Too few took part: nothing is decided'),
   detail: said(
     '参与表决的人数和面积都要达到三分之二，这次没有达到。',
-    'Two thirds by people and by area have to take part. That was not reached.',
+    'Turnout must reach two thirds by people and by area. It fell short.',
   ),
 };
 const QUORUM = said('参与表决的人数和面积都达到三分之二。', 'At least two thirds took part, by people and by area.');

@@ -4,7 +4,7 @@ import { area, count } from '../../base/figures.ts';
 import type { Standing } from './ranking.ts';
 
 export const W = {
-  signedWords: said('下面是签了名的原文，其中的“当选”只指得票过半，这几位不就任。', 'In these signed words, “elected” only means both majorities: nobody takes a seat.'),
+  signedWords: said('下面是签了名的原文，其中的“当选”只指得票过半，这几位不就任。', 'In the signed text, “elected” only means both majorities: nobody takes a seat.'),
   tookPart: said('参与', 'Turnout:'),
   people: said('人数', 'People'),
   area: said('面积', 'Area'),
@@ -29,7 +29,7 @@ export const W = {
   figuresHint: said('人数、面积和占比', 'people, area, shares'),
   peopleShare: said('人数占比', 'Share of people'),
   areaShare: said('面积占比', 'Share of area'),
-  entitled: said('有表决权的全体业主', 'all owners entitled'),
+  entitled: said('有表决权的全体业主', 'all eligible owners'),
   tookPartOfAll: said('参与表决（占全体）', 'took part (of all)'),
   blank: said('空白票', 'blank'),
   invalid: said('无效票', 'invalid'),
@@ -44,7 +44,7 @@ export const W = {
   digest: said('结果校验码（应与公告上印的相同）', 'Check code of the result (it should match the posted notice)'),
   signedShort: said('签名已核对', 'signature checked'),
   signed: said('证书的签名是真的，内容和这一页相同', 'The signature is valid, and the certificate matches this page'),
-  unsigned: said('证书的签名不对，或内容和这一页不同！请不要相信这一页，并告诉居委会', 'The certificate is not truly signed, or says something else. Do not rely on this page, and tell the residents\' committee'),
+  unsigned: said('证书的签名不对，或内容和这一页不同！请不要相信这一页，并告诉居委会', 'The certificate is invalid or does not match. Do not rely on this page, and tell the residents\' committee'),
 
   object: said('对结果有异议', 'Object to the result'),
   check: said('不放心？自己从头核对', 'Verify the result yourself'),
@@ -83,7 +83,7 @@ export const objectUntil = (end: Said): Said => said(`${end.zh} 前提出`, `unt
 
 /** Of the lot that decides equal votes. */
 export const TIE_LOT = {
-  title: said('得票相同，由公开抽签决定', 'Equal votes are decided by a public lot'),
+  title: said('得票相同，由公开抽签决定', 'Ties are decided by public lot'),
   among: said('参加抽签的：', 'Among: '),
   seats: said('抽中，当选：', 'Drawn, elected: '),
   alternates: said('抽中，候补（按次序）：', 'Drawn, alternates in this order: '),

@@ -13,7 +13,7 @@ const LAW = said(
 );
 const HOW = said(
   '名册上认定是同一业主的几套房，算一个人，面积合计；一套房几个人共有，也算一个人。投同意、反对、弃权都算参加；不投不算。',
-  'Whoever the roll knows as the owner of several flats is one person with the summed area; several owners of one flat are one person. Yes, no and abstain all take part; whoever does not vote does not.',
+  'An owner listed for several flats counts once, with their combined area. Co-owners also count once. Votes for, votes against and abstentions count towards turnout. Non-voters do not.',
 );
 const NEVER = said('这里只显示多少人投了票，不显示选了什么。', 'Only how many voted is shown here, not what they chose.');
 </script>

@@ -19,18 +19,18 @@ import { ON_PAPER } from '../words.ts';
 
 const { poll } = defineProps<{ poll: Poll }>();
 const W = {
-  scan: said('请拿出投票通知单', 'Take your slip'),
+  scan: said('请拿出投票通知单', 'Get your slip'),
   how: said(
     '投票通知单是送到您家的一张纸。打开微信的“扫一扫”，扫那张纸上的大二维码，就能投票。',
-    'The slip is a sheet that was brought to your home. Scan its large QR code with WeChat or the camera, and vote.',
+    'Your slip was delivered to your home. To vote, scan its large QR code with WeChat or your camera.',
   ),
   voted: said(
     '投没投过，这一页不显示。已经投过的，再扫一次通知单就能看到。',
     'This page does not show whether you have voted. Scan the slip again to see that.',
   ),
-  without: said('手里没有通知单？', 'No slip at hand?'),
-  noBallot: said('手里没有选票？', 'No ballot at hand?'),
-  secrecy: said('别人能知道我选了什么吗', 'Who can learn my choice'),
+  without: said('手里没有通知单？', 'No slip?'),
+  noBallot: said('手里没有选票？', 'No ballot?'),
+  secrecy: said('别人能知道我选了什么吗', 'Who can see my choices?'),
   bySms: said('我收到的是短信', 'I got a text message'),
 };
 const WAYS = [

@@ -10,7 +10,7 @@ import { isCounting, link, state, step } from '../state.ts';
 const { board } = defineProps<{ board: Board }>();
 
 const T = {
-  all: said('大家做到哪儿了', 'Where everybody stands'),
+  all: said('大家做到哪儿了', 'Everyone’s progress'),
   you: said('（您）', ' (you)'),
 } satisfies Record<string, Said>;
 const ROUNDS = [STANDINGS[1], STANDINGS[2], STANDINGS[3]];
@@ -56,7 +56,7 @@ const needed = computed(() => {
   const count = board.threshold + board.trustees.filter(({ member }) => !member).length;
   return said(
     `做钥匙要人人参加，开票要 ${count} 位。`,
-    `All take part in making the key; ${count} are needed to open the sums.`,
+    `All trustees help create the key. Decrypting the totals needs ${count}.`,
   );
 });
 </script>

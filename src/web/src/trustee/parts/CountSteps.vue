@@ -36,7 +36,7 @@ const files = computed(() => {
 const lockedIn = (name: string): Said =>
   said(
     `以后请用刚存下的“${name}”。原来的钥匙文件和备份纸记不住您签过哪份档案，不要再用。`,
-    `From now on use “${name}”, which was just saved. The earlier key file and the paper copy do not know what you signed; use them no more.`,
+    `From now on use “${name}”, which was just saved. The earlier key file and the paper copy do not know what you signed; stop using them.`,
   );
 </script>
 

@@ -52,7 +52,7 @@ function compare(): void {
   else {
     wrong.value = said(
       `第 ${group} 组对不上，您输的是 ${heard[group - 1]}。请对方再念一遍；如果还是对不上，不要再做下去，马上告诉其他保管人和街道、社区。`,
-      `Group ${group} does not fit; you typed ${heard[group - 1]}. Let it be read again. If it still does not, stop, and tell the other trustees and the subdistrict office at once.`,
+      `Group ${group} does not match. You typed ${heard[group - 1]}. Ask them to read it again. If it still differs, stop and tell the other trustees and the subdistrict office at once.`,
     );
   }
 }

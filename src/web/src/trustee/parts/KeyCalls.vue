@@ -36,13 +36,13 @@ function tick({ member, name }: Colleague): void {
   const { length } = left.value;
   agreed.value = said(
     `和${name}对上了。也请对方核对您的。还差 ${length} 位。`,
-    `The digits of ${name} fit. Let them check yours too. Still to compare: ${length}.`,
+    `${name}’s digits match. Ask them to check yours too. Still to compare: ${length}.`,
   );
   if (length === 0) void confirmCertificates(digest);
 }
-const askToScan = (name: string): Said => said(`扫${name}的屏幕`, `Scan the screen of ${name}`);
+const askToScan = (name: string): Said => said(`扫${name}的屏幕`, `Scan ${name}’s screen`);
 const askToRead = (name: string): Said =>
-  said(`请${name}念，您输入听到的数字`, `Let ${name} read, and type the digits that you hear`);
+  said(`请${name}念，您输入听到的数字`, `Type the digits that ${name} reads out`);
 </script>
 
 <template>

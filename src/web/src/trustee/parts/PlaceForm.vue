@@ -18,8 +18,8 @@ const T = {
   alone: said('我单独保管一把钥匙', 'I keep a key of my own'),
   name: said('姓名（和负责人登记的一样）', 'Name, as the chair entered it'),
   index: said('我是第几号', 'My number'),
-  members: said('一共几位', 'How many there are'),
-  threshold: said('开票要几位', 'How many are needed'),
+  members: said('一共几位', 'Number of trustees'),
+  threshold: said('开票要几位', 'Trustees needed to decrypt'),
   go: said('下一步', 'Next'),
 } satisfies Record<string, Said>;
 

@@ -55,7 +55,7 @@ const DOUBT = said(
 );
 const GO_ON = said(
   '合计依法必须公布：人数和面积对得上，就可以往下做。请不要对外说哪一户是怎么投票的。',
-  'The law requires the totals: if people and area agree, go on. Tell nobody in which way a home voted.',
+  'The totals must be published by law. If the people and area match, continue. Do not reveal any home’s voting method.',
 );
 </script>
 

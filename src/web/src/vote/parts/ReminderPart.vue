@@ -23,7 +23,7 @@ async function request(): Promise<void> {
 const ASK = said('晚点再投，到时提醒我', 'Remind me later');
 const PLANNED = said(
   '请收好通知单。不管投没投，都会发短信提醒您：',
-  'Keep your slip. Even if you have voted, you get an SMS: ',
+  'Keep your slip. You will get an SMS even if you have voted: ',
 );
 </script>
 

@@ -5,17 +5,17 @@ export const T = {
   title: said('检查加密', 'Check the encryption'),
   how: said(
     '请用另一部手机扫这个码。它会重新加密一遍，看封进去的是不是您的选择，加密核对码是不是下面这个。',
-    'Scan this code with another phone. It encrypts again, and sees whether just your choices were sealed and whether the fingerprint is the one below.',
+    'Scan this code with another phone. It repeats the encryption to check your choices against the fingerprint below.',
   ),
   fingerprint: said('加密核对码：', 'Fingerprint:'),
   secret: said(
     '这个码里有您的选择，只给您信任的人看。',
-    'The code holds your choices: show it only to whom you trust.',
+    'This code reveals your choices. Show it only to someone you trust.',
   ),
   never: said(
     '检查过的选票不会投出。回去会重新加密一张。',
     'A checked ballot is never cast. Going back makes a new one.',
   ),
   back: said('回去投票', 'Back to voting'),
-  label: said('检查码，通往核对页', "A check code that leads to the auditor's page"),
+  label: said('检查码，通往核对页', 'QR code for the verification page'),
 } as const;

@@ -25,7 +25,7 @@ export const T = {
   secondPhone: said('用另一部手机核对（可以不做）', 'Check with a second phone (optional)'),
   checkHint: said(
     '上面那串字是这张票的加密核对码。点开这里以前看到的，应当和另一部手机算出的一样。',
-    'The characters above are this ballot’s fingerprint. What you saw before you opened this must be what the second phone works out.',
+    'The code above is this ballot’s fingerprint. The second phone must show the code you saw before opening this section.',
   ),
   check: said('先检查加密', 'Check the encryption first'),
   first: said('请先选一项。', 'Please make a choice first.'),

@@ -4,13 +4,13 @@ import { said } from '../../audit/said.ts';
 export const T = {
   how: said(
     '点下面的按钮，会打开认证的网页，在那里刷脸或出示证件。办完回到这一页，会自动继续。',
-    'The button opens the page of the service, which looks at your face or document. Come back to this page afterwards; it goes on by itself.',
+    'The button opens a service that checks your face or ID. Return here afterwards to continue.',
   ),
   own: said(
     '要由通知单上的业主本人来办。那边不知道您怎么投。',
-    'The owner on the slip has to do it. The service does not learn how you vote.',
+    'The owner named on the slip must do this. The service cannot see your vote.',
   ),
-  go: said('去实名认证', 'Go to the real-name service'),
+  go: said('去实名认证', 'Start the official ID check'),
   again: said('重新认证', 'Try again'),
   waiting: said('正在等认证结果', 'Waiting for the result'),
   moment: said('请稍等', 'One moment'),
