@@ -269,7 +269,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_encrypted_is_opened_whatever_its_length() {
+    fn plaintext_of_any_length_round_trips() {
         for length in [0, 1, PART - 1, PART, PART + 1, 2 * PART, 3 * PART + 7] {
             let plaintext: Vec<u8> = (0..length).map(|i| u8::try_from(i % 251).unwrap()).collect();
             let (opened, work) = decrypt(&sealed(&plaintext), PASSPHRASE).unwrap();
@@ -282,7 +282,7 @@ mod tests {
 
     /// Made by the `age` crate 0.12.1 with N = 2^10; what this file makes was opened by it.
     #[test]
-    fn files_of_another_program_are_opened() {
+    fn decrypts_files_from_another_implementation() {
         for (file, length) in [
             (include_bytes!("../../../tests/vectors/age/short.age").as_slice(), 12),
             (include_bytes!("../../../tests/vectors/age/two-parts.age"), 70_000),
@@ -307,7 +307,7 @@ mod tests {
 
     /// The names are those of the format's public test vectors.
     #[test]
-    fn a_head_that_is_not_of_the_format_is_refused() {
+    fn rejects_malformed_headers() {
         let replaced = |from: &str, to: &str| with_head(|head| head.replacen(from, to, 1));
         for (name, file) in [
             ("empty", Vec::new()),

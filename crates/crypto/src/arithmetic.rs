@@ -1,8 +1,8 @@
-//! The operations on many public points that take most of a ballot's check, so that a processor's
-//! vector instructions can do them.
+//! The bulk operations on public points that dominate ballot verification, behind a trait so that
+//! they can use SIMD instructions.
 //!
-//! [`Library`] says what each one means, in terms of [`group`](super::group), and runs everywhere.
-//! [`find_vectors`] gives the same results sooner.
+//! [`Library`] is the portable reference implementation, built on [`group`](super::group).
+//! [`find_vectors`] returns a faster implementation with the same results.
 
 use super::elgamal::Ciphertext;
 use super::group::{Encoding, NotAPoint, Point, PublicBase, Scalar};
@@ -43,19 +43,20 @@ pub struct Branch<'b> {
 /// The commitments of all branches: A_0, B_0, A_1, B_1, …
 pub fn recompute(y: &PublicBase, branches: &[Branch<'_>]) -> Vec<Point> {
     let mut commitments = Vec::with_capacity(branches.len().saturating_mul(2));
-    // value·G of the branch before: values rise by one within a claim, so the next is one addition
-    // away.
-    let mut before = 0_u64;
+    // `shift` is value·G for the previous branch. Values rise by one within a claim, so the next
+    // shift usually takes a single addition.
+    let mut previous_value = 0_u64;
     let mut shift = Point::identity();
     for &Branch { ciphertext, value, proof } in branches {
         if value == 0 {
             shift = Point::identity();
-        } else if value == before.wrapping_add(1) {
+        } else if value == previous_value.wrapping_add(1) {
             shift = shift + Point::generator();
-        } else if value != before {
+        } else if value != previous_value {
             shift = Point::generator().times_public(&Scalar::from(value));
         }
-        before = value;
+        previous_value = value;
+
         commitments.extend(proof::commitments(
             y,
             &Ciphertext { alpha: ciphertext.alpha, beta: ciphertext.beta - shift },

@@ -129,7 +129,7 @@ mod tests {
     }
 
     #[test]
-    fn only_the_recipient_opens_and_only_what_was_sent() {
+    fn only_the_recipient_can_decrypt_and_tampering_is_detected() {
         let dk = Scalar::from(31);
         let ek = Point::generator_times(&dk);
         for text in [&b""[..], b"x", &[7; 1000]] {
@@ -149,7 +149,7 @@ mod tests {
     }
 
     #[test]
-    fn what_has_not_the_form_is_refused() {
+    fn rejects_malformed_messages() {
         let dk = Scalar::from(31);
         let sent =
             Encrypted::new(&Point::generator_times(&dk), b"text", &secret(5), &secret(6)).unwrap();

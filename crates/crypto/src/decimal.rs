@@ -111,7 +111,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn known_numbers() {
+    fn known_numbers_round_trip() {
         let max = "115792089237316195423570985008687907853269984665640564039457584007913129639935";
         for text in [
             "0",
@@ -151,7 +151,7 @@ mod tests {
     }
 
     #[test]
-    fn every_character_in_every_place_is_a_digit_or_refused() {
+    fn rejects_non_digits_at_any_position() {
         for (place, character) in
             (1..30).flat_map(|place| (0..=255).map(move |code| (place, char::from(code))))
         {

@@ -152,7 +152,7 @@ mod tests {
 
     /// RFC 8032 section 7.1, test 2.
     #[test]
-    fn keys_and_signatures_are_those_of_the_rfc() {
+    fn keys_and_signatures_match_the_rfc_vectors() {
         let key = SigningKey::from_seed(&bytes(
             "4ccd089b28ff96da9db6c346ec114e0f5b8a319f35aba624da8cf6ed4fb8a6fb",
         ))
@@ -179,7 +179,7 @@ mod tests {
     }
 
     #[test]
-    fn a_key_has_one_text() {
+    fn keys_parse_only_in_canonical_form() {
         let text = "PUAXw+hDiVqStwqnTRt+vJyYLM8uxJaMwM1V8Sr0Zgw=";
         assert_eq!(text.parse::<VerifyingKey>().unwrap().to_string(), text);
         for wrong in [

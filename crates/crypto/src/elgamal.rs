@@ -119,10 +119,12 @@ impl WeightedSum {
             if self.windows.len() <= window {
                 self.windows.push([None; 15]);
             }
+
             let bucket = digit.checked_sub(1).and_then(|d| usize::try_from(d).ok());
             if let Some(bucket) = bucket.and_then(|b| self.windows.get_mut(window)?.get_mut(b)) {
                 *bucket = Some(bucket.map_or(*ciphertext, |sum| sum + *ciphertext));
             }
+
             rest >>= WINDOW;
             window = window.saturating_add(1);
         }
@@ -136,6 +138,7 @@ impl WeightedSum {
             (Some(a), Some(b)) => Some(a + b),
             (a, b) => a.or(b),
         };
+
         let total = self.windows.iter().rev().fold(None, |total, buckets| {
             // Σ d·B_d: running sums from the highest digit down count bucket d exactly d times.
             let mut running = None;
@@ -169,7 +172,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn buckets_add_like_multiplication(
+        fn bucketed_sum_matches_scalar_multiplication(
             weights in prop::collection::vec(any::<u64>(), 0..8),
             weight: u64
         ) {

@@ -354,14 +354,15 @@ impl Encoding {
         self.decompress().and_then(check_order)
     }
 
-    /// What [`decode`](Self::decode) gives for each, on all processors. The order of many points is
-    /// checked together; if that fails, each is checked by itself.
+    /// Runs [`decode`](Self::decode) on every encoding in parallel. Subgroup membership is checked
+    /// in one batch, falling back to individual checks if the batch fails.
     fn decode_all(encodings: &[Self]) -> Vec<Result<Point, NotAPoint>> {
         let on_curve: Vec<_> = encodings.par_iter().map(Self::decompress).collect();
         let points: Vec<&EdwardsPoint> = on_curve.iter().flatten().collect();
-        if points.len() >= LEAST_BATCH && have_prime_order(&points, digest_all(encodings)) {
+        if points.len() >= MIN_BATCH && have_prime_order(&points, digest_all(encodings)) {
             return on_curve.into_iter().map(|point| point.map(Point)).collect();
         }
+
         on_curve.into_par_iter().map(|point| point.and_then(check_order)).collect()
     }
 
@@ -388,6 +389,7 @@ impl Encoding {
         let sign = highest & 0x80 != 0;
         let top = highest & 0x7f == 0x7f && middle.iter().all(|byte| *byte == 0xff);
         let bottom = highest & 0x7f == 0 && middle.iter().all(|byte| *byte == 0);
+
         let y_not_below_p = top && *lowest >= 0xed;
         let x_is_zero = (bottom && *lowest == 1) || (top && *lowest == 0xec);
         !(y_not_below_p || x_is_zero && sign)
@@ -437,37 +439,37 @@ impl<'de> Deserialize<'de> for Encoding {
     }
 }
 
-/// Many encodings, decoded together. They are looked up by their bytes, so that no caller can take
-/// one point for another.
+/// A batch of decoded points. They are looked up by encoding, so a caller cannot mix them up.
 #[doc(hidden)]
 pub struct DecodedPoints {
-    places: HashMap<Encoding, usize>,
+    indices: HashMap<Encoding, usize>,
     points: Vec<Result<Point, NotAPoint>>,
 }
 
 impl DecodedPoints {
     pub fn new(encodings: Vec<Encoding>) -> Self {
-        let (points, places) = rayon::join(
+        let (points, indices) = rayon::join(
             || Encoding::decode_all(&encodings),
             || encodings.iter().copied().zip(0..).collect(),
         );
-        Self { places, points }
+        Self { indices, points }
     }
 
-    /// What [`Encoding::decode`] gives, also for an encoding that is not one of them.
+    /// Returns the same result as [`Encoding::decode`], even for an encoding outside the batch.
     pub fn get(&self, encoding: &Encoding) -> Result<Point, NotAPoint> {
-        self.places
+        self.indices
             .get(encoding)
-            .and_then(|place| self.points.get(*place))
+            .and_then(|index| self.points.get(*index))
             .copied()
             .unwrap_or_else(|| encoding.decode())
     }
 }
 
-/// A point of the curve as one of the subgroup, if it is one.
+/// Checks that a curve point is in the prime-order subgroup.
 fn check_order(point: EdwardsPoint) -> Result<Point, NotAPoint> {
-    // q·P = 0, asked as (q − 1)·P = −P because q itself is 0 as a scalar. (q − 1) has few non-zero
-    // digits and this way takes variable time: a quarter less than dalek's `is_torsion_free`.
+    // Test q·P = 0 as (q − 1)·P = −P, because q itself is 0 as a scalar. Since q − 1 has few
+    // nonzero digits, this variable-time method takes a quarter less time than dalek's
+    // `is_torsion_free`.
     let minus_point = EdwardsPoint::vartime_double_scalar_mul_basepoint(
         &-DalekScalar::ONE,
         &point,
@@ -476,8 +478,9 @@ fn check_order(point: EdwardsPoint) -> Result<Point, NotAPoint> {
     if minus_point == -point { Ok(Point(point)) } else { Err(NotAPoint::NotPrimeOrder) }
 }
 
-/// Fewer points are checked singly: a batch costs 128 single checks, and its additions.
-const LEAST_BATCH: usize = 256;
+/// Smaller sets are checked point by point, because a batch costs 128 individual checks plus its
+/// additions.
+const MIN_BATCH: usize = 256;
 /// Rounds of a batch, with eight subsets each.
 const ROUNDS: u8 = 16;
 
@@ -491,9 +494,9 @@ const ROUNDS: u8 = 16;
 /// other T_i are, and 2^-128 for 128 independent subsets. One sum with long random weights would
 /// not do: a part of order 2 vanishes under every even weight.
 ///
-/// The subsets come from SHA-256 of the points, as the challenges of all proofs do. An audit thus
-/// says the same each time, and a forger who changes a point draws all subsets anew: each attempt
-/// succeeds with probability 2^-128.
+/// Like the proof challenges, the subsets are derived from a SHA-256 hash of the points. This makes
+/// audits deterministic. Changing any point changes every subset, so each forgery attempt succeeds
+/// with probability 2^-128.
 fn have_prime_order(points: &[&EdwardsPoint], seed: hash::Digest) -> bool {
     (0..ROUNDS).into_par_iter().all(|round| {
         sum_subsets(points, draw_bytes(seed, round)).into_iter().all(|sum| check_order(sum).is_ok())
@@ -508,7 +511,7 @@ fn digest_all(encodings: &[Encoding]) -> hash::Digest {
     hasher.finish()
 }
 
-/// The random bytes of a round, without end.
+/// An endless stream of pseudorandom bytes for one round.
 fn draw_bytes(seed: hash::Digest, round: u8) -> impl Iterator<Item = u8> {
     (0_u64..)
         .flat_map(move |block| hash::Digest::of_parts(&[&seed.0, &[round], &block.to_le_bytes()]).0)
@@ -523,6 +526,7 @@ fn sum_subsets(points: &[&EdwardsPoint], bytes: impl Iterator<Item = u8>) -> [Ed
             *bucket += *point;
         }
     }
+
     std::array::from_fn(|_| {
         // The upper half has the highest bit. Added to the lower half, it leaves the buckets of the
         // other bits.
@@ -546,6 +550,7 @@ fn text<'de, D: Deserializer<'de>, T: FromStr<Err: fmt::Display>>(
             text.parse().map_err(E::custom)
         }
     }
+
     deserializer.deserialize_str(Text(std::marker::PhantomData))
 }
 
@@ -574,13 +579,14 @@ mod tests {
         assert_eq!(Point::identity().encode().decode(), Ok(Point::identity()));
     }
 
-    /// All encodings with y ≥ p, and those of x = 0 with a sign: every second spelling there is.
+    /// Covers every non-canonical encoding: y ≥ p, and x = 0 with the sign bit set.
     #[test]
-    fn second_spellings_are_refused() {
+    fn rejects_non_canonical_encodings() {
         for low in 0..=255_u8 {
             for (rest, high) in [(0xff, 0x7f), (0xff, 0xff), (0, 0), (0, 0x80)] {
                 let mut bytes = [rest; 32];
-                (bytes[0], bytes[31]) = (low, high);
+                bytes[0] = low;
+                bytes[31] = high;
                 let encoding = Encoding(bytes);
                 let Some(point) = CompressedEdwardsY(bytes).decompress() else { continue };
                 assert_eq!(
@@ -599,40 +605,41 @@ mod tests {
     fn batch(first: u64) -> Vec<Point> {
         let first = Point::generator_times(&Scalar::from(first));
         std::iter::successors(Some(first), |point| Some(*point + Point::generator()))
-            .take(LEAST_BATCH + 9)
+            .take(MIN_BATCH + 9)
             .collect()
     }
 
-    /// Adds to the points at these places these multiples of a point of order 8, and expects
-    /// exactly them to be refused.
-    fn expect_culprits(first: u64, parts: &[(usize, usize)]) {
+    /// For each `(index, k)`, adds k times a point of order 8 to the point at that index. Asserts
+    /// that exactly those points are rejected.
+    fn assert_rejected(first: u64, parts: &[(usize, usize)]) {
         let mut points = batch(first);
         let mut expected: Vec<_> = points.iter().copied().map(Ok).collect();
-        for &(place, part) in parts {
-            points[place].0 += EIGHT_TORSION[part];
-            expected[place] = Err(NotAPoint::NotPrimeOrder);
+        for &(index, part) in parts {
+            points[index].0 += EIGHT_TORSION[part];
+            expected[index] = Err(NotAPoint::NotPrimeOrder);
         }
         assert_eq!(Encoding::decode_all(&Encoding::of_all(&points)), expected, "{parts:?}");
     }
 
     #[test]
-    fn a_batch_refuses_each_small_part_alone_and_beside_its_negative() {
+    fn batch_rejects_torsion_components_alone_and_in_cancelling_pairs() {
         for part in 1..8 {
-            expect_culprits(0, &[(0, part)]);
-            expect_culprits(1, &[(LEAST_BATCH + 8, part)]);
-            expect_culprits(1, &[(3, part), (4, 8 - part)]);
-            expect_culprits(1, &(0..LEAST_BATCH).map(|place| (place, part)).collect::<Vec<_>>());
+            assert_rejected(0, &[(0, part)]);
+            assert_rejected(1, &[(MIN_BATCH + 8, part)]);
+            assert_rejected(1, &[(3, part), (4, 8 - part)]);
+            assert_rejected(1, &(0..MIN_BATCH).map(|index| (index, part)).collect::<Vec<_>>());
         }
     }
 
     #[test]
-    fn a_batch_passes_and_keeps_other_faults_in_their_places() {
+    fn batch_accepts_valid_points_and_reports_decoding_errors_by_index() {
         let points = batch(0);
         let mut encodings = Encoding::of_all(&points);
         assert!(have_prime_order(
             &points.iter().map(|point| &point.0).collect::<Vec<_>>(),
             digest_all(&encodings)
         ));
+
         encodings[5] = Encoding([0xff; 32]);
         encodings[77] = format!("{:064x}", 2).parse().unwrap();
         let decoded = Encoding::decode_all(&encodings);
@@ -643,14 +650,14 @@ mod tests {
         assert_eq!(decoded, encodings.iter().map(Encoding::decode).collect::<Vec<_>>());
     }
 
-    /// Verdicts cannot show this: with far fewer subsets a false point would still hardly ever pass
-    /// a test.
+    /// This has to be tested directly: even with far fewer subsets, the other tests would almost
+    /// never see an invalid point pass.
     #[test]
     fn there_are_128_subsets_and_all_change_with_any_point() {
         let mut encodings = Encoding::of_all(&batch(1));
         let mut halves = std::collections::BTreeSet::new();
-        for place in [0, 100, LEAST_BATCH + 8] {
-            encodings[place].0[31] ^= 0x80;
+        for index in [0, 100, MIN_BATCH + 8] {
+            encodings[index].0[31] ^= 0x80;
             for round in 0..ROUNDS {
                 let bytes: Vec<u8> = draw_bytes(digest_all(&encodings), round).take(128).collect();
                 for half in bytes.chunks(64) {
@@ -668,23 +675,23 @@ mod tests {
         #![proptest_config(ProptestConfig::with_cases(24))]
 
         #[test]
-        fn a_batch_names_all_culprits_also_if_their_parts_cancel(
+        fn batch_rejects_every_invalid_point_even_if_their_torsion_cancels(
             first: u64,
-            parts in prop::collection::btree_map(0..LEAST_BATCH, 1..8_usize, 1..9),
+            parts in prop::collection::btree_map(0..MIN_BATCH, 1..8_usize, 1..9),
         ) {
             let mut parts: Vec<_> = parts.into_iter().collect();
-            expect_culprits(first, &parts);
+            assert_rejected(first, &parts);
             let rest = parts.iter().map(|(_, part)| part).sum::<usize>() % 8;
             if rest != 0 {
-                parts.push((LEAST_BATCH, 8 - rest));
-                expect_culprits(first, &parts);
+                parts.push((MIN_BATCH, 8 - rest));
+                assert_rejected(first, &parts);
             }
         }
 
         #[test]
         fn buckets_give_the_plain_sums_of_subsets(
             first: u64,
-            bytes in prop::collection::vec(any::<u8>(), 0..LEAST_BATCH)
+            bytes in prop::collection::vec(any::<u8>(), 0..MIN_BATCH)
         ) {
             let points = batch(first);
             let points: Vec<_> = points.iter().map(|point| &point.0).collect();
@@ -698,7 +705,7 @@ mod tests {
     }
 
     #[test]
-    fn secrets_do_not_show() {
+    fn debug_output_hides_scalars() {
         assert_eq!(format!("{:?}", Scalar::from(77)), "Scalar(…)");
     }
 

@@ -28,10 +28,10 @@ impl Digest {
         Self(hash.finalize().into())
     }
 
-    /// SHA-256 of two texts with the same beginning, which is hashed once.
+    /// Hashes two messages with a common prefix, processing the prefix only once.
     pub fn of_two(beginning: &[u8], ends: [&[u8]; 2]) -> [Self; 2] {
-        let begun = Sha256::new_with_prefix(beginning);
-        ends.map(|end| Self(begun.clone().chain_update(end).finalize().into()))
+        let prefix_hash = Sha256::new_with_prefix(beginning);
+        ends.map(|end| Self(prefix_hash.clone().chain_update(end).finalize().into()))
     }
 
     /// Standard-alphabet base64 of the 32 bytes without the one `=`: 43 characters. The form of
@@ -60,7 +60,7 @@ impl Digest {
     }
 }
 
-/// SHA-256 of bytes that come piece by piece.
+/// An incremental SHA-256 hasher.
 #[derive(Clone, Default)]
 pub struct Hasher(Sha256);
 
@@ -103,8 +103,8 @@ impl FromStr for Digest {
 
 /// 32 bytes from exactly 64 lower-case hexadecimal digits. `hex` would also take upper case.
 pub(crate) fn lower_hex_32(text: &str) -> Option<[u8; 32]> {
-    // Without a branch, which the processor could not predict. Other characters give some value
-    // too; the comparison refuses them.
+    // This avoids branches, which would be unpredictable here. Invalid characters also produce a
+    // value, but the final comparison rejects them.
     let read = |digit: u8| digit.wrapping_add((digit >> 6).wrapping_mul(9)) & 15;
     let mut bytes = [0; 32];
     for (byte, &[high, low]) in bytes.iter_mut().zip(text.as_bytes().as_chunks().0) {
@@ -113,8 +113,8 @@ pub(crate) fn lower_hex_32(text: &str) -> Option<[u8; 32]> {
     (write_hex_32(&bytes) == text.as_bytes()).then_some(bytes)
 }
 
-/// The reverse of [`lower_hex_32`]. A ballot's check writes some hundred of these, and `hex` takes
-/// several times as long.
+/// The inverse of [`lower_hex_32`]. Checking a ballot calls this hundreds of times, and the `hex`
+/// crate is several times slower.
 pub(super) fn write_hex_32(bytes: &[u8; 32]) -> [u8; 64] {
     let write =
         |nibble: u8| b"0123456789abcdef".get(usize::from(nibble)).copied().unwrap_or_default();
@@ -177,7 +177,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn digits_are_read_in_threes() {
+    fn spoken_digest_groups_digits_in_threes() {
         assert_eq!(Digest([0; 32]).spoken(), ["000"; 13].join(" "));
         assert_eq!(
             Digest([255; 32]).spoken(),
@@ -186,7 +186,7 @@ mod tests {
     }
 
     #[test]
-    fn a_digest_has_one_text() {
+    fn digests_parse_only_in_canonical_form() {
         let digest = Digest::of(b"");
         let text = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855";
         assert_eq!(digest.to_string(), text);
@@ -200,7 +200,7 @@ mod tests {
     }
 
     #[test]
-    fn every_character_in_every_place_is_read_as_the_library_reads_it() {
+    fn hex_parsing_matches_the_hex_crate_except_for_upper_case() {
         for (place, character) in
             (0..64).flat_map(|place| (0..128).map(move |character| (place, character)))
         {

@@ -85,21 +85,25 @@ pub fn prove(
     nonces: &mut impl Nonces,
 ) -> Vec<Proof> {
     let mut commitments = Vec::with_capacity(branches.len().saturating_mul(2));
-    let mut opened = Vec::with_capacity(branches.len());
+    let mut partial_proofs = Vec::with_capacity(branches.len());
     for (j, Secret { randomness, excess }) in branches.iter().enumerate() {
         let is_true = j.ct_eq(&true_branch);
         let c = nonces.challenge(j);
         let response = nonces.response(j);
         let nonce = nonces.commitment(j);
+
         let a = Zeroizing::new(Scalar::select(*response + *c * **randomness, *nonce, is_true));
         let d = Zeroizing::new(Scalar::select(*c * **excess, Scalar::ZERO, is_true));
         commitments.push(Point::generator_times(&a));
         commitments.push(y.times(&a) + Point::generator_times(&d));
+
         let challenge = Zeroizing::new(Scalar::select(*c, Scalar::ZERO, is_true));
-        opened.push(PartialProof { is_true, challenge, response, nonce, randomness });
+        partial_proofs.push(PartialProof { is_true, challenge, response, nonce, randomness });
     }
+
     let hash = Transcript::new(prefix).points(&Encoding::of_all(&commitments)).challenge();
-    let true_challenge = hash - opened.iter().map(|branch| *branch.challenge).sum();
+    let true_challenge = hash - partial_proofs.iter().map(|branch| *branch.challenge).sum();
+
     let finish = |branch: &PartialProof<'_>| Proof {
         challenge: Scalar::select(*branch.challenge, true_challenge, branch.is_true),
         response: Scalar::select(
@@ -108,5 +112,5 @@ pub fn prove(
             branch.is_true,
         ),
     };
-    opened.iter().map(finish).collect()
+    partial_proofs.iter().map(finish).collect()
 }

@@ -77,11 +77,13 @@ impl Statement<'_> {
         let flat: Vec<Point> =
             self.pairs.iter().flat_map(|(alpha, factor)| [*alpha, *factor]).collect();
         let texts: Vec<String> = Encoding::of_all(&flat).iter().map(Encoding::to_string).collect();
+
         let Self { phi, people, area, owner, .. } = self;
         let key = self.key.encode();
         let count = self.pairs.len();
         let head = format!("yepiao/decrypt/v1|{phi}|{people}|{area}|{owner}|{key}|{count}|");
         let digest = Digest::of_parts(&[head.as_bytes(), texts.join(",").as_bytes()]);
+
         let weight = |i| {
             Scalar::from_digest(Digest::of(
                 format!("yepiao/decrypt-weight/v1|{digest}|{i}").as_bytes(),
@@ -106,7 +108,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_proof_binds_everything_that_it_names() {
+    fn proof_fails_if_any_part_of_the_statement_changes() {
         let x = Scalar::from(1234);
         let point = |n: u64| Point::generator_times(&Scalar::from(n));
         let pairs: Vec<_> = (5..9).map(|n| (point(n), point(n).times(&x))).collect();

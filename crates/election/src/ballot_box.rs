@@ -13,7 +13,7 @@ use yepiao_crypto::group::Encoding;
 use super::ballot::CheckedBallot;
 use super::parameters::{Election, Question};
 
-/// A ballot that passed its checks, with its ciphertexts as points and as texts.
+/// A verified ballot, with its ciphertexts in both decoded and encoded form.
 #[derive(Clone)]
 pub struct Countable {
     /// The voter's public credential.
@@ -31,10 +31,10 @@ impl From<CheckedBallot> for Countable {
     }
 }
 
-/// The counting ballots so far.
+/// The ballots that currently count.
 pub struct BallotBox {
-    /// By position in the list of credentials: the ciphertexts of the last ballot. Encoded they are
-    /// a fifth of their size as points.
+    /// The ciphertexts of each voter's latest ballot, indexed by position in the credential list.
+    /// They are stored encoded, which takes a fifth of the memory.
     latest: Vec<Option<Box<[EncodedCiphertext]>>>,
     /// By position in a ballot, questions one after another.
     sums: Vec<WeightedSum>,
@@ -45,7 +45,7 @@ pub struct BallotBox {
 }
 
 impl BallotBox {
-    /// An empty box for an election with so many credentials.
+    /// Creates an empty box for an election with the given number of credentials.
     pub fn new(election: &Election, credentials: usize) -> Self {
         let columns = election
             .parameters()
@@ -95,7 +95,7 @@ impl BallotBox {
         });
     }
 
-    /// Voters whose ballot counts, and their weights together.
+    /// Returns the number of voters whose ballot counts, and their total weight.
     pub const fn counted(&self) -> (u64, u64) {
         (self.voters, self.weight)
     }

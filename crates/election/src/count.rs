@@ -49,13 +49,13 @@ impl Serialize for Count {
 
 impl<'de> Deserialize<'de> for Count {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_any(OneForm)
+        deserializer.deserialize_any(CanonicalVisitor)
     }
 }
 
-struct OneForm;
+struct CanonicalVisitor;
 
-impl de::Visitor<'_> for OneForm {
+impl de::Visitor<'_> for CanonicalVisitor {
     type Value = Count;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -84,7 +84,7 @@ mod tests {
     use crate::json::{from_canonical, to_canonical};
 
     #[test]
-    fn a_count_has_one_json_text() {
+    fn counts_parse_only_from_canonical_json() {
         for (number, json) in [
             (0, "0"),
             (21_923, "21923"),
@@ -113,7 +113,7 @@ mod tests {
     }
 
     #[test]
-    fn a_count_has_one_plain_text() {
+    fn counts_parse_only_from_canonical_decimals() {
         for number in [0, 1, 9_873, u64::MAX] {
             assert_eq!(number.to_string().parse(), Ok(Count(number)));
         }

@@ -275,7 +275,7 @@ mod tests {
     const B: &str = "edceca54c1a1852afe73d176a5a066284f76d2dcf336cd0db92e81c1620ea578";
 
     #[test]
-    fn a_credential_gives_its_point() {
+    fn private_credential_derives_the_expected_public_key() {
         let credential = PrivateCredential::parse("My9nJ-ruuhJC-Dt8gP-ZhGg1C").unwrap();
         let secret = credential.secret("o3JHbEwRLoXJh1");
         assert_eq!(

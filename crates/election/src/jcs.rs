@@ -298,7 +298,7 @@ mod tests {
     }
 
     #[test]
-    fn a_number_of_any_type_is_bounded_and_a_name_stands_once() {
+    fn rejects_out_of_range_numbers_and_duplicate_keys() {
         assert_eq!(text(&(1_u128, -1_i128, 1_u8, -1_i16)), "[1,-1,1,-1]");
         assert!(
             to_jcs(&(1_u128 << 53)).is_err()
@@ -356,14 +356,14 @@ mod tests {
 
     proptest! {
         #[test]
-        fn objects_in_objects_are_sorted_as_a_tree_would_be(value in values()) {
+        fn nested_objects_are_sorted_like_the_reference_implementation(value in values()) {
             prop_assert_eq!(text(&value), by_the_tree(&value));
             prop_assert_eq!(from_jcs::<Value>(text(&value).as_bytes()).unwrap(), value);
         }
     }
 
     #[test]
-    fn only_one_text_is_admitted() {
+    fn accepts_only_canonical_json() {
         #[derive(Debug, PartialEq, serde::Serialize, serde::Deserialize)]
         #[serde(deny_unknown_fields)]
         struct Leaf {

@@ -185,7 +185,7 @@ mod tests {
     }
 
     #[test]
-    fn only_one_text_is_admitted() {
+    fn accepts_only_canonical_json() {
         let text = "{\"title\":\"\\u0001\\u007f\\b\\t\\n\\f\\r\\\"\\\\/业票\",\"pages\":3}";
         let paper: Paper = from_canonical(text.as_bytes()).unwrap();
         assert_eq!(paper.title, "\u{1}\u{7f}\u{8}\t\n\u{c}\r\"\\/业票");

@@ -223,7 +223,7 @@ mod tests {
 
     /// RFC 8037 appendix A: the key's thumbprint and the signature of a text.
     #[test]
-    fn key_ids_and_signatures_are_those_of_the_rfc() {
+    fn key_ids_and_signatures_match_the_rfc_vectors() {
         let seed = hex::decode("9d61b19deffd5a60ba844af492ec2cc44449c5697b326919703bac031cae7f60")
             .unwrap();
         let key = SigningKey::from_seed(&seed.try_into().unwrap()).unwrap();
@@ -242,7 +242,7 @@ mod tests {
     }
 
     #[test]
-    fn a_document_has_one_text() {
+    fn signed_documents_round_trip_in_canonical_form() {
         let text = sign(PURPOSE, &key(), &payload()).unwrap();
         assert_eq!(read(&text), Ok(payload()));
         let parts: Vec<&str> = text.split('.').collect();
@@ -282,7 +282,7 @@ mod tests {
     }
 
     #[test]
-    fn only_one_header_is_believed() {
+    fn accepts_only_the_expected_header() {
         let kid = key_id(&key().verifying_key());
         let good = format!(r#"{{"alg":"EdDSA","kid":"{kid}","typ":"yepiao-certificate-v1+jws"}}"#);
         let body = URL_SAFE_NO_PAD.encode(to_jcs(&payload()).unwrap());
@@ -380,7 +380,7 @@ mod tests {
     }
 
     #[test]
-    fn a_signature_is_of_this_text_by_this_key_in_one_spelling() {
+    fn signature_must_be_canonical_and_match_the_message_and_key() {
         let text = sign(PURPOSE, &key(), &payload()).unwrap();
         let (signed, signature) = text.rsplit_once('.').unwrap();
         let other = SigningKey::from_seed(&[8; 32]).unwrap();
@@ -393,7 +393,8 @@ mod tests {
         let mut carry = 0_u16;
         for (byte, add) in greater[32..].iter_mut().zip(q) {
             let sum = u16::from(*byte) + u16::from(add) + carry;
-            (*byte, carry) = (u8::try_from(sum & 0xff).unwrap(), sum >> 8);
+            *byte = u8::try_from(sum & 0xff).unwrap();
+            carry = sum >> 8;
         }
         for (name, wrong) in [
             ("none", String::new()),
@@ -418,7 +419,7 @@ mod tests {
     }
 
     #[test]
-    fn a_document_of_one_purpose_is_none_of_another() {
+    fn rejects_a_document_signed_for_another_purpose() {
         let public = key().verifying_key();
         for purpose in Purpose::ALL {
             let text = sign(purpose, &key(), &payload()).unwrap();
@@ -434,7 +435,7 @@ mod tests {
     }
 
     #[test]
-    fn other_forms_are_refused() {
+    fn accepts_only_compact_serialisation() {
         let text = sign(PURPOSE, &key(), &payload()).unwrap();
         let parts: Vec<&str> = text.split('.').collect();
         let [header, body, signature] = parts[..] else { panic!("{text}") };

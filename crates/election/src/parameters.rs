@@ -195,7 +195,7 @@ mod tests {
     const GOOD: &str = r#"{"version":1,"description":"d","name":"n","group":"Ed25519","public_key":"946b748c056f9370afd522808e279024658302eb5cc33d7abc2656d96b68d646","questions":[{"answers":["A","B"],"min":0,"max":1,"question":"Q1"},{"answers":["A","B"],"blank":true,"min":1,"max":1,"question":"Q2"}],"uuid":"o3JHbEwRLoXJh1","administrator":"adm","credential_authority":"ca"}"#;
 
     #[test]
-    fn the_fingerprint_is_of_the_bytes() {
+    fn fingerprint_is_the_hash_of_the_exact_bytes() {
         let election = Election::parse(GOOD.as_bytes()).unwrap();
         assert_eq!(election.phi(), "f7xH7ezR5O2edi7Q9kiGM7D30DAKDRqKlwDbKVUqVb8");
         assert_eq!(election.parameters().questions[1].ciphertexts(), 3);
@@ -203,7 +203,7 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_held_is_refused() {
+    fn rejects_invalid_election_parameters() {
         for (from, to, message) in [
             (r#""version":1"#, r#""version":2"#, "version: 2 is not supported, only 1"),
             ("Ed25519", "BELENIOS-2048", "group: `BELENIOS-2048` is not supported, only `Ed25519`"),

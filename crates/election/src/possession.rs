@@ -45,7 +45,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_proof_is_good_for_one_place_election_credential_and_nonce() {
+    fn proof_is_bound_to_its_origin_election_credential_and_nonce() {
         let x = Scalar::from(77);
         let point = Point::generator_times(&x);
         let credential = point.encode();

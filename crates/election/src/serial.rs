@@ -164,7 +164,7 @@ mod tests {
     }
 
     #[test]
-    fn a_printed_serial_is_read_again() {
+    fn printed_serials_round_trip() {
         for serial in some() {
             assert_eq!(Serial::parse(&serial.grouped()), Ok(serial));
             assert_eq!(serial.to_string().parse(), Ok(serial));
@@ -177,7 +177,7 @@ mod tests {
     }
 
     #[test]
-    fn an_old_phone_and_a_tired_reader_are_forgiven() {
+    fn accepts_lower_case_full_width_and_lookalike_characters() {
         let serial = some()
             .into_iter()
             .find(|serial| serial.to_string().contains('1') && serial.to_string().contains('0'))
@@ -199,7 +199,7 @@ mod tests {
     }
 
     #[test]
-    fn one_character_misread_or_two_exchanged_are_found() {
+    fn detects_a_mistyped_character_or_transposition() {
         for serial in some().into_iter().take(20) {
             let text: Vec<char> = serial.to_string().chars().collect();
             for place in 0..8 {
@@ -228,7 +228,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_serial_is_refused() {
+    fn rejects_malformed_serials() {
         assert_eq!(Serial::parse(""), Err(SerialFault::Length(0)));
         assert_eq!(Serial::parse("1234567"), Err(SerialFault::Length(7)));
         assert_eq!(Serial::parse(&"0".repeat(10_000_000)), Err(SerialFault::Length(16)));
@@ -239,7 +239,7 @@ mod tests {
     }
 
     #[test]
-    fn the_vector_was_made_by_another_program() {
+    fn serials_match_an_independent_test_vector() {
         #[derive(Deserialize)]
         struct Vector {
             valid: Vec<String>,

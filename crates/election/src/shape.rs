@@ -61,7 +61,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn more_than_half_and_less_than_all() {
+    fn threshold_must_exceed_half_and_be_below_the_member_count() {
         for (members, threshold, fault) in [
             (0, 0, Some(ShapeFault::TooHigh)),
             (1, 1, Some(ShapeFault::TooHigh)),

@@ -182,7 +182,7 @@ mod tests {
     }
 
     #[test]
-    fn replies_of_openssl_are_read_or_refused_by_name() {
+    fn parses_openssl_replies_and_reports_specific_faults() {
         let (vectors, digest) = load_vectors();
         assert_eq!(
             Stamp::open(&decode(&vectors["reply"]), digest),
@@ -199,7 +199,7 @@ mod tests {
     }
 
     #[test]
-    fn a_command_never_quotes_a_strange_file_name() {
+    fn openssl_command_replaces_unsafe_file_names() {
         let stamp = Stamp { digest: Digest([0; 32]), time: 5000 };
         assert!(stamp.openssl_command("stamps/end.tsr").contains(" -in stamps/end.tsr "));
         for name in ["a b.tsr", "a;b", "$(a)", "-help"] {

@@ -125,7 +125,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_strike_is_read_as_it_was_written_and_nothing_else_is_one() {
+    fn strikes_round_trip_and_malformed_strikes_are_rejected() {
         let why = (StrikeCause::Withdrew, Some("本人书面退出".to_owned()));
         let strike = Strike::new("oX3JHbEwRLoXJh1oX3JHbE", (0, 2), "张三", why, "张三".into());
         let bytes = to_bytes(&[strike.clone(), strike.clone()]).unwrap();

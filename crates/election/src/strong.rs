@@ -1,7 +1,8 @@
 //! A trustee's strong decryption proof over both tallies: `strong/<owner>.json` in a record.
 //!
-//! The proof itself is in [`yepiao_crypto::strong`]; this file makes its statement from tallies and
-//! shares. Why it is not in the archives: they stay readable by every Belenios program.
+//! The proof itself is in [`yepiao_crypto::strong`]. This module builds its statement from the
+//! tallies and shares. The proof is stored outside the archives so that any Belenios tool can still
+//! read them.
 
 use rand_core::CryptoRng;
 use serde::{Deserialize, Serialize};
@@ -52,7 +53,7 @@ pub struct Decryption<'a> {
     pub area: Side<'a>,
 }
 
-/// Why a strong proof is refused, or not made.
+/// Why a strong proof is rejected or cannot be created.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum StrongFault {
     /// Not the canonical JSON of a strong proof.
@@ -61,7 +62,7 @@ pub enum StrongFault {
     /// The proof is another trustee's.
     #[error("of trustee {0}")]
     Owner(usize),
-    /// A share has not one factor for each ciphertext.
+    /// A share's factors do not match the ciphertexts one to one.
     #[error("{archive}: not one factor for each ciphertext of the tally")]
     Shape {
         /// `people` or `area`.
@@ -126,6 +127,7 @@ impl Decryption<'_> {
             if !factors.iter().map(Vec::len).eq(side.tally.iter().map(Vec::len)) {
                 return Err(StrongFault::Shape { archive });
             }
+
             for (question, (ciphertexts, factors)) in side.tally.iter().zip(factors).enumerate() {
                 for (answer, (ciphertext, factor)) in ciphertexts.iter().zip(factors).enumerate() {
                     let point = factor.decode().map_err(|fault| StrongFault::Factor {

@@ -39,7 +39,7 @@ pub struct ElectionResult {
 /// Why a share is refused.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum ShareFault {
-    /// Not one factor and one proof for each ciphertext of the tally.
+    /// The factors or proofs do not match the tally's ciphertexts one to one.
     #[error("not one factor and one proof for each ciphertext of the tally")]
     Shape,
     /// A factor is not a point of the group.
@@ -47,7 +47,7 @@ pub enum ShareFault {
     Factor {
         /// Index of the question.
         question: usize,
-        /// Index in it.
+        /// Index of the answer within the question.
         answer: usize,
         /// The fault.
         fault: NotAPoint,
@@ -57,7 +57,7 @@ pub enum ShareFault {
     Differs {
         /// Index of the question.
         question: usize,
-        /// Index in it.
+        /// Index of the answer within the question.
         answer: usize,
     },
     /// A factor was not made with the trustee's key.
@@ -65,7 +65,7 @@ pub enum ShareFault {
     Proof {
         /// Index of the question.
         question: usize,
-        /// Index in it.
+        /// Index of the answer within the question.
         answer: usize,
     },
 }
@@ -83,6 +83,7 @@ pub fn check_share(
     if !factors.eq(lengths.iter().copied()) || !proofs.eq(lengths.iter().copied()) {
         return Err(ShareFault::Shape);
     }
+
     let mut factors = Vec::with_capacity(tally.len());
     let rows = tally.iter().zip(&share.decryption_factors).zip(&share.decryption_proofs);
     for (question, ((tally, encodings), proofs)) in rows.enumerate() {
@@ -99,6 +100,7 @@ pub fn check_share(
         }
         factors.push(row);
     }
+
     Ok(factors)
 }
 
@@ -180,8 +182,9 @@ pub fn combine(
             }
         }
     }
-    let open = |(question, row): (usize, &Vec<Ciphertext>)| {
-        let one = |(answer, ciphertext): (usize, &Ciphertext)| {
+
+    let decrypt_row = |(question, row): (usize, &Vec<Ciphertext>)| {
+        let decrypt = |(answer, ciphertext): (usize, &Ciphertext)| {
             let factor = |(scalar, factors): &(Scalar, &Vec<Vec<Point>>)| {
                 Some((*scalar, *factors.get(question)?.get(answer)?))
             };
@@ -189,9 +192,9 @@ pub fn combine(
                 parts.iter().filter_map(factor).unzip();
             ciphertext.beta - Point::weighted_sum(&scalars, &points)
         };
-        row.iter().enumerate().map(one).collect()
+        row.iter().enumerate().map(decrypt).collect()
     };
-    Ok(tally.iter().enumerate().map(open).collect())
+    Ok(tally.iter().enumerate().map(decrypt_row).collect())
 }
 
 /// A member of a joint key who took part.
@@ -223,16 +226,19 @@ pub fn check_surplus(trustees: &Trustees, shares: &Shares) -> Vec<(usize, ShareF
         let present = present(first, size, shares);
         let Some((used, surplus)) = present.split_at_checked(threshold) else { continue };
         let indices: Vec<u64> = used.iter().map(|member| member.index).collect();
+
         for member in surplus {
             let Some(coefficients) = lagrange(&indices, member.index) else { continue };
-            let at = |factors: &Vec<Vec<Point>>, (question, answer): (usize, usize)| {
+            let factor_at = |factors: &Vec<Vec<Point>>, (question, answer): (usize, usize)| {
                 factors.get(question)?.get(answer).copied()
             };
             let fits = |place| {
                 let others: Vec<Point> =
-                    used.iter().filter_map(|used| at(used.factors, place)).collect();
-                at(member.factors, place) == Some(Point::weighted_sum(&coefficients, &others))
+                    used.iter().filter_map(|used| factor_at(used.factors, place)).collect();
+                factor_at(member.factors, place)
+                    == Some(Point::weighted_sum(&coefficients, &others))
             };
+
             let rows = member.factors.iter().enumerate();
             let mut places = rows
                 .flat_map(|(question, row)| (0..row.len()).map(move |answer| (question, answer)));
@@ -244,40 +250,42 @@ pub fn check_surplus(trustees: &Trustees, shares: &Shares) -> Vec<(usize, ShareF
     faults
 }
 
-/// Finds the numbers behind the opened points; `None` where one exceeds `bound` or [`dlog::MAX`].
-pub fn solve(opened: &[Vec<Point>], bound: u64) -> Option<ElectionResult> {
+/// Recovers the totals from the decrypted points. Returns `None` if any total exceeds `bound` or
+/// [`dlog::MAX`].
+pub fn solve(decrypted: &[Vec<Point>], bound: u64) -> Option<ElectionResult> {
     let table = dlog::Table::new(bound);
     let find = |row: &Vec<Point>| {
         row.par_iter().map(|point| table.find(point).map(Count)).collect::<Option<Vec<_>>>()
     };
-    Some(ElectionResult { result: opened.par_iter().map(find).collect::<Option<_>>()? })
+    Some(ElectionResult { result: decrypted.par_iter().map(find).collect::<Option<_>>()? })
 }
 
 /// Why a published result is refused.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum ResultFault {
-    /// Not one number for each ciphertext of the tally.
+    /// The numbers do not match the tally's ciphertexts one to one.
     #[error("not one number for each answer")]
     Shape,
-    /// A number is not what the shares open.
+    /// A number differs from the decrypted total.
     #[error("result[{question}][{answer}]: not what the trustees' shares open")]
     Number {
         /// Index of the question.
         question: usize,
-        /// Index in it.
+        /// Index of the answer within the question.
         answer: usize,
     },
 }
 
-/// Checks published numbers against the opened points: `number·G` must be the point. Every wrong
-/// number is named.
-pub fn check_result(opened: &[Vec<Point>], published: &ElectionResult) -> Vec<ResultFault> {
-    let lengths = opened.iter().map(Vec::len);
+/// Checks that `number·G` equals the decrypted point for each published number, and reports every
+/// mismatch.
+pub fn check_result(decrypted: &[Vec<Point>], published: &ElectionResult) -> Vec<ResultFault> {
+    let lengths = decrypted.iter().map(Vec::len);
     if !published.result.iter().map(Vec::len).eq(lengths) {
         return vec![ResultFault::Shape];
     }
+
     let mut faults = Vec::new();
-    for (question, (points, numbers)) in opened.iter().zip(&published.result).enumerate() {
+    for (question, (points, numbers)) in decrypted.iter().zip(&published.result).enumerate() {
         for (answer, (point, number)) in points.iter().zip(numbers).enumerate() {
             if Point::generator().times_public(&Scalar::from(number.0)) != *point {
                 faults.push(ResultFault::Number { question, answer });

@@ -110,7 +110,7 @@ mod tests {
     }
 
     #[test]
-    fn what_nobody_sees_is_refused() {
+    fn rejects_empty_padded_and_invisible_text() {
         assert_eq!(check_line("", 60), Err(TextFault::Empty));
         assert_eq!(check_line("\u{3000}", 60), Err(TextFault::Empty));
         assert_eq!(check_line("张三 ", 60), Err(TextFault::Padded));

@@ -5,9 +5,9 @@
 //! `threshold` of them can decrypt. The election's key is the sum of all sub-keys. Owners are
 //! numbered from 1 through all items in order, one number for each Single and for each member.
 //!
-//! Everything here is public and can be checked by an auditor. A lone archive may have any
-//! threshold from 1 to n − 1, as the independent tool allows. That ours exceeds half of n is
-//! checked when keys are made and when a whole record is audited.
+//! Everything here is public and can be checked by an auditor. A standalone archive may have any
+//! threshold from 1 to n − 1, as the independent tool allows. Yepiao also requires the threshold to
+//! exceed n / 2, and checks this during key generation and when auditing a whole record.
 
 use serde::de::{self, SeqAccess, Visitor};
 use serde::ser::SerializeTuple;
@@ -73,7 +73,7 @@ pub struct Pedersen {
     pub certs: Vec<SignedMessage>,
     /// Each member's public polynomial, signed.
     pub coefexps: Vec<SignedMessage>,
-    /// Each member's signature over all certificates and the own polynomial.
+    /// Each member's signature over all certificates and their own polynomial.
     pub signatures: Vec<Proof>,
     /// Each member's share of the joint key.
     pub verification_keys: Vec<TrusteeKey>,
@@ -150,7 +150,7 @@ pub enum TrusteesFault {
         /// The trustee's number.
         owner: usize,
     },
-    /// The threshold is not from 1 to n − 1, or a list has not one entry for each member.
+    /// The threshold is outside 1 to n − 1, or a list does not have exactly one entry per member.
     #[error("joint key {item}: the threshold or the number of entries does not fit")]
     Shape {
         /// The item's position.
@@ -187,7 +187,7 @@ pub enum TrusteesFault {
         /// The trustee's number.
         owner: usize,
     },
-    /// A member did not sign the own key.
+    /// A member did not sign their own key.
     #[error("trustee {owner}: the key is not signed by its certificate")]
     VerificationKeySignature {
         /// The trustee's number.
@@ -234,21 +234,23 @@ impl Trustees {
             Ok(items) => items,
             Err(fault) => return (Self::default(), vec![TrusteesFault::Json(fault)]),
         };
-        let mut reading = Reading { trustees: Self::default(), faults: Vec::new() };
+
+        let mut parser = Parser { trustees: Self::default(), faults: Vec::new() };
         let mut sub_keys = Vec::with_capacity(items.len());
         for (position, item) in (1..).zip(&items) {
             sub_keys.push(match item {
-                Item::Single(key) => reading.single(key),
-                Item::Pedersen(joint) => reading.pedersen(position, joint),
+                Item::Single(key) => parser.single(key),
+                Item::Pedersen(joint) => parser.pedersen(position, joint),
             });
         }
         if items.is_empty() {
-            reading.faults.push(TrusteesFault::Empty);
+            parser.faults.push(TrusteesFault::Empty);
         }
+
         let joint_key = sub_keys.into_iter().collect::<Option<Vec<Point>>>();
-        reading.trustees.joint_key =
+        parser.trustees.joint_key =
             joint_key.filter(|keys| !keys.is_empty()).map(|keys| keys.into_iter().sum());
-        (reading.trustees, reading.faults)
+        (parser.trustees, parser.faults)
     }
 
     /// The items in order.
@@ -256,7 +258,7 @@ impl Trustees {
         &self.items
     }
 
-    /// All trustees; the one with number i stands at i − 1.
+    /// All trustees. Trustee number i is at index i − 1.
     pub fn owners(&self) -> &[Owner] {
         &self.owners
     }
@@ -273,13 +275,13 @@ impl Trustees {
     }
 }
 
-/// A list being read.
-struct Reading {
+/// Collects trustees and faults while a list is parsed.
+struct Parser {
     trustees: Trustees,
     faults: Vec<TrusteesFault>,
 }
 
-impl Reading {
+impl Parser {
     /// The number that the next owner gets.
     fn next_owner(&self) -> usize {
         self.trustees.owners.len().saturating_add(1)
@@ -294,7 +296,7 @@ impl Reading {
         self.key(key)
     }
 
-    /// Takes the next owner's key, its proof of knowledge included.
+    /// Adds the next owner's key and checks its proof of knowledge.
     fn key(&mut self, key: &TrusteeKey) -> Option<Point> {
         let owner = self.next_owner();
         let point = key
@@ -310,6 +312,7 @@ impl Reading {
                 self.faults.push(TrusteesFault::Knowledge { owner });
             }
         }
+
         self.trustees.owners.push(Owner { key: point, name: key.name.clone() });
         point
     }
@@ -318,9 +321,10 @@ impl Reading {
         let size = joint.verification_keys.len();
         let threshold = usize::try_from(joint.threshold).unwrap_or(usize::MAX);
         self.trustees.items.push(Group::Pedersen { first: self.next_owner(), size, threshold });
+
         let lengths = [joint.certs.len(), joint.coefexps.len(), joint.signatures.len()];
-        let fits = 0 < threshold && threshold < size && lengths == [size; 3];
-        if !fits {
+        let has_valid_shape = 0 < threshold && threshold < size && lengths == [size; 3];
+        if !has_valid_shape {
             self.faults.push(TrusteesFault::Shape { item });
         }
 
@@ -332,6 +336,7 @@ impl Reading {
             }
             senders.push(sender);
         }
+
         let certificates = certificates(&joint.certs);
         let mut polynomials = Vec::with_capacity(size);
         for ((member, sent), sender) in (1..).zip(&joint.coefexps).zip(&senders) {
@@ -341,6 +346,7 @@ impl Reading {
                 polynomials.push(None);
                 continue;
             };
+
             let signed = sender.zip(joint.signatures.get(member.saturating_sub(1)));
             if !signed.is_some_and(|(sender, proof)| {
                 signed_certificates(&certificates, &encodings, &sender, proof)
@@ -349,12 +355,13 @@ impl Reading {
             }
             polynomials.push(Some(points));
         }
+
         // The members' polynomials are added up once, coefficient by coefficient: evaluating each
         // of them for each member would be cubic work for anyone who sends a long list. If one is
         // missing, nothing can be said about the keys that follow. If the lists do not have one
         // entry for each member, one polynomial could be followed by millions of keys.
         let polynomials: Option<Vec<Vec<Point>>> =
-            polynomials.into_iter().collect::<Option<_>>().filter(|_| fits);
+            polynomials.into_iter().collect::<Option<_>>().filter(|_| has_valid_shape);
         let joint_polynomial = polynomials.map(|all| {
             let mut joint = vec![Point::identity(); threshold.min(all.first().map_or(0, Vec::len))];
             for polynomial in &all {
@@ -374,6 +381,7 @@ impl Reading {
             if point.zip(expected).is_some_and(|(point, expected)| point != expected) {
                 self.faults.push(TrusteesFault::VerificationKey { owner });
             }
+
             let sender = senders.get(member.saturating_sub(1)).copied().flatten();
             let signed = sender.zip(key.signature.as_ref());
             if !signed.is_some_and(|(sender, proof)| {
@@ -382,11 +390,12 @@ impl Reading {
                 self.faults.push(TrusteesFault::VerificationKeySignature { owner });
             }
         }
+
         joint_polynomial?.first().copied()
     }
 }
 
-/// The member's signing key, if the certificate is in order.
+/// Returns the member's signing key if the certificate is valid.
 fn certificate_key(
     cert: &SignedMessage,
     size: usize,
@@ -396,13 +405,13 @@ fn certificate_key(
     let Certificate { context, verification, encryption } =
         json::from_canonical(cert.message.as_bytes()).ok()?;
     let expected = Context { group: "Ed25519".into(), size, threshold, index };
-    let proper = |key: &Encoding| key.decode().ok().filter(|point| !point.is_identity());
-    let (verification, _) = proper(&verification).zip(proper(&encryption))?;
+    let decode_key = |key: &Encoding| key.decode().ok().filter(|point| !point.is_identity());
+    let (verification, _) = decode_key(&verification).zip(decode_key(&encryption))?;
     (context == expected && is_signed(&cert.message, &verification, &cert.signature))
         .then_some(verification)
 }
 
-/// A member's public polynomial with `threshold` coefficients, if it is in order.
+/// Returns a member's public polynomial if it is valid and has `threshold` coefficients.
 fn coefficients(
     sent: &SignedMessage,
     sender: &Point,
@@ -415,24 +424,24 @@ fn coefficients(
         .then_some((coefexps, points))
 }
 
-/// The common beginning of the text that every member signs after checking all certificates:
-/// `certs_sig|{"certs":[…],"coefexps":[…]}`. Hashed once: for each member anew it would be
-/// quadratic work.
+/// The common prefix of the text that every member signs after checking all certificates:
+/// `certs_sig|{"certs":[…],"coefexps":[…]}`. It is hashed once, because hashing it for each member
+/// would take quadratic time.
 fn certificates(certs: &[SignedMessage]) -> Option<Transcript> {
     let certs = json::to_canonical(&certs).ok()?;
     Some(Transcript::new(b"sigmsg|certs_sig|{\"certs\":").text(&certs).text(b",\"coefexps\":"))
 }
 
 fn signed_certificates(
-    begun: &Option<Transcript>,
+    prefix: &Option<Transcript>,
     coefexps: &[Encoding],
     sender: &Point,
     proof: &Proof,
 ) -> bool {
-    let text = begun
+    let text = prefix
         .clone()
         .zip(json::to_canonical(&coefexps).ok())
-        .map(|(begun, coefexps)| begun.text(&coefexps).text(b"}|"));
+        .map(|(prefix, coefexps)| prefix.text(&coefexps).text(b"}|"));
     text.is_some_and(|text| signature::verify_transcript(sender, text, proof))
 }
 
@@ -486,7 +495,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_huge_threshold_over_no_members_costs_nothing() {
+    fn rejects_a_huge_threshold_with_no_members() {
         let list = br#"[["Pedersen",{"threshold":4294967295,"certs":[],"coefexps":[],"signatures":[],"verification_keys":[]}]]"#;
         let (trustees, faults) = Trustees::parse(list);
         assert_eq!(faults, [TrusteesFault::Shape { item: 1 }]);
@@ -494,7 +503,7 @@ mod tests {
     }
 
     #[test]
-    fn only_the_two_kinds_are_known() {
+    fn rejects_unknown_kinds_and_malformed_trustee_lists() {
         for (wrong, path) in [
             (&b"[]"[..], ""),
             (

@@ -163,7 +163,8 @@ impl Field {
         let mut limbs = self.0;
         for limb in &mut limbs {
             let sum = add(*limb, carry);
-            (*limb, carry) = (and(sum, splat(LIMB)), right::<51>(sum));
+            *limb = and(sum, splat(LIMB));
+            carry = right::<51>(sum);
         }
         limbs
     }
@@ -336,8 +337,10 @@ fn deal([a, b, c, d]: [Vector; 4]) -> [Vector; 4] {
 fn store_half(words: __m256i) -> Bytes {
     let mut number = [0; 32];
     if let [a, b, c, d] = number.as_chunks_mut().0 {
-        (*a, *b) = (word::<0>(words).to_le_bytes(), word::<1>(words).to_le_bytes());
-        (*c, *d) = (word::<2>(words).to_le_bytes(), word::<3>(words).to_le_bytes());
+        *a = word::<0>(words).to_le_bytes();
+        *b = word::<1>(words).to_le_bytes();
+        *c = word::<2>(words).to_le_bytes();
+        *d = word::<3>(words).to_le_bytes();
     }
     number
 }

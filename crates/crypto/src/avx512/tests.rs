@@ -69,7 +69,8 @@ fn the_smallest_and_the_greatest_encodings_are_decoded_alike() {
     for low in (0..20).chain(0xe0..=0xff) {
         for (rest, high) in [(0xff, 0x7f), (0xff, 0xff), (0, 0), (0, 0x80)] {
             let mut bytes = [rest; 32];
-            (bytes[0], bytes[31]) = (low, high);
+            bytes[0] = low;
+            bytes[31] = high;
             let encoding = Encoding::from_bytes(bytes);
             match encoding.decode_times_eight() {
                 Ok(_) => points.push(encoding),

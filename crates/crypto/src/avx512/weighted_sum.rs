@@ -55,7 +55,8 @@ fn sort_by_byte<'s>(scalars: &[&Bytes], summands: &'s [Coordinates], index: usiz
         if let Some(place) = places.get_mut(usize::from(factor))
             && let Some(entry) = lane.get_mut(*place)
         {
-            (*entry, *place) = ((factor, summand), place.wrapping_add(1));
+            *entry = (factor, summand);
+            *place = place.wrapping_add(1);
         }
     }
     lane

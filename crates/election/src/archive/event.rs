@@ -178,7 +178,7 @@ mod tests {
     use crate::json::{from_canonical, to_canonical};
 
     #[test]
-    fn events_have_one_text() {
+    fn events_parse_only_in_canonical_form() {
         for text in [
             r#"{"height":0,"type":"Setup","payload":"549ef57e789427a5251a56f78b6ec5480357d0cb894fb6fa88ed428afe79f371"}"#,
             r#"{"parent":"6cd437c2a144597ece50ee6dd2d8ff7023454b37d4a48cb890791477193a77b2","height":3,"type":"EndBallots"}"#,
@@ -202,7 +202,7 @@ mod tests {
     }
 
     #[test]
-    fn the_grammar_is_the_one_written_down() {
+    fn event_order_follows_the_documented_grammar() {
         use EventKind::*;
         let admitted = |kinds: &[EventKind]| {
             let mut furthest = None;

@@ -74,7 +74,7 @@ mod tests {
     use crate::json::to_canonical;
 
     #[test]
-    fn the_head_has_one_text() {
+    fn archive_head_parses_only_in_canonical_form() {
         let text = br#"{"version":1,"timestamp":"1795375819"}"#;
         let time = Timestamp::new(1_795_375_819).unwrap();
         assert_eq!(Head::read(text, 0), Ok(time));

@@ -318,7 +318,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_header_is_the_independent_tools() {
+    fn tar_header_matches_the_independent_tool() {
         let real = include_bytes!("../../../../tests/vectors/archives/mini.bel");
         let time = Timestamp::new(1_795_375_820).unwrap();
         assert_eq!(header(b"BELENIOS", 38, time), real[..512]);
@@ -334,7 +334,7 @@ mod tests {
     }
 
     #[test]
-    fn names_have_one_text() {
+    fn member_names_parse_only_in_canonical_form() {
         let hex = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855";
         for name in ["BELENIOS", &format!("{hex}.data.json"), &format!("{hex}.event.json")] {
             assert_eq!(MemberName::parse(name.as_bytes()).unwrap().to_string(), name);

@@ -57,7 +57,7 @@ fn rewrite(bytes: &[u8]) -> Vec<u8> {
 }
 
 #[test]
-fn sound_archives_have_no_faults_and_are_written_again_byte_by_byte() {
+fn valid_archives_round_trip_without_faults() {
     for archive in [MINI, &ours()] {
         assert_eq!(faults(archive), []);
         assert!(rewrite(archive) == archive);
@@ -70,7 +70,7 @@ fn sound_archives_have_no_faults_and_are_written_again_byte_by_byte() {
 }
 
 #[test]
-fn entries_say_where_and_what() {
+fn entries_report_their_offset_and_content() {
     let archive = ours();
     let entries: Vec<_> = Reader::new(&archive[..]).collect();
     assert_eq!(entries.len(), 9);
@@ -122,7 +122,7 @@ fn an_archive_can_be_resumed_at_every_event() {
 }
 
 #[test]
-fn the_writer_refuses_what_the_grammar_does_not_admit() {
+fn writer_rejects_events_out_of_order() {
     let mut writer = Writer::create(Vec::new(), time(), SETUP).unwrap();
     let refused =
         |result: Result<Digest, WriteError>| matches!(result, Err(WriteError::Order { .. }));
@@ -140,7 +140,7 @@ fn the_writer_refuses_what_the_grammar_does_not_admit() {
 }
 
 #[test]
-fn the_writer_refuses_what_the_reader_would() {
+fn writer_rejects_oversized_members() {
     let mut writer = Writer::create(Vec::new(), time(), SETUP).unwrap();
     let big = vec![b' '; MAX_MEMBER as usize + 1];
     assert!(matches!(writer.ballot(&big), Err(WriteError::TooBig { size: 67_108_865 })));
@@ -169,7 +169,7 @@ impl Read for Failing<'_> {
 }
 
 #[test]
-fn a_failing_input_is_told_from_a_short_one() {
+fn read_errors_are_distinguished_from_truncation() {
     let mut reader = Reader::new(Failing(&MINI[..2000]));
     let entry = reader.next().unwrap();
     assert_eq!(
@@ -246,12 +246,12 @@ fn the_size_of_reads_does_not_matter() {
 
 proptest! {
     #[test]
-    fn no_bytes_make_it_panic(bytes in prop::collection::vec(any::<u8>(), 0..3000)) {
+    fn arbitrary_input_does_not_panic(bytes in prop::collection::vec(any::<u8>(), 0..3000)) {
         prop_assert!(is_faulty(&bytes));
     }
 
     #[test]
-    fn no_damage_makes_it_panic_or_goes_unnoticed(
+    fn corruption_is_detected_without_panicking(
         edits in prop::collection::vec(
             (
                 any::<prop::sample::Index>(),

@@ -25,12 +25,12 @@ use crate::tally::{
 };
 use crate::trustees::Trustees;
 
-/// Ballots that are checked together, by all processors.
+/// The number of ballots to check in one parallel batch.
 const CHUNK: usize = 256;
-/// A chunk ends when it holds this many bytes, however few ballots they are.
+/// A chunk also ends once it holds this many bytes.
 const CHUNK_BYTES: usize = 8 << 20;
 
-/// How far an audit has come.
+/// The progress of an audit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Progress {
     /// Bytes of the archive read.
@@ -43,15 +43,17 @@ pub struct Progress {
 pub fn audit<R: Read + Send>(input: R, progress: &mut dyn FnMut(Progress)) -> Report {
     let mut reader = Reader::new(input);
     let mut audit = Audit::default();
+
     let mut chunk = read_chunk(&mut reader);
     while !chunk.is_empty() {
-        // Read on while the chunk in hand is checked.
-        let (next, looked) =
-            rayon::join(|| read_chunk(&mut reader), || audit.look(chunk, &HashMap::new()));
-        audit.take_all(looked);
+        // Read the next chunk while the current one is being checked.
+        let (next, examined) =
+            rayon::join(|| read_chunk(&mut reader), || audit.check_ballots(chunk, &HashMap::new()));
+        audit.process_all(examined);
         progress(Progress { bytes: reader.bytes_read(), ballots: audit.ballots });
         chunk = next;
     }
+
     audit.close(&reader, Solving::Yes).report
 }
 
@@ -67,43 +69,47 @@ pub(crate) fn audit_pair<P: Read + Send, A: Read + Send>(
     let mut area_reader = Reader::new(area);
     let mut people = Audit::default();
     let mut area = Audit::default();
+
     let mut chunks = (read_chunk(&mut people_reader), read_chunk(&mut area_reader));
     while !chunks.0.is_empty() || !chunks.1.is_empty() {
         let read =
             || rayon::join(|| read_chunk(&mut people_reader), || read_chunk(&mut area_reader));
-        let look = || {
-            let first = people.look(chunks.0, &HashMap::new());
+        let check_ballots = || {
+            let first = people.check_ballots(chunks.0, &HashMap::new());
             // The result of a ballot's check can be reused only for the same election.
             let same = people.election().map(Election::fingerprint)
                 == area.election().map(Election::fingerprint);
             let known = if same { known(&first) } else { HashMap::new() };
-            let second = area.look(chunks.1, &known);
+            let second = area.check_ballots(chunks.1, &known);
             (first, second)
         };
-        let (next, (first, second)) = rayon::join(read, look);
-        rayon::join(|| people.take_all(first), || area.take_all(second));
+
+        let (next, (first, second)) = rayon::join(read, check_ballots);
+        rayon::join(|| people.process_all(first), || area.process_all(second));
+
         let bytes = people_reader.bytes_read().saturating_add(area_reader.bytes_read());
         progress(Progress { bytes, ballots: people.ballots });
         chunks = next;
     }
+
     [people.close(&people_reader, Solving::No), area.close(&area_reader, Solving::No)]
 }
 
 /// Results of checked ballots by the digest of their bytes.
 type Known<'k> = HashMap<Digest, &'k Result<Countable, BallotFault>>;
 
-fn known(looked: &[ExaminedEntry]) -> Known<'_> {
-    // Without faults the digest is that of the very bytes which were checked.
-    let sound = looked.iter().filter(|looked| looked.entry.faults.is_empty());
-    sound
-        .filter_map(|looked| {
-            Some((looked.entry.content.as_ref()?.event.payload?, looked.ballot.as_ref()?))
+fn known(examined: &[ExaminedEntry]) -> Known<'_> {
+    // Only an entry without faults is guaranteed to have the digest of the bytes that were checked.
+    let faultless = examined.iter().filter(|examined| examined.entry.faults.is_empty());
+    faultless
+        .filter_map(|examined| {
+            Some((examined.entry.content.as_ref()?.event.payload?, examined.ballot.as_ref()?))
         })
         .collect()
 }
 
-/// The next entries: a chunk of ballots, or everything up to and with a Setup, which ballots cannot
-/// be checked without.
+/// Reads the next chunk of entries. A Setup event ends the chunk, because it must be processed
+/// before any ballot can be checked.
 fn read_chunk<R: Read>(reader: &mut Reader<R>) -> Vec<Entry> {
     let mut entries = Vec::new();
     let mut bytes = 0_usize;
@@ -120,8 +126,8 @@ fn read_chunk<R: Read>(reader: &mut Reader<R>) -> Vec<Entry> {
     entries
 }
 
-/// Bytes that an entry holds in memory, of whatever kind: large shares in place of ballots must not
-/// fill it either.
+/// The memory used by a payload. Every kind counts towards the chunk limit, so that oversized
+/// shares cannot exhaust memory either.
 fn payload_bytes(payload: &Payload) -> usize {
     let parts = match payload {
         Payload::Setup { election, trustees, credentials } => [election, trustees, credentials],
@@ -133,7 +139,7 @@ fn payload_bytes(payload: &Payload) -> usize {
     parts.into_iter().flatten().map(Vec::len).fold(0, usize::saturating_add)
 }
 
-/// An entry after those of its checks that need only the setup.
+/// An entry, with the results of the checks that depend only on the setup.
 struct ExaminedEntry {
     entry: Entry,
     ballot: Option<Result<Countable, BallotFault>>,
@@ -183,7 +189,7 @@ pub(crate) struct SetupBytes {
 
 #[derive(Default)]
 struct Audit {
-    /// For the caller, beside the report.
+    /// Returned to the caller along with the report.
     facts: Facts,
     findings: BTreeMap<Check, CheckFindings>,
     setup: Option<Setup>,
@@ -197,9 +203,9 @@ struct Audit {
     published: Option<Vec<Vec<Ciphertext>>>,
     shares: Shares,
     /// Numbers of trustees that published anything.
-    sharers: BTreeSet<usize>,
+    share_owners: BTreeSet<usize>,
     result: Option<ElectionResult>,
-    /// Place of the last event, for findings about the whole.
+    /// Offset and height of the latest event, also used for findings about the whole archive.
     place: (u64, Option<u64>),
 }
 
@@ -221,15 +227,16 @@ impl Audit {
     }
 
     /// Checks the ballots of a chunk, in parallel, except those already known.
-    fn look(&self, chunk: Vec<Entry>, known: &Known<'_>) -> Vec<ExaminedEntry> {
-        let mut looked: Vec<_> =
+    fn check_ballots(&self, chunk: Vec<Entry>, known: &Known<'_>) -> Vec<ExaminedEntry> {
+        let mut examined: Vec<_> =
             chunk.into_iter().map(|entry| ExaminedEntry { entry, ballot: None }).collect();
         let Some(Setup { election: Some(election), credentials, .. }) = &self.setup else {
-            return looked;
+            return examined;
         };
-        let mut open = Vec::new();
+
+        let mut unchecked = Vec::new();
         let mut verdicts = Vec::new();
-        for ExaminedEntry { entry, ballot } in &mut looked {
+        for ExaminedEntry { entry, ballot } in &mut examined {
             let Some(Content { payload: Payload::Ballot(Some(bytes)), event, .. }) = &entry.content
             else {
                 continue;
@@ -243,27 +250,28 @@ impl Audit {
             {
                 Some(known) => *ballot = Some((*known).clone()),
                 None => {
-                    open.push(bytes.as_slice());
+                    unchecked.push(bytes.as_slice());
                     verdicts.push(ballot);
                 }
             }
         }
-        let checked = check_all(election, credentials, &open);
+
+        let checked = check_all(election, credentials, &unchecked);
         verdicts
             .into_par_iter()
             .zip(checked)
             .for_each(|(verdict, checked)| *verdict = Some(checked.map(Countable::from)));
-        looked
+        examined
     }
 
-    fn take_all(&mut self, looked: Vec<ExaminedEntry>) {
-        looked.into_iter().for_each(|looked| self.take(looked));
+    fn process_all(&mut self, examined: Vec<ExaminedEntry>) {
+        examined.into_iter().for_each(|examined| self.process(examined));
         if let Some(setup) = &mut self.setup {
             setup.ballots.iter_mut().for_each(BallotBox::settle);
         }
     }
 
-    fn take(&mut self, ExaminedEntry { entry, ballot }: ExaminedEntry) {
+    fn process(&mut self, ExaminedEntry { entry, ballot }: ExaminedEntry) {
         for fault in entry.faults {
             let check = match fault.class() {
                 FaultClass::Bytes => Check::Bytes,
@@ -274,44 +282,51 @@ impl Audit {
             let height = entry.content.as_ref().map(|content| content.event.height);
             self.findings_of(check).fail(entry.offset, height, fault);
         }
+
         let Some(Content { event, payload, digest }) = entry.content else { return };
         for check in [Check::Bytes, Check::Digests, Check::Chain, Check::Grammar] {
             self.findings_of(check).examine(1);
         }
         self.place = (entry.offset, Some(event.height));
-        // Out of order counts as a fault of the grammar, reported by the reader; what is counted
-        // then is what came in order.
+
+        // The reader reports out-of-order events as grammar faults. Only ballots that arrive in
+        // order are counted.
         let in_order = self.last <= Some(event.kind);
         match payload {
             Payload::Setup { election, trustees, credentials } if self.setup.is_none() => {
-                self.take_setup(election.as_deref(), trustees.as_deref(), credentials.as_deref());
+                self.process_setup(
+                    election.as_deref(),
+                    trustees.as_deref(),
+                    credentials.as_deref(),
+                );
             }
             Payload::Setup { .. } | Payload::EndBallots => {}
             Payload::Ballot(_) => {
                 self.ballots = self.ballots.saturating_add(1);
                 if let Some(ballot) = ballot {
-                    self.take_ballot(event.payload, event.height, ballot, in_order);
+                    self.process_ballot(event.payload, event.height, ballot, in_order);
                 }
             }
             Payload::EncryptedTally { encrypted_tally, sized } => {
                 self.facts.tally_event.get_or_insert(digest);
-                self.take_tally(encrypted_tally.as_deref(), sized);
+                self.process_tally(encrypted_tally.as_deref(), sized);
             }
             Payload::PartialDecryption { partial_decryption, owner } => {
-                self.take_share(partial_decryption.as_deref(), owner);
+                self.process_share(partial_decryption.as_deref(), owner);
             }
-            Payload::Result(result) => self.take_result(result.as_deref()),
+            Payload::Result(result) => self.process_result(result.as_deref()),
         }
+
         self.last = self.last.max(Some(event.kind));
     }
 
-    /// Adds a finding at the event in hand.
+    /// Records a fault at the current event.
     fn fail(&mut self, check: Check, fault: impl Into<Fault>) {
         let (offset, height) = self.place;
         self.findings_of(check).fail(offset, height, fault);
     }
 
-    fn take_setup(
+    fn process_setup(
         &mut self,
         election: Option<&[u8]>,
         trustees: Option<&[u8]>,
@@ -323,10 +338,12 @@ impl Audit {
             trustees: bytes(trustees),
             credentials: bytes(credentials),
         };
+
         let election = election.and_then(|bytes| {
             self.findings_of(Check::Election).examine(1);
             Election::parse(bytes).map_err(|fault| self.fail(Check::Election, fault)).ok()
         });
+
         let trustees = trustees.map_or_else(Trustees::default, |bytes| {
             let (trustees, faults) = Trustees::parse(bytes);
             let count = u64::try_from(trustees.owners().len()).unwrap_or(u64::MAX);
@@ -334,30 +351,34 @@ impl Audit {
             faults.into_iter().for_each(|fault| self.fail(Check::Trustees, fault));
             trustees
         });
+
         let credentials = credentials.map_or_else(CredentialList::default, |bytes| {
             let (credentials, faults) = CredentialList::parse(bytes);
             self.findings_of(Check::Credentials).examine(length(credentials.entries()));
             faults.into_iter().for_each(|fault| self.fail(Check::Credentials, fault));
             credentials
         });
+
         if let Some((election, joint)) = election.as_ref().zip(trustees.joint_key()) {
             self.findings_of(Check::ElectionKey).examine(1);
             if election.public_key().point() != joint {
                 self.fail(Check::ElectionKey, Fault::ElectionKey);
             }
         }
+
         let ballots =
             election.as_ref().map(|election| BallotBox::new(election, credentials.entries().len()));
         if ballots.is_some() {
-            // An empty ballot box is a checked one.
+            // With no ballots, these checks still count as having run.
             [Check::Ballots, Check::BallotCredentials, Check::BallotCopies]
                 .into_iter()
                 .for_each(|check| self.findings_of(check).examine(0));
         }
+
         self.setup = Some(Setup { election, trustees, credentials, ballots });
     }
 
-    fn take_ballot(
+    fn process_ballot(
         &mut self,
         digest: Option<Digest>,
         height: u64,
@@ -370,6 +391,7 @@ impl Audit {
         let Some(Setup { credentials, ballots: Some(ballots), .. }) = &mut self.setup else {
             return;
         };
+
         let first = digest.and_then(|digest| match self.seen.entry(digest) {
             Slot::Occupied(first) => Some(*first.get()),
             Slot::Vacant(slot) => {
@@ -377,6 +399,7 @@ impl Audit {
                 None
             }
         });
+
         let mut faults = Vec::new();
         let mut listed = 0;
         if let Some(first) = first {
@@ -399,13 +422,13 @@ impl Audit {
                 }
             }
         }
+
         self.findings_of(Check::BallotCredentials).examine(listed);
         faults.into_iter().for_each(|(check, fault)| self.fail(check, fault));
     }
 
-    fn take_tally(&mut self, bytes: Option<&[u8]>, sized: Option<SizedEncryptedTally>) {
-        // A second one is a fault of the grammar; adding everything up for it again would be work
-        // for nothing.
+    fn process_tally(&mut self, bytes: Option<&[u8]>, sized: Option<SizedEncryptedTally>) {
+        // A second tally is already a grammar fault, so there is no point in recomputing the sums.
         if std::mem::replace(&mut self.tallied, true) {
             return;
         }
@@ -413,9 +436,11 @@ impl Audit {
         else {
             return;
         };
+
         let recomputed = ballots.tally(election);
         let (voters, weight) = ballots.counted();
         self.facts.tally.clone_from(&recomputed);
+
         let mut faults = Vec::new();
         if let Some(bytes) = bytes {
             match json::from_canonical::<EncryptedTally>(bytes) {
@@ -424,9 +449,11 @@ impl Audit {
                     faults.push((Check::EncryptedTally, Fault::TallyShape));
                 }
                 Ok(published) => {
-                    for (question, (row, own)) in published.iter().zip(&recomputed).enumerate() {
-                        for (answer, (ciphertext, own)) in row.iter().zip(own).enumerate() {
-                            if *ciphertext != own.encode() {
+                    for (question, (row, expected)) in published.iter().zip(&recomputed).enumerate()
+                    {
+                        for (answer, (ciphertext, expected)) in row.iter().zip(expected).enumerate()
+                        {
+                            if *ciphertext != expected.encode() {
                                 faults.push((
                                     Check::EncryptedTally,
                                     Fault::TallyDiffers { question, answer },
@@ -434,6 +461,7 @@ impl Audit {
                             }
                         }
                     }
+
                     let decode = |row: &Vec<EncodedCiphertext>| {
                         row.iter().map(|c| c.decode().ok()).collect::<Option<Vec<_>>>()
                     };
@@ -442,6 +470,7 @@ impl Audit {
             }
             self.findings_of(Check::EncryptedTally).examine(length(&recomputed.concat()));
         }
+
         if let Some(SizedEncryptedTally {
             num_tallied: stated,
             total_weight: Count(stated_weight),
@@ -459,12 +488,13 @@ impl Audit {
                 ));
             }
         }
+
         // Without a readable published tally the shares are checked against the recomputed one.
         self.published.get_or_insert(recomputed);
         faults.into_iter().for_each(|(check, fault)| self.fail(check, fault));
     }
 
-    fn take_share(&mut self, bytes: Option<&[u8]>, owner: Option<u32>) {
+    fn process_share(&mut self, bytes: Option<&[u8]>, owner: Option<u32>) {
         self.findings_of(Check::Shares).examine(1);
         let (Some(bytes), Some(owner)) =
             (bytes, owner.and_then(|owner| usize::try_from(owner).ok()))
@@ -473,6 +503,7 @@ impl Audit {
         };
         let (Some(setup), Some(tally)) = (&self.setup, &self.published) else { return };
         let Some(election) = &setup.election else { return };
+
         let share = match json::from_canonical::<PartialDecryption>(bytes) {
             Ok(share) => share,
             Err(fault) => return self.fail(Check::Shares, Fault::ShareJson(fault)),
@@ -480,10 +511,11 @@ impl Audit {
         let Some(trustee) = setup.trustees.owner(owner) else {
             return self.fail(Check::Shares, Fault::ShareOwner { owner });
         };
-        // A second one is refused before its proofs cost anything.
-        if !self.sharers.insert(owner) {
+        // Reject a duplicate share before spending time on its proofs.
+        if !self.share_owners.insert(owner) {
             return self.fail(Check::Shares, Fault::ShareTwice { owner });
         }
+
         let checked =
             trustee.key.as_ref().map(|key| check_share(election.phi(), key, tally, &share));
         match checked {
@@ -492,12 +524,12 @@ impl Audit {
                 self.facts.shares.insert(owner, share);
             }
             Some(Err(fault)) => self.fail(Check::Shares, Fault::Share { owner, fault }),
-            // The key is not a point: the trustees' check says so.
+            // The key is not a valid point, which the trustee check has already reported.
             None => {}
         }
     }
 
-    fn take_result(&mut self, bytes: Option<&[u8]>) {
+    fn process_result(&mut self, bytes: Option<&[u8]>) {
         let Some(bytes) = bytes else { return };
         match json::from_canonical::<ElectionResult>(bytes) {
             Ok(result) if self.result.is_none() => self.result = Some(result),
@@ -507,7 +539,7 @@ impl Audit {
     }
 
     /// Combines the shares and compares with the result; returns the totals.
-    fn open(&mut self, solving: Solving) -> Option<Totals> {
+    fn decrypt_totals(&mut self, solving: Solving) -> Option<Totals> {
         let published = self.result.take();
         let numbers = |result: &ElectionResult| {
             result.result.iter().map(|row| row.iter().map(|n| n.0).collect()).collect()
@@ -515,24 +547,27 @@ impl Audit {
         let (Some(setup), Some(tally)) = (&self.setup, &self.published) else {
             return published.as_ref().map(|result| Totals::Published(numbers(result)));
         };
-        // A list of trustees that is not in order has been refused; nothing can be opened by it.
+        // An invalid trustee list has already been reported and cannot be used to decrypt.
         if setup.trustees.joint_key().is_none() {
             return published.as_ref().map(|result| Totals::Published(numbers(result)));
         }
+
         let groups = length(setup.trustees.groups());
         let surplus = check_surplus(&setup.trustees, &self.shares);
-        let opened = combine(&setup.trustees, tally, &self.shares);
+        let decrypted = combine(&setup.trustees, tally, &self.shares);
         let bound = setup.ballots.as_ref().map_or(0, |ballots| ballots.counted().1);
+
         for (owner, fault) in surplus {
             self.fail(Check::Shares, Fault::Share { owner, fault });
         }
-        if published.is_some() || opened.is_ok() {
+        if published.is_some() || decrypted.is_ok() {
             self.findings_of(Check::Quorum).examine(groups);
         }
-        match (published, opened) {
-            (Some(result), Ok(opened)) => {
-                self.findings_of(Check::Result).examine(length(&opened.concat()));
-                let faults = check_result(&opened, &result);
+
+        match (published, decrypted) {
+            (Some(result), Ok(decrypted)) => {
+                self.findings_of(Check::Result).examine(length(&decrypted.concat()));
+                let faults = check_result(&decrypted, &result);
                 faults.into_iter().for_each(|fault| self.fail(Check::Result, fault));
                 Some(Totals::Published(numbers(&result)))
             }
@@ -540,21 +575,21 @@ impl Audit {
                 self.fail(Check::Quorum, fault);
                 Some(Totals::Published(numbers(&result)))
             }
-            // Enough shares but no result yet: the numbers are there for everybody to find. To look
-            // for them costs by the weights, which anybody can write as great as they like, so not
-            // in an archive that is refused anyway.
-            (None, Ok(opened))
+            // There are enough shares but no published result, so anyone can compute the totals.
+            // The cost grows with the weights, which the archive's author controls, so skip this if
+            // the archive is already invalid.
+            (None, Ok(decrypted))
                 if solving == Solving::Yes
                     && self.findings.values().all(CheckFindings::is_clean) =>
             {
-                solve(&opened, bound).map(|result| Totals::Opened(numbers(&result)))
+                solve(&decrypted, bound).map(|result| Totals::Opened(numbers(&result)))
             }
             (None, _) => None,
         }
     }
 
     fn close<R: Read>(mut self, reader: &Reader<R>, solving: Solving) -> AuditedArchive {
-        let totals = self.open(solving);
+        let totals = self.decrypt_totals(solving);
         let stage = match self.last {
             None => Stage::Nothing,
             Some(EventKind::Setup | EventKind::Ballot) => Stage::Open,
@@ -563,15 +598,18 @@ impl Audit {
             Some(EventKind::PartialDecryption) => Stage::Decrypting,
             Some(EventKind::Result) => Stage::Result,
         };
+
         let checks = Check::ALL.into_iter().map(|check| {
             let found = self.findings.remove(&check).unwrap_or_default();
-            found.close(check, stage >= needs(check))
+            found.close(check, stage >= first_stage(check))
         });
         let checks = checks.collect();
+
         let mut order: Vec<(u64, Digest)> =
             self.seen.iter().map(|(digest, height)| (*height, *digest)).collect();
         order.sort_unstable();
         self.facts.ballots = order.into_iter().map(|(_, digest)| digest).collect();
+
         let setup = self.setup.as_ref();
         let entitled = setup
             .map_or((0, 0), |s| (length(s.credentials.entries()), s.credentials.total_weight()));
@@ -590,17 +628,19 @@ impl Audit {
             counted: setup.and_then(|s| s.ballots.as_ref()).map_or((0, 0), BallotBox::counted),
             totals,
         };
+
         let mut facts = self.facts;
         if let Some(setup) = self.setup {
-            (facts.election, facts.trustees, facts.credentials) =
-                (setup.election, setup.trustees, setup.credentials);
+            facts.election = setup.election;
+            facts.trustees = setup.trustees;
+            facts.credentials = setup.credentials;
         }
         AuditedArchive { report, facts }
     }
 }
 
-/// The stage from which on a check has something to look at.
-const fn needs(check: Check) -> Stage {
+/// The earliest stage at which a check applies.
+const fn first_stage(check: Check) -> Stage {
     match check {
         Check::Bytes | Check::Digests | Check::Chain | Check::Grammar => Stage::Nothing,
         Check::Election

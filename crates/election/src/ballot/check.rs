@@ -12,8 +12,8 @@ use super::{Ballot, BallotFault, CheckedBallot, Part, Place, check_shape};
 use crate::credential::CredentialList;
 use crate::parameters::Election;
 
-/// Checks everything that a ballot alone shows: canonical bytes, this election, points, proofs,
-/// signature.
+/// Checks everything that can be verified from the ballot alone: its canonical encoding, election,
+/// points, proofs and signature.
 ///
 /// Returns the first fault. The caller checks that the credential is listed and that the ballot is
 /// not a copy.
@@ -28,18 +28,17 @@ pub fn check_listed(
     credentials: &CredentialList,
     bytes: &[u8],
 ) -> Result<CheckedBallot, BallotFault> {
-    let ballot =
-        DecodedBallot::new(election, read_signed(election, credentials, bytes)?, Encoding::decode)?;
+    let (ballot, digest) = read_signed(election, credentials, bytes)?;
+    let ballot = DecodedBallot::new(election, ballot, digest, Encoding::decode)?;
     let proved = check_proofs(Library, election, &[&ballot]).pop();
     ballot.finish(proved)
 }
 
 /// Ballots whose proofs are checked together: eight, so that the same ciphertext of each ballot
 /// fills a vector's lanes.
-const TOGETHER: usize = 8;
+const BATCH_SIZE: usize = 8;
 
-/// What [`check_listed`] gives for each ballot, on all processors. The points of all ballots are
-/// decoded together.
+/// Runs [`check_listed`] on every ballot in parallel, decoding all their points in one batch.
 #[doc(hidden)]
 pub fn check_all(
     election: &Election,
@@ -60,6 +59,7 @@ pub(super) fn check_all_with(
 ) -> Vec<Result<CheckedBallot, BallotFault>> {
     let signed: Vec<_> =
         ballots.par_iter().map(|bytes| read_signed(election, credentials, bytes)).collect();
+
     let choices = signed
         .iter()
         .flatten()
@@ -67,20 +67,23 @@ pub(super) fn check_all_with(
         .flat_map(|answer| &answer.choices);
     let points =
         DecodedPoints::new(choices.flat_map(EncodedCiphertext::encodings).copied().collect());
-    let decode = |signed: Result<_, BallotFault>| {
-        DecodedBallot::new(election, signed?, |encoding| points.get(encoding))
+
+    let decode = |signed: Result<(Ballot, Digest), BallotFault>| {
+        let (ballot, digest) = signed?;
+        DecodedBallot::new(election, ballot, digest, |encoding| points.get(encoding))
     };
     let check = |signed: Vec<_>| {
         let decoded: Vec<_> = signed.into_iter().map(decode).collect();
-        let sound: Vec<&DecodedBallot> = decoded.iter().flatten().collect();
-        let mut proved = check_proofs(arithmetic, election, &sound).into_iter();
+        let well_formed: Vec<&DecodedBallot> = decoded.iter().flatten().collect();
+        let mut proved = check_proofs(arithmetic, election, &well_formed).into_iter();
         decoded.into_iter().map(move |ballot| ballot?.finish(proved.next()))
     };
+
     // One group at a time, so that no processor waits while another has several left.
-    signed.into_par_iter().chunks(TOGETHER).with_max_len(1).flat_map_iter(check).collect()
+    signed.into_par_iter().chunks(BATCH_SIZE).with_max_len(1).flat_map_iter(check).collect()
 }
 
-/// A ballot of this election that its credential has signed, and its digest.
+/// Parses a ballot and checks its shape and signature. Returns the ballot and its digest.
 fn read_signed(
     election: &Election,
     credentials: &CredentialList,
@@ -88,13 +91,14 @@ fn read_signed(
 ) -> Result<(Ballot, Digest), BallotFault> {
     let ballot = Ballot::parse(bytes)?;
     check_shape(election, &ballot)?;
-    // Before the proofs, because it costs a fiftieth of them: without a credential nobody can cause
-    // that work.
+
+    // The signature is checked first because it costs about 2% as much as the proofs, so a ballot
+    // with a bad signature is rejected cheaply.
     let digest = check_signature(credentials, &ballot, bytes)?;
     Ok((ballot, digest))
 }
 
-/// A ballot of which only the proofs are left to check.
+/// A ballot that has passed every check except its proofs.
 struct DecodedBallot {
     ballot: Ballot,
     digest: Digest,
@@ -104,15 +108,16 @@ struct DecodedBallot {
 impl DecodedBallot {
     fn new(
         election: &Election,
-        (ballot, digest): (Ballot, Digest),
+        ballot: Ballot,
+        digest: Digest,
         decode: impl Fn(&Encoding) -> Result<Point, NotAPoint>,
     ) -> Result<Self, BallotFault> {
         let points = read_points_by(election, &ballot, decode)?;
-        hide(&ballot)?;
+        check_nonzero_randomness(&ballot)?;
         Ok(Self { ballot, digest, points })
     }
 
-    /// The verdict, given what [`check_proofs`] said. A ballot of which it said nothing is refused.
+    /// Applies the result of [`check_proofs`]. A missing result rejects the ballot.
     fn finish(self, proved: Option<Result<(), Place>>) -> Result<CheckedBallot, BallotFault> {
         proved
             .unwrap_or(Err(Place { question: 0, part: Part::Overall }))
@@ -156,9 +161,9 @@ fn read_points_by(
     Ok(all)
 }
 
-/// Randomness 0 is refused in any ciphertext: see the module's decision. The encodings must be
-/// known to be canonical.
-pub(super) fn hide(ballot: &Ballot) -> Result<(), BallotFault> {
+/// Rejects any ciphertext with randomness 0 (the parent module explains why). The encodings must
+/// already be known to be canonical.
+pub(super) fn check_nonzero_randomness(ballot: &Ballot) -> Result<(), BallotFault> {
     for (question, answer) in ballot.answers.iter().enumerate() {
         if let Some(choice) =
             answer.choices.iter().position(|ciphertext| ciphertext.alpha == Encoding::IDENTITY)
@@ -169,7 +174,7 @@ pub(super) fn hide(ballot: &Ballot) -> Result<(), BallotFault> {
     Ok(())
 }
 
-/// For each ballot, the place of its first false proof, if it has one.
+/// Returns the location of each ballot's first invalid proof, if any.
 fn check_proofs(
     arithmetic: impl Arithmetic,
     election: &Election,
@@ -183,6 +188,7 @@ fn check_proofs(
         branches.extend(claims.iter().flat_map(|claim| list_branches(claim, points)));
         claimed.push((claims, before.saturating_mul(2)..branches.len().saturating_mul(2)));
     }
+
     let commitments = arithmetic.encode_commitments(election.public_key(), &branches);
     claimed
         .into_iter()
@@ -190,8 +196,8 @@ fn check_proofs(
         .collect()
 }
 
-/// The challenges of each claim add up to the hash of its commitments, which are given for all
-/// claims together. The error is the place of the first claim for which they do not.
+/// Checks that each claim's challenges add up to the hash of its commitments. `commitments` covers
+/// all claims, in order. The error locates the first claim that fails.
 pub(super) fn check_challenges(
     claims: &[Claim<'_>],
     mut commitments: &[Encoding],
@@ -226,8 +232,8 @@ pub(super) fn list_branches<'b>(
     })
 }
 
-/// The hash is of this ballot, and the credential's owner signed it. Returns the digest of the
-/// whole ballot.
+/// Checks that the signed hash matches this ballot and was signed with its credential. Returns the
+/// digest of the whole ballot.
 pub(super) fn check_signature(
     credentials: &CredentialList,
     ballot: &Ballot,
@@ -240,6 +246,7 @@ pub(super) fn check_signature(
     if credential.is_identity() {
         return Err(BallotFault::CredentialIdentity);
     }
+
     let [unsigned, whole] = ballot.digests(bytes)?;
     if ballot.signature.hash != unsigned.to_base64() {
         return Err(BallotFault::SignatureHash);
@@ -251,5 +258,6 @@ pub(super) fn check_signature(
     ) {
         return Err(BallotFault::Signature);
     }
+
     Ok(whole)
 }

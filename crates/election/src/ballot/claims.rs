@@ -9,15 +9,15 @@ use crate::parameters::{Election, Question};
 
 /// The ciphertexts of one question as points.
 pub(super) struct Points {
-    /// As in the ballot.
+    /// In ballot order.
     pub(super) choices: Vec<Ciphertext>,
-    /// The sum of the choices that are answers.
+    /// The sum of all choices except "blank".
     pub(super) sum: Ciphertext,
 }
 
 impl Points {
     pub(super) fn new(choices: Vec<Ciphertext>, allows_blank: bool) -> Self {
-        // "Blank" stands before the answers.
+        // "Blank" comes before the answers.
         let sum = choices.iter().skip(usize::from(allows_blank)).copied().sum();
         Self { choices, sum }
     }
@@ -95,6 +95,7 @@ impl Statements {
             append(&mut prefix, [&self.sum]);
             prefix.push(b'|');
         }
+
         let blank = self.allows_blank.then_some(Branch { source: Source::Choice(0), value: 1 });
         let counts = (self.min..).map(|value| Branch { source: Source::Sum, value });
         (prefix, blank.into_iter().chain(counts).take(branches).collect())
@@ -132,8 +133,8 @@ fn append<'a>(prefix: &mut Vec<u8>, ciphertexts: impl IntoIterator<Item = &'a En
     }
 }
 
-/// All claims of a ballot whose shape is right, question by question: each choice, the number of
-/// answers, blank.
+/// Lists the claims of a well-formed ballot. For each question, the individual claims come first,
+/// then the overall claim, then the blank claim.
 pub(super) fn of_ballot<'b>(
     election: &Election,
     ballot: &'b Ballot,
@@ -146,6 +147,7 @@ pub(super) fn of_ballot<'b>(
         let mut claim = |part, (prefix, branches), proofs| {
             claims.push(Claim { place: Place { question, part }, prefix, branches, proofs });
         };
+
         for (choice, proofs) in answer.individual_proofs.iter().enumerate() {
             claim(Part::Individual(choice), statements.individual(choice), proofs.as_slice());
         }

@@ -32,7 +32,8 @@ use yepiao_crypto::hash::Digest;
 use yepiao_crypto::proof::Proof;
 
 use super::check::{
-    check_challenges, check_listed, check_signature, encode_sums, hide, list_branches, read_points,
+    check_challenges, check_listed, check_nonzero_randomness, check_signature, encode_sums,
+    list_branches, read_points,
 };
 use super::claims::{self, Branch, Source};
 use super::{Ballot, BallotFault, CheckedBallot, check_shape};
@@ -355,7 +356,7 @@ fn stage<A: Arithmetic>(
     }
     // From here on the points are proved to be the ballot's own: a fault in them is the ballot's,
     // not the hints'.
-    hide(ballot)?;
+    check_nonzero_randomness(ballot)?;
     let claims = claims::of_ballot(election, ballot, &EncodedCiphertext::from_pairs(sums));
     check_challenges(&claims, encoded_commitments).map_err(|_| HintsFault::Proofs)?;
     let mut equations = Vec::with_capacity(commitments.len());
@@ -441,7 +442,8 @@ fn equations_hold<A: Arithmetic, R: CryptoRng + ?Sized>(
             ballot.equations.iter().zip(ballot.commitments.as_chunks().0)
         {
             let Proof { challenge: c, response: t } = *proof;
-            let [weight_a, weight_b] = [Scalar::random_128(rng), Scalar::random_128(rng)];
+            let weight_a = Scalar::random_128(rng);
+            let weight_b = Scalar::random_128(rng);
             terms.extend([(weight_a, a), (weight_b, b)]);
             let weight_a_c = weight_a * c;
             let weight_b_c = weight_b * c;
@@ -457,7 +459,8 @@ fn equations_hold<A: Arithmetic, R: CryptoRng + ?Sized>(
                 }
             };
             let Some([alpha, beta]) = coefficients else { return false };
-            (*alpha, *beta) = (*alpha - weight_a_c, *beta - weight_b_c);
+            *alpha = *alpha - weight_a_c;
+            *beta = *beta - weight_b_c;
         }
         for ((own, of_choices), [sum_alpha, sum_beta]) in
             ballot.answers.iter().zip(of_choices).zip(of_sums)
@@ -490,7 +493,7 @@ mod tests {
 
     /// A batch that fails is checked again ballot by ballot, so no verdict would show a wrong sum.
     #[test]
-    fn the_equations_of_several_elections_hold_together_and_only_under_their_own_keys() {
+    fn mixed_election_batch_verifies_only_with_the_right_keys() {
         let prepare = |(key, seed): (u64, u8)| {
             let election = election_with_key(&[question(2, None, 0, 1)], key);
             let bytes = cast(&election, &[Selection::Answers(vec![true, false])], seed);

@@ -29,10 +29,11 @@ impl std::fmt::Debug for Selection {
     }
 }
 
-/// Why choices cannot be sealed. Names the place, never the choice.
+/// Why a selection cannot be encrypted. The error identifies the question but never reveals the
+/// choice.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum SealFault {
-    /// Not one selection for each question.
+    /// The number of selections differs from the number of questions.
     #[error("the election has {expected} questions, not {found}")]
     QuestionCount {
         /// Selections given.
@@ -40,7 +41,7 @@ pub enum SealFault {
         /// Questions in the election.
         expected: usize,
     },
-    /// Not one mark for each answer.
+    /// The number of marks differs from the number of answers.
     #[error("question {question}: it has {expected} answers, not {found}")]
     AnswerCount {
         /// Index of the question.
@@ -61,9 +62,9 @@ pub enum SealFault {
     OutOfRange {
         /// Index of the question.
         question: usize,
-        /// The least number.
+        /// The minimum number of answers.
         min: u32,
-        /// The greatest number.
+        /// The maximum number of answers.
         max: u32,
     },
     /// A value could not be written as JSON.
@@ -106,6 +107,7 @@ impl SealedBallot {
         let hash = self.unsigned().hash()?;
         let nonce = Zeroizing::new(Scalar::random(rng));
         let proof = signature::sign(secret, &Ballot::signed_text(&hash), &nonce);
+
         let Self { election_uuid, election_hash, credential, answers } = self;
         Ok(Ballot {
             election_uuid,
@@ -117,7 +119,7 @@ impl SealedBallot {
     }
 }
 
-/// The tables that sealing needs, made once for many ballots of an election.
+/// Precomputed tables for encrypting many ballots in one election.
 pub struct Sealer<'e> {
     election: &'e Election,
     y: SecretBase,
@@ -144,6 +146,7 @@ impl<'e> Sealer<'e> {
         if found != expected {
             return Err(SealFault::QuestionCount { found, expected });
         }
+
         let credential = credential.encode();
         let answers = parameters.questions.iter().zip(selections).enumerate();
         let answers = answers.map(|(question, (asked, selection))| {
@@ -151,6 +154,7 @@ impl<'e> Sealer<'e> {
             let randomness = Randomness::new(&seed, self.election.phi(), &credential, question);
             Ok(self.answer(question, asked, &credential, &plaintext, &randomness))
         });
+
         Ok(SealedBallot {
             election_uuid: parameters.uuid.clone(),
             election_hash: self.election.phi().to_owned(),
@@ -172,6 +176,7 @@ impl<'e> Sealer<'e> {
         let encrypt =
             |(r, m): (&Zeroizing<Scalar>, &u64)| Ciphertext::encrypt(&self.y, r, &Scalar::from(*m));
         let ciphertexts: Vec<Ciphertext> = r.iter().zip(plaintext).map(encrypt).collect();
+
         let blank = usize::from(asked.allows_blank());
         let sum: Ciphertext = ciphertexts.iter().skip(blank).copied().sum();
         let chosen = plaintext.iter().skip(blank).fold(0_u64, |sum, m| sum.saturating_add(*m));
@@ -180,7 +185,7 @@ impl<'e> Sealer<'e> {
         let choices: Vec<_> = ciphertexts.iter().map(Ciphertext::encode).collect();
         let statements =
             Statements::new(self.election, question, credential, &choices, sum.encode());
-        let open = |branch: &Branch| {
+        let secret_of = |branch: &Branch| {
             let (randomness, encrypted) = match branch.source {
                 Source::Sum => (r_sum.clone(), chosen),
                 Source::Choice(choice) => (
@@ -195,7 +200,7 @@ impl<'e> Sealer<'e> {
         };
         let prove =
             |(prefix, branches): (Vec<u8>, Vec<Branch>), true_branch: usize, kind, answer| {
-                let secrets: Vec<Secret> = branches.iter().map(open).collect();
+                let secrets: Vec<Secret> = branches.iter().map(secret_of).collect();
                 proof::prove(
                     &self.y,
                     &prefix,
@@ -212,6 +217,7 @@ impl<'e> Sealer<'e> {
         };
         let count_branch = index(chosen.saturating_sub(u64::from(asked.min))).saturating_add(blank);
         let overall_branch = if is_blank { 0 } else { count_branch };
+
         Answer {
             individual_proofs: plaintext.iter().enumerate().map(individual).collect(),
             overall_proof: prove(
@@ -238,6 +244,7 @@ fn plaintext(
     if asked.allows_blank() {
         numbers.push(u64::from(*selection == Selection::Blank));
     }
+
     match selection {
         Selection::Blank if !asked.allows_blank() => {
             return Err(SealFault::BlankNotAllowed { question });
@@ -249,6 +256,7 @@ fn plaintext(
             if found != expected {
                 return Err(SealFault::AnswerCount { question, found, expected });
             }
+
             let chosen =
                 u32::try_from(marks.iter().filter(|mark| **mark).count()).unwrap_or(u32::MAX);
             if !(asked.min..=asked.max).contains(&chosen) {
@@ -257,5 +265,6 @@ fn plaintext(
             numbers.extend(marks.iter().map(|mark| u64::from(*mark)));
         }
     }
+
     Ok(numbers)
 }

@@ -5,10 +5,9 @@
 //! ballot ([`hints`]) all equations of many ballots become one sum. Both use the same list of
 //! claims (`claims`) and admit exactly the same ballots; a property test checks that.
 //!
-//! Decision: a ciphertext whose alpha is the identity is refused, here and therefore in the audit.
-//! It is a well-formed encryption with randomness 0, which everybody can read. The independent tool
-//! accepts it. No honest program makes one, and refusing it protects a voter whose program is
-//! broken.
+//! A ciphertext whose alpha is the identity is rejected, here and therefore in the audit. It is a
+//! well-formed encryption with randomness 0, so anyone can read it. The independent tool accepts
+//! it, but no honest client produces one, and rejecting it protects a voter whose client is broken.
 
 pub mod check;
 mod claims;
@@ -54,9 +53,10 @@ pub struct Answer {
     pub choices: Vec<EncodedCiphertext>,
     /// For each choice: it encrypts 0 or 1.
     pub individual_proofs: Vec<Vec<Proof>>,
-    /// The number of answers is allowed.
+    /// Proves that the number of selected answers is within the allowed range.
     pub overall_proof: Vec<Proof>,
-    /// Blank excludes answers. Present exactly where the question allows blank.
+    /// Proves that a blank vote selects no answers. Present only if the question allows blank
+    /// votes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub blank_proof: Option<Vec<Proof>>,
 }
@@ -103,9 +103,9 @@ impl Ballot {
         }
     }
 
-    /// The digests of the ballot without its signature and of the whole, given the canonical bytes
-    /// that it was read from: the signature is the last field, so the ballot without it is a prefix
-    /// of the bytes and a brace. Saves writing it again.
+    /// Returns the digests of the unsigned and the signed ballot, given its canonical bytes. The
+    /// signature is the last field, so the unsigned ballot is a prefix of the bytes plus a closing
+    /// brace, and need not be serialised again.
     fn digests(&self, bytes: &[u8]) -> Result<[Digest; 2], JsonFault> {
         let signature = json::to_canonical(&self.signature)?.len();
         let tail = signature.saturating_add(r#","signature":}"#.len());
@@ -169,7 +169,7 @@ pub enum BallotFault {
     /// Made for other questions or another key.
     #[error("election_hash: of another election")]
     OtherFingerprint,
-    /// Not one answer for each question.
+    /// The number of answers differs from the number of questions.
     #[error("answers: {found} instead of {expected}")]
     AnswerCount {
         /// Answers in the ballot.
@@ -177,7 +177,7 @@ pub enum BallotFault {
         /// Questions in the election.
         expected: usize,
     },
-    /// Not one ciphertext for each answer (and blank).
+    /// The number of ciphertexts differs from the number of options, including blank.
     #[error("answers[{question}].choices: {found} instead of {expected}")]
     ChoiceCount {
         /// Index of the question.
@@ -187,8 +187,7 @@ pub enum BallotFault {
         /// Ciphertexts wanted.
         expected: usize,
     },
-    /// Not one individual proof for each ciphertext, or a proof without the right number of
-    /// branches.
+    /// A proof is missing or superfluous, or has the wrong number of branches.
     #[error("answers[{question}]: a proof is missing, too many, or has another number of branches")]
     ProofCount {
         /// Index of the question.
@@ -233,7 +232,7 @@ pub enum BallotFault {
 #[doc(hidden)]
 pub use CheckedBallot as Checked;
 
-/// A ballot that passed [`check::check`], with what the count needs of it.
+/// A ballot that passed [`check::check`], reduced to the data needed for counting.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct CheckedBallot {
     /// The voter's public credential. The caller checks that it is listed.
@@ -254,11 +253,13 @@ fn check_shape(election: &Election, ballot: &Ballot) -> Result<(), BallotFault> 
     if ballot.election_hash != election.phi() {
         return Err(BallotFault::OtherFingerprint);
     }
+
     let found = ballot.answers.len();
     let expected = parameters.questions.len();
     if found != expected {
         return Err(BallotFault::AnswerCount { found, expected });
     }
+
     for (question, (answer, asked)) in ballot.answers.iter().zip(&parameters.questions).enumerate()
     {
         let found = answer.choices.len();
@@ -266,6 +267,7 @@ fn check_shape(election: &Election, ballot: &Ballot) -> Result<(), BallotFault> 
         if found != expected {
             return Err(BallotFault::ChoiceCount { question, found, expected });
         }
+
         let individual = answer.individual_proofs.len() == expected
             && answer.individual_proofs.iter().all(|p| p.len() == 2);
         let overall = u64::try_from(answer.overall_proof.len()) == Ok(asked.overall_branches());
@@ -274,5 +276,6 @@ fn check_shape(election: &Election, ballot: &Ballot) -> Result<(), BallotFault> 
             return Err(BallotFault::ProofCount { question });
         }
     }
+
     Ok(())
 }

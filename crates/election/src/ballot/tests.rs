@@ -111,7 +111,7 @@ fn choices_that_are_not_permitted_cannot_be_sealed() {
 }
 
 #[test]
-fn the_seed_rebuilds_the_sealed_ballot_and_nothing_else_does() {
+fn only_the_same_seed_and_choices_reproduce_a_ballot() {
     let election = election(&[question(3, Some(true), 1, 2)]);
     let sealer = Sealer::new(&election);
     let seal = |chosen, seed| {
@@ -374,7 +374,7 @@ proptest! {
 
 /// 400 points, so that their order is checked together.
 #[test]
-fn a_point_of_another_order_is_named_among_many_ballots() {
+fn batch_identifies_a_point_outside_the_subgroup() {
     let election = election(&[question(20, None, 0, 1)]);
     let mut ballots: Vec<_> = (0..10).map(|seed| cast(&election, &[marks(20, 1)], seed)).collect();
     let judge = |ballots: &[Vec<u8>]| {
@@ -398,7 +398,7 @@ fn a_point_of_another_order_is_named_among_many_ballots() {
 
 /// More ballots than are checked together, and one that leaves its group before the proofs.
 #[test]
-fn a_false_proof_is_named_in_its_own_ballot() {
+fn batch_attributes_an_invalid_proof_to_the_right_ballot() {
     let election = election(&[question(3, Some(true), 1, 2)]);
     let mut ballots: Vec<_> = (0..12).map(|seed| cast(&election, &[marks(3, 1)], seed)).collect();
     let hints = Hints::of_ballot(&election, &ballots[0]).unwrap();
@@ -457,7 +457,7 @@ fn hints_of_small_order_do_not_spoil_a_ballot() {
 
 proptest! {
     #[test]
-    fn the_quick_reader_reads_exactly_the_canonical_texts(
+    fn fast_parser_accepts_exactly_the_canonical_ballots(
         questions in shapes(),
         edits in prop::collection::vec((any::<usize>(), any::<u8>(), 0..3_u8), 0..3)
     ) {
@@ -482,7 +482,7 @@ proptest! {
 }
 
 #[test]
-fn a_wrong_number_of_hints_is_told() {
+fn reports_a_wrong_number_of_hints() {
     let election = election(&[question(1, None, 0, 1)]);
     let ballot = cast(&election, &[marks(1, 1)], 1);
     let verdicts = check_batch(

@@ -25,7 +25,7 @@ use crate::weight::Weight;
 /// An item with what the count needs to know of it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Item {
-    /// As the package has it.
+    /// The title from the package.
     pub title: String,
     /// The question, and the rules that decide it.
     pub kind: Kind,
@@ -40,19 +40,19 @@ pub enum Kind {
         committee: Committee,
         /// Names as the ballot has them, in the published order.
         candidates: Vec<String>,
-        /// 同意, 反对, 弃权 on each candidate, a question for each; otherwise one question, choose
-        /// up to as many as seats.
+        /// If true, each candidate has a separate 同意, 反对, 弃权 question. Otherwise there is one
+        /// question, in which voters choose up to one candidate per seat.
         each: bool,
     },
     /// 同意, 反对, 弃权 on a matter, one question.
     Matter {
-        /// Which of the nine.
+        /// One of the nine subjects in 民法典 278.
         subject: Subject,
     },
 }
 
-/// The answers of a question with three, in their order (protocol.md Part I, 3).
-const THREE: [&str; 3] = ["同意", "反对", "弃权"];
+/// The answers for, against and abstain, in ballot order (protocol.md Part I, 3).
+const STANDARD_ANSWERS: [&str; 3] = ["同意", "反对", "弃权"];
 
 /// All totals of a poll.
 pub struct Totals<'a> {
@@ -73,7 +73,7 @@ pub struct Totals<'a> {
 /// Why no outcome follows from the totals.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum DecideFault {
-    /// The questions are not those of the items, or a result or the sheet has not their shape.
+    /// The questions do not match the items, or a result or the tally sheet has the wrong shape.
     #[error("items[{item}]: the questions or totals are not those of the item")]
     Shape {
         /// Position of the item.
@@ -89,7 +89,7 @@ pub enum DecideFault {
         /// Position of the item.
         item: usize,
     },
-    /// The totals cannot be those of a poll.
+    /// No real poll could produce these totals.
     #[error("items[{item}]: {fault}")]
     Outcome {
         /// Position of the item.
@@ -103,7 +103,7 @@ pub enum DecideFault {
 struct Answers {
     electronic: Turnout,
     paper: Turnout,
-    /// Of each answer: electronic, paper.
+    /// The electronic and paper totals of each answer.
     options: Vec<(Weight, Weight)>,
 }
 
@@ -125,20 +125,23 @@ pub(super) fn decide(
         };
         let questions = next..next.saturating_add(count);
         next = questions.end;
+
         let fits = |asked: &&Question| fits(item, asked);
         let answers = |question: usize| {
             totals.answers(question, totals.questions.get(question).filter(fits)?)
         };
-        let answers = questions.map(|question| answers(question).ok_or(Refusal::Shape));
+        let answers = questions.map(|question| answers(question).ok_or(ItemFault::Shape));
+
         let struck: Vec<&Strike> = strikes.iter().filter(|strike| strike.item == at).collect();
         let result = answers.collect::<Result<Vec<_>, _>>();
         let result = result.and_then(|answers| decide_item(item, &answers, totals.blank, &struck));
         results.push(result.map_err(|refusal| match refusal {
-            Refusal::Shape => DecideFault::Shape { item: at },
-            Refusal::Uneven => DecideFault::Uneven { item: at },
-            Refusal::Outcome(fault) => DecideFault::Outcome { item: at, fault },
+            ItemFault::Shape => DecideFault::Shape { item: at },
+            ItemFault::Uneven => DecideFault::Uneven { item: at },
+            ItemFault::Outcome(fault) => DecideFault::Outcome { item: at, fault },
         })?);
     }
+
     let lengths = [
         totals.questions.len(),
         totals.people.result.len(),
@@ -163,22 +166,23 @@ fn fits(item: &CountedItem, asked: &Question) -> bool {
             ..
         }) => {
             // With fewer candidates than seats, `max` may be any number from one to the other.
-            let all = (committee.seats.min(candidates.len())..=committee.seats).contains(&max);
-            asked.answers == *candidates && asked.allows_blank() && asked.min == 1 && all
+            let max_is_valid =
+                (committee.seats.min(candidates.len())..=committee.seats).contains(&max);
+            asked.answers == *candidates && asked.allows_blank() && asked.min == 1 && max_is_valid
         }
-        CountedItem::Plain(_) => asked.answers == THREE && takes_one,
+        CountedItem::Plain(_) => asked.answers == STANDARD_ANSWERS && takes_one,
         CountedItem::Choice(choice) => asked.answers == choice.answers && takes_one,
     }
 }
 
 /// A [`DecideFault`] whose item is known to the caller.
-enum Refusal {
+enum ItemFault {
     Shape,
     Uneven,
     Outcome(OutcomeFault),
 }
 
-impl From<OutcomeFault> for Refusal {
+impl From<OutcomeFault> for ItemFault {
     fn from(fault: OutcomeFault) -> Self {
         Self::Outcome(fault)
     }
@@ -193,6 +197,7 @@ impl Totals<'_> {
         if people.len() != asked.ciphertexts() || area.len() != asked.ciphertexts() {
             return None;
         }
+
         let mut electronic =
             people.iter().zip(area).map(|(people, area)| Weight { people: people.0, area: area.0 });
         let ballots = self.participation.ballots()?;
@@ -201,12 +206,14 @@ impl Totals<'_> {
             people: ballots.people.checked_sub(blank.people)?,
             area: ballots.area.checked_sub(blank.area)?,
         };
+
         let total = self.participation.entitled;
         let QuestionTotals { options, valid: on_paper, blank: left_empty, invalid } =
             self.paper.questions.get(question)?;
         if options.len() != asked.answers.len() {
             return None;
         }
+
         Some(Answers {
             electronic: Turnout { total, valid, blank, invalid: Weight::ZERO },
             paper: Turnout { total, valid: *on_paper, blank: *left_empty, invalid: *invalid },
@@ -220,7 +227,7 @@ fn decide_item(
     answers: &[Answers],
     blank: BlankBallots,
     struck: &[&Strike],
-) -> Result<DecisionItem, Refusal> {
+) -> Result<DecisionItem, ItemFault> {
     match (item, answers) {
         (
             CountedItem::Plain(
@@ -228,52 +235,56 @@ fn decide_item(
             ),
             _,
         ) => {
-            let (turnout, options) = favour(answers, candidates, *each)?;
-            Ok(DecisionItem::Committee(elect(item, committee, *each, (turnout, options), struck)?))
+            let (turnout, options) = votes_in_favour(answers, candidates, *each)?;
+            Ok(DecisionItem::Committee(decide_committee(
+                item, committee, *each, turnout, options, struck,
+            )?))
         }
         (CountedItem::Plain(Item { title, kind: Kind::Matter { subject } }), [answers]) => {
-            Ok(DecisionItem::Matter(matter(title, *subject, answers, blank)?))
+            Ok(DecisionItem::Matter(decide_matter(title, *subject, answers, blank)?))
         }
         (CountedItem::Choice(choice), [answers]) => {
-            Ok(DecisionItem::Choice(choose(choice, answers, blank)?))
+            Ok(DecisionItem::Choice(decide_choice(choice, answers, blank)?))
         }
-        _ => Err(Refusal::Shape),
+        _ => Err(ItemFault::Shape),
     }
 }
 
 /// The turnout of an election, and the votes in favour of every candidate.
-fn favour(
+fn votes_in_favour(
     answers: &[Answers],
     candidates: &[String],
     each: bool,
-) -> Result<(TurnoutByChannel, Vec<OptionTotals>), Refusal> {
-    let first = answers.first().ok_or(Refusal::Shape)?;
+) -> Result<(TurnoutByChannel, Vec<OptionTotals>), ItemFault> {
+    let first = answers.first().ok_or(ItemFault::Shape)?;
     let turnout = turnout(first)?;
+
     let votes: Vec<(Weight, Weight)> = if each {
         if answers
             .iter()
             .any(|other| (other.paper, other.electronic) != (first.paper, first.electronic))
         {
-            return Err(Refusal::Uneven);
+            return Err(ItemFault::Uneven);
         }
-        // As for a matter: the three answers are all valid ballots.
+        // As with a matter, the three answers must add up to the valid ballots.
         answers
             .iter()
-            .map(|answers| three(answers).map(|[favour, ..]| favour))
+            .map(|answers| standard_answer_totals(answers).map(|[favour, ..]| favour))
             .collect::<Result<_, _>>()?
     } else {
         first.options.clone()
     };
     if votes.len() != candidates.len() {
-        return Err(Refusal::Shape);
+        return Err(ItemFault::Shape);
     }
+
     let options = candidates.iter().zip(votes).map(|(name, votes)| option(name, votes));
     Ok((turnout, options.collect::<Result<_, _>>()?))
 }
 
 /// The three answers of a question.
-fn three(answers: &Answers) -> Result<[(Weight, Weight); 3], Refusal> {
-    let [favour, against, abstain] = answers.options[..] else { return Err(Refusal::Shape) };
+fn standard_answer_totals(answers: &Answers) -> Result<[(Weight, Weight); 3], ItemFault> {
+    let [favour, against, abstain] = answers.options[..] else { return Err(ItemFault::Shape) };
     check_sums(answers)?;
     Ok([favour, against, abstain])
 }
@@ -286,37 +297,40 @@ fn check_sums(answers: &Answers) -> Result<(), OutcomeFault> {
     if adds_up { Ok(()) } else { Err(OutcomeFault::OptionsDiffer) }
 }
 
-fn turnout(answers: &Answers) -> Result<TurnoutByChannel, Refusal> {
+fn turnout(answers: &Answers) -> Result<TurnoutByChannel, ItemFault> {
     let electronic = answers.electronic;
     let paper = answers.paper;
     Ok(TurnoutByChannel { electronic, paper, both: electronic.with_paper(paper)? })
 }
 
-fn option(name: &str, (electronic, paper): (Weight, Weight)) -> Result<OptionTotals, Refusal> {
+fn option(name: &str, (electronic, paper): (Weight, Weight)) -> Result<OptionTotals, ItemFault> {
     let both = electronic.plus(paper).ok_or(OutcomeFault::TooLarge)?;
     Ok(OptionTotals { name: name.to_owned(), electronic, paper, both })
 }
 
-fn matter(
+fn decide_matter(
     title: &str,
     subject: Subject,
     answers: &Answers,
     blank: BlankBallots,
-) -> Result<MatterResult, Refusal> {
-    let [favour, against, abstain] = three(answers)?;
+) -> Result<MatterResult, ItemFault> {
+    let [favour, against, abstain] = standard_answer_totals(answers)?;
     let options =
         [option("favour", favour)?, option("against", against)?, option("abstain", abstain)?];
     let turnout = turnout(answers)?;
+
     let [favour, against, abstain] = options.each_ref().map(|option| option.both);
     let votes = MatterVotes { turnout: turnout.both, favour, against, abstain };
     let majority = subject.majority();
     let Matter { readings, .. } = Matter::decide(majority, votes, blank)?;
+
     let sentences = sentences(&readings, blank, |language, reading: &MatterReading| {
         vec![
             participation_sentence(language, reading.took_part, turnout.both.total),
             matter_sentence(language, title, majority, favour, reading),
         ]
     });
+
     Ok(MatterResult {
         title: title.to_owned(),
         subject,
@@ -328,27 +342,30 @@ fn matter(
     })
 }
 
-fn choose(
+fn decide_choice(
     item: &CountedChoice,
     answers: &Answers,
     blank: BlankBallots,
-) -> Result<ChoiceResult, Refusal> {
+) -> Result<ChoiceResult, ItemFault> {
     check_sums(answers)?;
     let options =
         item.answers.iter().zip(&answers.options).map(|(name, votes)| option(name, *votes));
     let options = options.collect::<Result<Vec<_>, _>>()?;
     let turnout = turnout(answers)?;
+
     let majority = item.subject.majority();
     let votes: Vec<Weight> = options.iter().map(|option| option.both).collect();
     let Choice { readings, .. } =
         Choice::decide(majority, item.run_off, turnout.both, &votes, blank)?;
+
     let named: Vec<(&str, Weight)> = item.answers.iter().map(String::as_str).zip(votes).collect();
     let sentences = sentences(&readings, blank, |language, reading: &ChoiceReading| {
-        let mut said =
+        let mut lines =
             vec![participation_sentence(language, reading.took_part, turnout.both.total)];
-        said.extend(choice_sentences(language, &item.title, majority, &named, reading));
-        said
+        lines.extend(choice_sentences(language, &item.title, majority, &named, reading));
+        lines
     });
+
     Ok(ChoiceResult {
         title: item.title.clone(),
         subject: item.subject,
@@ -369,19 +386,21 @@ fn name_positions(options: &[OptionTotals], positions: &[usize]) -> Vec<Candidat
     positions.iter().filter_map(candidate).collect()
 }
 
-fn elect(
+fn decide_committee(
     item: &Item,
     committee: &Committee,
     each: bool,
-    (turnout, options): (TurnoutByChannel, Vec<OptionTotals>),
+    turnout: TurnoutByChannel,
+    options: Vec<OptionTotals>,
     struck: &[&Strike],
-) -> Result<CommitteeResult, Refusal> {
+) -> Result<CommitteeResult, ItemFault> {
     let votes = CommitteeVotes {
         turnout: turnout.both,
         favour: options.iter().map(|option| option.both).collect(),
     };
     let positions: Vec<usize> = struck.iter().map(|strike| strike.candidate).collect();
     let readings = committee.decide_without(&votes, &positions)?;
+
     let sentences =
         sentences(&readings, committee.blank, |language, reading: &CommitteeReading| {
             let candidates = options.iter().enumerate();
@@ -394,13 +413,15 @@ fn elect(
                     None => candidate_sentence(language, &option.name, option.both, reading, at),
                 }
             });
-            let mut said = vec![
+
+            let mut lines = vec![
                 participation_sentence(language, reading.took_part, turnout.both.total),
                 committee_sentence(language, committee.seats, reading),
             ];
-            said.extend(candidates);
-            said
+            lines.extend(candidates);
+            lines
         });
+
     Ok(CommitteeResult {
         title: item.title.clone(),
         seats: committee.seats,
@@ -430,6 +451,7 @@ pub(super) fn sentences<T: PartialEq>(
     let both = |reading: &T| {
         say(Language::Chinese, reading).into_iter().zip(say(Language::English, reading))
     };
+
     let mut sentences: Vec<Sentence> =
         both(&readings.by_rule).map(|(zh, en)| Sentence { zh, en }).collect();
     if readings.otherwise != readings.by_rule {

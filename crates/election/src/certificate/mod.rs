@@ -1,10 +1,10 @@
 //! The certificate: the signed tally (protocol.md Part I, 14).
 //!
-//! A court or the authority keeps this one document of the service. It names every file of the
-//! record by its digest, who could vote, who did, the totals of each item by people, area and
-//! channel, and the outcome in the words of the law. Every field follows from the other files of
-//! the record, so a verifier builds the same certificate ([`expected`]) and compares ([`check`]).
-//! Nothing in it has to be believed, and no program reads it for anything but this comparison.
+//! This is the document that a court or authority keeps on file. It lists the digest of every file
+//! in the record, the electorate, the turnout, each item's totals by people, area and channel, and
+//! the outcome in the wording of the law. Every field is derived from the record's other files, so
+//! a verifier builds the same certificate ([`expected`]) and compares the two ([`check`]). Nothing
+//! in it has to be taken on trust, and programs read it only for this comparison.
 //!
 //! [`Decision`] is the certificate of a package of either version. [`Certificate`] has no choice
 //! and no extent, and converts into it.
@@ -103,16 +103,16 @@ pub struct Sources<'a> {
     pub files: BTreeMap<String, Digest>,
 }
 
-/// Why there is no certificate, or not this one.
+/// Why a certificate cannot be built or does not match its record.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum CertificateFault {
     /// The log has no sheet of the paper ballots yet.
     #[error("the log has no sheet of the paper ballots")]
     NotCounted,
-    /// The masked roll states other totals than the lists of credentials have.
+    /// The masked roll's totals differ from those of the credential lists.
     #[error("the roll's totals are not those of the lists of credentials")]
     Roll,
-    /// The totals cannot be those of these items.
+    /// The totals are inconsistent with the agenda items.
     #[error("{0}")]
     Decide(#[from] DecideFault),
     /// Not a document signed with the certificate key.
@@ -121,7 +121,7 @@ pub enum CertificateFault {
     /// A field differs from the record.
     #[error("{0}")]
     Differs(#[from] Difference),
-    /// It could not be written, e.g. for a number too great.
+    /// Serialisation failed, for example because a number is too large.
     #[error("{0}")]
     Json(#[from] JsonFault),
 }
@@ -161,8 +161,8 @@ pub fn expected_without(
         history,
         files,
     };
-    // Only the question of a choice could keep it from being a `Certificate`, and these items have
-    // none.
+
+    // The conversion to `Certificate` fails only for choice items, which `items` cannot contain.
     Ok(decide_all(sources, &CountedItem::wrap(items), strikes)?
         .to_certificate()
         .ok_or(DecideFault::MoreQuestions)?)
@@ -182,6 +182,7 @@ fn decide_all(
     if counted != parts.participation.entitled {
         return Err(CertificateFault::Roll);
     }
+
     let totals = Totals {
         questions: &parts.election.parameters().questions,
         participation: &parts.participation,
@@ -215,7 +216,7 @@ impl Decision {
         let mut decision =
             Self { extent: agenda.extent.clone(), ..decide_all(sources, &items, strikes)? };
         if !agenda.extent.is_empty() {
-            // Every item says it, because its sentences are quoted without the others.
+            // Each item repeats the scope, because its sentences may be quoted on their own.
             let say = |language| extent_sentence(language, &extent_label(&agenda.extent));
             let sentence = Sentence { zh: say(Language::Chinese), en: say(Language::English) };
             decision
@@ -232,9 +233,9 @@ impl Decision {
     }
 
     /// Checks that `bytes` are this certificate, signed by `key`. Returns the first difference in
-    /// each field of the whole.
+    /// each top-level field.
     pub fn faults(&self, bytes: &[u8], key: &VerifyingKey) -> Vec<CertificateFault> {
-        compared(bytes, key, self).unwrap_or_else(|fault| vec![fault])
+        find_differences(bytes, key, self).unwrap_or_else(|fault| vec![fault])
     }
 }
 
@@ -255,36 +256,39 @@ pub fn check(
     faults(bytes, key, expected).into_iter().next().map_or(Ok(()), Err)
 }
 
-/// As [`check`], but returns the first difference in each field of the whole: a wrong outcome and a
-/// wrong list of files are two faults.
+/// Like [`check`], but returns the first difference in each top-level field. A wrong outcome and a
+/// wrong file list are therefore two faults.
 pub fn faults(bytes: &[u8], key: &VerifyingKey, expected: &Certificate) -> Vec<CertificateFault> {
     Decision::from(expected.clone()).faults(bytes, key)
 }
 
-fn compared(
+fn find_differences(
     bytes: &[u8],
     key: &VerifyingKey,
     expected: &Decision,
 ) -> Result<Vec<CertificateFault>, CertificateFault> {
     let found = jws::payload(Purpose::Certificate, key, bytes).map_err(CertificateFault::Jws)?;
-    let first =
+    let legacy =
         expected.to_certificate().and_then(|certificate| first_words::in_first_words(&certificate));
-    let first = first.map(|first| to_jcs(&first)).transpose()?;
+    let legacy = legacy.map(|legacy| to_jcs(&legacy)).transpose()?;
     let expected = to_jcs(expected)?;
-    if found == expected || first.is_some_and(|first| found == first) {
+    if found == expected || legacy.is_some_and(|legacy| found == legacy) {
         return Ok(Vec::new());
     }
+
     let length = |bytes: &[u8]| format!("{} bytes", bytes.len());
-    let whole = Difference { path: ".".into(), expected: length(&expected), found: length(&found) };
-    // A much longer text is not parsed only to name a field: a few bytes of JSON can take a hundred
-    // times their size.
+    let size_difference =
+        Difference { path: ".".into(), expected: length(&expected), found: length(&found) };
+    // Do not parse an oversized payload just to locate the difference: parsed JSON can take a
+    // hundred times as much memory as its text.
     if found.len() > expected.len().saturating_mul(2) {
-        return Err(whole.into());
+        return Err(size_difference.into());
     }
+
     let found = from_jcs::<Value>(&found).map_err(JwsFault::Json)?;
     let mut differences = compare::each(&from_jcs(&expected)?, &found);
     if differences.is_empty() {
-        differences.push(whole);
+        differences.push(size_difference);
     }
     Ok(differences.into_iter().map(Into::into).collect())
 }

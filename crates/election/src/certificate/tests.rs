@@ -273,7 +273,7 @@ fn candidates_voted_on_one_by_one_are_counted_alike() {
 }
 
 #[test]
-fn a_certificate_is_the_one_of_its_record() {
+fn certificate_verifies_only_against_its_own_key_and_record() {
     let bytes = certificate().sign(&key()).unwrap();
     let public = key().verifying_key();
     assert_eq!(check(&bytes, &public, &certificate()), Ok(()));
@@ -369,7 +369,7 @@ fn any_wrong_field_is_named() {
 }
 
 #[test]
-fn nothing_is_missing_and_nothing_added() {
+fn reports_missing_and_extra_fields() {
     let differs = |change: &dyn Fn(&mut Value)| {
         let mut value = value();
         change(&mut value);
@@ -417,7 +417,7 @@ fn nothing_is_missing_and_nothing_added() {
 }
 
 #[test]
-fn totals_that_cannot_be_have_no_certificate() {
+fn impossible_totals_produce_no_certificate() {
     let fault = |change: fn(&mut Poll)| Poll::fault(change);
     assert_eq!(fault(|poll| poll.history.sheet = None), CertificateFault::NotCounted);
     assert_eq!(fault(|poll| poll.roll.without_parking = w(11)), CertificateFault::Roll);
@@ -470,7 +470,7 @@ fn totals_that_cannot_be_have_no_certificate() {
 }
 
 #[test]
-fn where_nobody_took_part_the_words_of_the_first_release_hold_too() {
+fn accepts_first_release_wording_when_nobody_voted() {
     let mut poll = poll();
     let nobody = counted([0, 0, 0], 0, 0, 0);
     poll.participation = Participation {

@@ -74,7 +74,7 @@ fn lines() -> Vec<Line> {
 }
 
 #[test]
-fn a_file_has_one_text() {
+fn channel_file_parses_only_in_canonical_form() {
     let bytes = to_bytes(&lines()).unwrap();
     assert_eq!(parse(&bytes), Ok(lines()));
     assert_eq!(parse(b""), Ok(Vec::new()));
@@ -139,7 +139,7 @@ fn a_file_has_one_text() {
 }
 
 #[test]
-fn a_witness_and_a_helper_are_named() {
+fn witnesses_and_helpers_must_be_named() {
     let with = |change: &dyn Fn(&mut Line)| {
         let mut lines = lines();
         change(&mut lines[1]);
@@ -176,7 +176,7 @@ fn a_witness_and_a_helper_are_named() {
 }
 
 #[test]
-fn a_serial_is_told_only_to_who_has_the_secret() {
+fn serial_digest_depends_on_the_secret_election_and_serial() {
     let digest = |secret: u8, phi: &str, serial: &str| serial_digest(&[secret; 32], phi, serial);
     assert_eq!(digest(1, "φ", "A"), digest(1, "φ", "A"));
     assert!(
@@ -244,7 +244,7 @@ fn every_ballot_and_paper_has_its_line() {
 }
 
 #[test]
-fn who_took_part_by_which_way() {
+fn participation_is_broken_down_by_channel() {
     let participation = Participation::of(&history(), &lines(), &areas()).unwrap();
     let one = |voter: usize| Weight { people: 1, area: AREAS[voter] };
     let took_part = Weight { people: 3, area: AREAS[0] + AREAS[1] + AREAS[3] };

@@ -189,7 +189,8 @@ impl<'l> SignerLines<'l> {
         // A direct line was made after all that arrived before it, whatever the clocks of two
         // instances say.
         if line.source.is_direct() || line.signed_at >= self.latest {
-            (self.last, self.latest) = (Some((position, line)), self.latest.max(line.signed_at));
+            self.last = Some((position, line));
+            self.latest = self.latest.max(line.signed_at);
         }
         self.admitted.push(line);
     }

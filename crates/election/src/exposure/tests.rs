@@ -77,14 +77,14 @@ fn channel() -> impl Strategy<Value = ChannelTotals> {
 
 proptest! {
     #[test]
-    fn the_count_is_that_of_brute_force_and_never_more(channel in channel(), budget in 0..600_u64) {
+    fn exposure_count_matches_brute_force_and_never_exceeds_it_on_a_budget(channel in channel(), budget in 0..600_u64) {
         let expected = count_by_brute_force(&channel);
         prop_assert_eq!(channel.count_exposed(), expected);
         prop_assert!(channel.count_exposed_within(budget) <= expected);
     }
 
     #[test]
-    fn a_total_is_impossible_only_if_no_group_has_it(
+    fn total_is_impossible_only_if_no_subset_of_voters_adds_up_to_it(
         areas in areas(),
         group in 0..1024_u32,
         slip in 0..3_u64
@@ -98,7 +98,7 @@ proptest! {
 }
 
 #[test]
-fn both_verifiers_count_as_the_vectors_say() {
+fn exposure_counts_match_the_shared_vectors() {
     #[derive(Deserialize)]
     struct Vector {
         name: String,
@@ -125,7 +125,7 @@ fn both_verifiers_count_as_the_vectors_say() {
 }
 
 #[test]
-fn small_channels_and_unique_areas() {
+fn detects_small_channels_and_unique_areas() {
     assert_eq!([0, 1, 199, 200].map(is_small), [false, true, true, false]);
     assert_eq!(count_unique([1, 2, 2, 3, 3, 3]), 1);
 }

@@ -42,27 +42,27 @@ pub enum Entry {
     },
     /// A ballot was accepted.
     Ballot {
-        /// Whose.
+        /// The voter's public credential.
         credential: Encoding,
         /// SHA-256 of its bytes.
         sha256: Digest,
     },
     /// A voter's envelope came back, and the paper ballot in it will count.
     Paper {
-        /// Whose.
+        /// The voter's public credential.
         credential: Encoding,
     },
-    /// A ballot is taken out.
+    /// A ballot was voided.
     Void {
         /// The leaf of the ballot. Written `ballot`, because `index` is the place of this leaf.
         #[serde(rename = "ballot")]
         voided: u64,
-        /// Why.
+        /// Why the ballot was voided.
         reason: String,
         /// Who decided it.
         authority: String,
     },
-    /// The voting lasts longer.
+    /// The voting period was extended.
     Extend {
         /// The new end, Unix milliseconds UTC.
         until: u64,
@@ -76,9 +76,9 @@ pub enum Entry {
     },
     /// The poll entered another state.
     State {
-        /// Which.
+        /// The new state.
         state: State,
-        /// Why, where a reason is due.
+        /// The reason, if this state requires one.
         #[serde(skip_serializing_if = "Option::is_none")]
         reason: Option<String>,
     },
@@ -134,7 +134,7 @@ impl Leaf {
 pub struct Nonce(pub [u8; 16]);
 
 impl Nonce {
-    /// A fresh one.
+    /// Generates a random nonce.
     pub fn random<R: CryptoRng + ?Sized>(rng: &mut R) -> Self {
         let mut bytes = [0; 16];
         rng.fill_bytes(&mut bytes);

@@ -80,7 +80,7 @@ mod tests {
     use crate::log::leaf::{Entry, Leaf};
 
     #[test]
-    fn the_file_and_the_digest_are_these_bytes() {
+    fn loss_encoding_and_digest_are_stable() {
         let loss = Loss { index: 12, kept: 10, root: Digest::of(b"root"), size: 15 };
         let text = format!(r#"[{{"index":12,"kept":10,"root":"{}","size":15}}]"#, loss.root);
         assert_eq!(Loss::to_bytes(&[loss]).unwrap(), text.as_bytes());

@@ -41,7 +41,7 @@ pub struct Receipt {
 /// Why a receipt is refused, or proves that a log broke its promise.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ReceiptFault {
-    /// Not a note, or not signed as it must be.
+    /// The note is malformed or its signature is invalid.
     #[error("{0}")]
     Note(#[from] NoteFault),
     /// Not the eight lines of a receipt.
@@ -50,7 +50,7 @@ pub enum ReceiptFault {
     /// The last line is not a leaf.
     #[error("the entry: {0}")]
     Json(#[from] JsonFault),
-    /// The leaf is not of a ballot.
+    /// The leaf is not a ballot entry.
     #[error("the entry is not of a ballot")]
     NotABallot,
     /// Index, hash, tracker or time are not those of the leaf.
@@ -59,7 +59,7 @@ pub enum ReceiptFault {
         /// The line, from 1.
         line: usize,
     },
-    /// Of another log or election.
+    /// The receipt belongs to another log or election.
     #[error("of another election")]
     OtherElection,
     /// The checkpoint is older than the leaf.
@@ -67,13 +67,14 @@ pub enum ReceiptFault {
     TooEarly {
         /// The leaf's place.
         index: u64,
-        /// Entries by the checkpoint.
+        /// The number of entries that the checkpoint covers.
         size: u64,
     },
     /// The proof of inclusion does not hold.
     #[error("{0}")]
     Proof(#[from] ProofFault),
-    /// The log has another leaf at this index, or none. The service signed both, which proves it.
+    /// The log has a different leaf at this index, or none. The service signed both the receipt and
+    /// the log, so this proves that it broke its promise.
     #[error("the log does not have this entry at index {index}")]
     Broken {
         /// The leaf's place.
@@ -87,6 +88,7 @@ impl Receipt {
         let Entry::Ballot { sha256, .. } = &self.leaf.entry else {
             return Err(ReceiptFault::NotABallot);
         };
+
         let Self { origin, phi, leaf } = self;
         let bytes = leaf.to_bytes()?;
         let json = std::str::from_utf8(&bytes).map_err(|_| ReceiptFault::Form)?;
@@ -109,6 +111,7 @@ impl Receipt {
     /// the election φ.
     pub fn open(note: &Note, key: &NoteKey, phi: &str) -> Result<Self, ReceiptFault> {
         note.verify_by(key)?;
+
         let lines: Vec<&str> = note.text().split('\n').collect();
         let [FIRST_LINE, origin, own_phi, _, _, _, _, json, ""] = lines[..] else {
             return Err(ReceiptFault::Form);
@@ -116,6 +119,7 @@ impl Receipt {
         if origin != key.name() || own_phi != phi {
             return Err(ReceiptFault::OtherElection);
         }
+
         let leaf = Leaf::parse(json.as_bytes())?;
         let receipt = Self { origin: origin.to_owned(), phi: phi.to_owned(), leaf };
         let expected = receipt.text()?;

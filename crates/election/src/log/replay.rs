@@ -48,7 +48,7 @@ pub enum LogProblem {
     /// Not the canonical JSON of a leaf.
     #[error("{0}")]
     Json(#[from] JsonFault),
-    /// Its index is not its place.
+    /// The leaf's index does not match its position.
     #[error("it says it has index {0}")]
     Index(u64),
     /// The first leaf is not `open`.
@@ -60,7 +60,7 @@ pub enum LogProblem {
     /// A `ballot`, `paper`, `void`, `extend` or `close` after `close`.
     #[error("the voting was closed before")]
     AfterClose,
-    /// Anything of the voting after the poll was cancelled.
+    /// A voting entry after the poll was cancelled.
     #[error("the poll was cancelled before")]
     AfterCancel,
     /// The reason for voiding a ballot or cancelling the poll, or the name of who decided it, is
@@ -78,8 +78,8 @@ pub enum LogProblem {
     /// A second sheet.
     #[error("there is a sheet of the paper ballots already, entry {0}")]
     SheetAgain(u64),
-    /// A ballot where the rule set has electronic votes cast on the official platform only
-    /// (`channel`).
+    /// An electronic ballot, although the rule set (`channel`) allows those only on the official
+    /// platform.
     #[error("by the rule set no electronic ballots are cast here, only on the official platform")]
     OfficialOnly,
     /// A ballot at or after the end.
@@ -94,7 +94,7 @@ pub enum LogProblem {
     /// A ballot of a voter who voted on paper.
     #[error("the voter voted on paper: entry {0}")]
     BallotAfterPaper(u64),
-    /// Paper twice.
+    /// A second paper ballot from the same voter.
     #[error("the voter voted on paper already: entry {0}")]
     PaperAgain(u64),
     /// Under `first_valid`: the envelope had to stay sealed.
@@ -106,7 +106,8 @@ pub enum LogProblem {
     /// The ballot was voided before.
     #[error("the ballot at entry {0} is void already")]
     VoidAgain(u64),
-    /// The opening allows no extension to this time, or it comes too late, or there was one.
+    /// The opening does not allow this extension, it comes too late, or voting was already
+    /// extended.
     #[error("the voting cannot be extended so")]
     Extend,
     /// The voting was closed before its end.
@@ -116,8 +117,8 @@ pub enum LogProblem {
     /// other.
     #[error("its time is before that of the entry before it")]
     Earlier,
-    /// A state that cannot follow: they ascend after the close, and a poll is cancelled only before
-    /// it was counted.
+    /// An invalid state transition. States only advance after the close, and a poll can be
+    /// cancelled only before it is counted.
     #[error("the poll cannot come to the state {0:?} here")]
     State(State),
 }
@@ -127,7 +128,7 @@ pub enum LogProblem {
 struct Voter {
     /// Positions of the ballots that are not void, in [`History::ballots`].
     ballots: BTreeSet<usize>,
-    /// The leaf of the paper.
+    /// The leaf index of the voter's paper ballot.
     paper: Option<u64>,
 }
 
@@ -156,7 +157,7 @@ impl Replay {
         }
     }
 
-    /// How many entries are wrong so far.
+    /// The number of invalid entries so far.
     pub const fn faults(&self) -> usize {
         self.history.faults.len()
     }
@@ -185,6 +186,7 @@ impl Replay {
         let fault = |problem| LogFault { index, problem };
         self.check(&leaf).map_err(fault)?;
         let bytes = leaf.to_bytes().map_err(|json| fault(json.into()))?;
+
         self.push(leaf_hash(&bytes));
         self.apply(leaf);
         Ok(bytes)
@@ -205,6 +207,7 @@ impl Replay {
                 (None, None, _) => Fate::Counts,
             };
         }
+
         self.history.stage = Some(Stage { size: self.tree.size(), ..self.stage });
         self.history
     }
@@ -229,10 +232,12 @@ impl Replay {
     /// Applies a leaf that passed [`Self::check`] and is in the tree.
     fn apply(&mut self, leaf: Leaf) {
         self.stage.advance(&leaf);
+
         let Leaf { index, time, entry, .. } = leaf;
         match entry {
             Entry::Open { opening, phi } => {
-                (self.history.opening, self.history.opened) = (Some((opening, phi)), Some(time));
+                self.history.opening = Some((opening, phi));
+                self.history.opened = Some(time);
             }
             Entry::Ballot { credential, sha256 } => {
                 let position = self.history.ballots.len();
@@ -259,6 +264,7 @@ impl Replay {
                     reason,
                     authority,
                 });
+
                 let Some((position, void)) = self.by_index.get_mut(&voided) else { return };
                 *void = Some(index);
                 let voter = self

@@ -12,12 +12,12 @@ use super::replay::LogProblem;
 use super::rules::{ConflictRule, RevoteRule, Rules};
 use crate::text::{TextFault, check_line, check_text};
 
-/// Characters of a reason, at most.
-const REASON: usize = 1_000;
-/// Characters of who decided, at most.
-const AUTHORITY: usize = 100;
+/// The maximum length of a reason, in characters.
+const MAX_REASON_CHARS: usize = 1_000;
+/// The maximum length of the deciding authority's name, in characters.
+const MAX_AUTHORITY_CHARS: usize = 100;
 
-/// How far a log has got.
+/// The state of a log, as needed to validate its next leaf.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Stage {
     /// The rules of the log.
@@ -36,7 +36,7 @@ pub struct Stage {
     pub state: Option<State>,
 }
 
-/// The ballots and the paper that a log has of one voter.
+/// One voter's electronic and paper ballots in the log.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Standing {
     /// Ballots that are not void.
@@ -55,7 +55,8 @@ pub trait Lookup {
     fn standing(&mut self, credential: &Encoding) -> Result<Standing, Self::Fault>;
     /// The leaf of the ballot with these bytes.
     fn same(&mut self, sha256: &Digest) -> Result<Option<u64>, Self::Fault>;
-    /// The leaf that took out the ballot of this leaf; `None` if there is no such ballot.
+    /// The index of the leaf that voided this ballot, if any. The outer `None` means that there is
+    /// no ballot at `index`.
     fn void(&mut self, index: u64) -> Result<Option<Option<u64>>, Self::Fault>;
 }
 
@@ -79,6 +80,7 @@ impl Stage {
         if let Err(problem) = self.check_order(leaf) {
             return Ok(Err(problem));
         }
+
         Ok(match &leaf.entry {
             Entry::Ballot { credential, sha256 } => match lookup.same(sha256)? {
                 _ if !self.rules.electronic => Err(LogProblem::OfficialOnly),
@@ -90,8 +92,8 @@ impl Stage {
             Entry::Void { voided, reason, authority } => match lookup.void(*voided)? {
                 None => Err(LogProblem::NothingToVoid(*voided)),
                 Some(Some(_)) => Err(LogProblem::VoidAgain(*voided)),
-                Some(None) => said(reason).and_then(|()| {
-                    check_line(authority, AUTHORITY)
+                Some(None) => check_reason(reason).and_then(|()| {
+                    check_line(authority, MAX_AUTHORITY_CHARS)
                         .map_err(|fault| LogProblem::Words { field: "authority", fault })
                 }),
             },
@@ -110,6 +112,7 @@ impl Stage {
         if leaf.time < self.time {
             return Err(LogProblem::Earlier);
         }
+
         let closes = matches!(leaf.entry, Entry::Close);
         let votes = matches!(
             leaf.entry,
@@ -122,6 +125,7 @@ impl Stage {
         if (votes || closes || counts) && self.state == Some(State::Cancelled) {
             return Err(LogProblem::AfterCancel);
         }
+
         match &leaf.entry {
             Entry::Extend { until } => self.check_extension(leaf.time, *until),
             Entry::Close if leaf.time < self.end() => Err(LogProblem::ClosedEarly),
@@ -132,7 +136,7 @@ impl Stage {
             Entry::State { state, reason } => {
                 self.check_state(*state)?;
                 if *state == State::Cancelled {
-                    said(reason.as_deref().unwrap_or_default())
+                    check_reason(reason.as_deref().unwrap_or_default())
                 } else {
                     Ok(())
                 }
@@ -145,13 +149,14 @@ impl Stage {
         if let Some(paper) = voter.paper {
             return Err(LogProblem::BallotAfterPaper(paper));
         }
-        let most = match self.rules.revote {
+
+        let max_ballots = match self.rules.revote {
             RevoteRule::No => 1,
             RevoteRule::Once => 2,
             RevoteRule::UntilClose => usize::MAX,
         };
         match voter.last {
-            Some(last) if voter.ballots >= most => Err(LogProblem::Revote(last)),
+            Some(last) if voter.ballots >= max_ballots => Err(LogProblem::Revote(last)),
             _ => Ok(()),
         }
     }
@@ -204,11 +209,11 @@ impl Stage {
 }
 
 /// Checks that a reason is given and printable.
-fn said(reason: &str) -> Result<(), LogProblem> {
+fn check_reason(reason: &str) -> Result<(), LogProblem> {
     let words = |fault| LogProblem::Words { field: "reason", fault };
     if reason.trim().is_empty() {
         Err(words(TextFault::Empty))
     } else {
-        check_text(reason, REASON).map_err(words)
+        check_text(reason, MAX_REASON_CHARS).map_err(words)
     }
 }

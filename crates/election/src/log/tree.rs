@@ -16,22 +16,22 @@ fn node_hash(left: &Digest, right: &Digest) -> Digest {
     Digest::of_parts(&[&[1], &left.0, &right.0])
 }
 
-/// A growing tree, stored as the roots of its complete parts.
+/// An append-only tree, stored as the roots of its perfect subtrees.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Frontier {
     size: u64,
-    /// One for each 1 in the binary size, the largest part first.
+    /// One root for each set bit in `size`, largest subtree first.
     parts: Vec<Digest>,
 }
 
 impl Frontier {
-    /// A tree of so many leaves with these parts, the largest first. `None` if there cannot be so
-    /// many parts.
+    /// Restores a tree of `size` leaves from its subtree roots, largest first. Returns `None` if
+    /// the number of roots does not match the size.
     pub fn of_parts(size: u64, parts: Vec<Digest>) -> Option<Self> {
         (u32::try_from(parts.len()) == Ok(size.count_ones())).then_some(Self { size, parts })
     }
 
-    /// The roots of its complete parts, the largest first.
+    /// The roots of the perfect subtrees, largest first.
     pub fn parts(&self) -> &[Digest] {
         &self.parts
     }
@@ -39,7 +39,8 @@ impl Frontier {
     /// Appends a leaf by its hash.
     pub fn push(&mut self, leaf_hash: Digest) {
         let mut part = leaf_hash;
-        // Every trailing 1 of the size is a part as large as the one that is complete now.
+        // Each trailing 1 bit in the size is a subtree as large as the one just completed, so the
+        // two are merged.
         for _ in 0..self.size.trailing_ones() {
             if let Some(left) = self.parts.pop() {
                 part = node_hash(&left, &part);
@@ -89,9 +90,9 @@ fn path(leaves: &[Digest], index: usize, proof: &mut Vec<Digest>) {
     }
 }
 
-/// The proof that the tree over the first `old_size` of these leaves is a beginning of the tree
-/// over all: `PROOF` of RFC 6962 section 2.1.2. `None` if `old_size` is 0 (everything begins with
-/// nothing: there is no such proof) or too great.
+/// Proves that the tree over the first `old_size` leaves is a prefix of the whole tree (`PROOF` in
+/// RFC 6962 section 2.1.2). Returns `None` if `old_size` is too large or is 0, since the empty tree
+/// is a prefix of every tree and has no proof.
 pub fn consistency_proof(leaf_hashes: &[Digest], old_size: u64) -> Option<Vec<Digest>> {
     let old_size =
         usize::try_from(old_size).ok().filter(|size| (1..=leaf_hashes.len()).contains(size))?;
@@ -119,7 +120,7 @@ fn subproof(leaves: &[Digest], old_size: usize, known: bool, proof: &mut Vec<Dig
     }
 }
 
-/// Leaves whose root is a hash of a proof.
+/// A range of leaves whose root is one of the hashes in a proof.
 pub type Leaves = std::ops::Range<u64>;
 
 /// The ranges of leaves whose roots make up [`inclusion_proof`], in its order: for a caller who
@@ -128,13 +129,15 @@ pub fn inclusion_ranges(index: u64, size: u64) -> Option<Vec<Leaves>> {
     if index >= size {
         return None;
     }
+
     let mut siblings = Vec::new();
     let mut tree = 0..size;
-    while let Some((left, right)) = halves_of(&tree) {
+    while let Some((left, right)) = split_range(&tree) {
         let (next, sibling) = if left.contains(&index) { (left, right) } else { (right, left) };
         siblings.push(sibling);
         tree = next;
     }
+
     siblings.reverse();
     Some(siblings)
 }
@@ -144,11 +147,12 @@ pub fn consistency_ranges(old_size: u64, size: u64) -> Option<Vec<Leaves>> {
     if !(1..=size).contains(&old_size) {
         return None;
     }
+
     let mut ranges = Vec::new();
     let mut tree = 0..size;
     let mut known = true;
     while tree.end > old_size {
-        let Some((left, right)) = halves_of(&tree) else { break };
+        let Some((left, right)) = split_range(&tree) else { break };
         if old_size <= left.end {
             ranges.push(right);
             tree = left;
@@ -158,6 +162,7 @@ pub fn consistency_ranges(old_size: u64, size: u64) -> Option<Vec<Leaves>> {
             known = false;
         }
     }
+
     if !known {
         ranges.push(tree);
     }
@@ -165,14 +170,14 @@ pub fn consistency_ranges(old_size: u64, size: u64) -> Option<Vec<Leaves>> {
     Some(ranges)
 }
 
-/// The left and the right part of two or more leaves, which begin where a complete part does.
-fn halves_of(leaves: &Leaves) -> Option<(Leaves, Leaves)> {
+/// Splits a subtree's range of two or more leaves into its left and right subtrees.
+fn split_range(leaves: &Leaves) -> Option<(Leaves, Leaves)> {
     let last = leaves.end.checked_sub(leaves.start)?.checked_sub(1).filter(|last| *last > 0)?;
     let middle = leaves.start.saturating_add(1_u64.checked_shl(last.ilog2())?);
     Some((leaves.start..middle, middle..leaves.end))
 }
 
-/// The left and the right part of two or more leaves.
+/// Splits two or more leaves into the left and right subtrees.
 fn halves(leaves: &[Digest]) -> Option<(&[Digest], &[Digest])> {
     let last = leaves.len().checked_sub(1).filter(|last| *last > 0)?;
     leaves.split_at_checked(1_usize.checked_shl(last.ilog2())?)
@@ -221,6 +226,7 @@ pub fn verify_inclusion(
         .checked_sub(1)
         .filter(|last| index <= *last)
         .ok_or(ProofFault::NoSuchLeaf { index, size })?;
+
     let mut climb = Climb { node: index, last };
     let mut hash = leaf_hash;
     for sibling in proof {
@@ -229,12 +235,12 @@ pub fn verify_inclusion(
             Side::Right => node_hash(&hash, sibling),
         };
     }
+
     climb.finish()?;
     if hash == root { Ok(()) } else { Err(ProofFault::Root) }
 }
 
-/// Verifies that the tree of `old_size` leaves with the first root is a beginning of the tree of
-/// `new_size` leaves with the second (RFC 9162 section 2.1.4.2).
+/// Verifies that the old tree is a prefix of the new one (RFC 9162 section 2.1.4.2).
 pub fn verify_consistency(
     (old_size, old_root): (u64, Digest),
     (new_size, new_root): (u64, Digest),
@@ -249,7 +255,8 @@ pub fn verify_consistency(
             _ => Err(ProofFault::Length),
         };
     }
-    // Where the old tree is one complete part of the new one, the verifier has its root already.
+
+    // If the old tree is a perfect subtree of the new one, the verifier already has its root.
     let (start, rest) = match proof {
         _ if old_size.is_power_of_two() => (old_root, proof),
         [start, rest @ ..] => (*start, rest),
@@ -260,6 +267,7 @@ pub fn verify_consistency(
         node: old_last.checked_shr(complete).unwrap_or_default(),
         last: new_size.saturating_sub(1).checked_shr(complete).unwrap_or_default(),
     };
+
     let mut old = start;
     let mut new = start;
     for sibling in rest {
@@ -272,13 +280,14 @@ pub fn verify_consistency(
         }
     }
     climb.finish()?;
+
     if old != old_root {
         return Err(ProofFault::OldRoot);
     }
     if new == new_root { Ok(()) } else { Err(ProofFault::Root) }
 }
 
-/// On which side a sibling stands.
+/// Which side a sibling is on.
 enum Side {
     Left,
     Right,
@@ -292,7 +301,7 @@ struct Climb {
 }
 
 impl Climb {
-    /// Goes up to where the next sibling joins, and tells its side.
+    /// Moves up to the next sibling and returns its side.
     fn side(&mut self) -> Result<Side, ProofFault> {
         if self.last == 0 {
             return Err(ProofFault::Length);
@@ -301,7 +310,7 @@ impl Climb {
             self.up(1);
             return Ok(Side::Right);
         }
-        // The last node of a level without a sibling stands unchanged on the next.
+        // If the last node of a level has no sibling, it is promoted unchanged.
         self.up(self.node.trailing_zeros().saturating_add(1));
         Ok(Side::Left)
     }

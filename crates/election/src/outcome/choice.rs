@@ -34,7 +34,7 @@ pub struct ChoiceReading {
     pub run_off: Vec<usize>,
 }
 
-/// A choice decided.
+/// A choice with its totals and outcome.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Choice {
@@ -58,6 +58,7 @@ impl Choice {
     ) -> Result<Self, OutcomeFault> {
         let [votes @ .., against, abstain] = answers else { return Err(OutcomeFault::OtherItem) };
         let all = Weight::sum(answers.iter().copied()).ok_or(OutcomeFault::TooLarge)?;
+
         let decide = |favour: &Weight| {
             let rest = all.less(*favour).less(*against);
             Matter::decide(
@@ -67,6 +68,7 @@ impl Choice {
             )
         };
         let offers = votes.iter().map(decide).collect::<Result<Vec<_>, _>>()?;
+
         let read_by = |reading: fn(&Matter) -> MatterReading| {
             read(
                 &offers
@@ -96,6 +98,7 @@ pub(super) fn read(
     let verdict = if winner.is_some() { MatterVerdict::Carried } else { first.verdict };
     let votes: Vec<Weight> = offers.iter().map(|(votes, _)| *votes).collect();
     let ranking = run_off.filter(|_| verdict == MatterVerdict::NoDecision);
+
     Ok(ChoiceReading {
         took_part: first.took_part,
         participation: first.participation,
@@ -115,6 +118,7 @@ fn select_run_off(votes: &[Weight], ranking: Ranking, took_part: Weight) -> Vec<
         .iter()
         .map(|own| votes.iter().filter(|other| is_ahead(other, own)).count() < 2)
         .collect();
+
     let counts: [fn(&Weight) -> u64; 2] = [|votes| votes.people, |votes| votes.area];
     for count in counts {
         let most = votes.iter().map(count).max();
@@ -126,6 +130,7 @@ fn select_run_off(votes: &[Weight], ranking: Ranking, took_part: Weight) -> Vec<
                 .for_each(|(is_selected, own)| *is_selected |= leads(own));
         }
     }
+
     selected
         .into_iter()
         .enumerate()

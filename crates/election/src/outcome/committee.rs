@@ -38,11 +38,11 @@ impl CommitteeVotes {
 pub struct Committee {
     /// Seats to fill.
     pub seats: usize,
-    /// Fewer members are no committee.
+    /// The minimum number of members needed to form a committee.
     pub least: usize,
     /// The greatest number of alternates 候补委员.
     pub alternates: usize,
-    /// The order among those with both majorities.
+    /// How candidates who have both majorities are ranked.
     #[serde(skip)]
     pub ranking: Ranking,
     /// Whether blank and invalid ballots take part.
@@ -56,9 +56,9 @@ pub struct Committee {
 pub struct Tie {
     /// Positions in the published order, ascending.
     pub candidates: Vec<usize>,
-    /// Seats that some of them get.
+    /// The number of seats that the tied candidates compete for.
     pub seats: usize,
-    /// Places as alternates that some of the others get, or whose order among them is open.
+    /// The number of alternate places that they compete for, or whose order is undecided.
     pub alternates: usize,
 }
 
@@ -68,10 +68,9 @@ pub struct Tie {
 pub enum CommitteeVerdict {
     /// 未达参与比例: no effective decision.
     TooFewTookPart,
-    /// Fewer candidates than the least number of members have both majorities: no committee comes
-    /// about.
+    /// Too few candidates won both majorities to form a committee.
     TooFewElected,
-    /// All seats would be filled, but equal votes leave open by whom.
+    /// All seats can be filled, but a tie leaves some of the winners undecided.
     Tied,
     /// There is a committee, with seats left empty 缺额.
     SeatsEmpty,
@@ -84,15 +83,15 @@ pub enum CommitteeVerdict {
 pub struct CommitteeReading {
     /// Those who took part.
     pub took_part: Weight,
-    /// Where they stand to two thirds of all.
+    /// Participation compared with the two-thirds quorum.
     pub participation: Both<Standing>,
-    /// How each candidate stands to one half, in the published order.
+    /// Each candidate's votes compared with one half, in the published order.
     pub approvals: Vec<Approval>,
     /// Those certain of a seat, by rank.
     pub elected: Vec<usize>,
     /// Those certain to be alternates, by rank.
     pub alternates: Vec<usize>,
-    /// Ties that leave something open.
+    /// Ties that affect the result.
     pub ties: Vec<Tie>,
     /// The outcome.
     pub verdict: CommitteeVerdict,
@@ -122,6 +121,7 @@ impl Committee {
         {
             return Err(OutcomeFault::MoreThanBallots(candidate));
         }
+
         Readings::of(self.blank, |rule| {
             Ok(self.read(votes, struck, votes.turnout.took_part(rule)?))
         })
@@ -139,6 +139,7 @@ impl Committee {
             .iter()
             .map(|favour| Majority::Ordinary.approval(*favour, took_part))
             .collect();
+
         let mut reading = CommitteeReading {
             took_part,
             participation: participation.standing,
@@ -149,44 +150,46 @@ impl Committee {
             verdict: CommitteeVerdict::TooFewTookPart,
         };
         if participation.reached {
-            self.seat(votes, struck, &mut reading);
+            self.fill_seats(votes, struck, &mut reading);
         }
         reading
     }
 
-    fn seat(&self, votes: &CommitteeVotes, struck: &[usize], reading: &mut CommitteeReading) {
+    fn fill_seats(&self, votes: &CommitteeVotes, struck: &[usize], reading: &mut CommitteeReading) {
         let took_part = reading.took_part;
         let order = |a: Weight, b: Weight| compare(self.ranking, a, b, took_part);
-        let stands = |candidate: &usize, approval: &Approval| {
+        let qualifies = |candidate: &usize, approval: &Approval| {
             approval.carried && !struck.contains(candidate)
         };
         let all = votes.favour.iter().zip(&reading.approvals).enumerate();
-        let carried = all.filter(|(candidate, (_, approval))| stands(candidate, approval));
+        let carried = all.filter(|(candidate, (_, approval))| qualifies(candidate, approval));
         let mut passed: Vec<(usize, Weight)> =
             carried.map(|(candidate, (favour, _))| (candidate, *favour)).collect();
         passed.sort_by(|(a, first), (b, second)| order(*first, *second).then(a.cmp(b)));
 
         let mut seats = self.seats;
         let mut places = self.alternates;
-        for equal in passed.chunk_by(|(_, a), (_, b)| order(*a, *b).is_eq()) {
-            let candidates: Vec<usize> = equal.iter().map(|(candidate, _)| *candidate).collect();
+        for tied in passed.chunk_by(|(_, a), (_, b)| order(*a, *b).is_eq()) {
+            let candidates: Vec<usize> = tied.iter().map(|(candidate, _)| *candidate).collect();
             let seated = candidates.len().min(seats);
-            let standing = candidates.len().saturating_sub(seated).min(places);
+            let as_alternates = candidates.len().saturating_sub(seated).min(places);
             seats = seats.saturating_sub(seated);
-            places = places.saturating_sub(standing);
-            // Equal votes do no harm where everyone gets a seat, or nobody anything. Among
-            // alternates the order decides who moves up.
+            places = places.saturating_sub(as_alternates);
+
+            // A tie is harmless if all the tied candidates get a seat, or none gets anything. A tie
+            // among alternates matters, because their order decides who fills a vacancy.
             if seated == candidates.len() {
                 reading.elected.extend(candidates);
-            } else if standing == candidates.len() && standing == 1 {
+            } else if as_alternates == candidates.len() && as_alternates == 1 {
                 reading.alternates.extend(candidates);
-            } else if seated > 0 || standing > 0 {
-                if standing == candidates.len() {
+            } else if seated > 0 || as_alternates > 0 {
+                if as_alternates == candidates.len() {
                     reading.alternates.extend(&candidates);
                 }
-                reading.ties.push(Tie { candidates, seats: seated, alternates: standing });
+                reading.ties.push(Tie { candidates, seats: seated, alternates: as_alternates });
             }
         }
+
         let filled = self.seats.saturating_sub(seats);
         reading.verdict = if filled < self.least || filled == 0 {
             CommitteeVerdict::TooFewElected

@@ -105,10 +105,10 @@ impl Majority {
 
     /// Compares the votes in favour with the threshold, and says whether they are enough.
     pub fn approval(self, favour: Weight, took_part: Weight) -> Approval {
-        let standing = against(self.fraction(), favour, took_part);
+        let standing = compare_both(self.fraction(), favour, took_part);
         let carried = match self {
             Self::Ordinary => standing.exceeded(),
-            // 0 of 0 is not three quarters of anything.
+            // Without participants, 0 of 0 must not count as three quarters.
             Self::Special => standing.reached() && took_part.people > 0 && took_part.area > 0,
         };
         Approval { standing, carried }
@@ -126,10 +126,10 @@ pub struct Approval {
 
 /// Compares those who took part with two thirds of all voters.
 pub(super) fn participation(took_part: Weight, total: Weight) -> Both<Standing> {
-    against((2, 3), took_part, total)
+    compare_both((2, 3), took_part, total)
 }
 
-/// Whether those who took part are at least two thirds of all by both counts, and not nobody.
+/// Whether participation is nonzero and at least two thirds, both by people and by area.
 pub(super) fn participates(took_part: Weight, total: Weight) -> bool {
     participation(took_part, total).reached() && took_part.people > 0 && took_part.area > 0
 }
@@ -142,16 +142,17 @@ pub fn least_participation(total: Weight) -> Weight {
     Weight { people: least(total.people), area: least(total.area) }
 }
 
-fn against(fraction: (u64, u64), part: Weight, whole: Weight) -> Both<Standing> {
+fn compare_both(fraction: (u64, u64), part: Weight, whole: Weight) -> Both<Standing> {
+    let (numerator, denominator) = fraction;
     Both {
-        people: compare(fraction, part.people, whole.people),
-        area: compare(fraction, part.area, whole.area),
+        people: compare(numerator, denominator, part.people, whole.people),
+        area: compare(numerator, denominator, part.area, whole.area),
     }
 }
 
 /// Compares `part` with `numerator / denominator` of `whole`, as `denominator·part` with
 /// `numerator·whole`. The products of a u64 and a number up to 4 are far below 2¹²⁸.
-fn compare((numerator, denominator): (u64, u64), part: u64, whole: u64) -> Standing {
+fn compare(numerator: u64, denominator: u64, part: u64, whole: u64) -> Standing {
     match times(denominator, part).cmp(&times(numerator, whole)) {
         Ordering::Less => Standing::Below,
         Ordering::Equal => Standing::Exactly,
@@ -169,7 +170,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_least_participation_is_the_first_that_participates() {
+    fn least_participation_is_the_smallest_turnout_that_reaches_quorum() {
         for whole in (1..200).chain([(1 << 53) - 3, (1 << 53) - 2, (1 << 53) - 1]) {
             let total = Weight { people: whole, area: whole };
             let Weight { people, area } = least_participation(total);

@@ -16,7 +16,7 @@ pub struct MatterVotes {
     pub favour: Weight,
     /// 反对.
     pub against: Weight,
-    /// 弃权: takes part.
+    /// 弃权, which counts as participation.
     pub abstain: Weight,
 }
 
@@ -60,7 +60,7 @@ pub struct MatterReading {
     pub verdict: MatterVerdict,
 }
 
-/// A matter decided.
+/// A matter with its totals and outcome.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Matter {
     /// The majority that its subject needs.
@@ -83,6 +83,7 @@ impl Matter {
         if options != votes.turnout.valid {
             return Err(OutcomeFault::OptionsDiffer);
         }
+
         let readings =
             Readings::of(blank, |rule| Ok(read(majority, &votes, votes.turnout.took_part(rule)?)))?;
         Ok(Self { majority, votes, readings })
@@ -92,6 +93,7 @@ impl Matter {
 pub(super) fn read(majority: Majority, votes: &MatterVotes, took_part: Weight) -> MatterReading {
     let participation = Participation::of(took_part, votes.turnout.total);
     let approval = majority.approval(votes.favour, took_part);
+
     let verdict = if !participation.reached {
         MatterVerdict::TooFewTookPart
     } else if approval.carried {

@@ -15,7 +15,7 @@ pub struct Turnout {
     pub valid: Weight,
     /// Ballots that leave this item empty.
     pub blank: Weight,
-    /// Paper that is void for this item.
+    /// Paper ballots that are invalid for this item.
     pub invalid: Weight,
 }
 
@@ -33,6 +33,7 @@ impl Turnout {
         if !all.within(self.total) {
             return Err(OutcomeFault::MoreThanRoll);
         }
+
         Ok(match rule {
             BlankBallots::Participates => all,
             BlankBallots::DoesNotParticipate => self.valid,
@@ -44,6 +45,7 @@ impl Turnout {
         if self.total != paper.total {
             return Err(OutcomeFault::OtherItem);
         }
+
         let add = |a: Weight, b: Weight| a.plus(b).ok_or(OutcomeFault::TooLarge);
         Ok(Self {
             total: self.total,
@@ -90,7 +92,7 @@ impl<T> Readings<T> {
     }
 }
 
-/// Why totals cannot be those of a poll.
+/// Why a set of totals is impossible.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum OutcomeFault {
     /// A total above 2⁵³ − 1.
@@ -113,11 +115,11 @@ pub enum OutcomeFault {
     Seats,
 }
 
-/// The limit of the released reports.
+/// The threshold that released reports use.
 const FEW_PAPERS: u64 = 10;
 
-/// Whether one to nine voted on paper. More do not hide their choices either, up to about 200
-/// (protocol.md Part I section 16).
+/// Whether one to nine people voted on paper. The totals can also reveal choices in larger groups,
+/// up to about 200 voters (protocol.md Part I section 16).
 pub fn few_paper_ballots_show_choices(paper_voters: u64) -> bool {
     (1..FEW_PAPERS).contains(&paper_voters)
 }

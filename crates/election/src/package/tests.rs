@@ -65,7 +65,7 @@ fn elected(change: impl FnOnce(&mut CommitteeItem)) -> Package {
 }
 
 #[test]
-fn what_is_announced_is_what_is_asked() {
+fn ballot_questions_match_the_announced_items() {
     let package = package();
     package.check_rules(&rules()).unwrap();
     let asked = package.asked();
@@ -111,7 +111,7 @@ fn fewer_candidates_than_seats_can_all_be_chosen() {
 }
 
 #[test]
-fn the_bytes_are_the_only_ones() {
+fn packages_parse_only_in_canonical_form() {
     let package = package();
     let bytes = package.to_bytes().unwrap();
     assert_eq!(Package::parse(&bytes).unwrap(), package);
@@ -135,7 +135,7 @@ fn the_bytes_are_the_only_ones() {
 }
 
 #[test]
-fn what_could_mislead_on_a_ballot_is_refused() {
+fn rejects_packages_that_would_make_a_misleading_ballot() {
     let fault = |package: Package| package.check().unwrap_err().to_string();
     for (package, message) in [
         (
@@ -230,7 +230,7 @@ fn the_rule_set_limits_seats_and_alternates() {
 }
 
 #[test]
-fn what_should_be_seen_before_printing() {
+fn warns_about_likely_problems_before_printing() {
     use crate::outcome::Language;
     let many = |count: usize| {
         elected(|item| {

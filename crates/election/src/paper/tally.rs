@@ -79,7 +79,7 @@ mod tests {
     }
 
     #[test]
-    fn only_places_are_told_and_never_numbers() {
+    fn differences_report_paths_without_revealing_counts() {
         let first = [counted([(2, 200), (1, 100)], (0, 0)), counted([(3, 300), (0, 0)], (1, 80))];
         let second = [counted([(2, 201), (1, 100)], (0, 0)), counted([(3, 300), (0, 0)], (2, 90))];
         assert_eq!(differences(&first, &first), Vec::<String>::new());
@@ -90,7 +90,7 @@ mod tests {
     }
 
     #[test]
-    fn a_pile_is_held_against_the_records() {
+    fn paper_count_is_checked_against_the_records() {
         let recorded = Serials {
             printed: 9,
             issued: 6,

@@ -145,7 +145,7 @@ fn there_is_a_sheet_when_nobody_votes_on_paper() {
 }
 
 #[test]
-fn it_is_the_sheet_of_this_poll_that_was_logged() {
+fn sheet_must_match_the_poll_and_the_logged_digest() {
     let bytes = sheet().sign(&key()).unwrap();
     let judge = |history: &History| faults(&sheet(), &bytes, &election(), history, &AREAS);
     assert_eq!(judge(&History { sheet: None, ..logged(&bytes) }), [PaperFault::NotLogged]);
@@ -176,7 +176,7 @@ fn the_papers_balance() {
 }
 
 #[test]
-fn two_tellers_counted_after_the_close() {
+fn sheet_requires_two_tellers_counting_after_the_close() {
     let change =
         |act: fn(&mut Counting)| move |sheet: &mut Sheet| act(sheet.counting.as_mut().unwrap());
     refused(|sheet| sheet.counting = None, &[PaperFault::NoTellers]);
@@ -192,7 +192,7 @@ fn two_tellers_counted_after_the_close() {
 }
 
 #[test]
-fn totals_are_some_that_these_voters_can_have_given() {
+fn rejects_totals_that_the_paper_voters_could_not_produce() {
     // Somebody who did not vote on paper.
     refused(
         |sheet| sheet.questions[1].invalid = w(2, 30_000),

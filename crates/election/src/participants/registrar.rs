@@ -449,7 +449,7 @@ mod tests {
     }
 
     #[test]
-    fn every_voter_gets_a_credential_and_the_service_its_point_only() {
+    fn every_voter_gets_a_credential_and_the_service_sees_only_public_keys() {
         let read = Voters::parse(&to_jcs(&voters()).unwrap()).unwrap();
         let list = PrivateList::make(&read, &mut ChaCha20Rng::from_seed([9; 32]));
         let text = list.to_json().unwrap();
@@ -479,7 +479,7 @@ mod tests {
     }
 
     #[test]
-    fn a_list_in_which_somebody_stands_twice_or_wrongly_is_refused() {
+    fn rejects_duplicate_or_invalid_voters() {
         use VotersFault::*;
         for (expected, change) in [
             (
@@ -510,7 +510,7 @@ mod tests {
     }
 
     #[test]
-    fn points_are_one_for_each_voter_and_proper() {
+    fn requires_one_valid_point_per_voter() {
         let list = PrivateList::make(&voters(), &mut ChaCha20Rng::from_seed([9; 32]));
         let ids = ["voter-1", "voter-2", "voter-3"];
         let fault = |change: fn(&mut Points)| {
@@ -545,7 +545,7 @@ mod tests {
     }
 
     #[test]
-    fn only_a_private_list_is_read_as_one() {
+    fn rejects_malformed_private_lists() {
         let list = PrivateList::make(&voters(), &mut ChaCha20Rng::from_seed([9; 32]));
         let text = String::from_utf8(list.to_json().unwrap().to_vec()).unwrap();
         let first = &list.slips[0].credential;

@@ -4,54 +4,53 @@
 /// One question about a record. The order is the order of the report.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum RecordCheck {
-    /// The zip holds nothing but its files: no name twice, no path trick, no bomb, no byte that
-    /// belongs to no file, and each file is what its header says ([`super::container`]). Otherwise
-    /// two programs could see two records in one file.
+    /// The zip contains only its files, and each file matches its header ([`super::container`]).
+    /// Duplicate names, unsafe paths, zip bombs and stray bytes are rejected. Otherwise, two
+    /// programs could read different records from the same file.
     Container,
-    /// The files that a record of its stage must have are all there, and no others. Which:
-    /// [`super::files`].
+    /// The record has exactly the files that its stage requires (see [`super::files`]).
     Files,
     /// The manifest names every other file by its SHA-256.
     Manifest,
     /// `rules.toml` is a valid rule set and has the digest that the opening names.
     Rules,
-    /// The masked roll is the one whose digest the opening has; its voters are as many as the
-    /// credentials, their areas (in any order) those of the list of areas, and its totals add up.
+    /// The masked roll matches the digest in the opening and has one voter per credential. Its
+    /// areas match the list of areas, in any order, and its totals add up.
     Roll,
-    /// The announced package has the digest in the opening, its items are the questions of the
-    /// ballot, and the rule set allows them on this estate.
+    /// The announced package matches the digest in the opening, its items match the ballot's
+    /// questions, and the rule set allows them in this community.
     Package,
-    /// The opening fits itself and the record, and the election names it: with φ every ballot and
-    /// every decryption commits to both lists of credentials, their weights and the service's keys
-    /// (protocol.md Part I, 4). The extension that it provides for is one that the rule set allows.
+    /// The opening is consistent with itself and the record, and the election refers to it. Through
+    /// φ, every ballot and decryption therefore commits to both credential lists, their weights and
+    /// the service's keys (protocol.md Part I, 4). Any extension that it provides for is allowed by
+    /// the rule set.
     Opening,
-    /// Of every joint key more than half of the members are needed, so that two sums can be
-    /// decrypted only if one of them signs twice (protocol.md Part I, 7). And no two trustees have
-    /// the same key: a copied key could sign in its owner's name, and its strong proof could never
-    /// be made. Never demanded of a lone archive.
+    /// Every joint key requires more than half of its members, so two different tallies can be
+    /// decrypted only if a member signs twice (protocol.md Part I, 7). No two trustees share a key:
+    /// a copied key could sign in its owner's name, and its strong proof could never be made. This
+    /// check does not apply to a standalone archive.
     Threshold,
-    /// The log begins with this opening and election, keeps the rules, names nobody who is not
-    /// entitled, was closed and has exactly one sheet of the paper ballots (protocol.md Part I, 5).
-    /// It has the digest of every strike of a candidate (`strikes.jsonl`) before that sheet, and of
-    /// every note on an envelope (`envelopes.jsonl`), which keeps the rule set.
+    /// The log starts with this opening and election, follows the rules, lists only eligible
+    /// voters, is closed and has exactly one paper tally sheet (protocol.md Part I, 5). Before that
+    /// sheet, it has the digest of every candidate strike (`strikes.jsonl`). It also has the digest
+    /// of every envelope note (`envelopes.jsonl`), and the notes comply with the rule set.
     ///
-    /// Decision: a poll that was cancelled has no result, and its record shows just that: what was
-    /// fixed before, the whole log with who cancelled it and why, every ballot still sealed, and
-    /// who had taken part. A signature of the trustees, a share or a certificate beside
-    /// `state{cancelled}` is refused. Cancelled while people voted, the log has no `close` and no
-    /// sheet, and the record no `paper.json`; the archives carry the time of the cancellation, end
-    /// with the ballots that would have counted, and hold no encrypted tally: what will not be
-    /// opened is not added up. Cancelled after the close, they go up to the encrypted tallies as
-    /// ever.
+    /// A cancelled poll has no result. Its record contains the setup, the whole log including who
+    /// cancelled it and why, the encrypted ballots and the turnout. A trustee signature, share or
+    /// certificate alongside `state{cancelled}` is rejected.
+    ///
+    /// If the poll was cancelled during voting, the log has no `close` or sheet, and the record has
+    /// no `paper.json`. The archives carry the cancellation time and end with the ballots that
+    /// would have counted. They have no encrypted tally, since it would never be decrypted. If it
+    /// was cancelled after the close, they include the encrypted tallies as usual.
     Log,
-    /// The head of the log is signed by the log's key, and is that of this very log, to its last
-    /// leaf.
+    /// The checkpoint is signed with the log's key and covers this entire log.
     Checkpoint,
     /// Every ballot that the log names is there, with its bytes.
     ///
-    /// Decision: of a ballot that does not count (void, replaced, or removed by paper) the digest
-    /// and the credential are compared with the log; its proofs are not checked again, because
-    /// nothing follows from them.
+    /// For a ballot that does not count (void, replaced, or superseded by paper), only the digest
+    /// and credential are compared with the log. Its proofs cannot affect the result, so they are
+    /// not checked again.
     Cast,
     /// Both archives have the same election, trustees, credentials, ballots in the same order, and
     /// time.
@@ -63,8 +62,8 @@ pub enum RecordCheck {
     /// `ballots.jsonl`, which has the channel of each vote, has one line for every ballot and paper
     /// of the log, in its order, and does not contradict the log.
     Annex,
-    /// The sheet of the paper ballots is signed and logged, and its totals are such as the voters
-    /// on paper can have given (protocol.md Part I, 13).
+    /// The paper tally sheet is signed and logged, and the paper voters could have produced its
+    /// totals (protocol.md Part I, 13).
     Paper,
     /// `turnout.json` is what follows from the log, `ballots.jsonl` and the list of areas.
     Turnout,

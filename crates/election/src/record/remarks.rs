@@ -313,7 +313,7 @@ mod tests {
 
     /// Five together: two with the same area.
     #[test]
-    fn a_total_shows_a_choice_if_one_chose_or_one_did_not() {
+    fn total_reveals_a_choice_when_one_voter_or_all_but_one_chose_it() {
         let areas = counts([10, 10, 30, 40, 50].into_iter());
         let w = |people, area| Weight { people, area };
         let all = w(5, 140);

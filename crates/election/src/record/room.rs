@@ -92,7 +92,7 @@ mod tests {
     }
 
     #[test]
-    fn a_ballot_is_never_longer_than_reckoned_and_not_much_shorter() {
+    fn ballot_size_estimate_is_a_tight_upper_bound() {
         let election = reference();
         let secret = Scalar::from(815);
         let marks =
@@ -110,7 +110,7 @@ mod tests {
     }
 
     #[test]
-    fn the_largest_poll_has_room_and_none_beyond() {
+    fn accepts_polls_only_up_to_the_size_limit() {
         let election = reference();
         let questions = &election.parameters().questions;
         assert_eq!(has_room(questions, MAX_VOTERS, 2 * MAX_VOTERS), Ok(()));

@@ -32,12 +32,12 @@ pub struct Holder {
     pub name: String,
     /// The number, if known.
     pub identity: Option<Identity>,
-    /// 监护人, from the first row that names one.
+    /// The guardian 监护人. If the rows name several, the name that sorts first is used.
     pub guardian: Option<String>,
 }
 
 impl Holder {
-    /// What the number is of.
+    /// The kind of ID number.
     pub fn kind(&self) -> Option<IdentityKind> {
         self.identity.as_ref().map(|identity| identity.kind)
     }
@@ -74,7 +74,7 @@ pub struct Voter {
     pub units: Vec<usize>,
     /// Positions in [`Roll::holders`], ascending.
     pub holders: Vec<usize>,
-    /// In 0.01 m², without what does not count.
+    /// The area of the units that count, in 0.01 m².
     pub area: u64,
     /// Whether this is the developer 建设单位.
     pub developer: bool,
@@ -93,8 +93,8 @@ pub struct Roll {
     findings: Vec<Finding>,
 }
 
-/// The identity of a right holder: the number. Without a number it is the unit and name of the row,
-/// so that nothing merges.
+/// Identifies a right holder by ID number. Without one, the name and unit are used, so that
+/// namesakes in different units are never merged.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 enum Key<'r> {
     Number(&'r String),
@@ -125,7 +125,7 @@ impl Unit {
 
     fn find_owner(&self, unsold: &BTreeSet<Vec<usize>>) -> Owner {
         let set = self.list_holders();
-        // Units of the developer without the mark belong to the same voter: it is the same person.
+        // The developer's unmarked units still belong to the same person, and so to the same voter.
         if self.developer.is_some() || unsold.contains(&set) {
             Owner::Developer
         } else {
@@ -141,11 +141,11 @@ impl Roll {
         Self::build_borrowed(&Vec::from_iter(rows), counting)
     }
 
-    /// The same for rows that are parts of other values, and would have to be copied.
+    /// Like [`Self::build`], but takes references so that callers need not copy their rows.
     #[doc(hidden)]
     pub fn build_borrowed(rows: &[&HolderRow], counting: Counting) -> Result<Self, Vec<RollFault>> {
         let mut faults = faults_of_rows(rows);
-        let grouped = group(rows, &mut faults);
+        let grouped = group_by_unit(rows, &mut faults);
         let total = Weight::sum(
             grouped
                 .iter()
@@ -158,6 +158,7 @@ impl Roll {
         if !faults.is_empty() {
             return Err(faults);
         }
+
         let (holders, positions) = holders_of(rows);
         let mut units = Vec::with_capacity(grouped.len());
         units.extend(grouped.into_iter().filter_map(move |(_, rows)| unit(&rows, &positions)));
@@ -169,7 +170,7 @@ impl Roll {
             total: Weight::ZERO,
             findings: Vec::new(),
         };
-        roll.gather();
+        roll.group_into_voters();
         Ok(roll)
     }
 
@@ -191,13 +192,14 @@ impl Roll {
         Weight { people: u64::try_from(owners.len()).unwrap_or(u64::MAX), area }
     }
 
-    /// Units → voters.
-    fn gather(&mut self) {
+    /// Groups the units into voters.
+    fn group_into_voters(&mut self) {
         let unsold = self.find_developers();
         let mut owners: BTreeMap<Owner, Vec<usize>> = BTreeMap::new();
         for (position, unit) in self.units.iter().enumerate() {
             owners.entry(unit.find_owner(&unsold)).or_default().push(position);
         }
+
         let mut voters: Vec<(Owner, Vec<usize>)> = owners.into_iter().collect();
         // Units are in order already, so the first position orders the voters.
         voters.sort_by_cached_key(|(_, units)| {
@@ -206,9 +208,11 @@ impl Roll {
         for (owner, units) in voters {
             self.add_voter(owner, units);
         }
+
         let people = u64::try_from(self.voters.len()).unwrap_or(u64::MAX);
         let area = self.voters.iter().fold(0_u64, |sum, voter| sum.saturating_add(voter.area));
         self.total = Weight { people, area };
+
         if unsold.len() > 1 {
             let names: BTreeSet<String> =
                 unsold.iter().flatten().filter_map(|holder| self.name(*holder)).collect();
@@ -219,36 +223,40 @@ impl Roll {
     }
 
     fn add_voter(&mut self, owner: Owner, units: Vec<usize>) {
-        let own: Vec<&Unit> = units.iter().filter_map(|unit| self.units.get(*unit)).collect();
+        let owned_units: Vec<&Unit> =
+            units.iter().filter_map(|unit| self.units.get(*unit)).collect();
         let developer = owner == Owner::Developer;
         let holders = match owner {
             Owner::Holders(holders) => holders,
             // Buyers of undelivered units do not vote for them yet: they are not this voter's right
             // holders.
             Owner::Developer => {
-                let unsold =
-                    own.iter().filter(|unit| unit.developer != Some(DeveloperHolding::Undelivered));
+                let unsold = owned_units
+                    .iter()
+                    .filter(|unit| unit.developer != Some(DeveloperHolding::Undelivered));
                 let named: BTreeSet<usize> = unsold
                     .flat_map(|unit| unit.holders.iter().map(|(holder, _)| *holder))
                     .collect();
                 named.into_iter().collect()
             }
         };
+
         let names = |holders: &[usize]| {
             holders.iter().filter_map(|holder| self.name(*holder)).collect::<Vec<_>>()
         };
         let counting: Vec<&&Unit> =
-            own.iter().filter(|unit| self.counting.counts(unit.purpose)).collect();
+            owned_units.iter().filter(|unit| self.counting.counts(unit.purpose)).collect();
         if counting.is_empty() {
-            let units = own.iter().map(|unit| unit.address.to_string()).collect();
+            let units = owned_units.iter().map(|unit| unit.address.to_string()).collect();
             let names = names(&holders);
             self.findings.push(Finding::OnlyUncountedUnits { units, names });
             return;
         }
+
         let number = u32::try_from(self.voters.len()).unwrap_or(u32::MAX).saturating_add(1);
         let area = counting.iter().fold(0_u64, |sum, unit| sum.saturating_add(unit.area));
         let named: BTreeSet<&String> =
-            own.iter().filter_map(|unit| unit.representative.as_ref()).collect();
+            owned_units.iter().filter_map(|unit| unit.representative.as_ref()).collect();
         let representative =
             if named.len() == 1 { named.first().map(|name| (*name).clone()) } else { None };
         if named.len() > 1 {
@@ -257,6 +265,7 @@ impl Roll {
         } else if representative.is_none() && holders.len() > 1 && !developer {
             self.findings.push(Finding::RepresentativeMissing { voter: number });
         }
+
         self.voters.push(Voter { number, units, holders, area, developer, representative });
     }
 
@@ -311,6 +320,7 @@ fn faults_of_rows(rows: &[&HolderRow]) -> Vec<RollFault> {
         if content.area == 0 {
             faults.push(RollFault::AreaNotPositive { row });
         }
+
         if let Some(number) = number {
             let (first, seen) = *names.entry(number).or_insert((row, content));
             if seen.name != content.name || seen.identity != content.identity {
@@ -324,16 +334,17 @@ fn faults_of_rows(rows: &[&HolderRow]) -> Vec<RollFault> {
 type Grouped<'a> = Vec<(&'a UnitAddress, Vec<(usize, &'a HolderRow)>)>;
 
 /// The rows of each unit, units in order.
-fn group<'a>(rows: &[&'a HolderRow], faults: &mut Vec<RollFault>) -> Grouped<'a> {
+fn group_by_unit<'a>(rows: &[&'a HolderRow], faults: &mut Vec<RollFault>) -> Grouped<'a> {
     // Collected in row order, because sorting is quick if the roll is sorted already.
-    let (mut units, mut places): (Grouped<'a>, _) =
-        (Vec::with_capacity(rows.len()), HashMap::with_capacity(rows.len()));
+    let mut units: Grouped<'a> = Vec::with_capacity(rows.len());
+    let mut places = HashMap::with_capacity(rows.len());
     for (row, content) in rows.iter().enumerate() {
         let place = *places.entry(&content.address).or_insert_with(|| {
             units.push((&content.address, Vec::with_capacity(1)));
             units.len().saturating_sub(1)
         });
         let Some((_, unit)) = units.get_mut(place) else { continue };
+
         if let Some((first, other)) = unit.first().copied() {
             let differences = [
                 ("use", other.purpose != content.purpose),
@@ -349,12 +360,14 @@ fn group<'a>(rows: &[&'a HolderRow], faults: &mut Vec<RollFault>) -> Grouped<'a>
                     .map(|(what, _)| RollFault::UnitDiffers { row, first, what }),
             );
         }
+
         let key = Key::of(content);
         if let Some((first, _)) = unit.iter().find(|(_, other)| Key::of(other) == key) {
             faults.push(RollFault::HolderTwice { row, first: *first });
         }
         unit.push((row, content));
     }
+
     units.sort_by(|(one, _), (other, _)| order::compare(one, other));
     units
 }
@@ -365,12 +378,13 @@ fn holders_of<'r>(rows: &[&'r HolderRow]) -> (Vec<Holder>, HashMap<Key<'r>, usiz
         let new =
             || Holder { name: row.name.clone(), identity: row.identity.clone(), guardian: None };
         let holder = holders.entry((&row.name, Key::of(row))).or_insert_with(new);
-        // The smallest text and not the first row's, because the order of the rows must not matter.
+        // Use the name that sorts first, so that the result does not depend on row order.
         holder.guardian = match (holder.guardian.take(), row.guardian.clone()) {
             (Some(a), Some(b)) => Some(a.min(b)),
             (a, b) => a.or(b),
         };
     }
+
     let positions =
         holders.keys().enumerate().map(|(position, (_, key))| (*key, position)).collect();
     (holders.into_values().collect(), positions)
@@ -385,6 +399,7 @@ fn unit(rows: &[(usize, &HolderRow)], positions: &HashMap<Key<'_>, usize>) -> Op
     holders.sort();
     // A vector begins with room for four, and most units have one right holder.
     holders.shrink_to_fit();
+
     let certificates: BTreeSet<&String> =
         rows.iter().map(|(_, row)| &row.certificate).filter(|text| !text.is_empty()).collect();
     Some(Unit {

@@ -84,7 +84,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn the_text_orders_as_the_key_does(
+        fn sort_text_and_sort_key_give_the_same_order(
             first in proptest::array::uniform3("[0-9A甲-]{0,5}"),
             second in proptest::array::uniform3("[0-9A甲-]{0,5}"),
         ) {

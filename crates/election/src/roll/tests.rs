@@ -117,7 +117,7 @@ fn list_overlaps(rows: &[HolderRow]) -> Vec<([u32; 2], String)> {
 }
 
 #[test]
-fn ten_voters_with_one_co_owner_are_all_paired_and_more_each_with_the_next() {
+fn overlaps_list_all_pairs_up_to_ten_voters_and_adjacent_pairs_beyond() {
     assert_eq!(list_overlaps(&share_with_agency(10)).len(), 45);
     for flats in [11, 5000] {
         let chain: Vec<_> =
@@ -136,7 +136,7 @@ fn a_pair_among_many_is_found_by_its_other_co_owner_and_names_both() {
 }
 
 #[test]
-fn thousands_of_rows_with_one_name_and_no_number_each_name_ten_others() {
+fn namesake_findings_list_at_most_ten_other_voters() {
     let rows: Vec<_> =
         (1..=5000).map(|flat| row(&format!("1-1-{flat}"), 8000, "湖光置业", None)).collect();
     let roll = Roll::build(&rows, NO_PARKING).unwrap();
@@ -205,7 +205,7 @@ fn all_units_of_the_developer_are_one_person() {
 }
 
 #[test]
-fn nobody_without_a_number_is_merged() {
+fn holders_without_id_numbers_are_never_merged() {
     let rows = [
         row("1-1-101", 9000, "张三", None),
         row("1-1-102", 8000, "张三", None),
@@ -285,7 +285,7 @@ fn names_are_masked() {
 }
 
 #[test]
-fn what_is_published_and_digested_is_fixed() {
+fn published_roll_and_its_digest_are_stable() {
     let share = |name, number| HolderRow {
         share: Some("50%".into()),
         ..row("2-3-502", 5633, name, person(number))
@@ -310,7 +310,7 @@ fn what_is_published_and_digested_is_fixed() {
 }
 
 #[test]
-fn a_new_version_shows_what_changed_and_nobody_s_number() {
+fn roll_changes_are_listed_without_id_numbers() {
     let old = [
         row("1-1-101", 9000, "张三", person("A1")),
         row("1-1-102", 8000, "李四", person("B1")),
@@ -366,7 +366,7 @@ const EXTRACT: &str = "\
 ";
 
 #[test]
-fn a_sheet_of_practice_fits_the_types() {
+fn builds_a_roll_from_a_realistic_spreadsheet() {
     let rows: Vec<HolderRow> = EXTRACT.lines().map(read).collect();
     let roll = Roll::build(&rows, NO_PARKING).unwrap();
     let listed: Vec<_> = roll

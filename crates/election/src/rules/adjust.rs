@@ -169,7 +169,7 @@ mod tests {
     }
 
     #[test]
-    fn variants_are_read_back_and_everything_else_stays() {
+    fn adjustments_round_trip_and_leave_other_rules_unchanged() {
         for profile in BuiltIn::ALL.map(BuiltIn::text) {
             let before = RuleSet::parse(profile.as_bytes()).unwrap();
             let days = json!({ "count": 10, "unit": "working_days" });
@@ -210,7 +210,7 @@ mod tests {
     }
 
     #[test]
-    fn what_the_statute_fixes_is_not_chosen() {
+    fn rejects_changes_to_rules_fixed_by_statute() {
         let profile = BuiltIn::National.text();
         let fault = |changes: &[Adjustment]| adjusted(profile, changes).unwrap_err();
         let days = json!({ "count": 14, "unit": "days" });
@@ -230,7 +230,7 @@ mod tests {
     }
 
     #[test]
-    fn a_text_cannot_leave_its_place() {
+    fn adjustment_text_cannot_inject_toml() {
         for text in ["\"\"\"", "\\", "a\"\n[seats]\nvalue = 1", "\u{7f}\u{0}\u{1f}", "'''", "# x"] {
             let change = Adjustment { source: text.into(), ..one("proxy_cap", json!(5)) };
             let text = adjusted(BuiltIn::National.text(), &[change]).unwrap();

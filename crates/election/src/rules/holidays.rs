@@ -244,7 +244,7 @@ mod tests {
     }
 
     #[test]
-    fn a_year_is_added_with_its_source_and_what_was_there_stays() {
+    fn adding_a_year_records_its_source_and_preserves_existing_years() {
         let table = HolidayTable::parse(FILE.as_bytes()).unwrap();
         for built_in in BuiltIn::ALL {
             let text = table.joined(built_in.text()).unwrap();
@@ -277,7 +277,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_announced_anew_for_a_year_replaces_what_was_known_of_it() {
+    fn a_new_table_replaces_the_holidays_of_its_year() {
         let own = &BuiltIn::National;
         let before = calendar(own.text());
         let year = before.years[0];
@@ -304,7 +304,7 @@ mod tests {
     }
 
     #[test]
-    fn what_the_next_year_takes_from_december_comes_along() {
+    fn importing_a_year_includes_its_changes_to_the_previous_december() {
         let year = *calendar(BuiltIn::National.text()).years.last().unwrap();
         let december = (25..=31).find_map(|day| {
             Some(date(year, 12, day)).filter(|day| crate::rules::calendar::is_weekend(*day))
@@ -326,7 +326,7 @@ mod tests {
     }
 
     #[test]
-    fn a_file_that_is_no_table_says_where() {
+    fn invalid_holiday_tables_report_the_offending_key() {
         for (from, to, key, reason) in [
             ("[2090]", "[]", "calendar.value.years", "one at least"),
             ("[2090]", "[2090, 2091]", "calendar.value.holidays", "2091 has none"),

@@ -35,7 +35,7 @@ fn the_built_in_rule_sets_are_valid() {
 }
 
 #[test]
-fn what_the_law_does_not_allow_is_refused_with_the_reason() {
+fn rejects_unlawful_rules_with_a_reason() {
     for (from, to, message) in [
         (
             "count = 15",
@@ -97,7 +97,7 @@ fn what_the_law_does_not_allow_is_refused_with_the_reason() {
 }
 
 #[test]
-fn keys_are_exactly_those_known() {
+fn accepts_exactly_the_known_keys() {
     assert!(faults("schema = 1", "schema = 1\nquorum = 1")[0].contains("unknown field `quorum`"));
     assert!(
         faults("basis = \"L\"", "basis = \"L\"\nnote = \"x\"")[0].contains("unknown field `note`")
@@ -152,7 +152,7 @@ fn a_period_ends_as_the_civil_code_says() {
 }
 
 #[test]
-fn days_are_local() {
+fn day_boundaries_use_local_time() {
     let national = national();
     let calendar = &national.rules().calendar.value;
     // 2026-03-01T15:59:59.999Z is the last moment of 1 March in China.
@@ -165,7 +165,7 @@ fn days_are_local() {
 }
 
 #[test]
-fn alternates_are_at_most_so_many() {
+fn alternate_limit_depends_on_the_rule_and_seat_count() {
     assert_eq!(
         [Alternates::None, Alternates::HalfOfSeats, Alternates::AsManyAsSeats]
             .map(|rule| rule.most(7)),
@@ -247,7 +247,7 @@ const DIFFERENCES: [(&str, &str); 8] = [
 ];
 
 #[test]
-fn every_place_has_the_rules_of_its_texts() {
+fn each_jurisdiction_has_the_expected_local_rules() {
     for (place, expected) in DIFFERENCES {
         assert_eq!(list_differences(place), expected.split(", ").collect::<Vec<_>>(), "{place}");
     }

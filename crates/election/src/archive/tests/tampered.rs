@@ -63,7 +63,7 @@ fn rechecked(mut archive: Vec<u8>, at: usize) -> Vec<u8> {
 }
 
 #[test]
-fn headers() {
+fn reports_each_altered_header_field() {
     let start = place(6);
     let name = label(6);
     let header = |at: u64, field| Fault::Header { offset: start + at, name: name.clone(), field };
@@ -89,7 +89,7 @@ fn headers() {
 }
 
 #[test]
-fn padding_and_ends() {
+fn reports_invalid_padding_and_archive_endings() {
     let start = place(6);
     let name = label(6);
     assert_eq!(
@@ -123,7 +123,7 @@ fn padding_and_ends() {
 }
 
 #[test]
-fn names() {
+fn reports_invalid_member_names() {
     let start = place(6);
     let name = label(6);
     let wrong = name.replacen(&name[..1], "\\x1b", 1);
@@ -147,7 +147,7 @@ fn names() {
 }
 
 #[test]
-fn heads() {
+fn reports_an_invalid_archive_head() {
     let found = faults(&replaced(0, r#"{"version":1,"timestamp":1795375819}"#));
     assert!(matches!(&found[..], [Fault::Head { offset: 512, .. }]), "{found:?}");
     let found = faults(&replaced(0, r#"{"version":2,"timestamp":"1795375819"}"#));
@@ -159,7 +159,7 @@ fn heads() {
 }
 
 #[test]
-fn altered_payloads_are_handed_out_and_named() {
+fn altered_payloads_are_returned_with_a_fault() {
     let archive = with_bytes(place(6) + 512, b"One");
     let entry = Reader::new(&archive[..]).nth(1).unwrap();
     assert_eq!(
@@ -171,7 +171,7 @@ fn altered_payloads_are_handed_out_and_named() {
 }
 
 #[test]
-fn exchanged_payloads_are_missing() {
+fn swapped_payloads_are_reported_as_missing() {
     let archive = replaced(6, "One");
     let entry = Reader::new(&archive[..]).nth(1).unwrap();
     let name = format!("{}.data.json", Digest::of(b"One"));
@@ -191,7 +191,7 @@ fn exchanged_payloads_are_missing() {
 }
 
 #[test]
-fn cut_out_and_extra_members() {
+fn reports_missing_and_extra_members() {
     // The first ballot with its event.
     let found = faults(&arranged((0..6).chain(8..24)));
     let [Fault::Height { expected: 1, found: 2, .. }, Fault::Parent { height: 2, .. }] = found[..]
@@ -224,7 +224,7 @@ fn cut_out_and_extra_members() {
 }
 
 #[test]
-fn order_inside_a_group() {
+fn reports_members_out_of_order_within_a_group() {
     let found = faults(&arranged([0, 2, 1].into_iter().chain(3..24)));
     assert_eq!(found, [Fault::MemberOrder { offset: 1024, height: 0, role: Role::Trustees }]);
     let found = faults(&arranged((0..13).chain([14, 13]).chain(15..24)));
@@ -235,7 +235,7 @@ fn order_inside_a_group() {
 }
 
 #[test]
-fn the_chain() {
+fn reports_a_broken_event_chain() {
     // Two ballots exchanged.
     let found = faults(&arranged((0..6).chain([8, 9, 6, 7]).chain(10..24)));
     let heights: Vec<_> =
@@ -267,7 +267,7 @@ fn the_chain() {
 }
 
 #[test]
-fn references() {
+fn reports_invalid_payload_references() {
     let body = String::from_utf8(members()[12].body.clone()).unwrap();
     let stray = body.replace('}', &format!(",\"payload\":\"{}\"}}", Digest::of(b"")));
     let found = faults(&replaced(12, &stray));
@@ -299,7 +299,7 @@ fn with_setup_data(change: impl Fn(String) -> String) -> Vec<u8> {
 }
 
 #[test]
-fn setup_data_of_other_forms() {
+fn rejects_unsupported_or_non_canonical_setup_data() {
     let certified = with_setup_data(|data| {
         data.replace('}', &format!(",\"credentials_certificate\":\"{}\"}}", Digest::of(b"")))
     });
@@ -339,7 +339,7 @@ fn happened(kinds: &[EventKind]) -> Vec<Fault> {
 }
 
 #[test]
-fn the_order_of_events() {
+fn reports_events_out_of_order() {
     use EventKind::*;
     let heights = |kinds: &[EventKind]| -> Vec<u64> {
         happened(kinds)
@@ -368,7 +368,7 @@ fn the_order_of_events() {
 }
 
 #[test]
-fn every_fault_reads_as_a_sentence_with_its_place() {
+fn fault_messages_include_their_location() {
     let parent =
         Fault::Parent { offset: 7, height: 1, expected: None, found: Some(Digest::of(b"")) };
     assert_eq!(

@@ -67,7 +67,7 @@ fn the_archives_hold_the_counting_ballots_in_the_order_of_the_log() {
 }
 
 #[test]
-fn the_pair_goes_on_to_the_result() {
+fn derived_archives_can_be_decrypted_to_a_result() {
     let world = World::new();
     let (_, history, ballots) = world.log();
     let mut pair = run(&world, &history, &ballots).unwrap();
@@ -111,7 +111,7 @@ fn log(world: &World, entries: impl IntoIterator<Item = Entry>) -> History {
 }
 
 #[test]
-fn nothing_is_derived_from_a_log_that_is_not_in_order() {
+fn refuses_to_derive_archives_from_an_invalid_log() {
     let world = World::new();
     let (_, history, ballots) = world.log();
     assert!(matches!(
@@ -139,7 +139,7 @@ fn nothing_is_derived_from_a_log_that_is_not_in_order() {
 
 /// What will not be opened is not added up.
 #[test]
-fn a_poll_cancelled_while_people_vote_has_archives_without_a_sum() {
+fn archives_have_no_tally_when_cancelled_during_voting() {
     let world = World::new();
     let ballots = [world.ballot(0, 1), world.ballot(1, 2)];
     let mut replay = Replay::new(RULES);
@@ -207,7 +207,7 @@ fn every_ballot_is_checked_again() {
 }
 
 #[test]
-fn only_who_is_listed_votes() {
+fn rejects_votes_from_unlisted_credentials() {
     let world = World::new();
     let stranger = yepiao_crypto::group::Point::generator().encode();
     let paper = Entry::Paper { credential: stranger };

@@ -8,7 +8,7 @@ use crate::log::leaf::*;
 use crate::log::tree::leaf_hash;
 
 #[test]
-fn leaves_have_one_text() {
+fn canonical_leaves_round_trip() {
     let sha = Digest::of(b"").to_string();
     let point = Point::generator().encode().to_string();
     let nonce = "000102030405060708090a0b0c0d0e0f";
@@ -40,7 +40,7 @@ fn leaves_have_one_text() {
 }
 
 #[test]
-fn what_is_not_a_leaf_is_refused() {
+fn rejects_malformed_leaves() {
     let good = r#"{"index":5,"nonce":"000102030405060708090a0b0c0d0e0f","time":1,"type":"close"}"#;
     assert!(Leaf::parse(good.as_bytes()).is_ok());
     let big = "9007199254740992";

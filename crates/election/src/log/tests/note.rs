@@ -23,7 +23,7 @@ fn checkpoint() -> Checkpoint {
 
 /// The example of Go's sumdb/note, the origin of the format: key, text and signature.
 #[test]
-fn a_note_of_the_first_implementation_is_read() {
+fn parses_a_note_from_the_reference_implementation() {
     let key: NoteKey =
         "PeterNeumann+c74f20a3+ARpc2QcUPDhMQegwxbzhKqiBfsVkmqq/LDE4izWy10TW".parse().unwrap();
     assert_eq!(
@@ -41,7 +41,7 @@ fn a_note_of_the_first_implementation_is_read() {
 }
 
 #[test]
-fn a_key_has_one_text() {
+fn keys_parse_only_in_canonical_form() {
     let good = signer(ORIGIN, KeyKind::Note, 1).key().to_string();
     assert_eq!(good.parse::<NoteKey>().unwrap().to_string(), good);
     let cosigner = signer("jiedao.example.cn/w1", KeyKind::Cosignature, 1).key().to_string();
@@ -68,7 +68,7 @@ fn a_key_has_one_text() {
 }
 
 #[test]
-fn what_is_not_a_note_is_refused() {
+fn rejects_malformed_notes() {
     let mut note = Note::new("a\n\nb\n".into()).unwrap();
     assert_eq!(Note::parse(note.to_string().as_bytes()), Err(NoteFault::Form), "no signature");
     note.sign(&signer("x", KeyKind::Note, 1), 0);
@@ -103,7 +103,7 @@ fn what_is_not_a_note_is_refused() {
 }
 
 #[test]
-fn unknown_signers_are_passed_over_and_false_ones_are_not() {
+fn ignores_unknown_signers_but_rejects_invalid_signatures() {
     let log = signer(ORIGIN, KeyKind::Note, 1);
     let other = signer(ORIGIN, KeyKind::Note, 2);
     let a = signer("a.example.cn", KeyKind::Cosignature, 3);
@@ -158,7 +158,7 @@ fn a_cosignature_binds_its_time() {
 }
 
 #[test]
-fn a_checkpoint_has_one_text() {
+fn checkpoints_parse_only_in_canonical_form() {
     let log = signer(ORIGIN, KeyKind::Note, 1);
     let good = checkpoint().to_string();
     assert_eq!(good, format!("{ORIGIN}\n3\nCQkJCQkJCQkJCQkJCQkJCQkJCQkJCQkJCQkJCQkJCQk=\n"));
@@ -191,7 +191,7 @@ fn a_checkpoint_has_one_text() {
 }
 
 #[test]
-fn a_checkpoint_refutes_a_log_that_lost_or_changed_something() {
+fn checkpoint_detects_a_truncated_or_altered_log() {
     let hashes: Vec<Digest> = (0..5_u8).map(|i| leaf_hash(&[i])).collect();
     let at = |size: usize| Checkpoint {
         origin: ORIGIN.into(),
@@ -213,7 +213,7 @@ fn a_checkpoint_refutes_a_log_that_lost_or_changed_something() {
 
 proptest! {
     #[test]
-    fn ours_and_another_program_read_each_other(
+    fn notes_interoperate_with_another_implementation(
         seed: [u8; 32],
         text in "([^\u{0}-\u{1f}]*\n){1,5}",
         altered: bool
@@ -243,7 +243,7 @@ proptest! {
     }
 
     #[test]
-    fn no_bytes_make_the_parser_panic(text in "(—| |\n|a|=|A|\\+|\u{3000})*") {
+    fn parser_does_not_panic_on_arbitrary_input(text in "(—| |\n|a|=|A|\\+|\u{3000})*") {
         if let Ok(note) = Note::parse(text.as_bytes()) {
             prop_assert_eq!(note.to_string(), text.clone());
         }

@@ -81,7 +81,7 @@ fn counting(history: &History) -> Vec<u64> {
 }
 
 #[test]
-fn a_whole_log_says_who_counts() {
+fn replay_determines_which_ballots_count() {
     let rules = Rules { conflict: ConflictRule::Paper, ..RULES };
     let sha256 = Digest([7; 32]);
     let entries = [
@@ -124,7 +124,7 @@ fn a_whole_log_says_who_counts() {
 }
 
 #[test]
-fn the_order_is_kept() {
+fn rejects_entries_out_of_order() {
     let sha256 = Digest([7; 32]);
     let state = Entry::State { state: State::Closed, reason: None };
     for (entries, faults) in [
@@ -175,7 +175,7 @@ fn the_order_is_kept() {
 }
 
 #[test]
-fn voids_name_a_ballot_that_stands() {
+fn void_entry_must_refer_to_a_ballot_that_is_not_yet_void() {
     let entries =
         [open(), ballot(0, 1), void(0), void(1), void(1), void(3), void(9), paper(1), void(7)];
     let nothing = |index, voided| (index, LogProblem::NothingToVoid(voided));
@@ -190,7 +190,7 @@ fn voids_name_a_ballot_that_stands() {
 }
 
 #[test]
-fn a_void_and_a_cancellation_say_why() {
+fn voiding_and_cancelling_require_a_reason() {
     let void = |reason: &str, authority: &str| Entry::Void {
         voided: 1,
         reason: reason.into(),
@@ -229,7 +229,7 @@ fn a_void_and_a_cancellation_say_why() {
 }
 
 #[test]
-fn what_became_of_each_ballot_is_said() {
+fn replay_reports_the_status_of_each_ballot() {
     let rules = Rules { conflict: ConflictRule::Paper, ..RULES };
     let entries = [
         open(),
@@ -262,7 +262,7 @@ fn what_became_of_each_ballot_is_said() {
 }
 
 #[test]
-fn a_cancelled_poll_is_over() {
+fn rejects_voting_entries_after_cancellation() {
     let sha256 = Digest([7; 32]);
     let late = [
         ballot(1, 2),
@@ -290,7 +290,7 @@ fn a_cancelled_poll_is_over() {
 }
 
 #[test]
-fn voting_again_as_often_as_the_rule_says() {
+fn revoting_is_limited_by_the_rule_set() {
     let entries = || [open(), ballot(0, 1), ballot(0, 2), ballot(0, 3), ballot(1, 4)];
     for (revote, faults, counts) in [
         (RevoteRule::No, vec![(2, LogProblem::Revote(1)), (3, LogProblem::Revote(1))], [1, 4]),
@@ -316,7 +316,7 @@ fn voting_again_as_often_as_the_rule_says() {
 }
 
 #[test]
-fn paper_and_ballot_of_one_voter() {
+fn conflict_rule_decides_between_paper_and_electronic_ballots() {
     let after = || [open(), ballot(0, 1), paper(0), ballot(0, 2)];
     assert_eq!(problems(RULES, after()), [(2, LogProblem::PaperAfterBallot(1))]);
     assert_eq!(counting(&read(RULES, after())), [3]);
@@ -337,7 +337,7 @@ fn paper_and_ballot_of_one_voter() {
 }
 
 #[test]
-fn times_are_kept() {
+fn enforces_the_voting_schedule() {
     let with = |extend_until, entries: &[(u64, Entry)]| {
         let mut replay =
             Replay::new(Rules { schedule: Schedule { at: END, extend_until }, ..RULES });
@@ -399,7 +399,7 @@ fn a_leaf_that_cannot_be_read_keeps_its_place() {
 }
 
 #[test]
-fn a_time_beyond_the_archives_gives_no_timestamp() {
+fn timestamp_is_none_beyond_the_archive_format_range() {
     let history = |closed| History { closed: Some(closed), ..History::default() };
     assert_eq!(
         history(((1 << 33) - 1) * 1000 + 999).timestamp().map(Timestamp::seconds),
@@ -496,7 +496,7 @@ fn cancelled() -> Entry {
 
 proptest! {
     #[test]
-    fn any_log_means_what_the_model_says(
+    fn replay_matches_the_reference_model(
         conflict in prop_oneof![Just(ConflictRule::FirstValid), Just(ConflictRule::Paper)],
         revote in prop_oneof![
             Just(RevoteRule::No),
@@ -526,7 +526,7 @@ proptest! {
     }
 
     #[test]
-    fn no_bytes_make_it_panic(leaves in prop::collection::vec("[{}\":,a-z0-9]{0,40}", 0..5)) {
+    fn arbitrary_input_does_not_panic(leaves in prop::collection::vec("[{}\":,a-z0-9]{0,40}", 0..5)) {
         let mut replay = Replay::new(RULES);
         leaves.iter().for_each(|leaf| replay.read(leaf.as_bytes()));
         prop_assert_eq!(replay.finish().faults.len(), leaves.len());

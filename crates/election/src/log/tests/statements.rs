@@ -27,7 +27,7 @@ fn receipt(world: &World, leaf: &[u8]) -> Receipt {
 }
 
 #[test]
-fn a_receipt_says_what_the_leaf_says() {
+fn receipt_fields_must_match_the_leaf() {
     let world = World::new();
     let (leaves, history, ballots) = world.log();
     let election = world.election();
@@ -81,7 +81,7 @@ fn a_receipt_says_what_the_leaf_says() {
 }
 
 #[test]
-fn a_receipt_holds_the_log_to_its_promise() {
+fn receipt_verifies_only_against_a_log_that_contains_its_leaf() {
     let world = World::new();
     let (leaves, history, _) = world.log();
     let hashes = &history.leaf_hashes;
@@ -112,7 +112,7 @@ fn a_receipt_holds_the_log_to_its_promise() {
 }
 
 #[test]
-fn the_opening_has_one_text_and_the_election_names_it() {
+fn opening_is_canonical_and_bound_to_the_election() {
     let world = World::new();
     let bytes = world.opening.to_bytes().unwrap();
     assert_eq!(Opening::parse(&bytes), Ok(world.opening.clone()));
@@ -143,7 +143,7 @@ fn the_opening_has_one_text_and_the_election_names_it() {
 }
 
 #[test]
-fn an_opening_that_does_not_fit_says_where() {
+fn reports_which_part_of_an_opening_is_inconsistent() {
     let world = World::new();
     let faults = |alter: &dyn Fn(&mut Opening)| {
         let mut opening = world.opening.clone();
@@ -202,14 +202,15 @@ fn an_opening_that_does_not_fit_says_where() {
 }
 
 #[test]
-fn the_lists_fit_each_other_and_the_roll() {
+fn credential_lists_must_match_each_other_and_the_roll() {
     let world = World::new();
     type Entries = Vec<(Encoding, u64)>;
     let faults = |alter: &dyn Fn(&mut Entries, &mut Entries, &mut Vec<u64>)| {
         let entries = |weights: &[u64]| {
             (0..5).map(|i| world.credential(i)).zip(weights.iter().copied()).collect()
         };
-        let (mut people, mut area): (Entries, Entries) = (entries(&[1; 5]), entries(&world.areas));
+        let mut people: Entries = entries(&[1; 5]);
+        let mut area: Entries = entries(&world.areas);
         let mut areas = world.areas.clone();
         alter(&mut people, &mut area, &mut areas);
         let parse = |entries: &Entries| {
@@ -270,7 +271,7 @@ fn sign(world: &World, statement: &Statement, owner: u32) -> ClosingSignature {
 }
 
 #[test]
-fn the_statement_has_one_text() {
+fn closing_statement_parses_only_in_canonical_form() {
     let world = World::new();
     let statement = statement(&world);
     let text = statement.to_string();
@@ -295,7 +296,7 @@ fn the_statement_has_one_text() {
 }
 
 #[test]
-fn enough_trustees_sign_the_same_statement() {
+fn closing_requires_a_quorum_to_sign_the_same_statement() {
     let world = World::new();
     let trustees = world.trustees();
     let statement = statement(&world);
@@ -359,7 +360,7 @@ fn enough_trustees_sign_the_same_statement() {
 }
 
 #[test]
-fn half_of_a_joint_key_is_not_enough() {
+fn rejects_a_threshold_of_exactly_half_the_members() {
     for (members, faults) in [(3, vec![]), (4, vec![ClosingFault::Threshold { item: 2 }])] {
         let world = World::with_members(members);
         let statement = statement(&world);

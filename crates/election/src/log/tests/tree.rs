@@ -34,7 +34,7 @@ fn naive_root(leaves: &[Vec<u8>]) -> Digest {
 /// The root over the eight leaves of the reference implementation's tests (transparency-dev/merkle,
 /// certificate-transparency).
 #[test]
-fn the_root_is_the_one_others_publish() {
+fn root_matches_published_vectors() {
     let texts = [
         "",
         "00",
@@ -62,7 +62,7 @@ fn the_root_is_the_one_others_publish() {
 }
 
 #[test]
-fn proofs_of_what_is_not_there_are_not_made() {
+fn no_proof_is_returned_for_an_out_of_range_index_or_size() {
     let hashes = hashes(5);
     assert!(inclusion_proof(&hashes, 5).is_none() && inclusion_proof(&[], 0).is_none());
     assert!(inclusion_proof(&hashes, u64::MAX).is_none());
@@ -72,7 +72,7 @@ fn proofs_of_what_is_not_there_are_not_made() {
 }
 
 #[test]
-fn every_fault_has_its_name() {
+fn invalid_proofs_report_the_specific_fault() {
     let hashes = hashes(6);
     let roots: Vec<Digest> = (0..=6).map(|size| root(&hashes[..size])).collect();
     let proof = inclusion_proof(&hashes, 4).unwrap();
@@ -106,7 +106,7 @@ fn every_fault_has_its_name() {
 
 /// All proofs of all trees up to a size that has every shape of a border.
 #[test]
-fn all_proofs_of_small_trees_are_those_of_another_program() {
+fn small_tree_proofs_match_another_implementation() {
     let hashes = hashes(35);
     let mut theirs = MemoryBackedTree::<sha2::Sha256, Vec<u8>>::new();
     let mut frontier = Frontier::default();
@@ -145,7 +145,7 @@ fn all_proofs_of_small_trees_are_those_of_another_program() {
 }
 
 #[test]
-fn proofs_are_made_from_roots_of_ranges_too() {
+fn proofs_from_ranges_match_proofs_from_leaves() {
     let all = hashes(70);
     let whole = |ranges: Vec<std::ops::Range<u64>>| -> Vec<Digest> {
         ranges
@@ -188,7 +188,7 @@ fn flip(digest: &Digest, bit: usize) -> Digest {
 
 proptest! {
     #[test]
-    fn a_flipped_bit_fails_everywhere(
+    fn flipping_any_bit_invalidates_a_proof(
         size in 1_usize..200,
         index: prop::sample::Index,
         old: prop::sample::Index,
@@ -197,7 +197,8 @@ proptest! {
         let hashes = hashes(size);
         let index = index.index(size);
         let old = old.index(size) + 1;
-        let (root, old_root) = (root(&hashes), root(&hashes[..old]));
+        let old_root = root(&hashes[..old]);
+        let root = root(&hashes);
         let size = size as u64;
         let position = index as u64;
 

@@ -111,7 +111,7 @@ fn vectors() -> Value {
 /// This layer writes no files, not even in tests: what the failure prints is the file's new
 /// content, should it have to change.
 #[test]
-fn the_file_is_what_is_made_here() {
+fn log_vectors_are_up_to_date() {
     let made = format!("{:#}\n", vectors());
     let file = include_str!("../../../../../tests/vectors/log-v1.json");
     assert!(file == made, "tests/vectors/log-v1.json is not what the program makes:\n{made}");

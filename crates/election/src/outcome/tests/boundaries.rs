@@ -5,7 +5,7 @@ use proptest::prelude::*;
 use super::*;
 
 #[test]
-fn chongqing_2022_yu_05_min_zhong_5659() {
+fn outcome_matches_chongqing_case_2022_yu_05_min_zhong_5659() {
     // 3,936 households = 68.74 % and 340,575.45 m² = 70.53 % took part; the wholes are those that
     // give these shares.
     let total = w(5726, 48_288_026);
@@ -60,7 +60,7 @@ fn shanghai_421_to_414_becomes_407_to_414_when_15_flats_are_one_person() {
 }
 
 #[test]
-fn both_counts_are_needed() {
+fn requires_a_majority_of_both_people_and_area() {
     let total = w(300, 30_000);
     for (favour, against, expected) in [
         (w(101, 10_001), w(99, 9999), MatterVerdict::Carried),
@@ -79,7 +79,7 @@ fn both_counts_are_needed() {
 }
 
 #[test]
-fn nobody_decides_nothing() {
+fn an_empty_electorate_does_not_reach_quorum() {
     for majority in [Majority::Ordinary, Majority::Special] {
         let none = votes(Weight::ZERO, Weight::ZERO, Weight::ZERO, Weight::ZERO);
         assert_eq!(verdict(majority, none), MatterVerdict::TooFewTookPart);
@@ -134,7 +134,7 @@ fn paper_is_added_option_by_option() {
 }
 
 #[test]
-fn the_silent_follow_the_majority_only_beside_the_result() {
+fn non_voters_follow_the_majority_only_in_the_second_tally() {
     let both = |people| w(people, people * 100);
     let decide = |favour, against, abstain| {
         Matter::decide(
@@ -176,7 +176,7 @@ fn three_subjects_of_nine_need_three_quarters() {
 }
 
 #[test]
-fn warnings() {
+fn warns_about_too_many_candidates_and_few_paper_ballots() {
     assert!(choose_up_to_is_unreachable(54, 8) && choose_up_to_is_unreachable(10, 5));
     assert!(!choose_up_to_is_unreachable(9, 5) && !choose_up_to_is_unreachable(15, 8));
     assert_eq!([0, 1, 9, 10].map(few_paper_ballots_show_choices), [false, true, true, false]);
@@ -187,7 +187,7 @@ const LARGE: u64 = 500_000_000_000;
 
 proptest! {
     #[test]
-    fn exactly_two_thirds_take_part_and_one_less_do_not(third in 1..LARGE) {
+    fn exactly_two_thirds_reaches_quorum_and_one_less_does_not(third in 1..LARGE) {
         let total = w(3 * third, 3 * third);
         let reached = |part| verdict(
             Majority::Ordinary,
@@ -228,7 +228,7 @@ proptest! {
     }
 
     #[test]
-    fn the_scale_does_not_matter(case in small_case(), factor in 1..LARGE) {
+    fn scaling_all_totals_does_not_change_the_verdict(case in small_case(), factor in 1..LARGE) {
         let times = |weight: Weight| w(weight.people * factor, weight.area * factor);
         let (total, favour, against, abstain) = case;
         for majority in [Majority::Ordinary, Majority::Special] {

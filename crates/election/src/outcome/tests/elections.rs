@@ -34,7 +34,7 @@ fn each_candidate_needs_both_majorities() {
 }
 
 #[test]
-fn the_rule_set_ranks() {
+fn candidates_are_ranked_according_to_the_rule_set() {
     let three = |ranking| Committee { seats: 3, least: 3, alternates: 0, ranking, ..FIVE };
     // Shares: 0.90 + 0.60, 0.60 + 0.95, 0.80 + 0.80, 0.80 + 0.70.
     let favour = [(90, 600), (60, 950), (80, 800), (80, 700)];
@@ -67,7 +67,7 @@ fn ties_are_reported_and_not_broken() {
 }
 
 #[test]
-fn too_few_are_no_committee() {
+fn no_committee_is_formed_when_too_few_are_elected() {
     let seven = Committee { seats: 7, ..FIVE };
     let some = |number: usize| (0..number).map(|c| (90 - c as u64, 900)).collect::<Vec<_>>();
     assert_eq!(decide(seven, &some(4)).verdict, CommitteeVerdict::TooFewElected);
@@ -113,7 +113,7 @@ fn blank_votes_take_part_and_lower_everyones_share() {
 }
 
 #[test]
-fn the_silent_bring_participation_and_change_no_majority() {
+fn adding_non_voters_raises_turnout_without_changing_majorities() {
     let mut votes = election(w(60, 600), &[(40, 400), (30, 400)]);
     votes.turnout.total = EVERYONE;
     let one = Committee { seats: 1, least: 1, ..FIVE };

@@ -137,7 +137,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(2000))]
 
     #[test]
-    fn what_is_immaterial_to_a_matter_changes_nothing(
+    fn immaterial_disputes_cannot_change_a_verdict(
         ballots in estate(),
         special in any::<bool>()
     ) {
@@ -166,7 +166,7 @@ proptest! {
     }
 
     #[test]
-    fn what_is_immaterial_to_a_candidate_changes_no_seat(
+    fn immaterial_disputes_cannot_change_a_seat(
         ballots in estate(),
         ranking in 0_usize..3,
         seats in 1_usize..3
@@ -207,7 +207,7 @@ proptest! {
     }
 
     #[test]
-    fn nothing_disputed_is_never_material(ballots in estate()) {
+    fn an_empty_dispute_is_never_material(ballots in estate()) {
         let of = |options: &[usize]| sum(
             &ballots,
             |_, b| b.state == State::Counts && options.contains(&b.choice)

@@ -5,7 +5,7 @@ use Language::{Chinese, English};
 use super::*;
 
 #[test]
-fn who_took_part() {
+fn sentences_describe_participation() {
     let total = w(721, 6_398_824);
     for (took_part, chinese, english) in [
         (
@@ -35,7 +35,7 @@ fn who_took_part() {
 }
 
 #[test]
-fn what_became_of_a_matter() {
+fn sentences_describe_the_outcome_of_a_matter() {
     let both = |people| w(people, people * 100);
     let say = |language, majority, favour, against| {
         let votes = votes(both(780), both(favour), both(against), Weight::ZERO);
@@ -79,7 +79,7 @@ fn what_became_of_a_matter() {
 }
 
 #[test]
-fn what_became_of_the_candidates() {
+fn sentences_describe_the_outcome_for_each_candidate() {
     let favour = [(90, 900), (80, 800), (80, 800), (70, 700), (70, 700), (60, 600), (55, 500)];
     let committee = Committee { seats: 3, least: 3, alternates: 2, ..FIVE };
     let votes = election(w(100, 1000), &favour);
@@ -134,7 +134,7 @@ fn other_readings_are_labelled() {
 }
 
 #[test]
-fn nobody_is_no_fraction() {
+fn sentences_omit_fractions_when_nobody_voted() {
     let all = w(780, 78_000);
     assert_eq!(
         participation_sentence(Chinese, Weight::ZERO, all),

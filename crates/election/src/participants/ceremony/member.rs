@@ -88,7 +88,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn seeds_have_one_form_and_do_not_show() {
+    fn seeds_are_canonical_and_hidden_in_debug_output() {
         let seed = MemberSeed::random(&mut ChaCha20Rng::from_seed([1; 32]));
         assert_eq!(MemberSeed::parse(seed.expose()), Ok(seed.clone()));
         assert_eq!(format!("{seed:?}"), "MemberSeed(…)");

@@ -64,7 +64,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_key_is_read_back_and_nothing_else_is() {
+    fn keys_round_trip_and_malformed_keys_are_rejected() {
         let key = SingleKey::random(&mut ChaCha20Rng::from_seed([3; 32]));
         let file = key.to_json().unwrap();
         assert_eq!(SingleKey::parse(&file).unwrap().secret(), key.secret());

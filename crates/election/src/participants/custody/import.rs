@@ -134,7 +134,7 @@ mod tests {
     }
 
     #[test]
-    fn a_members_files_are_taken() {
+    fn imports_member_key_files_from_the_independent_tool() {
         let (key, share, list) = made_by_the_tool();
         let items: Vec<Item> = json::from_canonical(&list).unwrap();
         let joint = items.iter().find(|item| matches!(item, Item::Pedersen(_))).unwrap();
@@ -155,7 +155,7 @@ mod tests {
     }
 
     #[test]
-    fn a_taken_key_draws_nothing_again() {
+    fn an_imported_key_generates_no_new_secrets() {
         use chacha20::ChaCha20Rng;
         use rand_core::SeedableRng as _;
         let (key, share, list) = made_by_the_tool();
@@ -168,7 +168,7 @@ mod tests {
     }
 
     #[test]
-    fn what_does_not_belong_together_is_refused() {
+    fn rejects_mismatched_key_files() {
         let (key, share, list) = made_by_the_tool();
         let take = |key: &str, share: &str, list: &[u8]| {
             Custody::of_member(key.as_bytes(), share.as_bytes(), list).err().unwrap()
@@ -195,7 +195,7 @@ mod tests {
     }
 
     #[test]
-    fn a_single_key_is_taken() {
+    fn imports_a_single_trustee_key() {
         let custody = Custody::of_private_key("王建国", b"\"815\"\n").unwrap();
         let expected =
             yepiao_crypto::group::Point::generator_times(&yepiao_crypto::group::Scalar::from(815))

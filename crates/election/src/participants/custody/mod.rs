@@ -258,7 +258,7 @@ mod tests {
     }
 
     #[test]
-    fn only_what_this_program_wrote_is_a_custody() {
+    fn rejects_malformed_custody_files() {
         let custody = Custody::single("王建国", &mut rng());
         let json = String::from_utf8(custody.to_json().unwrap().to_vec()).unwrap();
         let secret = custody.key().unwrap().to_string();

@@ -387,7 +387,7 @@ mod tests {
     }
 
     #[test]
-    fn three_members_come_to_one_key_in_any_order() {
+    fn three_members_derive_the_same_key_in_any_order() {
         let mut room = Room::new(1);
         let waiting = room.visit(2).unwrap();
         assert_eq!(waiting.missing, Some((Step::Certificate, vec![1, 3])));
@@ -434,7 +434,7 @@ mod tests {
     }
 
     #[test]
-    fn a_message_is_drawn_once_and_never_for_others() {
+    fn messages_are_generated_once_for_a_fixed_set_of_members() {
         let mut room = Room::new(2);
         for member in 1..=3 {
             room.visit(member).unwrap();
@@ -458,7 +458,7 @@ mod tests {
     }
 
     #[test]
-    fn whoever_sent_a_wrong_message_is_named() {
+    fn identifies_the_sender_of_an_invalid_message() {
         let mut room = Room::new(3);
         for member in [1, 2, 3, 1, 2, 3] {
             room.visit(member).unwrap();

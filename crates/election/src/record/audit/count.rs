@@ -24,7 +24,7 @@ use crate::tally::ElectionResult;
 
 impl<R: Read + Seek + Send> Work<'_, R> {
     /// Checks `closing.json`, which the trustees signed.
-    pub(super) fn closing(
+    pub(super) fn check_closing(
         &mut self,
         statement: Option<&Statement>,
         sides: &Sides,
@@ -37,42 +37,50 @@ impl<R: Read + Seek + Send> Work<'_, R> {
     }
 
     /// Checks the strong proof of every trustee who published a share.
-    pub(super) fn strong(&mut self, sides: &Sides) {
+    pub(super) fn check_strong_proofs(&mut self, sides: &Sides) {
         let people = &sides.people.facts;
         let area = &sides.area.facts;
         let stored: BTreeSet<usize> =
             self.files.keys().filter_map(|name| files::strong_owner(name)).collect();
-        let sharers = people.shares.keys().chain(area.shares.keys()).copied();
-        for owner in sharers.chain(stored).collect::<BTreeSet<_>>() {
+        let share_owners = people.shares.keys().chain(area.shares.keys()).copied();
+
+        for owner in share_owners.chain(stored).collect::<BTreeSet<_>>() {
             self.findings.examine(RecordCheck::Strong, 1);
             let file = files::strong(owner);
-            let (first, second) = match (people.shares.get(&owner), area.shares.get(&owner)) {
-                (Some(first), Some(second)) => (first, second),
-                (None, None) => {
-                    self.fail(RecordCheck::Strong, &file, RecordFault::NoShare(owner));
-                    continue;
-                }
-                _ => {
-                    self.fail(RecordCheck::Strong, PEOPLE, RecordFault::OneShare(owner));
-                    continue;
-                }
-            };
+            let (people_share, area_share) =
+                match (people.shares.get(&owner), area.shares.get(&owner)) {
+                    (Some(people_share), Some(area_share)) => (people_share, area_share),
+                    (None, None) => {
+                        self.fail(RecordCheck::Strong, &file, RecordFault::NoShare(owner));
+                        continue;
+                    }
+                    _ => {
+                        self.fail(RecordCheck::Strong, PEOPLE, RecordFault::OneShare(owner));
+                        continue;
+                    }
+                };
+
             let Some(bytes) = self.files.get(&file) else {
                 self.fail(RecordCheck::Strong, &file, RecordFault::Missing);
                 continue;
             };
             let key = people.trustees.owner(owner).and_then(|trustee| trustee.key);
-            let (Some(election), Some(key), Some(hp), Some(ha)) =
+            let (Some(election), Some(key), Some(people_event), Some(area_event)) =
                 (&people.election, key, people.tally_event, area.tally_event)
             else {
                 continue;
             };
+
             let decryption = Decryption {
                 phi: election.phi(),
                 owner,
                 key,
-                people: strong::Side { event: hp, tally: &people.tally, share: first },
-                area: strong::Side { event: ha, tally: &area.tally, share: second },
+                people: strong::Side {
+                    event: people_event,
+                    tally: &people.tally,
+                    share: people_share,
+                },
+                area: strong::Side { event: area_event, tally: &area.tally, share: area_share },
             };
             if let Err(fault) = decryption.verify(bytes) {
                 self.findings.fail(
@@ -86,7 +94,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
 
     /// Computes the outcome from the totals and checks that the certificate says the same. Returns
     /// the expected certificate.
-    pub(super) fn outcome(
+    pub(super) fn check_outcome(
         &mut self,
         setup: &Setup,
         history: Option<&History>,
@@ -101,6 +109,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         let package = setup.package.as_ref()?;
         let people = result(&sides.people)?;
         let area = result(&sides.area)?;
+
         let certified = self.digests.iter().filter(|(name, _)| files::is_certified(name));
         let sources = Sources {
             opening,
@@ -114,6 +123,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             history: history?,
             files: certified.map(|(name, digest)| (name.clone(), *digest)).collect(),
         };
+
         self.findings.examine(RecordCheck::Outcome, package.items.len());
         let expected = match Decision::of(sources, package, strikes) {
             Ok(expected) => expected,
@@ -122,9 +132,10 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                 return None;
             }
         };
+
         self.findings.examine(RecordCheck::Certificate, 1);
         for fault in expected.faults(bytes, &opening.keys.certificate) {
-            self.findings.fail(concerns(&fault), CERTIFICATE, fault);
+            self.findings.fail(check_for_fault(&fault), CERTIFICATE, fault);
         }
         Some(expected)
     }
@@ -140,6 +151,7 @@ pub(super) fn channel_totals(
     let questions = &sides.people.facts.election.as_ref()?.parameters().questions;
     let area_of =
         |credential: &Encoding| Some(sides.area.facts.credentials.find(credential)?.1.weight);
+
     let electronic = result(&sides.people).zip(result(&sides.area)).map(|(people, area)| {
         let areas = history.counting().filter_map(|ballot| area_of(&ballot.credential)).collect();
         ChannelTotals::from_ballots(areas, questions, &people, &area)
@@ -159,9 +171,8 @@ fn result(side: &AuditedArchive) -> Option<ElectionResult> {
     })
 }
 
-/// The check that a fault of the certificate belongs to: a wrong outcome, or a certificate of
-/// something else.
-fn concerns(fault: &CertificateFault) -> RecordCheck {
+/// Attributes a certificate fault to either the outcome check or the certificate check.
+fn check_for_fault(fault: &CertificateFault) -> RecordCheck {
     match fault {
         CertificateFault::Differs(difference) => {
             let outcome = ["extent", "items", "participation", "roll"]

@@ -15,8 +15,8 @@ use crate::record::check::RecordCheck;
 use crate::record::files::ENVELOPES;
 
 impl<R: Read + Seek + Send> Work<'_, R> {
-    /// Returns the notes of the record.
-    pub(super) fn envelopes(
+    /// Checks the envelope notes and returns them.
+    pub(super) fn check_envelopes(
         &mut self,
         setup: &Setup,
         history: Option<&History>,
@@ -26,6 +26,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         };
         let Some(notes) = self.parse(RecordCheck::Log, ENVELOPES, read) else { return Vec::new() };
         self.findings.examine(RecordCheck::Log, notes.len());
+
         if let (Some(opening), Some(package), Some(rules), Some(history)) =
             (&setup.opening, &setup.package, &setup.rules, history)
         {
@@ -39,6 +40,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                         .and_modify(|count| *count = count.saturating_add(1))
                         .or_insert(1)
                 });
+
                 let fault = if last.replace(note.index) >= Some(note.index) {
                     Some("not above the entry before")
                 } else if self.notices.find(digest) != note.index.checked_add(1) {
@@ -57,21 +59,24 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                 }
             }
         }
+
         notes.into_iter().map(|(note, _)| note.without_box()).collect()
     }
 }
 
-fn are_two(names: &[String]) -> bool {
+fn are_two_distinct_names(names: &[String]) -> bool {
     matches!(names, [one, other] if one != other) && names.iter().all(|name| is_plain_name(name))
 }
 
-/// The first fault of a note by itself, in a poll with so many items whose voting ended at `end`.
+/// Returns the first fault in a single note. `items` is the number of agenda items, and `end` is
+/// when voting ended.
 fn find_fault(note: &Note, history: &History, items: usize, end: u64) -> Option<&'static str> {
     let found = history.papers.binary_search_by_key(&note.index, |paper| paper.index);
     let Some(paper) = found.ok().and_then(|at| history.papers.get(at)) else {
         return Some("the log has no paper there");
     };
-    let ways = [note.proxy.is_some(), note.guardian.is_some(), note.help.is_some()]
+
+    let methods = [note.proxy.is_some(), note.guardian.is_some(), note.help.is_some()]
         .into_iter()
         .filter(|is| *is)
         .count();
@@ -80,17 +85,18 @@ fn find_fault(note: &Note, history: &History, items: usize, end: u64) -> Option<
             && agent.items.is_sorted_by(|one, next| one < next)
             && agent.items.last().is_some_and(|last| *last < items)
     };
-    // A box may be sealed at the very end: all that is in it came before.
+    // A box may be sealed exactly at the deadline, since its contents arrived earlier.
     let voting = minute(history.opened.unwrap_or_default())
         ..end.saturating_add(note.ballot_box.is_some().into());
-    if ways > 1 || ways == 0 && note.afterwards.is_none() {
+
+    if methods > 1 || methods == 0 && note.afterwards.is_none() {
         Some("not one way in which it came")
     } else if !note.proxy.iter().chain(&note.guardian).all(is_authorised) {
         Some("an agent without a scan or without items of this poll")
     } else if note
         .help
         .as_ref()
-        .is_some_and(|help| help.scans.is_empty() || !are_two(&help.witnesses))
+        .is_some_and(|help| help.scans.is_empty() || !are_two_distinct_names(&help.witnesses))
     {
         Some("help without a scan or without two witnesses")
     } else if note
@@ -99,7 +105,8 @@ fn find_fault(note: &Note, history: &History, items: usize, end: u64) -> Option<
         .is_some_and(|name| !is_plain_name(name) || note.afterwards.is_none())
     {
         Some("a box without a name or without its sealing")
-    } else if note.afterwards.as_ref().is_some_and(|entry| !are_two(&entry.tellers)) {
+    } else if note.afterwards.as_ref().is_some_and(|entry| !are_two_distinct_names(&entry.tellers))
+    {
         Some("not entered by two tellers")
     } else if note
         .afterwards

@@ -30,6 +30,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         let history = history?;
         let (_, phi) = history.opening.as_ref()?;
         self.findings.examine(RecordCheck::Log, texts.len());
+
         let mut last_notice = 0;
         let mut voters = HashSet::new();
         for (at, text) in texts.iter().enumerate() {
@@ -52,9 +53,11 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                 );
                 return None;
             };
+
             last_notice = notice;
             voters.insert(credential);
         }
+
         for voted in history
             .counting()
             .map(|ballot| &ballot.credential)
@@ -62,6 +65,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         {
             voters.remove(voted);
         }
+
         let listed = voters.iter().filter_map(|voter| sides.area.facts.credentials.find(voter));
         let uncounted =
             Weight::sum(listed.map(|(_, entry)| Weight { people: 1, area: entry.weight }))?;

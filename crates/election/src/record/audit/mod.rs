@@ -1,10 +1,10 @@
-//! Runs all checks on a record. [`audit`] names them in their order.
+//! Runs all checks on a record. [`audit`] lists them in order.
 //!
-//! Every check runs, whatever the others found. If its material is missing, it is reported as
-//! impossible and the record is not valid. The long files are read piece by piece: the log, both
-//! archives side by side (a ballot is checked once for both), then the logged ballots, from which
-//! both archives are rebuilt and compared. Besides the memory of the archives' audits
-//! ([`crate::audit`]) some 400 bytes a ballot are kept.
+//! Every check runs regardless of what the others found. A check whose input is missing is reported
+//! as impossible, which makes the record invalid. Large files are streamed: first the log, then
+//! both archives in parallel (each ballot is checked once for both), then the logged ballots, from
+//! which both archives are rebuilt and compared. This takes about 400 bytes of memory per ballot,
+//! in addition to the archive audits ([`crate::audit`]).
 
 mod count;
 mod envelopes;
@@ -50,9 +50,9 @@ use crate::trustees::Trustees;
 
 /// The result of an audit, with what a trustee's program needs next.
 pub struct AuditedRecord {
-    /// Check by check.
+    /// The result of each check.
     pub report: RecordReport,
-    /// What was announced, if it can be read.
+    /// The announced agenda, if it could be parsed.
     pub agenda: Option<Agenda>,
     /// The expected certificate, recomputed from the totals.
     pub decision: Option<Decision>,
@@ -61,20 +61,20 @@ pub struct AuditedRecord {
     /// The hashes of the log's leaves, as far as the log could be read: for checkpoints and
     /// receipts kept elsewhere.
     pub leaf_hashes: Vec<Digest>,
-    /// How far the log has got, to check entries that were added later.
+    /// The log's final state, used to check entries that were added later.
     pub(super) log_stage: Option<LogStage>,
     ballots_by_level: BTreeMap<Identification, usize>,
     /// Every ballot of the log, and whether it counts, by ascending leaf: for receipts.
     pub ballots: Vec<LoggedBallot>,
     /// The candidates struck off after the announcement.
     pub strikes: Vec<Strike>,
-    /// The envelopes that did not come the usual way.
+    /// Notes on envelopes that involved a proxy, guardian or helper, or were entered late.
     pub envelopes: Vec<EnvelopeNote>,
-    /// What the log says that it lost when the service was restored from a backup.
+    /// The losses that the log declares after a restore from backup.
     pub losses: Vec<Loss>,
     /// The lost ballots whose receipts were handed in.
     pub lost_votes: Option<LostVotes>,
-    /// What the totals of a valid record are made of, to count the choices that they show.
+    /// The totals of a valid record by channel, used to count how many choices they reveal.
     #[doc(hidden)]
     pub totals: ByChannel<ChannelTotals>,
 }
@@ -118,7 +118,7 @@ pub struct ToDecrypt {
     pub trustees: Trustees,
     /// The trustees' JSON, exact bytes.
     pub trustees_json: Vec<u8>,
-    /// C.
+    /// The closing statement, called C in the protocol.
     pub statement: Statement,
     /// Both encrypted tallies, people first.
     pub tallies: [Vec<Vec<Ciphertext>>; 2],
@@ -140,10 +140,11 @@ pub fn audit<R: Read + Seek + Send>(
         losses: Vec::new(),
         notices: Notices::default(),
     };
-    work.container();
+
+    work.check_container();
     work.load();
-    let setup = work.setup();
-    let history = work.log(&setup);
+    let setup = work.parse_setup();
+    let history = work.replay_log(&setup);
     progress(Progress { bytes: work.read, ballots: 0 });
 
     let mut streams =
@@ -158,9 +159,9 @@ pub fn audit<R: Read + Seek + Send>(
     }
     let sides = Sides { people, area };
 
-    work.opening(&setup, &sides);
-    work.pair(&sides);
-    work.listed(history.as_ref(), &sides);
+    work.check_opening(&setup, &sides);
+    work.check_pair(&sides);
+    work.check_logged_credentials(history.as_ref(), &sides);
     work.rebuild(history.as_ref(), &sides, progress);
     let lost_votes = work.check_lost_receipts(&setup, history.as_ref(), &sides);
     AuditedRecord { lost_votes, ..work.close(setup, history, sides) }
@@ -191,11 +192,11 @@ struct Setup {
     roll: Option<MaskedRoll>,
 }
 
-/// An audit at work.
+/// The state of an audit in progress.
 struct Work<'r, R> {
     record: &'r Record<R>,
     findings: RecordFindings,
-    /// Of every file read to its end.
+    /// The digest of every file that has been read completely.
     digests: BTreeMap<String, Digest>,
     /// The files that are read as a whole.
     files: BTreeMap<String, Vec<u8>>,
@@ -203,7 +204,7 @@ struct Work<'r, R> {
     notices: Notices,
     /// Bytes read so far.
     read: u64,
-    /// What the log says that it lost.
+    /// The losses that the log declares.
     losses: Vec<Loss>,
 }
 
@@ -213,7 +214,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
     }
 
     /// Checks the structure of the zip. Faults in a file's bytes are found when it is read.
-    fn container(&mut self) {
+    fn check_container(&mut self) {
         let container = self.record.container();
         self.findings.examine(RecordCheck::Container, container.names().count());
         for fault in container.faults() {
@@ -221,7 +222,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         }
     }
 
-    /// Reads the files that are read as a whole.
+    /// Loads every file that is not streamed.
     fn load(&mut self) {
         let names: Vec<&str> =
             self.record.container().names().filter(|name| !files::is_long(name)).collect();
@@ -280,11 +281,12 @@ impl<R: Read + Seek + Send> Work<'_, R> {
     }
 
     /// Checks the manifest against the files.
-    fn manifest(&mut self) {
+    fn check_manifest(&mut self) {
         let Some(manifest) = self.parse(RecordCheck::Manifest, MANIFEST, Manifest::parse) else {
             return;
         };
         self.findings.examine(RecordCheck::Manifest, manifest.files.len());
+
         let container = self.record.container();
         for (name, digest) in &manifest.files {
             if !container.lists(name) || name == MANIFEST {
@@ -297,6 +299,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                 self.findings.fail(RecordCheck::Manifest, name, ManifestFault::Digest);
             }
         }
+
         for name in container
             .names()
             .filter(|name| *name != MANIFEST && !manifest.files.contains_key(*name))
@@ -307,13 +310,13 @@ impl<R: Read + Seek + Send> Work<'_, R> {
 
     /// The stage of the poll.
     fn stage(&self, history: Option<&History>, sides: &Sides) -> RecordStage {
-        let there = |name: &str| self.record.container().lists(name);
+        let has_file = |name: &str| self.record.container().lists(name);
         let strong = self.files.keys().any(|name| files::strong_owner(name).is_some());
         match sides.stage() {
             _ if history.is_some_and(|history| history.cancelled.is_some()) => {
                 RecordStage::Cancelled
             }
-            // If the log says that the poll was counted, leaving files out does not take it back.
+            // Once the log says that the poll was counted, omitting files cannot lower its stage.
             _ if history.is_some_and(|history| {
                 history.states.iter().any(|(_, state)| *state >= State::Counted)
             }) =>
@@ -321,19 +324,20 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                 RecordStage::Counted
             }
             Stage::Result => RecordStage::Counted,
-            _ if there(CERTIFICATE) => RecordStage::Counted,
+            _ if has_file(CERTIFICATE) => RecordStage::Counted,
             Stage::Decrypting => RecordStage::Decrypting,
             _ if strong => RecordStage::Decrypting,
-            _ if there(CLOSING) => RecordStage::Signed,
+            _ if has_file(CLOSING) => RecordStage::Signed,
             _ => RecordStage::Closed,
         }
     }
 
-    /// Checks that the files of the stage are all there, and no others. `counted`: the log has the
-    /// sheet of the paper ballots, or must have it.
-    fn complete(&mut self, stage: RecordStage, counted: bool) {
+    /// Checks that the record has exactly the files that its stage requires. `counted` is true if
+    /// the log has, or should have, the paper tally sheet.
+    fn check_required_files(&mut self, stage: RecordStage, counted: bool) {
         let later = [(CLOSING, RecordStage::Signed), (CERTIFICATE, RecordStage::Counted)];
         self.findings.examine(RecordCheck::Files, self.record.container().names().count());
+
         let container = self.record.container();
         for name in files::ALWAYS {
             match (container.lists(name), counted || name != files::PAPER) {
@@ -342,6 +346,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                 _ => {}
             }
         }
+
         for (name, from) in later {
             match (container.lists(name), stage >= from) {
                 (false, true) => self.findings.fail(RecordCheck::Files, name, RecordFault::Missing),
@@ -351,14 +356,14 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         }
     }
 
-    /// The checks that need everything, and the report.
+    /// Runs the remaining checks and builds the report.
     fn close(mut self, setup: Setup, history: Option<History>, sides: Sides) -> AuditedRecord {
         let stage = self.stage(history.as_ref(), &sides);
         let counted = history
             .as_ref()
             .is_none_or(|history| history.cancelled.is_none() || history.sheet.is_some());
-        self.complete(stage, counted);
-        self.manifest();
+        self.check_required_files(stage, counted);
+        self.check_manifest();
         if let Some(index) = history
             .as_ref()
             .and_then(|history| history.cancelled.as_ref())
@@ -367,16 +372,24 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         {
             self.fail(RecordCheck::Log, files::LOG, RecordFault::Cancelled(index));
         }
-        let paper = self.paper(&setup, history.as_ref(), &sides);
-        let (lines, participation) = self.channels(&setup, history.as_ref(), &sides);
+
+        let paper = self.check_paper(&setup, history.as_ref(), &sides);
+        let (lines, participation) = self.check_channels(&setup, history.as_ref(), &sides);
         let statement = statement(history.as_ref(), &sides);
-        let closing = self.closing(statement.as_ref(), &sides);
-        self.strong(&sides);
-        let strikes = self.strikes(&setup, history.as_ref());
-        let envelopes = self.envelopes(&setup, history.as_ref());
-        let outcome =
-            self.outcome(&setup, history.as_ref(), &sides, paper.as_ref(), participation, &strikes);
-        let cosigned = self.checkpoint(&setup, history.as_ref());
+        let closing = self.check_closing(statement.as_ref(), &sides);
+        self.check_strong_proofs(&sides);
+        let strikes = self.check_strikes(&setup, history.as_ref());
+        let envelopes = self.check_envelopes(&setup, history.as_ref());
+        let outcome = self.check_outcome(
+            &setup,
+            history.as_ref(),
+            &sides,
+            paper.as_ref(),
+            participation,
+            &strikes,
+        );
+        let cosigned = self.check_checkpoint(&setup, history.as_ref());
+
         let ballots_by_level = history
             .as_ref()
             .map(|history| super::remarks::count_ballots_by_level(history, &lines))
@@ -410,6 +423,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             _ => true,
         });
         let totals = count::channel_totals(history.as_ref(), &sides, paper.as_ref());
+
         let Sides { people, area } = sides;
         let history = history.unwrap_or_default();
         let count = |items: usize| u64::try_from(items).unwrap_or(u64::MAX);
@@ -434,6 +448,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             digests: self.digests,
             cosigned,
         };
+
         let decryption = match (report.is_valid(), setup.opening, people.facts.election, statement)
         {
             (true, Some(opening), Some(election), Some(statement)) => Some(ToDecrypt {
@@ -447,6 +462,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             }),
             _ => None,
         };
+
         AuditedRecord {
             totals: totals.filter(|_| report.is_valid()).unwrap_or(ByChannel::UNKNOWN),
             report,

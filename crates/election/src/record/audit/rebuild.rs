@@ -20,8 +20,8 @@ use crate::record::fault::{RecordFault, Side};
 use crate::record::files::{CAST, PEOPLE};
 use crate::record::reader::Record;
 
-/// The most bytes of a ballot: 16,384 ciphertexts and branches at less than a kilobyte each.
-const MAX_BALLOT: u64 = 16 << 20;
+/// The maximum size of a ballot: 16,384 ciphertexts and branches of under a kilobyte each.
+const MAX_BALLOT_BYTES: u64 = 16 << 20;
 /// Ballots held at once.
 const CHUNK: usize = 256;
 /// A chunk ends when it holds this many bytes.
@@ -42,15 +42,22 @@ impl<'r, R: Read + Seek + Send> Work<'r, R> {
             return self.finish(CAST, stream);
         };
         self.findings.examine(RecordCheck::Cast, history.ballots.len());
-        let mut rebuilt = match begin(self.record, history, sides).transpose() {
+
+        let mut rebuilt = match start_archives(self.record, history, sides).transpose() {
             Ok(begun) => begun,
             Err(error) => {
-                self.not_rebuilt(PEOPLE, &error);
+                self.report_write_error(PEOPLE, &error);
                 None
             }
         };
-        let mut cast = Cast { next: 0, history, places: places(history), faults: Vec::new() };
-        let mut lines = Lines::new(stream, MAX_BALLOT);
+
+        let mut cast = Cast {
+            next: 0,
+            history,
+            positions_by_digest: positions_by_digest(history),
+            faults: Vec::new(),
+        };
+        let mut lines = Lines::new(stream, MAX_BALLOT_BYTES);
         let mut read = self.read;
         loop {
             let chunk = read_chunk(&mut lines, &mut cast);
@@ -64,24 +71,27 @@ impl<'r, R: Read + Seek + Send> Work<'r, R> {
                     .try_into()
                     .unwrap_or(u64::MAX),
             );
-            let counting = cast.look(sides, &chunk);
+
+            let counting = cast.check_chunk(sides, &chunk);
             if let Some([people, area]) = &mut rebuilt {
                 let write = |writer: &mut Rebuilder<'r, R>| {
                     counting.iter().try_for_each(|ballot| writer.ballot(ballot).map(drop))
                 };
                 let (first, second) = rayon::join(|| write(people), || write(area));
                 if let Err(error) = first.and(second) {
-                    self.not_rebuilt(PEOPLE, &error);
+                    self.report_write_error(PEOPLE, &error);
                     rebuilt = None;
                 }
             }
             progress(Progress { bytes: read, ballots });
         }
-        cast.missing_up_to(history.ballots.len());
+
+        cast.report_missing_up_to(history.ballots.len());
         for fault in cast.faults {
             self.fail(RecordCheck::Cast, CAST, fault);
         }
         self.finish(CAST, lines.into_stream());
+
         match rebuilt {
             Some(writers) if history.closed.is_some() => self.end(writers, sides),
             Some(writers) => self.end_cancelled(writers, sides),
@@ -89,7 +99,7 @@ impl<'r, R: Read + Seek + Send> Work<'r, R> {
         }
     }
 
-    fn not_rebuilt(&mut self, file: &str, error: &WriteError) {
+    fn report_write_error(&mut self, file: &str, error: &WriteError) {
         self.fail(RecordCheck::Rebuilt, file, RecordFault::NotRebuilt(error.to_string()));
     }
 
@@ -117,6 +127,7 @@ impl<'r, R: Read + Seek + Send> Work<'r, R> {
         for (mut writer, (side, audited)) in writers.into_iter().zip(sides.each()) {
             let file = side.file();
             self.findings.examine(RecordCheck::Rebuilt, audited.facts.ballots.len());
+
             let (voters, weight) = audited.report.counted;
             let rows: Vec<_> =
                 audited.facts.tally.iter().map(|row| EncodedCiphertext::of_all(row)).collect();
@@ -125,8 +136,9 @@ impl<'r, R: Read + Seek + Send> Work<'r, R> {
                 writer.encrypted_tally(&tally, voters, Count(weight))
             });
             if let Err(error) = written {
-                self.not_rebuilt(file, &error);
+                self.report_write_error(file, &error);
             }
+
             if let Some(offset) = writer.into_inner().difference() {
                 self.fail(RecordCheck::Rebuilt, file, RecordFault::Rebuilt(offset));
             }
@@ -137,9 +149,9 @@ impl<'r, R: Read + Seek + Send> Work<'r, R> {
     }
 }
 
-/// Begins both archives with the time of the log and the setups in the record. `None` if the voting
-/// never ended.
-fn begin<'r, R: Read + Seek>(
+/// Starts both archives from the log's timestamp and the record's setup files. Returns `None` if
+/// voting never ended.
+fn start_archives<'r, R: Read + Seek>(
     record: &'r Record<R>,
     history: &History,
     sides: &Sides,
@@ -158,8 +170,8 @@ fn begin<'r, R: Read + Seek>(
     Some(people.and_then(|people| Ok([people, create(Side::Area, &sides.area)?])))
 }
 
-/// After this many wrong lines no more are read, because each is kept in memory.
-const MAX_WRONG: usize = 1 << 16;
+/// Reading stops after this many faults, because each one is held in memory.
+const MAX_FAULTS: usize = 1 << 16;
 
 /// Assigns the lines of `cast.jsonl` to the logged ballots, in the order of the log.
 struct Cast<'h> {
@@ -167,34 +179,35 @@ struct Cast<'h> {
     next: usize,
     history: &'h History,
     /// Positions by digest.
-    places: HashMap<Digest, usize>,
+    positions_by_digest: HashMap<Digest, usize>,
     faults: Vec<RecordFault>,
 }
 
-fn places(history: &History) -> HashMap<Digest, usize> {
+fn positions_by_digest(history: &History) -> HashMap<Digest, usize> {
     history.ballots.iter().enumerate().map(|(position, ballot)| (ballot.sha256, position)).collect()
 }
 
 impl Cast<'_> {
     /// Checks a chunk of ballots against the log; returns those that count.
-    fn look<'c>(&mut self, sides: &Sides, chunk: &'c [(usize, Vec<u8>)]) -> Vec<&'c [u8]> {
+    fn check_chunk<'c>(&mut self, sides: &Sides, chunk: &'c [(usize, Vec<u8>)]) -> Vec<&'c [u8]> {
         let election = sides.people.facts.election.as_ref();
-        let begins = |ballot: &LoggedBallot, bytes: &[u8]| {
-            // The one way in which a canonical ballot of this election and credential begins.
+        let has_expected_prefix = |ballot: &LoggedBallot, bytes: &[u8]| {
+            // Every canonical ballot for this election and credential starts with this prefix.
             election.is_none_or(|election| {
                 let uuid = &election.parameters().uuid;
                 let phi = election.phi();
-                let begin = format!(
+                let prefix = format!(
                     r#"{{"election_uuid":"{uuid}","election_hash":"{phi}","credential":"{}","#,
                     ballot.credential
                 );
-                bytes.starts_with(begin.as_bytes())
+                bytes.starts_with(prefix.as_bytes())
             })
         };
+
         let mut counting = Vec::new();
         for (position, bytes) in chunk {
             let Some(ballot) = self.history.ballots.get(*position) else { continue };
-            if !begins(ballot, bytes) {
+            if !has_expected_prefix(ballot, bytes) {
                 self.faults.push(RecordFault::BallotCredential(ballot.index));
             }
             if ballot.counts() {
@@ -205,10 +218,10 @@ impl Cast<'_> {
     }
 
     /// Finds the position of the next line by its digest; reports missing ballots.
-    fn place(&mut self, digest: Digest, line: usize) -> Option<usize> {
-        match self.places.get(&digest).copied() {
+    fn locate(&mut self, digest: Digest, line: usize) -> Option<usize> {
+        match self.positions_by_digest.get(&digest).copied() {
             Some(position) if position >= self.next => {
-                self.missing_up_to(position);
+                self.report_missing_up_to(position);
                 self.next = position.saturating_add(1);
                 Some(position)
             }
@@ -223,7 +236,7 @@ impl Cast<'_> {
         }
     }
 
-    fn missing_up_to(&mut self, position: usize) {
+    fn report_missing_up_to(&mut self, position: usize) {
         let missing = self.history.ballots.get(self.next..position).unwrap_or_default();
         self.faults.extend(missing.iter().map(|ballot| RecordFault::BallotMissing(ballot.index)));
         self.next = position;
@@ -237,8 +250,8 @@ fn read_chunk<R: Read + Seek>(
     cast: &mut Cast<'_>,
 ) -> Vec<(usize, Vec<u8>)> {
     let mut found = Vec::new();
-    // More wrong lines would tell nothing new.
-    while found.is_empty() && cast.faults.len() < MAX_WRONG {
+    // Beyond the limit, further faults would add no information.
+    while found.is_empty() && cast.faults.len() < MAX_FAULTS {
         let mut chunk = Vec::new();
         let mut size = 0_usize;
         let mut ended = false;
@@ -261,10 +274,11 @@ fn read_chunk<R: Read + Seek>(
                 }
             }
         }
+
         let digests: Vec<Digest> = chunk.par_iter().map(|line| Digest::of(line)).collect();
         for (line, digest) in chunk.into_iter().zip(digests) {
             let number = cast.next.saturating_add(1);
-            if let Some(position) = cast.place(digest, number) {
+            if let Some(position) = cast.locate(digest, number) {
                 found.push((position, line));
             }
         }

@@ -20,8 +20,8 @@ use crate::trustees::{Group, Trustees};
 use crate::weight::Weight;
 
 impl<R: Read + Seek + Send> Work<'_, R> {
-    /// Reads the four files; each by itself.
-    pub(super) fn setup(&mut self) -> Setup {
+    /// Parses the four setup files without comparing them with each other.
+    pub(super) fn parse_setup(&mut self) -> Setup {
         let rules = self.files.get(RULES).and_then(|bytes| {
             let faults = |faults: Vec<_>| {
                 faults
@@ -40,15 +40,16 @@ impl<R: Read + Seek + Send> Work<'_, R> {
     }
 
     /// Checks the opening against everything it names.
-    pub(super) fn opening(&mut self, setup: &Setup, sides: &Sides) {
+    pub(super) fn check_opening(&mut self, setup: &Setup, sides: &Sides) {
         let people = &sides.people.facts;
         let area = &sides.area.facts;
         for (side, audited) in sides.each() {
-            self.threshold(side.file(), &audited.facts.trustees);
+            self.check_threshold(side.file(), &audited.facts.trustees);
         }
         if let Some(roll) = &setup.roll {
-            self.roll(roll, setup);
+            self.check_roll(roll, setup);
         }
+
         let (Some(opening), Some(election)) = (&setup.opening, &people.election) else { return };
         if let (Some(package), Some(rules)) = (&setup.package, &setup.rules) {
             self.findings.examine(RecordCheck::Package, package.items.len());
@@ -67,11 +68,13 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                 self.fail(RecordCheck::Opening, OPENING, fault);
             }
         }
+
         self.findings.examine(RecordCheck::Opening, 1);
         if setup.rules.is_some() {
             self.findings.examine(RecordCheck::Rules, 1);
         }
-        // A missing file is reported by the check of files.
+
+        // Missing files are reported by `check_required_files`.
         let digest = |file: &str, opened: Digest| self.digests.get(file).copied().unwrap_or(opened);
         let listed = || area.credentials.entries().iter().map(|entry| entry.weight).collect();
         let areas: Vec<u64> = setup
@@ -88,6 +91,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             people: (&people.credentials, Digest::of(&people.setup.credentials)),
             area: (&area.credentials, Digest::of(&area.setup.credentials)),
         };
+
         for fault in opening.faults(&materials) {
             let (check, file) = match fault {
                 OpeningFault::Digest(Named::Rules) => (RecordCheck::Rules, RULES),
@@ -103,11 +107,14 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             };
             self.fail(check, file, fault);
         }
-        // Refused before anybody votes: a sum beyond the table's bound could never be opened.
+
+        // A total above the discrete logarithm bound could never be decrypted, so such a poll is
+        // rejected before voting starts.
         let total = area.credentials.total_weight();
         if total > dlog::MAX {
             self.fail(RecordCheck::Opening, AREA, RecordFault::Uncountable(total));
         }
+
         for fault in [opening.log_key().err(), opening.cosigner_keys().err()].into_iter().flatten()
         {
             self.fail(RecordCheck::Opening, OPENING, fault);
@@ -115,7 +122,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
     }
 
     /// Checks that every joint key needs more than half of its members.
-    fn threshold(&mut self, file: &str, trustees: &Trustees) {
+    fn check_threshold(&mut self, file: &str, trustees: &Trustees) {
         self.findings.examine(RecordCheck::Threshold, trustees.groups().len());
         for (item, group) in (1..).zip(trustees.groups()) {
             let Group::Pedersen { size, threshold, .. } = *group else { continue };
@@ -126,6 +133,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                 self.fail(RecordCheck::Threshold, file, RecordFault::Threshold { item, fault });
             }
         }
+
         let keys: Vec<_> = trustees.owners().iter().map(|owner| owner.key).collect();
         for (at, key) in keys.iter().enumerate().filter(|(_, key)| key.is_some()) {
             if let Some(first) = keys.iter().take(at).position(|other| other == key) {
@@ -138,14 +146,15 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         }
     }
 
-    /// Checks the masked roll by itself, by the rule set and by the extent. Only the published roll
-    /// can show that no unit is missing.
-    fn roll(&mut self, roll: &MaskedRoll, setup: &Setup) {
+    /// Checks that the masked roll is consistent with itself, the rule set and the poll's scope.
+    /// Only the published roll can show that no unit is missing.
+    fn check_roll(&mut self, roll: &MaskedRoll, setup: &Setup) {
         self.findings.examine(RecordCheck::Roll, roll.voters.len());
         let counting = setup
             .rules
             .as_ref()
             .map(|rules| Counting { parking_as_area: rules.rules().parking_as_area.value });
+
         let mut addresses = HashSet::new();
         let mut sum = Some(Weight::ZERO);
         let mut listed = Some(Weight::ZERO);
@@ -157,19 +166,21 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             if area != voter.area || number != Some(at.saturating_add(1)) {
                 self.fail(RecordCheck::Roll, ROLL, RecordFault::RollVoter(at));
             }
-            // A voter without a unit that counts would add a person without area: people are half
-            // of every majority (民法典 278).
-            let by_rule = |unit: &MaskedUnit| {
+
+            // A voter with no eligible unit would add a person but no area. That matters because
+            // every majority is also counted by people (民法典 278).
+            let follows_rule = |unit: &MaskedUnit| {
                 counting.is_none_or(|counting| counting.counts(unit.purpose) == unit.counts)
             };
             let entitled = voter.units.iter().any(|unit| unit.counts)
                 && voter.units.iter().all(|unit| unit.area > 0);
-            if !entitled || !voter.units.iter().all(by_rule) {
+            if !entitled || !voter.units.iter().all(follows_rule) {
                 self.fail(RecordCheck::Roll, ROLL, RecordFault::RollEntitled(at));
             }
             if !voter.units.iter().all(|unit| addresses.insert(&unit.address)) {
                 self.fail(RecordCheck::Roll, ROLL, RecordFault::RollUnitTwice(at));
             }
+
             let is_outside = |unit: &MaskedUnit| {
                 setup.package.as_ref().is_some_and(|package| !package.covers(&unit.address))
             };
@@ -180,6 +191,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                 );
                 self.fail(RecordCheck::Roll, ROLL, fault);
             }
+
             let all = |parking: bool| {
                 let units =
                     voter.units.iter().filter(|unit| parking || unit.purpose != UnitUse::Parking);
@@ -190,23 +202,25 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             listed = listed.and_then(|sum| sum.plus(all(true)));
             homes = homes.and_then(|sum| sum.plus(all(false)));
         }
+
         let totals = roll.totals;
         let frozen =
             if totals.parking_counts { totals.with_parking } else { totals.without_parking };
-        let by_rule = setup
+        let follows_rule = setup
             .rules
             .as_ref()
             .is_none_or(|rules| rules.rules().parking_as_area.value == totals.parking_counts);
-        // Where parking does not count, those who own nothing else are in no list: the total with
-        // it may only be greater.
-        let beside = if totals.parking_counts {
+        // If parking does not count, owners who have only parking spaces are not listed, so the
+        // total with parking may exceed the listed sum.
+        let other_total_matches = if totals.parking_counts {
             homes == Some(totals.without_parking)
         } else {
             listed.is_some_and(|l| {
                 l.people <= totals.with_parking.people && l.area <= totals.with_parking.area
             })
         };
-        if sum != Some(frozen) || !by_rule || !beside {
+
+        if sum != Some(frozen) || !follows_rule || !other_total_matches {
             self.fail(RecordCheck::Roll, ROLL, RecordFault::RollTotals);
         }
     }

@@ -4,10 +4,10 @@ use std::io::{self, BufRead, BufReader, Read, Seek, Write};
 
 use crate::record::reader::Stream;
 
-/// The most bytes of a leaf: the reason of a decision is the longest thing in one.
+/// The maximum size of a leaf in bytes. Its longest field is the reason for a decision.
 pub(in crate::record) const MAX_LEAF: u64 = 1 << 16;
-/// The fewest: index, nonce, time and type alone have more. Millions of shorter lines would only
-/// fill the memory.
+/// The minimum size of a leaf in bytes. Index, nonce, time and type alone exceed it, and millions
+/// of shorter lines would only waste memory.
 pub(in crate::record) const MIN_LEAF: usize = 64;
 
 /// A file that may be missing. It then reads as empty; another check reports that it is missing.
@@ -22,7 +22,7 @@ impl<R: Read + Seek> Read for MaybeStream<'_, R> {
 /// Lines that each end with a line feed.
 pub(in crate::record) struct Lines<'r, R> {
     input: BufReader<MaybeStream<'r, R>>,
-    /// The most bytes of a line.
+    /// The maximum line length in bytes.
     limit: u64,
 }
 
@@ -56,9 +56,9 @@ impl<'r, R: Read + Seek> Lines<'r, R> {
 /// A writer that compares what is written with a file.
 pub(in crate::record) struct Compare<'r, R> {
     original: MaybeStream<'r, R>,
-    /// Bytes found equal.
+    /// The number of bytes that have matched so far.
     same: u64,
-    /// Whether a byte was not, or the file ended.
+    /// Whether a byte differed or the file ended early.
     differs: bool,
     buffer: Vec<u8>,
 }
@@ -68,7 +68,8 @@ impl<'r, R: Read + Seek> Compare<'r, R> {
         Self { original, same: 0, differs: false, buffer: Vec::new() }
     }
 
-    /// The first byte that is not the file's, if there is one. The file may go on.
+    /// The offset of the first byte that differs, if any. The file may be longer than what was
+    /// written.
     pub(in crate::record) fn difference(&self) -> Option<u64> {
         self.differs.then_some(self.same)
     }
@@ -85,9 +86,11 @@ impl<R: Read + Seek> Write for Compare<'_, R> {
         if self.differs {
             return Ok(bytes.len());
         }
+
         let wanted = u64::try_from(bytes.len()).unwrap_or(u64::MAX);
         self.buffer.clear();
         (&mut self.original).take(wanted).read_to_end(&mut self.buffer)?;
+
         let same = bytes.iter().zip(&self.buffer).take_while(|(a, b)| a == b).count();
         self.same = self.same.saturating_add(u64::try_from(same).unwrap_or(u64::MAX));
         self.differs = same < bytes.len();

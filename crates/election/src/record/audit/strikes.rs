@@ -14,7 +14,7 @@ use crate::record::check::RecordCheck;
 use crate::record::files::STRIKES;
 use crate::strike::{self, Strike};
 
-/// The `notice` entries of a log: the leaf of each digest, the first if there are several.
+/// Maps the digest of each `notice` entry to the index of the first leaf that contains it.
 #[derive(Default)]
 pub(super) struct Notices(HashMap<Digest, u64>);
 
@@ -26,7 +26,7 @@ impl Notices {
 
     /// Notes a leaf if it is a notice.
     pub(super) fn read(&mut self, leaf: &[u8]) {
-        // Ballots are by far the most: they are not parsed a second time.
+        // Most leaves are ballots, so avoid parsing them a second time.
         const TYPE: &[u8] = br#""type":"notice""#;
         if leaf.windows(TYPE.len()).any(|part| part == TYPE)
             && let Ok(Leaf { index, entry: Entry::Notice { sha256 }, .. }) = Leaf::parse(leaf)
@@ -37,19 +37,25 @@ impl Notices {
 }
 
 impl<R: Read + Seek + Send> Work<'_, R> {
-    /// Returns the strikes of the record.
-    pub(super) fn strikes(&mut self, setup: &Setup, history: Option<&History>) -> Vec<Strike> {
+    /// Checks the strikes and returns them.
+    pub(super) fn check_strikes(
+        &mut self,
+        setup: &Setup,
+        history: Option<&History>,
+    ) -> Vec<Strike> {
         let Some(strikes) = self.parse(RecordCheck::Log, STRIKES, strike::parse) else {
             return Vec::new();
         };
         self.findings.examine(RecordCheck::Log, strikes.len());
+
         let (Some(opening), Some(package), Some(history)) =
             (&setup.opening, &setup.package, history)
         else {
             return strikes;
         };
-        let whole = u64::try_from(history.leaf_hashes.len()).unwrap_or(u64::MAX);
-        let until = history.sheet.as_ref().map_or(whole, |sheet| sheet.size);
+
+        let log_size = u64::try_from(history.leaf_hashes.len()).unwrap_or(u64::MAX);
+        let until = history.sheet.as_ref().map_or(log_size, |sheet| sheet.size);
         for fault in faults(&strikes, &opening.uuid, package, |digest| {
             self.notices.find(digest).is_some_and(|at| at < until)
         }) {
@@ -70,7 +76,8 @@ fn faults(
     if strikes.is_empty() {
         return vec![shape(".".into(), "nobody was struck off")];
     }
-    let wrong = |(at, strike): (usize, &Strike)| {
+
+    let find_fault = |(at, strike): (usize, &Strike)| {
         let line = at.saturating_add(1);
         let label = match package.items.get(strike.item) {
             Some(AgendaItem::Committee(election)) => {
@@ -79,6 +86,7 @@ fn faults(
             _ => None,
         };
         let place = (strike.item, strike.candidate);
+
         if strike.uuid != uuid {
             Some(shape(format!("line {line}.uuid"), "another poll"))
         } else if label.as_ref() != Some(&strike.name) {
@@ -94,5 +102,5 @@ fn faults(
             None
         }
     };
-    strikes.iter().enumerate().filter_map(wrong).collect()
+    strikes.iter().enumerate().filter_map(find_fault).collect()
 }

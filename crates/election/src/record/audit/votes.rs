@@ -23,28 +23,30 @@ use crate::record::check::RecordCheck;
 use crate::record::fault::RecordFault;
 use crate::record::files::{AREA, CHANNELS, CHECKPOINT, LOG, LOSSES, PAPER, TURNOUT};
 
-/// After this many wrong leaves no more are read, because each fault is kept in memory.
-const MAX_WRONG: usize = 1000;
+/// Reading stops after this many faults, because each one is held in memory.
+const MAX_FAULTS: usize = 1000;
 
 impl<R: Read + Seek + Send> Work<'_, R> {
-    /// Replays the log. `None` without a readable rule set.
-    pub(super) fn log(&mut self, setup: &Setup) -> Option<History> {
+    /// Replays the log. Returns `None` if the log, the opening or the rule set is unavailable.
+    pub(super) fn replay_log(&mut self, setup: &Setup) -> Option<History> {
         let stream = MaybeStream(Some(self.record.stream(LOG)?));
         let (Some(opening), Some(rules)) = (&setup.opening, &setup.rules) else {
             self.finish(LOG, stream);
             return None;
         };
+
         let mut losses = self.parse(RecordCheck::Log, LOSSES, Loss::parse_all).unwrap_or_default();
         let mut lines = Lines::new(stream, MAX_LEAF);
         let mut replay = Replay::new(Rules::of(rules.rules(), opening.closing));
         for number in 1.. {
             match lines.next() {
                 None => break,
-                Some(Ok(line)) if line.len() >= MIN_LEAF && replay.faults() < MAX_WRONG => {
+                Some(Ok(line)) if line.len() >= MIN_LEAF && replay.faults() < MAX_FAULTS => {
                     replay.read(&line);
                     self.notices.read(&line);
-                    let (said, others) = losses.into_iter().partition(|loss| says(&line, loss));
-                    self.losses.extend::<Vec<Loss>>(said);
+                    let (declared, others) =
+                        losses.into_iter().partition(|loss| declares_loss(&line, loss));
+                    self.losses.extend::<Vec<Loss>>(declared);
                     losses = others;
                 }
                 Some(_) => {
@@ -54,15 +56,18 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             }
         }
         self.finish(LOG, lines.into_stream());
-        // Only what the log says itself is an explanation for anybody.
+
+        // A loss is accepted only if the log itself declares it.
         for _ in losses {
             self.fail(RecordCheck::Log, LOSSES, RecordFault::Extra);
         }
+
         let mut history = replay.finish();
         self.findings.examine(RecordCheck::Log, history.leaf_hashes.len());
         for fault in std::mem::take(&mut history.faults) {
             self.fail(RecordCheck::Log, LOG, fault);
         }
+
         if history.timestamp().is_none() {
             self.fail(RecordCheck::Log, LOG, RecordFault::NotClosed);
         }
@@ -70,15 +75,16 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         if history.sheet.is_none() && history.cancelled.is_none() {
             self.fail(RecordCheck::Log, LOG, RecordFault::NoSheet);
         }
-        let named = history.opening.as_ref().map(|(digest, _)| *digest);
-        if named.is_none() || named != opening.digest().ok() {
+        let logged_opening = history.opening.as_ref().map(|(digest, _)| *digest);
+        if logged_opening.is_none() || logged_opening != opening.digest().ok() {
             self.fail(RecordCheck::Log, LOG, RecordFault::OtherOpening);
         }
+
         Some(history)
     }
 
     /// Checks that the log is of this election and names only listed credentials.
-    pub(super) fn listed(&mut self, history: Option<&History>, sides: &Sides) {
+    pub(super) fn check_logged_credentials(&mut self, history: Option<&History>, sides: &Sides) {
         let Some(history) = history else { return };
         let election = &sides.people.facts.election;
         let credentials = &sides.people.facts.credentials;
@@ -86,6 +92,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         if election.as_ref().is_some_and(|election| phi.is_some_and(|phi| phi != election.phi())) {
             self.fail(RecordCheck::Log, LOG, RecordFault::OtherOpening);
         }
+
         if credentials.entries().is_empty() {
             return;
         }
@@ -98,8 +105,12 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         }
     }
 
-    /// Checks the signed head of the log; returns the cosigners who signed it too.
-    pub(super) fn checkpoint(&mut self, setup: &Setup, history: Option<&History>) -> Vec<String> {
+    /// Checks the log's signed checkpoint and returns the names of its cosigners.
+    pub(super) fn check_checkpoint(
+        &mut self,
+        setup: &Setup,
+        history: Option<&History>,
+    ) -> Vec<String> {
         let (Some(bytes), Some(opening), Some(history)) =
             (self.file(CHECKPOINT), &setup.opening, history)
         else {
@@ -108,6 +119,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         let (Ok(key), Ok(cosigners)) = (opening.log_key(), opening.cosigner_keys()) else {
             return Vec::new();
         };
+
         let opened = Note::parse(bytes)
             .map_err(Into::into)
             .and_then(|note| Checkpoint::open(&note, &key, &cosigners));
@@ -119,6 +131,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                 return Vec::new();
             }
         };
+
         let size = checkpoint.size;
         let length = u64::try_from(history.leaf_hashes.len()).unwrap_or(u64::MAX);
         if let Err(fault) = checkpoint.agrees_with(&history.leaf_hashes) {
@@ -130,16 +143,18 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                 RecordFault::CheckpointBehind { size, length },
             );
         }
+
         signed.iter().map(|signed| signed.key.name().to_owned()).collect()
     }
 
     /// Checks that both archives are of the same election.
-    pub(super) fn pair(&mut self, sides: &Sides) {
+    pub(super) fn check_pair(&mut self, sides: &Sides) {
         let people = &sides.people;
         let area = &sides.area;
         if people.facts.election.is_none() || area.facts.election.is_none() {
             return;
         }
+
         let points =
             |entries: &[Credential]| entries.iter().map(|entry| entry.point).collect::<Vec<_>>();
         let first = &people.facts;
@@ -158,6 +173,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         for (_, what) in same.into_iter().filter(|(same, _)| !same) {
             self.fail(RecordCheck::Pair, AREA, RecordFault::PairDiffers(what));
         }
+
         let longest = first.ballots.len().max(second.ballots.len());
         if let Some(at) = (0..longest).find(|at| first.ballots.get(*at) != second.ballots.get(*at))
         {
@@ -167,7 +183,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
     }
 
     /// Checks the sheet of the paper ballots.
-    pub(super) fn paper(
+    pub(super) fn check_paper(
         &mut self,
         setup: &Setup,
         history: Option<&History>,
@@ -179,6 +195,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         let election = sides.people.facts.election.as_ref()?;
         let bytes = self.file(PAPER)?;
         let credentials = &sides.area.facts.credentials;
+
         // A voter who is not listed, or has a ballot that counts, is reported by another check; the
         // sheet is compared with the rest.
         let areas: Vec<u64> = match paper_voters(history, credentials) {
@@ -188,6 +205,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                 return Some(sheet);
             }
         };
+
         let mut faults: Vec<RecordFault> =
             paper::check::faults(&sheet, bytes, election, history, &areas)
                 .into_iter()
@@ -201,7 +219,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
 
     /// Checks `ballots.jsonl` and `turnout.json`; returns the lines and the recomputed
     /// participation.
-    pub(super) fn channels(
+    pub(super) fn check_channels(
         &mut self,
         setup: &Setup,
         history: Option<&History>,
@@ -213,10 +231,12 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         else {
             return (Vec::new(), None);
         };
+
         self.findings.examine(RecordCheck::Annex, lines.len());
         for fault in channels::check::faults(&lines, history, &rules.rules().identity_level.value) {
             self.fail(RecordCheck::Annex, CHANNELS, fault);
         }
+
         let participation = match Participation::of(history, &lines, &sides.area.facts.credentials)
         {
             Ok(participation) => {
@@ -237,14 +257,14 @@ impl<R: Read + Seek + Send> Work<'_, R> {
     }
 }
 
-/// Whether a leaf says that these entries were lost.
-fn says(leaf: &[u8], loss: &Loss) -> bool {
+/// Whether this leaf is the notice that declares `loss`.
+fn declares_loss(leaf: &[u8], loss: &Loss) -> bool {
     let entry =
         Leaf::parse(leaf).ok().filter(|leaf| leaf.index == loss.index).map(|leaf| leaf.entry);
     loss.is_possible() && entry == Some(Entry::Notice { sha256: loss.digest() })
 }
 
-/// Voters on paper whose ballot is nevertheless in one of the archives, as leaves.
+/// The leaf indices of paper voters who also have a ballot in one of the archives.
 fn counted_on_paper(history: &History, sides: &Sides) -> impl Iterator<Item = u64> {
     let voted: HashSet<Encoding> =
         sides.each().iter().flat_map(|(_, side)| side.facts.voted.iter().copied()).collect();
