@@ -24,10 +24,11 @@ pub struct PrivateCredential(String);
 #[error("not a credential: five, six, five and six letters or digits with dashes between")]
 pub struct NotACredential;
 
-/// Up to this many quotation marks in a list every wrong entry is reported, however short.
-const MARKS_SURVEYED: usize = 20_000;
+/// A list with at most this many quotation marks is always parsed, so that each invalid entry is
+/// reported.
+const SMALL_LIST_QUOTES: usize = 20_000;
 
-/// Entries of a list that are read together, by all processors.
+/// The number of entries to decode in one parallel batch.
 const CHUNK: usize = 4096;
 
 /// Lengths of the four groups.
@@ -67,6 +68,7 @@ impl PrivateCredential {
             let text = Zeroizing::new(format!("derive_credential|{uuid}|{index}|{}", self.0));
             Zeroizing::new(Digest::of(text.as_bytes()).0)
         };
+
         let mut wide = Zeroizing::new([0; 64]);
         let (high, low) = wide.split_at_mut(32);
         high.copy_from_slice(half(0).as_slice());
@@ -81,7 +83,7 @@ impl fmt::Debug for PrivateCredential {
     }
 }
 
-/// A uniform character of Base58, by drawing six bits until they fit.
+/// Returns a uniformly random Base58 character, using rejection sampling on six bits.
 #[doc(hidden)]
 pub fn base58_character<R: CryptoRng + ?Sized>(rng: &mut R) -> u8 {
     loop {
@@ -117,7 +119,7 @@ pub enum CredentialsFault {
     /// Not the canonical JSON of an array of texts.
     #[error("{0}")]
     Json(#[from] JsonFault),
-    /// The texts are too short on the whole to be points.
+    /// The entries are, on average, too short to be points.
     #[error("the entries are too short to be points")]
     TooShort,
     /// An entry is not a point in 64 lower-case hexadecimal digits, with or without a comma and a
@@ -169,24 +171,27 @@ impl CredentialList {
     pub fn parse(bytes: &[u8]) -> (Self, Vec<CredentialsFault>) {
         // Every entry has two quotation marks and 64 digits between them. Millions of shorter ones
         // would only fill the memory.
-        let marks = bytes.iter().filter(|byte| **byte == b'"').count();
-        if marks > MARKS_SURVEYED && marks.saturating_mul(33) > bytes.len() {
+        let quotes = bytes.iter().filter(|byte| **byte == b'"').count();
+        if quotes > SMALL_LIST_QUOTES && quotes.saturating_mul(33) > bytes.len() {
             return (Self::default(), vec![CredentialsFault::TooShort]);
         }
+
         let Texts(texts) = match json::from_canonical(bytes) {
             Ok(texts) => texts,
             Err(fault) => return (Self::default(), vec![fault.into()]),
         };
+
         let mut list = Self::default();
         let mut faults = Vec::new();
         let mut first = 0_usize;
-        // In chunks: an entry in memory is much larger than the shortest text of a wrong one.
+        // Work in chunks, because a parsed entry takes far more memory than a short invalid string.
         for texts in texts.chunks(CHUNK) {
             let entries: Vec<_> =
                 (first..).zip(texts).map(|(index, text)| read_entry(index, text)).collect();
             let decoded = DecodedPoints::new(
                 entries.iter().flatten().map(|(encoding, _)| *encoding).collect(),
             );
+
             for (index, entry) in (first..).zip(entries) {
                 let added = entry.and_then(|(encoding, weight)| {
                     let point = decoded
@@ -213,6 +218,7 @@ impl CredentialList {
         if self.positions.contains_key(&encoding) {
             return Err(CredentialsFault::Duplicate { index });
         }
+
         let total = self
             .total_weight
             .checked_add(credential.weight)
@@ -284,6 +290,7 @@ mod tests {
         );
         assert_eq!(Point::generator_times(&secret).encode().to_string(), B);
         assert_eq!(format!("{credential:?}"), "PrivateCredential(…)");
+
         for wrong in [
             "",
             "My9nJ",
@@ -306,6 +313,7 @@ mod tests {
             Some((1, 1))
         );
         assert!(list.find(&Point::generator().encode()).is_none());
+
         let entries = [(A.parse().unwrap(), 12050), (B.parse().unwrap(), 1)];
         assert_eq!(
             CredentialList::to_json(&entries).unwrap(),
@@ -322,6 +330,7 @@ mod tests {
         let json = format!(
             r#"["{A},007","{A},0x2a","{A},-5","{A},","{upper}","{identity}","{order_2}","{B},5","{B},6","{A},{max}"]"#
         );
+
         let (list, faults) = CredentialList::parse(json.as_bytes());
         assert_eq!((list.entries().len(), list.total_weight()), (1, 5));
         let weight = |index| CredentialsFault::Weight { index };

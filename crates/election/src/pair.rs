@@ -47,19 +47,19 @@ pub enum PairFault {
     /// A value could not be written as JSON.
     #[error("{0}")]
     Json(#[from] JsonFault),
-    /// The election is not one.
+    /// The election parameters are invalid.
     #[error("{0}")]
     Parameters(#[from] ParametersFault),
-    /// The trustees or the credentials are not in order, or the two lists have not the same points.
+    /// The trustees or credentials are invalid, or the two lists have different points.
     #[error("the trustees or the lists of credentials are not in order")]
     Setup,
-    /// A ballot of somebody who is not entitled.
+    /// The ballot's credential is not listed.
     #[error("credential {0} is not listed")]
     NotListed(Encoding),
     /// The bytes are not the ones that were checked.
     #[error("the ballot is not the one that was checked")]
     Unchecked,
-    /// The same bytes once more.
+    /// An identical ballot has already been added.
     #[error("the same ballot once more")]
     Copy,
     /// Writing one of the two archives failed earlier, so the pair cannot be continued.
@@ -68,13 +68,13 @@ pub enum PairFault {
     /// There is no such trustee, or the tally is not made yet.
     #[error("there is no trustee {0} whose share could be taken now")]
     Trustee(usize),
-    /// A share does not hold.
+    /// A share is invalid.
     #[error("{0}")]
     Share(#[from] ShareFault),
     /// Too few trustees took part.
     #[error("{0}")]
     Quorum(#[from] QuorumFault),
-    /// A total exceeds what can be opened.
+    /// A total is too large to decrypt.
     #[error("a total exceeds what can be opened")]
     TooLarge,
 }
@@ -88,7 +88,7 @@ pub struct Pair<W> {
     /// Digests of the ballots so far.
     ballots: HashSet<Digest>,
     /// A write failed: one archive may be ahead of the other.
-    uneven: bool,
+    out_of_sync: bool,
 }
 
 /// One archive of the pair.
@@ -96,7 +96,7 @@ struct Side<W> {
     writer: Writer<W>,
     credentials: CredentialList,
     ballots: BallotBox,
-    /// Once voting has ended.
+    /// Empty until voting has ended.
     tally: Vec<Vec<Ciphertext>>,
     /// SHA-256 of the event EncryptedTally.
     tally_event: Option<Digest>,
@@ -116,6 +116,7 @@ impl<W: Write> Pair<W> {
         if !faults.is_empty() || trustees.joint_key() != Some(election.public_key().point()) {
             return Err(PairFault::Setup);
         }
+
         let side = |out, credentials| {
             let setup =
                 SetupFiles { election: files.election, trustees: files.trustees, credentials };
@@ -123,6 +124,7 @@ impl<W: Write> Pair<W> {
             if !faults.is_empty() {
                 return Err(PairFault::Setup);
             }
+
             let ballots = BallotBox::new(&election, credentials.entries().len());
             let writer = Writer::create(out, time, setup)?;
             Ok(Side {
@@ -136,27 +138,30 @@ impl<W: Write> Pair<W> {
         };
         let people = side(people, files.people)?;
         let area = side(area, files.area)?;
+
         let points = |side: &Side<W>| {
             side.credentials.entries().iter().map(|entry| entry.point).collect::<Vec<_>>()
         };
         if points(&people) != points(&area) {
             return Err(PairFault::Setup);
         }
-        Ok(Self { election, trustees, people, area, ballots: HashSet::new(), uneven: false })
+
+        Ok(Self { election, trustees, people, area, ballots: HashSet::new(), out_of_sync: false })
     }
 
     /// Writes to one archive and then the other; after a failure nothing more is written.
-    fn both(
+    fn write_both(
         &mut self,
         mut write: impl FnMut(&mut Side<W>, usize) -> Result<(), PairFault>,
     ) -> Result<(), PairFault> {
-        if self.uneven {
+        if self.out_of_sync {
             return Err(PairFault::Uneven);
         }
-        self.uneven = true;
+
+        self.out_of_sync = true;
         write(&mut self.people, 0)?;
         write(&mut self.area, 1)?;
-        self.uneven = false;
+        self.out_of_sync = false;
         Ok(())
     }
 
@@ -166,6 +171,7 @@ impl<W: Write> Pair<W> {
         if digest != checked.digest {
             return Err(PairFault::Unchecked);
         }
+
         let ballot = Countable::from(checked);
         // The two lists have the same points in the same order.
         let (position, _) = self
@@ -176,7 +182,8 @@ impl<W: Write> Pair<W> {
         if !self.ballots.insert(digest) {
             return Err(PairFault::Copy);
         }
-        self.both(|side, _| {
+
+        self.write_both(|side, _| {
             let weight = side.credentials.entries().get(position).map_or(0, |entry| entry.weight);
             side.writer.ballot(bytes)?;
             side.ballots.count(position, weight, ballot.clone());
@@ -184,8 +191,8 @@ impl<W: Write> Pair<W> {
         })
     }
 
-    /// Adds the ballots appended since to the sums; worth doing for many at once, because it uses
-    /// all processors.
+    /// Adds the pending ballots to the sums. This runs in parallel, so it is best called on large
+    /// batches.
     pub fn settle(&mut self) {
         self.people.ballots.settle();
         self.area.ballots.settle();
@@ -200,7 +207,8 @@ impl<W: Write> Pair<W> {
                 side.tally.iter().map(|row| EncodedCiphertext::of_all(row)).collect();
             encoded.push(json::to_canonical(&rows)?);
         }
-        self.both(|side, index| {
+
+        self.write_both(|side, index| {
             let (voters, weight) = side.ballots.counted();
             side.writer.end_ballots()?;
             let tally = encoded.get(index).map_or(&[][..], Vec::as_slice);
@@ -244,6 +252,7 @@ impl<W: Write> Pair<W> {
             .owner(owner)
             .and_then(|trustee| trustee.key.as_ref())
             .ok_or(PairFault::Trustee(owner))?;
+
         let mut checked = Vec::with_capacity(2);
         for (side, share) in [(&self.people, people), (&self.area, area)] {
             if side.shares.contains_key(&owner) {
@@ -254,7 +263,8 @@ impl<W: Write> Pair<W> {
                 json::to_canonical(share)?,
             ));
         }
-        self.both(|side, index| {
+
+        self.write_both(|side, index| {
             let Some((factors, bytes)) = checked.get_mut(index) else {
                 return Err(PairFault::Trustee(owner));
             };
@@ -271,9 +281,10 @@ impl<W: Write> Pair<W> {
             solve(&opened, side.ballots.counted().1).ok_or(PairFault::TooLarge)
         };
         let results = [open(&self.people)?, open(&self.area)?];
+
         let [people, area] = &results;
         let bytes = [json::to_canonical(people)?, json::to_canonical(area)?];
-        self.both(|side, index| {
+        self.write_both(|side, index| {
             side.writer.result(bytes.get(index).map_or(&[], Vec::as_slice))?;
             Ok(())
         })?;

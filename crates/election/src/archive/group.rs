@@ -57,8 +57,8 @@ pub(super) struct Group {
 }
 
 impl Group {
-    /// More data members than any event refers to: a file with more of them before an event is
-    /// handed out in pieces, so that memory stays bounded.
+    /// No event refers to this many data members. A longer run is returned in pieces, so that
+    /// memory stays bounded.
     const FULL: usize = 8;
 
     pub(super) fn push(&mut self, member: Member) {
@@ -78,26 +78,26 @@ impl Group {
         self.members.first()?.as_ref().map(|member| member.offset)
     }
 
-    /// Gives the members the roles that `event`, standing at byte `offset`, refers to; reports what
-    /// is missing, left or misplaced.
+    /// Resolves the references of the event at byte `offset`, and reports missing, unreferenced or
+    /// misplaced members.
     pub(super) fn resolve(
         self,
         event: &Event,
         offset: u64,
         faults: &mut Vec<ArchiveFault>,
     ) -> Payload {
-        let mut roles =
-            Roles { group: self, offset, height: event.height, claimed: Vec::new(), faults };
-        let payload = roles.payload(event);
-        roles.check_order();
-        roles.group.report_unreferenced(roles.faults);
+        let mut resolver =
+            Resolver { group: self, offset, height: event.height, claimed: Vec::new(), faults };
+        let payload = resolver.payload(event);
+        resolver.check_order();
+        resolver.group.report_unreferenced(resolver.faults);
         payload
     }
 
     /// Reports every member that nothing refers to.
     pub(super) fn report_unreferenced(self, faults: &mut Vec<ArchiveFault>) {
-        let left = self.members.into_iter().flatten();
-        faults.extend(left.map(|member| ArchiveFault::Unreferenced {
+        let unclaimed = self.members.into_iter().flatten();
+        faults.extend(unclaimed.map(|member| ArchiveFault::Unreferenced {
             offset: member.offset,
             name: member.label,
         }));
@@ -116,18 +116,18 @@ impl Group {
     }
 }
 
-/// Roles being given to the members of a group.
-struct Roles<'a> {
+/// Assigns roles to the members of a group.
+struct Resolver<'a> {
     group: Group,
     /// Offset of the event.
     offset: u64,
     height: u64,
-    /// Position in the group and byte in the file of what was found.
+    /// The role, group position and file offset of each resolved member.
     claimed: Vec<(Role, usize, u64)>,
     faults: &'a mut Vec<ArchiveFault>,
 }
 
-impl Roles<'_> {
+impl Resolver<'_> {
     /// Takes the payloads in the order of the file, except that a payload which refers to others is
     /// taken before them.
     fn payload(&mut self, event: &Event) -> Payload {
@@ -147,6 +147,7 @@ impl Roles<'_> {
             }),
             (_, Some(_)) => {}
         }
+
         match event.kind {
             EventKind::Setup => {
                 let setup = self.referring::<SetupData>(Role::SetupData, event.payload);
@@ -227,6 +228,7 @@ impl Roles<'_> {
         }) {
             self.claimed.rotate_left(1);
         }
+
         let misplaced = self.claimed.windows(2).find_map(|pair| match pair {
             [(_, before, _), (role, at, offset)] if at < before => Some((*role, *offset)),
             _ => None,
@@ -254,6 +256,7 @@ fn has_certificate(setup_data: &[u8]) -> bool {
     struct Certified {
         credentials_certificate: Option<IgnoredAny>,
     }
+
     serde_json::from_slice::<Certified>(setup_data)
         .is_ok_and(|setup| setup.credentials_certificate.is_some())
 }

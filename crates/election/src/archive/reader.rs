@@ -11,7 +11,7 @@ use super::group::{Group, Payload, read_json};
 use super::head::{Head, Timestamp};
 use super::member::{HeaderField, Member, MemberName, Members};
 
-/// One event with its payloads, and all that was found wrong since the entry before.
+/// One event with its payloads, and the faults found since the previous entry.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Entry {
     /// Byte of the file where its first member begins.
@@ -55,9 +55,9 @@ pub struct Reader<R> {
     events: u64,
     /// Found since the last entry.
     faults: Vec<ArchiveFault>,
-    /// Data members without their event, at the end.
-    left: usize,
-    sound: bool,
+    /// The number of trailing data members that have no event.
+    trailing_members: usize,
+    is_valid: bool,
     done: bool,
 }
 
@@ -70,8 +70,8 @@ impl<R: Read> Reader<R> {
             chain: Chain::default(),
             events: 0,
             faults: Vec::new(),
-            left: 0,
-            sound: true,
+            trailing_members: 0,
+            is_valid: true,
             done: false,
         };
         reader.read_head();
@@ -119,12 +119,12 @@ impl<R: Read> Reader<R> {
 
     /// The end of the archive, once it was read completely without a fault.
     pub fn tip(&self) -> Option<Tip> {
-        (self.done && self.sound).then_some(Tip { time: self.time?, chain: self.chain })
+        (self.done && self.is_valid).then_some(Tip { time: self.time?, chain: self.chain })
     }
 
     /// Whether the file ended after a complete event.
     pub(super) fn ended_at_event(&self) -> bool {
-        self.done && !self.members.lost && self.left == 0
+        self.done && !self.members.lost && self.trailing_members == 0
     }
 
     /// Events read so far, also unreadable ones.
@@ -150,6 +150,7 @@ impl<R: Read> Reader<R> {
                 fault,
             });
         }
+
         let offset = group.offset().unwrap_or(member.offset);
         let content = match event {
             Some(event) => {
@@ -163,7 +164,7 @@ impl<R: Read> Reader<R> {
                 None
             }
         };
-        self.hand_out(offset, content)
+        self.emit_entry(offset, content)
     }
 
     fn check_chain(&mut self, event: &Event, offset: u64) {
@@ -193,10 +194,10 @@ impl<R: Read> Reader<R> {
         }
     }
 
-    /// The end of the file, or where it was lost.
+    /// Handles the end of the file, or a fault after which the next member cannot be located.
     fn finish(&mut self, group: Group) -> Option<Entry> {
         self.done = true;
-        self.left = group.len();
+        self.trailing_members = group.len();
         let offset = group.offset().unwrap_or(self.members.offset);
         if !self.members.lost {
             if group.len() > 0 {
@@ -210,12 +211,13 @@ impl<R: Read> Reader<R> {
                 self.faults.push(ArchiveFault::NoSetup { offset: self.members.offset });
             }
         }
-        (!self.faults.is_empty()).then(|| self.hand_out(offset, None))
+
+        (!self.faults.is_empty()).then(|| self.emit_entry(offset, None))
     }
 
-    fn hand_out(&mut self, offset: u64, content: Option<Content>) -> Entry {
+    fn emit_entry(&mut self, offset: u64, content: Option<Content>) -> Entry {
         let faults = std::mem::take(&mut self.faults);
-        self.sound &= faults.is_empty();
+        self.is_valid &= faults.is_empty();
         Entry { offset, content, faults }
     }
 }
@@ -227,16 +229,18 @@ impl<R: Read> Iterator for Reader<R> {
         if self.done {
             return None;
         }
+
         let mut group = Group::default();
         while let Some(member) = self.members.next(&mut self.faults) {
             if is_event(&member) {
                 return Some(self.entry(group, member));
             }
+
             group.push(member);
             if group.is_full() {
                 let offset = group.offset().unwrap_or(self.members.offset);
                 group.report_unreferenced(&mut self.faults);
-                return Some(self.hand_out(offset, None));
+                return Some(self.emit_entry(offset, None));
             }
         }
         self.finish(group)

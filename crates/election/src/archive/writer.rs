@@ -29,7 +29,7 @@ pub enum WriteError {
         /// Its bytes.
         size: usize,
     },
-    /// A value has no JSON. Nothing was written.
+    /// A value could not be serialised as JSON. Nothing was written.
     #[error(transparent)]
     Json(#[from] JsonFault),
     /// The output failed. A part of the event may have been written: read the archive again before
@@ -73,6 +73,7 @@ impl<W: Write> Writer<W> {
             trustees: Digest::of(setup.trustees),
             credentials: Digest::of(setup.credentials),
         })?;
+
         let mut bytes = Vec::new();
         write_member(&mut bytes, MemberName::Head, &to_canonical(&Head::new(time))?, time);
         writer.append(
@@ -159,6 +160,7 @@ impl<W: Write> Writer<W> {
         {
             return Err(WriteError::Order { kind, after });
         }
+
         let mut payload = None;
         for &body in data {
             if u64::try_from(body.len()).is_ok_and(|size| size > MAX_MEMBER) {
@@ -168,6 +170,7 @@ impl<W: Write> Writer<W> {
             write_member(&mut bytes, MemberName::Data(digest), body, self.time);
             payload = Some(digest);
         }
+
         let event = self.chain.next(kind, payload);
         let body = to_canonical(&event)?;
         let digest = Digest::of(&body);

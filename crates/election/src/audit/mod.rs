@@ -35,12 +35,12 @@ pub enum Check {
     /// Stricter than the independent tool 3.3: a Setup with `credentials_certificate` is refused,
     /// because what it certifies is not checked here.
     Digests,
-    /// Every event names the one before by its SHA-256 and has the next number: nothing was
-    /// exchanged, removed or inserted without making all later events anew.
+    /// Every event refers to its predecessor by SHA-256 and has the next height, so nothing can be
+    /// replaced, removed or inserted without rebuilding all later events.
     Chain,
-    /// The events are `Setup Ballot* (EndBallots (EncryptedTally (PartialDecryption*
-    /// Result?)?)?)?`. The independent tool does not ask this, and counts only part of the ballots
-    /// where the order is another.
+    /// The events follow `Setup Ballot* (EndBallots (EncryptedTally (PartialDecryption*
+    /// Result?)?)?)?`. The independent tool does not check this, and counts only some of the
+    /// ballots if the order differs.
     Grammar,
     /// The election is of version 1, group Ed25519, with homomorphic questions that can be answered
     /// and a proper public key.
@@ -56,10 +56,10 @@ pub enum Check {
     ElectionKey,
     /// The credentials are distinct points of prime order with plain decimal weights.
     ///
-    /// Decisions: an entry without a weight counts 1, as the format says, also among others with
-    /// weights; and any order is admitted. Both are the author's free choice and bound by the
-    /// chain. Whether the weights are the right ones only the owners' roll can show; the sum is
-    /// printed so that it can be compared. A weight of 0 is a weight.
+    /// As the format specifies, an entry without a weight counts as 1, even if other entries have
+    /// weights. Entries may be in any order. Both are the author's choice and are fixed by the
+    /// chain. Only the owner roll can show whether the weights are correct, so their sum is printed
+    /// for comparison. A weight of 0 is valid.
     ///
     /// Stricter than the independent tool: weights are plain decimal, and their sum is at most 2^63
     /// − 1.
@@ -68,8 +68,8 @@ pub enum Check {
     /// and their number is allowed, and signed by its credential. The independent tool's `verify`
     /// does not refuse all others; its `verify-ballot` does.
     ///
-    /// Decision: a ciphertext with randomness 0 (alpha is the identity) is refused: it is
-    /// well-formed, but no secret to anybody.
+    /// A ciphertext with randomness 0 (alpha is the identity) is rejected. It is well-formed, but
+    /// anyone can read it.
     Ballots,
     /// Every ballot's credential is listed.
     BallotCredentials,
@@ -93,7 +93,7 @@ pub enum Check {
     Shares,
     /// Enough trustees took part: every single one, and of each joint key at least the threshold.
     Quorum,
-    /// The published numbers are what the shares open, each recomputed by one multiplication.
+    /// The published numbers match the decrypted totals. Each is checked with one multiplication.
     Result,
 }
 

@@ -49,7 +49,7 @@ pub fn audit<R: Read + Send>(input: R, progress: &mut dyn FnMut(Progress)) -> Re
         // Read the next chunk while the current one is being checked.
         let (next, examined) =
             rayon::join(|| read_chunk(&mut reader), || audit.check_ballots(chunk, &HashMap::new()));
-        audit.process_all(examined);
+        audit.take_all(examined);
         progress(Progress { bytes: reader.bytes_read(), ballots: audit.ballots });
         chunk = next;
     }
@@ -85,7 +85,7 @@ pub(crate) fn audit_pair<P: Read + Send, A: Read + Send>(
         };
 
         let (next, (first, second)) = rayon::join(read, check_ballots);
-        rayon::join(|| people.process_all(first), || area.process_all(second));
+        rayon::join(|| people.take_all(first), || area.take_all(second));
 
         let bytes = people_reader.bytes_read().saturating_add(area_reader.bytes_read());
         progress(Progress { bytes, ballots: people.ballots });
@@ -264,14 +264,14 @@ impl Audit {
         examined
     }
 
-    fn process_all(&mut self, examined: Vec<ExaminedEntry>) {
-        examined.into_iter().for_each(|examined| self.process(examined));
+    fn take_all(&mut self, examined: Vec<ExaminedEntry>) {
+        examined.into_iter().for_each(|examined| self.take(examined));
         if let Some(setup) = &mut self.setup {
             setup.ballots.iter_mut().for_each(BallotBox::settle);
         }
     }
 
-    fn process(&mut self, ExaminedEntry { entry, ballot }: ExaminedEntry) {
+    fn take(&mut self, ExaminedEntry { entry, ballot }: ExaminedEntry) {
         for fault in entry.faults {
             let check = match fault.class() {
                 FaultClass::Bytes => Check::Bytes,
@@ -294,27 +294,23 @@ impl Audit {
         let in_order = self.last <= Some(event.kind);
         match payload {
             Payload::Setup { election, trustees, credentials } if self.setup.is_none() => {
-                self.process_setup(
-                    election.as_deref(),
-                    trustees.as_deref(),
-                    credentials.as_deref(),
-                );
+                self.take_setup(election.as_deref(), trustees.as_deref(), credentials.as_deref());
             }
             Payload::Setup { .. } | Payload::EndBallots => {}
             Payload::Ballot(_) => {
                 self.ballots = self.ballots.saturating_add(1);
                 if let Some(ballot) = ballot {
-                    self.process_ballot(event.payload, event.height, ballot, in_order);
+                    self.take_ballot(event.payload, event.height, ballot, in_order);
                 }
             }
             Payload::EncryptedTally { encrypted_tally, sized } => {
                 self.facts.tally_event.get_or_insert(digest);
-                self.process_tally(encrypted_tally.as_deref(), sized);
+                self.take_tally(encrypted_tally.as_deref(), sized);
             }
             Payload::PartialDecryption { partial_decryption, owner } => {
-                self.process_share(partial_decryption.as_deref(), owner);
+                self.take_share(partial_decryption.as_deref(), owner);
             }
-            Payload::Result(result) => self.process_result(result.as_deref()),
+            Payload::Result(result) => self.take_result(result.as_deref()),
         }
 
         self.last = self.last.max(Some(event.kind));
@@ -326,7 +322,7 @@ impl Audit {
         self.findings_of(check).fail(offset, height, fault);
     }
 
-    fn process_setup(
+    fn take_setup(
         &mut self,
         election: Option<&[u8]>,
         trustees: Option<&[u8]>,
@@ -378,7 +374,7 @@ impl Audit {
         self.setup = Some(Setup { election, trustees, credentials, ballots });
     }
 
-    fn process_ballot(
+    fn take_ballot(
         &mut self,
         digest: Option<Digest>,
         height: u64,
@@ -427,7 +423,7 @@ impl Audit {
         faults.into_iter().for_each(|(check, fault)| self.fail(check, fault));
     }
 
-    fn process_tally(&mut self, bytes: Option<&[u8]>, sized: Option<SizedEncryptedTally>) {
+    fn take_tally(&mut self, bytes: Option<&[u8]>, sized: Option<SizedEncryptedTally>) {
         // A second tally is already a grammar fault, so there is no point in recomputing the sums.
         if std::mem::replace(&mut self.tallied, true) {
             return;
@@ -494,7 +490,7 @@ impl Audit {
         faults.into_iter().for_each(|(check, fault)| self.fail(check, fault));
     }
 
-    fn process_share(&mut self, bytes: Option<&[u8]>, owner: Option<u32>) {
+    fn take_share(&mut self, bytes: Option<&[u8]>, owner: Option<u32>) {
         self.findings_of(Check::Shares).examine(1);
         let (Some(bytes), Some(owner)) =
             (bytes, owner.and_then(|owner| usize::try_from(owner).ok()))
@@ -529,7 +525,7 @@ impl Audit {
         }
     }
 
-    fn process_result(&mut self, bytes: Option<&[u8]>) {
+    fn take_result(&mut self, bytes: Option<&[u8]>) {
         let Some(bytes) = bytes else { return };
         match json::from_canonical::<ElectionResult>(bytes) {
             Ok(result) if self.result.is_none() => self.result = Some(result),

@@ -92,6 +92,7 @@ impl Hints {
         check_shape(election, &ballot)?;
         let points = read_points(election, &ballot)?;
         let claims = claims::of_ballot(election, &ballot, &encode_sums(&points));
+
         let mut all = Vec::new();
         for (question, own) in points.iter().enumerate() {
             all.extend(own.choices.iter().flat_map(|c| [c.alpha, c.beta]));
@@ -100,6 +101,7 @@ impl Hints {
                 of_question.flat_map(|claim| list_branches(claim, &points)).collect();
             all.extend(recompute(election.public_key(), &branches));
         }
+
         let eighth = Scalar::from(8).invert().unwrap_or_default();
         let eighths: Vec<Point> = all.iter().map(|point| point.times_public(&eighth)).collect();
         Ok(Self(Encoding::of_all(&eighths)))
@@ -150,17 +152,19 @@ pub(super) fn check_batch_with<R: CryptoRng + ?Sized>(
     batch: &[HintedBallot<'_>],
     rng: &mut R,
 ) -> Vec<Verdict> {
-    let prepare = |hinted: &HintedBallot<'_>| -> Result<_, Stop> {
+    let prepare = |hinted: &HintedBallot<'_>| -> Result<_, EarlyExit> {
         let ballot = Ballot::parse(hinted.ballot).map_err(BallotFault::from)?;
-        stage(arithmetic, election, credentials, hinted, &ballot)
+        prepare_ballot(arithmetic, election, credentials, hinted, &ballot)
     };
-    let verdicts = judge(arithmetic, batch.iter().map(prepare).collect(), rng, |ballot| {
-        ballot.to_checked(arithmetic)
-    });
+    let verdicts =
+        check_equations(arithmetic, batch.iter().map(prepare).collect(), rng, |ballot| {
+            ballot.to_checked(arithmetic)
+        });
+
     let verdict =
-        |(hinted, verdict): (&HintedBallot<'_>, Result<CheckedBallot, Stop>)| match verdict {
+        |(hinted, verdict): (&HintedBallot<'_>, Result<CheckedBallot, EarlyExit>)| match verdict {
             Ok(checked) => Verdict { ballot: Ok(checked), hints: Ok(()) },
-            Err(stop) => stop.decide(election, credentials, hinted),
+            Err(exit) => exit.decide(election, credentials, hinted),
         };
     batch.iter().zip(verdicts).map(verdict).collect()
 }
@@ -186,14 +190,15 @@ pub fn admit_batch<R: CryptoRng + ?Sized>(
     rng: &mut R,
 ) -> Vec<(Result<(), BallotFault>, Result<(), HintsFault>)> {
     let verdicts = match find_vectors() {
-        Some(vectors) => judge_submissions(vectors, batch, rng),
-        None => judge_submissions(Library, batch, rng),
+        Some(vectors) => check_submissions(vectors, batch, rng),
+        None => check_submissions(Library, batch, rng),
     };
-    let verdict = |(submission, verdict): (&Submission<'_>, Result<(), Stop>)| match verdict {
+
+    let verdict = |(submission, verdict): (&Submission<'_>, Result<(), EarlyExit>)| match verdict {
         Ok(()) => (Ok(()), Ok(())),
-        Err(stop) => {
+        Err(exit) => {
             let Verdict { ballot, hints } =
-                stop.decide(submission.election, submission.credentials, &submission.hinted);
+                exit.decide(submission.election, submission.credentials, &submission.hinted);
             (ballot.map(drop), hints)
         }
     };
@@ -201,33 +206,35 @@ pub fn admit_batch<R: CryptoRng + ?Sized>(
 }
 
 #[cfg(feature = "service")]
-fn judge_submissions<R: CryptoRng + ?Sized>(
+fn check_submissions<R: CryptoRng + ?Sized>(
     arithmetic: impl Arithmetic,
     batch: &[Submission<'_>],
     rng: &mut R,
-) -> Vec<Result<(), Stop>> {
-    let staged = batch
-        .iter()
-        .map(|one| stage(arithmetic, one.election, one.credentials, &one.hinted, one.parsed));
-    judge(arithmetic, staged.collect(), rng, |_| Ok(()))
+) -> Vec<Result<(), EarlyExit>> {
+    let prepared = batch.iter().map(|one| {
+        prepare_ballot(arithmetic, one.election, one.credentials, &one.hinted, one.parsed)
+    });
+    check_equations(arithmetic, prepared.collect(), rng, |_| Ok(()))
 }
 
-/// Step 5 for the ballots that passed the others. `admit` is called for each ballot that passes it.
-fn judge<A: Arithmetic, R: CryptoRng + ?Sized, T>(
+/// Runs step 5 on the ballots that passed steps 0 to 4, and calls `admit` for each one that passes.
+fn check_equations<A: Arithmetic, R: CryptoRng + ?Sized, T>(
     arithmetic: A,
-    staged: Vec<Result<PreparedBallot<A>, Stop>>,
+    prepared: Vec<Result<PreparedBallot<A>, EarlyExit>>,
     rng: &mut R,
     admit: impl Fn(&PreparedBallot<A>) -> Result<T, HintsFault>,
-) -> Vec<Result<T, Stop>> {
-    let ready: Vec<&PreparedBallot<A>> = staged.iter().flatten().collect();
-    let together = equations_hold(arithmetic, &ready, rng);
-    let alone = ready.len() == 1;
-    let verdict = |staged: Result<PreparedBallot<A>, Stop>| {
-        let staged = staged?;
-        let holds = together || (!alone && equations_hold(arithmetic, &[&staged], rng));
-        Ok(if holds { admit(&staged) } else { Err(HintsFault::Proofs) }?)
+) -> Vec<Result<T, EarlyExit>> {
+    let ready: Vec<&PreparedBallot<A>> = prepared.iter().flatten().collect();
+    let batch_holds = equations_hold(arithmetic, &ready, rng);
+    let is_only_ballot = ready.len() == 1;
+
+    let verdict = |prepared: Result<PreparedBallot<A>, EarlyExit>| {
+        let prepared = prepared?;
+        let holds =
+            batch_holds || (!is_only_ballot && equations_hold(arithmetic, &[&prepared], rng));
+        Ok(if holds { admit(&prepared) } else { Err(HintsFault::Proofs) }?)
     };
-    staged.into_iter().map(verdict).collect()
+    prepared.into_iter().map(verdict).collect()
 }
 
 /// A ballot after steps 0 to 4.
@@ -249,7 +256,7 @@ struct PreparedAnswer<A: Arithmetic> {
     choices: Vec<[A::Point; 2]>,
     /// Their hints.
     eighths: Vec<[Encoding; 2]>,
-    /// Index of the first choice that is an answer: 1 where "blank" stands before it.
+    /// Index of the first choice that is an answer: 1 if "blank" comes first, otherwise 0.
     first_answer: usize,
 }
 
@@ -261,14 +268,14 @@ struct Equation {
 }
 
 /// Why a ballot leaves the batch before the equations.
-enum Stop {
+enum EarlyExit {
     /// The compact check would refuse it for the same reason.
     Ballot(BallotFault),
     /// Nothing is known about the ballot yet.
     Hints(HintsFault),
 }
 
-impl Stop {
+impl EarlyExit {
     /// The verdict, by the compact check if the hints were at fault.
     fn decide(
         self,
@@ -286,42 +293,43 @@ impl Stop {
     }
 }
 
-impl From<BallotFault> for Stop {
+impl From<BallotFault> for EarlyExit {
     fn from(fault: BallotFault) -> Self {
         Self::Ballot(fault)
     }
 }
 
-impl From<HintsFault> for Stop {
+impl From<HintsFault> for EarlyExit {
     fn from(fault: HintsFault) -> Self {
         Self::Hints(fault)
     }
 }
 
 /// Steps 0 to 4 for one ballot.
-fn stage<A: Arithmetic>(
+fn prepare_ballot<A: Arithmetic>(
     arithmetic: A,
     election: &Election,
     credentials: &CredentialList,
     hinted: &HintedBallot<'_>,
     ballot: &Ballot,
-) -> Result<PreparedBallot<A>, Stop> {
+) -> Result<PreparedBallot<A>, EarlyExit> {
     check_shape(election, ballot)?;
     let digest = check_signature(credentials, ballot, hinted.ballot)?;
+
     let hints = Hints::parse(hinted.hints)?.0;
-    let expected = ballot.answers.iter().map(hints_of_answer).fold(0, usize::saturating_add);
+    let expected = ballot.answers.iter().map(hint_count).fold(0, usize::saturating_add);
     if hints.len() != expected {
         return Err(HintsFault::Count { found: hints.len(), expected }.into());
     }
     let points = arithmetic.decode_times_eight(&hints).map_err(HintsFault::Point)?;
 
-    // Deal the points out, question by question: ciphertexts first, then commitments.
+    // Split the points by question. Each has its ciphertexts first, then its commitments.
     let mut points = points.as_slice();
     let mut hints = hints.as_slice();
     let mut answers = Vec::with_capacity(ballot.answers.len());
     let mut commitments = Vec::with_capacity(expected);
     for (answer, asked) in ballot.answers.iter().zip(&election.parameters().questions) {
-        let all = ..hints_of_answer(answer);
+        let all = ..hint_count(answer);
         let of_choices = ..answer.choices.len().saturating_mul(2);
         let (mut points, mut hints) =
             points.split_off(all).zip(hints.split_off(all)).ok_or(HintsFault::Proofs)?;
@@ -329,6 +337,7 @@ fn stage<A: Arithmetic>(
             .split_off(of_choices)
             .zip(hints.split_off(of_choices))
             .ok_or(HintsFault::Proofs)?;
+
         let choices = choices.as_chunks().0.to_vec();
         let eighths = eighths.as_chunks().0.to_vec();
         answers.push(PreparedAnswer {
@@ -347,6 +356,7 @@ fn stage<A: Arithmetic>(
     let (encoded_commitments, others) =
         encoded.split_at_checked(commitments.len()).unwrap_or_default();
     let (sums, ciphertexts) = others.split_at_checked(sums.len()).unwrap_or_default();
+
     let texts = ballot
         .answers
         .iter()
@@ -354,11 +364,13 @@ fn stage<A: Arithmetic>(
     if !ciphertexts.iter().eq(texts) {
         return Err(HintsFault::Ciphertexts.into());
     }
-    // From here on the points are proved to be the ballot's own: a fault in them is the ballot's,
-    // not the hints'.
+
+    // The points are now known to match the ballot, so a fault in them is a fault in the ballot
+    // rather than in the hints.
     check_nonzero_randomness(ballot)?;
     let claims = claims::of_ballot(election, ballot, &EncodedCiphertext::from_pairs(sums));
     check_challenges(&claims, encoded_commitments).map_err(|_| HintsFault::Proofs)?;
+
     let mut equations = Vec::with_capacity(commitments.len());
     for claim in claims {
         let question = claim.place.question;
@@ -369,6 +381,7 @@ fn stage<A: Arithmetic>(
             proof: *proof,
         }));
     }
+
     Ok(PreparedBallot {
         key: election.public_key().point(),
         credential: ballot.credential,
@@ -380,7 +393,7 @@ fn stage<A: Arithmetic>(
 }
 
 /// Two hints for each ciphertext and for each branch of each proof.
-fn hints_of_answer(answer: &super::Answer) -> usize {
+fn hint_count(answer: &super::Answer) -> usize {
     let individual = answer.individual_proofs.iter().map(Vec::len).fold(0, usize::saturating_add);
     let blank = answer.blank_proof.as_ref().map_or(0, Vec::len);
     [answer.choices.len(), individual, answer.overall_proof.len(), blank]
@@ -430,14 +443,16 @@ fn equations_hold<A: Arithmetic, R: CryptoRng + ?Sized>(
     let mut keys: Vec<(Point, Scalar, Scalar)> = Vec::new();
     for ballot in ballots {
         // Neighbours with the same key share one multiplication.
-        let (key, mut of_key, mut of_generator) = keys
+        let (key, mut key_coefficient, mut generator_coefficient) = keys
             .pop_if(|(key, ..)| *key == ballot.key)
             .unwrap_or((ballot.key, Scalar::ZERO, Scalar::ZERO));
+
         // Coefficients of alpha and beta: of each choice, and of the sum, which in the end is added
         // to every choice in it.
-        let choices = ballot.answers.iter().map(|own| vec![[Scalar::ZERO; 2]; own.choices.len()]);
-        let mut of_choices: Vec<Vec<[Scalar; 2]>> = choices.collect();
-        let mut of_sums = vec![[Scalar::ZERO; 2]; ballot.answers.len()];
+        let choices =
+            ballot.answers.iter().map(|answer| vec![[Scalar::ZERO; 2]; answer.choices.len()]);
+        let mut choice_coefficients: Vec<Vec<[Scalar; 2]>> = choices.collect();
+        let mut sum_coefficients = vec![[Scalar::ZERO; 2]; ballot.answers.len()];
         for (Equation { question, branch, proof }, [a, b]) in
             ballot.equations.iter().zip(ballot.commitments.as_chunks().0)
         {
@@ -445,39 +460,47 @@ fn equations_hold<A: Arithmetic, R: CryptoRng + ?Sized>(
             let weight_a = Scalar::random_128(rng);
             let weight_b = Scalar::random_128(rng);
             terms.extend([(weight_a, a), (weight_b, b)]);
+
             let weight_a_c = weight_a * c;
             let weight_b_c = weight_b * c;
-            of_generator = of_generator + weight_a * t;
+            generator_coefficient = generator_coefficient + weight_a * t;
             if branch.value != 0 {
-                of_generator = of_generator - weight_b_c * Scalar::from(branch.value);
+                generator_coefficient =
+                    generator_coefficient - weight_b_c * Scalar::from(branch.value);
             }
-            of_key = of_key + weight_b * t;
+            key_coefficient = key_coefficient + weight_b * t;
+
             let coefficients = match branch.source {
-                Source::Sum => of_sums.get_mut(*question),
+                Source::Sum => sum_coefficients.get_mut(*question),
                 Source::Choice(choice) => {
-                    of_choices.get_mut(*question).and_then(|row| row.get_mut(choice))
+                    choice_coefficients.get_mut(*question).and_then(|row| row.get_mut(choice))
                 }
             };
             let Some([alpha, beta]) = coefficients else { return false };
             *alpha = *alpha - weight_a_c;
             *beta = *beta - weight_b_c;
         }
-        for ((own, of_choices), [sum_alpha, sum_beta]) in
-            ballot.answers.iter().zip(of_choices).zip(of_sums)
+
+        for ((answer, choice_coefficients), [sum_alpha, sum_beta]) in
+            ballot.answers.iter().zip(choice_coefficients).zip(sum_coefficients)
         {
-            for (choice, (points, [alpha, beta])) in own.choices.iter().zip(of_choices).enumerate()
+            for (choice, (points, [alpha, beta])) in
+                answer.choices.iter().zip(choice_coefficients).enumerate()
             {
-                let in_sum = choice >= own.first_answer;
+                let in_sum = choice >= answer.first_answer;
                 let scalars =
                     if in_sum { [alpha + sum_alpha, beta + sum_beta] } else { [alpha, beta] };
                 terms.extend(scalars.into_iter().zip(points));
             }
         }
-        keys.push((key, of_key, of_generator));
+        keys.push((key, key_coefficient, generator_coefficient));
     }
+
     let expected: Point = keys
         .iter()
-        .map(|(key, of_key, of_generator)| key.times_plus_generator_times(of_key, of_generator))
+        .map(|(key, key_coefficient, generator_coefficient)| {
+            key.times_plus_generator_times(key_coefficient, generator_coefficient)
+        })
         .sum();
     arithmetic.encode_all(&[arithmetic.weighted_sum(&terms)]) == [expected.encode()]
 }
@@ -491,7 +514,8 @@ mod tests {
     use crate::ballot::make::Selection;
     use crate::ballot::tests::{cast, election_with_key, question};
 
-    /// A batch that fails is checked again ballot by ballot, so no verdict would show a wrong sum.
+    /// Tested directly, because a failed batch is rechecked ballot by ballot and the verdicts would
+    /// hide a wrong sum.
     #[test]
     fn mixed_election_batch_verifies_only_with_the_right_keys() {
         let prepare = |(key, seed): (u64, u8)| {
@@ -499,7 +523,7 @@ mod tests {
             let bytes = cast(&election, &[Selection::Answers(vec![true, false])], seed);
             let hints = Hints::of_ballot(&election, &bytes).unwrap().to_text();
             let hinted = HintedBallot { ballot: &bytes, hints: &hints };
-            stage(
+            prepare_ballot(
                 Library,
                 &election,
                 &CredentialList::default(),
@@ -513,6 +537,7 @@ mod tests {
             let ballots: Vec<&PreparedBallot<Library>> = ballots.iter().collect();
             equations_hold(Library, &ballots, &mut ChaCha20Rng::from_seed([3; 32]))
         };
+
         let mut ballots = [(7, 1), (7, 2), (8, 3), (7, 4)].map(prepare);
         assert!(hold(&ballots));
         ballots[2].key = ballots[0].key;

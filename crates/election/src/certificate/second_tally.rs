@@ -45,7 +45,7 @@ pub fn second_tally_without(
     (silent, blank): (Weight, BlankBallots),
 ) -> Result<Vec<SecondTallyItem>, OutcomeFault> {
     let results: Vec<DecisionItem> = results.iter().cloned().map(DecisionItem::from).collect();
-    follow_majorities(&CountedItem::wrap(items), &results, strikes, (silent, blank))
+    follow_majorities(&CountedItem::wrap(items), &results, strikes, silent, blank)
 }
 
 /// As [`second_tally_without`], for items of either version.
@@ -53,7 +53,8 @@ pub(crate) fn follow_majorities(
     items: &[CountedItem],
     results: &[DecisionItem],
     strikes: &[Strike],
-    (silent, blank): (Weight, BlankBallots),
+    silent: Weight,
+    blank: BlankBallots,
 ) -> Result<Vec<SecondTallyItem>, OutcomeFault> {
     let one = |(at, (item, result)): (usize, (&CountedItem, &DecisionItem))| match (item, result) {
         (
@@ -69,6 +70,7 @@ pub(crate) fn follow_majorities(
             let positions: Vec<usize> = struck.iter().map(|strike| strike.candidate).collect();
             let (votes, reading) =
                 followed_committee_without(committee, &votes, &positions, silent)?;
+
             let say = |language| {
                 let mut said = vec![
                     participation_sentence(language, reading.took_part, turnout.total),

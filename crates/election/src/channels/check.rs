@@ -24,19 +24,19 @@ pub enum ChannelsFault {
         /// The leaf.
         index: u64,
     },
-    /// Paper that the log calls a ballot, or the other way about.
+    /// The line says paper and the log says electronic, or vice versa.
     #[error("entry {index}: the channel is not what the log has there")]
     Channel {
         /// The leaf.
         index: u64,
     },
-    /// Another minute than the leaf's.
+    /// The minute differs from the leaf's.
     #[error("entry {index}: the time is not the one in the log")]
     Time {
         /// The leaf.
         index: u64,
     },
-    /// A way of recognising voters that the rule set does not have.
+    /// An ID method that the rule set does not allow.
     #[error("entry {index}: the rule set does not recognise voters so")]
     Level {
         /// The leaf.
@@ -67,6 +67,7 @@ pub fn faults(lines: &[Line], history: &History, levels: &[Identification]) -> V
             continue;
         };
         let Some(entry) = entries.get(at) else { continue };
+
         // Both ascend, so the entries in between have no line.
         faults.extend(
             entries
@@ -76,6 +77,7 @@ pub fn faults(lines: &[Line], history: &History, levels: &[Identification]) -> V
                 .map(|entry| ChannelsFault::Missing { index: entry.index }),
         );
         seen = at.saturating_add(1);
+
         if entry.paper != (line.channel == Channel::Paper) {
             faults.push(ChannelsFault::Channel { index });
         }
@@ -85,12 +87,14 @@ pub fn faults(lines: &[Line], history: &History, levels: &[Identification]) -> V
         if !entry.paper && !levels.contains(&line.level) {
             faults.push(ChannelsFault::Level { index });
         }
+
         let (other, credential) =
             *serials.entry(line.serial_digest).or_insert((index, entry.credential));
         if credential != entry.credential {
             faults.push(ChannelsFault::Serial { index, other });
         }
     }
+
     faults.extend(
         entries
             .get(seen..)

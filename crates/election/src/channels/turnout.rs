@@ -34,7 +34,7 @@ pub struct Participation {
 /// Why participation cannot be computed from a log and `ballots.jsonl`.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum TurnoutFault {
-    /// A ballot or paper of somebody who is not entitled.
+    /// An electronic or paper ballot has an unlisted credential.
     #[error("entry {index}: the credential is not listed")]
     NotListed {
         /// The leaf.
@@ -71,6 +71,7 @@ impl Participation {
             *sum = sum.plus(weight).ok_or(TurnoutFault::TooLarge)?;
             Ok(())
         };
+
         for ballot in history.counting() {
             let index = ballot.index;
             let line = lines
@@ -86,6 +87,7 @@ impl Participation {
         for (_, weight) in paper_voters(history, area)? {
             add(Channel::Paper, weight)?;
         }
+
         let sum = |channel| by_channel.get(&channel).copied().unwrap_or_default();
         let electronic = sum(Channel::Electronic);
         let paper = sum(Channel::Paper);

@@ -77,7 +77,7 @@ fn channel() -> impl Strategy<Value = ChannelTotals> {
 
 proptest! {
     #[test]
-    fn exposure_count_matches_brute_force_and_never_exceeds_it_on_a_budget(channel in channel(), budget in 0..600_u64) {
+    fn the_count_is_that_of_brute_force_and_never_more(channel in channel(), budget in 0..600_u64) {
         let expected = count_by_brute_force(&channel);
         prop_assert_eq!(channel.count_exposed(), expected);
         prop_assert!(channel.count_exposed_within(budget) <= expected);

@@ -29,7 +29,7 @@ use crate::trustees::{Group, Trustees};
 
 const TAG: &str = "yepiao/close/v1";
 
-/// Statement C. [`fmt::Display`] and [`FromStr`] write and read its one text.
+/// Statement C. [`fmt::Display`] and [`FromStr`] use its canonical form.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Statement {
     /// φ of the election.
@@ -59,6 +59,7 @@ impl FromStr for Statement {
         let [TAG, phi, size, root, people, area] = parts[..] else {
             return Err(ClosingFault::Statement);
         };
+
         let digest = |text: &str| text.parse::<Digest>().map_err(|_| ClosingFault::Statement);
         let Count(size) = size.parse().map_err(|_| ClosingFault::Statement)?;
         let phi = phi.to_owned();
@@ -102,6 +103,7 @@ impl Statement {
         let owner = usize::try_from(signature.owner).unwrap_or(usize::MAX);
         let trustee = trustees.owner(owner).ok_or(ClosingFault::NoSuchTrustee { owner })?;
         let key = trustee.key.ok_or(ClosingFault::NoSuchTrustee { owner })?;
+
         let proof = Proof { challenge: signature.challenge, response: signature.response };
         let text = self.signed_text(&key.encode());
         if signature::verify(&key, &text, &proof) {
@@ -140,13 +142,13 @@ pub enum ClosingFault {
     /// Not the canonical JSON of `closing.json`.
     #[error("{0}")]
     Json(#[from] JsonFault),
-    /// The statement is not of its form.
+    /// The statement is malformed.
     #[error("the statement is not of the form {TAG}|φ|size|root|people|area")]
     Statement,
     /// A statement about other tallies or another log.
     #[error("the trustees signed another statement")]
     OtherStatement,
-    /// Signatures not by ascending owner.
+    /// The signatures are not in strictly ascending order of owner.
     #[error("the signatures are not by ascending owner, each once")]
     Order,
     /// There is no trustee with this number, or not with a proper key.
@@ -212,13 +214,16 @@ impl Closing {
             Ok(statement) if statement != *expected => return vec![ClosingFault::OtherStatement],
             Ok(_) => {}
         }
-        // First, because it bounds the work: without repeated trustees there are no more signatures
-        // to verify than trustees.
+
+        // Check this first to bound the work: without duplicates, there is at most one signature to
+        // verify per trustee.
         if !self.signatures.is_sorted_by(|a, b| a.owner < b.owner) {
             return vec![ClosingFault::Order];
         }
+
         let verify = |signature| expected.verify(trustees, signature).err();
         let mut faults: Vec<ClosingFault> = self.signatures.iter().filter_map(verify).collect();
+
         let signed = |owner: usize| {
             self.signatures.iter().any(|signature| usize::try_from(signature.owner) == Ok(owner))
         };

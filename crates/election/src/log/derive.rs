@@ -16,22 +16,23 @@ use crate::ballot::{BallotFault, CheckedBallot};
 use crate::pair::{Pair, PairFault, PairFiles};
 use crate::parameters::Election;
 
-/// Ballots held and checked together, by all processors.
+/// The number of ballots to load and check in one parallel batch.
 const CHUNK: usize = 256;
 
 /// Why archives cannot be made from a log.
 #[derive(Debug, thiserror::Error)]
 pub enum DeriveFault {
-    /// The log is not in order: its first fault.
+    /// The first fault in an invalid log.
     #[error("{0}")]
     Log(LogFault),
-    /// The log has no `open`, or for another opening or election.
+    /// The log has no `open` entry, or it refers to another opening or election.
     #[error("the log does not begin with this opening and election")]
     OtherOpening,
-    /// The log has neither `close` nor a cancellation, or at a time no archive can carry.
+    /// The log was neither closed nor cancelled, or its end time is outside the archive format's
+    /// range.
     #[error("the log was not closed")]
     NotClosed,
-    /// A ballot or paper of somebody who is not entitled.
+    /// An electronic or paper ballot has an unlisted credential.
     #[error("entry {index}: the credential is not listed")]
     NotListed {
         /// The leaf.
@@ -49,7 +50,7 @@ pub enum DeriveFault {
         /// The leaf.
         index: u64,
     },
-    /// The ballot of a leaf does not hold.
+    /// The logged ballot is invalid.
     #[error("entry {index}: {fault}")]
     Ballot {
         /// The leaf.
@@ -57,7 +58,7 @@ pub enum DeriveFault {
         /// The fault.
         fault: BallotFault,
     },
-    /// The archives cannot be written, or their setup is not in order.
+    /// The archives cannot be written, or their setup is invalid.
     #[error("{0}")]
     Pair(#[from] PairFault),
 }
@@ -81,12 +82,14 @@ pub fn derive<W: Write>(
     if let Some(fault) = history.faults.first() {
         return Err(DeriveFault::Log(fault.clone()));
     }
+
     let time = history.timestamp().ok_or(DeriveFault::NotClosed)?;
     let mut pair = Pair::create(people, area, time, files)?;
     let opened = history.opening.as_ref().map(|(opening, phi)| (*opening, phi.as_str()));
     if opened != Some((opening, pair.election().phi())) {
         return Err(DeriveFault::OtherOpening);
     }
+
     let voted = history.ballots.iter().map(|ballot| (ballot.index, ballot.credential));
     let papers = history.papers.iter().map(|paper| (paper.index, paper.credential));
     if let Some((index, _)) = voted.chain(papers).find(|(_, credential)| !pair.lists(credential)) {
@@ -98,14 +101,17 @@ pub fn derive<W: Write>(
         let fetched =
             chunk.iter().map(|ballot| Ok((*ballot, fetch(ballot.sha256).ok_or(missing(ballot))?)));
         let fetched = fetched.collect::<Result<Vec<_>, DeriveFault>>()?;
+
         let election = pair.election();
         let checked = fetched.par_iter().map(|(ballot, bytes)| recheck(election, ballot, bytes));
         let checked = checked.collect::<Result<Vec<CheckedBallot>, DeriveFault>>()?;
+
         for ((_, bytes), checked) in fetched.iter().zip(checked) {
             pair.ballot(bytes, checked)?;
         }
         pair.settle();
     }
+
     if history.closed.is_some() {
         pair.close()?;
     }
@@ -125,6 +131,7 @@ fn recheck(
     if Digest::of(bytes) != ballot.sha256 {
         return Err(DeriveFault::OtherBallot { index });
     }
+
     let checked = check(election, bytes).map_err(|fault| DeriveFault::Ballot { index, fault })?;
     if checked.credential == ballot.credential {
         Ok(checked)

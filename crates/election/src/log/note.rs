@@ -23,7 +23,7 @@ use crate::text::is_hidden;
 
 /// The longest note that is read, in bytes.
 pub const MAX_NOTE: usize = 1 << 20;
-/// The most signatures that are read; the specification wants 16 at least.
+/// The maximum number of signatures to parse. The specification requires support for at least 16.
 pub const MAX_SIGNATURES: usize = 100;
 
 /// The kind of a key: which text it signs.
@@ -96,8 +96,8 @@ impl NoteKey {
         self.name == line.name && self.id == line.id
     }
 
-    /// Verifies a signature of `text`. `None`: false. Otherwise the time that it states, if it is a
-    /// cosignature.
+    /// Verifies a signature of `text`. Returns `None` if it is invalid. The inner value is a
+    /// cosignature's timestamp.
     fn verify(&self, text: &str, bytes: &[u8]) -> Option<Option<u64>> {
         match self.kind {
             KeyKind::Note => self.key.verify(text.as_bytes(), bytes).then_some(None),
@@ -141,12 +141,14 @@ impl FromStr for NoteKey {
         let (Some(name), Some(id), Some(key)) = (parts.next(), parts.next(), parts.next()) else {
             return Err(NoteKeyFault::Form);
         };
+
         let key = STANDARD.decode(key).map_err(|_| NoteKeyFault::Form)?;
         let (kind, key) = match key.split_first() {
             Some((1, key)) => (KeyKind::Note, key),
             Some((4, key)) => (KeyKind::Cosignature, key),
             _ => return Err(NoteKeyFault::Form),
         };
+
         let key = VerifyingKey::from_bytes(key.try_into().map_err(|_| NoteKeyFault::Form)?)?;
         let key = Self::new(name, kind, key)?;
         if hex::encode(key.id) == id { Ok(key) } else { Err(NoteKeyFault::Id) }
@@ -172,7 +174,7 @@ impl NoteSigner {
         &self.public
     }
 
-    /// The signature line under `text`. `time`, Unix seconds, stands in a cosignature only.
+    /// Signs `text`. Only cosignatures include `time` (Unix seconds).
     fn sign(&self, text: &str, time: u64) -> SignatureLine {
         let NoteKey { name, kind, id, .. } = &self.public;
         let bytes = match kind {
@@ -186,7 +188,7 @@ impl NoteSigner {
     }
 }
 
-/// One line below a note's text, by whomever.
+/// An unverified signature line.
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct SignatureLine {
     name: String,
@@ -226,7 +228,7 @@ pub enum NoteFault {
     /// No text that ends in a line feed, an empty line and signature lines.
     #[error("not a text, an empty line and signature lines")]
     Form,
-    /// A signature line is not of its form.
+    /// A signature line is malformed.
     #[error("signature {number}: not of the form — <name> <base64>")]
     Signature {
         /// Its place among the signature lines, from 1.
@@ -265,7 +267,7 @@ pub use NoteSignature as Signed;
 pub struct NoteSignature<'a> {
     /// With which of the known keys.
     pub key: &'a NoteKey,
-    /// When, by the cosigner's own word, Unix seconds; `None` with a plain key.
+    /// The time that the cosigner claims, in Unix seconds. `None` for a plain key.
     pub time: Option<u64>,
 }
 
@@ -290,6 +292,7 @@ impl Note {
             .ok()
             .filter(|text| is_plain(text))
             .ok_or(NoteFault::NotText)?;
+
         // The last empty line ends the text; the text may have others.
         let at = whole.rfind("\n\n").ok_or(NoteFault::Form)?;
         let (text, rest) = whole.split_at_checked(at.saturating_add(1)).ok_or(NoteFault::Form)?;
@@ -297,6 +300,7 @@ impl Note {
             .strip_prefix('\n')
             .and_then(|lines| lines.strip_suffix('\n'))
             .ok_or(NoteFault::Form)?;
+
         let mut signatures = Vec::new();
         for (number, line) in (1..).zip(lines.split('\n')) {
             if number > MAX_SIGNATURES {
@@ -307,9 +311,9 @@ impl Note {
         Ok(Self { text: text.to_owned(), signatures })
     }
 
-    /// Parses a receipt or a checkpoint without what editors, mail programs and chats do to it:
-    /// other line ends, blanks and invisible marks around a line, more or fewer empty lines. The
-    /// signature is of the text as it was sent, so nothing can be smuggled in so.
+    /// Parses a pasted receipt or checkpoint, undoing the changes that editors, email and chat apps
+    /// make to line endings, blank lines and surrounding whitespace or invisible characters. This
+    /// is safe because the signature must still match the original text.
     #[doc(hidden)]
     pub fn parse_copy(copy: &str) -> Result<Self, NoteFault> {
         let is_padding = |sign: char| sign.is_whitespace() || is_hidden(sign);
@@ -317,10 +321,11 @@ impl Note {
             .split(['\n', '\r'])
             .map(|line| line.trim_matches(is_padding))
             .filter(|line| !line.is_empty());
+
         let mut text = String::new();
         let mut is_signed = false;
         for line in lines {
-            // Old tables of GBK give U+2015 for the dash.
+            // Older GBK tables map the dash to U+2015.
             match line.strip_prefix(['—', '―']) {
                 Some(signature) => {
                     text.push_str(if std::mem::replace(&mut is_signed, true) {
@@ -334,6 +339,7 @@ impl Note {
             }
             text.push('\n');
         }
+
         Self::parse(text.as_bytes())
     }
 
@@ -342,7 +348,7 @@ impl Note {
         &self.text
     }
 
-    /// Adds a signature. `time`, Unix seconds, stands in a cosignature only.
+    /// Adds a signature. Only cosignatures include `time` (Unix seconds).
     pub fn sign(&mut self, signer: &NoteSigner, time: u64) {
         self.signatures.push(signer.sign(&self.text, time));
     }

@@ -169,7 +169,7 @@ pub enum OpeningFault {
     /// A later end than the rule set allows.
     #[error("closing: extended longer than the rule set allows")]
     Extension,
-    /// A part of the record has another digest than the opening says.
+    /// A part of the record does not match its digest in the opening.
     #[error("{0:?}: not the one whose digest the opening has")]
     Digest(Named),
     /// A list is not sorted by the points' texts. Another order could tell which voter is which.
@@ -186,7 +186,7 @@ pub enum OpeningFault {
         /// Position in the list, from 0.
         index: usize,
     },
-    /// The two lists have not the same points.
+    /// The two lists have different points.
     #[error("the two lists have not the same credentials")]
     OtherPoints,
     /// There are not as many credentials as voters in the masked roll.
@@ -258,7 +258,7 @@ impl Opening {
 
     /// Returns every contradiction within the opening, and between it and the record.
     pub fn faults(&self, materials: &Materials<'_>) -> Vec<OpeningFault> {
-        let mut faults = self.own_faults();
+        let mut faults = self.internal_faults();
         let parameters = materials.election.parameters();
         if self
             .authority()
@@ -270,6 +270,7 @@ impl Opening {
         if self.uuid != parameters.uuid {
             faults.push(OpeningFault::Uuid);
         }
+
         let digests = [
             (Named::People, self.credentials.people, materials.people.1),
             (Named::Area, self.credentials.area, materials.area.1),
@@ -282,24 +283,26 @@ impl Opening {
             (opened != found).then_some(OpeningFault::Digest(named))
         };
         faults.extend(digests.into_iter().filter_map(differs));
+
         faults.extend(list_faults(materials));
         faults
     }
 
     /// Contradictions within the opening.
-    fn own_faults(&self) -> Vec<OpeningFault> {
+    fn internal_faults(&self) -> Vec<OpeningFault> {
         let mut faults = Vec::new();
         let host = self
             .origin
             .split_once('/')
             .filter(|(_, uuid)| *uuid == self.uuid)
             .map(|(host, _)| host);
-        let in_host = |byte: u8| {
+        let is_host_byte = |byte: u8| {
             byte.is_ascii_lowercase() || byte.is_ascii_digit() || matches!(byte, b'.' | b'-' | b':')
         };
-        if !host.is_some_and(|host| !host.is_empty() && host.bytes().all(in_host)) {
+        if !host.is_some_and(|host| !host.is_empty() && host.bytes().all(is_host_byte)) {
             faults.push(OpeningFault::Origin);
         }
+
         let Keys { log, receipt, certificate, paper } = self.keys;
         let mut keys: Vec<VerifyingKey> = vec![log, receipt, certificate, paper];
         keys.extend(self.cosigners.iter().map(|cosigner| cosigner.key));
@@ -307,12 +310,14 @@ impl Opening {
         if keys.windows(2).any(|pair| matches!(pair, [a, b] if a == b)) {
             faults.push(OpeningFault::SameKey);
         }
+
         let mut names = HashSet::from([&self.origin]);
         for (index, Cosigner { name, key }) in self.cosigners.iter().enumerate() {
             if !names.insert(name) || NoteKey::new(name, KeyKind::Cosignature, *key).is_err() {
                 faults.push(OpeningFault::CosignerName { index });
             }
         }
+
         if self.closing.extend_until.is_some_and(|until| until <= self.closing.at) {
             faults.push(OpeningFault::Schedule);
         }
@@ -331,6 +336,7 @@ fn list_faults(materials: &Materials<'_>) -> Vec<OpeningFault> {
     let area = materials.area.0;
     let people_points = points(people);
     let area_points = points(area);
+
     for (list, points) in [(Named::People, &people_points), (Named::Area, &area_points)] {
         let unsorted = |pair: &[Encoding]| matches!(pair, [a, b] if a.hex() >= b.hex());
         if let Some(index) = points.windows(2).position(unsorted) {
@@ -343,11 +349,13 @@ fn list_faults(materials: &Materials<'_>) -> Vec<OpeningFault> {
     if people_points != area_points {
         faults.push(OpeningFault::OtherPoints);
     }
+
     let credentials = area_points.len();
     let voters = materials.areas.len();
     if credentials != voters {
         faults.push(OpeningFault::Voters { credentials, voters });
     }
+
     let sorted = |mut areas: Vec<u64>| {
         areas.sort_unstable();
         areas

@@ -12,14 +12,15 @@ use super::matter::{Matter, MatterReading, MatterVotes, read};
 use super::turnout::{OutcomeFault, Turnout};
 use crate::weight::Weight;
 
-/// Adds the silent to the majority of a matter and decides it again. `None` if neither 同意 nor
-/// 反对 nor 弃权 has more than half of both counts.
+/// Adds the non-voters to the majority on a matter and decides it again. Returns `None` if none of
+/// 同意, 反对 and 弃权 has more than half of both counts.
 pub fn followed_matter(
     matter: &Matter,
     silent: Weight,
 ) -> Result<Option<(MatterVotes, MatterReading)>, OutcomeFault> {
     let took_part = matter.readings.by_rule.took_part;
-    let after = added(&matter.votes.turnout, took_part, silent)?;
+    let after = with_non_voters(&matter.votes.turnout, took_part, silent)?;
+
     let leads = |votes: Weight| Majority::Ordinary.approval(votes, took_part).carried;
     let add = |votes: Weight| votes.plus(silent).ok_or(OutcomeFault::TooLarge);
     let votes = matter.votes;
@@ -35,16 +36,17 @@ pub fn followed_matter(
     Ok(Some((votes, read(matter.majority, &votes, after))))
 }
 
-/// Adds the silent to the answer of a choice that has more than half of both counts, and decides it
-/// again. Returns the votes for each answer and the reading, or `None` if no answer has. Several
-/// offers together are no majority that could be followed.
+/// Adds the non-voters to the answer that has more than half of both counts, and decides the choice
+/// again. Returns each answer's votes and the reading, or `None` if there is no such answer. Votes
+/// for different offers cannot be combined into a majority.
 pub fn followed_choice(
     choice: &Choice,
     silent: Weight,
 ) -> Result<Option<(Vec<Weight>, ChoiceReading)>, OutcomeFault> {
     let Matter { majority, votes, .. } = choice.offers.first().ok_or(OutcomeFault::OtherItem)?;
     let took_part = choice.readings.by_rule.took_part;
-    let after = added(&votes.turnout, took_part, silent)?;
+    let after = with_non_voters(&votes.turnout, took_part, silent)?;
+
     let offers = choice.offers.iter().map(|offer| offer.votes.favour);
     let mut answers: Vec<Weight> = offers.chain([votes.against, choice.abstain]).collect();
     let Some(leader) =
@@ -53,6 +55,7 @@ pub fn followed_choice(
         return Ok(None);
     };
     *leader = leader.plus(silent).ok_or(OutcomeFault::TooLarge)?;
+
     let [offers @ .., against, _] = answers.as_slice() else { return Err(OutcomeFault::OtherItem) };
     let read_offer = |favour: &Weight| {
         (
@@ -82,20 +85,26 @@ pub fn followed_committee_without(
     silent: Weight,
 ) -> Result<(CommitteeVotes, CommitteeReading), OutcomeFault> {
     let first = committee.decide(votes)?.by_rule;
-    let after = added(&votes.turnout, first.took_part, silent)?;
+    let after = with_non_voters(&votes.turnout, first.took_part, silent)?;
+
     let mut votes = votes.clone();
     for (favour, approval) in votes.favour.iter_mut().zip(&first.approvals) {
         if approval.carried {
             *favour = favour.plus(silent).ok_or(OutcomeFault::TooLarge)?;
         }
     }
+
     let reading = committee.read(&votes, struck, after);
     Ok((votes, reading))
 }
 
-/// Those who took part and the silent. An owner whose ballot was received, even a void one, is not
-/// silent.
-fn added(turnout: &Turnout, took_part: Weight, silent: Weight) -> Result<Weight, OutcomeFault> {
+/// Adds the non-voters to the turnout. An owner who returned a ballot, even an invalid one, is not
+/// a non-voter.
+fn with_non_voters(
+    turnout: &Turnout,
+    took_part: Weight,
+    silent: Weight,
+) -> Result<Weight, OutcomeFault> {
     let returned = Weight::sum([turnout.valid, turnout.blank, turnout.invalid, silent])
         .ok_or(OutcomeFault::TooLarge)?;
     if !returned.within(turnout.total) {

@@ -1,11 +1,11 @@
 //! Materiality: whether disputed ballots could have changed the result. Computed as a bound,
 //! without opening a ballot.
 //!
-//! Disputed are ballots that count and may have to be removed (`removed`), and ballots that do not
-//! count and may have to be counted (`added`). Their people and area are known, their choices are
-//! not. Any part of them may be upheld, in any combination and with any choices; people and area
-//! are bounded separately. So "no" is certain: no decision about any of these ballots changes the
-//! result. "Yes" means that the numbers alone do not exclude it.
+//! A disputed ballot is either counted but may have to be removed (`removed`), or not counted but
+//! may have to be added (`added`). The voters' number and area are known, but their choices are
+//! not. Any combination of disputes may be upheld, with any choices, and people and area are
+//! bounded separately. "No" is therefore certain: no ruling on these ballots changes the result.
+//! "Yes" only means that the numbers do not rule out a change.
 
 use super::choice::Choice;
 use super::committee::{Committee, CommitteeReading, CommitteeVotes};
@@ -24,10 +24,9 @@ pub struct Disputed {
     pub added: Weight,
 }
 
-/// One count (people, or area) of one question: in favour, of those who took part, of all; and what
-/// is disputed.
+/// The totals and disputed amounts of one question, measured either by people or by area.
 #[derive(Clone, Copy)]
-struct Line {
+struct Measure {
     favour: u64,
     took_part: u64,
     total: u64,
@@ -35,12 +34,12 @@ struct Line {
     added: u64,
 }
 
-/// Whether the disputed ballots could change whether a matter is carried. `Err` if more is disputed
-/// than can be.
+/// Whether the disputed ballots could change whether a matter is carried. Fails if the disputed
+/// amounts are impossibly large.
 pub fn material_to_matter(matter: &Matter, disputed: Disputed) -> Result<bool, OutcomeFault> {
     let reading = &matter.readings.by_rule;
     let [people, area] =
-        lines(matter.votes.favour, reading.took_part, matter.votes.turnout.total, disputed)?;
+        measures(matter.votes.favour, reading.took_part, matter.votes.turnout.total, disputed)?;
     Ok(match reading.verdict {
         MatterVerdict::Carried => {
             can_fail(matter.majority, people) || can_fail(matter.majority, area)
@@ -49,16 +48,16 @@ pub fn material_to_matter(matter: &Matter, disputed: Disputed) -> Result<bool, O
     })
 }
 
-/// Whether the disputed ballots could change which offer wins, or whether one does. `Err` if more
-/// is disputed than can be.
+/// Whether the disputed ballots could change which offer wins, if any. Fails if the disputed
+/// amounts are impossibly large.
 pub fn material_to_choice(choice: &Choice, disputed: Disputed) -> Result<bool, OutcomeFault> {
     choice.offers.iter().try_fold(false, |is_material, offer| {
         Ok(material_to_matter(offer, disputed)? || is_material)
     })
 }
 
-/// Whether the disputed ballots could change whether a candidate is certain of a seat. `Err` if
-/// more is disputed than can be, or there is no such candidate.
+/// Whether the disputed ballots could change whether a candidate is certain of a seat. Fails if the
+/// disputed amounts are impossibly large or the candidate does not exist.
 pub fn material_to_candidate(
     committee: &Committee,
     votes: &CommitteeVotes,
@@ -69,7 +68,7 @@ pub fn material_to_candidate(
     let own = *votes.favour.get(candidate).ok_or(OutcomeFault::OtherItem)?;
     let took_part = reading.took_part;
     let total = votes.turnout.total;
-    let [people, area] = lines(own, took_part, total, disputed)?;
+    let [people, area] = measures(own, took_part, total, disputed)?;
     let others = votes
         .favour
         .iter()
@@ -77,40 +76,43 @@ pub fn material_to_candidate(
         .filter(|(other, _)| *other != candidate)
         .map(|(_, favour)| *favour);
     let field = Field { ranking: committee.ranking, took_part, disputed };
+
     if reading.elected.contains(&candidate) {
         let fails = can_fail(Majority::Ordinary, people) || can_fail(Majority::Ordinary, area);
-        // Those who could come level with or before this candidate; a seat is certain only if they
-        // are fewer than the seats.
+        // Count the rivals who could tie with or overtake this candidate. The seat is certain only
+        // if there are fewer rivals than seats.
         let mut rivals = 0_usize;
         for other in others {
-            let [people, area] = lines(other, took_part, total, disputed)?;
+            let [people, area] = measures(other, took_part, total, disputed)?;
             let passes =
                 can_carry(Majority::Ordinary, people) && can_carry(Majority::Ordinary, area);
             rivals = rivals.saturating_add(usize::from(passes && field.can_reach(other, own)));
         }
-        // The others' loss can bring the committee below its least number, but that is no change of
-        // this candidate's votes.
+
+        // Other candidates' losses could shrink the committee below its minimum size, but that does
+        // not affect this candidate's votes.
         Ok(fails || rivals >= committee.seats)
     } else {
         let carries = can_carry(Majority::Ordinary, people) && can_carry(Majority::Ordinary, area);
-        // Those who certainly pass and certainly stay before this candidate.
+        // Count the candidates who are certain to pass and to stay ahead of this one.
         let mut ahead = 0_usize;
         for other in others {
-            let [people, area] = lines(other, took_part, total, disputed)?;
+            let [people, area] = measures(other, took_part, total, disputed)?;
             let certain =
                 !can_fail(Majority::Ordinary, people) && !can_fail(Majority::Ordinary, area);
             ahead = ahead.saturating_add(usize::from(certain && !field.can_reach(own, other)));
         }
+
         Ok(carries && ahead < committee.seats)
     }
 }
 
-fn lines(
+fn measures(
     favour: Weight,
     took_part: Weight,
     total: Weight,
     disputed: Disputed,
-) -> Result<[Line; 2], OutcomeFault> {
+) -> Result<[Measure; 2], OutcomeFault> {
     let Disputed { removed, added } = disputed;
     // Removed ballots were counted. Added ones are of voters on the roll who did not take part, or
     // whose ballot did not.
@@ -118,7 +120,8 @@ fn lines(
     if !removed.within(took_part) || !added.within(total) || !total.within(all) {
         return Err(OutcomeFault::MoreThanRoll);
     }
-    let line = |favour, took_part, total, removed, added| Line {
+
+    let measure = |favour, took_part, total, removed, added| Measure {
         favour,
         took_part,
         total,
@@ -126,41 +129,42 @@ fn lines(
         added,
     };
     Ok([
-        line(favour.people, took_part.people, total.people, removed.people, added.people),
-        line(favour.area, took_part.area, total.area, removed.area, added.area),
+        measure(favour.people, took_part.people, total.people, removed.people, added.people),
+        measure(favour.area, took_part.area, total.area, removed.area, added.area),
     ])
 }
 
-/// Whether this count alone could stop being enough. Fewest take part when all that may go goes;
-/// fewest approve when what goes was in favour and what comes is not.
-fn can_fail(majority: Majority, line: Line) -> bool {
-    let fewest = line.took_part.saturating_sub(line.removed);
-    let lost = line.removed.min(line.favour);
-    let favour = line.favour.saturating_sub(lost);
-    let took_part = line.took_part.saturating_sub(lost).saturating_add(line.added);
-    !two_thirds(fewest, line.total) || !enough(majority, favour, took_part)
+/// Whether this count could fall short. Turnout is lowest if every removable ballot is removed.
+/// Approval is lowest if the removed ballots were in favour and the added ones are not.
+fn can_fail(majority: Majority, measure: Measure) -> bool {
+    let fewest = measure.took_part.saturating_sub(measure.removed);
+    let lost = measure.removed.min(measure.favour);
+    let favour = measure.favour.saturating_sub(lost);
+    let took_part = measure.took_part.saturating_sub(lost).saturating_add(measure.added);
+    !has_quorum(fewest, measure.total) || !has_majority(majority, favour, took_part)
 }
 
-/// Whether this count could become enough: all that comes is in favour, and of what is not in
-/// favour just so much goes that enough still take part.
-fn can_carry(majority: Majority, line: Line) -> bool {
-    let favour = line.favour.saturating_add(line.added);
-    let took_part = line.took_part.saturating_add(line.added);
-    if !two_thirds(took_part, line.total) {
+/// Whether this count could become sufficient. In the best case, every added ballot is in favour,
+/// and ballots that are not in favour are removed for as long as the quorum holds.
+fn can_carry(majority: Majority, measure: Measure) -> bool {
+    let favour = measure.favour.saturating_add(measure.added);
+    let took_part = measure.took_part.saturating_add(measure.added);
+    if !has_quorum(took_part, measure.total) {
         return false;
     }
+
     // The greatest y with 3·(took_part − y) ≥ 2·total, or took_part > y ≥ 0 in any case.
-    let spare = times(3, took_part).saturating_sub(times(2, line.total)).div_euclid(3);
+    let spare = times(3, took_part).saturating_sub(times(2, measure.total)).div_euclid(3);
     let spare = u64::try_from(spare).unwrap_or(u64::MAX);
-    let gone = line.removed.min(line.took_part.saturating_sub(line.favour)).min(spare);
-    enough(majority, favour, took_part.saturating_sub(gone))
+    let gone = measure.removed.min(measure.took_part.saturating_sub(measure.favour)).min(spare);
+    has_majority(majority, favour, took_part.saturating_sub(gone))
 }
 
-fn two_thirds(took_part: u64, total: u64) -> bool {
+fn has_quorum(took_part: u64, total: u64) -> bool {
     took_part > 0 && times(3, took_part) >= times(2, total)
 }
 
-fn enough(majority: Majority, favour: u64, took_part: u64) -> bool {
+fn has_majority(majority: Majority, favour: u64, took_part: u64) -> bool {
     let (numerator, denominator) = majority.fraction();
     let have = times(denominator, favour);
     let need = times(numerator, took_part);
@@ -178,8 +182,8 @@ struct Field {
 }
 
 impl Field {
-    /// Whether `a` could come level with or before `b`: what goes was for b and not for a, what
-    /// comes is for a and not for b.
+    /// Whether `a` could tie with or overtake `b`, assuming that removed ballots voted only for `b`
+    /// and added ballots vote only for `a`.
     fn can_reach(&self, a: Weight, b: Weight) -> bool {
         let Disputed { removed, added } = self.disputed;
         let best = Weight {
@@ -187,6 +191,7 @@ impl Field {
             area: a.area.saturating_add(added.area),
         };
         let worst = b.less(removed);
+
         match self.ranking {
             Ranking::PeopleThenArea => (best.people, best.area) >= (worst.people, worst.area),
             Ranking::AreaThenPeople => (best.area, best.people) >= (worst.area, worst.people),
@@ -197,6 +202,7 @@ impl Field {
                     people: most(self.took_part.people, added.people),
                     area: most(self.took_part.area, added.area),
                 };
+
                 // lead_p/P + lead_a/A ≥ 0 for some P, A in range: a lead weighs most over the least
                 // number, a lag least over the greatest.
                 let people = Lead::of(best.people, worst.people, least.people, most.people);
@@ -216,9 +222,9 @@ impl Field {
 
 /// A difference and the number it is a share of.
 enum Lead {
-    /// By so much, or level.
+    /// Ahead by this margin, which may be 0.
     Ahead(u64, u64),
-    /// By so much, more than 0.
+    /// Behind by this margin, which is greater than 0.
     Behind(u64, u64),
 }
 

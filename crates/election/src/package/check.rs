@@ -10,17 +10,17 @@ use crate::parameters::{MAX_BALLOT, Parameters};
 use crate::rules::RuleSet;
 use crate::text::{TextFault, check_line, check_text};
 
-/// Items of a poll at most. A ballot is answered one question a screen.
+/// The maximum number of items in a poll. Voters see one question per screen.
 const MAX_ITEMS: usize = 50;
-/// Candidates of an election at most.
+/// The maximum number of candidates in an election.
 const MAX_CANDIDATES: usize = 500;
-/// Characters of a title.
+/// The maximum length of a title, in characters.
 pub(super) const TITLE: usize = 200;
-/// Characters of a name.
+/// The maximum length of a name, in characters.
 pub(super) const NAME: usize = 60;
-/// Characters of a candidate's text.
+/// The maximum length of a candidate's statement, in characters.
 const STATEMENT: usize = 5_000;
-/// Characters of an item's full text.
+/// The maximum length of an item's full text, in characters.
 const TEXT: usize = 200_000;
 
 /// Why bytes are not a valid package, or not the package of this poll.
@@ -51,7 +51,7 @@ pub enum PackageProblem {
     /// A text that must not be printed.
     #[error("{0}")]
     Text(#[from] TextFault),
-    /// Nothing is asked, or too much.
+    /// A list is empty or too long.
     #[error("{count} entries, 1 to {most} are allowed")]
     Count {
         /// How many.
@@ -74,20 +74,20 @@ pub enum PackageProblem {
     /// Another rule set.
     #[error("not the digest of the rule set")]
     OtherRules,
-    /// A number of seats that the rule set does not have.
+    /// The rule set does not allow this number of seats.
     #[error("{0} seats are not allowed: odd, and within the rule set's bounds (指导规则 31)")]
     Seats(u16),
-    /// A small committee for an estate that is not small.
+    /// The community is too large to have so few seats.
     #[error("{seats} seats are allowed up to {most} households, the roll has {households}")]
     NotSmall {
         /// Asked for.
         seats: u16,
         /// Households of the roll.
         households: usize,
-        /// Of an estate that may have so few seats.
+        /// The maximum number of households for so few seats.
         most: u16,
     },
-    /// More alternates than the rule set has.
+    /// More alternates than the rule set allows.
     #[error("{given} alternates, the rule set allows {most}")]
     Alternates {
         /// Asked for.
@@ -95,7 +95,7 @@ pub enum PackageProblem {
         /// Allowed.
         most: usize,
     },
-    /// Another form of the vote than the rule set's.
+    /// The voting method differs from the rule set's.
     #[error("the rule set asks for candidates in another way")]
     OtherVote,
     /// The election asks something else.
@@ -115,12 +115,13 @@ pub(super) enum Stage {
     Whole,
 }
 
-/// The package alone.
+/// Checks the package on its own.
 pub(super) fn alone(package: &Agenda, stage: Stage) -> Result<(), AgendaFault> {
     check_additions::version(package)?;
     line("community", &package.community, NAME)?;
     line("title", &package.title, TITLE)?;
     text("text", &package.text, TEXT)?;
+
     if stage == Stage::Whole || !package.items.is_empty() {
         count("items", package.items.len(), MAX_ITEMS)?;
     }
@@ -133,6 +134,7 @@ pub(super) fn alone(package: &Agenda, stage: Stage) -> Result<(), AgendaFault> {
         {
             return Err(AgendaFault::at(at("title"), PackageProblem::SameAs(first)));
         }
+
         match item {
             AgendaItem::Committee(item) => committee(index, item, stage)?,
             AgendaItem::Matter(item) => check_additions::matter(index, item)?,
@@ -140,6 +142,7 @@ pub(super) fn alone(package: &Agenda, stage: Stage) -> Result<(), AgendaFault> {
         }
     }
     check_additions::poll(package)?;
+
     let questions = package.questions();
     let sizes = questions.iter().map(|q| {
         u64::try_from(q.ciphertexts()).unwrap_or(u64::MAX).saturating_add(q.overall_branches())
@@ -158,6 +161,7 @@ fn committee(index: usize, item: &CommitteeItem, stage: Stage) -> Result<(), Age
     if stage == Stage::Whole || !item.candidates.is_empty() {
         count(&at("candidates"), item.candidates.len(), MAX_CANDIDATES)?;
     }
+
     for (number, candidate) in item.candidates.iter().enumerate() {
         let at = |field: &str| format!("items[{index}].candidates[{number}].{field}");
         let Candidate {
@@ -179,22 +183,24 @@ fn committee(index: usize, item: &CommitteeItem, stage: Stage) -> Result<(), Age
         text(&at("resume"), resume, STATEMENT)?;
         text(&at("plans"), plans, STATEMENT)?;
     }
+
     // Same name and same building: the ballot could not tell them apart.
     distinct(item.labels().into_iter(), |number| at(&format!("candidates[{number}].name")))
 }
 
-/// The package under the rules of its place.
+/// Checks the package against its rule set.
 pub(super) fn rules(package: &Agenda, set: &RuleSet) -> Result<(), AgendaFault> {
     if package.rules != set.digest() {
         return Err(AgendaFault::at("rules", PackageProblem::OtherRules));
     }
+
     let seats = set.rules().seats.value;
     let rules = set.rules();
     for (index, item) in package.elections() {
         let at = |field: &str| format!("items[{index}].{field}");
         let odd = item.seats.rem_euclid(2) == 1;
         let allowed = match item.scope {
-            // `households` checks with the roll whether the estate is small enough.
+            // `households` uses the roll to check whether the community is small enough.
             Scope::Whole => {
                 (seats.min..=seats.max).contains(&item.seats) && odd
                     || item.seats == seats.small_seats
@@ -204,6 +210,7 @@ pub(super) fn rules(package: &Agenda, set: &RuleSet) -> Result<(), AgendaFault> 
         if !allowed {
             return Err(AgendaFault::at(at("seats"), PackageProblem::Seats(item.seats)));
         }
+
         let most = rules.alternates.value.most(usize::from(item.seats));
         if usize::from(item.alternates) > most {
             return Err(AgendaFault::at(
@@ -211,6 +218,7 @@ pub(super) fn rules(package: &Agenda, set: &RuleSet) -> Result<(), AgendaFault> 
                 PackageProblem::Alternates { given: item.alternates, most },
             ));
         }
+
         if item.vote != CommitteeVote::from(rules.candidate_vote.value) {
             return Err(AgendaFault::at(at("vote"), PackageProblem::OtherVote));
         }
@@ -218,7 +226,7 @@ pub(super) fn rules(package: &Agenda, set: &RuleSet) -> Result<(), AgendaFault> 
     Ok(())
 }
 
-/// Checks the seats for an estate with so many households: small estates may have fewer seats.
+/// Checks the seat count against the number of households. Small communities may have fewer seats.
 pub(super) fn households(
     package: &Agenda,
     set: &RuleSet,
@@ -256,6 +264,7 @@ pub(super) fn record(
         (!same).then(|| AgendaFault::at(path, PackageProblem::Differs(other)))
     };
     faults.extend(named.into_iter().filter_map(differs));
+
     let asked = package.questions();
     let longest = asked.len().max(election.questions.len());
     if let Some(question) = (0..longest).find(|at| asked.get(*at) != election.questions.get(*at)) {

@@ -7,7 +7,7 @@ use crate::log::replay::History;
 use crate::parameters::{Election, Question};
 use crate::weight::Weight;
 
-/// Characters of a teller's name, at most.
+/// The maximum length of a teller's name, in characters.
 pub const MAX_NAME: usize = 64;
 
 /// A fault of a sheet. Questions and answers are counted from 0.
@@ -19,16 +19,16 @@ pub enum PaperFault {
     /// The log has the digest of another sheet.
     #[error("not the sheet whose digest is in the log")]
     OtherSheet,
-    /// Of another election.
+    /// The sheet belongs to another election.
     #[error("phi: of another election")]
     OtherElection,
-    /// Printed papers that are not issued + unused.
+    /// The number printed does not equal issued + unused.
     #[error("serials: printed is not issued + unused")]
     Printed,
-    /// Issued papers that are not returned + outstanding.
+    /// The number issued does not equal returned + outstanding.
     #[error("serials: issued is not returned + outstanding")]
     Issued,
-    /// Returned papers that are not valid + void + duplicate.
+    /// The number returned does not equal valid + void + duplicate.
     #[error("serials: returned is not valid + void + duplicate")]
     Returned,
     /// More or fewer valid papers than voters on paper in the log.
@@ -39,7 +39,7 @@ pub enum PaperFault {
         /// By the log.
         logged: u64,
     },
-    /// Papers came back, and nobody is named who counted them.
+    /// Paper ballots were returned, but no tellers are named.
     #[error("counting: papers came back, but no tellers are named")]
     NoTellers,
     /// A teller's name is empty, too long or has control characters, or both are the same.
@@ -54,13 +54,13 @@ pub enum PaperFault {
     /// Not one entry for each question and one total for each answer.
     #[error("questions: not one total for each answer of the election")]
     Shape,
-    /// Valid, blank and invalid papers of a question are not all papers.
+    /// A question's valid, blank and invalid ballots do not add up to the paper voters.
     #[error("questions[{question}]: valid + blank + invalid are not the voters on paper")]
     NotAll {
         /// Index of the question.
         question: usize,
     },
-    /// A total that none of the groups of voters on paper can have given.
+    /// No subset of the paper voters could have produced this total.
     #[error(
         "questions[{question}].{field}: no group of the voters on paper has these people and this area"
     )]
@@ -70,7 +70,7 @@ pub enum PaperFault {
         /// `valid`, `blank`, `invalid` or `options[n]`.
         field: String,
     },
-    /// An answer with more than the valid papers.
+    /// An answer has more votes than there are valid ballots.
     #[error("questions[{question}].options[{answer}]: more than the valid papers")]
     MoreThanValid {
         /// Index of the question.
@@ -109,6 +109,7 @@ pub fn faults(
     if sheet.phi != election.phi() {
         faults.push(PaperFault::OtherElection);
     }
+
     faults.extend(serials(&sheet.serials, areas.len()));
     faults.extend(counting(sheet, history.closed));
     faults.extend(counted(&sheet.questions, &election.parameters().questions, areas));
@@ -125,6 +126,7 @@ pub fn counted(
     if !shape.eq(questions.iter().map(|question| question.answers.len())) {
         return vec![PaperFault::Shape];
     }
+
     let voters = Voters::new(areas);
     let each = counted.iter().zip(questions).enumerate();
     each.flat_map(|(at, (counted, question))| totals(at, counted, question, &voters)).collect()
@@ -134,14 +136,15 @@ pub fn counted(
 fn serials(serials: &Serials, voters: usize) -> Vec<PaperFault> {
     let Serials { printed, issued, unused, returned, outstanding, valid, void, duplicate } =
         *serials;
-    let is = |whole: u64, parts: &[u64]| {
+    let adds_up = |whole: u64, parts: &[u64]| {
         parts.iter().try_fold(0_u64, |sum, part| sum.checked_add(*part)) == Some(whole)
     };
     let logged = u64::try_from(voters).unwrap_or(u64::MAX);
+
     let checks = [
-        (is(printed, &[issued, unused]), PaperFault::Printed),
-        (is(issued, &[returned, outstanding]), PaperFault::Issued),
-        (is(returned, &[valid, void, duplicate]), PaperFault::Returned),
+        (adds_up(printed, &[issued, unused]), PaperFault::Printed),
+        (adds_up(issued, &[returned, outstanding]), PaperFault::Issued),
+        (adds_up(returned, &[valid, void, duplicate]), PaperFault::Returned),
         (valid == logged, PaperFault::Voters { valid, logged }),
     ];
     checks.into_iter().filter(|(good, _)| !good).map(|(_, fault)| fault).collect()
@@ -152,16 +155,18 @@ fn counting(sheet: &Sheet, closed: Option<u64>) -> Vec<PaperFault> {
     let Some(counting) = &sheet.counting else {
         return if sheet.serials.returned > 0 { vec![PaperFault::NoTellers] } else { Vec::new() };
     };
+
     let [first, second] = &counting.tellers;
-    let plain = |name: &str| {
+    let is_valid_name = |name: &str| {
         !name.trim().is_empty()
             && name.chars().nth(MAX_NAME).is_none()
             && !name.chars().any(char::is_control)
     };
     let mut faults = Vec::new();
-    if first.name == second.name || !plain(&first.name) || !plain(&second.name) {
+    if first.name == second.name || !is_valid_name(&first.name) || !is_valid_name(&second.name) {
         faults.push(PaperFault::Tellers);
     }
+
     let early = |(_, entered): &(usize, u64)| closed.is_some_and(|closed| *entered < closed);
     let entered = counting.tellers.iter().map(|teller| teller.entered).enumerate();
     faults.extend(entered.filter(early).map(|(teller, _)| PaperFault::Early { teller }));
@@ -180,17 +185,20 @@ fn totals(
     if Weight::sum([*valid, *blank, *invalid]) != Some(voters.all()) {
         faults.push(PaperFault::NotAll { question });
     }
+
     let named = [("valid", valid), ("blank", blank), ("invalid", invalid)]
         .map(|(name, weight)| (name.to_owned(), weight));
     let answers =
         options.iter().enumerate().map(|(answer, weight)| (format!("options[{answer}]"), weight));
     let impossible =
-        named.into_iter().chain(answers).filter(|(_, weight)| !voters.can_be(**weight));
+        named.into_iter().chain(answers).filter(|(_, weight)| !voters.is_possible(**weight));
     faults.extend(impossible.map(|(field, _)| PaperFault::Impossible { question, field }));
+
     let more = options.iter().enumerate().filter(|(_, weight)| !weight.within(*valid));
     faults.extend(more.map(|(answer, _)| PaperFault::MoreThanValid { question, answer }));
-    // Each valid paper has min to max answers, whoever gave it: so for people, and for area as
-    // well.
+
+    // Every valid ballot has between `min` and `max` answers, so these bounds apply to both people
+    // and area.
     let min = asked.min;
     let max = asked.max;
     let sum = |of: fn(&Weight) -> u64| {
@@ -208,9 +216,9 @@ fn totals(
     faults
 }
 
-/// The voters on paper, as the least and the most area that any k of them can have together.
+/// The minimum and maximum combined area of any k paper voters.
 struct Voters {
-    /// By number of voters, from none.
+    /// Indexed by the number of voters, starting at 0.
     least: Vec<u64>,
     most: Vec<u64>,
 }
@@ -219,8 +227,8 @@ impl Voters {
     fn new(areas: &[u64]) -> Self {
         let mut areas = areas.to_vec();
         areas.sort_unstable();
-        let least = sums(areas.iter());
-        Self { least, most: sums(areas.iter().rev()) }
+        let least = prefix_sums(areas.iter());
+        Self { least, most: prefix_sums(areas.iter().rev()) }
     }
 
     /// All of them.
@@ -229,9 +237,8 @@ impl Voters {
         Weight { people, area: self.least.last().copied().unwrap_or_default() }
     }
 
-    /// Whether some of them could have this weight together: false if the area is outside of what
-    /// so many people can have.
-    fn can_be(&self, weight: Weight) -> bool {
+    /// Whether the area lies within the possible range for this number of voters.
+    fn is_possible(&self, weight: Weight) -> bool {
         let Ok(people) = usize::try_from(weight.people) else { return false };
         let (Some(least), Some(most)) = (self.least.get(people), self.most.get(people)) else {
             return false;
@@ -241,7 +248,7 @@ impl Voters {
 }
 
 /// The sums of the first 0, 1, 2, … areas.
-fn sums<'a>(areas: impl Iterator<Item = &'a u64>) -> Vec<u64> {
+fn prefix_sums<'a>(areas: impl Iterator<Item = &'a u64>) -> Vec<u64> {
     let add = |sum: &mut u64, area: &u64| {
         *sum = sum.saturating_add(*area);
         Some(*sum)

@@ -37,15 +37,15 @@ pub struct Remarks {
     /// Voters with an area unlike all others: exact weights link their credential with their home,
     /// so the log shows that they voted and when (protocol.md Part I, 16).
     pub unique_areas: u64,
-    /// One to nine voted on paper. The totals of more can show choices too (protocol.md Part I,
-    /// 16).
+    /// Whether one to nine people voted on paper. Totals can reveal choices in larger groups too
+    /// (protocol.md Part I, 16).
     pub few_papers: bool,
-    /// Those who took part, by what proved who they were.
+    /// Participation by ID method.
     pub levels: BTreeMap<Identification, Weight>,
     /// Answers that one voter of a channel chose, all but one, or all. Other totals can show
     /// choices too.
     pub exposed: Vec<ExposedChoice>,
-    /// The second tally, where the rule set lets the silent follow the majority.
+    /// The second tally, if the rule set counts non-voters with the majority.
     pub second: Option<SecondTally>,
 }
 
@@ -54,7 +54,7 @@ pub struct Remarks {
 pub struct RulesSummary {
     /// Its short name.
     pub id: String,
-    /// Its name for people.
+    /// Its display name.
     pub name: String,
     /// Its keys whose values are only assumed.
     pub assumed: Vec<&'static str>,
@@ -68,9 +68,9 @@ pub struct VoteWindow {
     pub from: u64,
     /// The end, extended or not.
     pub until: u64,
-    /// The days that the rule set wants, the extension not counted.
+    /// The duration that the rule set requires, excluding any extension.
     pub days: Window,
-    /// Whether it was as long as that, and no longer.
+    /// Whether the planned duration was within that range.
     pub kept: bool,
 }
 
@@ -111,8 +111,8 @@ pub struct ExposedChoice {
     pub among: u64,
 }
 
-/// The second tally. An owner who did not vote counts in it only with proof of delivery and a
-/// warning. No record has these, so this tally includes all of them, the most that there can be.
+/// The second tally. A non-voter counts in it only with proof of delivery and a warning. Records
+/// contain neither, so this tally includes every non-voter and is an upper bound.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SecondTally {
     /// Everybody who did not answer.
@@ -234,6 +234,7 @@ fn exposed(facts: &RecordFacts<'_>, items: &[DecisionItem]) -> Vec<ExposedChoice
             areas(facts.history.papers.iter().map(|paper| paper.credential).collect()),
         ),
     ];
+
     let mut exposed = Vec::new();
     for (at, item) in items.iter().enumerate() {
         let turnout = item.turnout();
@@ -255,7 +256,7 @@ fn exposed(facts: &RecordFacts<'_>, items: &[DecisionItem]) -> Vec<ExposedChoice
 }
 
 /// The turnout of an item in one part of the votes.
-fn group(apart: TallyPart, turnout: TurnoutByChannel) -> Turnout {
+fn channel_turnout(apart: TallyPart, turnout: TurnoutByChannel) -> Turnout {
     match apart {
         TallyPart::Electronic => turnout.electronic,
         TallyPart::Paper => turnout.paper,
@@ -263,7 +264,7 @@ fn group(apart: TallyPart, turnout: TurnoutByChannel) -> Turnout {
 }
 
 fn all(apart: TallyPart, turnout: TurnoutByChannel) -> Weight {
-    let Turnout { valid, blank, invalid, .. } = group(apart, turnout);
+    let Turnout { valid, blank, invalid, .. } = channel_turnout(apart, turnout);
     Weight::sum([valid, blank, invalid]).unwrap_or_default()
 }
 
@@ -278,19 +279,19 @@ fn answers(
         TallyPart::Paper => option.paper,
     };
     let chosen = options.iter().enumerate().map(|(at, option)| (Some(at), votes(option)));
-    chosen.chain([(None, group(apart, turnout).blank)]).collect()
+    chosen.chain([(None, channel_turnout(apart, turnout).blank)]).collect()
 }
 
 /// Whether `votes` out of `all` reveal a choice, and how many voters have the area of the one it
 /// belongs to.
 fn chosen_by(votes: Weight, all: Weight, areas: &HashMap<u64, u64>) -> Option<(ChosenBy, u64)> {
-    let with = |area: u64| areas.get(&area).copied().unwrap_or_default();
+    let voters_with_area = |area: u64| areas.get(&area).copied().unwrap_or_default();
     let rest = all.less(votes);
     match (votes.people, rest.people) {
         (0, _) => None,
-        (1, _) => Some((ChosenBy::One, with(votes.area))),
+        (1, _) => Some((ChosenBy::One, voters_with_area(votes.area))),
         (_, 0) => Some((ChosenBy::All, 0)),
-        (_, 1) => Some((ChosenBy::AllButOne, with(rest.area))),
+        (_, 1) => Some((ChosenBy::AllButOne, voters_with_area(rest.area))),
         _ => None,
     }
 }
@@ -299,11 +300,13 @@ fn second(facts: &RecordFacts<'_>) -> Option<SecondTally> {
     if facts.rules.non_response.value != NonResponse::FollowsMajority {
         return None;
     }
+
     let participation = facts.participation?;
     let outcome = facts.outcome?;
     let silent = participation.entitled.less(participation.took_part);
-    let added = (silent, facts.rules.blank_or_invalid.value);
-    let items = follow_majorities(facts.items, &outcome.items, facts.strikes, added).ok()?;
+    let blank = facts.rules.blank_or_invalid.value;
+    let items =
+        follow_majorities(facts.items, &outcome.items, facts.strikes, silent, blank).ok()?;
     Some(SecondTally { silent, items })
 }
 
@@ -311,7 +314,7 @@ fn second(facts: &RecordFacts<'_>) -> Option<SecondTally> {
 mod tests {
     use super::*;
 
-    /// Five together: two with the same area.
+    /// There are five voters, two of whom have the same area.
     #[test]
     fn total_reveals_a_choice_when_one_voter_or_all_but_one_chose_it() {
         let areas = counts([10, 10, 30, 40, 50].into_iter());
@@ -329,7 +332,7 @@ mod tests {
         ] {
             assert_eq!(chosen_by(votes, all, &areas), expected, "{votes:?}");
         }
-        // Of two, each has all that the other has not; of one, everything is his.
+        // With only one or two voters, a single vote is still reported as `One`.
         assert_eq!(chosen_by(w(1, 30), w(2, 40), &areas), Some((ChosenBy::One, 1)));
         assert_eq!(chosen_by(w(1, 30), w(1, 30), &areas), Some((ChosenBy::One, 1)));
     }

@@ -46,7 +46,7 @@ impl Holder {
 /// A unit 专有部分.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Unit {
-    /// Where.
+    /// The unit's address.
     pub address: UnitAddress,
     /// 用途.
     #[serde(rename = "use")]

@@ -33,14 +33,15 @@ impl Certificates {
         let found = self.numbered().find(|(number, _)| *number == member);
         let (_, keys) = found.ok_or(CeremonyFault::NoMember(member))?;
         let dealt = sealed(self.shape().members(), polynomial).map_err(|fault| fault.of(member))?;
-        self.public_polynomial((member, keys), &dealt.coefexps, &dealt.signature).map(drop)
+        self.public_polynomial(member, keys, &dealt.coefexps, &dealt.signature).map(drop)
     }
 
     /// A member's public polynomial: canonical, of the right degree, made of proper points, signed,
     /// and signed together with these certificates.
     pub(super) fn public_polynomial(
         &self,
-        (member, keys): (usize, &Keys),
+        member: usize,
+        keys: &Keys,
         sent: &SignedMessage,
         signature: &Proof,
     ) -> Result<Vec<Point>, CeremonyFault> {
@@ -59,6 +60,7 @@ impl Certificates {
         if found != expected {
             return Err(MessageFault::Degree { found, expected });
         }
+
         let mut points = Vec::with_capacity(expected);
         for (index, encoding) in coefexps.iter().enumerate() {
             let point =
@@ -68,6 +70,7 @@ impl Certificates {
             }
             points.push(point);
         }
+
         if !envelope::is_signed(&keys.verification, &sent.message, &sent.signature) {
             return Err(MessageFault::CoefficientsSignature);
         }
@@ -90,12 +93,14 @@ impl<'c> Polynomials<'c> {
         polynomials: &[B],
     ) -> Result<Self, CeremonyFault> {
         one_each(polynomials.len(), certificates.shape().members())?;
+
         let mut checked = Self { certificates, dealt: Vec::new(), points: Vec::new() };
         for ((member, keys), bytes) in certificates.numbered().zip(polynomials) {
             let dealt = sealed(certificates.shape().members(), bytes.as_ref())
                 .map_err(|fault| fault.of(member))?;
             checked.points.push(certificates.public_polynomial(
-                (member, keys),
+                member,
+                keys,
                 &dealt.coefexps,
                 &dealt.signature,
             )?);
@@ -108,6 +113,7 @@ impl<'c> Polynomials<'c> {
     pub fn for_member(&self, index: usize) -> Result<String, CeremonyFault> {
         let position = index.checked_sub(1).ok_or(CeremonyFault::NoMember(index))?;
         let own = self.dealt.get(position).ok_or(CeremonyFault::NoMember(index))?;
+
         let received = MessagesToMember {
             polynomial: own.polynomial.clone(),
             secrets: self

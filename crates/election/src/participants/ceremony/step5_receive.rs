@@ -69,7 +69,7 @@ impl Participant<'_> {
         for ((number, keys), ((sealed, coefexps), signature)) in
             certificates.numbered().zip(messages)
         {
-            let public = certificates.public_polynomial((number, keys), coefexps, signature)?;
+            let public = certificates.public_polynomial(number, keys, coefexps, signature)?;
             if number == index {
                 let own: SecretPolynomial =
                     envelope::open(member, &keys.verification, received.polynomial.as_bytes())

@@ -59,10 +59,10 @@ pub enum DecryptFault {
     /// The trustees' signatures do not suffice.
     #[error("{}", .0.iter().map(ToString::to_string).collect::<Vec<_>>().join("; "))]
     Closing(Vec<ClosingFault>),
-    /// The text is not of its form.
+    /// The JSON is malformed or not canonical.
     #[error("{0}")]
     Json(#[from] JsonFault),
-    /// Of another statement.
+    /// The contribution is for another statement.
     #[error("made for another statement")]
     OtherStatement,
     /// A share does not hold.
@@ -76,13 +76,14 @@ pub enum DecryptFault {
 impl Custody {
     /// The trustee's number in this poll.
     ///
-    /// A key has only the role that it was made for. A member of a joint key is found at its place
-    /// in the joint key that it helped to make, never as a Single trustee, who could decrypt alone
-    /// what was agreed to need several.
+    /// A key can be used only in the role that it was created for. A member's key is matched only
+    /// at its position in its own joint key. It is never matched as a Single trustee, which would
+    /// let one person decrypt what should require several.
     pub fn owner(&self, trustees: &Trustees) -> Result<usize, DecryptFault> {
         let x = self.key()?;
         let key = Some(Point::generator_times(&x));
-        let has = |number: &usize| trustees.owner(*number).is_some_and(|owner| owner.key == key);
+        let has_our_key =
+            |number: &usize| trustees.owner(*number).is_some_and(|owner| owner.key == key);
         let place = |group: &Group| match (&self.secret, *group) {
             (Secret::Single(_), Group::Single(number)) => Some(number),
             (Secret::Member(seat), Group::Pedersen { first, size, threshold }) => {
@@ -97,20 +98,26 @@ impl Custody {
             }
             _ => None,
         };
-        trustees.groups().iter().filter_map(place).find(has).ok_or(DecryptFault::NotATrustee)
+
+        trustees
+            .groups()
+            .iter()
+            .filter_map(place)
+            .find(has_our_key)
+            .ok_or(DecryptFault::NotATrustee)
     }
 
     /// Signs a statement. The key must be locked to it, and the lock stored.
     pub fn sign<R: CryptoRng + ?Sized>(
         &self,
-        what: &ToDecrypt,
+        request: &ToDecrypt,
         rng: &mut R,
     ) -> Result<SignedStatement, DecryptFault> {
-        let x = self.key_locked_to(&what.statement)?;
+        let x = self.key_locked_to(&request.statement)?;
         let number =
-            u32::try_from(self.owner(&what.trustees)?).map_err(|_| DecryptFault::NotATrustee)?;
-        let signature = what.statement.sign(number, &x, &Zeroizing::new(Scalar::random(rng)));
-        Ok(SignedStatement { signature, statement: what.statement.to_string() })
+            u32::try_from(self.owner(&request.trustees)?).map_err(|_| DecryptFault::NotATrustee)?;
+        let signature = request.statement.sign(number, &x, &Zeroizing::new(Scalar::random(rng)));
+        Ok(SignedStatement { signature, statement: request.statement.to_string() })
     }
 
     /// Decrypts the shares of both tallies in a statement that enough trustees signed. The key must
@@ -118,30 +125,33 @@ impl Custody {
     /// sending them. A second call returns the same bytes.
     pub fn decrypt<R: CryptoRng + ?Sized>(
         &mut self,
-        what: &ToDecrypt,
+        request: &ToDecrypt,
         closing: &Closing,
         rng: &mut R,
     ) -> Result<Vec<u8>, DecryptFault> {
-        let x = self.key_locked_to(&what.statement)?;
-        let owner = self.owner(&what.trustees)?;
-        let faults = closing.faults(&what.trustees, &what.statement);
+        let x = self.key_locked_to(&request.statement)?;
+        let owner = self.owner(&request.trustees)?;
+        let faults = closing.faults(&request.trustees, &request.statement);
         if !faults.is_empty() {
             return Err(DecryptFault::Closing(faults));
         }
+
         if let Some(given) = &self.given {
             return Ok(given.clone().into_bytes());
         }
-        let [people, area] = &what.tallies;
-        let phi = what.election.phi();
+
+        let [people, area] = &request.tallies;
+        let phi = request.election.phi();
         let mut share = |tally: &[Vec<Ciphertext>]| make_share(phi, &x, tally, rng);
         let people = share(people);
         let area = share(area);
-        let strong =
-            decryption(what, owner, Point::generator_times(&x), [&people, &area]).prove(&x, rng)?;
-        let statement = what.statement.to_string();
+        let strong = decryption(request, owner, Point::generator_times(&x), &people, &area)
+            .prove(&x, rng)?;
+        let statement = request.statement.to_string();
         let contribution = Contribution { statement, owner, people, area, strong };
+
         // Checked before it is returned, as every recipient will check it.
-        contribution.check(what)?;
+        contribution.check(request)?;
         let bytes = json::to_canonical(&contribution)?;
         self.given = Some(String::from_utf8_lossy(&bytes).into_owned());
         Ok(bytes)
@@ -164,36 +174,43 @@ impl Contribution {
 
     /// Checks that it decrypts these two tallies: both shares with their version-1 proofs, and the
     /// strong proof.
-    pub fn check(&self, what: &ToDecrypt) -> Result<(), DecryptFault> {
-        if self.statement != what.statement.to_string() {
+    pub fn check(&self, request: &ToDecrypt) -> Result<(), DecryptFault> {
+        if self.statement != request.statement.to_string() {
             return Err(DecryptFault::OtherStatement);
         }
-        let key = what
+
+        let key = request
             .trustees
             .owner(self.owner)
             .and_then(|owner| owner.key)
             .ok_or(DecryptFault::NotATrustee)?;
-        let [people, area] = &what.tallies;
+        let [people, area] = &request.tallies;
         for (tally, share) in [(people, &self.people), (area, &self.area)] {
-            check_share(what.election.phi(), &key, tally, share)?;
+            check_share(request.election.phi(), &key, tally, share)?;
         }
+
         let proof = json::to_canonical(&self.strong)?;
-        Ok(decryption(what, self.owner, key, [&self.people, &self.area]).verify(&proof)?)
+        Ok(decryption(request, self.owner, key, &self.people, &self.area).verify(&proof)?)
     }
 }
 
 fn decryption<'a>(
-    what: &'a ToDecrypt,
+    request: &'a ToDecrypt,
     owner: usize,
     key: Point,
-    [people, area]: [&'a PartialDecryption; 2],
+    people: &'a PartialDecryption,
+    area: &'a PartialDecryption,
 ) -> Decryption<'a> {
-    let [people_tally, area_tally] = &what.tallies;
+    let [people_tally, area_tally] = &request.tallies;
     Decryption {
-        phi: what.election.phi(),
+        phi: request.election.phi(),
         owner,
         key,
-        people: strong::Side { event: what.statement.people, tally: people_tally, share: people },
-        area: strong::Side { event: what.statement.area, tally: area_tally, share: area },
+        people: strong::Side {
+            event: request.statement.people,
+            tally: people_tally,
+            share: people,
+        },
+        area: strong::Side { event: request.statement.area, tally: area_tally, share: area },
     }
 }

@@ -135,7 +135,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
 
         self.findings.examine(RecordCheck::Certificate, 1);
         for fault in expected.faults(bytes, &opening.keys.certificate) {
-            self.findings.fail(check_for_fault(&fault), CERTIFICATE, fault);
+            self.findings.fail(classify_fault(&fault), CERTIFICATE, fault);
         }
         Some(expected)
     }
@@ -172,7 +172,7 @@ fn result(side: &AuditedArchive) -> Option<ElectionResult> {
 }
 
 /// Attributes a certificate fault to either the outcome check or the certificate check.
-fn check_for_fault(fault: &CertificateFault) -> RecordCheck {
+fn classify_fault(fault: &CertificateFault) -> RecordCheck {
     match fault {
         CertificateFault::Differs(difference) => {
             let outcome = ["extent", "items", "participation", "roll"]
