@@ -24,7 +24,7 @@ use crate::tally::ElectionResult;
 
 impl<R: Read + Seek + Send> Work<'_, R> {
     /// Checks `closing.json`, which the trustees signed.
-    pub(super) fn check_closing(
+    pub(super) fn closing(
         &mut self,
         statement: Option<&Statement>,
         sides: &Sides,
@@ -37,7 +37,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
     }
 
     /// Checks the strong proof of every trustee who published a share.
-    pub(super) fn check_strong_proofs(&mut self, sides: &Sides) {
+    pub(super) fn strong(&mut self, sides: &Sides) {
         let people = &sides.people.facts;
         let area = &sides.area.facts;
         let stored: BTreeSet<usize> =
@@ -94,7 +94,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
 
     /// Computes the outcome from the totals and checks that the certificate says the same. Returns
     /// the expected certificate.
-    pub(super) fn check_outcome(
+    pub(super) fn outcome(
         &mut self,
         setup: &Setup,
         history: Option<&History>,

@@ -143,8 +143,8 @@ pub fn audit<R: Read + Seek + Send>(
 
     work.check_container();
     work.load();
-    let setup = work.parse_setup();
-    let history = work.replay_log(&setup);
+    let setup = work.setup();
+    let history = work.log(&setup);
     progress(Progress { bytes: work.read, ballots: 0 });
 
     let mut streams =
@@ -159,9 +159,9 @@ pub fn audit<R: Read + Seek + Send>(
     }
     let sides = Sides { people, area };
 
-    work.check_opening(&setup, &sides);
+    work.opening(&setup, &sides);
     work.check_pair(&sides);
-    work.check_logged_credentials(history.as_ref(), &sides);
+    work.listed(history.as_ref(), &sides);
     work.rebuild(history.as_ref(), &sides, progress);
     let lost_votes = work.check_lost_receipts(&setup, history.as_ref(), &sides);
     AuditedRecord { lost_votes, ..work.close(setup, history, sides) }
@@ -376,18 +376,12 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         let paper = self.check_paper(&setup, history.as_ref(), &sides);
         let (lines, participation) = self.check_channels(&setup, history.as_ref(), &sides);
         let statement = statement(history.as_ref(), &sides);
-        let closing = self.check_closing(statement.as_ref(), &sides);
-        self.check_strong_proofs(&sides);
+        let closing = self.closing(statement.as_ref(), &sides);
+        self.strong(&sides);
         let strikes = self.check_strikes(&setup, history.as_ref());
         let envelopes = self.check_envelopes(&setup, history.as_ref());
-        let outcome = self.check_outcome(
-            &setup,
-            history.as_ref(),
-            &sides,
-            paper.as_ref(),
-            participation,
-            &strikes,
-        );
+        let outcome =
+            self.outcome(&setup, history.as_ref(), &sides, paper.as_ref(), participation, &strikes);
         let cosigned = self.check_checkpoint(&setup, history.as_ref());
 
         let ballots_by_level = history

@@ -21,7 +21,7 @@ use crate::weight::Weight;
 
 impl<R: Read + Seek + Send> Work<'_, R> {
     /// Parses the four setup files without comparing them with each other.
-    pub(super) fn parse_setup(&mut self) -> Setup {
+    pub(super) fn setup(&mut self) -> Setup {
         let rules = self.files.get(RULES).and_then(|bytes| {
             let faults = |faults: Vec<_>| {
                 faults
@@ -40,7 +40,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
     }
 
     /// Checks the opening against everything it names.
-    pub(super) fn check_opening(&mut self, setup: &Setup, sides: &Sides) {
+    pub(super) fn opening(&mut self, setup: &Setup, sides: &Sides) {
         let people = &sides.people.facts;
         let area = &sides.area.facts;
         for (side, audited) in sides.each() {

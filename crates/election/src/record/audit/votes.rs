@@ -28,7 +28,7 @@ const MAX_FAULTS: usize = 1000;
 
 impl<R: Read + Seek + Send> Work<'_, R> {
     /// Replays the log. Returns `None` if the log, the opening or the rule set is unavailable.
-    pub(super) fn replay_log(&mut self, setup: &Setup) -> Option<History> {
+    pub(super) fn log(&mut self, setup: &Setup) -> Option<History> {
         let stream = MaybeStream(Some(self.record.stream(LOG)?));
         let (Some(opening), Some(rules)) = (&setup.opening, &setup.rules) else {
             self.finish(LOG, stream);
@@ -84,7 +84,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
     }
 
     /// Checks that the log is of this election and names only listed credentials.
-    pub(super) fn check_logged_credentials(&mut self, history: Option<&History>, sides: &Sides) {
+    pub(super) fn listed(&mut self, history: Option<&History>, sides: &Sides) {
         let Some(history) = history else { return };
         let election = &sides.people.facts.election;
         let credentials = &sides.people.facts.credentials;
