@@ -9,7 +9,7 @@ use crate::stories;
 use crate::support::election::{Election, Nominee, form, roll, unit};
 use crate::support::pictures::photo;
 use crate::support::server::{Answer, Server};
-use crate::voting::notices::{begun, filled, froze};
+use crate::voting::notices::begun;
 
 fn form_of(room: &str, name: &str) -> Value {
     json!({ "unit": unit(room), "name": name, "form": form() })
@@ -234,32 +234,6 @@ fn an_unused_form_loses_its_photo_and_its_sender_can_erase_the_rest(server: &Ser
     assert_eq!(look(&election, &nominee)["nominee"], Value::Null);
 }
 
-fn a_notice_cannot_be_finalised_when_its_candidates_have_changed(server: &Server) {
-    let election = Election::nominating(server);
-    let leaver = send(&election, "101", "张三");
-    accept_twice(&election, &leaver);
-    accept_twice(&election, &send(&election, "107", "孙七"));
-    publish(&election);
-
-    let chair = &election.chair;
-    let write_draft = || {
-        let (notice, draft) = begun(chair, &election.path(), &json!({ "kind": "candidates" }));
-        chair.put(&notice, "\"1\"", &filled(&draft, &json!(["大门"]))).ok(200);
-        notice
-    };
-    let old_draft = write_draft();
-    let assert_refused = || {
-        let problem = froze(chair, &old_draft, "\"2\"").problem(422, "field_invalid");
-        assert_eq!(problem["errors"][0]["code"], "list_outdated");
-    };
-
-    leaver.asks(server, "POST", "/withdraw").send().ok(204);
-    assert_refused();
-    publish(&election);
-    assert_refused();
-    froze(chair, &write_draft(), "\"2\"").ok(200);
-}
-
 stories!(
     a_form_is_accepted_when_two_reviewers_have_seen_its_sender,
     a_form_reveals_nothing_about_the_roll,
@@ -269,5 +243,4 @@ stories!(
     one_staff_member_cannot_withdraw_or_alter_a_sent_form,
     a_sender_who_stays_away_after_one_review_can_be_rejected,
     an_unused_form_loses_its_photo_and_its_sender_can_erase_the_rest,
-    a_notice_cannot_be_finalised_when_its_candidates_have_changed,
 );

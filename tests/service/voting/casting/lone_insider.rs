@@ -132,7 +132,7 @@ fn no_order_of_acts_gives_one_person_both_the_slip_and_the_check() {
 }
 
 fn a_reset_by_the_chair_bars_only_later_checks_until_the_operator_resets(server: &Server) {
-    let open = Open::of(server, announce(server, 2));
+    let open = Open::of(server, announce(server, 3));
     let teller = open.poll.appoints("teller");
     let phone = Browser::new(server, &open.poll.community);
     let earlier_pass = phone.get_checked(&open.poll, &teller, &owner(0));
@@ -141,6 +141,15 @@ fn a_reset_by_the_chair_bars_only_later_checks_until_the_operator_resets(server:
     open.use_check(&open.page(&open.voters[0]), &[&earlier_pass]).ok(200);
     let request = phone.request_check(&owner(1));
     open.poll.handle_check(&teller, "confirm", &request).problem(403, "witness_password_reset");
+
+    // The check during a voting session follows the same rule only in a poll with a team.
+    let voter = &open.voters[2];
+    assert!(open.attest(&teller, voter, &open.page(voter).pairing).status < 300);
+    alter(
+        server,
+        "INSERT INTO team_members (poll_id, place, name, side, is_trustee) \
+         SELECT id, 1, 'Chair', 'office', FALSE FROM polls",
+    );
     let page = open.page(&open.voters[1]);
     open.attest(&teller, &open.voters[1], &page.pairing).problem(403, "witness_password_reset");
 

@@ -10,8 +10,8 @@ use yepiao_election::roll::UnitAddress;
 use yepiao_election::rules::Identification;
 use yepiao_election::serial::Serial;
 use yepiao_store::accounts::account;
-use yepiao_store::owners::identity_check;
 use yepiao_store::voting::cast_session::{self, CastSession};
+use yepiao_store::voting::team;
 use yepiao_store::voting::voter::{self, Voter};
 
 use crate::accounts::audit::{self, Action};
@@ -94,9 +94,10 @@ fn find_voter(
     if !access.may_work_in(&voter.building) {
         return Err(Refusal::OtherBuilding.into());
     }
-    // An upgrade must not disqualify the witnesses of a running poll over an old password reset.
+
+    // Clients of 0.4.0 never name a team, and their witnesses must not be refused over a reset.
     let witness = access.caller().account.as_str();
-    if !identity_check::predates_checks(ctx.conn, poll)? {
+    if !team::list(ctx.conn, poll)?.is_empty() {
         WitnessAccount::load(ctx, witness)?.check_independent(ctx, poll, number)?;
     } else if deliveries::may_know_credential(ctx, poll, number, witness)? {
         return Err(Refusal::SameHand.into());

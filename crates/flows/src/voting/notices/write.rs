@@ -309,7 +309,6 @@ fn validate(
             messages: ["表决还没有走到这一步".into(), "the poll has not come so far".into()],
         }),
     }
-    errors.extend(super::candidates::find_outdated_list(ctx, poll, &notice.text)?);
     if kind.is_about_voting() && text.window != window {
         let messages =
             ["与表决的投票时间不同".into(), "these are not the days of the voting".into()];
