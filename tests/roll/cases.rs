@@ -1,4 +1,4 @@
-//! The files in `tests/data/rolls`, each held to its line of `cases.tsv`.
+//! Checks each file in `tests/data/rolls` against its row in `cases.tsv`.
 
 use calamine::Reader as _;
 use yepiao::election::intake::Field;
@@ -21,7 +21,8 @@ fn check(case: &[&str], bytes: &[u8]) {
 /// Returns the number of questions.
 fn check_rows(case: &[&str], bytes: &[u8]) -> usize {
     let name = case[0];
-    let preview = look(bytes).unwrap_or_else(|refusal| panic!("{name}: {refusal}"));
+    let preview = preview_file(bytes).unwrap_or_else(|refusal| panic!("{name}: {refusal}"));
+
     let count = |purpose| {
         roll(&preview).units().iter().filter(|unit| unit.purpose == purpose).count() as u64
     };
@@ -32,6 +33,7 @@ fn check_rows(case: &[&str], bytes: &[u8]) -> usize {
         .map(|number| number.to_string())
         .collect();
     assert_eq!(found, case[2..8], "{name}");
+
     let waits = waiting(&preview)
         .into_iter()
         .map(|(line, code)| format!("{line} {}", serde_json::json!(code).as_str().unwrap()));
@@ -40,6 +42,7 @@ fn check_rows(case: &[&str], bytes: &[u8]) -> usize {
     waits.sort();
     expected.sort_unstable();
     assert_eq!(waits, expected, "{name}");
+
     for (letter, allowed) in case[9].split("; ").filter_map(|column| column.split_once(": ")) {
         let column =
             preview.layouts[0].columns.iter().find(|column| column.letter == letter).unwrap();
@@ -48,11 +51,12 @@ fn check_rows(case: &[&str], bytes: &[u8]) -> usize {
             "{name}: {column:?}"
         );
     }
+
     preview.causes().len()
 }
 
 #[test]
-fn every_file_is_read_as_the_table_says() {
+fn each_sample_file_gives_its_expected_result() {
     assert_eq!(cases().len(), 67);
     for case in cases() {
         check(&case, &data_file(&format!("rolls/{}", case[0])));
@@ -74,6 +78,7 @@ fn split_cells_reversed_sheets_and_saving_as_text_change_nothing() {
         };
         let sheets: Vec<(String, Vec<Vec<String>>)> =
             book.worksheets().into_iter().rev().map(|(name, range)| (name, texts(range))).collect();
+
         check(&case, &workbook(&sheets));
         if let [(_, lines)] = sheets.as_slice() {
             check(&case, &encoding_rs::GB18030.encode(&csv(&lines[0].join(","), &lines[1..])).0);

@@ -1,4 +1,4 @@
-//! `yepiao roll` as a clerk and a program meet it.
+//! Tests the text and JSON output of `yepiao roll`.
 
 use std::path::Path;
 use std::process::{Command, Output};
@@ -20,13 +20,14 @@ fn data(name: &str) -> String {
 }
 
 #[test]
-fn the_sample_estate_as_json() {
+fn json_output_reports_the_sample_communitys_totals() {
     let folder = tempfile::tempdir().unwrap();
     for (name, code, voters, area) in
         [("roll-gb18030.csv", 0, 721, 6_398_824), ("roll-dirty.xlsx", 1, 709, 6_285_480)]
     {
         let output = yepiao(folder.path(), &["roll", "check", &data(name), "--json"]);
         assert_eq!(output.status.code(), Some(code), "{}", text(&output.stderr));
+
         let report: Value = serde_json::from_slice(&output.stdout).unwrap();
         assert_eq!(
             (report["voters"].as_u64(), report["total_area_centi_m2"].as_u64()),
@@ -49,7 +50,7 @@ fn the_sample_estate_as_json() {
 }
 
 #[test]
-fn no_number_is_printed_whole() {
+fn output_never_contains_a_full_id_or_phone_number() {
     let folder = tempfile::tempdir().unwrap();
     let sheet = text(&std::fs::read(data("roll-clean.csv")).unwrap());
     let mut secrets: Vec<&str> = sheet
@@ -60,25 +61,27 @@ fn no_number_is_printed_whole() {
         .collect();
     secrets.retain(|secret| secret.len() >= 11);
     assert!(secrets.len() > 1500);
+
     for arguments in [vec!["--json"], vec!["--lang", "zh"], vec!["--lang", "en"]] {
         let path = data("roll-dirty.xlsx");
         let output =
             yepiao(folder.path(), &[&["roll", "check", &path], arguments.as_slice()].concat());
-        let said = text(&output.stdout) + &text(&output.stderr);
+        let printed = text(&output.stdout) + &text(&output.stderr);
         for secret in &secrets {
-            assert!(!said.contains(secret), "{arguments:?} shows a number");
+            assert!(!printed.contains(secret), "{arguments:?} shows a number");
         }
     }
 }
 
 #[test]
-fn a_clerk_reads_what_to_do() {
+fn report_lists_rows_to_review_until_decisions_resolve_them() {
     let folder = tempfile::tempdir().unwrap();
     let rows = [row("1", "1", "101", "50", "空置", ""), row("1", "1", "102", "60㎡", "李四", LI)];
     std::fs::write(folder.path().join("名册.csv"), csv(HEADINGS, &rows)).unwrap();
+
     let output = yepiao(folder.path(), &["roll", "check", "名册.csv", "--lang", "zh"]);
     assert_eq!(output.status.code(), Some(1));
-    let said = text(&output.stdout);
+    let printed = text(&output.stdout);
     for part in [
         "住宅 1 套",
         "表决权人 1 人，面积",
@@ -87,14 +90,16 @@ fn a_clerk_reads_what_to_do() {
         "“60㎡” → “60.00”",
         "有 1 行要人来处理",
     ] {
-        assert!(said.contains(part), "{part} in {said}");
+        assert!(printed.contains(part), "{part} in {printed}");
     }
+
     let english =
         text(&yepiao(folder.path(), &["roll", "check", "名册.csv", "--lang", "en"]).stdout);
     assert!(
         english.contains("line 2: 空置") && english.contains("1 rows wait for a person"),
         "{english}"
     );
+
     let fixed = r#"[{"line":2,"action":"fix","column":"name","text":"张三"},{"line":2,"action":"fix","column":"id_number","text":"990104194702218134"}]"#;
     std::fs::write(folder.path().join("d.json"), fixed).unwrap();
     let output = yepiao(
@@ -106,13 +111,14 @@ fn a_clerk_reads_what_to_do() {
 }
 
 #[test]
-fn columns_are_explained_on_the_command_line() {
+fn the_map_option_assigns_columns() {
     let folder = tempfile::tempdir().unwrap();
     let table = csv(
         "房号,甲,乙,业主,身份证",
         &[["101", "100", "89.56", "张三", ZHANG].map(str::to_owned).to_vec()],
     );
     std::fs::write(folder.path().join("r.csv"), table).unwrap();
+
     let mapped = ["roll", "check", "r.csv", "--json", "--map", "乙=专有面积", "--map", "B=ignored"];
     let output = yepiao(folder.path(), &mapped);
     let report: Value = serde_json::from_slice(&output.stdout).unwrap();
@@ -120,24 +126,28 @@ fn columns_are_explained_on_the_command_line() {
         (output.status.code(), report["total_area_centi_m2"].as_u64()),
         (Some(0), Some(8956))
     );
+
     let wrong = yepiao(folder.path(), &["roll", "check", "r.csv", "--map", "B=nonsense"]);
     assert_eq!(wrong.status.code(), Some(2));
 }
 
 #[test]
-fn what_cannot_be_used_is_said_in_both_languages() {
+fn unusable_input_is_reported_in_both_languages() {
     let folder = tempfile::tempdir().unwrap();
     let mut compound = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1".to_vec();
     compound.extend("EncryptedPackage".encode_utf16().flat_map(u16::to_le_bytes));
     std::fs::write(folder.path().join("p.xlsx"), &compound).unwrap();
+
     let output = yepiao(folder.path(), &["roll", "check", "p.xlsx", "--lang", "zh"]);
     assert_eq!((output.status.code(), text(&output.stderr).contains("有密码")), (Some(2), true));
+
     let output = yepiao(folder.path(), &["roll", "check", "p.xlsx", "--json", "--lang", "en"]);
     assert_eq!(
         (output.status.code(), text(&output.stderr).contains("protected by a password")),
         (Some(2), true)
     );
     assert!(serde_json::from_slice::<Value>(&output.stdout).unwrap()["error"].is_string());
+
     for rules in ["national", "jilin-changchun"] {
         let output = yepiao(
             folder.path(),
@@ -154,7 +164,7 @@ fn what_cannot_be_used_is_said_in_both_languages() {
 }
 
 #[test]
-fn the_template_is_written_once() {
+fn the_template_is_valid_and_never_overwrites_a_file() {
     let folder = tempfile::tempdir().unwrap();
     let write = || yepiao(folder.path(), &["roll", "template", "--out", "t.xlsx", "--lang", "en"]);
     assert_eq!(write().status.code(), Some(0));

@@ -1,4 +1,4 @@
-//! What a person decides about rows that wait.
+//! Tests manual decisions about rows that need review.
 
 use yepiao::election::intake::{Action, Code, Decision, Field, Mapping, Preview};
 
@@ -9,7 +9,7 @@ fn decided(rows: &[Vec<String>], decisions: &[Decision]) -> Preview {
     let stored: Vec<Decision> =
         serde_json::from_str(&serde_json::to_string(decisions).unwrap()).unwrap();
     assert_eq!(stored, decisions);
-    look_with(csv(HEADINGS, rows).as_bytes(), &Mapping::default(), &stored).unwrap()
+    preview_with(csv(HEADINGS, rows).as_bytes(), &Mapping::default(), &stored).unwrap()
 }
 
 fn fix(line: u32, column: Field, text: &str) -> Decision {
@@ -29,12 +29,13 @@ fn rows() -> Vec<Vec<String>> {
 }
 
 #[test]
-fn rows_come_in_one_by_one() {
+fn fixing_or_excluding_rows_resolves_their_review() {
     let before = decided(&rows(), &[]);
     assert_eq!(
         waiting(&before),
         [(2, Code::IdMissing), (3, Code::AreaMissing), (4, Code::AreaImplausible)]
     );
+
     let decisions = [
         fix(2, Field::IdNumber, ZHANG),
         fix(3, Field::Area, "60㎡"),
@@ -56,13 +57,14 @@ fn a_fix_is_checked_like_the_file() {
     );
     assert_eq!(waiting(&after), [(2, Code::IdCheckDigit), (3, Code::AreaMissing)]);
     assert_eq!(total(&after), (1, 500_000));
+
     let confirmed = [fix(2, Field::IdNumber, "990104194702218135"), confirm(2, Code::IdCheckDigit)];
     let after = decided(&rows()[..1], &confirmed);
     assert_eq!((waiting(&after), total(&after)), (vec![], (1, 5000)));
 }
 
 #[test]
-fn what_is_not_there_cannot_be_confirmed() {
+fn inapplicable_decisions_are_reported_as_unused() {
     let decisions = [
         confirm(3, Code::AreaMissing),
         confirm(2, Code::UnitTwice),
@@ -75,7 +77,7 @@ fn what_is_not_there_cannot_be_confirmed() {
 }
 
 #[test]
-fn who_has_no_number_may_come_in_and_merges_with_nobody() {
+fn an_owner_confirmed_without_an_id_is_not_merged_with_a_namesake() {
     let rows = [row("1", "1", "101", "50", "张三", ""), row("1", "1", "102", "60", "张三", ZHANG)];
     let after = decided(&rows, &[confirm(2, Code::IdMissing)]);
     assert_eq!((waiting(&after), total(&after)), (vec![], (2, 11_000)));
@@ -85,14 +87,16 @@ fn who_has_no_number_may_come_in_and_merges_with_nobody() {
 fn co_owners_may_be_confirmed() {
     let rows = [row("1", "1", "101", "50", "张三", ZHANG), row("1", "1", "101", "50", "李四", LI)];
     assert_eq!(waiting(&decided(&rows, &[])).len(), 2);
+
     let after = decided(&rows, &[confirm(3, Code::UnitTwice)]);
     assert_eq!((waiting(&after), total(&after)), (vec![], (1, 5000)));
+
     let after = decided(&rows, &[Decision { at: at(2), action: Action::LeaveOut }]);
     assert_eq!(after.taken[0].row.name, "李四");
 }
 
 #[test]
-fn an_owner_s_death_may_be_put_off_and_a_placeholder_be_a_name() {
+fn deceased_owners_and_placeholder_names_can_be_confirmed() {
     let rows =
         [row("1", "1", "101", "50", "张三（已故）", ZHANG), row("1", "1", "102", "50", "业主", LI)];
     let after =
@@ -102,7 +106,7 @@ fn an_owner_s_death_may_be_put_off_and_a_placeholder_be_a_name() {
 }
 
 #[test]
-fn decisions_do_not_show_what_was_entered() {
+fn debug_output_hides_the_text_of_a_fix() {
     let shown = format!("{:?}", fix(2, Field::IdNumber, ZHANG));
     assert!(!shown.contains(ZHANG), "{shown}");
 }

@@ -36,7 +36,7 @@ fn word_row(cells: &[(&str, &str)]) -> String {
 #[test]
 fn the_same_roll_has_the_same_voters_in_every_format() {
     for name in ["by-jxl.xls", "tab-after-cells.csv", "web-page.xls", "in-word.docx"] {
-        let preview = look(&data_file(&format!("rolls/{name}"))).unwrap();
+        let preview = preview_file(&data_file(&format!("rolls/{name}"))).unwrap();
 
         assert_eq!(total(&preview), (6, 49_605), "{name}");
         assert_eq!(waiting(&preview), [], "{name}");
@@ -54,7 +54,7 @@ fn a_jexcelapi_file_is_read_when_its_difat_has_a_misplaced_end_mark() {
     file[68..76].copy_from_slice(&[26, 0, 0, 0, 1, 0, 0, 0]);
     file[25 * 512 + 26 * 4] = 0xfd;
 
-    assert_eq!(total(&look(&file).unwrap()), (6, 49_605));
+    assert_eq!(total(&preview_file(&file).unwrap()), (6, 49_605));
 }
 
 #[test]

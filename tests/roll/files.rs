@@ -1,4 +1,4 @@
-//! Files that are no rolls, or are more than they seem.
+//! Tests invalid files, oversized files and workbook features.
 
 use std::io::Write as _;
 
@@ -8,7 +8,7 @@ use yepiao::election::intake::{Bound, Refusal, read, template};
 use super::world::*;
 
 #[test]
-fn what_cannot_be_read_is_named() {
+fn each_unreadable_format_gets_its_own_error() {
     assert_eq!(read(b"").err(), Some(Refusal::Empty));
     let compound = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1";
     let name: Vec<u8> = "EncryptedPackage".encode_utf16().flat_map(u16::to_le_bytes).collect();
@@ -43,7 +43,7 @@ fn other_archives_are_not_workbooks() {
 }
 
 #[test]
-fn a_bomb_is_not_unpacked_into_memory() {
+fn rejects_a_zip_bomb() {
     let bomb = zip(&[
         ("xl/workbook.xml", b"<workbook/>".to_vec()),
         ("xl/sharedStrings.xml", vec![b' '; 300 << 20]),
@@ -53,7 +53,7 @@ fn a_bomb_is_not_unpacked_into_memory() {
 }
 
 #[test]
-fn a_cell_in_the_last_corner_is_no_rectangle() {
+fn a_stray_cell_in_the_last_row_and_column_is_harmless() {
     let mut book = Workbook::new();
     let sheet = book.add_worksheet();
     for (line, cells) in (0_u32..).zip(lines(&[row("1", "1", "101", "50", "张三", ZHANG)])) {
@@ -62,11 +62,12 @@ fn a_cell_in_the_last_corner_is_no_rectangle() {
         }
     }
     sheet.write(1_048_575, 16_383, "x").unwrap();
-    assert_eq!(total(&look(&book.save_to_buffer().unwrap()).unwrap()), (1, 5000));
+
+    assert_eq!(total(&preview_file(&book.save_to_buffer().unwrap()).unwrap()), (1, 5000));
 }
 
 #[test]
-fn several_sheets() {
+fn reads_all_roll_sheets_but_skips_statistics_and_hidden_ones() {
     let mut book = Workbook::new();
     let fill = |sheet: &mut rust_xlsxwriter::Worksheet, rows: &[Vec<String>]| {
         for (line, cells) in (0_u32..).zip(lines(rows)) {
@@ -75,6 +76,7 @@ fn several_sheets() {
             }
         }
     };
+
     let statistics = book.add_worksheet().set_name("统计").unwrap();
     statistics.write(0, 0, "户数").unwrap();
     statistics.write(1, 0, 2).unwrap();
@@ -92,7 +94,8 @@ fn several_sheets() {
     let hidden = book.add_worksheet().set_name(old).unwrap();
     fill(hidden, &[row("3", "1", "101", "70", "李四", LI)]);
     hidden.set_hidden(true);
-    let preview = look(&book.save_to_buffer().unwrap()).unwrap();
+
+    let preview = preview_file(&book.save_to_buffer().unwrap()).unwrap();
     let sheets: Vec<&str> = preview.layouts.iter().map(|layout| layout.sheet.as_str()).collect();
     assert_eq!(sheets, [first, second], "neither statistics nor what nobody saw");
     assert_eq!(total(&preview), (1, 11_000));
@@ -111,7 +114,8 @@ fn lines_hidden_by_a_filter_keep_their_vote() {
         }
     }
     sheet.set_row_hidden(2).unwrap();
-    assert_eq!(total(&look(&book.save_to_buffer().unwrap()).unwrap()), (2, 11_000));
+
+    assert_eq!(total(&preview_file(&book.save_to_buffer().unwrap()).unwrap()), (2, 11_000));
 }
 
 #[test]
@@ -126,14 +130,15 @@ fn formulas_give_their_last_value() {
     sheet
         .write(1, 4, rust_xlsxwriter::Formula::new("=40.1+49.46").set_result("89.56000000000001"))
         .unwrap();
-    assert_eq!(total(&look(&book.save_to_buffer().unwrap()).unwrap()), (1, 8956));
+
+    assert_eq!(total(&preview_file(&book.save_to_buffer().unwrap()).unwrap()), (1, 8956));
 }
 
 #[test]
 fn the_template_is_a_roll_without_rows() {
     let bytes = template().unwrap();
     assert_eq!(bytes, template().unwrap(), "the same bytes every day");
-    let preview = look(&bytes).unwrap();
+    let preview = preview_file(&bytes).unwrap();
     assert_eq!(preview.layouts.len(), 1);
     assert!(preview.layouts[0].columns.iter().all(|column| column.field.is_some()));
     assert_eq!((waiting(&preview), total(&preview)), (vec![], (0, 0)));

@@ -4,7 +4,7 @@ use yepiao::election::intake::{Action, Code, Decision, Field, Mapping, Preview};
 
 use super::world::*;
 
-/// Each owner that is in: `3-101 8000 张三`.
+/// Lists each accepted owner: `3-101 8000 张三`.
 fn owners(preview: &Preview) -> String {
     let mut all: Vec<String> = preview
         .taken
@@ -17,9 +17,9 @@ fn owners(preview: &Preview) -> String {
 
 /// Each file gives these owners without a question, and has the note, if one is named.
 #[track_caller]
-fn gives(expected: &str, files: &[(&str, &str)]) {
+fn assert_owners(expected: &str, files: &[(&str, &str)]) {
     let wrong = files.iter().filter_map(|(note, file)| {
-        let found = look(&sketch(file))
+        let found = preview_file(&sketch(file))
             .map(|preview| (owners(&preview), waiting(&preview), notes(&preview)));
         let is_right = found.as_ref().is_ok_and(|(owners, waits, notes)| {
             owners == expected && waits.is_empty() && (note.is_empty() || notes.contains(note))
@@ -31,8 +31,8 @@ fn gives(expected: &str, files: &[(&str, &str)]) {
 }
 
 #[test]
-fn the_area_is_the_certificate_s() {
-    gives(
+fn prefers_the_area_on_the_title_deed() {
+    assert_owners(
         "101 8000 张三",
         &[
             ("area_chosen", "房号,套内面积,产证面积,业主,身份证; 101,65,80,@张"),
@@ -56,26 +56,26 @@ fn the_area_is_the_certificate_s() {
             ),
         ],
     );
-    gives(
+    assert_owners(
         "101 8050 张三; 102 7025 李四",
         &[("decimal_comma", "房号,面积,业主,身份证; 101,80¸5,@张; 102,70¸25,@李")],
     );
 }
 
 #[test]
-fn an_annex_is_one_question_with_two_answers() {
+fn an_attic_area_column_can_be_ignored_or_added() {
     let file = sketch("房号,面积,阁楼面积,业主,身份证; 101,80,9.5,@张; 102,70,/,@李");
-    assert_eq!(waiting(&look(&file).unwrap()), [(1, Code::ColumnUnknown)]);
+    assert_eq!(waiting(&preview_file(&file).unwrap()), [(1, Code::ColumnUnknown)]);
     for (field, area) in [(Field::Ignored, 15_000), (Field::Area, 15_950)] {
         let preview =
-            look_with(&file, &Mapping([("阁楼面积".to_owned(), field)].into()), &[]).unwrap();
+            preview_with(&file, &Mapping([("阁楼面积".to_owned(), field)].into()), &[]).unwrap();
         assert_eq!((waiting(&preview), total(&preview)), (vec![], (2, area)));
     }
 }
 
 #[test]
-fn only_owners_are_owners() {
-    gives(
+fn excludes_contacts_relatives_tenants_and_example_rows() {
+    assert_owners(
         "101 8000 张三",
         &[
             ("owners_chosen", "房号,面积,联系人,权利人,身份证; 101,80,李四,@张"),
@@ -107,19 +107,22 @@ fn only_owners_are_owners() {
             ),
         ],
     );
+
     let tenant =
-        look(&sketch("房号,面积,姓名,身份证,身份; 101,80,@张,业主; 102,70,@李,租户")).unwrap();
+        preview_file(&sketch("房号,面积,姓名,身份证,身份; 101,80,@张,业主; 102,70,@李,租户"))
+            .unwrap();
     assert_eq!(waiting(&tenant), [(3, Code::OwnerPlaceholder)], "a let flat must not vanish");
-    let unknown = look(&sketch("房号,面积,业主,身份证,乙方; 101,80,@张,李四")).unwrap();
+
+    let unknown = preview_file(&sketch("房号,面积,业主,身份证,乙方; 101,80,@张,李四")).unwrap();
     assert_eq!(waiting(&unknown), [(1, Code::ColumnUnknown)], "these may be owners");
 }
 
 #[test]
-fn codes_go_to_owners_phones_only() {
+fn imports_only_the_owners_own_phone_numbers() {
     for heading in
         ["管家电话", "紧急联系电话", "电话（租户）", "楼长手机", "保安电话", "联系人电话"]
     {
-        let preview = look(&sketch(&format!(
+        let preview = preview_file(&sketch(&format!(
             "房号,面积,业主,身份证,{heading},手机,备用电话; 101,80,@张,13900000009,,13800000001"
         )))
         .unwrap();
@@ -129,7 +132,8 @@ fn codes_go_to_owners_phones_only() {
             "{heading}"
         );
     }
-    let both = look(&sketch(
+
+    let both = preview_file(&sketch(
         "房号,面积,业主,身份证,电话,共有人,身份证,电话; 101,80,@张,,@李,+852 9123 4567",
     ))
     .unwrap();
@@ -140,8 +144,8 @@ fn codes_go_to_owners_phones_only() {
 }
 
 #[test]
-fn co_owners_have_columns_or_rows() {
-    gives(
+fn reads_co_owners_from_extra_columns_or_rows() {
+    assert_owners(
         "101 8000 张三; 101 8000 李四; 102 7000 王五",
         &[
             (
@@ -163,13 +167,16 @@ fn co_owners_have_columns_or_rows() {
             ("", "房号,面积,姓名,身份证,身份; 101,80,@张,业主; 101,80,@李,共有人; 102,70,@王,业主"),
         ],
     );
-    let sold =
-        look(&sketch("房号,面积,业主,身份证,房产证号; 101,80,@张,第0071号; 101,80,@李,第0099号"))
-            .unwrap();
+
+    let sold = preview_file(&sketch(
+        "房号,面积,业主,身份证,房产证号; 101,80,@张,第0071号; 101,80,@李,第0099号",
+    ))
+    .unwrap();
     assert_eq!(waiting(&sold), [(2, Code::UnitTwice), (3, Code::UnitTwice)]);
+
     let file = sketch("房号,面积,业主1,身份证1,业主2,身份证2; 101,80,张三,,@李");
-    assert_eq!(waiting(&look(&file).unwrap()), [(2, Code::IdMissing)]);
-    let taken = look_with(
+    assert_eq!(waiting(&preview_file(&file).unwrap()), [(2, Code::IdMissing)]);
+    let taken = preview_with(
         &file,
         &Mapping::default(),
         &[Decision { at: at(2), action: Action::Confirm { code: Code::IdMissing } }],
@@ -184,7 +191,7 @@ fn co_owners_have_columns_or_rows() {
 
 #[test]
 fn every_table_is_read() {
-    gives(
+    assert_owners(
         "1-101 8000 张三; 2-101 8000 张三",
         &[
             (
@@ -231,7 +238,7 @@ fn every_table_is_read() {
             ("", "楼号/房号,面积,业主,身份证; 1-101,80,@张; 2栋101室,80,@张"),
         ],
     );
-    gives(
+    assert_owners(
         "101 8000 张三; 储藏-101 900 张三",
         &[
             (
@@ -244,31 +251,35 @@ fn every_table_is_read() {
 }
 
 #[test]
-fn a_copy_that_somebody_changed_asks_about_the_change() {
+fn only_changed_rows_in_a_copied_sheet_need_review() {
     let file = sketch(
         "[名册]房号,面积,业主,身份证; 101,80,@张; 102,70,@李; 103,60,@王 [名册 (2)]房号,面积,业主,身份证; 101,80,@张; 102,70,@李; 103,60,@张",
     );
-    let preview = look(&file).unwrap();
+    let preview = preview_file(&file).unwrap();
     assert_eq!((waiting(&preview), total(&preview)), (vec![(4, Code::UnitTwice); 2], (2, 15_000)));
+
     let left_out = [2, 4].map(|line| Decision { at: at(line), action: Action::LeaveOut });
     assert_eq!(
-        owners(&look_with(&file, &Mapping::default(), &left_out).unwrap()),
+        owners(&preview_with(&file, &Mapping::default(), &left_out).unwrap()),
         "102 7000 李四; 103 6000 张三"
     );
 }
 
 #[test]
-fn a_row_that_is_left_out_still_names_its_block_s_building() {
+fn an_excluded_row_still_supplies_the_building_for_rows_below() {
     let file = sketch("楼栋,房号,面积,业主,身份证; 1,101,80,@张; 2,101,70,@李; ,102,60,@王");
-    let preview =
-        look_with(&file, &Mapping::default(), &[Decision { at: at(3), action: Action::LeaveOut }])
-            .unwrap();
+    let preview = preview_with(
+        &file,
+        &Mapping::default(),
+        &[Decision { at: at(3), action: Action::LeaveOut }],
+    )
+    .unwrap();
     assert_eq!(units(&preview), ["1-101", "2-102"]);
 }
 
 #[test]
-fn parts_of_an_estate_are_in_the_building_s_name() {
-    gives(
+fn building_names_include_the_phase_when_there_are_several() {
+    assert_owners(
         "一期3栋-101 8000 张三; 二期3栋-101 8000 张三",
         &[
             ("parts", "期,楼栋,房号,面积,业主,身份证; 1,3,101,80,@张; 2,3,101,80,@张"),
@@ -285,7 +296,7 @@ fn parts_of_an_estate_are_in_the_building_s_name() {
             ("parts", "某某,楼栋,房号,面积,业主,身份证; 一期,3,101,80,@张; 二期,3,101,80,@张"),
         ],
     );
-    gives(
+    assert_owners(
         "3-101 8000 张三; 4-101 8000 张三",
         &[
             ("", "楼栋,房号,面积,业主,身份证; 香樟苑3号,101,80,@张; 香樟苑4号,101,80,@张"),
@@ -295,8 +306,8 @@ fn parts_of_an_estate_are_in_the_building_s_name() {
 }
 
 #[test]
-fn a_villa_is_its_building() {
-    gives(
+fn a_villa_needs_no_room_number() {
+    assert_owners(
         "A1-整栋 30000 张三; A2-整栋 28000 李四",
         &[
             ("villas", "楼栋,房号,面积,业主,身份证; A1,/,300,@张; A2栋,无,280,@李"),
@@ -304,7 +315,7 @@ fn a_villa_is_its_building() {
         ],
     );
     assert_eq!(
-        waiting(&look(&sketch("楼栋,房号,面积,业主,身份证; 1,,80,@张")).unwrap()),
+        waiting(&preview_file(&sketch("楼栋,房号,面积,业主,身份证; 1,,80,@张")).unwrap()),
         [(2, Code::UnitMissing)]
     );
 }
@@ -313,18 +324,23 @@ fn a_villa_is_its_building() {
 fn parking_is_found_under_any_heading_or_asked_about() {
     for heading in ["专有部分类型", "专有部分用途", "单元类型", "楼栋类别", "业主类型", "备注"]
     {
-        let preview = look(&sketch(&format!(
+        let preview = preview_file(&sketch(&format!(
             "楼栋,房号,{heading},面积,业主,身份证; 1,101,住宅,80,@张; 1,D21,车位,30,@李"
         )))
         .unwrap();
         assert_eq!((total(&preview), waiting(&preview)), ((1, 8000), vec![]), "{heading}");
     }
+
     let beside_use = "楼栋,房号,用途,专有部分类型,面积,业主,身份证; 1,101,住宅,住宅,80,@张; 1,D21,住宅,车位,30,@李";
-    assert_eq!(waiting(&look(&sketch(beside_use)).unwrap()), [(1, Code::ColumnUnknown)]);
+    assert_eq!(waiting(&preview_file(&sketch(beside_use)).unwrap()), [(1, Code::ColumnUnknown)]);
+
     let in_remark =
-        look(&sketch("楼栋,房号,面积,业主,身份证,备注; 1,101,80,@张; 1,D21,30,@李,车位")).unwrap();
+        preview_file(&sketch("楼栋,房号,面积,业主,身份证,备注; 1,101,80,@张; 1,D21,30,@李,车位"))
+            .unwrap();
     assert!(in_remark.notes().iter().any(|note| note.check && note.code == "parking_unread"));
-    let of_a_home = look(&sketch("楼栋,房号,面积,业主,身份证,备注; 1,101,80,@张,有车位")).unwrap();
+
+    let of_a_home =
+        preview_file(&sketch("楼栋,房号,面积,业主,身份证,备注; 1,101,80,@张,有车位")).unwrap();
     assert!(!notes(&of_a_home).contains(&"parking_unread"));
 }
 
@@ -333,33 +349,37 @@ fn levels_and_floors_tell_units_apart() {
     let parking = "楼栋,楼层,房号,用途,面积,业主,身份证; 2,3,301,住宅,80,@张; \
         2,4,401,住宅,80,@李; 2,5,501,住宅,80,@王; 2,负一层,25,车位,30,@张; \
         2,负二层,25,车位,30,@李; 2,-1,A026,车位,30,@张; 2,-2,A026,车位,30,@李";
-    let found = units(&look(&sketch(parking)).unwrap());
+    let found = units(&preview_file(&sketch(parking)).unwrap());
     assert_eq!(found, ["2-301", "2-401", "2-501", "2-B1-A026", "2-B2-A026", "2-B125", "2-B225"]);
-    gives(
+
+    assert_owners(
         "1-1-201 8000 张三; 2-1-1102 7000 李四",
         &[("", "房号,面积,业主,身份证; 1-1-2-201,80,@张; 2-1-11-1102,70,@李")],
     );
     // Part of the estate, building, stair and room.
-    gives(
+    assert_owners(
         "1-1-2-201 8000 张三; 1-1-2-301 7000 李四",
         &[("", "房号,面积,业主,身份证; 1-1-2-201,80,@张; 1-1-2-301,70,@李")],
     );
 }
 
 #[test]
-fn an_owner_s_other_address_hides_no_building() {
+fn an_owners_other_address_does_not_override_the_building() {
     for heading in ["楼宇号", "楼宇编号", "所属楼宇", "建筑物"] {
         let file = format!(
             "{heading},房号,面积,业主,身份证,其他地址; 2,101,80,@张,人民路3号3栋502室; 3,101,70,@李"
         );
-        gives("2-101 8000 张三; 3-101 7000 李四", &[("", &file)]);
+        assert_owners("2-101 8000 张三; 3-101 7000 李四", &[("", &file)]);
     }
 }
 
 #[test]
 fn private_codes_become_standard_characters_or_are_shown() {
-    gives("101 8000 刘䶮", &[("", &format!("房号,面积,业主,身份证; 101,80,刘\u{e863},{ZHANG}"))]);
-    gives(
+    assert_owners(
+        "101 8000 刘䶮",
+        &[("", &format!("房号,面积,业主,身份证; 101,80,刘\u{e863},{ZHANG}"))],
+    );
+    assert_owners(
         "101 8000 刘\u{e123}",
         &[("characters_private", &format!("房号,面积,业主,身份证; 101,80,刘\u{e123},{ZHANG}"))],
     );

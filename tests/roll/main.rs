@@ -1,5 +1,4 @@
-//! From a messy spreadsheet to voters: the sample estate, every kind of dirt, decisions,
-//! properties, the command.
+//! Integration tests for roll import, from a messy spreadsheet to a list of voters.
 
 #![allow(
     clippy::unwrap_used,

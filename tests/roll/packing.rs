@@ -1,4 +1,4 @@
-//! Old workbooks, and files whose packing has a fault.
+//! Tests legacy workbooks and damaged containers.
 
 use std::io::{Cursor, Read as _};
 use std::process::Command;
@@ -9,17 +9,18 @@ use super::files::zip;
 use super::world::*;
 
 #[test]
-fn an_old_workbook_has_the_cells_of_the_new_one() {
+fn xls_and_xlsx_give_the_same_cells() {
     let [old, new] =
         ["xls", "xlsx"].map(|end| read(&data_file(&format!("huguang/roll-dirty.{end}"))).unwrap());
     assert!(old == new);
-    let small = look(&data_file("rolls/small.xls")).unwrap();
+
+    let small = preview_file(&data_file("rolls/small.xls")).unwrap();
     assert_eq!((units(&small), total(&small)), (vec!["3-101".into(), "3-102".into()], (2, 15_969)));
     assert_eq!((waiting(&small), notes(&small)[0]), (vec![(4, Code::UnitMissing)], "sheet_hidden"));
 }
 
 #[test]
-fn a_damaged_old_workbook_is_refused_or_read() {
+fn a_damaged_xls_file_never_panics() {
     let whole = data_file("rolls/small.xls");
     let is_refused = |at: &usize| {
         let mut bytes = whole.clone();
@@ -46,15 +47,16 @@ fn replace(from: &str, to: &str) -> Vec<u8> {
 }
 
 /// Why such a workbook is refused.
-fn changed(from: &str, to: &str) -> Option<Refusal> {
+fn error_after_replacing(from: &str, to: &str) -> Option<Refusal> {
     read(&replace(from, to)).err()
 }
 
-/// The exit code and the complaint of `yepiao roll check` with 1 GiB of memory and two minutes of
-/// the processor.
+/// Runs `yepiao roll check` with 1 GiB of memory and two minutes of CPU time, and returns its exit
+/// code and stderr.
 fn check_under_caps(workbook: &[u8]) -> (Option<i32>, String) {
     let file = tempfile::NamedTempFile::new().unwrap();
     std::fs::write(&file, workbook).unwrap();
+
     // macOS cannot limit the address space.
     let memory_limit = if cfg!(target_os = "linux") { "ulimit -v 1048576 &&" } else { "" };
     let script = format!("{memory_limit} ulimit -t 120 && exec \"$@\"");
@@ -67,7 +69,7 @@ fn check_under_caps(workbook: &[u8]) -> (Option<i32>, String) {
 }
 
 #[test]
-fn what_is_small_in_the_file_and_large_in_memory_is_refused() {
+fn rejects_small_files_that_would_exhaust_memory() {
     let before = |end: &'static str, more: String| (end, more + end);
     let long_format = format!("<numFmt numFmtId=\"200\" formatCode=\"{}\"/>", "0".repeat(1 << 20));
     for (from, to) in [
@@ -91,30 +93,35 @@ fn what_is_small_in_the_file_and_large_in_memory_is_refused() {
             "{}",
             &to[..20]
         );
-        let (code, said) = check_under_caps(&workbook);
-        assert!(code == Some(2) && said.contains("256 MiB"), "{}: {code:?} {said}", &to[..20]);
+
+        let (code, stderr) = check_under_caps(&workbook);
+        assert!(code == Some(2) && stderr.contains("256 MiB"), "{}: {code:?} {stderr}", &to[..20]);
     }
+
     // Excel's own limit of styles, which files that were pasted into for years reach.
     assert_eq!(
-        changed("</cellXfs>", &("<xf numFmtId=\"0\" fontId=\"0\"/>".repeat(64_000) + "</cellXfs>")),
+        error_after_replacing(
+            "</cellXfs>",
+            &("<xf numFmtId=\"0\" fontId=\"0\"/>".repeat(64_000) + "</cellXfs>")
+        ),
         None
     );
     assert_eq!(
-        changed("</sheets>", "<sheet name=\"again\" r:id=\"rId1\"/></sheets>"),
+        error_after_replacing("</sheets>", "<sheet name=\"again\" r:id=\"rId1\"/></sheets>"),
         Some(Refusal::Damaged)
     );
 }
 
 #[test]
-fn numbers_that_overflow_in_a_workbook_are_damage() {
-    assert_eq!(changed("A1:D2", "A1:XFD1048576"), None);
+fn overflowing_references_are_reported_as_damage() {
+    assert_eq!(error_after_replacing("A1:D2", "A1:XFD1048576"), None);
     for (from, to) in [
         ("r=\"A2\"", "r = 'abcdefgh2'"),
         ("r=\"2\"", "r=\"99999999999\""),
         ("A1:D2", "D2:A1"),
         ("uniqueCount=\"", "uniqueCount=\"9999999999999"),
     ] {
-        assert_eq!(changed(from, to), Some(Refusal::Damaged), "{to}");
+        assert_eq!(error_after_replacing(from, to), Some(Refusal::Damaged), "{to}");
     }
 }
 
@@ -123,7 +130,7 @@ fn a_stray_byte_harms_only_its_cell() {
     let text =
         format!("房号,面积,业主,身份证,备注\n101,80,张三,{ZHANG},有~\n102,70,李四~,{LI},\n\u{1a}");
     for bytes in [text.as_bytes(), &encoding_rs::GB18030.encode(&text).0] {
-        let preview = look(
+        let preview = preview_file(
             &bytes.iter().map(|byte| if *byte == b'~' { 0xe4 } else { *byte }).collect::<Vec<_>>(),
         )
         .unwrap();
@@ -133,13 +140,14 @@ fn a_stray_byte_harms_only_its_cell() {
         );
         assert!(notes(&preview).contains(&"characters_broken"));
     }
-    assert_eq!(total(&look(text.replace('~', "\0").as_bytes()).unwrap()), (2, 15_000));
+    assert_eq!(total(&preview_file(text.replace('~', "\0").as_bytes()).unwrap()), (2, 15_000));
 }
 
 #[test]
-fn a_formula_that_cannot_be_computed_is_named() {
+fn reports_formulas_that_cannot_be_computed() {
     let preview =
-        look(&sketch("房号,面积,业主,身份证; 101,=VLOOKUP(A2¸F:G¸2),@张; 102,=B3+1,@李")).unwrap();
+        preview_file(&sketch("房号,面积,业主,身份证; 101,=VLOOKUP(A2¸F:G¸2),@张; 102,=B3+1,@李"))
+            .unwrap();
     assert_eq!(
         (waiting(&preview), notes(&preview)[0]),
         (vec![(2, Code::AreaMissing), (3, Code::AreaMissing)], "formulas_unread")
@@ -147,7 +155,7 @@ fn a_formula_that_cannot_be_computed_is_named() {
 }
 
 #[test]
-fn cells_that_the_first_release_stored_open() {
+fn reads_cells_stored_by_the_first_release() {
     let stored = Book::of_bytes(r#"[["",[[1,["房号","面积"]]]]]"#.as_bytes()).unwrap();
     assert_eq!(stored, read("房号,面积".as_bytes()).unwrap());
 }

@@ -1,4 +1,4 @@
-//! What holds for every roll and every file.
+//! Property tests for roll import.
 
 use std::time::{Duration, Instant};
 
@@ -8,7 +8,7 @@ use yepiao::election::intake::read;
 
 use super::world::*;
 
-/// A good number for the n-th person.
+/// A valid ID number for the n-th person.
 fn number(n: u32) -> String {
     let body = format!(
         "990104{}{:02}{:02}{:03}",
@@ -61,7 +61,7 @@ fn utf16(text: &str, unit: fn(u16) -> [u8; 2]) -> Vec<u8> {
 
 /// Who votes with what, without regard to anything else.
 fn digest(bytes: &[u8]) -> String {
-    let preview = look(bytes).unwrap();
+    let preview = preview_file(bytes).unwrap();
     assert_eq!(waiting(&preview), []);
     roll(&preview).digest(&[0; 32]).unwrap().to_string()
 }
@@ -82,6 +82,7 @@ proptest! {
     ) {
         let text = csv(HEADINGS, &rows);
         let first = digest(text.as_bytes());
+
         let mut other = rows.clone();
         let turn = shuffled.index(other.len());
         other.rotate_left(turn);
@@ -91,6 +92,7 @@ proptest! {
             ).wrapping_mul(0x9e37_79b9_7f4a_7c15)
         );
         prop_assert_eq!(&digest(csv(HEADINGS, &other).as_bytes()), &first);
+
         let (gb, _, lossy) = GB18030.encode(&text);
         prop_assert!(!lossy);
         prop_assert_eq!(&digest(&gb), &first);
@@ -99,8 +101,9 @@ proptest! {
         prop_assert_eq!(&digest(&utf16(&text.replace(',', "\t"), u16::to_be_bytes)), &first);
         prop_assert_eq!(&digest(text.replace("\r\n", "\n").as_bytes()), &first);
         prop_assert_eq!(&digest(&xlsx(&lines(&other))), &first);
+
         // What was taken, written out and read once more.
-        let again: Vec<Vec<String>> = look(text.as_bytes()).unwrap().taken.into_iter().map(|taken| {
+        let again: Vec<Vec<String>> = preview_file(text.as_bytes()).unwrap().taken.into_iter().map(|taken| {
             let row = taken.row;
             let area = format!("{}.{:02}", row.area / 100, row.area % 100);
             let place = row.address;
@@ -145,6 +148,7 @@ proptest! {
                 ).collect()
             )
         };
+
         let mut sheets: Vec<_> = rows.chunks(
             rows.len().div_ceil(orders.len())
         ).zip(&orders).enumerate().map(sheet).collect();
@@ -154,7 +158,7 @@ proptest! {
     }
 
     #[test]
-    fn a_roll_is_always_made_of_what_is_in(
+    fn accepted_rows_always_form_a_valid_roll(
         cells in proptest::collection::vec((0_usize..40, 0_usize..16, 0_usize..24), 0..30)
     ) {
         const ODD: [&str; 24] = [
@@ -183,6 +187,7 @@ proptest! {
             "99999999",
             "2026-01-01",
         ];
+
         let mut rows = estate(
             &(0..40).map(|n| (n % 17, (n % 7 == 0).then_some(n + 1))).collect::<Vec<_>>()
         );
@@ -190,10 +195,11 @@ proptest! {
             let row = row % rows.len();
             rows[row][column] = ODD[text].to_owned();
         }
+
         for bytes in [csv(HEADINGS, &rows).into_bytes(), xlsx(&lines(&rows))] {
-            let preview = look(&bytes).unwrap();
+            let preview = preview_file(&bytes).unwrap();
             prop_assert!(preview.roll.is_ok(), "{:?}", preview.roll.err());
-            // Every row is in, waiting, held or repeated: none is lost.
+            // No row is both accepted and under review.
             let lines_in: std::collections::BTreeSet<u32> = preview.taken.iter().map(|taken| taken.at.line).collect();
             for wait in &preview.waiting {
                 prop_assert!(!lines_in.contains(&wait.at.line));
@@ -202,21 +208,23 @@ proptest! {
     }
 
     #[test]
-    fn hostile_bytes_are_refused_or_read(
+    fn arbitrary_bytes_never_cause_a_panic(
         bytes in proptest::collection::vec(any::<u8>(), 0..600),
         cut in any::<prop::sample::Index>()
     ) {
-        let _ = look(&bytes);
+        let _ = preview_file(&bytes);
+
         // A workbook with some bytes changed.
         let mut book = xlsx(&lines(&estate(&[(1, None), (2, Some(3))])));
         let at = cut.index(book.len());
         let end = (at + bytes.len().min(8)).min(book.len());
         book[at..end].copy_from_slice(&bytes[..end - at]);
-        let _ = look(&book);
+        let _ = preview_file(&book);
+
         let mut text = csv(HEADINGS, &estate(&[(1, None)])).into_bytes();
         let at = cut.index(text.len());
         text.splice(at..at, bytes.iter().copied());
-        let _ = look(&text);
+        let _ = preview_file(&text);
     }
 }
 
@@ -229,7 +237,7 @@ fn six_thousand_rows_within_five_seconds() {
     assert!(rows.len() >= 6000);
     for bytes in [csv(HEADINGS, &rows).into_bytes(), xlsx(&lines(&rows))] {
         let start = Instant::now();
-        let preview = look(&bytes).unwrap();
+        let preview = preview_file(&bytes).unwrap();
         let took = start.elapsed();
         assert_eq!((waiting(&preview), units(&preview).len()), (vec![], 6000));
         assert!(took < Duration::from_secs(5), "{took:?}");
@@ -237,11 +245,11 @@ fn six_thousand_rows_within_five_seconds() {
 }
 
 #[test]
-fn a_merged_cell_of_a_million_lines_costs_nothing() {
+fn reads_a_cell_merged_over_a_million_rows() {
     let rows = estate(&[(1, None), (2, None)]);
     let mut sheet = lines(&rows);
     sheet[2][0].clear();
     let book = merged(&sheet, &[(0, 1, 1_048_000)]);
-    assert_eq!(units(&look(&book).unwrap()).len(), 2);
+    assert_eq!(units(&preview_file(&book).unwrap()).len(), 2);
     assert!(read(&book).is_ok());
 }

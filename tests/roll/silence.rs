@@ -1,5 +1,4 @@
-//! Files that could be misread without anybody being asked, and ordinary files that must stay
-//! quiet.
+//! Tests files that could be silently misread, and ordinary files that must raise no questions.
 
 use encoding_rs::GB18030;
 use yepiao::election::intake::{Action, Code, Decision, Field, Mapping, Preview};
@@ -9,11 +8,11 @@ use super::world::*;
 const SIX_FLATS: [&str; 6] = ["1-1-101", "1-1-201", "1-1-301", "1-1-401", "2-1-101", "2-1-201"];
 
 fn file(name: &str) -> Preview {
-    look(&data_file(&format!("rolls/{name}.xlsx"))).unwrap()
+    preview_file(&data_file(&format!("rolls/{name}.xlsx"))).unwrap()
 }
 
 fn of_sketch(text: &str) -> Preview {
-    look(&sketch(text)).unwrap_or_else(|refusal| panic!("{text}: {refusal}"))
+    preview_file(&sketch(text)).unwrap_or_else(|refusal| panic!("{text}: {refusal}"))
 }
 
 /// The lines that wait because the file calls them outdated. No other may wait.
@@ -45,6 +44,7 @@ fn flats_and_numbers_are_found_by_their_content() {
             "{name}"
         );
     }
+
     let preview = file("slashed-headings");
     assert_eq!((waiting(&preview), total(&preview)), (vec![], (6, 52_950)));
     assert!(preview.taken.iter().all(|taken| taken.row.identity.is_some()));
@@ -90,6 +90,7 @@ fn other_layouts_give_the_same_flats() {
         ("坐落,室号", ["湖光小区1栋,101", "湖光小区1栋,102", "湖光小区2栋,101"].map(str::to_owned)),
         ("房号,朝向,所属", ["101,南,1号楼", "102,南,1号楼", "101,南,2号楼"].map(str::to_owned)),
     ];
+
     for (headings, [first, second, third]) in layouts {
         let preview = of_sketch(&format!(
             "{headings},面积,业主,身份证; {first},80,@张; {second},70,@李; {third},60,@王"
@@ -100,6 +101,7 @@ fn other_layouts_give_the_same_flats() {
             "{headings}"
         );
     }
+
     for heading in ["身份标识", "客户编号", "证号", "权证号", "纳税人识别号"] {
         let preview =
             of_sketch(&format!("楼栋,房号,面积,业主,{heading}; 1,101,80,@张; 1,102,70,@张"));
@@ -108,7 +110,7 @@ fn other_layouts_give_the_same_flats() {
 }
 
 #[test]
-fn places_that_no_estate_has_are_one_question() {
+fn implausible_addresses_are_grouped_into_one_question() {
     for (heading, rooms) in [
         (
             "房号",
@@ -129,16 +131,18 @@ fn places_that_no_estate_has_are_one_question() {
         assert_eq!(waiting(&preview), [2, 3, 4].map(|line| (line, Code::UnitMissing)), "{first}");
         assert_eq!(preview.causes().len(), 1);
     }
+
     let tower = of_sketch("房号,面积,业主,身份证; 101,80,@张; 102,70,@李; 1203,60,@王");
     assert!(tower.waiting.is_empty() && notes(&tower).contains(&"no_buildings"));
 }
 
 #[test]
-fn rows_that_the_file_calls_outdated_wait() {
+fn rows_marked_as_outdated_need_review() {
     assert_eq!(outdated(&file("cancelled-records")), [7]);
     assert_eq!(outdated(&file("moved-out")), [4, 6]);
     let history = file("registry-history");
     assert_eq!((outdated(&history), history.held.clone()), (vec![8], vec![at(2)]));
+
     for (heading, usual, odd) in [
         ("", "", "已注销"),
         ("登记类型", "转移登记", "注销登记"),
@@ -180,6 +184,7 @@ fn rows_that_the_file_calls_outdated_wait() {
     ] {
         assert_eq!(outdated(&of_sketch(&with_column(heading, usual, odd))), [3], "{heading} {odd}");
     }
+
     let headings = "楼栋,房号,面积,业主,身份证";
     assert_eq!(
         outdated(&of_sketch(&format!("{headings}; 1,101,80,@张; 以下为已迁出业主; 1,102,70,@李"))),
@@ -198,7 +203,7 @@ fn rows_that_the_file_calls_outdated_wait() {
 }
 
 #[test]
-fn the_same_words_about_other_things_ask_nothing() {
+fn status_words_unrelated_to_ownership_need_no_review() {
     for (heading, usual, odd) in [
         ("抵押状态", "无", "已注销"),
         ("租户状态", "在住", "已迁出"),
@@ -242,15 +247,16 @@ fn the_same_words_about_other_things_ask_nothing() {
 }
 
 #[test]
-fn a_buyer_gets_nothing_of_the_sellers() {
+fn a_buyer_does_not_inherit_the_sellers_id_or_phone() {
     let book = sketch("楼栋,房号,面积,业主,身份证,手机号,状态; 1,101,80,@张,19900010000,已过户");
     let fix = |column, text: &str| Decision {
         at: at(2),
         action: Action::Fix { column, text: text.into() },
     };
-    let named = look_with(&book, &Mapping::default(), &[fix(Field::Name, "李四")]).unwrap();
+    let named = preview_with(&book, &Mapping::default(), &[fix(Field::Name, "李四")]).unwrap();
     assert_eq!(waiting(&named), [(2, Code::IdMissing)]);
-    let done = look_with(
+
+    let done = preview_with(
         &book,
         &Mapping::default(),
         &[fix(Field::Name, "李四"), fix(Field::IdNumber, LI)],
@@ -260,7 +266,7 @@ fn a_buyer_gets_nothing_of_the_sellers() {
 }
 
 #[test]
-fn buyers_who_own_together_do_not_take_the_seller_in() {
+fn a_seller_is_not_treated_as_a_co_owner_of_joint_buyers() {
     let preview = of_sketch(
         "楼栋,房号,面积,业主,身份证,备注; 1,101,80,@张; 1,101,80,@李,2025年过户 夫妻共有",
     );
@@ -276,7 +282,7 @@ fn remarks_about_a_couple_and_a_buyer_make_nobody_a_tenant() {
 }
 
 #[test]
-fn words_for_handing_over_are_known_by_their_kind() {
+fn distinguishes_delivered_from_undelivered_flats() {
     let holding = |word: &str| {
         let preview =
             of_sketch(&format!("楼栋,房号,面积,业主,身份证,销售状态; 1,101,80,@张,{word}"));
@@ -292,7 +298,7 @@ fn words_for_handing_over_are_known_by_their_kind() {
 }
 
 #[test]
-fn a_stair_is_known_by_its_neighbours() {
+fn infers_the_stairwell_column_from_adjacent_columns() {
     let read = |headings: &str, [first, second, third]: [&str; 3]| {
         units(&of_sketch(&format!(
             "{headings},面积,业主,身份证; {first},80,@张; {second},70,@李; {third},60,@王"
@@ -316,7 +322,7 @@ fn a_stair_is_known_by_its_neighbours() {
 }
 
 #[test]
-fn a_shop_inherits_no_stair() {
+fn a_shop_does_not_inherit_the_stairwell_above() {
     let headings = "楼栋,单元,房号,面积,业主,身份证";
     let preview = of_sketch(&format!("{headings}; 1,2,101,80,@张; 1,,门市1,70,@李; 1,,102,60,@王"));
     let mut found = units(&preview);
@@ -344,6 +350,7 @@ fn separators_encodings_and_titles_change_nothing() {
         |text| GB18030.encode(text).0.into_owned(),
         |text| format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect(),
     ];
+
     for separator in [",", ";", "\t", "|"] {
         for (title, end) in
             titles.into_iter().flat_map(|title| ["\n", "\r\n", "\r"].map(|end| (title, end)))
@@ -351,7 +358,7 @@ fn separators_encodings_and_titles_change_nothing() {
             let text = (title.to_owned() + &rows.map(|row| row.join(separator)).join("\n"))
                 .replace('\n', end);
             for encode in encodings {
-                let preview = look(&encode(&text)).unwrap();
+                let preview = preview_file(&encode(&text)).unwrap();
                 let found = (units(&preview).join(" "), total(&preview), outdated(&preview).len());
                 assert_eq!(found, ("1-1-101 1-1-201".to_owned(), (2, 15_050), 1), "{text}");
             }

@@ -1,4 +1,4 @@
-//! Sheets made by hand, in every format that offices send.
+//! Builders for test spreadsheets, and helpers for inspecting their previews.
 
 use rust_xlsxwriter::{Format, Workbook};
 use yepiao::election::intake::{
@@ -9,7 +9,7 @@ use yepiao::election::roll::{Counting, Roll};
 pub(crate) const NO_PARKING: Counting = Counting { parking_as_area: false };
 pub(crate) const HEADINGS: &str = "楼栋,单元,房号,用途,专有面积,面积依据,权证号,权利人姓名,证件类型,证件号码,手机号,份额,建设单位持有,表决代表,监护人,备注";
 
-/// Three people and two companies with good numbers.
+/// Valid ID numbers for three people and two companies.
 pub(crate) const ZHANG: &str = "990104194702218134";
 pub(crate) const LI: &str = "990104196705178472";
 pub(crate) const WANG: &str = "99010419781216883X";
@@ -67,10 +67,10 @@ pub(crate) fn cell(heading: &str, text: &str) -> Vec<String> {
     with(zhang("102"), heading, text)
 }
 
-/// One row that waits with exactly this code, beside a good one.
+/// Asserts that a row needs review with exactly this code, while a valid row is accepted.
 #[track_caller]
-pub(crate) fn waits(row: Vec<String>, code: Code) {
-    let preview = of_rows(&[li("101"), row]);
+pub(crate) fn assert_flagged(row: Vec<String>, code: Code) {
+    let preview = preview_rows(&[li("101"), row]);
     assert_eq!(waiting(&preview), [(3, code)]);
     assert_eq!(total(&preview), (1, 7000), "a waiting row is left out");
 }
@@ -127,11 +127,11 @@ pub(crate) fn today() -> jiff::civil::Date {
     jiff::civil::date(2026, 6, 1)
 }
 
-pub(crate) fn look(bytes: &[u8]) -> Result<Preview, Refusal> {
-    look_with(bytes, &Mapping::default(), &[])
+pub(crate) fn preview_file(bytes: &[u8]) -> Result<Preview, Refusal> {
+    preview_with(bytes, &Mapping::default(), &[])
 }
 
-pub(crate) fn look_with(
+pub(crate) fn preview_with(
     bytes: &[u8],
     mapping: &Mapping,
     decisions: &[Decision],
@@ -140,8 +140,8 @@ pub(crate) fn look_with(
 }
 
 /// A file of these rows below the usual headings, as text.
-pub(crate) fn of_rows(rows: &[Vec<String>]) -> Preview {
-    look(csv(HEADINGS, rows).as_bytes()).unwrap()
+pub(crate) fn preview_rows(rows: &[Vec<String>]) -> Preview {
+    preview_file(csv(HEADINGS, rows).as_bytes()).unwrap()
 }
 
 pub(crate) fn roll(preview: &Preview) -> &Roll {

@@ -45,7 +45,8 @@ pub fn group_by_floor(
     for (payer, share) in payers.iter().zip(split(amount, payers)) {
         let floor = floor_by_unit.get(&payer.unit).copied();
         let range = floors.entry(floor).or_insert(FloorShare { floor, least: share, most: share });
-        (range.least, range.most) = (range.least.min(share), range.most.max(share));
+        range.least = range.least.min(share);
+        range.most = range.most.max(share);
     }
     floors.into_values().collect()
 }

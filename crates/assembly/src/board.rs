@@ -1,4 +1,4 @@
-//! An entry on the estate's board 公告栏: a frozen notice with a kind, a period and files.
+//! An entry on the community's board 公告栏: a frozen notice with a kind, a period and files.
 
 use std::fmt;
 
@@ -12,8 +12,8 @@ use crate::fund::Yuan;
 use crate::notice::draft::spoken;
 use crate::notice::{Kind, Notice, Part, PartText, Window};
 
-/// The largest figure of an entry, in fen: ten thousand million yuan. A browser holds sums of such
-/// figures exactly.
+/// The largest amount in an entry, in fen: ten billion yuan. JavaScript can add such amounts
+/// without losing precision.
 pub const MAX_FIGURE: u64 = 1_000_000_000_000;
 
 /// What an entry is about.
@@ -93,7 +93,7 @@ pub struct Remainder {
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Content {
-    /// Version of this form: 1.
+    /// The format version, currently 1.
     pub version: u32,
     pub community: String,
     pub number: u32,
@@ -120,7 +120,7 @@ pub struct Content {
     pub settlement: Option<Settlement>,
 }
 
-/// What a work that the owners voted for finally cost. Amounts are in fen.
+/// The final cost of work that the owners approved. Amounts are in fen.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Settlement {
@@ -188,6 +188,7 @@ impl Accounts {
         {
             return Err(AccountsFault::TooLarge);
         }
+
         if period.until > today {
             return Err(AccountsFault::NotOver);
         }
@@ -197,6 +198,7 @@ impl Accounts {
         {
             return Err(AccountsFault::Overlap(*other));
         }
+
         if let Some((before, accounts)) = find_previous(posted, period) {
             if before.until.tomorrow().ok() != Some(period.from) {
                 return Err(AccountsFault::Gap(before.until));
@@ -205,6 +207,7 @@ impl Accounts {
                 return Err(AccountsFault::Opening(accounts.closing));
             }
         }
+
         let closing =
             self.opening.saturating_add_unsigned(self.income).saturating_sub_unsigned(self.spent);
         if closing == self.closing { Ok(()) } else { Err(AccountsFault::Closing(closing)) }
@@ -274,7 +277,7 @@ impl AccountsFault {
 }
 
 impl Content {
-    /// The entry's figures, without any typed word.
+    /// The entry's figures, without its title and text.
     pub fn to_remainder(&self) -> Remainder {
         Remainder {
             title: String::new(),
@@ -286,8 +289,7 @@ impl Content {
         }
     }
 
-    /// The entry in the form in which notices are printed. `remarks` are the service's, and stand
-    /// first.
+    /// Converts the entry to a printable notice, with the service's `remarks` first.
     pub fn to_notice(&self, remarks: Vec<String>) -> Notice {
         let mut lines = remarks;
         lines.extend(
@@ -297,6 +299,7 @@ impl Content {
         lines.extend(self.period.map(|Window { from, until }| {
             format!("{label}：{}至{}。", spoken(from), spoken(until))
         }));
+
         if let Some(Accounts { opening, income, spent, closing }) = self.accounts {
             let figures = [
                 format!("期初余额：{} 元", Balance(opening)),
@@ -306,6 +309,7 @@ impl Content {
             ];
             lines.extend(figures);
         }
+
         if let Some(Settlement { name, voted_sum, final_sum, .. }) = &self.settlement {
             lines.push(format!(
                 "“{name}”表决通过 {} 元，结算 {} 元。各户的分摊见所附的表。",
@@ -320,6 +324,7 @@ impl Content {
             ));
         }
         lines.push(self.text.clone());
+
         let titles: Vec<&str> = self.annexes.iter().map(|annex| annex.title.as_str()).collect();
         let parts = [
             (Part::Title, self.title.clone()),
@@ -329,6 +334,7 @@ impl Content {
             (Part::Signature, self.signature.clone()),
             (Part::Date, self.date.clone()),
         ];
+
         Notice {
             version: 1,
             poll: String::new(),
@@ -354,7 +360,7 @@ mod tests {
     const SUMMER: Window = Window { from: date(2027, 4, 1), until: date(2027, 6, 30) };
 
     #[test]
-    fn the_four_figures_add_up_to_the_fen() {
+    fn accounts_must_balance_exactly() {
         let check = |accounts: Accounts| accounts.check(SPRING, &[], SPRING.until);
         assert_eq!(check(FIRST), Ok(()));
         assert_eq!(

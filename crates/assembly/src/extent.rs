@@ -1,5 +1,5 @@
-//! How sheets and notices name the extent (表决范围) of a poll: the buildings and stairs whose
-//! owners decide alone.
+//! How printouts and notices describe a poll's scope (表决范围): the buildings and stairwells whose
+//! owners may vote.
 
 pub use yepiao_election::evidence::scope::add_to_title;
 use yepiao_election::evidence::scope::shorten_label;
@@ -15,6 +15,7 @@ pub fn add_to_notice(notice: &mut Notice, extent: &[Part]) {
     if extent.is_empty() {
         return;
     }
+
     // The sentences of a result name the extent themselves.
     let needs_sentence = notice.kind != Kind::Result;
     for part in &mut notice.parts {

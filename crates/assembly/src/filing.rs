@@ -1,8 +1,8 @@
 //! What an office asks for when a result is filed (备案), by what was voted on and under which
 //! rules.
 //!
-//! 物业管理条例 16 demands the filing and names no papers. This is what local offices commonly ask
-//! for; the staff add what theirs wants besides.
+//! 物业管理条例 16 requires filing but lists no documents. These are the ones that local offices commonly
+//! ask for, and staff can add others.
 
 use yepiao_election::language::Text;
 use yepiao_election::outcome::Subject;
@@ -12,7 +12,7 @@ use yepiao_election::rules::{NonResponse, Rules};
 /// The folder of the list of elected members with their offices.
 pub const MEMBERS_FOLDER: &str = "members";
 
-/// A paper that people have to sign or get, and upload.
+/// A document that staff must sign or obtain, and then upload.
 pub struct Paper {
     /// The name of its folder.
     pub key: &'static str,
@@ -20,7 +20,7 @@ pub struct Paper {
     pub name: Text,
 }
 
-/// The papers for a poll with these items and rules.
+/// The documents required for a poll with these items and rules.
 pub fn list_papers(items: &[AgendaItem], rules: &Rules) -> Vec<Paper> {
     let elects = items.iter().any(|item| matches!(item, AgendaItem::Committee(_)));
     let decides = |subject| items.iter().any(|item| item.subject() == subject);
@@ -33,6 +33,7 @@ pub fn list_papers(items: &[AgendaItem], rules: &Rules) -> Vec<Paper> {
     });
     let counts_silence = rules.non_response.value == NonResponse::FollowsMajority;
     let is_official = !rules.takes_electronic_votes();
+
     [
         (
             true,

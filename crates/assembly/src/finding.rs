@@ -1,4 +1,4 @@
-//! What speaks against a step of a poll without forbidding it, in words for people.
+//! Warnings about a step of a poll. They do not block the step.
 
 use jiff::civil::Date;
 use yepiao_election::language::Text;
@@ -8,7 +8,7 @@ use yepiao_election::package::Warning;
 use crate::notice::Kind;
 use crate::plan::MIN_VOTING_DAYS;
 
-/// Most titles, names or places in one sentence.
+/// The maximum number of titles, names or locations listed in one sentence.
 const MAX_NAMED: usize = 3;
 
 /// Something that people should know before they go on.
@@ -16,7 +16,7 @@ const MAX_NAMED: usize = 3;
 pub enum Finding {
     /// Matters with these titles have no text.
     TextMissing(Vec<String>),
-    /// The texts of matters with these titles still have the model's line for whoever adapts it.
+    /// The items with these titles still contain the template's editing hint.
     TextUnadapted(Vec<String>),
     /// Another poll of the estate that is under way has the same title.
     SameTitle,
@@ -24,8 +24,7 @@ pub enum Finding {
     NoticeUnwritten(Kind),
     /// A notice has no photo from these places.
     NoticeUnposted(Kind, Vec<String>),
-    /// A notice hung so late that its period, which ends on `last_day`, reaches into the next
-    /// state.
+    /// A notice was posted so late that its period, ending on `last_day`, overlaps the next phase.
     PeriodsOverlap { kind: Kind, last_day: Date, can_be_mended: bool },
     /// Owners can put themselves forward until the end of this day.
     NominationRuns(Date),
@@ -35,22 +34,22 @@ pub enum Finding {
     Candidates(Warning),
     /// The call for candidates has named these seats and alternates, and the poll has others now.
     SeatsChanged(String),
-    /// The notice of the meeting would have to hang everywhere by this day.
+    /// The meeting notice would have to be posted everywhere by this day.
     PostingTight(Date),
-    /// The voting would have only so many calendar days.
+    /// Voting would last only this many calendar days.
     VotingShort(i64),
     /// The voting would end after this last day of the preparatory group.
     GroupLimit(Date),
     /// The voting would begin after the last day for answering its petition. `earliest` leaves no
     /// spare day for posting.
     PetitionLimit { limit: Date, earliest: Date },
-    /// Trustees with these names are candidates, or are called like one.
+    /// These trustees have the same name as a candidate.
     CandidateTrustees(Vec<String>),
     /// An independent authority cannot make credentials for the service's address.
     NoHttps,
     /// The signature of the SMS is not filed with all carriers.
     SmsSignature,
-    /// So many voters have no delivery on record.
+    /// This many voters have no recorded delivery.
     Undelivered(usize),
     /// After the count, when no delivery can be added: so many voters have none on record and did
     /// not take part.
@@ -61,7 +60,7 @@ pub enum Finding {
     NoSpareTrustee,
     /// The list with the offices in the new committee is not uploaded.
     OfficersMissing,
-    /// The extent has only so many voters.
+    /// The poll's scope has only this many voters.
     FewVoters(u64),
     /// For this many names on the roll, nobody has said whether the owners are one person.
     NamesakesUnanswered(usize),
@@ -71,17 +70,17 @@ pub enum Finding {
     NamedVotes(String),
 }
 
-fn say_day(day: Date) -> String {
+fn format_day(day: Date) -> String {
     format!("{}月{}日", day.month(), day.day())
 }
 
-/// What people wrote, set off from our words.
+/// Quotes user input to set it apart from the message.
 fn quote_all(texts: &[String]) -> Vec<String> {
     texts.iter().map(|text| format!("“{text}”")).collect()
 }
 
-/// The first few in a row, and how many there are.
-fn name_some(names: &[String], unit: &str) -> Text<String> {
+/// Lists the first few names and counts the rest.
+fn summarise_names(names: &[String], unit: &str) -> Text<String> {
     let named = names.get(..MAX_NAMED).unwrap_or(names);
     match names.len().saturating_sub(named.len()) {
         0 => [named.join("、"), named.join(", ")],
@@ -135,16 +134,16 @@ impl Finding {
         }
     }
 
-    /// What is the case, in Chinese and English, without a full stop.
+    /// Describes the problem in Chinese and English, without a full stop.
     pub fn words(&self) -> Text<String> {
         let [notice, notice_en] = self.notice().map_or(["", ""], Kind::names);
         match self {
             Self::TextMissing(titles) => {
-                let [zh, en] = name_some(&quote_all(titles), "个事项");
+                let [zh, en] = summarise_names(&quote_all(titles), "个事项");
                 [format!("{zh}还没有全文"), format!("These items have no full text yet: {en}")]
             }
             Self::TextUnadapted(titles) => {
-                let [zh, en] = name_some(&quote_all(titles), "个事项");
+                let [zh, en] = summarise_names(&quote_all(titles), "个事项");
                 [
                     format!("{zh}的全文里还留着范本的提示"),
                     format!("These items still contain the template's hint: {en}"),
@@ -155,15 +154,15 @@ impl Finding {
                 format!("This notice still has to be finished and posted: {notice_en}"),
             ],
             Self::NoticeUnposted(_, places) => {
-                let [zh, _] = name_some(places, "处");
-                let [_, en] = name_some(&quote_all(places), "");
+                let [zh, _] = summarise_names(places, "处");
+                let [_, en] = summarise_names(&quote_all(places), "");
                 [
                     format!("《{notice}》还缺张贴照片：{zh}"),
                     format!("A notice ({notice_en}) still needs photos from these places: {en}"),
                 ]
             }
             Self::PeriodsOverlap { kind: Kind::Meeting, last_day, .. } => [
-                format!("《{notice}》的公告期到 {}才满，与投票时间重叠", say_day(*last_day)),
+                format!("《{notice}》的公告期到 {}才满，与投票时间重叠", format_day(*last_day)),
                 format!(
                     "The notice period of the meeting lasts until {last_day} and overlaps the voting"
                 ),
@@ -171,19 +170,19 @@ impl Finding {
             Self::PeriodsOverlap { last_day, .. } => [
                 format!(
                     "《{notice}》的公示期到 {}才满，没有等满就进行了下一步",
-                    say_day(*last_day)
+                    format_day(*last_day)
                 ),
                 format!(
                     "A notice ({notice_en}) had to stay up until {last_day}, but the next step was taken earlier"
                 ),
             ],
             Self::NominationRuns(day) => [
-                format!("报名到 {} 24:00 才截止", say_day(*day)),
+                format!("报名到 {} 24:00 才截止", format_day(*day)),
                 format!("Nominations are open until the end of {day}"),
             ],
             Self::Namesakes(names) => {
-                let [zh, _] = name_some(names, "个姓名");
-                let [_, en] = name_some(&quote_all(names), "");
+                let [zh, _] = summarise_names(names, "个姓名");
+                let [_, en] = summarise_names(&quote_all(names), "");
                 [format!("有候选人同名：{zh}"), format!("Candidates share a name: {en}")]
             }
             Self::Candidates(warning) => [Language::Chinese, Language::English]
@@ -193,7 +192,7 @@ impl Finding {
                 format!("The seats differ from those in the call for candidates: “{promised}”"),
             ],
             Self::PostingTight(day) => [
-                format!("留给张贴的时间太少：会议公告最晚 {}就要全部贴好", say_day(*day)),
+                format!("留给张贴的时间太少：会议公告最晚 {}就要全部贴好", format_day(*day)),
                 format!(
                     "Time is short: the notice of the meeting must be posted everywhere by {day}"
                 ),
@@ -208,18 +207,18 @@ impl Finding {
                 ]
             }
             Self::GroupLimit(day) => [
-                format!("投票要到筹备期限（{}）以后才截止", say_day(*day)),
+                format!("投票要到筹备期限（{}）以后才截止", format_day(*day)),
                 format!("Voting would end after the preparatory group's deadline, {day}"),
             ],
             Self::PetitionLimit { limit: day, .. } => [
-                format!("照现在的日期，投票会晚于业主联名的期限（{}）", say_day(*day)),
+                format!("照现在的日期，投票会晚于业主联名的期限（{}）", format_day(*day)),
                 format!(
                     "With these dates, voting would begin after {day}, the limit for the owners' petition"
                 ),
             ],
             Self::CandidateTrustees(names) => {
-                let [zh, _] = name_some(names, "位");
-                let [_, en] = name_some(&quote_all(names), "");
+                let [zh, _] = summarise_names(names, "位");
+                let [_, en] = summarise_names(&quote_all(names), "");
                 [
                     format!("钥匙保管人{zh}和候选人同名"),
                     format!("Trustees who have a candidate's name: {en}"),
@@ -340,7 +339,7 @@ impl Finding {
                 return Some([
                     format!(
                         "发布当天就把公告贴好的，开始日期最早可以填{}。业主和街道都能看到比期限晚了多少天",
-                        say_day(*earliest)
+                        format_day(*earliest)
                     ),
                     format!(
                         "If the notice hangs on the day of the announcement, voting can begin as early as {earliest}. Owners and the subdistrict see how late it is"

@@ -1,10 +1,10 @@
 //! The owners' meeting around the vote: the roll's spreadsheet, the poll's states, nominations,
 //! notices and messages.
 //!
-//! Why apart from [`yepiao_election`]: the audit of a record uses none of this, so an auditor need
-//! not read it. But many disputes of owners are about events before the vote (a notice that was too
-//! short, a list that changed after its publication). So the same rule holds here: pure functions
-//! of recorded facts; time and randomness are parameters; a refusal names what is missing.
+//! This is separate from [`yepiao_election`] because auditing a record uses none of it, so an
+//! auditor need not read it. Many disputes are about events before the vote, though, such as a
+//! short notice period or a list that changed after publication. The same design therefore applies:
+//! functions are pure, time and randomness are parameters, and errors say what is missing.
 //!
 //! | module | what it decides |
 //! |---|---|
@@ -13,19 +13,19 @@
 //! | [`nomination`] | nomination forms, reviews, the order on the ballot |
 //! | [`notice`] | texts and periods of public notices 公告 |
 //! | [`message`] | texts and quiet hours of SMS |
-//! | `board` | entries of the estate's board, and whether accounts add up |
-//! | `convener` | who convenes a meeting, and how papers name that body |
-//! | `duties` | what the law of a place asks between two polls |
+//! | `board` | entries on the community's notice board, and whether accounts add up |
+//! | `convener` | who convenes a meeting, and how documents name that body |
+//! | `duties` | what local law requires between polls |
 //! | `meaning` | what a poll and its items mean, whatever their wording |
 //! | `meeting` | whether a meeting of the committee has resolved something |
 //! | `filing` | what an office asks for when a result is filed |
-//! | `extent` | how titles and notices name the part of the estate that decides |
+//! | `extent` | how titles and notices name the part of the community that decides |
 //! | `fund` | which costs are split over the units |
 //! | `term` | the term of a committee, and what changes its members |
 //! | `agreed_shares` | shares of a cost by agreed weights, and what is published of them |
-//! | `list` | what a named list asks, which of its lines count, and its table |
+//! | `list` | the rules of non-secret consultations |
 //! | `plan` | the proposed calendar |
-//! | `finding` | what speaks against a step without forbidding it |
+//! | `finding` | warnings that do not block a step |
 //! | `pasted` | what is dropped from a text that somebody pastes |
 //! | `relay` | who speaks for which body, and the mark 代录 |
 //! | [`role`] | roles of the staff |

@@ -1,5 +1,5 @@
-//! Cleans what people paste from Word, chats and old programs, where it enters the service. Only
-//! what nobody sees is dropped. The checks of what is signed ([`yepiao_election::text`]) stay
+//! Cleans text pasted from Word, chat apps and legacy software as it enters the service. Only
+//! invisible characters are removed. Validation of signed text ([`yepiao_election::text`]) stays
 //! strict.
 
 /// The characters at FE50 to FEA0 of GBK, which Windows keeps under the private codes from U+E815
@@ -20,14 +20,12 @@ pub(crate) fn standard_character(character: char) -> char {
     table.chars().nth((first..character).count()).unwrap_or(character)
 }
 
-/// Whether a character means something only to the program that wrote it, and is a box everywhere
-/// else.
+/// Whether this is a private-use character with no standard equivalent, which renders as a box.
 pub(crate) fn is_private(character: char) -> bool {
     matches!(standard_character(character), '\u{e000}'..='\u{f8ff}' | '\u{f0000}'..)
 }
 
-/// A text of several lines: every kind of break is a line feed, a tab is a blank, and there is no
-/// white space at the ends.
+/// Trims multi-line text, converting line breaks to line feeds and tabs to spaces.
 #[cfg(feature = "service")]
 pub fn clean_text(text: &str) -> String {
     text.replace("\r\n", "\n")
@@ -38,26 +36,25 @@ pub fn clean_text(text: &str) -> String {
         .to_owned()
 }
 
-/// How the line begins in which the model texts of earlier releases speak to whoever adapts them.
-/// Copies of them still have it.
+/// The start of the editing hint in earlier releases' templates. Copies of them still contain it.
 #[cfg(feature = "service")]
 pub const MODEL_HINT_START: &str = "【本文按范本起草";
 
-/// Like [`clean_text`], for what owners are to read or adopt: also without a model's hint to its
-/// writer.
+/// Like [`clean_text`], but also removes template hints, which owners should not see.
 #[cfg(feature = "service")]
 pub fn clean_document(text: &str) -> String {
     let remove_hints = |line: &str| {
         let mut pieces = line.split(MODEL_HINT_START);
-        let mut kept = pieces.next().unwrap_or_default().to_owned();
+        let mut cleaned = pieces.next().unwrap_or_default().to_owned();
         for piece in pieces {
             match piece.split_once('】') {
-                Some((_, after)) => kept.push_str(after),
-                None => kept.extend([MODEL_HINT_START, piece]),
+                Some((_, after)) => cleaned.push_str(after),
+                None => cleaned.extend([MODEL_HINT_START, piece]),
             }
         }
-        (kept == line || !kept.trim().is_empty()).then_some(kept)
+        (cleaned == line || !cleaned.trim().is_empty()).then_some(cleaned)
     };
+
     clean_text(text)
         .split('\n')
         .filter_map(remove_hints)
@@ -83,8 +80,8 @@ fn clean_character(character: char) -> Option<char> {
         // Word's bullets are private codes of the fonts Symbol and Wingdings.
         '\u{f06c}' | '\u{f06e}' | '\u{f075}' | '\u{f076}' | '\u{f0a7}' | '\u{f0b2}'
         | '\u{f0b7}' | '\u{f0d8}' | '\u{f0fc}' => Some('•'),
-        // It reverses what follows, so without it the text would not be the one that its writer
-        // saw. It stays and is refused.
+        // Removing a right-to-left override would change what the author saw. Keep it, so that
+        // validation rejects the text.
         '\u{202e}' => Some(character),
         _ if yepiao_election::text::is_hidden(character) => None,
         _ => Some(standard_character(character)),
@@ -98,7 +95,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_seen_remains() {
+    fn cleaning_preserves_visible_text() {
         for (pasted, clean) in [
             ("第一章\t总则\r\n第一条\u{b}续\u{c}完\r", "第一章 总则\n第一条\n续\n完"),
             ("\u{feff}请\u{200b}核对 \u{202d}199 0000 0001\u{202c}", "请核对 199 0000 0001"),
@@ -114,7 +111,7 @@ mod tests {
     }
 
     #[test]
-    fn only_a_reversed_text_is_still_refused() {
+    fn only_the_right_to_left_override_fails_validation_after_cleaning() {
         let is_refused = |character: &char| {
             let text = format!("{character}甲{character}乙{character}");
             check_text(&clean_text(&text), 9).is_err() || check_line(&clean_line(&text), 9).is_err()

@@ -1,4 +1,4 @@
-//! Petitions 联名: what owners can ask for, and what the law of a place makes of it.
+//! Petitions 联名: what owners can request, and the local thresholds and deadlines.
 
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
@@ -44,8 +44,8 @@ impl PetitionKind {
     }
 }
 
-/// The law for one petition. It is stored when the petition begins, so that neither a change of the
-/// estate's place nor a correction of the law changes it.
+/// The rules for one petition. They are stored when it starts, so that changing the community's
+/// jurisdiction or correcting the legal tables does not affect it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PetitionRules {
     pub threshold: Ruled<Threshold>,
@@ -60,8 +60,8 @@ impl PetitionRules {
         Self { threshold: kind.threshold(law).clone(), answer_within: for_recall.or(usual) }
     }
 
-    /// Whether a petition below its threshold cannot be handed in. Only a statute that was read
-    /// keeps owners from asking.
+    /// Whether a petition must reach its threshold to be submitted. A threshold is enforced only if
+    /// it was checked against the statute itself.
     pub const fn is_threshold_binding(&self) -> bool {
         matches!(self.threshold.basis, Basis::L)
     }
@@ -101,6 +101,7 @@ mod tests {
             };
             &stored.iter().find(|(_, condition)| is_meant(condition)).unwrap().0
         };
+
         assert_eq!(
             find("recall", "shaanxi-xian").threshold.value,
             Threshold::Share { percent: 20, of: Measure::Both }

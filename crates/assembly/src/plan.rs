@@ -1,10 +1,10 @@
 //! The proposed calendar of a poll, from the day its preparatory group is formed until the result
 //! is filed.
 //!
-//! Nothing is stored: the plan follows from what has happened and from today's date, so it moves
-//! when something slips. It leaves days for putting up each notice, because a legal period begins
-//! only when its notice hangs at the last board. In a year whose holidays the rules lack, only
-//! weekends rest, and the dates are provisional.
+//! The plan is computed from the poll's history and today's date, so it moves when a step is
+//! delayed. It allows time for posting each notice, because a legal period starts only when every
+//! location has it. If a year's holidays are unknown, only weekends count as non-working days and
+//! the dates are provisional.
 
 use std::collections::BTreeMap;
 
@@ -15,13 +15,13 @@ use yepiao_election::time::{DAY_MS, HOUR_MS};
 
 use crate::course::Phase;
 
-/// Days after a step by which its notice should hang at every board.
+/// The days allowed for posting a step's notice at every location.
 pub const POSTING_DAYS: i64 = 2;
 /// Up to this many voters, one person can reach every board and every door in a day.
 pub const SMALL_COMMUNITY_VOTERS: u64 = 100;
-/// A group with fewer days than these has none to spare.
+/// A preparatory group with a shorter time limit gets the faster schedule.
 const AMPLE_GROUP_DAYS: u16 = 90;
-/// Calendar days of a voting with three weekends, from a Saturday to a Sunday.
+/// A voting period that covers three weekends, from a Saturday to a Sunday.
 const VOTING_DAYS: i64 = 16;
 /// The fewest calendar days that are proposed. Reaching two thirds takes a second round of visits
 /// at the doors.
@@ -56,7 +56,7 @@ pub struct History {
     pub voters: Option<u64>,
     /// The states that were reached.
     pub reached: BTreeMap<Phase, Date>,
-    /// When the notice of the present state hung at its last place.
+    /// When the current phase's notice was posted at its last location.
     pub posted: Option<Date>,
     /// The last day for nominations, once it is fixed.
     pub nomination_until: Option<Date>,
@@ -65,7 +65,7 @@ pub struct History {
 }
 
 impl History {
-    /// Of a poll that has taken no step.
+    /// The history of a poll that is still a draft.
     pub const fn new(today: Date, formed: Option<Date>, elects: bool) -> Self {
         Self {
             today,
@@ -111,12 +111,12 @@ pub struct Stage {
     pub is_provisional: bool,
 }
 
-/// The days of a voting.
+/// A voting period.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Voting {
     /// UTC milliseconds.
     pub opens: i64,
-    /// UTC milliseconds: the first moment that is too late.
+    /// UTC milliseconds, exclusive.
     pub closes: i64,
 }
 
@@ -125,7 +125,7 @@ pub struct Planner<'r> {
     rules: &'r Rules,
 }
 
-/// The day so many days later.
+/// Adds calendar days to a date.
 pub fn add_days(day: Date, days: i64) -> Result<Date, CalendarFault> {
     Span::new()
         .try_days(days)
@@ -134,9 +134,8 @@ pub fn add_days(day: Date, days: i64) -> Result<Date, CalendarFault> {
         .ok_or(CalendarFault::OutOfRange)
 }
 
-/// The calendar days of a voting that begins on `first`: `days`, and a week more if they meet a
-/// holiday of five days or more, during which many owners are away. A voting that would still lie
-/// within the holiday gets another week.
+/// Adds a week to a voting period that overlaps a holiday of five days or more, when many owners
+/// are away. Adds a second week if the period would still lie entirely within the holiday.
 pub(crate) fn lengthen_for_holidays(
     calendar: &Calendar,
     first: Date,
@@ -145,12 +144,13 @@ pub(crate) fn lengthen_for_holidays(
     let last = add_days(first, days.saturating_sub(1))?;
     let is_long =
         |holiday: &&Holiday| add_days(holiday.from, 4).is_ok_and(|fifth| fifth <= holiday.to);
-    let met = calendar
+    let overlapping = calendar
         .holidays
         .iter()
         .filter(is_long)
         .find(|holiday| holiday.from <= last && first <= holiday.to);
-    let Some(holiday) = met else { return Ok(days) };
+    let Some(holiday) = overlapping else { return Ok(days) };
+
     let stays_within = holiday.from <= first && add_days(last, 7)? <= holiday.to;
     Ok(days.saturating_add(if stays_within { 14 } else { 7 }))
 }
@@ -203,7 +203,7 @@ impl<'r> Planner<'r> {
         Ok(day)
     }
 
-    /// The first day of a voting whose notice hangs on this day.
+    /// The first day on which voting can open if the notice is posted on this day.
     pub fn find_earliest_voting(&self, posted: Date) -> Result<Date, CalendarFault> {
         add_days(self.last_day(posted, self.rules.notice_days.value)?, 1)
     }
@@ -264,9 +264,9 @@ impl<'r> Planner<'r> {
             .map_or(usual, |day| day.min(usual)))
     }
 
-    /// The voting for a meeting that is announced on this day. For a petition it gives up the
-    /// weekend, and then the spare days for posting. It is shortened if that keeps it within the
-    /// group's time.
+    /// Proposes a voting period for a meeting announced on this day. To meet a petition's deadline,
+    /// it drops the Saturday start and then the spare posting days. It is shortened if that meets
+    /// the preparatory group's deadline.
     pub fn propose_voting(
         &self,
         announced: Date,
@@ -286,6 +286,7 @@ impl<'r> Planner<'r> {
             if limit > last_of_notice { limit.min(preferred) } else { earliest }
         });
         let usual = self.voting(first, lengthen_for_holidays(self.calendar(), first, days)?)?;
+
         let Some(formed) = history.formed else { return Ok(usual) };
         let limit = self.calendar().end_of(self.group_limit(formed)?)?;
         let shorter = (MIN_VOTING_DAYS..=days)
@@ -298,15 +299,15 @@ impl<'r> Planner<'r> {
             .unwrap_or(usual))
     }
 
-    /// A voting on so many calendar days, or as near to that as the rules allow.
+    /// A voting period as close to `days` calendar days as the rules allow.
     fn voting(&self, first: Date, days: i64) -> Result<Voting, CalendarFault> {
         let window = self.rules.vote_window_days.value;
         let [min, max] =
             [window.min, window.max].map(|days| i64::from(days).saturating_mul(DAY_MS));
         let whole_days = days.saturating_sub(1).saturating_mul(DAY_MS).max(min);
-        let lasts = whole_days.saturating_add(CLOSES_AT - OPENS_AT).min(max);
+        let duration = whole_days.saturating_add(CLOSES_AT - OPENS_AT).min(max);
         let opens = self.calendar().end_of(first)?.saturating_sub(DAY_MS - OPENS_AT);
-        Ok(Voting { opens, closes: opens.saturating_add(lasts) })
+        Ok(Voting { opens, closes: opens.saturating_add(duration) })
     }
 
     /// All stages from the publication of the roll to the filing.
@@ -317,11 +318,13 @@ impl<'r> Planner<'r> {
         let earliest =
             formed.map_or(Ok(history.today), |formed| add_days(formed, self.pace(history).roll))?;
         let mut plan = Draft { planner: self, history, stages: Vec::new(), earliest };
+
         plan.add_publication(Phase::RollPublished, rules.roll_publish_days.value)?;
         if history.elects {
             plan.add_nominations()?;
             plan.add_publication(Phase::CandidatesPublished, rules.candidate_publish_days.value)?;
         }
+
         let announced = plan.begin(Phase::Announced);
         let Voting { opens, closes } = match history.voting {
             Some((opens, closes)) => Voting { opens, closes },
@@ -333,15 +336,18 @@ impl<'r> Planner<'r> {
             Some(self.post_meeting_by(opens)?.max(announced)),
             None,
         );
+
         let last = calendar.date_at(closes.saturating_sub(1))?;
         plan.earliest = calendar.date_at(opens)?;
         plan.add(Phase::Open, plan.begin(Phase::Open), None, Some(last));
+
         // The boxes are opened when the voting ends, and the filing's limit runs from that day.
         plan.earliest = calendar.date_at(closes)?;
         let counted = plan.begin(Phase::Counted);
         plan.add(Phase::Counted, counted, None, None);
         plan.earliest = counted;
         plan.add_publication(Phase::Published, rules.result_comment_days.value)?;
+
         let in_force = plan.begin(Phase::Final);
         plan.add(Phase::Final, in_force, None, None);
         plan.earliest = in_force;
@@ -351,6 +357,7 @@ impl<'r> Planner<'r> {
             None,
             Some(self.last_day(counted, rules.filing_days.value)?),
         );
+
         Ok(plan.stages)
     }
 }
@@ -413,6 +420,7 @@ impl Draft<'_> {
         let begins =
             posted.map_or_else(|| post_by.max(self.history.today), |posted| posted.max(from));
         let until = self.planner.last_day(begins, period)?;
+
         self.add(phase, from, posted.is_none().then_some(post_by), Some(until));
         self.earliest = if self.is_over(phase) { self.history.today } else { add_days(until, 1)? };
         Ok(())

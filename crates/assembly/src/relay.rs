@@ -90,8 +90,8 @@ impl Enterer {
     }
 }
 
-/// The names of the estate's own bodies. In 业主委员会换届小组 the one that stands first here
-/// signs. Whoever runs a poll signs for the assembly.
+/// The names of the community's own bodies. If a signature contains several, as in 业主委员会换届小组, the
+/// first in this list wins. Whoever runs a poll signs for the assembly.
 const OWN_BODIES: [(&str, Option<Body>); 8] = [
     ("筹备组", Some(Body::StandIn)),
     ("筹备小组", Some(Body::StandIn)),
@@ -111,16 +111,15 @@ fn is_numbering(character: char) -> bool {
 }
 
 /// The bodies that sign a poll's notice, whose signature the staff can type as they like.
-pub fn list_signers(notice: &Notice, estate: &str) -> Vec<Body> {
+pub fn list_signers(notice: &Notice, community: &str) -> Vec<Body> {
     let signatures = notice.parts.iter().filter(|part| part.part == Part::Signature);
-    signatures.flat_map(|part| read_signature(&part.text, estate)).collect()
+    signatures.flat_map(|part| read_signature(&part.text, community)).collect()
 }
 
-/// Other bodies than the estate's own have too many names to list, so a word that is not understood
-/// counts as one.
-fn read_signature(signature: &str, estate: &str) -> Vec<Body> {
+/// Outside bodies have too many names to list, so any unrecognised word counts as one.
+fn read_signature(signature: &str, community: &str) -> Vec<Body> {
     let own_names = OWN_BODIES.map(|(name, _)| name);
-    let signature = signature.replace(estate, "");
+    let signature = signature.replace(community, "");
     let strip = |word: &str, known: &[&str]| {
         known.iter().fold(word.to_owned(), |rest, known| rest.replace(known, ""))
     };
@@ -129,6 +128,7 @@ fn read_signature(signature: &str, estate: &str) -> Vec<Body> {
         .split(|character: char| !character.is_alphanumeric())
         .filter(|word| !is_addition(word))
         .collect();
+
     let is_own = |word: &&str| {
         let start = own_names.iter().filter_map(|name| word.find(name)).min();
         let Some((before, bodies)) = start.and_then(|start| word.split_at_checked(start)) else {
@@ -137,12 +137,14 @@ fn read_signature(signature: &str, estate: &str) -> Vec<Body> {
         let place = before.trim_end_matches("首次").trim_end_matches(is_numbering);
         is_addition(&strip(bodies, &own_names))
             && (is_addition(before)
-                || estate.contains(place)
+                || community.contains(place)
                 || (words.len() == 1 && is_place(place)))
     };
+
     if words.is_empty() || !words.iter().all(is_own) {
         return vec![Body::Other];
     }
+
     words
         .iter()
         .filter_map(|word| OWN_BODIES.iter().find(|(name, _)| word.contains(name))?.1)
@@ -179,15 +181,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_name_of_an_estate_is_no_other_body() {
-        for (estate, signature, body) in [
+    fn a_community_name_is_not_mistaken_for_an_outside_body() {
+        for (community, signature, body) in [
             ("阳光社区", "阳光社区业主委员会", Body::Committee),
             ("市政府家属院", "市政府家属院业主大会筹备组", Body::StandIn),
             ("铁路办事处宿舍", "铁路办事处宿舍业主委员会换届小组", Body::StandIn),
             ("万科·金融中心（一期）", "万科·金融中心（一期）物业管理委员会", Body::StandIn),
             ("湖光小区", "市政府家属院业主大会筹备组", Body::Other),
         ] {
-            assert_eq!(read_signature(signature, estate), [body], "{signature}");
+            assert_eq!(read_signature(signature, community), [body], "{signature}");
         }
     }
 

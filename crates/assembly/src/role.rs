@@ -1,8 +1,8 @@
-//! The offices of people who prepare and run a poll.
+//! The roles of people who prepare and run a poll.
 
 use serde::{Deserialize, Serialize};
 
-/// An office of a person in a community or poll; a person may hold several.
+/// A person's role in a community or poll. One person may hold several.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Role {
@@ -23,7 +23,7 @@ pub enum Role {
 }
 
 impl Role {
-    /// All offices.
+    /// All roles.
     pub const ALL: [Self; 7] = [
         Self::Operator,
         Self::Chair,

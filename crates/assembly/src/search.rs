@@ -1,5 +1,4 @@
-//! What staff type to find somebody or something in a list: an address in any spelling, a name or
-//! its beginning, or a number.
+//! Matches a staff member's search query against addresses, name prefixes and reference numbers.
 
 use yepiao_election::roll::UnitAddress;
 
@@ -7,7 +6,7 @@ use super::roll_import::typed;
 use super::spelling::fold::{fold, fold_for_search};
 use super::spelling::{address, name};
 
-/// The words of a search, prepared once for many rows.
+/// A search query, normalised once for matching many rows.
 #[derive(Debug)]
 pub struct Search {
     /// Folded, without spaces.
@@ -15,7 +14,7 @@ pub struct Search {
     /// The same with digits for Chinese numbers. `None` for one character, because 一 would find
     /// every text with a 1.
     text_in_digits: Option<String>,
-    /// What an address would have to be; empty parts fit every address.
+    /// Address patterns, in which empty parts match anything.
     addresses: Vec<UnitAddress>,
     /// What the words mean as a whole address, however a roll divides it.
     whole: Vec<UnitAddress>,
@@ -24,14 +23,14 @@ pub struct Search {
     name: Option<String>,
 }
 
-fn plain(text: &str) -> String {
+fn normalise(text: &str) -> String {
     fold(text).replace(' ', "")
 }
 
 /// Whether two parts of an address differ at most in leading zeros and script.
-fn is_same_part(asked: &str, own: &str) -> bool {
-    asked.trim_start_matches('0') == own.trim_start_matches('0')
-        || (!asked.is_ascii() && !own.is_ascii() && fold(asked) == fold(own))
+fn is_same_part(query: &str, own: &str) -> bool {
+    query.trim_start_matches('0') == own.trim_start_matches('0')
+        || (!query.is_ascii() && !own.is_ascii() && fold(query) == fold(own))
 }
 
 impl Search {
@@ -41,30 +40,33 @@ impl Search {
         addresses.retain(|unit| {
             [&unit.building, &unit.stair, &unit.room].iter().any(|part| !part.is_empty())
         });
+
         let name = name::to_key(&typed::name(words));
         let name = Some(name).filter(|name| {
             !name.is_empty() && !name.contains(|character: char| character.is_ascii_digit())
         });
+
         let whole = address::exact_addresses(&UnitAddress {
             building: String::new(),
             stair: String::new(),
             room: words.to_owned(),
         });
-        let text = plain(words);
+
+        let text = normalise(words);
         let text_in_digits = (text.chars().count() > 1).then(|| fold_for_search(words));
         Self { text, text_in_digits, addresses, whole, name }
     }
 
-    /// Whether this unit is meant.
+    /// Whether the query matches this unit.
     pub fn is_unit(&self, unit: &UnitAddress) -> bool {
-        let fits = |asked: &str, own: &str| {
-            asked.is_empty() || (!own.is_empty() && is_same_part(asked, own))
+        let fits = |query: &str, own: &str| {
+            query.is_empty() || (!own.is_empty() && is_same_part(query, own))
         };
-        let meant = |asked: &UnitAddress| {
-            fits(&asked.room, &unit.room)
-                && fits(&asked.stair, &unit.stair)
-                && (fits(&asked.building, &unit.building)
-                    || address::may_mean_building(&asked.building, &unit.building))
+        let meant = |query: &UnitAddress| {
+            fits(&query.room, &unit.room)
+                && fits(&query.stair, &unit.stair)
+                && (fits(&query.building, &unit.building)
+                    || address::may_mean_building(&query.building, &unit.building))
         };
         self.addresses.iter().any(meant) || self.whole.contains(unit)
     }
@@ -91,15 +93,15 @@ impl Search {
     /// Whether this is the number of something, `17` or `K7P4-92XD`, or the beginning of such a
     /// serial.
     pub fn is_number(&self, number: &str) -> bool {
-        let own = |text: &str| text.replace('-', "").to_lowercase();
-        let asked = own(&self.text);
-        let number = own(number);
-        asked == number || (asked.len() >= 4 && number.starts_with(&asked))
+        let strip = |text: &str| text.replace('-', "").to_lowercase();
+        let query = strip(&self.text);
+        let number = strip(number);
+        query == number || (query.len() >= 4 && number.starts_with(&query))
     }
 
     /// Whether a text contains the words.
     pub fn is_in(&self, text: &str) -> bool {
-        plain(text).contains(&self.text)
+        normalise(text).contains(&self.text)
             || self
                 .text_in_digits
                 .as_ref()
@@ -137,6 +139,7 @@ mod tests {
         ] {
             assert!(Search::new(words).is_unit(&home), "{words}");
         }
+
         for words in [
             "502",
             "五栋2单元501",
@@ -155,6 +158,7 @@ mod tests {
         ] {
             assert!(!Search::new(words).is_unit(&home), "{words}");
         }
+
         for words in ["商业", "商业-101", "商业101号铺"] {
             assert!(Search::new(words).is_unit(&unit("商业", "", "101")), "{words}");
         }

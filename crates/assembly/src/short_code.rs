@@ -1,8 +1,8 @@
 //! The short 查票码: the first 60 bits of a ballot's tracker as 12 characters that can be read
 //! aloud and typed.
 //!
-//! It only finds a ballot. 60 bits are too few to bind a service that tries ballots, so proofs use
-//! the whole tracker.
+//! The code is only for looking up a ballot. A dishonest service could brute-force a 60-bit
+//! collision, so proofs use the whole tracker.
 
 use std::fmt;
 
@@ -66,7 +66,7 @@ mod tests {
     }
 
     #[test]
-    fn slips_of_the_hand_are_forgiven() {
+    fn parsing_tolerates_case_width_separators_and_lookalike_characters() {
         let code = Some(ShortCode::from_digest(&Digest::of(b"abc")));
         for typed in [
             "Q9W1-DFWF-077Y",

@@ -12,7 +12,7 @@ use crate::role::Role;
 /// Who performs an action.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Actor {
-    /// A person, by office.
+    /// A staff member, identified by role.
     Person(Role),
     /// The service itself, at a scheduled time.
     Schedule,
@@ -21,11 +21,11 @@ pub enum Actor {
 /// One action on a poll, with who performs it and when.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Act {
-    /// Who.
+    /// Who performs the action.
     pub by: Actor,
     /// When, UTC milliseconds; not before the previous action.
     pub at: i64,
-    /// What.
+    /// The action to perform.
     pub action: Action,
     /// The reason for not waiting for a legal period. Becomes public. `None`: the period has to be
     /// waited for.
@@ -37,21 +37,21 @@ pub struct Act {
 pub enum Action {
     /// 名册公示: the roll is published, or a corrected one in its place.
     PublishRoll {
-        /// Of the roll with its salt (`Roll::digest`).
+        /// The digest of the salted roll (`Roll::digest`).
         roll: Digest,
-        /// Rows that still wait for a decision.
+        /// The number of rows that still need review.
         waiting_rows: u32,
     },
     /// 报名: owners may put themselves forward.
     OpenNomination {
-        /// To the roll.
+        /// Objections to the roll.
         objections: Objections,
     },
     /// 候选人公示: the candidates are published in their order, or changed ones in their place.
     PublishCandidates {
-        /// Of the candidates ([`candidates_digest`](yepiao_election::package::candidates_digest)).
+        /// The [`candidates_digest`](yepiao_election::package::candidates_digest) of the list.
         candidates: Digest,
-        /// How many.
+        /// The number of candidates.
         count: u32,
         /// Nominations that are not decided.
         undecided: u32,
@@ -62,7 +62,7 @@ pub enum Action {
         package: CheckedPackage,
         /// The roll that is frozen for it.
         frozen_roll: Option<Digest>,
-        /// To the roll or the candidates.
+        /// Objections to the roll or the candidates.
         objections: Objections,
         /// When the voting begins, UTC milliseconds.
         opens: i64,
@@ -73,8 +73,8 @@ pub enum Action {
     Open {
         /// Keys, credentials and lists, as the opening binds them.
         opening: Option<OpeningSummary>,
-        /// Since when the notice of the meeting has hung at all required places, UTC milliseconds
-        /// ([`hung`](crate::notice::posting::hung)); `None`: it does not.
+        /// When the meeting notice was posted at the last required location, in UTC milliseconds
+        /// ([`hung`](crate::notice::posting::hung)). `None` if a location is still missing.
         notice_since: Option<i64>,
     },
     /// 延期.
@@ -84,43 +84,43 @@ pub enum Action {
     },
     /// 截止.
     Close,
-    /// 计票: both sums are opened and the record is sound.
+    /// 计票: both tallies have been decrypted and the record has passed its audit.
     Count {
         /// Whether the sheet of the paper ballots is logged.
         sheet_logged: bool,
         /// Whether the audit of the whole record found no fault.
         audit_passed: bool,
-        /// Of the certificate.
+        /// The digest of the certificate.
         certificate: Digest,
     },
     /// 结果公示.
     PublishResult {
-        /// Of the certificate in the notice.
+        /// The digest of the certificate in the notice.
         certificate: Digest,
     },
     /// 生效.
     MakeFinal {
-        /// To the result or the voting.
+        /// Objections to the result or the conduct of the vote.
         objections: Objections,
     },
     /// 备案.
     File,
     /// Back to an earlier state before `announced`.
     GoBack {
-        /// Which.
+        /// The state to return to.
         to: Phase,
-        /// Why.
+        /// Why the poll goes back.
         reason: String,
     },
     /// 取消.
     Cancel {
-        /// Why.
+        /// Why the poll is cancelled.
         reason: String,
     },
 }
 
 impl Action {
-    /// The stable word.
+    /// The action's stable identifier.
     pub const fn word(&self) -> &'static str {
         match self {
             Self::PublishRoll { .. } => "publish_roll",
@@ -151,7 +151,7 @@ impl Action {
 /// Objections that have to be answered first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Objections {
-    /// Without an answer.
+    /// The number of unanswered objections.
     pub unanswered: u32,
 }
 
@@ -167,7 +167,7 @@ pub struct CheckedPackage {
 impl CheckedPackage {
     /// Checks the package alone and under the rules.
     pub fn of(package: &Package, rules: &RuleSet) -> Result<Self, PackageFault> {
-        // An agenda may also have version 2, so the package is checked as what it is first.
+        // Check the package before converting it, because `Agenda` would also accept version 2.
         package.check_rules(rules)?;
         package.check()?;
         Ok(Self::from_agenda(&package.into(), rules)?)
@@ -198,8 +198,7 @@ pub struct OpeningSummary {
 }
 
 impl OpeningSummary {
-    /// Takes them from an opening. Times beyond the calendar become the last one, which no
-    /// announcement has.
+    /// Summarises an opening. Out-of-range times become `i64::MAX`, which matches no announcement.
     pub fn of(opening: &Opening) -> Result<Self, JsonFault> {
         let time = |ms: u64| i64::try_from(ms).unwrap_or(i64::MAX);
         Ok(Self {

@@ -1,5 +1,5 @@
-//! What legal periods are judged by, beside the action itself: where their notices hang, and why
-//! the chair does not wait.
+//! The evidence for checking legal periods: when their notices were posted, and the chair's reasons
+//! for waiving them.
 
 use std::collections::BTreeMap;
 
@@ -7,12 +7,12 @@ use yepiao_election::rules::RuleSet;
 
 use super::{Act, Course, CourseRefusal, LegalPeriod, Override};
 
-/// Where the notice of a period hangs, by the photos in the posting log.
+/// Whether a period's notice has been posted, according to the photos in the posting log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum NoticeRecord {
-    /// At all its places, the last one since then, UTC milliseconds. The period begins no earlier.
+    /// Posted at all locations since this time, in UTC milliseconds. The period starts no earlier.
     HangsSince(i64),
-    /// Photos from some of its places are missing, or only an earlier version hangs.
+    /// Some locations have no photo, or show only an earlier version.
     Incomplete,
 }
 
@@ -22,15 +22,15 @@ pub type NoticeRecords = BTreeMap<LegalPeriod, NoticeRecord>;
 /// The evidence for the legal periods of a step.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct PeriodEvidence {
-    /// Where their notices hang.
+    /// The posting status of each period's notice.
     pub notices: NoticeRecords,
     /// Why the chair does not wait: one reason for each period. Becomes public.
     pub reasons: BTreeMap<LegalPeriod, String>,
 }
 
 impl Course {
-    /// The periods that `act` would set aside if there was a reason for each, in the order in which
-    /// they are judged. The refusal if the action is not possible even then.
+    /// The periods that `act` would have to waive, in the order in which they are checked. Fails if
+    /// the action is impossible even with a reason for each.
     pub fn short_periods(
         &self,
         act: &Act,

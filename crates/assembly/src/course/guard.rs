@@ -13,8 +13,8 @@ use super::{
 };
 use crate::role::Role;
 
-/// Characters of a reason.
-const REASON: usize = 1_000;
+/// The maximum length of a reason, in characters.
+const MAX_REASON_CHARS: usize = 1_000;
 
 pub(super) fn step(
     course: &Course,
@@ -22,13 +22,14 @@ pub(super) fn step(
     evidence: &PeriodEvidence,
     rules: &RuleSet,
 ) -> Result<Course, CourseRefusal> {
-    may(act, evidence)?;
+    check_permission(act, evidence)?;
     if act.at < course.last {
         return Err(CourseRefusal::ClockWentBack);
     }
     if course.rules.is_some_and(|fixed| fixed != rules.digest()) {
         return Err(CourseRefusal::OtherRules);
     }
+
     let mut step = Step {
         next: Course { last: act.at, ..course.clone() },
         act,
@@ -37,13 +38,13 @@ pub(super) fn step(
         rules: rules.rules(),
         digest: rules.digest(),
     };
-    step.take()?;
+    step.apply()?;
     Ok(step.next)
 }
 
 /// Checks who may do what. Only the schedule and the chair change the state of a poll; tellers may
 /// also count.
-fn may(act: &Act, evidence: &PeriodEvidence) -> Result<(), CourseRefusal> {
+fn check_permission(act: &Act, evidence: &PeriodEvidence) -> Result<(), CourseRefusal> {
     let allowed = match act.by {
         Actor::Person(Role::Chair) => true,
         Actor::Person(Role::Teller) => matches!(act.action, Action::Count { .. }),
@@ -58,7 +59,8 @@ fn may(act: &Act, evidence: &PeriodEvidence) -> Result<(), CourseRefusal> {
         }
         Actor::Person(_) => false,
     };
-    // Only a person may set a period aside, because somebody has to answer for it.
+
+    // Only the chair may waive a period, because somebody has to be accountable for it.
     let gives_reasons = act.override_reason.is_some() || !evidence.reasons.is_empty();
     if allowed && (!gives_reasons || act.by == Actor::Person(Role::Chair)) {
         Ok(())
@@ -71,21 +73,21 @@ pub(super) struct Step<'a> {
     pub(super) next: Course,
     pub(super) act: &'a Act,
     pub(super) evidence: &'a PeriodEvidence,
-    /// Whether the act's own reason has set a period aside. It does so once.
+    /// Whether `act.override_reason` has been used. It can waive only one period.
     reason_used: bool,
     pub(super) rules: &'a Rules,
     pub(super) digest: Digest,
 }
 
 impl Step<'_> {
-    fn take(&mut self) -> Result<(), CourseRefusal> {
+    fn apply(&mut self) -> Result<(), CourseRefusal> {
         let from = self.next.phase;
         match (&self.act.action, from) {
             (Action::PublishRoll { roll, waiting_rows }, Phase::Draft | Phase::RollPublished) => {
                 self.publish_roll(*roll, *waiting_rows)
             }
             (Action::OpenNomination { objections }, Phase::RollPublished) => {
-                self.roll_period_over(*objections)?;
+                self.check_roll_period(*objections)?;
                 self.next.phase = Phase::Nominating;
                 Ok(())
             }
@@ -97,8 +99,8 @@ impl Step<'_> {
                 Action::Announce { package, frozen_roll, objections, opens, closes },
                 Phase::RollPublished | Phase::CandidatesPublished,
             ) => {
-                self.roll_period_over(*objections)?;
-                self.fits(package, *frozen_roll)?;
+                self.check_roll_period(*objections)?;
+                self.check_package(package, *frozen_roll)?;
                 self.announce(package.digest, *opens, *closes)
             }
             (Action::Open { opening, notice_since }, Phase::Announced) => {
@@ -106,24 +108,23 @@ impl Step<'_> {
             }
             (Action::Extend { until }, Phase::Open) => self.extend(*until),
             (Action::Close, Phase::Open) => {
-                // Never before the announced end, even if everybody has voted: the end is what was
-                // announced.
+                // Voting never closes before the announced time, even if everybody has voted.
                 let ends = self.next.ends().ok_or(CourseRefusal::WrongPhase(from))?;
-                unless(self.act.at >= ends, CourseRefusal::TooEarly)?;
+                ensure(self.act.at >= ends, CourseRefusal::TooEarly)?;
                 self.next.phase = Phase::Closed;
                 Ok(())
             }
             (Action::Count { sheet_logged, audit_passed, certificate }, Phase::Closed) => {
-                unless(*sheet_logged, CourseRefusal::SheetMissing)?;
-                unless(*audit_passed, CourseRefusal::AuditFailed)?;
+                ensure(*sheet_logged, CourseRefusal::SheetMissing)?;
+                ensure(*audit_passed, CourseRefusal::AuditFailed)?;
                 self.next.counted = Some(Publication { digest: *certificate, at: self.act.at });
                 self.next.phase = Phase::Counted;
                 Ok(())
             }
             (Action::PublishResult { certificate }, Phase::Counted) => {
                 let counted = self.next.counted.ok_or(CourseRefusal::WrongPhase(from))?;
-                unless(counted.digest == *certificate, CourseRefusal::CertificateDiffers)?;
-                self.note_late(
+                ensure(counted.digest == *certificate, CourseRefusal::CertificateDiffers)?;
+                self.record_if_late(
                     LegalPeriod::ResultPublish,
                     counted.at,
                     self.rules.result_publish_days.value,
@@ -134,11 +135,11 @@ impl Step<'_> {
             }
             (Action::MakeFinal { objections }, Phase::Published) => {
                 let result = self.next.result.ok_or(CourseRefusal::WrongPhase(from))?;
-                unless(
+                ensure(
                     objections.unanswered == 0,
                     CourseRefusal::ObjectionsUnanswered(objections.unanswered),
                 )?;
-                self.wait(
+                self.check_period(
                     LegalPeriod::ResultComment,
                     result.at,
                     self.act.at,
@@ -150,7 +151,7 @@ impl Step<'_> {
             (Action::File, Phase::Final) => {
                 // 物业管理条例 16 counts from the day of the election: the day it was decided.
                 let counted = self.next.counted.ok_or(CourseRefusal::WrongPhase(from))?;
-                self.note_late(LegalPeriod::Filing, counted.at, self.rules.filing_days.value);
+                self.record_if_late(LegalPeriod::Filing, counted.at, self.rules.filing_days.value);
                 self.next.phase = Phase::Filed;
                 Ok(())
             }
@@ -159,8 +160,8 @@ impl Step<'_> {
                 Phase::RollPublished | Phase::Nominating | Phase::CandidatesPublished,
             ) => self.go_back(*to, reason),
             (Action::Cancel { reason }, phase) if phase < Phase::Counted => {
-                self.next.cancelled = Some(checked(reason)?);
-                // No later step will record since when the present notice hung.
+                self.next.cancelled = Some(validate_reason(reason)?);
+                // Record the posting times now, since no later step will.
                 for (period, record) in &self.evidence.notices {
                     if let NoticeRecord::HangsSince(since) = record {
                         self.next.began.insert(*period, *since);
@@ -174,11 +175,12 @@ impl Step<'_> {
     }
 
     fn publish_roll(&mut self, roll: Digest, waiting_rows: u32) -> Result<(), CourseRefusal> {
-        unless(waiting_rows == 0, CourseRefusal::RowsWaiting(waiting_rows))?;
-        unless(
+        ensure(waiting_rows == 0, CourseRefusal::RowsWaiting(waiting_rows))?;
+        ensure(
             self.next.roll.is_none_or(|before| before.digest != roll),
             CourseRefusal::SameAsPublished,
         )?;
+
         if self.next.phase == Phase::RollPublished {
             self.raise_version();
         }
@@ -190,14 +192,19 @@ impl Step<'_> {
     }
 
     /// Checks that the roll's publication period is over and that no objection is open.
-    fn roll_period_over(&mut self, objections: Objections) -> Result<(), CourseRefusal> {
-        unless(
+    fn check_roll_period(&mut self, objections: Objections) -> Result<(), CourseRefusal> {
+        ensure(
             objections.unanswered == 0,
             CourseRefusal::ObjectionsUnanswered(objections.unanswered),
         )?;
         if self.next.phase == Phase::RollPublished {
             let roll = self.next.roll.ok_or(CourseRefusal::RollNotFrozen)?;
-            self.wait(LegalPeriod::Roll, roll.at, self.act.at, self.rules.roll_publish_days.value)?;
+            self.check_period(
+                LegalPeriod::Roll,
+                roll.at,
+                self.act.at,
+                self.rules.roll_publish_days.value,
+            )?;
         }
         Ok(())
     }
@@ -208,14 +215,15 @@ impl Step<'_> {
         count: u32,
         undecided: u32,
     ) -> Result<(), CourseRefusal> {
-        unless(undecided == 0, CourseRefusal::NominationsUndecided(undecided))?;
-        unless(count > 0, CourseRefusal::NoCandidates)?;
-        unless(
+        ensure(undecided == 0, CourseRefusal::NominationsUndecided(undecided))?;
+        ensure(count > 0, CourseRefusal::NoCandidates)?;
+        ensure(
             self.next.candidates.is_none_or(|before| before.digest != candidates),
             CourseRefusal::SameAsPublished,
         )?;
+
         if self.next.phase == Phase::CandidatesPublished {
-            // A changed list starts again.
+            // A changed list restarts the display period.
             self.raise_version();
         }
         self.next.candidates = Some(Publication { digest: candidates, at: self.act.at });
@@ -226,24 +234,25 @@ impl Step<'_> {
 
     /// Checks that the package has the frozen roll, the rules and the published candidates, and
     /// that the candidates were published long enough.
-    fn fits(
+    fn check_package(
         &mut self,
         package: &CheckedPackage,
         frozen_roll: Option<Digest>,
     ) -> Result<(), CourseRefusal> {
         let frozen = frozen_roll.ok_or(CourseRefusal::RollNotFrozen)?;
-        unless(
+        ensure(
             self.next.roll.is_some_and(|roll| roll.digest == frozen && roll.digest == package.roll),
             CourseRefusal::RollDiffers,
         )?;
-        unless(package.rules == self.digest, CourseRefusal::OtherRules)?;
+        ensure(package.rules == self.digest, CourseRefusal::OtherRules)?;
+
         match (self.next.candidates, package.candidates) {
             (None, None) => Ok(()),
             (None, Some(_)) => Err(CourseRefusal::NotNominated),
             (Some(_), None) => Err(CourseRefusal::NoElection),
             (Some(published), Some(candidates)) => {
-                unless(published.digest == candidates, CourseRefusal::CandidatesDiffer)?;
-                self.wait(
+                ensure(published.digest == candidates, CourseRefusal::CandidatesDiffer)?;
+                self.check_period(
                     LegalPeriod::Candidates,
                     published.at,
                     self.act.at,
@@ -254,38 +263,42 @@ impl Step<'_> {
     }
 
     fn announce(&mut self, package: Digest, opens: i64, closes: i64) -> Result<(), CourseRefusal> {
-        unless(opens < closes, CourseRefusal::EndsBeforeBeginning)?;
-        unless(opens >= self.act.at, CourseRefusal::TooLate)?;
-        // 物业管理条例 14: all owners are told at least so many days before.
-        self.wait(LegalPeriod::Notice, self.act.at, opens, self.rules.notice_days.value)?;
+        ensure(opens < closes, CourseRefusal::EndsBeforeBeginning)?;
+        ensure(opens >= self.act.at, CourseRefusal::TooLate)?;
+
+        // 物业管理条例 14 requires a minimum notice period for all owners.
+        self.check_period(LegalPeriod::Notice, self.act.at, opens, self.rules.notice_days.value)?;
+
         let window = self.rules.vote_window_days.value;
-        let lasts = closes.saturating_sub(opens);
-        if lasts < days(window.min) || lasts > days(window.max) {
+        let duration = closes.saturating_sub(opens);
+        if duration < days(window.min) || duration > days(window.max) {
             let due = Some(opens.saturating_add(days(window.min)));
-            self.set_aside(
+            self.waive(
                 LegalPeriod::VoteWindow,
                 due,
                 CourseRefusal::VoteWindow { min: window.min, max: window.max },
             )?;
         }
+
         self.next.announced = Some(Announcement { package, at: self.act.at, opens, closes });
         self.next.phase = Phase::Announced;
         Ok(())
     }
 
     /// The latest end that the rule set allows by extension; `None`: no extension.
-    pub(super) fn extend_until_most(&self, closes: i64) -> Option<i64> {
+    pub(super) fn max_extended_end(&self, closes: i64) -> Option<i64> {
         let allowed = self.rules.extension.value.days(self.next.candidates.is_some())?;
         Some(closes.saturating_add(days(allowed)))
     }
 
     fn extend(&mut self, until: i64) -> Result<(), CourseRefusal> {
-        let most = self.next.extend_until.ok_or(CourseRefusal::NoExtension)?;
-        unless(self.next.extended.is_none(), CourseRefusal::ExtendedBefore)?;
+        let latest_end = self.next.extend_until.ok_or(CourseRefusal::NoExtension)?;
+        ensure(self.next.extended.is_none(), CourseRefusal::ExtendedBefore)?;
         let ends = self.next.ends().ok_or(CourseRefusal::WrongPhase(Phase::Open))?;
-        // Announced before the end, or else it was over.
-        unless(self.act.at < ends, CourseRefusal::TooLate)?;
-        unless(until > ends && until <= most, CourseRefusal::ExtensionTooLong)?;
+        // An extension must be announced before voting ends.
+        ensure(self.act.at < ends, CourseRefusal::TooLate)?;
+        ensure(until > ends && until <= latest_end, CourseRefusal::ExtensionTooLong)?;
+
         self.next.extended = Some(VotingExtension { at: self.act.at, until });
         Ok(())
     }
@@ -293,11 +306,15 @@ impl Step<'_> {
     /// Returns to an earlier state. This starts a new version: lists are published again for their
     /// whole period.
     fn go_back(&mut self, to: Phase, reason: &str) -> Result<(), CourseRefusal> {
-        checked(reason)?;
-        unless(to < self.next.phase, CourseRefusal::NotEarlier)?;
+        validate_reason(reason)?;
+        ensure(to < self.next.phase, CourseRefusal::NotEarlier)?;
+
         self.next.candidates = None;
         match to {
-            Phase::Draft => (self.next.roll, self.next.rules) = (None, None),
+            Phase::Draft => {
+                self.next.roll = None;
+                self.next.rules = None;
+            }
             Phase::RollPublished => {
                 let roll = self.next.roll.as_mut().ok_or(CourseRefusal::NotEarlier)?;
                 roll.at = self.act.at;
@@ -305,6 +322,7 @@ impl Step<'_> {
             }
             _ => {}
         }
+
         self.next.phase = to;
         self.raise_version();
         Ok(())
@@ -314,9 +332,9 @@ impl Step<'_> {
         self.next.version = self.next.version.saturating_add(1);
     }
 
-    /// Checks that a period is over at `at`, or is set aside with a reason. It began with the
-    /// publication, or when its notice hung at the last of its places.
-    fn wait(
+    /// Checks that a period is over at `at`, or is waived with a reason. The period starts on
+    /// publication or when its notice was posted at the last location, whichever is later.
+    fn check_period(
         &mut self,
         period: LegalPeriod,
         published: i64,
@@ -325,20 +343,20 @@ impl Step<'_> {
     ) -> Result<(), CourseRefusal> {
         let evidence = self.evidence;
         match evidence.notices.get(&period) {
-            None => self.wait_from(period, published, at, length),
+            None => self.check_period_from(period, published, at, length),
             Some(NoticeRecord::Incomplete) => {
-                self.set_aside(period, None, CourseRefusal::NoticeNotPosted)
+                self.waive(period, None, CourseRefusal::NoticeNotPosted)
             }
             Some(NoticeRecord::HangsSince(since)) => {
                 if *since > published {
                     self.next.began.insert(period, *since);
                 }
-                self.wait_from(period, published.max(*since), at, length)
+                self.check_period_from(period, published.max(*since), at, length)
             }
         }
     }
 
-    pub(super) fn wait_from(
+    pub(super) fn check_period_from(
         &mut self,
         period: LegalPeriod,
         start: i64,
@@ -350,12 +368,12 @@ impl Step<'_> {
             // Without the holidays of a year nobody can say whether the period is over.
             Err(fault) => (None, CourseRefusal::Calendar(fault)),
         };
-        if due.is_some_and(|due| at >= due) { Ok(()) } else { self.set_aside(period, due, refusal) }
+        if due.is_some_and(|due| at >= due) { Ok(()) } else { self.waive(period, due, refusal) }
     }
 
-    /// Sets a period aside with the reason that names it, or with the act's own reason if that has
-    /// set nothing else aside.
-    pub(super) fn set_aside(
+    /// Waives a period using the reason given for it, or else the act's general reason if that is
+    /// still unused.
+    pub(super) fn waive(
         &mut self,
         period: LegalPeriod,
         due: Option<i64>,
@@ -384,15 +402,15 @@ impl Step<'_> {
             period,
             due,
             at: self.act.at,
-            reason: checked(reason)?,
+            reason: validate_reason(reason)?,
         });
         Ok(())
     }
 
-    /// Records a missed time limit; it does not block the action. Without the holidays of a year
-    /// nobody can say when the limit was, and a period that ends on a rest day is longer than it
-    /// looks. Nothing is recorded then, and the periods of the poll name the year.
-    fn note_late(&mut self, period: LegalPeriod, start: i64, length: Period) {
+    /// Records a missed deadline without blocking the action. Nothing is recorded if the year's
+    /// holidays are unknown, because a deadline on a holiday moves to a later day. The poll's
+    /// timetable reports the missing year instead.
+    fn record_if_late(&mut self, period: LegalPeriod, start: i64, length: Period) {
         let Ok((_, due)) = due(&self.rules.calendar.value, start, length) else { return };
         if self.act.at >= due {
             self.next.late.push(Late { period, due, at: self.act.at });
@@ -400,8 +418,8 @@ impl Step<'_> {
     }
 }
 
-pub(super) fn unless(good: bool, refusal: CourseRefusal) -> Result<(), CourseRefusal> {
-    if good { Ok(()) } else { Err(refusal) }
+pub(super) fn ensure(condition: bool, refusal: CourseRefusal) -> Result<(), CourseRefusal> {
+    if condition { Ok(()) } else { Err(refusal) }
 }
 
 pub(super) fn days(count: u16) -> i64 {
@@ -409,8 +427,8 @@ pub(super) fn days(count: u16) -> i64 {
 }
 
 /// Checks that a reason is given and printable.
-pub(super) fn checked(reason: &str) -> Result<String, CourseRefusal> {
-    unless(!reason.trim().is_empty(), CourseRefusal::ReasonMissing)?;
-    check_text(reason, REASON).map_err(CourseRefusal::Reason)?;
+pub(super) fn validate_reason(reason: &str) -> Result<String, CourseRefusal> {
+    ensure(!reason.trim().is_empty(), CourseRefusal::ReasonMissing)?;
+    check_text(reason, MAX_REASON_CHARS).map_err(CourseRefusal::Reason)?;
     Ok(reason.to_owned())
 }

@@ -5,12 +5,11 @@
 //! same rules decide in the service, in a test and in court. The evidence for an action is a value
 //! that can only be made from the checked document ([`CheckedPackage`], [`OpeningSummary`]).
 //!
-//! Legal periods are local days of the rule set (民法典 200-204,
-//! [`yepiao_election::rules::Calendar`]). Before the end of a period the chair may continue only
-//! with a reason for this period, which is public ([`Course::overrides`]). A period whose notice
-//! hangs on boards begins when it hangs at the last of them ([`PeriodEvidence`]). An action after
-//! its time limit is not refused, because then it could never be done: it is recorded as late
-//! ([`Course::late`]).
+//! Legal periods are counted in the rule set's local days (民法典 200-204,
+//! [`yepiao_election::rules::Calendar`]). To continue before a period ends, the chair must give a
+//! public reason for waiving it ([`Course::overrides`]). A period that requires a posted notice
+//! starts when the last location has it ([`PeriodEvidence`]). An overdue action is recorded as late
+//! ([`Course::late`]), since refusing it would block the poll forever.
 
 mod act;
 mod beginning;
@@ -42,7 +41,7 @@ use yepiao_election::rules::RuleSet;
 pub struct Publication {
     /// SHA-256 of the document.
     pub digest: Digest,
-    /// When.
+    /// The time of publication.
     pub at: i64,
 }
 
@@ -56,7 +55,7 @@ pub struct Announcement {
     pub at: i64,
     /// When the voting begins.
     pub opens: i64,
-    /// When it ends: from this moment on it is too late.
+    /// When voting ends (exclusive).
     pub closes: i64,
 }
 
@@ -90,11 +89,11 @@ pub enum LegalPeriod {
     Filing,
 }
 
-/// A legal period that the chair set aside. Public.
+/// The public record of a legal period that the chair waived.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Override {
-    /// Which.
+    /// The waived period.
     pub period: LegalPeriod,
     /// When it would have ended, UTC milliseconds; `None` if the rule set has no holidays of that
     /// year, so that nobody can say.
@@ -109,7 +108,7 @@ pub struct Override {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Late {
-    /// Which.
+    /// The period whose deadline was missed.
     pub period: LegalPeriod,
     /// When it ended, UTC milliseconds.
     pub due: i64,
@@ -136,8 +135,8 @@ pub struct Course {
     overrides: Vec<Override>,
     late: Vec<Late>,
     cancelled: Option<String>,
-    /// When periods began whose notices were hung after the publication, UTC milliseconds. Kept
-    /// when a step has judged them. Also when a voting began that the chair opened late.
+    /// The actual start of each period that began late, in UTC milliseconds, because its notice was
+    /// posted after publication or the chair opened voting late. Stored by the step that checks it.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     began: BTreeMap<LegalPeriod, i64>,
 }
@@ -184,8 +183,7 @@ impl Course {
         self.apply_with(act, &PeriodEvidence::default(), rules)
     }
 
-    /// The same, with the notices of the periods and a reason for each period that is not waited
-    /// for.
+    /// Like [`Self::apply`], with posting records and a reason for each waived period.
     pub fn apply_with(
         &self,
         act: &Act,
@@ -200,7 +198,7 @@ impl Course {
         self.phase
     }
 
-    /// From 1; raised whenever a poll goes back or a list is published anew.
+    /// Starts at 1 and increases whenever the poll goes back or a list is republished.
     pub const fn version(&self) -> u32 {
         self.version
     }
@@ -210,8 +208,8 @@ impl Course {
         self.rules
     }
 
-    /// The same course with a corrected roll: single units were corrected after its publication.
-    /// Its period goes on.
+    /// Replaces the roll's digest after individual units were corrected, without restarting the
+    /// display period.
     pub fn with_corrected_roll(self, digest: Digest) -> Self {
         Self { roll: self.roll.map(|published| Publication { digest, ..published }), ..self }
     }
@@ -251,8 +249,7 @@ impl Course {
             .or(self.announced.map(|announced| announced.opens))
     }
 
-    /// The end of the voting, extended or not, UTC milliseconds: from this moment on it is too
-    /// late.
+    /// When voting ends (exclusive), including any extension, in UTC milliseconds.
     pub fn ends(&self) -> Option<i64> {
         self.extended
             .map(|extended| extended.until)

@@ -10,8 +10,8 @@ use yepiao_election::time::DAY_MS;
 use super::act::{Act, Action};
 use super::{Course, CourseRefusal, LegalPeriod, NoticeRecords, PeriodEvidence};
 
-/// The most attempts. No action has as many obstacles.
-const MOST: usize = 16;
+/// Bounds the retries. No action has this many obstacles.
+const MAX_ATTEMPTS: usize = 16;
 
 /// An obstacle to an action.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -41,21 +41,26 @@ impl Course {
         self.outlook_with(act, &NoticeRecords::new(), rules)
     }
 
-    /// The same, with the notices of the periods.
+    /// Like [`Self::outlook`], with posting records.
     pub fn outlook_with(&self, act: &Act, notices: &NoticeRecords, rules: &RuleSet) -> Outlook {
         let evidence = PeriodEvidence { notices: notices.clone(), ..PeriodEvidence::default() };
         let mut act = Act { override_reason: None, ..act.clone() };
         let mut obstacles: Vec<Obstacle> = Vec::new();
-        for _ in 0..MOST {
+
+        for _ in 0..MAX_ATTEMPTS {
             let refusal = match self.apply_with(&act, &evidence, rules) {
                 Ok(_) => return Outlook { obstacles, earliest: Some(act) },
                 Err(refusal) => refusal,
             };
+
             let before = act.at;
-            let gone = self.take_away(&mut act, refusal, rules);
+            let removed = self.remove_obstacle(&mut act, refusal, rules);
             // Impossible days in an announcement are for its author to correct, so they are not
             // listed.
-            if !(gone && matches!(act.action, Action::Announce { .. }) && is_about_days(refusal)) {
+            if !(removed
+                && matches!(act.action, Action::Announce { .. })
+                && concerns_voting_dates(refusal))
+            {
                 let until = (act.at > before).then_some(act.at);
                 obstacles.push(Obstacle {
                     refusal,
@@ -63,15 +68,16 @@ impl Course {
                     can_be_set_aside: refusal.is_about_a_period(),
                 });
             }
-            if !gone {
+            if !removed {
                 break;
             }
         }
+
         Outlook { obstacles, earliest: None }
     }
 
     /// Changes `act` so that an obstacle is gone. Returns whether that was possible.
-    fn take_away(&self, act: &mut Act, refusal: CourseRefusal, rules: &RuleSet) -> bool {
+    fn remove_obstacle(&self, act: &mut Act, refusal: CourseRefusal, rules: &RuleSet) -> bool {
         let set = rules.rules();
         match (refusal, &mut act.action) {
             (CourseRefusal::RowsWaiting(_), Action::PublishRoll { waiting_rows, .. }) => {
@@ -102,7 +108,7 @@ impl Course {
                 *closes = opens.saturating_add(1);
             }
             (CourseRefusal::TooLate, Action::Announce { opens, .. }) => *opens = act.at,
-            // By itself the voting begins at its time or not at all.
+            // Voting opens automatically only at the announced time, so waiting does not help.
             (CourseRefusal::PeriodRuns { .. }, Action::Open { .. }) => return false,
             (CourseRefusal::PeriodRuns { last_day, .. }, _) => {
                 let Ok(end) = set.calendar.value.end_of(last_day) else { return false };
@@ -122,7 +128,7 @@ impl Course {
     }
 }
 
-const fn is_about_days(refusal: CourseRefusal) -> bool {
+const fn concerns_voting_dates(refusal: CourseRefusal) -> bool {
     matches!(
         refusal,
         CourseRefusal::PeriodRuns { period: LegalPeriod::Notice, .. }

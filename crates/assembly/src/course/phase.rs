@@ -15,7 +15,7 @@ pub enum Phase {
     Nominating,
     /// 候选人公示; only with the election of a committee.
     CandidatesPublished,
-    /// 会议公告: items, roll and rules stand.
+    /// 会议公告: the agenda, roll and rules are fixed.
     Announced,
     /// 投票中.
     Open,
@@ -69,7 +69,7 @@ impl Phase {
         }
     }
 
-    /// The stable word, as JSON has it.
+    /// The stable identifier used in JSON.
     pub const fn word(self) -> &'static str {
         match self {
             Self::Draft => "draft",
@@ -87,7 +87,7 @@ impl Phase {
         }
     }
 
-    /// Its name for people, in Chinese and English.
+    /// The display name, in Chinese and English.
     pub const fn names(self) -> [&'static str; 2] {
         match self {
             Self::Draft => ["草案", "draft"],
@@ -111,7 +111,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn words_are_those_of_the_json() {
+    fn phase_identifiers_match_their_json_form() {
         for phase in Phase::ALL {
             assert_eq!(serde_json::to_string(&phase).unwrap(), format!("\"{}\"", phase.word()));
         }

@@ -10,7 +10,7 @@ use super::{LegalPeriod, Phase};
 /// Why an action on a poll is refused.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum CourseRefusal {
-    /// This office may not perform the action.
+    /// This role may not perform the action.
     WrongRole,
     /// The time is before the previous action.
     ClockWentBack,
@@ -24,7 +24,7 @@ pub enum CourseRefusal {
     SameAsPublished,
     /// Objections have no answer.
     ObjectionsUnanswered(u32),
-    /// Nobody stands.
+    /// There are no candidates.
     NoCandidates,
     /// Nominations have no decision.
     NominationsUndecided(u32),
@@ -40,7 +40,7 @@ pub enum CourseRefusal {
     NoElection,
     /// A legal period has not ended. May be set aside with a reason.
     PeriodRuns {
-        /// Which.
+        /// The period that is still running.
         period: LegalPeriod,
         /// Its last day; it ends at 24:00 local time.
         last_day: Date,
@@ -63,7 +63,7 @@ pub enum CourseRefusal {
     NoOpening,
     /// The opening differs from the announcement in this field.
     OpeningDiffers(&'static str),
-    /// The notice of the meeting does not hang.
+    /// The meeting notice has not been posted.
     NoticeNotPosted,
     /// The rule set or the opening allows no extension.
     NoExtension,
@@ -88,7 +88,7 @@ pub enum CourseRefusal {
 }
 
 impl LegalPeriod {
-    /// The stable word, as JSON has it.
+    /// The stable identifier used in JSON.
     pub const fn word(self) -> &'static str {
         match self {
             Self::Roll => "roll",
@@ -101,7 +101,7 @@ impl LegalPeriod {
         }
     }
 
-    /// Its name for people, in Chinese and English.
+    /// The display name, in Chinese and English.
     pub const fn names(self) -> [&'static str; 2] {
         match self {
             Self::Roll => ["名册公示期", "the publication of the roll"],

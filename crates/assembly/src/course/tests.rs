@@ -1,5 +1,5 @@
-//! The life of a poll of 2026 under the national rules, every way that is no way, and every guard
-//! taken away.
+//! Tests a 2026 poll under the national rules: the normal sequence, every invalid transition and
+//! every precondition.
 
 mod beginning;
 mod outlook;
@@ -84,8 +84,8 @@ fn chair(at: i64, action: Action) -> Act {
     Act { by: Actor::Person(Role::Chair), at, action, override_reason: None }
 }
 
-/// The straight way with an election: each step with the state that it leads to.
-fn straight() -> Vec<(Act, Phase)> {
+/// The normal steps of an election, each with the resulting state.
+fn normal_steps() -> Vec<(Act, Phase)> {
     let objections = Objections::default();
     vec![
         (chair(day("03-02"), publish_roll()), Phase::RollPublished),
@@ -108,7 +108,7 @@ fn refused(course: &Course, act: &Act) -> CourseRefusal {
     course.apply(act, &rules()).unwrap_err()
 }
 
-/// The course when it has come to `phase` on the straight way, or was cancelled as a draft.
+/// A poll advanced normally to `phase`. For `Cancelled`, a cancelled draft.
 fn at(phase: Phase) -> Course {
     let mut course = Course::draft(day("03-01"));
     if phase == Phase::Cancelled {
@@ -116,7 +116,7 @@ fn at(phase: Phase) -> Course {
             .apply(&chair(day("03-02"), Action::Cancel { reason: "重做".into() }), &rules())
             .unwrap();
     }
-    for (act, _) in straight() {
+    for (act, _) in normal_steps() {
         if course.phase() == phase {
             break;
         }
@@ -129,13 +129,15 @@ fn at(phase: Phase) -> Course {
 #[test]
 fn an_election_goes_from_draft_to_filed() {
     let mut course = Course::draft(day("03-01"));
-    for (act, phase) in straight() {
+    for (act, phase) in normal_steps() {
         course = course.apply(&act, &rules()).unwrap();
         assert_eq!(course.phase(), phase);
     }
+
     assert_eq!((course.version(), course.overrides(), course.late()), (1, &[][..], &[][..]));
     assert_eq!(course.announced().unwrap().package, digest("package"));
     assert_eq!((course.opening(), course.ends()), (Some(digest("opening")), Some(day(CLOSES))));
+
     let text = serde_json::to_string(&course).unwrap();
     assert_eq!(serde_json::from_str::<Course>(&text).unwrap(), course);
 }
@@ -145,6 +147,7 @@ fn a_poll_without_an_election_skips_the_candidates() {
     let course =
         at(Phase::RollPublished).apply(&chair(day("03-16"), announce(None)), &rules()).unwrap();
     assert_eq!(course.phase(), Phase::Announced);
+
     // But an election cannot skip them, nor can candidates be forgotten.
     assert_eq!(
         refused(&at(Phase::RollPublished), &chair(day("03-16"), announce(Some("candidates")))),
@@ -157,7 +160,7 @@ fn a_poll_without_an_election_skips_the_candidates() {
 }
 
 #[test]
-fn all_pairs_of_state_and_action() {
+fn each_state_allows_only_its_own_transitions() {
     use Phase::*;
     // In the order of the columns: publish roll, nominate, publish candidates, announce, open,
     // extend, close, count, publish result, make final, file, back to draft, back to the roll, back
@@ -176,12 +179,13 @@ fn all_pairs_of_state_and_action() {
         (Filed, "............. .."),
         (Cancelled, "............. .."),
     ];
+
     let back = |to| Action::GoBack { to, reason: "名册有误".into() };
     for (phase, row) in expected {
         let course = at(phase);
         let objections = Objections::default();
         let last = course.last.max(day("03-02"));
-        // Other lists than those published, so that they are not the same.
+        // Use new lists, since republishing an unchanged one is refused.
         let candidates = if phase == Nominating { "candidates" } else { "changed" };
         let roll = if phase == Draft {
             publish_roll()
@@ -206,6 +210,7 @@ fn all_pairs_of_state_and_action() {
             (last, back(Nominating)),
             (last, Action::Cancel { reason: "经街道同意取消".into() }),
         ];
+
         let row: String = row.split(' ').collect();
         assert_eq!(row.len(), actions.len());
         for ((at, action), letter) in actions.into_iter().zip(row.chars()) {
@@ -239,9 +244,9 @@ fn all_pairs_of_state_and_action() {
 }
 
 #[test]
-fn only_the_chair_and_time_move_a_poll() {
-    for (index, (act, _)) in straight().into_iter().enumerate() {
-        let before = straight()
+fn transitions_require_an_authorised_actor() {
+    for (index, (act, _)) in normal_steps().into_iter().enumerate() {
+        let before = normal_steps()
             .into_iter()
             .take(index)
             .fold(Course::draft(day("03-01")), |course, (act, _)| {
@@ -253,6 +258,7 @@ fn only_the_chair_and_time_move_a_poll() {
                 || role == Role::Teller && matches!(act.action, Action::Count { .. });
             assert_eq!(before.apply(&other, &rules()).is_ok(), may, "{role:?} {act:?}");
         }
+
         let by_time = before.apply(&Act { by: Actor::Schedule, ..act.clone() }, &rules());
         let timed = matches!(
             act.action,
@@ -260,6 +266,7 @@ fn only_the_chair_and_time_move_a_poll() {
         );
         assert_eq!(by_time.is_ok(), timed, "{act:?}");
     }
+
     let cancel = Act {
         by: Actor::Person(Role::Operator),
         ..chair(day("03-02"), Action::Cancel { reason: "x".into() })
@@ -321,7 +328,7 @@ fn a_changed_list_is_published_for_its_whole_period_again() {
         refused(&course, &act),
         CourseRefusal::PeriodRuns { period: LegalPeriod::Candidates, .. }
     ));
-    // Nor does the old list come through behind it.
+    // The old list can no longer be announced either.
     assert_eq!(
         refused(&course, &chair(day("04-07"), announce(Some("candidates")))),
         CourseRefusal::CandidatesDiffer
@@ -349,7 +356,7 @@ fn a_changed_list_is_published_for_its_whole_period_again() {
 }
 
 #[test]
-fn every_guard_stands() {
+fn each_unmet_precondition_returns_its_error() {
     let objections = Objections { unanswered: 2 };
     let unanswered = CourseRefusal::ObjectionsUnanswered(2);
     let Action::Announce { package, frozen_roll, opens, closes, .. } = announce(Some("candidates"))
@@ -377,6 +384,7 @@ fn every_guard_stands() {
         count,
         undecided,
     };
+
     for (phase, act, refusal) in [
         (
             Phase::Draft,
@@ -528,17 +536,18 @@ fn every_guard_stands() {
     ] {
         assert_eq!(refused(&at(phase), &act), refusal, "{phase:?} {:?}", act.action);
     }
+
     let other = RuleSet::parse(BuiltIn::JilinChangchun.text().as_bytes()).unwrap();
     assert_eq!(
-        at(Phase::RollPublished).apply(&straight()[1].0, &other),
+        at(Phase::RollPublished).apply(&normal_steps()[1].0, &other),
         Err(CourseRefusal::OtherRules)
     );
 }
 
 #[test]
-fn the_notice_has_to_have_hung_for_its_whole_period() {
-    // Announced on 1 April, but the last board got it on Monday the 6th only: to Tuesday the 21st,
-    // one day too late for the 20th.
+fn opening_requires_the_full_notice_period_or_a_waiver() {
+    // Announced on 1 April, but not posted at the last location until Monday the 6th. The period
+    // then runs to Tuesday the 21st, too late for voting on the 20th.
     let late =
         |at| chair(at, Action::Open { opening: Some(opening()), notice_since: Some(day("04-06")) });
     let announced = at(Phase::Announced);
@@ -568,7 +577,7 @@ fn the_notice_has_to_have_hung_for_its_whole_period() {
 }
 
 #[test]
-fn one_extension_announced_before_the_end() {
+fn voting_can_be_extended_once_if_the_opening_and_rules_allow_it() {
     let open = at(Phase::Open);
     let extend = |at, until| chair(at, Action::Extend { until });
     let longer = open.apply(&extend(day(CLOSES) - 1, day("05-20")), &rules()).unwrap();
@@ -580,7 +589,7 @@ fn one_extension_announced_before_the_end() {
     assert_eq!(refused(&longer, &chair(day(CLOSES), Action::Close)), CourseRefusal::TooEarly);
     assert!(longer.apply(&chair(day("05-20"), Action::Close), &rules()).is_ok());
 
-    // Opened without the possibility: none, whatever the rule set says.
+    // If the opening allows no extension, the rule set cannot grant one.
     let act = chair(
         day(OPENS),
         Action::Open {
@@ -608,7 +617,7 @@ fn one_extension_announced_before_the_end() {
 }
 
 #[test]
-fn a_period_is_set_aside_only_by_the_chair_with_a_reason_for_everyone_to_read() {
+fn waiving_a_period_requires_the_chair_and_a_public_reason() {
     let mut act = chair(day("03-05"), Action::OpenNomination { objections: Objections::default() });
     let course = at(Phase::RollPublished);
     for (reason, refusal) in
@@ -634,18 +643,18 @@ fn a_period_is_set_aside_only_by_the_chair_with_a_reason_for_everyone_to_read() 
         next.overrides(),
         [Override { period: LegalPeriod::Roll, due: Some(midnight), at: day("03-05"), reason }]
     );
-    // What was not needed is not recorded.
+    // An unnecessary waiver is not recorded.
     act.at = day("03-16");
     assert_eq!(course.apply(&act, &rules()).unwrap().overrides(), []);
 
-    // No reason opens what is no period.
+    // A reason can waive only a legal period, not the closing time.
     let mut early = chair(day(CLOSES) - 1, Action::Close);
     early.override_reason = Some("都投完了".into());
     assert_eq!(refused(&at(Phase::Open), &early), CourseRefusal::TooEarly);
 }
 
 #[test]
-fn what_is_late_is_done_and_said() {
+fn overdue_actions_succeed_and_are_recorded_as_late() {
     let course = at(Phase::Counted);
     let act = chair(day("05-20"), Action::PublishResult { certificate: digest("certificate") });
     let late = course.apply(&act, &rules()).unwrap();
@@ -653,6 +662,7 @@ fn what_is_late_is_done_and_said() {
         late.late().iter().map(|late| late.period).collect::<Vec<_>>(),
         [LegalPeriod::ResultPublish]
     );
+
     // 30 days from 11 May: 10 June.
     let course = at(Phase::Final);
     assert_eq!(course.apply(&chair(day("06-10"), Action::File), &rules()).unwrap().late(), []);
@@ -660,19 +670,19 @@ fn what_is_late_is_done_and_said() {
 }
 
 #[test]
-fn nobody_is_late_by_a_year_whose_holidays_are_not_known() {
-    // Counted on 30 December: three days later is a rest day, and which day follows it nobody has
-    // said.
-    let mut kept = serde_json::to_value(at(Phase::Counted)).unwrap();
-    kept["counted"]["at"] = day("12-30").into();
-    let course: Course = serde_json::from_value(kept).unwrap();
+fn lateness_is_not_recorded_when_holidays_are_unknown() {
+    // Counted on 30 December. The deadline falls on a non-working day in a year whose holidays are
+    // unknown.
+    let mut stored = serde_json::to_value(at(Phase::Counted)).unwrap();
+    stored["counted"]["at"] = day("12-30").into();
+    let course: Course = serde_json::from_value(stored).unwrap();
     let publish = |at| chair(at, Action::PublishResult { certificate: digest("certificate") });
     let published = course.apply(&publish(day("12-30") + 4 * DAY_MS), &rules()).unwrap();
     assert_eq!((published.phase(), published.late()), (Phase::Published, &[][..]));
 }
 
 #[test]
-fn a_year_without_a_table_of_holidays_needs_a_reason_but_is_no_dead_end() {
+fn a_poll_can_continue_with_a_reason_when_holidays_are_unknown() {
     let rules = rules();
     let calendar = &rules.rules().calendar.value;
     let unknown = calendar.years.last().unwrap() + 1;
@@ -682,18 +692,21 @@ fn a_year_without_a_table_of_holidays_needs_a_reason_but_is_no_dead_end() {
     let course = Course::draft(day("03-01")).apply(&act, &rules).unwrap();
     act.action = Action::OpenNomination { objections: Objections::default() };
     act.at += 30 * DAY_MS;
+
     let refusal = refused(&course, &act);
     assert_eq!(refusal.code(), "calendar");
     assert!(refusal.words(Language::Chinese).contains(&format!("{unknown} 年的放假安排")));
+
     act.override_reason = Some("规则缺节假日表，已公示 30 天".into());
     assert_eq!(course.apply(&act, &rules).unwrap().phase(), Phase::Nominating);
+
     // And a result of December is filed in January.
     let course = at(Phase::Final);
     assert!(course.apply(&chair(published + 30 * DAY_MS, Action::File), &rules).is_ok());
 }
 
 #[test]
-fn it_can_be_cancelled_until_it_is_counted() {
+fn a_poll_can_be_cancelled_until_it_is_counted() {
     let act = chair(day("05-11"), Action::Cancel { reason: "名册遗漏 6 栋".into() });
     let course = at(Phase::Closed).apply(&act, &rules()).unwrap();
     assert_eq!((course.phase(), course.cancelled()), (Phase::Cancelled, Some("名册遗漏 6 栋")));

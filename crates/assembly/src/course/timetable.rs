@@ -8,7 +8,7 @@ use super::{Course, LegalPeriod, NoticeRecord, NoticeRecords};
 /// A legal period that has begun. Times in UTC milliseconds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct PeriodDates {
-    /// Which.
+    /// The period that these dates belong to.
     pub period: LegalPeriod,
     /// When it began; its first day is not counted (民法典 201).
     pub began: i64,
@@ -23,46 +23,52 @@ impl Course {
         self.timetable_with(&NoticeRecords::new(), rules)
     }
 
-    /// The same, with the notices of the periods that no step has judged yet.
+    /// Like [`Self::timetable`], with posting records for periods that no step has checked yet.
     pub fn timetable_with(&self, notices: &NoticeRecords, rules: &RuleSet) -> Vec<PeriodDates> {
         let rules = rules.rules();
         let calendar = &rules.calendar.value;
-        let hung = |period| match notices.get(&period) {
+        let posted_at = |period| match notices.get(&period) {
             Some(NoticeRecord::HangsSince(since)) => Some(*since),
             Some(NoticeRecord::Incomplete) | None => self.began.get(&period).copied(),
         };
-        let timed = |period, published: Option<i64>, length: Period| {
+        let dates_of = |period, published: Option<i64>, length: Period| {
             let published = published?;
-            let began = hung(period).map_or(published, |since| since.max(published));
+            let began = posted_at(period).map_or(published, |since| since.max(published));
             Some(PeriodDates { period, began, ends: due(calendar, began, length) })
         };
+
         let voting = self.begins().zip(self.ends()).map(|(began, ends)| {
             // The end of the voting is a day named in the announcement. It is not a period, so it
             // does not move for holidays.
             let ends = calendar.date_at(ends.saturating_sub(1)).map(|day| (day, ends));
             PeriodDates { period: LegalPeriod::VoteWindow, began, ends }
         });
+
         let counted = self.counted.map(|counted| counted.at);
         let all = [
-            timed(LegalPeriod::Roll, self.roll.map(|roll| roll.at), rules.roll_publish_days.value),
-            timed(
+            dates_of(
+                LegalPeriod::Roll,
+                self.roll.map(|roll| roll.at),
+                rules.roll_publish_days.value,
+            ),
+            dates_of(
                 LegalPeriod::Candidates,
                 self.candidates.map(|list| list.at),
                 rules.candidate_publish_days.value,
             ),
-            timed(
+            dates_of(
                 LegalPeriod::Notice,
                 self.announced.map(|announced| announced.at),
                 rules.notice_days.value,
             ),
             voting,
-            timed(LegalPeriod::ResultPublish, counted, rules.result_publish_days.value),
-            timed(
+            dates_of(LegalPeriod::ResultPublish, counted, rules.result_publish_days.value),
+            dates_of(
                 LegalPeriod::ResultComment,
                 self.result.map(|result| result.at),
                 rules.result_comment_days.value,
             ),
-            timed(LegalPeriod::Filing, counted, rules.filing_days.value),
+            dates_of(LegalPeriod::Filing, counted, rules.filing_days.value),
         ];
         all.into_iter().flatten().collect()
     }

@@ -1,10 +1,10 @@
-//! What the law of a place asks between two polls: thresholds of petitions, the committee's term
-//! and meetings, and one table of duties with their periods.
+//! Local legal requirements between polls: petition thresholds, the committee's term and meetings,
+//! and a table of duties with their deadlines.
 //!
-//! The values have the form of a rule set's (value, basis, source), but a file of their own: a rule
-//! set enters the record, and its readers refuse unknown keys. These only steer screens and
-//! reminders. A place without a value has the national one, and where national law is silent too, a
-//! default of ours, whose source says so and cites no article.
+//! Each entry has a value, basis and source, as in a rule set. They are in separate files because a
+//! rule set becomes part of the record, whose readers reject unknown keys, while these only drive
+//! screens and reminders. A missing local value falls back to national law, and then to our own
+//! default, which is labelled as such and cites no article.
 
 mod company;
 mod phone_votes;
@@ -30,7 +30,7 @@ use crate::plan::{Planner, add_days};
 
 const NATIONAL: &str = include_str!("national.toml");
 
-/// The id of each rule set, and the values in which its place differs.
+/// Each rule set's id, with its overrides of the national values.
 const PLACES: [(&str, &str); 9] = [
     ("national", ""),
     ("beijing", include_str!("places/beijing.toml")),
@@ -60,9 +60,9 @@ pub struct Law {
     /// The time for answering a petition for a recall, where it differs from that for other
     /// petitions.
     pub(crate) recall_answer: Option<Ruled<Offset>>,
-    /// Whether votes by internet have to use the government's platform, where only a secondary
-    /// source says so. It warns; a statute that was read sets the rule set's `channel`, which
-    /// refuses.
+    /// Whether a secondary source says that online voting must use the government's platform. This
+    /// only causes a warning. A requirement confirmed in a statute sets the rule set's `channel`,
+    /// which is enforced.
     official_platform: Option<Ruled<bool>>,
     /// Whether the place asks that owners vote under their names 实名.
     pub named_votes: Option<Ruled<bool>>,
@@ -129,7 +129,7 @@ impl Law {
     }
 }
 
-/// The law of the place with this rule set.
+/// The local law for a rule set's id.
 pub fn find_law(place: &str) -> Option<&'static Law> {
     LAWS.get(place)
 }

@@ -118,8 +118,8 @@ pub enum Offset {
 }
 
 impl Offset {
-    /// The result is not moved out of rest days, because most of these dates lie beyond the table
-    /// of holidays.
+    /// The result is not adjusted for non-working days, because most of these dates lie beyond the
+    /// holiday table.
     pub fn add_to(self, day: Date) -> Option<Date> {
         let span = match self {
             Self::Days(days) => Span::new().try_days(days),
@@ -129,8 +129,7 @@ impl Offset {
     }
 }
 
-/// The first and last days of the periods of so many months that follow each other from `first_day`
-/// and are over.
+/// The first and last days of each completed period of `months` months, counting from `first_day`.
 pub fn list_ended_periods(first_day: Date, months: u8, today: Date) -> Vec<(Date, Date)> {
     // Each is counted from the first day, so that a short month does not move the later ones.
     let begin = |number: i16| {

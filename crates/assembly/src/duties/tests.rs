@@ -8,7 +8,7 @@ fn law(place: &str) -> &'static Law {
 }
 
 #[test]
-fn every_place_with_a_rule_set_has_its_law() {
+fn every_rule_set_has_a_valid_table_of_local_law() {
     for (id, differences) in PLACES {
         assert_eq!(parse_law(differences).err().map(|fault| fault.to_string()), None, "{id}");
     }
@@ -19,7 +19,7 @@ fn every_place_with_a_rule_set_has_its_law() {
 }
 
 #[test]
-fn a_default_says_so_and_everything_else_names_its_text() {
+fn every_value_cites_a_source_or_is_labelled_as_a_default() {
     for text in PLACES.map(|(_, differences)| differences).into_iter().chain([NATIONAL]) {
         let lines: Vec<&str> = text.lines().collect();
         for pair in lines.windows(2).filter(|pair| pair[0].starts_with("basis = ")) {
@@ -35,7 +35,7 @@ fn a_default_says_so_and_everything_else_names_its_text() {
 }
 
 #[test]
-fn a_place_changes_single_rows_of_the_national_table() {
+fn local_law_overrides_individual_national_duties() {
     let basis = |place, duty| law(place).duty(duty).map(|row| row.basis);
     assert_eq!(basis("jilin-changchun", Duty::PostAgenda), Some(Basis::L));
     assert_eq!(basis("jilin-changchun", Duty::AnswerIssue), Some(Basis::A));
@@ -47,7 +47,7 @@ fn a_place_changes_single_rows_of_the_national_table() {
 }
 
 #[test]
-fn only_a_templates_question_about_the_company_says_what_a_yes_means() {
+fn company_decisions_are_inferred_only_from_template_wording() {
     let fill = |template: &str| {
         template.lines().next().unwrap().replace("【请填写：物业公司全称】", "绿园物业服务有限公司")
     };
@@ -57,6 +57,7 @@ fn only_a_templates_question_about_the_company_says_what_a_yes_means() {
         fill(include_str!("../../../../src/web/src/desk/next-vote/templates/dismissal.txt"));
     let plan =
         fill(include_str!("../../../../src/web/src/desk/next-vote/templates/selection_plan.txt"));
+
     for (title, meaning) in [
         (renewal.as_str(), CompanyDecision::Renewal),
         (dismissal.as_str(), CompanyDecision::Dismissal),
@@ -72,7 +73,7 @@ fn only_a_templates_question_about_the_company_says_what_a_yes_means() {
 }
 
 #[test]
-fn months_end_on_the_same_day_or_the_last() {
+fn deadlines_clamp_to_the_end_of_shorter_months() {
     let due = |place| law(place).due(Duty::BeginRenewal, date(2032, 5, 31));
     assert_eq!(due("jilin-changchun"), Some(date(2032, 2, 29)));
     assert_eq!(due("beijing"), Some(date(2031, 11, 30)));
@@ -93,7 +94,7 @@ fn a_period_of_accounts_is_over_after_its_last_day() {
 }
 
 #[test]
-fn a_petition_reaches_its_threshold_with_the_figure_itself() {
+fn petition_thresholds_are_inclusive() {
     let total = (780, 6_240_000);
     let either = Threshold::Share { percent: 20, of: Measure::Either };
     let thresholds = [
@@ -102,22 +103,25 @@ fn a_petition_reaches_its_threshold_with_the_figure_itself() {
         either,
     ];
     let reached = |signed| thresholds.map(|threshold| threshold.is_reached(signed, total));
+
     assert_eq!(reached((155, 1_300_000)), [false, false, true]);
     assert_eq!(reached((156, 1_247_999)), [true, false, true]);
     assert_eq!(reached((156, 1_248_000)), [true, true, true]);
     assert_eq!(reached((155, 1_247_999)), [false, false, false]);
+
     assert_eq!(thresholds[0].needed((781, 6_240_000)), (157, None));
     assert_eq!(
         law("jilin-changchun").first_meeting_petition.value.needed(total),
         (39, Some(312_000))
     );
+
     let ten_owners = law("henan-zhengzhou").first_meeting_petition.value;
     assert_eq!([9, 10].map(|people| ten_owners.is_reached((people, 0), total)), [false, true]);
     assert!(!either.is_reached((1, 5_810), (780, 0)));
 }
 
 #[test]
-fn under_half_of_the_seats_are_too_few() {
+fn a_committee_is_too_small_when_under_half_its_seats_are_filled() {
     let too_few = |members, seats| law("beijing").has_too_few(members, seats);
     assert_eq!([too_few(3, 7), too_few(4, 7), too_few(3, 6)], [true, false, false]);
 }
@@ -140,6 +144,7 @@ fn list_values(law: &Law) -> Vec<String> {
             if rule.basis == Basis::S { "?" } else { "" }
         ))
     }
+
     let threshold = |value: &Threshold| match value {
         Threshold::Share { percent, of } => format!("{percent}%{of:?}"),
         Threshold::Owners { owners } => owners.to_string(),
@@ -152,6 +157,7 @@ fn list_values(law: &Law) -> Vec<String> {
         Offset::Days(days) => format!("{days}d"),
         Offset::Months(months) => format!("{months}m"),
     };
+
     let values = [
         show("first", Some(&law.first_meeting_petition), threshold),
         show("meeting", Some(&law.meeting_petition), threshold),
@@ -175,6 +181,7 @@ fn list_values(law: &Law) -> Vec<String> {
             format!("{}{:?}", period.count, period.unit)
         }),
     ];
+
     let duties = law
         .duties
         .iter()
@@ -250,7 +257,7 @@ const VALUES: [(&str, &str); 9] = [
 ];
 
 #[test]
-fn every_place_has_the_values_of_its_texts() {
+fn local_values_match_the_cited_articles() {
     assert_eq!(VALUES.map(|(place, _)| place), PLACES.map(|(place, _)| place));
     for (place, expected) in VALUES {
         assert_eq!(list_values(law(place)), expected.split(", ").collect::<Vec<_>>(), "{place}");

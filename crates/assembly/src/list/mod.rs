@@ -1,8 +1,8 @@
-//! Named lists 签名册: what they ask, when they are open, and how their lines are counted.
+//! Non-secret consultations 签名册: their questions, schedule and counting.
 //!
-//! A list is not secret. Its lines get receipts and it ends with a signed tally
-//! ([`yepiao_election::evidence`]), but that an owner gave a line rests on the service's word and
-//! on the signatures.
+//! Each response gets a receipt, and a consultation ends with a signed tally
+//! ([`yepiao_election::evidence`]). The only evidence that an owner really gave a response is the
+//! service's record and the signatures.
 
 pub mod result;
 
@@ -29,7 +29,7 @@ use crate::plan::{add_days, lengthen_for_holidays};
 /// No run of holidays and weekends is longer than this.
 const LONGEST_REST_DAYS: i64 = 10;
 
-/// Where a list stands.
+/// The state of a consultation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum State {
@@ -69,9 +69,9 @@ impl Content {
     }
 }
 
-/// When a list that is published at `now` opens, and the first instant at which an owner is too
-/// late. A signed vote is a meeting in writing, so it waits for the notice period (物业管理条例
-/// 14), and a long holiday lengthens it as it does a poll's voting.
+/// The opening time and exclusive closing time of a consultation published at `now`. A recorded
+/// vote is a meeting in writing, so it waits for the notice period (物业管理条例 14) and is extended for
+/// long holidays, like a poll.
 pub fn schedule(
     rules: &Rules,
     purpose: Purpose,
@@ -83,6 +83,7 @@ pub fn schedule(
     if purpose != Purpose::SignedVote {
         return Ok((now, calendar.end_of(add_days(today, days.into())?)?));
     }
+
     let last_notice_day = find_last_notice_day(rules, today)?;
     let days = lengthen_for_holidays(calendar, add_days(last_notice_day, 1)?, days.into())?;
     Ok((calendar.end_of(last_notice_day)?, calendar.end_of(add_days(last_notice_day, days)?)?))

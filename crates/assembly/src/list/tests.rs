@@ -23,8 +23,8 @@ fn question() -> [Question; 1] {
     }]
 }
 
-/// A stair of 12 small and 12 large flats. Both arguments count small and large flats; who takes
-/// part and is not in favour is against.
+/// A vote in a stairwell of 12 small and 12 large flats. Both arguments are `[small, large]`
+/// counts. Participants who are not in favour vote against.
 fn vote_on_lift(took_part: [usize; 2], in_favour: [usize; 2]) -> (Totals, MatterVerdict) {
     let areas = [[SMALL; 12], [LARGE; 12]].concat();
     let mut lines = Vec::new();
@@ -40,6 +40,7 @@ fn vote_on_lift(took_part: [usize; 2], in_favour: [usize; 2]) -> (Totals, Matter
             });
         }
     }
+
     let totals = count(&question(), &areas, &lines).unwrap();
     let verdict = decide(Subject::Rebuilding, &totals).unwrap();
     (totals, verdict)
@@ -64,6 +65,7 @@ fn a_lift_needs_two_thirds_to_take_part_and_three_quarters_of_them() {
         assert_eq!(pair(totals.silent), (24 - answered.0, 157_620 - answered.1));
         assert_eq!(totals.verdict, None, "counting alone decides nothing");
     }
+
     assert_eq!(
         decide(Subject::UseOfFund, &vote_on_lift([8, 8], [7, 5]).0),
         Ok(MatterVerdict::Carried)
@@ -75,7 +77,7 @@ fn a_lift_needs_two_thirds_to_take_part_and_three_quarters_of_them() {
 }
 
 #[test]
-fn the_time_of_signing_decides_and_a_seller_counts_no_more() {
+fn the_latest_signed_response_counts_and_a_sellers_lapses() {
     let line = |signer, signed_at, number, option: Option<usize>| Line {
         signer,
         signed_at,
@@ -92,8 +94,10 @@ fn the_time_of_signing_decides_and_a_seller_counts_no_more() {
         line(Signer::Gone("seller"), 10, 5, Some(0)),
         line(Signer::Gone("seller"), 11, 6, Some(2)),
     ];
+
     use Status::{Counts, Lapsed, Replaced, Withdrawal};
     assert_eq!(rank(&lines), [Counts, Replaced, Replaced, Withdrawal, Replaced, Lapsed]);
+
     let totals = count(&question(), &[SMALL, LARGE], &lines).unwrap();
     assert_eq!(
         totals.questions[0].options,
@@ -103,7 +107,7 @@ fn the_time_of_signing_decides_and_a_seller_counts_no_more() {
 }
 
 #[test]
-fn arrival_decides_between_lines_by_phone_unless_the_number_was_changed() {
+fn the_last_phone_response_to_arrive_counts_unless_the_number_changed() {
     use Status::{Counts, Replaced, Withdrawal};
     let from = |phone| Source::Direct { phone: Some(phone), is_number_changed: true };
     let line = |voter, signed_at, number, option: Option<usize>, source| Line {
@@ -126,10 +130,12 @@ fn arrival_decides_between_lines_by_phone_unless_the_number_was_changed() {
         line(3, 20, 8, Some(1), BY_PHONE),
         line(3, 21, 9, None, ON_PAPER),
     ];
+
     assert_eq!(
         rank(&lines),
         [Replaced, Withdrawal, Counts, Replaced, Replaced, Counts, Replaced, Replaced, Withdrawal]
     );
+
     let expected = LineCounts {
         phone: 2,
         own_replaced: 1,
@@ -145,21 +151,21 @@ fn arrival_decides_between_lines_by_phone_unless_the_number_was_changed() {
 }
 
 proptest! {
-    /// Acts happen one after the other, and each is written on a board over the voter's earlier
-    /// one. Those by phone arrive at once, those at the door or on paper at any time later.
+    /// The model keeps each voter's latest response. Phone responses arrive immediately, while door
+    /// and paper responses arrive after a random delay.
     #[test]
-    fn in_any_order_of_arrival_each_voter_counts_once_with_the_last_word(
+    fn each_voters_latest_response_counts_once_in_any_order_of_arrival(
         areas in prop::collection::vec(1..20_000_u64, 6),
         acts in prop::collection::vec(
             (0..6_usize, prop::option::of(0..3_usize), prop::option::of(0..60_i64)),
             0..40
         ),
     ) {
-        let mut board = [None; 6];
+        let mut latest = [None; 6];
         let mut by_phone = Vec::new();
         let mut by_any_way = Vec::new();
         for (signed_at, &(voter, option, delay)) in (0..).zip(&acts) {
-            board[voter] = option;
+            latest[voter] = option;
             let answers = option.map(|option| ANSWERS[option].as_slice());
             let line = Line {
                 signer: Signer::Voter(voter),
@@ -175,14 +181,16 @@ proptest! {
             );
         }
         by_any_way.sort_by_key(|line| line.number);
+
         let totals = count(&question(), &areas, &by_any_way).unwrap();
         let sum = |wanted: Option<usize>| {
-            let chosen = board.iter().zip(&areas).filter(|(option, _)| **option == wanted);
+            let chosen = latest.iter().zip(&areas).filter(|(option, _)| **option == wanted);
             chosen.fold(
                 Weight::ZERO,
                 |sum, (_, &area)| sum.plus(Weight { people: 1, area }).unwrap()
             )
         };
+
         prop_assert_eq!(&totals.questions[0].options, &[sum(Some(0)), sum(Some(1)), sum(Some(2))]);
         prop_assert_eq!(totals.silent, sum(None));
         prop_assert_eq!(
@@ -194,7 +202,7 @@ proptest! {
 }
 
 #[test]
-fn only_a_signed_vote_waits_for_the_notice_period() {
+fn only_a_recorded_vote_waits_for_the_notice_period() {
     let set = RuleSet::parse(BuiltIn::National.text().as_bytes()).unwrap();
     let at = |time: &str| {
         format!("{time}:00+08:00").parse::<jiff::Timestamp>().unwrap().as_millisecond()
@@ -216,7 +224,7 @@ fn only_a_signed_vote_waits_for_the_notice_period() {
 }
 
 #[test]
-fn the_table_keeps_text_as_text() {
+fn csv_export_escapes_formulas_and_quotes() {
     let unit =
         |room: &str| UnitAddress { building: "3".into(), stair: "1".into(), room: room.into() };
     let units = vec![unit("101"), unit("102")];
@@ -230,6 +238,7 @@ fn the_table_keeps_text_as_text() {
         way: Way::Door,
         marks: Vec::new(),
     };
+
     let csv = write_csv("电梯", &question(), &[(&row, jiff::civil::date(2026, 3, 18))], "ab12");
     let lines: Vec<&str> = csv.lines().collect();
     assert_eq!(

@@ -1,8 +1,8 @@
-//! A meeting of the owners' committee: whether enough came, and what it has resolved.
+//! Quorum and resolutions at a meeting of the owners' committee.
 //!
-//! Both are counted against all members, not those present. Only who came can agree, unless the
-//! place lets absent members vote; they never count as present. In a matter of the owners, the
-//! committee can only resolve to put it to them.
+//! Both are measured against all members, not just those present. Absent members can vote only
+//! where local law allows it, and never count towards the quorum. On a matter reserved for the
+//! owners, the committee can only resolve to put it to them.
 
 pub mod powers;
 pub mod words;
@@ -32,7 +32,7 @@ pub struct Plan {
 pub struct Attendee {
     pub id: String,
     pub name: String,
-    /// As papers say it: 主任.
+    /// The printed title, such as 主任.
     pub office: String,
     pub is_present: bool,
     /// The day on which the member had left, as known when the minutes were entered. They still
@@ -92,8 +92,8 @@ impl Needed {
     }
 }
 
-/// What a meeting has done. It keeps the members and the numbers of its day, so that neither a
-/// later change of the committee nor of the law changes a verdict.
+/// The record of a meeting. It stores that day's members and thresholds, so that later changes to
+/// the committee or the law cannot alter a verdict.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Minutes {
     pub seats: usize,

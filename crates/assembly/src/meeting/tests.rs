@@ -2,7 +2,7 @@ use super::*;
 use crate::duties::find_law;
 
 /// The first `present` members came, and the first `agreed` agreed to the one resolution.
-fn meet(place: &str, (members, seats): (usize, usize), present: usize, agreed: usize) -> Minutes {
+fn meet(place: &str, members: usize, seats: usize, present: usize, agreed: usize) -> Minutes {
     let attendee = |id: usize| Attendee {
         id: id.to_string(),
         name: format!("委员{id}"),
@@ -25,8 +25,8 @@ fn meet(place: &str, (members, seats): (usize, usize), present: usize, agreed: u
     }
 }
 
-fn decide(place: &str, committee: (usize, usize), present: usize, agreed: usize) -> Verdict {
-    let minutes = meet(place, committee, present, agreed);
+fn decide(place: &str, members: usize, seats: usize, present: usize, agreed: usize) -> Verdict {
+    let minutes = meet(place, members, seats, present, agreed);
     minutes.decide(&minutes.resolutions[0])
 }
 
@@ -34,35 +34,39 @@ const JILIN: &str = "jilin-changchun";
 
 #[test]
 fn a_resolution_needs_more_than_half_of_all_members() {
-    assert!(meet(JILIN, (7, 7), 4, 3).is_quorate());
-    assert_eq!(decide(JILIN, (7, 7), 4, 3), Verdict::NotPassed);
-    assert_eq!(decide(JILIN, (7, 7), 4, 4), Verdict::Passed);
-    assert_eq!(decide(JILIN, (7, 7), 3, 3), Verdict::TooFewPresent);
-    assert_eq!(decide(JILIN, (6, 7), 6, 3), Verdict::NotPassed);
-    assert_eq!(decide("tianjin", (0, 7), 0, 0), Verdict::TooFewPresent);
+    assert!(meet(JILIN, 7, 7, 4, 3).is_quorate());
+    assert_eq!(decide(JILIN, 7, 7, 4, 3), Verdict::NotPassed);
+    assert_eq!(decide(JILIN, 7, 7, 4, 4), Verdict::Passed);
+    assert_eq!(decide(JILIN, 7, 7, 3, 3), Verdict::TooFewPresent);
+    assert_eq!(decide(JILIN, 6, 7, 6, 3), Verdict::NotPassed);
+    assert_eq!(decide("tianjin", 0, 7, 0, 0), Verdict::TooFewPresent);
 }
 
 #[test]
-fn three_of_five_who_are_left_suffice_with_a_warning() {
-    assert_eq!(decide(JILIN, (5, 7), 3, 3), Verdict::PassedWithSeatsEmpty);
-    assert_eq!(decide(JILIN, (5, 7), 5, 2), Verdict::NotPassed);
-    assert_eq!(decide(JILIN, (5, 7), 4, 4), Verdict::Passed);
-    let minutes = meet(JILIN, (5, 7), 3, 3);
-    let said = words::describe_verdict(&minutes, &minutes.resolutions[0]);
-    assert_eq!(said, "3 人同意，按现有委员 5 人计算通过；如按 7 个席位计算，须有 4 人同意。");
+fn a_majority_of_remaining_members_passes_with_a_vacancy_warning() {
+    assert_eq!(decide(JILIN, 5, 7, 3, 3), Verdict::PassedWithSeatsEmpty);
+    assert_eq!(decide(JILIN, 5, 7, 5, 2), Verdict::NotPassed);
+    assert_eq!(decide(JILIN, 5, 7, 4, 4), Verdict::Passed);
+
+    let minutes = meet(JILIN, 5, 7, 3, 3);
+    let description = words::describe_verdict(&minutes, &minutes.resolutions[0]);
+    assert_eq!(
+        description,
+        "3 人同意，按现有委员 5 人计算通过；如按 7 个席位计算，须有 4 人同意。"
+    );
 }
 
 #[test]
-fn a_place_has_its_own_quorum_and_majority() {
-    assert_eq!(decide("shandong", (7, 7), 4, 4), Verdict::TooFewPresent);
-    assert_eq!(decide("shandong", (7, 7), 5, 4), Verdict::Passed);
-    assert_eq!(decide("shandong", (9, 9), 6, 5), Verdict::Passed);
-    assert_eq!(decide("tianjin", (6, 6), 4, 3), Verdict::Passed);
-    assert_eq!(decide("tianjin", (6, 6), 3, 3), Verdict::TooFewPresent);
+fn quorum_and_majority_follow_local_law() {
+    assert_eq!(decide("shandong", 7, 7, 4, 4), Verdict::TooFewPresent);
+    assert_eq!(decide("shandong", 7, 7, 5, 4), Verdict::Passed);
+    assert_eq!(decide("shandong", 9, 9, 6, 5), Verdict::Passed);
+    assert_eq!(decide("tianjin", 6, 6, 4, 3), Verdict::Passed);
+    assert_eq!(decide("tianjin", 6, 6, 3, 3), Verdict::TooFewPresent);
 }
 
 #[test]
-fn the_words_suggest_whose_matter_it_is() {
+fn keywords_flag_matters_reserved_for_the_owners() {
     for text in [
         "解聘现在的物业，聘用安和物业",
         "动用维修资金 20 万元修屋顶",
@@ -83,14 +87,15 @@ fn the_words_suggest_whose_matter_it_is() {
 }
 
 #[test]
-fn only_the_meetings_of_ones_own_time_can_be_missed() {
+fn absences_count_only_while_a_member_holds_a_seat() {
     let year = [
-        meet(JILIN, (5, 7), 3, 0),
-        meet(JILIN, (5, 7), 4, 0),
-        meet(JILIN, (6, 7), 5, 0),
-        meet(JILIN, (6, 7), 6, 0),
+        meet(JILIN, 5, 7, 3, 0),
+        meet(JILIN, 5, 7, 4, 0),
+        meet(JILIN, 6, 7, 5, 0),
+        meet(JILIN, 6, 7, 6, 0),
     ];
     let limit = find_law(JILIN).unwrap().absence.value;
+
     let absences = ["3", "4", "5", "6"].map(|member| Absence::count(member, &year));
     assert_eq!(
         absences.map(|absence| (absence.missed, absence.meetings)),
@@ -100,9 +105,9 @@ fn only_the_meetings_of_ones_own_time_can_be_missed() {
 }
 
 #[test]
-fn a_leaver_who_is_counted_is_pointed_out() {
+fn warns_when_a_former_members_attendance_or_vote_was_counted() {
     // The third member came, the fourth agreed in writing, and the fifth did neither.
-    let minutes = meet(JILIN, (5, 5), 3, 4);
+    let minutes = meet(JILIN, 5, 5, 3, 4);
     let explain = |index: usize| {
         words::explain_departure(&minutes, &minutes.members[index], jiff::civil::date(2026, 3, 1))
     };

@@ -71,6 +71,7 @@ pub fn report(
         plan.place,
         describe_attendance(minutes)
     )];
+
     lines.push(format!("出席：{}。", list_names(minutes, |member| member.is_present)));
     let is_absent = |member: &Attendee| !member.is_present && find_departure(member).is_none();
     if minutes.members.iter().any(is_absent) {
@@ -82,6 +83,7 @@ pub fn report(
             .iter()
             .filter_map(|member| Some(explain_departure(minutes, member, find_departure(member)?))),
     );
+
     for (number, resolution) in (1_usize..).zip(&minutes.resolutions) {
         lines.push(format!("{number}. {}", resolution.text));
         lines.push(format!("表决结果：{}", describe_verdict(minutes, resolution)));
@@ -89,6 +91,7 @@ pub fn report(
     if !minutes.has_passed_any() {
         lines.push("本次会议没有作出决定。".to_owned());
     }
+
     lines.push("业主可以向业主委员会查阅会议记录。".to_owned());
     lines.join("\n")
 }
@@ -102,6 +105,7 @@ pub fn describe_attendance(minutes: &Minutes) -> String {
     } else {
         format!("全体委员 {members} 人")
     };
+
     if minutes.is_quorate() {
         format!(
             "{all}，出席 {present} 人，达到开会所需的 {} 人；一项决定须有 {} 人同意。",
@@ -129,6 +133,7 @@ pub fn describe_verdict(minutes: &Minutes, resolution: &Resolution) -> String {
             list_names(minutes, agreed_in_absence)
         );
     }
+
     let has_passed =
         matches!(minutes.decide(resolution), Verdict::Passed | Verdict::PassedWithSeatsEmpty);
     if has_passed && resolution.is_owners_matter {
@@ -148,9 +153,10 @@ fn describe_count(minutes: &Minutes, resolution: &Resolution) -> String {
     if let Some(opposed) = &resolution.opposed {
         let abstained =
             minutes.members.iter().filter(|member| resolution.has_abstained(member)).count();
-        (votes, shortfall) =
-            (format!("{votes}、{} 人反对、{abstained} 人弃权", opposed.len()), "同意的不足");
+        votes = format!("{votes}、{} 人反对、{abstained} 人弃权", opposed.len());
+        shortfall = "同意的不足";
     }
+
     let outcome = if resolution.is_owners_matter { "提请业主大会表决" } else { "通过" };
     match minutes.decide(resolution) {
         Verdict::Passed => format!("{votes}，{outcome}。"),

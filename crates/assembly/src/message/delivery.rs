@@ -6,7 +6,7 @@
 
 use serde::{Deserialize, Serialize};
 
-/// Attempts at most.
+/// The maximum number of send attempts.
 pub const ATTEMPTS: u32 = 6;
 /// Pause after the first failed attempt, in milliseconds; four times as long after each further
 /// one.
@@ -22,7 +22,7 @@ pub enum Delivery {
     Waiting {
         /// Attempts that failed.
         failed: u32,
-        /// When.
+        /// The earliest time for the next attempt.
         at: i64,
     },
     /// Handed to the gateway, no answer yet.
@@ -34,19 +34,19 @@ pub enum Delivery {
     },
     /// The gateway has it.
     Accepted {
-        /// When.
+        /// When the gateway accepted it.
         at: i64,
     },
     /// It reached the phone.
     Delivered {
-        /// When.
+        /// When delivery was reported.
         at: i64,
     },
     /// It will not be sent again.
     Failed {
-        /// When.
+        /// When it failed.
         at: i64,
-        /// Why.
+        /// Why it failed.
         because: Failure,
     },
 }
@@ -139,8 +139,8 @@ impl Delivery {
         }
     }
 
-    /// Returns the state after the gateway said that it is still at work on an earlier attempt. It
-    /// is asked again later. If it still says so when no attempt is left, it has the message.
+    /// Returns the state after the gateway reports that it is still processing an earlier attempt.
+    /// The message is retried, and counts as accepted if the last attempt gets the same answer.
     #[must_use]
     pub const fn at_work(self, now: i64, expires: Option<i64>) -> Self {
         match (self, self.after(Event::Unreachable, now, expires)) {
@@ -187,10 +187,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_message_arrives() {
+    fn a_delivery_report_counts_before_or_after_the_gateways_response() {
         let sent = Delivery::new(100).after(Event::Send, 100, None).after(Event::Taken, 101, None);
         assert_eq!(sent, Delivery::Accepted { at: 101 });
         assert_eq!(sent.after(Event::Arrived, 105, None), Delivery::Delivered { at: 105 });
+
         // The report came first, then the gateway's answer.
         let overtaken = Delivery::new(0)
             .after(Event::Send, 0, None)
@@ -201,7 +202,7 @@ mod tests {
     }
 
     #[test]
-    fn a_report_counts_though_the_answer_was_lost() {
+    fn a_delivery_report_counts_even_if_the_gateways_response_was_lost() {
         let waiting =
             Delivery::new(0).after(Event::Send, 0, None).after(Event::Unreachable, 5, None);
         assert_eq!(waiting.after(Event::Arrived, 9, None), Delivery::Delivered { at: 9 });
@@ -217,7 +218,7 @@ mod tests {
     }
 
     #[test]
-    fn a_gateway_that_is_at_work_is_asked_again_and_has_the_message_in_the_end() {
+    fn a_message_still_being_processed_is_retried_then_counts_as_accepted() {
         let mut message = Delivery::new(0);
         let mut attempts = 0;
         while let Delivery::Waiting { at, .. } = message {
@@ -226,7 +227,8 @@ mod tests {
         }
         assert_eq!(attempts, ATTEMPTS);
         assert!(matches!(message, Delivery::Accepted { .. }), "{message:?}");
-        // Nothing is left of a code's ten minutes: the gateway has it.
+
+        // The code expires before the next retry, so it counts as accepted.
         let code = Delivery::new(0).after(Event::Send, 0, Some(20_000));
         assert_eq!(code.at_work(5, Some(20_000)), Delivery::Accepted { at: 5 });
         let failed = code.after(Event::Refused, 5, None);
@@ -242,17 +244,18 @@ mod tests {
     }
 
     #[test]
-    fn it_waits_until_it_is_due() {
+    fn a_message_is_not_sent_before_it_is_due() {
         let waiting = Delivery::new(100);
         assert!(!waiting.is_due(99) && waiting.is_due(100));
         assert_eq!(waiting.after(Event::Send, 99, None), waiting);
     }
 
     #[test]
-    fn pauses_grow_and_end() {
+    fn retries_back_off_and_stop_at_the_attempt_limit() {
         let pauses: Vec<i64> = (1..=6).map(|failed| pause(failed) / 1_000).collect();
         assert_eq!(pauses, [30, 120, 480, 1_920, 3_600, 3_600]);
         assert_eq!(pause(u32::MAX), LONGEST_PAUSE);
+
         let mut message = Delivery::new(0);
         let mut now = 0;
         let mut attempts = 0;

@@ -51,7 +51,7 @@ impl Kind {
         }
     }
 
-    /// By its name.
+    /// Parses the stable name.
     pub fn of(word: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|kind| kind.word() == word)
     }
@@ -88,8 +88,8 @@ impl Kind {
                     "【{signature}】您的电子票单编号是 {{serial}}。投票期间请打开 {host}/r ，输入编号投票，届时另发验证码。请不要把编号和验证码告诉任何人。也可以用纸质票。"
                 )
             }
-            // The serial opens nothing any more, and says which one is meant if another message
-            // overtakes this one.
+            // The voided serial is harmless, and identifies the slip if messages arrive out of
+            // order.
             Self::SlipVoided => {
                 format!(
                     "【{signature}】您的电子票单编号 {{serial}} 已作废。要投票请向筹备组领新票单或纸质票；不知道原因，请联系居委会。"
@@ -144,7 +144,7 @@ mod tests {
     }
 
     #[test]
-    fn that_a_slip_is_void_is_said_in_one_piece_under_the_longest_signature() {
+    fn voided_slip_message_fits_one_segment_with_the_longest_signature() {
         let template =
             Kind::SlipVoided.template("长春市朝阳区湖光业主大会", "vote.example.cn").unwrap();
         let values =

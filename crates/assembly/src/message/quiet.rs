@@ -9,8 +9,8 @@ use yepiao_election::time::{DAY_MS, HOUR_MS};
 /// The local hour at which the quiet hours end.
 #[doc(hidden)]
 pub const MORNING_HOUR: i64 = 8;
-/// Local hours in which messages go out: from the first, before the second.
-const AWAKE: [i64; 2] = [MORNING_HOUR, 21];
+/// The local hours during which messages are sent. The end is exclusive.
+const SENDING_HOURS: [i64; 2] = [MORNING_HOUR, 21];
 
 /// Whether an owner is waiting for a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -29,9 +29,11 @@ pub fn send_at(purpose: Purpose, at: i64, utc_offset_minutes: i32) -> i64 {
     if matches!(purpose, Purpose::Asked) {
         return at;
     }
-    let [morning, evening] = AWAKE;
+
+    let [morning, evening] = SENDING_HOURS;
     let offset = i64::from(utc_offset_minutes).saturating_mul(60_000);
     let since_midnight = at.saturating_add(offset).rem_euclid(DAY_MS);
+
     if since_midnight < morning.saturating_mul(HOUR_MS) {
         at.saturating_add(morning.saturating_mul(HOUR_MS)).saturating_sub(since_midnight)
     } else if since_midnight < evening.saturating_mul(HOUR_MS) {
@@ -50,7 +52,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn nobody_is_woken() {
+    fn only_requested_messages_are_sent_during_quiet_hours() {
         let time = |text: &str| text.parse::<Timestamp>().unwrap().as_millisecond();
         for (ready, sent) in [
             ("2026-03-17T07:59:59.999+08:00", "2026-03-17T08:00:00+08:00"),
@@ -63,6 +65,7 @@ mod tests {
             assert_eq!(send_at(Purpose::Notice, time(ready), 480), time(sent), "{ready}");
             assert_eq!(send_at(Purpose::Asked, time(ready), 480), time(ready));
         }
+
         // In Ürümqi, two hours behind, eight o'clock comes when it is ten in Beijing.
         assert_eq!(
             send_at(Purpose::Notice, time("2026-03-17T08:00:00+08:00"), 360),

@@ -38,7 +38,7 @@ pub enum Decision {
     NominationRejected,
     /// Has the value `number`, the objection's number.
     ObjectionAnswered,
-    /// Somebody entered a line in a named list for the owner.
+    /// Somebody entered a consultation response on the owner's behalf.
     LineEntered,
     /// An issue, a comment on a draft, or an objection to a named list has a new reply. Only in the
     /// fourth set.
@@ -64,8 +64,8 @@ pub enum StaffText {
     Code,
     /// Somebody made a link that sets a new password for the recipient's account.
     ResetLinkMade,
-    /// The checks found something bad. It does not say what, because a provider may allow no
-    /// variable in a notice.
+    /// A health check failed. The text omits the details, because some providers allow no variables
+    /// in a notice.
     Trouble,
 }
 
@@ -350,6 +350,7 @@ impl TemplateSet {
                 Some(rule),
             )
         };
+
         match self {
             Self::First => Kind::ALL
                 .into_iter()
@@ -445,6 +446,7 @@ impl TemplateSet {
                 .split_once('-')
                 .map(|(first, second)| vec![("first", first), ("second", second)])
         };
+
         let (text, pairs) = match kind {
             Kind::Code if VOTING_PURPOSES.contains(&value("purpose")?) => {
                 (VOTING_CODE, vec![("code", value("code")?)])
@@ -460,6 +462,7 @@ impl TemplateSet {
             Kind::PaperReceived => (self.paper(), Vec::new()),
             Kind::Trial => (PHONE_REACHED, Vec::new()),
         };
+
         Some((
             text,
             pairs
@@ -512,6 +515,7 @@ mod tests {
                 }
             }
         }
+
         assert!(
             TemplateSet::ThirdWithoutLink
                 .registrations(SIGNATURE, HOST)
@@ -534,6 +538,7 @@ mod tests {
                     .map(|template| template.name)
                     .collect()
             };
+
             assert_eq!(subtract(&third, &fourth), ["paper_recorded"]);
             let added = subtract(&fourth, &third);
             let expected = [
@@ -550,7 +555,7 @@ mod tests {
     }
 
     #[test]
-    fn a_name_belongs_to_one_text() {
+    fn a_template_name_has_the_same_text_in_every_set() {
         let sets = TemplateSet::WORDS.map(|word| TemplateSet::parse(word).unwrap());
         let all: Vec<Registration> =
             sets.into_iter().flat_map(|set| set.registrations(SIGNATURE, HOST)).collect();
@@ -584,6 +589,7 @@ mod tests {
                     "{set:?} {kind:?}"
                 );
             }
+
             assert!(names.contains(&set.reminder().name));
             for code_use in [CodeUse::Voting, CodeUse::Nomination, CodeUse::Estate] {
                 assert!(

@@ -10,19 +10,19 @@ use std::fmt;
 use yepiao_election::text::{TextFault, check_line};
 use zeroize::Zeroizing;
 
-/// UTF-16 units of a message in one piece, and of each piece of a longer one (GSM 03.38, UCS-2).
-const ONE_PIECE: usize = 70;
-const PIECE: usize = 67;
-/// Pieces at most.
-const PIECES: usize = 4;
-/// Characters of a signature.
-const SIGNATURE: std::ops::RangeInclusive<usize> = 2..=12;
-/// Characters of a value.
-const VALUE: usize = 20;
+/// UTF-16 units in a single SMS, and in each segment of a longer one (GSM 03.38, UCS-2).
+const SINGLE_SMS_UNITS: usize = 70;
+const SEGMENT_UNITS: usize = 67;
+/// The maximum number of segments in a message.
+const MAX_SEGMENTS: usize = 4;
+/// The allowed length of a signature, in characters.
+const SIGNATURE_CHARS: std::ops::RangeInclusive<usize> = 2..=12;
+/// The maximum length of a variable's value.
+const MAX_VALUE_CHARS: usize = 20;
 /// Letters and digits in a row in a value: a serial has 8. More would be a token.
-const CODE: usize = 8;
-/// Words by which carriers know advertising, and which have no place here.
-const SELLING: [&str; 14] = [
+const MAX_CODE_CHARS: usize = 8;
+/// Words that carriers treat as advertising.
+const ADVERTISING: [&str; 14] = [
     "优惠",
     "促销",
     "折扣",
@@ -73,7 +73,7 @@ pub enum TemplateFault {
     #[error("words that tell how to vote: {0}")]
     Steering(&'static str),
     /// Too long even with short values.
-    #[error("{0} characters are more than {PIECES} messages hold")]
+    #[error("{0} characters are more than {MAX_SEGMENTS} messages hold")]
     TooLong(usize),
     /// A value is missing, or there is one too many.
     #[error("variable {0}: missing, or not in the template")]
@@ -124,31 +124,38 @@ impl fmt::Debug for Rendered {
 impl Template {
     /// Reads a template.
     pub fn parse(text: &str) -> Result<Self, TemplateFault> {
-        check_line(text, ONE_PIECE.saturating_mul(PIECES)).map_err(TemplateFault::Text)?;
+        check_line(text, SINGLE_SMS_UNITS.saturating_mul(MAX_SEGMENTS))
+            .map_err(TemplateFault::Text)?;
         let (signature, body) = text
             .strip_prefix('【')
             .and_then(|rest| rest.split_once('】'))
             .ok_or(TemplateFault::Signature)?;
-        if !SIGNATURE.contains(&signature.chars().count())
+        if !SIGNATURE_CHARS.contains(&signature.chars().count())
             || signature.contains(['{', '}', '【'])
             || body.contains(['【', '】'])
         {
             return Err(TemplateFault::Signature);
         }
-        // A carrier's reader does not see spaces either.
+
+        // Ignore whitespace, as a carrier's reviewer would.
         let bare: String = text.chars().filter(|c| !c.is_whitespace()).collect();
         let found =
             |words: &[&'static str]| words.iter().find(|word| bare.contains(**word)).copied();
-        if let Some(word) = found(&SELLING) {
+        if let Some(word) = found(&ADVERTISING) {
             return Err(TemplateFault::Selling(word));
         }
         if let Some(word) = found(&STEERING) {
             return Err(TemplateFault::Steering(word));
         }
+
         let pieces = pieces(body)?;
         let template = Self { signature: signature.to_owned(), pieces };
         let fixed = template.fixed_units();
-        if segments(fixed) > PIECES { Err(TemplateFault::TooLong(fixed)) } else { Ok(template) }
+        if segments(fixed) > MAX_SEGMENTS {
+            Err(TemplateFault::TooLong(fixed))
+        } else {
+            Ok(template)
+        }
     }
 
     /// The names of the variables in the order of the text, each once.
@@ -173,11 +180,13 @@ impl Template {
         if let Some(extra) = values.keys().find(|name| !names.contains(&name.as_str())) {
             return Err(TemplateFault::Variable(extra.clone()));
         }
+
         let given: usize = values.values().map(|value| value.len()).fold(0, usize::saturating_add);
-        // Enough from the beginning, so that no copy of a code is left behind when it grows.
-        let room =
+        // Allocate up front, since reallocating would leave a copy of a code in freed memory.
+        let capacity =
             self.fixed_bytes().saturating_add(given.saturating_mul(self.pieces.len().max(1)));
-        let mut text = Zeroizing::new(String::with_capacity(room));
+        let mut text = Zeroizing::new(String::with_capacity(capacity));
+
         text.push('【');
         text.push_str(&self.signature);
         text.push('】');
@@ -187,15 +196,16 @@ impl Template {
                 Piece::Variable(name) => {
                     let value =
                         values.get(name).ok_or_else(|| TemplateFault::Variable(name.clone()))?;
-                    if !fits(value) {
+                    if !is_allowed_value(value) {
                         return Err(TemplateFault::Value(name.clone()));
                     }
                     text.push_str(value);
                 }
             }
         }
+
         let length = units(&text);
-        if segments(length) > PIECES {
+        if segments(length) > MAX_SEGMENTS {
             Err(TemplateFault::TooLong(length))
         } else {
             Ok(Rendered(text))
@@ -230,12 +240,14 @@ fn pieces(body: &str) -> Result<Vec<Piece>, TemplateFault> {
             pieces.push(Piece::Fixed(rest.to_owned()));
             return Ok(pieces);
         };
+
         let (name, after) = after.split_once('}').ok_or(TemplateFault::Braces)?;
         let named =
             !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'_');
         if fixed.contains('}') || !named {
             return Err(TemplateFault::Braces);
         }
+
         pieces.push(Piece::Fixed(fixed.to_owned()));
         pieces.push(Piece::Variable(name.to_owned()));
         rest = after;
@@ -243,7 +255,7 @@ fn pieces(body: &str) -> Result<Vec<Piece>, TemplateFault> {
 }
 
 /// Short, no link, no long token.
-fn fits(value: &str) -> bool {
+fn is_allowed_value(value: &str) -> bool {
     let mut run = 0_usize;
     let long_run = value.chars().any(|c| {
         run = if c.is_ascii_alphanumeric() || matches!(c, '_' | '+' | '=' | '-') {
@@ -252,14 +264,14 @@ fn fits(value: &str) -> bool {
             0
         };
         // A serial in print has a hyphen in its middle.
-        run > CODE.saturating_add(1)
+        run > MAX_CODE_CHARS.saturating_add(1)
     });
     let link =
         value.contains([':', '/', '\\', '【', '】', '{', '}', '#', '?', '@']) || has_domain(value);
-    check_line(value, VALUE).is_ok() && !long_run && !link
+    check_line(value, MAX_VALUE_CHARS).is_ok() && !long_run && !link
 }
 
-/// A dot between letters: phones make links of it. `89.56` and `6.21` are none.
+/// Detects a dot followed by a letter, which phones turn into a link. `89.56` does not match.
 fn has_domain(value: &str) -> bool {
     value.split('.').skip(1).any(|after| after.chars().next().is_some_and(char::is_alphabetic))
 }
@@ -269,7 +281,7 @@ fn units(text: &str) -> usize {
 }
 
 fn segments(units: usize) -> usize {
-    if units <= ONE_PIECE { 1 } else { units.div_ceil(PIECE) }
+    if units <= SINGLE_SMS_UNITS { 1 } else { units.div_ceil(SEGMENT_UNITS) }
 }
 
 #[cfg(test)]
@@ -286,7 +298,7 @@ mod tests {
     }
 
     #[test]
-    fn an_approved_template_with_its_values() {
+    fn rendering_fills_in_values_and_hides_them_from_debug_output() {
         let template = Template::parse(VOTE).unwrap();
         assert_eq!(template.variables(), ["community", "day", "serial"]);
         let message = template
@@ -301,6 +313,7 @@ mod tests {
             "【湖光业主大会】湖光示范小区业主大会4月20日开始投票。网址 vote.example.cn ，票号 K7P4-92XD。也可领纸质票。"
         );
         assert_eq!(message.segments(), 1);
+
         // A code never reaches a log by way of Debug.
         let code = Template::parse("【湖光业主大会】验证码 {code}，5 分钟内有效。").unwrap();
         assert!(
@@ -310,7 +323,7 @@ mod tests {
     }
 
     #[test]
-    fn a_template_that_no_carrier_would_approve() {
+    fn rejects_templates_that_break_carrier_rules() {
         let code = |text: &str| Template::parse(text).unwrap_err().code();
         for (text, expected) in [
             ("湖光小区开始投票", "sms_signature"),
@@ -332,7 +345,7 @@ mod tests {
     }
 
     #[test]
-    fn a_variable_is_no_way_to_send_tokens_or_links() {
+    fn rejects_tokens_and_links_in_variables() {
         let template = Template::parse("【湖光业主大会】票号 {serial}。").unwrap();
         for value in [
             "",
@@ -348,9 +361,11 @@ mod tests {
             let fault = template.render(&values(&[("serial", value)])).unwrap_err();
             assert_eq!(fault, TemplateFault::Value("serial".into()), "{value}");
         }
+
         for value in ["K7P4-92XD", "493021", "89.56㎡", "6.21 前", "3栋2单元501"] {
             assert!(template.render(&values(&[("serial", value)])).is_ok(), "{value}");
         }
+
         assert_eq!(template.render(&values(&[])).unwrap_err().code(), "sms_variable");
         assert_eq!(
             template.render(&values(&[("serial", "K7P4"), ("name", "王")])).unwrap_err().code(),

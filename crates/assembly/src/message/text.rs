@@ -90,7 +90,7 @@ impl Text {
         Self { name, category, kind: None, purpose: "", body }
     }
 
-    /// 催票: the reminder to vote. It is younger than [`Kind`], so the first and the second set
+    /// 催票: the reminder to vote. It was added after [`Kind`], so the first and the second set
     /// share this text.
     pub const REMINDER: Self = Self {
         name: "vote_reminder",
@@ -100,8 +100,7 @@ impl Text {
         body: "业主大会正在投票，请在截止前用票单或纸质票投票。投不投、怎么投由您决定；已经投过的不用再投。",
     };
 
-    /// The code of an owner who wants a record. It is younger than [`Self::ALL`], whose length is
-    /// fixed.
+    /// The code for downloading a record. It was added after [`Self::ALL`], whose length is fixed.
     #[doc(hidden)]
     pub const RECORD_CODE: Self = code("code_record", "下载选举档案");
 
@@ -161,7 +160,8 @@ impl Text {
             .into_iter()
             .chain([Self::RECORD_CODE, Self::ESTATE_CODE])
             .find(|text| text.kind == Some(kind) && text.purpose == value("purpose"))?;
-        let own: Vec<(&str, &str)> = match text.category {
+
+        let pairs: Vec<(&str, &str)> = match text.category {
             Category::Code => vec![("code", value("code"))],
             Category::Notice => Vec::new(),
             Category::Values | Category::Link => {
@@ -171,7 +171,8 @@ impl Text {
         };
         Some((
             text,
-            own.into_iter()
+            pairs
+                .into_iter()
                 .map(|(name, value)| (name.to_owned(), Zeroizing::new(value.to_owned())))
                 .collect(),
         ))
@@ -224,6 +225,7 @@ mod tests {
             let template = text.template(SIGNATURE, HOST).unwrap();
             let is_code = text.category == Category::Code;
             let is_link = text.category == Category::Link;
+
             assert_eq!(
                 ["验证码", "注册码", "校验码", "动态码"].iter().any(|word| words.contains(word)),
                 is_code,
@@ -231,6 +233,7 @@ mod tests {
             );
             assert_eq!(words.contains(HOST), is_link, "{words}");
             assert!(!(is_code && (words.contains("联系") || words.contains("电话"))), "{words}");
+
             let expected: &[&str] = match text.category {
                 Category::Code => &["code"],
                 Category::Notice => &[],
@@ -265,12 +268,14 @@ mod tests {
             "{}",
             code.1
         );
+
         let slip = sent(Kind::SlipSent, &[("serial", "K7P4-92XD")]);
         assert!(
             slip.0 == "slip_number" && slip.1.contains("前四位 K7P4，后四位 92XD。"),
             "{}",
             slip.1
         );
+
         assert_eq!(sent(Kind::SlipVoided, &[("serial", "K7P4-92XD")]).0, "slip_cancelled");
         for kind in [Kind::BallotReceived, Kind::BallotVoided, Kind::PaperReceived, Kind::Trial] {
             sent(kind, &[]);

@@ -1,10 +1,10 @@
-//! How often a phone gets a code. Carriers pass on one code a minute to a phone number, five an
-//! hour and ten a day, and drop the others without a word. So codes to one number wait for their
-//! turn, whoever asked for them.
+//! Rate limits for one-time codes. Carriers deliver one code a minute to a number, five an hour and
+//! ten a day, and silently drop the rest. Codes are therefore queued per number, whoever requested
+//! them.
 
 use yepiao_election::time::{DAY_MS, HOUR_MS};
 
-/// Codes that carriers pass on, and the time in which they do, in milliseconds.
+/// The carriers' limits, as a number of codes per window of milliseconds.
 const LIMITS: [(usize, i64); 3] = [(1, 60_000), (5, HOUR_MS), (KEPT, DAY_MS)];
 /// Codes that matter for the next turn.
 pub const KEPT: usize = 10;
@@ -38,7 +38,7 @@ mod tests {
     }
 
     #[test]
-    fn carriers_get_no_more_than_they_pass_on() {
+    fn queued_codes_stay_within_carrier_rate_limits() {
         let turns = turns(25);
         assert_eq!((turns[0], turns[1]), (0, 62 * SECOND));
         for (most, within) in LIMITS {

@@ -1,4 +1,4 @@
-//! Offices that one person may not hold in the same poll.
+//! Conflicts of interest between a person's roles in a poll.
 //!
 //! Candidates may neither run the preparation nor handle ballots, and the property company's staff
 //! may not handle ballots either: they want a certain result. Supervisor, auditor and operator
@@ -15,7 +15,7 @@ pub struct Interests {
     pub property_staff: bool,
 }
 
-/// Why a person may not have an office.
+/// Why a person may not hold a role.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Conflict {
     /// 候选人不得担任监票、计票、上门工作.
@@ -55,7 +55,7 @@ impl Conflict {
     }
 }
 
-/// Checks that a person with these interests may have this office in the poll.
+/// Checks that a person with these interests may hold this role in the poll.
 pub const fn may_hold(role: Role, interests: Interests) -> Result<(), Conflict> {
     match role {
         Role::Teller | Role::Canvasser if interests.stands => {
@@ -69,8 +69,7 @@ pub const fn may_hold(role: Role, interests: Interests) -> Result<(), Conflict> 
     }
 }
 
-/// Checks that a person with these offices may stand as a candidate. Some offices have to be given
-/// up first.
+/// Checks that a person with these roles may stand as a candidate.
 pub fn may_stand(offices: &[Role]) -> Result<(), Conflict> {
     let interests = Interests { stands: true, property_staff: false };
     offices.iter().try_for_each(|office| may_hold(*office, interests))

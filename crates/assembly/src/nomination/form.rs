@@ -11,13 +11,13 @@ use yepiao_election::package::Candidate;
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::text::{TextFault, check_line, check_text};
 
-/// Characters of a short field.
-const SHORT: usize = 60;
-/// Characters of a text.
-const LONG: usize = 5_000;
-/// 民法典 17: from 18 years on one is an adult; 指导规则 31 asks for full capacity.
-const ADULT: i16 = 18;
-/// Stands in a package for the building where the roll names none. It is never shown.
+/// The maximum length of a single-line field.
+const MAX_LINE_CHARS: usize = 60;
+/// The maximum length of a multi-line field.
+const MAX_TEXT_CHARS: usize = 5_000;
+/// The age of majority (民法典 17). 指导规则 31 requires full legal capacity.
+const ADULT_AGE: i16 = 18;
+/// A placeholder for the package's building when the roll has none. It is never shown.
 const NO_BUILDING: &str = "本小区";
 
 /// The building to show beside a candidate's name or ballot label, unless there is none or the
@@ -47,8 +47,8 @@ pub struct Birth {
 }
 
 impl Birth {
-    /// Full years on a day. The day of birth is not asked, so the whole month of birth counts as
-    /// not yet reached.
+    /// The age on a given date. The form omits the day of birth, so the birthday is assumed to be
+    /// at the end of the month.
     pub fn age(self, on: Date) -> i16 {
         let years = on.year().saturating_sub(self.year);
         if on.month() > self.month { years } else { years.saturating_sub(1) }
@@ -68,8 +68,7 @@ impl Birth {
     }
 }
 
-/// The answers that the form asks for; `None`: not answered. `true` is the answer that speaks
-/// against the person.
+/// The nominee's declarations. `None` means unanswered, and `true` may disqualify the nominee.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Statements {
@@ -117,12 +116,12 @@ pub struct Form {
     pub publishable: bool,
 }
 
-/// A fault of a form. It has to be corrected before the review.
+/// A validation error that must be corrected before the form is reviewed.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Lack {
     /// A text that cannot be printed, with the name of its field.
     Text(&'static str, TextFault),
-    /// No month of the calendar, or not in the last 130 years.
+    /// The month is invalid, or the year is not within the last 130 years.
     Birth,
     /// Not of age on the day (民法典 17, 18).
     UnderAge,
@@ -140,7 +139,9 @@ impl Lack {
     /// The message for people, in Chinese and English.
     pub fn words(&self) -> [String; 2] {
         let [chinese, english] = match self {
-            Self::Text(_, fault) => return [text_words(*fault), format!("The text {fault}.")],
+            Self::Text(_, fault) => {
+                return [describe_in_chinese(*fault), format!("The text {fault}.")];
+            }
             Self::Birth => ["出生年月不对。", "The month of birth is not right."],
             Self::UnderAge => ["未满十八周岁。", "Not of age."],
             Self::NotOnRoll => [
@@ -156,7 +157,7 @@ impl Lack {
         [chinese.to_owned(), english.to_owned()]
     }
 
-    /// The field of [`Form`] that lacks it, as a path.
+    /// The path of the invalid field in [`Form`].
     pub fn field(&self) -> String {
         match self {
             Self::Text("building", _) | Self::NotOnRoll => "unit".to_owned(),
@@ -182,7 +183,7 @@ impl Lack {
     }
 }
 
-fn text_words(fault: TextFault) -> String {
+fn describe_in_chinese(fault: TextFault) -> String {
     match fault {
         TextFault::Empty => "没有填。".to_owned(),
         TextFault::TooLong(most) => format!("超过 {most} 个字。"),
@@ -197,32 +198,34 @@ impl Form {
     pub fn lacks(&self, on: Date, on_roll: bool) -> Vec<Lack> {
         let mut lacks = Vec::new();
         let optional = |value: &Option<String>| {
-            value.as_ref().map_or(Ok(()), |value| check_line(value, SHORT))
+            value.as_ref().map_or(Ok(()), |value| check_line(value, MAX_LINE_CHARS))
         };
         let texts = [
-            ("name", check_line(&self.name, SHORT)),
-            ("building", check_line(self.building(), SHORT)),
+            ("name", check_line(&self.name, MAX_LINE_CHARS)),
+            ("building", check_line(self.building(), MAX_LINE_CHARS)),
             ("political_status", optional(&self.political_status)),
             ("education", optional(&self.education)),
             ("occupation", optional(&self.occupation)),
-            ("resume", check_text(&self.resume, LONG)),
-            ("plans", check_text(&self.plans, LONG)),
+            ("resume", check_text(&self.resume, MAX_TEXT_CHARS)),
+            ("plans", check_text(&self.plans, MAX_TEXT_CHARS)),
         ];
         lacks.extend(
             texts
                 .into_iter()
                 .filter_map(|(field, checked)| checked.err().map(|fault| Lack::Text(field, fault))),
         );
+
         if !(1..=12).contains(&self.birth.month)
             || !(0..130).contains(&on.year().saturating_sub(self.birth.year))
         {
             lacks.push(Lack::Birth);
-        } else if self.birth.age(on) < ADULT {
+        } else if self.birth.age(on) < ADULT_AGE {
             lacks.push(Lack::UnderAge);
         }
         if !on_roll {
             lacks.push(Lack::NotOnRoll);
         }
+
         lacks.extend(
             self.statements
                 .all()
@@ -236,6 +239,7 @@ impl Form {
         if !self.publishable {
             lacks.push(Lack::Consent);
         }
+
         lacks
     }
 

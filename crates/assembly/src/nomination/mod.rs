@@ -43,7 +43,7 @@ pub enum Origin {
     },
     /// 居委会、街道推荐.
     Body {
-        /// Which.
+        /// The name of the recommending body.
         name: String,
     },
 }
@@ -78,7 +78,7 @@ pub struct Withdrawal {
 pub enum Standing {
     /// Recommended; the nominee has not agreed.
     AwaitsConsent,
-    /// So many reviews are missing.
+    /// Waiting for this many more reviews.
     InReview(usize),
     /// On the list.
     Accepted,
@@ -93,7 +93,7 @@ pub enum Standing {
 pub enum NominationRefusal {
     /// The form lacks something.
     Lacks(Vec<Lack>),
-    /// The person has an office that excludes candidates.
+    /// The nominee holds a role that candidates may not hold.
     Conflict(Conflict),
     /// No recommender, or one twice.
     Recommenders,
@@ -103,7 +103,7 @@ pub enum NominationRefusal {
     Withdrawn,
     /// Nominations are neither made nor changed in this state.
     WrongPhase(Phase),
-    /// The review.
+    /// The review was refused.
     Review(ReviewRefusal),
 }
 
@@ -152,18 +152,20 @@ impl Nomination {
         {
             return Err(NominationRefusal::Recommenders);
         }
+
         let consented = origin == Origin::SelfNominated;
         let nomination =
             Self { origin, parties, form, consented, reviews: Vec::new(), withdrawn: None };
-        nomination.complete(circumstances)?;
+        nomination.validate(circumstances)?;
         Ok(nomination)
     }
 
-    fn complete(&self, circumstances: Circumstances<'_>) -> Result<(), NominationRefusal> {
+    fn validate(&self, circumstances: Circumstances<'_>) -> Result<(), NominationRefusal> {
         conflict::may_stand(circumstances.offices).map_err(NominationRefusal::Conflict)?;
+
         let mut lacks = self.form.lacks(circumstances.today, circumstances.on_roll);
         if !self.consented {
-            // Who was recommended pledges and consents when agreeing to stand.
+            // A recommended nominee completes these fields later, when agreeing to stand.
             lacks.retain(|lack| !matches!(lack, Lack::Pledge | Lack::Consent | Lack::Statement(_)));
         }
         if lacks.is_empty() { Ok(()) } else { Err(NominationRefusal::Lacks(lacks)) }
@@ -185,9 +187,9 @@ impl Nomination {
         form: Form,
         circumstances: Circumstances<'_>,
     ) -> Result<Self, NominationRefusal> {
-        self.changeable(circumstances.phase)?;
+        self.check_editable(circumstances.phase)?;
         let changed = Self { form, consented: true, reviews: Vec::new(), ..self.clone() };
-        changed.complete(circumstances)?;
+        changed.validate(circumstances)?;
         Ok(changed)
     }
 
@@ -207,12 +209,14 @@ impl Nomination {
         standing: &[Person],
         phase: Phase,
     ) -> Result<Self, NominationRefusal> {
-        self.changeable(phase)?;
+        self.check_editable(phase)?;
         if !self.consented {
             return Err(NominationRefusal::NoConsent);
         }
-        let partial: Vec<Person> = self.parties.iter().chain(standing).cloned().collect();
-        review::admit(&self.reviews, &review, &partial).map_err(NominationRefusal::Review)?;
+
+        let interested: Vec<Person> = self.parties.iter().chain(standing).cloned().collect();
+        review::admit(&self.reviews, &review, &interested).map_err(NominationRefusal::Review)?;
+
         let mut next = self.clone();
         next.reviews.push(review);
         Ok(next)
@@ -220,7 +224,7 @@ impl Nomination {
 
     /// Restarts the review, after an objection or because of new facts.
     pub fn reopen(&self, phase: Phase) -> Result<Self, NominationRefusal> {
-        self.changeable(phase)?;
+        self.check_editable(phase)?;
         Ok(Self { reviews: Vec::new(), ..self.clone() })
     }
 
@@ -233,13 +237,14 @@ impl Nomination {
         if !(Phase::Nominating..=Phase::Closed).contains(&phase) {
             return Err(NominationRefusal::WrongPhase(phase));
         }
+
         let stays_on_ballot =
             phase >= Phase::Announced && review::outcome(&self.reviews) == ReviewOutcome::Accepted;
         Ok(Self { withdrawn: Some(Withdrawal { at, stays_on_ballot }), ..self.clone() })
     }
 
-    /// Until the meeting is announced.
-    fn changeable(&self, phase: Phase) -> Result<(), NominationRefusal> {
+    /// A nomination can change until it is withdrawn or the meeting is announced.
+    fn check_editable(&self, phase: Phase) -> Result<(), NominationRefusal> {
         if self.withdrawn.is_some() {
             return Err(NominationRefusal::Withdrawn);
         }

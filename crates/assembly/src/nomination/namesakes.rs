@@ -1,5 +1,5 @@
-//! Tells candidates of one name apart. The ballot adds a candidate's building to such a name, so
-//! where that is the same too, more of the address is published in its place.
+//! Distinguishes candidates who share a name. The ballot adds their buildings, and if those match
+//! too, more of the address is published instead.
 
 use yepiao_election::roll::UnitAddress;
 
@@ -17,18 +17,19 @@ fn descriptions(form: &Form, number: &str) -> [String; 4] {
         _ if stair.ends_with("单元") => format!("{building}{stair}"),
         _ => format!("{building}{stair}单元"),
     };
-    let word = if room.ends_with(|last: char| last.is_ascii_alphanumeric()) && room.is_ascii() {
+    let suffix = if room.ends_with(|last: char| last.is_ascii_alphanumeric()) && room.is_ascii() {
         "室"
     } else {
         ""
     };
-    let with_room = format!("{with_stair}{room}{word}");
-    let least = form.building();
-    [least.to_owned(), with_stair, with_room, format!("{least} {number}")]
+    let with_room = format!("{with_stair}{room}{suffix}");
+
+    let building_only = form.building();
+    [building_only.to_owned(), with_stair, with_room, format!("{building_only} {number}")]
 }
 
-/// The building to publish for each form and its nomination's number: no more of the address than
-/// tells all namesakes of a building apart.
+/// The building text to publish for each pair of form and nomination number. It reveals only as
+/// much of the address as is needed to distinguish namesakes.
 pub fn distinct_buildings(forms: &[(&Form, &str)]) -> Vec<String> {
     let choose = |&(form, number): &(&Form, &str)| {
         let namesakes = forms
@@ -36,6 +37,7 @@ pub fn distinct_buildings(forms: &[(&Form, &str)]) -> Vec<String> {
             .filter(|(other, _)| other.name == form.name && other.building() == form.building());
         let all: Vec<[String; 4]> =
             namesakes.map(|(other, number)| descriptions(other, number)).collect();
+
         // The label of a namesake shows the building, so it has to be a real one.
         let needs_room = form.unit.building.is_empty()
             && forms.iter().filter(|(other, _)| other.name == form.name).count() > 1;
@@ -45,13 +47,15 @@ pub fn distinct_buildings(forms: &[(&Form, &str)]) -> Vec<String> {
             texts.len() == all.len()
                 && texts.iter().all(|text| (1..=MAX_LEN).contains(&text.chars().count()))
         };
-        let [least, with_stair, with_room, numbered] = descriptions(form, number);
-        [least, with_stair, with_room]
+
+        let [building_only, with_stair, with_room, numbered] = descriptions(form, number);
+        [building_only, with_stair, with_room]
             .into_iter()
             .enumerate()
             .skip(needs_room.into())
             .find(|(level, _)| is_enough(*level))
             .map_or(numbered, |(_, text)| text)
     };
+
     forms.iter().map(choose).collect()
 }

@@ -1,8 +1,8 @@
 //! The review of a nomination 资格审查: two people of the preparatory group accept or reject it,
 //! with codes as reasons.
 //!
-//! Why two: one person who alone decides who may stand would decide the election. Why codes: a
-//! rejection must be answerable, and the same for all. If the two differ, a third decides. Nobody
+//! A single reviewer could decide the election by choosing who may stand, so two must agree, and a
+//! third breaks a tie. Reason codes make rejections consistent and open to challenge. Nobody
 //! reviews their own nomination or one that they recommended.
 
 use serde::{Deserialize, Serialize};
@@ -10,8 +10,8 @@ use yepiao_election::text::check_text;
 
 use crate::role::Role;
 
-/// Characters of a note.
-const NOTE: usize = 1_000;
+/// The maximum length of a note.
+const MAX_NOTE_CHARS: usize = 1_000;
 
 /// An account, as the service names it.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -48,7 +48,7 @@ pub enum Reason {
 }
 
 impl Reason {
-    /// The words on the answer to the person, Chinese and English.
+    /// The reason as shown to the nominee, in Chinese and English.
     pub const fn words(self) -> [&'static str; 2] {
         match self {
             Self::NotAnOwner => ["不是本小区业主", "not an owner here"],
@@ -90,13 +90,13 @@ pub enum Verdict {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Review {
-    /// Who.
+    /// The reviewer.
     pub by: Person,
-    /// In which office.
+    /// The reviewer's role.
     pub role: Role,
     /// When, UTC milliseconds.
     pub at: i64,
-    /// What.
+    /// The reviewer's decision.
     pub verdict: Verdict,
     /// Notes, or empty.
     pub note: String,
@@ -105,7 +105,7 @@ pub struct Review {
 /// The result of the reviews so far.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ReviewOutcome {
-    /// So many reviews are missing.
+    /// This many more reviews are needed.
     Waiting(usize),
     /// Two accepted.
     Accepted,
@@ -122,7 +122,7 @@ pub enum ReviewRefusal {
     Twice,
     /// The person stands, or recommended the nominee.
     Partial,
-    /// It is decided.
+    /// The nomination has already been accepted or rejected.
     Decided,
     /// A rejection without a reason, or with the same one twice.
     Reasons,
@@ -182,27 +182,29 @@ pub fn outcome(reviews: &[Review]) -> ReviewOutcome {
     }
 }
 
-/// Whether `review` may be added. `partial`: those who stand in this poll or recommended this
+/// Whether `review` may be added. `interested`: those who stand in this poll or recommended this
 /// nominee.
 pub(super) fn admit(
     reviews: &[Review],
     review: &Review,
-    partial: &[Person],
+    interested: &[Person],
 ) -> Result<(), ReviewRefusal> {
-    let unless = |good, refusal| if good { Ok(()) } else { Err(refusal) };
-    unless(matches!(review.role, Role::Chair | Role::Member), ReviewRefusal::NotInGroup)?;
-    unless(matches!(outcome(reviews), ReviewOutcome::Waiting(_)), ReviewRefusal::Decided)?;
-    unless(reviews.iter().all(|other| other.by != review.by), ReviewRefusal::Twice)?;
-    unless(!partial.contains(&review.by), ReviewRefusal::Partial)?;
-    unless(check_text(&review.note, NOTE).is_ok(), ReviewRefusal::Note)?;
+    let ensure = |condition, refusal| if condition { Ok(()) } else { Err(refusal) };
+    ensure(matches!(review.role, Role::Chair | Role::Member), ReviewRefusal::NotInGroup)?;
+    ensure(matches!(outcome(reviews), ReviewOutcome::Waiting(_)), ReviewRefusal::Decided)?;
+    ensure(reviews.iter().all(|other| other.by != review.by), ReviewRefusal::Twice)?;
+    ensure(!interested.contains(&review.by), ReviewRefusal::Partial)?;
+    ensure(check_text(&review.note, MAX_NOTE_CHARS).is_ok(), ReviewRefusal::Note)?;
+
     if let Verdict::Reject(reasons) = &review.verdict {
         let repeated = reasons
             .iter()
             .enumerate()
             .any(|(index, reason)| reasons.iter().take(index).any(|other| other == reason));
-        unless(!reasons.is_empty() && !repeated, ReviewRefusal::Reasons)?;
+        ensure(!reasons.is_empty() && !repeated, ReviewRefusal::Reasons)?;
+
         let noted = !review.note.is_empty() || !reasons.iter().any(|reason| reason.needs_note());
-        unless(noted, ReviewRefusal::Note)?;
+        ensure(noted, ReviewRefusal::Note)?;
     }
     Ok(())
 }

@@ -1,4 +1,4 @@
-//! 自荐 and 推荐 at the model estate, from the form to the list.
+//! Tests self-nomination and recommendation, from the form to the candidate list.
 
 use jiff::civil::date;
 use yepiao_election::roll::UnitAddress;
@@ -45,7 +45,7 @@ fn person(name: &str) -> Person {
     Person(name.into())
 }
 
-fn own() -> Nomination {
+fn self_nomination() -> Nomination {
     Nomination::new(Origin::SelfNominated, vec![person("wang")], form(), NOMINATING).unwrap()
 }
 
@@ -64,22 +64,25 @@ fn reviewed(nomination: &Nomination, reviews: impl IntoIterator<Item = Review>) 
 }
 
 fn accepted() -> Nomination {
-    reviewed(&own(), [review("li", Verdict::Accept), review("zhao", Verdict::Accept)])
+    reviewed(&self_nomination(), [review("li", Verdict::Accept), review("zhao", Verdict::Accept)])
 }
 
 #[test]
-fn two_reviewers_make_a_candidate() {
-    let nomination = own();
+fn two_approvals_turn_a_nomination_into_a_candidate() {
+    let nomination = self_nomination();
     assert_eq!((nomination.standing(), nomination.is_undecided()), (Standing::InReview(2), true));
+
     let nomination = reviewed(&nomination, [review("li", Verdict::Accept)]);
     assert_eq!(
         (nomination.standing(), nomination.candidate(date(2026, 3, 23))),
         (Standing::InReview(1), None)
     );
+
     let nomination = reviewed(&nomination, [review("zhao", Verdict::Accept)]);
     let candidate = nomination.candidate(date(2026, 3, 23)).unwrap();
     assert_eq!((candidate.building.as_str(), candidate.age_band.as_str()), ("3栋", "60-69"));
-    // The owners see neither sex, birth, stair and room, education nor what was stated about fees.
+
+    // Sex, date of birth, stairwell, flat, education and fee declarations stay private.
     let shown = serde_json::to_string(&candidate).unwrap();
     assert!(
         ["1960", "501", "male", "owes"].iter().all(|hidden| !shown.contains(hidden)),
@@ -88,9 +91,9 @@ fn two_reviewers_make_a_candidate() {
 }
 
 #[test]
-fn a_third_decides_where_two_differ() {
+fn a_third_review_breaks_a_tie() {
     let owes = || rejecting("zhao", Reason::OwesPropertyFee, "");
-    let split = reviewed(&own(), [review("li", Verdict::Accept), owes()]);
+    let split = reviewed(&self_nomination(), [review("li", Verdict::Accept), owes()]);
     assert_eq!(split.standing(), Standing::InReview(1));
     assert_eq!(reviewed(&split, [review("sun", Verdict::Accept)]).standing(), Standing::Accepted);
     assert_eq!(
@@ -100,12 +103,13 @@ fn a_third_decides_where_two_differ() {
 }
 
 #[test]
-fn nobody_decides_alone_or_for_a_friend() {
+fn rejects_ineligible_reviewers_and_invalid_reviews() {
     let refusal = |review, standing: &[Person]| {
-        own().review(review, standing, Phase::Nominating).unwrap_err()
+        self_nomination().review(review, standing, Phase::Nominating).unwrap_err()
     };
     let refused = NominationRefusal::Review;
-    let once = reviewed(&own(), [review("li", Verdict::Accept)]);
+
+    let once = reviewed(&self_nomination(), [review("li", Verdict::Accept)]);
     assert_eq!(
         once.review(rejecting("li", Reason::OwesPropertyFee, ""), &[], Phase::Nominating),
         Err(refused(ReviewRefusal::Twice))
@@ -116,12 +120,14 @@ fn nobody_decides_alone_or_for_a_friend() {
         refusal(review("li", Verdict::Accept), &[person("li")]),
         refused(ReviewRefusal::Partial)
     );
+
     for role in [Role::Operator, Role::Supervisor, Role::Teller, Role::Canvasser, Role::Auditor] {
         assert_eq!(
             refusal(Review { role, ..review("li", Verdict::Accept) }, &[]),
             refused(ReviewRefusal::NotInGroup)
         );
     }
+
     assert_eq!(
         refusal(review("li", Verdict::Reject(vec![])), &[]),
         refused(ReviewRefusal::Reasons)
@@ -129,6 +135,7 @@ fn nobody_decides_alone_or_for_a_friend() {
     let twice = Verdict::Reject(vec![Reason::NotAnOwner, Reason::NotAnOwner]);
     assert_eq!(refusal(review("li", twice), &[]), refused(ReviewRefusal::Reasons));
     assert_eq!(refusal(rejecting("li", Reason::LocalRule, ""), &[]), refused(ReviewRefusal::Note));
+
     assert_eq!(
         accepted().review(
             rejecting("sun", Reason::LocalRule, "议事规则第 9 条"),
@@ -154,13 +161,16 @@ fn a_recommended_owner_has_to_agree() {
         nomination.review(review("li", Verdict::Accept), &[], Phase::Nominating),
         Err(NominationRefusal::NoConsent)
     );
+
     assert!(matches!(nomination.consent(bare, NOMINATING), Err(NominationRefusal::Lacks(_))));
     let nomination = nomination.consent(form(), NOMINATING).unwrap();
     assert_eq!(nomination.standing(), Standing::InReview(2));
-    // Who recommended does not review.
+
+    // A recommender may not review.
     let refusal =
         nomination.review(review("zhang", Verdict::Accept), &[], Phase::Nominating).unwrap_err();
     assert_eq!(refusal.code(), "reviewer_partial");
+
     for voters in [vec![], vec![4, 4], vec![17, 4]] {
         let refusal =
             Nomination::new(Origin::Owners { voters }, vec![], form(), NOMINATING).unwrap_err();
@@ -173,12 +183,13 @@ fn a_recommended_owner_has_to_agree() {
 }
 
 #[test]
-fn a_form_says_all_that_it_lacks() {
+fn form_validation_reports_every_error() {
     let lacks = |change: &dyn Fn(&mut Form)| {
         let mut form = form();
         change(&mut form);
         form.lacks(date(2026, 3, 17), true).iter().map(Lack::code).collect::<Vec<_>>()
     };
+
     assert_eq!(lacks(&|_| {}), [""; 0]);
     assert_eq!(lacks(&|form| form.name.clear()), ["text"]);
     assert_eq!(lacks(&|form| form.plans = "好\u{202e}".into()), ["text"]);
@@ -188,11 +199,14 @@ fn a_form_says_all_that_it_lacks() {
     assert_eq!(lacks(&|form| form.birth = Birth { year: 2008, month: 2 }), [""; 0]);
     assert_eq!(lacks(&|form| form.statements = Statements::default()), ["statement_missing"; 5]);
     assert_eq!(
-        lacks(&|form| (form.pledged, form.publishable) = (false, false)),
+        lacks(&|form| {
+            form.pledged = false;
+            form.publishable = false;
+        }),
         ["pledge_missing", "consent_missing"]
     );
     assert_eq!(form().lacks(date(2026, 3, 17), false), [Lack::NotOnRoll]);
-    // An answer that speaks against the person is no lack: people review it.
+    // An unfavourable declaration is valid input. The reviewers decide what it means.
     assert_eq!(lacks(&|form| form.statements.owes_property_fee = Some(true)), [""; 0]);
 }
 
@@ -202,9 +216,11 @@ fn a_change_after_the_review_is_reviewed_again() {
         .amend(Form { plans: "免除所有物业费。".into(), ..form() }, at(Phase::CandidatesPublished))
         .unwrap();
     assert_eq!((changed.standing(), changed.reviews()), (Standing::InReview(2), &[][..]));
+
     let objected = accepted().reopen(Phase::CandidatesPublished).unwrap();
     assert_eq!(objected.standing(), Standing::InReview(2));
-    // Once it is announced, items stand.
+
+    // The announcement fixes the agenda.
     assert!(matches!(
         accepted().amend(form(), at(Phase::Announced)),
         Err(NominationRefusal::WrongPhase(Phase::Announced))
@@ -213,7 +229,8 @@ fn a_change_after_the_review_is_reviewed_again() {
         accepted().reopen(Phase::Open),
         Err(NominationRefusal::WrongPhase(Phase::Open))
     ));
-    // Nor does anybody come in late.
+
+    // New nominations are accepted only in the nomination phase.
     for phase in Phase::ALL.into_iter().filter(|phase| *phase != Phase::Nominating) {
         let late = Nomination::new(Origin::SelfNominated, vec![], form(), at(phase));
         assert_eq!(late, Err(NominationRefusal::WrongPhase(phase)));
@@ -221,10 +238,11 @@ fn a_change_after_the_review_is_reviewed_again() {
 }
 
 #[test]
-fn who_withdraws_in_time_is_not_on_the_ballot() {
+fn withdrawal_changes_the_ballot_only_before_the_announcement() {
     let early = accepted().withdraw(7, Phase::CandidatesPublished).unwrap();
     assert_eq!((early.standing(), early.candidate(date(2026, 3, 23))), (Standing::Withdrawn, None));
     assert_eq!(early.withdrawn(), Some(Withdrawal { at: 7, stays_on_ballot: false }));
+
     let late = accepted().withdraw(9, Phase::Open).unwrap();
     assert_eq!(late.withdrawn(), Some(Withdrawal { at: 9, stays_on_ballot: true }));
     assert_eq!(late.withdraw(10, Phase::Open), Err(NominationRefusal::Withdrawn));
@@ -234,7 +252,7 @@ fn who_withdraws_in_time_is_not_on_the_ballot() {
 }
 
 #[test]
-fn offices_that_do_not_go_together() {
+fn candidates_and_property_staff_cannot_hold_conflicting_roles() {
     use conflict::{Interests, may_hold, may_stand};
     let candidate = Interests { stands: true, property_staff: false };
     let staff = Interests { stands: false, property_staff: true };
@@ -260,6 +278,7 @@ fn offices_that_do_not_go_together() {
         assert_eq!(may_hold(role, Interests::default()), Ok(()));
         assert_eq!(may_stand(&[Role::Auditor, role]).err(), stands);
     }
+
     // A member of the preparatory group leaves it first.
     let circumstances = Circumstances { offices: &[Role::Member], ..NOMINATING };
     let refusal =

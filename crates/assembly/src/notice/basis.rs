@@ -17,6 +17,7 @@ pub(super) fn cite(kind: Kind, rules: &Rules, title: &str, known: &Known) -> Str
     } else {
         cite_for_later_meeting(kind)
     };
+
     let is_first = known.concerns_first_meeting(title);
     let articles: BTreeSet<(&str, u8)> = list_sources(kind, rules)
         .into_iter()
@@ -25,6 +26,7 @@ pub(super) fn cite(kind: Kind, rules: &Rules, title: &str, known: &Known) -> Str
         .flat_map(parse_articles)
         .filter(|(law, _)| !national.contains(law))
         .collect();
+
     let mut text = national.to_owned();
     let mut previous = "";
     for (law, article) in articles {
@@ -55,6 +57,7 @@ fn list_sources(kind: Kind, rules: &Rules) -> Vec<Option<&str>> {
     fn statute<T>(rule: &Ruled<T>) -> Option<&str> {
         (rule.basis == Basis::L).then_some(&rule.source)
     }
+
     match kind {
         Kind::GroupFormed => vec![statute(&rules.chair_body)],
         Kind::Roll => vec![statute(&rules.roll_publish_days), statute(&rules.merge_owner)],
@@ -112,7 +115,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_notice_cites_what_the_law_of_its_place_says() {
+    fn a_notice_cites_the_applicable_local_articles() {
         let local = |text: &str, kind: Kind, title: &str| {
             let cited = cite(
                 kind,
@@ -122,18 +125,21 @@ mod tests {
             );
             cited.strip_prefix(kind.legal_basis()).unwrap().to_owned()
         };
+
         let jilin = include_str!("../../../election/src/rules/jilin-changchun.toml");
         assert_eq!(
             local(jilin, Kind::Meeting, ""),
             "；《吉林省物业管理条例》第三十七条、第三十八条"
         );
         assert_eq!(local(jilin, Kind::Roll, ""), "；《吉林省物业管理条例》第二十八条、第三十二条");
+
         let shanghai = find_place("shanghai").unwrap();
         assert_eq!(
             local(shanghai, Kind::Meeting, "首次业主大会"),
             "；《上海市住宅物业管理规定》第十九条"
         );
         assert_eq!(local(shanghai, Kind::Meeting, "临时会议"), "");
+
         // The days are assumed there, though the source names an article.
         assert_eq!(local(find_place("shandong").unwrap(), Kind::Candidates, ""), "");
         for kind in Kind::ALL {

@@ -1,11 +1,10 @@
 //! Drafts a notice: fills in everything that follows from the poll, and marks with [`GAP`] what a
 //! person has to add.
 //!
-//! Why drafts are made here and not from an old file: disputes turn on how votes count, what
-//! silence means, until when one may object and what exactly is published. These sentences follow
-//! from rule set and package, and a copy of last year's notice has last year's. A draft is a
-//! proposal: people may change every word before it is frozen. Notices are in Chinese, because they
-//! hang on a board in China.
+//! Disputes turn on how votes are counted, what not voting means, the deadline for objections and
+//! what exactly was published. These sentences are generated from the rule set and the package,
+//! because a copy of last year's notice would be out of date. Staff may edit every word before the
+//! notice is frozen. Notices are in Chinese, because they are posted in China.
 
 use jiff::civil::Date;
 use yepiao_crypto::hash::Digest;
@@ -45,7 +44,7 @@ pub struct Facts<'f, P = Package> {
     pub package: &'f P,
     /// The state of the poll.
     pub course: &'f Course,
-    /// By which rules.
+    /// The poll's rules.
     pub rules: &'f Rules,
     /// SHA-256 of the masked roll as published.
     pub masked: Option<Digest>,
@@ -85,11 +84,12 @@ pub fn draft(kind: Kind, facts: &Facts<'_>) -> Option<Notice> {
 pub fn draft_with(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> Option<Notice> {
     let names = names(kind, facts)?;
     let window = window(kind, facts);
-    let text = |part| PartText { part, text: text(kind, part, (facts, known), window) };
+    let text = |part| PartText { part, text: draft_part(kind, part, facts, known, window) };
     let corrects = facts.corrected.filter(|_| kind == Kind::Correction).map(|(digest, ..)| digest);
     if corrects.is_some() != (kind == Kind::Correction) {
         return None;
     }
+
     Some(Notice {
         version: 1,
         poll: facts.poll.to_owned(),
@@ -139,12 +139,13 @@ pub fn window<P>(kind: Kind, facts: &Facts<'_, P>) -> Option<Window> {
     let today = calendar.date_at(facts.now).ok()?;
     let course = facts.course;
     let days = |from: i64, until: i64| {
-        // The end is the first moment that is too late.
+        // The end time is exclusive.
         Some(Window {
             from: calendar.date_at(from).ok()?,
             until: calendar.date_at(until.saturating_sub(1)).ok()?,
         })
     };
+
     match kind {
         Kind::Meeting => days(course.announced()?.opens, course.ends()?),
         Kind::VotingOpens | Kind::Reminder => days(course.begins()?, course.ends()?),
@@ -165,10 +166,11 @@ pub fn window<P>(kind: Kind, facts: &Facts<'_, P>) -> Option<Window> {
     }
 }
 
-fn text(
+fn draft_part(
     kind: Kind,
     part: Part,
-    (facts, known): (&Facts<'_, Agenda>, &Known),
+    facts: &Facts<'_, Agenda>,
+    known: &Known,
     window: Option<Window>,
 ) -> String {
     let community = &facts.package.community;
@@ -302,12 +304,13 @@ fn matter(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> String {
 fn time(kind: Kind, facts: &Facts<'_, Agenda>, window: Option<Window>) -> String {
     let calendar = &facts.rules.calendar.value;
     let course = facts.course;
-    let both = |from: Option<i64>, until: Option<i64>| {
+    let format_range = |from: Option<i64>, until: Option<i64>| {
         let times = from
             .zip(until)
             .and_then(|(from, until)| Some((beginning(calendar, from)?, end(calendar, until)?)));
         times.map_or_else(|| GAP.to_owned(), |(from, until)| format!("{from} 至 {until}"))
     };
+
     let announced = course.announced();
     match kind {
         Kind::Meeting | Kind::VotingOpens | Kind::Reminder => {
@@ -316,7 +319,7 @@ fn time(kind: Kind, facts: &Facts<'_, Agenda>, window: Option<Window>) -> String
             } else {
                 course.begins()
             };
-            format!("投票时间：{}。", both(from, course.ends()))
+            format!("投票时间：{}。", format_range(from, course.ends()))
         }
         Kind::Extension => format!(
             "原定 {} 截止，延长到 {}。",
@@ -436,17 +439,19 @@ fn objections(
     } else {
         ""
     };
+
     let [name, place, phone] = [&known.name, &known.place, &known.phone].map(|text| or_gap(text));
     let convener = known.convener.name();
     // The public page takes objections only to what a step of the poll has published.
     let is_online = kind.names_digest() && known.access != OwnerAccess::Offline;
     let online = if is_online { "，或者在网上提出" } else { "" };
+
     format!(
         "有异议的，请在{until}前{later}向{convener}书面提出{online}。受理人：{name}；地点：{place}；电话：{phone}。每一条异议都会答复。"
     )
 }
 
-/// The rules of the owners on which the poll decides.
+/// Lists the governing documents that the poll votes on.
 fn drafts(package: &Agenda) -> String {
     let name = |item: &AgendaItem| match item {
         AgendaItem::Matter(AgendaMatter { subject: Subject::RulesOfProcedure, .. }) => {
@@ -487,7 +492,7 @@ fn election(package: &Agenda) -> Option<&CommitteeItem> {
     })
 }
 
-/// What the annex has of the candidates.
+/// Describes the contents of the candidates' attachment.
 fn profiles(package: &Agenda) -> &'static str {
     let has_photos = election(package)
         .is_some_and(|item| item.candidates.iter().any(|candidate| candidate.photo.is_some()));

@@ -1,5 +1,4 @@
-//! Drafts of notices of 2026: what follows from the poll stands in them, what only people know is a
-//! gap.
+//! Tests that drafts fill in what the poll determines and leave gaps for the rest.
 
 use jiff::civil::date;
 use yepiao_election::outcome::Subject;
@@ -97,7 +96,7 @@ fn part(notice: &Notice, part: Part) -> &str {
 }
 
 #[test]
-fn a_voting_that_begins_at_midnight_begins_on_its_first_day() {
+fn a_midnight_start_is_printed_as_the_start_of_the_first_day() {
     let meeting =
         draft(Kind::Meeting, &World::announced_from("2026-04-20T00:00:00+08:00").facts()).unwrap();
     assert_eq!(
@@ -107,9 +106,10 @@ fn a_voting_that_begins_at_midnight_begins_on_its_first_day() {
 }
 
 #[test]
-fn the_notice_of_the_meeting_says_what_the_poll_says() {
+fn meeting_notice_is_filled_in_from_the_poll() {
     let world = World::announced();
     let meeting = draft(Kind::Meeting, &world.facts()).unwrap();
+
     assert_eq!(meeting.names, [world.package.digest().unwrap()]);
     assert_eq!(meeting.window, Some(Window { from: date(2026, 4, 20), until: date(2026, 5, 10) }));
     assert_eq!(part(&meeting, Part::Title), "湖光小区业主大会会议公告");
@@ -123,9 +123,11 @@ fn the_notice_of_the_meeting_says_what_the_poll_says() {
     assert!(part(&meeting, Part::EffectOfSilence).contains("没有投票的"));
     assert!(part(&meeting, Part::PlaceAndWay).contains("vote.example.cn"));
     assert_eq!(part(&meeting, Part::Date), "2026年4月1日");
-    // It is whole but for what only people know.
+
+    // Only the details that staff must supply are missing.
     let faults = meeting.freeze().unwrap_err();
     assert_eq!(faults, [NoticeFault::Gap(Part::PlaceAndWay), NoticeFault::Gap(Part::Objections)]);
+
     let mut filled = meeting;
     for text in &mut filled.parts {
         text.text = text.text.replace(GAP, "小区门卫室");
@@ -134,7 +136,7 @@ fn the_notice_of_the_meeting_says_what_the_poll_says() {
 }
 
 #[test]
-fn what_the_service_knows_leaves_no_gap() {
+fn meeting_notice_has_no_gaps_when_contact_and_boxes_are_known() {
     let world = World::announced();
     let known = Known {
         name: "李大姐".into(),
@@ -143,12 +145,14 @@ fn what_the_service_knows_leaves_no_gap() {
         boxes: vec!["3栋门厅".into(), "社区服务站".into()],
         ..Known::default()
     };
+
     let meeting = draft_with(
         Kind::Meeting,
         &world.facts().with_package(&world.package.clone().into()),
         &known,
     )
     .unwrap();
+
     meeting.freeze().unwrap();
     assert!(part(&meeting, Part::PlaceAndWay).contains("投票箱在：3栋门厅、社区服务站。"));
     assert!(part(&meeting, Part::PlaceAndWay).contains("请打电话 0431-88881111，"));
@@ -196,7 +200,7 @@ fn the_boxes_are_opened_at_once_unless_the_voting_ends_at_midnight() {
 }
 
 #[test]
-fn candidates_of_one_name_are_called_as_on_the_ballot() {
+fn namesakes_are_labelled_as_on_the_ballot() {
     let mut world = World::announced();
     let candidate = |building: &str| {
         let own = serde_json::json!({
@@ -223,6 +227,7 @@ fn candidates_of_one_name_are_called_as_on_the_ballot() {
     };
     let labels = election.labels().join("、");
     world.package.items.insert(0, Item::Committee(election));
+
     let meeting = draft(Kind::Meeting, &world.facts()).unwrap();
     assert!(
         part(&meeting, Part::Matter).contains(&format!("候选人：{labels}。"))
@@ -243,7 +248,7 @@ fn candidates_of_one_name_are_called_as_on_the_ballot() {
 }
 
 #[test]
-fn every_kind_is_drafted_with_all_its_parts_or_comes_too_early() {
+fn a_draft_has_all_its_parts_once_the_poll_is_ready_for_it() {
     let world = World::announced();
     for kind in Kind::ALL {
         let mut facts = world.facts();
@@ -263,11 +268,13 @@ fn every_kind_is_drafted_with_all_its_parts_or_comes_too_early() {
             assert!(early && names(kind, &facts).is_none(), "{kind:?}");
             continue;
         };
+
         let gaps = |fault: &NoticeFault| matches!(fault, NoticeFault::Gap(_));
         assert!(made.faults().iter().all(gaps), "{kind:?}: {:?}", made.faults());
         assert_eq!(made.window, window(kind, &facts), "{kind:?}");
         assert_eq!(made.corrects.is_some(), kind == Kind::Correction);
     }
+
     let draft_only = World::new();
     for kind in [Kind::Roll, Kind::Meeting, Kind::Reminder, Kind::Counting] {
         assert_eq!(draft(kind, &draft_only.facts()), None, "{kind:?}");
@@ -277,12 +284,13 @@ fn every_kind_is_drafted_with_all_its_parts_or_comes_too_early() {
 }
 
 #[test]
-fn a_publication_hangs_for_its_whole_period() {
+fn roll_notice_states_the_full_display_period() {
     let mut world = World::new();
     world.act(
         "2026-03-02T10:00:00+08:00",
         Action::PublishRoll { roll: Digest::of(b"roll"), waiting_rows: 0 },
     );
+
     let roll = draft(Kind::Roll, &world.facts()).unwrap();
     assert_eq!(roll.names, [Digest::of(b"masked")], "people compare the list that they see");
     assert_eq!(

@@ -1,4 +1,4 @@
-//! Faults of a notice, with their codes and the words for people.
+//! Validation errors for notices, with their codes and messages.
 
 use yepiao_election::json::JsonFault;
 use yepiao_election::text::TextFault;
@@ -34,7 +34,7 @@ pub enum NoticeFault {
     /// The kind needs a window, or the window ends before it begins.
     #[error("the time window is missing or ends before it begins")]
     Window,
-    /// The kind publishes something by its digest, and names nothing; or too much.
+    /// A required digest is missing, or there are too many digests.
     #[error("the digest of what is published is missing")]
     Names,
     /// A correction without the notice that it corrects, or another notice with one.

@@ -224,6 +224,7 @@ impl Kind {
             }
             Self::Correction => &[],
         };
+
         let common = |part: &Part| {
             matches!(
                 part,
@@ -249,8 +250,8 @@ impl Kind {
         matches!(self, Self::Meeting | Self::VotingOpens | Self::Reminder | Self::Extension)
     }
 
-    /// The legal period for which it has to hang, or that has to pass between it and the announced
-    /// event.
+    /// The legal period for which it must be displayed, or that must pass before the event it
+    /// announces.
     pub const fn period(self) -> Option<LegalPeriod> {
         match self {
             Self::Roll => Some(LegalPeriod::Roll),
@@ -263,7 +264,7 @@ impl Kind {
 
     /// The first sentence of the part 法律依据. It has national law only; a draft adds the place's
     /// own. The articles of 指导规则 are known from secondary sources: the preparatory group
-    /// confirms them before the first notice hangs.
+    /// confirms them before the first notice is posted.
     pub const fn legal_basis(self) -> &'static str {
         match self {
             Self::GroupFormed | Self::CandidateMethod | Self::CallForCandidates => {

@@ -1,4 +1,4 @@
-//! What the service knows of a poll and a library's caller may not: drafts are filled in with it.
+//! Extra details for filling in drafts, which the service has but a library caller may not.
 
 use super::draft::GAP;
 use crate::convener::Convener;
@@ -15,7 +15,7 @@ pub enum OwnerAccess {
     Offline,
 }
 
-/// What the service knows beside the facts. Where it knows nothing, the draft has a gap.
+/// Additional details of a poll. Each missing one leaves a gap in the draft.
 #[derive(Debug, Clone, Default)]
 pub struct Known {
     /// Who signs the notice and takes objections.
@@ -28,7 +28,7 @@ pub struct Known {
     pub is_first_meeting: Option<bool>,
     /// The day on which the preparatory group was formed.
     pub formed: Option<jiff::civil::Date>,
-    /// Whom owners can turn to; empty if nobody was named yet, as the next two.
+    /// The owners' contact person. This and the next two fields are empty until one is named.
     pub name: String,
     /// Their phone number.
     pub phone: String,

@@ -1,11 +1,11 @@
 //! Public notices 公告: their kinds and parts, frozen texts with a digest, and the record of where
-//! they hung.
+//! they were posted.
 //!
-//! Why as data: disputes turn on whether the notice said how votes count, what silence means and
-//! where to object, and whether it hung long enough. So a text can be frozen only if it has all
-//! parts of its [`Kind`]. A frozen text is never changed; a [`Kind::Correction`] names the notice
-//! that it corrects. How long a notice hung is proved by [`posting`] entries with photos. Kinds and
-//! parts are those in use; the periods come from the rule set.
+//! Disputes turn on whether a notice explained the counting rules, the effect of not voting and
+//! where to object, and whether it was displayed long enough. A notice can therefore be frozen only
+//! if it has every part of its [`Kind`]. A frozen text never changes, and a [`Kind::Correction`]
+//! refers to it instead. [`posting`] entries with photos prove how long it was displayed. Kinds and
+//! parts follow common practice, and periods come from the rule set.
 
 mod basis;
 mod choice;
@@ -33,18 +33,18 @@ use yepiao_crypto::hash::Digest;
 use yepiao_election::jcs::{from_jcs, to_jcs};
 use yepiao_election::text::{TextFault, check_line, check_text};
 
-/// Characters of one part.
-const PART: usize = 20_000;
-/// Characters of a line: title, signature, date.
-const LINE: usize = 200;
-/// Digests that a notice names at most.
-const NAMED: usize = 20;
+/// The maximum length of a multi-line part.
+const MAX_PART_CHARS: usize = 20_000;
+/// The maximum length of a single-line part, such as the title.
+const MAX_LINE_CHARS: usize = 200;
+/// The maximum number of digests in a notice.
+const MAX_DIGESTS: usize = 20;
 
 /// A notice as it is frozen: canonical JSON (RFC 8785).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Notice {
-    /// Version of this form: 1.
+    /// The format version, currently 1.
     pub version: u32,
     /// The poll's uuid.
     pub poll: String,
@@ -62,7 +62,7 @@ pub struct Notice {
     pub corrects: Option<Digest>,
 }
 
-/// Local days, both counted in.
+/// An inclusive range of local dates.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Window {
@@ -78,7 +78,7 @@ pub struct Window {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct PartText {
-    /// Which.
+    /// The part that the text belongs to.
     pub part: Part,
     /// The text.
     pub text: String,
@@ -91,8 +91,7 @@ impl Notice {
         notice.faults().into_iter().next().map_or(Ok(notice), Err)
     }
 
-    /// Freezes the notice: its bytes, whose digest is printed on it and logged; or everything that
-    /// is missing.
+    /// Returns the canonical bytes, whose digest is printed and logged, or all validation errors.
     pub fn freeze(&self) -> Result<Vec<u8>, Vec<NoticeFault>> {
         let faults = self.faults();
         if faults.is_empty() {
@@ -108,6 +107,7 @@ impl Notice {
         if self.version != 1 {
             faults.push(NoticeFault::Version(self.version));
         }
+
         let out_of_order = self.parts.windows(2).filter_map(|pair| match pair {
             [a, b] if a.part >= b.part => Some(NoticeFault::Order(b.part)),
             _ => None,
@@ -117,31 +117,34 @@ impl Notice {
         faults.extend(
             self.kind.parts().into_iter().filter(|part| !given(part)).map(NoticeFault::Missing),
         );
+
         for PartText { part, text } in &self.parts {
             let checked = match part {
-                _ if part.is_one_line() => check_line(text, LINE),
+                _ if part.is_one_line() => check_line(text, MAX_LINE_CHARS),
                 _ if text.is_empty() => Err(TextFault::Empty),
-                _ => check_text(text, PART),
+                _ => check_text(text, MAX_PART_CHARS),
             };
             faults.extend(checked.err().map(|fault| NoticeFault::Text { part: *part, fault }));
             if text.contains(draft::GAP) {
                 faults.push(NoticeFault::Gap(*part));
             }
         }
+
         let needs_window = self.kind.parts().contains(&Part::TimeWindow);
         if self.window.map_or(needs_window, |window| window.until < window.from) {
             faults.push(NoticeFault::Window);
         }
-        if self.names.len() > NAMED || self.kind.names_digest() && self.names.is_empty() {
+        if self.names.len() > MAX_DIGESTS || self.kind.names_digest() && self.names.is_empty() {
             faults.push(NoticeFault::Names);
         }
         if self.corrects.is_some() != (self.kind == Kind::Correction) {
             faults.push(NoticeFault::Corrects);
         }
+
         faults
     }
 
-    /// The plain text as it is printed, a part after another, and below it what it names.
+    /// The notice as plain text: its parts, followed by the digests of the published documents.
     pub fn plain(&self) -> String {
         let mut text: String = self.parts.iter().map(|part| format!("{}\n\n", part.text)).collect();
         for digest in &self.names {

@@ -12,7 +12,7 @@ pub enum PeriodFault {
     /// The publication, or the time for comments, would end too early.
     #[error("it has to last to the end of {0} at least")]
     TooShort(Date),
-    /// The voting would begin before the notice has hung long enough (物业管理条例 14).
+    /// Voting would open before the notice period ends (物业管理条例 14).
     #[error("the voting may begin after {0} at the earliest")]
     BeginsTooEarly(Date),
     /// A date cannot be computed.
@@ -46,15 +46,14 @@ impl PeriodFault {
     }
 }
 
-/// The last day of the period that this kind needs, if it hangs from `posted` on; `None` if it
-/// needs none.
+/// The last day of the legal period for a notice posted on this date, if its kind has one.
 pub fn last_day(kind: Kind, posted: Date, rules: &Rules) -> Result<Option<Date>, CalendarFault> {
     let Some(period) = length(kind, rules) else { return Ok(None) };
     let calendar: &Calendar = &rules.calendar.value;
     calendar.last_day(posted, period).map(Some)
 }
 
-/// Like [`last_day`], but in a year whose holidays the rules lack, only weekends rest.
+/// Like [`last_day`], but skips only weekends in a year whose holidays are unknown.
 pub(crate) fn provisional_last_day(
     kind: Kind,
     posted: Date,
@@ -65,7 +64,7 @@ pub(crate) fn provisional_last_day(
         .transpose()
 }
 
-/// Checks the window of a notice that hangs from `posted` on.
+/// Checks the dates in a notice against the day on which it is posted.
 pub fn check(notice: &Notice, posted: Date, rules: &Rules) -> Result<(), PeriodFault> {
     let (Some(last_day), Some(window)) = (last_day(notice.kind, posted, rules)?, notice.window)
     else {
@@ -80,8 +79,8 @@ pub fn check(notice: &Notice, posted: Date, rules: &Rules) -> Result<(), PeriodF
     }
 }
 
-/// What holds if a notice is hung late. Its end does not simply move by the delay, because the
-/// printed one may follow a holiday.
+/// Explains what happens if a notice is posted late. The end does not simply move by the delay,
+/// because a holiday may already have extended the printed date.
 pub(super) fn describe_late_posting(kind: Kind, rules: &Rules) -> String {
     let Some(Period { count, unit }) = length(kind, rules) else { return String::new() };
     let unit = if unit == DayUnit::WorkingDays { "个工作日" } else { "天" };

@@ -1,7 +1,7 @@
-//! The posting log: where and when a notice hung, with photos as proof.
+//! The posting log: where and when a notice was displayed, with photos as proof.
 //!
-//! Entries are only added. A legal period begins when the notice hangs at the last of the required
-//! places, so that owners of every building have the whole time.
+//! The log is append-only. A legal period starts when the notice is posted at the last required
+//! location, so that every building's owners get the full period.
 
 use serde::{Deserialize, Serialize};
 use yepiao_crypto::hash::Digest;
@@ -30,7 +30,7 @@ pub struct Posting {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Seen {
-    /// 已张贴: it hangs.
+    /// 已张贴: on display.
     Hangs,
     /// 已脱落、被撕: it was gone.
     Gone,
@@ -51,44 +51,46 @@ impl Seen {
         }
     }
 
-    /// By its name.
+    /// Parses the stable name.
     pub fn of(word: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|seen| seen.word() == word)
     }
 }
 
-/// How a notice hung at the required places.
+/// A notice's status across the required locations.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PostingSummary {
-    /// Places without a photo of it hanging.
+    /// Locations without a photo of the posted notice.
     pub missing: Vec<String>,
-    /// Since when it hangs everywhere, UTC milliseconds; `None` while a place is missing.
+    /// When the last location got it, in UTC milliseconds. `None` while a location is missing.
     pub since: Option<i64>,
     /// Places where it was found gone or was taken down before `until`, and not seen hanging
     /// afterwards.
     pub interrupted: Vec<String>,
 }
 
-/// Summarises how `notice` hung at `places` up to `until` (UTC milliseconds).
+/// Summarises the postings of `notice` at `places` up to `until` (UTC milliseconds).
 pub fn hung(postings: &[Posting], notice: Digest, places: &[String], until: i64) -> PostingSummary {
-    let mut hung = PostingSummary { missing: Vec::new(), since: None, interrupted: Vec::new() };
+    let mut summary = PostingSummary { missing: Vec::new(), since: None, interrupted: Vec::new() };
     let mut since = None;
     for place in places {
-        let mut here: Vec<&Posting> = postings
+        let mut entries: Vec<&Posting> = postings
             .iter()
             .filter(|entry| entry.notice == notice && entry.place == *place && entry.at <= until)
             .collect();
-        here.sort_by_key(|entry| entry.at);
-        match here.iter().find(|entry| entry.seen == Seen::Hangs) {
+        entries.sort_by_key(|entry| entry.at);
+
+        match entries.iter().find(|entry| entry.seen == Seen::Hangs) {
             Some(first) => since = since.max(Some(first.at)),
-            None => hung.missing.push(place.clone()),
+            None => summary.missing.push(place.clone()),
         }
-        if here.last().is_some_and(|last| last.seen != Seen::Hangs) {
-            hung.interrupted.push(place.clone());
+        if entries.last().is_some_and(|last| last.seen != Seen::Hangs) {
+            summary.interrupted.push(place.clone());
         }
     }
-    if hung.missing.is_empty() {
-        hung.since = since;
+
+    if summary.missing.is_empty() {
+        summary.since = since;
     }
-    hung
+    summary
 }

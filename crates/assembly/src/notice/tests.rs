@@ -1,4 +1,4 @@
-//! Notices of an election of 2026, what they must not lack, and how they hung.
+//! Tests the validation, legal periods and posting log of notices.
 
 use jiff::civil::date;
 use yepiao_election::outcome::{Language, Subject};
@@ -29,7 +29,7 @@ fn notice(kind: Kind) -> Notice {
 }
 
 #[test]
-fn a_complete_notice_is_frozen_by_its_digest() {
+fn a_frozen_notice_round_trips_and_edits_change_its_digest() {
     for kind in Kind::ALL {
         let bytes = notice(kind).freeze().unwrap();
         assert_eq!(Notice::parse(&bytes), Ok(notice(kind)), "{kind:?}");
@@ -37,13 +37,14 @@ fn a_complete_notice_is_frozen_by_its_digest() {
         other.parts[0].text.push('。');
         assert_ne!(Digest::of(&other.freeze().unwrap()), Digest::of(&bytes));
     }
+
     let text = notice(Kind::Meeting).plain();
     assert!(text.starts_with("标题……\n\n致全体业主……"), "{text}");
     assert!(text.ends_with(&format!("防改码 {}\n", Digest::of(b"package"))), "{text}");
 }
 
 #[test]
-fn every_part_that_a_kind_needs_is_missed() {
+fn freezing_fails_when_any_required_part_is_missing() {
     for kind in Kind::ALL {
         for (index, part) in kind.parts().into_iter().enumerate() {
             let mut without = notice(kind);
@@ -51,18 +52,20 @@ fn every_part_that_a_kind_needs_is_missed() {
             assert_eq!(without.freeze(), Err(vec![NoticeFault::Missing(part)]), "{kind:?}");
         }
     }
-    // What disputes turn on stands in the notice of the meeting.
+
+    // The meeting notice needs every part, since disputes turn on it.
     let meeting = Kind::Meeting.parts();
     assert_eq!(meeting, Part::ALL);
 }
 
 #[test]
-fn what_would_mislead_is_refused() {
+fn rejects_malformed_notices() {
     let fault = |change: &dyn Fn(&mut Notice)| {
         let mut notice = notice(Kind::Meeting);
         change(&mut notice);
         notice.freeze().unwrap_err().remove(0)
     };
+
     assert_eq!(fault(&|notice| notice.names.clear()), NoticeFault::Names);
     assert_eq!(fault(&|notice| notice.window = None), NoticeFault::Window);
     let backwards = Window { from: date(2026, 5, 10), until: date(2026, 4, 20) };
@@ -75,12 +78,14 @@ fn what_would_mislead_is_refused() {
     assert_eq!(fault(&|notice| notice.corrects = Some(Digest::of(b"x"))), NoticeFault::Corrects);
     assert_eq!(fault(&|notice| notice.kind = Kind::Correction), NoticeFault::Corrects);
     assert_eq!(fault(&|notice| notice.version = 2), NoticeFault::Version(2));
+
     let hidden = fault(&|notice| notice.parts[3].text = "选聘\u{202e}物业".into());
     assert_eq!(hidden.to_string(), "matter has a hidden character, U+202E");
     assert_eq!(
         fault(&|notice| notice.parts[7].text.clear()).to_string(),
         "effect of silence is empty"
     );
+
     let bytes = notice(Kind::Meeting).freeze().unwrap();
     let text = String::from_utf8(bytes).unwrap();
     assert!(matches!(
@@ -94,7 +99,7 @@ fn what_would_mislead_is_refused() {
 }
 
 #[test]
-fn the_days_printed_are_enough_or_the_fault_says_which() {
+fn a_short_period_is_rejected_with_the_required_last_day() {
     let rules = rules();
     let rules = rules.rules();
     // Posted on Saturday 4 April: fifteen days end on Sunday the 19th, so on Monday the 20th
@@ -105,12 +110,14 @@ fn the_days_printed_are_enough_or_the_fault_says_which() {
         Err(PeriodFault::BeginsTooEarly(date(2026, 4, 20)))
     );
     assert_eq!(check(&notice(Kind::Meeting), date(2026, 4, 2), rules), Ok(()));
+
     let mut list = notice(Kind::Candidates);
     list.window = Some(Window { from: date(2026, 3, 23), until: date(2026, 3, 29) });
     assert_eq!(
         check(&list, date(2026, 3, 23), rules),
         Err(PeriodFault::TooShort(date(2026, 3, 30)))
     );
+
     list.window = Some(Window { from: date(2026, 3, 23), until: date(2026, 3, 30) });
     assert_eq!(check(&list, date(2026, 3, 23), rules), Ok(()));
     assert_eq!(last_day(Kind::Reminder, date(2026, 3, 23), rules), Ok(None));
@@ -118,7 +125,7 @@ fn the_days_printed_are_enough_or_the_fault_says_which() {
 }
 
 #[test]
-fn a_period_begins_where_the_notice_came_last() {
+fn a_notice_counts_as_posted_when_the_last_location_has_it() {
     let places = ["1栋公告栏".to_owned(), "2栋公告栏".to_owned()];
     let meeting = Digest::of(b"meeting");
     let entry = |place: usize, seen, at| Posting {
@@ -129,17 +136,20 @@ fn a_period_begins_where_the_notice_came_last() {
         photo: Digest::of(b"photo"),
         by: Person("li".into()),
     };
+
     let first = [entry(0, Seen::Hangs, 10)];
     assert_eq!(
         hung(&first, meeting, &places, 99),
         PostingSummary { missing: vec![places[1].clone()], since: None, interrupted: vec![] }
     );
+
     let all = [entry(1, Seen::Hangs, 30), entry(0, Seen::Hangs, 10), entry(1, Seen::Hangs, 40)];
     assert_eq!(hung(&all, meeting, &places, 99).since, Some(30));
-    // Photographed after the time in question: it did not hang yet.
+    // A photo taken after the cut-off time does not count.
     assert_eq!(hung(&all, meeting, &places, 20).missing, [places[1].clone()]);
     // Another notice on the same board is not this one.
     assert_eq!(hung(&all, Digest::of(b"other"), &places, 99).missing, places);
+
     let torn = [entry(0, Seen::Hangs, 10), entry(1, Seen::Hangs, 10), entry(1, Seen::Gone, 50)];
     assert_eq!(hung(&torn, meeting, &places, 99).interrupted, [places[1].clone()]);
     let again = [torn.as_slice(), &[entry(1, Seen::Hangs, 60)]].concat();
@@ -150,7 +160,7 @@ fn a_period_begins_where_the_notice_came_last() {
 }
 
 #[test]
-fn the_words_of_counting_follow_the_items() {
+fn counting_rules_state_the_majority_for_each_item() {
     let item = |subject, title: &str| {
         Item::Matter(MatterItem { subject, title: title.into(), text: String::new() })
     };
@@ -166,6 +176,7 @@ fn the_words_of_counting_follow_the_items() {
         rules: rules().digest(),
         roll: Digest::of(b"roll"),
     };
+
     assert_eq!(
         counting_words(Language::Chinese, &package),
         "按人数和专有部分面积分别计算。须由专有部分面积占比三分之二以上且人数占比三分之二以上的业主参与表决。\n\

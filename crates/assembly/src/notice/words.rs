@@ -1,4 +1,4 @@
-//! The sentences in which a notice must not be wrong: how votes are counted and what silence means.
+//! A notice's legally significant sentences: the counting rules and the effect of not voting.
 
 use yepiao_election::outcome::{Language, Majority};
 use yepiao_election::package::{Agenda, AgendaItem, CommitteeItem, Package};
@@ -21,6 +21,7 @@ pub(super) fn describe_counting(language: Language, package: &Agenda) -> String 
             "People and exclusive floor area are counted apart. At least two thirds of both have to take part.".to_owned()
         }
     };
+
     for item in &package.items {
         let title = item.title();
         let majority = item.subject().majority();
@@ -67,6 +68,7 @@ pub(super) fn counting_words_by_number(package: &Agenda) -> String {
             Majority::Special => "须经参与表决面积四分之三以上且人数四分之三以上同意",
         },
     };
+
     let mut groups: Vec<(&str, Vec<String>)> = Vec::new();
     for (number, rule) in (1_u32..).zip(package.items.iter().map(rule)) {
         match groups.iter_mut().find(|(known, _)| *known == rule) {
@@ -74,6 +76,7 @@ pub(super) fn counting_words_by_number(package: &Agenda) -> String {
             None => groups.push((rule, vec![number.to_string()])),
         }
     }
+
     let sentences =
         groups.iter().map(|(rule, numbers)| format!("第{}项，{rule}。", numbers.join("、")));
     std::iter::once(QUORUM.to_owned()).chain(sentences).collect()

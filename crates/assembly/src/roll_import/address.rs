@@ -1,9 +1,9 @@
-//! Tells by its look whether a cell names a flat, a building, or a record of some program.
+//! Guesses whether a cell holds a flat, a building or another system's record number.
 
 use super::value::width::tight;
 use super::value::{part, place, word};
 
-/// The most letters and digits in a row.
+/// The length of the longest run of ASCII letters and digits.
 pub(super) fn longest_run(text: &str) -> usize {
     text.split(|sign: char| !sign.is_ascii_alphanumeric()).map(str::len).max().unwrap_or(0)
 }
@@ -53,6 +53,7 @@ pub(super) fn split_behind_name(text: &str) -> Option<(String, [String; 3])> {
         let (name, building) = place::split_number(front.strip_suffix('号')?);
         (name, [place::building(building), place::stair(stair), rest.to_owned()])
     };
+
     let [building, _, room] = &flat;
     let is_certain = !front.is_empty()
         && !building.is_empty()

@@ -15,12 +15,12 @@ use super::reading::Reading;
 use super::value::{part, place};
 
 /// The least area of a house that is not called a villa, in 0.01 m².
-const HOUSE: u64 = 15_000;
+const MIN_HOUSE_AREA: u64 = 15_000;
 
-/// From how many characters on a room is a description.
+/// A room name this long is treated as a description.
 const LONG_ROOM: usize = 20;
-/// From how many homes on a file says how an estate names them.
-const SEVERAL: usize = 3;
+/// The number of homes needed to infer a naming pattern.
+const MIN_HOMES_FOR_PATTERN: usize = 3;
 
 fn is_home(draft: &Draft) -> bool {
     draft.likely_use() == UnitUse::Residential && !draft.address.room.is_empty()
@@ -37,6 +37,7 @@ pub(super) fn divide_behind_names(reading: &mut Reading) {
     {
         return;
     }
+
     let whole = reading
         .drafts
         .iter_mut()
@@ -45,6 +46,7 @@ pub(super) fn divide_behind_names(reading: &mut Reading) {
         whole.filter_map(|draft| Some((split_behind_name(&draft.address.room)?, draft))).collect();
     let has_one_name =
         divided.iter().map(|((name, _), _)| name).collect::<BTreeSet<_>>().len() == 1;
+
     for ((name, [building, stair, room]), draft) in divided {
         let street = name
             .split_once(['区', '县'])
@@ -61,9 +63,9 @@ pub(super) fn divide_behind_names(reading: &mut Reading) {
     }
 }
 
-/// Makes rows wait whose place is no flat's: a code, an area, a description. Without any building
-/// less is enough, because then the room is all that an owner finds the flat by. A single tower
-/// with rooms such as `501` is an estate.
+/// Flags rows whose address looks like a code, an area or a description. The test is stricter if
+/// the file has no buildings, because owners then find their flat by its room alone. A single tower
+/// with rooms such as `501` is valid.
 pub(super) fn doubt_odd_places(reading: &mut Reading, layouts: &[Layout]) {
     let is_unusual = |draft: &Draft| {
         let room = &draft.address.room;
@@ -76,21 +78,24 @@ pub(super) fn doubt_odd_places(reading: &mut Reading, layouts: &[Layout]) {
                 && room.is_ascii()
                 && !room.contains('-')
                 && !is_room_number(room)
-                && draft.area < Some(HOUSE))
+                && draft.area < Some(MIN_HOUSE_AREA))
     };
+
     let homes: Vec<&Draft> = reading.drafts.iter().filter(|draft| is_home(draft)).collect();
-    let lacks_buildings = homes.len() >= SEVERAL
+    let lacks_buildings = homes.len() >= MIN_HOMES_FOR_PATTERN
         && homes.iter().all(|draft| draft.room_typed || draft.address.building.is_empty());
-    let is_senseless = lacks_buildings
+    let are_most_unusual = lacks_buildings
         && homes
             .iter()
             .filter(|draft| draft.room_typed || is_unusual(draft))
             .count()
             .saturating_mul(2)
             > homes.len();
-    let is_tower =
-        homes.len() >= SEVERAL && homes.iter().all(|draft| draft.address.building.is_empty());
+
+    let is_tower = homes.len() >= MIN_HOMES_FOR_PATTERN
+        && homes.iter().all(|draft| draft.address.building.is_empty());
     reading.notes.extend(is_tower.then(Note::no_buildings));
+
     for draft in reading
         .drafts
         .iter_mut()
@@ -103,7 +108,7 @@ pub(super) fn doubt_odd_places(reading: &mut Reading, layouts: &[Layout]) {
         let is_odd = [building, stair, room].into_iter().any(|part| is_code(part))
             || is_area
             || room.chars().count() >= LONG_ROOM;
-        if is_odd || (is_senseless && is_home(draft) && is_unusual(draft)) {
+        if is_odd || (are_most_unusual && is_home(draft) && is_unusual(draft)) {
             let found = draft.address.to_string();
             draft.doubts.has_odd_place = true;
             draft.wait(RowCode::UnitMissing, Some(Field::Room), &found, Vec::new());
@@ -117,6 +122,7 @@ pub(super) fn name_by_parts(reading: &mut Reading, has_parts: bool) {
     let parts: BTreeSet<&String> =
         reading.drafts.iter().map(|draft| &draft.part).filter(|part| !part.is_empty()).collect();
     let parts: Vec<String> = parts.into_iter().cloned().collect();
+
     // The first part often has no name: `3栋` and `二期3栋`.
     let is_later = |part: &String| part.ends_with(['期', '区', '团']) && !part.ends_with("小区");
     let units = |named: bool| {
@@ -135,6 +141,7 @@ pub(super) fn name_by_parts(reading: &mut Reading, has_parts: bool) {
     {
         return;
     }
+
     for draft in reading.drafts.iter_mut().filter(|draft| !draft.part.is_empty()) {
         let own = &draft.address.building;
         let name = part::building_name(
@@ -143,6 +150,7 @@ pub(super) fn name_by_parts(reading: &mut Reading, has_parts: bool) {
         );
         let before = draft.address.to_string();
         draft.address.building.clone_from(&name);
+
         for correction in &mut draft.corrections {
             if correction.column == Field::Building {
                 correction.to.clone_from(&name);
@@ -154,6 +162,7 @@ pub(super) fn name_by_parts(reading: &mut Reading, has_parts: bool) {
             .corrections
             .retain(|correction| correction.column != Field::Building || correction.from != name);
     }
+
     reading.notes.insert(Note::parts(&parts));
 }
 
@@ -169,6 +178,7 @@ pub(super) fn divide_rooms_with_floors(reading: &mut Reading) {
         .filter(|draft| draft.address.room.matches('-').count() == 3);
     let divided: Option<Vec<_>> =
         rows.map(|draft| Some((place::address_with_floor(&draft.address.room)?, draft))).collect();
+
     for ([building, stair, room], draft) in divided.unwrap_or_default() {
         let before = std::mem::replace(&mut draft.address, UnitAddress { building, stair, room });
         let after = draft.address.to_string();
@@ -184,6 +194,7 @@ pub(super) fn add_levels(reading: &mut Reading) {
             && !draft.address.room.is_empty()
             && matches!(draft.likely_use(), UnitUse::Parking | UnitUse::Storage)
     };
+
     let mut levels: HashMap<&UnitAddress, String> = HashMap::new();
     let mut repeating = BTreeSet::new();
     for draft in reading.drafts.iter().filter(|draft| has_level(draft)) {
@@ -192,6 +203,7 @@ pub(super) fn add_levels(reading: &mut Reading) {
             repeating.insert(draft.address.building.clone());
         }
     }
+
     for draft in reading
         .drafts
         .iter_mut()
@@ -210,13 +222,17 @@ pub(super) fn find_villas(reading: &mut Reading) {
     for draft in reading.drafts.iter_mut().filter(|draft| !draft.address.building.is_empty()) {
         buildings.entry(draft.address.building.clone()).or_default().push(draft);
     }
+
     let mut count = 0_usize;
     for rows in buildings.into_values().filter(|rows| rows.iter().all(|draft| draft.roomless)) {
         let areas: BTreeSet<u64> = rows.iter().filter_map(|draft| draft.area).collect();
-        if areas.len() <= 1 && rows.iter().any(|draft| draft.villa || draft.area >= Some(HOUSE)) {
+        if areas.len() <= 1
+            && rows.iter().any(|draft| draft.villa || draft.area >= Some(MIN_HOUSE_AREA))
+        {
             count = count.saturating_add(rows.len());
             for draft in rows {
-                (draft.address.room, draft.villa) = (place::WHOLE_BUILDING.into(), true);
+                draft.address.room = place::WHOLE_BUILDING.into();
+                draft.villa = true;
                 draft.waits.retain(|wait| wait.code != RowCode::UnitMissing);
             }
         }

@@ -1,5 +1,5 @@
-//! Groups the rows that wait by their cause: 780 rows without an ID number are one question to a
-//! person, not 780.
+//! Groups the rows that need review by cause, so that 780 rows without an ID number raise one
+//! question instead of 780.
 
 use std::collections::BTreeMap;
 
@@ -13,10 +13,10 @@ use super::field::Field;
 use super::preview::Preview;
 use super::value::{owner, surname};
 
-/// Why rows wait, and which.
+/// A group of rows that need review for the same reason.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Cause {
-    /// Names the cause as long as rows wait for it. Says nothing about what stands in them.
+    /// A stable id for the cause, which reveals nothing about the rows' contents.
     pub id: String,
     /// The code of all rows.
     pub code: RowCode,
@@ -42,7 +42,8 @@ impl Cause {
             }
             _ => return None,
         };
-        // Words are stored unsealed, and a name or a sentence may have slipped into the column.
+
+        // Words are stored in clear, and a name or a sentence may have slipped into the column.
         let is_word = |text: &str| {
             text.chars().count() <= 12 && !(self.rows.len() == 1 && surname::is_full_name(text))
         };
@@ -58,8 +59,8 @@ impl Cause {
 type Key<'w> = (RowCode, Option<Field>, &'w str, Option<Topic>);
 
 impl Waiting {
-    /// Rows with the same key have the same answer. Only words tell rows apart that the roll does
-    /// not know; names and numbers differ from row to row.
+    /// Rows with the same key share an answer. The key includes unrecognised words, but not names
+    /// or numbers, which differ in every row.
     fn key(&self, topic: Option<Topic>) -> Key<'_> {
         let word = match (self.code, self.column) {
             (RowCode::ColumnUnknown, Some(_)) => self.found.trim(),
@@ -69,6 +70,7 @@ impl Waiting {
             (RowCode::IdMissing, _) if self.found == HIDDEN_NUMBER => HIDDEN_NUMBER,
             _ => "",
         };
+
         // The question is the same, whether the name or a remark says that the owner has died.
         let column = self.column.filter(|_| self.code != RowCode::OwnerDeceased);
         let is_about_number = matches!(topic, Some(Topic::OneNumber | Topic::NumberTwice));
@@ -84,12 +86,13 @@ fn id((code, column, word, topic): Key<'_>) -> String {
 }
 
 impl Preview {
-    /// Why rows wait, in the order in which people decide best.
+    /// The reasons why rows need review, in the best order for resolving them.
     pub fn causes(&self) -> Vec<Cause> {
         let mut causes: BTreeMap<Key<'_>, Vec<RowPosition>> = BTreeMap::new();
         for wait in &self.waiting {
             causes.entry(wait.key(self.topic(wait))).or_default().push(wait.at);
         }
+
         let cause = |(key, mut rows): (Key<'_>, Vec<RowPosition>)| {
             rows.dedup();
             let (code, column, word, _) = key;

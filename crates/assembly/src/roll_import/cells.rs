@@ -13,7 +13,7 @@ pub(super) struct Cells<'a> {
     pub(super) layout: &'a Layout,
     pub(super) habits: &'a Habits,
     line: &'a Line,
-    /// Texts that a person gave instead.
+    /// Manual corrections that override the cells.
     fixes: Vec<(Field, &'a str)>,
 }
 
@@ -66,6 +66,7 @@ impl<'a> Cells<'a> {
         if let Some((_, text)) = self.fixes.iter().rev().find(|(fixed, _)| *fixed == field) {
             return Cell::text(*text);
         }
+
         let mut cell = self.own_cell(field, Role::Whole);
         if matches!(field, Field::Name | Field::IdNumber | Field::Share) {
             // A missing number keeps its place, so that the others stay with their owners.
@@ -86,7 +87,7 @@ impl<'a> Cells<'a> {
         cell
     }
 
-    /// Of several columns the first with content.
+    /// The first non-empty cell among a field's columns.
     pub(super) fn own_cell(&self, field: Field, role: Role) -> Cell {
         let mut cells = self.with_role(field, role).map(|(_, cell)| cell);
         let first = cells.next().cloned().unwrap_or_default();
@@ -99,7 +100,7 @@ impl<'a> Cells<'a> {
         }
     }
 
-    /// What the file says against the row.
+    /// Any sign in the file that the row is no longer valid.
     pub(super) fn mark(&self) -> Option<Mark> {
         self.layout.marks.get(&self.line.number).copied()
     }
@@ -144,8 +145,9 @@ impl<'a> Cells<'a> {
 /// The numbers of a cell: divided by marks, and by spaces if every part is as long as a number.
 pub(super) fn numbers(cell: &Cell) -> Vec<String> {
     if !cell.is_empty() && cell.text.bytes().all(|byte| byte.is_ascii_alphanumeric()) {
-        return apart(cell.text.clone());
+        return split_joined_ids(cell.text.clone());
     }
+
     let text = width::plain(&cell.text.replace(['\n', '\r'], "、"));
     let mut numbers = Vec::new();
     for part in text.split(['、', ',', ';', '/', '|', '\\', '&', '和', '与', '及']) {
@@ -153,14 +155,14 @@ pub(super) fn numbers(cell: &Cell) -> Vec<String> {
         if words.len() > 1 && words.iter().all(|word| word.len() >= 15) {
             numbers.extend(words.into_iter().map(str::to_owned));
         } else if !words.is_empty() {
-            numbers.extend(apart(part.replace(' ', "")));
+            numbers.extend(split_joined_ids(part.replace(' ', "")));
         }
     }
     numbers
 }
 
 /// Splits two card numbers that were written together, if both check digits are right.
-fn apart(number: String) -> Vec<String> {
+fn split_joined_ids(number: String) -> Vec<String> {
     match number.split_at_checked(18) {
         Some((first, second)) if identity::is_card(second) && identity::is_card(first) => {
             vec![first.to_owned(), second.to_owned()]

@@ -49,7 +49,7 @@ impl Copies {
     pub(super) fn find(layouts: &[Layout], drafts: &[Draft]) -> Self {
         let mut tables: Vec<&[Draft]> =
             drafts.chunk_by(|first, second| first.at.table == second.at.table).collect();
-        // The table that says most is the original, wherever it stands.
+        // The most complete table is the original, wherever it is in the file.
         tables.sort_by_cached_key(|rows| {
             let count = |has: fn(&Owner) -> bool| {
                 rows.iter().flat_map(|draft| &draft.owners).filter(|owner| has(owner)).count()
@@ -68,6 +68,7 @@ impl Copies {
                 sheet,
             )
         });
+
         let mut copies = Self::default();
         let mut known: HashMap<Key<'_>, (&Draft, Option<&Owner>)> = HashMap::new();
         for rows in tables {
@@ -88,11 +89,14 @@ impl Copies {
                         .map(|(first, _)| first.at.table),
                 );
                 if entries(draft).all(|(key, owner)| {
-                    twin(key).is_some_and(|first| adds_nothing(*first, (draft, owner), other_areas))
+                    twin(key).is_some_and(|&(first, first_owner)| {
+                        adds_nothing(first, first_owner, draft, owner, other_areas)
+                    })
                 }) {
                     repeated.push(draft.at);
                 }
             }
+
             shared.sort_unstable();
             let most = shared
                 .chunk_by(usize::eq)
@@ -104,6 +108,7 @@ impl Copies {
                 copies.originals.insert(first.at.table, copies.original(*original));
                 copies.repeated.extend(repeated);
             }
+
             for draft in rows {
                 for (key @ [_, building, stair, room, name], owner) in entries(draft) {
                     // A second list often leaves out the part or the building.
@@ -130,6 +135,7 @@ impl Copies {
             reading
                 .skip(|draft| draft.at.table == *copy && self.repeated.contains(&draft.at), note);
         }
+
         let homes =
             reading.drafts.iter().filter(|draft| draft.likely_use() == UnitUse::Residential);
         let several =
@@ -142,6 +148,7 @@ impl Copies {
                 .or_default()
                 .insert((draft.part.clone(), draft.address.building.clone()));
         }
+
         for draft in reading
             .drafts
             .iter_mut()
@@ -161,7 +168,8 @@ impl Copies {
                 && !has_column
                 && layouts.get(original).is_some_and(|layout| layout.section.stair.is_empty())
             {
-                (draft.address.building, draft.titled) = (place::building(sheet(original)), true);
+                draft.address.building = place::building(sheet(original));
+                draft.titled = true;
             }
         }
     }
@@ -184,8 +192,10 @@ fn may_be_one_unit(layouts: &[Layout], first: &Draft, later: &Draft) -> bool {
 }
 
 fn adds_nothing(
-    (first, first_owner): (&Draft, Option<&Owner>),
-    (later, owner): (&Draft, Option<&Owner>),
+    first: &Draft,
+    first_owner: Option<&Owner>,
+    later: &Draft,
+    owner: Option<&Owner>,
     other_areas: bool,
 ) -> bool {
     let [first_number, number] = [first_owner, owner].map(|owner| owner?.identity.as_ref());

@@ -1,5 +1,5 @@
-//! What is known of a row that is not in, beyond its [`Waiting`]: enough to ask one question about
-//! it and to offer only answers that work.
+//! Extra details about a row under review, beyond its [`Waiting`], for asking one clear question
+//! and offering only answers that work.
 
 use std::fmt;
 
@@ -16,11 +16,11 @@ use super::preview::Preview;
 pub enum Topic {
     /// The file says that the row is no longer true.
     Outdated,
-    /// The row has a place, but no flat is called so.
+    /// The row's address does not look like a flat's.
     OddPlace,
     /// Several owners have one ID number between them.
     OneNumber,
-    /// One ID number stands with different names.
+    /// The same ID number appears under different names.
     NumberTwice,
 }
 

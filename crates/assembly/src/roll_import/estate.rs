@@ -9,7 +9,7 @@ pub const HIDDEN_NUMBER: &str = "****";
 /// What people said about earlier files, and what the stored roll shows.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Estate {
-    /// The meanings of words; of two for the same word the later holds.
+    /// The meanings of words. If a word appears twice, the later entry wins.
     pub words: Vec<WordMeaning>,
     /// Whether the roll names its buildings by parts. A file about one part then does so too.
     pub has_parts: bool,

@@ -113,7 +113,7 @@ impl Field {
         }
     }
 
-    /// Of a name in `--map`, Chinese or English.
+    /// Parses a field's Chinese or English name, as given to `--map`.
     pub fn named(text: &str) -> Option<Self> {
         let mut all = Self::TEMPLATE.into_iter().chain([Self::Address, Self::Ignored]);
         all.find(|field| field.key() == text || field.title() == text)

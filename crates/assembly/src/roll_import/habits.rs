@@ -1,5 +1,5 @@
-//! How a whole table is written. One cell cannot show it: stars in one ID number are a fault, stars
-//! in all of them are discretion.
+//! Conventions that only a whole table reveals. Asterisks in one ID number are an error, but
+//! asterisks in all of them are deliberate masking.
 
 use super::field::Field;
 use super::layout::{Layout, Role};
@@ -11,7 +11,7 @@ pub(super) struct Habits {
     pub(super) hides_numbers: bool,
     /// `89,56`.
     pub(super) decimal_comma: bool,
-    /// The building stands only in the first row of its block.
+    /// The building is written only in the first row of its block.
     pub(super) building_once: bool,
     /// So does the stair.
     pub(super) stair_once: bool,
@@ -32,6 +32,7 @@ impl Habits {
                 .zip(texts(index).skip(1))
                 .any(|(above, own)| !own.is_empty() && above == own)
         };
+
         let hidden = count(Field::IdNumber, identity::is_hidden);
         Self {
             hides_numbers: hidden >= 3

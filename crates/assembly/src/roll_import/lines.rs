@@ -74,6 +74,7 @@ pub(super) fn classify(layout: &Layout, line: &Line) -> LineKind {
     };
     let has_facts = own(Field::Area).any(|cell| area(&cell.text) != Area::Missing)
         || own(Field::IdNumber).any(is_id_number);
+
     // Explanations at the side of a table have examples too, but no heading.
     let headed = layout
         .columns
@@ -87,6 +88,7 @@ pub(super) fn classify(layout: &Layout, line: &Line) -> LineKind {
     {
         return LineKind::Example;
     }
+
     if !has_facts {
         let is_unit = |cell: &Cell| {
             let room = place::room(&cell.text);
@@ -103,6 +105,7 @@ pub(super) fn classify(layout: &Layout, line: &Line) -> LineKind {
                     && !is_count(&cell.text)
             });
         let has_unit = is_placed || own(Field::Room).chain(own(Field::Address)).any(is_unit);
+
         let has_name = own(Field::Name)
             .any(|cell| surname::is_full_name(&tight(&cell.text)) || owner::is_word(&cell.text));
         let is_total = line.cells.iter().any(|cell| is_sum(&tight(&cell.text)));
@@ -113,6 +116,7 @@ pub(super) fn classify(layout: &Layout, line: &Line) -> LineKind {
         {
             return LineKind::Title(title);
         }
+
         let is_label = |cell: &Cell| {
             let text = tight(&cell.text);
             text.ends_with(':') || NOTES.contains(&text.trim_end_matches('人'))
@@ -128,6 +132,7 @@ pub(super) fn classify(layout: &Layout, line: &Line) -> LineKind {
             return LineKind::Other;
         }
     }
+
     if is_row(layout, line) { LineKind::Row } else { LineKind::Other }
 }
 
@@ -175,6 +180,7 @@ fn is_row(layout: &Layout, line: &Line) -> bool {
     {
         return false;
     }
+
     if layout
         .of(Field::IdNumber)
         .filter_map(|column| line.cell(column))
@@ -182,8 +188,9 @@ fn is_row(layout: &Layout, line: &Line) -> bool {
     {
         return true;
     }
-    // Not what stands in remarks: those are about a row.
-    let spoken = line.cells.iter().enumerate().filter(|(column, cell)| {
+
+    // Ignore remarks, which describe a row and may contain any of these words.
+    let relevant = line.cells.iter().enumerate().filter(|(column, cell)| {
         let field = layout.columns.get(*column).and_then(|column| column.field);
         !cell.merged
             && !matches!(
@@ -191,10 +198,11 @@ fn is_row(layout: &Layout, line: &Line) -> bool {
                 Some(Field::Remark | Field::Certificate | Field::Guardian | Field::Representative)
             )
     });
-    let cells: Vec<String> = spoken
+    let cells: Vec<String> = relevant
         .map(|(_, cell)| tight(&cell.text).to_lowercase())
         .filter(|text| !text.is_empty())
         .collect();
+
     let mut places = layout
         .of(Field::Room)
         .chain(layout.of(Field::Address))
@@ -204,6 +212,7 @@ fn is_row(layout: &Layout, line: &Line) -> bool {
     let identified = places
         .any(|cell| !cell.merged && !cell.is_blank() && !is_sum(&tight(&cell.text).to_lowercase()))
         && names.any(|cell| !cell.merged && cell.text.trim().starts_with(char::is_alphabetic));
+
     // A number under the areas and nothing else, not even a cell merged with the line above: their
     // sum.
     let bare = cells.len() == 1
@@ -236,6 +245,7 @@ fn is_heading(layout: &Layout, line: &Line) -> bool {
     if layout.of(Field::Area).filter_map(|column| line.cell(column)).any(measured) {
         return false;
     }
+
     let own =
         layout.columns.iter().zip(&line.cells).filter(|(_, cell)| !cell.merged && !cell.is_blank());
     let (same, other): (Vec<_>, Vec<_>) =

@@ -1,13 +1,14 @@
 //! Reads the spreadsheet of a housing office into the rows of a roll. Takes bytes, not files.
 //!
-//! Why so much care: an owner who is lost between the spreadsheet and the roll loses the vote, and
-//! one who is counted twice has two. So nothing is left out silently and each assumption is a
-//! [`Note`].
-//! A row is *in*, *corrected* (only if the correction is certain, and always shown), or *waiting*
-//! for a person, with a code that says why. [`read()`] turns bytes into cells, [`recognise`] finds
-//! the columns, [`preview()`] makes the roll. People's decisions are data and are applied again
-//! every time. Rows that only the developer or the property company can complete go out as a
-//! workbook ([`questions()`]) and come back as [`answers()`].
+//! An owner who is lost during import loses their vote, and one who is counted twice gets two.
+//! Nothing is therefore dropped silently, and each assumption is reported as a [`Note`]. A row is
+//! accepted, corrected (only when certain, and always reported), or *waiting* for review with a
+//! reason code.
+//!
+//! [`read()`] turns bytes into cells, [`recognise`] finds the columns, and [`preview()`] builds the
+//! roll. Reviewers' decisions are stored and reapplied each time. Rows that only the developer or
+//! the property company can complete are exported as a workbook ([`questions()`]) and read back
+//! with [`answers()`].
 
 mod address;
 mod buildings;

@@ -6,8 +6,8 @@ use yepiao_election::language::Text;
 
 use super::field::Field;
 
-/// Most names in one sentence.
-const LISTED: usize = 20;
+/// The maximum number of names listed in one sentence.
+const MAX_LISTED: usize = 20;
 
 /// An assumption about a file.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -24,9 +24,9 @@ pub struct Note {
 
 /// Names in quotes, in Chinese and in English.
 fn listed(names: &[String]) -> Text<String> {
-    let quoted = names.iter().take(LISTED).map(|name| format!("“{name}”"));
+    let quoted = names.iter().take(MAX_LISTED).map(|name| format!("“{name}”"));
     let quoted: Vec<String> =
-        quoted.chain((names.len() > LISTED).then(|| "…".to_owned())).collect();
+        quoted.chain((names.len() > MAX_LISTED).then(|| "…".to_owned())).collect();
     [quoted.concat(), quoted.join(", ")]
 }
 
@@ -107,9 +107,9 @@ impl Note {
 
     pub(super) fn characters_private(name: &str, lines: &[u32]) -> Self {
         let [zh, en] = sheet(name);
-        let numbers = lines.iter().take(LISTED).map(u32::to_string);
+        let numbers = lines.iter().take(MAX_LISTED).map(u32::to_string);
         let numbers: Vec<String> =
-            numbers.chain((lines.len() > LISTED).then(|| "…".to_owned())).collect();
+            numbers.chain((lines.len() > MAX_LISTED).then(|| "…".to_owned())).collect();
         Self::warning(
             "characters_private",
             format!(

@@ -25,6 +25,7 @@ pub(super) fn compare(drafts: &mut [Draft]) {
         }
     }
     names.retain(|_, names| names.len() > 1);
+
     for draft in drafts.iter_mut() {
         let numbers = draft
             .owners
@@ -34,6 +35,7 @@ pub(super) fn compare(drafts: &mut [Draft]) {
         let Some(number) = numbers.into_iter().find(|number| names.contains_key(number)) else {
             continue;
         };
+
         let at = draft.at;
         let others = rows
             .get(&number)
@@ -43,7 +45,7 @@ pub(super) fn compare(drafts: &mut [Draft]) {
             .filter(|other| *other != at)
             .take(OTHERS)
             .collect();
-        // Not to be confirmed: the roll could not hold it.
+        // This cannot be confirmed, because the roll allows only one name per ID number.
         draft.wait_firmly(RowCode::TwoOwnersUnclear, Field::IdNumber, &number, others);
         draft.doubts.disputed_number = Some(number);
     }

@@ -17,7 +17,7 @@ use super::field::Field;
 use super::layout::{tells_change, tells_newcomer};
 use super::preview::{Preview, Row};
 
-/// Most rows that one question shows.
+/// The maximum number of rows shown in one question.
 const MAX_SHOWN: usize = 6;
 /// Keeps the place of an owner without a number, so that the other numbers stay with their owners.
 const NO_NUMBER: &str = "无";
@@ -70,7 +70,7 @@ pub struct Offer {
     /// What is recorded as the reason.
     pub reason: &'static str,
     pub decisions: Vec<Decision>,
-    /// Whether it may be given for other questions without a look at each.
+    /// Whether it can be applied to similar questions in bulk.
     repeats: bool,
 }
 
@@ -217,6 +217,7 @@ impl Preview {
             let numbers: Vec<&str> = row.owners.iter().filter_map(number_of).collect();
             [String::new(), shown(Some(Field::IdNumber), &numbers.join("、"))]
         });
+
         let is_read = !row.owners.is_empty()
             && (row.doubts.other_names.is_empty() || written_names.is_empty());
         let names = if is_read { list_names(row).join("、") } else { written_names };
@@ -283,6 +284,7 @@ impl Preview {
             };
             self.may_confirm(at, wait.code).then_some(offer)
         };
+
         let mut offers = Vec::new();
         match (wait.code, self.topic(wait)) {
             (_, Some(Topic::OddPlace)) => {
@@ -351,6 +353,7 @@ impl Preview {
             }
             _ => offers.extend(confirmed(OfferKind::Confirm)),
         }
+
         offers.push(offer_leaving_out(at));
         Some(Question { at, rows: vec![at], offers })
     }
@@ -373,6 +376,7 @@ impl Preview {
                     ..Offer::new("drop", OfferKind::DropRow, vec![leave_out(at)])
                 },
             }];
+
             let still_true = Offer::new(
                 "confirm",
                 OfferKind::Confirm,
@@ -396,6 +400,7 @@ impl Preview {
         let is_newcomer = |row: &OpenRow| tells_newcomer(&row.remarks, &list_names(row).concat());
         let has_one_newcomer = rows.iter().filter(|(_, row)| is_newcomer(row)).count() == 1;
         let has_one_owner = rows.iter().all(|(_, row)| list_names(row) == list_names(first));
+
         let mut offers = Vec::new();
         // With many rows the columns are misread, and one click must not leave them all out.
         for (position, (kept, row)) in
@@ -411,6 +416,7 @@ impl Preview {
                 (false, true) => "已经过户",
                 (false, false) => "不是现在的业主",
             };
+
             // Beside a third row, the new owner may have a co-owner.
             let repeats = matches_remark && rows.len() == 2;
             let position = Some(position);
@@ -424,6 +430,7 @@ impl Preview {
                 ..offer
             });
         }
+
         let repeats = rows.len() <= MAX_SHOWN
             && !rows.iter().any(|(_, row)| tells_change(&row.remarks) || is_newcomer(row));
         let confirmed = || all.iter().map(|at| confirm(*at, RowCode::UnitTwice));
@@ -449,6 +456,7 @@ impl Preview {
                 Offer { area: Some(area), repeats: false, ..offer }
             }));
         }
+
         for (position, (dropped, row)) in
             rows.iter().enumerate().take(MAX_SHOWN).filter(|_| rows.len() > 2)
         {
@@ -465,6 +473,7 @@ impl Preview {
                 ..offer
             });
         }
+
         Some(Question { at, rows: all.iter().copied().take(MAX_SHOWN).collect(), offers })
     }
 
@@ -475,6 +484,7 @@ impl Preview {
                 by_number.entry(number).or_default().push((at, row));
             }
         }
+
         let ask = |at: &RowPosition| {
             let number = self.open_row(*at)?.doubts.disputed_number.as_deref()?;
             Some(self.ask_about_number(*at, number, &by_number.remove(number)?))
@@ -498,6 +508,7 @@ impl Preview {
                 }
             }
         }
+
         let take_from_all_but = |name: Option<&str>| -> Vec<Decision> {
             let loses = |owner: &Owner| has_number(owner) && Some(owner.name.as_str()) != name;
             let rows = rows.iter().filter(|(_, row)| row.owners.iter().any(loses));
@@ -509,6 +520,7 @@ impl Preview {
             })
             .collect()
         };
+
         let may_be_one =
             rows.iter().all(|(own, row)| row.owners.len() == 1 && self.may_rename(*own));
         let mut offers = Vec::new();
@@ -533,6 +545,7 @@ impl Preview {
                 });
             }
         }
+
         offers.sort_by_key(|offer| offer.kind == OfferKind::SamePerson);
         offers.extend([
             Offer::new("no_number", OfferKind::NoNumber, take_from_all_but(None)),
@@ -541,6 +554,7 @@ impl Preview {
         for offer in &mut offers {
             offer.repeats = false;
         }
+
         let shown: BTreeSet<RowPosition> = people.iter().map(|(_, own)| *own).chain([at]).collect();
         Question { at, rows: shown.into_iter().collect(), offers }
     }

@@ -52,7 +52,7 @@ pub struct Row {
 pub struct Preview {
     /// The tables that were read and their columns: to be shown, and corrected by a [`Mapping`].
     pub layouts: Vec<Layout>,
-    /// Right holders of all rows that are in.
+    /// The right holders of all accepted rows.
     pub taken: Vec<ImportedHolder>,
     /// Rows that wait, with every reason; sorted.
     pub waiting: Vec<Waiting>,
@@ -63,8 +63,7 @@ pub struct Preview {
     pub held: Vec<RowPosition>,
     /// Automatic corrections; sorted.
     pub corrected: Vec<Correction>,
-    /// Lines below the headings that are no rows: sums, titles, examples, tenants, rows of a copied
-    /// sheet.
+    /// Lines below the headings that were skipped: totals, titles, examples, tenants and copies.
     pub skipped: Vec<RowPosition>,
     /// Rows that a person left out.
     pub left_out: Vec<RowPosition>,
@@ -73,7 +72,7 @@ pub struct Preview {
     /// Columns that no sheet has and whose content was taken for granted: use by place, basis by
     /// certificate.
     pub assumed: Vec<Field>,
-    /// The roll of what is in.
+    /// The roll built from the accepted rows.
     pub roll: Result<Roll, Vec<RollFault>>,
 }
 
@@ -101,6 +100,7 @@ pub fn preview_for_estate(
     settle_marks(&mut layouts, today);
     let decided = DecisionsByRow::new(decisions);
     let mut reading = Reading::of(book, &layouts, &decided, estate, today);
+
     buildings::divide_rooms_with_floors(&mut reading);
     buildings::divide_behind_names(&mut reading);
     buildings::name_by_parts(&mut reading, estate.has_parts);
@@ -108,6 +108,7 @@ pub fn preview_for_estate(
     buildings::find_villas(&mut reading);
     buildings::doubt_odd_places(&mut reading, &layouts);
     units::compare(&mut reading);
+
     // A decision may turn a row into one that is dropped below: a parking space without an area, or
     // a repetition.
     let mut used = decided.list_used(&reading.drafts);
@@ -117,6 +118,7 @@ pub fn preview_for_estate(
             Note::parking_without_area,
         );
     }
+
     let is_assumed = |draft: &&Draft| {
         draft.purpose.is_none() && !draft.waits.iter().any(|wait| wait.column == Some(Field::Use))
     };
@@ -124,24 +126,27 @@ pub fn preview_for_estate(
     reading.notes.extend(
         layouts.iter().any(|layout| !layout.has(Field::AreaBasis)).then(Note::basis_assumed),
     );
+
     let Reading { mut drafts, mut skipped, left_out, notes } = reading;
     skipped.sort_unstable();
     if let Some(first) = layouts.first_mut() {
         first.notes.extend(notes);
     }
+
     let mut waiting = unknown_columns(&layouts, &decided);
     numbers::compare(&mut drafts);
     let (repeated, held) = units::settle(&mut drafts);
 
     used.extend(decided.list_used(&drafts));
     let unused = decided.unused(&used, &left_out, &waiting, &layouts);
+
     let mut corrected: Vec<Correction> = repeated;
     let mut taken = Vec::with_capacity(drafts.len());
     let mut rows = Vec::new();
     for mut draft in drafts {
-        assume(&mut draft, &layouts);
-        let is_in = draft.waits.is_empty() && !held.contains(&draft.at);
-        if is_in {
+        fill_defaults(&mut draft, &layouts);
+        let is_accepted = draft.waits.is_empty() && !held.contains(&draft.at);
+        if is_accepted {
             taken.extend(holders(&draft));
         } else {
             let names = draft.owners.iter().map(|owner| owner.name.clone()).collect();
@@ -159,9 +164,11 @@ pub fn preview_for_estate(
         waiting.append(&mut draft.waits);
         corrected.append(&mut draft.corrections);
     }
+
     waiting.sort();
     corrected.sort();
     rows.sort_by_key(|row| row.at);
+
     let holders: Vec<&HolderRow> = taken.iter().map(|taken| &taken.row).collect();
     let assumed = [Field::Use, Field::AreaBasis]
         .into_iter()
@@ -214,6 +221,7 @@ impl Preview {
         if let Some(row) = self.rows.iter().find(|row| row.at == at) {
             return Some(row.unit.clone());
         }
+
         let cells = self.cells(book, at)?;
         let text = |field| {
             cells
@@ -235,10 +243,11 @@ impl Preview {
 
 /// Fills in use and basis of the area, which a roll needs: use by the place's name, basis by
 /// whether there is a certificate. Shown as a correction if the file has such a column.
-fn assume(draft: &mut Draft, layouts: &[Layout]) {
+fn fill_defaults(draft: &mut Draft, layouts: &[Layout]) {
     let has = |field| layouts.get(draft.at.table).is_some_and(|layout| layout.has(field));
     let use_column = has(Field::Use);
     let basis_column = has(Field::AreaBasis);
+
     if draft.purpose.is_none() {
         let purpose = draft.likely_use();
         draft.purpose = Some(purpose);
@@ -246,6 +255,7 @@ fn assume(draft: &mut Draft, layouts: &[Layout]) {
             draft.correct(Field::Use, "", word::purpose_word(purpose), Repair::UseAssumed);
         }
     }
+
     if draft.basis.is_none() {
         let basis =
             if draft.certificate.is_empty() { AreaBasis::Contract } else { AreaBasis::Register };

@@ -23,16 +23,16 @@ use super::value::width::{plain, tight};
 const CODE: &str = "编号";
 /// Heading of the verdicts.
 const VERDICT: &str = "或者选一个答复";
-/// What stands before the title of a column to fill in.
+/// The heading prefix of a column to fill in.
 const FILL: &str = "请填：";
 /// The row is right as it is.
 const RIGHT: &str = "没有错";
 /// The row does not belong into the roll.
 const WRONG: &str = "这一行要删除";
 /// Characters of the file's digest in a code.
-const MARK: usize = 6;
-/// In how many lines the headings are searched.
-const HEAD: usize = 20;
+const DIGEST_PREFIX_CHARS: usize = 6;
+/// The number of lines searched for headings.
+const HEADING_SEARCH_LINES: usize = 20;
 
 /// What the people who have the data say about a row.
 #[derive(Clone, PartialEq, Eq)]
@@ -101,7 +101,12 @@ fn question(wait: &Waiting) -> &'static str {
 /// The code of a row in the workbook: `R1-17-3fa91c`. Begins with a letter, so that no spreadsheet
 /// takes it for a date.
 fn code_of(at: RowPosition, file: &str) -> String {
-    format!("R{}-{}-{}", at.table.saturating_add(1), at.line, file.get(..MARK).unwrap_or(file))
+    format!(
+        "R{}-{}-{}",
+        at.table.saturating_add(1),
+        at.line,
+        file.get(..DIGEST_PREFIX_CHARS).unwrap_or(file)
+    )
 }
 
 /// Row and mark of a code.
@@ -126,12 +131,14 @@ pub fn questions(
     for wait in preview.waiting.iter().filter(|wait| wanted.contains(&wait.at)) {
         reasons.entry(wait.at).or_default().push(wait);
     }
+
     // Columns that nobody understood are the importer's question.
     let rows = preview.rows.iter().filter_map(|row| Some((row, reasons.get(&row.at)?)));
     let rows: Vec<(&Row, &Vec<&Waiting>)> = rows.collect();
     let all: BTreeSet<Field> = rows.iter().flat_map(|(_, reasons)| fields(reasons)).collect();
+
     let mut workbook = Workbook::new();
-    // Otherwise the time of making would stand in it.
+    // A fixed creation time keeps the output deterministic.
     workbook.set_properties(
         &DocProperties::new().set_creation_datetime(&ExcelDateTime::from_ymd(2026, 1, 1)?),
     );
@@ -149,8 +156,7 @@ fn write(
     all: &[Field],
     file: &str,
 ) -> Result<(), XlsxError> {
-    // A text stays a text, also after somebody has clicked into its cell: no formula begins from a
-    // name.
+    // Force text format, so that a name never becomes a formula, even when its cell is edited.
     let text = Format::new().set_num_format("@").set_quote_prefix();
     let heading = text.clone().set_bold().set_text_wrap();
     let soft = text.clone().set_font_color(Color::Gray);
@@ -158,6 +164,7 @@ fn write(
         .set_num_format("@")
         .set_background_color(Color::RGB(0x00FF_F2B3))
         .set_border(FormatBorder::Thin);
+
     sheet.set_name("请补填")?;
     sheet.write_string_with_format(
         0,
@@ -165,6 +172,7 @@ fn write(
         "请填黄色的格子，填好后把这份文件发回来。“编号”请不要改。",
         &text.clone().set_bold(),
     )?;
+
     let known = [
         (CODE, 16),
         ("楼栋", 8),
@@ -182,6 +190,7 @@ fn write(
         sheet.write_string_with_format(1, column, title, &heading)?;
         sheet.set_column_width(column, width)?;
     }
+
     let verdict = u16::try_from(known.len().saturating_add(all.len())).unwrap_or(u16::MAX);
     for (line, (row, reasons)) in (2_u32..).zip(rows) {
         let questions: Vec<&str> = reasons.iter().copied().map(question).collect();
@@ -203,6 +212,7 @@ fn write(
             &questions.join("；"),
             &found,
         ];
+
         for (column, cell) in (0_u16..).zip(cells) {
             sheet.write_string_with_format(
                 line,
@@ -211,6 +221,7 @@ fn write(
                 if column == 0 { &soft } else { &text },
             )?;
         }
+
         let wanted: BTreeSet<Field> = fields(reasons).collect();
         for (column, field) in (u16::try_from(known.len()).unwrap_or(u16::MAX)..).zip(all) {
             if wanted.contains(field) {
@@ -219,6 +230,7 @@ fn write(
         }
         sheet.write_blank(line, verdict, &empty)?;
     }
+
     let last = u32::try_from(rows.len()).unwrap_or(u32::MAX).saturating_add(1).max(2);
     sheet.add_data_validation(
         2,
@@ -238,13 +250,14 @@ pub fn answers(book: &Book, file: &str) -> Result<Vec<RowAnswer>, AnswersFault> 
     let mut asked = false;
     let mut others = false;
     for sheet in &book.sheets {
-        let headed = sheet.lines.iter().take(HEAD).enumerate();
+        let headed = sheet.lines.iter().take(HEADING_SEARCH_LINES).enumerate();
         let Some((head, headings)) = headed
             .map(|(index, line)| (index, Headings::of(line)))
             .find(|(_, own)| own.code.is_some())
         else {
             continue;
         };
+
         for line in sheet.lines.iter().skip(head.saturating_add(1)) {
             let code = headings
                 .code
@@ -252,13 +265,14 @@ pub fn answers(book: &Book, file: &str) -> Result<Vec<RowAnswer>, AnswersFault> 
                 .and_then(|cell| row_of(&cell.text));
             let Some((at, mark)) = code else { continue };
             asked = true;
-            if file.get(..MARK) == Some(mark.as_str()) {
+            if file.get(..DIGEST_PREFIX_CHARS) == Some(mark.as_str()) {
                 all.extend(headings.answer(at, line));
             } else {
                 others = true;
             }
         }
     }
+
     match (all.is_empty(), others, asked) {
         (false, ..) => Ok(all),
         (true, true, _) => Err(AnswersFault::OtherFile),
@@ -288,7 +302,7 @@ impl Headings {
     }
 
     fn answer(&self, at: RowPosition, line: &Line) -> Option<RowAnswer> {
-        // A date was a room or a share once; which, nobody knows any more.
+        // Ignore cells that were converted to dates, since the original room or share is lost.
         let text = |column: usize| {
             line.cell(column).filter(|cell| cell.kind != Kind::Date).map(|cell| plain(&cell.text))
         };
@@ -327,12 +341,13 @@ mod tests {
     }
 
     #[test]
-    fn what_is_filled_in_comes_back() {
+    fn reads_answers_back_from_a_completed_workbook() {
         let preview = of(
             "1,1,101,50,张三,\n1,1,102,,李四,990104196705178472\n1,1,103,50,王五,99010419781216883X\n",
         );
         let mut book = read(&asked(&preview)).unwrap();
         assert_eq!(answers(&book, FILE).err(), Some(AnswersFault::Empty));
+
         let lines = &mut book.sheets[0].lines;
         let titles: Vec<String> = lines[1].cells.iter().map(|cell| cell.text.clone()).collect();
         assert_eq!(
@@ -347,17 +362,20 @@ mod tests {
             ]
         );
         assert_eq!((lines.len(), lines[2].cells[4].text.as_str()), (4, "张三"));
+
         for line in &mut lines[2..] {
             line.cells.resize(10, Cell::default());
         }
         lines[2].cells[8] = Cell::text(" 990104194702218134 ");
         lines[3].cells[9] = Cell::text(WRONG);
         lines.swap(2, 3);
+
         let answered = answers(&book, FILE).unwrap_or_default();
         let at = |line| RowPosition { table: 0, line };
         assert!(answered[0] == RowAnswer { at: at(3), texts: Vec::new(), verdict: Some(false) });
         let number = (Field::IdNumber, "990104194702218134".to_owned());
         assert!(answered[1] == RowAnswer { at: at(2), texts: vec![number], verdict: None });
+
         assert_eq!(answers(&book, "ffffffff").err(), Some(AnswersFault::OtherFile));
         assert_eq!(
             answers(&read("房号,姓名\n1,2\n".as_bytes()).unwrap(), FILE).err(),
@@ -366,16 +384,18 @@ mod tests {
     }
 
     #[test]
-    fn no_formula_begins_from_a_name() {
+    fn names_are_never_exported_as_formulas() {
         let preview = of("1,1,101,50,=1+1,\n1,1,102,50,@SUM(A1),\n1,1,+103,50,-2,\n");
         let bytes = asked(&preview);
         let mut parts = zip::ZipArchive::new(std::io::Cursor::new(&bytes)).unwrap();
         let mut text = String::new();
         parts.by_name("xl/worksheets/sheet1.xml").unwrap().read_to_string(&mut text).unwrap();
         assert!(!text.contains("<f>") && !text.contains("<f "));
+
         text.clear();
         parts.by_name("xl/styles.xml").unwrap().read_to_string(&mut text).unwrap();
         assert!(text.contains("quotePrefix=\"1\""));
+
         let lines = read(&bytes).unwrap().sheets.remove(0).lines;
         let cells: Vec<String> = lines
             .iter()

@@ -20,7 +20,7 @@ use super::sheet::{Book, Line};
 use super::value::{identity, owner};
 
 /// Most example rows of a template. With more, somebody copied the mark along with the row.
-const EXAMPLES: usize = 4;
+const MAX_EXAMPLE_ROWS: usize = 4;
 
 /// What a row says of its owner rather than of the flat.
 const OWNERS_FIELDS: [Field; 7] = [
@@ -58,6 +58,7 @@ impl Reading {
             }
             reading
         };
+
         let mut reading = read(decided);
         if layouts.len() > 1 {
             // Copies are found in the file as it came: a row that somebody corrects must not come
@@ -67,6 +68,7 @@ impl Reading {
             Copies::find(layouts, &original.as_ref().unwrap_or(&reading).drafts)
                 .apply(layouts, &mut reading);
         }
+
         let titled: BTreeSet<&String> = reading
             .drafts
             .iter()
@@ -78,6 +80,7 @@ impl Reading {
                 &titled.into_iter().cloned().collect::<Vec<_>>(),
             ));
         }
+
         reading.left_out = reading
             .drafts
             .extract_if(.., |draft| decided.leaves_out(draft.at))
@@ -102,9 +105,10 @@ impl Reading {
             .map(|(_, kind)| kind)
             .filter(|kind| **kind == LineKind::Example)
             .collect();
-        if examples.len() > EXAMPLES {
+        if examples.len() > MAX_EXAMPLE_ROWS {
             examples.into_iter().for_each(|kind| *kind = LineKind::Row);
         }
+
         let of_kind =
             |wanted| lines.iter().filter(move |(_, kind)| *kind == wanted).map(|(line, _)| *line);
         let habits = Habits::of(layout, &of_kind(LineKind::Row).collect::<Vec<_>>());
@@ -113,6 +117,7 @@ impl Reading {
         self.note(of_kind(LineKind::Example).count(), Note::examples);
         self.notes.extend(habits.hides_numbers.then(|| Note::numbers_hidden(accepts_hidden)));
         self.notes.extend(habits.decimal_comma.then(Note::decimal_comma));
+
         let mut section = layout.section.clone();
         let mut above = RowAbove::default();
         let first =
@@ -146,6 +151,7 @@ impl Reading {
                 }
                 continue;
             }
+
             has_rows = true;
             let mut cells = Cells::new(layout, &habits, line, decided.fixes(at));
             for field in [Field::Use, Field::Developer] {
@@ -157,6 +163,7 @@ impl Reading {
                     self.notes.insert(Note::word_explained(&known.word, &known.meaning));
                 }
             }
+
             let mut confirmed = decided.confirmed(at);
             let is_kept = confirmed.contains(&RowCode::OwnerPlaceholder)
                 && !owner::is_word(&cells.text(Field::Name));
@@ -171,6 +178,7 @@ impl Reading {
                     }
                 }
             }
+
             confirmed.extend(
                 (accepts_hidden && identity::is_hidden(&cells.text(Field::IdNumber)))
                     .then_some(RowCode::IdMissing),
@@ -184,7 +192,7 @@ impl Reading {
         self.notes.extend((rows > 0).then(|| note(rows)));
     }
 
-    /// Takes rows out that belong in no roll, and says so.
+    /// Removes rows that do not belong in a roll, and adds a note about them.
     pub(super) fn skip(
         &mut self,
         is_skipped: impl Fn(&Draft) -> bool,

@@ -1,5 +1,4 @@
-//! Shows what stands in a column to the person who says what it means, without showing whom it is
-//! about.
+//! Masked sample values, which help a user identify a column without revealing personal data.
 
 use std::collections::BTreeMap;
 
@@ -15,7 +14,7 @@ use super::typed::is_organisation;
 
 /// Texts shown of each column.
 const SAMPLES: usize = 3;
-/// From how many cells on a text is a word, such as a use, and not somebody's name.
+/// A value repeated in this many cells is a category, such as a use, and not a name.
 const SHARED: usize = 10;
 
 impl Preview {
@@ -52,6 +51,7 @@ fn of_column(rows: &[&Line], index: usize, column: &Column) -> Vec<String> {
         .filter_map(|line| line.cell(index))
         .map(|cell| cell.text.trim())
         .filter(|text| !text.is_empty());
+
     let known = column.field.filter(|field| *field != Field::Ignored);
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
     if known.is_none() {
@@ -64,6 +64,7 @@ fn of_column(rows: &[&Line], index: usize, column: &Column) -> Vec<String> {
         text.chars().any(char::is_alphabetic)
             && counts.get(text).is_some_and(|count| *count < SHARED)
     };
+
     let mut samples = Vec::new();
     for text in texts {
         let sample = match known {

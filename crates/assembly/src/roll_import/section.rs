@@ -37,6 +37,7 @@ impl Section {
         if own.len() > 3 || own.iter().any(is_sentence) {
             return None;
         }
+
         let mut titles = own.into_iter().filter_map(Self::of_title);
         let mut first = titles.next()?;
         for next in titles {
@@ -47,12 +48,13 @@ impl Section {
 
     fn of_title(text: &str) -> Option<Self> {
         let text = tight(text);
-        // `一、1幢` counts the titles.
+        // Strip list numbering, as in `一、1幢`.
         let counted = text.split_once('、').filter(|(count, rest)| {
             "一二三四五六七八九十".contains(count)
                 && !rest.starts_with(|first| "二三四五六七八九十".contains(first))
         });
         let text = counted.map_or(text.as_str(), |(_, rest)| rest);
+
         if text.chars().count() == 2
             && text.ends_with(['楼', '栋', '幢', '座'])
             && !text.starts_with(place::is_numeral)
@@ -60,6 +62,7 @@ impl Section {
         {
             return Some(Self { building: place::building(text), ..Self::default() });
         }
+
         let (front, building, rest) =
             place::building_in(text).unwrap_or((text, String::new(), text));
         let (stair, rest) =
@@ -75,6 +78,7 @@ impl Section {
         {
             return None;
         }
+
         let section = Self {
             part: part::in_title(front),
             building,
@@ -95,7 +99,8 @@ impl Section {
         }
         if !title.building.is_empty() && title.building != self.building {
             self.purpose = self.purpose.filter(|_| self.building.is_empty());
-            (self.building, self.stair) = (title.building, String::new());
+            self.building = title.building;
+            self.stair = String::new();
         }
         if !title.stair.is_empty() {
             self.stair = title.stair;

@@ -4,25 +4,25 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-/// Most lines of one sheet that are read; the greatest estate has 30,000 units.
+/// The maximum number of lines in a sheet. The largest community has 30,000 units.
 pub const MAX_LINES: usize = 100_000;
-/// Most columns that are read.
+/// The maximum number of columns read.
 pub(super) const MAX_COLUMNS: usize = 128;
-/// Most sheets of one file.
+/// The maximum number of sheets in a file.
 pub const MAX_SHEETS: usize = 64;
-/// Most tables of one file.
+/// The maximum number of tables in a file.
 pub(super) const MAX_TABLES: usize = 256;
-/// Most cells with content of one file.
+/// The maximum number of non-empty cells in a file.
 pub(super) const MAX_CELLS: usize = 2_000_000;
-/// Most bytes of one cell; longer ones hold no fact of a roll.
+/// The maximum size of a cell, in bytes. No roll field is longer.
 pub(super) const MAX_CELL: usize = 2_000;
-/// Most bytes of a file.
+/// The maximum size of a file, in bytes.
 pub const MAX_FILE: usize = 16 << 20;
-/// Most bytes of a workbook's parts when unpacked, and of the memory for reading it: a packed file
-/// can claim a thousand times its size.
+/// The limit on a workbook's unpacked size and on the memory used to read it, in bytes. A
+/// compressed file can expand a thousandfold.
 pub(super) const MAX_UNPACKED: u64 = 256 << 20;
 
-/// Stands for bytes that are no character.
+/// Replaces bytes that cannot be decoded.
 pub(super) const BROKEN: char = char::REPLACEMENT_CHARACTER;
 
 /// The kind of a cell's content.

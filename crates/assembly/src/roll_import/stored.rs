@@ -64,7 +64,7 @@ impl Book {
         Ok(Zeroizing::new(serde_json::to_vec(&sheets.collect::<Vec<_>>())?))
     }
 
-    /// Of [`Self::to_bytes`].
+    /// Parses the output of [`Self::to_bytes`].
     pub fn of_bytes(bytes: &[u8]) -> Result<Self, serde_json::Error> {
         let sheets: Vec<StoredSheet<'_>> = serde_json::from_slice(bytes)?;
         let line = |StoredLine(number, cells)| Line {

@@ -16,9 +16,10 @@ const LINES: u32 = 6_000;
 /// The bytes of a `.xlsx`; always the same.
 pub fn template() -> Result<Vec<u8>, XlsxError> {
     let mut workbook = Workbook::new();
-    // Otherwise the time of making would stand in it.
+    // A fixed creation time keeps the output deterministic.
     let made = ExcelDateTime::from_ymd(2026, 1, 1)?;
     workbook.set_properties(&DocProperties::new().set_creation_datetime(&made));
+
     fill(workbook.add_worksheet())?;
     explain(workbook.add_worksheet())?;
     workbook.save_to_buffer()
@@ -32,6 +33,7 @@ fn fill(sheet: &mut Worksheet) -> Result<(), XlsxError> {
         let star = if is_required(field) { "*" } else { "" };
         let unit = if field == Field::Area { "㎡" } else { "" };
         sheet.write_with_format(0, column, format!("{}{unit}{star}", field.title()), &heading)?;
+
         let width = match field {
             Field::Name | Field::IdNumber | Field::Certificate | Field::Remark => 24,
             _ => 14,
@@ -42,11 +44,13 @@ fn fill(sheet: &mut Worksheet) -> Result<(), XlsxError> {
         } else {
             sheet.set_column_format(column, &text)?;
         }
+
         if let Some(words) = words(field) {
             let list = DataValidation::new().allow_list_strings(words)?;
             sheet.add_data_validation(1, column, LINES, column, &list)?;
         }
     }
+
     sheet.set_freeze_panes(1, 0)?;
     Ok(())
 }

@@ -27,7 +27,7 @@ pub fn is_organisation(name: &str) -> bool {
     owner::is_organisation(name)
 }
 
-/// A good ID number. `None` if its form or check digit is wrong.
+/// Parses an ID number. Returns `None` if its format or check digit is wrong.
 pub fn number(typed: &str) -> Option<Identity> {
     // A form has no column for the kind of document; eight digits are a permit of Taiwan 台胞证.
     let written = identity::written(typed);
@@ -49,25 +49,23 @@ mod tests {
 
     use super::*;
 
-    fn three(building: &str, stair: &str, room: &str) -> UnitAddress {
+    fn unit(building: &str, stair: &str, room: &str) -> UnitAddress {
         UnitAddress { building: building.into(), stair: stair.into(), room: room.into() }
     }
 
     #[test]
-    fn parts_and_villas_are_typed_as_they_are_uploaded() {
+    fn entered_phases_and_villas_match_their_imported_form() {
         for typed in ["二期3栋2单元501", "2期3号楼2-501", "湖光小区第二期3-2-501", "二期3栋-2-501"]
         {
-            assert_eq!(
-                full_address(&three("", "", typed)),
-                three("二期3栋", "2", "501"),
-                "{typed}"
-            );
+            assert_eq!(full_address(&unit("", "", typed)), unit("二期3栋", "2", "501"), "{typed}");
         }
+
         for typed in
-            [three("1号别墅", "", ""), three("", "", "1号别墅整栋"), three("", "", "1号别墅-整栋")]
+            [unit("1号别墅", "", ""), unit("", "", "1号别墅整栋"), unit("", "", "1号别墅-整栋")]
         {
-            assert_eq!(full_address(&typed), three("1号别墅", "", "整栋"));
+            assert_eq!(full_address(&typed), unit("1号别墅", "", "整栋"));
         }
+
         let on = |typed, known: &[&str]| {
             building_on_roll(
                 &full_building(typed),
@@ -88,37 +86,37 @@ mod tests {
     fn an_address_is_found_however_the_roll_divides_it() {
         for (on_roll, spellings) in [
             (
-                three("", "", "北桥路7"),
+                unit("", "", "北桥路7"),
                 vec![
-                    three("", "", "北桥路7号"),
-                    three("北桥路", "", "７号"),
-                    three("", "", "北桥路 7"),
+                    unit("", "", "北桥路7号"),
+                    unit("北桥路", "", "７号"),
+                    unit("", "", "北桥路 7"),
                 ],
             ),
             (
-                three("3", "", "2-501"),
+                unit("3", "", "2-501"),
                 vec![
-                    three("3栋", "2单元", "501室"),
-                    three("", "", "3-2-501"),
-                    three("3号楼", "", "2-501"),
+                    unit("3栋", "2单元", "501室"),
+                    unit("", "", "3-2-501"),
+                    unit("3号楼", "", "2-501"),
                 ],
             ),
-            (three("", "2", "501"), vec![three("", "", "2单元501"), three("", "", "2-501")]),
-            (three("1", "1", "201"), vec![three("", "", "1-1-2-201"), three("1", "1", "0201")]),
+            (unit("", "2", "501"), vec![unit("", "", "2单元501"), unit("", "", "2-501")]),
+            (unit("1", "1", "201"), vec![unit("", "", "1-1-2-201"), unit("1", "1", "0201")]),
             (
-                three("", "", "1-3-2-501"),
-                vec![three("", "", "１－３－２－５０１"), three("1", "3", "2-501")],
+                unit("", "", "1-3-2-501"),
+                vec![unit("", "", "１－３－２－５０１"), unit("1", "3", "2-501")],
             ),
         ] {
             for typed in spellings {
                 assert!(exact_addresses(&typed).contains(&on_roll), "{typed:?}");
             }
         }
-        assert!(!exact_addresses(&three("1", "", "101")).contains(&three("", "", "1101")));
+        assert!(!exact_addresses(&unit("1", "", "101")).contains(&unit("", "", "1101")));
     }
 
     #[test]
-    fn numbers_and_names_are_typed_as_they_are_uploaded() {
+    fn entered_ids_and_names_match_their_imported_form() {
         for typed in ["H12345678", "A123456（A）", "1234567(8)", "０１２３４５６７"] {
             assert!(number(typed).is_some(), "{typed}");
         }
@@ -128,21 +126,23 @@ mod tests {
     }
 
     #[test]
-    fn what_is_typed_is_what_the_roll_says() {
+    fn manual_input_is_normalised_like_the_roll() {
         for typed in [
-            three("3号楼", "二单元", "501室"),
-            three(" 3# ", "２", "５０１"),
-            three("", "", "3-2-501"),
+            unit("3号楼", "二单元", "501室"),
+            unit(" 3# ", "２", "５０１"),
+            unit("", "", "3-2-501"),
         ] {
-            assert_eq!(address(&typed), three("3", "2", "501"));
+            assert_eq!(address(&typed), unit("3", "2", "501"));
         }
+
         for typed in ["商业-1", "商业1", " 商业 １ ", "商业1号", "商业-1号商铺", "商业1室"]
         {
-            assert_eq!(address(&three("", "", typed)), three("商业", "", "1"), "{typed}");
+            assert_eq!(address(&unit("", "", typed)), unit("商业", "", "1"), "{typed}");
         }
-        assert_eq!(address(&three("", "", "地库b001")), three("地库", "", "B001"));
-        assert_eq!(address(&three("商业", "", "1号")), three("商业", "", "1"));
+        assert_eq!(address(&unit("", "", "地库b001")), unit("地库", "", "B001"));
+        assert_eq!(address(&unit("商业", "", "1号")), unit("商业", "", "1"));
         assert_eq!(building("三栋"), "3");
+
         assert_eq!(name(" 王　小明 "), "王小明");
         assert_eq!(name("买买提•艾力"), "买买提·艾力");
         assert!(is_organisation("长春市湖光餐饮有限公司") && !is_organisation("买买提·艾力"));

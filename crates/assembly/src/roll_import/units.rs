@@ -18,24 +18,25 @@ use super::value::relation::Relation;
 /// Brings the rooms and the developer's units into one form, and completes the rows of a unit from
 /// each other.
 pub(super) fn compare(reading: &mut Reading) {
-    days(&mut reading.drafts);
-    leading_zeros(&mut reading.drafts);
-    developer(&mut reading.drafts);
-    let certified = one_certificate(&mut reading.drafts);
+    flag_date_serials(&mut reading.drafts);
+    restore_leading_zeros(&mut reading.drafts);
+    resolve_developer(&mut reading.drafts);
+    let certified = mark_shared_certificates(&mut reading.drafts);
     reading.note(certified, Note::one_certificate);
-    from_same_unit(&mut reading.drafts);
+    fill_from_same_unit(&mut reading.drafts);
     skip_non_owners(reading);
-    unlike_the_others(&mut reading.drafts);
+    flag_area_outliers(&mut reading.drafts);
 }
 
 /// People on one certificate own the unit together, unless a remark speaks of a sale. Returns the
 /// number of their rows.
-fn one_certificate(drafts: &mut [Draft]) -> usize {
+fn mark_shared_certificates(drafts: &mut [Draft]) -> usize {
     let mut count = 0_usize;
-    for mut rows in several(drafts) {
+    for mut rows in group_multi_row_units(drafts) {
         rows.retain(|row| {
             drafts.get(*row).is_some_and(|draft| draft.relation != Some(Relation::Other))
         });
+
         // Words such as 办理中 are no number of a certificate.
         let certificate =
             only(drafts, &rows, |draft| Some(draft.certificate.clone())).unwrap_or_default();
@@ -65,6 +66,7 @@ fn skip_non_owners(reading: &mut Reading) {
     if !reading.drafts.iter().any(is_other) {
         return;
     }
+
     let owned: HashSet<UnitAddress> = reading
         .drafts
         .iter()
@@ -77,26 +79,31 @@ fn skip_non_owners(reading: &mut Reading) {
     }
 }
 
-/// From how many homes on the areas of an estate say what is usual in it.
-const USUAL: usize = 20;
-/// How many times larger or smaller than the middle one no home is by itself.
-const UNUSUAL: u64 = 5;
+/// The number of homes needed for a meaningful median area.
+const MIN_HOMES_FOR_MEDIAN: usize = 20;
+/// An area this many times above or below the median is an outlier.
+const OUTLIER_FACTOR: u64 = 5;
 
 /// A home of 895.6 m² among flats of 90 has a wrong decimal point, although a villa may be as
 /// large.
-fn unlike_the_others(drafts: &mut [Draft]) {
+fn flag_area_outliers(drafts: &mut [Draft]) {
     let is_home = |draft: &Draft| draft.likely_use() == UnitUse::Residential && !draft.villa;
     let mut areas: Vec<u64> =
         drafts.iter().filter(|draft| is_home(draft)).filter_map(|draft| draft.area).collect();
     areas.sort_unstable();
-    let Some(middle) =
-        areas.get(areas.len().div_euclid(2)).copied().filter(|_| areas.len() >= USUAL)
+    let Some(median) = areas
+        .get(areas.len().div_euclid(2))
+        .copied()
+        .filter(|_| areas.len() >= MIN_HOMES_FOR_MEDIAN)
     else {
         return;
     };
+
     for draft in drafts.iter_mut().filter(|draft| is_home(draft)) {
         let Some(area) = draft.area else { continue };
-        if area > middle.saturating_mul(UNUSUAL) || area.saturating_mul(UNUSUAL) < middle {
+        if area > median.saturating_mul(OUTLIER_FACTOR)
+            || area.saturating_mul(OUTLIER_FACTOR) < median
+        {
             draft.wait(
                 RowCode::AreaImplausible,
                 Some(Field::Area),
@@ -108,7 +115,7 @@ fn unlike_the_others(drafts: &mut [Draft]) {
 }
 
 /// `46083` among rooms of three or four digits is 2 March 2026, and was `3-2`.
-fn days(drafts: &mut [Draft]) {
+fn flag_date_serials(drafts: &mut [Draft]) {
     let is_day = |draft: &&mut Draft| date::is_day_number(&draft.address.room);
     let (days, others): (Vec<&mut Draft>, Vec<&mut Draft>) =
         drafts.iter_mut().filter(|draft| !draft.address.room.is_empty()).partition(is_day);
@@ -116,6 +123,7 @@ fn days(drafts: &mut [Draft]) {
     if days.len() >= others.len() || others.iter().any(|draft| draft.address.room.len() >= 5) {
         return;
     }
+
     for draft in days.into_iter().filter(|draft| !draft.room_typed) {
         let room = std::mem::take(&mut draft.address.room);
         draft.wait(RowCode::UnitMissing, Some(Field::Room), &room, Vec::new());
@@ -123,7 +131,7 @@ fn days(drafts: &mut [Draft]) {
 }
 
 /// `101` beside `0202` in one building is `0101`: a spreadsheet took the zero away.
-fn leading_zeros(drafts: &mut [Draft]) {
+fn restore_leading_zeros(drafts: &mut [Draft]) {
     let digits = |room: &str| !room.is_empty() && room.bytes().all(|byte| byte.is_ascii_digit());
     let mut widths: BTreeMap<String, BTreeSet<usize>> = BTreeMap::new();
     for draft in drafts
@@ -132,6 +140,7 @@ fn leading_zeros(drafts: &mut [Draft]) {
     {
         widths.entry(draft.address.building.clone()).or_default().insert(draft.address.room.len());
     }
+
     for draft in drafts.iter_mut().filter(|draft| digits(&draft.address.room)) {
         // Several widths say nothing about the others.
         let Some(widths) = widths.get(&draft.address.building).filter(|widths| widths.len() == 1)
@@ -148,7 +157,7 @@ fn leading_zeros(drafts: &mut [Draft]) {
 }
 
 /// `开发商` in a unit marked unsold is the developer, if the roll knows exactly one.
-fn developer(drafts: &mut [Draft]) {
+fn resolve_developer(drafts: &mut [Draft]) {
     let mut known: BTreeMap<Identity, String> = BTreeMap::new();
     for draft in drafts
         .iter()
@@ -160,6 +169,7 @@ fn developer(drafts: &mut [Draft]) {
             known.insert(identity.clone(), owner.name.clone());
         }
     }
+
     let only = known.iter().next().filter(|_| known.len() == 1);
     for draft in drafts.iter_mut().filter(|draft| draft.nicknamed) {
         match only {
@@ -179,7 +189,7 @@ fn developer(drafts: &mut [Draft]) {
 }
 
 /// Positions of the rows of each unit, of units with several rows only.
-fn several(drafts: &[Draft]) -> Vec<Vec<usize>> {
+fn group_multi_row_units(drafts: &[Draft]) -> Vec<Vec<usize>> {
     let mut units: BTreeMap<[&str; 3], Vec<usize>> = BTreeMap::new();
     for (position, draft) in
         drafts.iter().enumerate().filter(|(_, draft)| !draft.address.room.is_empty())
@@ -211,8 +221,8 @@ const fn rank(basis: AreaBasis) -> u8 {
 }
 
 /// Fills what one row of a unit leaves empty and another says.
-fn from_same_unit(drafts: &mut [Draft]) {
-    for rows in several(drafts) {
+fn fill_from_same_unit(drafts: &mut [Draft]) {
+    for rows in group_multi_row_units(drafts) {
         let area = only(drafts, &rows, |draft| draft.area);
         let purpose = only(drafts, &rows, |draft| draft.purpose);
         let basis =
@@ -224,6 +234,7 @@ fn from_same_unit(drafts: &mut [Draft]) {
             .map(|draft| draft.certificate.clone())
             .max();
         let holding = only(drafts, &rows, |draft| draft.developer);
+
         for row in rows {
             let Some(draft) = drafts.get_mut(row) else { continue };
             let empty = |draft: &Draft| {
@@ -238,8 +249,9 @@ fn from_same_unit(drafts: &mut [Draft]) {
                 let to = SquareMetres(centi).to_string();
                 draft.correct(Field::Area, "", &to, Repair::FromSameUnit);
             }
+
             draft.purpose = draft.purpose.or(purpose);
-            // The basis decides nothing: of several the best, the same for all rows.
+            // The basis does not affect the count, so all rows get the most reliable one.
             draft.basis = basis;
             draft.developer = draft.developer.or(holding);
             draft.representative = draft.representative.take().or_else(|| representative.clone());
@@ -255,7 +267,7 @@ fn from_same_unit(drafts: &mut [Draft]) {
 pub(super) fn settle(drafts: &mut Vec<Draft>) -> (Vec<Correction>, BTreeSet<RowPosition>) {
     let mut repeated = Vec::new();
     let mut gone: BTreeSet<RowPosition> = BTreeSet::new();
-    for rows in several(drafts) {
+    for rows in group_multi_row_units(drafts) {
         let mut kept: Vec<usize> = Vec::new();
         for row in rows {
             let Some(draft) = drafts.get(row) else { continue };
@@ -278,16 +290,19 @@ pub(super) fn settle(drafts: &mut Vec<Draft>) -> (Vec<Correction>, BTreeSet<RowP
                 None => kept.push(row),
             }
         }
+
         // A former owner is asked about first, and holds the others back until then.
         kept.retain(|row| drafts.get(*row).is_some_and(|draft| !draft.is_outdated()));
         if kept.len() > 1 && !are_co_owners(drafts, &kept) {
-            make_wait(drafts, &kept);
+            flag_duplicate_unit(drafts, &kept);
         }
     }
-    half_owned(drafts);
+
+    flag_incomplete_shares(drafts);
     drafts.retain(|draft| !gone.contains(&draft.at));
+
     let mut held = BTreeSet::new();
-    for rows in several(drafts) {
+    for rows in group_multi_row_units(drafts) {
         let waits = |row: &usize| drafts.get(*row).is_some_and(|draft| !draft.waits.is_empty());
         if rows.iter().any(waits) {
             let free = rows.iter().filter(|row| !waits(row)).filter_map(|row| drafts.get(*row));
@@ -298,7 +313,7 @@ pub(super) fn settle(drafts: &mut Vec<Draft>) -> (Vec<Correction>, BTreeSet<RowP
 }
 
 /// Somebody owns half of a unit, and nobody the other half: a co-owner is missing.
-fn half_owned(drafts: &mut [Draft]) {
+fn flag_incomplete_shares(drafts: &mut [Draft]) {
     let mut shares: BTreeMap<[String; 3], Option<u64>> = BTreeMap::new();
     let key = |draft: &Draft| {
         let UnitAddress { building, stair, room } = draft.address.clone();
@@ -311,6 +326,7 @@ fn half_owned(drafts: &mut [Draft]) {
             *sum = part.and_then(|part| (*sum)?.checked_add(part));
         }
     }
+
     for draft in drafts.iter_mut().filter(|draft| !draft.owners.is_empty()) {
         if shares.get(&key(draft)).copied().flatten().is_some_and(|sum| sum > 0 && sum < 9_900) {
             let found = draft
@@ -338,8 +354,9 @@ fn repeats(first: &Draft, later: &Draft) -> bool {
         && first.developer == later.developer;
     let known =
         !later.owners.is_empty() && later.owners.iter().all(|owner| owner.identity.is_some());
-    let calm = first.waits.is_empty() && later.waits.is_empty();
-    calm && known
+    let are_unflagged = first.waits.is_empty() && later.waits.is_empty();
+    are_unflagged
+        && known
         && same_facts
         && owners(first) == owners(later)
         && first.representative == later.representative
@@ -357,6 +374,7 @@ fn are_co_owners(drafts: &mut [Draft], rows: &[usize]) -> bool {
     let agree = of(drafts, &|draft| format!("{:?}", draft.developer))
         && of(drafts, &|draft| format!("{:?}", draft.likely_use()))
         && of(drafts, &|draft| draft.representative.clone().unwrap_or_default());
+
     let mut holders = BTreeSet::new();
     let mut twice = false;
     for owner in rows.iter().filter_map(|row| drafts.get(*row)).flat_map(|draft| &draft.owners) {
@@ -366,6 +384,7 @@ fn are_co_owners(drafts: &mut [Draft], rows: &[usize]) -> bool {
             .map_or_else(|| owner.name.clone(), |identity| identity.number.clone());
         twice |= !holders.insert(key);
     }
+
     if !agree || twice || !has_one_area {
         for row in rows {
             if let Some(draft) = drafts.get_mut(*row) {
@@ -375,6 +394,7 @@ fn are_co_owners(drafts: &mut [Draft], rows: &[usize]) -> bool {
         }
         return false;
     }
+
     let confirmed = rows.iter().any(|row| {
         drafts.get(*row).is_some_and(|draft| draft.confirmed.contains(&RowCode::UnitTwice))
     });
@@ -386,19 +406,20 @@ fn are_co_owners(drafts: &mut [Draft], rows: &[usize]) -> bool {
         }
         return true;
     }
+
     let units: Vec<&Draft> = rows.iter().filter_map(|row| drafts.get(*row)).collect();
     let representative = units.iter().filter_map(|draft| draft.representative.as_ref()).next();
     let represented = representative.is_some_and(|name| {
         units.iter().flat_map(|draft| &draft.owners).any(|owner| owner.name == *name)
     });
     let later = units.iter().skip(1).all(|draft| draft.co_owned);
-    let said = units.iter().any(|draft| draft.co_owned && !draft.owners.is_empty());
+    let is_declared = units.iter().any(|draft| draft.co_owned && !draft.owners.is_empty());
     // 共有 in the buyers' row does not make the seller one of them.
     let has_one_history =
         units.iter().map(|draft| tells_change(&draft.remarks)).collect::<BTreeSet<bool>>().len()
             == 1;
     represented
-        || (has_one_history && (later || (said && shares_allow(&units))))
+        || (has_one_history && (later || (is_declared && shares_allow(&units))))
         || shares_make_a_whole(&units)
 }
 
@@ -441,14 +462,14 @@ fn per_ten_thousand(share: &str) -> Option<u64> {
     if part <= 100 { part.checked_mul(100) } else { Some(part) }
 }
 
-fn make_wait(drafts: &mut [Draft], rows: &[usize]) {
+fn flag_duplicate_unit(drafts: &mut [Draft], rows: &[usize]) {
     let all: Vec<RowPosition> =
         rows.iter().filter_map(|row| drafts.get(*row)).map(|draft| draft.at).collect();
     for row in rows {
         if let Some(draft) = drafts.get_mut(*row) {
             let others = all.iter().copied().filter(|at| *at != draft.at).take(OTHERS).collect();
             let address = draft.address.to_string();
-            // Not by `wait`: what could be confirmed was looked at before.
+            // Bypass `wait`, because confirmations have already been checked.
             if !draft.waits.iter().any(|wait| wait.code == RowCode::UnitTwice) {
                 let at = draft.at;
                 draft.waits.push(super::code::Waiting {

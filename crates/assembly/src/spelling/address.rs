@@ -45,19 +45,22 @@ pub fn full_address(typed: &UnitAddress) -> UnitAddress {
         *text = rest;
         part
     });
+
     if is_whole && let Some(villa) = own.room.trim().strip_suffix(place::WHOLE_BUILDING) {
         own.building = villa.trim_end_matches('-').to_owned();
         own.room = place::WHOLE_BUILDING.into();
     } else if place::is_villa(&own.building) && !own.room.contains(char::is_alphanumeric) {
         own.room = place::WHOLE_BUILDING.into();
     }
+
     let mut unit = address(&own);
     unit.building = part::building_name(&part.unwrap_or_default(), &unit.building);
     unit
 }
 
-/// The addresses under which a roll may have a typed unit, the likeliest first: as written, in
-/// full, as a whole building, and divided otherwise; then the same for its plainest spelling.
+/// The forms in which a roll may store an entered address, most likely first: as written,
+/// normalised, as a whole building, and split differently. The same forms of its simplest spelling
+/// follow.
 pub fn exact_addresses(typed: &UnitAddress) -> Vec<UnitAddress> {
     let [building, stair, room] =
         [&typed.building, &typed.stair, &typed.room].map(|text| fold(text).to_uppercase());
@@ -68,6 +71,7 @@ pub fn exact_addresses(typed: &UnitAddress) -> Vec<UnitAddress> {
     } else {
         vec![typed.clone(), UnitAddress { building, stair, room }]
     };
+
     let mut all = vec![typed.clone()];
     for address in written.iter().chain(&plainest).flat_map(list_written_addresses) {
         if !all.contains(&address) {
@@ -101,6 +105,7 @@ fn list_written_addresses(typed: &UnitAddress) -> Vec<UnitAddress> {
         stair: String::new(),
         room: place::WHOLE_BUILDING.into(),
     });
+
     let full = full_address(typed);
     let others = other_addresses(typed, &full);
     [full].into_iter().chain(villa).chain(others).collect()
@@ -120,6 +125,7 @@ fn other_addresses(typed: &UnitAddress, full: &UnitAddress) -> Vec<UnitAddress> 
         &place::room(&typed.room),
     );
     let whole = place::room(&[typed.building.as_str(), &typed.stair, &typed.room].concat());
+
     let mut all = vec![undivided.clone()];
     // `1` and `101` are not room 1101.
     all.extend((!whole.is_ascii()).then(|| unit("", "", &whole)));
@@ -135,6 +141,7 @@ fn other_addresses(typed: &UnitAddress, full: &UnitAddress) -> Vec<UnitAddress> 
             room,
         }));
     }
+
     // A spreadsheet drops the zero of `0101`, and so do people.
     let room = full.room.strip_prefix('0').map_or_else(|| format!("0{}", full.room), str::to_owned);
     all.push(UnitAddress { room, ..full.clone() });
@@ -184,6 +191,7 @@ pub fn building_on_roll(typed: &str, known: &[String]) -> String {
     if known.iter().any(|own| own == typed) {
         return typed.to_owned();
     }
+
     let divided = |name: &str| {
         part::split(name).map_or_else(
             || (String::new(), name.to_owned()),
@@ -192,6 +200,7 @@ pub fn building_on_roll(typed: &str, known: &[String]) -> String {
     };
     let (part, number) = divided(typed);
     let known: Vec<_> = known.iter().map(|name| (name, divided(name))).collect();
+
     let is_meant = |own: &str| !own.is_empty() && (own.ends_with(&part) || part.ends_with(own));
     let mut same =
         known.iter().filter(|(_, (own, own_number))| *own_number == number && is_meant(own));
@@ -219,6 +228,7 @@ pub fn partial_addresses(typed: &str) -> Vec<UnitAddress> {
     if width::plain(typed).starts_with('-') {
         return all;
     }
+
     let plainest = pieces::write(&pieces::read(typed));
     // `2-501` may leave out the building as well as the stair.
     let in_stair = plainest
@@ -227,6 +237,7 @@ pub fn partial_addresses(typed: &str) -> Vec<UnitAddress> {
     let in_stair = in_stair.filter(|[_, room]| place::is_flat_number(room));
     let in_stair =
         in_stair.map(|[stair, room]| UnitAddress { building: String::new(), stair, room });
+
     for address in list_written_parts(&plainest).into_iter().chain(in_stair) {
         if !all.contains(&address) {
             all.push(address);
@@ -245,6 +256,7 @@ fn list_written_parts(typed: &str) -> Vec<UnitAddress> {
         };
         return list_written_parts(&rest).into_iter().map(in_part).collect();
     }
+
     if let Some([building, stair, room]) = place::address(typed) {
         let in_stair =
             stair.is_empty().then(|| unit([building.clone(), place::stair(&room), none()]));
@@ -256,6 +268,7 @@ fn list_written_parts(typed: &str) -> Vec<UnitAddress> {
     if let Some([stair, room]) = place::stair_and_room(typed) {
         return vec![unit([none(), stair, room])];
     }
+
     let named = in_named_building(typed).map(unit);
     [unit([place::building(typed), none(), none()]), unit([none(), none(), place::room(typed)])]
         .into_iter()

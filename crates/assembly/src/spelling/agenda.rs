@@ -3,7 +3,7 @@
 use super::fold::fold_character;
 use super::numeral;
 
-/// Behind a number, these show that it belongs to the item's words.
+/// A number followed by one of these is part of the item's text.
 const COUNTED: [&str; 12] =
     ["号", "栋", "幢", "座", "#", "单元", "期", "楼", "层", "区", "月", "季度"];
 const BULLETS: [char; 7] = ['•', '·', '●', '■', '◆', '▪', '*'];
@@ -42,6 +42,7 @@ fn continues_number(rest: &str, is_digits: bool) -> bool {
         });
         return rest.starts_with(is_digit) && !is_year;
     }
+
     let behind = rest.trim_start_matches(|next| is_numeral(next) || next == '、');
     rest.starts_with(is_numeral) && is_counted(behind)
 }
@@ -52,16 +53,19 @@ fn strip_one(item: &str) -> Option<&str> {
     }) {
         return Some(strip_sign(rest, ".、").unwrap_or(rest)).filter(|rest| !is_counted(rest));
     }
+
     if let Some(inside) = strip_sign(item, "([【") {
         let rest = strip_sign(strip_number(inside.trim_start())?.0, ")]】")?;
         return Some(strip_sign(rest, ".、").unwrap_or(rest)).filter(|rest| !is_counted(rest));
     }
+
     if let Some(numbered) = ["议题", "议程", "第"].iter().find_map(|word| item.strip_prefix(word))
     {
         let (rest, _) = strip_number(numbered.trim_start())?;
         let rest = rest.strip_prefix('项').or(Some(rest).filter(|_| !item.starts_with('第')))?;
         return strip_sign(rest, ".、:,").or_else(|| rest.strip_prefix(' '));
     }
+
     let (rest, is_digits) = strip_number(item)?;
     strip_sign(rest, ")")
         .or_else(|| strip_sign(rest, ".、,:").filter(|rest| !continues_number(rest, is_digits)))

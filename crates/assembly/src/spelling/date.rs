@@ -15,6 +15,7 @@ pub(crate) fn month_and_day(text: &str) -> Option<(u32, u32)> {
     let named = |text: &str| {
         (1_u32..).zip(MONTHS).find_map(|(number, name)| (name == text).then_some(number))
     };
+
     let parts: Vec<&str> = text.split(['/', '-']).collect();
     match parts.as_slice() {
         [year, month, day] => {
@@ -34,8 +35,8 @@ pub(crate) fn month_and_day(text: &str) -> Option<(u32, u32)> {
     }
 }
 
-/// The day that a spreadsheet shows for this number: nobody's room where no other has as many
-/// digits. From 2020 to 2035, because `3-2` becomes a day of the year in which it was typed.
+/// Whether this could be a spreadsheet's date serial, which is no room number unless other rooms
+/// are as long. Covers 2020 to 2035, because `3-2` becomes a date in the year it was typed.
 pub(crate) fn is_day_number(text: &str) -> bool {
     text.len() == 5 && text.parse::<u32>().is_ok_and(|number| (43_831..=49_674).contains(&number))
 }
@@ -45,7 +46,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn dates_are_told_from_places() {
+    fn distinguishes_dates_from_addresses() {
         for text in ["3月2日", "2026/3/2", "2026-03-02", "2-Mar", "Mar-02", "02-MAR", "３月２日"]
         {
             assert_eq!(month_and_day(text), Some((3, 2)), "{text}");

@@ -19,6 +19,7 @@ fn strip_remark(room: &str) -> String {
             && !OTHER_UNITS.iter().any(|word| text.contains(word))
     };
     let has_digit = |text: &str| text.contains(|sign: char| sign.is_ascii_digit());
+
     let bracketed = room
         .trim_end()
         .strip_suffix([')', ']', '】'])
@@ -27,6 +28,7 @@ fn strip_remark(room: &str) -> String {
         let last = pieces::split(&room).into_iter().rfind(|piece| piece.kind != Kind::Word)?;
         room.split_at_checked(last.span.end).filter(|_| last.text.len() > 2)
     };
+
     let divided =
         bracketed.or_else(trailing).filter(|(front, remark)| has_digit(front) && is_remark(remark));
     divided.map_or(room.as_str(), |(front, _)| front).to_owned()
@@ -69,6 +71,7 @@ impl CountedFlats {
         let values = list_values(unit);
         let owner = name::to_first_key(owner);
         let whole = (owner.clone(), values.concat());
+
         let leave_out = |position: usize| -> String {
             values
                 .iter()
@@ -82,12 +85,14 @@ impl CountedFlats {
             (0..front_len).map(leave_out).chain(values.last().cloned().filter(|_| front_len > 1));
         let shortened: Vec<(String, String)> =
             shortened.map(|text| (owner.clone(), text)).collect();
+
         let is_known_owner = self.whole.contains(&whole)
             || self.shortened.contains(&whole)
             || shortened.iter().any(|key| self.whole.contains(key));
         if is_known_owner || !self.flats.insert(values.join("-")) {
             return false;
         }
+
         self.whole.insert(whole);
         self.shortened.extend(shortened);
         true

@@ -1,5 +1,5 @@
-//! Reads the floor in a room's number. Some numbers have two readings, so the other rooms of the
-//! stair are asked too.
+//! Infers floors from room numbers. Ambiguous numbers are resolved using the other rooms in the
+//! stairwell.
 
 use std::collections::HashMap;
 
@@ -33,11 +33,13 @@ fn read_numbering(room: &str) -> Option<Numbering> {
     {
         return None;
     }
+
     let pieces = pieces::split(&room);
     let number = |piece: &Piece| piece.text.parse::<u16>().ok();
     if let Some(floor) = pieces.iter().rfind(|piece| piece.role == Some(Role::Floor)) {
         return number(floor).map(Numbering::Plain);
     }
+
     if let Some(room) =
         pieces.iter().rfind(|piece| piece.kind == Kind::Digits && piece.text.len() > 2)
     {
@@ -50,6 +52,7 @@ fn read_numbering(room: &str) -> Option<Numbering> {
             _ => None,
         };
     }
+
     match pieces.as_slice() {
         [floor, door] if door.kind == Kind::Letters => number(floor).map(Numbering::Plain),
         [first, second] => Some(Numbering::Pair { first: number(first)?, second: number(second)? }),
@@ -67,18 +70,20 @@ fn read_stair(rooms: &[Option<Numbering>]) -> Vec<Option<u16>> {
         match *numbering {
             Numbering::FourDigits(floor) => hundreds.push(floor),
             Numbering::Pair { first, second } => {
-                (highest_first, highest_second) =
-                    (highest_first.max(first), highest_second.max(second));
+                highest_first = highest_first.max(first);
+                highest_second = highest_second.max(second);
             }
             Numbering::Plain(_) => {}
         }
     }
+
     // No stair has the floors 21 to 26 and none below them.
     let begins_with_stair = hundreds.len() == rooms.iter().flatten().count()
         && hundreds.len() >= MIN_ROOMS_FOR_PATTERN
         && hundreds.iter().all(|floor| floor.rem_euclid(10) > 0)
         && hundreds.iter().min().is_some_and(|lowest| lowest.rem_euclid(10) == 1);
     let has_floors_first = highest_second <= highest_first.max(USUAL_DOORS);
+
     let to_floor = |numbering: &Numbering| match *numbering {
         Numbering::FourDigits(floor) if begins_with_stair => Some(floor.rem_euclid(10)),
         Numbering::Plain(floor) | Numbering::FourDigits(floor) => Some(floor),
@@ -101,6 +106,7 @@ pub fn find_floors<'u>(
     for unit in units {
         stairs.entry((&unit.building, &unit.stair)).or_default().push(unit);
     }
+
     let mut floors = HashMap::new();
     for units in stairs.into_values() {
         let rooms: Vec<_> = units.iter().map(|unit| read_numbering(&unit.room)).collect();

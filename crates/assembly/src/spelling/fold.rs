@@ -1,4 +1,4 @@
-//! Takes from a text what differs between keyboards: width, script, case and invisible characters.
+//! Normalises width, script, case and invisible characters for comparison.
 
 use super::{numeral, script, width};
 
@@ -6,16 +6,18 @@ use super::{numeral, script, width};
 const STYLED_DIGITS: [(char, char, u32); 5] =
     [('①', '⑨', 1), ('❶', '❾', 1), ('Ⅰ', 'Ⅸ', 1), ('₀', '₉', 0), ('\u{1d7ce}', '\u{1d7ff}', 0)];
 
-/// `None` for what nobody sees.
+/// Returns `None` for an invisible character.
 pub(super) fn fold_character(character: char) -> Option<char> {
     if character.is_ascii_graphic() {
         return Some(character.to_ascii_lowercase());
     }
+
     // Variation selectors and the frame of a keycap only change how the character before them is
     // drawn.
     if matches!(character, '\u{fe00}'..='\u{fe0f}' | '\u{e0100}'..='\u{e01ef}' | '\u{20e3}') {
         return None;
     }
+
     if let Some((first, _, value)) =
         STYLED_DIGITS.iter().find(|(first, last, _)| (*first..=*last).contains(&character))
     {
@@ -27,10 +29,11 @@ pub(super) fn fold_character(character: char) -> Option<char> {
             10,
         );
     }
+
     script::simplify(width::narrow(character)?).to_lowercase().next()
 }
 
-/// The characters of [`fold`], each with its byte in the text.
+/// The characters of [`fold`], each with its byte offset in the original text.
 pub(super) fn list_folded(text: &str) -> Vec<(usize, char)> {
     let mut folded: Vec<(usize, char)> = Vec::with_capacity(text.len());
     for (at, character) in text.char_indices() {
@@ -48,7 +51,7 @@ pub(super) fn list_folded(text: &str) -> Vec<(usize, char)> {
     folded
 }
 
-/// The text in half-width, simplified, small characters.
+/// Converts text to half-width, simplified, lower-case characters.
 pub fn fold(text: &str) -> String {
     list_folded(text).into_iter().map(|(_, character)| character).collect()
 }

@@ -10,11 +10,10 @@ use super::name;
 use super::phone_search::{find_numbers, is_room_number, is_same_number};
 use super::pieces::{self, Kind, Piece, Role};
 
-/// What stands in the place of a hidden detail.
+/// The replacement for a redacted detail.
 const HIDDEN: &str = "***";
-/// What people write in the place of a name, or around it. One that is part of another comes after
-/// it.
-const NO_NAMES: [&str; 28] = [
+/// Generic words used instead of a name or next to one. Longer words precede their substrings.
+const GENERIC_WORDS: [&str; 28] = [
     "不愿透露姓名",
     "不便透露",
     "不方便",
@@ -45,16 +44,16 @@ const NO_NAMES: [&str; 28] = [
     "们",
 ];
 const TITLES: [&str; 6] = ["先生", "女士", "小姐", "阿姨", "师傅", "老师"];
-/// Behind a bare number, these show that it is no room.
+/// A number followed by one of these is a quantity, not a room.
 const UNITS: [&str; 22] = [
     "元", "块", "万", "平", "㎡", "m", "米", "年", "月", "日", "天", "个", "人", "票", "次", "度",
     "条", "张", "份", "路", "%", "多",
 ];
 /// These only begin like one of [`UNITS`].
-const NO_UNITS: [&str; 12] = [
+const UNIT_LOOKALIKES: [&str; 12] = [
     "平时", "平常", "天花", "天天", "天台", "天然", "年年", "日常", "日夜", "多次", "多年", "万一",
 ];
-/// An address has no more pieces.
+/// The maximum number of pieces in an address.
 const MAX_PIECES: usize = 8;
 /// A shorter contact would be found in unrelated words.
 const MIN_HANDLE_LEN: usize = 5;
@@ -75,7 +74,7 @@ pub struct Person {
     names: Vec<String>,
     flats: Vec<Vec<Piece>>,
     numbers: Vec<String>,
-    /// Addresses of mail and chat.
+    /// Email addresses and chat handles.
     handles: Vec<String>,
 }
 
@@ -88,7 +87,8 @@ impl Person {
                 .filter(|word| !word.is_empty())
                 .collect();
             let whole =
-                NO_NAMES.iter().fold(name::to_key(part), |rest, word| rest.replace(word, " "));
+                GENERIC_WORDS.iter().fold(name::to_key(part), |rest, word| rest.replace(word, " "));
+
             let mut names: Vec<String> = whole.split(' ').map(str::to_owned).collect();
             names.extend(
                 TITLES.iter().filter_map(|title| whole.strip_suffix(title)).map(str::to_owned),
@@ -98,6 +98,7 @@ impl Person {
             } else {
                 names.extend(list_inner_names(&whole, &words).into_iter().map(str::to_owned));
             }
+
             // A single character is in many words, and 3栋业主 is no name either.
             let is_place = |name: &str| {
                 pieces::split(name)
@@ -135,6 +136,7 @@ impl Person {
         self.add_numbers(typed);
         let typed = fold(typed);
         self.numbers.push(typed.chars().filter(char::is_ascii_digit).collect());
+
         let words = typed
             .split(|sign: char| !sign.is_ascii_graphic() || ":,;/()".contains(sign))
             .chain([typed.as_str()]);
@@ -152,6 +154,7 @@ impl Person {
                 keys.iter().flat_map(|key| find_word(text, key)).map(|span| (detail, span)),
             );
         }
+
         let numbers = find_numbers(text, &self.numbers);
         let mut all = pieces::split(text);
         let is_in_number =
@@ -163,6 +166,7 @@ impl Person {
                 .flat_map(|flat| find_flat(text, &all, flat))
                 .map(|span| (Detail::Flat, span)),
         );
+
         for number in numbers {
             let is_own = self.numbers.iter().any(|own| is_same_number(own, &number.digits));
             found.push((if is_own { Detail::Contact } else { Detail::OtherNumber }, number.span));
@@ -181,11 +185,13 @@ impl Person {
             offsets.push((folded.len(), at));
             folded.push(if is_full_stop { '。' } else { character });
         }
+
         let to_original = |at: usize| {
             offsets
                 .get(offsets.partition_point(|(own, _)| *own < at))
                 .map_or(text.len(), |(_, at)| *at)
         };
+
         let found = self.find_in_folded(&folded).into_iter();
         let mut found: Vec<_> = found
             .map(|(detail, span)| (detail, to_original(span.start)..to_original(span.end)))
@@ -217,12 +223,14 @@ fn list_inner_names<'t>(whole: &'t str, words: &[&'t str]) -> Vec<&'t str> {
     let are_all_long = words.iter().all(|word| is_long(word));
     let mut names = words.to_vec();
     names.retain(|word| (are_all_long || word.chars().count() > 2) && whole.contains(*word));
+
     if let Some((first, second)) = whole
         .split_once(['和', '与', '及'])
         .filter(|(first, second)| is_long(first) && is_long(second))
     {
         names.extend([first, second]);
     }
+
     if whole.contains(|sign: char| sign.is_ascii_digit()) {
         let beside_numbers = whole.split(|sign: char| sign.is_ascii_digit() || sign == ' ');
         names.extend(beside_numbers.map(|rest| {
@@ -248,6 +256,7 @@ fn find_word(text: &str, key: &str) -> Vec<Range<usize>> {
             || (key.ends_with(is_letter) && rest.starts_with(is_letter));
         (!is_in_word).then(|| start..text.len().saturating_sub(rest.len()))
     };
+
     text.char_indices()
         .filter(|(_, character)| key.starts_with(*character))
         .filter_map(|(start, _)| find_at(start))
@@ -280,9 +289,11 @@ fn is_within(short: &[Piece], long: &[Piece]) -> bool {
 
 /// Whether a number without a mark is a quantity, part of a longer figure, or one of a list of
 /// rooms.
-fn is_something_else(
+fn is_unrelated_number(
     text: &str,
-    (before, room, after): (Option<&Piece>, &Piece, Option<&Piece>),
+    before: Option<&Piece>,
+    room: &Piece,
+    after: Option<&Piece>,
     is_alone: bool,
 ) -> bool {
     let behind = text.get(room.span.end..).unwrap_or_default().trim_start();
@@ -295,12 +306,14 @@ fn is_something_else(
             && matches!(gap(text, room, next), "." | "-" | "/")
             && !is_room_number(&next.text)
     });
+
     let has_unit = UNITS.iter().any(|unit| behind.starts_with(unit))
-        && !NO_UNITS.iter().any(|word| behind.starts_with(word));
+        && !UNIT_LOOKALIKES.iter().any(|word| behind.starts_with(word));
     // A whole address is followed by any word.
     let is_quantity = (is_alone || room.value().len() < 3) && has_unit;
     let is_in_list = before.is_some_and(|other| is_listed(other, room, other))
         || after.is_some_and(|other| is_listed(room, other, other));
+
     has_more_digits || is_quantity || (is_alone && is_in_list)
 }
 
@@ -318,6 +331,7 @@ fn find_flat(text: &str, all: &[Piece], flat: &[Piece]) -> Vec<Range<usize>> {
     if !matches!(room.role, None | Some(Role::Room)) {
         return Vec::new();
     }
+
     let find_at = |end: usize| {
         let (last, earlier) = all.get(..=end)?.split_last()?;
         let mut chain = vec![last.clone()];
@@ -337,6 +351,7 @@ fn find_flat(text: &str, all: &[Piece], flat: &[Piece]) -> Vec<Range<usize>> {
             };
             chain.insert(0, own_word.map_or_else(|| piece.clone(), to_own));
         }
+
         loop {
             let named = pieces::tidy(chain.clone());
             let (named_room, named_front) = named.split_last()?;
@@ -347,12 +362,13 @@ fn find_flat(text: &str, all: &[Piece], flat: &[Piece]) -> Vec<Range<usize>> {
                 // `1` and `A` name a flat only with all that belongs in front of them.
                 let is_enough = room.value().len() > 2
                     || (!front.is_empty() && named_front.len() >= front.len().min(2));
-                let around = (earlier.last(), last, all.get(end.saturating_add(1)));
-                let is_other =
-                    last.role.is_none() && is_something_else(text, around, chain.len() == 1);
+                let after = all.get(end.saturating_add(1));
+                let is_other = last.role.is_none()
+                    && is_unrelated_number(text, earlier.last(), last, after, chain.len() == 1);
                 return (is_enough && !is_other)
                     .then_some(chain.first()?.span.start..last.span.end);
             }
+
             // A number that only happens to stand in front, as the day in `10月18日 3 601`, is no
             // part of it.
             let [first, second, ..] = chain.as_slice() else { return None };
@@ -364,5 +380,6 @@ fn find_flat(text: &str, all: &[Piece], flat: &[Piece]) -> Vec<Range<usize>> {
             chain.remove(0);
         }
     };
+
     (0..all.len()).filter_map(find_at).collect()
 }

@@ -63,11 +63,13 @@ pub fn find_several(typed: &str, names: &[String]) -> Vec<usize> {
     if let Some(position) = find(typed, names) {
         return vec![position];
     }
+
     let typed = width::plain(typed);
     let divide = |is_between: &dyn Fn(char) -> bool| -> Vec<usize> {
         let parts = typed.split(is_between).filter(|part| !part.trim().is_empty());
         parts.take(MAX_TYPED_NAMES).filter_map(|part| find(part, names)).collect()
     };
+
     let readings = [
         divide(&|sign| SEPARATORS.contains(&sign)),
         split_joined(&to_key(&typed), names).unwrap_or_default(),

@@ -50,12 +50,14 @@ pub(super) fn arabic(text: &str) -> Option<String> {
             _ => None,
         })
     };
+
     if text.is_empty() {
         return None;
     }
     if text.chars().all(|character| digit(character).is_some()) {
         return Some(text.chars().filter_map(digit).map(|digit| digit.to_string()).collect());
     }
+
     let mut sum = 0_usize;
     let mut last = None;
     for character in text.chars() {

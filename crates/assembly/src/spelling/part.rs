@@ -1,5 +1,5 @@
-//! Reads the part of an estate (期, 区, 组团, 苑). Parts count their buildings anew, so the part
-//! belongs to a building's name.
+//! Parses a community's phase or zone (期, 区, 组团, 苑). Building numbers restart in each part, so the
+//! part is included in a building's name.
 
 use super::place;
 use super::width::tight;
@@ -28,6 +28,7 @@ pub(crate) fn at_end(text: &str) -> String {
         .chain([text.as_str()])
         .filter(|rest| is_part(rest) && !ENDS.contains(rest))
         .min_by_key(|rest| rest.len());
+
     let piece = |piece: &str| {
         let (front, number) = place::split_number(piece.strip_suffix(['期', '区'])?);
         let word = "零一二三四五六七八九十".chars().nth(number.parse().ok()?)?;
@@ -57,6 +58,7 @@ pub(crate) fn in_title(title: &str) -> String {
     ]
     .iter()
     .fold(title, |front, word| front.split(word).next().unwrap_or(front));
+
     let part = at_end(front);
     let is_estate = BEFORE.iter().any(|end| part.ends_with(end))
         || part.ends_with("日期")
@@ -71,6 +73,7 @@ pub(crate) fn in_column(heading: &str, text: &str) -> String {
     if !text.contains(char::is_alphanumeric) || text == "无" || place::is_ditto(&text) {
         return String::new();
     }
+
     let end = ENDS.iter().chain(&["弄"]).find(|end| heading.contains(**end)).unwrap_or(&"区");
     let is_number = text.is_ascii() || text.chars().count() == 1;
     Some(at_end(&if is_number { format!("{text}{end}") } else { text.clone() }))
@@ -84,6 +87,7 @@ pub(crate) fn split(text: &str) -> Option<(String, String)> {
     if text.is_ascii() {
         return None;
     }
+
     let text = tight(text);
     let text_before = |end: &&str| text.rfind(end)?.checked_add(end.len());
     let (front, rest) = text.split_at_checked(ENDS.iter().filter_map(text_before).max()?)?;

@@ -7,14 +7,17 @@ pub(crate) fn phones(text: &str) -> (Vec<String>, bool) {
     if is_phone(text) {
         return (vec![text.to_owned()], true);
     }
+
     let text = plain(text);
-    let (mut found, mut all): (Vec<String>, bool) = (Vec::new(), true);
+    let mut found: Vec<String> = Vec::new();
+    let mut all_parsed = true;
     for part in text.split(['/', '\\', '、', ',', ';', '|', '或', '和']) {
         let part = part.trim().strip_suffix(".0").unwrap_or(part);
         let digits: String = part.chars().filter(char::is_ascii_digit).collect();
         if part.trim().is_empty() || matches!(part.trim(), "无" | "-" | "不详") {
             continue;
         }
+
         // Numbers divided by names, dashes or nothing at all.
         let runs: Vec<&str> = part
             .split(|character: char| !character.is_ascii_digit())
@@ -24,6 +27,7 @@ pub(crate) fn phones(text: &str) -> (Vec<String>, bool) {
         let halves = digits
             .split_at_checked(11)
             .filter(|(first, second)| is_phone(first) && is_phone(second));
+
         match (several.len(), halves, phone(&digits)) {
             (2.., ..) if several.len() == runs.len() => {
                 found.extend(several.into_iter().map(str::to_owned));
@@ -31,13 +35,14 @@ pub(crate) fn phones(text: &str) -> (Vec<String>, bool) {
             (_, Some((first, second)), _) if runs.len() == 1 => {
                 found.extend([first.to_owned(), second.to_owned()]);
             }
-            // Somebody hid the middle.
+            // A number with masked digits is unusable.
             (_, _, Some(number)) if !part.contains('*') => found.push(number),
-            _ => all = false,
+            _ => all_parsed = false,
         }
     }
+
     found.dedup();
-    (found, all)
+    (found, all_parsed)
 }
 
 pub(crate) fn is_phone(text: &str) -> bool {
@@ -80,7 +85,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn several_numbers_are_several() {
+    fn splits_and_normalises_the_phone_numbers_in_a_cell() {
         let read = |text| phones(text);
         let two = vec!["13800000001".to_owned(), "13900000002".to_owned()];
         for text in [

@@ -68,7 +68,8 @@ fn is_amount(text: &str) -> bool {
 }
 
 fn list_groups(text: &str) -> Vec<Group> {
-    let (mut groups, mut was_ascii): (Vec<Group>, _) = (Vec::new(), false);
+    let mut groups: Vec<Group> = Vec::new();
+    let mut was_ascii = false;
     for (at, character) in text.char_indices() {
         let Some(digit) = read_digit(character).and_then(|digit| char::from_digit(digit, 10))
         else {
@@ -87,6 +88,7 @@ fn list_groups(text: &str) -> Vec<Group> {
         }
         was_ascii = character.is_ascii();
     }
+
     let dates = groups
         .windows(3)
         .filter(|run| matches!(run, [year, month, day] if is_date(text, year, month, day)));
@@ -127,10 +129,11 @@ fn is_list(groups: &[Group], behind: &str) -> bool {
 }
 
 /// Whether these groups are one number. `front` and `behind` are the text around them.
-fn is_number(groups: &[Group], digits: &str, (front, behind): (&str, &str)) -> bool {
+fn is_number(groups: &[Group], digits: &str, front: &str, behind: &str) -> bool {
     if groups.len() == 1 && digits.len() >= MOBILE_DIGITS {
         return true;
     }
+
     let has_code = groups.first().is_some_and(|first| {
         ["86", "086", "0086"].iter().any(|code| first.digits.starts_with(code))
     });
@@ -142,10 +145,12 @@ fn is_number(groups: &[Group], digits: &str, (front, behind): (&str, &str)) -> b
     {
         return true;
     }
-    // Only now, because `601，199 0001 0002` begins like a figure with thousands.
+
+    // Check this after mobile numbers, because `601，199 0001 0002` starts like a grouped amount.
     if groups.iter().any(|group| group.is_figure) {
         return false;
     }
+
     let area_len = match national.trim_start_matches('0').as_bytes() {
         [b'1', b'0', ..] | [b'2', ..] => 2,
         _ => 3,
@@ -159,6 +164,7 @@ fn is_number(groups: &[Group], digits: &str, (front, behind): (&str, &str)) -> b
         || lens.first().is_some_and(|len| len.saturating_sub(1) == area_len);
     let is_fixed =
         matches!(local_len, Some(7 | 8)) && is_divided_at_area && !national.starts_with("00");
+
     let has_cue = || {
         let near: String =
             front.chars().rev().take(6).collect::<Vec<_>>().into_iter().rev().collect();
@@ -168,11 +174,13 @@ fn is_number(groups: &[Group], digits: &str, (front, behind): (&str, &str)) -> b
         && !digits.starts_with(['0', '1'])
         && !digits.starts_with("20")
         && has_cue();
+
     let is_regional = phone::regional(digits).is_some() && matches!(lens.as_slice(), [3 | 5, ..]);
     let is_id = matches!(lens.as_slice(), [6, 8, 3 | 4] | [6, 4, 4, 3 | 4] | [6, 4, 2, 2, 3 | 4])
         && matches!(digits.get(6..8), Some("19" | "20"));
     let is_card =
         matches!(lens.as_slice(), [4, 4, 4, 4] | [4, 4, 4, 4, 3]) && digits.starts_with("62");
+
     (takes_sms(national) || is_fixed || is_local || is_regional || is_id || is_card)
         && !is_list(groups, behind)
 }
@@ -191,13 +199,14 @@ fn take_number(text: &str, groups: &[Group], known: &[String]) -> Option<(usize,
         if count > 1 && digits.len() > MAX_DIGITS {
             break;
         }
+
         let taken = groups.get(..count)?;
         let span = span_of(taken);
         let front = text.get(..span.start)?;
         let behind = text.get(span.end..)?;
         let is_known =
             digits.len() >= LOCAL_DIGITS && known.iter().any(|number| number.ends_with(&digits));
-        if is_known || is_number(taken, &digits, (front, behind)) {
+        if is_known || is_number(taken, &digits, front, behind) {
             let has_open_bracket =
                 text.get(span.clone())?.split('(').next().is_some_and(|first| first.contains(')'));
             let start = front
@@ -219,6 +228,7 @@ pub(super) fn find_numbers(text: &str, known: &[String]) -> Vec<FoundNumber> {
         signs.chars().count() <= 3
             && !signs.contains(|sign: char| sign.is_alphanumeric() || sign == ':' || sign == '%')
     };
+
     let groups = list_groups(text);
     let mut found = Vec::new();
     for mut rest in groups.chunk_by(is_linked) {

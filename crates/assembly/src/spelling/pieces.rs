@@ -18,7 +18,7 @@ pub(super) enum Role {
     Room,
 }
 
-/// One that begins another comes after it.
+/// Longer markers precede their prefixes.
 const MARKS: [(Role, &[&str]); 5] = [
     (Role::Part, &["期", "区"]),
     (
@@ -108,7 +108,8 @@ fn is_in_word(character: char) -> bool {
 /// The pieces of a folded text, as they stand.
 pub(super) fn split(folded: &str) -> Vec<Piece> {
     let offset = |rest: &str| folded.len().saturating_sub(rest.len());
-    let (mut pieces, mut rest): (Vec<Piece>, _) = (Vec::new(), folded);
+    let mut pieces: Vec<Piece> = Vec::new();
+    let mut rest = folded;
     loop {
         let start = rest.trim_start_matches(|character: char| !character.is_alphanumeric());
         let Some((kind, behind)) = take_piece(start) else { return pieces };
@@ -118,6 +119,7 @@ pub(super) fn split(folded: &str) -> Vec<Piece> {
         if let Some((Role::Part, end)) = mark {
             text.extend(behind.strip_suffix(end).and_then(|mark| mark.chars().next_back()));
         }
+
         let continues =
             |last: &Piece| last.role.is_none() && last.kind != Kind::Word && last.kind != kind;
         let is_joined =
@@ -139,6 +141,7 @@ pub(super) fn tidy(mut pieces: Vec<Piece>) -> Vec<Piece> {
     pieces.retain(|piece| {
         piece.is_joined || !(piece.value().is_empty() || FILLERS.contains(&piece.value()))
     });
+
     let is_plain = |piece: &Piece| {
         piece.kind != Kind::Word && piece.role != Some(Role::Part) && !piece.is_joined
     };
@@ -149,11 +152,13 @@ pub(super) fn tidy(mut pieces: Vec<Piece>) -> Vec<Piece> {
         floor.role = floor.role.or(Some(Role::Floor));
     }
     merge_floor(&mut pieces);
+
     if let Some((_, front)) = pieces.split_last_mut() {
         for piece in front.iter_mut().filter(|piece| piece.role == Some(Role::Room)) {
             piece.role = None;
         }
     }
+
     if let [.., building, stair, room] = pieces.as_mut_slice()
         && [&*building, &*stair, &*room].into_iter().all(is_plain)
     {
@@ -175,6 +180,7 @@ fn merge_floor(pieces: &mut Vec<Piece>) {
     };
     let is_before_room = position.saturating_add(1) == front.len();
     let Some(floor) = front.get_mut(position) else { return };
+
     if is_before_room && room.kind == Kind::Digits && room.value().len() <= 2 {
         room.text = format!("{}{:0>2}", floor.value(), room.value());
     }
@@ -184,7 +190,8 @@ fn merge_floor(pieces: &mut Vec<Piece>) {
         }
         pieces.remove(position);
     } else if is_before_room && room.kind == Kind::Letters {
-        (floor.role, room.is_joined) = (None, true);
+        floor.role = None;
+        room.is_joined = true;
     } else if position == 0 {
         floor.role = Some(Role::Building);
     }
@@ -215,6 +222,7 @@ pub(super) fn read_address(UnitAddress { building, stair, room }: &UnitAddress) 
     {
         only.role = Some(Role::Building);
     }
+
     // People fill in each field, and then write the whole address as the room.
     let repeats = |field: &[Piece]| {
         matches!(
@@ -237,10 +245,11 @@ pub(super) fn read_address(UnitAddress { building, stair, room }: &UnitAddress) 
     {
         stair.clear();
     }
+
     tidy([building, stair, room].concat())
 }
 
-/// The spelling that the roll's reader is surest of: `3栋2单元501`.
+/// Formats an address in the form that roll import parses most reliably: `3栋2单元501`.
 pub(super) fn write(pieces: &[Piece]) -> String {
     let mut text = String::new();
     for piece in pieces {

@@ -5,7 +5,7 @@ use super::date;
 use super::numeral::{self, arabic};
 use super::width::tight;
 
-/// What may stand behind the number of a building, the longer first.
+/// Suffixes of a building number, longest first.
 const BUILDING: [&str; 20] = [
     "号楼栋",
     "#号楼",
@@ -50,7 +50,7 @@ pub(crate) fn is_villa(text: &str) -> bool {
         && ["墅", "独栋", "联排", "双拼", "合院"].iter().any(|word| text.contains(word))
 }
 
-/// A sign or word that says: as in the line above.
+/// Whether the text is a ditto mark or means "same as above".
 pub(crate) fn is_ditto(text: &str) -> bool {
     matches!(
         tight(text).as_str(),
@@ -58,12 +58,12 @@ pub(crate) fn is_ditto(text: &str) -> bool {
     )
 }
 
-/// Most cells are a number that needs no further look.
+/// A fast path, since most cells are plain numbers.
 fn is_plain_number(text: &str) -> bool {
     !text.starts_with('0') && text.bytes().all(|byte| byte.is_ascii_digit())
 }
 
-/// A building in one form: digits where it is a number.
+/// Normalises a building's name, using digits if it is a number.
 pub(crate) fn building(text: &str) -> String {
     if is_plain_number(text) {
         return text.to_owned();
@@ -72,15 +72,16 @@ pub(crate) fn building(text: &str) -> String {
     if is_ditto(&text) {
         return String::new();
     }
+
     let own = ESTATE
         .iter()
         .filter_map(|end| text.rsplit_once(end))
         .map(|(_, rest)| rest)
         .min_by_key(|rest| rest.len());
     // `湖光小区3栋`, but not an estate that is called 3苑.
-    match own.map(|own| (own, normal(own, &BUILDING))) {
+    match own.map(|own| (own, normalise(own, &BUILDING))) {
         Some((own, number)) if own != number && is_number(&number) => number,
-        _ => normal(&text, &BUILDING),
+        _ => normalise(&text, &BUILDING),
     }
 }
 
@@ -91,7 +92,8 @@ pub(crate) fn building_and_stair(text: &str) -> Option<[String; 2]> {
         ["号楼", "栋", "幢", "座", "#"].iter().find_map(|mark| text.split_once(mark))?;
     let building_text = format!("{front}栋");
     let stair_text = rest.trim_start_matches(['楼', '-']);
-    let [building, stair] = [building(&building_text), stair(stair_text)];
+    let building = building(&building_text);
+    let stair = stair(stair_text);
     (stair_text.ends_with("单元") && is_number(&building) && is_number(&stair))
         .then_some([building, stair])
 }
@@ -100,16 +102,17 @@ pub(crate) fn building_and_stair(text: &str) -> Option<[String; 2]> {
 pub(crate) fn stair_and_room(text: &str) -> Option<[String; 2]> {
     let text = tight(text).to_uppercase();
     let (stair_text, room_text) = text.split_once("单元")?;
-    let [stair, room] = [stair(stair_text), room(room_text.trim_start_matches('-'))];
+    let stair = stair(stair_text);
+    let room = room(room_text.trim_start_matches('-'));
     (is_number(&stair) && is_number(&room)).then_some([stair, room])
 }
 
-/// A stair in one form; empty where there is none.
+/// Normalises a stairwell. Returns an empty string if there is none.
 pub(crate) fn stair(text: &str) -> String {
     if is_plain_number(text) {
         return text.to_owned();
     }
-    match normal(text, &STAIR) {
+    match normalise(text, &STAIR) {
         text if matches!(text.as_str(), "无" | "-" | "/" | "0") || is_ditto(&text) => {
             String::new()
         }
@@ -117,11 +120,12 @@ pub(crate) fn stair(text: &str) -> String {
     }
 }
 
-/// A room in one form. Its leading zeros stay: `0101` may be how the house writes it.
+/// Normalises a room number, keeping leading zeros because `0101` may be its official form.
 pub(crate) fn room(text: &str) -> String {
     if is_plain_number(text) {
         return text.to_owned();
     }
+
     let text = tight(text).to_uppercase();
     let bare = ROOM.iter().find_map(|suffix| {
         let bare = text.strip_suffix(suffix)?;
@@ -134,8 +138,9 @@ pub(crate) fn room(text: &str) -> String {
     {
         return String::new();
     }
+
     // `101.0` was a number in a program that wrote it out; `三〇一` is one in words.
-    let bare = whole(bare).unwrap_or(bare);
+    let bare = strip_zero_decimals(bare).unwrap_or(bare);
     let words = bare.chars().count() >= 3
         && bare.chars().all(|character| "零一二三四五六七八九".contains(character));
     arabic(bare).filter(|_| words).unwrap_or_else(|| bare.to_owned())
@@ -167,6 +172,7 @@ pub(crate) fn building_in(text: &str) -> Option<(&str, String, &str)> {
         let rest = behind.trim_start_matches(is_numeral);
         Some((front, behind.strip_suffix(rest)?, rest))
     });
+
     let (front, number, rest) = marked.chain(labelled).find(|(_, number, _)| !number.is_empty())?;
     Some((front, building(number), rest))
 }
@@ -186,26 +192,27 @@ pub(crate) fn is_door_number(room: &str) -> bool {
 pub(crate) fn room_on_floor(floor: &str, door: &str) -> String {
     let floor = tight(floor);
     let below = ["负", "-", "地下"].iter().find_map(|word| floor.strip_prefix(word));
-    let number = normal(below.unwrap_or(&floor), &["层", "楼", "f"]);
+    let number = normalise(below.unwrap_or(&floor), &["层", "楼", "f"]);
     let zero = if matches!(door.as_bytes(), [b'0'..=b'9']) { "0" } else { "" };
     format!("{}{number}{zero}{door}", if below.is_some() { "B" } else { "" })
 }
 
 /// `301.0` → `301`.
-fn whole(text: &str) -> Option<&str> {
+fn strip_zero_decimals(text: &str) -> Option<&str> {
     let digits = text.strip_suffix(".0").or_else(|| text.strip_suffix(".00"))?;
     (!digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit())).then_some(digits)
 }
 
-fn normal(text: &str, suffixes: &[&str]) -> String {
-    let text = common(&tight(text).to_uppercase());
+fn normalise(text: &str, suffixes: &[&str]) -> String {
+    let text = simplify_number(&tight(text).to_uppercase());
     let before = |rest: &&str| rest.starts_with(|first: char| first.is_ascii_digit());
     let numbered = ["NO.", "NO", "#", "№", "单元"]
         .iter()
         .filter_map(|prefix| text.strip_prefix(prefix))
         .find(before);
     let text = numbered.or(text.strip_prefix('第')).unwrap_or(&text);
-    let text = whole(text).unwrap_or(text);
+    let text = strip_zero_decimals(text).unwrap_or(text);
+
     let lower = text.to_lowercase();
     let bare = suffixes.iter().find_map(|suffix| {
         let length = lower.strip_suffix(suffix)?.len();
@@ -213,6 +220,7 @@ fn normal(text: &str, suffixes: &[&str]) -> String {
         is_number(bare).then_some(bare)
     });
     let bare = bare.unwrap_or(text);
+
     let digits = arabic(bare).unwrap_or_else(|| bare.to_owned());
     match digits.trim_start_matches('0') {
         trimmed if !trimmed.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit()) => {
@@ -222,8 +230,8 @@ fn normal(text: &str, suffixes: &[&str]) -> String {
     }
 }
 
-/// The numbers of cheques, and brackets around a number: `叁栋`, `(3)栋`.
-fn common(text: &str) -> String {
+/// Converts financial numerals and removes brackets around a number: `叁栋`, `(3)栋`.
+fn simplify_number(text: &str) -> String {
     let text: String = text.chars().map(numeral::to_common).collect();
     match text.strip_prefix(['(', '[']).and_then(|rest| rest.split_once([')', ']'])) {
         Some((number, rest)) if is_number(number) => format!("{number}{rest}"),
@@ -245,6 +253,7 @@ pub(crate) fn address(text: &str) -> Option<[String; 3]> {
     if is_plain_number(text) {
         return None;
     }
+
     let text = tight(text).to_uppercase();
     let dashed: Vec<&str> = text.split(['-', '_', '/']).collect();
     match dashed.as_slice() {
@@ -260,6 +269,7 @@ pub(crate) fn address(text: &str) -> Option<[String; 3]> {
         }
         _ => {}
     }
+
     let (front, rest) =
         ["号楼", "栋", "幢", "座", "#"].iter().find_map(|mark| text.split_once(mark))?;
     let rest = rest.trim_start_matches(['楼', '-']);
@@ -267,6 +277,7 @@ pub(crate) fn address(text: &str) -> Option<[String; 3]> {
     let number = Some(split_number(front).1).filter(|number| !number.is_empty())?;
     let (stair_text, room_text) =
         ["单元", "门", "-"].iter().find_map(|mark| rest.split_once(mark)).unwrap_or(("", rest));
+
     // In `5楼506` the floor says nothing that the room does not say; in `5楼6号` it does.
     let floor = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
     let behind = ['楼', '层']
@@ -280,11 +291,13 @@ pub(crate) fn address(text: &str) -> Option<[String; 3]> {
         .filter(|_| is_door_number(&room_text))
         .map(|(floor, _)| room_on_floor(floor, &room_text))
         .unwrap_or(room_text);
+
     // Beijing names the floor before the stair: `5层2单元501`.
     let stair_text = stair_text
         .split_once('层')
         .filter(|(number, _)| floor(number) && room_text.starts_with(number))
         .map_or(stair_text, |(_, stair)| stair);
+
     // `东1栋` and `西1栋` are two buildings.
     let name = if matches!(split_number(front).0, "东" | "南" | "西" | "北") {
         format!("{front}栋")
@@ -294,6 +307,7 @@ pub(crate) fn address(text: &str) -> Option<[String; 3]> {
     if certain {
         return Some([name, stair(stair_text), room_text]);
     }
+
     let (stair_text, shop) = rest.split_once("单元").unwrap_or(("", rest));
     is_shop(shop).then(|| [name, stair(stair_text), room(shop)])
 }
@@ -335,7 +349,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn one_building_however_written() {
+    fn normalises_every_spelling_of_a_building() {
         for text in [
             "3",
             "3号楼",
@@ -370,7 +384,7 @@ mod tests {
     }
 
     #[test]
-    fn stairs_and_rooms() {
+    fn normalises_stairwells_and_rooms() {
         for text in ["2", "2单元", "二单元", "02", "２单元", "2门"] {
             assert_eq!(stair(text), "2", "{text}");
         }
@@ -389,7 +403,7 @@ mod tests {
     }
 
     #[test]
-    fn an_address_in_one_cell() {
+    fn splits_an_address_written_in_one_cell() {
         let three = |a: &str, b: &str, c: &str| Some([a.to_owned(), b.to_owned(), c.to_owned()]);
         for text in [
             "3号楼2单元501室",

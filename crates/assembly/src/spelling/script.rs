@@ -13,8 +13,8 @@ const TABLES: [&str; 4] = [
     include_str!("opencc/CJK_Compatibility_Ideographs.txt"),
 ];
 
-/// Leads from a form towards the one that stands for it. No chain returns to its start, because
-/// only ends of chains are linked.
+/// Links each variant towards its canonical form. There are no cycles, because only the ends of
+/// chains are linked.
 static LINKS: LazyLock<HashMap<char, char>> = LazyLock::new(|| {
     let mut links = HashMap::new();
     for line in TABLES.iter().flat_map(|table| table.lines()).filter(|line| !line.starts_with('#'))
@@ -27,6 +27,7 @@ static LINKS: LazyLock<HashMap<char, char>> = LazyLock::new(|| {
         } else {
             forms.iter().find(|form| **form != first)
         };
+
         let target = follow_links(&links, *preferred.unwrap_or(&first));
         for form in forms {
             let end = follow_links(&links, form);

@@ -1,5 +1,5 @@
-//! Finds the cost that a text names. A wrong sum in a form is worse than an empty one, so any doubt
-//! gives none.
+//! Extracts a cost from text. Ambiguous text gives no result, because a wrong amount in a form is
+//! worse than an empty field.
 
 use super::fold::fold;
 use super::numeral;
@@ -26,6 +26,7 @@ fn read_figure(text: &str) -> Option<u64> {
     let is_grouped = whole.split_once(',').is_none_or(|(first, rest)| {
         (1..=3).contains(&first.len()) && rest.split(',').all(|group| group.len() == 3)
     });
+
     let decimals = decimals.trim_end_matches('0');
     let digits = format!("{}{decimals:0<places$}", whole.replace(',', ""));
     let is_plain = !whole.is_empty()
@@ -68,6 +69,7 @@ fn list_sums(clause: &str) -> Vec<Option<u64>> {
     while let Some((front, start)) = rest.find(is_figure).and_then(|at| rest.split_at_checked(at)) {
         let behind = start.trim_start_matches(|next| is_figure(next) || ".,w多余几".contains(next));
         let figure = start.strip_suffix(behind).unwrap_or(start).trim_end_matches(['.', ',']);
+
         let has_digit = figure.contains(|digit: char| digit.is_ascii_digit());
         let has_currency = behind.starts_with(['元', '圆'])
             || behind.starts_with("块钱")
@@ -80,6 +82,7 @@ fn list_sums(clause: &str) -> Vec<Option<u64>> {
         let is_large = (5..=7).contains(&figure.bytes().filter(u8::is_ascii_digit).count())
             && !front.ends_with('-')
             && figure.split('.').count() < 3;
+
         if has_currency || ((has_unit || is_large) && !behind.starts_with(COUNTED)) {
             let is_in_doubt = !(has_currency || has_unit)
                 || front.ends_with(LINKS)

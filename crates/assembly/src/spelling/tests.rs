@@ -10,7 +10,7 @@ fn unit(building: &str, stair: &str, room: &str) -> UnitAddress {
     UnitAddress { building: building.into(), stair: stair.into(), room: room.into() }
 }
 
-fn raiser() -> Person {
+fn complainant() -> Person {
     let mut person = Person::default();
     person.add_name("杜 春生");
     person.add_typed_flat("3-1-601");
@@ -19,14 +19,14 @@ fn raiser() -> Person {
 }
 
 #[test]
-fn the_words_that_are_looked_for_survive_folding() {
+fn folding_leaves_keywords_unchanged() {
     let words = "期区号楼栋幢座单元门洞梯层房间室户甲乙丙丁戊东南西北中左右无没有第的之零一二三四五六七八九十百壹贰叁肆伍陆柒捌玖拾佰幺两千仟万亿元圆块钱多几每补维保养价押金定首付其另电费年均奖平人次度米至到或加话固致联系拨打月日天个票条张份路时不愿透露姓名便方业委会本小位全体热心普通匿主住居民邻群众租代表家属密某们物先生女士姐阿姨师傅老和与及跟花园新村社公馆负地余";
     assert_eq!(fold::fold(words), words);
     assert_eq!(fold::fold("叄號樓貳單元陸層"), "叁号楼贰单元陆层");
 }
 
 #[test]
-fn a_name_is_found_in_any_script_case_and_company() {
+fn finds_names_in_any_script_or_case_and_among_other_names() {
     let names =
         ["陈国华", "ANNA BERG", "阿依古丽·买买提", "鲁大为", "宋美琴", "鍾啟峯"].map(str::to_owned);
     for (typed, expected) in [
@@ -48,6 +48,7 @@ fn a_name_is_found_in_any_script_case_and_company() {
     ] {
         assert_eq!(name::find_several(typed, &names), expected, "{typed}");
     }
+
     let twins = ["钟云", "鍾雲"].map(str::to_owned);
     assert_eq!(
         ["钟云", "鍾雲", "鐘云"].map(|typed| name::find(typed, &twins)),
@@ -56,7 +57,7 @@ fn a_name_is_found_in_any_script_case_and_company() {
 }
 
 #[test]
-fn one_flat_counts_once() {
+fn different_spellings_of_a_flat_count_once() {
     let mut counted = flat::CountedFlats::default();
     assert!(counted.insert(&unit("3", "2", "501"), "杜春生"));
     for (building, stair, room) in [
@@ -79,6 +80,7 @@ fn one_flat_counts_once() {
     ] {
         assert!(!counted.insert(&unit(building, stair, room), "别人"), "{building} {stair} {room}");
     }
+
     assert_eq!(flat::to_key(&unit("十二栋", "两单元", "一千五百零三")), "12-2-1503");
     for (building, stair, room) in [("3", "", "501"), ("", "", "501"), ("", "", "32501")] {
         assert!(
@@ -86,6 +88,7 @@ fn one_flat_counts_once() {
             "{building} {stair} {room}"
         );
     }
+
     for (building, stair, room) in [
         ("3", "1", "501"),
         ("2", "3", "501"),
@@ -134,7 +137,7 @@ fn floors_are_read_where_the_numbering_is_plain() {
 }
 
 #[test]
-fn a_sum_is_taken_only_without_doubt() {
+fn extracts_an_amount_only_when_it_is_unambiguous() {
     for text in [
         "预计总费用480,000.00 元。另行签字",
         "约 ４８ 萬元，3栋1单元，电话0431-88881234",
@@ -161,7 +164,7 @@ fn a_sum_is_taken_only_without_doubt() {
 }
 
 #[test]
-fn the_pages_read_the_same() {
+fn parsing_matches_the_vectors_shared_with_the_web_app() {
     let vectors: serde_json::Value =
         serde_json::from_str(include_str!("../../../../tests/vectors/typed-v1.json")).unwrap();
     for case in vectors["sums"].as_array().unwrap() {
@@ -171,6 +174,7 @@ fn the_pages_read_the_same() {
             "{case}"
         );
     }
+
     for case in vectors["contacts"].as_array().unwrap() {
         assert_eq!(
             phone_search::find_mobile(case["typed"].as_str().unwrap()).as_deref(),
@@ -178,6 +182,7 @@ fn the_pages_read_the_same() {
             "{case}"
         );
     }
+
     for case in vectors["buildings"].as_array().unwrap() {
         assert_eq!(
             flat::to_key(&unit(case["typed"].as_str().unwrap(), "", "")),
@@ -185,6 +190,7 @@ fn the_pages_read_the_same() {
             "{case}"
         );
     }
+
     for case in vectors["floors"].as_array().unwrap() {
         let flat = unit("3", "1", case["typed"].as_str().unwrap());
         assert_eq!(
@@ -196,7 +202,7 @@ fn the_pages_read_the_same() {
 }
 
 #[test]
-fn an_item_is_numbered_once() {
+fn strips_list_numbering_but_keeps_numbers_in_the_text() {
     for item in [
         "1. 绿化",
         "二、绿化",
@@ -215,6 +221,7 @@ fn an_item_is_numbered_once() {
     ] {
         assert_eq!(agenda::strip_numbering(item), "绿化", "{item}");
     }
+
     for item in [
         "8.2号楼漏水",
         "8:30 签到",
@@ -238,7 +245,7 @@ fn an_item_is_numbered_once() {
 }
 
 #[test]
-fn a_person_is_found_however_written() {
+fn redacts_personal_details_in_any_spelling() {
     for detail in [
         "杜春生",
         "杜\u{200b}春　生",
@@ -263,14 +270,20 @@ fn a_person_is_found_however_written() {
         "+852 9123 4567",
         "990104 19490102 050X",
     ] {
-        assert_eq!(raiser().hide_in(&format!("请找{detail}，谢谢")), "请找***，谢谢", "{detail}");
+        assert_eq!(
+            complainant().hide_in(&format!("请找{detail}，谢谢")),
+            "请找***，谢谢",
+            "{detail}"
+        );
     }
+
     assert_eq!(
-        raiser().hide_in("我是3-1-601杜春生，座机88881234。601。2楼"),
+        complainant().hide_in("我是3-1-601杜春生，座机88881234。601。2楼"),
         "我是***，座机***。***。2楼"
     );
-    assert_eq!(raiser().hide_in("3栋第1单元的601，199 0001 0002"), "***，***");
-    let details: Vec<Detail> = raiser()
+    assert_eq!(complainant().hide_in("3栋第1单元的601，199 0001 0002"), "***，***");
+
+    let details: Vec<Detail> = complainant()
         .find_in("199-0001-0000 19900010002")
         .into_iter()
         .map(|(detail, _)| detail)
@@ -279,20 +292,20 @@ fn a_person_is_found_however_written() {
 }
 
 #[test]
-fn a_name_is_found_beside_another_and_a_room_before_any_word() {
+fn redacts_names_and_rooms_joined_to_other_words() {
     for typed in ["李明 王芳", "王芳和李明", "3栋601室李明", "李明601"] {
         let mut person = Person::default();
         person.add_name(typed);
         assert_eq!(person.hide_in("李明说3栋的室外灯坏了"), "***说3栋的室外灯坏了", "{typed}");
     }
     assert_eq!(
-        raiser().hide_in("601天花板漏水，601多次报修，等了601天"),
+        complainant().hide_in("601天花板漏水，601多次报修，等了601天"),
         "***天花板漏水，***多次报修，等了601天"
     );
 }
 
 #[test]
-fn the_rest_is_left_alone() {
+fn redaction_leaves_unrelated_text_unchanged() {
     for text in [
         "101 102 201 202 四户都停水",
         "501、601、701 都漏",
@@ -307,8 +320,9 @@ fn the_rest_is_left_alone() {
         "3栋1单元屋顶漏水",
         "8:30-11:30 13:30-17:00",
     ] {
-        assert_eq!(raiser().hide_in(text), text);
+        assert_eq!(complainant().hide_in(text), text);
     }
+
     let mut nobody = Person::default();
     for name in ["业主", "一位热心业主", "3栋业主", "王", "Li"] {
         nobody.add_name(name);
@@ -392,11 +406,13 @@ proptest! {
         );
         let text = format!("{estate}{building}{stair}{room}");
         let typed = if is_one_field { unit("", "", &text) } else { unit(&building, &stair, &room) };
+
         let on_roll = list_estate();
         let found: Vec<UnitAddress> = address::exact_addresses(&typed).into_iter().filter(
             |address| on_roll.contains(address)
         ).collect();
         prop_assert_eq!(&found, std::slice::from_ref(&flat), "{:?}", typed);
+
         let search = Search::new(&text);
         prop_assert_eq!(
             on_roll.iter().filter(|unit| search.is_unit(unit)).collect::<Vec<_>>(),
@@ -406,6 +422,7 @@ proptest! {
         );
         prop_assert_eq!(flat::to_key(&typed), flat::to_key(&flat));
         prop_assert_eq!(flat::to_key(&flat::read_declared(&typed)), flat::to_key(&flat));
+
         let mut person = Person::default();
         person.add_flat(&flat);
         prop_assert_eq!(
@@ -456,6 +473,7 @@ proptest! {
         let text: String = format!(
             "3栋 601 电话{code}{written}一直没人接"
         ).chars().map(widen).collect();
+
         let hidden = fold::fold(&Person::default().hide_in(&text));
         prop_assert!(
             hidden.starts_with("3栋 601 电话***") && hidden.ends_with("一直没人接"),
@@ -468,7 +486,7 @@ proptest! {
     }
 
     #[test]
-    fn dates_sums_and_rooms_are_no_phone(
+    fn dates_amounts_and_rooms_are_not_mistaken_for_phone_numbers(
         items in prop_oneof![
             proptest::collection::vec("20[0-9]{2}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9])", 1..5),
             proptest::collection::vec("20[0-9]{2}\\.([1-9]|1[0-2])\\.[12]?[1-9]", 1..5),
@@ -483,11 +501,11 @@ proptest! {
     }
 
     #[test]
-    fn no_text_is_lost_or_panics(
+    fn parsers_preserve_arbitrary_input_without_panicking(
         text in "[0-9a杜春生栋单元楼室一十零万元()+.,。 #\u{200b}İ-]{0,24}"
     ) {
         prop_assert!(
-            raiser().find_in(&text).into_iter().all(
+            complainant().find_in(&text).into_iter().all(
                 |(_, span)| text.get(span).is_some_and(|found| !found.is_empty())
             )
         );

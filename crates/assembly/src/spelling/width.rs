@@ -45,7 +45,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_seen_remains() {
+    fn normalises_width_and_spaces_and_drops_invisible_characters() {
         assert_eq!(plain("\u{feff} ３０２\u{3000}\n室 "), "302 室");
         assert_eq!(tight("王\u{3000}小 明"), "王小明");
         assert_eq!(plain("９９０１０４ｘ（\u{200b}）"), "990104x()");

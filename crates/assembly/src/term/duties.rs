@@ -1,4 +1,4 @@
-//! What the law asks of a term next.
+//! The outstanding legal duties of a committee's term.
 
 use jiff::civil::Date;
 
@@ -40,6 +40,7 @@ impl Term {
                 self.director().is_none().then_some((Duty::FirstMeeting, leaderless_since)),
             );
             open.extend(self.awaits_hand_over(law).then_some((Duty::HandOver, self.known_since())));
+
             if self.has_too_few(law) {
                 open.push((Duty::ElectAnew, changed_on));
             } else if self.count_vacancies() > 0 {
@@ -47,6 +48,7 @@ impl Term {
             }
         }
         open.push((Duty::BeginRenewal, self.ends_on));
+
         let of_term = open.into_iter().map(|(duty, since)| TermDuty {
             duty,
             since,
@@ -75,7 +77,7 @@ impl Term {
             .max()
     }
 
-    /// A committee that is typed in after the day for its hand-over is in office already.
+    /// A committee entered manually after its hand-over deadline is assumed to be in office.
     fn awaits_hand_over(&self, law: &Law) -> bool {
         let is_entered_late = law
             .due(Duty::HandOver, self.starts_on)

@@ -170,7 +170,7 @@ pub struct TiedSeats {
     pub count: u16,
 }
 
-/// Who runs the desk for a committee that cannot do so itself, such as the head of the 换届小组.
+/// Someone who runs the staff console when the committee cannot, such as the head of the 换届小组.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Caretaker {
     /// The id of the invitation.
@@ -211,7 +211,7 @@ pub struct Term {
     #[serde(with = "day")]
     pub ends_on: Date,
     pub seats: u16,
-    /// Alternates stand in the order of their rank.
+    /// Alternates are in rank order.
     pub members: Vec<Member>,
     /// In the order in which they were recorded.
     pub events: Vec<Event>,
@@ -245,8 +245,8 @@ pub struct Term {
     pub proposals: Vec<Proposal>,
     #[serde(default)]
     recall_drafts: Vec<RecallDraft>,
-    /// Those whose taking a seat was undone, each with the days on which the owners were told that
-    /// they had it.
+    /// Members whose appointment was undone, with the dates between which it was publicly in
+    /// effect.
     #[serde(default)]
     undone_seats: Vec<Member>,
 }
@@ -324,6 +324,7 @@ impl Term {
             has_happened(member, member.seated_on, false)
                 && !has_happened(member, member.left_on, true)
         };
+
         let mut members: Vec<&Member> = self.members.iter().filter(counts).collect();
         for undone in &self.undone_seats {
             let counted = undone
@@ -337,8 +338,8 @@ impl Term {
         members
     }
 
-    /// Keeps for past meetings that an event seated a member. Call it before the event is taken
-    /// back.
+    /// Preserves a member's seat for past meetings. Call this before undoing the event that seated
+    /// them.
     pub fn keep_undone_seat(&mut self, event: &Event, today: Date) {
         let since = event.posted_on.unwrap_or(event.day).max(event.day);
         if let Some(member) = self.find_member(&event.member).filter(|_| since < today) {
@@ -387,7 +388,7 @@ impl Term {
         self.alternates().next().filter(|_| self.count_vacancies() > 0)
     }
 
-    /// Changes the members as the event says, and keeps the event.
+    /// Applies an event to the membership and records it.
     pub fn apply(&mut self, event: Event) -> Result<(), TermFault> {
         let member = self.find_member(&event.member).ok_or(TermFault::NotSitting)?;
         match (event.kind, member.standing()) {
@@ -404,6 +405,7 @@ impl Term {
         if event.day < member.seated_on.unwrap_or(self.starts_on) || self.has_ended(event.day) {
             return Err(TermFault::Day);
         }
+
         let member = self.find_member_mut(&event.member).ok_or(TermFault::NotSitting)?;
         if event.kind.is_departure() {
             member.left_on = Some(event.day);
@@ -423,6 +425,7 @@ impl Term {
         {
             return Err(TermFault::NotNext);
         }
+
         // The seat must be empty from that day on, or more members than seats would have decided at
         // a meeting.
         let days = self
@@ -447,6 +450,7 @@ impl Term {
         if event.poll.is_some() || members_newest.is_some_and(|newest| newest.id != id) {
             return Err(TermFault::EventStands);
         }
+
         let has_vacancy = self.count_vacancies() > 0;
         let has_director = self.director().is_some();
         let member = self.find_member_mut(&event.member).ok_or(TermFault::NotSitting)?;
@@ -459,8 +463,10 @@ impl Term {
                 member.office = Office::Member;
             }
         } else {
-            (member.seated_on, member.office) = (None, Office::Member);
+            member.seated_on = None;
+            member.office = Office::Member;
         }
+
         if event.kind == EventKind::Elected {
             self.members.retain(|member| member.id != event.member);
         }
@@ -478,6 +484,7 @@ impl Term {
         if !named.all(|id| self.sitting().any(|member| member.id == id)) {
             return Err(TermFault::NotSitting);
         }
+
         for member in
             self.members.iter_mut().filter(|member| member.standing() == Standing::Sitting)
         {
@@ -495,6 +502,7 @@ impl Term {
         if self.events.iter().any(|event| !(starts_on..=ends_on).contains(&event.day)) {
             return Err(TermFault::Day);
         }
+
         for member in &mut self.members {
             let came_later = self
                 .events
@@ -504,7 +512,9 @@ impl Term {
                 member.seated_on = Some(starts_on);
             }
         }
-        (self.starts_on, self.ends_on) = (starts_on, ends_on);
+
+        self.starts_on = starts_on;
+        self.ends_on = ends_on;
         Ok(())
     }
 }

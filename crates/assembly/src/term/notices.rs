@@ -37,6 +37,7 @@ pub fn describe_members(term: &Term) -> (String, String) {
     } else {
         String::new()
     };
+
     let text = format!(
         "本届业主委员会任期自{from}至{until}，设委员 {seats} 名{vacancy}。成员和分工如下。\n{}",
         list_members(term)
@@ -72,6 +73,7 @@ pub fn describe_event(
     } else {
         ""
     };
+
     let change = describe_change(name, event);
     // The notice of a meeting in between names the members as they were.
     let is_backdated = event.day < today && event.poll.is_none();
@@ -80,6 +82,7 @@ pub fn describe_event(
     } else {
         ""
     };
+
     let text = format!(
         "{change}。{meetings}\n业主委员会设委员 {seats} 名，现有 {sitting} 名。{shortage}\n{}",
         list_members(term)
@@ -100,14 +103,16 @@ fn describe_settings(term: &Term, settings: &Settings) -> String {
     } else {
         format!("任期由{old}，改为{new}。")
     };
+
     let director = settings.director.as_deref().map_or("空缺", |id| find_name(term, id));
     let deputies: Vec<&str> = settings.deputies.iter().map(|id| find_name(term, id)).collect();
     let deputies = if deputies.is_empty() { "无".to_owned() } else { deputies.join("、") };
     let old_director = term.director().map_or("空缺", |member| &member.name);
+
     format!("{dates}\n主任：{director}（现在是{old_director}）\n副主任：{deputies}")
 }
 
-/// Tells the second party what a change would do to `term`.
+/// Describes a proposed change to `term` for the second approver.
 pub fn describe_proposal(term: &Term, change: &Change) -> String {
     match change {
         Change::NewTerm(new_term) => describe_members(new_term).1,

@@ -1,8 +1,8 @@
-//! Tells from a new roll whether a member is still an owner.
+//! Determines from a new roll whether a committee member is still an owner.
 //!
-//! A roll does not say why a name changed. A sale ends the seat by itself and is announced, so it
-//! is assumed only if no other reading is plausible. Whatever could be a correction is left to a
-//! person.
+//! A roll does not say why a name changed. A sale automatically ends the seat and is announced, so
+//! it is assumed only when no other explanation is plausible. A person reviews anything that could
+//! be a correction.
 
 use serde::{Deserialize, Serialize};
 use yepiao_election::roll::UnitAddress;
@@ -138,6 +138,7 @@ impl Holding {
         {
             return Ownership::Kept(holding);
         }
+
         // A flat that vanished was not sold: the addresses have changed, or the file is incomplete.
         let Some(own) = own else { return Ownership::Unclear };
         let mut newcomers =
@@ -146,6 +147,7 @@ impl Holding {
             .iter()
             .flat_map(|unit| &unit.holders)
             .any(|holder| holder.resembles(&self.holder));
+
         if may_own_another || newcomers.any(|holder| self.holder.may_be_respelled_as(holder)) {
             Ownership::Unclear
         } else {

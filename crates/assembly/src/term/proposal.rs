@@ -1,4 +1,4 @@
-//! A change that somebody typed into a term, and that may have to wait for a second party.
+//! Manual changes to a term, which may need a second approver.
 
 use jiff::ToSpan as _;
 use jiff::civil::Date;
@@ -14,7 +14,7 @@ const PROPOSAL_DAYS: i64 = 30;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Side {
-    /// A chair who is no caretaker.
+    /// A chair who is not a caretaker.
     Committee,
     /// A supervisor, or a caretaker whom a supervisor brought in.
     Street,
@@ -75,7 +75,7 @@ impl Change {
     }
 }
 
-/// A change that waits for a second party.
+/// A change awaiting a second approver.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Proposal {
     pub id: String,
@@ -121,15 +121,16 @@ impl Term {
         self.proposals.iter().filter(move |proposal| proposal.is_open(today))
     }
 
-    /// Keeps a proposal in place of its author's earlier one about the same thing, and drops those
-    /// that have lapsed. An author has at most twice as many as there are seats, so that nobody can
-    /// make the term grow without end.
+    /// Stores a proposal, replacing its author's earlier one on the same subject and dropping
+    /// expired ones. Each author is limited to twice the number of seats, which bounds the term's
+    /// size.
     pub fn propose(&mut self, proposal: Proposal) {
         let is_replaced = |old: &Proposal| {
             old.change.has_subject_of(&proposal.change)
                 && (old.by == proposal.by || old.is_in_force())
         };
         self.proposals.retain(|old| old.is_open(proposal.on) && !is_replaced(old));
+
         let is_by_author = |old: &Proposal| old.by == proposal.by;
         if self.proposals.iter().filter(|old| is_by_author(old)).count()
             >= usize::from(self.seats).saturating_mul(2)
@@ -137,6 +138,7 @@ impl Term {
         {
             self.proposals.remove(oldest);
         }
+
         self.proposals.push(proposal);
     }
 

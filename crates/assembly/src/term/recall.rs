@@ -36,12 +36,14 @@ impl Term {
         if self.find_recall_draft(poll, member).is_some() {
             return false;
         }
+
         let year_ago = today.saturating_sub(1.year());
         let earlier = self
             .recall_drafts
             .iter()
             .find(|draft| draft.by == by && draft.member == member && draft.since > year_ago);
         let since = earlier.map_or(today, |draft| draft.since);
+
         self.recall_drafts.push(RecallDraft {
             poll: poll.to_owned(),
             member: member.to_owned(),

@@ -39,7 +39,7 @@ fn open_duties(term: &Term, today: Date) -> Vec<Duty> {
 }
 
 #[test]
-fn months_end_on_the_same_day_or_the_last() {
+fn term_dates_clamp_to_the_end_of_shorter_months() {
     let term = term();
     let law = find_law("jilin-changchun").unwrap();
     assert_eq!(term.ends_on, date(2032, 5, 31));
@@ -52,14 +52,16 @@ fn months_end_on_the_same_day_or_the_last() {
 }
 
 #[test]
-fn three_of_seven_are_too_few_and_four_are_not() {
+fn a_new_election_is_due_when_only_three_of_seven_members_remain() {
     let mut term = term();
     let day = date(2028, 1, 10);
     assert_eq!(open_duties(&term, day), [Duty::BeginRenewal]);
+
     for member in ["m4", "m5", "m6"] {
         apply(&mut term, EventKind::Resigned, member, day).unwrap();
     }
     assert_eq!(open_duties(&term, day), [Duty::FillSeat, Duty::BeginRenewal]);
+
     apply(&mut term, EventKind::Incapacity, "m0", day).unwrap();
     assert_eq!(open_duties(&term, day), [Duty::FirstMeeting, Duty::ElectAnew, Duty::BeginRenewal]);
     assert_eq!(open_duties(&term, date(2032, 6, 1)), [Duty::BeginRenewal]);
@@ -72,10 +74,12 @@ fn alternates_step_in_by_rank_and_only_into_an_empty_seat() {
     assert_eq!(apply(&mut term, EventKind::SteppedIn, "m7", day), Err(TermFault::NoVacancy));
     assert_eq!(apply(&mut term, EventKind::Recalled, "m7", day), Err(TermFault::NotSitting));
     assert_eq!(apply(&mut term, EventKind::SoldFlat, "m1", date(2027, 5, 30)), Err(TermFault::Day));
+
     apply(&mut term, EventKind::SoldFlat, "m1", day).unwrap();
     assert_eq!(apply(&mut term, EventKind::Resigned, "m1", day), Err(TermFault::NotSitting));
     assert_eq!(apply(&mut term, EventKind::SteppedIn, "m8", day), Err(TermFault::NotNext));
     assert_eq!(apply(&mut term, EventKind::SteppedIn, "m7", date(2028, 1, 9)), Err(TermFault::Day));
+
     apply(&mut term, EventKind::SteppedIn, "m7", date(2028, 1, 12)).unwrap();
     assert_eq!([9, 10, 12].map(|day| term.sitting_on(date(2028, 1, day)).len()), [7, 6, 7]);
 
@@ -87,7 +91,7 @@ fn alternates_step_in_by_rank_and_only_into_an_empty_seat() {
 }
 
 #[test]
-fn a_tied_seat_is_no_vacancy() {
+fn an_alternate_cannot_take_a_tied_seat() {
     let mut term = term();
     term.members.remove(6);
     term.tied_seats = Some(TiedSeats { poll: "p".into(), count: 1 });
@@ -105,7 +109,7 @@ fn flat(room: &str, holders: &[&str]) -> OwnedUnit {
 }
 
 #[test]
-fn only_a_change_that_cannot_be_a_correction_is_a_sale() {
+fn a_roll_change_counts_as_a_sale_only_if_it_cannot_be_a_correction() {
     type Holders = &'static [&'static str];
     let cases: [(Holders, Holders, Holders, &str); 14] = [
         (&["王小明/a"], &["王晓明/a"], &[], "kept"),
@@ -123,6 +127,7 @@ fn only_a_change_that_cannot_be_a_correction_is_a_sale() {
         (&["王小明", "王芳"], &["王芳"], &[], "sold"),
         (&["王小明", "王芳"], &["王芳", "王晓明"], &[], "unclear"),
     ];
+
     for (before, after, elsewhere, expected) in cases {
         let old = flat("101", before);
         let holding = old.find_holding(&old.holders[0].name).unwrap();
@@ -137,7 +142,7 @@ fn only_a_change_that_cannot_be_a_correction_is_a_sale() {
 }
 
 #[test]
-fn a_name_finds_a_flat_unless_it_has_a_namesake() {
+fn lookup_by_name_fails_when_it_could_match_two_people() {
     assert!(
         find_only_holding(&[flat("101", &["张三/a"]), flat("102", &["张三/a"])], "张三").is_some()
     );

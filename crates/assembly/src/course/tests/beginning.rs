@@ -1,4 +1,4 @@
-//! The voting begins as announced, or somebody has decided otherwise in public.
+//! Tests that voting opens as announced unless the chair publicly decides otherwise.
 
 use super::*;
 
@@ -7,7 +7,7 @@ fn opens(by: Actor, at: i64, notice_since: Option<i64>) -> Act {
 }
 
 /// With a reason for one period.
-fn because(period: LegalPeriod) -> PeriodEvidence {
+fn waiver_for(period: LegalPeriod) -> PeriodEvidence {
     PeriodEvidence {
         reasons: [(period, "街道同意".to_owned())].into(),
         ..PeriodEvidence::default()
@@ -15,7 +15,7 @@ fn because(period: LegalPeriod) -> PeriodEvidence {
 }
 
 #[test]
-fn by_itself_it_begins_in_time_or_not_at_all() {
+fn automatic_opening_requires_a_timely_notice_and_enough_voting_days() {
     let announced = at(Phase::Announced);
     // The last board got the notice on 6 April: fifteen days end on the 21st, after the announced
     // beginning.
@@ -24,6 +24,7 @@ fn by_itself_it_begins_in_time_or_not_at_all() {
             refused(&announced, &opens(Actor::Schedule, day(OPENS) + late, Some(day("04-06"))));
         assert_eq!(refusal.code(), "period_runs", "{late}");
     }
+
     // After a service was down, owners vote as soon as it is back, as long as five days are left.
     let in_time = |late| {
         announced.apply(&opens(Actor::Schedule, day(OPENS) + late, Some(day("04-02"))), &rules())
@@ -34,27 +35,31 @@ fn by_itself_it_begins_in_time_or_not_at_all() {
 }
 
 #[test]
-fn whoever_begins_it_late_leaves_enough_days_or_says_why() {
+fn opening_late_needs_a_reason_if_too_few_days_remain() {
     let announced = at(Phase::Announced);
     let begin = |at| opens(Actor::Person(Role::Chair), at, Some(day("04-06")));
     assert!(announced.apply(&begin(day(CLOSES) - 5 * DAY_MS), &rules()).is_ok());
+
     let short = begin(day(CLOSES) - 4 * DAY_MS);
     assert_eq!(refused(&announced, &short).code(), "vote_window");
-    let next = announced.apply_with(&short, &because(LegalPeriod::VoteWindow), &rules()).unwrap();
+    let next =
+        announced.apply_with(&short, &waiver_for(LegalPeriod::VoteWindow), &rules()).unwrap();
     assert_eq!(
-        next.overrides().iter().map(|own| own.period).collect::<Vec<_>>(),
+        next.overrides().iter().map(|waiver| waiver.period).collect::<Vec<_>>(),
         [LegalPeriod::VoteWindow]
     );
 }
 
 #[test]
-fn a_notice_that_is_late_is_excused_before_the_voting() {
+fn the_chair_can_excuse_a_late_notice_before_voting_opens() {
     let announced = at(Phase::Announced);
     let chair = Actor::Person(Role::Chair);
     let excuse =
         |since| announced.excuse_notice((chair, day("04-10")), since, "照片晚交", &rules());
+
     // Nothing is missing: there is nothing to excuse.
     assert_eq!(excuse(Some(day("04-02"))), Err(CourseRefusal::TooEarly));
+
     for since in [None, Some(day("04-06"))] {
         let excused = excuse(since).unwrap();
         assert_eq!((excused.phase(), excused.overrides().len()), (Phase::Announced, 1));
@@ -68,6 +73,7 @@ fn a_notice_that_is_late_is_excused_before_the_voting() {
             (Phase::Open, Some(day(CLOSES)), 1)
         );
     }
+
     let by_time = announced.excuse_notice((Actor::Schedule, day("04-10")), None, "x", &rules());
     assert_eq!(by_time, Err(CourseRefusal::WrongRole));
     assert_eq!(
@@ -81,7 +87,7 @@ fn a_notice_that_is_late_is_excused_before_the_voting() {
 }
 
 #[test]
-fn one_reason_sets_one_period_aside() {
+fn one_reason_waives_only_one_period() {
     // Candidates of 23 March on the 24th, and the voting a week later: both periods are short.
     let Action::Announce { package, frozen_roll, objections, .. } = announce(Some("candidates"))
     else {
@@ -99,39 +105,46 @@ fn one_reason_sets_one_period_aside() {
         ..chair(day("03-24"), soon)
     };
     let course = at(Phase::CandidatesPublished);
+
     assert!(matches!(
         refused(&course, &act),
         CourseRefusal::PeriodRuns { period: LegalPeriod::Notice, .. }
     ));
+
     let short = course.short_periods(&act, &PeriodEvidence::default(), &rules()).unwrap();
     assert_eq!(
-        short.iter().map(|own| own.period).collect::<Vec<_>>(),
+        short.iter().map(|waiver| waiver.period).collect::<Vec<_>>(),
         [LegalPeriod::Candidates, LegalPeriod::Notice]
     );
-    let next = course.apply_with(&act, &because(LegalPeriod::Notice), &rules()).unwrap();
-    let said: Vec<&str> = next.overrides().iter().map(|own| own.reason.as_str()).collect();
-    assert_eq!(said, ["2027 年放假安排还没有", "街道同意"]);
+
+    let next = course.apply_with(&act, &waiver_for(LegalPeriod::Notice), &rules()).unwrap();
+    let reasons: Vec<&str> = next.overrides().iter().map(|waiver| waiver.reason.as_str()).collect();
+    assert_eq!(reasons, ["2027 年放假安排还没有", "街道同意"]);
 }
 
 #[test]
-fn a_period_begins_when_its_notice_hangs_at_the_last_place() {
+fn a_period_starts_when_its_notice_is_posted_at_the_last_location() {
     let nominate =
         |on| chair(day(on), Action::OpenNomination { objections: Objections::default() });
-    let hangs = |record| PeriodEvidence {
+    let with_posting = |record| PeriodEvidence {
         notices: [(LegalPeriod::Roll, record)].into(),
         ..PeriodEvidence::default()
     };
     let course = at(Phase::RollPublished);
-    // Published on 2 March, hung at the last board on Thursday the 5th: to the end of Thursday the
-    // 12th.
-    let late = hangs(NoticeRecord::HangsSince(day("03-05")));
+
+    // Published on 2 March and posted at the last location on Thursday the 5th, so the period runs
+    // to the end of Thursday the 12th.
+    let late = with_posting(NoticeRecord::HangsSince(day("03-05")));
     let last_day = "2026-03-12".parse().unwrap();
     let refusal = course.apply_with(&nominate("03-12"), &late, &rules()).unwrap_err();
     assert_eq!(refusal, CourseRefusal::PeriodRuns { period: LegalPeriod::Roll, last_day });
     assert_eq!(course.timetable_with(&late.notices, &rules())[0].ends.unwrap().0, last_day);
-    // The date stays when nobody asks for the notice any more.
+
+    // The date is stored, so later calls need no posting records.
     let next = course.apply_with(&nominate("03-13"), &late, &rules()).unwrap();
     assert_eq!(next.timetable(&rules())[0].ends.unwrap().0, last_day);
-    let missing = course.apply_with(&nominate("04-13"), &hangs(NoticeRecord::Incomplete), &rules());
+
+    let missing =
+        course.apply_with(&nominate("04-13"), &with_posting(NoticeRecord::Incomplete), &rules());
     assert_eq!(missing, Err(CourseRefusal::NoticeNotPosted));
 }

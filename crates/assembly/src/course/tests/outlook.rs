@@ -1,4 +1,4 @@
-//! What stands in the way of a step is what its guards say, all of it.
+//! Tests that the outlook lists every unmet precondition of a step.
 
 use super::*;
 
@@ -11,7 +11,7 @@ fn codes(outlook: &Outlook) -> Vec<&'static str> {
 }
 
 #[test]
-fn everything_in_the_way_is_told_at_once() {
+fn outlook_lists_all_obstacles_at_once() {
     let objections = Objections { unanswered: 2 };
     let found =
         outlook(&at(Phase::RollPublished), day("03-03"), Action::OpenNomination { objections });
@@ -25,32 +25,37 @@ fn everything_in_the_way_is_told_at_once() {
 }
 
 #[test]
-fn an_announcement_is_told_the_earliest_days() {
+fn outlook_proposes_the_earliest_dates_for_an_announcement() {
     // Candidates were published on 23 March, so to the end of 30 March; then fifteen days of
     // notice, then five of voting.
     let mut action = announce(Some("candidates"));
     let Action::Announce { opens, closes, .. } = &mut action else { panic!() };
-    (*opens, *closes) = (day("03-24"), day("03-24"));
+    *opens = day("03-24");
+    *closes = day("03-24");
+
     let found = outlook(&at(Phase::CandidatesPublished), day("03-24"), action.clone());
     assert_eq!(codes(&found), ["period_runs"]);
     let earliest = found.earliest.unwrap();
     let Action::Announce { opens, closes, .. } = earliest.action else { panic!() };
     assert_eq!(earliest.at, day("03-30") + 14 * 3_600_000);
     assert_eq!((opens, closes), (day("04-15") + 14 * 3_600_000, day("04-20") + 14 * 3_600_000));
-    // What was found can be done.
+
+    // The proposed action succeeds.
     assert!(at(Phase::CandidatesPublished).apply(&earliest, &rules()).is_ok());
-    // Days are for whoever names them: nothing is in the way when the time has come.
+
+    // The chair chooses the voting dates, so they are not listed as obstacles.
     let found = outlook(&at(Phase::CandidatesPublished), day("04-01"), action);
     assert_eq!(codes(&found), Vec::<&str>::new());
 }
 
 #[test]
-fn what_nobody_can_compute_can_only_be_set_aside() {
+fn a_period_with_unknown_holidays_has_no_end_but_can_be_waived() {
     let rules = rules();
     let calendar = &rules.rules().calendar.value;
     // The period ends after the last year that the table has.
     let end = calendar.end_of(Date::new(*calendar.years.last().unwrap(), 12, 30).unwrap()).unwrap();
     let course = Course::draft(day("03-01")).apply(&chair(end, publish_roll()), &rules).unwrap();
+
     let found = outlook(&course, end, Action::OpenNomination { objections: Objections::default() });
     assert_eq!(codes(&found), ["calendar"]);
     assert_eq!(
@@ -60,13 +65,13 @@ fn what_nobody_can_compute_can_only_be_set_aside() {
 }
 
 #[test]
-fn a_step_that_is_not_of_this_state_has_no_outlook() {
+fn a_step_in_the_wrong_state_has_no_earliest_time() {
     let found = outlook(&at(Phase::Draft), day("03-02"), Action::Close);
     assert_eq!((codes(&found).as_slice(), found.earliest), (["wrong_state"].as_slice(), None));
 }
 
 #[test]
-fn periods_stand_in_the_timetable_with_their_ends() {
+fn timetable_lists_each_period_with_its_last_day() {
     let timetable = at(Phase::Announced).timetable(&rules());
     let ends: Vec<(LegalPeriod, String)> =
         timetable.iter().map(|timed| (timed.period, timed.ends.unwrap().0.to_string())).collect();

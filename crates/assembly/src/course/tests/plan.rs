@@ -1,4 +1,4 @@
-//! The proposed calendar, put to the course that decides about real steps.
+//! Checks proposed calendars by running them through the poll's state machine.
 
 use yepiao_election::rules::list_places;
 
@@ -55,8 +55,9 @@ fn follow(
         closes,
         extend_until: None,
     };
+
     let mut acts = vec![chair(morning(Phase::RollPublished), publish_roll())];
-    let mut hung = vec![
+    let mut postings = vec![
         (LegalPeriod::Roll, Phase::RollPublished),
         (LegalPeriod::ResultComment, Phase::Published),
     ];
@@ -64,29 +65,31 @@ fn follow(
         assert!(stage(plan, Phase::Nominating).until.unwrap() < from(Phase::CandidatesPublished));
         acts.push(chair(morning(Phase::Nominating), Action::OpenNomination { objections }));
         acts.push(chair(morning(Phase::CandidatesPublished), publish_candidates("list")));
-        hung.push((LegalPeriod::Candidates, Phase::CandidatesPublished));
+        postings.push((LegalPeriod::Candidates, Phase::CandidatesPublished));
     }
-    let by_itself = |at, action| Act { by: Actor::Schedule, ..chair(at, action) };
+
+    let scheduled = |at, action| Act { by: Actor::Schedule, ..chair(at, action) };
     let frozen_roll = Some(roll);
     acts.extend([
         chair(
             morning(Phase::Announced),
             Action::Announce { package, frozen_roll, objections, opens, closes },
         ),
-        by_itself(
+        scheduled(
             opens,
             Action::Open { opening: Some(opening), notice_since: Some(posted(Phase::Announced)) },
         ),
-        by_itself(closes, Action::Close),
+        scheduled(closes, Action::Close),
         chair(morning(Phase::Counted).max(closes), count()),
         chair(
             morning(Phase::Published).max(closes),
             Action::PublishResult { certificate: digest("certificate") },
         ),
-        by_itself(morning(Phase::Final), Action::MakeFinal { objections }),
+        scheduled(morning(Phase::Final), Action::MakeFinal { objections }),
         chair(morning(Phase::Filed), Action::File),
     ]);
-    let notices = hung
+
+    let notices = postings
         .into_iter()
         .map(|(period, phase)| (period, NoticeRecord::HangsSince(posted(phase))))
         .collect();
@@ -95,7 +98,7 @@ fn follow(
 }
 
 #[test]
-fn no_plan_breaks_a_period_also_if_every_notice_hangs_two_days_late() {
+fn plans_meet_every_period_even_if_notices_are_posted_two_days_late() {
     for set in built_in() {
         let id = &set.rules().id;
         let years = &set.rules().calendar.value.years;
@@ -158,7 +161,7 @@ fn up_to_100_voters_are_counted_within_45_days_from_any_weekday_without_holidays
 }
 
 #[test]
-fn the_voting_ends_within_the_time_of_the_group() {
+fn planned_voting_ends_before_the_preparatory_groups_deadline() {
     for set in built_in() {
         let planner = Planner::new(set.rules());
         let fits = |formed: &Date| {
@@ -192,7 +195,7 @@ fn the_plan_moves_with_a_late_step_and_with_a_late_notice() {
 }
 
 #[test]
-fn days_for_work_that_is_done_are_not_planned() {
+fn plan_reserves_no_days_for_completed_work() {
     let set = rules();
     let from = |history: &History, phase| {
         stage(&Planner::new(set.rules()).plan(history).unwrap(), phase).from
@@ -201,18 +204,20 @@ fn days_for_work_that_is_done_are_not_planned() {
     assert_eq!(from(&history, Phase::RollPublished), date("2026-03-05"));
     history.has_roll = true;
     assert_eq!(from(&history, Phase::RollPublished), history.today);
+
     history.reached.extend([
         (Phase::RollPublished, date("2026-03-02")),
         (Phase::Nominating, date("2026-03-12")),
     ]);
-    (history.nomination_until, history.today) = (Some(date("2026-03-23")), date("2026-03-23"));
+    history.nomination_until = Some(date("2026-03-23"));
+    history.today = date("2026-03-23");
     assert_eq!(from(&history, Phase::CandidatesPublished), date("2026-03-26"));
     history.today = date("2026-03-24");
     assert_eq!(from(&history, Phase::CandidatesPublished), history.today);
 }
 
 #[test]
-fn a_voting_has_a_week_more_if_a_long_holiday_falls_into_it() {
+fn a_long_holiday_adds_a_week_to_the_voting_period() {
     let set = rules();
     let days = |announced| {
         let history = History::new(date(announced), None, false);
@@ -224,7 +229,7 @@ fn a_voting_has_a_week_more_if_a_long_holiday_falls_into_it() {
 }
 
 #[test]
-fn the_last_day_for_the_notice_of_the_meeting_minds_rest_days() {
+fn meeting_notice_deadline_allows_for_non_working_days() {
     let set = rules();
     let post_by = |opens| Planner::new(set.rules()).post_meeting_by(day(opens)).unwrap();
     // Fifteen days from 3 or 4 April would end on a weekend, and so on Monday the 20th.
@@ -235,7 +240,7 @@ fn the_last_day_for_the_notice_of_the_meeting_minds_rest_days() {
 }
 
 #[test]
-fn the_last_day_to_begin_keeps_a_petitions_limit_and_the_next_day_does_not() {
+fn latest_start_date_is_the_last_that_meets_the_petition_deadline() {
     for set in built_in() {
         let planner = Planner::new(set.rules());
         let id = &set.rules().id;
@@ -249,11 +254,13 @@ fn the_last_day_to_begin_keeps_a_petitions_limit_and_the_next_day_does_not() {
                     .find_petition_day(Phase::RollPublished, &begun(limit))
                     .unwrap()
                     .unwrap();
+
                 let plan = planner.plan(&begun(last_day)).unwrap();
                 assert!(stage(&plan, Phase::Open).from <= limit, "{id} {limit} {elects}");
                 assert_eq!(stage(&plan, Phase::RollPublished).post_by, Some(last_day));
                 follow(&set, &begun(last_day), &plan, 0)
                     .unwrap_or_else(|why| panic!("{id} {limit} {elects}: {why:?}"));
+
                 let late_plan = planner.plan(&begun(add_days(last_day, 1).unwrap())).unwrap();
                 assert!(stage(&late_plan, Phase::Open).from > limit, "{id} {limit} {elects}");
             }

@@ -15,10 +15,10 @@
 use yepiao_crypto::hash::Digest;
 use yepiao_election::text::{TextFault, check_line};
 
-/// Characters of a seed.
-const SEED: usize = 200;
-/// Characters of an entrant.
-const ENTRANT: usize = 200;
+/// The maximum length of a seed.
+const MAX_SEED_CHARS: usize = 200;
+/// The maximum length of an entrant's label.
+const MAX_ENTRANT_CHARS: usize = 200;
 
 /// Why no lot can be drawn.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -29,7 +29,7 @@ pub enum DrawFault {
     /// An entrant has characters that people cannot type again.
     #[error("entrant {index}: {fault}")]
     Entrant {
-        /// Which, from 0.
+        /// The entrant's zero-based index.
         index: usize,
         /// The fault.
         fault: TextFault,
@@ -51,16 +51,19 @@ pub fn ticket(seed: &str, entrant: &str) -> Digest {
 
 /// Positions in `entrants` in the order drawn.
 pub fn draw(seed: &str, entrants: &[String]) -> Result<Vec<usize>, DrawFault> {
-    check_line(seed, SEED).map_err(DrawFault::Seed)?;
+    check_line(seed, MAX_SEED_CHARS).map_err(DrawFault::Seed)?;
     for (index, entrant) in entrants.iter().enumerate() {
-        check_line(entrant, ENTRANT).map_err(|fault| DrawFault::Entrant { index, fault })?;
+        check_line(entrant, MAX_ENTRANT_CHARS)
+            .map_err(|fault| DrawFault::Entrant { index, fault })?;
     }
+
     let mut tickets: Vec<(Digest, usize)> = entrants
         .iter()
         .enumerate()
         .map(|(index, entrant)| (ticket(seed, entrant), index))
         .collect();
     tickets.sort_unstable();
+
     for pair in tickets.windows(2) {
         if let [(one, first), (other, index)] = pair
             && one == other
@@ -68,5 +71,6 @@ pub fn draw(seed: &str, entrants: &[String]) -> Result<Vec<usize>, DrawFault> {
             return Err(DrawFault::Same { index: *index, first: *first });
         }
     }
+
     Ok(tickets.into_iter().map(|(_, index)| index).collect())
 }

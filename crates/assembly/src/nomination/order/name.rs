@@ -10,9 +10,8 @@ const COMPOUND: [&str; 60] = [
     "西门", "诸葛", "谷梁", "赫连", "轩辕", "钟离", "长孙", "闻人", "闾丘", "颛孙", "鲜于", "完颜",
 ];
 
-/// How many characters the surname has, as far as the characters tell: 2 for a compound surname
-/// before at least one more character, else 1. A person may know better: 东方 can also be a 东
-/// called 方…
+/// Guesses the surname's length: 2 for a compound surname followed by a given name, otherwise 1.
+/// The guess can be wrong, since a name starting with 东方 may have the surname 东.
 pub fn compound_surname(name: &str) -> usize {
     let compound = COMPOUND
         .iter()
@@ -28,9 +27,8 @@ pub struct Name {
 }
 
 impl Name {
-    /// Splits a name. `surname`: how many characters the surname has, [`compound_surname`] if
-    /// nobody says otherwise. The points between the parts of a transliterated name
-    /// (阿卜杜拉·买买提) are no strokes.
+    /// Splits a name after `surname` characters, usually [`compound_surname`]. The dots in a
+    /// transliterated name (阿卜杜拉·买买提) are ignored.
     pub fn new(name: &str, surname: usize) -> Self {
         let mut characters =
             name.chars().filter(|c| !matches!(c, '·' | '•' | '・' | '‧') && !c.is_whitespace());

@@ -43,6 +43,7 @@ fn table() -> &'static HashMap<char, Strokes> {
                 .filter(|line| !line.starts_with('#'))
                 .filter_map(|line| line.split_once('\t'))
         };
+
         let counted = lines(COUNTS).flat_map(|(count, characters)| {
             let count = count.parse().unwrap_or_default();
             characters.chars().map(move |character| (character, Strokes { count, sequence: None }))
@@ -52,6 +53,7 @@ fn table() -> &'static HashMap<char, Strokes> {
                 (character, Strokes { count: sequence.len(), sequence: Some(sequence) })
             })
         });
+
         counted.chain(written).collect()
     })
 }
@@ -59,9 +61,9 @@ fn table() -> &'static HashMap<char, Strokes> {
 /// Why candidates in one group cannot be ordered.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Doubt {
-    /// Nothing is known of this character.
+    /// The character is not in the stroke tables.
     UnknownCharacter(char),
-    /// Of this character only the number of strokes is known, and others have as many.
+    /// Only this character's stroke count is known, and another character has the same count.
     UnknownSequence(char),
     /// Different characters of the same strokes.
     SameStrokes(char),
@@ -72,7 +74,7 @@ pub enum Doubt {
 /// One candidate, or several who cannot be ordered.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Group {
-    /// Positions in the names handed in, ascending.
+    /// Indices into the input names, ascending.
     pub members: Vec<usize>,
     /// Why they cannot be told apart; `None` for one person alone.
     pub doubt: Option<Doubt>,
@@ -95,7 +97,7 @@ fn parts(name: &Name) -> Vec<Part> {
     parts
 }
 
-/// The names in order, as far as it can be told.
+/// Sorts names by strokes, grouping those whose order cannot be determined.
 pub fn by_strokes(names: &[Name]) -> Vec<Group> {
     let names: Vec<(usize, Vec<Part>)> = names.iter().map(parts).enumerate().collect();
     let mut groups = Vec::new();
@@ -171,6 +173,7 @@ fn split(names: &[(usize, Vec<Part>)], depth: usize, groups: &mut Vec<Group>) {
         let doubt = (members.len() > 1).then_some(doubt);
         Group { members, doubt }
     };
+
     let deeper = depth.saturating_add(1);
     let (Some((_, first)), true) = (names.first(), names.len() > 1) else {
         groups.extend((!names.is_empty()).then(|| in_doubt(Doubt::SameName)));
@@ -183,7 +186,8 @@ fn split(names: &[(usize, Vec<Part>)], depth: usize, groups: &mut Vec<Group>) {
         }
         return;
     }
-    // Alike so far, so here all have a number, or all a character.
+
+    // The names match so far, so the next part is either a length in all of them or a character.
     let mut by_key: BTreeMap<Key, Vec<(usize, Vec<Part>)>> = BTreeMap::new();
     for (index, parts) in names {
         let key = match parts.get(depth) {
@@ -196,6 +200,7 @@ fn split(names: &[(usize, Vec<Part>)], depth: usize, groups: &mut Vec<Group>) {
         };
         by_key.entry(key).or_default().push((*index, parts.clone()));
     }
+
     for same in by_key.into_values() {
         split_sequences(&same, depth, groups);
     }
@@ -211,10 +216,11 @@ fn split_sequences(names: &[(usize, Vec<Part>)], depth: usize, groups: &mut Vec<
             _ => None,
         })
         .collect();
-    let one_only = characters.windows(2).all(|pair| matches!(pair, [a, b] if a == b));
-    if one_only {
+    let all_same = characters.windows(2).all(|pair| matches!(pair, [a, b] if a == b));
+    if all_same {
         return split(names, depth.saturating_add(1), groups);
     }
+
     let group = |names: &[(usize, Vec<Part>)], doubt| {
         let mut members: Vec<usize> = names.iter().map(|(index, _)| *index).collect();
         members.sort_unstable();
@@ -231,6 +237,7 @@ fn split_sequences(names: &[(usize, Vec<Part>)], depth: usize, groups: &mut Vec<
         };
         by_key.entry(key).or_default().push((*index, parts.clone()));
     }
+
     for same in by_key.into_values() {
         let mut here = same.iter().filter_map(|(_, parts)| parts.get(depth));
         let first = here.next();

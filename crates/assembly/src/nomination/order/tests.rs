@@ -1,4 +1,4 @@
-//! Names as they stand on notices, doubts that people decide, and a lot that sha256sum drew.
+//! Tests stroke order, unresolved ties, and a draw computed independently with sha256sum.
 
 use proptest::prelude::*;
 use serde::Deserialize;
@@ -20,7 +20,7 @@ fn ordered(list: &[&str]) -> Vec<String> {
 }
 
 #[test]
-fn surnames_by_strokes_then_horizontal_before_vertical() {
+fn surnames_sort_by_stroke_count_then_stroke_type() {
     // 2, 4 (1121), 5 (25121), 7 (12…, 1234521), 8 (251…), 9 (12213…), 10 (3…), 11 (52…)
     assert_eq!(
         ordered(&[
@@ -57,7 +57,7 @@ fn surnames_by_strokes_then_horizontal_before_vertical() {
 }
 
 #[test]
-fn compound_surnames_and_short_given_names() {
+fn single_surnames_and_shorter_given_names_sort_first() {
     // 欧 before 欧阳, whatever the given names; one character of a given name before two.
     assert_eq!(
         ordered(&["欧阳丁", "欧赵赵", "欧小小", "欧魏", "欧阳一一"]),
@@ -74,7 +74,7 @@ fn compound_surnames_and_short_given_names() {
 }
 
 #[test]
-fn what_cannot_be_told_is_not_decided() {
+fn names_that_cannot_be_ordered_are_grouped_with_a_reason() {
     let doubts = |list: &[&str]| {
         by_strokes(&names(list)).into_iter().map(|group| group.doubt).collect::<Vec<_>>()
     };
@@ -84,10 +84,13 @@ fn what_cannot_be_told_is_not_decided() {
         doubts(&["丁一", "土一", "士一"])[..],
         [None, Some(Doubt::SameStrokes('土'))]
     ));
+
     assert_eq!(ordered(&["张伟", "王伟", "张伟"]), ["王伟", "张伟=张伟"]);
     assert_eq!(doubts(&["张伟", "王伟", "张伟"]), [None, Some(Doubt::SameName)]);
+
     // A letter has no strokes: nobody can say where Anna stands.
     assert_eq!(doubts(&["Anna", "王伟", "张伟"]), [Some(Doubt::UnknownCharacter('A'))]);
+
     // 德: the sources disagree on its strokes, but not on their number, 15.
     assert_eq!(ordered(&["王德", "王一"]), ["王一", "王德"]);
     assert_eq!(ordered(&["王德", "王飘", "王一"]), ["王一", "王德=王飘"]);
@@ -111,7 +114,7 @@ fn proposal_sorts_comparable_names_and_puts_names_without_strokes_last() {
 }
 
 #[test]
-fn people_decide_within_a_group_only() {
+fn manual_order_may_only_move_names_within_their_group() {
     let groups = by_strokes(&names(&["土一", "丁一", "士一"]));
     for (order, good) in [
         (&[1, 0, 2][..], true),
@@ -126,7 +129,7 @@ fn people_decide_within_a_group_only() {
 }
 
 #[test]
-fn common_surnames_have_their_strokes() {
+fn the_hundred_most_common_surnames_sort_without_ties() {
     // The hundred most common surnames of China: all of them known stroke by stroke.
     let common = "王李张刘陈杨黄赵吴周徐孙马朱胡郭何林高罗郑梁谢宋唐许韩邓冯曹彭曾肖田董袁潘于蒋蔡余杜叶程苏魏吕丁任卢姚沈钟姜崔谭陆范汪廖石金韦贾夏付方邹熊白孟秦邱江尹薛闫段雷侯龙史陶黎贺顾毛郝龚邵万钱严覃武戴莫孔向汤";
     let alone: Vec<Name> = common.chars().map(|c| Name::new(&format!("{c}一"), 1)).collect();
@@ -137,7 +140,7 @@ fn common_surnames_have_their_strokes() {
 }
 
 #[test]
-fn anyone_draws_the_same_with_sha256sum() {
+fn draw_matches_the_sha256sum_vector() {
     #[derive(Deserialize)]
     struct Vector {
         seed: String,
@@ -145,12 +148,15 @@ fn anyone_draws_the_same_with_sha256sum() {
         tickets: Vec<String>,
         order: Vec<String>,
     }
+
     // Made by the command in the module's text, not by this program.
     let vector: Vector =
         serde_json::from_str(include_str!("../../../../../tests/vectors/draw-v1.json")).unwrap();
+
     let tickets: Vec<String> =
         vector.entrants.iter().map(|entrant| ticket(&vector.seed, entrant).to_string()).collect();
     assert_eq!(tickets, vector.tickets);
+
     let order: Vec<&String> = draw(&vector.seed, &vector.entrants)
         .unwrap()
         .iter()
@@ -160,7 +166,7 @@ fn anyone_draws_the_same_with_sha256sum() {
 }
 
 #[test]
-fn a_lot_needs_a_seed_and_entrants_that_can_be_typed() {
+fn draw_rejects_invalid_seeds_and_invalid_or_duplicate_entrants() {
     let entrants =
         |list: &[&str]| list.iter().map(|entrant| (*entrant).to_owned()).collect::<Vec<_>>();
     assert!(matches!(draw("", &entrants(&["丁一"])), Err(DrawFault::Seed(_))));
@@ -177,7 +183,7 @@ fn a_lot_needs_a_seed_and_entrants_that_can_be_typed() {
 
 proptest! {
     #[test]
-    fn the_order_does_not_depend_on_who_came_first(
+    fn ballot_order_is_independent_of_input_order(
         list in prop::collection::vec(
             "[王李张欧干于土士德丁][阳一德丽小明]{1,2}",
             0..12
@@ -204,8 +210,10 @@ proptest! {
                 texts
             }).collect()
         };
+
         let (list, shuffled) = list;
         prop_assert_eq!(texts(&list), texts(&shuffled));
+
         let mut unique = list;
         unique.sort();
         unique.dedup();

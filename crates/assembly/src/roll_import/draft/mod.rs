@@ -120,10 +120,12 @@ pub(super) fn draft(
         confirmed,
         used: Vec::new(),
     };
+
     draft.read_place(cells, above, section);
     draft.read_area(cells);
     draft.read_holding(cells);
     draft.read_owners(cells, today);
+
     if !draft.waits.is_empty() {
         draft.doubts.written = Some(
             [Field::Name, Field::IdNumber].map(|field| shown(Some(field), &cells.text(field))),
@@ -156,7 +158,7 @@ impl Draft {
         self.purpose.unwrap_or(self.presumed)
     }
 
-    /// Notes that the row waits, unless a person has confirmed it.
+    /// Flags the row for review, unless a person has already confirmed it.
     pub(super) fn wait(
         &mut self,
         code: RowCode,
@@ -172,7 +174,7 @@ impl Draft {
         }
     }
 
-    /// Notes that the row waits for something that no confirmation can settle.
+    /// Flags a problem that must be corrected and cannot simply be confirmed.
     pub(super) fn wait_firmly(
         &mut self,
         code: RowCode,
@@ -198,12 +200,13 @@ impl Draft {
     fn read_area(&mut self, cells: &Cells<'_>) {
         let cell = cells.cell(Field::Area);
         let room = cells.cell(Field::Room);
-        // One area over several rooms is whose?
+        // An area cell merged across several rooms cannot be attributed to any of them.
         let found = if (cell.merged && !room.merged) || (cell.spans && !room.spans) {
             Area::Missing
         } else {
             whole_area(cells, &cell.text)
         };
+
         match found {
             Area::Known { centi, as_written } => {
                 self.area = Some(centi);
@@ -213,6 +216,7 @@ impl Draft {
                 } else if cell.text != width::plain(&cell.text) {
                     self.correct(Field::Area, &cell.text, &to, Repair::Spacing);
                 }
+
                 // Parking has no vote, so a title alone must not take it from something as large as
                 // a flat.
                 let is_doubtful = self.titled_parking && self.purpose.is_none() && centi > 6_000;
@@ -223,7 +227,7 @@ impl Draft {
             Area::NotPositive => {
                 self.wait(RowCode::AreaNotPositive, Some(Field::Area), &cell.text, Vec::new());
             }
-            // Not to be confirmed: the total could not hold it.
+            // This cannot be confirmed, because it would overflow the total.
             Area::TooLarge => {
                 self.wait_firmly(RowCode::AreaImplausible, Field::Area, &cell.text, Vec::new());
             }
@@ -231,6 +235,7 @@ impl Draft {
                 self.wait(RowCode::AreaMissing, Some(Field::Area), &cell.text, Vec::new());
             }
         }
+
         self.basis_text = cells.text(Field::AreaBasis);
         self.basis = word::basis(&self.basis_text).ok().flatten();
     }
@@ -268,7 +273,7 @@ fn whole_area(cells: &Cells<'_>, text: &str) -> Area {
     })
 }
 
-/// From what to what, in 0.01 m², areas of a use usually are.
+/// The usual range of areas for each use, in 0.01 m².
 const fn plausible(purpose: UnitUse) -> std::ops::RangeInclusive<u64> {
     match purpose {
         UnitUse::Residential => 1_000..=100_000,

@@ -28,12 +28,14 @@ impl Draft {
             .into_iter()
             .any(|text| owner::tells_co_ownership(text));
         self.co_owned |= self.relation == Some(Relation::Owner) && !self.resold;
-        // What the file says of its owner is not said of one whom a person has typed.
+
+        // The file's remarks do not apply to a manually entered owner.
         let is_files_owner = !cells.is_typed(Field::Name);
         if is_files_owner && (owner::tells_death(&remark) || cells.mark() == Some(Mark::Deceased)) {
             let remarks = self.remarks.clone();
             self.wait(RowCode::OwnerDeceased, Some(Field::Remark), &remarks, Vec::new());
         }
+
         let numbers = numbers(&cells.cell(Field::IdNumber));
         let names = match owner::owners(&cell.text) {
             Owners::Missing => {
@@ -78,11 +80,13 @@ impl Draft {
                 vec![one]
             }
         };
+
         if let Some(Mark::Outdated(word)) =
             cells.mark().filter(|_| is_files_owner && self.relation != Some(Relation::Other))
         {
             self.wait(RowCode::OwnerPlaceholder, Some(Field::Remark), word, Vec::new());
         }
+
         if let [name] = names.as_slice()
             && *name != cell.text
         {
@@ -90,14 +94,16 @@ impl Draft {
         } else if names.len() > 1 && cells.co_owners().is_empty() {
             self.correct(Field::Name, &cell.text, &names.join("、"), Repair::OwnersDivided);
         }
+
         self.owners = names
             .into_iter()
             .map(|name| Owner { name, identity: None, share: None, phones: Vec::new() })
             .collect();
         self.read_numbers(cells, &numbers, today);
-        self.same_twice(cells);
+        self.check_duplicate_owners(cells);
         self.read_shares(&share);
         self.read_phones(&cells.all(Field::Phone));
+
         for (owner, role) in self.owners.iter_mut().rev().zip(cells.co_owners().into_iter().rev()) {
             owner.phones.splice(..0, phone::phones(&cells.own_cell(Field::Phone, role).text).0);
         }
@@ -107,7 +113,7 @@ impl Draft {
         let cell = cells.cell(Field::IdNumber);
         let document = identity::document(&cells.text(Field::IdKind));
         let is_hidden = |number: &String| cells.habits.hides_numbers && identity::is_hidden(number);
-        let mut read: Vec<Number> = numbers
+        let mut parsed: Vec<Number> = numbers
             .iter()
             .zip(self.owners.iter().map(Some).chain(std::iter::repeat(None)))
             .map(|(number, owner)| {
@@ -119,23 +125,26 @@ impl Draft {
                 }
             })
             .collect();
+
         let mut given = numbers
             .iter()
-            .zip(&read)
-            .filter(|(_, read)| **read != Number::Missing)
+            .zip(&parsed)
+            .filter(|(_, parsed)| **parsed != Number::Missing)
             .map(|(number, _)| number);
         let lone_number = given.next().filter(|first| given.all(|other| other == *first));
-        let has_one_for_all = read.len() != self.owners.len() || !read.contains(&Number::Missing);
+        let has_one_for_all =
+            parsed.len() != self.owners.len() || !parsed.contains(&Number::Missing);
         let names: BTreeSet<&String> = self.owners.iter().map(|owner| &owner.name).collect();
         let is_shared = has_one_for_all && names.len() > 1 && names.len() == self.owners.len();
-        if read.len() != self.owners.len() {
-            read.retain(|number| *number != Number::Missing);
+
+        if parsed.len() != self.owners.len() {
+            parsed.retain(|number| *number != Number::Missing);
         }
-        if read.is_empty() || read.contains(&Number::Missing) {
+        if parsed.is_empty() || parsed.contains(&Number::Missing) {
             let found = if numbers.iter().any(is_hidden) { HIDDEN_NUMBER } else { &cell.text };
             self.wait(RowCode::IdMissing, Some(Field::IdNumber), found, Vec::new());
         }
-        if read.is_empty() {
+        if parsed.is_empty() {
             if self.owners.len() > 1 && !self.confirmed.contains(&RowCode::IdMissing) {
                 self.wait(
                     RowCode::TwoOwnersUnclear,
@@ -146,7 +155,8 @@ impl Draft {
             }
             return;
         }
-        if read.contains(&Number::LostDigits) {
+
+        if parsed.contains(&Number::LostDigits) {
             self.wait(RowCode::IdLostDigits, Some(Field::IdNumber), &cell.text, Vec::new());
             return;
         }
@@ -155,35 +165,39 @@ impl Draft {
             self.wait_firmly(RowCode::TwoOwnersUnclear, Field::IdNumber, &cell.text, Vec::new());
             return;
         }
+
         if self.owners.len() == 1 {
             // The same card twice, old and new.
-            read.dedup();
+            parsed.dedup();
         }
-        if read.len() != self.owners.len() {
-            // Not to be confirmed: whose number is it?
+        if parsed.len() != self.owners.len() {
+            // This cannot be confirmed, because the numbers cannot be matched to the owners.
             self.wait_firmly(RowCode::TwoOwnersUnclear, Field::IdNumber, &cell.text, Vec::new());
             return;
         }
-        let mut wrong = false;
-        let mut minor = false;
-        let mut taken = Vec::new();
-        for ((owner, number), written) in self.owners.iter_mut().zip(read).zip(numbers) {
+
+        let mut has_invalid_id = false;
+        let mut has_minor = false;
+        let mut accepted = Vec::new();
+        for ((owner, number), written) in self.owners.iter_mut().zip(parsed).zip(numbers) {
             match number {
                 Number::Good { kind, number, born } => {
                     // A name of a person with the number of a company: one of them is wrong, and
                     // the name would be published.
-                    wrong |= kind == IdentityKind::Organisation && owner.name.chars().count() <= 3;
+                    has_invalid_id |=
+                        kind == IdentityKind::Organisation && owner.name.chars().count() <= 3;
                     // The card of whoever signs for a company would make one owner of the two.
-                    wrong |= kind == IdentityKind::Person && owner::is_organisation(&owner.name);
-                    minor |= born
+                    has_invalid_id |=
+                        kind == IdentityKind::Person && owner::is_organisation(&owner.name);
+                    has_minor |= born
                         .and_then(|born| born.checked_add(18.years()).ok())
                         .is_some_and(|of_age| of_age > today);
-                    taken.push(number.clone());
+                    accepted.push(number.clone());
                     owner.identity = Some(Identity { kind, number });
                 }
                 Number::Missing => {}
                 _ => {
-                    wrong = true;
+                    has_invalid_id = true;
                     let organisation = owner::is_organisation(&owner.name);
                     let kind = if organisation {
                         IdentityKind::Organisation
@@ -194,33 +208,35 @@ impl Draft {
                 }
             }
         }
-        if wrong {
+
+        if has_invalid_id {
             self.wait(RowCode::IdCheckDigit, Some(Field::IdNumber), &cell.text, Vec::new());
         }
-        if minor && self.guardian.is_none() {
+        if has_minor && self.guardian.is_none() {
             self.wait(RowCode::MinorWithoutGuardian, Some(Field::Guardian), "", Vec::new());
         }
-        if numbers.len() == 1 && taken.first().is_some_and(|number| *number != cell.text) {
-            let to = taken.concat();
+        if numbers.len() == 1 && accepted.first().is_some_and(|number| *number != cell.text) {
+            let to = accepted.concat();
             self.correct(Field::IdNumber, &cell.text, &to, Repair::IdWritten);
         }
     }
 
-    /// One owner twice in a row is one owner, or a number is another's.
-    fn same_twice(&mut self, cells: &Cells<'_>) {
+    /// Flags a row that repeats an owner: either a duplicate, or someone else's ID number.
+    fn check_duplicate_owners(&mut self, cells: &Cells<'_>) {
         let key = |owner: &Owner| match &owner.identity {
             Some(identity) => identity.number.clone(),
             None => owner.name.clone(),
         };
         let different: BTreeSet<String> = self.owners.iter().map(key).collect();
         if different.len() < self.owners.len() {
-            // Not to be confirmed: the roll could not hold it.
+            // This cannot be confirmed, because the roll does not allow duplicates.
             self.wait_firmly(
                 RowCode::TwoOwnersUnclear,
                 Field::Name,
                 &cells.text(Field::Name),
                 Vec::new(),
             );
+
             let mut seen = BTreeSet::new();
             let once: Vec<String> = self
                 .owners
@@ -242,6 +258,7 @@ impl Draft {
             self.wait(RowCode::TwoOwnersUnclear, Some(Field::Share), &cell.text, Vec::new());
             return;
         }
+
         let text = match (cell.kind, area(&cell.text)) {
             // `1/2` became the second of January.
             _ if date.is_some() => {
@@ -259,6 +276,7 @@ impl Draft {
         if date.is_some() {
             self.correct(Field::Share, &cell.text, &text, Repair::ShareWritten);
         }
+
         let parts: Vec<&str> =
             text.split(['、', ',', ';']).filter(|part| !part.is_empty()).collect();
         let each = text
@@ -283,6 +301,7 @@ impl Draft {
         } else if phones.len() > 1 {
             self.correct(Field::Phone, text, &phones.join("/"), Repair::PhonesDivided);
         }
+
         if phones.len() == self.owners.len() {
             for (owner, phone) in self.owners.iter_mut().zip(phones) {
                 owner.phones = vec![phone];

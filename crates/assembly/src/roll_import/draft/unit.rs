@@ -12,8 +12,8 @@ use crate::roll_import::section::Section;
 use crate::roll_import::sheet::{BROKEN, Kind};
 use crate::roll_import::value::{date, part, place, width, word};
 
-/// Most characters of a building, a stair or a room: a sentence is no place.
-const LONGEST: usize = 40;
+/// The maximum length of a building, stairwell or room. Longer text is not an address.
+const MAX_PART_CHARS: usize = 40;
 
 /// Values of the row above, for a row without building or stair.
 #[derive(Default, Clone)]
@@ -45,8 +45,9 @@ impl Draft {
             stair: place::stair(&stair.text),
             room: if room.kind == Kind::Date { String::new() } else { place::room(&room.text) },
         };
-        // `3-2` in the cell of a building or stair is a date too: which building is lost, and with
-        // it the unit.
+
+        // Spreadsheets also turn `3-2` into a date in these columns, so the unit cannot be
+        // identified.
         for (field, cell) in [(Field::Building, &building), (Field::Stair, &stair)] {
             if cell.kind == Kind::Date || date::month_and_day(&cell.text).is_some() {
                 self.wait(RowCode::UnitMissing, Some(field), &cell.text, Vec::new());
@@ -57,25 +58,31 @@ impl Draft {
             self.address =
                 UnitAddress { building: String::new(), stair: String::new(), room: String::new() };
         }
-        for (field, cell, taken) in [
+
+        for (field, cell, normalised) in [
             (Field::Building, &building, self.address.building.clone()),
             (Field::Stair, &stair, self.address.stair.clone()),
             (Field::Room, &room, self.address.room.clone()),
         ] {
-            if cell.text != taken
+            if cell.text != normalised
                 && !cell.merged
                 && cell.kind == Kind::Text
                 && !cell.text.trim().is_empty()
-                && !taken.is_empty()
+                && !normalised.is_empty()
             {
                 self.correct(
                     field,
                     &cell.text,
-                    &taken,
-                    if width::plain(&cell.text) == taken { Repair::Spacing } else { Repair::Place },
+                    &normalised,
+                    if width::plain(&cell.text) == normalised {
+                        Repair::Spacing
+                    } else {
+                        Repair::Place
+                    },
                 );
             }
         }
+
         if stair.text.trim().is_empty()
             && let Some([building_part, stair_part]) = place::building_and_stair(&building.text)
         {
@@ -86,19 +93,22 @@ impl Draft {
             self.divide_address(cells);
             self.add_floor(cells, above);
         }
+
         let text = cells.text(Field::Use);
         match word::purpose(&text) {
             Ok(Some(purpose)) => self.purpose = Some(purpose),
             Ok(None) => {}
             Err(()) => self.wait(RowCode::ColumnUnknown, Some(Field::Use), &text, Vec::new()),
         }
+
         self.fill_down(cells, above);
         self.read_part(cells, above, section);
         self.follow_title(section);
+
         let UnitAddress { building, stair, room: number } = &self.address;
         if [&format!("{}{building}", self.part), stair, number]
             .into_iter()
-            .any(|part| part.chars().count() > LONGEST || part.contains(BROKEN))
+            .any(|part| part.chars().count() > MAX_PART_CHARS || part.contains(BROKEN))
         {
             self.address.room.clear();
         } else {
@@ -110,7 +120,8 @@ impl Draft {
         if self.address.room.is_empty() {
             self.wait(RowCode::UnitMissing, Some(Field::Room), &room.text, Vec::new());
         }
-        // Two rows whose room is one merged cell are one unit's.
+
+        // Rows that share a merged room cell belong to the same unit.
         self.co_owned |= room.merged;
     }
 
@@ -124,6 +135,7 @@ impl Draft {
         if above.floor.is_empty() || self.room_typed {
             return;
         }
+
         if cells.layout.with_role(Field::Room, Role::Floor).next().is_some()
             && place::is_door_number(&self.address.room)
         {
@@ -141,6 +153,7 @@ impl Draft {
             .collect();
         columns.sort_by_key(|part| (!part.ends_with('期'), part.clone()));
         let has_column = cells.layout.with_role(Field::Building, Role::Part).next().is_some();
+
         let written = |code| {
             self.corrections
                 .iter()
@@ -153,10 +166,16 @@ impl Draft {
             .find_map(|field| part::split(&cells.text(field)))
             .map(|(part, _)| part)
             .unwrap_or_default();
-        let goes_on = matches!(written(Repair::FilledDown), Some(Field::Building | Field::Room))
-            || (has_column && cells.habits.part_once);
+        let continues_above =
+            matches!(written(Repair::FilledDown), Some(Field::Building | Field::Room))
+                || (has_column && cells.habits.part_once);
+
         self.part = match columns.concat() {
-            own if own.is_empty() && named.is_empty() && goes_on && !above.part.is_empty() => {
+            own if own.is_empty()
+                && named.is_empty()
+                && continues_above
+                && !above.part.is_empty() =>
+            {
                 above.part.clone()
             }
             own if own.is_empty() && named.is_empty() => section.part.clone(),
@@ -183,6 +202,7 @@ impl Draft {
             );
             self.titled = !building.is_empty();
         }
+
         let is_shop = self.purpose.unwrap_or_else(|| word::purpose_of_place("", room))
             == UnitUse::Shop
             && !is_room_number(room);
@@ -193,6 +213,7 @@ impl Draft {
         {
             stair.clone_from(&section.stair);
         }
+
         self.titled_parking = titled == Some(UnitUse::Parking);
         self.presumed = titled.unwrap_or_else(|| word::purpose_of_place(building, room));
     }
@@ -206,6 +227,7 @@ impl Draft {
         };
         let is_longer = self.address.building.is_empty()
             && place::address(&whole).or_else(|| read_flat(&whole)).is_some_and(is_own);
+
         // Or the address may end before the room.
         if self.address.building.is_empty()
             && !self.address.room.is_empty()
@@ -220,6 +242,7 @@ impl Draft {
             let to = self.address.to_string();
             self.correct(Field::Address, &whole, &to, Repair::AddressDivided);
         }
+
         let (field, text) = if self.address.room.is_empty() || is_longer {
             (Field::Address, whole)
         } else {
@@ -229,15 +252,17 @@ impl Draft {
             && let Some([stair, room]) = place::stair_and_room(&text)
         {
             if self.address.stair.is_empty() || self.address.stair == stair {
-                (self.address.stair, self.address.room) = (stair, room);
+                self.address.stair = stair;
+                self.address.room = room;
                 let to = self.address.to_string();
                 self.correct(field, &text, &to, Repair::AddressDivided);
             } else {
-                // Two stairs: which of them?
+                // The two cells name different stairwells.
                 self.address.room.clear();
             }
             return;
         }
+
         let Some([building, stair, room]) =
             place::address(&text).or_else(|| place::address(&part::split(&text)?.1))
         else {
@@ -247,6 +272,7 @@ impl Draft {
             }
             return;
         };
+
         let fits = |own: &str, found: &str| own.is_empty() || own == found;
         // `2-501` in the room of building 3 is stair and room, not another building.
         let whole = field == Field::Address
@@ -283,6 +309,7 @@ impl Draft {
             self.purpose = purpose;
             self.co_owned = true;
         }
+
         let has_room = !self.address.room.is_empty();
         // Shops and parking below the homes are often in no building, unless the file writes every
         // building only once.
@@ -304,7 +331,8 @@ impl Draft {
                 Repair::FilledDown,
             );
         }
-        let same = self.address.building == above.building;
+
+        let same_building = self.address.building == above.building;
         let likely_use =
             self.purpose.unwrap_or_else(|| word::purpose_of_place("", &self.address.room));
         // A shop opens onto the street, unless it is numbered like the flats of a stair that is
@@ -319,7 +347,7 @@ impl Draft {
         };
         // A dash says that there is none.
         if ((alike && is_in_stair) || (has_room && ditto(Field::Stair)))
-            && same
+            && same_building
             && self.address.stair.is_empty()
             && !above.open_stair.is_empty()
             && blank(Field::Stair)
@@ -333,16 +361,18 @@ impl Draft {
                 Repair::FilledDown,
             );
         }
-        // As in the line above, but nothing is there.
+
+        // A ditto mark with nothing above it leaves the address unknown.
         let UnitAddress { building, stair, .. } = &self.address;
         if (building.is_empty() && ditto(Field::Building))
             || (stair.is_empty() && ditto(Field::Stair))
         {
             self.address.room.clear();
         }
+
         let UnitAddress { building, stair, room } = self.address.clone();
         above.level.clone_from(&self.level);
-        if is_in_stair || !same || !stair.is_empty() {
+        if is_in_stair || !same_building || !stair.is_empty() {
             above.open_stair.clone_from(&stair);
         }
         above.likely_use = Some(likely_use);

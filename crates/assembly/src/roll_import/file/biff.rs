@@ -75,9 +75,11 @@ impl Record<'_> {
         if length == 0 && self.is_at_end() {
             return Ok(String::new());
         }
+
         let mut flags = self.byte()?;
         let runs = if flags & 8 == 0 { 0 } else { usize::from(self.u16()?) };
         let phonetic = if flags & 4 == 0 { 0 } else { self.size()? };
+
         let mut units = Vec::new();
         for _ in 0..length {
             // Each continuation says again whether a character has one byte or two.
@@ -86,6 +88,7 @@ impl Record<'_> {
             }
             units.push(if flags & 1 == 0 { self.byte()?.into() } else { self.u16()? });
         }
+
         self.skip(runs.saturating_mul(4).saturating_add(phonetic))?;
         Ok(String::from_utf16_lossy(&units))
     }

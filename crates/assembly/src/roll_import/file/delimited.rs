@@ -7,20 +7,21 @@ use crate::roll_import::sheet::{
     Unread,
 };
 
-/// What may divide cells; the first unless another is more frequent.
+/// The possible delimiters. The most frequent one is used, and the first wins a tie.
 const DIVIDERS: [char; 4] = [',', '\t', ';', '|'];
 
 pub(super) fn read(bytes: &[u8]) -> Result<Book, ImportRefusal> {
     // One kind of line end, so that lines can be counted.
     let text =
         decode(bytes).ok_or(ImportRefusal::Unknown)?.replace("\r\n", "\n").replace('\r', "\n");
-    let (rest, divider, mut number) = divided(&text);
+    let (rest, divider, mut number) = detect_delimiter(&text);
     let divider = u8::try_from(divider).unwrap_or(b',');
     let mut reader = csv::ReaderBuilder::new()
         .delimiter(divider)
         .has_headers(false)
         .flexible(true)
         .from_reader(rest.as_bytes());
+
     let mut lines = Vec::new();
     let mut count = 0_usize;
     let mut record = csv::StringRecord::new();
@@ -34,17 +35,20 @@ pub(super) fn read(bytes: &[u8]) -> Result<Book, ImportRefusal> {
             break;
         }
         number = number.saturating_add(u32::try_from(empty).unwrap_or(u32::MAX)).saturating_add(1);
+
         let cells: Vec<Cell> =
             record.iter().take(MAX_COLUMNS).map(|cell| Cell::text(unwrapped(cell))).collect();
         if cells.iter().all(Cell::is_empty) {
             continue;
         }
+
         count = count.saturating_add(cells.len());
         if count > MAX_CELLS || lines.len() >= MAX_LINES {
             return Err(ImportRefusal::TooLarge(Bound::Lines));
         }
         lines.push(Line { number, cells });
     }
+
     Ok(Book { sheets: vec![Sheet { name: String::new(), lines, unread: Unread::default() }] })
 }
 
@@ -58,6 +62,7 @@ pub(super) fn decode(bytes: &[u8]) -> Option<String> {
     let (encoding, mark) =
         marked.unwrap_or_else(|| (if is_mostly_utf8(bytes) { UTF_8 } else { GB18030 }, 0));
     let text = encoding.decode_without_bom_handling(bytes.get(mark..)?).0;
+
     // Padding, and the mark with which DOS ended a file.
     let text = text.trim_end_matches(['\0', '\u{1a}']);
     let faults = text.matches(BROKEN).count().saturating_add(text.matches('\0').count());
@@ -91,8 +96,8 @@ fn utf16_without_mark(bytes: &[u8]) -> Option<&'static Encoding> {
     }
 }
 
-/// What divides the cells, the text behind a first line `sep=;`, and how many lines that takes.
-fn divided(text: &str) -> (&str, char, u32) {
+/// Returns the text after any `sep=;` line, the delimiter, and the number of lines skipped.
+fn detect_delimiter(text: &str) -> (&str, char, u32) {
     let named = text.strip_prefix("sep=").and_then(|rest| rest.split_once('\n'));
     if let Some((divider, rest)) = named
         && let Some(divider) = divider.chars().next().filter(char::is_ascii)

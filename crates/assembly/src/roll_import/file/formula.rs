@@ -10,11 +10,11 @@ use super::grid::{Budget, Grid, Position, number_cell};
 use super::references::position;
 use crate::roll_import::sheet::{Cell, ImportRefusal};
 
-/// Most bytes of a formula; this also bounds its nesting.
-const LONGEST: usize = 200;
-/// Most cells of a range: the areas of one row, not the sum below a column.
-const WIDEST: usize = 16;
-/// How often formulas are tried that wait for the result of a later one.
+/// The maximum length of a formula, which also bounds its nesting.
+const MAX_FORMULA_BYTES: usize = 200;
+/// The maximum size of a range: enough for one row's areas, but not for a column total.
+const MAX_RANGE_CELLS: usize = 16;
+/// The number of passes, for formulas that depend on later ones.
 const ROUNDS: usize = 3;
 const ONE: i128 = 1_000_000;
 
@@ -24,26 +24,28 @@ pub(super) type Formulas = BTreeMap<Position, String>;
 /// Puts the results into the grid and returns the number of formulas that could not be computed.
 pub(super) fn compute(
     grid: &mut Grid,
-    mut open: Formulas,
+    mut pending: Formulas,
     budget: &mut Budget,
 ) -> Result<usize, ImportRefusal> {
     for _ in 0..ROUNDS {
-        for at in open.keys().copied().collect::<Vec<_>>() {
-            let Some(text) = open.get(&at).filter(|text| text.len() <= LONGEST) else { continue };
-            let mut parser = Parser { rest: text.trim_start_matches('='), grid, open: &open };
+        for at in pending.keys().copied().collect::<Vec<_>>() {
+            let Some(text) = pending.get(&at).filter(|text| text.len() <= MAX_FORMULA_BYTES) else {
+                continue;
+            };
+            let mut parser = Parser { rest: text.trim_start_matches('='), grid, pending: &pending };
             if let Some(cell) = parser.expression().filter(|_| parser.rest.trim().is_empty()) {
                 grid.put(at, cell, budget)?;
-                open.remove(&at);
+                pending.remove(&at);
             }
         }
     }
-    Ok(open.len())
+    Ok(pending.len())
 }
 
 struct Parser<'a> {
     rest: &'a str,
     grid: &'a Grid,
-    open: &'a Formulas,
+    pending: &'a Formulas,
 }
 
 impl<'a> Parser<'a> {
@@ -72,7 +74,7 @@ impl<'a> Parser<'a> {
         while let Some(sign) = ['+', '-'].into_iter().find(|sign| self.take(*sign)) {
             let left = millionths(&value)?;
             let right = millionths(&self.operand()?)?;
-            value = written(if sign == '+' {
+            value = from_millionths(if sign == '+' {
                 left.checked_add(right)?
             } else {
                 left.checked_sub(right)?
@@ -87,18 +89,19 @@ impl<'a> Parser<'a> {
             self.rest = rest;
             return Some(Cell::text(text));
         }
+
         let word = self.word();
         if self.take('(') {
             return call(&word.to_uppercase(), &self.arguments()?);
         }
         if word.starts_with(|first: char| first.is_ascii_digit()) {
-            return millionths(&Cell::text(word)).map(written);
+            return millionths(&Cell::text(word)).map(from_millionths);
         }
         self.cell(position(word)?)
     }
 
     fn cell(&self, at: Position) -> Option<Cell> {
-        (!self.open.contains_key(&at)).then(|| self.grid.get(at).cloned().unwrap_or_default())
+        (!self.pending.contains_key(&at)).then(|| self.grid.get(at).cloned().unwrap_or_default())
     }
 
     /// The values up to the closing bracket; a range gives one for each of its cells.
@@ -109,12 +112,15 @@ impl<'a> Parser<'a> {
             if let Some(first) = position(self.word()).filter(|_| self.take(':')) {
                 let last = position(self.word()).filter(|last| last.0 == first.0)?;
                 for column in first.1..=last.1 {
-                    values.push(self.cell((first.0, column)).filter(|_| values.len() < WIDEST)?);
+                    values.push(
+                        self.cell((first.0, column)).filter(|_| values.len() < MAX_RANGE_CELLS)?,
+                    );
                 }
             } else {
                 self.rest = start;
                 values.push(self.expression()?);
             }
+
             if !self.take(',') {
                 return self.take(')').then_some(values);
             }
@@ -128,7 +134,7 @@ fn call(function: &str, values: &[Cell]) -> Option<Cell> {
         ("SUM", _) => values
             .iter()
             .try_fold(0_i128, |sum, value| sum.checked_add(millionths(value)?))
-            .map(written),
+            .map(from_millionths),
         ("CONCATENATE" | "CONCAT", _) => {
             Some(Cell::text(values.iter().map(|value| value.text.as_str()).collect::<String>()))
         }
@@ -136,7 +142,7 @@ fn call(function: &str, values: &[Cell]) -> Option<Cell> {
             let value = millionths(value)?;
             let step = ONE.checked_div(10_i128.checked_pow(digits.text.parse().ok()?)?)?;
             let half = step.div_euclid(2).checked_mul(value.signum())?;
-            value.checked_add(half)?.checked_div(step)?.checked_mul(step).map(written)
+            value.checked_add(half)?.checked_div(step)?.checked_mul(step).map(from_millionths)
         }
         _ => None,
     }
@@ -148,7 +154,7 @@ fn millionths(cell: &Cell) -> Option<i128> {
     format!("{whole}{fraction:0<6.6}").parse().ok()
 }
 
-fn written(millionths: i128) -> Cell {
+fn from_millionths(millionths: i128) -> Cell {
     let size = millionths.unsigned_abs();
     let one = ONE.unsigned_abs();
     let text = format!(

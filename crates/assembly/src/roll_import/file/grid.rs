@@ -60,6 +60,7 @@ impl Grid {
         if cell.is_empty() || column >= MAX_COLUMNS {
             return Ok(());
         }
+
         budget.spend(cell.text.len())?;
         let cells = self.lines.entry(row).or_default();
         if cells.len() <= column {
@@ -73,6 +74,7 @@ impl Grid {
         if let Some(place) = cells.get_mut(column) {
             *place = cell;
         }
+
         if self.lines.len() > MAX_LINES {
             Err(ImportRefusal::TooLarge(Bound::Lines))
         } else {
@@ -92,6 +94,7 @@ impl Grid {
         let Some(first) = self.get(start).filter(|_| row < last_row).cloned() else {
             return Ok(());
         };
+
         // Only rows with content of their own, because a cell may be merged over a million empty
         // ones.
         let rows: Vec<u32> =
@@ -105,6 +108,7 @@ impl Grid {
                 self.put((row, column), Cell { merged: true, ..first.clone() }, budget)?;
             }
         }
+
         self.put(start, Cell { spans, ..first }, budget)
     }
 

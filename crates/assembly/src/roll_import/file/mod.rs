@@ -33,6 +33,7 @@ pub fn read(bytes: &[u8]) -> Result<Book, ImportRefusal> {
     if bytes.len() > MAX_FILE {
         return Err(ImportRefusal::TooLarge(Bound::File));
     }
+
     if bytes.starts_with(COMPOUND) {
         // Names of streams are in UTF-16.
         let name: Vec<u8> = "EncryptedPackage".encode_utf16().flat_map(u16::to_le_bytes).collect();
@@ -42,6 +43,7 @@ pub fn read(bytes: &[u8]) -> Result<Book, ImportRefusal> {
             xls::read(bytes)
         };
     }
+
     if bytes.starts_with(b"PK") {
         let mut budget = Budget::default();
         return match parts::select(bytes, &mut budget)? {
@@ -49,6 +51,7 @@ pub fn read(bytes: &[u8]) -> Result<Book, ImportRefusal> {
             Package::Document(parts) => docx::read(&parts, budget),
         };
     }
+
     // Workbooks before 1997, without the wrapping, begin with a BOF record.
     if [[9, 8], [9, 4], [9, 2], [9, 0]].iter().any(|start| bytes.starts_with(start)) {
         return Err(ImportRefusal::OldWorkbook);

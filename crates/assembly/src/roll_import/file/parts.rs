@@ -16,7 +16,7 @@ use super::grid::Budget;
 use super::{docx, references};
 use crate::roll_import::sheet::{Bound, ImportRefusal, MAX_UNPACKED};
 
-/// Most parts of a workbook.
+/// The maximum number of parts in a workbook.
 const MAX_PARTS: usize = 2_000;
 /// Most bytes of one tag or text. Parsers hold each whole; a cell has 32,767 characters at most.
 const MAX_EVENT: u64 = 8 << 20;
@@ -41,6 +41,7 @@ pub(super) fn select(bytes: &[u8], budget: &mut Budget) -> Result<Package, Impor
     if archive.len() > MAX_PARTS {
         return Err(ImportRefusal::TooLarge(Bound::Parts));
     }
+
     let mut selected = ZipWriter::new(Cursor::new(Vec::new()));
     let mut survey = Survey {
         budget,
@@ -52,6 +53,7 @@ pub(super) fn select(bytes: &[u8], budget: &mut Budget) -> Result<Package, Impor
     let mut is_workbook = false;
     let mut is_document = false;
     let mut is_other = false;
+
     for index in 0..archive.len() {
         let part = archive.by_index(index).map_err(refusal)?;
         // Some exporters write names as Windows does.
@@ -66,6 +68,7 @@ pub(super) fn select(bytes: &[u8], budget: &mut Budget) -> Result<Package, Impor
         if !matches!(name.rsplit('.').next(), Some("xml" | "rels")) {
             continue;
         }
+
         // Parts may overlap in the file, and would each be copied.
         survey.budget.charge(usize::try_from(part.compressed_size()).unwrap_or(usize::MAX))?;
         survey.read_part(part)?;
@@ -121,9 +124,10 @@ impl Survey<'_> {
         let mut reader = Reader::from_reader(
             BufReader::new(part.take(self.unpacked_left.saturating_add(1))).take(MAX_EVENT),
         );
-        // As calamine has it, so that both stop at the same fault.
+        // Match calamine's settings, so that both parsers stop at the same error.
         reader.config_mut().check_end_names = false;
         reader.config_mut().expand_empty_elements = true;
+
         let mut buffer = Vec::new();
         let mut depth = 0_usize;
         loop {
@@ -145,6 +149,7 @@ impl Survey<'_> {
                 Ok(text) => self.budget.charge(text.len().saturating_mul(2))?,
             }
         }
+
         let mut rest = reader.into_inner().into_inner().into_inner();
         std::io::copy(&mut rest, &mut std::io::sink()).map_err(|_| ImportRefusal::Damaged)?;
         self.unpacked_left = rest.limit().checked_sub(1).ok_or(TOO_LARGE)?;
@@ -157,6 +162,7 @@ impl Survey<'_> {
         if matches!(name, "c" | "row" | "f" | "dimension" | "mergeCell" | "sst") {
             references::check_tag(tag.as_bytes())?;
         }
+
         match name {
             "name" | "family" | "numFmt" => {
                 self.styles.longest = self.styles.longest.max(tag.len());
@@ -174,6 +180,7 @@ impl Survey<'_> {
             }
             _ => {}
         }
+
         self.budget.charge(match name {
             "si" | "mergeCell" => ENTRY_COST,
             "xf" | "font" | "fill" | "border" | "numFmt" | "name" | "family" | "sheet"
@@ -197,6 +204,7 @@ impl Survey<'_> {
         }) else {
             return Ok(());
         };
+
         if self.sheets.insert((key, value.to_ascii_lowercase())) {
             Ok(())
         } else {

@@ -24,14 +24,17 @@ pub(super) fn read(bytes: &[u8], mut budget: Budget) -> Result<Book, ImportRefus
         .iter()
         .filter(|sheet| sheet.typ == SheetType::WorkSheet)
         .cloned();
-    let (seen, hidden): (Vec<_>, Vec<_>) =
+    let (visible, hidden): (Vec<_>, Vec<_>) =
         sheets.partition(|sheet| sheet.visible == SheetVisible::Visible);
-    if seen.len() > MAX_SHEETS {
+    if visible.len() > MAX_SHEETS {
         return Err(ImportRefusal::TooLarge(Bound::Sheets));
     }
-    let seen = seen.into_iter().map(|own| sheet(&mut workbook, own.name, &mut budget));
-    let hidden = hidden.into_iter().take(MAX_SHEETS).map(|own| Ok(Sheet::hidden(own.name)));
-    Ok(Book { sheets: seen.chain(hidden).collect::<Result<_, _>>()? })
+
+    let visible =
+        visible.into_iter().map(|metadata| sheet(&mut workbook, metadata.name, &mut budget));
+    let hidden =
+        hidden.into_iter().take(MAX_SHEETS).map(|metadata| Ok(Sheet::hidden(metadata.name)));
+    Ok(Book { sheets: visible.chain(hidden).collect::<Result<_, _>>()? })
 }
 
 fn refusal(error: &XlsxError) -> ImportRefusal {
@@ -49,6 +52,7 @@ fn sheet(
     let from_1904 = workbook.has_1904_epoch();
     let mut grid = Grid::default();
     let mut formulas = Formulas::new();
+
     let mut reader = workbook.worksheet_cells_reader(&name).map_err(|error| refusal(&error))?;
     while let Some(found) =
         reader.next_cell_with_formula_metadata().map_err(|error| refusal(&error))?
@@ -69,10 +73,12 @@ fn sheet(
         }
     }
     drop(reader);
+
     let formulas = formula::compute(&mut grid, formulas, budget)?;
     for area in workbook.merge_cells_by_sheet_name(&name).unwrap_or_default() {
         grid.merge(area.start, area.end.0, budget)?;
     }
+
     Ok(Sheet { name, lines: grid.into_lines(), unread: Unread { hidden: false, formulas } })
 }
 

@@ -8,11 +8,11 @@ use crate::roll_import::field::Field;
 use crate::roll_import::sheet::{Kind, Line};
 use crate::roll_import::value::{area, identity, owner, phone, place, surname, width, word};
 
-/// How many lines are looked at.
+/// The number of lines sampled.
 pub(super) const SAMPLE: usize = 300;
 
 /// Assigns fields that no heading named, by what most cells of a column look like. Recognised
-/// columns are not changed, and only the fields in [`LOOKS`] and the parts of an address are
+/// columns are not changed, and only the fields in [`DETECTORS`] and the parts of an address are
 /// assigned.
 pub(super) fn complete(columns: &mut [Column], lines: &[Line]) {
     // Serial numbers at the left would be taken for buildings.
@@ -22,7 +22,8 @@ pub(super) fn complete(columns: &mut [Column], lines: &[Line]) {
     {
         first.field = Some(Field::Ignored);
     }
-    for (field, looks) in LOOKS {
+
+    for (field, looks) in DETECTORS {
         if columns.iter().any(|column| column.field == Some(field)) || has_address(columns, field) {
             continue;
         }
@@ -38,13 +39,14 @@ pub(super) fn complete(columns: &mut [Column], lines: &[Line]) {
             column.field = Some(field);
         }
     }
-    places(columns, lines);
+
+    guess_address_columns(columns, lines);
 }
 
 pub(super) type Look = fn(&str, Kind) -> bool;
 
 /// From the most certain to the least.
-const LOOKS: [(Field, Look); 9] = [
+const DETECTORS: [(Field, Look); 9] = [
     (Field::IdNumber, |text, kind| {
         let number = identity::identity(text, kind == Kind::Number, None, false);
         text.len() >= 15 && !matches!(number, identity::Number::Wrong | identity::Number::Missing)
@@ -94,10 +96,11 @@ fn has_address(columns: &[Column], field: Field) -> bool {
 /// Building, stair and room stand side by side, in this order. If none is known: the first one to
 /// three columns left of everything else, the last of them the room. If some are: the columns
 /// beside them.
-fn places(columns: &mut [Column], lines: &[Line]) {
+fn guess_address_columns(columns: &mut [Column], lines: &[Line]) {
     if columns.iter().any(|column| column.field == Some(Field::Address)) {
         return;
     }
+
     let is_place: Look = |text, _| {
         width::tight(text).chars().count() <= 8 && width::tight(text).contains(place::is_numeral)
     };
@@ -109,6 +112,7 @@ fn places(columns: &mut [Column], lines: &[Line]) {
         |columns: &[Column], field| columns.iter().position(|column| column.field == Some(field));
     let [building, stair, room] =
         [Field::Building, Field::Stair, Field::Room].map(|field| of(columns, field));
+
     let mut found: Vec<(usize, Field)> = Vec::new();
     match (building, stair, room) {
         (None, None, None) => {
@@ -137,6 +141,7 @@ fn places(columns: &mut [Column], lines: &[Line]) {
         }
         _ => {}
     }
+
     for (index, field) in found {
         if free(columns, index)
             && let Some(column) = columns.get_mut(index)
@@ -146,20 +151,21 @@ fn places(columns: &mut [Column], lines: &[Line]) {
     }
 }
 
-/// Of the cells with content, how many of a hundred look like it; 0 if there are none.
+/// The percentage of non-empty cells that match, or 0 if there are none.
 pub(super) fn share(lines: &[Line], index: usize, looks: Look) -> usize {
     let cells = lines
         .iter()
         .filter_map(|line| line.cell(index))
         .filter(|cell| !cell.is_blank())
         .take(SAMPLE);
+
     let mut all = 0_usize;
-    let mut like = 0_usize;
+    let mut matching = 0_usize;
     for cell in cells {
         all = all.saturating_add(1);
-        like = like.saturating_add(usize::from(looks(cell.text.trim(), cell.kind)));
+        matching = matching.saturating_add(usize::from(looks(cell.text.trim(), cell.kind)));
     }
-    like.saturating_mul(100).checked_div(all).unwrap_or(0)
+    matching.saturating_mul(100).checked_div(all).unwrap_or(0)
 }
 
 /// The texts of a column's cells with content of their own.
@@ -179,7 +185,9 @@ pub(super) fn fits(lines: &[Line], index: usize, field: Field) -> bool {
                 >= 60
         }
         Field::IdNumber if texts(lines, index).next().is_none() => true,
-        _ => LOOKS.iter().any(|(own, looks)| *own == field && share(lines, index, *looks) >= 60),
+        _ => {
+            DETECTORS.iter().any(|(own, looks)| *own == field && share(lines, index, *looks) >= 60)
+        }
     }
 }
 

@@ -388,7 +388,7 @@ const PARTS: [(&[&str], Option<Field>); 21] = [
     (&["序号"], Some(Field::Ignored)),
 ];
 
-/// Rank of a heading that is known by a part of it only.
+/// The rank of a heading that matches only a substring.
 pub(super) const BY_PART: usize = 100;
 
 /// A heading without spaces, stars, units and notes in brackets.
@@ -405,6 +405,7 @@ pub(super) fn heading(text: &str) -> String {
             _ => {}
         }
     }
+
     let units = ["平方米", "㎡", "m²", "m2", "sqm", "%"];
     units
         .iter()
@@ -413,13 +414,13 @@ pub(super) fn heading(text: &str) -> String {
         .unwrap_or(bare)
 }
 
-/// The field of a heading, and how far down its list it stands.
+/// A heading's field, and its rank among that field's headings.
 pub(super) fn field_of(heading: &str) -> Option<(Field, usize)> {
     let exact = HEADINGS
         .iter()
         .find_map(|(field, known)| Some((*field, known.iter().position(|word| *word == heading)?)));
     exact.or_else(|| {
-        // A sentence is no heading.
+        // Long text is a sentence, not a heading.
         let short = heading.chars().count() <= 20;
         let (_, field) = PARTS
             .iter()
@@ -433,7 +434,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn headings_are_known_with_their_decoration() {
+    fn recognises_headings_despite_units_spaces_and_notes() {
         for (text, field) in [
             ("专有面积㎡*", Field::Area),
             ("专有面积 (平方米)", Field::Area),
@@ -458,7 +459,7 @@ mod tests {
     }
 
     #[test]
-    fn every_title_is_a_heading_of_its_field() {
+    fn each_template_heading_maps_back_to_its_field() {
         for field in Field::TEMPLATE {
             assert_eq!(field_of(&heading(field.title())), Some((field, 0)));
             assert_eq!(Field::named(field.key()), Some(field));

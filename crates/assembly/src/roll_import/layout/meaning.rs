@@ -31,7 +31,7 @@ pub(super) enum Meaning {
 pub(super) enum Who {
     /// 产权人: who is on the certificate.
     Holder,
-    /// 业主: property companies also call the person so who answers the door.
+    /// 业主. Property companies also use this word for whoever lives there.
     Owner,
     /// The heading does not say.
     Unnamed,
@@ -84,21 +84,22 @@ const NEEDLESS: &str = "日期 时间 费 价 金额 款 银行 车牌 微信 qq
     postal";
 
 /// Whether a text has one of these words, which are divided by spaces.
-fn has(text: &str, words: &str) -> bool {
+fn contains_any(text: &str, words: &str) -> bool {
     words.split(' ').any(|word| text.contains(word))
 }
 
-fn is(text: &str, words: &str) -> bool {
+fn equals_any(text: &str, words: &str) -> bool {
     words.split(' ').any(|word| text == word)
 }
 
 impl Meaning {
     pub(super) fn of(text: &str) -> Self {
         let bare = heading(text);
-        // A sentence is no heading.
+        // Long text is a sentence, not a heading.
         if bare.is_empty() || bare.chars().count() > 20 {
             return Self::Unknown;
         }
+
         let known = field_of(&bare);
         let exact = known.filter(|(_, rank)| *rank < BY_PART).map(|(field, _)| field);
         let whole = with_note(&bare, text);
@@ -108,6 +109,7 @@ impl Meaning {
                 Who::named(&bare.replace("业主代表", "业主")),
                 Some(Who::Holder | Who::Owner)
             );
+
         match known {
             _ if is_either
                 && person_field(&bare) == Some(Field::Name)
@@ -116,7 +118,9 @@ impl Meaning {
                 Self::Person(Field::Name, Who::Unclear)
             }
             // `阁楼(㎡)`.
-            None if has(&tight(text), "㎡ 平方 m2 m²") && area_kind(&bare) == AreaKind::Annex => {
+            None if contains_any(&tight(text), "㎡ 平方 m2 m²")
+                && area_kind(&bare) == AreaKind::Annex =>
+            {
                 Self::Area(AreaKind::Annex)
             }
             _ if exact == Some(Field::Area) => Self::Area(area_kind(&whole)),
@@ -151,36 +155,44 @@ impl Meaning {
             .iter()
             .fold(bare.to_owned(), |core, word| core.replace(word, ""));
         let people = "业主 客户 住户 人员 成员 居民 产权人 权利人";
-        if is(
+
+        if equals_any(
             &core,
             "期 期数 期别 期号 期次 分期 项目分期 开发期 区 分区 期区 组团 组团号 苑 苑名 苑区 园区 地块 phase zone",
         ) {
             Some(Self::Part)
-        } else if is(&core, "小区 项目 楼盘 区域 片区 管理区 标段 弄") {
+        } else if equals_any(&core, "小区 项目 楼盘 区域 片区 管理区 标段 弄") {
             Some(Self::Region)
-        } else if is(&core, "层 楼层 层号 层次 层数 楼层号 floor") {
+        } else if equals_any(&core, "层 楼层 层号 层次 层数 楼层号 floor") {
             Some(Self::Floor)
-        } else if has(bare, "证 码") && !has(bare, "编码 业主代码 客户代码") {
+        } else if contains_any(bare, "证 码") && !contains_any(bare, "编码 业主代码 客户代码")
+        {
             None
-        } else if has(bare, "关系 身份 角色 是否业主 是否为业主 是否产权人 relation")
-            || (has(bare, people) && has(bare, "类型 类别 性质"))
+        } else if contains_any(bare, "关系 身份 角色 是否业主 是否为业主 是否产权人 relation")
+            || (contains_any(bare, people) && contains_any(bare, "类型 类别 性质"))
         {
             Some(Self::Relation)
         } else {
-            (has(bare, people) && has(bare, "编号 编码 代码 序号 id 客户号 业主号"))
-                .then_some(Self::Key)
+            (contains_any(bare, people)
+                && contains_any(bare, "编号 编码 代码 序号 id 客户号 业主号"))
+            .then_some(Self::Key)
         }
     }
 
     fn by_part(bare: &str, whole: &str, known: Option<(Field, usize)>) -> Self {
-        if has(bare, "面积 建面 套内 公摊 分摊 平米 平方 area")
-            && !has(&bare.replace("计价", ""), "价 率 比 系数 差 土地 宗地 占地 用地 电费 水费")
+        if contains_any(bare, "面积 建面 套内 公摊 分摊 平米 平方 area")
+            && !contains_any(
+                &bare.replace("计价", ""),
+                "价 率 比 系数 差 土地 宗地 占地 用地 电费 水费",
+            )
         {
             // A balcony is part of the building area already, and gardens and gifts are not
             // registered.
-            let is_extra = has(whole.split('含').next().unwrap_or(whole), "花园 院 露台 阳台 赠");
+            let is_extra =
+                contains_any(whole.split('含').next().unwrap_or(whole), "花园 院 露台 阳台 赠");
             return if is_extra { Self::Needless } else { Self::Area(area_kind(whole)) };
         }
+
         if let Some(field) = person_field(bare) {
             let rest =
                 NEUTRAL.split(' ').fold(bare.to_owned(), |rest, word| rest.replace(word, ""));
@@ -188,10 +200,13 @@ impl Meaning {
                 if rest.contains(char::is_alphabetic) { Who::Unclear } else { Who::Unnamed };
             return Self::Person(field, Who::named(whole).unwrap_or(unnamed));
         }
+
         match known {
-            _ if has(bare, NEEDLESS) => Self::Needless,
+            _ if contains_any(bare, NEEDLESS) => Self::Needless,
             _ if bare.ends_with("坐落") => Self::Field(Field::Address, BY_PART),
-            _ if has(bare, "栋 幢 座 楼号 楼- 楼/") && has(bare, "室 房号 房间 户 门牌") => {
+            _ if contains_any(bare, "栋 幢 座 楼号 楼- 楼/")
+                && contains_any(bare, "室 房号 房间 户 门牌") =>
+            {
                 Self::Field(Field::Address, BY_PART)
             }
             Some((Field::Ignored | Field::Area, _)) => Self::Needless,
@@ -219,7 +234,7 @@ fn with_note(bare: &str, text: &str) -> String {
     notes
         .filter(|note| {
             *note == "不含公摊"
-                || (note.chars().count() <= 5 && !has(note, "含 包括 + 非 不 填 位 法人"))
+                || (note.chars().count() <= 5 && !contains_any(note, "含 包括 + 非 不 填 位 法人"))
         })
         .fold(bare.to_owned(), |all, note| all + note)
 }
@@ -240,7 +255,7 @@ fn area_kind(heading: &str) -> AreaKind {
     ];
     kinds
         .into_iter()
-        .find(|(words, _)| has(heading, words))
+        .find(|(words, _)| contains_any(heading, words))
         .map_or(AreaKind::Unnamed, |(_, kind)| kind)
 }
 
@@ -252,6 +267,7 @@ fn person_field(bare: &str) -> Option<Field> {
         ("份额", Field::Share),
         ("姓名 名字", Field::Name),
     ];
+
     let stem =
         bare.trim_end_matches(|sign: char| sign.is_ascii_digit() || "一二三四名称".contains(sign));
     let people = [
@@ -264,8 +280,10 @@ fn person_field(bare: &str) -> Option<Field> {
     let is_person =
         people.iter().flat_map(|words| words.split(' ')).any(|word| stem.ends_with(word))
             && !stem.ends_with(['证', '本']);
-    let field = fields.into_iter().find(|(words, _)| has(bare, words)).map(|(_, field)| field);
-    field.or(is_person.then_some(Field::Name)).filter(|_| !has(bare, "址 是否 有效期"))
+
+    let field =
+        fields.into_iter().find(|(words, _)| contains_any(bare, words)).map(|(_, field)| field);
+    field.or(is_person.then_some(Field::Name)).filter(|_| !contains_any(bare, "址 是否 有效期"))
 }
 
 impl Who {
@@ -278,24 +296,28 @@ impl Who {
             .unwrap_or_default()
             .replace("居民身份", "");
         // In `物业所有人` the word means the property, not its managers.
-        let first = if has(&first, HOLDERS) { first.replace("物业", "") } else { first };
+        let first = if contains_any(&first, HOLDERS) { first.replace("物业", "") } else { first };
+
         let digit = |sign: char| {
             sign.to_digit(10).or_else(|| {
                 (1..).zip("一二三四".chars()).find(|(_, own)| *own == sign).map(|(n, _)| n)
             })
         };
         let number = first.chars().find_map(digit).unwrap_or(1);
+
         [
-            (has(&first, CO_OWNERS), Self::CoOwner(number.saturating_add(10))),
+            (contains_any(&first, CO_OWNERS), Self::CoOwner(number.saturating_add(10))),
             (
-                has(&first, OTHERS) || has(&first, "监护 代表") || first.starts_with(['原', '前']),
+                contains_any(&first, OTHERS)
+                    || contains_any(&first, "监护 代表")
+                    || first.starts_with(['原', '前']),
                 Self::Other,
             ),
-            (has(&first, "联系人 联络人"), Self::Contact),
-            (has(&first, RESIDENTS), Self::Resident),
+            (contains_any(&first, "联系人 联络人"), Self::Contact),
+            (contains_any(&first, RESIDENTS), Self::Resident),
             (number > 1, Self::CoOwner(number)),
-            (has(&first, HOLDERS), Self::Holder),
-            (has(&first, OWNERS), Self::Owner),
+            (contains_any(&first, HOLDERS), Self::Holder),
+            (contains_any(&first, OWNERS), Self::Owner),
         ]
         .into_iter()
         .find_map(|(fits, who)| fits.then_some(who))

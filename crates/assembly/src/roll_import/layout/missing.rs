@@ -1,4 +1,4 @@
-//! Says which column a file lacks, if that is why it is no roll.
+//! Explains which required columns are missing from a file.
 
 use yepiao_election::language::Text;
 
@@ -6,8 +6,8 @@ use super::meaning::Meaning;
 use crate::roll_import::field::Field;
 use crate::roll_import::sheet::{Book, Line};
 
-/// In how many lines of a sheet the headings are searched.
-const HEAD: usize = 40;
+/// The number of lines searched for headings in each sheet.
+const HEADING_SEARCH_LINES: usize = 40;
 
 /// What every roll needs, with its names.
 const NEEDED: [(&[Field], Text); 3] = [
@@ -26,16 +26,17 @@ pub fn describe_missing_columns(book: &Book) -> Option<Text<String>> {
             fields.len() > 1 && wanted.iter().any(|field| fields.contains(field))
         })
     };
-    let lines = book
-        .sheets
-        .iter()
-        .flat_map(|sheet| sheet.lines.iter().take(HEAD).map(move |line| (sheet, line)));
+
+    let lines = book.sheets.iter().flat_map(|sheet| {
+        sheet.lines.iter().take(HEADING_SEARCH_LINES).map(move |line| (sheet, line))
+    });
     let found = lines.map(|(sheet, line)| (sheet, line, find_needed(line)));
     let (sheet, line, has) =
         found.min_by_key(|(_, _, has)| has.iter().filter(|has| !**has).count())?;
     if !(has.contains(&true) && has.contains(&false)) {
         return None;
     }
+
     let list = |wanted: bool, english: &str| {
         let names = NEEDED
             .iter()
@@ -52,6 +53,7 @@ pub fn describe_missing_columns(book: &Book) -> Option<Text<String>> {
         "" => (String::new(), String::new()),
         name => (format!("工作表“{name}”"), format!(" of sheet “{name}”")),
     };
+
     Some([
         format!(
             "{sheet_zh}第 {number} 行的列名里有{has_zh}，没有{lacks_zh}；请补上，或把列名改成这样，再导入"

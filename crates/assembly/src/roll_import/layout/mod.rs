@@ -149,11 +149,11 @@ pub struct Layout {
     /// What was assumed. The first table also has the notes about the whole file.
     #[serde(skip)]
     pub(super) notes: Vec<Note>,
-    /// What the file says against its rows, by line.
+    /// The rows that the file marks as no longer valid, by line.
     #[serde(skip)]
     pub(super) marks: BTreeMap<u32, Mark>,
-    /// The rows that are not in, by line. They stand here because the fields of a preview are
-    /// released and closed.
+    /// The rows not yet accepted, by line. They are stored here because `Preview` is a released
+    /// struct and cannot get new fields.
     #[serde(skip)]
     pub(super) open_rows: BTreeMap<u32, OpenRow>,
 }

@@ -1,5 +1,5 @@
-//! Finds columns that say 车位 where the use does not. Parking has no vote, so such a column is
-//! never left unused in silence.
+//! Finds columns that mention 车位 when the use column does not. Parking has no vote, so such a
+//! column is never silently ignored.
 
 use yepiao_election::roll::UnitUse;
 
@@ -29,6 +29,7 @@ pub(super) fn flag_parking(layout: &mut Layout, lines: &[Line], mapping: &Mappin
     if layout.section.purpose == Some(UnitUse::Parking) {
         return;
     }
+
     let mentions =
         |text: &str| ["车", "泊位", "arking", "arage"].iter().any(|word| text.contains(word));
     let is_parking = |line: &Line| {
@@ -42,6 +43,7 @@ pub(super) fn flag_parking(layout: &mut Layout, lines: &[Line], mapping: &Mappin
         named.unwrap_or_else(|| word::purpose_of_place(text(Field::Building), text(Field::Room)))
             == UnitUse::Parking
     };
+
     let mut found = Vec::new();
     for (index, column) in layout.columns.iter().enumerate() {
         if !matches!(column.field, Some(Field::Ignored | Field::Remark))
@@ -49,8 +51,9 @@ pub(super) fn flag_parking(layout: &mut Layout, lines: &[Line], mapping: &Mappin
         {
             continue;
         }
+
         let cells = lines.iter().filter_map(|line| Some((line, line.cell(index)?.text.trim())));
-        let said: Vec<(&Line, &str)> = cells
+        let matching: Vec<(&Line, &str)> = cells
             .filter(|(line, text)| {
                 mentions(text)
                     && named_use(text) == Some(UnitUse::Parking)
@@ -58,17 +61,18 @@ pub(super) fn flag_parking(layout: &mut Layout, lines: &[Line], mapping: &Mappin
                     && !is_parking(line)
             })
             .collect();
-        if let Some((first, _)) = said.first() {
+        if let Some((first, _)) = matching.first() {
             // A remark is needed for what else it says.
             let is_asked = column.field == Some(Field::Ignored)
-                && said.iter().any(|(_, text)| bare_use(text).is_some());
+                && matching.iter().any(|(_, text)| bare_use(text).is_some());
             found.push((
                 index,
                 is_asked,
-                Note::parking_unread(&column.name(), first.number, said.len()),
+                Note::parking_unread(&column.name(), first.number, matching.len()),
             ));
         }
     }
+
     for (index, is_asked, note) in found {
         layout.notes.push(note);
         if let Some(column) = layout.columns.get_mut(index).filter(|_| is_asked) {

@@ -28,6 +28,7 @@ pub fn recognise(book: &Book, mapping: &Mapping) -> Result<Vec<Layout>, ImportRe
         }
         all.extend(tables.into_iter().map(|table| lay_out(position, sheet, table, mapping)));
     }
+
     let (headed, bare): (Vec<Layout>, Vec<Layout>) =
         all.into_iter().partition(|layout| layout.heading_line.is_some());
     let (mut rolls, mut unread): (Vec<Layout>, Vec<Layout>) =
@@ -35,6 +36,7 @@ pub fn recognise(book: &Book, mapping: &Mapping) -> Result<Vec<Layout>, ImportRe
     if !rolls.iter().all(lists_others) {
         unread.extend(rolls.extract_if(.., |layout| lists_others(layout)));
     }
+
     // Stored decisions name a table by its position. So the first table of each sheet comes first,
     // and further ones follow.
     let mut last = None;
@@ -42,6 +44,7 @@ pub fn recognise(book: &Book, mapping: &Mapping) -> Result<Vec<Layout>, ImportRe
         rolls.into_iter().partition(|own| last.replace(own.position) != Some(own.position));
     layouts.extend(further);
     layouts.extend(link_tables(book, &mut unread, mapping));
+
     let headed = layouts.len();
     for layout in bare {
         let models = layouts.get(..headed).unwrap_or_default();
@@ -55,6 +58,7 @@ pub fn recognise(book: &Book, mapping: &Mapping) -> Result<Vec<Layout>, ImportRe
             None => unread.push(layout),
         }
     }
+
     for layout in &mut layouts {
         layout.notes.extend(describe_columns(book, layout));
     }
@@ -75,6 +79,7 @@ fn lay_out(position: usize, sheet: &Sheet, table: Table, mapping: &Mapping) -> L
             by_field.entry((field, role)).or_default().push(index);
         }
     }
+
     let name = sheet.name.clone();
     let marks = BTreeMap::new();
     let open_rows = BTreeMap::new();
@@ -90,10 +95,12 @@ fn lay_out(position: usize, sheet: &Sheet, table: Table, mapping: &Mapping) -> L
         marks,
         open_rows,
     };
+
     // 车位号, 商铺号, 车位面积.
     let [room, area] =
         [Field::Room, Field::Area].map(|field| word::purpose_of_title(layout.heading_of(field)));
     layout.section.purpose = room.or(layout.section.purpose).or(area);
+
     let lines = layout.lines.clone();
     flag_parking(&mut layout, lines.of(sheet), mapping);
     mark_rows(&mut layout, sheet, lines.of(sheet));
@@ -153,6 +160,7 @@ fn borrow_headings(
             .all(|field| model.of(field).take(1).all(|index| guess::fits(lines, index, field)))
     };
     let model = models.iter().find(fits).filter(|_| lines.iter().any(has_figures))?;
+
     let mut columns = layout.columns.clone();
     for (column, model) in columns.iter_mut().zip(&model.columns) {
         column.heading.clone_from(&model.heading);
@@ -173,6 +181,7 @@ fn link_tables(book: &Book, unread: &mut Vec<Layout>, mapping: &Mapping) -> Vec<
         .filter(|own| own.has(Field::Name) && !own.has(Field::Area))
         .find_map(|own| Some((own.clone(), key(own)?)));
     let Some((owners, owners_key)) = owners else { return Vec::new() };
+
     let text = |line: &Line, index| {
         line.cell(index).map(|cell| tight(&cell.text)).filter(|text| !text.is_empty())
     };
@@ -183,6 +192,7 @@ fn link_tables(book: &Book, unread: &mut Vec<Layout>, mapping: &Mapping) -> Vec<
             by_key.entry(key).and_modify(|known| *known = None).or_insert(Some(line));
         }
     }
+
     let is_personal = |column: &Column| {
         matches!(
             column.field,
@@ -203,6 +213,7 @@ fn link_tables(book: &Book, unread: &mut Vec<Layout>, mapping: &Mapping) -> Vec<
         .filter(|(_, column)| is_personal(column))
         .take(8)
         .collect();
+
     let join = |units: &Layout| {
         let units_key = key(units).filter(|_| !units.has(Field::Name))?;
         let lines = units.lines(book).iter().map(|line| {
@@ -215,6 +226,7 @@ fn link_tables(book: &Book, unread: &mut Vec<Layout>, mapping: &Mapping) -> Vec<
             }
             joined
         });
+
         let added = added.iter().map(|(_, own)| Column {
             letter: format!("{}!{}", owners.sheet, own.letter),
             ..(*own).clone()
@@ -229,6 +241,7 @@ fn link_tables(book: &Book, unread: &mut Vec<Layout>, mapping: &Mapping) -> Vec<
         ));
         Some(joined)
     };
+
     let mut linked = Vec::new();
     unread.retain(|units| join(units).map(|joined| linked.push(joined)).is_none());
     unread.retain(|own| linked.is_empty() || *own != owners);
@@ -244,6 +257,7 @@ fn describe_columns(book: &Book, layout: &Layout) -> Vec<Note> {
         Some(filled.map(|(_, column)| column.name()).collect::<Vec<_>>())
             .filter(|names| names.len() >= least)
     };
+
     let notes = [
         names(Field::Area, 2).as_deref().map(Note::areas_added),
         names(Field::Name, 2).as_deref().map(Note::co_owner_columns),
@@ -270,6 +284,7 @@ fn describe_faults(sheet: &Sheet) -> impl Iterator<Item = Note> {
         line.cells.iter().any(|cell| !cell.text.is_ascii() && cell.text.contains(is_private))
     });
     let private: Vec<u32> = private.map(|line| line.number).collect();
+
     let notes = [
         (!private.is_empty()).then(|| Note::characters_private(&sheet.name, &private)),
         sheet.unread.hidden.then(|| Note::sheet_hidden(&sheet.name)),

@@ -1,8 +1,7 @@
-//! Finds the rows of which the file itself says that they are no longer true: 已注销, 已过户, 历史.
-//! Any column may say so.
+//! Finds rows that the file marks as outdated, in any column: 已注销, 已过户, 历史.
 //!
-//! The same words are said of mortgages, tenants and gate cards, and of how the present owner came
-//! by the flat. Those rows are true.
+//! The same words can also describe mortgages, tenants, access cards, or how the current owner
+//! acquired the flat. Those rows are still valid.
 
 use std::collections::BTreeMap;
 
@@ -15,13 +14,13 @@ use crate::roll_import::sheet::{Line, Sheet};
 use crate::roll_import::value::width::{plain, tight};
 use crate::roll_import::value::{owner, surname};
 
-/// What a file says against one of its rows.
+/// A sign in the file that a row is no longer valid.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(in crate::roll_import) enum Mark {
-    /// The word is one of this file's, never the cell's text: it is shown unmasked.
+    /// Holds a keyword from this module, never the cell's text, because it is shown unmasked.
     Outdated(&'static str),
     Deceased,
-    /// The row is true up to this day. [`settle_marks`] compares it with today.
+    /// The row is valid until this day. [`settle_marks`] compares it with today.
     Until(Date),
 }
 
@@ -57,7 +56,7 @@ const OTHER_SUBJECTS: &str = "抵押 查封 冻结 限制 预告 异议 贷款 �
 /// These have a word of [`OTHER_SUBJECTS`], but what is said under them is said of the flat and its
 /// owner.
 const OWN_SUBJECTS: &str = "物业费 管理费 缴费 收费 交费 欠费 电话核实 电话回访 电话联系 电话确认";
-/// What stands before something that has not happened.
+/// Prefixes which mean that an event has not happened.
 const NOT_YET: &str =
     "未 没 没有 不 非 无 待 拟 将 准备 计划 打算 正在 是否 可 想 欲 禁止 不得 不能";
 const NEW_OWNERS: &str = "新业主 现业主 新房主 现房主 新产权人 现产权人";
@@ -126,6 +125,7 @@ fn find_statement(text: &str, words: &'static str, names: &str) -> Option<&'stat
             let lead = before.trim_end_matches(['办', '理']);
             let is_open =
                 find_word(NOT_YET, |not| lead.ends_with(not)).is_some() || after.starts_with('中');
+
             let recipient = if word.ends_with('给') {
                 Some(after)
             } else {
@@ -146,6 +146,7 @@ fn find_statement(text: &str, words: &'static str, names: &str) -> Option<&'stat
                         find_word(OTHER_SUBJECTS, |subject| after.starts_with(subject)).is_some()
                     }
                 };
+
             !is_open && !is_others
         })
     })
@@ -176,6 +177,7 @@ fn read_day(text: &str) -> Option<Date> {
         [year] => (*year, "12", "31"),
         [] => return None,
     };
+
     Date::new(year.parse().ok()?, month.parse().ok()?, day.parse().ok()?)
         .ok()
         .filter(|day| (1971..2099).contains(&day.year()))
@@ -190,11 +192,12 @@ fn read_last_days(entries: &[Entry<'_>], title: &str, near: &str, rows: usize) -
     if !is_word(event, "失效 结束 终止") || has_word(near, PERIODS) {
         return Vec::new();
     }
+
     let days: Vec<(u32, Mark)> = entries
         .iter()
         .filter_map(|entry| Some((entry.line, Mark::Until(read_day(entry.text)?))))
         .collect();
-    // What ends for nearly everybody is a period of something else.
+    // If nearly every row has an end date, the column is not about ownership.
     if event != "失效" && is_nearly_all(days.len(), rows) { Vec::new() } else { days }
 }
 
@@ -212,9 +215,9 @@ pub(in crate::roll_import) fn settle_marks(layouts: &mut [Layout], today: Date) 
     }
 }
 
-/// How the cells of a column speak, by its heading.
+/// How to interpret a column's cells, based on its heading.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Voice {
+enum StatusKind {
     Words,
     /// 是否注销.
     YesEnds(&'static str),
@@ -232,11 +235,12 @@ enum Voice {
     RegistryState,
 }
 
-impl Voice {
+impl StatusKind {
     fn of(heading: &str, has_in_force: bool) -> Self {
         const EVENTS: &str = "注销 作废 迁出 搬离 搬出 退房 删除 转出 销户 灭失";
         let core = FILLERS.split(' ').fold(heading.to_owned(), |core, word| core.replace(word, ""));
         let dated = ["日期", "时间", "原因"].iter().find_map(|end| core.strip_suffix(end));
+
         if let Some(word) = dated.and_then(|event| find_word(EVENTS, |word| word == event)) {
             Self::AnyEnds(word)
         } else if let Some(word) = [EVENTS, ENDED_ALONE]
@@ -304,7 +308,7 @@ struct Entry<'a> {
     names: &'a str,
 }
 
-/// Every cell of a roll comes here. Nearly none has a character that the words have.
+/// A cheap filter that runs on every cell. Few cells contain a character from any keyword.
 fn may_have_word(text: &str) -> bool {
     if text.is_ascii() {
         return text.starts_with(|first: char| first.is_ascii_alphabetic())
@@ -325,7 +329,8 @@ fn read_column(
     let has_in_force =
         entries.iter().any(|entry| entry.text.len() == 6 && is_word(entry.text, IN_FORCE));
     let is_spare = matches!(field, None | Some(Field::Ignored | Field::Remark));
-    let voice = if is_spare { Voice::of(title, has_in_force) } else { Voice::Words };
+    let status_kind =
+        if is_spare { StatusKind::of(title, has_in_force) } else { StatusKind::Words };
     let is_about_others = names_other_subject(title);
     let is_about_owner = has_in_force || field == Some(Field::Remark) || title.contains("业主");
     // Alone, or beside Active. Beside Unsold or Delivered it is the developer's word.
@@ -335,16 +340,18 @@ fn read_column(
             .all(|entry| is_word(&entry.text.to_lowercase(), "sold active current valid owner"));
     // Elsewhere these say how the owner came by the flat.
     let tells_events = !has_word(title, "方式 原因 类型 渠道");
+
     let mut marks = Vec::new();
     let mut sold = Vec::new();
     for Entry { line, text, names } in
-        entries.iter().filter(|entry| voice != Voice::Words || may_have_word(entry.text))
+        entries.iter().filter(|entry| status_kind != StatusKind::Words || may_have_word(entry.text))
     {
         let bare = tight(text).to_lowercase();
         let text = plain(text);
         // Programs put their code in front: `2-历史`.
         let alone =
             bare.trim_matches(|sign: char| !sign.is_alphabetic()).trim_start_matches(['已', '经']);
+
         // Remarks are searched for a death when their row is read.
         if is_spare
             && field != Some(Field::Remark)
@@ -367,7 +374,7 @@ fn read_column(
         {
             marks.push((*line, Mark::Outdated(word)));
         } else if let Some(word) = find_statement(&text, SOLD, names)
-            .or_else(|| (voice == Voice::YesSells && is_yes(&bare)).then_some("已过户"))
+            .or_else(|| (status_kind == StatusKind::YesSells && is_yes(&bare)).then_some("已过户"))
             .or_else(|| (is_about_owner && bare == "已售").then_some("已售"))
             .or_else(|| (is_sold_gone && alone == "sold").then_some("已售"))
             .or_else(|| (alone == "老业主").then_some("老业主"))
@@ -376,10 +383,11 @@ fn read_column(
         {
             sold.extend((!tells_newcomer(&text, names)).then_some((*line, word)));
         } else {
-            marks.extend(voice.read(&bare, names).map(|word| (*line, Mark::Outdated(word))));
+            marks.extend(status_kind.read(&bare, names).map(|word| (*line, Mark::Outdated(word))));
         }
     }
-    // In a list of sales, sold is what an owner's row has to be.
+
+    // In a sales list, "sold" is the normal status of an owner's row.
     let is_usual = is_nearly_all(sold.len(), rows) && !has_in_force;
     if !sold.is_empty()
         && !is_usual
@@ -416,6 +424,7 @@ fn mark_below_titles(layout: &Layout, sheet: &Sheet, lines: &[Line]) -> BTreeMap
     let above =
         sheet.lines.iter().take_while(|line| Some(line.number) < layout.heading_line).last();
     let of_table = read_title(&sheet.name).or_else(|| read_title(only_text(above?)?));
+
     let mut marks = BTreeMap::new();
     let mut current = None;
     for line in lines {
@@ -436,13 +445,14 @@ pub(super) fn mark_rows(layout: &mut Layout, sheet: &Sheet, lines: &[Line]) {
     let owners = layout.of(Field::Name).next();
     let mut remarks = Vec::new();
     for (index, column) in layout.columns.iter().enumerate() {
-        // Names and figures that are no such thing wait anyway.
+        // Invalid values in these columns are flagged elsewhere.
         if matches!(
             column.field,
             Some(Field::Name | Field::IdNumber | Field::Area | Field::Guardian)
         ) {
             continue;
         }
+
         let entries = lines.iter().filter_map(|line| {
             let text = line
                 .cell(index)
@@ -452,6 +462,7 @@ pub(super) fn mark_rows(layout: &mut Layout, sheet: &Sheet, lines: &[Line]) {
                 owners.and_then(|owners| line.cell(owners)).map_or("", |cell| cell.text.as_str());
             Some(Entry { line: line.number, text, names })
         });
+
         // People note a sale in the place of the phone. 已停用 or 已注销 there is said of the
         // number.
         let is_phone = column.field == Some(Field::Phone);
@@ -460,6 +471,7 @@ pub(super) fn mark_rows(layout: &mut Layout, sheet: &Sheet, lines: &[Line]) {
             .collect();
         let title = if is_phone { String::new() } else { heading(&column.heading) };
         let found = read_column(&entries, &title, column.field, lines.len());
+
         let near: String = layout
             .columns
             .iter()
@@ -469,6 +481,7 @@ pub(super) fn mark_rows(layout: &mut Layout, sheet: &Sheet, lines: &[Line]) {
             .collect();
         let last_days = read_last_days(&entries, &title, &near, lines.len());
         let has_marks = !found.is_empty() || !last_days.is_empty();
+
         for (line, mark) in last_days {
             marks.entry(line).or_insert(mark);
         }
@@ -479,6 +492,7 @@ pub(super) fn mark_rows(layout: &mut Layout, sheet: &Sheet, lines: &[Line]) {
         }
         marks.extend(found);
     }
+
     for (index, column) in
         layout.columns.iter_mut().enumerate().filter(|(index, _)| remarks.contains(index))
     {

@@ -12,8 +12,8 @@ use crate::roll_import::section::Section;
 use crate::roll_import::sheet::{Line, Sheet};
 use crate::roll_import::value::width::plain;
 
-/// In how many lines a heading is searched that only a person's letters explain.
-const HEAD: usize = 40;
+/// The number of lines searched for headings that only a manual column mapping identifies.
+const HEADING_SEARCH_LINES: usize = 40;
 /// How many lines above a table's headings can be its title.
 const TITLES: usize = 4;
 
@@ -55,6 +55,7 @@ pub(super) fn find_tables(sheet: &Sheet, mapping: &Mapping, most: usize) -> Vec<
         let columns = (0..widest.unwrap_or(0).max(headings.len())).map(column).collect();
         Table { heading_line, columns, lines: Lines::Range(range), section: section.clone() }
     };
+
     let mut tables: Vec<Table> = ends
         .next()
         .filter(|end| *end > 0)
@@ -69,6 +70,7 @@ pub(super) fn find_tables(sheet: &Sheet, mapping: &Mapping, most: usize) -> Vec<
             .get(head.lines.start.saturating_sub(TITLES)..head.lines.start)
             .unwrap_or_default();
         let titles = above.rsplit(has_figures).next().unwrap_or_default();
+
         let blocks = find_blocks(&whole.columns);
         for block in &blocks {
             let mut table =
@@ -125,6 +127,7 @@ fn find_blocks(columns: &[Column]) -> Vec<Vec<usize>> {
             Meaning::Part | Meaning::Floor | Meaning::Field(Field::Building | Field::Stair, _)
         )
     };
+
     let mut blocks = Vec::new();
     let mut start = 0;
     for (index, (column, own)) in columns.iter().zip(&meanings).enumerate() {
@@ -138,6 +141,7 @@ fn find_blocks(columns: &[Column]) -> Vec<Vec<usize>> {
         }
     }
     blocks.push(start..columns.len());
+
     let first = blocks.first().map_or(0, |block| block.end);
     let with_shared = |block: Range<usize>| {
         let own = meanings.get(block.clone()).unwrap_or_default();
@@ -169,6 +173,7 @@ fn find_heads(lines: &[Line], mapping: &Mapping, most: usize) -> Vec<Head> {
             }
         }
     }
+
     if heads.is_empty() {
         let is_explained = |line: &&Line| {
             let cells = line.cells.iter().enumerate().filter(|(_, cell)| !cell.is_blank());
@@ -177,15 +182,16 @@ fn find_heads(lines: &[Line], mapping: &Mapping, most: usize) -> Vec<Head> {
             });
             !mapping.0.is_empty() && known.count() >= 3
         };
+
         let found = lines
             .iter()
-            .take(HEAD)
+            .take(HEADING_SEARCH_LINES)
             .take_while(|line| !has_figures(line))
             .enumerate()
             .find(|(_, line)| is_explained(line));
         heads.extend(found.map(|(index, line)| Head {
             lines: index..index.saturating_add(1),
-            headings: alone(line),
+            headings: single_line_headings(line),
         }));
     }
     heads
@@ -195,21 +201,23 @@ fn find_heads(lines: &[Line], mapping: &Mapping, most: usize) -> Vec<Head> {
 fn head_at(lines: &[Line], index: usize, mapping: &Mapping) -> Option<Head> {
     let line = lines.get(index).filter(|line| can_be_headings(line))?;
     let head = |count, headings| Head { lines: index..index.saturating_add(count), headings };
-    let own = alone(line);
+    let own = single_line_headings(line);
     let own_score = score(&own, mapping);
+
     let is_title = own.iter().any(|text| text.contains(':'))
         || Section::of_line(line).is_some_and(|title| !title.building.is_empty());
     if let Some(below) =
         lines.get(index.saturating_add(1)).filter(|below| !is_title && can_be_headings(below))
     {
-        let lower = alone(below);
-        let both = together(line, below);
+        let lower = single_line_headings(below);
+        let both = two_line_headings(line, below);
         let is_row = lower.iter().any(|text| text.parse::<u32>().is_ok());
         let both_score = score(&both, mapping);
         if !is_row && both_score > own_score && both_score >= score(&lower, mapping) {
             return Some(head(2, both));
         }
     }
+
     (own_score > 0).then(|| head(1, own))
 }
 
@@ -230,7 +238,7 @@ pub(super) fn has_figures(line: &Line) -> bool {
     })
 }
 
-fn alone(line: &Line) -> Vec<String> {
+fn single_line_headings(line: &Line) -> Vec<String> {
     let width = line
         .cells
         .iter()
@@ -241,9 +249,9 @@ fn alone(line: &Line) -> Vec<String> {
 
 /// Two lines of headings. An upper one holds for the columns to its right that have none: `面积`
 /// over `套内`, `公摊`, `建筑`.
-fn together(above: &Line, line: &Line) -> Vec<String> {
-    let upper = alone(above);
-    let lower = alone(line);
+fn two_line_headings(above: &Line, line: &Line) -> Vec<String> {
+    let upper = single_line_headings(above);
+    let lower = single_line_headings(line);
     let mut group = "";
     let join = |index| {
         let [upper, lower] =
@@ -255,6 +263,7 @@ fn together(above: &Line, line: &Line) -> Vec<String> {
         if !upper.is_empty() {
             group = upper;
         }
+
         let both = format!("{}{lower}", group.trim_end_matches("信息").trim_end_matches("情况"));
         let says_more = match (Meaning::of(lower), Meaning::of(&both)) {
             (Meaning::Person(_, Who::Unnamed | Who::Unclear), Meaning::Person(_, who)) => {
@@ -285,22 +294,26 @@ fn score(headings: &[String], mapping: &Mapping) -> usize {
     let mut understood = 0_usize;
     let mut exact = false;
     let mut has_key = false;
+
     for text in headings.iter().filter(|text| !text.is_empty()) {
-        let said = mapping.of_heading(text);
+        let mapped = mapping.of_heading(text);
         let meaning = Meaning::of(text);
         // `房号：3-2-501` is a label of a form, and `请填写房号` a hint.
-        if said.is_none()
+        if mapped.is_none()
             && (text.trim_end_matches(':').contains(':') && !text.contains('(')
                 || heading(text).contains('填'))
         {
             continue;
         }
-        fields.extend(said.or(meaning.field()).filter(|field| *field != Field::Ignored));
+
+        fields.extend(mapped.or(meaning.field()).filter(|field| *field != Field::Ignored));
         understood =
-            understood.saturating_add(usize::from(said.is_some() || meaning != Meaning::Unknown));
-        exact |= said.is_some() || field_of(&heading(text)).is_some_and(|(_, rank)| rank < BY_PART);
+            understood.saturating_add(usize::from(mapped.is_some() || meaning != Meaning::Unknown));
+        exact |=
+            mapped.is_some() || field_of(&heading(text)).is_some_and(|(_, rank)| rank < BY_PART);
         has_key |= meaning == Meaning::Key;
     }
+
     let has = |wanted: &[Field]| wanted.iter().any(|field| fields.contains(field));
     let core = [
         has(&[Field::Room, Field::Address, Field::Building]),

@@ -46,6 +46,7 @@ pub(in crate::roll_import) fn area(text: &str) -> Area {
         .min_by_key(|number| number.len())
         .unwrap_or(text)
         .trim();
+
     // A space may divide thousands as a comma does; elsewhere it may stand for anything.
     let number = if number.contains(',') { number.to_owned() } else { number.replace(' ', ",") };
     let Some(plain) = without_commas(&number) else { return Area::Missing };
@@ -53,6 +54,7 @@ pub(in crate::roll_import) fn area(text: &str) -> Area {
         Some(rest) => (true, rest),
         None => (false, plain.strip_prefix('+').unwrap_or(&plain)),
     };
+
     let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
     let digits_only = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
     if !digits_only(whole)
@@ -62,6 +64,7 @@ pub(in crate::roll_import) fn area(text: &str) -> Area {
     {
         return Area::Missing;
     }
+
     let Some((centi, exact)) = hundredths(whole, fraction) else { return Area::TooLarge };
     match centi {
         _ if negative => Area::NotPositive,
@@ -136,7 +139,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_area_is_not_guessed() {
+    fn rejects_ambiguous_or_out_of_range_areas() {
         for text in [
             "",
             " ",

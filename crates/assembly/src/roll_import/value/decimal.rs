@@ -27,6 +27,7 @@ fn written_out(scientific: &str) -> Option<String> {
     if !(-30..=30).contains(&exponent) {
         return None;
     }
+
     let point = i32::try_from(whole.len()).ok()?.checked_add(exponent)?;
     let (whole, fraction) = match usize::try_from(point) {
         Ok(0) | Err(_) => {
@@ -41,6 +42,7 @@ fn written_out(scientific: &str) -> Option<String> {
             (whole.to_owned(), fraction.to_owned())
         }
     };
+
     let whole = match whole.trim_start_matches('0') {
         "" => "0",
         whole => whole,
@@ -69,7 +71,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_are_written_as_people_write_them() {
+    fn formats_floats_without_rounding_noise() {
         for (value, text) in [
             (53.0, "53"),
             (103.600_000_000_000_01, "103.6"),

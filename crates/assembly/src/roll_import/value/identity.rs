@@ -62,7 +62,7 @@ pub(in crate::roll_import) enum Number {
     LostDigits,
     /// Of no known form, or its check digit does not fit.
     Wrong,
-    /// Good.
+    /// A valid number.
     Good {
         kind: IdentityKind,
         /// Half-width, without spaces, upper case, 18 digits.
@@ -92,10 +92,12 @@ pub(in crate::roll_import) fn identity(
     {
         return Number::LostDigits;
     }
+
     let of_person =
         || card(&number).map(|(number, born)| good(IdentityKind::Person, number, Some(born)));
     let of_organisation = || {
-        organisation_code(&number).then(|| good(IdentityKind::Organisation, number.clone(), None))
+        is_organisation_code(&number)
+            .then(|| good(IdentityKind::Organisation, number.clone(), None))
     };
     let of_other = || {
         let named = document == Some(Document::Other) && is_other(&number);
@@ -103,14 +105,16 @@ pub(in crate::roll_import) fn identity(
     };
     let licence = || {
         let named = document == Some(Document::Organisation) || organisation;
-        (named && (licence(&number) || old_organisation_code(&number)))
+        (named && (licence(&number) || is_old_organisation_code(&number)))
             .then(|| good(IdentityKind::Organisation, number.clone(), None))
     };
+
     let first = if document == Some(Document::Organisation) || organisation {
         licence().or_else(of_organisation).or_else(of_person)
     } else {
         of_person().or_else(of_organisation)
     };
+
     // `身份证990104…`, `990104…（已核）`: a number whose check digit fits, and words about it.
     let of_words = || {
         let (words, rest): (String, String) =
@@ -118,7 +122,7 @@ pub(in crate::roll_import) fn identity(
         let rest = rest.trim_matches(['(', ')', '[', ']', ':']);
         let said = self::document(&words).or(document);
         let certain = card(rest).is_some()
-            || organisation_code(rest)
+            || is_organisation_code(rest)
             || is_permit(rest)
             || said == Some(Document::Other);
         let read =
@@ -126,7 +130,8 @@ pub(in crate::roll_import) fn identity(
         read.filter(|read| matches!(read, Number::Good { .. }))
     };
     let found = first.or_else(of_other).or_else(of_words);
-    // What a file of text got from a spreadsheet that had kept 15 digits.
+
+    // A text export of a number that a spreadsheet had already rounded to 15 digits.
     let lost = number.len() == 18
         && number.ends_with("000")
         && number.bytes().all(|byte| byte.is_ascii_digit());
@@ -137,7 +142,7 @@ pub(in crate::roll_import) fn identity(
 pub(in crate::roll_import) fn is_hidden(text: &str) -> bool {
     let is_cover = |sign: &char| matches!(sign, '*' | '＊' | 'X' | 'x' | '×' | '#' | '●' | '•');
     text.chars().filter(is_cover).count() >= 3
-        && !organisation_code(&written(text))
+        && !is_organisation_code(&written(text))
         && !text.contains(['、', '，', ',', '/', ';', '\n'])
         || text.contains("***")
 }
@@ -151,6 +156,7 @@ pub(in crate::roll_import) fn written(text: &str) -> String {
     if text.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'X')) {
         return text.to_owned();
     }
+
     let text = tight(text).to_uppercase().replace(['×', 'Х'], "X");
     let mut text = text.trim_matches(['\'', '"', '`', ':', ',', '.']).to_owned();
     if !matches!(text.as_str(), "-" | "/") && text.len() > 8 && !decimal::is_scientific(&text) {
@@ -173,15 +179,16 @@ fn card(number: &str) -> Option<(String, Date)> {
             let region = number.get(..6)?;
             let rest = number.get(6..)?;
             let body = format!("{region}19{rest}");
-            let check = check_of_card(&body)?;
+            let check = card_check_digit(&body)?;
             format!("{body}{check}")
         }
         _ => return None,
     };
+
     let part = |from: usize, to: usize| number.get(from..to)?.parse::<i16>().ok();
     let small = |from, to| i8::try_from(part(from, to)?).ok();
     let born = Date::new(part(6, 10)?, small(10, 12)?, small(12, 14)?).ok()?;
-    let fits = check_of_card(number.get(..17)?)? == number.chars().last()?;
+    let fits = card_check_digit(number.get(..17)?)? == number.chars().last()?;
     (fits && born.year() >= 1850).then_some((number, born))
 }
 
@@ -191,7 +198,7 @@ pub(in crate::roll_import) fn is_card(text: &str) -> bool {
 }
 
 /// ISO 7064 MOD 11-2 over 17 digits.
-fn check_of_card(body: &str) -> Option<char> {
+fn card_check_digit(body: &str) -> Option<char> {
     const WEIGHTS: [u32; 17] = [7, 9, 10, 5, 8, 4, 2, 1, 6, 3, 7, 9, 10, 5, 8, 4, 2];
     let mut sum = 0_u32;
     for (character, weight) in body.chars().zip(WEIGHTS) {
@@ -204,10 +211,11 @@ fn check_of_card(body: &str) -> Option<char> {
 const CODE: &str = "0123456789ABCDEFGHJKLMNPQRTUWXY";
 
 /// GB 32100: 18 characters, the last a check over the others to the base 31.
-fn organisation_code(number: &str) -> bool {
+fn is_organisation_code(number: &str) -> bool {
     const WEIGHTS: [usize; 17] = [1, 3, 9, 27, 19, 26, 16, 17, 20, 29, 25, 13, 8, 24, 10, 30, 28];
     let values: Option<Vec<usize>> = number.chars().map(|character| CODE.find(character)).collect();
     let Some(values) = values.filter(|values| values.len() == 18) else { return false };
+
     let products = values.iter().zip(WEIGHTS).map(|(value, weight)| value.saturating_mul(weight));
     let sum = products.fold(0_usize, usize::saturating_add).rem_euclid(31);
     let check = 31_usize.saturating_sub(sum).rem_euclid(31);
@@ -217,16 +225,18 @@ fn organisation_code(number: &str) -> bool {
 }
 
 /// GB 11714: 8 characters and a check, as used before 2015.
-fn old_organisation_code(number: &str) -> bool {
+fn is_old_organisation_code(number: &str) -> bool {
     const WEIGHTS: [u32; 8] = [3, 7, 9, 10, 5, 8, 4, 2];
     if number.len() != 9 {
         return false;
     }
+
     let mut sum = 0_u32;
     for (character, weight) in number.chars().zip(WEIGHTS) {
         let Some(value) = character.to_digit(36) else { return false };
         sum = sum.saturating_add(value.saturating_mul(weight));
     }
+
     let check = match 11_u32.saturating_sub(sum.rem_euclid(11)) {
         10 => Some('X'),
         11 => Some('0'),
@@ -239,6 +249,7 @@ fn old_organisation_code(number: &str) -> bool {
 fn licence(number: &str) -> bool {
     let digits: Option<Vec<u32>> = number.chars().map(|character| character.to_digit(10)).collect();
     let Some(digits) = digits.filter(|digits| digits.len() == 15) else { return false };
+
     let mut product = 10_u32;
     for digit in digits.iter().take(14) {
         let sum = match product.saturating_add(*digit).rem_euclid(10) {
@@ -264,6 +275,7 @@ fn is_permit(number: &str) -> bool {
         .collect();
     let digits = rest.bytes().take_while(u8::is_ascii_digit).count();
     let only = digits == rest.len();
+
     match letters {
         0 => only && digits == 8 && number.ends_with(')'),
         1 => only && (matches!(digits, 8..=10) || (digits == 7 && number.ends_with(')'))),
@@ -286,8 +298,8 @@ pub(in crate::roll_import) fn masked(text: &str) -> String {
     masked_digits(text, 6, 4)
 }
 
-/// Every run of letters and digits of six or more shows its ends only; four or five are hidden
-/// whole.
+/// Masks each run of letters and digits, showing only `front` and `back` characters. A run is
+/// masked entirely if that would hide fewer than two, and runs shorter than four are left alone.
 pub(super) fn masked_digits(text: &str, front: usize, back: usize) -> String {
     let mut masked = String::with_capacity(text.len());
     let mut run: Vec<char> = Vec::new();
@@ -331,7 +343,7 @@ mod tests {
     }
 
     #[test]
-    fn a_card_is_one_number_however_written() {
+    fn normalises_every_spelling_of_an_id_number() {
         let card = "99010419490102050X";
         for text in [
             card,
@@ -351,7 +363,7 @@ mod tests {
     }
 
     #[test]
-    fn a_check_digit_catches_a_wrong_one() {
+    fn rejects_an_id_with_a_wrong_check_digit_or_format() {
         for text in [
             "990104199811214930",
             "990104196805226040",
@@ -404,7 +416,7 @@ mod tests {
     }
 
     #[test]
-    fn a_number_is_shown_in_part() {
+    fn masking_hides_the_middle_of_an_id_number() {
         assert_eq!(
             masked("990104194702218134、99010419490102050X"),
             "990104********8134、990104********050X"

@@ -28,8 +28,8 @@ const DEVELOPER: [&str; 8] =
 /// What may stand behind a word for the developer.
 const HELD: [&str; 8] = ["", "自持", "未售", "未出售", "持有", "所有", "名下", "留存"];
 
-/// Words that are no name.
-const NOBODY: [&str; 68] = [
+/// Placeholders written instead of a name.
+const PLACEHOLDERS: [&str; 68] = [
     "家属或租户",
     "空置",
     "空房",
@@ -101,7 +101,7 @@ const NOBODY: [&str; 68] = [
     "单独所有",
 ];
 
-/// Parts of a short text that make it no name.
+/// A short text that contains one of these is not a name.
 const SIGNS: [&str; 31] = [
     "不详",
     "未知",
@@ -284,19 +284,22 @@ pub(in crate::roll_import) fn owners(text: &str) -> Owners {
     if text.is_empty() {
         return Owners::Missing;
     }
+
     // Line breaks divide names; `plain` would make spaces of them.
     let text = plain(&text.trim().replace(['\n', '\r'], "、"));
     if text.is_empty() || text.chars().all(|character| "-/、.?*".contains(character)) {
         return Owners::Missing;
     }
+
     if tells_death(&text) || has_word(&text, &INHERITED) {
         let words = DECEASED.iter().chain(&INHERITED);
         let stripped = words.fold(text.clone(), |text, word| text.replace(word, ""));
         let stripped = stripped.replace("(已)", "").replace("()", "");
-        return Owners::Deceased(divided(
+        return Owners::Deceased(split_at_separators(
             without_notes(&stripped).trim_end_matches(['已', '的', '之']),
         ));
     }
+
     let bare: String = text
         .chars()
         .filter(|character| !" ()".contains(*character))
@@ -306,15 +309,17 @@ pub(in crate::roll_import) fn owners(text: &str) -> Owners {
     {
         return Owners::Placeholder { developer: true };
     }
-    if is_nobody(&bare) || bare.contains(BROKEN) {
+    if is_placeholder(&bare) || bare.contains(BROKEN) {
         return Owners::Placeholder { developer: false };
     }
+
     let text = without_notes(&text);
     if is_organisation(&text) && !text.contains(['、', ';', '/']) {
         return Owners::Named(vec![organisation(&text)]);
     }
+
     let (text, others) = without_others(&text);
-    let names = divided(text);
+    let names = split_at_separators(text);
     match names.as_slice() {
         [] => Owners::Missing,
         [one] if others => Owners::Unclear { one: joined(one), several: Vec::new() },
@@ -323,7 +328,7 @@ pub(in crate::roll_import) fn owners(text: &str) -> Owners {
             Owners::Unclear { one: first.clone(), several: vec![first, second] }
         }
         _ if names.iter().any(|name| {
-            is_nobody(&name.to_lowercase())
+            is_placeholder(&name.to_lowercase())
                 || name.contains(['(', ')', '?', '*', '→', '>', '=', ':', '~'])
         }) =>
         {
@@ -337,7 +342,7 @@ pub(in crate::roll_import) fn owners(text: &str) -> Owners {
 /// Whether a text of a column of names is a known word, and nobody's name.
 pub(in crate::roll_import) fn is_word(text: &str) -> bool {
     let bare = tight(text).to_lowercase();
-    bare.is_empty() || DEVELOPER.contains(&bare.as_str()) || NOBODY.contains(&bare.as_str())
+    bare.is_empty() || DEVELOPER.contains(&bare.as_str()) || PLACEHOLDERS.contains(&bare.as_str())
 }
 
 /// Names without the words behind them that say that these own together, and whether there are
@@ -352,6 +357,7 @@ fn without_others(text: &str) -> (&str, bool) {
             return (rest.trim_end(), true);
         }
     }
+
     if let Some((rest, count)) = text.rsplit_once('等')
         && count.strip_suffix('人').is_some_and(|count| {
             count.chars().all(|c| c.is_ascii_digit() || "二三四五六两".contains(c))
@@ -359,9 +365,12 @@ fn without_others(text: &str) -> (&str, bool) {
     {
         return (rest.trim_end(), true);
     }
+
     match TOGETHER.iter().find_map(|word| text.strip_suffix(word)) {
         // 张三夫妇 are two, of whom one is named.
-        Some(rest) => (rest.trim_end(), divided(rest).len() < 2 && !text.ends_with("共有")),
+        Some(rest) => {
+            (rest.trim_end(), split_at_separators(rest).len() < 2 && !text.ends_with("共有"))
+        }
         None => (text, false),
     }
 }
@@ -371,12 +380,12 @@ fn bracketed(name: &str) -> Option<[&str; 2]> {
     let (first, rest) = name.split_once('(')?;
     let second = rest.strip_suffix(')')?;
     let is_name = |text: &str| {
-        (2..=3).contains(&text.chars().count()) && text.chars().all(is_han) && !is_nobody(text)
+        (2..=3).contains(&text.chars().count()) && text.chars().all(is_han) && !is_placeholder(text)
     };
     (is_name(first.trim()) && is_name(second.trim())).then_some([first.trim(), second.trim()])
 }
 
-fn is_nobody(bare: &str) -> bool {
+fn is_placeholder(bare: &str) -> bool {
     let honorific = ["先生", "女士", "小姐", "某", "某某", "家", "阿姨"];
     let only_surname = honorific
         .iter()
@@ -388,7 +397,8 @@ fn is_nobody(bare: &str) -> bool {
         && bare.chars().any(is_han)
         && !bare.contains('等');
     let short = bare.chars().count() <= 8 && !is_organisation(bare);
-    NOBODY.contains(&bare)
+
+    PLACEHOLDERS.contains(&bare)
         || only_surname
         || withheld
         || bare.chars().count() == 1
@@ -402,7 +412,7 @@ fn is_nobody(bare: &str) -> bool {
 }
 
 /// Several names, as divided by marks that no name contains.
-fn divided(text: &str) -> Vec<String> {
+fn split_at_separators(text: &str) -> Vec<String> {
     let names = text
         .split(['、', ',', ';', '/', '\\', '|', '&', '+'])
         .map(str::trim)
@@ -419,6 +429,7 @@ fn single(text: &str) -> Owners {
     if !han || text.chars().count() < 4 {
         return Owners::Named(vec![joined]);
     }
+
     let length =
         |name: &&str| name.chars().count() >= 2 && !name.starts_with(DOTS) && !name.ends_with(DOTS);
     let parts: Vec<&str> = text.split(' ').collect();
@@ -428,6 +439,7 @@ fn single(text: &str) -> Owners {
             several: parts.into_iter().map(str::to_owned).collect(),
         };
     }
+
     for word in ["和", "与", "及", "跟"] {
         let parts: Vec<&str> = text.split(word).map(str::trim).collect();
         // 欧阳和平, 张和 are names; 张三和李四 is too long for one.
@@ -438,6 +450,7 @@ fn single(text: &str) -> Owners {
             };
         }
     }
+
     match split_names(&joined) {
         Some(names) => {
             Owners::Unclear { several: names.into_iter().map(str::to_owned).collect(), one: joined }
@@ -470,6 +483,7 @@ fn without_notes(text: &str) -> String {
         .fold(text.to_owned(), |text, note| text.replace(&format!("({note})"), ""))
         .trim()
         .to_owned();
+
     // 张三先生 is 张三; 王先生 is nobody whom a roll could name.
     let bare = ["先生", "女士"].iter().find_map(|word| text.strip_suffix(word));
     match bare.map(str::trim_end) {
@@ -489,7 +503,7 @@ mod tests {
     }
 
     #[test]
-    fn several_names_in_a_cell_are_several() {
+    fn splits_several_names_in_one_cell() {
         for text in [
             "张三、李四",
             "张三，李四",
@@ -510,7 +524,7 @@ mod tests {
     }
 
     #[test]
-    fn one_name_stays_one() {
+    fn a_single_name_is_normalised_without_being_split() {
         for (text, name) in [
             (" 万子洋\u{3000}", "万子洋"),
             ("王　明", "王明"),
@@ -528,7 +542,7 @@ mod tests {
     }
 
     #[test]
-    fn nobody_is_nobody() {
+    fn recognises_placeholders_blanks_and_deceased_owners() {
         for text in [
             "空置",
             "空 置",

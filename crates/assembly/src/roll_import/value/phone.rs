@@ -12,7 +12,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_number_is_shown_in_part() {
+    fn masking_hides_the_middle_of_a_phone_number() {
         assert_eq!(masked("13812345678/13912345679"), "138****5678/139****5679");
         assert_eq!(masked("1234"), "****");
     }

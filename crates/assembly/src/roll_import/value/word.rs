@@ -91,10 +91,12 @@ pub(in crate::roll_import) fn purpose(text: &str) -> Result<Option<UnitUse>, ()>
     if text == "住宅" {
         return Ok(Some(UnitUse::Residential));
     }
+
     let whole = tight(text).to_lowercase();
     if !whole.contains(char::is_alphabetic) {
         return if whole.contains(char::is_numeric) { Err(()) } else { Ok(None) };
     }
+
     // The register writes the land's use before the building's, and `住宅(含车库)` is a home.
     let building = whole.rsplit_once("用地/").map_or(whole.as_str(), |(_, building)| building);
     let whole = building
@@ -107,6 +109,7 @@ pub(in crate::roll_import) fn purpose(text: &str) -> Result<Option<UnitUse>, ()>
         .iter()
         .filter(|word| whole.contains(**word))
         .fold(whole.clone(), |text, word| text.replace(word, ""));
+
     // 三室两厅, 3房2厅.
     let is_plan = text
         .trim_start_matches(['大', '小'])
@@ -146,7 +149,7 @@ pub(in crate::roll_import) fn purpose(text: &str) -> Result<Option<UnitUse>, ()>
     }
 }
 
-/// What a place without a use tells by its name.
+/// Infers a unit's use from its building and room names.
 pub(in crate::roll_import) fn purpose_of_place(building: &str, room: &str) -> UnitUse {
     // 招商花园3栋 is no shop.
     let own = super::part::split(building).filter(|(part, _)| purpose_of_title(part).is_none());
@@ -171,6 +174,7 @@ pub(in crate::roll_import) fn purpose_of_title(text: &str) -> Option<UnitUse> {
         (UnitUse::Parking, &["车位", "车库", "地库"]),
         (UnitUse::Storage, &["储藏", "储物", "杂物", "地下室"]),
     ];
+
     let text = text.replace("非住宅", "商铺");
     // `名册(含车位)` has homes too, and `商业局家属院` is the estate's name.
     let is_mixed = text.contains(['含', '及', '和', '与', '/', '、', '不', '除'])
@@ -179,10 +183,12 @@ pub(in crate::roll_import) fn purpose_of_title(text: &str) -> Option<UnitUse> {
     let own = ["小区", "花园", "广场", "大厦", "宿舍", "家属", "公司"]
         .iter()
         .fold(text.as_str(), |own, end| own.rsplit(end).next().unwrap_or(own));
+
     let mut named = uses.into_iter().filter_map(|(purpose, words)| {
         Some((purpose, words.iter().find_map(|word| own.rsplit_once(word))?.1))
     });
     let (purpose, rest) = named.next().filter(|_| named.next().is_none() && !is_mixed)?;
+
     // In `车库改造表决业主名册` the garage is what the owners vote on, not what is listed.
     let rest = rest.split(['(', ':', '共']).next().unwrap_or(rest);
     let rest = LIST_WORDS.split(' ').fold(rest.to_owned(), |rest, word| rest.replace(word, ""));
@@ -282,7 +288,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn words_and_their_like() {
+    fn recognises_synonyms_for_use_area_basis_and_sale_status() {
         for (text, found) in [
             ("住宅", UnitUse::Residential),
             ("成套住宅", UnitUse::Residential),
@@ -299,9 +305,11 @@ mod tests {
         assert_eq!(purpose("某某"), Err(()));
         assert_eq!(purpose_of_place("地库", "B001"), UnitUse::Parking);
         assert_eq!(purpose_of_place("3", "501"), UnitUse::Residential);
+
         assert_eq!(basis("不动产登记簿"), Ok(Some(AreaBasis::Register)));
         assert_eq!(basis("实测"), Ok(Some(AreaBasis::Survey)));
         assert_eq!(basis("买卖合同"), Ok(Some(AreaBasis::Contract)));
+
         for (text, found) in [
             ("未售", Some(DeveloperHolding::Unsold)),
             ("是", Some(DeveloperHolding::Unsold)),

@@ -40,7 +40,7 @@ pub(super) fn assign_fields(
 ) -> (Vec<Role>, Vec<Note>) {
     let meanings = columns.iter().map(|column| Meaning::of(&column.heading)).collect();
     let roles = vec![Role::Whole; columns.len()];
-    let mut own = Assignment {
+    let mut assignment = Assignment {
         columns,
         lines,
         meanings,
@@ -49,34 +49,38 @@ pub(super) fn assign_fields(
         guessed: Vec::new(),
         notes: Vec::new(),
     };
-    own.reconsider_headings();
-    own.find_numbers_by_content();
-    own.find_places_by_content();
-    own.follow_mapping(mapping);
-    own.choose_places();
-    own.choose_stair_by_neighbours();
-    own.choose_area();
-    own.choose_use();
-    own.choose_relation();
-    own.choose_people();
-    own.choose_others();
-    own.choose_part_and_floor();
-    own.guess_the_rest();
-    for (index, field) in std::mem::take(&mut own.guessed) {
-        if own.columns.get(index).is_some_and(|column| {
+
+    assignment.reconsider_headings();
+    assignment.find_numbers_by_content();
+    assignment.find_places_by_content();
+    assignment.follow_mapping(mapping);
+
+    assignment.choose_places();
+    assignment.choose_stair_by_neighbours();
+    assignment.choose_area();
+    assignment.choose_use();
+    assignment.choose_relation();
+    assignment.choose_people();
+    assignment.choose_others();
+    assignment.choose_part_and_floor();
+    assignment.guess_the_rest();
+
+    for (index, field) in std::mem::take(&mut assignment.guessed) {
+        if assignment.columns.get(index).is_some_and(|column| {
             column.field == Some(field) && mapping.of_column(column).is_none()
         }) {
-            own.notes.push(Note::column_guessed(&own.name(index), field));
+            assignment.notes.push(Note::column_guessed(&assignment.name(index), field));
         }
     }
-    (own.roles, own.notes)
+    (assignment.roles, assignment.notes)
 }
 
 impl Assignment<'_> {
     fn set(&mut self, index: usize, field: Field, role: Role) {
         if let (Some(column), Some(own)) = (self.columns.get_mut(index), self.roles.get_mut(index))
         {
-            (column.field, *own) = (Some(field), role);
+            column.field = Some(field);
+            *own = role;
         }
     }
 
@@ -171,6 +175,7 @@ impl Assignment<'_> {
                 }
                 _ => {}
             }
+
             // Whatever the heading, homes beside parking spaces are uses. Only a place may be
             // called so: 住宅, 地下车库.
             let is_certain = matches!(
@@ -190,17 +195,17 @@ impl Assignment<'_> {
         }
     }
 
-    /// A person's word wins. A cellar that is called the area is added to it, and a co-owner who is
-    /// called the name joins the owner.
+    /// Applies the user's mapping, which takes precedence. A cellar column mapped to the area is
+    /// added to it, and a co-owner column mapped to the name adds an owner.
     fn follow_mapping(&mut self, mapping: &Mapping) {
-        let said: Vec<Option<Field>> =
+        let mapped: Vec<Option<Field>> =
             self.columns.iter().map(|column| mapping.of_column(column)).collect();
         for (meaning, index) in self.free(Some) {
-            let Some(field) = said.get(index).copied().flatten() else { continue };
+            let Some(field) = mapped.get(index).copied().flatten() else { continue };
             let others =
-                said.iter().zip(&self.meanings).enumerate().filter(|(other, _)| *other != index);
+                mapped.iter().zip(&self.meanings).enumerate().filter(|(other, _)| *other != index);
             let has_other =
-                others.into_iter().any(|(_, (said, own))| said.or(own.field()) == Some(field));
+                others.into_iter().any(|(_, (mapped, own))| mapped.or(own.field()) == Some(field));
             let role = match (field, meaning) {
                 _ if !has_other => Role::Whole,
                 (Field::Area, Meaning::Area(AreaKind::Annex | AreaKind::Shared)) => Role::Addend,
@@ -212,6 +217,7 @@ impl Assignment<'_> {
                 (Field::Name | Field::IdNumber, Meaning::Person(_, Who::Other)) => Role::CoOwner(0),
                 _ => Role::Whole,
             };
+
             if role == Role::Whole && self.has(field) && !field.may_repeat() {
                 self.doubtful.push(index);
             } else {
@@ -225,6 +231,7 @@ impl Assignment<'_> {
         for field in [Field::Building, Field::Stair, Field::Room, Field::Address] {
             self.take_best(field, &self.free_for(field));
         }
+
         // `其他地址` beside the room is where the owner lives, and says nothing about the building.
         if let (Some(room), Some(address)) =
             (self.taken(Field::Room, Role::Whole), self.taken(Field::Address, Role::Whole))
@@ -235,6 +242,7 @@ impl Assignment<'_> {
         {
             self.set(address, Field::Ignored, Role::Whole);
         }
+
         // In Guangdong and Hong Kong 单元 is the flat.
         if let Some(stair) =
             self.taken(Field::Stair, Role::Whole).filter(|_| !self.has(Field::Room))
@@ -243,7 +251,8 @@ impl Assignment<'_> {
             self.set(stair, Field::Room, Role::Whole);
             self.notes.push(Note::stair_is_room(&self.name(stair)));
         }
-        // Behind the floor stands the door, whatever it is called: 户别, 方位, 单位.
+
+        // The column after the floor is the door, whatever its heading: 户别, 方位, 单位.
         if let Some(door) =
             self.free_with(&[Meaning::Floor]).first().map(|floor| floor.saturating_add(1))
             && !self.has(Field::Room)
@@ -279,6 +288,7 @@ impl Assignment<'_> {
             .find(|(kind, index)| *kind == AreaKind::Shared && !self.is_empty(*index))
             .map(|(_, index)| *index);
         areas.retain(|(kind, _)| *kind != AreaKind::Shared);
+
         // The register calls the inner area 专有建筑面积. Under other headings only the numbers
         // show it.
         let all = areas.clone();
@@ -293,6 +303,7 @@ impl Assignment<'_> {
                 *kind = AreaKind::Inner;
             }
         }
+
         let best = self.take_best(Field::Area, &areas);
         areas.retain(|own| {
             Some(*own) != best
@@ -301,6 +312,7 @@ impl Assignment<'_> {
         let (annexes, others): (Vec<_>, Vec<_>) =
             areas.into_iter().partition(|(kind, _)| *kind == AreaKind::Annex);
         self.doubtful.extend(annexes.into_iter().map(|(_, index)| index));
+
         let others: Vec<String> = others.into_iter().map(|(_, index)| self.name(index)).collect();
         match (best, shared) {
             (Some((AreaKind::Inner, _)), Some(shared)) => {
@@ -329,6 +341,7 @@ impl Assignment<'_> {
             let [first, second, whole] = columns.map(|index| centi(line, index));
             Some(first?.saturating_add(second?).abs_diff(whole?) <= 2)
         });
+
         let (right, wrong): (Vec<bool>, Vec<bool>) = rows.partition(|fits| *fits);
         right.len() > wrong.len()
     }
@@ -356,12 +369,14 @@ impl Assignment<'_> {
         {
             self.take_best(field, &self.free_for(field));
         }
+
         // A column 开发商 with the company's name in every row says who built the house.
         let mut holdings = self.free_for(Field::Developer);
         holdings.retain(|(_, index)| {
             share(self.lines, *index, |text, _| owner::is_organisation(text)) < 60
         });
         self.take_best(Field::Developer, &holdings);
+
         // 房屋状态 is a list of sales if it has nothing but the words of one.
         let lists_sales = |index: &usize| {
             texts(self.lines, *index).any(|text| text == "未售")
@@ -377,6 +392,7 @@ impl Assignment<'_> {
             self.set(index, Field::Developer, Role::Whole);
             self.guessed.push((index, Field::Developer));
         }
+
         for (_, index) in self.free_for(Field::Remark) {
             self.set(index, Field::Remark, Role::Whole);
         }
@@ -395,6 +411,7 @@ impl Assignment<'_> {
                 self.set(index, Field::Building, Role::Part);
             }
         }
+
         let is_short = |room| {
             share(self.lines, room, |text, _| place::is_door_number(&place::room(text))) >= 60
         };
@@ -404,6 +421,7 @@ impl Assignment<'_> {
         else {
             return;
         };
+
         let has_parking = |uses| {
             texts(self.lines, uses).any(|text| word::purpose(text) == Ok(Some(UnitUse::Parking)))
         };
@@ -432,6 +450,7 @@ impl Assignment<'_> {
             .filter(|(_, column)| is_place(column))
             .map(|(index, _)| index);
         let mut last: Vec<(usize, &str)> = places.chain([index]).map(|index| (index, "")).collect();
+
         let mut seen = BTreeMap::new();
         self.lines.iter().any(|line| {
             for (index, text) in &mut last {
@@ -454,9 +473,11 @@ impl Assignment<'_> {
                 self.set_meaning(index, Meaning::Unknown);
             }
         }
+
         for ((), index) in self.free(|meaning| (meaning != Meaning::Unknown).then_some(())) {
             self.set(index, Field::Ignored, Role::Whole);
         }
+
         let unknown = self.free_with(&[Meaning::Unknown]);
         guess::complete(self.columns, self.lines);
         for index in unknown {
@@ -467,6 +488,7 @@ impl Assignment<'_> {
                 None => self.set(index, Field::Ignored, Role::Whole),
             }
         }
+
         for index in std::mem::take(&mut self.doubtful) {
             if !self.is_empty(index)
                 && let Some(column) = self.columns.get_mut(index)

@@ -26,6 +26,7 @@ impl Assignment<'_> {
         if headed.iter().any(|((), index)| has_numbers(*index)) {
             return;
         }
+
         // Columns without any meaning are guessed last.
         let misnamed =
             self.free(|own| (!matches!(own, Meaning::Person(Field::IdNumber, _))).then_some(own));
@@ -37,6 +38,7 @@ impl Assignment<'_> {
                 (is_owners(who) && has_cards(index)).then_some((who, index))
             });
         let Some((who, index)) = found else { return };
+
         for ((), other) in headed {
             if share(self.lines, other, |text, _| phone::is_phone(text)) >= 60 {
                 self.set_meaning(other, Meaning::Person(Field::Phone, who));
@@ -63,6 +65,7 @@ impl Assignment<'_> {
             };
             has(Relation::Owner) || (has(Relation::Other) && self.tells_apart(*index))
         });
+
         let unnamed = self.free(Some).into_iter().filter_map(|(meaning, index)| {
             let fits = || {
                 share(self.lines, index, |text, _| names_relation(text)) >= 60
@@ -78,6 +81,7 @@ impl Assignment<'_> {
             }
             .then_some(index)
         });
+
         // Behind a contact's or a relative's name, the column is about that person.
         let is_others = |index: usize| {
             let before = index.checked_sub(1).and_then(|before| self.meanings.get(before));
@@ -97,6 +101,7 @@ impl Assignment<'_> {
         let best = self
             .take_best(Field::Name, &likely)
             .or_else(|| self.take_best(Field::Name, &self.free(first_co_owner)));
+
         let mut others = Vec::new();
         for ((who, index), unique) in
             names.iter().copied().zip(100..).filter(|(own, _)| Some(*own) != best)
@@ -117,6 +122,7 @@ impl Assignment<'_> {
                 _ => others.push(self.name(index)),
             }
         }
+
         match best {
             Some((Who::Resident | Who::Unclear | Who::Contact, index)) => {
                 self.notes.push(Note::owners_uncertain(&self.name(index)));
@@ -126,11 +132,13 @@ impl Assignment<'_> {
             }
             _ => {}
         }
+
         for field in [Field::IdKind, Field::IdNumber, Field::Phone, Field::Share] {
             self.choose_details(field, best.map_or(Who::Unnamed, |(who, _)| who));
         }
-        // Without a number for them, further owners would keep every shared flat waiting: one
-        // question is better.
+
+        // Without an ID column for co-owners, every shared flat would need review. Ask once about
+        // the column instead.
         for (_, index) in names {
             if let Some(role @ Role::CoOwner(_)) = self.roles.get(index).copied()
                 && self.has(Field::IdNumber)
@@ -169,6 +177,7 @@ impl Assignment<'_> {
                     .skip(name)
                     .all(|own| matches!(own, Meaning::Person(..)))
             };
+
             match (who, left) {
                 (Who::CoOwner(number), _) if self.lacks(field, Role::CoOwner(number)) => {
                     self.set(index, field, Role::CoOwner(number));
@@ -189,6 +198,7 @@ impl Assignment<'_> {
                 _ => {}
             }
         }
+
         for index in if certain.is_empty() && !self.has(field) { possible } else { certain } {
             if field.may_repeat() || !self.has(field) {
                 self.set(index, field, Role::Whole);

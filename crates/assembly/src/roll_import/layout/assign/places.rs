@@ -79,6 +79,7 @@ impl Assignment<'_> {
             }
             _ => false,
         };
+
         let columns = self.free(Some).into_iter().filter(may_be_place).map(|(_, index)| index);
         let found =
             columns.filter(|index| self.has_addresses(*index) && self.differ_like_flats(&[*index]));
@@ -92,8 +93,8 @@ impl Assignment<'_> {
         })
     }
 
-    /// Without another column for the flat a code stays, so that the table is asked about and not
-    /// refused.
+    /// Ignores columns of record codes, unless no other column identifies the flat. The table is
+    /// then flagged for review instead of being rejected.
     fn set_codes_aside(&mut self, has_addresses: bool) {
         let all = PLACES.into_iter().flat_map(|field| {
             self.free_for(field).into_iter().map(move |(_, index)| (field, index))
@@ -107,6 +108,7 @@ impl Assignment<'_> {
             }
             _ => false,
         });
+
         for (field, index) in codes {
             if has_addresses || (has_flats && field != Field::Building) {
                 self.set_meaning(index, Meaning::Needless);
@@ -124,6 +126,7 @@ impl Assignment<'_> {
         let tells_more =
             self.count_different(&[addresses]) >= self.count_different(&known).saturating_mul(2);
         let is_own = self.is_about_property(addresses);
+
         match room {
             None => {
                 tells_more
@@ -165,6 +168,7 @@ impl Assignment<'_> {
         for (_, index) in rooms.chain(self.free_for(Field::Address)).collect::<Vec<_>>() {
             self.set_meaning(index, Meaning::Needless);
         }
+
         self.set_meaning(addresses, Meaning::Field(Field::Address, 0));
         self.guessed.extend((!is_headed).then_some((addresses, Field::Address)));
     }
@@ -182,6 +186,7 @@ impl Assignment<'_> {
                 && self.take_unknown(Field::Room, |text, _| {
                     is_room_number(text) && !text.starts_with("19")
                 }));
+
         if has_rooms
             && building.is_none()
             && !self.take_unknown(Field::Building, |text, _| is_bare_building(text))
@@ -203,6 +208,7 @@ impl Assignment<'_> {
         let Some((building, room)) = building.zip(room).filter(|_| !self.has(Field::Stair)) else {
             return;
         };
+
         let divides_buildings = |index: usize| {
             let stairs = self.count_different(&[building, index]);
             self.count_different(&[building]) < stairs
@@ -219,6 +225,7 @@ impl Assignment<'_> {
         let may_be_stair = |meaning: Meaning| {
             matches!(meaning, Meaning::Unknown | Meaning::Field(Field::Building | Field::Room, _))
         };
+
         let columns = self.free(|meaning| may_be_stair(meaning).then_some(()));
         if let Some(index) = columns.into_iter().map(|((), index)| index).find(is_stair) {
             self.set(index, Field::Stair, Role::Whole);
@@ -242,6 +249,7 @@ impl Assignment<'_> {
         else {
             return false;
         };
+
         for (_, other) in self.free_for(field) {
             self.set_meaning(other, Meaning::Needless);
         }
