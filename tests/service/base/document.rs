@@ -108,7 +108,8 @@ fn every_tag_is_used_and_in_one_group() {
 
 /// What visitors post of which no answer is kept: it does no harm a second time, and a token is not
 /// kept for a day.
-const KEYLESS: [&str; 7] = [
+const KEYLESS: [&str; 8] = [
+    "/owner/check-requests",
     "/trustee/",
     "/cast-sessions",
     "/sent-slips/",
