@@ -50,7 +50,7 @@ fn build(folder: &Path, package: &str, arguments: &[&str], pages: &str) -> Strin
 }
 
 #[test]
-fn a_checkout_that_was_moved_takes_its_own_pages() {
+fn a_moved_checkout_embeds_its_own_web_app() {
     let folder = make_package();
     let build = |package| build(folder.path(), package, &["--target-dir", "../target"], "");
     assert!(build("before").contains("before/src/web/dist"));
@@ -60,7 +60,7 @@ fn a_checkout_that_was_moved_takes_its_own_pages() {
 }
 
 #[test]
-fn a_release_follows_its_target_folder_and_demands_its_pages() {
+fn a_release_build_follows_its_target_folder_and_requires_the_web_app() {
     let folder = make_package();
     let build = |target, pages| {
         build(folder.path(), "before", &["--release", "--target-dir", target], pages)

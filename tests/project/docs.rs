@@ -129,7 +129,7 @@ fn missing(line: &str) -> Vec<(&str, &str)> {
 }
 
 #[test]
-fn the_manual_names_what_exists() {
+fn everything_that_the_manual_refers_to_exists() {
     let mut wrong = Vec::new();
     let mut walked = 0;
     for page in pages() {

@@ -626,7 +626,7 @@ fn modules_within_a_layer_keep_their_order() {
 }
 
 #[test]
-fn a_flow_names_no_later_area() {
+fn a_flow_cannot_import_from_a_later_area() {
     for (own, area) in AREAS.iter().enumerate() {
         for (other, named) in AREAS.iter().enumerate() {
             let found = violations(
@@ -660,7 +660,7 @@ fn a_flow_names_no_later_area() {
 }
 
 #[test]
-fn a_module_outside_the_areas_is_seen() {
+fn a_module_outside_the_areas_is_reported() {
     for file in [
         "crates/flows/src/cast.rs",
         "crates/store/src/misc/ballot.rs",
@@ -671,7 +671,7 @@ fn a_module_outside_the_areas_is_seen() {
 }
 
 #[test]
-fn what_a_layer_may_not_touch_is_seen_in_every_disguise() {
+fn forbidden_dependencies_are_detected_in_every_form() {
     let tally = "crates/election/src/tally.rs";
     judge(tally, "use std::fs::File;", &[(1, "std::fs::File")]);
     judge(
@@ -736,7 +736,7 @@ fn what_a_layer_may_not_touch_is_seen_in_every_disguise() {
 }
 
 #[test]
-fn what_is_no_path_is_left_alone() {
+fn text_that_only_looks_like_a_path_is_ignored() {
     let tally = "crates/election/src/tally.rs";
     judge(
         tally,

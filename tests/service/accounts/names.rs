@@ -42,7 +42,7 @@ fn an_invitation_says_whom_it_is_for(server: &Server) {
     assert!(invited.len() == 2 && !json!(invited).to_string().contains("王丽华"));
 }
 
-fn who_imports_a_roll_sees_its_names_and_is_logged(server: &Server) {
+fn an_importer_can_see_full_names_and_the_access_is_logged(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let [chair, supervisor] = ["chair", "supervisor"].map(|role| operator.brings(&community, role));
@@ -114,6 +114,6 @@ fn the_log_says_which_step_was_taken_and_whose_form_was_looked_at(server: &Serve
 
 stories!(
     an_invitation_says_whom_it_is_for,
-    who_imports_a_roll_sees_its_names_and_is_logged,
+    an_importer_can_see_full_names_and_the_access_is_logged,
     the_log_says_which_step_was_taken_and_whose_form_was_looked_at
 );

@@ -200,7 +200,7 @@ fn staff_are_invited_once_and_no_chair_has_a_say(server: &Server) {
     above.get(&at("")).problem(404, "not_found");
 }
 
-fn the_overview_shows_who_needs_help_and_every_list_has_pages(server: &Server) {
+fn the_overview_shows_who_needs_help_and_every_list_is_paginated(server: &Server) {
     let operator = server.operator();
     let street = create(&operator, "street", "湖滨街道", None);
     let mut staff = server.accepts(&invite(&operator, &street));
@@ -366,5 +366,5 @@ fn the_overview_shows_who_needs_help_and_every_list_has_pages(server: &Server) {
 
 stories!(
     staff_are_invited_once_and_no_chair_has_a_say,
-    the_overview_shows_who_needs_help_and_every_list_has_pages
+    the_overview_shows_who_needs_help_and_every_list_is_paginated
 );

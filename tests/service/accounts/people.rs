@@ -32,7 +32,7 @@ fn an_operator_founds_a_community_and_its_chair_builds_the_staff(server: &Server
     assert_eq!(roles, ["auditor", "canvasser", "chair", "member", "teller"]);
 }
 
-fn nobody_makes_the_own_superior(server: &Server) {
+fn staff_cannot_appoint_their_own_superiors(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -91,7 +91,7 @@ fn a_link_works_once_for_a_week_and_until_it_is_withdrawn(server: &Server) {
     assert_eq!(states, ["used", "withdrawn", "expired"]);
 }
 
-fn a_lost_login_costs_nothing_of_the_link(server: &Server) {
+fn a_rejected_login_name_does_not_use_up_the_invitation(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -149,7 +149,7 @@ fn one_account_works_for_two_communities(server: &Server) {
     assert_eq!(states["items"][1]["state"], "open");
 }
 
-fn another_community_does_not_exist(server: &Server) {
+fn another_community_is_reported_as_not_found(server: &Server) {
     let operator = server.operator();
     let ours = operator.founds("湖光小区");
     let theirs = operator.founds("南湖小区");
@@ -179,7 +179,7 @@ fn another_community_does_not_exist(server: &Server) {
         .problem(404, "not_found");
 }
 
-fn a_role_taken_away_is_gone_at_once(server: &Server) {
+fn revoking_a_role_takes_effect_immediately(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -194,7 +194,7 @@ fn a_role_taken_away_is_gone_at_once(server: &Server) {
     chair.request("DELETE", &role).header("If-Match", "\"1\"").send().problem(404, "not_found");
 }
 
-fn whoever_is_dismissed_does_not_come_back_by_a_link_made_before(server: &Server) {
+fn dismissed_staff_cannot_return_through_an_earlier_link(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let first = operator.brings(&community, "chair");
@@ -232,7 +232,7 @@ fn whoever_is_dismissed_does_not_come_back_by_a_link_made_before(server: &Server
     accept(&second.invites(&community, "member"), "third").ok(201);
 }
 
-fn a_stored_answer_is_given_by_the_rights_of_today(server: &Server) {
+fn replaying_a_stored_response_checks_current_permissions(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -281,7 +281,7 @@ fn the_last_chair_stays_until_there_is_another(server: &Server) {
         .ok(204);
 }
 
-fn two_who_change_the_same_thing_do_not_overwrite_one_another(server: &Server) {
+fn concurrent_edits_do_not_overwrite_each_other(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -344,7 +344,7 @@ fn canvassers_get_buildings_and_property_staff_handles_no_votes(server: &Server)
         .problem(422, "buildings_for_canvassers");
 }
 
-fn who_looks_at_a_phone_stands_in_the_log(server: &Server) {
+fn viewing_a_phone_number_is_logged(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -373,7 +373,7 @@ fn who_looks_at_a_phone_stands_in_the_log(server: &Server) {
     assert_eq!(looks[0]["details"], json!({ "purpose": "call" }));
 }
 
-fn the_log_is_one_chain_page_by_page(server: &Server) {
+fn the_audit_log_forms_one_hash_chain_across_pages(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -411,17 +411,17 @@ fn the_log_is_one_chain_page_by_page(server: &Server) {
 
 stories!(
     an_operator_founds_a_community_and_its_chair_builds_the_staff,
-    nobody_makes_the_own_superior,
+    staff_cannot_appoint_their_own_superiors,
     a_link_works_once_for_a_week_and_until_it_is_withdrawn,
-    a_lost_login_costs_nothing_of_the_link,
+    a_rejected_login_name_does_not_use_up_the_invitation,
     one_account_works_for_two_communities,
-    another_community_does_not_exist,
-    a_role_taken_away_is_gone_at_once,
-    whoever_is_dismissed_does_not_come_back_by_a_link_made_before,
-    a_stored_answer_is_given_by_the_rights_of_today,
+    another_community_is_reported_as_not_found,
+    revoking_a_role_takes_effect_immediately,
+    dismissed_staff_cannot_return_through_an_earlier_link,
+    replaying_a_stored_response_checks_current_permissions,
     the_last_chair_stays_until_there_is_another,
-    two_who_change_the_same_thing_do_not_overwrite_one_another,
+    concurrent_edits_do_not_overwrite_each_other,
     canvassers_get_buildings_and_property_staff_handles_no_votes,
-    who_looks_at_a_phone_stands_in_the_log,
-    the_log_is_one_chain_page_by_page
+    viewing_a_phone_number_is_logged,
+    the_audit_log_forms_one_hash_chain_across_pages
 );

@@ -41,7 +41,7 @@ fn guessing_locks_a_login_for_longer_and_longer(server: &Server) {
     server.signs_in(&operator.login, PASSWORD);
 }
 
-fn an_access_token_lives_a_quarter_of_an_hour_and_is_continued(server: &Server) {
+fn an_access_token_lasts_fifteen_minutes_and_can_be_renewed(server: &Server) {
     let operator = server.operator();
     server.wait(14 * 60);
     operator.get("/api/v1/me").ok(200);
@@ -72,7 +72,7 @@ fn a_stolen_cookie_ends_the_session_of_thief_and_owner(server: &Server) {
     server.signs_in(&operator.login, PASSWORD).get("/api/v1/me").ok(200);
 }
 
-fn a_renewal_whose_answer_was_lost_is_repeated_by_its_caller_and_by_nobody_else(server: &Server) {
+fn only_the_original_caller_can_repeat_a_renewal_whose_response_was_lost(server: &Server) {
     let renew = |cookie: &str, key: &str| {
         let request =
             server.request("POST", "/api/v1/sessions/refresh").header("Yepiao-Session", "refresh");
@@ -95,7 +95,7 @@ fn a_renewal_whose_answer_was_lost_is_repeated_by_its_caller_and_by_nobody_else(
     renew(&fourth, "four").problem(401, "session_ended");
 }
 
-fn of_two_who_continue_at_once_with_one_cookie_only_one_gets_a_session(server: &Server) {
+fn concurrent_renewals_with_one_cookie_yield_at_most_one_session(server: &Server) {
     let operator = server.operator();
     let statuses: Vec<u16> = std::thread::scope(|scope| {
         let both: Vec<_> =
@@ -106,7 +106,7 @@ fn of_two_who_continue_at_once_with_one_cookie_only_one_gets_a_session(server: &
     assert!(statuses.iter().all(|status| matches!(status, 201 | 401)), "{statuses:?}");
 }
 
-fn a_foreign_page_cannot_continue_a_session(server: &Server) {
+fn another_site_cannot_renew_a_session(server: &Server) {
     let operator = server.operator();
     let without = server
         .request("POST", "/api/v1/sessions/refresh")
@@ -147,7 +147,7 @@ fn signing_out_ends_the_session_at_once(server: &Server) {
     server.refresh("other=1").problem(401, "session_ended");
 }
 
-fn a_session_that_is_not_continued_ends_and_none_lives_longer_than_two_weeks(server: &Server) {
+fn a_session_expires_when_idle_and_after_two_weeks_at_most(server: &Server) {
     let operator = server.operator();
     let other = server.signs_in(&operator.login, PASSWORD);
     server.wait(12 * 3600);
@@ -235,13 +235,13 @@ fn a_lost_password_is_reset_by_a_superior_only(server: &Server) {
 stories!(
     a_wrong_password_and_an_unknown_login_look_the_same,
     guessing_locks_a_login_for_longer_and_longer,
-    an_access_token_lives_a_quarter_of_an_hour_and_is_continued,
+    an_access_token_lasts_fifteen_minutes_and_can_be_renewed,
     a_stolen_cookie_ends_the_session_of_thief_and_owner,
-    a_renewal_whose_answer_was_lost_is_repeated_by_its_caller_and_by_nobody_else,
-    of_two_who_continue_at_once_with_one_cookie_only_one_gets_a_session,
-    a_foreign_page_cannot_continue_a_session,
+    only_the_original_caller_can_repeat_a_renewal_whose_response_was_lost,
+    concurrent_renewals_with_one_cookie_yield_at_most_one_session,
+    another_site_cannot_renew_a_session,
     signing_out_ends_the_session_at_once,
-    a_session_that_is_not_continued_ends_and_none_lives_longer_than_two_weeks,
+    a_session_expires_when_idle_and_after_two_weeks_at_most,
     a_new_password_ends_all_other_sessions,
     a_lost_password_is_reset_by_a_superior_only
 );

@@ -18,7 +18,7 @@ fn task(reader: &Person<'_>, kind: &str) -> Option<Value> {
         .map(|task| task["count"].clone())
 }
 
-fn the_supervisor_hears_of_many_looks_in_a_day(server: &Server) {
+fn the_supervisor_is_warned_of_many_logged_accesses_in_one_day(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let [chair, member, supervisor] =
@@ -86,6 +86,6 @@ fn the_supervisor_hears_of_accounts_that_outlived_their_term(server: &Server) {
 }
 
 stories!(
-    the_supervisor_hears_of_many_looks_in_a_day,
+    the_supervisor_is_warned_of_many_logged_accesses_in_one_day,
     the_supervisor_hears_of_accounts_that_outlived_their_term
 );

@@ -195,7 +195,7 @@ fn stalled_uploads_hold_up_neither_staff_nor_other_addresses() {
 
 #[test]
 #[ignore = "tests scale"]
-fn large_uploads_wait_for_their_turn_until_the_address_has_had_its_share() {
+fn large_uploads_are_queued_until_the_address_reaches_its_quota() {
     let server = Server::of_the_program(None);
     let open = Open::new(&server, 6);
     let teller = open.poll.appoints("teller");

@@ -121,7 +121,7 @@ const KEYLESS: [&str; 8] = [
 
 /// Two shapes of one name: the document would show one of them for both.
 #[test]
-fn every_shape_has_a_name_of_its_own() {
+fn every_schema_has_a_unique_name() {
     fn look(folder: &std::path::Path, names: &mut Vec<String>) {
         for entry in std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()) {
             if entry.is_dir() {

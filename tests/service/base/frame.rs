@@ -11,7 +11,7 @@ use crate::stories;
 use crate::support::server::{Answer, PASSWORD, Server};
 use crate::support::wait::{HANG_LIMIT, wait_for};
 
-fn it_lives_is_ready_and_counts(server: &Server) {
+fn liveness_readiness_and_metrics_endpoints_respond(server: &Server) {
     assert_eq!(server.get("/health/live").ok(200)["status"], "up");
     assert_eq!(server.get("/health/ready").ok(200)["status"], "up");
     server.get("/api/v1/me").problem(401, "not_signed_in");
@@ -25,7 +25,7 @@ fn it_lives_is_ready_and_counts(server: &Server) {
     }
 }
 
-fn answers_are_protected_numbered_and_in_the_language_asked_for(server: &Server) {
+fn responses_have_security_headers_a_request_id_and_the_requested_language(server: &Server) {
     let answer = server.get("/api/v1/me");
     let problem = answer.problem(401, "not_signed_in");
     for (name, value) in [
@@ -56,7 +56,7 @@ fn answers_are_protected_numbered_and_in_the_language_asked_for(server: &Server)
     assert!((server.now() - now).get_seconds().abs() < 30);
 }
 
-fn a_page_of_another_site_is_told_nothing(server: &Server) {
+fn cross_site_requests_are_not_allowed(server: &Server) {
     let closed = |answer: &Answer| {
         let open = answer
             .headers
@@ -81,7 +81,7 @@ fn a_page_of_another_site_is_told_nothing(server: &Server) {
     closed(&form);
 }
 
-fn what_is_no_route_says_so(server: &Server) {
+fn unknown_paths_return_404_and_wrong_methods_405(server: &Server) {
     server.get("/api/v1/nothing").problem(404, "not_found");
     server.get("/nothing").problem(404, "not_found");
     let wrong = server.request("DELETE", "/api/v1/me").send();
@@ -89,7 +89,7 @@ fn what_is_no_route_says_so(server: &Server) {
     assert_eq!(wrong.header("allow"), Some("GET, HEAD"));
 }
 
-fn the_same_key_gives_the_same_answer_and_does_nothing_twice(server: &Server) {
+fn a_repeated_idempotency_key_replays_the_response_without_acting_twice(server: &Server) {
     let operator = server.operator();
     let about = json!({ "name": "湖光小区", "address": "湖光路1号", "rules": "national" });
     let found = |key: &str, about: &serde_json::Value| {
@@ -139,7 +139,7 @@ fn the_same_key_gives_the_same_answer_and_does_nothing_twice(server: &Server) {
     assert_eq!((later.status, later.header("idempotent-replayed")), (201, None));
 }
 
-fn a_visitor_whose_connection_broke_asks_again(server: &Server) {
+fn a_visitor_can_retry_with_an_idempotency_key(server: &Server) {
     let community = server.operator().founds("湖光小区");
     let path = format!("/api/v1/public/communities/{community}/claims");
     let claim = |name: &str| claims::of("3-2-501", name, "13904310001");
@@ -159,7 +159,7 @@ fn a_visitor_whose_connection_broke_asks_again(server: &Server) {
     assert_eq!(other.header("idempotent-replayed"), None);
 }
 
-fn many_at_once_with_one_key_do_it_once(server: &Server) {
+fn concurrent_requests_with_one_idempotency_key_act_once(server: &Server) {
     let operator = server.operator();
     let about = json!({ "name": "湖光小区", "address": "湖光路1号", "rules": "national" });
     let ids: Vec<serde_json::Value> = std::thread::scope(|scope| {
@@ -179,7 +179,7 @@ fn many_at_once_with_one_key_do_it_once(server: &Server) {
     assert_eq!(operator.get("/api/v1/communities").ok(200)["items"].as_array().unwrap().len(), 1);
 }
 
-fn many_who_write_at_once_all_get_through(server: &Server) {
+fn concurrent_writes_all_succeed(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -202,7 +202,7 @@ fn many_who_write_at_once_all_get_through(server: &Server) {
     }
 }
 
-fn lists_come_page_by_page_whatever_is_added_meanwhile(server: &Server) {
+fn pagination_is_stable_while_items_are_added(server: &Server) {
     let operator = server.operator();
     let ids: Vec<String> = (0..5).map(|n| operator.founds(&format!("小区{n}"))).collect();
     let first = operator.get("/api/v1/communities?limit=2").ok(200);
@@ -229,20 +229,20 @@ fn lists_come_page_by_page_whatever_is_added_meanwhile(server: &Server) {
 }
 
 stories!(
-    it_lives_is_ready_and_counts,
-    answers_are_protected_numbered_and_in_the_language_asked_for,
-    a_page_of_another_site_is_told_nothing,
-    what_is_no_route_says_so,
-    the_same_key_gives_the_same_answer_and_does_nothing_twice,
-    a_visitor_whose_connection_broke_asks_again,
-    many_at_once_with_one_key_do_it_once,
-    many_who_write_at_once_all_get_through,
-    lists_come_page_by_page_whatever_is_added_meanwhile
+    liveness_readiness_and_metrics_endpoints_respond,
+    responses_have_security_headers_a_request_id_and_the_requested_language,
+    cross_site_requests_are_not_allowed,
+    unknown_paths_return_404_and_wrong_methods_405,
+    a_repeated_idempotency_key_replays_the_response_without_acting_twice,
+    a_visitor_can_retry_with_an_idempotency_key,
+    concurrent_requests_with_one_idempotency_key_act_once,
+    concurrent_writes_all_succeed,
+    pagination_is_stable_while_items_are_added
 );
 
 /// What was begun is answered; what comes after is not let in.
 #[test]
-fn a_graceful_stop_answers_what_was_begun() {
+fn a_graceful_shutdown_finishes_requests_in_flight() {
     let server = Server::of_the_program(None);
     let mut stream = TcpStream::connect(server.address()).unwrap();
     stream.set_read_timeout(Some(HANG_LIMIT)).unwrap();
@@ -274,7 +274,7 @@ fn a_graceful_stop_answers_what_was_begun() {
 /// Below all routes the HTTP server itself answers, and knows no problems. That is said in the
 /// document, so that no client waits for one.
 #[test]
-fn what_is_no_http_is_answered_as_the_document_says() {
+fn malformed_http_is_answered_as_documented() {
     let server = Server::on_sqlite();
     let says = |request: &[u8]| {
         let mut stream = TcpStream::connect(server.address()).unwrap();
@@ -315,7 +315,7 @@ fn what_is_no_http_is_answered_as_the_document_says() {
 }
 
 #[test]
-fn whoever_asks_too_often_has_to_wait() {
+fn too_many_requests_are_refused_with_retry_after() {
     let rates = |address, attempts, account| Rates { address, attempts, account };
     let server = Server::with(None, rates(3, 100, 100));
     for _ in 0..3 {

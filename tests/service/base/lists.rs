@@ -97,7 +97,7 @@ fn a_flat_is_found_by_its_room_and_by_its_owner(server: &Server) {
     assert!(page("limit=1")["count"].is_null());
 }
 
-fn a_voter_is_found_by_the_full_name_only_by_those_who_may_look(server: &Server) {
+fn searching_voters_by_full_name_requires_permission(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -130,7 +130,7 @@ fn a_voter_is_found_by_the_full_name_only_by_those_who_may_look(server: &Server)
     );
 }
 
-fn claims_are_worked_off_from_a_filter_and_pages_follow_one_another(server: &Server) {
+fn claims_can_be_filtered_sorted_and_paginated(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -209,7 +209,7 @@ fn claims_are_worked_off_from_a_filter_and_pages_follow_one_another(server: &Ser
     }
 }
 
-fn a_list_is_saved_as_it_is_shown_and_the_log_knows(server: &Server) {
+fn an_export_matches_the_list_and_is_logged(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -262,7 +262,7 @@ fn a_list_is_saved_as_it_is_shown_and_the_log_knows(server: &Server) {
     saves(&operator, &units).problem(403, "forbidden");
 }
 
-fn objections_and_nominations_wait_until_somebody_is_done(server: &Server) {
+fn objections_and_nominations_are_listed_as_open_until_handled(server: &Server) {
     let stage = Stage::new(server, &[matter("换物业")]);
     stage.publishes(ROLL);
     for name in ["张三", "赵六", "张小三"] {
@@ -313,8 +313,8 @@ fn objections_and_nominations_wait_until_somebody_is_done(server: &Server) {
 
 stories!(
     a_flat_is_found_by_its_room_and_by_its_owner,
-    a_voter_is_found_by_the_full_name_only_by_those_who_may_look,
-    claims_are_worked_off_from_a_filter_and_pages_follow_one_another,
-    a_list_is_saved_as_it_is_shown_and_the_log_knows,
-    objections_and_nominations_wait_until_somebody_is_done
+    searching_voters_by_full_name_requires_permission,
+    claims_can_be_filtered_sorted_and_paginated,
+    an_export_matches_the_list_and_is_logged,
+    objections_and_nominations_are_listed_as_open_until_handled
 );

@@ -25,7 +25,7 @@ pub(crate) fn protected(answer: &Answer) {
     assert!(!policy.contains("unsafe") && !policy.contains("://"), "{policy}");
 }
 
-fn pages_answer_with_what_they_may_do_and_say_plainly_when_they_were_not_built(server: &Server) {
+fn pages_send_their_security_policy_or_report_that_they_were_not_built(server: &Server) {
     for (address, file) in [
         ("/v/111111111111111111111a", "vote.html"),
         ("/r", "vote.html"),
@@ -78,7 +78,7 @@ fn pages_answer_with_what_they_may_do_and_say_plainly_when_they_were_not_built(s
     }
 }
 
-fn a_public_page_has_the_card_of_its_poll(server: &Server) {
+fn a_public_page_has_a_link_preview_of_its_poll(server: &Server) {
     let election = Election::nominating(server);
     let address = format!("/p/{}", election.poll);
     let unknown = server.get("/p/111111111111111111111a");
@@ -132,7 +132,7 @@ fn only_the_page_for_doors_may_use_the_camera(server: &Server) {
     }
 }
 
-fn what_people_type_leads_to_a_page(server: &Server) {
+fn urls_entered_by_hand_return_an_html_page(server: &Server) {
     for address in [
         "/",
         "/p",
@@ -181,7 +181,7 @@ fn a_link_leads_to_its_page_when_text_is_stuck_to_its_end() {
     }
 }
 
-fn files_of_pages_are_kept_for_ever_because_their_names_change(server: &Server) {
+fn hashed_assets_are_cached_as_immutable(server: &Server) {
     server.get("/assets/nothing-0123abcd.js").problem(404, "not_found");
     server.get("/assets/..%2Fvote.html").problem(404, "not_found");
     let page = server.get("/v/111111111111111111111a");
@@ -281,15 +281,15 @@ fn the_api_viewer_is_served_with_its_licences_and_may_only_add_style_attributes(
 
 stories!(
     the_service_serves_its_openapi_document,
-    pages_answer_with_what_they_may_do_and_say_plainly_when_they_were_not_built,
+    pages_send_their_security_policy_or_report_that_they_were_not_built,
     only_the_page_for_doors_may_use_the_camera,
-    what_people_type_leads_to_a_page,
+    urls_entered_by_hand_return_an_html_page,
 );
 
 stories!(
     with pages:
     the_api_viewer_is_served_with_its_licences_and_may_only_add_style_attributes,
     each_part_of_the_manual_is_served_with_its_pictures,
-    a_public_page_has_the_card_of_its_poll,
-    files_of_pages_are_kept_for_ever_because_their_names_change,
+    a_public_page_has_a_link_preview_of_its_poll,
+    hashed_assets_are_cached_as_immutable,
 );

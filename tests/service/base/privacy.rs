@@ -28,7 +28,7 @@ pub(crate) fn has_code(text: &str, code: &str) -> bool {
 }
 
 #[test]
-fn a_code_is_told_from_digits_that_only_look_like_it() {
+fn a_code_is_distinguished_from_similar_digits() {
     for text in [r#"{"code":"123456"}"#, "验证码123456，", "?code=123456&", "it is 123456."] {
         assert!(has_code(text, "123456"), "{text}");
     }
@@ -245,23 +245,23 @@ fn owners(server: Server) {
 }
 
 #[test]
-fn nothing_of_owners_is_in_logs_errors_figures_or_the_database_sqlite() {
+fn no_owner_data_leaks_into_logs_errors_metrics_or_the_database_sqlite() {
     owners(Server::of_the_program(None));
 }
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn nothing_of_owners_is_in_logs_errors_or_figures_postgres() {
+fn no_owner_data_leaks_into_logs_errors_or_metrics_postgres() {
     owners(Server::of_the_program(Some(Database::new())));
 }
 
 #[test]
-fn nothing_personal_is_in_logs_errors_figures_or_the_database_sqlite() {
+fn no_personal_data_leaks_into_logs_errors_metrics_or_the_database_sqlite() {
     story(Server::of_the_program(None));
 }
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn nothing_personal_is_in_logs_errors_or_figures_postgres() {
+fn no_personal_data_leaks_into_logs_errors_or_metrics_postgres() {
     story(Server::of_the_program(Some(Database::new())));
 }

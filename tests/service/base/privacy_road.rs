@@ -238,13 +238,13 @@ fn readable(path: &str) -> String {
 }
 
 #[test]
-fn nothing_personal_stands_at_the_edges_of_the_whole_road_sqlite() {
+fn no_personal_data_leaks_during_a_whole_poll_sqlite() {
     assert_eq!(readable("a%E6%A5%BC%2"), "a楼%2");
     story(Server::of_the_program(None));
 }
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn nothing_personal_stands_at_the_edges_of_the_whole_road_postgres() {
+fn no_personal_data_leaks_during_a_whole_poll_postgres() {
     story(Server::of_the_program(Some(Database::new())));
 }

@@ -155,12 +155,12 @@ fn story(server: Server) {
 }
 
 #[test]
-fn nothing_of_a_roll_is_in_logs_errors_figures_or_the_database_sqlite() {
+fn no_roll_data_leaks_into_logs_errors_metrics_or_the_database_sqlite() {
     story(Server::of_the_program(None));
 }
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn nothing_of_a_roll_is_in_logs_errors_or_figures_postgres() {
+fn no_roll_data_leaks_into_logs_errors_or_metrics_postgres() {
     story(Server::of_the_program(Some(Database::new())));
 }

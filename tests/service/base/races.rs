@@ -62,7 +62,7 @@ pub(crate) fn meets<T: Send>(
 }
 
 /// Needs the program: its slow hashes keep the guesses under way together.
-fn of_many_who_guess_at_once_five_are_judged(server: &Server) {
+fn only_five_concurrent_password_guesses_are_checked(server: &Server) {
     let operator = server.operator();
     for login in [operator.login.as_str(), "nobody-of-this-name"] {
         let guess = || server.try_sign_in(login, "wrong password").status;
@@ -76,15 +76,15 @@ fn of_many_who_guess_at_once_five_are_judged(server: &Server) {
 }
 
 #[test]
-fn of_many_who_guess_at_once_five_are_judged_on_sqlite() {
-    of_many_who_guess_at_once_five_are_judged(&Server::of_the_program(None));
+fn only_five_concurrent_password_guesses_are_checked_on_sqlite() {
+    only_five_concurrent_password_guesses_are_checked(&Server::of_the_program(None));
 }
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn of_many_who_guess_at_once_five_are_judged_on_postgres() {
+fn only_five_concurrent_password_guesses_are_checked_on_postgres() {
     let database = Database::migrated();
-    of_many_who_guess_at_once_five_are_judged(&Server::of_the_program(Some(database)));
+    only_five_concurrent_password_guesses_are_checked(&Server::of_the_program(Some(database)));
 }
 
 #[test]
@@ -100,7 +100,7 @@ fn a_password_that_was_just_replaced_opens_no_session() {
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn who_changes_the_password_does_not_undo_a_reset() {
+fn a_password_change_does_not_undo_a_concurrent_reset() {
     let server = Server::on_postgres();
     let operator = server.operator();
     let reset = format!("UPDATE accounts SET password = 'another' WHERE id = '{}'", operator.id);
@@ -112,7 +112,7 @@ fn who_changes_the_password_does_not_undo_a_reset() {
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn of_two_links_to_a_new_password_only_the_newer_is_good() {
+fn only_the_newer_of_two_reset_links_is_valid() {
     let server = Server::on_postgres();
     let operator = server.operator();
     let community = operator.founds("湖光小区");
@@ -137,7 +137,7 @@ fn of_two_links_to_a_new_password_only_the_newer_is_good() {
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn what_is_read_stood_so_at_one_moment() {
+fn a_request_reads_one_consistent_snapshot() {
     let server = Server::on_postgres();
     let operator = server.operator();
     let chair = operator.brings(&operator.founds("湖光小区"), "chair");
@@ -189,7 +189,7 @@ fn the_doctor_finds_nothing_wrong_with_a_log_that_grows_meanwhile() {
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn who_asks_twice_at_once_with_one_key_gets_one_answer_twice() {
+fn two_concurrent_requests_with_one_key_get_the_same_response() {
     let server = Server::on_postgres();
     let operator = server.operator();
     let community = operator.founds("湖光小区");

@@ -562,7 +562,7 @@ fn code(answer: &crate::support::server::Answer) -> (u16, String) {
 
 /// Whatever list it is: each order and each state that the document names works, also for a
 /// spreadsheet.
-fn every_list_that_counts_can_be_searched_ordered_and_saved(server: &Server) {
+fn every_list_with_a_count_can_be_searched_sorted_and_exported(server: &Server) {
     let world = World::new(server);
     let document = document();
     let lists = operations(&document).into_iter().filter_map(|(path, _, operation)| {
@@ -625,7 +625,7 @@ fn nobody_gets_in_without_a_session(server: &Server) {
     }
 }
 
-fn a_community_of_others_is_not_there_whatever_is_asked(server: &Server) {
+fn every_route_reports_another_community_as_not_found(server: &Server) {
     let world = World::new(server);
     for Route { known, place, .. } in routes() {
         if !known.path.contains("{community}") || matches!(known.who, Who::Anybody) {
@@ -643,7 +643,7 @@ fn a_community_of_others_is_not_there_whatever_is_asked(server: &Server) {
     }
 }
 
-fn each_role_may_what_the_table_says_and_nothing_else(server: &Server) {
+fn each_role_has_exactly_the_permissions_in_the_table(server: &Server) {
     let world = World::new(server);
     for Route { known, place, takes_body, takes_file, versioned, .. } in routes() {
         let Who::Roles(may) = known.who else { continue };
@@ -724,7 +724,7 @@ fn whoever_is_dismissed_from_a_poll_can_use_none_of_its_routes(server: &Server) 
     assert!(tried > 50, "{tried}");
 }
 
-fn spoiled_bodies_are_refused_by_every_route(server: &Server) {
+fn every_route_refuses_malformed_bodies(server: &Server) {
     let world = World::new(server);
     for Route { known, place, takes_body, takes_file, .. } in routes() {
         if !takes_body || takes_file {
@@ -762,7 +762,7 @@ fn spoiled_bodies_are_refused_by_every_route(server: &Server) {
     }
 }
 
-fn what_was_changed_meanwhile_is_not_overwritten(server: &Server) {
+fn updates_with_a_missing_or_stale_version_are_refused(server: &Server) {
     let world = World::new(server);
     let mut versioned = 0;
     for route in routes() {
@@ -786,7 +786,7 @@ fn what_was_changed_meanwhile_is_not_overwritten(server: &Server) {
     assert!(versioned >= 3);
 }
 
-fn a_zero_character_is_nobodys_fault(server: &Server) {
+fn a_nul_character_causes_no_server_error(server: &Server) {
     // PostgreSQL takes none in a text, and would call it an error of ours.
     let world = World::new(server);
     for Route { known, place, takes_body, takes_file, versioned, .. } in routes() {
@@ -840,13 +840,13 @@ fn every_route_works(server: &Server) {
 }
 
 stories!(
-    every_list_that_counts_can_be_searched_ordered_and_saved,
+    every_list_with_a_count_can_be_searched_sorted_and_exported,
     nobody_gets_in_without_a_session,
-    a_community_of_others_is_not_there_whatever_is_asked,
-    each_role_may_what_the_table_says_and_nothing_else,
+    every_route_reports_another_community_as_not_found,
+    each_role_has_exactly_the_permissions_in_the_table,
     whoever_is_dismissed_from_a_poll_can_use_none_of_its_routes,
-    spoiled_bodies_are_refused_by_every_route,
-    what_was_changed_meanwhile_is_not_overwritten,
-    a_zero_character_is_nobodys_fault,
+    every_route_refuses_malformed_bodies,
+    updates_with_a_missing_or_stale_version_are_refused,
+    a_nul_character_causes_no_server_error,
     every_route_works
 );

@@ -153,7 +153,7 @@ fn two_polls_of_one_service_share_nothing(server: &Server) {
     second.cast(&token, &second.ballot(own, 0, 1), None).ok(201);
 }
 
-fn serials_are_not_found_by_trying(server: &Server) {
+fn serials_cannot_be_found_by_guessing(server: &Server) {
     let open = Open::new(server, 3);
     let teller = open.poll.appoints("teller");
     let voter = &open.voters[0];
@@ -188,7 +188,7 @@ fn serials_are_not_found_by_trying(server: &Server) {
         .problem(404, "not_found");
 }
 
-fn codes_and_digits_are_not_found_by_trying(server: &Server) {
+fn codes_and_id_digits_cannot_be_found_by_guessing(server: &Server) {
     let levels = json!({
         "key": "identity_level",
         "value": ["sms", "witness", "digits"],
@@ -241,7 +241,7 @@ fn codes_and_digits_are_not_found_by_trying(server: &Server) {
     open.cast(&token, &open.ballot(voter, 0, 1), None).ok(201);
 }
 
-fn whether_somebody_is_on_the_roll_shows_neither_in_words_nor_in_time(server: &Server) {
+fn neither_responses_nor_timing_reveal_who_is_on_the_roll(server: &Server) {
     let election = Election::nominating(server);
     let ask = |room: &str, name: &str| {
         let begun = Instant::now();
@@ -283,7 +283,7 @@ fn whether_somebody_is_on_the_roll_shows_neither_in_words_nor_in_time(server: &S
 stories!(
     forged_tokens_open_nothing,
     two_polls_of_one_service_share_nothing,
-    serials_are_not_found_by_trying,
-    codes_and_digits_are_not_found_by_trying,
-    whether_somebody_is_on_the_roll_shows_neither_in_words_nor_in_time
+    serials_cannot_be_found_by_guessing,
+    codes_and_id_digits_cannot_be_found_by_guessing,
+    neither_responses_nor_timing_reveal_who_is_on_the_roll
 );

@@ -19,7 +19,7 @@ const SETTINGS: [&str; 8] = [
 
 #[test]
 #[ignore = "needs the pages"]
-fn every_page_ends_with_the_numbers_and_the_offline_pages_keep_their_bytes() {
+fn pages_show_the_filing_numbers_and_offline_pages_are_unchanged() {
     let filed = Server::of_the_program_with(None, &SETTINGS);
     let plain = Server::on_sqlite();
     let poll = "111111111111111111111a";
@@ -77,7 +77,7 @@ fn every_page_ends_with_the_numbers_and_the_offline_pages_keep_their_bytes() {
 }
 
 #[test]
-fn the_privacy_notice_is_made_of_the_settings_and_the_table_of_erasure() {
+fn the_privacy_notice_reflects_the_settings_and_the_retention_table() {
     let gateway = Gateway::new();
     let server =
         Server::of_the_program_with(None, &[&SETTINGS[..], &["--sms-url", &gateway.url]].concat());

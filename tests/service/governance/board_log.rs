@@ -205,7 +205,7 @@ fn a_resolution_names_its_minutes_which_only_the_full_form_has(server: &Server) 
     );
 }
 
-fn an_older_board_joins_and_says_from_when_it_is_proved(server: &Server) {
+fn an_older_board_joins_the_log_and_reports_when_its_proof_begins(server: &Server) {
     let stage = Stage::new(server, &[matter("是否续聘")]);
     let post = |text| post_and_print(server, &stage.chair, &stage.community, text);
     let older = post("明天停水");
@@ -236,7 +236,7 @@ stories!(
     a_printed_notice_shows_that_a_row_was_changed,
     the_poster_and_every_notice_print_the_estates_own_fingerprint,
     a_resolution_names_its_minutes_which_only_the_full_form_has,
-    an_older_board_joins_and_says_from_when_it_is_proved,
+    an_older_board_joins_the_log_and_reports_when_its_proof_begins,
 );
 
 #[test]

@@ -60,7 +60,7 @@ fn both_sides_sign_a_sheet_and_those_who_left_read_who_took_over(server: &Server
     assert!(after.contains(&leader_name) && after.contains("权限已于"), "{after}");
 }
 
-fn the_titles_follow_who_runs_the_desk(server: &Server) {
+fn role_titles_depend_on_whether_a_committee_has_taken_over(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let leader = operator.brings(&community, "chair");
@@ -133,6 +133,6 @@ fn a_hand_over_that_is_done_does_not_come_back_with_a_new_colleague(server: &Ser
 
 stories!(
     both_sides_sign_a_sheet_and_those_who_left_read_who_took_over,
-    the_titles_follow_who_runs_the_desk,
+    role_titles_depend_on_whether_a_committee_has_taken_over,
     a_hand_over_that_is_done_does_not_come_back_with_a_new_colleague
 );

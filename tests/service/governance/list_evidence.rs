@@ -153,7 +153,7 @@ fn evidence_passes_when_the_questions_look_like_parts_of_the_result(server: &Ser
     }
 }
 
-fn every_line_has_a_receipt_and_the_full_form_is_counted_again(server: &Server) {
+fn every_response_has_a_receipt_and_the_full_evidence_can_be_recounted(server: &Server) {
     let mut estate = Estate::new(server);
     let extent = json!([{ "building": "3", "stair": "1" }]);
     let list = publish(
@@ -444,7 +444,7 @@ fn a_petition_without_a_roll_is_counted_against_the_declared_totals(server: &Ser
 }
 
 #[test]
-fn a_line_that_a_restore_lost_is_no_accusation() {
+fn a_response_lost_in_a_restore_is_not_reported_as_tampering() {
     let server = Server::of_the_program(None);
     let answer = json!({ "answers": [0] });
     let backup = server.folder().join("backup.db");
@@ -497,7 +497,7 @@ fn a_line_that_a_restore_lost_is_no_accusation() {
 stories!(
     evidence_passes_when_a_list_ends_with_its_words_taken_down,
     evidence_passes_when_the_questions_look_like_parts_of_the_result,
-    every_line_has_a_receipt_and_the_full_form_is_counted_again,
+    every_response_has_a_receipt_and_the_full_evidence_can_be_recounted,
     a_kept_receipt_shows_that_a_row_was_changed,
     a_take_down_and_a_cancellation_leave_receipts_valid,
     a_petitions_evidence_is_for_its_initiator_and_supervisors,

@@ -216,7 +216,7 @@ fn source(citation: &Value) -> (&str, &str) {
     (citation["basis"].as_str().unwrap(), citation["source"].as_str().unwrap())
 }
 
-fn shanghai_warns_of_its_platform_on_one_source_and_takes_the_vote(server: &Server) {
+fn shanghai_warns_about_its_official_platform_but_allows_the_poll(server: &Server) {
     let [mut estate] = found(server, ["shanghai"]);
     let poll = estate.draft_poll();
     let warning = estate.find_warning(&poll, "official_platform").unwrap();
@@ -660,7 +660,7 @@ stories!(
     an_early_step_for_a_petition_says_why_its_notice_cannot_wait,
     the_office_sees_the_committees_dates_and_warning_for_a_petition,
     a_poll_on_a_petition_takes_over_its_duty_and_is_planned_for_its_day,
-    shanghai_warns_of_its_platform_on_one_source_and_takes_the_vote,
+    shanghai_warns_about_its_official_platform_but_allows_the_poll,
     a_signed_vote_in_beijing_takes_no_phones_and_keeps_the_rule_of_its_publication,
     a_change_of_the_place_is_posted_for_the_owners,
     a_recall_in_xian_needs_a_fifth_of_the_people_alone_and_is_due_in_thirty_days,

@@ -204,7 +204,7 @@ fn until_the_hand_in_the_initiator_sees_only_what_was_typed(server: &Server) {
     assert!(seen.contains(CO_OWNER) && seen.contains("123.45"), "{seen}");
 }
 
-fn a_hand_in_that_takes_no_support_shows_nothing_of_the_roll(server: &Server) {
+fn submitting_a_petition_that_needs_no_support_reveals_nothing_of_the_roll(server: &Server) {
     let mut estate = Estate::under(server, "national");
     import(&estate, &roll_with_a_couple());
     let first_meeting = json!({ "kind": "first_meeting" });
@@ -223,7 +223,7 @@ fn a_hand_in_that_takes_no_support_shows_nothing_of_the_roll(server: &Server) {
     estate.try_open(&owner(101), &phone_of(101), &first_meeting).problem(409, "too_many_petitions");
 }
 
-fn an_initiator_cannot_try_names_without_end(server: &Server) {
+fn an_initiator_can_try_only_a_limited_number_of_names(server: &Server) {
     let mut estate = Estate::new(server);
     import(&estate, &roll("3", phone_of));
     let petition = open_recall(&estate);
@@ -321,8 +321,8 @@ stories!(
     a_hold_keeps_no_owner_from_opening_a_petition,
     a_petitions_version_of_the_roll_is_kept_as_long_as_the_petition,
     until_the_hand_in_the_initiator_sees_only_what_was_typed,
-    a_hand_in_that_takes_no_support_shows_nothing_of_the_roll,
-    an_initiator_cannot_try_names_without_end,
+    submitting_a_petition_that_needs_no_support_reveals_nothing_of_the_roll,
+    an_initiator_can_try_only_a_limited_number_of_names,
     a_signature_that_a_changed_number_withdrew_counts_again_with_a_mark,
     a_withdrawal_counts_on_an_instance_whose_clock_is_behind
 );

@@ -85,7 +85,7 @@ fn a_backdated_departure_changes_no_signed_minutes(server: &Server) {
     assert!(director.get(&meeting).ok(200)["next_notice"].as_str().unwrap().contains("孙七已于"));
 }
 
-fn to_move_the_term_or_undo_a_seat_changes_no_past_meeting(server: &Server) {
+fn moving_the_term_or_undoing_a_seat_does_not_change_past_meetings(server: &Server) {
     let mut working = Working::new(server, 900);
     let community = working.estate.community.clone();
     let count = |working: &Working<'_>, meeting: &str| {
@@ -152,6 +152,6 @@ fn a_matter_of_the_owners_is_posted_as_a_motion(server: &Server) {
 stories!(
     a_backdated_departure_makes_no_meeting_quorate,
     a_backdated_departure_changes_no_signed_minutes,
-    to_move_the_term_or_undo_a_seat_changes_no_past_meeting,
+    moving_the_term_or_undoing_a_seat_does_not_change_past_meetings,
     a_matter_of_the_owners_is_posted_as_a_motion
 );

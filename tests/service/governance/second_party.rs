@@ -117,7 +117,9 @@ fn is_asked(person: &Person<'_>) -> bool {
     person.get("/api/v1/work").text.contains("term_proposals")
 }
 
-fn a_term_that_the_street_types_in_waits_for_the_chair_or_the_operator(server: &Server) {
+fn a_term_entered_by_the_subdistrict_office_needs_the_chairs_or_operators_approval(
+    server: &Server,
+) {
     let working = Working::new(server, 900);
     let Working { estate, operator, director, member, .. } = &working;
     let street = offices::create(operator, "street", "湖滨街道", None);
@@ -164,7 +166,7 @@ fn a_term_that_the_street_types_in_waits_for_the_chair_or_the_operator(server: &
     );
 }
 
-fn the_street_cannot_take_a_committee_apart_piece_by_piece(server: &Server) {
+fn the_subdistrict_office_cannot_dismantle_a_committee_step_by_step(server: &Server) {
     let mut working = Working::new(server, 900);
     let Working { estate, director, member, supervisor, .. } = &working;
     estate.record(supervisor, "resigned", "张三").ok(202);
@@ -232,7 +234,7 @@ fn a_chair_who_never_linked_her_seat_is_not_replaced_by_a_link(server: &Server) 
     link(&chair).ok(200);
 }
 
-fn more_time_for_the_committee_waits_for_a_supervisor(server: &Server) {
+fn extending_a_term_needs_a_supervisors_approval(server: &Server) {
     let mut working = Working::new(server, 1);
     let overview = offices::supervise(server, &working.estate.community);
     working.set(&working.director, "ends_on", json!(day(server, 900))).ok(202);
@@ -262,7 +264,7 @@ fn more_time_for_the_committee_waits_for_a_supervisor(server: &Server) {
     assert!(working.estate.public("terms/current").contains("\"unconfirmed\":false"));
 }
 
-fn without_a_supervisor_it_holds_and_the_owners_are_told(server: &Server) {
+fn without_a_supervisor_a_term_takes_effect_and_is_marked_unconfirmed(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -283,7 +285,7 @@ fn without_a_supervisor_it_holds_and_the_owners_are_told(server: &Server) {
     assert!(estate.public("terms/current").contains("\"unconfirmed\":false"));
 }
 
-fn whoever_typed_a_wrong_year_corrects_it_that_day(server: &Server) {
+fn a_mistyped_year_can_be_corrected_on_the_same_day(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let [chair, colleague, _] =
@@ -334,11 +336,11 @@ fn a_chair_seats_nobody_by_typing_and_a_member_dissolves_nothing_through_the_rol
 }
 
 stories!(
-    a_term_that_the_street_types_in_waits_for_the_chair_or_the_operator,
-    the_street_cannot_take_a_committee_apart_piece_by_piece,
+    a_term_entered_by_the_subdistrict_office_needs_the_chairs_or_operators_approval,
+    the_subdistrict_office_cannot_dismantle_a_committee_step_by_step,
     a_chair_who_never_linked_her_seat_is_not_replaced_by_a_link,
-    more_time_for_the_committee_waits_for_a_supervisor,
-    without_a_supervisor_it_holds_and_the_owners_are_told,
-    whoever_typed_a_wrong_year_corrects_it_that_day,
+    extending_a_term_needs_a_supervisors_approval,
+    without_a_supervisor_a_term_takes_effect_and_is_marked_unconfirmed,
+    a_mistyped_year_can_be_corrected_on_the_same_day,
     a_chair_seats_nobody_by_typing_and_a_member_dissolves_nothing_through_the_roll
 );

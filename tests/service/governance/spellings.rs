@@ -295,7 +295,7 @@ fn without_a_roll_a_flat_counts_once_and_a_phone_signs_once(server: &Server) {
     assert_eq!(count(), counted(2, 17_912));
 }
 
-fn a_papers_flat_is_found_and_never_one_that_contradicts_it(server: &Server) {
+fn the_search_for_a_papers_flat_returns_no_conflicting_address(server: &Server) {
     let estate = Estate::with_roll(server, &roll());
     let list = publish_survey(&estate, &json!([]));
     for (words, expected) in [
@@ -319,7 +319,7 @@ fn a_papers_flat_is_found_and_never_one_that_contradicts_it(server: &Server) {
     }
 }
 
-fn what_a_raiser_withheld_is_neither_shown_nor_published(server: &Server) {
+fn details_withheld_by_an_issues_author_are_neither_shown_nor_published(server: &Server) {
     let estate = Estate::with_roll(server, &roll());
     let company = estate.chair.brings(&estate.community, "property_company");
     let rest = "101 102 201 202 四户都停水，2027-10-15 - 2027-10-18";
@@ -421,7 +421,7 @@ fn an_adopted_comment_is_not_published_with_its_author(server: &Server) {
     answer(json!({ "summary": "小型犬应当允许" })).ok(200);
 }
 
-fn a_lifts_form_suggests_only_what_is_plain(server: &Server) {
+fn the_lift_form_suggests_only_unambiguous_values(server: &Server) {
     let units = [
         ("5A", "住宅"),
         ("4楼东", "住宅"),
@@ -504,11 +504,11 @@ stories!(
     a_number_that_changed_hands_is_replaced_or_removed,
     searches_find_any_script_case_and_numeral,
     without_a_roll_a_flat_counts_once_and_a_phone_signs_once,
-    a_papers_flat_is_found_and_never_one_that_contradicts_it,
-    what_a_raiser_withheld_is_neither_shown_nor_published,
+    the_search_for_a_papers_flat_returns_no_conflicting_address,
+    details_withheld_by_an_issues_author_are_neither_shown_nor_published,
     an_answer_does_not_publish_who_objected,
     an_adopted_comment_is_not_published_with_its_author,
-    a_lifts_form_suggests_only_what_is_plain,
+    the_lift_form_suggests_only_unambiguous_values,
     a_pasted_agenda_is_numbered_once,
     a_surveys_remarks_are_in_its_workbook,
 );

@@ -147,7 +147,7 @@ fn somebody_registers_with_papers_and_is_rejected_with_a_reason(server: &Server)
     assert_eq!(held.asks(server).ok(200)["state"], "rejected");
 }
 
-fn a_confirmed_claim_is_the_next_version_of_the_roll(server: &Server) {
+fn confirming_a_claim_creates_a_new_roll_version(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -250,7 +250,7 @@ fn a_confirmed_claim_is_the_next_version_of_the_roll(server: &Server) {
     assert!(!voters.contains("张"));
 }
 
-fn what_is_confirmed_after_the_announcement_is_an_objection_to_it(server: &Server) {
+fn a_claim_confirmed_after_the_announcement_becomes_an_objection(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -307,7 +307,7 @@ fn what_is_confirmed_after_the_announcement_is_an_objection_to_it(server: &Serve
     );
 }
 
-fn two_who_confirm_at_once_do_not_overwrite_one_another(server: &Server) {
+fn concurrent_confirmations_do_not_overwrite_each_other(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -419,7 +419,7 @@ fn nobody_learns_from_a_claim_who_is_on_the_roll(server: &Server) {
     assert_eq!(shapes.len(), 1, "{shapes:?}");
 }
 
-fn what_a_claimant_takes_back_is_gone(server: &Server) {
+fn withdrawing_a_claim_erases_its_details_and_files(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -447,7 +447,7 @@ fn what_a_claimant_takes_back_is_gone(server: &Server) {
         .problem(404, "not_found");
 }
 
-fn many_papers_at_once_take_no_more_places_than_there_are(server: &Server) {
+fn concurrent_uploads_cannot_exceed_the_attachment_limit(server: &Server) {
     let community = server.operator().founds("湖光小区");
     let held = submit(server, &community, &of("3-2-501", "王小明", "13904310001"));
     let statuses: Vec<u16> = std::thread::scope(|scope| {
@@ -467,7 +467,7 @@ fn many_papers_at_once_take_no_more_places_than_there_are(server: &Server) {
     );
 }
 
-fn what_is_no_photo_and_no_paper_is_not_taken(server: &Server) {
+fn only_photos_and_pdfs_are_accepted(server: &Server) {
     let community = server.operator().founds("湖光小区");
     let held = submit(server, &community, &of("3-2-501", "王小明", "13904310001"));
     for (name, bytes) in [
@@ -509,7 +509,7 @@ fn what_is_no_photo_and_no_paper_is_not_taken(server: &Server) {
     assert_eq!(held.asks(server).ok(200)["files"].as_array().unwrap().len(), 1);
 }
 
-fn a_claim_says_nothing_to_whoever_does_not_hold_its_secret(server: &Server) {
+fn a_claim_cannot_be_read_without_its_secret(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let held = submit(server, &community, &of("3-2-501", "王小明", "13904310001"));
@@ -541,7 +541,7 @@ fn a_claim_says_nothing_to_whoever_does_not_hold_its_secret(server: &Server) {
     assert_eq!(typed.asks(server).ok(200)["state"], "open");
 }
 
-fn what_cannot_be_read_is_said_field_by_field(server: &Server) {
+fn each_invalid_field_is_named_in_the_error(server: &Server) {
     let community = server.operator().founds("湖光小区");
     let path = format!("/api/v1/public/communities/{community}/claims");
     let with = |name: &str, value: Value| {
@@ -570,16 +570,16 @@ fn what_cannot_be_read_is_said_field_by_field(server: &Server) {
 
 stories!(
     somebody_registers_with_papers_and_is_rejected_with_a_reason,
-    a_confirmed_claim_is_the_next_version_of_the_roll,
-    what_is_confirmed_after_the_announcement_is_an_objection_to_it,
-    two_who_confirm_at_once_do_not_overwrite_one_another,
+    confirming_a_claim_creates_a_new_roll_version,
+    a_claim_confirmed_after_the_announcement_becomes_an_objection,
+    concurrent_confirmations_do_not_overwrite_each_other,
     a_file_does_not_undo_what_was_confirmed_after_its_upload,
     nobody_learns_from_a_claim_who_is_on_the_roll,
-    what_a_claimant_takes_back_is_gone,
-    many_papers_at_once_take_no_more_places_than_there_are,
-    what_is_no_photo_and_no_paper_is_not_taken,
-    a_claim_says_nothing_to_whoever_does_not_hold_its_secret,
-    what_cannot_be_read_is_said_field_by_field
+    withdrawing_a_claim_erases_its_details_and_files,
+    concurrent_uploads_cannot_exceed_the_attachment_limit,
+    only_photos_and_pdfs_are_accepted,
+    a_claim_cannot_be_read_without_its_secret,
+    each_invalid_field_is_named_in_the_error
 );
 
 #[test]
@@ -613,7 +613,7 @@ fn a_thousand_guesses_are_stopped_after_a_few() {
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn a_paper_that_comes_at_the_same_moment_does_not_keep_a_claim_from_being_taken_back() {
+fn a_concurrent_upload_does_not_prevent_withdrawing_a_claim() {
     let server = Server::on_postgres();
     let community = server.operator().founds("湖光小区");
     let held = submit(&server, &community, &of("3-2-501", "王小明", "13904310001"));
@@ -626,7 +626,7 @@ fn a_paper_that_comes_at_the_same_moment_does_not_keep_a_claim_from_being_taken_
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn a_paper_that_is_taken_back_while_somebody_looks_is_not_there() {
+fn an_attachment_removed_while_being_read_is_not_found() {
     let server = Server::on_postgres();
     let operator = server.operator();
     let community = operator.founds("湖光小区");

@@ -83,7 +83,7 @@ fn a_large_roll_is_seen_whole_or_not_at_all(server: &Server) {
     );
 }
 
-fn a_roll_that_was_half_written_is_taken_back(server: &Server) {
+fn a_partly_written_roll_is_rolled_back(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -155,12 +155,12 @@ fn many_voters_are_frozen_together(server: &Server) {
     assert_eq!(waiting, 1200);
 }
 
-stories!(a_roll_that_was_half_written_is_taken_back);
+stories!(a_partly_written_roll_is_rolled_back);
 stories!(at scale: a_large_roll_is_seen_whole_or_not_at_all, many_voters_are_frozen_together);
 
 /// Somebody else has the database for longer than anybody should wait.
 #[test]
-fn who_would_wait_too_long_is_told_when_to_try_again() {
+fn a_request_that_times_out_on_the_database_gets_retry_after() {
     let first = Server::on_sqlite();
     let server = first.beside_with_real_clock();
     let operator = server.signs_in(&first.operator().login, PASSWORD);

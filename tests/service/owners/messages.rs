@@ -82,7 +82,7 @@ pub(crate) fn reports(server: &Server, id: &str, state: &str) -> Answer {
 }
 
 gateway_stories! {
-    fn a_message_goes_out_signed_and_what_became_of_it_is_seen(server, gateway) {
+    fn a_message_is_signed_and_its_delivery_status_is_tracked(server, gateway) {
         server.wait_until(12);
         let (community, chair) = chair(server);
         let queued = tries(&chair, &community);
@@ -123,7 +123,7 @@ gateway_stories! {
         assert!(metrics.contains("yepiao_messages_waiting "), "{metrics}");
     }
 
-    fn a_gateway_that_fails_is_asked_again_and_again_with_the_same_id(server, gateway) {
+    fn a_failed_send_is_retried_with_the_same_id(server, gateway) {
         server.wait_until(9);
         let (community, chair) = chair(server);
         // 409: it is still at work on an earlier attempt.
@@ -151,7 +151,7 @@ gateway_stories! {
         gateway.is_quiet();
     }
 
-    fn a_gateway_that_is_at_work_to_the_end_has_the_message(server, gateway) {
+    fn a_message_counts_as_sent_if_the_gateway_is_still_processing_it_at_the_last_attempt(server, gateway) {
         server.wait_until(9);
         let (community, chair) = chair(server);
         gateway.answers([409; 6].map(Reply::Status));
@@ -168,7 +168,7 @@ gateway_stories! {
         gateway.is_quiet();
     }
 
-    fn a_gateway_says_when_it_can_be_asked_again(server, gateway) {
+    fn a_gateway_can_set_the_retry_delay(server, gateway) {
         server.wait_until(9);
         let (community, chair) = chair(server);
         gateway.answers([Reply::TooMany(90)]);
@@ -185,7 +185,7 @@ gateway_stories! {
         becomes(&chair, &community, "accepted");
     }
 
-    fn a_message_that_cannot_be_read_does_not_keep_the_next_one(server, gateway) {
+    fn an_unreadable_message_does_not_block_the_next_one(server, gateway) {
         server.wait_until(23);
         let (community, chair) = chair(server);
         let spoiled = tries(&chair, &community)["id"].as_str().unwrap().to_owned();
@@ -203,7 +203,7 @@ gateway_stories! {
         );
     }
 
-    fn after_six_attempts_it_is_given_up(server, gateway) {
+    fn a_message_fails_after_six_attempts(server, gateway) {
         server.wait_until(9);
         let (community, chair) = chair(server);
         gateway.answers([503, 404, 401, 500, 429, 500].map(Reply::Status));
@@ -223,7 +223,7 @@ gateway_stories! {
         gateway.is_quiet();
     }
 
-    fn what_the_gateway_refuses_is_not_sent_again(server, gateway) {
+    fn a_refused_message_is_not_retried(server, gateway) {
         server.wait_until(9);
         let (community, chair) = chair(server);
         gateway.answers([Reply::Status(422)]);
@@ -255,7 +255,7 @@ gateway_stories! {
         assert!(gateway.next().time() >= morning.as_second());
     }
 
-    fn what_comes_too_late_is_not_sent_at_all(server, gateway) {
+    fn an_expired_message_is_not_sent(server, gateway) {
         server.wait_until(21);
         let (community, chair) = chair(server);
         tries(&chair, &community);
@@ -346,7 +346,7 @@ gateway_stories! {
         }
     }
 
-    fn somebody_without_a_phone_is_told(server, gateway) {
+    fn a_test_message_is_refused_for_an_account_without_a_phone(server, gateway) {
         let operator = server.operator();
         let community = operator.founds("湖光小区");
         let link = operator.invites(&community, "chair");
@@ -371,7 +371,7 @@ gateway_stories! {
 
 /// Killed after the gateway had the message and before it was noted: it is sent again, and the
 /// gateway can see that it has it.
-fn a_power_cut_sends_again_with_the_same_id(database: Option<Database>) {
+fn a_message_is_resent_with_the_same_id_after_a_power_cut(database: Option<Database>) {
     let gateway = Gateway::new();
     let server = Server::of_the_program_with(database, &["--sms-url", &gateway.url]);
     let key = GatewayKey::of_the_file(&server.folder().join("secrets.toml"));
@@ -410,14 +410,14 @@ fn a_power_cut_sends_again_with_the_same_id(database: Option<Database>) {
 }
 
 #[test]
-fn a_power_cut_sends_again_with_the_same_id_sqlite() {
-    a_power_cut_sends_again_with_the_same_id(None);
+fn a_message_is_resent_with_the_same_id_after_a_power_cut_sqlite() {
+    a_message_is_resent_with_the_same_id_after_a_power_cut(None);
 }
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn a_power_cut_sends_again_with_the_same_id_postgres() {
-    a_power_cut_sends_again_with_the_same_id(Some(Database::new()));
+fn a_message_is_resent_with_the_same_id_after_a_power_cut_postgres() {
+    a_message_is_resent_with_the_same_id_after_a_power_cut(Some(Database::new()));
 }
 
 #[test]

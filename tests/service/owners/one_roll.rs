@@ -203,7 +203,7 @@ fn a_correction_is_public_at_once_and_after_the_period(server: &Server) {
     server.get(&election.public("roll/corrections")).problem(410, "roll_taken_down");
 }
 
-fn a_new_file_is_no_correction(server: &Server) {
+fn a_new_import_does_not_correct_the_published_roll(server: &Server) {
     let election = Election::nominating(server);
     election.chair.takes(
         &election.community,
@@ -215,7 +215,7 @@ fn a_new_file_is_no_correction(server: &Server) {
     assert_eq!(refused["errors"][0]["code"], "not_on_roll");
 }
 
-fn what_is_pasted_is_taken_without_what_nobody_sees(server: &Server) {
+fn invisible_characters_are_stripped_from_pasted_text(server: &Server) {
     let election = Election::nominating(server);
     let pasted = "\u{feff}第一章\t总则\r\n一家👨\u{200d}👩\u{b}电话\u{202d}199\u{202c}\n";
     let clean = "第一章 总则\n一家👨👩\n电话199";
@@ -328,6 +328,6 @@ stories!(
     a_single_tower_has_candidates_and_two_of_one_name_are_told_apart,
     owners_are_found_as_the_roll_has_them,
     a_correction_is_public_at_once_and_after_the_period,
-    a_new_file_is_no_correction,
-    what_is_pasted_is_taken_without_what_nobody_sees
+    a_new_import_does_not_correct_the_published_roll,
+    invisible_characters_are_stripped_from_pasted_text
 );

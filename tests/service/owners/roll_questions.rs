@@ -194,7 +194,7 @@ fn every_offered_answer_is_accepted_and_settles_its_question(server: &Server) {
     assert_eq!(kinds.len(), 18, "{kinds:?}");
 }
 
-fn any_way_through_the_answers_ends_in_a_roll(server: &Server) {
+fn every_sequence_of_answers_produces_a_roll(server: &Server) {
     let mut check = Check::new(server);
     for (start, rows) in WAITING.iter().chain(&WAITING).enumerate() {
         check.upload(&[&["901,,80,冯建国,#50,,,"], *rows].concat());
@@ -237,7 +237,7 @@ fn couples_with_one_number_are_taken_at_once(server: &Server) {
     check.send("take", &json!({})).ok(201);
 }
 
-fn remarks_stand_beside_a_sold_flat_for_those_who_decide(server: &Server) {
+fn reviewers_see_the_remarks_on_a_sold_flat(server: &Server) {
     let mut check = Check::new(server);
     check.upload(&["101,,80,杨春艳,#1,,,", "101,,80,白雪峰,#2,,,2025年过户"]);
     let question = check.question(&check.causes()[0], 0);
@@ -293,8 +293,8 @@ fn decisions_of_the_older_kind_still_hold(server: &Server) {
 
 stories!(
     every_offered_answer_is_accepted_and_settles_its_question,
-    any_way_through_the_answers_ends_in_a_roll,
+    every_sequence_of_answers_produces_a_roll,
     couples_with_one_number_are_taken_at_once,
-    remarks_stand_beside_a_sold_flat_for_those_who_decide,
+    reviewers_see_the_remarks_on_a_sold_flat,
     decisions_of_the_older_kind_still_hold,
 );

@@ -243,7 +243,7 @@ fn two_people_do_not_overwrite_one_another(server: &Server) {
     assert_eq!(versions["items"].as_array().unwrap().len(), 1);
 }
 
-fn of_files_at_once_each_is_taken_by_whoever_has_seen_the_one_before(server: &Server) {
+fn concurrent_imports_must_each_acknowledge_the_previous_version(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -283,7 +283,7 @@ fn of_files_at_once_each_is_taken_by_whoever_has_seen_the_one_before(server: &Se
     }
 }
 
-fn a_version_shows_what_changed_and_nobody_s_number(server: &Server) {
+fn a_version_shows_its_changes_without_id_numbers(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -365,7 +365,7 @@ fn a_version_shows_what_changed_and_nobody_s_number(server: &Server) {
         .problem(404, "not_found");
 }
 
-fn voters_that_overlap_are_looked_at_and_stay_two(server: &Server) {
+fn overlapping_voters_remain_separate_after_review(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -441,7 +441,7 @@ fn columns_are_corrected_and_remembered(server: &Server) {
     assert_eq!(chair.get(&other).status, 200);
 }
 
-fn what_is_no_roll_is_named(server: &Server) {
+fn a_file_that_is_not_a_roll_is_refused_with_a_reason(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -560,7 +560,7 @@ fn a_canvasser_sees_the_doors_and_no_more(server: &Server) {
     assert_eq!((&next["items"][0]["room"], &next["next"]), (&json!("1001"), &Value::Null));
 }
 
-fn one_cause_is_one_decision_for_all_its_rows(server: &Server) {
+fn one_decision_settles_all_rows_with_the_same_cause(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -704,7 +704,7 @@ fn one_cause_is_one_decision_for_all_its_rows(server: &Server) {
     assert!(!audit.to_string().contains("王五") && !audit.to_string().contains(WANG));
 }
 
-fn open_rows_go_out_as_a_file_and_come_back(server: &Server) {
+fn rows_that_need_review_can_be_exported_and_reimported(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -790,7 +790,7 @@ fn columns_are_shown_with_samples_and_without_names(server: &Server) {
     );
 }
 
-fn units_do_not_vanish_without_a_question(server: &Server) {
+fn an_import_shows_which_units_it_would_remove(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -907,7 +907,7 @@ fn one_flat_is_corrected_without_a_file(server: &Server) {
     assert_eq!(version["residential"], 1);
 }
 
-fn a_row_is_shown_whole_to_those_who_decide_and_that_is_written_down(server: &Server) {
+fn reviewers_can_see_a_full_row_and_the_access_is_logged(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -986,7 +986,7 @@ fn a_row_is_shown_whole_to_those_who_decide_and_that_is_written_down(server: &Se
     chair.get(&format!("{import}/rows?state=waiting")).problem(409, "import_ended");
 }
 
-fn an_import_that_nobody_ends_is_forgotten_after_a_month(server: &Server) {
+fn an_unfinished_import_is_discarded_after_a_month(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -1008,7 +1008,7 @@ fn an_import_that_nobody_ends_is_forgotten_after_a_month(server: &Server) {
         .problem(409, "too_many_imports");
 }
 
-fn the_same_upload_sent_twice_is_one(server: &Server) {
+fn a_repeated_upload_creates_one_import(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -1040,19 +1040,19 @@ fn the_same_upload_sent_twice_is_one(server: &Server) {
 stories!(
     a_messy_file_becomes_a_version,
     two_people_do_not_overwrite_one_another,
-    of_files_at_once_each_is_taken_by_whoever_has_seen_the_one_before,
-    a_version_shows_what_changed_and_nobody_s_number,
-    voters_that_overlap_are_looked_at_and_stay_two,
+    concurrent_imports_must_each_acknowledge_the_previous_version,
+    a_version_shows_its_changes_without_id_numbers,
+    overlapping_voters_remain_separate_after_review,
     columns_are_corrected_and_remembered,
-    what_is_no_roll_is_named,
+    a_file_that_is_not_a_roll_is_refused_with_a_reason,
     a_canvasser_sees_the_doors_and_no_more,
-    one_cause_is_one_decision_for_all_its_rows,
-    open_rows_go_out_as_a_file_and_come_back,
+    one_decision_settles_all_rows_with_the_same_cause,
+    rows_that_need_review_can_be_exported_and_reimported,
     columns_are_shown_with_samples_and_without_names,
-    units_do_not_vanish_without_a_question,
+    an_import_shows_which_units_it_would_remove,
     a_file_with_one_flat_does_not_replace_a_whole_estate,
     one_flat_is_corrected_without_a_file,
-    a_row_is_shown_whole_to_those_who_decide_and_that_is_written_down,
-    an_import_that_nobody_ends_is_forgotten_after_a_month,
-    the_same_upload_sent_twice_is_one
+    reviewers_can_see_a_full_row_and_the_access_is_logged,
+    an_unfinished_import_is_discarded_after_a_month,
+    a_repeated_upload_creates_one_import
 );

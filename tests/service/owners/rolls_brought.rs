@@ -29,7 +29,7 @@ pub(crate) fn explain(chair: &Person<'_>, import: &str) -> String {
         .to_owned()
 }
 
-fn a_word_is_asked_once_for_a_community_and_can_be_taken_back(server: &Server) {
+fn a_decision_about_a_word_is_remembered_per_community_and_can_be_undone(server: &Server) {
     let operator = server.operator();
     let [community, other] = ["湖光小区", "南湖小区"].map(|name| operator.founds(name));
     let [chair, neighbour] = [&community, &other].map(|own| operator.brings(own, "chair"));
@@ -102,7 +102,7 @@ fn parts_and_villas_keep_their_names_from_the_file_to_the_slip(server: &Server) 
     assert_eq!(rooms, ["一期3栋-101", "二期3栋-101", "二期8号别墅-整栋"]);
 }
 
-fn a_file_about_one_part_is_named_as_the_roll_is(server: &Server) {
+fn a_partial_file_uses_the_building_names_of_the_roll(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -120,7 +120,7 @@ fn a_file_about_one_part_is_named_as_the_roll_is(server: &Server) {
 }
 
 stories!(
-    a_word_is_asked_once_for_a_community_and_can_be_taken_back,
+    a_decision_about_a_word_is_remembered_per_community_and_can_be_undone,
     parts_and_villas_keep_their_names_from_the_file_to_the_slip,
-    a_file_about_one_part_is_named_as_the_roll_is
+    a_partial_file_uses_the_building_names_of_the_roll
 );

@@ -150,7 +150,7 @@ fn one_address_gets_thirty_codes_an_hour_to_typed_numbers(server: &Server) {
     next_code(server, &typed_phone(30), 0);
 }
 
-fn only_what_is_sent_counts_and_petitions_are_only_in_the_total(server: &Server) {
+fn usage_counts_only_sent_messages_and_shows_petitions_only_in_the_total(server: &Server) {
     server.wait_until(9);
     let operator = server.operator();
     let community = operator.founds("湖光小区");
@@ -210,7 +210,9 @@ fn an_estate_sends_five_test_messages_an_hour(server: &Server) {
     send_trial(&server.signs_in(&chair.login, PASSWORD), &community).ok(202);
 }
 
-fn voting_keeps_its_share_and_a_spent_one_shows_nobody_on_the_roll(server: &Server) {
+fn voting_keeps_its_allocation_and_an_exhausted_one_does_not_reveal_who_is_on_the_roll(
+    server: &Server,
+) {
     let (open, operator) = open_poll(server, 8);
     let chair = &open.poll.chair;
     let community = open.poll.community.as_str();
@@ -601,9 +603,9 @@ stories!(
     a_phone_gets_seven_codes_a_day_without_a_slip_even_if_each_is_entered,
     when_files_are_refused_a_count_sheet_is_taken_and_no_roll_is_restored,
     one_address_gets_thirty_codes_an_hour_to_typed_numbers,
-    only_what_is_sent_counts_and_petitions_are_only_in_the_total,
+    usage_counts_only_sent_messages_and_shows_petitions_only_in_the_total,
     an_estate_sends_five_test_messages_an_hour,
-    voting_keeps_its_share_and_a_spent_one_shows_nobody_on_the_roll,
+    voting_keeps_its_allocation_and_an_exhausted_one_does_not_reveal_who_is_on_the_roll,
     whoever_knows_a_voters_name_cannot_use_up_the_codes_of_the_phone,
     an_estate_stores_up_to_its_quota_which_the_operator_can_raise,
     photos_and_signatures_at_the_door_pass_the_budget,

@@ -73,7 +73,7 @@ fn the_notice_of_the_group_knows_when_it_was_formed(server: &Server) {
     assert!(draft.to_string().contains("已于2026年2月3日成立"), "{draft}");
 }
 
-fn work_names_what_waits_for_each_and_forgets_what_is_done(server: &Server) {
+fn the_work_list_shows_each_person_only_their_pending_tasks(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     assert_eq!(tasks(&operator).0, ["chair_missing 1"]);
@@ -90,7 +90,7 @@ fn work_names_what_waits_for_each_and_forgets_what_is_done(server: &Server) {
     assert_eq!(tasks(&member), (vec!["claims 1".into()], Vec::new()));
 }
 
-fn a_notice_waits_from_the_day_it_is_due_until_it_is_written(server: &Server) {
+fn a_notice_is_a_task_from_its_due_date_until_it_is_written(server: &Server) {
     let stage = Stage::new(server, &[matter("换物业")]);
     let alone = |chair| tasks(chair).0.contains(&"member_missing 1".to_owned());
     assert!(alone(&stage.chair));
@@ -103,7 +103,7 @@ fn a_notice_waits_from_the_day_it_is_due_until_it_is_written(server: &Server) {
     assert_eq!(tasks(&stage.chair).1, ["next_step 1", "notice_drafts 1"]);
 }
 
-fn a_group_knows_its_last_day_from_the_day_it_was_formed(server: &Server) {
+fn the_groups_deadline_is_computed_from_its_formation_date(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let path = format!("/api/v1/communities/{community}");
@@ -140,7 +140,7 @@ fn a_group_knows_its_last_day_from_the_day_it_was_formed(server: &Server) {
     assert_eq!(until(), Value::Null);
 }
 
-fn a_step_is_tried_without_being_taken(server: &Server) {
+fn a_dry_run_of_a_step_changes_nothing(server: &Server) {
     let stage = Stage::new(server, &[matter("换物业")]);
     let community = stage.community.rsplit('/').next().unwrap();
     let version = stage.chair.takes(community, ROLL.as_bytes())["id"].clone();
@@ -225,9 +225,9 @@ fn one_card_has_everything_about_a_flat_and_the_log_says_who_looked(server: &Ser
 stories!(
     all_wrong_fields_of_a_form_are_named_at_once,
     the_notice_of_the_group_knows_when_it_was_formed,
-    work_names_what_waits_for_each_and_forgets_what_is_done,
-    a_notice_waits_from_the_day_it_is_due_until_it_is_written,
-    a_group_knows_its_last_day_from_the_day_it_was_formed,
-    a_step_is_tried_without_being_taken,
+    the_work_list_shows_each_person_only_their_pending_tasks,
+    a_notice_is_a_task_from_its_due_date_until_it_is_written,
+    the_groups_deadline_is_computed_from_its_formation_date,
+    a_dry_run_of_a_step_changes_nothing,
     one_card_has_everything_about_a_flat_and_the_log_says_who_looked
 );

@@ -117,7 +117,7 @@ fn names(folder: &Path) -> Vec<String> {
 }
 
 #[test]
-fn a_database_that_was_moved_away_is_not_made_anew_and_its_newest_entries_come_along() {
+fn a_moved_database_is_not_recreated_and_keeps_its_journal_entries() {
     let machine = Machine::new();
     // As a crash leaves it: the newest entry is in the journal only.
     let path = machine.file("a.db");
@@ -180,7 +180,7 @@ fn a_database_that_was_moved_away_is_not_made_anew_and_its_newest_entries_come_a
 }
 
 #[test]
-fn a_clock_that_cannot_be_right_stops_the_polls_until_somebody_has_looked() {
+fn an_implausible_clock_pauses_polls_until_it_is_confirmed() {
     let machine = Machine::new();
     let seen = |millis: i64| {
         let mut connection =
@@ -224,7 +224,7 @@ fn a_clock_that_cannot_be_right_stops_the_polls_until_somebody_has_looked() {
 
 #[test]
 #[ignore = "needs root"]
-fn a_full_disk_is_said_by_the_service_and_the_doctor() {
+fn the_service_and_doctor_report_a_full_disk() {
     let machine = Machine::new();
     let folder = machine.0.path().to_str().unwrap().to_owned();
     let full = format!(
@@ -248,7 +248,7 @@ fn a_full_disk_is_said_by_the_service_and_the_doctor() {
 
 #[test]
 #[cfg_attr(not(target_os = "linux"), ignore = "needs Linux")]
-fn a_low_limit_of_open_files_is_raised_or_told() {
+fn a_low_open_file_limit_is_raised_or_reported() {
     let machine = Machine::new();
     let serving = machine.serves(&["prlimit", "--nofile=64:1024"]);
     assert!(
@@ -309,7 +309,7 @@ fn head_is_get_without_the_body(server: &Server) {
     assert!(head("/api/v1/sessions").starts_with("HTTP/1.1 405"));
 }
 
-fn a_body_that_breaks_off_is_answered(server: &Server) {
+fn a_truncated_body_returns_400(server: &Server) {
     let head = "HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\nTransfer-Encoding: chunked\r\n\r\n";
     let community = server.operator().founds("湖光小区");
     for path in [
@@ -328,12 +328,12 @@ fn a_body_that_breaks_off_is_answered(server: &Server) {
 stories!(
     an_idle_connection_outlives_those_of_proxies,
     head_is_get_without_the_body,
-    a_body_that_breaks_off_is_answered
+    a_truncated_body_returns_400
 );
 
 /// A server whose people do not know that there is a proxy is told once.
 #[test]
-fn a_proxy_that_nobody_told_of_is_logged() {
+fn an_unconfigured_proxy_is_logged_once() {
     let server = Server::of_the_program(None);
     for _ in 0..2 {
         server

@@ -366,7 +366,7 @@ fn a_chair_who_reviews_alone_is_led_to_invite_a_member(server: &Server) {
     assert_ne!(task["urgency"], "optional");
 }
 
-fn a_second_vacancy_reaches_the_by_election_and_its_call(server: &Server) {
+fn a_second_vacancy_is_flagged_on_the_by_election_and_its_call_for_candidates(server: &Server) {
     let by_election = |seats: u16| {
         json!({
             "type": "committee",
@@ -575,7 +575,7 @@ fn homes_without_a_delivery_have_one_count_until_the_votes_are_counted(server: &
     assert_eq!(row["tasks"][0]["key"], counting["tasks"][0]["key"]);
 }
 
-fn the_count_of_deliveries_minds_retractions_void_slips_and_failed_messages(server: &Server) {
+fn the_delivery_count_reflects_retractions_void_slips_and_failed_messages(server: &Server) {
     let open = Open::new(server, 6);
     let chair = &open.poll.chair;
     let community = &open.poll.community;
@@ -642,7 +642,7 @@ fn the_count_of_deliveries_minds_retractions_void_slips_and_failed_messages(serv
     assert_count(5);
 }
 
-fn a_part_of_the_estate_has_the_step_only_when_its_roll_can_be_published(server: &Server) {
+fn a_partial_poll_lists_the_publish_task_only_when_its_roll_is_ready(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -753,7 +753,7 @@ fn paper_ballots_are_asked_for_until_one_is_printed(server: &Server) {
     );
 }
 
-fn objections_have_the_last_day_on_which_they_delay_nothing(server: &Server) {
+fn objections_are_due_on_the_last_day_that_causes_no_delay(server: &Server) {
     let mut stage = Stage::new(server, &[matter("是否换物业")]);
     let community = stage.community.rsplit('/').next().unwrap().to_owned();
     stage.publishes(ROLL);
@@ -919,12 +919,12 @@ fn a_notice_about_the_committee_is_on_display_until_a_working_day(server: &Serve
 
 stories!(
     a_notice_about_the_committee_is_on_display_until_a_working_day,
-    objections_have_the_last_day_on_which_they_delay_nothing,
+    objections_are_due_on_the_last_day_that_causes_no_delay,
     the_owners_are_told_when_a_public_poll_is_cancelled,
     the_last_deputy_is_replaced_and_a_coming_meeting_is_under_way,
     paper_ballots_are_asked_for_until_one_is_printed,
-    the_count_of_deliveries_minds_retractions_void_slips_and_failed_messages,
-    a_part_of_the_estate_has_the_step_only_when_its_roll_can_be_published,
+    the_delivery_count_reflects_retractions_void_slips_and_failed_messages,
+    a_partial_poll_lists_the_publish_task_only_when_its_roll_is_ready,
     a_list_is_named_during_its_late_entry_and_for_a_week_after_its_end,
     a_title_has_the_year_in_which_the_owners_will_vote,
     the_first_steps_follow_from_the_facts,
@@ -933,7 +933,7 @@ stories!(
     what_stops_a_vote_comes_first_here_and_in_the_overview,
     a_duty_is_ticked_or_handed_on_to_its_draft_and_a_sale_reaches_the_roll,
     a_chair_who_reviews_alone_is_led_to_invite_a_member,
-    a_second_vacancy_reaches_the_by_election_and_its_call,
+    a_second_vacancy_is_flagged_on_the_by_election_and_its_call_for_candidates,
     a_vote_that_never_began_can_only_be_cancelled,
     homes_without_a_delivery_have_one_count_until_the_votes_are_counted
 );

@@ -352,7 +352,7 @@ impl Open<'_> {
     }
 }
 
-fn two_of_three_trustees_open_the_sums_and_whoever_is_wrong_is_named(server: &Server) {
+fn two_of_three_trustees_decrypt_the_tally_and_a_faulty_one_is_named(server: &Server) {
     // A calendar that knows all years of the story: without it nobody can say when a period is
     // over.
     let calendar = json!({
@@ -591,7 +591,7 @@ fn a_poll_called_off_while_people_vote_has_a_record_without_a_result(server: &Se
     );
 }
 
-fn a_poll_called_off_while_trustees_sign_keeps_its_sums_sealed(server: &Server) {
+fn a_poll_cancelled_while_trustees_sign_keeps_its_tally_encrypted(server: &Server) {
     let mut open = Open::new(server, 4);
     let teller = open.poll.appoints("teller");
     open.votes(&teller, 0, 0, 1);
@@ -614,7 +614,7 @@ fn a_poll_called_off_while_trustees_sign_keeps_its_sums_sealed(server: &Server) 
     assert!(refused.status == 409, "{}", refused.text);
 }
 
-fn too_few_took_part_and_two_instances_that_slept_count_once(server: &Server) {
+fn a_poll_without_a_quorum_is_counted_once_by_two_resumed_instances(server: &Server) {
     let mut open = Open::new(server, 6);
     let beside = server.beside();
     beside.wait(open.poll.waited);
@@ -754,7 +754,7 @@ fn too_few_took_part_and_two_instances_that_slept_count_once(server: &Server) {
     );
 }
 
-fn who_votes_again_counts_once_and_half_is_no_majority(server: &Server) {
+fn a_repeat_voter_counts_once_and_exactly_half_is_not_a_majority(server: &Server) {
     let matter =
         json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let revote = json!({
@@ -799,9 +799,9 @@ fn who_votes_again_counts_once_and_half_is_no_majority(server: &Server) {
 }
 
 stories!(
-    two_of_three_trustees_open_the_sums_and_whoever_is_wrong_is_named,
+    two_of_three_trustees_decrypt_the_tally_and_a_faulty_one_is_named,
     a_poll_called_off_while_people_vote_has_a_record_without_a_result,
-    a_poll_called_off_while_trustees_sign_keeps_its_sums_sealed,
-    too_few_took_part_and_two_instances_that_slept_count_once,
-    who_votes_again_counts_once_and_half_is_no_majority
+    a_poll_cancelled_while_trustees_sign_keeps_its_tally_encrypted,
+    a_poll_without_a_quorum_is_counted_once_by_two_resumed_instances,
+    a_repeat_voter_counts_once_and_exactly_half_is_not_a_majority
 );

@@ -148,7 +148,7 @@ fn a_late_photo_does_not_shorten_the_voting(server: &Server) {
     assert_eq!(window["ends"], refused["latest"]);
 }
 
-fn a_voting_that_begins_late_is_begun_by_a_person(server: &Server) {
+fn a_delayed_voting_period_must_be_opened_manually(server: &Server) {
     let (mut poll, notice) = prepared(server, &json!({}));
     poll.wait(server, 10 * DAY);
     hangs(&poll, &notice, BOARDS[1]);
@@ -346,7 +346,7 @@ fn each_period_that_is_cut_short_has_its_own_reason(server: &Server) {
     );
 }
 
-fn a_corrected_roll_hangs_before_anybody_is_nominated(server: &Server) {
+fn a_corrected_roll_must_be_posted_before_nominations_open(server: &Server) {
     let mut stage = Stage::new(server, &[election()]);
     let freeze = |stage: &Stage<'_>| {
         let (notice, draft) = begun(&stage.chair, &stage.poll, &json!({ "kind": "roll" }));
@@ -386,7 +386,7 @@ fn a_corrected_roll_hangs_before_anybody_is_nominated(server: &Server) {
     assert_eq!(stage.period("roll")["ends"], period["ends"]);
 }
 
-fn a_cancelled_poll_is_begun_again_with_what_it_had(server: &Server) {
+fn restarting_a_cancelled_poll_copies_its_contents(server: &Server) {
     let election = Election::nominating(server);
     let [accepted, rejected, gone] =
         ["101", "102", "103"].map(|room| election.nominates(room, &form()));
@@ -432,10 +432,10 @@ stories!(
     after_a_late_notice_the_chair_waits_and_then_begins_without_a_reason,
     a_cancelled_poll_remembers_when_its_notice_was_hung,
     a_late_photo_does_not_shorten_the_voting,
-    a_voting_that_begins_late_is_begun_by_a_person,
+    a_delayed_voting_period_must_be_opened_manually,
     a_notice_without_a_photo_from_everywhere_needs_a_reason_that_names_it,
     the_latest_extension_is_named_when_the_opening_is_prepared,
     each_period_that_is_cut_short_has_its_own_reason,
-    a_corrected_roll_hangs_before_anybody_is_nominated,
-    a_cancelled_poll_is_begun_again_with_what_it_had
+    a_corrected_roll_must_be_posted_before_nominations_open,
+    restarting_a_cancelled_poll_copies_its_contents
 );

@@ -46,7 +46,7 @@ fn entry(database: &str, poll: &str, index: u64, other: Option<&str>) -> String 
     kept.leaf
 }
 
-fn a_log_that_is_not_what_was_signed_is_not_counted(server: &Server) {
+fn a_tampered_log_is_not_counted(server: &Server) {
     let mut open = Open::new(server, 3);
     let teller = open.poll.appoints("teller");
     for voter in 0..2 {
@@ -82,4 +82,4 @@ fn a_log_that_is_not_what_was_signed_is_not_counted(server: &Server) {
     assert_eq!(open.record(RecordStage::Closed).report.log.ballots, 2);
 }
 
-stories!(a_log_that_is_not_what_was_signed_is_not_counted);
+stories!(a_tampered_log_is_not_counted);

@@ -283,7 +283,7 @@ fn rules_that_the_place_does_not_allow_are_left_out(server: &Server) {
     assert_eq!(rule_of(&chair, &poll, "parking_as_area"), true);
 }
 
-fn a_gap_of_a_template_is_never_public(server: &Server) {
+fn an_unfilled_template_placeholder_blocks_publication(server: &Server) {
     let (estate, chair, version) = estate(server);
     let mut unfilled = renewal("续聘表决");
     unfilled["items"][0]["text"] = json!("续聘【请填写：续聘几年】年。");
@@ -403,6 +403,6 @@ stories!(
     the_next_vote_begins_from_the_last,
     every_new_poll_starts_from_the_estates_rules,
     rules_that_the_place_does_not_allow_are_left_out,
-    a_gap_of_a_template_is_never_public,
+    an_unfilled_template_placeholder_blocks_publication,
     two_polls_of_one_estate_are_open_at_once,
 );

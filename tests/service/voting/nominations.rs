@@ -124,7 +124,7 @@ fn an_owner_nominates_herself_by_a_code_and_becomes_a_candidate(server: &Server)
     }
 }
 
-fn what_a_form_lacks_is_said_before_the_code_is_used(server: &Server) {
+fn missing_fields_are_reported_before_the_code_is_used_up(server: &Server) {
     let election = Election::nominating(server);
     let sent = election.asks_for_code("101", "张三").ok(202);
     let code = next_code(server, "13900000001", 0);
@@ -163,7 +163,7 @@ fn what_a_form_lacks_is_said_before_the_code_is_used(server: &Server) {
     tries(&form()).problem(410, "code_worthless");
 }
 
-fn codes_are_worth_nothing_elsewhere_and_after_five_attempts(server: &Server) {
+fn a_code_is_invalid_for_another_owner_or_after_five_attempts(server: &Server) {
     let election = Election::nominating(server);
     let sent = election.asks_for_code("101", "张三").ok(202);
     let code = next_code(server, "13900000001", 0);
@@ -272,7 +272,7 @@ fn somebody_recommended_agrees_first(server: &Server) {
     assert_eq!(election.names(), ["张三"]);
 }
 
-fn without_a_phone_two_people_see_the_document(server: &Server) {
+fn a_nominee_without_a_phone_needs_two_document_checks(server: &Server) {
     let election = Election::nominating(server);
     let nominations = format!("{}/nominations", election.path());
     let entry = |room: &str, name: &str| {
@@ -315,7 +315,7 @@ fn without_a_phone_two_people_see_the_document(server: &Server) {
     election.does(one, &other, "photo", &Value::Null).problem(415, "file_kind");
 }
 
-fn a_rejection_has_reasons_and_a_third_decides_where_two_differ(server: &Server) {
+fn a_rejection_gives_reasons_and_a_third_reviewer_breaks_a_tie(server: &Server) {
     let election = Election::nominating(server);
     let nominee = election.nominates("101", &form());
     let [one, two] = &election.members;
@@ -402,7 +402,7 @@ fn two_who_review_at_once_both_count(server: &Server) {
     assert!(statuses == [200, 412] || statuses == [412, 200], "{statuses:?}");
 }
 
-fn whoever_prepares_or_counts_leaves_before_standing(server: &Server) {
+fn election_staff_must_leave_their_role_before_standing(server: &Server) {
     let election = Election::nominating(server);
     // 赵六 has the phone that everybody of the staff has here.
     let sent = election.asks_for_code("106", "赵六").ok(202);
@@ -445,7 +445,7 @@ fn whoever_has_left_the_group_may_stand(server: &Server) {
     assert_eq!(nominee.sees(server)["standing"], "accepted");
 }
 
-fn whoever_stands_counts_no_votes(server: &Server) {
+fn a_candidate_cannot_be_a_teller(server: &Server) {
     let election = Election::nominating(server);
     let nominee = election.nominates("101", &form());
     // The nominee's phone, and another one.
@@ -494,7 +494,7 @@ fn whoever_stands_counts_no_votes(server: &Server) {
     assert_eq!(name(&tellers[0]).status, 204);
 }
 
-fn a_list_that_is_no_longer_true_is_not_announced(server: &Server) {
+fn an_outdated_candidate_list_blocks_the_announcement(server: &Server) {
     let election = Election::nominating(server);
     let nominees: Vec<Nominee> =
         ["101", "102", "103"].iter().map(|room| election.nominates(room, &form())).collect();
@@ -544,7 +544,7 @@ fn a_list_that_is_no_longer_true_is_not_announced(server: &Server) {
     assert_eq!(struck[0]["authority"], struck[0]["name"]);
 }
 
-fn candidates_stand_by_strokes_and_a_changed_list_hangs_again(server: &Server) {
+fn candidates_are_in_stroke_order_and_a_changed_list_is_posted_again(server: &Server) {
     let election = Election::nominating(server);
     let rooms = ["101", "102", "103", "104", "105"];
     let nominees: Vec<Nominee> =
@@ -592,7 +592,7 @@ fn candidates_stand_by_strokes_and_a_changed_list_hangs_again(server: &Server) {
     );
 }
 
-fn names_that_the_rule_does_not_tell_apart_stand_as_somebody_says_why(server: &Server) {
+fn tied_names_are_ordered_manually_with_a_reason(server: &Server) {
     let election = Election::nominating(server);
     // Whoever is called the same: one more 张三, in another building, by a claim.
     let claim = crate::owners::claims::submit(
@@ -726,7 +726,7 @@ fn a_lot_is_announced_before_its_seed_and_drawn_by_anybody(server: &Server) {
     );
 }
 
-fn what_is_withdrawn_before_it_was_published_is_erased(server: &Server) {
+fn a_nomination_withdrawn_before_publication_is_erased(server: &Server) {
     let election = Election::nominating(server);
     let nominee = election.nominates("101", &form());
     nominee.asks(server, "POST", "/photo").raw("image/jpeg", &photo(40, 30)).send().ok(200);
@@ -747,7 +747,7 @@ fn what_is_withdrawn_before_it_was_published_is_erased(server: &Server) {
     election.tries(("101", "张三"), &sent["challenge"], &code, &form()).ok(201);
 }
 
-fn nothing_is_nominated_before_or_after_its_time(server: &Server) {
+fn nominations_are_refused_outside_the_nomination_period(server: &Server) {
     let election = Election::nominating(server);
     let nominee = election.nominates("101", &form());
     election.accept(&nominee);
@@ -777,22 +777,22 @@ fn nothing_is_nominated_before_or_after_its_time(server: &Server) {
 
 stories!(
     an_owner_nominates_herself_by_a_code_and_becomes_a_candidate,
-    what_a_form_lacks_is_said_before_the_code_is_used,
-    codes_are_worth_nothing_elsewhere_and_after_five_attempts,
+    missing_fields_are_reported_before_the_code_is_used_up,
+    a_code_is_invalid_for_another_owner_or_after_five_attempts,
     nobody_learns_from_a_code_who_is_on_the_roll,
     somebody_recommended_agrees_first,
-    without_a_phone_two_people_see_the_document,
-    a_rejection_has_reasons_and_a_third_decides_where_two_differ,
+    a_nominee_without_a_phone_needs_two_document_checks,
+    a_rejection_gives_reasons_and_a_third_reviewer_breaks_a_tie,
     two_who_review_at_once_both_count,
-    whoever_prepares_or_counts_leaves_before_standing,
+    election_staff_must_leave_their_role_before_standing,
     whoever_has_left_the_group_may_stand,
-    whoever_stands_counts_no_votes,
-    a_list_that_is_no_longer_true_is_not_announced,
-    candidates_stand_by_strokes_and_a_changed_list_hangs_again,
-    names_that_the_rule_does_not_tell_apart_stand_as_somebody_says_why,
+    a_candidate_cannot_be_a_teller,
+    an_outdated_candidate_list_blocks_the_announcement,
+    candidates_are_in_stroke_order_and_a_changed_list_is_posted_again,
+    tied_names_are_ordered_manually_with_a_reason,
     a_lot_is_announced_before_its_seed_and_drawn_by_anybody,
-    what_is_withdrawn_before_it_was_published_is_erased,
-    nothing_is_nominated_before_or_after_its_time
+    a_nomination_withdrawn_before_publication_is_erased,
+    nominations_are_refused_outside_the_nomination_period
 );
 
 #[test]

@@ -241,7 +241,7 @@ fn the_roll_and_the_full_texts_are_printed_with_their_notices(server: &Server) {
     }
 }
 
-fn a_draft_says_what_the_service_knows(server: &Server) {
+fn a_draft_is_prefilled_with_known_details(server: &Server) {
     let (poll, chair) = world(server);
     let said = |kind: &str, part: usize| {
         begun(&chair, &poll, &json!({ "kind": kind })).1["parts"][part]["text"]
@@ -284,7 +284,7 @@ fn the_very_same_text_is_frozen_once(server: &Server) {
     froze(&chair, &notice, "\"3\"").ok(200);
 }
 
-fn a_mistake_is_mended_by_a_notice_that_names_it(server: &Server) {
+fn a_correction_notice_refers_to_the_original(server: &Server) {
     let (poll, chair) = world(server);
     let (_, wrong) = frozen(&chair, &poll, &json!(["1号楼公告栏"]));
     let digest = wrong["digest"].as_str().unwrap();
@@ -311,7 +311,7 @@ fn a_mistake_is_mended_by_a_notice_that_names_it(server: &Server) {
     assert!(server.get(&format!("{public}/print")).text.contains("已有更正"));
 }
 
-fn what_the_poll_has_not_come_to_is_not_announced(server: &Server) {
+fn a_notice_for_a_later_stage_is_refused(server: &Server) {
     let (poll, chair) = world(server);
     for kind in [
         "roll",
@@ -337,7 +337,7 @@ fn what_the_poll_has_not_come_to_is_not_announced(server: &Server) {
     chair.get(&notice).problem(404, "not_found");
 }
 
-fn where_it_hung_is_on_record_with_photos(server: &Server) {
+fn postings_are_recorded_with_location_and_photo(server: &Server) {
     let (poll, chair) = world(server);
     let (draft, _) = begun(&chair, &poll, &json!({ "kind": "group_formed" }));
     let one = encoded("1号楼公告栏");
@@ -418,10 +418,10 @@ fn the_same_photo_sent_twice_is_one_entry(server: &Server) {
 stories!(
     a_notice_is_drafted_filled_frozen_and_public,
     the_roll_and_the_full_texts_are_printed_with_their_notices,
-    a_draft_says_what_the_service_knows,
+    a_draft_is_prefilled_with_known_details,
     the_very_same_text_is_frozen_once,
-    a_mistake_is_mended_by_a_notice_that_names_it,
-    what_the_poll_has_not_come_to_is_not_announced,
-    where_it_hung_is_on_record_with_photos,
+    a_correction_notice_refers_to_the_original,
+    a_notice_for_a_later_stage_is_refused,
+    postings_are_recorded_with_location_and_photo,
     the_same_photo_sent_twice_is_one_entry
 );

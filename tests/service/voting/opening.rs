@@ -350,7 +350,7 @@ fn slips_are_printed_by_building_and_by_stair(server: &Server) {
     print(&json!({ "building": "2", "stair": "1" })).problem(422, "field_invalid");
 }
 
-fn a_poll_opens_at_its_hour_once_though_two_look_and_both_slept(server: &Server) {
+fn a_scheduled_poll_is_opened_once_by_two_resumed_instances(server: &Server) {
     let beside = server.beside();
     let mut poll = Announced::new(server);
     beside.wait(poll.waited);
@@ -448,7 +448,7 @@ fn a_poll_opens_at_its_hour_once_though_two_look_and_both_slept(server: &Server)
     drop(beside);
 }
 
-fn a_poll_whose_notice_nobody_saw_hanging_does_not_open(server: &Server) {
+fn a_poll_does_not_open_without_proof_that_its_notice_was_posted(server: &Server) {
     let mut poll = Announced::new(server);
     poll.chair
         .post(
@@ -602,14 +602,14 @@ fn the_service_makes_credentials_where_the_owners_accept_it(server: &Server) {
 
 stories!(
     slips_are_printed_by_building_and_by_stair,
-    a_poll_opens_at_its_hour_once_though_two_look_and_both_slept,
-    a_poll_whose_notice_nobody_saw_hanging_does_not_open,
+    a_scheduled_poll_is_opened_once_by_two_resumed_instances,
+    a_poll_does_not_open_without_proof_that_its_notice_was_posted,
     the_service_makes_credentials_where_the_owners_accept_it
 );
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn trustees_who_begin_at_the_same_moment_are_not_replaced_by_a_slip_of_the_hand() {
+fn trustees_are_not_accidentally_replaced_while_they_submit_keys() {
     let server = Server::on_postgres();
     let poll = Announced::new(&server);
     let secrets = poll.names();

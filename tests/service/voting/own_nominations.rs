@@ -29,7 +29,7 @@ fn withdraw(server: &Server, own: &Value, pass: &str) -> Answer {
     server.request("POST", &path).header("Yepiao-Secret", pass).send()
 }
 
-fn a_code_stands_and_withdraws_and_a_remembered_owner_only_reads(server: &Server) {
+fn standing_and_withdrawing_need_a_code_and_a_remembered_owner_can_only_read(server: &Server) {
     let election = Election::nominating(server);
     let browser = Browser::new(server, &election.community);
     let pass = browser.sign_in(&unit(ZHANG.0), ZHANG.1, ZHANG.2);
@@ -81,7 +81,7 @@ fn somebody_recommended_agrees_without_the_link(server: &Server) {
     assert_eq!(read_own(server, &election, &pass).ok(200)["standing"], "accepted");
 }
 
-fn a_number_that_the_staff_changed_withdraws_nobody_for_a_week(server: &Server) {
+fn a_number_changed_by_staff_cannot_withdraw_a_nomination_for_a_week(server: &Server) {
     let election = Election::nominating(server);
     let own = stand(server, &election, &sign_in(server, &election, ZHANG), &form()).ok(201);
     let changed = (ZHANG.0, ZHANG.1, "13904319999");
@@ -93,7 +93,7 @@ fn a_number_that_the_staff_changed_withdraws_nobody_for_a_week(server: &Server) 
 }
 
 stories!(
-    a_code_stands_and_withdraws_and_a_remembered_owner_only_reads,
+    standing_and_withdrawing_need_a_code_and_a_remembered_owner_can_only_read,
     somebody_recommended_agrees_without_the_link,
-    a_number_that_the_staff_changed_withdraws_nobody_for_a_week
+    a_number_changed_by_staff_cannot_withdraw_a_nomination_for_a_week
 );

@@ -221,7 +221,7 @@ fn envelopes_of_a_poll_that_was_called_off_stay_sealed(server: &Server) {
     assert_eq!(record.report.cancelled.unwrap().reason, "名册有误");
 }
 
-fn the_first_vote_counts_whichever_it_is(server: &Server) {
+fn the_first_vote_counts_whether_paper_or_electronic(server: &Server) {
     let desk = Desk::new(server, 4, &[], 6);
     let open = &desk.open;
     // Paper, then electronic.
@@ -388,7 +388,7 @@ fn papers_go_out_and_come_back_by_serial(server: &Server) {
     assert!(!audit.contains(papers[0]["serial"].as_str().unwrap()));
 }
 
-fn an_envelope_that_nobody_brought_counts_for_nobody(server: &Server) {
+fn an_undelivered_paper_ballot_cannot_be_counted(server: &Server) {
     let desk = Desk::new(server, 4, &[], 4);
     // Labelled for a building, and still in the office.
     let issued = desk.does(0, "issue", &json!({ "building": "1" })).ok(200);
@@ -414,7 +414,7 @@ fn an_envelope_that_nobody_brought_counts_for_nobody(server: &Server) {
     assert_eq!(desk.takes(torn, "torn").ok(200)["fate"], "void");
 }
 
-fn two_tellers_count_alone_until_they_agree(server: &Server) {
+fn two_tellers_count_independently_until_they_agree(server: &Server) {
     let mut desk = Desk::new(server, 5, &[], 6);
     let late = desk.gives(3);
     for voter in 0..3 {
@@ -576,11 +576,11 @@ fn if_a_teller_falls_ill_two_others_count_anew(server: &Server) {
 stories!(
     papers_are_printed_for_those_who_have_them_and_the_ballot_names_nobody,
     envelopes_of_a_poll_that_was_called_off_stay_sealed,
-    the_first_vote_counts_whichever_it_is,
+    the_first_vote_counts_whether_paper_or_electronic,
     paper_prevails_where_the_rules_say_so,
     papers_go_out_and_come_back_by_serial,
-    an_envelope_that_nobody_brought_counts_for_nobody,
-    two_tellers_count_alone_until_they_agree,
+    an_undelivered_paper_ballot_cannot_be_counted,
+    two_tellers_count_independently_until_they_agree,
     if_a_teller_falls_ill_two_others_count_anew
 );
 
@@ -635,13 +635,13 @@ fn privacy(server: Server) {
 }
 
 #[test]
-fn nothing_of_papers_is_in_logs_errors_figures_or_the_database_sqlite() {
+fn no_paper_ballot_data_leaks_into_logs_errors_metrics_or_the_database_sqlite() {
     privacy(Server::of_the_program(None));
 }
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn nothing_of_papers_is_in_logs_errors_or_figures_postgres() {
+fn no_paper_ballot_data_leaks_into_logs_errors_or_metrics_postgres() {
     privacy(Server::of_the_program(Some(Database::new())));
 }
 

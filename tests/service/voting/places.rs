@@ -45,7 +45,7 @@ fn store_rules(stage: &Stage<'_>, text: &str) {
     );
 }
 
-fn each_place_has_its_own_law_with_the_article(server: &Server) {
+fn each_jurisdiction_has_its_own_rules_with_citations(server: &Server) {
     let mut stage = Stage::new(server, &[matter("是否选聘绿园物业")]);
     let moves = |stage: &Stage<'_>, place: &str| {
         let about = json!({ "name": "湖光小区", "address": "湖光路1号", "rules": place });
@@ -93,7 +93,7 @@ fn each_place_has_its_own_law_with_the_article(server: &Server) {
     moves(&stage, "shenzhen").problem(422, "field_invalid");
 }
 
-fn a_poll_chooses_whatever_keeps_the_statute(server: &Server) {
+fn a_poll_may_choose_any_rule_that_complies_with_the_statute(server: &Server) {
     let stage = Stage::new(server, &[matter("是否选聘绿园物业")]);
     let working = |count: u16| json!({ "count": count, "unit": "working_days" });
     for (key, lawful, unlawful, words) in [
@@ -147,7 +147,7 @@ fn a_draft_follows_the_corrected_law_and_a_published_roll_keeps_its_rules(server
 }
 
 stories!(
-    each_place_has_its_own_law_with_the_article,
-    a_poll_chooses_whatever_keeps_the_statute,
+    each_jurisdiction_has_its_own_rules_with_citations,
+    a_poll_may_choose_any_rule_that_complies_with_the_statute,
     a_draft_follows_the_corrected_law_and_a_published_roll_keeps_its_rules
 );

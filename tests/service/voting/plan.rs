@@ -45,7 +45,7 @@ fn post(chair: &Person<'_>, notice: &str, boards: &[&str]) {
     }
 }
 
-fn the_proposed_days_allow_for_late_posting_and_the_earliest_are_warned_of(server: &Server) {
+fn proposed_dates_allow_for_late_posting_and_the_earliest_dates_get_a_warning(server: &Server) {
     let mut stage = Stage::new(server, &[matter("是否通过《业主大会议事规则》")]);
     server.wait_until(12);
     stage.wait_until(0);
@@ -318,14 +318,14 @@ fn a_call_posted_with_the_roll_ends_with_it_and_a_second_call_gives_the_full_tim
 stories!(
     a_call_posted_with_the_roll_ends_with_it_and_a_second_call_gives_the_full_time,
     the_preparation_warns_of_few_trustees_and_asks_for_nothing_twice,
-    the_proposed_days_allow_for_late_posting_and_the_earliest_are_warned_of,
+    proposed_dates_allow_for_late_posting_and_the_earliest_dates_get_a_warning,
     the_first_step_says_that_the_group_will_run_out_of_time,
     a_missed_notice_and_an_overlap_stay_in_sight_up_to_the_filing,
     nominations_have_a_deadline_and_namesakes_are_pointed_out
 );
 
 #[test]
-fn the_remains_of_a_hint_are_warned_of() {
+fn leftover_hint_text_causes_a_warning() {
     let server = Server::on_sqlite();
     let mut item = matter("是否通过《业主大会议事规则》");
     item["text"] = "【本文按范本起草，不是法律意见。\n第一条".into();

@@ -192,7 +192,7 @@ fn codes(next: &Value) -> Vec<&str> {
         .collect()
 }
 
-fn a_poll_is_begun_and_written_and_nobody_overwrites_another(server: &Server) {
+fn a_draft_is_created_and_edited_without_lost_updates(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -383,7 +383,7 @@ fn from_the_draft_to_the_announcement(server: &Server) {
     stage.objects("ballot", "王小明").problem(409, "not_published");
 }
 
-fn the_announcement_takes_what_was_corrected_since_the_roll_hung_out(server: &Server) {
+fn the_announcement_includes_corrections_made_since_the_roll_was_posted(server: &Server) {
     let mut stage = Stage::new(server, &[matter("是否选聘绿园物业")]);
     let published = stage.publishes(ROLL);
     stage.wait_for("roll");
@@ -406,7 +406,7 @@ fn the_announcement_takes_what_was_corrected_since_the_roll_hung_out(server: &Se
     assert_eq!(stage.seen()["roll"]["digest"], corrected["digest"]);
 }
 
-fn another_roll_taken_since_the_publication_is_not_passed_over(server: &Server) {
+fn a_roll_imported_after_publication_cannot_be_ignored(server: &Server) {
     let mut stage = Stage::new(server, &[matter("是否选聘绿园物业")]);
     let published = stage.publishes(ROLL);
     stage.wait_for("roll");
@@ -424,7 +424,7 @@ fn another_roll_taken_since_the_publication_is_not_passed_over(server: &Server) 
     assert_eq!(stage.step("announce", &meeting).ok(200)["roll"]["digest"], digest);
 }
 
-fn owners_are_told_who_helps_them_also_after_the_announcement(server: &Server) {
+fn the_public_contact_can_be_changed_after_the_announcement(server: &Server) {
     let mut stage = Stage::new(server, &[matter("是否选聘绿园物业")]);
     let says = |stage: &Stage<'_>, body: &Value| {
         stage.chair.put(&format!("{}/contact", stage.poll), &stage.etag(), body)
@@ -476,7 +476,7 @@ fn owners_are_told_who_helps_them_also_after_the_announcement(server: &Server) {
     says(&stage, &helper).problem(409, "wrong_state");
 }
 
-fn whoever_does_not_wait_says_why_in_public(server: &Server) {
+fn the_reason_for_shortening_a_period_is_published(server: &Server) {
     let stage = Stage::new(server, &[election()]);
     stage.publishes(ROLL);
     stage.step("open-nomination", &json!({})).problem(409, "period_runs");
@@ -545,7 +545,7 @@ fn going_back_begins_every_period_again(server: &Server) {
     assert_eq!(reasons, ["名册漏了一户", "改用逐人表决"]);
 }
 
-fn two_chairs_at_once_take_one_step(server: &Server) {
+fn a_step_taken_by_two_chairs_concurrently_happens_once(server: &Server) {
     let stage = Stage::new(server, &[matter("是否选聘绿园物业")]);
     let etag = stage.etag();
     stage.publishes(ROLL);
@@ -566,7 +566,7 @@ fn two_chairs_at_once_take_one_step(server: &Server) {
     }
 }
 
-fn a_cancelled_poll_says_why_and_goes_nowhere(server: &Server) {
+fn a_cancelled_poll_shows_its_reason_and_has_no_next_step(server: &Server) {
     let stage = Stage::new(server, &[matter("是否选聘绿园物业")]);
     stage.step("cancel", &json!({ "reason": "" })).problem(422, "reason_missing");
     stage.publishes(ROLL);
@@ -680,7 +680,7 @@ fn rules_are_chosen_where_the_statute_leaves_them_open(server: &Server) {
     assert_eq!(codes(&stage.road()), ["roll_counts_otherwise"]);
 }
 
-fn polls_of_other_communities_are_not_there(server: &Server) {
+fn polls_of_other_communities_are_not_found(server: &Server) {
     let stage = Stage::new(server, &[matter("是否选聘绿园物业")]);
     let other = Stage::new(server, &[matter("是否选聘绿园物业")]);
     let wrong = format!("{}/polls/{}", stage.community, other.id);
@@ -702,7 +702,7 @@ fn polls_of_other_communities_are_not_there(server: &Server) {
     assert_eq!(refused["errors"][0]["pointer"], "/roll_version");
 }
 
-fn whoever_has_an_interest_handles_no_votes(server: &Server) {
+fn staff_with_a_conflict_of_interest_cannot_handle_votes(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -745,7 +745,7 @@ fn whoever_has_an_interest_handles_no_votes(server: &Server) {
     name(&stranger, "teller").problem(404, "not_found");
 }
 
-fn whoever_stands_handles_no_votes_either(server: &Server) {
+fn candidates_cannot_handle_votes(server: &Server) {
     let election = Election::nominating(server);
     let road = || election.chair.get(&format!("{}/road", election.path())).ok(200)["next"].clone();
     assert_eq!(
@@ -774,17 +774,17 @@ fn whoever_stands_handles_no_votes_either(server: &Server) {
 }
 
 stories!(
-    a_poll_is_begun_and_written_and_nobody_overwrites_another,
+    a_draft_is_created_and_edited_without_lost_updates,
     from_the_draft_to_the_announcement,
-    the_announcement_takes_what_was_corrected_since_the_roll_hung_out,
-    another_roll_taken_since_the_publication_is_not_passed_over,
-    owners_are_told_who_helps_them_also_after_the_announcement,
-    whoever_does_not_wait_says_why_in_public,
+    the_announcement_includes_corrections_made_since_the_roll_was_posted,
+    a_roll_imported_after_publication_cannot_be_ignored,
+    the_public_contact_can_be_changed_after_the_announcement,
+    the_reason_for_shortening_a_period_is_published,
     going_back_begins_every_period_again,
-    two_chairs_at_once_take_one_step,
-    a_cancelled_poll_says_why_and_goes_nowhere,
+    a_step_taken_by_two_chairs_concurrently_happens_once,
+    a_cancelled_poll_shows_its_reason_and_has_no_next_step,
     rules_are_chosen_where_the_statute_leaves_them_open,
-    polls_of_other_communities_are_not_there,
-    whoever_has_an_interest_handles_no_votes,
-    whoever_stands_handles_no_votes_either
+    polls_of_other_communities_are_not_found,
+    staff_with_a_conflict_of_interest_cannot_handle_votes,
+    candidates_cannot_handle_votes
 );

@@ -8,7 +8,7 @@ use crate::support::server::Server;
 use crate::voting::polls::{ROLL, Stage, election, matter};
 use yepiao::api::Rates;
 
-fn the_roll_hangs_out_masked_for_its_period(server: &Server) {
+fn the_masked_roll_is_public_during_its_display_period(server: &Server) {
     let mut stage = Stage::new(server, &[matter("是否选聘绿园物业")]);
     stage.public("/roll").problem(404, "not_found");
     stage.publishes(ROLL);
@@ -131,7 +131,7 @@ fn anybody_objects_and_is_answered_in_public(server: &Server) {
     );
 }
 
-fn a_late_objection_is_bounded_by_what_it_could_concern(server: &Server) {
+fn the_answer_to_a_late_objection_must_state_how_much_is_disputed(server: &Server) {
     let mut stage = Stage::new(server, &[matter("是否选聘绿园物业")]);
     stage.publishes(ROLL);
     stage.wait_for("roll");
@@ -166,9 +166,9 @@ fn a_late_objection_is_bounded_by_what_it_could_concern(server: &Server) {
 }
 
 stories!(
-    the_roll_hangs_out_masked_for_its_period,
+    the_masked_roll_is_public_during_its_display_period,
     anybody_objects_and_is_answered_in_public,
-    a_late_objection_is_bounded_by_what_it_could_concern
+    the_answer_to_a_late_objection_must_state_how_much_is_disputed
 );
 
 /// Whoever writes objections without end is stopped.
@@ -182,13 +182,13 @@ fn too_many(database: Option<Database>) {
 }
 
 #[test]
-fn objections_without_end_are_stopped_sqlite() {
+fn objections_are_rate_limited_sqlite() {
     too_many(None);
 }
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn objections_without_end_are_stopped_postgres() {
+fn objections_are_rate_limited_postgres() {
     too_many(Some(Database::new()));
 }
 

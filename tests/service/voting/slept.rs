@@ -42,7 +42,7 @@ fn woken(server: &Server, away: PutAway, days: u32) -> Woken<'_> {
 }
 
 /// Everything is ready for the opening, and nobody is there at its hour, nor on the day after.
-fn all_sleep_through_the_opening(postgres: Option<Database>) {
+fn a_poll_opens_once_after_downtime_over_its_start(postgres: Option<Database>) {
     let mut server = Server::of_the_program(postgres);
     let items =
         json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
@@ -78,17 +78,19 @@ fn all_sleep_through_the_opening(postgres: Option<Database>) {
 }
 
 #[test]
-fn all_sleep_through_the_opening_sqlite() {
-    all_sleep_through_the_opening(None);
+fn a_poll_opens_once_after_downtime_over_its_start_sqlite() {
+    a_poll_opens_once_after_downtime_over_its_start(None);
 }
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn all_sleep_through_the_opening_postgres() {
-    all_sleep_through_the_opening(Some(Database::new()));
+fn a_poll_opens_once_after_downtime_over_its_start_postgres() {
+    a_poll_opens_once_after_downtime_over_its_start(Some(Database::new()));
 }
 
-fn all_sleep_through_every_hour(postgres: Option<Database>) {
+fn a_poll_is_extended_and_closed_once_despite_downtime_at_each_deadline(
+    postgres: Option<Database>,
+) {
     let mut server = Server::of_the_program(postgres);
     let items =
         json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
@@ -180,12 +182,12 @@ fn all_sleep_through_every_hour(postgres: Option<Database>) {
 }
 
 #[test]
-fn all_sleep_through_every_hour_sqlite() {
-    all_sleep_through_every_hour(None);
+fn a_poll_is_extended_and_closed_once_despite_downtime_at_each_deadline_sqlite() {
+    a_poll_is_extended_and_closed_once_despite_downtime_at_each_deadline(None);
 }
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn all_sleep_through_every_hour_postgres() {
-    all_sleep_through_every_hour(Some(Database::new()));
+fn a_poll_is_extended_and_closed_once_despite_downtime_at_each_deadline_postgres() {
+    a_poll_is_extended_and_closed_once_despite_downtime_at_each_deadline(Some(Database::new()));
 }

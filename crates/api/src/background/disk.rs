@@ -88,7 +88,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_disk_is_small_before_it_is_full() {
+    fn free_space_is_classified_as_enough_low_or_full() {
         let free_space = |mib: u64| {
             DiskSpace { folder: PathBuf::new(), free_bytes: mib << 20 }.free_space_level()
         };
@@ -101,7 +101,7 @@ mod tests {
 
     #[cfg(unix)]
     #[test]
-    fn the_system_says_how_much_room_there_is() {
+    fn free_space_is_read_from_the_operating_system() {
         assert!(DiskSpace::for_database("sqlite:yepiao.db").unwrap().free_bytes > 0);
         assert!(DiskSpace::for_temp_files().is_some());
     }

@@ -124,7 +124,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_our_own_proxies_are_believed() {
+    fn only_the_configured_number_of_proxies_is_trusted() {
         let request = TestRequest::default()
             .peer_addr("10.0.0.1:4000".parse().unwrap())
             .insert_header(("x-forwarded-for", "198.51.100.7, 203.0.113.9"))

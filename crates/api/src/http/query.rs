@@ -151,7 +151,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_parameters_that_exist_are_named_and_never_the_unknown_one() {
+    fn a_query_error_lists_the_valid_parameters_without_echoing_the_unknown_one() {
         let english_text = |message: &str| explain_serde_error(message).map(|[_, english]| english);
         let unknown = "unknown field `<b>`, expected one of `x`, expected `cursor`, `limit`";
         assert_eq!(

@@ -58,7 +58,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn one_range_is_read_and_what_is_none_is_the_whole_file() {
+    fn a_single_range_is_parsed_and_anything_else_selects_the_whole_file() {
         for (header, expected) in [
             ("bytes=0-0", RequestedRange::Bytes(0..1)),
             ("bytes=0-", RequestedRange::Bytes(0..10)),

@@ -126,7 +126,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_address_is_safe_and_has_a_place_for_the_reference() {
+    fn the_url_must_be_secure_and_contain_the_reference_placeholder() {
         let secrets = Secrets::demo();
         let identity = IdentityService::new(
             Some("https://id.example.cn/yepiao?reference={reference}"),

@@ -133,7 +133,7 @@ mod tests {
     const NOW: i64 = 1_800_000_000;
 
     #[test]
-    fn nothing_signed_can_be_changed_kept_or_sent_back() {
+    fn a_signed_message_cannot_be_altered_replayed_later_or_reflected() {
         let ring = Secrets::demo().gateway.unwrap();
         let signatures = SignatureKeys::new(&ring);
         let (key, signature) = signatures.sign(SignatureSubject::Report, NOW, b"{}").unwrap();
@@ -175,7 +175,7 @@ mod tests {
     }
 
     #[test]
-    fn a_program_that_was_not_written_by_us_gets_the_same() {
+    fn the_signature_matches_openssl() {
         let ring = Secrets::demo().gateway.unwrap();
         let (_, signature) =
             SignatureKeys::new(&ring).sign(SignatureSubject::Send, NOW, b"{}").unwrap();

@@ -51,7 +51,7 @@ mod tests {
     const PAGE: &str = "<head><title>业票</title></head><body><img alt=\"\" src=\"/assets/base-0123.png\" hidden></body>";
 
     #[test]
-    fn a_title_stays_text_and_the_picture_has_a_whole_address() {
+    fn the_title_is_escaped_and_the_image_url_is_absolute() {
         let page = with_link_preview(
             PAGE,
             "</title><b>\"湖光\" & 南湖",

@@ -186,7 +186,7 @@ mod tests {
     }
 
     #[test]
-    fn whoever_asks_too_often_is_stopped_and_nobody_else() {
+    fn a_rate_limit_blocks_only_the_client_that_exceeds_it() {
         let limits = Limits::new(Rates { address: 2, attempts: 1, account: 1 });
         let ip = address("203.0.113.1");
         assert!(limits.allow_address(ip) && limits.allow_address(ip) && !limits.allow_address(ip));
@@ -198,7 +198,7 @@ mod tests {
     }
 
     #[test]
-    fn an_address_leaves_a_limited_amount_in_a_day() {
+    fn uploads_and_submissions_have_a_daily_limit_per_address() {
         let limits = Limits::new(Rates::default());
         let ip = address("203.0.113.1");
         let other_ip = address("203.0.113.2");
@@ -215,7 +215,7 @@ mod tests {
     }
 
     #[test]
-    fn a_network_of_ipv6_is_one_and_a_mapped_address_is_its_own() {
+    fn ipv6_addresses_are_grouped_by_network_and_mapped_ones_count_as_ipv4() {
         assert_eq!(
             client_network(address("2001:db8:1:2:3:4:5:6")),
             client_network(address("2001:db8:1:2::1"))

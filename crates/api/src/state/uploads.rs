@@ -175,7 +175,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_address_that_waits_keeps_no_place_from_another() {
+    fn a_waiting_address_does_not_block_other_addresses() {
         actix_web::rt::System::new().block_on(async {
             let slots = UploadSlots::new(2, 1);
             let [address_a, address_b] =

@@ -39,7 +39,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_sent_goes_out_encrypted_or_stays_on_the_machine() {
+    fn an_outgoing_url_must_be_encrypted_or_local() {
         for (url, test, expected) in [
             ("https://sms.example.cn/send?app=1", false, true),
             ("http://127.0.0.1:9000/send", false, true),

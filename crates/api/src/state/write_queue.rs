@@ -72,7 +72,7 @@ mod tests {
     const LONG_TIMEOUT: Duration = Duration::from_secs(60);
 
     #[test]
-    fn who_came_first_writes_first_and_who_lost_patience_is_not_waited_for() {
+    fn writers_run_in_arrival_order_and_those_that_timed_out_are_skipped() {
         let writers = WriteQueue::default();
         let order = Mutex::new(Vec::new());
         thread::scope(|scope| {

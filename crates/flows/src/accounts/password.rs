@@ -108,7 +108,7 @@ mod tests {
     }
 
     #[test]
-    fn the_password_fits_and_another_does_not() {
+    fn only_the_correct_password_verifies() {
         let mut rng = ChaCha20Rng::from_seed([1; 32]);
         let phc = hash(&mut rng, &password("湖光小区的春天很短"), HashCost::Full).unwrap();
         assert!(phc.starts_with("$argon2id$v=19$m=19456,t=2,p=1$"), "{phc}");

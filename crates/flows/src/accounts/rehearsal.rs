@@ -111,7 +111,7 @@ mod tests {
     use super::add_title_prefix;
 
     #[test]
-    fn the_mark_stands_once_and_is_never_cut_off() {
+    fn the_title_prefix_is_added_once_and_never_truncated() {
         let title = add_title_prefix("业主大会", 200);
         assert_eq!(title, "【彩排，不作数】业主大会");
         assert_eq!(add_title_prefix(&title, 200), title);

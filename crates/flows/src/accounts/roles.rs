@@ -235,7 +235,7 @@ mod tests {
     }
 
     #[test]
-    fn nobody_makes_the_own_superior() {
+    fn staff_cannot_appoint_their_own_superiors() {
         for &role in Role::ALL {
             assert!(
                 !may_grant(role, Role::Chair) && !may_grant(role, Role::Supervisor),
@@ -268,7 +268,7 @@ mod tests {
     }
 
     #[test]
-    fn who_prepares_or_counts_leaves_before_standing() {
+    fn roles_that_run_the_election_bar_candidacy() {
         let roles = [Role::Member, Role::Auditor, Role::Canvasser];
         assert_eq!(roles_barring_candidacy(&roles), [Role::Member, Role::Canvasser]);
         assert!(roles_barring_candidacy(&[Role::Supervisor, Role::Auditor]).is_empty());

@@ -212,7 +212,7 @@ mod tests {
     }
 
     #[test]
-    fn what_fits_is_loaded_once_and_a_little_more_costs_a_little() {
+    fn values_that_fit_load_once_and_a_small_overflow_causes_few_reloads() {
         let cache = Cache::new(210_000);
         assert_eq!([(); 2].map(|()| count_loads(&cache, 0..200, 1000)), [200, 0]);
         let loads: u32 = (0..5).map(|_| count_loads(&cache, 0..220, 1000)).sum();
@@ -228,7 +228,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_used_now_replaces_what_was_used_before() {
+    fn recently_used_values_evict_older_ones() {
         for (old_count, old_bytes) in [(400, 1000), (4, 97_000)] {
             let cache = Cache::new(400_000);
             for _ in 0..3 {

@@ -136,7 +136,7 @@ mod tests {
     const IN_2099: Millis = 4_080_000_000_000;
 
     #[test]
-    fn a_jump_that_no_running_machine_makes_is_not_believed() {
+    fn an_implausible_clock_jump_is_not_trusted() {
         let mut conn = Connection::open("sqlite::memory:").unwrap();
         migrate(&mut conn).unwrap();
         let mut rng = ChaCha20Rng::from_seed([5; 32]);

@@ -187,7 +187,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_login_is_folded_and_has_no_disguise() {
+    fn a_login_is_lowercased_and_deceptive_characters_are_refused() {
         assert_eq!(login(" Wang.Ming ").unwrap(), "wang.ming");
         assert_eq!(login("王书记").unwrap(), "王书记");
         for (text, reason) in [
@@ -203,7 +203,7 @@ mod tests {
     }
 
     #[test]
-    fn phones_are_one_mobile_number() {
+    fn a_phone_field_accepts_exactly_one_mobile_number() {
         for valid in
             ["+86 138-0431-2345", "8613804312345", "008613804312345", "１３８０４３１２３４５"]
         {

@@ -298,7 +298,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_secret_is_refused() {
+    fn weak_or_malformed_secrets_are_refused() {
         let text = text();
         let demo = STANDARD.encode(demo_key("vault").as_slice());
         let zero = STANDARD.encode([0; 32]);

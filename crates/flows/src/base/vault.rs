@@ -268,7 +268,7 @@ mod tests {
     }
 
     #[test]
-    fn a_value_opens_in_its_place_only() {
+    fn a_value_cannot_be_decrypted_in_another_location() {
         let vault = vault();
         let sealed = vault.seal(&mut rng(), PLACE, b"13804312345").unwrap();
         assert!(!sealed.contains("138"));
@@ -294,7 +294,7 @@ mod tests {
     }
 
     #[test]
-    fn hostile_values_do_not_open() {
+    fn tampered_values_fail_to_decrypt() {
         let vault = vault();
         let sealed = vault.seal(&mut rng(), PLACE, b"x").unwrap();
         for (name, text) in [
@@ -311,7 +311,7 @@ mod tests {
     }
 
     #[test]
-    fn a_new_key_seals_and_the_old_one_still_opens() {
+    fn a_new_key_encrypts_while_the_old_key_still_decrypts() {
         let old_text = generate(&mut rng(), "k1", false);
         let old = Vault::new(&Secrets::read(&old_text).unwrap()).unwrap();
         let sealed = old.seal(&mut rng(), PLACE, b"x").unwrap();
@@ -333,7 +333,7 @@ mod tests {
     }
 
     #[test]
-    fn an_id_number_is_found_again_in_its_community_only() {
+    fn an_id_number_digest_matches_only_within_its_community() {
         let vault = vault();
         let stored = vault.digest_id_number("c1", "22010419500101123x");
         assert_eq!(stored, vault.digest_id_number("c1", " 22010419500101123X "));

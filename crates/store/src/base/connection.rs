@@ -181,7 +181,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_sqlite_acknowledged_is_on_the_disk() {
+    fn sqlite_runs_with_full_synchronous_writes() {
         use diesel::{QueryableByName, RunQueryDsl as _};
         #[derive(QueryableByName)]
         struct Pragma {
@@ -216,7 +216,7 @@ mod tests {
     }
 
     #[test]
-    fn the_scheme_decides_which_engine() {
+    fn the_url_scheme_selects_the_engine() {
         assert_eq!(sqlite_path("sqlite:a/b.db"), Some("a/b.db"));
         assert_eq!(sqlite_path("sqlite:///a/b.db"), Some("/a/b.db"));
         assert!(is_postgres("postgresql://x") && is_postgres("postgres://x"));

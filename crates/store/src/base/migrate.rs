@@ -207,7 +207,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_file_of_the_folder_is_known() {
+    fn every_migration_file_is_registered() {
         let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/migrations");
         let mut files: Vec<String> = std::fs::read_dir(folder)
             .unwrap()
@@ -220,7 +220,7 @@ mod tests {
     }
 
     #[test]
-    fn objections_outlive_the_table_that_knew_four_kinds() {
+    fn objections_survive_the_migration_that_adds_a_kind() {
         let mut conn = Connection::open("sqlite::memory:").unwrap();
         for (_, _, text) in MIGRATIONS.iter().filter(|(number, ..)| *number < 14) {
             conn.batch_execute(text).unwrap();
@@ -255,7 +255,7 @@ mod tests {
     }
 
     #[test]
-    fn invitations_outlive_the_table_that_knew_no_property_company() {
+    fn invitations_survive_the_migration_that_adds_the_property_company() {
         let mut conn = Connection::open("sqlite::memory:").unwrap();
         for (number, _, text) in MIGRATIONS {
             if *number == 53 {
@@ -288,7 +288,7 @@ mod tests {
     }
 
     #[test]
-    fn a_database_opens_that_was_migrated_with_windows_line_ends() {
+    fn a_database_migrated_with_windows_line_endings_still_opens() {
         let mut conn = Connection::open("sqlite::memory:").unwrap();
         migrate(&mut conn).unwrap();
         let stored = text_digest(

@@ -7,7 +7,7 @@ use super::{ROLES, Route, Who, World, code, request_as, routes};
 use crate::stories;
 use crate::support::server::{Person, Server};
 
-fn an_object_of_another_community_is_not_in_the_own_one(server: &Server) {
+fn an_object_is_not_found_through_another_communitys_path(server: &Server) {
     let world = World::new(server);
     let operator = &world.people["operator"];
     let mut theirs: BTreeMap<&str, Person<'_>> = BTreeMap::new();
@@ -40,4 +40,4 @@ fn an_object_of_another_community_is_not_in_the_own_one(server: &Server) {
     assert!(asked > 60, "{asked}");
 }
 
-stories!(an_object_of_another_community_is_not_in_the_own_one);
+stories!(an_object_is_not_found_through_another_communitys_path);

@@ -170,7 +170,7 @@ pub(super) const TABLE: &[Known] = &[
 
 /// In an estate with a roll, polls, claims and nominations, it asks every route that needs a
 /// session.
-fn the_property_company_tries_to_see_owners(server: &Server) {
+fn the_property_company_cannot_see_owners_through_any_route(server: &Server) {
     let world = World::new(server);
     let Issues { raised, company, .. } = &world.issues;
     let ask_estate = || {
@@ -239,4 +239,4 @@ fn the_property_company_tries_to_see_owners(server: &Server) {
     }
 }
 
-stories!(the_property_company_tries_to_see_owners);
+stories!(the_property_company_cannot_see_owners_through_any_route);

@@ -26,7 +26,7 @@ fn beyond(schema: &Value) -> Vec<String> {
     values
 }
 
-fn what_the_document_says_of_addresses_is_held(server: &Server) {
+fn documented_limits_on_url_parameters_are_enforced(server: &Server) {
     let world = World::new(server);
     let document = document();
     let described = operations(&document);
@@ -77,4 +77,4 @@ fn what_the_document_says_of_addresses_is_held(server: &Server) {
     assert!(asked > 100, "{asked}");
 }
 
-stories!(what_the_document_says_of_addresses_is_held);
+stories!(documented_limits_on_url_parameters_are_enforced);

@@ -51,7 +51,7 @@ pub(super) fn listed(open: &Open<'_>, voter: &Voter) -> Value {
         .clone()
 }
 
-fn whoever_delivered_a_slip_confirms_nobody_with_it(server: &Server) {
+fn whoever_delivered_a_slip_cannot_confirm_its_voter(server: &Server) {
     let open = Open::new(server, 2);
     let teller = || open.poll.appoints("teller");
     let first = teller();
@@ -115,7 +115,7 @@ fn whoever_delivered_a_slip_confirms_nobody_with_it(server: &Server) {
     assert!(server.asked().iter().all(|path| !path.contains(&voter.serial)));
 }
 
-fn another_slip_has_the_same_credential_and_the_same_hands(server: &Server) {
+fn a_replacement_slip_keeps_the_credential_and_the_delivery_history(server: &Server) {
     let open = Open::new(server, 2);
     let [early, late] = [(); 2].map(|()| open.poll.appoints("teller"));
     let voter = &open.voters[0];
@@ -171,7 +171,7 @@ fn another_slip_has_the_same_credential_and_the_same_hands(server: &Server) {
     open.attest(&open.poll.appoints("teller"), &again, &page.pairing).ok(204);
 }
 
-fn who_has_a_slip_and_who_waits_for_one_is_known_by_stair(server: &Server) {
+fn delivered_and_pending_slips_are_counted_by_stairwell(server: &Server) {
     let open = Open::new(server, 4);
     let chair = &open.poll.chair;
     let canvasser = open.poll.appoints("canvasser");
@@ -249,7 +249,7 @@ fn who_has_a_slip_and_who_waits_for_one_is_known_by_stair(server: &Server) {
 }
 
 stories!(
-    whoever_delivered_a_slip_confirms_nobody_with_it,
-    another_slip_has_the_same_credential_and_the_same_hands,
-    who_has_a_slip_and_who_waits_for_one_is_known_by_stair
+    whoever_delivered_a_slip_cannot_confirm_its_voter,
+    a_replacement_slip_keeps_the_credential_and_the_delivery_history,
+    delivered_and_pending_slips_are_counted_by_stairwell
 );

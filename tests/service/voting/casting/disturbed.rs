@@ -78,7 +78,7 @@ fn on_a_full_disk_no_ballot_is_taken_and_none_is_lost() {
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn a_database_that_restarts_is_waited_for() {
+fn casting_resumes_after_a_database_restart() {
     let database = Database::new();
     let server = Server::of_the_program(Some(database));
     let open = Open::new(&server, 24);
@@ -113,7 +113,7 @@ fn a_database_that_restarts_is_waited_for() {
     all_is_well(&open, &ready, &acknowledged);
 }
 
-fn a_clock_that_jumps_past_the_end_lets_nobody_in(server: &Server) {
+fn casting_is_refused_when_the_clock_jumps_past_the_end(server: &Server) {
     let mut open = Open::new(server, 3);
     let ready = ready(&open);
     let cast = |open: &Open<'_>, at: usize| {
@@ -190,7 +190,7 @@ fn slow_clients_hold_nobody_up(server: &Server) {
 }
 
 stories!(
-    a_clock_that_jumps_past_the_end_lets_nobody_in,
+    casting_is_refused_when_the_clock_jumps_past_the_end,
     a_ballot_that_is_sent_several_times_at_once_counts_once_and_holds_nobody_up,
     slow_clients_hold_nobody_up
 );

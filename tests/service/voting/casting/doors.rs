@@ -66,7 +66,7 @@ fn wait_days<'s>(open: &mut Open<'s>, server: &'s Server, days: u32) {
     open.poll.wait(server, days * DAY);
 }
 
-fn a_wish_at_a_door_is_a_task_until_it_is_met(server: &Server) {
+fn a_request_made_at_the_door_is_a_task_until_it_is_fulfilled(server: &Server) {
     let desk = Desk::new(server, 3, &[], 1);
     let open = &desk.open;
     let count_wishes = || {
@@ -319,7 +319,7 @@ fn reminders_go_to_those_who_asked_and_in_a_stair_to_those_who_have_not_voted(se
 }
 
 stories!(
-    a_wish_at_a_door_is_a_task_until_it_is_met,
+    a_request_made_at_the_door_is_a_task_until_it_is_fulfilled,
     a_slip_that_two_phones_report_is_delivered_once,
     a_right_ends_with_its_role,
     the_register_has_recipients_attempts_and_the_public_notice,

@@ -96,7 +96,7 @@ fn lock_log(open: &Open<'_>) -> Box<dyn SimpleConnection> {
 }
 
 #[test]
-fn a_poll_is_loaded_once_and_the_least_used_makes_room() {
+fn a_poll_is_loaded_once_and_the_least_used_is_evicted() {
     let server = Server::on_sqlite();
     let polls = open_polls(&server, 4, 3);
     let ask = |server: &Server, poll: usize| {
@@ -232,7 +232,7 @@ fn cast_together(
     })
 }
 
-fn polls_share_a_commit_but_no_fault_or_lock(server: &Server) {
+fn polls_share_a_commit_without_sharing_failures_or_locks(server: &Server) {
     let is_sqlite = server.database().starts_with("sqlite:");
     let polls = open_polls(server, 4, 3);
     let ballots: Vec<_> = polls.iter().map(ready).collect();
@@ -283,19 +283,19 @@ fn polls_share_a_commit_but_no_fault_or_lock(server: &Server) {
 
 #[test]
 fn on_sqlite_polls_share_a_commit_but_no_fault() {
-    polls_share_a_commit_but_no_fault_or_lock(&Server::on_sqlite());
+    polls_share_a_commit_without_sharing_failures_or_locks(&Server::on_sqlite());
 }
 
 #[test]
 #[ignore = "needs PostgreSQL"]
 fn on_postgres_polls_share_a_commit_but_no_fault_or_lock() {
     let server = Server::on_postgres();
-    polls_share_a_commit_but_no_fault_or_lock(&server);
+    polls_share_a_commit_without_sharing_failures_or_locks(&server);
 }
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn on_postgres_a_locked_poll_holds_no_other_and_a_lone_ballot_takes_few_statements() {
+fn on_postgres_a_locked_poll_blocks_no_other_and_a_single_ballot_needs_few_statements() {
     let server = Server::on_postgres();
     let polls = open_polls(&server, 2, 24);
     let locked = &polls[0];

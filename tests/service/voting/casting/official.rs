@@ -71,7 +71,7 @@ fn unsure(server: &Server) -> Announced<'_> {
     Announced::of(server, chair, community, &version, 0, &items, &[])
 }
 
-fn an_owner_votes_who_was_seen_by_a_real_name_service(server: &Server) {
+fn an_owner_verified_by_a_real_name_service_can_vote(server: &Server) {
     let open = Open::new(server, 4);
     let voter = of_room(&open, "1-1-101");
     assert_eq!(levels(&open, voter), json!(["sms", "witness", "official"]));
@@ -124,7 +124,7 @@ fn an_owner_votes_who_was_seen_by_a_real_name_service(server: &Server) {
     }
 }
 
-fn only_the_real_name_service_says_whom_it_saw(server: &Server) {
+fn only_the_real_name_service_can_report_a_verification(server: &Server) {
     let open = Open::new(server, 2);
     let voter = of_room(&open, "1-1-101");
     let page = open.page(voter);
@@ -195,7 +195,7 @@ fn without_a_real_name_service_nobody_is_sent_to_one(server: &Server) {
     refers(&open, &open.page(voter)).problem(409, "level_not_allowed");
 }
 
-fn where_the_rule_set_does_not_take_it_nobody_is_sent_there(server: &Server) {
+fn real_name_verification_is_not_offered_if_the_rules_exclude_it(server: &Server) {
     let changes = [json!({
         "key": "identity_level",
         "value": ["witness"],
@@ -210,7 +210,7 @@ fn where_the_rule_set_does_not_take_it_nobody_is_sent_there(server: &Server) {
     refers(&open, &open.page(voter)).problem(409, "level_not_allowed");
 }
 
-fn references_are_given_twenty_times_a_day_and_end_with_their_slip(server: &Server) {
+fn references_are_limited_to_twenty_a_day_and_expire_with_their_slip(server: &Server) {
     let open = Open::new(server, 2);
     let voter = of_room(&open, "1-1-101");
     let page = open.page(voter);
@@ -287,7 +287,7 @@ fn companies_and_the_developer_are_confirmed_by_a_witness_and_a_couple_by_either
     assert_eq!(open.renew(two, &page).ok(200)["level"], "official");
 }
 
-fn who_has_no_number_on_the_roll_is_not_sent_there_nor_a_company_under_somebody_s_card(
+fn real_name_verification_is_not_offered_to_companies_or_owners_without_an_id_number(
     server: &Server,
 ) {
     let open = Open::of(server, unsure(server));
@@ -301,17 +301,17 @@ fn who_has_no_number_on_the_roll_is_not_sent_there_nor_a_company_under_somebody_
 }
 
 stories!(
-    an_owner_votes_who_was_seen_by_a_real_name_service,
-    only_the_real_name_service_says_whom_it_saw,
+    an_owner_verified_by_a_real_name_service_can_vote,
+    only_the_real_name_service_can_report_a_verification,
     without_a_real_name_service_nobody_is_sent_to_one,
-    where_the_rule_set_does_not_take_it_nobody_is_sent_there,
-    references_are_given_twenty_times_a_day_and_end_with_their_slip,
+    real_name_verification_is_not_offered_if_the_rules_exclude_it,
+    references_are_limited_to_twenty_a_day_and_expire_with_their_slip,
     companies_and_the_developer_are_confirmed_by_a_witness_and_a_couple_by_either,
-    who_has_no_number_on_the_roll_is_not_sent_there_nor_a_company_under_somebody_s_card
+    real_name_verification_is_not_offered_to_companies_or_owners_without_an_id_number
 );
 
 #[test]
-fn nothing_of_the_person_is_in_the_log_in_figures_in_an_address_or_in_the_database() {
+fn no_identity_data_leaks_into_logs_metrics_urls_or_the_database() {
     let server = Server::of_the_program_with(None, &["--identity-url", REAL_NAMES]);
     let open = Open::new(&server, 2);
     let voter = of_room(&open, "1-1-101");

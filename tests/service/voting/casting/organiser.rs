@@ -40,7 +40,7 @@ pub(super) fn puts_own_phone(open: &Open<'_>, room: &str, name: &str) {
         .ok(200);
 }
 
-fn a_phone_that_is_corrected_while_people_vote_opens_no_vote(server: &Server) {
+fn a_phone_number_corrected_during_voting_gets_no_voting_code(server: &Server) {
     let open = Open::new(server, 4);
     // One whose phone the roll had, and one without.
     let with = of_room(&open, "1-1-101");
@@ -65,7 +65,7 @@ fn a_phone_that_is_corrected_while_people_vote_opens_no_vote(server: &Server) {
     is_told_of(server, OWN, "ballot_received");
 }
 
-fn whose_ballot_is_taken_out_is_told_by_the_service(server: &Server) {
+fn a_voter_is_notified_when_their_ballot_is_voided(server: &Server) {
     let open = Open::new(server, 2);
     let voter = of_room(&open, "1-1-101");
     let teller = open.poll.appoints("teller");
@@ -126,7 +126,7 @@ fn whoever_printed_slips_that_somebody_else_issued_does_not_attest_either(server
     open.attest(&open.poll.appoints("teller"), voter, &page.pairing).ok(204);
 }
 
-fn a_canvasser_works_in_the_own_buildings_however_they_are_written(server: &Server) {
+fn a_canvassers_buildings_match_in_any_spelling(server: &Server) {
     let open = Open::new(server, 4);
     let chair = &open.poll.chair;
     let canvasser = open.poll.appoints("canvasser");
@@ -156,9 +156,9 @@ fn a_canvasser_works_in_the_own_buildings_however_they_are_written(server: &Serv
 }
 
 stories!(
-    a_phone_that_is_corrected_while_people_vote_opens_no_vote,
-    whose_ballot_is_taken_out_is_told_by_the_service,
+    a_phone_number_corrected_during_voting_gets_no_voting_code,
+    a_voter_is_notified_when_their_ballot_is_voided,
     whoever_prints_the_slips_does_not_attest_as_well,
     whoever_printed_slips_that_somebody_else_issued_does_not_attest_either,
-    a_canvasser_works_in_the_own_buildings_however_they_are_written
+    a_canvassers_buildings_match_in_any_spelling
 );

@@ -239,7 +239,7 @@ fn an_owner_far_away_votes_with_a_slip_by_message(server: &Server) {
     }
 }
 
-fn the_serial_of_a_printed_slip_gets_the_answer_of_one_that_nobody_has(server: &Server) {
+fn a_printed_slips_serial_gets_the_same_response_as_an_unknown_one(server: &Server) {
     let open = Open::new(server, 4);
     let voter = of_room(&open, "1-1-101");
     let nobody = said(&asks(server, "0000-0000"));
@@ -455,7 +455,7 @@ fn where_an_authority_makes_the_credentials_it_sends_the_slips(server: &Server) 
 
 stories!(
     an_owner_far_away_votes_with_a_slip_by_message,
-    the_serial_of_a_printed_slip_gets_the_answer_of_one_that_nobody_has,
+    a_printed_slips_serial_gets_the_same_response_as_an_unknown_one,
     a_slip_is_sent_to_the_phone_of_the_frozen_list_and_to_no_other,
     an_owner_whose_id_number_is_not_on_the_roll_gets_the_slip_on_paper,
     guessing_ends_soon,
@@ -479,7 +479,7 @@ fn an_address_guesses_serials_a_few_times_a_minute() {
 }
 
 #[test]
-fn nothing_of_it_is_in_the_log_in_figures_in_an_address_or_in_the_database() {
+fn no_sms_slip_data_leaks_into_logs_metrics_urls_or_the_database() {
     let server = Server::of_the_program(None);
     let open = Open::new(&server, 2);
     let voter = of_room(&open, "1-1-101");

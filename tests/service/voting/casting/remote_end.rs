@@ -58,7 +58,7 @@ fn traces(server: &Server) -> [i64; 4] {
     ["releases", "cast_sessions", "codes", waiting].map(|rows| count(server, rows))
 }
 
-fn who_was_sent_a_slip_is_told_that_it_is_void(server: &Server) {
+fn the_recipient_of_an_sms_slip_is_notified_when_it_is_voided(server: &Server) {
     let open = Open::new(server, 4);
     let far = of_room(&open, "1-1-101").number;
     let near = of_room(&open, "1-1-102").number;
@@ -99,7 +99,7 @@ fn who_was_sent_a_slip_is_told_that_it_is_void(server: &Server) {
     assert!(!audit.contains(&third) && !audit.contains(PHONE), "{audit}");
 }
 
-fn nobody_is_woken_by_a_slip_that_is_void_and_what_still_waits_is_held_back(server: &Server) {
+fn voiding_a_slip_at_night_sends_nothing_until_morning_and_drops_the_queued_slip(server: &Server) {
     let open = Open::new(server, 4);
     let far = of_room(&open, "1-1-101").number;
     // Sent in the night and voided in the night: nobody ever heard of it.
@@ -132,7 +132,7 @@ fn nobody_is_woken_by_a_slip_that_is_void_and_what_still_waits_is_held_back(serv
     );
 }
 
-fn a_slip_whose_message_failed_is_no_slip_that_was_sent(server: &Server) {
+fn a_slip_whose_message_failed_is_marked_as_not_sent(server: &Server) {
     let open = Open::new(server, 4);
     let far = of_room(&open, "1-1-101").number;
     let chair = by_day(server, &open.poll.chair);
@@ -198,7 +198,7 @@ fn a_poll_that_is_called_off_sends_no_slip_in_the_morning(server: &Server) {
     assert_eq!((kept(server), traces(server)), (0, [0; 4]));
 }
 
-fn nothing_that_opens_a_vote_is_kept_once_the_poll_is_final(server: &Server) {
+fn voting_secrets_are_erased_once_the_poll_is_final(server: &Server) {
     let mut open = Open::new(server, 4);
     let number = of_room(&open, "1-1-101").number;
     let chair = by_day(server, &open.poll.chair);
@@ -248,12 +248,12 @@ fn nothing_that_opens_a_vote_is_kept_once_the_poll_is_final(server: &Server) {
 }
 
 stories!(
-    who_was_sent_a_slip_is_told_that_it_is_void,
-    nobody_is_woken_by_a_slip_that_is_void_and_what_still_waits_is_held_back,
-    a_slip_whose_message_failed_is_no_slip_that_was_sent,
+    the_recipient_of_an_sms_slip_is_notified_when_it_is_voided,
+    voiding_a_slip_at_night_sends_nothing_until_morning_and_drops_the_queued_slip,
+    a_slip_whose_message_failed_is_marked_as_not_sent,
     a_slip_that_would_come_after_the_end_is_not_sent_and_the_one_before_stays_good,
     a_poll_that_is_called_off_sends_no_slip_in_the_morning,
-    nothing_that_opens_a_vote_is_kept_once_the_poll_is_final
+    voting_secrets_are_erased_once_the_poll_is_final
 );
 
 fn prints_nothing(open: &Open<'_>, number: i64) {

@@ -172,7 +172,7 @@ fn a_visit_meets_a_request_until_it_is_taken_back(server: &Server) {
     assert_eq!(states(&open), ["expired", "expired"]);
 }
 
-fn paper_in_the_last_hour_is_due_at_the_end_and_only_its_owner_learns_when_it_was_issued(
+fn a_last_hour_paper_request_is_due_at_closing_and_only_its_owner_sees_the_issue_time(
     server: &Server,
 ) {
     let mut open = Open::new(server, 2);
@@ -296,7 +296,7 @@ fn only_what_a_poll_allows_is_offered(server: &Server) {
 stories!(
     a_lost_slip_is_followed_from_the_request_to_the_door,
     a_visit_meets_a_request_until_it_is_taken_back,
-    paper_in_the_last_hour_is_due_at_the_end_and_only_its_owner_learns_when_it_was_issued,
+    a_last_hour_paper_request_is_due_at_closing_and_only_its_owner_sees_the_issue_time,
     a_vote_changes_neither_the_state_of_a_request_nor_the_doors,
     an_owner_who_is_away_leaves_a_number_that_is_kept_until_the_result_is_final,
     only_what_a_poll_allows_is_offered

@@ -8,7 +8,7 @@ use super::world::Open;
 use crate::support::server::{PASSWORD, Server, program};
 
 #[test]
-fn a_restored_copy_takes_ballots_again_when_it_is_shown_to_be_whole() {
+fn a_restored_copy_accepts_ballots_once_it_is_proved_complete() {
     let server = Server::of_the_program(None);
     let (path, waited, casts, copy, [oldest, early, late], receipt, chair) = {
         let open = Open::new(&server, 4);
@@ -154,7 +154,7 @@ fn a_restored_copy_takes_ballots_again_when_it_is_shown_to_be_whole() {
 
 /// Two polls, of which one got a ballot after the copy was made.
 #[test]
-fn a_poll_that_lost_nothing_goes_on_at_once_and_one_that_lost_a_vote_says_so_for_ever() {
+fn an_intact_poll_resumes_immediately_and_a_lost_ballot_is_recorded_permanently() {
     let server = Server::of_the_program(None);
     let file = |name: &str| server.folder().join(name);
     let save = |name: &str, path: &str| std::fs::write(file(name), server.get(path).text).unwrap();

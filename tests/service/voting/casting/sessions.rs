@@ -120,7 +120,7 @@ fn whoever_works_for_the_property_company_confirms_nobody(server: &Server) {
     open.attest(&teller, voter, &page.pairing).ok(204);
 }
 
-fn nobody_is_confirmed_any_more_for_a_vote_that_was_called_off(server: &Server) {
+fn voters_cannot_be_confirmed_in_a_cancelled_poll(server: &Server) {
     let open = Open::new(server, 2);
     let teller = open.poll.appoints("teller");
     let page = open.page(&open.voters[0]);
@@ -133,7 +133,7 @@ fn nobody_is_confirmed_any_more_for_a_vote_that_was_called_off(server: &Server) 
         .problem(409, "poll_cancelled");
 }
 
-fn whoever_comes_again_is_told_what_counts_and_what_is_in_the_way(server: &Server) {
+fn a_returning_voter_sees_which_ballot_counts_and_why_they_cannot_vote_again(server: &Server) {
     let open = Open::new(server, 2);
     let teller = open.poll.appoints("teller");
     let voter = &open.voters[0];
@@ -150,7 +150,7 @@ fn whoever_comes_again_is_told_what_counts_and_what_is_in_the_way(server: &Serve
     assert!(other.get("counts").is_none() && other.get("hindrance").is_none(), "{other}");
 }
 
-fn whoever_did_not_vote_objects_to_the_ballot_that_counts(server: &Server) {
+fn an_owner_can_object_to_a_ballot_that_they_did_not_cast(server: &Server) {
     let open = Open::new(server, 2);
     let teller = open.poll.appoints("teller");
     open.cast(&open.token(&teller, &open.voters[0]), &open.ballot(&open.voters[0], 0, 1), None)
@@ -190,7 +190,7 @@ fn whoever_did_not_vote_objects_to_the_ballot_that_counts(server: &Server) {
     );
 }
 
-fn a_slip_that_was_replaced_is_said_to_be_so(server: &Server) {
+fn a_replaced_slip_is_reported_as_replaced(server: &Server) {
     let open = Open::new(server, 2);
     let teller = open.poll.appoints("teller");
     let voter = &open.voters[0];
@@ -317,9 +317,9 @@ stories!(
     an_objection_to_a_ballot_can_be_added_to_but_not_withdrawn,
     a_session_needs_the_credential_the_serial_and_a_witness,
     whoever_works_for_the_property_company_confirms_nobody,
-    nobody_is_confirmed_any_more_for_a_vote_that_was_called_off,
-    whoever_comes_again_is_told_what_counts_and_what_is_in_the_way,
-    whoever_did_not_vote_objects_to_the_ballot_that_counts,
-    a_slip_that_was_replaced_is_said_to_be_so,
+    voters_cannot_be_confirmed_in_a_cancelled_poll,
+    a_returning_voter_sees_which_ballot_counts_and_why_they_cannot_vote_again,
+    an_owner_can_object_to_a_ballot_that_they_did_not_cast,
+    a_replaced_slip_is_reported_as_replaced,
     a_slip_that_was_voided_opens_nothing_until_there_is_another
 );

@@ -165,7 +165,7 @@ fn hears(said: &mut BufReader<ChildStderr>, words: &str) -> String {
 }
 
 #[test]
-fn who_has_no_phone_on_the_roll_is_led_to_the_staff_by_the_command_line_too() {
+fn the_command_line_refers_a_voter_without_a_phone_to_the_staff() {
     let server = Server::on_sqlite();
     let open = Open::new(&server, 2);
     let teller = open.poll.appoints("teller");
@@ -178,7 +178,7 @@ fn who_has_no_phone_on_the_roll_is_led_to_the_staff_by_the_command_line_too() {
 }
 
 #[test]
-fn a_real_name_service_confirms_who_votes_from_the_command_line() {
+fn a_command_line_voter_can_be_verified_by_a_real_name_service() {
     let server = Server::on_sqlite();
     let open = Open::new(&server, 2);
     let voter = of_room(&open, "1-1-101");
@@ -292,7 +292,7 @@ fn message(stream: &mut BufReader<TcpStream>) -> Vec<u8> {
 }
 
 #[test]
-fn who_cast_gets_the_receipt_again_after_a_broken_line_and_after_a_kill() {
+fn the_receipt_is_recovered_after_a_dropped_connection_or_a_killed_process() {
     let server = Server::on_sqlite();
     let open = Open::new(&server, 2);
     let teller = open.poll.appoints("teller");

@@ -52,7 +52,7 @@ impl Desk<'_> {
     }
 }
 
-fn cap_ban_and_term_hold_for_proxies(server: &Server) {
+fn proxy_limits_exclusions_and_expiry_are_enforced(server: &Server) {
     let desk = Desk::new(
         server,
         5,
@@ -123,7 +123,7 @@ fn cap_ban_and_term_hold_for_proxies(server: &Server) {
         .problem(403, "forbidden");
 }
 
-fn the_record_has_each_mandate_as_what_it_is(server: &Server) {
+fn the_record_distinguishes_each_kind_of_authorisation(server: &Server) {
     let mut desk = Desk::asking(server, 5, &json!([matter("选聘"), matter("续聘")]), &[], 3);
     let help =
         json!({ "kind": "help", "witnesses": ["见证甲", "见证乙"], "property_staff": false });
@@ -183,4 +183,7 @@ fn the_record_has_each_mandate_as_what_it_is(server: &Server) {
     assert!(text.contains("（各项空白票、无效票另一种算法的对照，见公开页。）"), "{text}");
 }
 
-stories!(cap_ban_and_term_hold_for_proxies, the_record_has_each_mandate_as_what_it_is);
+stories!(
+    proxy_limits_exclusions_and_expiry_are_enforced,
+    the_record_distinguishes_each_kind_of_authorisation
+);

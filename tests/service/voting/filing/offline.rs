@@ -257,7 +257,7 @@ fn a_poll_can_be_cancelled_while_it_waits_for_envelopes(server: &Server) {
     desk.open.record(RecordStage::Cancelled);
 }
 
-fn the_minutes_leave_out_no_envelope_and_promise_no_secret_of_a_single_ballot(server: &Server) {
+fn the_minutes_list_every_envelope_and_do_not_promise_secrecy_for_a_lone_ballot(server: &Server) {
     let mut desk = Desk::new(server, 4, &[], 3);
     let [early, late] = [0, 1].map(|voter| desk.gives_for_box(voter));
     desk.takes(&early, "sound").ok(200);
@@ -285,7 +285,7 @@ fn the_minutes_leave_out_no_envelope_and_promise_no_secret_of_a_single_ballot(se
 }
 
 stories!(
-    the_minutes_leave_out_no_envelope_and_promise_no_secret_of_a_single_ballot,
+    the_minutes_list_every_envelope_and_do_not_promise_secrecy_for_a_lone_ballot,
     an_envelope_counts_if_two_confirm_that_its_box_was_sealed_in_time,
     the_count_waits_for_no_box_when_every_paper_is_back,
     an_envelope_that_came_in_time_counts_when_two_enter_it_later,

@@ -81,7 +81,7 @@ fn in_the_log(open: &Open<'_>, index: &Value, text: &str) {
     );
 }
 
-fn a_lot_that_anybody_repeats_decides_between_equal_votes(server: &Server) {
+fn a_reproducible_lot_breaks_a_tie(server: &Server) {
     let mut open = tied(server);
     let result = open.result();
     let tie = &result["certified"]["items"][0]["readings"]["by_rule"]["ties"][0];
@@ -173,4 +173,4 @@ fn a_lot_that_anybody_repeats_decides_between_equal_votes(server: &Server) {
         .problem(403, "forbidden");
 }
 
-stories!(a_lot_that_anybody_repeats_decides_between_equal_votes);
+stories!(a_reproducible_lot_breaks_a_tie);

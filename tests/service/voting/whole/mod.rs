@@ -147,7 +147,7 @@ fn hang_out(server: &Server, open: &Open<'_>, took_part: &[&Owner]) {
     assert_eq!(last["voters"]["items"][0]["area_centi_m2"], SIXTEEN.2, "{last}");
 }
 
-fn from_a_messy_file_to_a_result_that_stands(server: &Server) {
+fn an_election_runs_from_a_messy_roll_file_to_a_final_result(server: &Server) {
     let estate = Estate::new(server);
     let version = json!(estate.version);
     let (poll, candidates) = announced(server, estate, &[]);
@@ -296,4 +296,4 @@ fn from_a_messy_file_to_a_result_that_stands(server: &Server) {
     leaves_nothing(server, &voting.open.poll.community);
 }
 
-stories!(from_a_messy_file_to_a_result_that_stands);
+stories!(an_election_runs_from_a_messy_roll_file_to_a_final_result);

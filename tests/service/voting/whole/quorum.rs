@@ -137,7 +137,7 @@ fn said(item: &Value) -> Vec<&str> {
         .collect()
 }
 
-fn too_few_came_until_the_hour_and_enough_after_it_was_put_off(server: &Server) {
+fn the_quorum_is_reached_after_an_extension(server: &Server) {
     // 82 + 83 + 84 + 85 m².
     let item = counted(server, [2, 3], 4, 5);
     let reading = &item["readings"]["by_rule"];
@@ -152,7 +152,7 @@ fn too_few_came_until_the_hour_and_enough_after_it_was_put_off(server: &Server) 
     );
 }
 
-fn too_few_came_though_it_was_put_off_and_the_result_says_which_share_is_missing(server: &Server) {
+fn the_result_names_the_threshold_that_was_missed_despite_an_extension(server: &Server) {
     // 80 + 81 + 82 + 83 m²: enough people, and 4 m² too little.
     let item = counted(server, [0, 1], 2, 3);
     let reading = &item["readings"]["by_rule"];
@@ -172,6 +172,6 @@ fn too_few_came_though_it_was_put_off_and_the_result_says_which_share_is_missing
 }
 
 stories!(
-    too_few_came_until_the_hour_and_enough_after_it_was_put_off,
-    too_few_came_though_it_was_put_off_and_the_result_says_which_share_is_missing
+    the_quorum_is_reached_after_an_extension,
+    the_result_names_the_threshold_that_was_missed_despite_an_extension
 );

@@ -19,7 +19,7 @@ fn strikes(chair: &Person<'_>, poll: &str, place: usize, body: &Value) -> Answer
     chair.post(&format!("{poll}/candidates/{place}/strike"), body)
 }
 
-fn whoever_is_struck_off_gets_no_seat_and_the_next_follows(server: &Server) {
+fn a_disqualified_candidates_seat_goes_to_the_next_in_line(server: &Server) {
     let (poll, candidates) = announced(server, Estate::new(server), &[]);
     let place = |name: &str| candidates.iter().position(|known| known == name).unwrap();
     // Before the voting: by name, so that nobody is struck off by mistake, and with a reason.
@@ -179,4 +179,4 @@ fn check_election_is_repeated(server: &Server, open: &Open<'_>) {
     assert!(is_asked());
 }
 
-stories!(whoever_is_struck_off_gets_no_seat_and_the_next_follows);
+stories!(a_disqualified_candidates_seat_goes_to_the_next_in_line);

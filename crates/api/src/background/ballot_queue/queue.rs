@@ -200,7 +200,7 @@ mod tests {
     }
 
     #[test]
-    fn a_reserved_poll_waits_for_its_consumer_also_when_the_queue_closes() {
+    fn a_reserved_poll_waits_for_its_consumer_even_after_the_queue_closes() {
         let queue = queue_of(&[1, 3]);
         let take = || queue.take_poll(9).map(|(_, items)| items);
         let (reservation, items) = queue.take_poll(1).unwrap();
@@ -217,7 +217,7 @@ mod tests {
     }
 
     #[test]
-    fn gathering_ends_when_enough_have_come_or_the_delay_is_over() {
+    fn a_batch_is_taken_once_it_is_large_enough_or_the_delay_has_passed() {
         let queue = Queue::new(5);
         let gather = |max_delay: Duration, meanwhile: &(dyn Fn() + Sync)| {
             queue.push("a", 1).unwrap();

@@ -138,7 +138,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_status_means_that_the_message_is_there_refused_or_sent_again() {
+    fn each_status_is_classified_as_accepted_refused_or_retryable() {
         let classify = |status: u16| {
             classify_response(StatusCode::from_u16(status).unwrap(), &HeaderMap::new())
         };
@@ -154,7 +154,7 @@ mod tests {
     }
 
     #[test]
-    fn the_gateway_says_when_it_can_be_asked_again() {
+    fn the_retry_after_header_sets_the_pause() {
         for (value, pause) in [
             ("90", 90_000),
             (" 5 ", 5_000),

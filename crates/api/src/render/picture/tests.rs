@@ -79,7 +79,7 @@ fn is_red(picture: &RgbImage, x: u32, y: u32) -> bool {
 }
 
 #[test]
-fn where_and_with_what_it_was_taken_is_gone_and_it_stands_upright() {
+fn metadata_is_removed_and_the_photo_is_rotated_upright() {
     let photo = with_exif(&jpeg(&two_colours(80, 40)), 6);
     assert!(
         contains(&photo, b"GPS:43.8868")
@@ -97,7 +97,7 @@ fn where_and_with_what_it_was_taken_is_gone_and_it_stands_upright() {
 }
 
 #[test]
-fn a_second_file_inside_is_gone() {
+fn an_embedded_file_is_removed() {
     let mut polyglot = jpeg(&two_colours(80, 40));
     polyglot.extend(b"PK\x03\x04 <script>alert(1)</script>");
     let output = PictureEncoder.redraw(MediaType::Jpeg, &polyglot, 1200).unwrap();
@@ -108,7 +108,7 @@ fn a_second_file_inside_is_gone() {
 }
 
 #[test]
-fn it_is_made_as_small_as_it_may_be_and_never_larger() {
+fn a_picture_is_scaled_down_to_the_limit_but_never_enlarged() {
     assert_eq!(redraw(&jpeg(&two_colours(3000, 1500)), 1200).dimensions(), (1200, 600));
     assert_eq!(redraw(&jpeg(&two_colours(300, 150)), 1200).dimensions(), (300, 150));
     let rotated = with_exif(&jpeg(&two_colours(3000, 1500)), 8);
@@ -124,7 +124,7 @@ fn a_long_screenshot_keeps_a_legible_width() {
 }
 
 #[test]
-fn every_kind_of_pixel_becomes_a_photo() {
+fn greyscale_transparent_and_webp_pictures_are_converted() {
     let grey = ImageBuffer::from_pixel(20, 20, Luma([40_000_u16]));
     assert_eq!(
         redraw(&png(&DynamicImage::ImageLuma16(grey)), 1200).get_pixel(5, 5).0,
@@ -143,7 +143,7 @@ fn every_kind_of_pixel_becomes_a_photo() {
 }
 
 #[test]
-fn a_picture_larger_than_the_machine_is_refused_before_it_is_unpacked() {
+fn an_oversized_picture_is_refused_before_decoding() {
     // Only the beginning of a PNG that says it has 30,000 x 30,000 pixels, or 15,000 x 15,000.
     for side in [30_000_u32, 15_000] {
         let mut bomb = b"\x89PNG\r\n\x1a\n".to_vec();
@@ -167,7 +167,7 @@ fn a_picture_larger_than_the_machine_is_refused_before_it_is_unpacked() {
 }
 
 #[test]
-fn a_spoiled_picture_is_refused_and_never_a_fault() {
+fn a_corrupt_picture_is_refused_as_unreadable() {
     let good = png(&two_colours(80, 40).into());
     for length in [8, 20, 40, good.len() / 2] {
         assert_eq!(redraw_error(&good[..length]), PictureFault::Unreadable, "{length}");
@@ -193,7 +193,7 @@ fn a_spoiled_picture_is_refused_and_never_a_fault() {
 }
 
 #[test]
-fn papers_are_taken_for_claims_only_and_nothing_else_at_all() {
+fn pdfs_are_accepted_only_for_claims_and_unknown_formats_are_refused() {
     let clean = |kind, bytes: &[u8]| {
         files::sanitise(&PictureEncoder, kind, bytes)
             .map(drop)

@@ -96,7 +96,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_sheet_names_everything_and_holds_no_markup_of_people() {
+    fn the_sheet_shows_the_counts_and_escapes_user_text() {
         let question = |answers: &[&str]| Question {
             answers: answers.iter().map(|&answer| answer.to_owned()).collect(),
             blank: None,

@@ -178,7 +178,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_title_stays_text_and_the_policy_names_the_style_alone() {
+    fn the_title_is_escaped_and_the_policy_allows_the_style_by_hash() {
         let document =
             Document::new(&Letterhead::default(), "</title><b>", &[PAGE_NUMBER_STYLE], html! {});
         assert!(document.to_html().contains("<title>&lt;/title&gt;&lt;b&gt;</title>"));

@@ -443,7 +443,7 @@ mod tests {
     }
 
     #[test]
-    fn a_share_is_on_the_side_of_a_threshold_on_which_it_lies() {
+    fn rounding_never_moves_a_percentage_across_a_threshold() {
         let shares = [150_000, 150_001, 199_999, 200_000, 224_999, 225_000]
             .map(|part| format_percentage(part, 300_000).unwrap());
         assert_eq!(shares, ["50.00%", "50.01%", "66.66%", "66.67%", "74.99%", "75.00%"]);

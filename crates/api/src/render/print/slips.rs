@@ -327,7 +327,7 @@ mod tests {
     }
 
     #[test]
-    fn every_slip_says_who_helps_and_holds_no_markup_of_people() {
+    fn every_slip_names_the_contact_and_escapes_user_text() {
         let head = header();
         let page = render(&head, 9);
         assert_eq!(
@@ -444,7 +444,7 @@ mod tests {
     }
 
     #[test]
-    fn a_link_that_no_code_holds_makes_no_sheet() {
+    fn a_link_too_long_for_a_qr_code_is_refused() {
         let head = header();
         let slip = |length| SlipData {
             share: None,

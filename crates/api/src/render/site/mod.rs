@@ -123,7 +123,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_are_known_by_their_form() {
+    fn icp_and_police_numbers_are_recognised_by_their_format() {
         for number in
             ["吉ICP备2026000001号-1", "京ICP备12345678号", "京ICP证030173号", "粤B2-20090059"]
         {

@@ -123,7 +123,7 @@ fn wrong_code(code: &str) -> String {
 }
 
 #[test]
-fn whoever_has_the_phone_can_type_the_code_once() {
+fn a_code_can_be_used_only_once() {
     let mut fixture = Fixture::new();
     let sent = fixture.send(SCOPE, Some(PHONE)).unwrap();
     assert_eq!((sent.expires_at - fixture.now, sent.resend_at - fixture.now), (600_000, 60_000));
@@ -136,7 +136,7 @@ fn whoever_has_the_phone_can_type_the_code_once() {
 }
 
 #[test]
-fn a_code_is_for_one_community_purpose_subject_and_asking() {
+fn a_code_is_bound_to_its_community_purpose_subject_and_challenge() {
     for scope in [
         CodeScope { community: "c2", ..SCOPE },
         CodeScope { purpose: Purpose::Consent, ..SCOPE },
@@ -152,7 +152,7 @@ fn a_code_is_for_one_community_purpose_subject_and_asking() {
 }
 
 #[test]
-fn a_code_is_for_the_number_that_got_it() {
+fn a_code_is_bound_to_the_number_it_was_sent_to() {
     let mut fixture = Fixture::new();
     let sent = fixture.send(SCOPE, Some(PHONE)).unwrap();
     let code = fixture.codes().remove(0);
@@ -180,7 +180,7 @@ fn a_code_of_a_petition_waits_for_others_but_delays_none() {
 }
 
 #[test]
-fn guessing_ends_after_five_attempts_even_with_the_right_one() {
+fn even_the_correct_code_is_refused_after_five_wrong_attempts() {
     let mut fixture = Fixture::new();
     let sent = fixture.send(SCOPE, Some(PHONE)).unwrap();
     let code = fixture.codes().remove(0);
@@ -221,7 +221,7 @@ fn without_the_challenge_every_valid_code_of_the_subject_counts_once() {
 }
 
 #[test]
-fn after_ten_minutes_it_is_worth_nothing() {
+fn a_code_expires_after_ten_minutes() {
     let mut fixture = Fixture::new();
     let sent = fixture.send(SCOPE, Some(PHONE)).unwrap();
     let code = fixture.codes().remove(0);
@@ -231,7 +231,7 @@ fn after_ten_minutes_it_is_worth_nothing() {
 }
 
 #[test]
-fn it_is_sent_again_once_after_a_minute_and_either_counts() {
+fn one_resend_is_allowed_after_a_minute_and_either_code_works() {
     for index in [0, 1] {
         let mut fixture = Fixture::new();
         let sent = fixture.send(SCOPE, Some(PHONE)).unwrap();
@@ -289,7 +289,7 @@ fn observe(phone: Option<&str>) -> Vec<String> {
 }
 
 #[test]
-fn nobody_can_tell_whether_there_was_anybody_to_send_it_to() {
+fn responses_do_not_reveal_whether_a_phone_number_exists() {
     let with_phone = observe(Some(PHONE));
     assert_eq!(with_phone, observe(None));
     assert_eq!(with_phone, observe(Some("0431-8812345")), "a phone that cannot be sent to");
@@ -302,7 +302,7 @@ const fn voter(subject: &str) -> CodeScope<'_> {
 }
 
 #[test]
-fn two_of_a_family_get_their_codes_one_after_the_other_and_know_when() {
+fn a_second_code_to_a_shared_phone_is_delayed_and_the_delay_is_reported() {
     let mut fixture = Fixture::new();
     let first = fixture.send(voter("1"), Some(PHONE)).unwrap();
     let second = fixture.send(voter("2"), Some(PHONE)).unwrap();
@@ -345,7 +345,7 @@ fn one_phone_gets_five_codes_an_hour_and_ten_a_day_and_voters_are_told_when_the_
 }
 
 #[test]
-fn who_only_names_a_person_is_not_told_what_else_the_phone_gets() {
+fn requesting_a_code_by_name_does_not_reveal_other_messages_to_the_phone() {
     let mut fixture = Fixture::new();
     for n in 0..12 {
         let subject = format!("subject {n}");
@@ -382,7 +382,7 @@ fn every_purpose_has_a_text_of_its_own() {
 }
 
 #[test]
-fn a_night_does_not_keep_whoever_waits() {
+fn codes_are_sent_immediately_even_at_night() {
     let mut fixture = Fixture::new();
     fixture.now = "2026-03-17T23:30:00+08:00".parse::<jiff::Timestamp>().unwrap().as_millisecond();
     fixture.send(SCOPE, Some(PHONE)).unwrap();

@@ -335,7 +335,7 @@ impl Restored {
 }
 
 #[test]
-fn a_restored_copy_signs_nothing_until_it_is_shown_to_be_whole() {
+fn a_restored_log_signs_nothing_until_it_is_proved_complete() {
     let (mut restored, latest) = Restored::new(3);
     assert_refused(restored.fixture.cast(2, "c"), Refusal::Restored);
     assert_refused(restored.fixture.append(Entry::Close), Refusal::Restored);
@@ -359,7 +359,7 @@ fn a_restored_copy_signs_nothing_until_it_is_shown_to_be_whole() {
 }
 
 #[test]
-fn a_log_that_lost_entries_says_so_and_goes_on() {
+fn a_log_that_lost_entries_records_the_loss_and_continues() {
     let (mut restored, latest) = Restored::new(2);
     let lost =
         |accepted| RestoreVerdict::Lost { entry_count: 1, last_entry_at: Some(100), accepted };

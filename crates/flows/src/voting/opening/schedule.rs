@@ -175,7 +175,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_lasting_refusal_is_tried_again_when_a_period_can_end() {
+    fn a_persistent_refusal_is_retried_on_the_next_hour() {
         let at = |time: &str| {
             format!("2026-05-01T{time}+08:00").parse::<jiff::Timestamp>().unwrap().as_millisecond()
         };

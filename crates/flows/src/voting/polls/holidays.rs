@@ -129,7 +129,7 @@ mod tests {
     }
 
     #[test]
-    fn sixty_days_before_the_table_ends_it_is_missed() {
+    fn missing_holidays_are_reported_sixty_days_before_the_table_ends() {
         let rules = RuleSet::parse(BuiltIn::National.text().as_bytes()).unwrap();
         let last = *rules.rules().calendar.value.years.iter().max().unwrap();
         // 24:00 of the last day in China.

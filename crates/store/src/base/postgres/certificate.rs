@@ -186,7 +186,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_star_stands_for_one_label() {
+    fn a_wildcard_matches_exactly_one_label() {
         assert!(matches_host("*.Example.cn", "db.example.cn") && matches_host("DB", "db"));
         assert!(
             !matches_host("*.example.cn", "a.db.example.cn")

@@ -370,7 +370,7 @@ mod tests {
     }
 
     #[test]
-    fn only_the_offer_to_bind_the_password_is_left_out() {
+    fn only_the_channel_binding_mechanism_is_stripped() {
         let offers = |names: &str| [&[0, 0, 0, 10], names.as_bytes()].concat();
         let both = offers("SCRAM-SHA-256-PLUS\0SCRAM-SHA-256\0\0");
         assert_eq!(strip_channel_binding(both), offers("SCRAM-SHA-256\0\0"));

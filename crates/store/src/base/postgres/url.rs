@@ -469,7 +469,7 @@ mod tests {
     }
 
     #[test]
-    fn servers_and_parameters_are_read_as_the_library_reads_them() {
+    fn servers_and_parameters_are_parsed_as_in_libpq() {
         let url =
             parse(
                 "postgres://me:a%40'b?@db:6432,[2001:db8::1],%2Fvar%2Frun/polls?keepalives_idle=30&ssl=true"
@@ -512,7 +512,7 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_done_is_refused_by_its_name() {
+    fn an_unsupported_parameter_is_named_in_the_error() {
         for parameter in [
             "channel_binding=require",
             "sslcert=a.pem",
@@ -544,7 +544,7 @@ mod tests {
     }
 
     #[test]
-    fn the_password_file_is_read_as_the_library_reads_it() {
+    fn the_password_file_is_parsed_as_in_libpq() {
         let text = "# *:*:*:*:no\nother:5432:polls:me:no\ndb:5432:polls:me:a\\:b\\\\c:d\n*:*:*:you:yours\n";
         let lookup = |host, user| find_password(text, &[host, "5432", "polls", user]);
         assert_eq!(lookup("db", "me").as_deref(), Some("a:b\\c:d"));

@@ -293,7 +293,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_signature_is_that_of_alibabas_sdk() {
+    fn the_signature_matches_the_alibaba_sdk() {
         let query = canonical_query(&[
             ("TemplateParam", r#"{"code":"402917"}"#),
             ("PhoneNumbers", "13800000000"),

@@ -218,7 +218,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_signature_is_that_of_tencents_sdk() {
+    fn the_signature_matches_the_tencent_sdk() {
         assert_eq!(
             authorize("id", "secret", "sms.tencentcloudapi.com", b"{}", 1_800_000_000_000),
             "TC3-HMAC-SHA256 Credential=id/2027-01-15/sms/tc3_request, \

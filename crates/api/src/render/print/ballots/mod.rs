@@ -495,7 +495,7 @@ mod tests {
     }
 
     #[test]
-    fn a_paper_asks_everything_and_only_its_label_says_whose_it_is() {
+    fn a_paper_ballot_has_every_question_and_only_its_label_identifies_the_voter() {
         let page = render(CommitteeVote::UpToSeats);
         assert_eq!((page.matches("<section").count(), page.matches("<svg").count()), (2, 2));
         let (_, first) = page.split_once("K7P4-92XD").unwrap();
@@ -538,7 +538,7 @@ mod tests {
     }
 
     #[test]
-    fn every_sheet_says_which_it_is_and_nothing_says_whose() {
+    fn sheets_are_numbered_and_do_not_identify_the_voter() {
         let single_page = render(CommitteeVote::UpToSeats);
         assert!(
             ballots(&single_page)
@@ -599,7 +599,7 @@ mod tests {
     }
 
     #[test]
-    fn a_long_text_is_referred_to() {
+    fn a_long_text_is_replaced_by_a_reference_to_the_notice() {
         let render_with = |text: String| {
             let mut package = package(CommitteeVote::UpToSeats);
             let Some(AgendaItem::Matter(matter)) = package.items.get_mut(1) else { panic!() };

@@ -172,7 +172,7 @@ mod tests {
     }
 
     #[test]
-    fn what_fits_on_one_sheet_stays_together() {
+    fn a_question_that_fits_on_one_sheet_is_not_split() {
         assert_eq!(paginate(&[question("a", 0, 3), question("b", 0, 3)], 1_000, 200).len(), 1);
         // The second question does not fit on the first sheet, and is not split.
         let sheets = paginate(&[question("a", 0, 8), question("b", 0, 8)], 1_000, 200);
@@ -181,7 +181,7 @@ mod tests {
     }
 
     #[test]
-    fn what_fits_on_none_goes_on_under_its_title() {
+    fn a_question_longer_than_a_sheet_continues_under_its_title() {
         let sheets = paginate(&[question("a", 0, 50)], 1_000, 200);
         assert_eq!(counts(&sheets, "<tr>").iter().sum::<usize>(), 50);
         assert_eq!(counts(&sheets, "<table>"), vec![1; sheets.len()]);
