@@ -21,7 +21,7 @@ const SOUND: Fields = {
 const listWrong = (changes: Partial<Fields>): string[] =>
   Object.keys(validateEntry({ ...SOUND, ...changes }, undefined, LAST, '2026-06-30'));
 
-it('all faults of the accounts are found at once', () => {
+it('all errors in the accounts are reported together', () => {
   expect(listWrong({})).toEqual([]);
   expect(listWrong({ from: '2026-01-02', until: '2026-07-01', opening: 0, annexes: [] })).toEqual([
     'period/until',
@@ -31,7 +31,7 @@ it('all faults of the accounts are found at once', () => {
   ]);
 });
 
-it('the closing balance is computed, also a deficit', () => {
+it('the closing balance is computed, even when it is a deficit', () => {
   const readClosing = (spent: number): number | undefined =>
     toRequestBody({ ...SOUND, spent }, undefined, undefined).accounts?.closing;
   expect([readClosing(430_000), readClosing(2_050_001)]).toEqual([1_620_000, -1]);
@@ -49,7 +49,7 @@ it('a final sum above the vote is sent once it is confirmed', () => {
   });
 });
 
-it('earlier accounts need not continue the last ones, and other entries need only an orderly period', () => {
+it('earlier accounts need not continue the latest ones, and other entries need only a valid period', () => {
   expect(listWrong({ from: '2024-01-01', until: '2024-12-31', opening: 0 })).toEqual([]);
   expect(listWrong({ kind: 'contract', from: '2027-01-02', until: '2027-01-01', annexes: [] })).toEqual([
     'period/until',

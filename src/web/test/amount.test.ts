@@ -22,7 +22,7 @@ test('an amount is read as people type and paste it', () => {
   );
 });
 
-test('what could be meant otherwise is not guessed', () => {
+test('an ambiguous or invalid amount is refused', () => {
   for (const typed of ['12,5', '1万2', '-5', '1e5', '1.2.3', '十万', '10-12万', '30元/㎡'])
     expect(readAmount(typed), typed).toEqual({ fault: 'form' });
   expect(['1.005', '0.00', '10000000000.01'].map(readAmount)).toEqual(
@@ -30,7 +30,7 @@ test('what could be meant otherwise is not guessed', () => {
   );
 });
 
-test('an amount is written so that it reads the same', () => {
+test('a formatted amount parses back to the same value', () => {
   for (const fen of [null, 1, 50, 100, 1_200_050, 10 ** 12]) expect(readAmount(writeAmount(fen))).toEqual({ fen });
 });
 

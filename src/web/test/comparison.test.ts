@@ -13,7 +13,7 @@ describe('the points', () => {
       [name, ...values].map(({ zh }) => zh),
     );
 
-  it('begin with money, name a gap, and leave out what nobody filled in', () => {
+  it('start with the amount, mark missing values, and omit rows that nobody filled in', () => {
     expect(inWords()).toEqual([
       ['金额', '10,000.00 元', '未写明'],
       ['保修', '五年', '三年'],
@@ -21,7 +21,7 @@ describe('the points', () => {
     ]);
   });
 
-  it('show a share of nothing as a share', () => {
+  it('show a zero share as an amount', () => {
     expect(inWords([0, undefined])[1]).toEqual(['您家预计分摊', '0.00 元', '未写明']);
   });
 });
@@ -34,17 +34,17 @@ describe('side by side', () => {
     expect(fitAbreast(times(3, '1.80 元/㎡·月'), width)).toBe(true);
   });
 
-  it('nine offers do not, however short', () => {
+  it('nine offers never fit, however short', () => {
     expect(fitAbreast(times(9, '是'), PHONE)).toBe(false);
   });
 
-  it('one long text takes the whole point out of the columns', () => {
+  it('a row does not fit if one of its texts is long', () => {
     expect(fitAbreast(['是', '否', '字'.repeat(36)], PHONE)).toBe(true);
     expect(fitAbreast(['是', '否', '字'.repeat(37)], PHONE)).toBe(false);
     expect(fitAbreast(['是', '否', times(7, '字').join('\n')], PHONE)).toBe(false);
   });
 
-  it('a figure is never broken', () => {
+  it('a number is never split across lines', () => {
     expect(fitAbreast(times(3, '1,286,000.00 元'), SMALL_PHONE)).toBe(false);
     expect(fitAbreast(times(2, '1,286,000.00 元'), SMALL_PHONE)).toBe(true);
   });

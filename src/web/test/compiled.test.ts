@@ -52,7 +52,7 @@ it('finds the same x for a y, or none', () => {
   }
 });
 
-it('sees each of the seven parts of small order', () => {
+it('detects each of the seven small-order components', () => {
   for (const inside of [IDENTITY, GENERATOR, ...Array.from({ length: 20 }, drawPoint)]) {
     expect(SMALL.map((part) => compiled.hasPrimeOrder(new Multiplied(inside.add(part))))).toEqual(
       SMALL.map((part) => part.is0()),
@@ -60,7 +60,7 @@ it('sees each of the seven parts of small order', () => {
   }
 });
 
-it('multiplies alike, by every digit at every place', () => {
+it('matches plain multiplication for every digit at every position', () => {
   const point = drawPoint();
   const [fixed, multiplied] = [new FixedBase(point), new Multiplied(point)];
   const repeated = Array.from({ length: 256 }, (_, byte) => BigInt.asUintN(252, BigInt(byte) * (2n ** 256n / 255n)));
@@ -71,7 +71,7 @@ it('multiplies alike, by every digit at every place', () => {
   for (const n of [-1n, 2n ** 253n]) expect(() => compiled.sum([[n, fixed]])).toThrow(RangeError);
 });
 
-it('has every multiple of a fixed base in its place', () => {
+it('computes every table multiple of a fixed base correctly', () => {
   const ones = 2n ** 250n / 1023n;
   const step = new Multiplied(GENERATOR).times(ones);
   for (let [digit, expected] = [0n, IDENTITY]; digit < 1024n; digit += 1n, expected = expected.add(step)) {
@@ -87,7 +87,7 @@ it('adds nothing, the identity, equal and opposite points', () => {
   expectSame([n, base], [Q - n, base]);
 });
 
-it('takes no table for that of another point when there are more points than room', () => {
+it('does not mix up tables when there are more points than slots', () => {
   const logarithms = Array.from({ length: 300 }, () => randomScalar(random));
   const bases = logarithms.map((x, index) => new (index % 30 === 0 ? FixedBase : Multiplied)(GENERATOR_BASE.times(x)));
   const indices = [...bases.keys()];
@@ -100,7 +100,7 @@ it('takes no table for that of another point when there are more points than roo
   expect(encode(compiled.sum(terms))).toBe(encode(GENERATOR_BASE.times(total % Q)));
 });
 
-it('encodes any number of sums alike, the identity among them', () => {
+it('matches the plain encoding for any number of sums, including the identity', () => {
   const sums = Array.from({ length: 300 }, (_, index): Term[] =>
     index % 50 === 1 ? [] : [[randomScalar(random), GENERATOR_BASE]],
   );
@@ -158,7 +158,7 @@ it('hashes every length as Node.js does, in any pieces and several at a time', (
   }
 });
 
-it('says the same of every forged ballot', () => {
+it('gives the same verdict as the plain arithmetic on every forged ballot', () => {
   const { election, good, refused } = vectors<{
     attacked: { election: string; good: string; refused: { keep: [number, number]; middle: string }[] };
   }>('ballots-by-typescript.json').attacked;
@@ -175,7 +175,7 @@ it('says the same of every forged ballot', () => {
   expect(plainSum).not.toHaveBeenCalled();
 });
 
-it('leaves the plain arithmetic where there is no WebAssembly', () => {
+it('falls back to plain arithmetic without WebAssembly', () => {
   vi.stubGlobal('WebAssembly', undefined);
   expect(useCompiled()).toBe(false);
   expect(decode(encode(GENERATOR)).equals(GENERATOR)).toBe(true);

@@ -63,7 +63,7 @@ describe('the next step', () => {
     expect(findNextStep(DRAFT, ['chair'], notice, [notice, step]).step).toBeUndefined();
   });
 
-  it('is a wait for whoever cannot take it, and says whose turn it is', () => {
+  it('tells users who cannot take it to wait, and says whose turn it is', () => {
     const step = createTask('publish_roll', { poll: 'p', step: 'publish_roll', mine: false });
     const next = findNextStep(DRAFT, ['member'], undefined, [step]);
     expect([next.isWait, next.step, next.lines.map(({ zh }) => zh)]).toEqual([
@@ -136,7 +136,7 @@ it('the calendar has the one day for the filing that its task has, and none with
   expect([daysWith(tasks), daysWith([]), findFilingDay('p', tasks)]).toEqual([['1月25日'], [], '2027-01-25']);
 });
 
-it('a tower whose roll names no building has no blank for a name, and its candidates no building', () => {
+it('an unnamed single building gets a label, and its candidates show no building', () => {
   expect([
     nameBuilding('').zh,
     nameStair({ building: '', stair: '' }).zh,
@@ -252,7 +252,7 @@ it('the chart has what each day added, and the days that are left', () => {
   expect(listDays(days, 2)).toEqual([{ day: 0, total: 5, added: 5 }, { day: 1, total: 8, added: 3 }, { day: 2 }]);
 });
 
-it('the forecast goes by the last three whole days, never by the first, and ends at the entitled', () => {
+it('the forecast uses the last three full days, never the first, and is capped at the eligible total', () => {
   const forecast = (totals: number[], entitled: number): number[] =>
     forecastTotals([...totals.map((total, index) => ({ day: index, total })), { day: 8 }, { day: 9 }], entitled);
   expect(forecast([100, 110, 116, 120, 121], 500)).toEqual([127, 134]);

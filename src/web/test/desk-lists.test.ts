@@ -35,7 +35,7 @@ it('gives a price its unit', () => {
   expect(write('约 48 万元')).toContain('预计总费用约 48 万元。');
 });
 
-it('takes over from a poll all that owners would have read of its matter', () => {
+it('copies the title, text, amount, scope and attachments of a poll’s proposal', () => {
   const annex = { title: '报价', sha256: 'ab', bytes: 1 };
   const matter = {
     ...newQuestion('use_of_fund', []),

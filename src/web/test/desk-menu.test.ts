@@ -27,7 +27,7 @@ describe('the menu of the desk', () => {
     ]);
   });
 
-  it('keeps the years between polls in the tabs of one entry, which is there before any poll', () => {
+  it('groups community affairs under one entry, which exists before any poll', () => {
     expect(ENTRIES).toHaveLength(10);
     const affairs = buildMenu({ ...CHAIR, poll: undefined }).find(({ name }) => name.zh === '小区事务');
     const own = SCREENS.filter(({ path, roles }) => ESTATE_TABS.includes(path) && roles.includes('chair')).map(
@@ -57,7 +57,7 @@ describe('the menu of the desk', () => {
     expect(tabsOf({ ...CHAIR, roles: ['supervisor', 'office'] })).not.toContain('/c/c1/settings');
   });
 
-  it('lights one entry and at most one tab on each screen of an estate, for each of its roles', () => {
+  it('highlights one entry and at most one tab on every community screen, for every role', () => {
     for (const screen of SCREENS.filter(({ of }) => of !== 'service')) {
       for (const role of screen.roles) {
         const menu = buildMenu({ ...CHAIR, roles: [role], screen });

@@ -44,7 +44,7 @@ it.each(EVIDENCE.cases)('$name', (vector) => {
     );
 });
 
-it('the fingerprint is that of the vectors', () => {
+it('the fingerprint matches the test vectors', () => {
   expect(formatFingerprint(EVIDENCE.key)).toBe(EVIDENCE.fingerprint);
 });
 

@@ -28,7 +28,7 @@ function countByBruteForce(areas: readonly bigint[], { areMarks, options, empty 
   }).length;
 }
 
-it('the count is that of brute force, and never more with a smaller budget', () => {
+it('the count matches brute force, and a smaller budget never raises it', () => {
   let seed = 1;
   const below = (bound: number): number => (seed = (seed * 48_271) % 2_147_483_647) % bound;
   const seen = new Set<string>();

@@ -4,7 +4,7 @@ import { findLoneFlat, matchBuildings, matchFlats, readAddress } from '../src/ba
 const FLATS = ['1', '2'].flatMap((stair) => ['501', '502', '601'].map((room) => ({ building: '3', stair, room })));
 const suggest = (typed: string): string[] => matchFlats(typed, FLATS).map(({ stair, room }) => `${stair}-${room}`);
 
-it('only an address that is plain numbers is divided in the browser', () => {
+it('the browser splits only purely numeric addresses', () => {
   expect(['３－２－５０１', '3 501', '三栋501'].map(readAddress)).toEqual([
     { building: '3', stair: '2', room: '501' },
     { building: '3', stair: '', room: '501' },

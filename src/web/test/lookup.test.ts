@@ -57,7 +57,7 @@ it('calls a ballot counted only when there is a result', () => {
   expect(ask(trackerAt(0), { stage: 'cancelled' }).join()).toMatch(/^warn .*表决已取消/);
 });
 
-it('tells a ballot that is absent from a text that is no code', () => {
+it('distinguishes a missing ballot from an invalid code', () => {
   expect(ask(trackerAt(4)).join()).toMatch(/^bad 这份档案里没有这张票/);
   expect(ask(trackerAt(4), { losses: [{ index: 9, kept: 7, size: 9, root: '' }] }).join()).toContain('服务器丢过记录');
   for (const typed of [' ', '我的票', trackerAt(0).slice(0, 20)]) expect(ask(typed).join()).toContain('这不是查票码');

@@ -13,7 +13,7 @@ import { vectorPath, vectors } from './support.ts';
 const { file, notice } = vectors<{ file: string; notice: string }>('losses-v1.json');
 const [loss] = readLosses(utf8(file)) as [Loss];
 
-it('is said by the notice that has its digest, and by no other', () => {
+it('matches only the notice that contains its digest', () => {
   expect(loss).toMatchObject({ index: 12, kept: 10, size: 15 });
   expect(says(utf8(notice), loss)).toBe(true);
   for (const other of [

@@ -13,7 +13,7 @@ it('a pasted agenda loses its empty lines', () => {
   ]);
 });
 
-it('the verdict while ticking is the service’s', () => {
+it('the verdict preview follows the same rules as the service', () => {
   const laws = { quorum_law: ARTICLE, majority_law: ARTICLE };
   const [seven, five] = [4, 3].map(
     (needed) => (present: number, agreed: number) =>

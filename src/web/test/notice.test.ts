@@ -29,7 +29,7 @@ it('says on the board, once, what a result is about', () => {
   expect(name('停水通知')).toBe('停水通知');
 });
 
-it('doubts a past deadline and a mistyped mobile number, and no good ones', () => {
+it('warns about a past deadline and a mistyped mobile number, but not about valid ones', () => {
   // Already 2 March in Beijing.
   vi.setSystemTime('2026-03-01T17:00:00Z');
   onTestFinished(() => void vi.useRealTimers());

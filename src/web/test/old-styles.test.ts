@@ -27,7 +27,7 @@ function findYounger(sheet: string): string[] {
     .map(({ selector }) => selector);
 }
 
-it('the check finds what is younger, and nothing else', () => {
+it('the check finds exactly the CSS features that are too new', () => {
   const younger = [
     'a { display: flex; gap: 1px }',
     'a { display: flex } @media print { a { column-gap: 1px } }',
@@ -44,7 +44,7 @@ it('the check finds what is younger, and nothing else', () => {
   ).toEqual([]);
 });
 
-it('no stylesheet has any', () => {
+it('no stylesheet uses a CSS feature that is too new', () => {
   const folder = new URL('../src/', import.meta.url);
   const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) =>
     /\.(?:css|vue)$/.test(name),

@@ -86,7 +86,7 @@ const tableUntil =
 const keyOf = (secret: Custody['secret']): Custody => ({ format: 'yepiao/trustee/v1', name: '', secret });
 
 describe('the ceremony', () => {
-  it('gives every message of the vectors', () => {
+  it('reproduces every message in the test vectors', () => {
     const senders = checkCertificates(SHAPE, roundOf(0));
     const dealers = checkPolynomials(SHAPE, senders, roundOf(1));
     const { joint, shares } = assemble(SHAPE, dealers, roundOf(2));
@@ -152,7 +152,7 @@ describe('the ceremony', () => {
     );
   });
 
-  it('answers no second set of messages, and takes none in its own name', () => {
+  it('refuses a second set of messages, and messages forged in its own name', () => {
     expect(() => advanceSeat(dealt, tableUntil(1, certify(two, SHAPE, 2, random)))).toThrow('exchanged');
     expect(() => advanceSeat(fresh, (round, member) => roundOf((round - 1) as 0)[member - 1])).toThrow(
       'round 2 under your name',
@@ -188,14 +188,14 @@ const holder = findHolder(single, unsigned.trustees);
 const another = { ...unsigned, statement: custody.statement.replace('|12|', '|13|') };
 
 describe('the count', () => {
-  it('gives digits, signature and part of the vectors', () => {
+  it('reproduces the digits, signature and partial decryption in the test vectors', () => {
     expect(spokenGroups(digestOf(custody.statement)).join(' ')).toBe(custody.statement_spoken);
     expect(typedGroups('１５９，581125 0')).toEqual(['159', '581', '125', '0']);
     expect(signStatement(holder, custody.statement, replay(custody.signature.nonces))).toBe(custody.signature.file);
     expect(decryptSums(holder, signed, replay(custody.part.nonces))).toBe(custody.part.file);
   });
 
-  it('gives the strong proof of the vectors', () => {
+  it('reproduces the strong proof in the test vectors', () => {
     const { phi, x, w, owner, people, area, proof } = vectors<
       Texts<'phi' | 'x' | 'w' | 'proof'> & { owner: number; people: Side; area: Side }
     >('strong-v1.json');
@@ -211,7 +211,7 @@ describe('the count', () => {
     });
   });
 
-  it('opens nothing without signatures, and names the sender of a wrong one', () => {
+  it('decrypts nothing without signatures, and names the sender of an invalid one', () => {
     expect(() => decryptSums(holder, unsigned)).toThrow('Not enough');
     expect(() => addSignature(another, 'Li', custody.signature.file)).toThrow('Li: signs another record');
     for (const wrong of [
@@ -279,14 +279,14 @@ describe('a key file', () => {
     );
   });
 
-  it('gives the part again that the program gave', async () => {
+  it('returns the partial decryption that the CLI already produced', async () => {
     newBrowser();
     expect(await (await open({ ...single, given: custody.part.file })).decrypt(signed, () => {})).toBe(
       custody.part.file,
     );
   });
 
-  it('deals only after the comparison, and its first copy is held to that', async () => {
+  it('deals shares only after the digits are compared, and binds an earlier copy to the same certificates', async () => {
     newBrowser();
     const [key, copy] = [await open(keyOf({ member: fresh })), await open(keyOf({ member: fresh }))];
     const { messages, certificates } = key.advance(tableUntil(2), 'other digits');
@@ -305,7 +305,7 @@ describe('a key file', () => {
     await expect(Key.open(file, passphrase)).rejects.toThrow('no key file');
   });
 
-  it('comes back from paper, also with the longest name', async () => {
+  it('can be restored from paper, even with the longest name', async () => {
     const file = await sealVault(
       writeCustody(makeCustody('𠮷'.repeat(40), { index: 32, members: 32, threshold: 17 }, random)),
       'passphrase',
@@ -323,7 +323,7 @@ describe('credentials', () => {
   const { authority } = custody;
   const [voters, list] = [readVoters(readSavedJson(authority.voters)), readPrivateList(utf8(authority.private_list))];
 
-  it('give the files of the vectors', async () => {
+  it('reproduce the files in the test vectors', async () => {
     expect(await writePoints(list, async () => {})).toBe(authority.points);
     expect(list.slips.map((slip) => linkOf(list, slip))).toEqual(authority.slips.match(/https\S+/g));
     const blanked = (text = ''): string => text.replace(/"credential":"\w{5}-\w{6}-\w{5}-\w{6}"/g, '');
@@ -365,7 +365,7 @@ describe('credentials', () => {
   });
 });
 
-it('a trustee reads out other digits than those to be typed', () => {
+it('the digits that a trustee reads out differ from those they must enter', () => {
   const digest = '5a'.repeat(32);
   const [first, second, third] = [1, 2, 3].map((speaker) => groupsOfSpeaker(digest, speaker));
   // As the program has them, in `src/cli/confirm.rs`.
@@ -375,7 +375,7 @@ it('a trustee reads out other digits than those to be typed', () => {
   expect(expectedGroups(digest, 1)).not.toContainEqual(first);
 });
 
-it('passphrases are too easy by the same rule as in the program', () => {
+it('weak passphrases are detected by the same rule as in the CLI', () => {
   const [trivial, good] = vectors<[string[], string[]]>('passphrases-v1.json');
   expect([...trivial, ...good].filter(isTrivial)).toEqual(trivial);
 });

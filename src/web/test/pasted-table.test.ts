@@ -29,7 +29,7 @@ it('keeps line breaks and quotes within a cell', () => {
   ]);
 });
 
-it('loses no offer to the headings if the table has none', () => {
+it('keeps the first offer if the table has no header row', () => {
   expect(readTable('绿园物业\t1.80 元\n安和物业\t1.65 元', USUAL).map((row) => row.join())).toEqual([
     ',物业费',
     '绿园物业,1.80 元',
@@ -37,7 +37,7 @@ it('loses no offer to the headings if the table has none', () => {
   ]);
 });
 
-it('refuses what is no table, and cuts nothing off', () => {
+it('refuses text that is not a table, and an oversized table instead of truncating it', () => {
   const withOffers = (count: number): string => `公司\t物业费${'\n甲\t1 元'.repeat(count)}`;
   const texts = [
     '',

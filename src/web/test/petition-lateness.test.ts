@@ -4,7 +4,7 @@ import { describeLateness, type Petition } from '../src/base/petition.ts';
 
 const describe = (answer: Partial<Petition>) => describeLateness(answer as Petition)?.zh;
 
-it('lateness is told by the announced day, and until then by today', () => {
+it('lateness is measured by the announced voting date, or by today if there is none', () => {
   expect(describe({})).toBeUndefined();
   expect(describe({ days_late: 2 })).toBe('这个日子已经过了 2 天。');
   expect(describe({ days_late: 2, answering_poll: 'p' })).toBe('投票还没有开始，预计至少晚 2 天。业主可以找街道。');

@@ -25,7 +25,7 @@ function writeArchive(count: number, wrong: readonly number[], credentials = [cr
   return inputOf(sourceOf(concat(...parts)));
 }
 
-it('has two chunks under way, and checks once what both archives hold', async () => {
+it('keeps two chunks in flight, and checks ballots shared by both archives once', async () => {
   let [open, mostOpen, asked] = [0, 0, 0];
   const checker: Checker = {
     points: (texts) => HERE.points(texts),

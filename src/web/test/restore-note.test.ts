@@ -23,7 +23,7 @@ it.each([
   expect(await render(about, true, '2026-02-28T06:00:01Z')).not.toContain('可能没有保存下来');
 });
 
-it('the estate’s page tells only of recent ones', async () => {
+it('the community page mentions only recent restores', async () => {
   expect(await render('estate', true)).toContain('可能没有保存下来');
   expect(await render('estate', false)).not.toContain('可能没有保存下来');
 });

@@ -8,11 +8,11 @@ const { buildings, floors } = vectors<{
   floors: { typed: string; floor: number | null }[];
 }>('typed-v1.json');
 
-it('a building is known however it is written', () => {
+it('a building is recognised in any spelling', () => {
   for (const { typed, key } of buildings) expect(toBuildingKey(typed), typed).toBe(key);
   expect(findBuildingKeys('三栋、12号楼和二十一幢换2部电梯')).toEqual(['3', '12', '21']);
 });
 
-it('a floor is read where the numbering is plain', () => {
+it('a floor is parsed when the numbering is unambiguous', () => {
   for (const { typed, floor } of floors) expect(readFloor(typed) ?? null, typed).toBe(floor);
 });

@@ -97,7 +97,7 @@ it('takes empty totals as zeros and names the unreadable ones', () => {
   expect([totals[0]?.valid, totals[0]?.blank, unreadable]).toEqual([weight(2, 14_010), weight(0, 0), ['/0/options/1']]);
 });
 
-it('sends people to the stairs that close the gap in the measure that is short', () => {
+it('ranks stairwells by whichever is short of the quorum, people or area', () => {
   const stair = (building: string, people: number, area: number) => ({
     building,
     stair: '',
@@ -119,7 +119,7 @@ it('sends people to the stairs that close the gap in the measure that is short',
   ]);
 });
 
-it('an area is taken as often as valid papers have it', () => {
+it('an area can be entered only as often as it occurs on valid paper ballots', () => {
   const areas = [8956, 8956, 10219];
   expect([10291, 10219, 8956].map((area) => findAreaFault(area, areas, [['102.19'], ['89.56']]))).toEqual([
     'unknown',

@@ -19,14 +19,14 @@ function tap(on: Button, after: number, { pointerType = 'touch', detail = 1 } = 
   return isSameTap({ target: on, timeStamp: now, pointerType, detail } as unknown as MouseEvent);
 }
 
-it('on the same button counts once within a blink, and again after it', () => {
+it('a quick second tap on the same button is ignored, but a later one counts', () => {
   const choice = button(true);
   expect([tap(choice, 1000), tap(choice, 200), tap(choice, 900)]).toEqual([false, true, false]);
   const mouse = { pointerType: 'mouse' };
   expect([tap(choice, 1000, mouse), tap(choice, 200, mouse)]).toEqual([false, true]);
 });
 
-it('on another button is another tap, unless that came into the place of the first', () => {
+it('a quick tap on another button counts, unless that button replaced the first', () => {
   const [one, other] = [button(true), button(true)];
   expect([tap(one, 1000), tap(other, 200)]).toEqual([false, false]);
   const next = button();
@@ -40,7 +40,7 @@ it('on another button is another tap, unless that came into the place of the fir
   expect(tap(button(), 100, { pointerType: 'mouse' })).toBe(false);
 });
 
-it('keys have no such trouble', () => {
+it('repeated key presses are never ignored', () => {
   const choice = button(true);
   expect([tap(choice, 1000, { detail: 0 }), tap(choice, 50, { detail: 0 })]).toEqual([false, false]);
 });

@@ -15,7 +15,7 @@ it.each(Object.entries(TEMPLATES))(
   },
 );
 
-it('an empty gap stays, and what is typed is taken as text', () => {
+it('an unfilled placeholder stays, and input is inserted literally', () => {
   const wording = '是否续聘【请填写：公司】\n【请填写：公司】，【请填写：合同几年】年。理由：【请填写：理由】。';
   expect(fillIn(wording, { 公司: ' $& ', 合同几年: '3年', 理由: '  ' })).toEqual({
     title: '是否续聘$&',
@@ -37,7 +37,7 @@ it('the model rules agree on the evidence files, and a draft from before that cl
   expect(texts.map((text) => isModel(toItem(text)))).toEqual([true, true, false]);
 });
 
-it('a day is past however it is typed, and words are no day', () => {
+it('a past date is recognised in any format, and a description is not treated as a date', () => {
   const typed = ['2028年1月5日', '２０２８-６-２９', '2028.6.30', '2028年10月1日', '表决通过的次日'];
   expect(typed.map((day) => isPast(day, '2028-06-30'))).toEqual([true, true, false, false, false]);
 });

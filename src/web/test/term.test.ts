@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { splitNames } from '../src/desk/term/term.ts';
 
-it('names are split as lists write them', () => {
+it('names are split at common list separators', () => {
   expect(splitNames('张三、李四，王小明\n赵　六\t欧阳春 孙七 ;')).toEqual([
     '张三',
     '李四',

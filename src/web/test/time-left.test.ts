@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { watchPace } from '../src/verify/time-left.ts';
 
-it('goes by the pace since the first ballots', () => {
+it('estimates the time left from the rate since the first ballots', () => {
   const estimate = watchPace();
   expect(estimate({ part: 0.05, ballots: 0 }, 0)).toBeUndefined();
   expect(estimate({ part: 0.1, ballots: 128 }, 60_000)).toBeUndefined();

@@ -58,7 +58,7 @@ describe('the verdict', () => {
     expect(outcomeOf(decided('tied'), lot)).toMatchObject({ verdict: 'complete', elected: 2 });
   });
 
-  it('seats nobody where no committee came about', () => {
+  it('seats nobody if no committee was formed', () => {
     expect(outcomeOf(decided('too_few_elected'))).toMatchObject({ elected: 0 });
   });
 });
@@ -85,7 +85,7 @@ describe('the ranking', () => {
     expect(ranks()).toEqual(['1 丙 elected', '2 乙 tied', '2 丁 tied', '4 甲 fewPeople', '- 戊 struck']);
   });
 
-  it('calls nobody elected where no committee came about', () => {
+  it('marks nobody as elected if no committee was formed', () => {
     const failed = {
       ...item,
       readings: { by_rule: { ...item.readings.by_rule, verdict: 'too_few_elected' } },

@@ -41,7 +41,7 @@ it('shows how many papers were blank and invalid, as their sheet says', async ()
   ]);
 });
 
-it('says beside the verdict that the service could vote, where it made the codes', async () => {
+it('warns beside the verdict that the service could cast votes if it generated the credentials', async () => {
   vi.stubGlobal('navigator', { language: 'zh-CN' });
   vi.stubGlobal('document', { documentElement: {} });
   const part: { readonly default: unknown } = await import('../src/verify/parts/VerdictCard.vue');
@@ -72,7 +72,7 @@ it('finds the record inside a filing bundle, and none inside a record', () => {
   expect(findFiledRecord(sourceOf(record))).toBeUndefined();
 });
 
-it('takes a flipped bit for a damaged file, wherever it is', async () => {
+it('reports a flipped bit anywhere as a damaged file', async () => {
   expect(isDamaged((await audited(record)).checks)).toBe(false);
   for (let at = 5_000; at < record.length - 2_000; at += 12_347) {
     const flipped = record.slice();

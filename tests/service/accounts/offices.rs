@@ -75,7 +75,9 @@ fn names(list: &Value) -> Vec<String> {
     names
 }
 
-fn staff_are_invited_once_and_no_chair_has_a_say(server: &Server) {
+fn office_staff_are_invited_once_for_all_communities_and_chairs_cannot_manage_them(
+    server: &Server,
+) {
     let operator = server.operator();
     let district = create(&operator, "district", "朝阳区", None);
     let street = create(&operator, "street", "湖滨街道", Some(&district));
@@ -365,6 +367,6 @@ fn the_overview_shows_who_needs_help_and_every_list_is_paginated(server: &Server
 }
 
 stories!(
-    staff_are_invited_once_and_no_chair_has_a_say,
+    office_staff_are_invited_once_for_all_communities_and_chairs_cannot_manage_them,
     the_overview_shows_who_needs_help_and_every_list_is_paginated
 );

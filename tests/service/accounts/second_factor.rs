@@ -182,7 +182,7 @@ fn a_new_browser_needs_a_code_and_is_remembered_for_thirty_days(server: &Server)
     sign_in_on(server, &cookie, &chair.login, PASSWORD).problem(403, "sign_in_code_required");
 }
 
-fn links_open_no_way_around_the_code_and_the_member_is_told_of_a_reset(server: &Server) {
+fn links_do_not_bypass_the_code_and_the_member_is_notified_of_a_reset(server: &Server) {
     let (_, community, chair) = turned_on(server);
     let link = chair.invites(&community, "member");
     assert_eq!(
@@ -313,7 +313,7 @@ fn the_switch_does_not_lock_the_operator_out(server: &Server) {
 
 stories_with_fourth_set!(
     a_new_browser_needs_a_code_and_is_remembered_for_thirty_days,
-    links_open_no_way_around_the_code_and_the_member_is_told_of_a_reset,
+    links_do_not_bypass_the_code_and_the_member_is_notified_of_a_reset,
     a_new_phone_takes_a_code_to_each_number,
     a_program_signs_in_with_a_token_until_it_is_revoked,
     the_switch_does_not_lock_the_operator_out

@@ -110,7 +110,7 @@ fn a_public_recall_suspends_the_links_that_the_member_made_before(server: &Serve
     server.accepts(&link);
 }
 
-fn a_recall_binds_a_namesake_at_the_desk_who_never_linked_the_seat(server: &Server) {
+fn a_recall_restricts_a_staff_account_with_the_members_name_even_if_unlinked(server: &Server) {
     let working = Working::new(server, 900);
     // Every account of these stories is called 王小明.
     let unlinked = working.director.brings(&working.estate.community, "member");
@@ -148,7 +148,7 @@ fn rename(person: &Person<'_>, name: &str) {
     person.put(path, &person.get(path).etag(), &json!({ "name": name })).ok(200);
 }
 
-fn a_chair_who_was_renamed_before_the_draft_is_bound_for_its_thirty_days(server: &Server) {
+fn a_chair_renamed_before_the_recall_draft_is_still_restricted_for_thirty_days(server: &Server) {
     let mut working = Working::new(server, 900);
     let unlinked = working.operator.brings(&working.estate.community, "chair");
     rename(&unlinked, "老王");
@@ -165,7 +165,7 @@ fn a_chair_who_was_renamed_before_the_draft_is_bound_for_its_thirty_days(server:
     cancel(&server.signs_in(&unlinked.login, PASSWORD)).ok(200);
 }
 
-fn the_draft_of_a_recall_binds_for_thirty_days_and_once_a_year(server: &Server) {
+fn a_recall_draft_restricts_the_member_for_thirty_days_at_most_once_a_year(server: &Server) {
     let mut working = Working::new(server, 900);
     let colleague = server.accepts(&working.estate.invite(&working.director, "王小明"));
     let poll = draft_recall(&working, &working.member);
@@ -351,11 +351,11 @@ fn a_candidate_is_known_by_her_seat_whatever_phone_her_account_has(server: &Serv
 }
 
 stories!(
-    a_chair_who_was_renamed_before_the_draft_is_bound_for_its_thirty_days,
+    a_chair_renamed_before_the_recall_draft_is_still_restricted_for_thirty_days,
     a_public_recall_suspends_the_links_that_the_member_made_before,
-    a_recall_binds_a_namesake_at_the_desk_who_never_linked_the_seat,
+    a_recall_restricts_a_staff_account_with_the_members_name_even_if_unlinked,
     a_public_recall_keeps_the_chair_from_the_roll_and_the_company,
-    the_draft_of_a_recall_binds_for_thirty_days_and_once_a_year,
+    a_recall_draft_restricts_the_member_for_thirty_days_at_most_once_a_year,
     a_committee_whose_term_has_ended_convenes_nothing_under_any_name,
     a_sitting_member_cannot_win_a_vacant_seat,
     a_candidate_is_known_by_her_seat_whatever_phone_her_account_has

@@ -112,7 +112,7 @@ fn a_dismissal_leads_to_its_notice_and_to_the_choice_of_another_company(server: 
     assert_eq!(list_kinds(&poll.chair), ["choose_company", "notify_company", "report_decision"]);
 }
 
-fn a_question_in_the_staffs_own_words_leads_to_no_duty_that_may_be_false(server: &Server) {
+fn a_custom_question_creates_only_generic_duties(server: &Server) {
     let poll = decide(server, &[matter("property_company", "是否暂不解聘绿园物业")], 3);
     assert_eq!(list_kinds(&poll.chair), ["follow_decision", "report_decision"]);
     let tick =
@@ -131,7 +131,7 @@ fn a_vote_that_decides_nothing_is_not_filed_and_leaves_its_duty(server: &Server)
 }
 
 stories!(
-    a_question_in_the_staffs_own_words_leads_to_no_duty_that_may_be_false,
+    a_custom_question_creates_only_generic_duties,
     a_chosen_company_leads_to_its_contract_and_its_account,
     a_dismissal_leads_to_its_notice_and_to_the_choice_of_another_company,
     a_vote_that_decides_nothing_is_not_filed_and_leaves_its_duty

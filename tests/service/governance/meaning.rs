@@ -193,7 +193,7 @@ fn a_repeat_keeps_the_meaning_of_its_items(server: &Server) {
     assert_eq!(repeat["items"][0]["effective_meaning"], json!({ "share_basis": "area" }));
 }
 
-fn an_older_client_neither_erases_a_meaning_nor_fixes_a_guess(server: &Server) {
+fn an_older_client_neither_erases_a_stated_meaning_nor_stores_an_inferred_one(server: &Server) {
     let community = Community::new(server, "jilin-changchun");
     let mut item = matter("property_company", "是否续聘绿园物业");
     let poll = community.publish(&json!({ "title": "业主大会", "items": [item] }));
@@ -335,7 +335,7 @@ stories!(
     trigger_words_change_no_verdict_duty_share_or_text,
     the_duties_after_a_recorded_vote_follow_its_stated_decision,
     a_repeat_keeps_the_meaning_of_its_items,
-    an_older_client_neither_erases_a_meaning_nor_fixes_a_guess,
+    an_older_client_neither_erases_a_stated_meaning_nor_stores_an_inferred_one,
     agreed_shares_are_refused_without_an_attachment,
     only_a_first_meeting_cites_the_articles_on_first_meetings,
     a_new_attempt_replaces_only_the_number_that_was_appended,

@@ -112,7 +112,7 @@ fn moving_the_term_or_undoing_a_seat_does_not_change_past_meetings(server: &Serv
     assert_eq!([count(&working, &later), count(&working, &draft(&working, 0))], [5, 4]);
 }
 
-fn a_matter_of_the_owners_is_posted_as_a_motion(server: &Server) {
+fn a_resolution_on_a_matter_reserved_for_owners_is_posted_as_a_motion(server: &Server) {
     let working = Working::new(server, 900);
     let director = &working.director;
     let meeting = draft(&working, 0);
@@ -153,5 +153,5 @@ stories!(
     a_backdated_departure_makes_no_meeting_quorate,
     a_backdated_departure_changes_no_signed_minutes,
     moving_the_term_or_undoing_a_seat_does_not_change_past_meetings,
-    a_matter_of_the_owners_is_posted_as_a_motion
+    a_resolution_on_a_matter_reserved_for_owners_is_posted_as_a_motion
 );

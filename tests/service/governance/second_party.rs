@@ -314,7 +314,7 @@ fn a_mistyped_year_can_be_corrected_on_the_same_day(server: &Server) {
         .problem(409, "term_ended");
 }
 
-fn a_chair_seats_nobody_by_typing_and_a_member_dissolves_nothing_through_the_roll(server: &Server) {
+fn a_chair_cannot_add_members_alone_and_roll_edits_cannot_dissolve_the_committee(server: &Server) {
     let working = Working::new(server, 900);
     let Working { estate, director, member, .. } = &working;
     estate.record(director, "resigned", "孙七").ok(201);
@@ -342,5 +342,5 @@ stories!(
     extending_a_term_needs_a_supervisors_approval,
     without_a_supervisor_a_term_takes_effect_and_is_marked_unconfirmed,
     a_mistyped_year_can_be_corrected_on_the_same_day,
-    a_chair_seats_nobody_by_typing_and_a_member_dissolves_nothing_through_the_roll
+    a_chair_cannot_add_members_alone_and_roll_edits_cannot_dissolve_the_committee
 );

@@ -113,7 +113,7 @@ fn an_owner_gets_a_code_however_name_and_flat_are_written(server: &Server) {
     }
 }
 
-fn other_names_in_front_give_no_new_guesses(server: &Server) {
+fn prefixing_other_names_does_not_reset_the_code_limit(server: &Server) {
     let estate = Estate::with_roll(server, &roll());
     let ask = |stranger: char| who("3-1-101", &format!("王{stranger}、陈国华"));
     // So many at once that most are never sent. Each could still be guessed.
@@ -498,7 +498,7 @@ fn a_surveys_remarks_are_in_its_workbook(server: &Server) {
 
 stories!(
     an_owner_gets_a_code_however_name_and_flat_are_written,
-    other_names_in_front_give_no_new_guesses,
+    prefixing_other_names_does_not_reset_the_code_limit,
     a_co_owner_without_a_number_uses_the_flats_phone_for_that_flat_alone,
     a_co_owners_phone_gets_no_code_for_a_nomination,
     a_number_that_changed_hands_is_replaced_or_removed,

@@ -329,7 +329,7 @@ fn a_meetings_votes_stay_and_the_committee_cannot_hide_who_is_on_it(server: &Ser
     nowhere("the entry", &left.to_string(), &[("resolution", "门禁"), ("member", "赵一")]);
 }
 
-fn a_lists_words_go_and_its_totals_stay(server: &Server) {
+fn taking_down_a_list_hides_its_text_and_keeps_its_totals(server: &Server) {
     let scene = Scene::new(server);
     let file = scene.attach("方案");
     let chair = &scene.estate.chair;
@@ -656,7 +656,7 @@ stories!(
     a_result_is_neither_taken_down_nor_corrected_nor_imitated,
     a_meetings_votes_stay_and_the_committee_cannot_hide_who_is_on_it,
     the_notice_that_the_estates_place_has_changed_stays,
-    a_lists_words_go_and_its_totals_stay,
+    taking_down_a_list_hides_its_text_and_keeps_its_totals,
     a_published_comment_is_taken_down_after_its_author_is_erased,
     a_petitions_text_is_taken_down_without_the_committee,
     an_issue_keeps_its_first_date_and_its_earlier_words,

@@ -480,7 +480,7 @@ fn a_file_that_is_not_a_roll_is_refused_with_a_reason(server: &Server) {
     take.problem(409, "roll_empty");
 }
 
-fn a_canvasser_sees_the_doors_and_no_more(server: &Server) {
+fn a_canvasser_sees_only_masked_units_in_assigned_buildings(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -1045,7 +1045,7 @@ stories!(
     overlapping_voters_remain_separate_after_review,
     columns_are_corrected_and_remembered,
     a_file_that_is_not_a_roll_is_refused_with_a_reason,
-    a_canvasser_sees_the_doors_and_no_more,
+    a_canvasser_sees_only_masked_units_in_assigned_buildings,
     one_decision_settles_all_rows_with_the_same_cause,
     rows_that_need_review_can_be_exported_and_reimported,
     columns_are_shown_with_samples_and_without_names,

@@ -712,7 +712,7 @@ fn doctor_asks_the_provider_only_when_it_is_told_to() {
 
 #[test]
 #[ignore = "needs the SMS providers' SDKs"]
-fn keys_that_may_not_ask_say_nothing_against_the_templates() {
+fn keys_without_query_permission_do_not_mark_templates_as_unapproved() {
     let stage = Stage::new("tencent", None);
     for (code, start) in [
         (

@@ -131,7 +131,7 @@ fn only_its_own_oldest_backups_are_deleted_and_only_after_a_good_one() {
 }
 
 #[test]
-fn a_database_that_took_the_place_of_a_lost_one_pushes_out_no_backup() {
+fn a_replacement_database_does_not_rotate_out_the_lost_databases_backups() {
     let disk = tempfile::tempdir().unwrap();
     let folder = tempfile::tempdir().unwrap();
     let secrets = disk.path().join("secrets.toml");

@@ -304,7 +304,7 @@ fn the_defaults_let_thirty_thousand_flats_vote_in_one_day() {
 }
 
 #[test]
-fn options_set_the_limits_and_the_operator_goes_before_them() {
+fn the_operators_limits_override_the_command_line_options() {
     let options = [
         "--sms-per-day",
         "900",
@@ -390,7 +390,7 @@ fn an_estate_stores_up_to_its_quota_which_the_operator_can_raise(server: &Server
         .problem(507, "storage_quota");
 }
 
-fn photos_and_signatures_at_the_door_pass_the_budget(server: &Server) {
+fn photos_and_signatures_from_door_visits_are_subject_to_the_quota(server: &Server) {
     let (open, operator) = open_poll(server, 2);
     let chair = &open.poll.chair;
     let stored = || estate_usage(&operator, &open.poll.community)["stored_bytes"].as_u64().unwrap();
@@ -447,7 +447,7 @@ fn what_was_stored_and_sent_before_there_were_budgets_is_counted(server: &Server
     upload_annex(&chair, &community, 2, MIB).ok(201);
 }
 
-fn the_rolls_that_were_stored_before_they_counted_are_added_to_their_estates(server: &Server) {
+fn rolls_stored_before_the_upgrade_count_towards_storage_usage(server: &Server) {
     let operator = server.operator();
     let communities = ["湖光小区", "南湖小区"].map(|name| operator.founds(name));
     let chairs = communities.each_ref().map(|community| operator.brings(community, "chair"));
@@ -533,7 +533,7 @@ fn fill_and_vote(open: &Open<'_>, operator: &Person<'_>, bytes: usize) {
     open.server.signs_in(&chair.login, PASSWORD);
 }
 
-fn a_database_whose_disk_is_not_ours_keeps_room_below_its_given_size(server: &Server) {
+fn space_is_reserved_within_the_configured_database_size(server: &Server) {
     let (open, operator) = open_poll(server, 4);
     // Whatever the empty database takes, 4 MiB are left for files.
     set_limit(&operator, "database_mib", None, Some(50));
@@ -599,7 +599,7 @@ fn a_code_for_staff_that_was_not_sent_is_not_counted() {
 }
 
 stories!(
-    the_rolls_that_were_stored_before_they_counted_are_added_to_their_estates,
+    rolls_stored_before_the_upgrade_count_towards_storage_usage,
     a_phone_gets_seven_codes_a_day_without_a_slip_even_if_each_is_entered,
     when_files_are_refused_a_count_sheet_is_taken_and_no_roll_is_restored,
     one_address_gets_thirty_codes_an_hour_to_typed_numbers,
@@ -608,9 +608,9 @@ stories!(
     voting_keeps_its_allocation_and_an_exhausted_one_does_not_reveal_who_is_on_the_roll,
     whoever_knows_a_voters_name_cannot_use_up_the_codes_of_the_phone,
     an_estate_stores_up_to_its_quota_which_the_operator_can_raise,
-    photos_and_signatures_at_the_door_pass_the_budget,
+    photos_and_signatures_from_door_visits_are_subject_to_the_quota,
     what_was_stored_and_sent_before_there_were_budgets_is_counted,
-    a_database_whose_disk_is_not_ours_keeps_room_below_its_given_size,
+    space_is_reserved_within_the_configured_database_size,
 );
 
 /// Runs a test of this program again, with a disk of 136 MiB in memory that only it can see.

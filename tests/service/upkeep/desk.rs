@@ -168,7 +168,7 @@ fn a_dry_run_of_a_step_changes_nothing(server: &Server) {
     assert_eq!(tried["title"], taken["title"]);
 }
 
-fn one_card_has_everything_about_a_flat_and_the_log_says_who_looked(server: &Server) {
+fn a_flats_card_gathers_its_data_and_access_is_logged(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -229,5 +229,5 @@ stories!(
     a_notice_is_a_task_from_its_due_date_until_it_is_written,
     the_groups_deadline_is_computed_from_its_formation_date,
     a_dry_run_of_a_step_changes_nothing,
-    one_card_has_everything_about_a_flat_and_the_log_says_who_looked
+    a_flats_card_gathers_its_data_and_access_is_logged
 );

@@ -55,7 +55,7 @@ fn write(root: &Path, file: &str, text: &str) {
 }
 
 #[test]
-fn the_plain_program_sets_a_server_up_and_keeps_what_others_wrote() {
+fn setup_configures_a_server_and_preserves_existing_files() {
     let folder = tempfile::tempdir().unwrap();
     let root = folder.path();
     let own_site = "other.example.cn {\n\trespond hello\n}";

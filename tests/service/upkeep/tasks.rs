@@ -93,7 +93,7 @@ fn enter_resignation(server: &Server, chair: &Person<'_>, community: &str, days:
     term
 }
 
-fn the_first_steps_follow_from_the_facts(server: &Server) {
+fn the_first_tasks_are_derived_from_the_communitys_state(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     assert_eq!(list_kinds(&read_list(&operator, &community)), ["chair_missing"]);
@@ -927,7 +927,7 @@ stories!(
     a_partial_poll_lists_the_publish_task_only_when_its_roll_is_ready,
     a_list_is_named_during_its_late_entry_and_for_a_week_after_its_end,
     a_title_has_the_year_in_which_the_owners_will_vote,
-    the_first_steps_follow_from_the_facts,
+    the_first_tasks_are_derived_from_the_communitys_state,
     a_step_is_a_task_only_when_it_can_be_taken,
     missing_texts_and_undecided_flats_come_before_the_step,
     what_stops_a_vote_comes_first_here_and_in_the_overview,

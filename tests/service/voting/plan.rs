@@ -112,7 +112,7 @@ fn the_first_step_says_that_the_group_will_run_out_of_time(server: &Server) {
     assert_eq!([0, 80].map(is_warned), [false, true]);
 }
 
-fn a_missed_notice_and_an_overlap_stay_in_sight_up_to_the_filing(server: &Server) {
+fn warnings_about_a_missed_notice_and_an_overlap_remain_until_filing(server: &Server) {
     let mut stage = Stage::new(server, &[matter("换物业")]);
     let road = |stage: &Stage<'_>| read_road(&stage.chair, &stage.poll);
     stage.publishes(ROLL);
@@ -320,7 +320,7 @@ stories!(
     the_preparation_warns_of_few_trustees_and_asks_for_nothing_twice,
     proposed_dates_allow_for_late_posting_and_the_earliest_dates_get_a_warning,
     the_first_step_says_that_the_group_will_run_out_of_time,
-    a_missed_notice_and_an_overlap_stay_in_sight_up_to_the_filing,
+    warnings_about_a_missed_notice_and_an_overlap_remain_until_filing,
     nominations_have_a_deadline_and_namesakes_are_pointed_out
 );
 

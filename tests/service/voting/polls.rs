@@ -265,7 +265,7 @@ fn a_draft_is_created_and_edited_without_lost_updates(server: &Server) {
     );
 }
 
-fn from_the_draft_to_the_announcement(server: &Server) {
+fn a_poll_advances_from_draft_to_announcement(server: &Server) {
     let mut stage = Stage::new(server, &[matter("是否选聘绿园物业")]);
     assert_eq!(codes(&stage.road()), ["no_roll"]);
     let version = stage.publishes(ROLL);
@@ -775,7 +775,7 @@ fn candidates_cannot_handle_votes(server: &Server) {
 
 stories!(
     a_draft_is_created_and_edited_without_lost_updates,
-    from_the_draft_to_the_announcement,
+    a_poll_advances_from_draft_to_announcement,
     the_announcement_includes_corrections_made_since_the_roll_was_posted,
     a_roll_imported_after_publication_cannot_be_ignored,
     the_public_contact_can_be_changed_after_the_announcement,

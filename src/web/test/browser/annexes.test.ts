@@ -83,7 +83,7 @@ it('the chair attaches a contract and a photo, and is told what to do about the 
   await close();
 });
 
-it('the public page opens them from the announcement on, and knows the announced file from another', async () => {
+it('the public page links to attachments after the announcement, and tells the announced file from any other', async () => {
   const visit = () => open(browser, `${program.url}${stage.page}#/items`, { width: 390, height: 844 });
   await stage.publishRoll();
   const early = await visit();
@@ -149,7 +149,7 @@ it('an annex opens beside the ballot, which keeps its choice', async () => {
   await voter.context.close();
 });
 
-it('in WeChat, which has no tabs, the way back finds the choice', async () => {
+it('in WeChat, which has no tabs, going back keeps the choice', async () => {
   const context = await browser.newContext({ viewport: { width: 390, height: 844 }, locale: 'zh-CN', hasTouch: true });
   await likeWeChat(context);
   await context.addInitScript(() =>

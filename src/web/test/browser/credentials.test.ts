@@ -43,7 +43,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-it('takes the list as an editor saved it, and only for the address of the notice', async () => {
+it('accepts a voter list saved by a text editor, but only for the address on the notice', async () => {
   await guest.pick('第一次', at('passphrase'));
   await guest.sees('这不是系统导出的业主名单');
   await guest.inspect('credentials-start');
@@ -59,7 +59,7 @@ it('takes the list as an editor saved it, and only for the address of the notice
   await guest.press('和公告一样');
 });
 
-it('makes a list that the program reads, and goes on with no other', async () => {
+it('creates a list that the CLI can read, and refuses to continue with a different one', async () => {
   await guest.typePassphrase('1234567');
   await guest.sees('口令太短');
   await guest.inspect('credentials-passphrase');
@@ -71,7 +71,7 @@ it('makes a list that the program reads, and goes on with no other', async () =>
   expect(hideCredentials(readSlips(list))).toBe(hideCredentials(slips));
 });
 
-it('opens the list of the program, comes to the same points and slips, and has stored nothing', async () => {
+it('opens a list from the CLI, derives the same points and slips, and stores nothing', async () => {
   await guest.page.reload();
   await guest.pick('做过了', at('voters.json'));
   await guest.sees('这不是资格码文件');

@@ -63,7 +63,7 @@ afterAll(async () => {
 const listed = async () =>
   (await chair.ok<{ items: Schema<'Claim'>[] }>('GET', `/api/v1/communities/${community}/claims`)).items;
 
-it('decides five claims with keys, and loses nothing when a colleague is faster', async () => {
+it('decides five claims by keyboard, and loses nothing when a colleague is faster', async () => {
   const { page, complaints, outside, close } = await sitDown(browser, program, member, `/c/${community}/claims`);
   await page.getByText('共 5 条').waitFor();
   expect(await axeViolations(page)).toEqual([]);

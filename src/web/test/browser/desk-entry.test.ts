@@ -28,7 +28,7 @@ const invite = async (role: string): Promise<string> => {
   return link.slice(program.url.length);
 };
 
-it('the front page leads owners, staff and auditors on', async () => {
+it('the front page links to the staff console', async () => {
   const { page, complaints, outside, close } = await open(browser, program, '/');
   await page.getByText('现在没有公开的表决').waitFor();
   expect(await axeViolations(page)).toEqual([]);
@@ -62,7 +62,7 @@ it('a new installation says where to find the link, until the first account exis
   await close();
 });
 
-it('an invitation leads to the first screen, and its secret leaves the address', async () => {
+it('an invitation leads to the first screen, and its secret is removed from the URL', async () => {
   const address = await invite('chair');
   const { page, complaints, close } = await open(browser, program, address);
   await page.getByText('湖光小区：组长').waitFor();
@@ -117,7 +117,7 @@ it('a newcomer joins in a browser in which a colleague is signed in', async () =
   await close();
 });
 
-it('a session that ends in the middle of the work goes on after the password', async () => {
+it('work resumes after re-entering the password when a session expires', async () => {
   const chair = await operator.brings(community, 'chair');
   const { page, close } = await sitDown(browser, program, chair, '/account');
   await page.getByLabel('姓名', { exact: true }).fill('王大明');

@@ -47,7 +47,7 @@ it('adds a cellar to its flat if the clerk says so', async () => {
   expect(await page.locator('.gives').innerText()).toContain('656.03');
 });
 
-it('asks once about hidden numbers, remembers the answer, and takes it back', async () => {
+it('asks once about masked ID numbers, remembers the answer, and can undo it', async () => {
   const { page, complaints } = clerk;
   await upload('masked-ids-1.xlsx');
   await page.getByRole('radio', { name: /先不写号码/ }).check();

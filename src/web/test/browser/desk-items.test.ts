@@ -82,7 +82,7 @@ it('a first assembly is made with its model texts and its contact, which is chec
   await close();
 });
 
-it('questions are added, moved and removed, and no colleague is overwritten unseen', async () => {
+it('questions can be added, moved and removed without silently overwriting a colleague’s changes', async () => {
   const { page, complaints, close } = await sitDown(browser, program, chair, `/c/${community}/p/${poll}/items`);
   await page.getByRole('link', { name: '修改事项' }).click();
   await page.getByLabel('应选几位委员').waitFor();

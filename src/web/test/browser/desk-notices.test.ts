@@ -38,7 +38,7 @@ async function notice(): Promise<Notice> {
   return stage.chair.ok('GET', `${stage.path}/notices/${(items as Notice[])[0]?.id}`);
 }
 
-it('a draft knows the poll, leads to what is missing, and becomes final after a look at all of it', async () => {
+it('a draft is prefilled from the poll, points to what is missing, and is finalised after a full preview', async () => {
   const { page, complaints, outside, close } = await sitDown(browser, program, stage.chair, screen);
   await page.getByText(/最晚 (?:\d+年)?\d+月\d+日/).waitFor();
   // What comes later is not shown, and what a poll can do without is folded away.
@@ -131,7 +131,7 @@ it('a canvasser photographs each place with a phone, also after the signal was g
   await close();
 });
 
-it('notices of one round wait for each other’s gaps, and share one print job and each photo', async () => {
+it('notices in one round are finalised only when all are complete, and share a print job and photos', async () => {
   const { page, complaints, close } = await sitDown(browser, program, stage.chair, `${screen}/write/counting,reminder`);
   const finalise = page.getByRole('button', { name: '都读过了，一起定稿' });
   await finalise.click();

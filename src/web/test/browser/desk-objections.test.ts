@@ -91,7 +91,7 @@ it('a member answers with keys and clicks, and changes the answer later', async 
   await close();
 });
 
-it('many that say the same get one answer', async () => {
+it('similar objections can be answered together', async () => {
   for (const text of ['不同意。', '不同意！', '不同意！！']) await stage.object(text);
   const { page, close } = await sitDown(browser, program, stage.members[0]!);
   await page.getByRole('link', { name: '4 条异议等待答复' }).click();
@@ -125,7 +125,7 @@ it('many that say the same get one answer', async () => {
   await close();
 });
 
-it('after the announcement an answer says how much it concerns', async () => {
+it('after the announcement, an answer states how much is disputed', async () => {
   await stage.answer(2);
   await stage.waitFor('roll');
   await stage.step('open-nomination', {});

@@ -111,7 +111,7 @@ it('the data of an estate are changed, and a colleague’s change is not lost', 
   await close();
 });
 
-it('the list of messages shows a trial, and never its number', async () => {
+it('the message list shows a test message without its phone number', async () => {
   await program.untilDay();
   await stage.chair.signIn();
   const { page, complaints, close } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/messages`);

@@ -307,7 +307,7 @@ it('a member notes a delivery, finds it in the list, and takes it back', async (
   await page.getByText('共 6 条').waitFor();
 });
 
-it('a candidate who is struck off is named on the road, with what was typed as text', async () => {
+it('the timeline shows a disqualified candidate, with the reason as plain text', async () => {
   await stage.chair.ok('POST', `${stage.path}/candidates/5/strike`, {
     body: { cause: 'ineligible', name: '赵志强', reason: '<i>已经卖房</i>' },
   });
@@ -316,7 +316,7 @@ it('a candidate who is struck off is named on the road, with what was typed as t
   expect(await page.locator('main').innerText()).toContain('<i>');
 });
 
-it('an owner in New York is told whose time and language the public page has', async () => {
+it('the public page tells an owner in New York that it uses Beijing time and Chinese originals', async () => {
   const context = await browser.newContext({ locale: 'en-US', timezoneId: 'America/New_York' });
   const { page, close } = await open(browser, program, `/p/${stage.poll}#/calendar`, context);
   await page.getByText('All times on this page are Beijing time.').waitFor();
@@ -415,7 +415,7 @@ it('a teller records a proxy, a guardian and help at home, but no proxy from the
   await inspect(page, 'mandates');
 });
 
-it('the other takes envelopes in, and a lost answer neither loses nor doubles one', async () => {
+it('the second teller records envelopes, and a lost response neither drops nor duplicates one', async () => {
   const page = await goesTo(second, '收票台');
   const verdict = page.locator('.verdict strong');
   expect(await prints(page, '断网登记表')).toBe(1);
@@ -494,7 +494,7 @@ it('the network was down on the last evening: both enter the envelope afterwards
   await one.getByRole('button', { name: '打印开箱记录' }).waitFor();
 });
 
-it('the chair is told who counts and how far they are, and that it is not the chair’s step', async () => {
+it('the chair sees who the tellers are, their progress, and that counting is their job', async () => {
   const page = await goesTo(stage.chair, '看计票进展');
   const card = page.locator('.card', { hasText: '计票人要做的三件事' });
   await expect.poll(() => card.locator('.tag').allInnerTexts()).toEqual(['已完成', '未完成', '未完成']);
@@ -508,7 +508,7 @@ it('the chair is told who counts and how far they are, and that it is not the ch
   await page.locator('main').getByText('请计票人清点纸质选票').waitFor();
 });
 
-it('two tellers count apart, learn where they differ, and seal the sheet', async () => {
+it('two tellers count independently, see where they differ, and seal the tally sheet', async () => {
   const counts = async (teller: Person, last: string): Promise<Page> => {
     const page = await goesTo(teller, '去清点：纸质选票等您计票');
     for (const [pile, number] of Object.entries({ 有效: '6', 作废: '1', 重复: '1' }))

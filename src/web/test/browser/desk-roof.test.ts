@@ -208,7 +208,7 @@ it('one owner votes by phone and two on paper, and both verifiers accept the rec
   expect(certified).toMatchObject({ extent: [{ building: '3' }], participation: { entitled: weight(3, 22_175) } });
 });
 
-it('after the work the final sum is split, but no more than was carried', async () => {
+it('the final cost is split after the work, and cannot exceed the approved amount', async () => {
   await program.wait(30 * 86_400);
   await stage.comesTo('final');
   const page = await sit('/items');

@@ -110,7 +110,7 @@ it('on a laptop no screen is too wide, and none breaks a rule of WCAG', async ()
   await close();
 });
 
-it('on a phone, too', async () => {
+it('on a phone no screen is too wide, and none breaks a WCAG rule', async () => {
   const { page, close } = await sitDown(browser, program, stage.chair);
   await page.setViewportSize({ width: 360, height: 640 });
   expect(await lookAtAll(page, async () => [...(await tooWide(page)), ...(await axeViolations(page))])).toEqual({});
@@ -150,7 +150,7 @@ it('in English every word of the desk is English', async () => {
   await close();
 });
 
-it('the keyboard reaches everything in the order of the page, and one sees where it is', async () => {
+it('the keyboard reaches every control in page order, with visible focus', async () => {
   const { page, close } = await sitDown(browser, program, stage.chair);
   const walk = async (): Promise<string[]> => {
     const wrong: string[] = [];
@@ -181,7 +181,7 @@ it('the keyboard reaches everything in the order of the page, and one sees where
   await close();
 });
 
-it('a dialog gives the keyboard back to the button that opened it', async () => {
+it('a dialog returns focus to the button that opened it', async () => {
   const { page, close } = await sitDown(browser, program, stage.chair);
   for (const [address, name] of [
     [addresses.get('community people'), '邀请人员'],

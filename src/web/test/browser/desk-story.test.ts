@@ -389,7 +389,7 @@ async function file({ story, stage, chair }: Election): Promise<void> {
   await chair.getByText('材料齐了').waitFor();
 }
 
-it('whoever takes every default is warned at no step and has a complete filing (SQLite)', {
+it('accepting every default gives no warnings and a complete filing (SQLite)', {
   timeout: TIMEOUT,
 }, async () => {
   const program = await Program.start(SPRING);

@@ -23,7 +23,7 @@ afterAll(async () => {
   rmSync(backups, { recursive: true });
 });
 
-it('the operator is led to what is bad, mends it, sends a test message, and changes name and password', async () => {
+it('the operator finds and fixes a failed health check, sends a test message, and changes name and password', async () => {
   const operator = await program.operator();
   const { page, complaints, outside, close } = await sitDown(browser, program, operator);
   await page.getByRole('alert').filter({ hasText: '自动备份' }).getByRole('link', { name: '去处理' }).click();

@@ -61,7 +61,7 @@ const showResult = async ({ program, chair, community, poll }: Stage): Promise<P
 const presses = (page: Page, name: string): Promise<void> =>
   page.getByRole('button', { name, exact: true }).last().click();
 
-it('a lot is announced, drawn, and stands in the list of the elected', async () => {
+it('a lot is announced and drawn, and its winner is listed as elected', async () => {
   const stage = await publishElection('lot');
   const before = await showResult(stage);
   await presses(before, '公告抽签');
@@ -86,7 +86,7 @@ it('a lot is announced, drawn, and stands in the list of the elected', async () 
   expect(await page.getByRole('row', { name: /^委员（抽签）/ }).innerText()).toContain(winner);
 });
 
-it('a further vote is begun once, and found again', async () => {
+it('once a revote has been created, the result links to it', async () => {
   const page = await showResult(await publishElection('revote'));
   await presses(page, '发起再次表决');
   await presses(page, '发起再次表决');

@@ -31,7 +31,7 @@ it('a password that is too short is called too short', async () => {
   await close();
 });
 
-it('somebody whose invitation was taken can still sign in when that fails at first', async () => {
+it('a user who accepted an invitation can still sign in if the first attempt fails', async () => {
   const { page, close } = await open(browser, program, program.operatorLink().slice(program.url.length));
   await page.getByLabel('姓名').fill('张新');
   await page.getByLabel('登录名').fill('zhang.xin');

@@ -135,7 +135,7 @@ async function openChanged(script: () => void, userAgent?: string): Promise<Page
   return track(await open(browser, program, '/doors', context)).page;
 }
 
-it('a browser that loses requests for its database is asked again, and one that never answers is named', async () => {
+it('lost IndexedDB requests are retried, and a warning appears if none succeeds', async () => {
   const page = await openChanged(() => {
     const ask = indexedDB.open.bind(indexedDB);
     const lost = (): IDBOpenDBRequest =>
@@ -153,7 +153,7 @@ it('a browser that loses requests for its database is asked again, and one that 
   await page.close();
 });
 
-it('a browser is told what it does not promise: to keep the notes, or to open without signal', async () => {
+it('warns when the browser may discard visits or cannot open the page offline', async () => {
   const inWeChat = await openChanged(() => {
     Reflect.deleteProperty(Navigator.prototype, 'serviceWorker');
     navigator.storage.persist = () => Promise.resolve(false);
@@ -172,7 +172,7 @@ it('a browser is told what it does not promise: to keep the notes, or to open wi
   await granted.close();
 });
 
-it('a renewal whose answer is lost or hangs costs no password', async () => {
+it('a lost or stalled session renewal does not require the password', async () => {
   const { page } = track(await takePhone(browser, program, canvasser, await browser.newContext(PHONE)));
   await page.addInitScript(() => {
     const later = setTimeout;
@@ -207,7 +207,7 @@ it('a renewal whose answer is lost or hangs costs no password', async () => {
   await page.close();
 });
 
-it('200 visits are noted without signal, and outlive the phone being killed', async () => {
+it('200 visits are recorded offline and survive the browser being killed', async () => {
   const [context, watch] = [await switchOn(false), new Stopwatch()];
   await watch.watch(context);
   let { page } = track(await takePhone(browser, program, canvasser, context));
@@ -441,7 +441,7 @@ it('a slip that was delivered and lost is on the canvasser’s list again, with 
   await shoot(page, 'doors-slip-lost-list');
 });
 
-it('a phone that has waited since before there were named lists opens, and sends its tap', async () => {
+it('a phone with data saved before consultations existed still opens and uploads its visit', async () => {
   const { page } = track(await takePhone(browser, program, canvasser));
   await page.context().setOffline(true);
   const { doors } = await stage.chair

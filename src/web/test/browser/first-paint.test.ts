@@ -16,7 +16,7 @@ describe.skipIf(!hasDemo || !executable)("the owner's page", () => {
     demo?.stop();
   });
 
-  it('on a phone six times slower than this machine something stands there within 1.5 s', async () => {
+  it('first paint takes at most 1.5 s on a phone six times slower than this machine', async () => {
     const link = demo.slip();
     const times: number[] = [];
     for (let look = 0; look < 5; look += 1) {

@@ -243,7 +243,7 @@ it('a second vote begins beside it, is held back by a gap, and saves its rules f
   await close();
 });
 
-it('the menu follows its badge into the other vote, and says so', async () => {
+it('a menu entry with a badge switches to the other poll and announces the switch', async () => {
   await fee.waitFor('roll');
   await renewal.announce();
   const { page, close } = await sitDown(browser, program, election.chair, `/c/${fee.community}/p/${fee.poll}/items`);

@@ -28,7 +28,7 @@ afterAll(async () => {
 const visit = (part: string, before?: (context: BrowserContext) => Promise<void>): ReturnType<typeof open> =>
   open(browser, `${program.url}${stage.page}${part}`, SMALL, before);
 
-it('a registration outlives the page, and a link of an earlier release still opens one', async () => {
+it('a registration survives a reload, and a link from an earlier release still opens one', async () => {
   const { page, context } = await visit('#/claims', likeWeChat);
   await page.getByLabel('您的姓名').fill('吴新来');
   await fillFlat(page, { building: '3', room: '501' });

@@ -116,7 +116,7 @@ describe.runIf(hasDemo)('the demo', () => {
     await page.screenshot({ path: `${pictures}/${name}.png` });
   }
 
-  it('has a front page whose ways are in sight, in both languages and sizes', async () => {
+  it('shows every entry point on the front page without scrolling, in both languages and sizes', async () => {
     for (const locale of ['zh-CN', 'en']) {
       const { page, context, complaints } = await open(browser, `${demo.origin}/`, { ...LAPTOP, locale });
       await page.locator('.tour-votes a').first().waitFor();
@@ -287,7 +287,7 @@ describe.runIf(hasDemo)('the demo', () => {
     TO_MAKE,
   );
 
-  it('has none of its shortcuts or subtitles in a service whose clock can be set', async () => {
+  it('shows no demo shortcuts or subtitles in an ordinary service with a test clock', async () => {
     const program = await Program.start();
     const { page, context } = await open(browser, `${program.url}/`, { ...LAPTOP, locale: 'en' });
     await page.getByText('Test service: votes do not count').waitFor();

@@ -119,7 +119,7 @@ async function liSends(name: string): Promise<void> {
   await chair.page.getByText('收下了李师傅的文件').waitFor();
 }
 
-it('service and program state the digests of the files, whose policy admits no address', async () => {
+it('the service and the CLI report the digests of the offline pages, whose policy allows no host', async () => {
   const { offline_pages: pages } = await program.ok<Schema<'Service'>>('GET', '/api/v1/public/service');
   expect(pages).toHaveLength(3);
   expect(run(['pages', '--out', folder])).toBe(pages.map(({ name, sha256 }) => `${sha256}  ${name}\n`).join(''));
@@ -134,7 +134,7 @@ it('service and program state the digests of the files, whose policy admits no a
   }
 });
 
-it('a key counts when its file was loaded once', async () => {
+it('a key is accepted only after its saved file has been loaded', async () => {
   chair = await sitDown(browser, program, stage.chair, `/c/${stage.community}/p/${stage.poll}/opening`);
   wang = await Guest.come(browser, await invite(chair.page, '王阿姨'), folder);
   await wang.sees('请您答应三件事');
@@ -179,7 +179,7 @@ it('a key counts when its file was loaded once', async () => {
   await li.openKey();
 });
 
-it('each compares the digits with every other before dealing', async () => {
+it('each trustee compares digits with every other before dealing shares', async () => {
   await wang.sees('互相扫一扫');
   await wang.openTab();
   await wang.openKey(at('3.key'));
@@ -210,7 +210,7 @@ it('each compares the digits with every other before dealing', async () => {
   await othersDo(2);
 });
 
-it('a false message is refused by its sender’s name, and all come to the same key', async () => {
+it('an invalid message is refused with its sender’s name, and all trustees derive the same key', async () => {
   await fetchMessages();
   const file = await fileForLi();
   await liSends('2-polynomial-2.json');
@@ -308,7 +308,7 @@ it('three sign: one from paper on a new computer, after a reminder', async () =>
   await wang.sees('还没有开票');
 });
 
-it('they open the sums, with key files of either side', async () => {
+it('the trustees decrypt the tally with key files from the browser or the CLI', async () => {
   await wang.openTab();
   await wang.pick('选择照片', photos);
   await wang.typePassphrase();

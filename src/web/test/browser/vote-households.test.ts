@@ -62,7 +62,7 @@ it('a company is asked for its licence, not for an ID card', async () => {
   await context.close();
 });
 
-it('the notice of the meeting calls the days of the voting that, and prints no heading without its text', async () => {
+it('the meeting notice labels the voting period correctly, and prints no heading without its text', async () => {
   const { items } = await program.ok<{ items: { kind: string; digest: string }[] }>(
     'GET',
     `/api/v1/public/polls/${stage.poll}/notices`,

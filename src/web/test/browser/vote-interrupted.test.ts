@@ -118,7 +118,7 @@ it('a slip that is scanned again has a field for the code that came a moment ago
   await context.close();
 });
 
-it('a wrong code leaves empty boxes with the cursor in the first, and five of them end no vote', async () => {
+it('a wrong code clears and refocuses the field, and five wrong codes do not prevent voting', async () => {
   const before = await program.codes(phoneOf(3));
   const { voter, page, passes } = await opened(3);
   await main(page).click();
@@ -142,7 +142,7 @@ it('a wrong code leaves empty boxes with the cursor in the first, and five of th
   await voter.context.close();
 });
 
-it('choices that one tap takes away can be had back; a double tap is one tap', async () => {
+it('choices cleared by one tap can be restored, and a double tap counts once', async () => {
   const { voter, page } = await recognised(4);
   const faces = page.locator('button.person');
   await faces.first().dblclick();
@@ -233,7 +233,7 @@ it('a ballot that was signed and never arrived is not sent by itself after anoth
   await voter.context.close();
 });
 
-it('in WeChat: the address that it shares has no secret, a page that was thrown away goes on, and the receipt is a picture', async () => {
+it('in WeChat, the shared URL has no secret, a discarded page resumes, and the receipt is an image', async () => {
   const context = await browser.newContext({ viewport: SMALL, locale: 'zh-CN', hasTouch: true });
   await likeWeChat(context);
   const voter = await openSlip(browser, voting.slip(7), {}, context);

@@ -192,7 +192,7 @@ describe('three companies', () => {
     await reader.sound(['#/items'], 'offers-public');
   });
 
-  it('without a majority the result leads to the run-off, and that leads back', async () => {
+  it('without a majority, the result and the run-off link to each other', async () => {
     const { items } = await program.ok<{ items: { offers: { name: string }[] }[] }>(
       'GET',
       `/api/v1/public/polls/${stage.poll}`,

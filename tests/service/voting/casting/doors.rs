@@ -154,7 +154,7 @@ fn a_slip_that_two_phones_report_is_delivered_once(server: &Server) {
     assert!(own[0]["serial"].is_string() && doors(&open)["doors"][0]["serial"].is_null());
 }
 
-fn a_right_ends_with_its_role(server: &Server) {
+fn revoking_a_role_ends_its_rights_in_a_poll(server: &Server) {
     let open = Open::new(server, 4);
     let poll = &open.poll;
     let voter = &open.voters[0];
@@ -321,7 +321,7 @@ fn reminders_go_to_those_who_asked_and_in_a_stair_to_those_who_have_not_voted(se
 stories!(
     a_request_made_at_the_door_is_a_task_until_it_is_fulfilled,
     a_slip_that_two_phones_report_is_delivered_once,
-    a_right_ends_with_its_role,
+    revoking_a_role_ends_its_rights_in_a_poll,
     the_register_has_recipients_attempts_and_the_public_notice,
     reminders_go_to_those_who_asked_and_in_a_stair_to_those_who_have_not_voted
 );

@@ -39,7 +39,7 @@ fn failed(chair: &Person<'_>, community: &str, template: &str) -> Vec<Value> {
         .collect()
 }
 
-fn a_landline_keeps_nobody_from_being_told(server: &Server) {
+fn a_landline_does_not_block_notifications_to_mobile_numbers(server: &Server) {
     let open = with_phones(
         server,
         &[("13804310000", "0431-88123456"), ("13804310002", "0431-88123457/13804310002")],
@@ -205,7 +205,7 @@ fn staff_cannot_tell_from_messages_whether_a_flat_asked_for_a_code(server: &Serv
 stories!(
     staff_cannot_tell_from_messages_whether_a_flat_asked_for_a_code,
     a_shared_phone_gets_one_reminder_and_equal_notices_a_minute_apart,
-    a_landline_keeps_nobody_from_being_told,
+    a_landline_does_not_block_notifications_to_mobile_numbers,
     a_number_that_cannot_be_read_harms_nobody_else,
     two_who_share_a_phone_get_their_codes_in_turn
 );

@@ -117,7 +117,7 @@ fn a_filing_that_was_refused_and_handed_in_again_too_late_is_late(server: &Serve
     assert_eq!(poll.step("file", &json!({}))["late"][0]["period"], "filing");
 }
 
-fn a_day_of_handing_in_before_the_count_is_marked_and_ends_no_duty(server: &Server) {
+fn a_filing_dated_before_the_count_is_marked_and_completes_no_duty(server: &Server) {
     let poll = adopt_rules(server);
     let at = server.now().checked_sub(jiff::SignedDuration::from_hours(72)).unwrap().to_string();
     let dealing = json!({ "event": "handed_in", "at": at, "office": "南湖街道", "text": "" });
@@ -147,6 +147,6 @@ fn the_adopted_rules_are_ready_to_be_posted(server: &Server) {
 stories!(
     a_filing_that_was_handed_in_on_time_is_never_late,
     a_filing_that_was_refused_and_handed_in_again_too_late_is_late,
-    a_day_of_handing_in_before_the_count_is_marked_and_ends_no_duty,
+    a_filing_dated_before_the_count_is_marked_and_completes_no_duty,
     the_adopted_rules_are_ready_to_be_posted
 );

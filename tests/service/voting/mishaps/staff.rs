@@ -107,7 +107,7 @@ fn a_teller_falls_ill(desk: &mut Desk<'_>, area: u64) {
     desk.does(1, "seal", &count(desk)).ok(200);
 }
 
-fn everybody_fails_once_and_the_record_verifies(server: &Server) {
+fn the_record_verifies_despite_staff_mistakes(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -159,4 +159,4 @@ fn everybody_fails_once_and_the_record_verifies(server: &Server) {
     desk.open.step("publish-result").ok(200);
 }
 
-stories!(everybody_fails_once_and_the_record_verifies);
+stories!(the_record_verifies_despite_staff_mistakes);

@@ -377,7 +377,7 @@ fn a_log_that_lost_entries_records_the_loss_and_continues() {
 }
 
 #[test]
-fn a_log_without_any_checkpoint_can_be_given_up_and_one_that_began_later_says_what_it_lost() {
+fn a_log_can_resume_without_a_checkpoint_and_a_late_checkpoint_reveals_the_loss() {
     let (mut restored, latest) = Restored::new(1);
     resume_without_checkpoint(&mut restored.fixture.work(), POLL, false).unwrap();
     assert!(matches!(
