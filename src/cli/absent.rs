@@ -1,5 +1,5 @@
-//! Takes the place of `service` in a program built without that feature: every command of the
-//! service says which program has it.
+//! Replaces `service` in a build without that feature. Each service command tells the user to run
+//! the full binary.
 
 use clap::{Arg, ArgMatches, Command};
 use yepiao_election::language::Language;
@@ -37,12 +37,12 @@ pub(super) fn commands(_: Language) -> [Command; 15] {
     })
 }
 
-/// Refuses the command `name`; `None` if it is not one of the service.
+/// Rejects the command `name`. Returns `None` if it is not a service command.
 pub(super) fn run(name: &str, _: &ArgMatches, lang: Language) -> Option<Result<Exit, Unusable>> {
     NAMES.contains(&name).then(|| Err(only_in_full(&format!("yepiao {name}"), lang)))
 }
 
-/// Says that `what` needs the program with the service.
+/// The error for a feature that requires the full binary.
 pub(super) fn only_in_full(what: &str, lang: Language) -> Unusable {
     let text = lang.pick(
         "本程序是单独的核验程序，没有这项功能；请用完整的 yepiao（编译：cargo build --release）",

@@ -1,5 +1,4 @@
-//! HTTP client of the service's API, for commands that use it as people do. Shows the service's own
-//! message when it refuses.
+//! An HTTP client for commands that call the service's API. Errors carry the service's own message.
 
 use std::io::{self, Write};
 use std::time::Duration;
@@ -12,27 +11,27 @@ use yepiao_election::language::Language;
 use super::Unusable;
 use super::terminal::printable;
 
-/// How long anything may take.
-const PATIENCE: Duration = Duration::from_secs(60);
-/// A large record can have a gigabyte.
-const DOWNLOAD_PATIENCE: Duration = Duration::from_secs(2 * 60 * 60);
-/// Largest answer: a list of 150,000 credentials.
-const LARGEST: u64 = 32 << 20;
-/// Most sentences of a refusal that are shown.
-const MOST_CAUSES: usize = 3;
+/// The time limit for an ordinary request.
+const TIMEOUT: Duration = Duration::from_secs(60);
+/// Downloads get more time, because a record can reach a gigabyte.
+const DOWNLOAD_TIMEOUT: Duration = Duration::from_secs(2 * 60 * 60);
+/// The size limit for a response, enough for a list of 150,000 credentials.
+const MAX_RESPONSE_BYTES: u64 = 32 << 20;
+/// The maximum number of messages shown for one error.
+const MAX_CAUSES: usize = 3;
 
-/// Speaks with one service.
+/// A client for one base URL.
 pub(super) struct Client {
     agent: Agent,
     base: String,
     lang: Language,
 }
 
-/// Why an answer is no success.
+/// A failed request.
 pub(super) struct Refused {
-    /// The service's code; empty where nobody answered.
+    /// The API's error code. Empty if there was no valid response.
     pub(super) code: String,
-    /// For people.
+    /// The message to show to the user.
     pub(super) text: String,
 }
 
@@ -42,16 +41,15 @@ impl From<Refused> for Unusable {
     }
 }
 
-/// What came back.
+/// A successful response.
 pub(super) struct Answer {
-    /// The version of what it shows; empty where it has none.
+    /// The `ETag` header, or an empty string.
     pub(super) etag: String,
     /// The body.
     pub(super) body: Vec<u8>,
 }
 
-/// Whether the address answers without an error when it is asked directly, past any proxy of the
-/// environment.
+/// Whether a request to the URL succeeds. Ignores any proxy set in the environment.
 pub(super) fn is_answering(url: &str, timeout: Duration) -> bool {
     let agent: Agent = Agent::config_builder()
         .timeout_global(Some(timeout))
@@ -63,7 +61,7 @@ pub(super) fn is_answering(url: &str, timeout: Duration) -> bool {
 }
 
 impl Client {
-    /// For what lies below `base`, without a slash at its end.
+    /// Creates a client for paths under `base`, which must not end in a slash.
     pub(super) fn new(base: String, lang: Language) -> Self {
         Self::with_proxy(base, ureq::Proxy::try_from_env(), lang)
     }
@@ -76,32 +74,32 @@ impl Client {
     fn with_proxy(base: String, proxy: Option<ureq::Proxy>, lang: Language) -> Self {
         let config = Agent::config_builder()
             .http_status_as_error(false)
-            .timeout_global(Some(PATIENCE))
+            .timeout_global(Some(TIMEOUT))
             .proxy(proxy)
             .max_redirects(0);
         Self { agent: config.build().into(), base, lang }
     }
 
-    /// A text.
+    /// Fetches a resource as text.
     pub(super) fn get(&self, path: &str) -> Result<String, Refused> {
         let answer = self.ask("GET", path, &[], None)?;
-        String::from_utf8(answer.body).map_err(|_| self.silent("UTF-8"))
+        String::from_utf8(answer.body).map_err(|_| self.transport_error("UTF-8"))
     }
 
     /// Copies the file at the base URL itself to `out`, unless it has more than `limit` bytes.
     pub(super) fn download(&self, out: &mut impl Write, limit: u64) -> Result<(), Refused> {
         let request = self.agent.get(&self.base).header("Accept-Language", self.lang.tag());
-        let config = request.config().timeout_global(Some(DOWNLOAD_PATIENCE));
-        let mut response = match config.timeout_connect(Some(PATIENCE)).build().call() {
+        let config = request.config().timeout_global(Some(DOWNLOAD_TIMEOUT));
+        let mut response = match config.timeout_connect(Some(TIMEOUT)).build().call() {
             Ok(response) if response.status().is_success() => response,
             failure => return self.answer(failure).map(drop),
         };
 
         let mut body = response.body_mut().with_config().limit(limit).reader();
-        io::copy(&mut body, out).map(drop).map_err(|error| self.silent(&error.to_string()))
+        io::copy(&mut body, out).map(drop).map_err(|error| self.transport_error(&error.to_string()))
     }
 
-    /// JSON for JSON.
+    /// Posts a JSON body and parses the JSON response.
     pub(super) fn post(
         &self,
         path: &str,
@@ -119,7 +117,7 @@ impl Client {
         )?)
     }
 
-    /// Any request; the body with its media type.
+    /// Sends a request. `body` holds the media type and the content.
     pub(super) fn ask(
         &self,
         method: &str,
@@ -131,6 +129,7 @@ impl Client {
         let request = request.header("Accept-Language", self.lang.tag());
         let request =
             headers.iter().fold(request, |request, (name, value)| request.header(*name, *value));
+
         let answer = match body {
             Some((kind, bytes)) => request
                 .header("Content-Type", kind)
@@ -138,24 +137,24 @@ impl Client {
                 .map(|request| self.agent.run(request)),
             None => request.body(()).map(|request| self.agent.run(request)),
         };
-        self.answer(answer.map_err(|error| self.silent(&error.to_string()))?)
+        self.answer(answer.map_err(|error| self.transport_error(&error.to_string()))?)
     }
 
-    /// An answer's JSON; null where it has no body.
+    /// Parses a response as JSON. An empty body becomes null.
     pub(super) fn json(&self, answer: &Answer) -> Result<Value, Refused> {
         if answer.body.is_empty() {
             return Ok(Value::Null);
         }
-        serde_json::from_slice(&answer.body).map_err(|_| self.silent("JSON"))
+        serde_json::from_slice(&answer.body).map_err(|_| self.transport_error("JSON"))
     }
 
-    fn silent(&self, why: &str) -> Refused {
+    fn transport_error(&self, why: &str) -> Refused {
         let what = self.lang.pick("服务没有正常回答", "the service does not answer as it should");
         Refused { code: String::new(), text: format!("{what}: {}", printable(why, 200)) }
     }
 
     fn answer(&self, answer: Result<Response<ureq::Body>, ureq::Error>) -> Result<Answer, Refused> {
-        let mut answer = answer.map_err(|error| self.silent(&error.to_string()))?;
+        let mut answer = answer.map_err(|error| self.transport_error(&error.to_string()))?;
         let status = answer.status();
         let etag = answer
             .headers()
@@ -163,33 +162,33 @@ impl Client {
             .and_then(|value| value.to_str().ok())
             .unwrap_or_default()
             .to_owned();
-        let body = answer.body_mut().with_config().limit(LARGEST).read_to_vec();
-        let body = body.map_err(|error| self.silent(&error.to_string()))?;
+        let body = answer.body_mut().with_config().limit(MAX_RESPONSE_BYTES).read_to_vec();
+        let body = body.map_err(|error| self.transport_error(&error.to_string()))?;
         if status.is_success() {
             return Ok(Answer { etag, body });
         }
+
         let problem: Value = serde_json::from_slice(&body).unwrap_or_default();
         let field = |name: &str| problem.get(name).and_then(Value::as_str).unwrap_or_default();
         if field("code").is_empty() {
-            return Err(self.silent(status.as_str()));
+            return Err(self.transport_error(status.as_str()));
         }
         Err(Refused { code: field("code").to_owned(), text: explain(&problem, self.lang) })
     }
 }
 
-/// A problem's title with its causes: the title alone can be as vague as "Not every field is
-/// right".
+/// Joins a problem's title and details, because the title alone can be vague.
 fn explain(problem: &Value, lang: Language) -> String {
     let fields = problem.get("errors").and_then(Value::as_array).into_iter().flatten();
     let causes = std::iter::once(problem).chain(fields).filter_map(|part| part.get("detail"));
-    let said: Vec<&str> = problem
+    let messages: Vec<&str> = problem
         .get("title")
         .into_iter()
         .chain(causes)
         .filter_map(Value::as_str)
-        .take(MOST_CAUSES)
+        .take(MAX_CAUSES)
         .collect();
-    printable(&said.join(lang.pick("；", "; ")), 600)
+    printable(&messages.join(lang.pick("；", "; ")), 600)
 }
 
 #[cfg(test)]
@@ -199,7 +198,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_refusal_names_its_causes() {
+    fn error_message_includes_field_details() {
         let problem = json!({
             "title": "Not every field is right",
             "errors": [{ "detail": "area: too large" }, { "pointer": "/a" }]

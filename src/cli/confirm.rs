@@ -12,22 +12,23 @@ use yepiao_election::language::Language;
 use super::Unusable;
 use super::terminal::printable;
 
-/// The longest line that is read.
-const LONGEST: u64 = 4096;
+/// The maximum length of an input line.
+const MAX_LINE_BYTES: u64 = 4096;
 
-/// How often somebody may mistype.
+/// The number of attempts that the user gets.
 const ATTEMPTS: usize = 3;
 
-/// Asks on the terminal. `None` where nobody can answer: no terminal, or the end of the input.
+/// Prompts on the terminal. Returns `None` if there is no terminal or the input has ended.
 fn ask(prompt: &str, lang: Language) -> Result<Option<String>, Unusable> {
     let input = io::stdin();
     let mut out = io::stderr();
     if !input.is_terminal() {
         return Ok(None);
     }
+
     let mut line = String::new();
     let asked = write!(out, "{prompt}").and_then(|()| out.flush());
-    match asked.and_then(|()| io::Read::take(input.lock(), LONGEST).read_line(&mut line)) {
+    match asked.and_then(|()| io::Read::take(input.lock(), MAX_LINE_BYTES).read_line(&mut line)) {
         Ok(0) => Ok(None),
         Ok(_) => Ok(Some(line.trim().to_owned())),
         Err(error) => {
@@ -37,46 +38,47 @@ fn ask(prompt: &str, lang: Language) -> Result<Option<String>, Unusable> {
     }
 }
 
-/// Whether what was stated is right.
+/// Whether the user entered the expected value.
 pub(super) enum Stated {
     Right,
-    /// Said already; the command goes no further.
+    /// The mismatch has already been reported, and the command must stop.
     Wrong,
-    /// Nothing was given, and there is nobody to ask.
+    /// No value was passed, and prompting is impossible.
     Nothing,
 }
 
-/// Holds what is `given`, or typed after `prompt`, against what it must be; `wrong` says in what it
-/// differs, if it does.
+/// Checks the `given` value, or prompts for one. `describe_mismatch` returns an error message if the value is
+/// incorrect.
 pub(super) fn stated(
     given: Option<&str>,
     prompt: &str,
-    wrong: impl Fn(&str) -> Option<String>,
+    describe_mismatch: impl Fn(&str) -> Option<String>,
     lang: Language,
 ) -> Result<Stated, Unusable> {
     if let Some(given) = given {
-        let fault = wrong(given);
+        let fault = describe_mismatch(given);
         return Ok(fault.map_or(Stated::Right, |fault| {
             super::terminal::complain(&fault);
             Stated::Wrong
         }));
     }
+
     for _ in 0..ATTEMPTS {
         let Some(typed) = ask(prompt, lang)? else { return Ok(Stated::Nothing) };
-        let Some(fault) = wrong(&typed) else { return Ok(Stated::Right) };
+        let Some(fault) = describe_mismatch(&typed) else { return Ok(Stated::Right) };
         super::terminal::complain(&fault);
     }
     Ok(Stated::Wrong)
 }
 
-/// What the trustee with this number reads out on the trustees' page. Each has other digits there,
-/// so that nobody can type those on the own screen (protocol.md Part I, 7).
+/// The digest that trustee number `speaker` reads out from the trustee page. It differs for each
+/// trustee, so nobody can just copy the digits from their own screen (protocol.md Part I, 7).
 fn digest_of_speaker(digest: Digest, speaker: u8) -> Digest {
     Digest::of(format!("yepiao/spoken/v1|{digest}|{speaker}").as_bytes())
 }
 
-/// `None` if the digits are those of the digest, as this program shows them, or those of any
-/// trustee on the page. Otherwise [`first_difference`] from the most similar of these.
+/// Returns `None` if the digits match the digest as shown by the CLI or on any trustee's page.
+/// Otherwise returns the [`first_difference`] from the closest match.
 pub(super) fn heard_otherwise(digest: Digest, heard: &str) -> Option<usize> {
     let accepted = (1..=u8::MAX).map(|speaker| digest_of_speaker(digest, speaker)).chain([digest]);
     accepted
@@ -84,9 +86,8 @@ pub(super) fn heard_otherwise(digest: Digest, heard: &str) -> Option<usize> {
         .try_fold(0, |latest, group| Some(latest.max(group?)))
 }
 
-/// In what the digits that somebody read out differ from those of a digest ([`Digest::spoken`]):
-/// the first group, from 1, or `Some(0)` if there are not as many. Spaces, hyphens and full-width
-/// digits are as good.
+/// Returns the 1-based number of the first group that differs from [`Digest::spoken`], or `Some(0)`
+/// if the input is malformed. Spaces, hyphens and full-width digits are accepted.
 fn first_difference(digest: Digest, heard: &str) -> Option<usize> {
     let digit = |character: char| match character {
         '0'..='9' => Some(character),
@@ -94,13 +95,15 @@ fn first_difference(digest: Digest, heard: &str) -> Option<usize> {
         _ => None,
     };
     let plain = |text: &str| text.chars().filter_map(digit).collect::<Vec<char>>();
-    let between =
+    let is_allowed =
         |character: char| digit(character).is_some() || " \u{3000}\t-－·,，".contains(character);
+
     let own = plain(&digest.spoken());
     let theirs = plain(heard);
-    if theirs.len() != own.len() || !heard.chars().all(between) {
+    if theirs.len() != own.len() || !heard.chars().all(is_allowed) {
         return Some(0);
     }
+
     own.chunks(3)
         .zip(theirs.chunks(3))
         .position(|(own, theirs)| own != theirs)
@@ -112,7 +115,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn digits_are_compared_however_they_are_written() {
+    fn digit_comparison_ignores_separators_and_character_width() {
         let digest = Digest([0x5a; 32]);
         let spoken = digest.spoken();
         let wide: String = spoken
@@ -122,19 +125,22 @@ mod tests {
         for same in [spoken.clone(), spoken.replace(' ', ""), spoken.replace(' ', "-"), wide] {
             assert_eq!(heard_otherwise(digest, &same), None, "{same}");
         }
-        // The page's digits of the second trustee, as `participants.test.ts` has them; and those of
+
+        // The digits on the second trustee's page, from `participants.test.ts`. They must not match
         // another digest.
         let of_page = "133 209 259 129 819 327 645 858 863 505 507 684 076";
         assert_eq!(heard_otherwise(digest, of_page), None);
         assert!(heard_otherwise(Digest([0x5b; 32]), of_page).is_some());
+
         let flip = |at: usize| {
             let digit = if &spoken[at..=at] == "7" { "8" } else { "7" };
             format!("{}{digit}{}", &spoken[..at], &spoken[at + 1..])
         };
         assert_eq!(first_difference(digest, &flip(0)), Some(1));
         assert_eq!(heard_otherwise(digest, &flip(spoken.len() - 1)), Some(13));
-        for wrong in ["", &spoken[..47], &format!("{spoken} 1"), &format!("{spoken}x"), "same"] {
-            assert_eq!(heard_otherwise(digest, wrong), Some(0), "{wrong}");
+        for malformed in ["", &spoken[..47], &format!("{spoken} 1"), &format!("{spoken}x"), "same"]
+        {
+            assert_eq!(heard_otherwise(digest, malformed), Some(0), "{malformed}");
         }
     }
 }

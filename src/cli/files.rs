@@ -13,7 +13,7 @@ use super::terminal::{printable, shown};
 /// The whole content of a file; `-` is standard input.
 pub(super) fn read(path: &Path, lang: Language) -> Result<Vec<u8>, Unusable> {
     let bytes = if path.as_os_str() == "-" {
-        // Room enough that a secret is not copied while the buffer grows.
+        // Preallocate, so that growing the buffer does not leave copies of a secret in memory.
         let mut bytes = Vec::with_capacity(1 << 16);
         io::Read::read_to_end(&mut io::stdin().lock(), &mut bytes).map(|_| bytes)
     } else {
@@ -22,8 +22,8 @@ pub(super) fn read(path: &Path, lang: Language) -> Result<Vec<u8>, Unusable> {
     bytes.map_err(|error| fault(path, lang.pick("不能读取", "cannot be read"), &error, lang))
 }
 
-/// A text file in UTF-8 without a byte order mark, in whichever encoding Notepad saved it on a
-/// Chinese Windows. Bytes that are no text stay as they are.
+/// Converts text from any encoding that Notepad uses on Chinese Windows to UTF-8 without a byte
+/// order mark. Binary data is returned unchanged.
 pub(super) fn as_utf8(bytes: Vec<u8>) -> zeroize::Zeroizing<Vec<u8>> {
     let bytes = zeroize::Zeroizing::new(bytes);
     let (encoding, mark) = match (Encoding::for_bom(&bytes), bytes.as_slice()) {
@@ -33,13 +33,14 @@ pub(super) fn as_utf8(bytes: Vec<u8>) -> zeroize::Zeroizing<Vec<u8>> {
         (None, all) if std::str::from_utf8(all).is_err() => (GB18030, 0),
         (None, _) => return bytes,
     };
+
     let text = encoding
         .decode_without_bom_handling_and_without_replacement(bytes.get(mark..).unwrap_or_default());
     let decoded = text.map(|text| zeroize::Zeroizing::new(text.into_owned().into_bytes()));
     decoded.unwrap_or(bytes)
 }
 
-/// A text file without the line end that editors put behind the last line.
+/// Reads a text file and strips trailing newlines.
 pub(super) fn read_text(
     path: &Path,
     lang: Language,
@@ -56,7 +57,7 @@ pub(super) fn folder_of(path: &Path) -> &Path {
     path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."))
 }
 
-/// A file that appears under its name only when it is complete: half-written ones vanish.
+/// A file that is written under a temporary name, and deleted unless it is finished.
 pub(super) struct NewFile<'p> {
     path: &'p Path,
     file: NamedTempFile,
@@ -64,7 +65,7 @@ pub(super) struct NewFile<'p> {
 }
 
 impl<'p> NewFile<'p> {
-    /// Refuses if there is a file of this name already: nothing is overwritten.
+    /// Fails if the file already exists.
     pub(super) fn create(path: &'p Path, lang: Language) -> Result<Self, Unusable> {
         if path.try_exists().unwrap_or(false) {
             let what = lang.pick(
@@ -73,10 +74,11 @@ impl<'p> NewFile<'p> {
             );
             return Err(Unusable(format!("{}: {what}", shown(path))));
         }
+
         let folder = folder_of(path);
         let mut builder = tempfile::Builder::new();
-        // Temporary files are private by themselves; these are for others too, as far as the user's
-        // umask says.
+        // Temporary files are private by default. These files are meant to be shared, so let the
+        // umask decide.
         #[cfg(unix)]
         builder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o666));
         let file = builder.prefix(".yepiao-").tempfile_in(folder);
@@ -96,17 +98,17 @@ impl<'p> NewFile<'p> {
         Ok(file)
     }
 
-    /// For writing into.
+    /// A writer for the file's content.
     pub(super) fn writer(&mut self) -> &mut impl Write {
         &mut self.file
     }
 
-    /// The file itself, for what is read again before it gets its name.
+    /// The underlying file, for callers that need to seek or read it back.
     pub(super) fn file(&mut self) -> &mut std::fs::File {
         self.file.as_file_mut()
     }
 
-    /// Writes everything through to the disk and gives the file its name.
+    /// Syncs the file to disk and moves it to its final path.
     pub(super) fn finish(self) -> Result<(), Unusable> {
         let Self { path, file, lang } = self;
         let done = file

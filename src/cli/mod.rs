@@ -1,9 +1,10 @@
 //! The command line: commands read files, print to the terminal, and take options from the
 //! environment.
 //!
-//! Exit codes of every command: 0 done, or what was checked is valid; 1 it is not valid; 2 it could
-//! not be done at all (bad arguments, unreadable or unusable files). Errors are one line on
-//! standard error: `file: place: what is wrong; what to do`.
+//! Commands exit with 0 on success, 1 if the input is invalid, and 2 if they cannot run because of
+//! bad arguments or unusable files. `verify` exits with 3 if an evidence file is valid but cannot
+//! confirm a saved receipt or checkpoint. Errors are one line on standard error: `file: place: what
+//! is wrong; what to do`.
 
 #[cfg(any(test, not(feature = "service")))]
 mod absent;
@@ -50,16 +51,16 @@ use yepiao_election::language::Language;
 
 /// How a command ended.
 pub(crate) enum Exit {
-    /// Done, or valid.
+    /// The command succeeded, or the input is valid.
     Good,
-    /// What was checked is not valid.
+    /// The input failed verification.
     Invalid,
-    /// Evidence is valid, but what somebody kept could not be confirmed by it.
+    /// The evidence is valid, but it cannot confirm a saved receipt or checkpoint.
     Incomplete,
 }
 
-/// A command that could not be done: one line for standard error, without a trailing newline, in
-/// the user's language.
+/// The reason why a command could not run. It is one line in the user's language, without a
+/// trailing newline.
 pub(crate) struct Unusable(pub(crate) String);
 
 /// Runs the program with its arguments, the first of which is its name.
@@ -70,6 +71,7 @@ pub fn main(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
         Ok(matches) => matches,
         Err(error) => return explain(&error, &arguments, lang),
     };
+
     match run(&matches, lang) {
         Ok(Exit::Good) => ExitCode::SUCCESS,
         Ok(Exit::Invalid) => ExitCode::from(1),
@@ -88,7 +90,7 @@ pub fn main_with_commit(arguments: impl IntoIterator<Item = OsString>, commit: &
     main(arguments)
 }
 
-/// What clap stopped for: help or the version, asked for or not, or arguments that are wrong.
+/// Prints the help, version or usage error that clap returned.
 fn explain(error: &clap::Error, arguments: &[OsString], lang: Language) -> ExitCode {
     let rendered = error.render().to_string();
     let text = match (lang, error.kind()) {
@@ -99,6 +101,7 @@ fn explain(error: &clap::Error, arguments: &[OsString], lang: Language) -> ExitC
         ) => usage::help(&rendered),
         (Language::Chinese, _) => usage::error(error, &command_line(arguments, lang)),
     };
+
     if error.use_stderr() {
         terminal::complain(text.trim_end());
         return ExitCode::from(2);
@@ -112,7 +115,7 @@ fn explain(error: &clap::Error, arguments: &[OsString], lang: Language) -> ExitC
     }
 }
 
-/// The command whose help answers a question about `arguments`, with the commands it stands under.
+/// The full name of the subcommand in `arguments`, used to point the user to its help.
 fn command_line(arguments: &[OsString], lang: Language) -> String {
     let all = command(lang);
     let mut line = all.get_name().to_owned();
@@ -151,6 +154,7 @@ fn command(lang: Language) -> Command {
         .value_parser(["zh", "en"])
         .hide_possible_values(true)
         .help(lang.pick("显示语言；默认随系统", "language; by default the system's"));
+
     let root = Command::new("yepiao")
         .version(version::label())
         .about(lang.pick("业票：可核验的业主表决", "Yepiao: verifiable voting for homeowners"))
@@ -185,12 +189,13 @@ fn language(arguments: &[OsString]) -> Language {
             _ => {}
         }
     }
+
     match std::env::var("YEPIAO_LANG").as_deref() {
         Ok("zh") => Language::Chinese,
         Ok("en") => Language::English,
-        // A cloud server's locale is English, whatever its operator reads.
+        // Cloud servers default to an English locale even when the operator only reads Chinese.
         _ if arguments.get(1).is_some_and(|command| command == "setup") => Language::Chinese,
-        // An empty LC_ALL or LANG says nothing; sys-locale skips it.
+        // sys-locale ignores an empty LC_ALL or LANG.
         _ if sys_locale::get_locale()
             .is_some_and(|locale| locale.to_lowercase().starts_with("zh")) =>
         {

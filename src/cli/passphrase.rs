@@ -1,5 +1,5 @@
-//! Passphrases: typed where nobody sees them, or from a file that nobody else can read. Never from
-//! the command line, where every user of the machine could see them.
+//! Reads passphrases from a hidden prompt or a private file. They are never accepted as arguments,
+//! which other users of the machine can see.
 
 use std::path::{Path, PathBuf};
 
@@ -10,10 +10,10 @@ use zeroize::Zeroizing;
 use super::terminal::{printable, shown};
 use super::{Unusable, files, vault};
 
-/// Characters that a new passphrase has at least. Guessing is slowed down by scrypt, not prevented.
-const LEAST: usize = 8;
+/// The minimum length of a new passphrase, since scrypt only slows guessing down.
+const MIN_CHARS: usize = 8;
 
-/// Runs of keys, and words that many choose.
+/// Keyboard sequences and popular passwords.
 const COMMON: [&str; 12] = [
     "1234567890",
     "0987654321",
@@ -29,8 +29,8 @@ const COMMON: [&str; 12] = [
     "yepiao",
 ];
 
-/// The longest passphrase file.
-const LONGEST: u64 = 4096;
+/// The size limit for a passphrase file.
+const MAX_FILE_BYTES: u64 = 4096;
 
 pub(super) fn argument(lang: Language) -> Arg {
     Arg::new("passphrase-file")
@@ -50,31 +50,36 @@ fn file(matches: &ArgMatches) -> Option<&Path> {
 /// The passphrase of a file that exists.
 pub(super) fn ask(
     matches: &ArgMatches,
-    of: &Path,
+    protected_file: &Path,
     lang: Language,
 ) -> Result<Zeroizing<String>, Unusable> {
     match file(matches) {
         Some(path) => read(path, lang),
-        None => {
-            typed(&format!("{} {}: ", lang.pick("请输入口令", "Passphrase for"), shown(of)), lang)
-        }
+        None => prompt_hidden(
+            &format!("{} {}: ", lang.pick("请输入口令", "Passphrase for"), shown(protected_file)),
+            lang,
+        ),
     }
 }
 
 /// A passphrase for a new file, typed twice.
 pub(super) fn choose(
     matches: &ArgMatches,
-    of: &Path,
+    protected_file: &Path,
     lang: Language,
 ) -> Result<Zeroizing<String>, Unusable> {
     let passphrase = match file(matches) {
         Some(path) => read(path, lang)?,
         None => {
-            let first = typed(
-                &format!("{} {}: ", lang.pick("请设定口令", "New passphrase for"), shown(of)),
+            let first = prompt_hidden(
+                &format!(
+                    "{} {}: ",
+                    lang.pick("请设定口令", "New passphrase for"),
+                    shown(protected_file)
+                ),
                 lang,
             )?;
-            let second = typed(lang.pick("请再输入一遍: ", "Once more: "), lang)?;
+            let second = prompt_hidden(lang.pick("请再输入一遍: ", "Once more: "), lang)?;
             if *first != *second {
                 return Err(Unusable(
                     lang.pick("两次输入的口令不一样；请重来", "the two differ; begin again").into(),
@@ -83,7 +88,8 @@ pub(super) fn choose(
             first
         }
     };
-    if passphrase.chars().count() < LEAST {
+
+    if passphrase.chars().count() < MIN_CHARS {
         let text = lang.pick(
             "口令太短：至少 8 个字；最好用四五个互不相干的词",
             "the passphrase is too short: at least 8 characters, better four or five words that have nothing to do with each other",
@@ -100,9 +106,9 @@ pub(super) fn choose(
     Ok(passphrase)
 }
 
-/// Whether it is among the first that anybody would try: a few characters repeated, a run of keys
-/// or a well-known word, or, unless it is long, only that with digits and punctuation. The pages
-/// have the same rule.
+/// Whether the passphrase is easy to guess: a few repeated characters, a keyboard sequence or a
+/// common word. Adding digits or punctuation only helps if the result is long. The web app applies
+/// the same rule.
 fn is_trivial(passphrase: &str) -> bool {
     let folded = Zeroizing::new(passphrase.to_lowercase());
     let letters = Zeroizing::new(
@@ -112,12 +118,13 @@ fn is_trivial(passphrase: &str) -> bool {
             .collect::<String>(),
     );
     let is_common = |text: &str| COMMON.iter().any(|run| run.repeat(text.len()).contains(text));
-    let different =
+    let distinct_chars =
         folded.char_indices().filter(|(at, one)| folded.find(*one) == Some(*at)).count();
-    different < 5 || is_common(&folded) || (folded.chars().count() < 20 && is_common(&letters))
+
+    distinct_chars < 5 || is_common(&folded) || (folded.chars().count() < 20 && is_common(&letters))
 }
 
-fn typed(prompt: &str, lang: Language) -> Result<Zeroizing<String>, Unusable> {
+fn prompt_hidden(prompt: &str, lang: Language) -> Result<Zeroizing<String>, Unusable> {
     rpassword::prompt_password(prompt).map(Zeroizing::new).map_err(|error| {
         let text = lang.pick(
             "这里不能输入口令；请在终端运行，或用 --passphrase-file",
@@ -129,7 +136,7 @@ fn typed(prompt: &str, lang: Language) -> Result<Zeroizing<String>, Unusable> {
 
 /// The first line of a file that only its owner can read.
 fn read(path: &Path, lang: Language) -> Result<Zeroizing<String>, Unusable> {
-    let bytes = files::as_utf8(vault::read_small(path, LONGEST, lang)?);
+    let bytes = files::as_utf8(vault::read_small(path, MAX_FILE_BYTES, lang)?);
     if vault::others_can_read(path) {
         let text = lang.pick(
             "别人也能读这个口令文件；请先运行 chmod 600",
@@ -137,6 +144,7 @@ fn read(path: &Path, lang: Language) -> Result<Zeroizing<String>, Unusable> {
         );
         return Err(Unusable(format!("{}: {text}", shown(path))));
     }
+
     let line = bytes.split(|byte| *byte == b'\n').next().unwrap_or_default();
     let line = std::str::from_utf8(line).map(|line| line.trim_end_matches('\r'));
     line.map(|line| Zeroizing::new(line.to_owned())).map_err(|_| {
@@ -150,7 +158,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn trivial_passphrases_are_those_of_the_vectors() {
+    fn trivial_passphrase_detection_matches_the_vectors() {
         let vectors: [Vec<String>; 2] =
             serde_json::from_str(include_str!("../../tests/vectors/passphrases-v1.json")).unwrap();
         for (passphrases, expected) in vectors.iter().zip([true, false]) {

@@ -11,6 +11,7 @@ pub(super) fn draw(text: &str) -> String {
     let Ok(code) = QrCode::with_error_correction_level(text, EcLevel::L) else {
         return String::new();
     };
+
     let side = code.width();
     let dark = |x: usize, y: usize| {
         let x = x.checked_sub(QUIET);
@@ -20,6 +21,7 @@ pub(super) fn draw(text: &str) -> String {
     let style = Style::new()
         .fg_color(Some(AnsiColor::Black.into()))
         .bg_color(Some(AnsiColor::BrightWhite.into()));
+
     let whole = side.saturating_add(QUIET.saturating_mul(2));
     let mut drawn = String::new();
     for y in (0..whole).step_by(2) {

@@ -1,9 +1,8 @@
-//! What may reach a terminal, and how it is laid out there.
+//! Escapes and lays out text for the terminal.
 //!
-//! Names and answers come from files that anybody can write. A terminal obeys control characters in
-//! them (clear the screen, set the title) and bidirectional overrides reorder what stands beside
-//! them, so both are shown as what they are: `\u{202e}`. Widths are counted in columns: a Chinese
-//! character takes two.
+//! Names and answers come from untrusted files. Control characters in them could clear the screen
+//! or set the title, and bidirectional overrides could reorder nearby text, so both are escaped, as
+//! in `\u{202e}`. Widths are measured in columns, and a Chinese character takes two.
 
 use std::io::{self, IsTerminal, Write};
 use std::path::Path;
@@ -14,17 +13,17 @@ use yepiao_election::language::Language;
 
 use super::Unusable;
 
-/// Columns of a report. Terminals have 80; text copied into a document or a message is read on
-/// less.
+/// The width of a report. It is under 80 columns so that it still fits when pasted into a document
+/// or message.
 pub(crate) const COLUMNS: usize = 78;
 
-/// The last line of a paragraph is wider.
+/// A paragraph is rewrapped if its last line is no wider than this.
 const ORPHAN: usize = 4;
 
 /// Writes a finished report to standard output: colours only on a terminal that wants them
 /// (`NO_COLOR`, `TERM=dumb`).
 ///
-/// A reader that has seen enough (`| head -1`) is no error; a full disk is.
+/// A closed pipe (`| head -1`) is ignored. Other errors, such as a full disk, are reported.
 pub(crate) fn print(text: &str, lang: Language) -> Result<(), Unusable> {
     let stdout = io::stdout();
     let choice =
@@ -39,16 +38,16 @@ pub(crate) fn print(text: &str, lang: Language) -> Result<(), Unusable> {
     }
 }
 
-/// Writes a line to standard error. If nobody listens there, nobody can be told.
+/// Writes a line to standard error. Failures are ignored, since there is nowhere to report them.
 pub(crate) fn complain(line: &str) {
     let _ = writeln!(io::stderr().lock(), "{line}");
 }
 
-/// `text` with everything a terminal would obey written out, at most `most` characters of it.
-pub(crate) fn printable(text: &str, most: usize) -> String {
+/// Truncates `text` to `max_chars` characters and escapes its control characters.
+pub(crate) fn printable(text: &str, max_chars: usize) -> String {
     let mut shown = String::new();
     let mut characters = text.chars();
-    for character in characters.by_ref().take(most) {
+    for character in characters.by_ref().take(max_chars) {
         if is_obeyed(character) {
             shown.extend(character.escape_unicode());
         } else {
@@ -61,14 +60,13 @@ pub(crate) fn printable(text: &str, most: usize) -> String {
     shown
 }
 
-/// A file's name as it may be shown.
+/// A path, escaped for display.
 pub(crate) fn shown(path: &Path) -> String {
     printable(&path.to_string_lossy(), 4096)
 }
 
-/// Whether a character does something instead of being seen: controls, line and paragraph
-/// separators, bidirectional and other format characters, and those without a width of their own
-/// that pile up on their neighbours.
+/// Whether a character must be escaped: controls, line and paragraph separators, and bidirectional
+/// or other zero-width format characters.
 pub(crate) fn is_obeyed(character: char) -> bool {
     character.is_control()
         || matches!(character,
@@ -76,10 +74,10 @@ pub(crate) fn is_obeyed(character: char) -> bool {
             | '\u{feff}' | '\u{fff9}'..='\u{fffb}' | '\u{e0000}'..='\u{e007f}')
 }
 
-/// The value as JSON in one line. What a terminal would obey stands escaped: it is the same JSON,
-/// and it may be printed.
+/// Serialises a value as one line of JSON. Control characters become JSON escapes, so the result is
+/// safe to print.
 pub(crate) fn json_line<T: serde::Serialize>(value: &T) -> String {
-    // What is written here holds maps of texts only, and nothing that can fail.
+    // Serialisation cannot fail, because all maps passed here have string keys.
     let text = serde_json::to_string(value).unwrap_or_default();
     let mut line = String::with_capacity(text.len());
     for character in text.chars() {
@@ -96,26 +94,26 @@ pub(crate) fn json_line<T: serde::Serialize>(value: &T) -> String {
     line
 }
 
-/// Columns that `text` takes.
+/// The display width of `text` in columns.
 pub(crate) fn width(text: &str) -> usize {
     text.width()
 }
 
-/// `text` and as many spaces as fill `columns`.
+/// Pads `text` with spaces to a width of `columns`.
 pub(crate) fn pad(text: &str, columns: usize) -> String {
     format!("{text}{}", " ".repeat(columns.saturating_sub(width(text))))
 }
 
-/// `head` and `text` behind it, wrapped to [`COLUMNS`], the further lines indented as far as the
-/// head goes; ends the line.
+/// Wraps `text` to [`COLUMNS`] with a hanging indent after `head`, and adds a final newline.
 pub(crate) fn hanging(head: &str, text: &str) -> String {
     let indent = width(head);
     let columns = COLUMNS.saturating_sub(indent);
     let mut lines = wrap(text, columns);
-    // Not one character alone on the last line.
+    // Avoid leaving a single character on the last line.
     if lines.len() > 1 && lines.last().is_some_and(|last| width(last) <= ORPHAN) {
         lines = wrap(text, columns.saturating_sub(ORPHAN));
     }
+
     let mut block = String::new();
     for (index, line) in lines.iter().enumerate() {
         let start = if index == 0 { head.to_owned() } else { " ".repeat(indent) };
@@ -125,16 +123,15 @@ pub(crate) fn hanging(head: &str, text: &str) -> String {
     block
 }
 
-/// `text` with its sentences wrapped to [`COLUMNS`]. Lines that begin with a space are data to be
-/// copied, and stay.
+/// Wraps `text` to [`COLUMNS`]. Indented lines are left intact so that they can be copied.
 pub(crate) fn flowing(text: &str) -> String {
     let line =
         |line: &str| if line.starts_with(' ') { format!("{line}\n") } else { hanging("", line) };
     text.lines().map(line).collect()
 }
 
-/// Breaks `text` into lines of at most `columns`: between words, or before and behind Chinese
-/// characters, but with no closing mark at the beginning of a line and no opening one at its end.
+/// Wraps `text` to `columns`, breaking between words or next to Chinese characters. A line never
+/// starts with closing punctuation or ends with opening punctuation.
 pub(crate) fn wrap(text: &str, columns: usize) -> Vec<String> {
     let mut lines = Vec::new();
     let mut line = String::new();
@@ -147,6 +144,7 @@ pub(crate) fn wrap(text: &str, columns: usize) -> Vec<String> {
         } else if gap == 1 {
             line.push(' ');
         }
+
         // A unit longer than a line is broken anywhere.
         for character in unit.chars() {
             let more = character.width().unwrap_or(0);
@@ -156,11 +154,12 @@ pub(crate) fn wrap(text: &str, columns: usize) -> Vec<String> {
             line.push(character);
         }
     }
+
     lines.push(line);
     lines
 }
 
-/// The parts of a text that no line break may divide, and whether a space stands before each.
+/// Splits text into unbreakable units, each with a flag that says whether a space precedes it.
 fn units(text: &str) -> Vec<(bool, String)> {
     let mut units: Vec<(bool, String)> = Vec::new();
     let mut before = ' ';
@@ -189,7 +188,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_a_terminal_obeys_is_written_out() {
+    fn control_characters_are_escaped() {
         assert_eq!(printable("张三\u{202e}四\u{1b}[2J\n", 99), "张三\\u{202e}四\\u{1b}[2J\\u{a}");
         assert_eq!(
             printable("\u{9b}31m\u{2066}\u{200d}\u{e0041}", 99),
@@ -213,7 +212,7 @@ mod tests {
     }
 
     #[test]
-    fn sentences_flow_and_data_stays() {
+    fn wraps_prose_but_not_indented_lines() {
         let code = "x".repeat(100);
         let text = flowing(&format!("{}\n\n  {code}\n", "票".repeat(40)));
         assert_eq!(text.lines().map(width).collect::<Vec<_>>(), [74, 6, 0, 102]);

@@ -44,6 +44,7 @@ pub(super) fn error(error: &Error, command: &str) -> String {
         Some(ContextValue::Number(number)) => number.to_string(),
         _ => String::new(),
     };
+
     let argument = text(ContextKind::InvalidArg);
     let value = text(ContextKind::InvalidValue);
     let what = match error.kind() {
@@ -88,5 +89,6 @@ pub(super) fn error(error: &Error, command: &str) -> String {
         ErrorKind::InvalidUtf8 => "有认不出的字符".to_owned(),
         _ => "写法不对".to_owned(),
     };
+
     format!("参数：{what}；用法请看 {command} --help")
 }

@@ -1,7 +1,7 @@
 //! Private files: encrypted with a passphrase and readable by their owner only.
 //!
-//! A new file is read back before it gets its name. A change replaces the whole file: after a power
-//! failure there is the old one or the new one.
+//! A new file is verified by reading it back before it is moved into place. Updates replace the
+//! file atomically, so a power failure leaves either the old or the new version.
 
 use std::fs::{self, File, OpenOptions, TryLockError};
 use std::io::{self, Read, Write};
@@ -34,7 +34,7 @@ pub(super) fn work_argument(lang: Language) -> Arg {
         ))
 }
 
-/// How hard guessing the passphrase of a new file is made.
+/// The scrypt work factor for a new file.
 pub(super) fn work(matches: &ArgMatches, lang: Language) -> Work {
     let asked = matches
         .get_one::<u8>("work-factor")
@@ -49,7 +49,7 @@ pub(super) fn work(matches: &ArgMatches, lang: Language) -> Work {
     asked
 }
 
-/// A private file that is written and was read back, but has not got its name.
+/// An encrypted file that has been written and verified, but not yet moved into place.
 pub(super) struct NewVault<'p> {
     path: &'p Path,
     file: NamedTempFile,
@@ -66,10 +66,10 @@ impl<'p> NewVault<'p> {
         lang: Language,
     ) -> Result<Self, Unusable> {
         not_there(path, lang)?;
-        Ok(Self { path, file: sealed(path, plaintext, passphrase, work, lang)?, lang })
+        Ok(Self { path, file: write_encrypted(path, plaintext, passphrase, work, lang)?, lang })
     }
 
-    /// Gives the file its name.
+    /// Moves the file to its final path.
     pub(super) fn finish(self) -> Result<(), Unusable> {
         let Self { path, file, lang } = self;
         let done = file
@@ -80,24 +80,24 @@ impl<'p> NewVault<'p> {
     }
 }
 
-/// A file that only its owner can read, not encrypted. Refuses if there is one already.
+/// Writes an unencrypted file that only its owner can read. Fails if it already exists.
 pub(super) fn write_private(path: &Path, bytes: &[u8], lang: Language) -> Result<(), Unusable> {
     not_there(path, lang)?;
-    let cannot = |error: io::Error| cannot_write(path, &error, lang);
-    let mut file = temporary(path).map_err(cannot)?;
-    file.write_all(bytes).and_then(|()| file.as_file().sync_all()).map_err(cannot)?;
+    let to_error = |error: io::Error| cannot_write(path, &error, lang);
+    let mut file = temporary(path).map_err(to_error)?;
+    file.write_all(bytes).and_then(|()| file.as_file().sync_all()).map_err(to_error)?;
     file.persist_noclobber(path)
         .map_err(|error| error.error)
         .and_then(|_| sync_folder(path))
-        .map_err(cannot)
+        .map_err(to_error)
 }
 
-/// Readable and writable by its owner only: the library's rule for every temporary file.
+/// Creates a temporary file next to `path`. `tempfile` restricts it to its owner by default.
 fn temporary(path: &Path) -> io::Result<NamedTempFile> {
     tempfile::Builder::new().prefix(".yepiao-").tempfile_in(folder(path))
 }
 
-/// A private file in use, by nobody else.
+/// An open encrypted file, held under an exclusive lock.
 pub(super) struct Vault<'p> {
     path: &'p Path,
     /// Locked as long as it is open.
@@ -108,14 +108,14 @@ pub(super) struct Vault<'p> {
 }
 
 impl<'p> Vault<'p> {
-    /// Opens a private file for this process alone and gives what is in it.
+    /// Locks and decrypts a file, and returns it with its plaintext.
     pub(super) fn open(
         path: &'p Path,
         passphrase: Zeroizing<String>,
         lang: Language,
     ) -> Result<(Self, Zeroizing<Vec<u8>>), Unusable> {
         let unusable = |text: &str| Unusable(format!("{}: {text}", shown(path)));
-        // Windows forbids reading or replacing a locked file by its name, and `other_names` finds
+        // Windows forbids reading or replacing a locked file by its name, and `has_links` finds
         // no hard links there.
         if cfg!(windows) {
             return Err(unusable(lang.pick(
@@ -123,15 +123,17 @@ impl<'p> Vault<'p> {
                 "the program cannot open this file on Windows; open it in the page yepiao-trustee.html or yepiao-credentials.html",
             )));
         }
-        // A file with two names would keep its old content under the other one: a key without its
-        // lock.
-        if other_names(path) {
+
+        // Replacing a linked file would leave the old content under the other name, and that copy
+        // of the key would not be locked to a statement.
+        if has_links(path) {
             return Err(unusable(lang.pick(
                 "这是一个链接，或者这个文件有两个名字；请直接用原来的文件，并删去别的名字",
                 "is a link, or the file has two names; use the file itself, and remove the other name",
             )));
         }
-        // First looked at: to open a pipe is to wait.
+
+        // This checks the file type first, because opening a pipe would block.
         let encrypted = read_small(path, LARGEST, lang)?;
         let opened = OpenOptions::new().read(true).write(true).open(path);
         let file = opened.map_err(|error| {
@@ -148,7 +150,8 @@ impl<'p> Vault<'p> {
                 return Err(fault(path, lang.pick("不能独占", "cannot be locked"), &error, lang));
             }
         }
-        // Whoever had it before may have put a new file in its place.
+
+        // The previous lock holder may have replaced the file.
         let unchanged = same_file(path, &file) && fs::read(path).is_ok_and(|now| now == encrypted);
         if !unchanged {
             return Err(unusable(lang.pick(
@@ -156,34 +159,39 @@ impl<'p> Vault<'p> {
                 "another program has just changed it; try again",
             )));
         }
-        // What is read counts as kept, so it must be on the disk: an earlier run may have been
-        // stopped between the file's new name and the folder's.
+
+        // Callers assume that what they read is durable, but an earlier run may have stopped
+        // between renaming the file and syncing its folder.
         file.sync_all()
             .and_then(|()| sync_folder(path))
             .map_err(|error| cannot_write(path, &error, lang))?;
-        // An editor may have left blanks at the ends. Earlier versions took a file's byte order
-        // mark for the first character.
+
+        // An editor may have added whitespace around the passphrase, and earlier versions treated a
+        // byte order mark as its first character.
         let variants = [passphrase.trim().to_owned(), ["\u{feff}", passphrase.as_str()].concat()]
             .map(Zeroizing::new);
         let mut decrypted = age::decrypt(&encrypted, &passphrase);
         let mut passphrase = passphrase;
         for variant in variants {
             if matches!(decrypted, Err(AgeFault::Passphrase)) && *variant != *passphrase {
-                (decrypted, passphrase) = (age::decrypt(&encrypted, &variant), variant);
+                decrypted = age::decrypt(&encrypted, &variant);
+                passphrase = variant;
             }
         }
+
         let (plaintext, work) = decrypted.map_err(|fault| unusable(&fault.say(lang)))?;
         Ok((Self { path, _file: file, passphrase, work, lang }, plaintext))
     }
 
-    /// Puts `plaintext` in the place of what was in the file. When this returns, it is on the disk.
+    /// Replaces the file's content with `plaintext` and syncs it to disk.
     pub(super) fn replace(&mut self, plaintext: &[u8]) -> Result<(), Unusable> {
         let Self { path, lang, .. } = *self;
-        let next = sealed(path, plaintext, &self.passphrase, self.work, lang)?;
-        // The new file is locked before it can be found under the name.
+        let next = write_encrypted(path, plaintext, &self.passphrase, self.work, lang)?;
+        // Lock the new file before moving it into place.
         if let Err(TryLockError::Error(error)) = next.as_file().try_lock() {
             return Err(fault(path, lang.pick("不能独占", "cannot be locked"), &error, lang));
         }
+
         let file = next.persist(path).map_err(|error| cannot_write(path, &error.error, lang))?;
         sync_folder(path).map_err(|error| cannot_write(path, &error, lang))?;
         self._file = file;
@@ -191,8 +199,8 @@ impl<'p> Vault<'p> {
     }
 }
 
-/// An encrypted file without a name, through to the disk and read back.
-fn sealed(
+/// Writes an encrypted temporary file, syncs it, and verifies it by reading it back.
+fn write_encrypted(
     path: &Path,
     plaintext: &[u8],
     passphrase: &str,
@@ -202,11 +210,14 @@ fn sealed(
     let encrypted = age::encrypt(plaintext, passphrase, work, &mut random(lang)?);
     let encrypted =
         encrypted.ok_or_else(|| Unusable(lang.pick("不能加密", "cannot encrypt").into()))?;
-    let cannot = |error: io::Error| cannot_write(path, &error, lang);
-    let mut file = temporary(path).map_err(cannot)?;
-    file.write_all(&encrypted).and_then(|()| file.as_file().sync_all()).map_err(cannot)?;
-    let again = fs::read(file.path()).ok().and_then(|bytes| age::decrypt(&bytes, passphrase).ok());
-    if again.is_some_and(|(again, _)| again.as_slice() == plaintext) {
+
+    let to_error = |error: io::Error| cannot_write(path, &error, lang);
+    let mut file = temporary(path).map_err(to_error)?;
+    file.write_all(&encrypted).and_then(|()| file.as_file().sync_all()).map_err(to_error)?;
+
+    let read_back =
+        fs::read(file.path()).ok().and_then(|bytes| age::decrypt(&bytes, passphrase).ok());
+    if read_back.is_some_and(|(read_back, _)| read_back.as_slice() == plaintext) {
         Ok(file)
     } else {
         let text = lang.pick(
@@ -217,7 +228,7 @@ fn sealed(
     }
 }
 
-/// Refuses if there is a file of this name.
+/// Fails if the path already exists.
 pub(super) fn not_there(path: &Path, lang: Language) -> Result<(), Unusable> {
     if fs::symlink_metadata(path).is_ok() {
         let what = lang.pick(
@@ -229,21 +240,23 @@ pub(super) fn not_there(path: &Path, lang: Language) -> Result<(), Unusable> {
     Ok(())
 }
 
-/// A regular file of at most `most` bytes.
-pub(super) fn read_small(path: &Path, most: u64, lang: Language) -> Result<Vec<u8>, Unusable> {
-    let cannot =
+/// A regular file of at most `max_bytes` bytes.
+pub(super) fn read_small(path: &Path, max_bytes: u64, lang: Language) -> Result<Vec<u8>, Unusable> {
+    let to_error =
         |error: &io::Error| fault(path, lang.pick("不能读取", "cannot be read"), error, lang);
-    // Looked at before it is opened: to open a pipe is to wait.
-    let found = fs::metadata(path).map_err(|error| cannot(&error))?;
+    // Check the file type first, because opening a pipe would block.
+    let found = fs::metadata(path).map_err(|error| to_error(&error))?;
     if !found.is_file() {
         let text = lang.pick("不是普通文件", "is not a regular file");
         return Err(Unusable(format!("{}: {text}", shown(path))));
     }
-    let mut bytes = Vec::with_capacity(usize::try_from(found.len().min(most)).unwrap_or_default());
-    let read =
-        File::open(path).and_then(|file| file.take(most.saturating_add(1)).read_to_end(&mut bytes));
-    read.map_err(|error| cannot(&error))?;
-    if u64::try_from(bytes.len()).unwrap_or(u64::MAX) > most {
+
+    let mut bytes =
+        Vec::with_capacity(usize::try_from(found.len().min(max_bytes)).unwrap_or_default());
+    let read = File::open(path)
+        .and_then(|file| file.take(max_bytes.saturating_add(1)).read_to_end(&mut bytes));
+    read.map_err(|error| to_error(&error))?;
+    if u64::try_from(bytes.len()).unwrap_or(u64::MAX) > max_bytes {
         let text = lang.pick("文件太大", "is too large");
         return Err(Unusable(format!("{}: {text}", shown(path))));
     }
@@ -257,7 +270,7 @@ pub(super) fn others_can_read(path: &Path) -> bool {
     fs::metadata(path).map_or(true, |found| found.mode() & 0o077 != 0)
 }
 
-/// Elsewhere the file's rights are not kept in a mode.
+/// Other platforms have no Unix permission bits.
 #[cfg(not(unix))]
 pub(super) fn others_can_read(_path: &Path) -> bool {
     false
@@ -265,14 +278,14 @@ pub(super) fn others_can_read(_path: &Path) -> bool {
 
 /// Whether the name is a link, or the file has other names.
 #[cfg(unix)]
-fn other_names(path: &Path) -> bool {
+fn has_links(path: &Path) -> bool {
     use std::os::unix::fs::MetadataExt as _;
     fs::symlink_metadata(path)
         .is_ok_and(|found| found.is_symlink() || (found.is_file() && found.nlink() > 1))
 }
 
 #[cfg(not(unix))]
-fn other_names(path: &Path) -> bool {
+fn has_links(path: &Path) -> bool {
     fs::symlink_metadata(path).is_ok_and(|found| found.is_symlink())
 }
 
@@ -297,13 +310,13 @@ fn folder(path: &Path) -> PathBuf {
         .to_owned()
 }
 
-/// A new name is on the disk when its folder is.
+/// Syncs the parent folder, which makes a rename durable.
 #[cfg(unix)]
 pub(super) fn sync_folder(path: &Path) -> io::Result<()> {
     File::open(folder(path))?.sync_all()
 }
 
-/// Elsewhere folders cannot be opened; the file system keeps its own journal.
+/// Other platforms cannot open folders, so this relies on the file system's journal.
 #[cfg(not(unix))]
 pub(super) fn sync_folder(_path: &Path) -> io::Result<()> {
     Ok(())
@@ -329,7 +342,7 @@ mod tests {
     }
 
     #[test]
-    fn one_program_at_a_time_changes_a_vault() {
+    fn open_vault_stays_locked_after_its_content_is_replaced() {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("key");
         NewVault::create(&path, b"one", "passphrase", work(), LANG)
@@ -342,6 +355,7 @@ mod tests {
             NewVault::create(&path, b"other", "passphrase", work(), LANG).is_err(),
             "overwritten"
         );
+
         let (mut first, plaintext) = open(&path, "passphrase").unwrap();
         assert_eq!(plaintext, b"one");
         assert!(
@@ -350,14 +364,16 @@ mod tests {
                 .unwrap()
                 .ends_with("another program is using this file")
         );
+
         first.replace(b"two").ok().unwrap();
-        // The file that lies under the name now is locked too.
+        // The replacement file is locked too.
         assert!(
             open(&path, "passphrase")
                 .err()
                 .unwrap()
                 .ends_with("another program is using this file")
         );
+
         drop(first);
         assert_eq!(open(&path, "passphrase").unwrap().1, b"two");
         assert!(
@@ -388,10 +404,10 @@ mod tests {
         assert_eq!(open(&path, "passphrase").unwrap().1, b"one");
     }
 
-    /// Locked under one name, it would still be without a lock under the other.
+    /// Otherwise a key could be locked under one name and remain unlocked under the other.
     #[cfg(unix)]
     #[test]
-    fn a_vault_has_one_name() {
+    fn rejects_vault_with_symbolic_or_hard_link() {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("key");
         let link = folder.path().join("link");
@@ -402,9 +418,11 @@ mod tests {
             .finish()
             .ok()
             .unwrap();
+
         std::os::unix::fs::symlink(&path, &link).unwrap();
         assert!(open(&link, "passphrase").err().unwrap().contains("is a link"));
         assert!(open(&path, "passphrase").is_ok());
+
         fs::hard_link(&path, &twin).unwrap();
         for name in [&path, &twin] {
             assert!(open(name, "passphrase").err().unwrap().contains("has two names"));

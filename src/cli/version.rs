@@ -1,4 +1,4 @@
-//! The program's version and commit, as people are shown them.
+//! The version and commit shown to users.
 
 use std::sync::OnceLock;
 
@@ -7,7 +7,7 @@ const VERSION: &str = env!("CARGO_PKG_VERSION");
 /// Only `main.rs` knows the commit. If the library did, each commit would compile it again.
 static LABEL: OnceLock<String> = OnceLock::new();
 
-/// Only the first call has an effect: a process is one program.
+/// Only the first call has an effect.
 pub(super) fn set_commit(commit: &str) {
     LABEL.get_or_init(|| format_label(commit));
 }
@@ -28,7 +28,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn without_a_commit_the_version_stands_alone() {
+    fn label_omits_a_missing_or_malformed_commit() {
         assert_eq!(format_label("1a2b3c4d"), format!("{VERSION} (1a2b3c4d)"));
         for commit in ["", "unknown", "1a2b\">"] {
             assert_eq!(format_label(commit), VERSION);

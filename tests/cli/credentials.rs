@@ -101,7 +101,7 @@ fn said(output: &Output) -> String {
 }
 
 #[test]
-fn the_authority_keeps_the_credentials_and_returns_the_points() {
+fn registrar_keeps_private_credentials_and_exports_public_ones() {
     let desk = Desk::new();
     let made = desk.generate("made");
     assert_eq!(made.status.code(), Some(0), "{}", said(&made));
@@ -164,7 +164,7 @@ fn files_are_read_as_notepad_saves_them() {
 }
 
 #[test]
-fn nothing_is_overwritten_and_nothing_is_left_half_made() {
+fn never_overwrites_files_or_leaves_partial_output() {
     let desk = Desk::new();
     fs::create_dir(desk.path().join("there")).unwrap();
     let refused = desk.generate("there");
@@ -221,7 +221,7 @@ fn a_passphrase_that_others_can_read_or_guess_is_refused() {
 /// A list that leads elsewhere makes slips that give the votes away: what it says is held against
 /// the notice, which the service cannot exchange.
 #[test]
-fn no_slip_is_made_before_its_address_was_compared_with_the_notice() {
+fn slips_require_confirming_the_url_on_the_notice() {
     let desk = Desk::new();
     let shown = |output: &Output| String::from_utf8(output.stdout.clone()).unwrap();
     for (notice, code, why) in [

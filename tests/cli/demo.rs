@@ -481,7 +481,7 @@ fn impossible(arguments: &[&str]) -> String {
 }
 
 #[test]
-fn an_estate_votes_in_one_command_and_a_newcomer_with_it() {
+fn demo_starts_an_election_in_which_a_visitor_can_vote() {
     let within = tempfile::tempdir().unwrap();
     let folder = within.path().join("demo");
     let first_run = FirstRun::shared();
@@ -696,7 +696,7 @@ fn meddles_with_the_count(demo: &Demo) {
 }
 
 #[test]
-fn the_tour_reaches_the_result_whatever_the_visitor_did_and_begins_again() {
+fn tour_reaches_the_result_and_restarts_despite_visitor_changes() {
     let within = tempfile::tempdir().unwrap();
     let folder = within.path().join("demo");
     let demo = FirstRun::shared().start_copy(&folder, ANY_PORT);
@@ -788,7 +788,7 @@ fn no_shortcut_exists_outside_the_demo() {
 }
 
 #[test]
-fn a_folder_of_somebody_else_is_left_alone() {
+fn demo_leaves_an_unrelated_folder_untouched() {
     let within = tempfile::tempdir().unwrap();
     std::fs::write(within.path().join("thesis.txt"), "three years").unwrap();
     assert!(

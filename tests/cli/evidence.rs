@@ -95,7 +95,7 @@ fn assert_has(text: &str, parts: &[&str]) {
 }
 
 #[test]
-fn each_tampering_is_refused_by_its_name() {
+fn each_tampered_file_is_rejected_with_the_expected_error() {
     let mut headlines = BTreeSet::new();
     let mut checks = BTreeSet::new();
     for case in list_cases().iter().filter(|case| !case["fault"].is_null()) {
@@ -119,7 +119,7 @@ fn each_tampering_is_refused_by_its_name() {
 }
 
 #[test]
-fn honest_files_pass_and_each_kept_note_gets_its_outcome() {
+fn valid_files_pass_and_saved_notes_get_the_expected_outcome() {
     for case in list_cases().iter().filter(|case| case["fault"].is_null()) {
         let name = &case["name"];
         let folder = Folder::new(&decode_zip(case));
@@ -168,7 +168,7 @@ fn a_flipped_bit_is_refused_unless_it_changes_nothing_that_is_shown() {
 }
 
 #[test]
-fn the_report_has_the_owners_line_and_what_it_does_not_prove() {
+fn report_shows_the_owners_response_and_its_own_limitations() {
     let folder = Folder::with_kept("full vote", 1);
     let (code, page) = folder.write_report("zh", &["--receipt", "kept"]);
     assert_eq!(code, 0);
@@ -200,7 +200,7 @@ fn the_report_has_the_owners_line_and_what_it_does_not_prove() {
 }
 
 #[test]
-fn a_declared_restore_is_neither_a_pass_nor_an_accusation() {
+fn loss_in_a_declared_restore_is_reported_as_inconclusive() {
     let (code, lost) =
         Folder::with_kept("honest restore", 1).write_report("zh", &["--receipt", "kept"]);
     assert_eq!(code, 3);
@@ -213,7 +213,7 @@ fn a_declared_restore_is_neither_a_pass_nor_an_accusation() {
 }
 
 #[test]
-fn a_link_stands_for_its_note_and_other_input_is_not_ignored() {
+fn accepts_a_note_as_a_link_and_rejects_unusable_input() {
     let folder = Folder::with_kept("public vote", 2);
     let link = find_case("public vote")["kept"][0]["text"].as_str().unwrap();
     let answer = folder.verify_as_json(&["--receipt", link, "--checkpoint", "kept"]);
@@ -233,7 +233,7 @@ fn a_link_stands_for_its_note_and_other_input_is_not_ignored() {
 }
 
 #[test]
-fn a_poll_has_the_same_report() {
+fn poll_record_gets_the_same_kind_of_report_as_evidence() {
     let mut record = include_bytes!("../vectors/record-struck.zip").to_vec();
     let (code, page) = Folder::new(&record).write_report("zh", &[]);
     assert_eq!(code, 0);

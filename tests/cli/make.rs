@@ -73,7 +73,7 @@ fn the_same_seed_gives_the_same_files_and_nothing_is_overwritten() {
 }
 
 #[test]
-fn what_cannot_be_simulated_is_said() {
+fn simulate_explains_invalid_parameters() {
     let folder = tempfile::tempdir().unwrap();
     for (trustees, message) in
         [("2-of-4", "T must be more than half of N"), ("3-of-2", "T-of-N"), ("x", "T-of-N")]
@@ -140,7 +140,7 @@ fn what_cannot_be_simulated_is_said() {
 }
 
 #[test]
-fn a_threshold_and_everything_that_can_happen() {
+fn simulate_supports_threshold_keys_and_all_ballot_events() {
     let folder = tempfile::tempdir().unwrap();
     let plan =
         ["--voters", "12", "--candidates", "0", "--seats", "0", "--matters", "1", "--seed", "s"];

@@ -265,7 +265,7 @@ fn three_people_make_one_key_by_passing_files() {
 }
 
 #[test]
-fn a_member_who_sends_something_wrong_is_named() {
+fn ceremony_names_the_sender_of_an_invalid_message() {
     let office = Office::new();
     for member in MEMBERS {
         office.begin(member).done();
@@ -319,7 +319,7 @@ fn a_member_who_sends_something_wrong_is_named() {
 }
 
 #[test]
-fn keys_are_private_never_overwritten_and_never_half_made() {
+fn key_files_are_private_written_atomically_and_never_overwritten() {
     let office = Office::new();
     let made = office.keygen().done();
     assert!(made.contains("The key is made, and was read back."));
@@ -358,7 +358,7 @@ fn keys_are_private_never_overwritten_and_never_half_made() {
 }
 
 #[test]
-fn enough_trustees_open_the_votes() {
+fn quorum_of_trustees_decrypts_the_tally() {
     let office = office_after_the_vote();
     let seen = office.yepiao(&["trustee", "check", FIRST]).done();
     let code = Said::digits(&seen).unwrap();
@@ -450,7 +450,7 @@ fn a_trustee_asked_for_a_second_statement_refuses() {
 }
 
 #[test]
-fn a_trustee_whose_machine_stops_between_lock_and_signature_is_bound_by_the_lock() {
+fn key_stays_locked_if_signing_is_interrupted() {
     let office = office_after_the_vote();
     // The place for the signature is gone when it is to be written: the lock was on the disk
     // before.
@@ -516,7 +516,7 @@ fn nothing_is_signed_before_the_digits_were_compared() {
 }
 
 #[test]
-fn a_wrong_record_passphrase_or_key_locks_nothing() {
+fn key_is_not_locked_when_record_passphrase_or_key_is_wrong() {
     let office = office_after_the_vote();
     let before = office.read("1.key");
     let mut record = office.read(FIRST);
@@ -571,7 +571,7 @@ fn a_wrong_record_passphrase_or_key_locks_nothing() {
 }
 
 #[test]
-fn a_log_that_was_cut_or_forked_is_not_signed() {
+fn refuses_to_sign_a_truncated_or_forked_log() {
     let office = office_after_the_vote();
     // The head of the other log is what a trustee kept: the same key signed both.
     office.yepiao(&["trustee", "check", FIRST, "--checkpoint", "first/checkpoint"]).done();
@@ -602,7 +602,7 @@ fn a_log_that_was_cut_or_forked_is_not_signed() {
 /// What belenios-tool 3.3 left behind: the list of trustees of an election of its own, and the
 /// files of a member.
 #[test]
-fn a_key_that_the_independent_tool_made_signs_and_decrypts() {
+fn imported_belenios_key_signs_and_decrypts() {
     use yepiao::election::archive::{Payload, Reader};
     let office = Office::new();
     let archive =
@@ -643,7 +643,7 @@ fn a_key_that_the_independent_tool_made_signs_and_decrypts() {
 }
 
 #[test]
-fn a_private_key_of_the_independent_tool_opens_a_poll_alone() {
+fn imported_belenios_key_decrypts_a_single_trustee_poll() {
     use chacha20::ChaCha20Rng;
     use rand_core::SeedableRng as _;
     let office = Office::new();
@@ -721,7 +721,7 @@ fn every_page_of_help_fits_the_screen_in_both_languages() {
 }
 
 #[test]
-fn a_key_file_is_costly_to_guess_by_default() {
+fn key_file_uses_a_high_work_factor_by_default() {
     let office = Office::new();
     office.trustee(&["keygen", "--key", "officer.key", "--out", "officer.json"]).done();
     let file = office.read("officer.key");

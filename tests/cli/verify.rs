@@ -99,7 +99,7 @@ fn snapshot(name: &str, text: &str) {
 }
 
 #[test]
-fn the_report_of_a_valid_archive() {
+fn valid_archive_produces_the_expected_report() {
     let desk = Desk::new();
     for lang in ["zh", "en"] {
         let ran = desk.run(&["verify", "mini.bel", "--lang", lang]);
@@ -109,7 +109,7 @@ fn the_report_of_a_valid_archive() {
 }
 
 #[test]
-fn the_report_of_a_tampered_archive() {
+fn tampered_archive_produces_the_expected_report() {
     let desk = Desk::new();
     // Every ballot replaced by the server, everything after them made anew.
     desk.put("stuffed.bel", &ARCHIVES["tampered/b_all_replaced_closed.bel"]);
@@ -121,7 +121,7 @@ fn the_report_of_a_tampered_archive() {
 }
 
 #[test]
-fn the_json_of_a_valid_archive() {
+fn valid_archive_produces_the_expected_json() {
     let desk = Desk::new();
     let ran = desk.run(&["verify", "mini.bel", "--json", "--against", "mini.bel", "--lang", "zh"]);
     assert_eq!((ran.code, ran.out.lines().count()), (Some(0), 1));
@@ -146,7 +146,7 @@ fn the_json_of_a_valid_archive() {
 }
 
 #[test]
-fn the_json_of_what_is_wrong() {
+fn json_report_describes_failures() {
     let desk = Desk::new();
     desk.put("copied.bel", &ARCHIVES["tampered/b_exact_duplicate_open.bel"]);
     let ran = desk.run(&["verify", "copied.bel", "--json", "--lang", "zh"]);
@@ -218,7 +218,7 @@ fn assert_reports_fit_the_terminal(archives: &BTreeMap<String, Vec<u8>>, step: u
 /// Cut where an event ends, an archive is valid so far, and the whole one continues it. Cut
 /// elsewhere it is not.
 #[test]
-fn an_archive_is_valid_after_every_event_and_nowhere_else() {
+fn truncated_archive_is_valid_only_at_event_boundaries() {
     let desk = Desk::new();
     let stages = [
         "open",
@@ -253,7 +253,7 @@ fn an_archive_is_valid_after_every_event_and_nowhere_else() {
 }
 
 #[test]
-fn numbers_opened_but_not_published_say_so() {
+fn decrypted_totals_are_marked_as_unpublished() {
     let desk = Desk::new();
     let ends = events(MINI);
     desk.put("cut.bel", &MINI[..ends[7]]);
@@ -267,7 +267,7 @@ fn numbers_opened_but_not_published_say_so() {
 }
 
 #[test]
-fn an_older_copy_must_be_the_beginning() {
+fn older_copy_must_be_a_prefix_of_the_archive() {
     let desk = Desk::new();
     desk.put("older.bel", &ARCHIVES["tampered/ok_open.bel"]);
     desk.put("newer.bel", &ARCHIVES["tampered/ok_revote.bel"]);
@@ -293,7 +293,7 @@ fn an_older_copy_must_be_the_beginning() {
 }
 
 #[test]
-fn what_begins_like_an_archive_is_invalid_and_all_else_unusable() {
+fn corrupt_archives_are_invalid_and_other_files_are_unusable() {
     let desk = Desk::new();
     let garbage: Vec<u8> =
         (0..5000_u32).map(|index| (index.wrapping_mul(2_654_435_761) >> 13) as u8).collect();
@@ -329,7 +329,7 @@ fn what_begins_like_an_archive_is_invalid_and_all_else_unusable() {
 
 #[cfg(unix)]
 #[test]
-fn what_cannot_be_read_is_unusable() {
+fn unreadable_files_are_reported_as_unusable() {
     use std::os::unix::fs::{PermissionsExt, symlink};
     let desk = Desk::new();
     let at = |name: &str| desk.0.path().join(name);
@@ -469,7 +469,7 @@ fn wrong_arguments_are_explained_in_the_users_language() {
 }
 
 #[test]
-fn help_and_version_are_no_errors() {
+fn help_and_version_exit_successfully() {
     let desk = Desk::new();
     for arguments in [
         &["--help"][..],
@@ -519,7 +519,7 @@ fn the_version_names_the_commit_where_git_knows_it() {
 }
 
 #[test]
-fn the_language_is_the_one_asked_for_or_the_systems() {
+fn language_defaults_to_the_system_locale_unless_specified() {
     let desk = Desk::new();
     let speaks_chinese = |environment: &[(&str, &str)], arguments: &[&str]| {
         let mut command = desk.command(&["verify", "mini.bel"]);
@@ -543,7 +543,7 @@ fn the_language_is_the_one_asked_for_or_the_systems() {
 }
 
 #[test]
-fn colours_are_for_terminals() {
+fn colours_are_only_used_on_a_terminal() {
     let desk = Desk::new();
     let mut command = desk.command(&["verify", "mini.bel"]);
     let ran = Ran::new(
@@ -554,7 +554,7 @@ fn colours_are_for_terminals() {
 
 #[cfg(unix)]
 #[test]
-fn nobody_listening_is_no_crash() {
+fn closed_output_does_not_cause_a_crash() {
     let desk = Desk::new();
     for arguments in [&["verify", "mini.bel"][..], &["verify", "mini.bel", "--json"], &["--help"]] {
         let mut child =

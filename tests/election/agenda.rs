@@ -45,7 +45,7 @@ fn decide(case: &Value) -> Choice {
 }
 
 #[test]
-fn valid_packages_have_these_digests_and_questions() {
+fn valid_packages_have_the_expected_digests_and_questions() {
     for case in cases(PACKAGES, "valid") {
         let agenda = Agenda::parse(package_bytes(&case)).unwrap();
         assert_eq!(
@@ -64,7 +64,7 @@ fn valid_packages_have_these_digests_and_questions() {
 }
 
 #[test]
-fn other_packages_are_refused_by_name() {
+fn invalid_packages_are_rejected_with_the_expected_error() {
     for case in cases(PACKAGES, "refused") {
         let fault = Agenda::parse(package_bytes(&case)).unwrap_err();
         let said = if matches!(fault, AgendaFault::Json(_)) {
@@ -90,7 +90,7 @@ fn only_a_draft_may_lack_offers() {
 }
 
 #[test]
-fn choices_are_decided_and_worded_like_this() {
+fn choice_results_and_wording_match_the_vectors() {
     for case in cases(CHOICES, "choices") {
         let choice = decide(&case);
         let expected = &case["expected"];
@@ -121,7 +121,7 @@ fn choices_are_decided_and_worded_like_this() {
 }
 
 #[test]
-fn disputed_ballots_matter_if_they_could_make_or_unmake_a_winner() {
+fn disputed_ballots_matter_if_they_could_change_the_winner() {
     let one = Weight { people: 1, area: 8_000 };
     for (name, disputed, is_material) in [
         ("one more than half of both", Disputed::default(), false),
@@ -135,7 +135,7 @@ fn disputed_ballots_matter_if_they_could_make_or_unmake_a_winner() {
 }
 
 #[test]
-fn amounts_are_shared_like_this() {
+fn cost_shares_match_the_vectors() {
     for case in cases(include_str!("../vectors/shares-v1.json"), "shares") {
         let units = case["units"]
             .as_array()

@@ -79,7 +79,7 @@ fn tampered_archives_are_refused_and_honest_ones_accepted() {
 }
 
 #[test]
-fn valid_archives_have_exactly_their_results() {
+fn valid_archives_produce_the_expected_results() {
     let mini = vec![vec![9873, 0], vec![12050, 0, 9873]];
     let stated = |name: &str| {
         let json: serde_json::Value = serde_json::from_slice(&FILES[name]).unwrap();

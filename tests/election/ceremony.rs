@@ -176,7 +176,7 @@ fn any_threshold_of_members_decrypts_and_fewer_do_not() {
 }
 
 #[test]
-fn shares_are_opened_by_their_members_only_and_for_their_joint_key_only() {
+fn share_decrypts_only_for_its_own_member_and_joint_key() {
     let [one, two] = ["one", "two"].map(|name| Honest::hold(3, 2, name));
     let joint = &one.assembled.joint;
     let shares = &one.assembled.shares;
@@ -268,7 +268,7 @@ fn certificates_of_other_ceremonies_members_and_keys_are_refused() {
 
 /// A member who lies properly signed: what only the mathematics can find.
 #[test]
-fn lies_that_are_properly_signed_are_found() {
+fn detects_false_messages_with_valid_signatures() {
     let honest = Honest::hold(3, 2, "liar");
     let checked = honest.checked();
     let liar = checked.participant(&honest.members[1]).unwrap();
@@ -338,7 +338,7 @@ fn lies_that_are_properly_signed_are_found() {
 }
 
 #[test]
-fn step_6_holds_the_keys_against_the_polynomials_and_the_certificates() {
+fn step_6_checks_keys_against_polynomials_and_certificates() {
     let honest = Honest::hold(3, 2, "step 6");
     let value = |i: usize| serde_json::from_str::<serde_json::Value>(&honest.finished[i]).unwrap();
     let part = |i: usize, path: &str| value(i).pointer(path).unwrap().to_string();
@@ -412,7 +412,7 @@ proptest! {
     }
 
     #[test]
-    fn any_flipped_bit_of_what_a_member_gets_is_refused(
+    fn any_flipped_bit_of_a_message_to_a_member_is_refused(
         member in 0..3_usize,
         at: Index,
         bit in 0..8_u8
@@ -447,7 +447,7 @@ proptest! {
     }
 
     #[test]
-    fn any_bytes_are_refused(bytes in prop::collection::vec(any::<u8>(), 0..200), cut: Index) {
+    fn rejects_arbitrary_bytes_as_messages(bytes in prop::collection::vec(any::<u8>(), 0..200), cut: Index) {
         let honest = shared();
         let member = &honest.members[0];
         prop_assert!(Certificates::read(honest.shape, &[&bytes, &bytes, &bytes]).is_err());
@@ -465,7 +465,7 @@ fn shared() -> &'static Honest {
 }
 
 #[test]
-fn any_two_messages_exchanged_are_refused() {
+fn rejects_any_two_swapped_messages() {
     let honest = Honest::hold(3, 2, "exchange");
     for (a, b) in [(0, 1), (0, 2), (1, 2)] {
         let swapped = |texts: &[String]| {

@@ -12,7 +12,7 @@ use serde_json::Value;
 const PACK: &[u8] = include_bytes!("../vectors/forged.tar.zst");
 
 #[test]
-fn the_kept_reports_are_what_the_program_says() {
+fn stored_reports_match_the_verifier_output() {
     let files = pack::files(PACK);
     let desk = tempfile::TempDir::new().unwrap();
     let forged: Vec<(&String, &Vec<u8>)> =

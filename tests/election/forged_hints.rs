@@ -134,7 +134,7 @@ fn is_refused(election: &Election, batch: &[&(Vec<u8>, String)]) {
 }
 
 #[test]
-fn nothing_changed_is_the_honest_ballot() {
+fn forging_without_changes_produces_the_honest_ballot() {
     let forger = Forger::new();
     let (ballot, hints) = forger.forge(&forger.commitments, |_| forger.honest_response());
     assert_eq!(

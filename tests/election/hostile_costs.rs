@@ -10,7 +10,7 @@ use yepiao::election::trustees::{Trustees, TrusteesFault};
 /// sum over all coefficients.
 #[test]
 #[ignore = "measures time"]
-fn a_list_of_trustees_of_the_wrong_shape_is_not_worked_through() {
+fn malformed_trustee_list_is_rejected_early() {
     let point = "6666666666666666666666666666666666666666666666666666666666666658";
     let proof = r#"{"challenge":"1","response":"1"}"#;
     let key = format!(r#"{{"pok":{proof},"public_key":"{point}"}}"#);

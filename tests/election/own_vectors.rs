@@ -327,14 +327,14 @@ fn held<T: Serialize + DeserializeOwned + PartialEq>(name: &str, made: &T) {
 }
 
 #[test]
-fn seeds_give_the_ballots_of_the_file() {
+fn seeds_reproduce_the_ballot_vectors() {
     held("ballot-seed-v1.json", &seeds());
 }
 
 /// The name of a scalar says where it is in the ballot: without this, two wrong programs could
 /// agree.
 #[test]
-fn every_scalar_is_where_its_name_says() {
+fn each_named_scalar_is_used_in_its_documented_position() {
     let mut roles = std::collections::BTreeSet::new();
     for (sealed, ballot) in ballots() {
         let Some(used) = sealed.randomness else { continue };
@@ -521,13 +521,13 @@ fn verdict(election: &Election, ballot: &str, hints: &str) -> Result<(), String>
 }
 
 #[test]
-fn hints_are_those_of_the_file() {
+fn hints_match_the_vectors() {
     held("hints-v1.json", &hint_vectors());
 }
 
 /// What the file says about hints, from the ballot's own numbers.
 #[test]
-fn hints_are_the_eighths_of_the_points_in_the_order_written_down() {
+fn hints_are_the_points_divided_by_eight_in_the_specified_order() {
     let vectors = hint_vectors();
     let election = Election::parse(vectors.election.as_bytes()).unwrap();
     let ballot = Ballot::parse(vectors.ballot.as_bytes()).unwrap();

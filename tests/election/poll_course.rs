@@ -439,7 +439,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(400))]
 
     #[test]
-    fn no_sequence_of_acts_reaches_a_state_without_its_guards(
+    fn no_sequence_of_actions_bypasses_a_state_guard(
         attempts in prop::collection::vec(attempt(), 1..60)
     ) {
         let (journal, course) = play(&attempts);
@@ -457,7 +457,7 @@ proptest! {
 
 /// The sequences above are worth something only if they get far.
 #[test]
-fn random_acts_reach_every_state() {
+fn random_actions_reach_every_state() {
     use proptest::strategy::ValueTree;
     use proptest::test_runner::TestRunner;
     let mut runner = TestRunner::deterministic();

@@ -53,7 +53,7 @@ struct Inclusion {
 }
 
 #[test]
-fn every_verdict_on_inclusion() {
+fn inclusion_proof_results_match_the_vectors() {
     let cases = read::<BTreeMap<String, Inclusion>>("rfc6962-inclusion.json");
     assert_eq!(cases.len(), 98);
     for (name, case) in cases {
@@ -81,7 +81,7 @@ struct Consistency {
 }
 
 #[test]
-fn every_verdict_on_consistency() {
+fn consistency_proof_results_match_the_vectors() {
     let cases = read::<BTreeMap<String, Consistency>>("rfc6962-consistency.json");
     assert_eq!(cases.len(), 98);
     for (name, case) in cases {
@@ -105,7 +105,7 @@ struct EdgeCase {
 /// spelling is no key. Under a proper key there is one verdict: nothing of low order in R beyond R
 /// being the identity, R canonical.
 #[test]
-fn edge_cases_of_ed25519_have_the_verdict_we_decided() {
+fn ed25519_edge_cases_follow_our_validation_rules() {
     let cases = read::<Vec<EdgeCase>>("cctv-ed25519.json");
     assert_eq!(cases.len(), 914);
     let mut keys = 0;
@@ -178,7 +178,7 @@ struct Case {
 }
 
 #[test]
-fn every_verdict_on_ed25519() {
+fn ed25519_results_match_the_vectors() {
     let file = read::<Wycheproof>("wycheproof-ed25519.json");
     let mut seen = 0;
     for group in file.test_groups {
@@ -330,7 +330,7 @@ impl Ours {
 /// What is wrong with the form of these documents does not depend on the algorithm: the same faults
 /// in one of ours.
 #[test]
-fn the_same_faults_in_our_documents_have_the_same_verdict() {
+fn faults_from_the_vectors_give_the_same_result_in_our_documents() {
     let file = read::<JwsFile>("wycheproof-json_web_signature.json");
     let ours = Ours::new();
     let deviates = |case: &JwsCase| DEVIATIONS.iter().any(|(id, _)| *id == case.tc_id);

@@ -207,7 +207,7 @@ fn a_trustee_and_the_last_voter_forge_version_1_but_not_the_strong_proof() {
 }
 
 #[test]
-fn a_strong_proof_is_refused_for_anything_else() {
+fn strong_proof_is_rejected_in_any_other_context() {
     let estate = Estate::new();
     let phi = estate.election.phi();
     let x = estate.trustee.secret();

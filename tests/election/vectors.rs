@@ -83,13 +83,16 @@ impl Mini {
             let Content { event, payload, .. } = entry.content.unwrap();
             match payload {
                 Payload::Setup { election, trustees, credentials } => {
-                    (mini.election, mini.trustees) = (election.unwrap(), trustees.unwrap());
-                    (mini.credentials, mini.setup_data) = (credentials.unwrap(), event.payload);
+                    mini.election = election.unwrap();
+                    mini.trustees = trustees.unwrap();
+                    mini.credentials = credentials.unwrap();
+                    mini.setup_data = event.payload;
                 }
                 Payload::Ballot(ballot) => mini.ballots.push(ballot.unwrap()),
                 Payload::EndBallots => {}
                 Payload::EncryptedTally { encrypted_tally, sized } => {
-                    (mini.tally, mini.sized) = (encrypted_tally.unwrap(), sized);
+                    mini.tally = encrypted_tally.unwrap();
+                    mini.sized = sized;
                 }
                 Payload::PartialDecryption { partial_decryption, owner } => {
                     mini.shares.push((owner.unwrap(), partial_decryption.unwrap()));

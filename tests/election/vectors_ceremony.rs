@@ -199,7 +199,7 @@ fn nonce(x: &Scalar, proof: &Proof) -> Zeroizing<Scalar> {
 }
 
 #[test]
-fn the_tools_keys_and_certificate_come_out_again() {
+fn reproduces_belenios_keys_and_certificate() {
     let v = Stock::read();
     assert_eq!(format!("sk|{}", v.text("dkg_seed")), v.text("dkg_sk_preimage"));
     assert_eq!(Point::generator_times(&v.sk).encode().to_string(), v.text("dkg_vk"));
@@ -221,7 +221,7 @@ fn the_tools_keys_and_certificate_come_out_again() {
 }
 
 #[test]
-fn the_tools_signatures_come_out_again() {
+fn reproduces_belenios_signatures() {
     let v = Stock::read();
     let certs = String::from_utf8(to_canonical(&v.joint.certs).unwrap()).unwrap();
     let coefficients = &v.joint.coefexps[0];
@@ -262,7 +262,7 @@ fn the_tools_signatures_come_out_again() {
 }
 
 #[test]
-fn the_tools_share_opens() {
+fn decrypts_the_belenios_share() {
     let v = Stock::read();
     let sealed = v.text("dkey");
     let encrypted: Encrypted = from_canonical(sealed.as_bytes()).unwrap();
@@ -297,7 +297,7 @@ fn the_tools_share_opens() {
 }
 
 #[test]
-fn our_messages_have_the_tools_fields() {
+fn our_messages_have_the_same_fields_as_belenios() {
     let v = Stock::read();
     let ours = ceremony(None);
     let member = &ours["members"][0];
@@ -418,7 +418,7 @@ fn message_of(signed: &str) -> String {
 }
 
 #[test]
-fn our_ceremony() {
+fn ceremony_matches_the_vectors() {
     let made = ceremony(None);
     check_or_write("ceremony-v1.json", &made);
     // From the listed randomness instead of the generator: the same messages.
@@ -433,7 +433,7 @@ fn our_ceremony() {
 
 /// Written from protocol.md Part I section 8 without the crate's own code for it.
 #[test]
-fn our_strong_proof() {
+fn strong_proof_matches_the_vectors() {
     let x = hash_to_scalar("x");
     let key = Point::generator_times(&x);
     let phi = "f7xH7ezR5O2edi7Q9kiGM7D30DAKDRqKlwDbKVUqVb8";

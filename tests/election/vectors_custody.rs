@@ -85,7 +85,7 @@ fn poll(custody: &Custody) -> ToDecrypt {
 }
 
 #[test]
-fn what_trustees_and_authorities_send_is_written_down() {
+fn trustee_and_registrar_messages_match_the_vectors() {
     let mut custody = Custody::single("网格员", &mut rng("x"));
     let what = poll(&custody);
     assert_eq!(custody.sign(&what, &mut rng("sign")), Err(DecryptFault::NotLocked));

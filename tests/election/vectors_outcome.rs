@@ -174,7 +174,7 @@ fn some_of_each(dice: &mut Dice, draw: fn(&mut Dice) -> Value) -> Vec<Value> {
 }
 
 #[test]
-fn outcomes_are_as_kept() {
+fn outcomes_match_the_vectors() {
     let mut dice = Dice(ChaCha20Rng::from_seed(Digest::of(b"outcome-v1").0));
     let made = json!({
         "matters": some_of_each(&mut dice, matter),

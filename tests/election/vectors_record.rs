@@ -349,7 +349,7 @@ fn vectors() -> Value {
 }
 
 #[test]
-fn the_signed_parts_are_those_of_the_file() {
+fn signed_parts_match_the_vectors() {
     let made = serde_json::to_string_pretty(&vectors()).unwrap() + "\n";
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/vectors/record-v1.json");
     if std::env::var_os("YEPIAO_VECTORS").is_some_and(|value| value == "write") {
@@ -364,7 +364,7 @@ fn the_signed_parts_are_those_of_the_file() {
 
 /// What another program has to find in the file, found without the program that wrote it.
 #[test]
-fn the_file_holds_together() {
+fn record_vectors_are_internally_consistent() {
     let file: Value = serde_json::from_str(include_str!("../vectors/record-v1.json")).unwrap();
     let get = |path: &str| {
         file.pointer(path).and_then(Value::as_str).unwrap_or_else(|| panic!("{path}")).to_owned()

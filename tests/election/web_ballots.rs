@@ -90,7 +90,7 @@ fn selections(marks: &[Option<Vec<u8>>]) -> Vec<Selection> {
 }
 
 #[test]
-fn ballots_of_the_pages_are_admitted_and_their_hints_are_right() {
+fn web_ballots_and_their_hints_are_valid() {
     for sealed in file().ballots {
         let election = election(&sealed.election);
         let checked = check(&election, sealed.ballot.as_bytes()).unwrap();
@@ -114,7 +114,7 @@ fn ballots_of_the_pages_are_admitted_and_their_hints_are_right() {
 }
 
 #[test]
-fn ballots_of_the_pages_hold_what_was_chosen() {
+fn web_ballots_decrypt_to_the_chosen_answers() {
     let File { election_private_key, ballots, .. } = file();
     let x: Scalar = election_private_key.parse().unwrap();
     for sealed in ballots {
@@ -137,7 +137,7 @@ fn ballots_of_the_pages_hold_what_was_chosen() {
 }
 
 #[test]
-fn seed_and_choices_rebuild_here_what_was_sealed_there() {
+fn seed_and_choices_reproduce_the_web_ballots() {
     let File { private_credential, ballots, .. } = file();
     for sealed in ballots {
         let election = election(&sealed.election);
@@ -163,7 +163,7 @@ fn seed_and_choices_rebuild_here_what_was_sealed_there() {
 /// One verdict for each attack, the same words in both programs, whether or not the credential is
 /// on the list.
 #[test]
-fn what_the_pages_refuse_is_refused_here_for_the_same_reason() {
+fn rejects_the_same_input_as_the_web_app_with_the_same_error() {
     let Attacked { election: text, good, refused } = file().attacked;
     let election = election(&text);
     let own = check(&election, good.as_bytes()).unwrap().credential;
@@ -183,7 +183,7 @@ fn what_the_pages_refuse_is_refused_here_for_the_same_reason() {
 }
 
 #[test]
-fn the_pages_prove_that_they_hold_the_credential() {
+fn accepts_proof_of_possession_from_the_web_app() {
     for Session { web_origin, phi, credential, nonce, proof } in file().sessions {
         let point = credential.parse::<Encoding>().unwrap().decode().unwrap();
         let text = format!("yepiao/session/v1|{web_origin}|{phi}|{credential}|{nonce}|");
@@ -194,7 +194,7 @@ fn the_pages_prove_that_they_hold_the_credential() {
 
 /// As somebody checks who has the ballot from the page in a file.
 #[test]
-fn the_command_checks_ballots_of_the_pages() {
+fn ballot_check_accepts_web_ballots() {
     for Sealed { name, election, ballot, hints, tracker, .. } in file().ballots {
         let folder = tempfile::tempdir().unwrap();
         for (file, text) in

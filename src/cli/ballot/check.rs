@@ -40,6 +40,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let (election, credentials) = election(matches, lang)?;
     let ballot_path = path(matches, "ballot").unwrap_or(Path::new("-"));
     let ballot = files::read(ballot_path, lang)?;
+
     let (verdict, hints) = match path(matches, "hints") {
         None => (check(&election, &ballot), Ok(())),
         Some(path) => {
@@ -62,6 +63,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         let what = lang.pick("提示不可用", "the hints cannot be used");
         complain(&format!("{}: {what}: {}", shown(path), fault.say(lang)));
     }
+
     let fault = match verdict {
         Err(fault) => Some(fault.say(lang)),
         Ok(checked) => credentials
@@ -73,6 +75,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         complain(&format!("{}: {what}: {fault}", shown(ballot_path)));
         return Ok(Exit::Invalid);
     }
+
     let valid = lang.pick("选票有效，查票码", "the ballot is valid, tracker");
     print(&format!("{valid}: {}\n", tracker(&ballot)), lang)?;
     Ok(Exit::Good)

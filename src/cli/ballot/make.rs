@@ -102,6 +102,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
             ),
         ));
     }
+
     let selections =
         read_choices(&files::read_text(choices_path, lang)?, &election.parameters().questions)
             .ok_or_else(|| {
@@ -130,13 +131,14 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     }
     match path(matches, "out") {
         Some(path) => files.push(files::NewFile::holding(path, &ballot, lang)?),
-        // Exactly the ballot's bytes: a line end would be another ballot.
+        // No trailing newline, because any extra byte would make it a different ballot.
         None => std::io::stdout()
             .lock()
             .write_all(&ballot)
             .map_err(|error| Unusable(error.to_string()))?,
     }
     files.into_iter().try_for_each(files::NewFile::finish)?;
+
     complain(&format!("{}: {}", lang.pick("查票码", "tracker"), tracker(&ballot)));
     Ok(Exit::Good)
 }
@@ -148,6 +150,7 @@ pub(in crate::cli) fn read_choices(text: &str, questions: &[Question]) -> Option
     if rows.len() != questions.len() || rows.iter().flatten().any(|mark| *mark > 1) {
         return None;
     }
+
     let selection = |(row, question): (&Vec<u8>, &Question)| {
         let (blank, marks) =
             if question.allows_blank() { row.split_first()? } else { (&0, row.as_slice()) };

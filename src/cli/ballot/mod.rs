@@ -53,11 +53,11 @@ fn election_argument(lang: Language) -> Arg {
     .required(true)
 }
 
-/// The longest `election.json`.
-const ELECTION: usize = 16 << 20;
+/// The size limit for `election.json`.
+const MAX_ELECTION_BYTES: usize = 16 << 20;
 
-/// The election, and the published credentials if the file is an archive. Of an archive only the
-/// Setup is read.
+/// Reads the election, and the published credentials if the file is an archive. Only the archive's
+/// Setup event is read.
 fn election(
     matches: &ArgMatches,
     lang: Language,
@@ -68,11 +68,13 @@ fn election(
     if path.as_os_str() == "-" {
         return Ok((parse(&files::read(path, lang)?)?, None));
     }
+
     let obstacle = |obstacle: Obstacle| Unusable(obstacle.line(path, lang));
     let mut input = Input::open(path).map_err(obstacle)?;
     if !input.is_archive {
-        return Ok((parse(&input.beginning(ELECTION).map_err(obstacle)?)?, None));
+        return Ok((parse(&input.beginning(MAX_ELECTION_BYTES).map_err(obstacle)?)?, None));
     }
+
     let setup = Reader::new(input.read().map_err(obstacle)?).next();
     let fault = setup.as_ref().and_then(|entry| entry.faults.first()).cloned();
     match (fault, setup.and_then(|entry| entry.content).map(|content| content.payload)) {

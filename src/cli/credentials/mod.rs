@@ -14,14 +14,14 @@ use super::text::Chinese as _;
 use super::vault::{self, NewVault, Vault};
 use super::{Exit, Unusable, passphrase, random};
 
-/// The longest `voters.json`: 200,000 voters.
-const LONGEST: u64 = 64 << 20;
+/// The size limit for `voters.json`, enough for 200,000 voters.
+const MAX_VOTERS_BYTES: u64 = 64 << 20;
 
 const POINTS: &str = "points.json";
 const PRIVATE: &str = "credentials.age";
 
 pub(super) fn command(lang: Language) -> Command {
-    let place = |name: &'static str, value: &'static str, help| {
+    let path_argument = |name: &'static str, value: &'static str, help| {
         Arg::new(name)
             .long(name)
             .value_name(value)
@@ -29,14 +29,14 @@ pub(super) fn command(lang: Language) -> Command {
             .value_parser(value_parser!(PathBuf))
             .help(help)
     };
-    // What only the notice can tell: a list that the program got from a stranger leads wherever the
-    // stranger likes.
-    let noticed = |name: &'static str, value: &'static str, help| {
+    // These values must come from the posted notice, because a forged voter list could point the
+    // slips at any site.
+    let notice_argument = |name: &'static str, value: &'static str, help| {
         Arg::new(name).long(name).value_name(value).help(help)
     };
-    let stated = || {
+    let notice_arguments = || {
         [
-            noticed(
+            notice_argument(
                 "weborigin",
                 "URL",
                 lang.pick(
@@ -44,7 +44,7 @@ pub(super) fn command(lang: Language) -> Command {
                     "address as the notice has it; else asked for",
                 ),
             ),
-            noticed(
+            notice_argument(
                 "uuid",
                 "ID",
                 lang.pick(
@@ -54,6 +54,7 @@ pub(super) fn command(lang: Language) -> Command {
             ),
         ]
     };
+
     Command::new("credentials")
         .about(lang.pick(
             "制作投票资格码；在业主自己的电脑上用，不在服务器上用",
@@ -67,17 +68,17 @@ pub(super) fn command(lang: Language) -> Command {
                     "为名单上每一位制作资格码",
                     "make a credential for everybody on the list",
                 ))
-                .arg(place(
+                .arg(path_argument(
                     "voters",
                     "FILE",
                     lang.pick("系统给出的名单 voters.json", "the service's list, voters.json"),
                 ))
-                .arg(place(
+                .arg(path_argument(
                     "out",
                     "DIR",
                     lang.pick("新文件夹，放制作结果", "a new folder for what is made"),
                 ))
-                .args(stated())
+                .args(notice_arguments())
                 .arg(passphrase::argument(lang))
                 .arg(vault::work_argument(lang)),
         )
@@ -87,13 +88,17 @@ pub(super) fn command(lang: Language) -> Command {
                     "取出要印的通知单（CSV 表格，含秘密，印完请删除）",
                     "take out the slips for printing (CSV; secret, delete it afterwards)",
                 ))
-                .arg(place(
+                .arg(path_argument(
                     "private",
                     "FILE",
                     lang.pick("制作时留下的 credentials.age", "credentials.age as it was made"),
                 ))
-                .arg(place("out", "FILE", lang.pick("表格写到此文件", "write the table here")))
-                .args(stated())
+                .arg(path_argument(
+                    "out",
+                    "FILE",
+                    lang.pick("表格写到此文件", "write the table here"),
+                ))
+                .args(notice_arguments())
                 .arg(passphrase::argument(lang)),
         )
 }
@@ -113,7 +118,7 @@ fn required<'m>(matches: &'m ArgMatches, name: &str) -> Result<&'m Path, Unusabl
         .ok_or_else(|| Unusable(format!("--{name}")))
 }
 
-/// A folder that nobody else can look into, which gets its name when everything is in it.
+/// Creates a private temporary folder, which is renamed once it is complete.
 fn hidden_folder(parent: &Path) -> std::io::Result<tempfile::TempDir> {
     let mut builder = tempfile::Builder::new();
     #[cfg(unix)]
@@ -121,9 +126,9 @@ fn hidden_folder(parent: &Path) -> std::io::Result<tempfile::TempDir> {
     builder.prefix(".yepiao-").tempdir_in(parent)
 }
 
-/// Shows where the slips will lead, and whether that is what the notice says. A slip that leads to
-/// a stranger's site gives the vote away.
-fn announced(
+/// Shows the site that the slips will link to and checks it against the posted notice. A slip that
+/// links to an attacker's site would leak its credential.
+fn confirm_against_notice(
     weborigin: &str,
     uuid: &str,
     matches: &ArgMatches,
@@ -144,6 +149,7 @@ fn announced(
         }
     };
     print(&flowing(&text), lang)?;
+
     let asked = [
         ("weborigin", weborigin, lang.pick("公告上的网址: ", "The address on the notice: ")),
         (
@@ -155,27 +161,33 @@ fn announced(
             ),
         ),
     ];
-    for (name, own, prompt) in asked {
-        let wrong = |noticed: &str| {
-            let noticed_plain = noticed.trim().trim_end_matches('/');
-            // A notice may leave the scheme away; it is always this one.
-            let same = noticed_plain == own || own.strip_prefix("https://") == Some(noticed_plain);
+    for (name, expected, prompt) in asked {
+        let describe_mismatch = |entered: &str| {
+            let normalised = entered.trim().trim_end_matches('/');
+            // A notice may omit the scheme, which is always HTTPS.
+            let same =
+                normalised == expected || expected.strip_prefix("https://") == Some(normalised);
             (!same).then(|| match lang {
                 Language::Chinese => {
                     format!(
-                        "公告上是“{}”，名单里却是“{own}”：请勿制作资格码，先问清楚",
-                        printable(noticed, 200)
+                        "公告上是“{}”，名单里却是“{expected}”：请勿制作资格码，先问清楚",
+                        printable(entered, 200)
                     )
                 }
                 Language::English => {
                     format!(
-                        "the notice says {}, the list {own}: make no slips before this is clear",
-                        printable(noticed, 200)
+                        "the notice says {}, the list {expected}: make no slips before this is clear",
+                        printable(entered, 200)
                     )
                 }
             })
         };
-        match stated(matches.get_one::<String>(name).map(String::as_str), prompt, wrong, lang)? {
+        match stated(
+            matches.get_one::<String>(name).map(String::as_str),
+            prompt,
+            describe_mismatch,
+            lang,
+        )? {
             Stated::Right => {}
             Stated::Wrong => return Ok(false),
             Stated::Nothing => {
@@ -190,23 +202,25 @@ fn announced(
 fn generate(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let list = required(matches, "voters")?;
     let folder = required(matches, "out")?;
-    let bytes = as_utf8(vault::read_small(list, LONGEST, lang)?);
+    let bytes = as_utf8(vault::read_small(list, MAX_VOTERS_BYTES, lang)?);
     let voters = Voters::parse(bytes.trim_ascii())
         .map_err(|fault| Unusable(format!("{}: {}", shown(list), fault.say(lang))))?;
     vault::not_there(folder, lang)?;
-    if !announced(&voters.weborigin, &voters.uuid, matches, lang)? {
+    if !confirm_against_notice(&voters.weborigin, &voters.uuid, matches, lang)? {
         return Ok(Exit::Invalid);
     }
+
     let private = folder.join(PRIVATE);
     let points = folder.join(POINTS);
     let passphrase = passphrase::choose(matches, &private, lang)?;
-    let made = PrivateList::make(&voters, &mut random(lang)?);
+    let credentials = PrivateList::make(&voters, &mut random(lang)?);
     let say = |text: String| Unusable(text);
-    let text = made.to_json().map_err(|fault| say(fault.say(lang)))?;
-    // What the service gets is computed from the list as it will be read again, not from the one in
-    // memory.
-    let again = PrivateList::parse(&text).map_err(|fault| say(fault.say(lang)))?;
-    let public = again
+    let text = credentials.to_json().map_err(|fault| say(fault.say(lang)))?;
+
+    // Derive the public credentials from the serialised list, so that they match what will be read
+    // from the file later.
+    let reloaded = PrivateList::parse(&text).map_err(|fault| say(fault.say(lang)))?;
+    let public = reloaded
         .points()
         .map_err(|fault| say(fault.to_string()))?
         .to_bytes()
@@ -215,20 +229,20 @@ fn generate(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     // The folder appears with both files in it or not at all: they are made in a folder beside it.
     let parent =
         folder.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
-    let cannot = |error: std::io::Error| {
+    let write_error = |error: std::io::Error| {
         fault(folder, lang.pick("不能写入", "cannot be written"), &error, lang)
     };
-    let hidden = hidden_folder(parent).map_err(cannot)?;
+    let hidden = hidden_folder(parent).map_err(write_error)?;
     let work = vault::work(matches, lang);
     NewVault::create(&hidden.path().join(PRIVATE), &text, &passphrase, work, lang)?.finish()?;
     vault::write_private(&hidden.path().join(POINTS), &public, lang)?;
     vault::not_there(folder, lang)?;
-    fs::rename(hidden.path(), folder).map_err(cannot)?;
-    // It has another name now: there is nothing to remove.
+    fs::rename(hidden.path(), folder).map_err(write_error)?;
+    // The folder has been renamed, so there is nothing to clean up.
     let _ = hidden.keep();
-    vault::sync_folder(folder).map_err(cannot)?;
+    vault::sync_folder(folder).map_err(write_error)?;
 
-    let count = made.len();
+    let count = credentials.len();
     let private = shown(&private);
     let points = shown(&points);
     let text = match lang {
@@ -253,14 +267,17 @@ fn slips(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let private = required(matches, "private")?;
     let out = required(matches, "out")?;
     vault::not_there(out, lang)?;
+
     let passphrase = passphrase::ask(matches, private, lang)?;
     let (_vault, plaintext) = Vault::open(private, passphrase, lang)?;
     let list = PrivateList::parse(&plaintext)
         .map_err(|fault| Unusable(format!("{}: {}", shown(private), fault.say(lang))))?;
-    if !announced(list.weborigin(), list.uuid(), matches, lang)? {
+
+    if !confirm_against_notice(list.weborigin(), list.uuid(), matches, lang)? {
         return Ok(Exit::Invalid);
     }
     vault::write_private(out, list.slips().as_bytes(), lang)?;
+
     let count = list.len();
     let out = shown(out);
     let text = match lang {

@@ -1,4 +1,4 @@
-//! What an estate does between polls: accounts, named lists, an issue and a petition.
+//! A community's business between polls: accounts, consultations, an issue and a petition.
 
 use jiff::civil::Date;
 use serde_json::{Value, json};
@@ -23,23 +23,25 @@ pub(super) fn fill_page(stage: &Stage<'_>) -> Result<(), Unusable> {
     stage.until(stage.now()?.saturating_add(61_000))
 }
 
-/// Returns the pass of the owner whose 我家 the demo shows. The pages name the same one
-/// (`src/web/src/demo/home.ts`).
+/// Returns the token of the owner shown on the demo's My Home page. It must be the same owner as in
+/// `src/web/src/demo/home.ts`.
 fn sign_in_owner(stage: &Stage<'_>) -> Result<String, Unusable> {
     let unit = json!({ "building": "3", "stair": "2", "room": "102" });
     let name = "叶德怡";
     let phone = "19900003726";
     let path = format!("{}/owner", stage.community.replace("v1/", "v1/public/"));
+
     let earlier = outbox::codes(stage.client, phone)?.len();
     let sent =
         stage.client.post(&format!("{path}/code"), &json!({ "unit": unit, "name": name }), None)?;
     let code = stage.waits(|| Ok(outbox::codes(stage.client, phone)?.into_iter().nth(earlier)))?;
+
     let proof =
         json!({ "unit": unit, "name": name, "challenge": text(&sent, "challenge"), "code": code });
     Ok(text(&stage.client.post(&format!("{path}/pass"), &proof, None)?, "secret"))
 }
 
-/// With an empty `pass`, as any visitor.
+/// Posts with an owner token, or anonymously if `pass` is empty.
 fn post_as_owner(
     stage: &Stage<'_>,
     community: &str,
@@ -109,6 +111,7 @@ fn post_accounts(
         Some(("application/octet-stream", ACCOUNTS)),
     )?;
     let file = stage.client.json(&upload)?;
+
     let year = today(stage)?.year().saturating_sub(1);
     let entry = json!({
         "kind": "accounts",
@@ -132,7 +135,7 @@ fn post_accounts(
     Ok(())
 }
 
-/// It is still open when the tour has come to the result.
+/// Opens a survey that lasts beyond the end of the tour.
 fn open_survey(chair: &Person<'_>, community: &str, convener: &str) -> Result<String, Unusable> {
     let survey = json!({
         "purpose": "opinion", "title": "电动车充电棚建在哪里", "convener": convener, "days": 30,
@@ -187,6 +190,7 @@ fn answer_issue(
         "text": "北门的路灯一个星期不亮了，晚上看不清台阶。"
     });
     let raised = post_as_owner(stage, community, "issues", pass, &issue)?;
+
     let path = format!("{community}/issues/{}", number(&raised, "number"));
     let (_, etag) = chair.get(&path)?;
     chair.send(
@@ -202,20 +206,23 @@ fn answer_issue(
     Ok(())
 }
 
-/// The first of these owners opens it and collects the others' signatures on paper.
+/// Submits a petition. The first owner starts it and collects the others' signatures on paper.
 fn hand_in_petition(stage: &Stage<'_>, community: &str, owners: &[Owner]) -> Result<(), Unusable> {
     let Some((initiator, signers)) = owners.split_first() else {
         return Err(Unusable("demo: nobody there".into()));
     };
+
     let public = community.replace("v1/", "v1/public/");
     let sent =
         stage.client.post(&format!("{public}/petition-code"), &initiator.identity(), None)?;
     let code = stage.waits(|| Ok(outbox::codes(stage.client, &initiator.phone())?.pop()))?;
+
     let petition = json!({
         "owner": initiator.identity(), "challenge": text(&sent, "challenge"), "code": code,
         "kind": "meeting", "text": "屋顶年年漏水，请召开临时会议，表决是否动用维修资金。",
     });
     let opened = stage.client.post(&format!("{public}/petitions"), &petition, None)?;
+
     let path = format!("{public}/initiator/petitions/{}", text(&opened, "id"));
     let pass = opened.get("pass").map(|pass| text(pass, "secret")).unwrap_or_default();
     let headers = [("Yepiao-Secret", pass.as_str())];
@@ -228,11 +235,12 @@ fn hand_in_petition(stage: &Stage<'_>, community: &str, owners: &[Owner]) -> Res
             Some(("application/json", body.as_bytes())),
         )?;
     }
+
     stage.client.ask("POST", &format!("{path}/hand-in"), &headers, None)?;
     Ok(())
 }
 
-/// Puts both estates into a street office, whose staff the supervisor joins.
+/// Assigns both communities to a subdistrict office, and adds the supervisor to its staff.
 fn found_street_office(stage: &Stage<'_>, estates: [&str; 2]) -> Result<(), Unusable> {
     let operator = stage.operator()?;
     let office = text(
@@ -242,6 +250,7 @@ fn found_street_office(stage: &Stage<'_>, estates: [&str; 2]) -> Result<(), Unus
     for estate in estates {
         operator.send("PUT", &format!("{estate}/office"), "", &json!({ "office": office }))?;
     }
+
     let invitation = operator.post(&format!("api/v1/offices/{office}/invitations"), &json!({}))?;
     stage
         .supervisor()?

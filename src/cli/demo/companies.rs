@@ -1,5 +1,5 @@
-//! The estate's second vote: one of three property companies. It is announced, and whoever likes
-//! can hold it from there.
+//! The community's second poll, a choice among three property companies. The demo only announces
+//! it, so that a visitor can run the rest.
 
 use serde_json::{Value, json};
 use yepiao_election::time::DAY_MS;
@@ -10,12 +10,12 @@ use super::road::notice;
 use super::stage::{Stage, day, rfc3339};
 use crate::cli::Unusable;
 
-/// Days from the end of the first voting to the beginning of this one.
-const PAUSE: i64 = 10;
-/// Owners vote for so many.
-const VOTING: i64 = 14;
+/// The days between the end of the first voting period and the start of this one.
+const GAP_DAYS: i64 = 10;
+/// The length of the voting period.
+const VOTING_DAYS: i64 = 14;
 
-/// What is asked.
+/// The poll's agenda.
 fn agenda() -> Value {
     let offer = |name: &str, cells: [&str; 4]| json!({ "name": name, "cells": cells });
     json!({
@@ -47,7 +47,7 @@ fn agenda() -> Value {
     })
 }
 
-/// Lets the people work on another poll for a while.
+/// Runs `work` with the stage temporarily switched to another poll.
 fn in_poll(
     stage: &mut Stage<'_>,
     poll: &str,
@@ -59,8 +59,7 @@ fn in_poll(
     done
 }
 
-/// Begins the vote from the first one and publishes this version of the roll for it. Returns its
-/// id.
+/// Creates the poll as a follow-up to the first one and publishes its roll. Returns its ID.
 pub(super) fn begin(stage: &mut Stage<'_>, roll_version: &str) -> Result<String, Unusable> {
     let poll = text(&stage.chair()?.post(&stage.path("next"), &agenda())?, "id");
     in_poll(stage, &poll, |stage| {
@@ -72,13 +71,14 @@ pub(super) fn begin(stage: &mut Stage<'_>, roll_version: &str) -> Result<String,
 
 /// Announces the vote for after the first one.
 pub(super) fn announce(stage: &mut Stage<'_>, poll: &str, days: &Days) -> Result<(), Unusable> {
-    let opens = days.closing.saturating_add(PAUSE * DAY_MS);
-    let closes = opens.saturating_add(VOTING * DAY_MS);
+    let opens = days.closing.saturating_add(GAP_DAYS * DAY_MS);
+    let closes = opens.saturating_add(VOTING_DAYS * DAY_MS);
     in_poll(stage, poll, |stage| {
         stage.step("announce", &json!({ "opens": rfc3339(opens), "closes": rfc3339(closes) }))?;
         notice(stage, "meeting", &[])?;
         notice(stage, "counting", &[("place_and_way", "小区北门活动室")])
     })?;
+
     let opens = day(opens);
     stage.tell(
         &format!("第二次表决也已公告：{opens} 起，从三家物业公司里选一家"),

@@ -1,6 +1,5 @@
-//! From the open poll to the published result: the close, paper, the trustees with their programs,
-//! the record. Every step looks first what is left to do, because a visitor may have done part of
-//! it.
+//! Closes the poll, counts the paper ballots, decrypts the tally and publishes the result. Each
+//! step first checks what is left to do, because a visitor may have done part of it.
 
 use std::io::Cursor;
 
@@ -21,10 +20,10 @@ use super::trustees::wrong;
 use super::{objections, paper, road};
 use crate::cli::Unusable;
 
-/// The places of the trustees who come: two are enough.
-const COME: [u64; 2] = [1, 3];
+/// The numbers of the two trustees who take part, which is enough to decrypt.
+const ATTENDING_TRUSTEES: [u64; 2] = [1, 3];
 
-/// The record as anybody gets it.
+/// Downloads the public record.
 pub(super) fn record(stage: &Stage<'_>) -> Result<Vec<u8>, Unusable> {
     Ok(stage.client.ask("GET", &stage.public("record"), &[], None)?.body)
 }
@@ -33,12 +32,13 @@ fn open_record(stage: &Stage<'_>) -> Result<Record<Cursor<Vec<u8>>>, Unusable> {
     Record::open(Cursor::new(record(stage)?)).map_err(|fault| wrong(&fault))
 }
 
-/// Goes to the end of the voting, wherever that is now, and waits until the poll is closed.
+/// Advances the clock to the current voting deadline and waits for the poll to close.
 pub(super) fn close(stage: &Stage<'_>) -> Result<(), Unusable> {
     stage.reinstate("chair")?;
     if stage.look()?.1 > Phase::Open {
         return Ok(());
     }
+
     stage.waits(|| {
         let (poll, phase) = stage.look()?;
         let voting =
@@ -51,7 +51,7 @@ pub(super) fn close(stage: &Stage<'_>) -> Result<(), Unusable> {
 }
 
 /// Waits until the service has added the ballots up. Returns the progress of the count.
-fn added_up(stage: &Stage<'_>) -> Result<Value, Unusable> {
+fn wait_for_encrypted_tally(stage: &Stage<'_>) -> Result<Value, Unusable> {
     stage.waits(|| {
         stage.look()?;
         let count: Value =
@@ -62,9 +62,10 @@ fn added_up(stage: &Stage<'_>) -> Result<Value, Unusable> {
 
 /// A trustee hands in a `signature` or a `share`, with a new link if a visitor has replaced the old
 /// one.
-fn hand_in(
+fn submit(
     stage: &Stage<'_>,
-    (trustee, place): (&mut Trustee, u64),
+    trustee: &mut Trustee,
+    place: u64,
     kind: &str,
     bytes: &[u8],
 ) -> Result<(), Unusable> {
@@ -76,6 +77,7 @@ fn hand_in(
             None,
         )
     };
+
     match send(&trustee.secret) {
         Err(refused) if refused.code == "trustee_link_worthless" => {
             let renewed = stage.chair()?.ask(
@@ -98,7 +100,7 @@ pub(super) fn decrypt(
     trustees: &mut [Trustee],
     rng: &mut ChaCha20Rng,
 ) -> Result<(), Unusable> {
-    let progress = added_up(stage)?;
+    let progress = wait_for_encrypted_tally(stage)?;
     let has = |place: u64, done: &str| {
         list(&progress, "trustees")
             .iter()
@@ -107,24 +109,29 @@ pub(super) fn decrypt(
     if !matches!(text(&progress, "stage").as_str(), "signing" | "decrypting") {
         return Ok(());
     }
-    let what =
+
+    let request =
         audit(&open_record(stage)?, &mut |_| {}).decryption.ok_or_else(|| wrong(&"record.zip"))?;
-    let mut present = Vec::with_capacity(COME.len());
-    for (trustee, place) in trustees.iter_mut().zip(1..).filter(|(_, place)| COME.contains(place)) {
+    let mut present = Vec::with_capacity(ATTENDING_TRUSTEES.len());
+    for (trustee, place) in
+        trustees.iter_mut().zip(1..).filter(|(_, place)| ATTENDING_TRUSTEES.contains(place))
+    {
         let mut custody =
             Custody::parse(trustee.custody.as_bytes()).map_err(|fault| wrong(&fault))?;
-        custody.lock(&what.statement).map_err(|fault| wrong(&fault))?;
+        custody.lock(&request.statement).map_err(|fault| wrong(&fault))?;
         if !has(place, "signed_at") {
-            let signed = custody.sign(&what, rng).map_err(|fault| wrong(&fault))?;
-            hand_in(
+            let signed = custody.sign(&request, rng).map_err(|fault| wrong(&fault))?;
+            submit(
                 stage,
-                (trustee, place),
+                trustee,
+                place,
                 "signature",
                 &to_canonical(&signed).map_err(|fault| wrong(&fault))?,
             )?;
         }
         present.push((trustee, place, custody));
     }
+
     // The record has gained only the signatures, which `decrypt` checks: its ballots need no second
     // audit.
     let closing = open_record(stage)?.file(files::CLOSING).map_err(|fault| wrong(&fault))?;
@@ -133,16 +140,17 @@ pub(super) fn decrypt(
     for (trustee, place, mut custody) in
         present.into_iter().filter(|(_, place, _)| !has(*place, "shared_at"))
     {
-        let share = custody.decrypt(&what, &closing, rng).map_err(|fault| wrong(&fault))?;
-        hand_in(stage, (trustee, place), "share", &share)?;
+        let share = custody.decrypt(&request, &closing, rng).map_err(|fault| wrong(&fault))?;
+        submit(stage, trustee, place, "share", &share)?;
     }
+
     stage.tell(
         "两位保管人各自核对公开的档案，签名后提交解密份额",
         "two trustees each check the public record, sign it and submit their decryption shares",
     )
 }
 
-/// Everything up to the published result.
+/// Runs all remaining steps until the result is published.
 pub(super) fn count(
     stage: &Stage<'_>,
     trustees: &mut [Trustee],
@@ -154,6 +162,7 @@ pub(super) fn count(
         decrypt(stage, trustees, rng)?;
         stage.comes_to(Phase::Counted)?;
     }
+
     if stage.look()?.1 == Phase::Counted {
         objections::answer_all(stage)?;
         stage.step("publish-result", &Value::Null)?;
@@ -166,7 +175,7 @@ pub(super) fn count(
     Ok(())
 }
 
-/// What was decided by the frozen rules, in the sentences of the result, each once.
+/// The distinct sentences of the result, leaving out alternative readings of the rules.
 pub(super) fn sentences(stage: &Stage<'_>) -> Result<Vec<String>, Unusable> {
     let result: Value =
         serde_json::from_str(&stage.client.get(&stage.public("result"))?).unwrap_or_default();
@@ -174,6 +183,7 @@ pub(super) fn sentences(stage: &Stage<'_>) -> Result<Vec<String>, Unusable> {
     let name = stage.lang.pick("zh", "en");
     let other = [Some(BlankBallots::Participates), Some(BlankBallots::DoesNotParticipate), None];
     let other = other.map(|blank| reading_label(language, blank));
+
     let mut said: Vec<String> = Vec::new();
     let items = list(result.get("certified").unwrap_or(&Value::Null), "items");
     for sentence in

@@ -1,5 +1,4 @@
-//! When what happens in the demo: every legal period is waited for, and today the voting has some
-//! days left.
+//! The demo's timeline. It respects every legal period and leaves a few days of voting after today.
 
 use jiff::civil::Date;
 use yepiao_election::rules::{BuiltIn, Calendar, CalendarFault, DayUnit, Period, RuleSet, Rules};
@@ -9,14 +8,14 @@ use super::turnout::BY_DAY;
 
 /// How long the group takes for the last nominations and the reviews.
 const REVIEWS: Period = Period { count: 10, unit: DayUnit::Days };
-/// Owners vote for so many.
-const VOTING: i64 = 14;
-/// The longest way to the opening that is looked for: with all holidays of a year in it.
-const LONGEST: i64 = 120;
+/// The length of the voting period.
+const VOTING_DAYS: i64 = 14;
+/// The longest preparation considered, which allows for a whole year's holidays.
+const MAX_PREPARATION_DAYS: i64 = 120;
 /// Days from the opening to the end of everything: count, publication, objections.
 const AFTERWARDS: i64 = 38;
 
-/// The days, as times in milliseconds UTC: each 10:00 in the community.
+/// The dates of the steps in Unix milliseconds, each at 10:00 local time.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Days {
     /// The roll is published.
@@ -38,19 +37,21 @@ pub(super) struct Days {
 /// Which rule set the community has.
 pub(super) const RULES: BuiltIn = BuiltIn::JilinChangchun;
 
-/// The days of a demo that is begun now; `None` if the rule set has no year in which it could be.
+/// Plans a demo that starts now. Returns `None` if the rule set has no usable holiday calendar.
 pub(super) fn plan(now: i64) -> Option<Days> {
     let rules = RuleSet::parse(RULES.text().as_bytes()).ok()?;
-    around(rules.rules(), now)
+    plan_around(rules.rules(), now)
 }
 
-/// With the visitor arriving today; where the holidays of this year or the next are not known yet,
-/// in a year of which they are.
-fn around(rules: &Rules, now: i64) -> Option<Days> {
+/// Plans for the visitor to arrive today, or in the latest known year if holidays are missing for
+/// the dates needed.
+fn plan_around(rules: &Rules, now: i64) -> Option<Days> {
     let calendar = &rules.calendar.value;
     let today = calendar.date_at(now).ok()?;
     let last = Date::new(*calendar.years.iter().max()?, 8, 18).ok()?;
-    [today, last].into_iter().find_map(|today| before(rules, morning(calendar, today)?))
+    [today, last]
+        .into_iter()
+        .find_map(|today| plan_backwards_from(rules, morning(calendar, today)?))
 }
 
 /// 10:00 of a local day.
@@ -60,24 +61,26 @@ fn morning(calendar: &Calendar, day: Date) -> Option<i64> {
 }
 
 /// 10:00 of the first day after a period that begins then.
-fn after(calendar: &Calendar, begins: i64, period: Period) -> Result<i64, CalendarFault> {
+fn morning_after(calendar: &Calendar, begins: i64, period: Period) -> Result<i64, CalendarFault> {
     let last = calendar.last_day(calendar.date_at(begins)?, period)?;
     Ok(calendar.end_of(last)?.saturating_add(10 * HOUR_MS))
 }
 
-/// The latest way that leads to this day.
-fn before(rules: &Rules, today: i64) -> Option<Days> {
+/// Finds the latest start date from which voting can be under way on `today`.
+fn plan_backwards_from(rules: &Rules, today: i64) -> Option<Days> {
     let calendar = &rules.calendar.value;
     let later = |time: i64, days: i64| time.saturating_add(days.saturating_mul(DAY_MS));
     let opening = later(today, 1_i64.checked_sub(BY_DAY.len().try_into().ok()?)?);
     calendar.is_rest_day(calendar.date_at(later(opening, AFTERWARDS)).ok()?).ok()?;
-    (1..=LONGEST).find_map(|days| {
+
+    (1..=MAX_PREPARATION_DAYS).find_map(|days| {
         let roll = later(opening, days.saturating_neg());
-        let nomination = after(calendar, roll, rules.roll_publish_days.value).ok()?;
-        let candidates = after(calendar, nomination, REVIEWS).ok()?;
-        let announcement = after(calendar, candidates, rules.candidate_publish_days.value).ok()?;
-        let soonest = after(calendar, announcement, rules.notice_days.value).ok()?;
-        let closing = later(opening, VOTING);
+        let nomination = morning_after(calendar, roll, rules.roll_publish_days.value).ok()?;
+        let candidates = morning_after(calendar, nomination, REVIEWS).ok()?;
+        let announcement =
+            morning_after(calendar, candidates, rules.candidate_publish_days.value).ok()?;
+        let soonest = morning_after(calendar, announcement, rules.notice_days.value).ok()?;
+        let closing = later(opening, VOTING_DAYS);
         (soonest <= opening).then_some(Days {
             roll,
             nomination,
@@ -99,7 +102,7 @@ mod tests {
     }
 
     #[test]
-    fn the_voting_has_six_days_left_and_every_period_was_waited_for() {
+    fn schedule_leaves_six_voting_days_and_respects_every_period() {
         let days = plan(at("2026-11-30T15:00:00Z")).unwrap();
         assert_eq!(
             (days.today, days.closing),
@@ -115,7 +118,7 @@ mod tests {
     }
 
     #[test]
-    fn where_the_holidays_are_not_known_it_is_another_day() {
+    fn schedule_uses_another_date_when_holidays_are_unknown() {
         let rules = RuleSet::parse(RULES.text().as_bytes()).unwrap();
         let years = &rules.rules().calendar.value.years;
         let first = years.first().unwrap();

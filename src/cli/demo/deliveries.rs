@@ -1,5 +1,5 @@
-//! The slips go to the doors in the days before the voting: the canvasser takes her buildings, two
-//! members share the others.
+//! Delivers the slips before voting opens. The canvasser covers her buildings, and two members
+//! share the rest.
 
 use serde_json::json;
 use yepiao_election::time::DAY_MS;
@@ -12,7 +12,7 @@ use crate::cli::Unusable;
 /// Days that the delivery takes.
 const DAYS: usize = 3;
 
-/// Who takes a slip.
+/// How a slip is delivered.
 const fn received(slip: &Slip) -> &'static str {
     match slip.number.rem_euclid(10) {
         0 => "letterbox",
@@ -31,6 +31,7 @@ pub(super) fn deliver(
     let canvasser = stage.canvasser()?;
     let [first, second] = stage.reviewers()?;
     let (doors, _) = canvasser.get(&stage.path("doors"))?;
+
     for (round, days_before) in slips.chunks(slips.len().div_ceil(DAYS).max(1)).zip([3_i64, 2, 1]) {
         stage.until(opening.saturating_sub(days_before.saturating_mul(DAY_MS)))?;
         let at = rfc3339(stage.now()?);
@@ -62,6 +63,7 @@ pub(super) fn deliver(
             }
         }
     }
+
     let left = not_reached.len();
     let delivered = slips.len().saturating_sub(not_reached.len());
     stage.tell(

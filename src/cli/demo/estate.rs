@@ -1,4 +1,4 @@
-//! The estate's story up to the day on which the visitor arrives.
+//! Runs the voting period up to the day on which the visitor arrives.
 
 use chacha20::ChaCha20Rng;
 use yepiao_assembly::course::Phase;
@@ -19,7 +19,8 @@ const UNSIGNED: usize = 2;
 /// Voters who still have their paper, so that a visitor can take an envelope in.
 const OUTSTANDING: usize = 3;
 
-/// From the announcement to today. Returns the unused slips, and what the trustees keep.
+/// Runs the poll from its announcement until today. Returns the unused slips and the trustees'
+/// secrets.
 pub(super) fn hold_voting(
     stage: &Stage<'_>,
     origin: &str,
@@ -30,12 +31,14 @@ pub(super) fn hold_voting(
     let turnout = turnout::plan(&slips);
     let election = voting::election(stage)?;
     let electronic: Vec<_> = turnout.days.iter().flat_map(|day| &day.electronic).copied().collect();
-    // The deliveries are written one by one, which leaves a processor free.
+
+    // Deliveries are recorded sequentially, so encrypt the ballots on another core in the meantime.
     let ballots = std::thread::scope(|scope| {
         let sealing = scope.spawn(|| voting::seal(&election, &electronic, rng));
         deliveries::deliver(stage, &slips, &turnout.not_reached, days.opening)?;
         sealing.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))
     })?;
+
     stage.until(days.opening)?;
     stage.comes_to(Phase::Open)?;
     stage.tell("表决开始", "voting opens")?;
@@ -57,11 +60,13 @@ pub(super) fn hold_voting(
              envelopes; unsigned ones are void, and duplicates stay sealed"
         ),
     )?;
+
     objections::TO_THE_NOTICE.raise(stage)?;
     stage.tell(
         "一位业主对公告提出异议，等待答复",
         "an owner objects to the notice and is waiting for an answer",
     )?;
+
     let kept = |slip: &voting::Slip| Slip {
         room: slip.room.clone(),
         name: slip.name.clone(),
@@ -71,7 +76,7 @@ pub(super) fn hold_voting(
     Ok((waiting.map(kept).collect(), trustees))
 }
 
-/// Owners vote, evening after evening.
+/// Casts each day's votes in the evening.
 fn vote(
     stage: &Stage<'_>,
     origin: &str,
@@ -95,6 +100,7 @@ fn vote(
         paper::vote(stage, &day.paper, "sound")?;
         evening = evening.saturating_add(DAY_MS);
     }
+
     let all: usize = turnout.days.iter().map(|day| day.electronic.len()).sum();
     let witnessed = all.saturating_sub(by_code);
     stage.tell(
@@ -105,8 +111,8 @@ fn vote(
     )
 }
 
-/// The slips with which a visitor can vote alone: of people, whose names are masked, with a phone
-/// of their own.
+/// The slips that a visitor can use without staff help: those of individuals with their own phone
+/// number.
 pub(super) fn with_phones(slips: Vec<Slip>) -> impl Iterator<Item = Slip> {
     let phones = roll::phones();
     slips.into_iter().filter(move |slip| slip.name.contains('*') && phones.contains_key(&slip.room))

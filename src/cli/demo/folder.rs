@@ -1,5 +1,4 @@
-//! The demo's folder: its own, or an empty one. What the demo made stands in `demo.json`, so that
-//! it goes on where it was.
+//! The demo's data folder. Its state is saved in `demo.json`, so that a later run can resume.
 
 use std::fs;
 use std::io::Write as _;
@@ -13,23 +12,23 @@ use crate::cli::files::fault;
 use crate::cli::terminal::shown;
 
 const FORMAT: &str = "yepiao/demo/v1";
-/// By which the folder is known as the demo's.
+/// The state file, which also identifies the folder as a demo's.
 const STATE: &str = "demo.json";
 /// The slips that the demo's people have not used.
 const SLIPS: &str = "slips.txt";
-/// What else the demo puts there. They go when it begins anew; nothing else is ever removed.
-const MADE: [&str; 6] =
+/// The other files that the demo creates. A restart removes only these.
+const DATA_FILES: [&str; 6] =
     ["yepiao.db", "yepiao.db-wal", "yepiao.db-shm", "clock", SLIPS, "record.zip"];
 
-/// How far the demo has come.
+/// The stage that the demo has reached.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(super) enum Reached {
-    /// It is being made.
+    /// Setup is in progress.
     Making,
     /// People can vote.
     Open,
-    /// The result is there.
+    /// The result has been published.
     Counted,
 }
 
@@ -38,7 +37,7 @@ pub(super) enum Reached {
 pub(super) struct Slip {
     /// `3-2-101`.
     pub(super) room: String,
-    /// Masked.
+    /// The owner's masked name.
     pub(super) name: String,
     /// `ABCD-EFGH`.
     pub(super) serial: String,
@@ -67,27 +66,26 @@ pub(super) struct Neighbour {
     pub(super) poll: String,
 }
 
-/// A trustee's program, as far as the service knows nothing of it.
+/// A trustee's local state.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(super) struct Trustee {
     /// Name.
     pub(super) name: String,
-    /// What stands behind `#` in the link.
+    /// The fragment of the trustee's link.
     pub(super) secret: String,
     /// The key, as `yepiao trustee` keeps it.
     pub(super) custody: String,
 }
 
-/// What the demo knows. Nothing of it is secret: it is a demo, and all of it was made in one
-/// process.
+/// The demo's saved state. It needs no protection, because nothing in a demo is secret.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(super) struct State {
     format: String,
-    /// How far it has come.
+    /// The current stage.
     pub(super) reached: Reached,
-    /// Where it answers; the links lead there.
+    /// The port that the demo listens on and its links point to.
     pub(super) port: u16,
-    /// Of all accounts.
+    /// The password shared by all accounts.
     pub(super) password: String,
     /// `api/v1/communities/…`.
     pub(super) community: String,
@@ -98,12 +96,12 @@ pub(super) struct State {
     pub(super) neighbour: Neighbour,
     /// The slip that is printed in the terminal. The tour never hands it out.
     pub(super) slip: Slip,
-    /// Three.
+    /// The three trustees.
     pub(super) trustees: Vec<Trustee>,
 }
 
 impl State {
-    /// At the very beginning.
+    /// The state before setup.
     pub(super) fn new(port: u16, password: String) -> Self {
         Self {
             format: FORMAT.into(),
@@ -126,7 +124,7 @@ pub(super) struct Folder {
 }
 
 impl Folder {
-    /// Takes the folder, with what the demo had made in it. Refuses one that is of somebody else.
+    /// Opens the folder and loads any saved state. Rejects a non-empty folder that is not a demo's.
     pub(super) fn take(path: &Path, lang: Language) -> Result<(Self, Option<State>), Unusable> {
         let folder = Self { path: path.to_owned(), lang };
         fs::create_dir_all(path).map_err(|error| folder.fault(path, &error))?;
@@ -134,6 +132,7 @@ impl Folder {
         if inside.next().is_none() {
             return Ok((folder, None));
         }
+
         let state = fs::read(folder.file(STATE))
             .ok()
             .and_then(|bytes| serde_json::from_slice::<State>(&bytes).ok());
@@ -153,15 +152,15 @@ impl Folder {
         }
     }
 
-    /// Removes the estate.
+    /// Deletes the demo's data.
     pub(super) fn clear(&self) {
-        for name in MADE {
-            // Whatever was not made yet cannot be removed.
+        for name in DATA_FILES {
+            // The file may not exist yet.
             let _ = fs::remove_file(self.file(name));
         }
     }
 
-    /// Keeps the slips that are left for visitors.
+    /// Saves the unused slips for visitors.
     pub(super) fn keep_slips(&self, slips: &[Slip]) -> Result<(), Unusable> {
         let lines = slips
             .iter()
@@ -169,7 +168,7 @@ impl Folder {
         self.write(SLIPS, lines.collect::<String>().as_bytes())
     }
 
-    /// Those slips; none if somebody has removed the file.
+    /// Loads the saved slips. Returns an empty list if the file is missing.
     pub(super) fn slips(&self) -> Vec<Slip> {
         let read = |entry: &str| {
             let (head, link) = entry.split_once('\n')?;
@@ -182,6 +181,7 @@ impl Folder {
                 link: link.into(),
             })
         };
+
         fs::read_to_string(self.file(SLIPS))
             .unwrap_or_default()
             .split("\n\n")
@@ -189,7 +189,7 @@ impl Folder {
             .collect()
     }
 
-    /// A file in it.
+    /// The path of a file in the folder.
     pub(super) fn file(&self, name: &str) -> PathBuf {
         self.path.join(name)
     }
@@ -199,11 +199,11 @@ impl Folder {
         &self.path
     }
 
-    /// Writes a file, as a whole or not at all.
+    /// Writes a file atomically.
     pub(super) fn write(&self, name: &str, bytes: &[u8]) -> Result<(), Unusable> {
         let path = self.file(name);
         let mut builder = tempfile::Builder::new();
-        // Nothing of the demo is secret: for others too, as far as the user's umask says.
+        // The demo's files are not secret, so let the umask decide their permissions.
         #[cfg(unix)]
         builder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o666));
         let written = builder.prefix(".yepiao-").tempfile_in(&self.path).and_then(|mut file| {
@@ -214,7 +214,7 @@ impl Folder {
         written.map(drop).map_err(|error| self.fault(&path, &error))
     }
 
-    /// Keeps what the demo knows.
+    /// Saves the demo's state.
     pub(super) fn keep(&self, state: &State) -> Result<(), Unusable> {
         let text =
             serde_json::to_string_pretty(state).map_err(|error| Unusable(error.to_string()))?;
@@ -231,21 +231,25 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_an_empty_folder_or_its_own_is_taken() {
+    fn accepts_only_an_empty_folder_or_an_existing_demo_folder() {
         let within = tempfile::tempdir().unwrap();
         let path = within.path().join("demo");
         let (folder, state) = Folder::take(&path, Language::English).ok().unwrap();
         assert!(state.is_none());
+
         let mut state = State::new(8080, "x".into());
         folder.keep(&state).ok().unwrap();
         folder.write("yepiao.db", b"half").ok().unwrap();
         fs::write(path.join("mine"), "of somebody").unwrap();
-        // Interrupted, it begins anew and leaves what is not its own.
+
+        // An interrupted setup starts over without deleting unrelated files.
         assert!(Folder::take(&path, Language::English).ok().unwrap().1.is_none());
         assert!(!path.join("yepiao.db").exists() && path.join("mine").exists());
+
         state.reached = Reached::Open;
         folder.keep(&state).ok().unwrap();
         assert_eq!(Folder::take(&path, Language::English).ok().unwrap().1.unwrap().port, 8080);
+
         fs::remove_file(path.join(STATE)).unwrap();
         assert!(Folder::take(&path, Language::English).err().unwrap().0.contains("not the demo's"));
         assert!(path.join("mine").exists());

@@ -1,8 +1,8 @@
-//! `yepiao demo`: an estate's first election, in one command. It goes the real way: the program
-//! starts the service as `serve` does, and everybody in it (chair, members, tellers, trustees,
-//! owners) uses it over HTTP as people would. What the service does not do, the demo cannot show.
-//! Only the clock jumps from period to period, and all keys and credentials are made in this one
-//! process, which every answer says.
+//! `yepiao demo`: runs a community's first election in one command.
+//!
+//! It starts the real service, and all staff, trustees and owners use it over HTTP, so the demo can
+//! only show what the service really does. The differences are that the clock skips the waiting
+//! periods and that one process generates all keys and credentials, which every response discloses.
 
 mod address;
 mod between;
@@ -57,14 +57,14 @@ use super::terminal::{complain, print};
 use super::{Exit, Unusable, random};
 use crate::pages::PAGES;
 
-/// Where it answers if nothing else is said.
+/// The default port.
 const PORT: u16 = 8080;
-/// The file of the clock.
+/// The file that stores the clock's offset.
 const CLOCK: &str = "clock";
-/// Between two looks at what a visitor asks for.
-const PAUSE: Duration = Duration::from_millis(50);
-/// The demo asks more often than people.
-const FREELY: Rates = Rates { address: 1_000_000, attempts: 1_000_000, account: 1_000_000 };
+/// How often to check for a job requested by a visitor.
+const JOB_CHECK_INTERVAL: Duration = Duration::from_millis(50);
+/// The demo sends requests much faster than real users.
+const RELAXED_RATES: Rates = Rates { address: 1_000_000, attempts: 1_000_000, account: 1_000_000 };
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("demo")
@@ -117,7 +117,7 @@ pub(super) fn command(lang: Language) -> Command {
         )
 }
 
-/// Where to answer: where the links of an earlier demo lead, or where it is asked to.
+/// Chooses the port. An existing demo keeps its port, because its links point there.
 fn port(given: Option<u16>, before: Option<&State>, lang: Language) -> Result<u16, Unusable> {
     let port = match (given, before.map(|state| state.port)) {
         (Some(given), Some(before)) if given != before => {
@@ -129,7 +129,8 @@ fn port(given: Option<u16>, before: Option<&State>, lang: Language) -> Result<u1
         }
         (given, before) => before.or(given).unwrap_or(PORT),
     };
-    // Before anything is made; the service listens itself afterwards.
+
+    // Check that the port is free before setup starts. The service binds it again later.
     let listener = TcpListener::bind(("127.0.0.1", port));
     let address = listener.and_then(|listener| listener.local_addr()).map_err(|error| {
         let what = lang.pick(
@@ -150,7 +151,7 @@ fn settings(folder: &Folder, origin: &str) -> Settings {
         time: Time::Demo(folder.file(CLOCK)),
         holidays: None,
         proxies: 0,
-        rates: FREELY,
+        rates: RELAXED_RATES,
         sms: Sms { url: None, signature: "业票演示".into() },
         identity_url: None,
         workers: std::thread::available_parallelism().map_or(1, std::num::NonZero::get),
@@ -158,7 +159,7 @@ fn settings(folder: &Folder, origin: &str) -> Settings {
     }
 }
 
-/// A password that is no secret, but nobody else's either.
+/// Generates a readable password that differs for each demo.
 fn password(rng: &mut ChaCha20Rng) -> String {
     let letters = b"23456789abcdefghjkmnpqrstuvwxyz";
     let mut letter = || {
@@ -179,7 +180,7 @@ enum Output {
     Full,
 }
 
-/// A demo at work.
+/// A running demo.
 struct Demo {
     address: Address,
     output: Output,
@@ -200,23 +201,29 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let mut rng = random(lang)?;
     let (folder, before) = Folder::take(&path, lang)?;
     let address = Address::choose(matches, before.as_ref(), lang)?;
-    let ends = matches.get_one::<String>("until").is_some_and(|until| until == "counted");
-    let output =
-        if std::io::stdout().is_terminal() && !ends { Output::Brief } else { Output::Full };
+    let exits_after_count =
+        matches.get_one::<String>("until").is_some_and(|until| until == "counted");
+    let output = if std::io::stdout().is_terminal() && !exits_after_count {
+        Output::Brief
+    } else {
+        Output::Full
+    };
 
     if let Some(warning) = address.warning(lang) {
         complain(&warning);
     }
     if output == Output::Full {
-        print(&show::beginning((!ends).then_some(&address.origin), lang), lang)?;
+        print(&show::beginning((!exits_after_count).then_some(&address.origin), lang), lang)?;
     }
 
     let state = before.unwrap_or_else(|| State::new(address.listen.port(), password(&mut rng)));
     let mut demo =
         Demo { address, output, folder, state, tour: Arc::default(), running: None, lang };
-    let done = demo.begin().and_then(|()| if ends { demo.count_and_tell() } else { demo.serve() });
+    let done = demo.begin().and_then(|()| {
+        if exits_after_count { demo.count_and_print_result() } else { demo.serve() }
+    });
     let stopped = demo.stop();
-    // Why the demo failed is what people have to know.
+    // If both failed, report the demo's error rather than the shutdown's.
     done.and(stopped).map(|()| Exit::Good)
 }
 
@@ -225,9 +232,10 @@ impl Demo {
     fn begin(&mut self) -> Result<(), Unusable> {
         if self.state.reached != Reached::Making {
             self.update_links()?;
-            self.lead_visitors();
+            self.update_tour();
             return self.start(self.open()?);
         }
+
         // A visitor who comes early is told to wait.
         self.tour.request_job(Job::Restart);
         self.make(self.lang, true)?;
@@ -283,23 +291,25 @@ impl Demo {
 
     /// Replaces whatever is in the folder by a new estate in which many have voted. The service is
     /// a new one too, because its clock cannot go back.
-    fn make(&mut self, lang: Language, tells: bool) -> Result<(), Unusable> {
+    fn make(&mut self, lang: Language, reports_events: bool) -> Result<(), Unusable> {
         let now = i64::try_from(super::seconds_since_1970(lang)?).unwrap_or(0).saturating_mul(1000);
         let no_day =
             || Unusable(lang.pick("规则里没有节假日", "the rule set lists no holidays").into());
         let days = days::plan(now).ok_or_else(no_day)?;
+
         self.stop()?;
         self.state = State::new(self.state.port, self.state.password.clone());
         self.folder.keep(&self.state)?;
         self.folder.clear();
         self.folder.write(CLOCK, format!("{}\n", days.roll.saturating_sub(now)).as_bytes())?;
+
         let service = self.open()?;
         let link = service.invite_operator().map_err(|fault| describe_start_fault(&fault, lang))?;
         self.start(service)?;
 
         let client = self.client(lang);
-        let mut stage = Stage::new(&client, lang, tells);
-        if tells && self.output == Output::Brief {
+        let mut stage = Stage::new(&client, lang, reports_events);
+        if reports_events && self.output == Output::Brief {
             stage.progress = Some(Progress::start(lang));
         }
 
@@ -317,15 +327,17 @@ impl Demo {
 
         self.folder.keep_slips(&slips)?;
         self.state.slip = estate::with_phones(slips).next().unwrap_or_default();
-        (self.state.community, self.state.poll) = (stage.community, stage.poll);
-        (self.state.trustees, self.state.reached) = (trustees, Reached::Open);
+        self.state.community = stage.community;
+        self.state.poll = stage.poll;
+        self.state.trustees = trustees;
+        self.state.reached = Reached::Open;
         self.folder.keep(&self.state)?;
-        self.lead_visitors();
+        self.update_tour();
         Ok(())
     }
 
-    /// Tells the tour of the estate in the folder.
-    fn lead_visitors(&self) {
+    /// Passes the current polls and spare slips to the guided tour.
+    fn update_tour(&self) {
         let spare = |slip: folder::Slip| {
             Some(SpareSlip {
                 serial: Serial::parse(&slip.serial).ok()?,
@@ -346,11 +358,12 @@ impl Demo {
         );
     }
 
-    /// The demo's people, who have their accounts.
-    fn stage<'c>(&self, client: &'c Client, lang: Language, tells: bool) -> Stage<'c> {
-        let mut stage = Stage::new(client, lang, tells);
+    /// Builds a stage for staff whose accounts already exist.
+    fn stage<'c>(&self, client: &'c Client, lang: Language, reports_events: bool) -> Stage<'c> {
+        let mut stage = Stage::new(client, lang, reports_events);
         stage.people = OFFICES.iter().map(|office| Person::new(client, office)).collect();
-        (stage.community, stage.poll) = (self.state.community.clone(), self.state.poll.clone());
+        stage.community.clone_from(&self.state.community);
+        stage.poll.clone_from(&self.state.poll);
         stage
     }
 
@@ -362,15 +375,15 @@ impl Demo {
         self.folder.keep(&self.state)
     }
 
-    fn count_and_tell(&mut self) -> Result<(), Unusable> {
+    fn count_and_print_result(&mut self) -> Result<(), Unusable> {
         let client = self.client(self.lang);
         let stage = self.stage(&client, self.lang, true);
         self.count(&stage)?;
         print(&show::counted(&count::sentences(&stage)?, &self.folder, self.lang), self.lang)
     }
 
-    /// Says what there is to look at and to try.
-    fn tell_all(&self) -> Result<(), Unusable> {
+    /// Prints the demo's addresses, accounts and things to try.
+    fn print_overview(&self) -> Result<(), Unusable> {
         let client = self.client(self.lang);
         let text = match self.output {
             Output::Brief => show::summary(&client, &self.address, &self.state, self.lang),
@@ -384,7 +397,7 @@ impl Demo {
 
     /// Does what visitors ask for, until a signal stops the service.
     fn serve(&mut self) -> Result<(), Unusable> {
-        self.tell_all()?;
+        self.print_overview()?;
         while !self.is_interrupted() {
             if let Some(job) = self.tour.job() {
                 let failed = self.try_twice(job);
@@ -395,13 +408,13 @@ impl Demo {
                 }
                 self.tour.finish_job(job, failed);
             }
-            std::thread::sleep(PAUSE);
+            std::thread::sleep(JOB_CHECK_INTERVAL);
         }
         Ok(())
     }
 
-    /// A visitor's click can get in the way of a step, so a job is tried twice. Once in each
-    /// language, because the service says why it refuses in one.
+    /// Tries a job twice, because a visitor's action can interfere with it. Each attempt uses a
+    /// different language, which gives the error message in both.
     fn try_twice(&mut self, job: Job) -> Option<JobFailure> {
         let Unusable(zh) = self.work(job, Language::Chinese).err()?;
         if self.is_interrupted() {
@@ -418,8 +431,8 @@ impl Demo {
             Job::Paperwork => paperwork::catch_up(&neighbour::staff(&stage, &self.state.neighbour)),
             Job::Close => count::close(&stage),
             Job::Count => self.count(&stage),
-            // The slip and the addresses in the terminal have become worthless.
-            Job::Restart => self.make(lang, false).and_then(|()| self.tell_all()),
+            // A restart invalidates the slip and links that were printed earlier.
+            Job::Restart => self.make(lang, false).and_then(|()| self.print_overview()),
         }
     }
 }

@@ -55,7 +55,7 @@ impl Objection {
     }
 }
 
-/// The chair answers every objection that waits.
+/// Answers every open objection as the chair.
 pub(super) fn answer_all(stage: &Stage<'_>) -> Result<(), Unusable> {
     let chair = stage.chair()?;
     for waiting in
@@ -66,6 +66,7 @@ pub(super) fn answer_all(stage: &Stage<'_>) -> Result<(), Unusable> {
             &stage.client.json(&chair.ask("POST", &format!("{path}/look"), "", None)?)?,
             "text",
         );
+
         let (decision, summary, answer) =
             [TO_THE_ROLL, TO_THE_NOTICE].iter().find(|known| known.text == said).map_or(
                 (
@@ -75,6 +76,7 @@ pub(super) fn answer_all(stage: &Stage<'_>) -> Result<(), Unusable> {
                 ),
                 |known| (known.decision, known.summary, known.answer),
             );
+
         let is_late = waiting.get("late").is_some_and(|late| late == true);
         let disputed = is_late.then(|| json!({ "people": 0, "area_centi_m2": 0 }));
         let body = json!({

@@ -14,7 +14,7 @@ use crate::cli::Unusable;
 /// By how much a visitor may extend the voting, in milliseconds.
 const EXTENSION: i64 = 14 * DAY_MS;
 
-/// Binds everything for the voting. Returns the printed slips, and what the trustees keep.
+/// Locks the poll for voting. Returns the printed slips and the trustees' secrets.
 pub(super) fn prepare(
     stage: &Stage<'_>,
     days: &Days,
@@ -25,6 +25,7 @@ pub(super) fn prepare(
     chair.post(&stage.path("voters"), &json!({ "made_by": "service", "because": because }))?;
     stage.appoint("teller")?;
     stage.appoint("canvasser")?;
+
     let trustees = make_key(stage, rng)?;
     let count = NAMES.len();
     let needed = NEEDED;
@@ -34,6 +35,7 @@ pub(super) fn prepare(
             "{count} trustees generate the election key together; {needed} of them are needed to decrypt the totals"
         ),
     )?;
+
     let latest = rfc3339(days.closing.saturating_add(EXTENSION));
     chair.post(&stage.path("opening"), &json!({ "extend_until": latest }))?;
     let slips = slips(stage)?;

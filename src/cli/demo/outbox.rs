@@ -5,7 +5,7 @@ use serde_json::Value;
 use super::people::text;
 use crate::cli::client::{Client, Refused};
 
-/// The one-time codes to a phone, from the first on.
+/// The one-time codes sent to a phone, oldest first.
 pub(super) fn codes(client: &Client, phone: &str) -> Result<Vec<String>, Refused> {
     let kept: Vec<Value> =
         serde_json::from_str(&client.get("api/test-outbox")?).unwrap_or_default();

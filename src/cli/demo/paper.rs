@@ -1,5 +1,5 @@
-//! The paper ballots: one teller hands them out at the door, the other takes the envelopes in;
-//! after the close both count, each alone, and seal the signed sheet.
+//! Paper ballots. One teller hands them out and the other collects the envelopes. After voting
+//! closes, they count independently and seal the signed tally sheet.
 
 use std::collections::BTreeMap;
 
@@ -16,9 +16,9 @@ use super::voting::{self, Slip};
 use crate::cli::Unusable;
 use crate::cli::client::Refused;
 
-/// Envelopes from the printer.
+/// The number of envelopes printed.
 const PRINTED: usize = 290;
-/// Rounds after which the tellers agree: an entry that a visitor made can spoil one.
+/// The number of counting rounds. A visitor's own entry can spoil the first one.
 const ROUNDS: usize = 2;
 
 /// The sheet that both tellers signed: a drawing.
@@ -40,7 +40,7 @@ impl Votes {
     }
 }
 
-/// The papers' answers to a question, as the service takes them.
+/// The paper totals for one question, in the API's format.
 #[derive(Debug, Clone, Serialize)]
 struct Counted {
     options: Vec<Votes>,
@@ -69,29 +69,30 @@ impl Counted {
     }
 }
 
-/// The envelopes come from the printer.
+/// Registers the printed envelopes.
 pub(super) fn print(stage: &Stage<'_>) -> Result<(), Unusable> {
-    let [hands_out, _] = stage.tellers()?;
-    hands_out.post(&stage.path("papers"), &json!({ "count": PRINTED }))?;
+    let [issuer, _] = stage.tellers()?;
+    issuer.post(&stage.path("papers"), &json!({ "count": PRINTED }))?;
     Ok(())
 }
 
-/// These voters get a paper at their door. Returns the serials.
+/// Issues paper ballots to these voters, and returns their serial numbers.
 pub(super) fn hand_out(stage: &Stage<'_>, voters: &[&Slip]) -> Result<Vec<String>, Unusable> {
-    let [hands_out, _] = stage.tellers()?;
+    let [issuer, _] = stage.tellers()?;
     let voters: Vec<Value> = voters.iter().map(|slip| json!({ "number": slip.number })).collect();
-    let issued = hands_out.post(
+    let issued = issuer.post(
         &stage.path("papers/issue"),
         &json!({ "voters": voters, "handed": true, "boxes": true }),
     )?;
     Ok(list(&issued, "papers").iter().map(|paper| text(paper, "serial")).collect())
 }
 
-/// These voters get a paper and give it back; `envelope` is what the teller finds it to be.
+/// Issues and collects these voters' paper ballots. `envelope` is the condition that the teller
+/// records.
 pub(super) fn vote(stage: &Stage<'_>, voters: &[&Slip], envelope: &str) -> Result<(), Unusable> {
-    let [_, takes_in] = stage.tellers()?;
+    let [_, collector] = stage.tellers()?;
     for serial in hand_out(stage, voters)? {
-        takes_in.post(
+        collector.post(
             &stage.path("papers/return"),
             &json!({ "serial": serial, "envelope": envelope }),
         )?;
@@ -105,13 +106,15 @@ fn open_box(stage: &Stage<'_>, teller: &Person<'_>) -> Result<(), Unusable> {
     if !list(&boxes, "openings").is_empty() {
         return Ok(());
     }
-    // An envelope that only one teller entered afterwards does not count, and keeps the box shut.
+
+    // A late entry confirmed by only one teller does not count, and would block opening the box.
     for entry in list(&teller.get(&stage.path("papers/offline"))?.0, "waiting") {
         teller.post(
             &stage.path("papers/offline/discard"),
             &json!({ "serial": text(entry, "serial") }),
         )?;
     }
+
     let opening = json!({ "opened_at": rfc3339(stage.now()?), "place": "小区北门活动室", "boxes": "北门活动室的票箱",
         "witnesses": ["郑文博", "刘远伟", "钱涛思"], "seals_intact": true, "remark": "" });
     teller.post(&stage.path("papers/boxes"), &opening)?;
@@ -134,13 +137,14 @@ fn areas(stage: &Stage<'_>) -> Result<BTreeMap<u64, u64>, Unusable> {
         .collect())
 }
 
-/// What is written on the valid papers, whoever took them in. A paper reads the same each time, so
-/// that a count that was interrupted can go on.
+/// Tallies all valid paper ballots. The choices are derived from the voter's number, so an
+/// interrupted count can be resumed.
 fn read_papers(stage: &Stage<'_>, teller: &Person<'_>) -> Result<Vec<Counted>, Unusable> {
     let election = voting::election(stage)?;
     let areas = areas(stage)?;
     let questions = &election.parameters().questions;
     let mandates = stage.chair()?.all(&stage.path("mandates"))?;
+
     let mut totals: Vec<Counted> = questions.iter().map(Counted::new).collect();
     for paper in teller
         .all(&stage.path("papers/list"))?
@@ -155,10 +159,10 @@ fn read_papers(stage: &Stage<'_>, teller: &Person<'_>) -> Result<Vec<Counted>, U
         let choices = voting::choice(questions, &mut ChaCha20Rng::seed_from_u64(voter));
         for ((counted, choice), item) in totals.iter_mut().zip(choices).zip(0_u64..) {
             // A proxy's paper is blank where the owner gave no authority.
-            let may =
+            let is_authorised =
                 authority.is_none_or(|authority| list(authority, "items").contains(&item.into()));
             counted.add(
-                &if may { choice } else { Selection::Blank },
+                &if is_authorised { choice } else { Selection::Blank },
                 areas.get(&voter).copied().unwrap_or(0),
             );
         }
@@ -178,6 +182,7 @@ fn agree(stage: &Stage<'_>) -> Result<(), Unusable> {
         "duplicate": held("duplicate")
     });
     let tally = json!({ "pile": pile, "questions": read_papers(stage, first)? });
+
     for teller in [first, second].repeat(ROUNDS) {
         match teller.post(&stage.path("papers/tally"), &tally) {
             Err(refused) if !matches!(refused.code.as_str(), "tally_given" | "papers_counted") => {
@@ -189,16 +194,16 @@ fn agree(stage: &Stage<'_>) -> Result<(), Unusable> {
     Ok(())
 }
 
-/// One teller brings the scan of the signed sheet, the other looks at it and seals.
-fn seal(stage: &Stage<'_>, [first, second]: [&Person<'_>; 2]) -> Result<(), Refused> {
-    let kept = first.ask(
+/// One teller uploads a scan of the signed tally sheet, and the other views and seals it.
+fn seal(stage: &Stage<'_>, first: &Person<'_>, second: &Person<'_>) -> Result<(), Refused> {
+    let uploaded = first.ask(
         "PUT",
         &stage.path("papers/scan"),
         "",
         Some(("application/octet-stream", SHEET)),
     )?;
     second.ask("GET", &stage.path("papers/scan"), "", None)?;
-    let scan = text(&stage.client.json(&kept)?, "scan");
+    let scan = text(&stage.client.json(&uploaded)?, "scan");
     second.post(&stage.path("papers/seal"), &json!({ "scan": scan }))?;
     Ok(())
 }
@@ -207,7 +212,7 @@ fn seal(stage: &Stage<'_>, [first, second]: [&Person<'_>; 2]) -> Result<(), Refu
 pub(super) fn count(stage: &Stage<'_>) -> Result<(), Unusable> {
     stage.reinstate("teller")?;
     stage.appoint("teller")?;
-    let tellers @ [first, _] = stage.tellers()?;
+    let [first, second] = stage.tellers()?;
     open_box(stage, first)?;
     first.ask(
         "POST",
@@ -215,12 +220,14 @@ pub(super) fn count(stage: &Stage<'_>) -> Result<(), Unusable> {
         "",
         Some(("application/octet-stream", BOX)),
     )?;
+
     let (state, _) = first.get(&stage.path("papers"))?;
     if state.get("sealed_at").is_some() {
         return Ok(());
     }
+
     agree(stage)?;
-    match seal(stage, tellers) {
+    match seal(stage, first, second) {
         // Only those who counted can seal, and a visitor's own teller was one of them.
         Err(refused) if refused.code == "counted_by_others" => {
             first.post(
@@ -228,10 +235,11 @@ pub(super) fn count(stage: &Stage<'_>) -> Result<(), Unusable> {
                 &json!({ "reason": "演示：由演示的两位监票人重新清点" }),
             )?;
             agree(stage)?;
-            seal(stage, tellers)?;
+            seal(stage, first, second)?;
         }
         sealed => sealed?,
     }
+
     let count = number(state.get("balance").unwrap_or(&Value::Null), "valid");
     stage.tell(
         &format!("开箱：两位监票人各自清点 {count} 张纸质选票，结果一致，签字封存"),

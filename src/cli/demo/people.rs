@@ -1,4 +1,4 @@
-//! Who takes part, each with an account of their own, as people who work with the service.
+//! The demo's staff, and an API client for each of their accounts.
 
 use std::sync::{Mutex, PoisonError};
 
@@ -8,23 +8,24 @@ use zeroize::Zeroizing;
 
 use crate::cli::client::{Answer, Client, Refused};
 
-/// What somebody is, the login, the name, and the phone.
+/// A staff member's role and account details.
 pub(super) struct Office {
-    /// As the service writes it.
+    /// The role's name in the API.
     pub(super) role: &'static str,
     /// Login.
     pub(super) login: &'static str,
     /// The person's name.
     pub(super) name: &'static str,
-    /// The office for people, Chinese and English.
+    /// The role's display name in Chinese and English.
     pub(super) titles: Text,
-    /// Of no owner.
+    /// A number that no owner on the roll has.
     phone: &'static str,
 }
 
 const fn office(
     role: &'static str,
-    [login, name]: [&'static str; 2],
+    login: &'static str,
+    name: &'static str,
     titles: Text,
     phone: &'static str,
 ) -> Office {
@@ -33,26 +34,28 @@ const fn office(
 
 /// Everybody with an account. The first is the operator, the second the chair.
 pub(super) const OFFICES: [Office; 9] = [
-    office("operator", ["yunwei", "高志远"], ["系统管理员", "operator"], "19999990001"),
-    office("chair", ["zuzhang", "周淑华"], ["筹备组组长", "chair"], "19999990002"),
-    office("member", ["chengyuan1", "孙立新"], ["筹备组成员", "member"], "19999990003"),
-    office("member", ["chengyuan2", "马晓燕"], ["筹备组成员", "member"], "19999990004"),
-    office("supervisor", ["jiedao", "郑文博"], ["街道社区监督", "supervisor"], "19999990005"),
-    office("teller", ["jianpiao1", "吴秀兰"], ["计票人", "teller"], "19999990006"),
-    office("teller", ["jianpiao2", "韩建民"], ["计票人", "teller"], "19999990007"),
+    office("operator", "yunwei", "高志远", ["系统管理员", "operator"], "19999990001"),
+    office("chair", "zuzhang", "周淑华", ["筹备组组长", "chair"], "19999990002"),
+    office("member", "chengyuan1", "孙立新", ["筹备组成员", "member"], "19999990003"),
+    office("member", "chengyuan2", "马晓燕", ["筹备组成员", "member"], "19999990004"),
+    office("supervisor", "jiedao", "郑文博", ["街道社区监督", "supervisor"], "19999990005"),
+    office("teller", "jianpiao1", "吴秀兰", ["计票人", "teller"], "19999990006"),
+    office("teller", "jianpiao2", "韩建民", ["计票人", "teller"], "19999990007"),
     office(
         "canvasser",
-        ["louzhang", "赵玉珍"],
+        "louzhang",
+        "赵玉珍",
         ["三长（1、2 栋）", "canvasser, buildings 1, 2"],
         "19999990008",
     ),
-    office("auditor", ["shenji", "林思齐"], ["审计人", "auditor"], "19999990009"),
+    office("auditor", "shenji", "林思齐", ["审计人", "auditor"], "19999990009"),
 ];
 
 /// Who leads the committee of the estate next door.
 pub(super) const NEIGHBOUR: Office = office(
     "chair",
-    ["zhuren", "唐文静"],
+    "zhuren",
+    "唐文静",
     ["南湖示范小区业委会主任", "chair of the committee next door"],
     "19999990010",
 );
@@ -60,7 +63,8 @@ pub(super) const NEIGHBOUR: Office = office(
 /// The second reviewer of nominations in the estate next door.
 pub(super) const DEPUTY: Office = office(
     "member",
-    ["fuzhuren", "许国庆"],
+    "fuzhuren",
+    "许国庆",
     ["南湖示范小区业委会副主任", "deputy chair of the committee next door"],
     "19999990011",
 );
@@ -68,35 +72,35 @@ pub(super) const DEPUTY: Office = office(
 /// The canvasser's buildings.
 pub(super) const CANVASSED: [&str; 2] = ["1栋", "2栋"];
 
-/// Somebody who is signed in, and signs in again when the session has ended: the demo's clock jumps
-/// by weeks.
+/// A signed-in staff member. Expired sessions are renewed automatically, because the demo's clock
+/// jumps by weeks.
 pub(super) struct Person<'c> {
     client: &'c Client,
     login: &'static str,
     token: Mutex<Zeroizing<String>>,
 }
 
-/// A text in an answer; empty where there is none.
+/// A string field of a response, or an empty string if it is missing.
 pub(super) fn text(value: &Value, name: &str) -> String {
     value.get(name).and_then(Value::as_str).unwrap_or_default().to_owned()
 }
 
-/// A number in an answer; 0 where there is none.
+/// A numeric field of a response, or 0 if it is missing.
 pub(super) fn number(value: &Value, name: &str) -> u64 {
     value.get(name).and_then(Value::as_u64).unwrap_or(0)
 }
 
-/// What stands behind `#` in the `link` of an answer.
+/// The fragment of a response's `link`.
 pub(super) fn secret(value: &Value) -> String {
     text(value, "link").split_once('#').map(|(_, secret)| secret.to_owned()).unwrap_or_default()
 }
 
-/// A list in an answer; empty where there is none.
+/// An array field of a response, or an empty slice if it is missing.
 pub(super) fn list<'v>(value: &'v Value, name: &str) -> &'v [Value] {
     value.get(name).and_then(Value::as_array).map_or(&[], Vec::as_slice)
 }
 
-/// A text as part of an address.
+/// Percent-encodes text for a URL.
 pub(super) fn escaped(text: &str) -> String {
     text.bytes().map(|byte| format!("%{byte:02X}")).collect()
 }
@@ -107,7 +111,7 @@ impl<'c> Person<'c> {
         Self { client, login: office.login, token: Mutex::default() }
     }
 
-    /// Makes the account, with a link.
+    /// Creates the account from an invitation link.
     pub(super) fn join(
         client: &'c Client,
         office: &Office,
@@ -127,7 +131,7 @@ impl<'c> Person<'c> {
         Ok(Self::new(client, office))
     }
 
-    /// Without the password, which a visitor may have changed.
+    /// Signs in without the password, which a visitor may have changed.
     fn sign_in(&self) -> Result<(), Refused> {
         let session =
             self.client.post("api/demo/sessions", &json!({ "login": self.login }), None)?;
@@ -146,7 +150,7 @@ impl<'c> Person<'c> {
         Ok(self.token())
     }
 
-    /// Asks; signed in anew if need be.
+    /// Sends a request, signing in again if necessary.
     pub(super) fn ask(
         &self,
         method: &str,
@@ -162,6 +166,7 @@ impl<'c> Person<'c> {
             }
             self.client.ask(method, path, &headers, body)
         };
+
         match once() {
             Err(refused) if matches!(refused.code.as_str(), "not_signed_in" | "session_ended") => {
                 self.sign_in()?;
@@ -171,7 +176,7 @@ impl<'c> Person<'c> {
         }
     }
 
-    /// Looks at something; with its version.
+    /// Fetches a resource and its ETag.
     pub(super) fn get(&self, path: &str) -> Result<(Value, String), Refused> {
         let answer = self.ask("GET", path, "", None)?;
         Ok((self.client.json(&answer)?, answer.etag))
@@ -189,12 +194,12 @@ impl<'c> Person<'c> {
         }
     }
 
-    /// JSON for JSON.
+    /// Posts a JSON body and parses the JSON response.
     pub(super) fn post(&self, path: &str, body: &Value) -> Result<Value, Refused> {
         self.send("POST", path, "", body)
     }
 
-    /// The same, where it changes something of a version.
+    /// Sends a JSON body, with `If-Match` unless `etag` is empty.
     pub(super) fn send(
         &self,
         method: &str,

@@ -1,4 +1,4 @@
-//! From an empty service to an announced meeting: the roll, those who stand, the notices.
+//! Takes an empty service to an announced meeting, covering the roll, nominations and notices.
 
 use rayon::prelude::*;
 use serde_json::{Value, json};
@@ -12,7 +12,7 @@ use super::stage::{Stage, day, rfc3339};
 use super::{companies, objections, outbox};
 use crate::cli::Unusable;
 
-/// Who stands, with the forms.
+/// The nominees and their forms.
 const NOMINEES: &str = include_str!("nominees.json");
 /// Drawings of those who are accepted, in the same order.
 const PORTRAITS: [&[u8]; 9] = [
@@ -29,8 +29,8 @@ const PORTRAITS: [&[u8]; 9] = [
 /// A drawing of a board with a notice. It is small because the service re-encodes it for every
 /// posting.
 const BOARD: &[u8] = include_bytes!("board.png");
-/// Why two voters that share a right holder are two.
-const APART: &str = "已核对权证：一户单独所有，一户与他人共有，不是同一表决权人";
+/// The reason recorded for treating two voters with a common owner as separate.
+const OVERLAP_REASON: &str = "已核对权证：一户单独所有，一户与他人共有，不是同一表决权人";
 
 /// The text that owners vote on, far shorter than a real one.
 const RULES_OF_PROCEDURE: &str = "第一条 业主大会由本小区全体业主组成，每年至少开一次会。\n\
@@ -39,7 +39,7 @@ const RULES_OF_PROCEDURE: &str = "第一条 业主大会由本小区全体业主
     第四条 业主委员会由五人组成，任期五年，执行业主大会的决定。\n\
     第五条 公共收益的收支每半年公布一次，业主可以查账。";
 
-/// Everybody joins, the roll is taken.
+/// Creates the community and all staff accounts.
 pub(super) fn found(stage: &mut Stage<'_>, link: &str, password: &str) -> Result<(), Unusable> {
     let [operator, rest @ ..] = &OFFICES;
     stage.people.push(Person::join(stage.client, operator, password, link)?);
@@ -47,7 +47,7 @@ pub(super) fn found(stage: &mut Stage<'_>, link: &str, password: &str) -> Result
     rest.iter().try_for_each(|office| stage.joins(office, password))
 }
 
-/// The operator founds an estate; its path.
+/// Creates a community as the operator, and returns its API path.
 pub(super) fn found_estate(
     stage: &Stage<'_>,
     name: &str,
@@ -62,7 +62,7 @@ pub(super) fn found_estate(
     Ok(format!("api/v1/communities/{}", text(&made, "id")))
 }
 
-/// Makes a version of an estate's roll from a file; its id.
+/// Imports a roll, and returns the new version's ID.
 pub(super) fn import_roll(
     stage: &Stage<'_>,
     chair: &Person<'_>,
@@ -82,16 +82,17 @@ pub(super) fn import_roll(
     Ok(text(taken.get("version").unwrap_or(&Value::Null), "id"))
 }
 
-/// The roll from the file to a version in which everything was looked at; its id.
+/// Imports the demo's roll and resolves its overlaps. Returns the version's ID.
 fn take_roll(stage: &Stage<'_>) -> Result<String, Unusable> {
     let chair = stage.chair()?;
     let rolls = format!("{}/roll", stage.community);
     let id = import_roll(stage, chair, &stage.community, FILE)?;
+
     let (overlaps, _) = chair.get(&format!("{rolls}/versions/{id}/overlaps"))?;
     for overlap in list(&overlaps, "items") {
         chair.post(
             &format!("{rolls}/versions/{id}/overlaps/{}", text(overlap, "pair")),
-            &json!({ "reason": APART }),
+            &json!({ "reason": OVERLAP_REASON }),
         )?;
     }
     Ok(id)
@@ -102,7 +103,7 @@ fn spell_day(millis: i64) -> String {
     to_beijing_time(millis).unwrap_or_default().strftime("%Y年%-m月%-d日").to_string()
 }
 
-/// What is asked.
+/// The poll's agenda.
 fn package() -> Value {
     let matter = |subject: &str, title: &str, text: &str| {
         json!({
@@ -136,14 +137,15 @@ fn package() -> Value {
     })
 }
 
-/// Drafts a notice, fills in what only people know (the name of a part, and its gap's text),
-/// freezes it, and hangs it at all boards.
+/// Drafts a notice, fills in its blanks, freezes it and posts it on every board. `gaps` pairs each
+/// part's name with its text.
 pub(super) fn notice(stage: &Stage<'_>, kind: &str, gaps: &[(&str, &str)]) -> Result<(), Unusable> {
     let chair = stage.chair()?;
     let notices = stage.path("notices");
     let mut draft = chair.post(&notices, &json!({ "kind": kind }))?;
-    let own = format!("{notices}/{}", text(&draft, "id"));
+    let notice_path = format!("{notices}/{}", text(&draft, "id"));
     let places = draft.get("places").cloned().unwrap_or_default();
+
     if let Some(parts) = draft.get_mut("parts").and_then(Value::as_array_mut) {
         for part in parts {
             if let Some((_, gap)) = gaps.iter().find(|(name, _)| text(part, "part") == *name) {
@@ -152,24 +154,26 @@ pub(super) fn notice(stage: &Stage<'_>, kind: &str, gaps: &[(&str, &str)]) -> Re
             }
         }
     }
+
     let mut body = json!({ "parts": draft.get("parts"), "places": places });
     if let (Some(window), Some(body)) = (draft.get("window"), body.as_object_mut()) {
         body.insert("window".into(), window.clone());
     }
-    chair.send("PUT", &own, "\"1\"", &body)?;
-    chair.ask("POST", &format!("{own}/freeze"), "\"2\"", None)?;
+    chair.send("PUT", &notice_path, "\"1\"", &body)?;
+    chair.ask("POST", &format!("{notice_path}/freeze"), "\"2\"", None)?;
+
     // Two at a time: the service takes only a few files from one address at once.
     let places = list(&body, "places");
     places.par_iter().with_min_len(places.len().div_euclid(2)).try_for_each(|place| {
         let place = escaped(place.as_str().unwrap_or_default());
-        let seen = format!("{own}/postings?seen=hangs&place={place}");
+        let seen = format!("{notice_path}/postings?seen=hangs&place={place}");
         chair.ask("POST", &seen, "", Some(("application/octet-stream", BOARD)))?;
         Ok(())
     })
 }
 
-/// Owners nominate themselves by a code to the phone on the roll; two members review each. How many
-/// stand, and how many do not.
+/// Has owners nominate themselves with an SMS code, and two members review each. Returns the
+/// numbers accepted and rejected.
 pub(super) fn nominations(
     stage: &Stage<'_>,
     nominees: &[Value],
@@ -181,6 +185,7 @@ pub(super) fn nominations(
         let who = json!({ "unit": field(nominee, "unit"), "name": field(nominee, "name") });
         sent.push(stage.client.post(&stage.public("nominations/code"), &who, None)?);
     }
+
     let mut count = [0_usize; 2];
     let mut portraits = portraits.iter().copied();
     for (nominee, sent) in nominees.iter().zip(sent) {
@@ -189,6 +194,7 @@ pub(super) fn nominations(
         let body = json!({ "unit": field(nominee, "unit"), "name": field(nominee, "name"), "form": field(nominee, "form"),
             "challenge": text(&sent, "challenge"), "code": code });
         let made = stage.client.post(&stage.public("nominations"), &body, None)?;
+
         if let Some(portrait) = portraits.next() {
             let path = format!("api/v1/public/nominations/{}/photo", text(&made, "number"));
             let secret = text(&made, "secret");
@@ -199,15 +205,17 @@ pub(super) fn nominations(
                 Some(("application/octet-stream", portrait)),
             )?;
         }
-        let own = stage.path(&format!("nominations/{}", text(&made, "id")));
+
+        let nomination_path = stage.path(&format!("nominations/{}", text(&made, "id")));
         let rejected = nominee.get("rejected").map(
             |note| json!({ "verdict": "reject", "reasons": ["owes_property_fee"], "note": note }),
         );
         for member in stage.reviewers()? {
-            let looked = member.ask("POST", &format!("{own}/look"), "", None)?;
+            let looked = member.ask("POST", &format!("{nomination_path}/look"), "", None)?;
             let verdict = rejected.clone().unwrap_or_else(|| json!({ "verdict": "accept" }));
-            member.send("POST", &format!("{own}/reviews"), &looked.etag, &verdict)?;
+            member.send("POST", &format!("{nomination_path}/reviews"), &looked.etag, &verdict)?;
         }
+
         if let Some(count) = count.get_mut(usize::from(rejected.is_some())) {
             *count = count.saturating_add(1);
         }
@@ -224,8 +232,9 @@ pub(super) fn candidates(stage: &Stage<'_>) -> Result<(), Unusable> {
         .flat_map(|group| list(group, "members"))
         .map(|one| text(one, "number"))
         .collect();
-    let doubt = groups.iter().any(|group| list(group, "members").len() > 1);
-    let body = if doubt {
+
+    let has_ties = groups.iter().any(|group| list(group, "members").len() > 1);
+    let body = if has_ties {
         let reason = "能比较笔画的按笔画排列，查不到笔画或笔顺的字靠后，仍分不出的按报名先后";
         json!({ "rule": "strokes", "order": numbers, "reason": reason })
     } else {
@@ -235,7 +244,7 @@ pub(super) fn candidates(stage: &Stage<'_>) -> Result<(), Unusable> {
     Ok(())
 }
 
-/// Who helps owners: it stands on notices, on the slips and on their page.
+/// Sets the contact shown on notices, slips and the owners' page.
 pub(super) fn helped(stage: &Stage<'_>) -> Result<(), Unusable> {
     let chair = stage.chair()?;
     let place = "小区北门活动室";
@@ -251,7 +260,7 @@ pub(super) fn helped(stage: &Stage<'_>) -> Result<(), Unusable> {
     Ok(())
 }
 
-/// The whole way to the announcement, day by day.
+/// Runs every step up to the announcement.
 pub(super) fn announced(stage: &mut Stage<'_>, days: &Days) -> Result<(), Unusable> {
     let version = take_roll(stage)?;
     let made = stage.chair()?.post(&format!("{}/polls", stage.community), &package())?;

@@ -1,12 +1,12 @@
-//! The estate's roll, which comes with the program. Everybody in it is invented.
+//! The demo's built-in roll. All owners are fictional.
 
 use std::collections::BTreeMap;
 
 /// The file, as a property company hands it over.
 pub(super) const FILE: &str = include_str!("roll.csv");
 
-/// The phones of those who own one flat alone and share the phone with nobody, by the flat as a
-/// slip names it: `3-2-101`. Whoever shares one could not tell which of two codes is for whom.
+/// Maps each flat (`3-2-101`) to its phone number, if it has exactly one and no other flat shares
+/// it. Codes sent to a shared number could not be told apart.
 pub(super) fn phones() -> BTreeMap<String, &'static str> {
     let mut phones: BTreeMap<String, Vec<&'static str>> = BTreeMap::new();
     for line in FILE.lines().skip(1) {
@@ -19,11 +19,13 @@ pub(super) fn phones() -> BTreeMap<String, &'static str> {
             phones.entry(format!("{building}-{stair}-{room}")).or_default().push(phone);
         }
     }
+
     let mut shared: BTreeMap<&str, usize> = BTreeMap::new();
     for phone in phones.values().flatten() {
         let count = shared.entry(phone).or_default();
         *count = count.saturating_add(1);
     }
+
     let alone = |phones: Vec<&'static str>| <[&str; 1]>::try_from(phones).ok().map(|[phone]| phone);
     let own = phones.into_iter().filter_map(|(home, phones)| Some((home, alone(phones)?)));
     own.filter(|(_, phone)| shared.get(phone) == Some(&1)).collect()

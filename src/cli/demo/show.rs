@@ -1,4 +1,4 @@
-//! What the demo says, for whoever sees it for the first time.
+//! The demo's terminal output, written for first-time users.
 
 use std::fmt::Write as _;
 
@@ -12,7 +12,7 @@ use crate::cli::client::{Client, Refused};
 use crate::cli::qr;
 use crate::cli::terminal::{flowing, hanging, pad, printable, shown};
 
-/// The first words; `origin` if the demo will go on running.
+/// The introduction. `origin` is given if the demo will keep running.
 pub(super) fn beginning(origin: Option<&str>, lang: Language) -> String {
     let address = origin.map(|origin| address(origin, lang) + "\n").unwrap_or_default();
     let what = flowing(lang.pick(
@@ -30,7 +30,7 @@ fn address(origin: &str, lang: Language) -> String {
     format!("{}{origin}/\n", lang.pick("在浏览器里打开：", "Open in a browser: "))
 }
 
-/// What there is to look at and to try, while it runs.
+/// The full overview of a running demo.
 pub(super) fn all(
     client: &Client,
     origin: &str,
@@ -44,8 +44,8 @@ pub(super) fn all(
     text.push_str(&missing_pages(client, lang));
     text.push_str(&accounts(&state.password, lang));
     if state.reached == Reached::Open {
-        text.push_str(&trying(&state.slip, folder, lang));
-        text.push_str(&onwards(folder, lang));
+        text.push_str(&voting_instructions(&state.slip, folder, lang));
+        text.push_str(&counting_instructions(folder, lang));
     }
     text.push_str(&ending(origin, lang));
     Ok(text)
@@ -100,15 +100,15 @@ fn missing_pages(client: &Client, lang: Language) -> String {
     ))
 }
 
-/// How to come to the result.
-fn onwards(folder: &Folder, lang: Language) -> String {
+/// Explains how to get the result from the command line.
+fn counting_instructions(folder: &Folder, lang: Language) -> String {
     let head = lang.pick(
         "不用浏览器看结果：停下演示，再运行",
         "To get the result without a browser, stop the demo and run",
     );
     let program = program();
     let data = shown(folder.path());
-    let record = within(folder, "record.zip");
+    let record = display_path(folder, "record.zip");
     format!(
         "{head}\n  {program} demo --data {data} --until counted\n  {program} verify {record}\n\n"
     )
@@ -120,9 +120,10 @@ pub(super) fn counted(sentences: &[String], folder: &Folder, lang: Language) -> 
     for sentence in sentences {
         text.push_str(&hanging("  ", &printable(sentence, 1000)));
     }
+
     let program = program();
     let data = shown(folder.path());
-    let record = within(folder, "record.zip");
+    let record = display_path(folder, "record.zip");
     let _ = match lang {
         Language::Chinese => writeln!(
             text,
@@ -138,7 +139,7 @@ pub(super) fn counted(sentences: &[String], folder: &Folder, lang: Language) -> 
     text
 }
 
-/// `1,234.56 m²` of 0.01 m².
+/// Formats an area given in 0.01 m², as in `1,234.56`.
 fn area(centi: u64) -> String {
     let whole: String = centi.div_euclid(100).to_string();
     let mut grouped = String::new();
@@ -151,13 +152,13 @@ fn area(centi: u64) -> String {
     format!("{grouped}.{:02}", centi.rem_euclid(100))
 }
 
-/// `65.1 %`, cut off.
+/// Formats a percentage, rounded down, as in `65.1%`.
 fn share(part: u64, of: u64) -> String {
     let tenths = part.saturating_mul(1000).checked_div(of).unwrap_or(0);
     format!("{}.{}%", tenths.div_euclid(10), tenths.rem_euclid(10))
 }
 
-/// Who took part up to now.
+/// Describes the turnout so far.
 fn turnout(client: &Client, poll: &str, lang: Language) -> Result<String, Refused> {
     let seen: Value =
         serde_json::from_str(&client.get(&format!("api/v1/public/polls/{poll}/turnout"))?)
@@ -166,12 +167,14 @@ fn turnout(client: &Client, poll: &str, lang: Language) -> Result<String, Refuse
         let counted = seen.get("turnout").and_then(|turnout| turnout.get(who)?.get(what)?.as_u64());
         counted.unwrap_or(0)
     };
+
     let people = number("took_part", "people");
     let all = number("entitled", "people");
     let took = number("took_part", "area");
     let whole = number("entitled", "area");
     let by_people = share(people, all);
     let by_area = share(took, whole);
+
     Ok(match lang {
         Language::Chinese => {
             format!(
@@ -228,12 +231,12 @@ fn program() -> String {
     own.strip_prefix(&here).map_or_else(|_| "yepiao".into(), shown)
 }
 
-/// A folder in a command.
-fn within(folder: &Folder, file: &str) -> String {
+/// The printable path of a file in the demo's folder.
+fn display_path(folder: &Folder, file: &str) -> String {
     shown(&folder.file(file))
 }
 
-fn trying(slip: &Slip, folder: &Folder, lang: Language) -> String {
+fn voting_instructions(slip: &Slip, folder: &Folder, lang: Language) -> String {
     let Slip { room, name, serial, link } = slip;
     let mut text = match lang {
         Language::Chinese => format!("投一票：这是 {room} {name} 的投票通知单，编号 {serial}\n\n"),
@@ -242,7 +245,8 @@ fn trying(slip: &Slip, folder: &Folder, lang: Language) -> String {
         }
     };
     text.push_str(&qr::draw(link));
-    let others = within(folder, "slips.txt");
+
+    let others = display_path(folder, "slips.txt");
     let _ = match lang {
         Language::Chinese => {
             writeln!(
@@ -259,6 +263,7 @@ fn trying(slip: &Slip, folder: &Folder, lang: Language) -> String {
             )
         }
     };
+
     text.push_str(&flowing(&match lang {
         Language::Chinese => {
             format!("验证码在上面“演示短信”的最后一条。还没有用过的通知单都在 {others}。\n\n")
@@ -292,7 +297,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_are_written_for_people() {
+    fn numbers_are_formatted_for_display() {
         assert_eq!(
             (area(6_398_824), area(100), area(12_345)),
             ("63,988.24".into(), "1.00".into(), "123.45".into())

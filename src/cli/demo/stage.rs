@@ -1,5 +1,4 @@
-//! The community on its way to the voting: everybody who takes part, and the clock that they live
-//! by.
+//! The context shared by the demo's steps: the staff, the current poll and the clock.
 
 use std::time::{Duration, Instant};
 
@@ -13,46 +12,46 @@ use crate::cli::Unusable;
 use crate::cli::client::{Client, Refused};
 use crate::cli::terminal::{hanging, print};
 
-/// The longest that anything is waited for.
-const PATIENCE: Duration = Duration::from_secs(180);
-/// Between two looks.
-const PAUSE: Duration = Duration::from_millis(50);
-/// Seconds that the clock is moved at once; the service takes no more.
-const STRIDE: i64 = 4_000_000;
+/// How long to wait for the service.
+const TIMEOUT: Duration = Duration::from_secs(180);
+/// The delay between checks while waiting.
+const CHECK_INTERVAL: Duration = Duration::from_millis(50);
+/// The largest clock jump that the service accepts in one request.
+const MAX_JUMP_SECONDS: i64 = 4_000_000;
 
-/// Everybody, and where they are.
+/// The staff, and the community and poll that they are working on.
 pub(super) struct Stage<'c> {
     /// The service.
     pub(super) client: &'c Client,
-    /// In the order of [`OFFICES`], as far as they have joined.
+    /// The staff who have joined so far, in the order of [`OFFICES`].
     pub(super) people: Vec<Person<'c>>,
     /// `api/v1/communities/…`.
     pub(super) community: String,
     /// The poll's id.
     pub(super) poll: String,
-    /// Language of what is said.
+    /// The language of messages.
     pub(super) lang: Language,
-    /// Whether the terminal is told what happens.
-    tells: bool,
+    /// Whether events are printed.
+    reports_events: bool,
     /// If set, events advance this bar instead of being listed.
     pub(super) progress: Option<Progress>,
 }
 
 impl<'c> Stage<'c> {
-    /// Before anybody has joined.
-    pub(super) const fn new(client: &'c Client, lang: Language, tells: bool) -> Self {
+    /// Creates a stage with no staff yet.
+    pub(super) const fn new(client: &'c Client, lang: Language, reports_events: bool) -> Self {
         Self {
             client,
             people: Vec::new(),
             community: String::new(),
             poll: String::new(),
             lang,
-            tells,
+            reports_events,
             progress: None,
         }
     }
 
-    /// Somebody, by the place in [`OFFICES`].
+    /// The staff member at this index of [`OFFICES`].
     fn person(&self, place: usize) -> Result<&Person<'c>, Unusable> {
         self.people.get(place).ok_or_else(|| Unusable("demo: nobody there".into()))
     }
@@ -87,7 +86,8 @@ impl<'c> Stage<'c> {
         self.person(7)
     }
 
-    /// An invitation to an office. The chair invites all others but whoever watches the chair.
+    /// Creates an invitation. The operator invites the chair and supervisor, and the chair invites
+    /// everyone else.
     pub(super) fn invitation(&self, office: &Office) -> Result<Value, Unusable> {
         let by = if matches!(office.role, "chair" | "supervisor") {
             self.operator()?
@@ -101,14 +101,14 @@ impl<'c> Stage<'c> {
         )?)
     }
 
-    /// Somebody makes an account for an office.
+    /// Invites a staff member and creates their account.
     pub(super) fn joins(&mut self, office: &Office, password: &str) -> Result<(), Unusable> {
         let link = text(&self.invitation(office)?, "link");
         self.people.push(Person::join(self.client, office, password, &link)?);
         Ok(())
     }
 
-    /// Those of the demo's people who have this office.
+    /// The staff who have this role.
     fn holders(&self, role: &str) -> Vec<(&Person<'c>, &'static Office)> {
         self.people.iter().zip(&OFFICES).filter(|(_, office)| office.role == role).collect()
     }
@@ -144,18 +144,18 @@ impl<'c> Stage<'c> {
         Ok(())
     }
 
-    /// Below the poll, for the staff.
+    /// A path under the poll in the staff API.
     pub(super) fn path(&self, rest: &str) -> String {
         let slash = if rest.is_empty() { "" } else { "/" };
         format!("{}/polls/{}{slash}{rest}", self.community, self.poll)
     }
 
-    /// Below the poll, for everybody.
+    /// A path under the poll in the public API.
     pub(super) fn public(&self, rest: &str) -> String {
         format!("api/v1/public/polls/{}/{rest}", self.poll)
     }
 
-    /// The chair takes a step.
+    /// Advances the poll by one step, acting as the chair.
     pub(super) fn step(&self, step: &str, body: &Value) -> Result<Value, Unusable> {
         let chair = self.chair()?;
         let (_, etag) = chair.get(&self.path(""))?;
@@ -169,41 +169,45 @@ impl<'c> Stage<'c> {
         Ok(text(&seen, "now").parse().map_or(0, jiff::Timestamp::as_millisecond))
     }
 
-    /// Lets time pass until then.
+    /// Advances the service's clock to `then`.
     pub(super) fn until(&self, then: i64) -> Result<(), Unusable> {
         loop {
-            // Half a second short is not there yet.
+            // Round up, so that the clock does not stop just short.
             let left = then.saturating_sub(self.now()?).saturating_add(999).div_euclid(1000);
             if left <= 0 {
                 return Ok(());
             }
-            self.client.post("api/test-clock", &json!({ "seconds": left.min(STRIDE) }), None)?;
+            self.client.post(
+                "api/test-clock",
+                &json!({ "seconds": left.min(MAX_JUMP_SECONDS) }),
+                None,
+            )?;
         }
     }
 
-    /// Looks again and again until there is something.
+    /// Calls `check` repeatedly until it returns a value or the timeout expires.
     pub(super) fn waits<T>(
         &self,
-        mut look: impl FnMut() -> Result<Option<T>, Unusable>,
+        mut check: impl FnMut() -> Result<Option<T>, Unusable>,
     ) -> Result<T, Unusable> {
         let begun = Instant::now();
         loop {
-            if let Some(found) = look()? {
+            if let Some(found) = check()? {
                 return Ok(found);
             }
-            if begun.elapsed() > PATIENCE {
+            if begun.elapsed() > TIMEOUT {
                 let what = self.lang.pick(
                     "演示等了三分钟，服务没有做该做的事",
                     "the demo timed out after waiting three minutes for the service",
                 );
                 return Err(Unusable(what.into()));
             }
-            std::thread::sleep(PAUSE);
+            std::thread::sleep(CHECK_INTERVAL);
         }
     }
 
-    /// The poll as the chair sees it, and its phase. A cancelled poll is an error, because nothing
-    /// leads on from there.
+    /// Fetches the poll and its phase. A cancelled poll is an error, because the demo cannot
+    /// continue.
     pub(super) fn look(&self) -> Result<(Value, Phase), Unusable> {
         let (poll, _) = self.chair()?.get(&self.path(""))?;
         let phase = Phase::ALL.into_iter().find(|phase| phase.word() == text(&poll, "state"));
@@ -222,9 +226,9 @@ impl<'c> Stage<'c> {
         self.waits(|| Ok((self.look()?.1 >= phase).then_some(())))
     }
 
-    /// Tells what happened, with the day.
+    /// Reports an event with the current date.
     pub(super) fn tell(&self, zh: &str, en: &str) -> Result<(), Unusable> {
-        if !self.tells {
+        if !self.reports_events {
             return Ok(());
         }
 
@@ -239,7 +243,7 @@ impl<'c> Stage<'c> {
     }
 }
 
-/// A time as the service takes it.
+/// Formats a timestamp for the API.
 pub(super) fn rfc3339(millis: i64) -> String {
     jiff::Timestamp::from_millisecond(millis).unwrap_or_default().to_string()
 }

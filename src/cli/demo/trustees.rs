@@ -1,5 +1,5 @@
-//! Three trustees 钥匙保管人 make the key of the poll, each with a program of their own that speaks
-//! with the service by its link. Here the three programs are one process.
+//! Three trustees generate the election key, each using their own link. Real trustees would each do
+//! this on their own device.
 
 use chacha20::ChaCha20Rng;
 use serde_json::{Value, json};
@@ -11,46 +11,51 @@ use super::people::{list, secret, text};
 use super::stage::Stage;
 use crate::cli::Unusable;
 
-/// Who they are.
+/// The trustees' names.
 pub(super) const NAMES: [&str; 3] = ["街道办事处", "社区居民委员会", "业主代表"];
-/// How many of them can open the result.
+/// The number of trustees needed to decrypt.
 pub(super) const NEEDED: u32 = 2;
 
-/// Whatever of their mathematics is wrong.
+/// Wraps an error from a trustee operation.
 pub(super) fn wrong(what: &dyn std::fmt::Display) -> Unusable {
     Unusable(format!("trustees: {what}"))
 }
 
-/// The chair names them; they make the key together.
+/// Appoints the trustees and runs the key ceremony.
 pub(super) fn make_key(stage: &Stage<'_>, rng: &mut ChaCha20Rng) -> Result<Vec<Trustee>, Unusable> {
     let named = json!({ "members": NAMES, "threshold": NEEDED });
     let made = stage.chair()?.post(&stage.path("trustees"), &named)?;
+
     let shape = Shape::new(NAMES.len(), NEEDED).map_err(|fault| wrong(&fault))?;
-    let mut programs: Vec<(String, String, Custody)> = Vec::with_capacity(NAMES.len());
+    let mut participants: Vec<(String, String, Custody)> = Vec::with_capacity(NAMES.len());
     for (link, member) in list(&made, "links").iter().zip(1..) {
         let custody = Custody::member("", shape, member, rng).map_err(|fault| wrong(&fault))?;
-        programs.push((text(link, "name"), secret(link), custody));
+        participants.push((text(link, "name"), secret(link), custody));
     }
-    // Each step needs the one before of all three; a last look gives everybody the key.
+
+    // Each round needs everyone's previous message. One extra round gives them all the joint key.
     for _ in 0..=Step::ALL.len() {
-        for (_, secret, custody) in &mut programs {
-            visit(stage, secret, custody, rng)?;
+        for (_, secret, custody) in &mut participants {
+            advance_ceremony(stage, secret, custody, rng)?;
         }
     }
-    programs
+
+    participants
         .into_iter()
-        .map(|(name, secret, custody)| Ok(Trustee { name, secret, custody: kept(&custody)? }))
+        .map(|(name, secret, custody)| {
+            Ok(Trustee { name, secret, custody: serialise_key(&custody)? })
+        })
         .collect()
 }
 
-/// The key's text, to be kept.
-fn kept(custody: &Custody) -> Result<String, Unusable> {
+/// Serialises a key for the state file.
+fn serialise_key(custody: &Custody) -> Result<String, Unusable> {
     let json = custody.to_json().map_err(|fault| wrong(&fault))?;
     Ok(String::from_utf8_lossy(&json).into_owned())
 }
 
-/// A program looks at the table and hands in what comes next.
-fn visit(
+/// Fetches the ceremony's messages and submits this trustee's next ones.
+fn advance_ceremony(
     stage: &Stage<'_>,
     secret: &str,
     custody: &mut Custody,
@@ -72,6 +77,7 @@ fn visit(
             table.put(step, member, text(message, "message").into_bytes());
         }
     }
+
     let Some(progress) = custody.advance(&table, rng) else { return Ok(()) };
     for (step, message) in progress.map_err(|fault| wrong(&fault))?.publish {
         let body = json!({ "secret": secret, "step": step.number(), "message": message });

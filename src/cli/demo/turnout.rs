@@ -1,5 +1,4 @@
-//! Who of the estate takes part, on which day and how. It is the same in every demo, so that two
-//! thirds are always reached.
+//! Decides who votes, when and how. It is deterministic, so turnout always reaches two thirds.
 
 use std::collections::BTreeMap;
 
@@ -14,11 +13,11 @@ pub(super) const BY_DAY: [usize; 9] = [96, 118, 74, 52, 38, 33, 55, 43, 18];
 /// Every second voter uses paper. Encrypting and checking the other ballots is most of the demo's
 /// work.
 const ON_PAPER: usize = 2;
-/// Of those who have not voted, one of so many was never at home and has no slip.
+/// Every nth non-voter was never at home and has no slip.
 const NOT_REACHED: usize = 9;
 /// How much voters differ in their readiness to vote.
 const VOTER_SPREAD: u32 = 1000;
-/// And stairs, on the same scale.
+/// How much stairwells differ, on the same scale.
 const STAIR_SPREAD: u32 = 450;
 
 /// The voters of one day.
@@ -50,9 +49,10 @@ pub(super) fn plan(slips: &[Slip]) -> Turnout<'_> {
             .entry((&slip.building, &slip.stair))
             .or_insert_with(|| rng.next_u32().rem_euclid(STAIR_SPREAD));
         let own = rng.next_u32().rem_euclid(VOTER_SPREAD);
-        // The developer and the shops have much area, and do not let it lie.
+        // The developer and the shops own large areas, so they tend to vote early.
         if slip.is_personal() { own.saturating_add(stair) } else { own.div_euclid(2) }
     });
+
     let mut queue = queue.into_iter().zip(1_usize..);
     let day = |count| {
         let mut day = Day::default();
@@ -70,6 +70,7 @@ pub(super) fn plan(slips: &[Slip]) -> Turnout<'_> {
         not_reached: Vec::new(),
         waiting: Vec::new(),
     };
+
     for (slip, place) in queue {
         if place.is_multiple_of(NOT_REACHED) {
             turnout.not_reached.push(slip);
@@ -77,6 +78,7 @@ pub(super) fn plan(slips: &[Slip]) -> Turnout<'_> {
             turnout.waiting.push(slip);
         }
     }
+
     turnout.waiting.sort_by_key(|slip| slip.number);
     turnout
 }

@@ -1,5 +1,5 @@
-//! The electronic ballots: every one is sealed and signed with a slip's credential and cast as a
-//! page would, after a code by SMS or the look of a teller at the voter's document.
+//! Electronic ballots. Each is encrypted, signed and cast as in the web app, after an SMS code or
+//! an ID check by a teller.
 
 use std::collections::BTreeMap;
 
@@ -23,41 +23,40 @@ use crate::cli::Unusable;
 use crate::cli::client::{Client, Refused};
 use crate::cli::vote::link::Link;
 
-/// How many of a hundred owners want each candidate, from the first on the list. Five are wanted by
-/// more than half.
-const WANTED: [u32; 9] = [78, 20, 84, 12, 72, 88, 16, 75, 24];
-/// How many of a hundred agree, how many are against; the others abstain.
+/// The percentage of owners who support each candidate, in ballot order. Five have a majority.
+const CANDIDATE_SUPPORT: [u32; 9] = [78, 20, 84, 12, 72, 88, 16, 75, 24];
+/// The percentages for and against each proposal. The rest abstain.
 const OPINIONS: [[u32; 2]; 3] = [[86, 8], [71, 21], [58, 37]];
-/// Of a hundred, how many leave the election blank.
+/// The percentage of blank votes in the election.
 const BLANK: u32 = 3;
-/// One voter of so many answers a code by SMS; a teller looks at the documents of the others.
+/// Every nth voter uses an SMS code. The others show their ID to a teller.
 const BY_CODE: usize = 10;
-/// One ballot of so many comes with hints. They move work from the service to the voter and add to
-/// it, and here both are one machine.
+/// Every nth ballot has hints. They save the service less work than they cost the voter, and here
+/// both run on one machine.
 const WITH_HINTS: u64 = 10;
-/// So many pages at the same time.
-const AT_ONCE: usize = 12;
+/// The number of concurrent voters.
+const CONCURRENT_VOTERS: usize = 12;
 
-/// A slip, as whoever got it holds it.
+/// A printed voting slip.
 pub(super) struct Slip {
     /// The voter's number in the roll.
     pub(super) number: u64,
     /// The building to which it goes.
     pub(super) building: String,
-    /// And the stair.
+    /// The stairwell to which it goes.
     pub(super) stair: String,
     /// Where the voter lives: `3-2-101`.
     pub(super) room: String,
-    /// Masked.
+    /// The owner's masked name.
     pub(super) name: String,
-    /// As printed.
+    /// The serial number, as printed.
     pub(super) serial: String,
-    /// For the QR code.
+    /// The link in the QR code.
     pub(super) link: String,
 }
 
 impl Slip {
-    /// As the chair prints it.
+    /// Reads a slip from the print response.
     pub(super) fn of(value: &Value) -> Self {
         Self {
             number: number(value, "number"),
@@ -70,8 +69,8 @@ impl Slip {
         }
     }
 
-    /// Whether a code can go to its voter: nobody masks the name of a company, whose documents have
-    /// to be looked at.
+    /// Whether the voter is a person and can use an SMS code. Company names are not masked, and
+    /// their documents must be checked by staff.
     pub(super) fn is_personal(&self) -> bool {
         self.name.contains('*')
     }
@@ -94,7 +93,7 @@ fn percent(rng: &mut ChaCha20Rng) -> u32 {
     rng.next_u32().rem_euclid(100)
 }
 
-/// What somebody wants: as the owners of this estate do.
+/// Makes a voter's random choices, following the percentages above.
 pub(super) fn choice(questions: &[Question], rng: &mut ChaCha20Rng) -> Vec<Selection> {
     let mut matters = OPINIONS.iter();
     let choose = |question: &Question| {
@@ -111,10 +110,14 @@ pub(super) fn choice(questions: &[Question], rng: &mut ChaCha20Rng) -> Vec<Selec
 }
 
 fn candidates(question: &Question, rng: &mut ChaCha20Rng) -> Selection {
-    let mut marks: Vec<bool> =
-        WANTED.iter().take(question.answers.len()).map(|wanted| percent(rng) < *wanted).collect();
+    let mut marks: Vec<bool> = CANDIDATE_SUPPORT
+        .iter()
+        .take(question.answers.len())
+        .map(|wanted| percent(rng) < *wanted)
+        .collect();
     let most = usize::try_from(question.max).unwrap_or(usize::MAX);
-    // Whoever wants more than there are seats strikes some out, from a random place on.
+
+    // Remove excess marks, starting from a random position.
     let start = usize::try_from(rng.next_u32()).unwrap_or(0);
     for step in 0..marks.len() {
         let at = start.saturating_add(step).checked_rem(marks.len()).unwrap_or(0);
@@ -124,6 +127,7 @@ fn candidates(question: &Question, rng: &mut ChaCha20Rng) -> Selection {
             *mark = false;
         }
     }
+
     if percent(rng) < BLANK || !marks.contains(&true) {
         Selection::Blank
     } else {
@@ -155,6 +159,7 @@ pub(super) fn seal(
         let link =
             Link::parse(&slip.link).ok_or_else(|| Unusable(format!("slip: {}", slip.serial)))?;
         let secret = link.credential.secret(&link.poll);
+
         let selections = choice(&election.parameters().questions, &mut rng);
         let sealed =
             sealer.seal(&Point::generator_times(&secret), &selections, Seed::random(&mut rng));
@@ -163,6 +168,7 @@ pub(super) fn seal(
             .sign(&secret, &mut rng)
             .and_then(|ballot| to_canonical(&ballot));
         let ballot = ballot.map_err(|fault| wrong(&fault))?;
+
         let hints =
             slip.number.is_multiple_of(WITH_HINTS).then(|| Hints::of_ballot(election, &ballot));
         let hints = hints.transpose().map_err(|fault| wrong(&fault))?.map(|hints| hints.to_text());
@@ -172,31 +178,31 @@ pub(super) fn seal(
     slips.iter().map(seal_one).collect()
 }
 
-/// A voter who goes the way of a page.
+/// A voter who makes the same requests as the voting page.
 struct Voter<'v> {
     poll: &'v Poll<'v>,
     slip: &'v Slip,
     ballot: Ballot,
 }
 
-/// What a page needs of the poll.
+/// The poll data shared by all voters.
 struct Poll<'p> {
     client: &'p Client,
     public: String,
     origin: &'p str,
     election: &'p Election,
-    /// Where tellers confirm voters, and the token of one.
+    /// The path at which tellers confirm voters.
     attestations: String,
     teller: Zeroizing<String>,
 }
 
-/// Begun, and a code is on its way to this phone.
+/// A voting session that is waiting for its SMS code.
 struct Awaiting<'v> {
     voter: Voter<'v>,
     session: String,
     challenge: String,
     phone: String,
-    before: usize,
+    earlier_code_count: usize,
 }
 
 impl<'v> Voter<'v> {
@@ -205,7 +211,7 @@ impl<'v> Voter<'v> {
     }
 
     /// A body with a fresh proof of possession.
-    fn proven(&mut self, mut body: Value) -> Result<Value, Refused> {
+    fn with_proof(&mut self, mut body: Value) -> Result<Value, Refused> {
         let nonce = text(&self.post("challenges", &json!({}), None)?, "nonce");
         let credential = Point::generator_times(&self.ballot.secret).encode();
         let phi = self.poll.election.phi();
@@ -213,6 +219,7 @@ impl<'v> Voter<'v> {
             Possession { weborigin: self.poll.origin, phi, credential: &credential, nonce: &nonce };
         let proof = possession
             .prove(&self.ballot.secret, &Zeroizing::new(Scalar::random(&mut self.ballot.rng)));
+
         if let Some(body) = body.as_object_mut() {
             body.insert("credential".into(), credential.to_string().into());
             body.insert("nonce".into(), nonce.into());
@@ -226,31 +233,32 @@ impl<'v> Voter<'v> {
     }
 
     fn begin(&mut self) -> Result<Value, Refused> {
-        let body = self.proven(json!({ "serial": self.slip.serial }))?;
+        let body = self.with_proof(json!({ "serial": self.slip.serial }))?;
         self.post("cast-sessions", &body, None)
     }
 
-    /// A teller looks at the voter's document.
+    /// Casts the ballot after a teller has checked the voter's ID.
     fn witnessed(mut self) -> Result<(), Unusable> {
         let begun = self.begin()?;
         let attested = json!({ "serial": self.slip.serial, "pairing": text(&begun, "pairing") });
         self.poll.client.post(&self.poll.attestations, &attested, Some(&self.poll.teller))?;
-        let renewal = self.proven(json!({ "session": text(&begun, "session") }))?;
+
+        let renewal = self.with_proof(json!({ "session": text(&begun, "session") }))?;
         let token = text(&self.post("cast-sessions/token", &renewal, None)?, "access_token");
         self.cast(&token)
     }
 
-    /// A code goes to the phone on the roll.
-    fn asks_for_code(mut self, phone: &str) -> Result<Awaiting<'v>, Unusable> {
+    /// Requests a code for the phone number on the roll.
+    fn request_code(mut self, phone: &str) -> Result<Awaiting<'v>, Unusable> {
         let session = text(&self.begin()?, "session");
-        let before = outbox::codes(self.poll.client, phone)?.len();
+        let earlier_code_count = outbox::codes(self.poll.client, phone)?.len();
         let sent = self.post("cast-sessions/code", &json!({ "session": session }), None)?;
         Ok(Awaiting {
             voter: self,
             session,
             challenge: text(&sent, "challenge"),
             phone: phone.to_owned(),
-            before,
+            earlier_code_count,
         })
     }
 
@@ -261,10 +269,11 @@ impl<'v> Voter<'v> {
 }
 
 impl Awaiting<'_> {
-    /// The code came.
-    fn confirmed(self, stage: &Stage<'_>) -> Result<(), Unusable> {
-        let code = stage
-            .waits(|| Ok(outbox::codes(stage.client, &self.phone)?.into_iter().nth(self.before)))?;
+    /// Waits for the code, enters it and casts the ballot.
+    fn confirm_and_cast(self, stage: &Stage<'_>) -> Result<(), Unusable> {
+        let code = stage.waits(|| {
+            Ok(outbox::codes(stage.client, &self.phone)?.into_iter().nth(self.earlier_code_count))
+        })?;
         let body = json!({
             "session": self.session,
             "level": "sms",
@@ -276,8 +285,7 @@ impl Awaiting<'_> {
     }
 }
 
-/// All these voters cast, many at the same time; every tenth of those who have a phone with a code
-/// by SMS. How many did so.
+/// Casts these voters' ballots concurrently. Returns how many of them used an SMS code.
 pub(super) fn cast(
     stage: &Stage<'_>,
     origin: &str,
@@ -294,6 +302,7 @@ pub(super) fn cast(
         attestations: stage.path("attestations"),
         teller: teller.fresh_token()?,
     };
+
     let phones = roll::phones();
     let mut by_code = Vec::new();
     let mut witnessed = Vec::new();
@@ -307,14 +316,15 @@ pub(super) fn cast(
             None => witnessed.push(voter),
         }
     }
+
     let count = by_code.len();
-    let threads = rayon::ThreadPoolBuilder::new().num_threads(AT_ONCE).build();
+    let threads = rayon::ThreadPoolBuilder::new().num_threads(CONCURRENT_VOTERS).build();
     let threads = threads.map_err(|error| Unusable(error.to_string()))?;
     threads.install(|| {
-        let awaiting = by_code.into_par_iter().map(|(voter, phone)| voter.asks_for_code(phone));
+        let awaiting = by_code.into_par_iter().map(|(voter, phone)| voter.request_code(phone));
         let awaiting: Vec<Awaiting<'_>> = awaiting.collect::<Result<_, _>>()?;
         witnessed.into_par_iter().try_for_each(Voter::witnessed)?;
-        awaiting.into_par_iter().try_for_each(|awaiting| awaiting.confirmed(stage))
+        awaiting.into_par_iter().try_for_each(|awaiting| awaiting.confirm_and_cast(stage))
     })?;
     Ok(count)
 }

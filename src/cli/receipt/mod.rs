@@ -9,10 +9,10 @@
 //!   network is used;
 //! - a whole record, which is checked as `yepiao verify` does.
 //!
-//! A checkpoint that somebody kept, from the notice board for example, replaces the service's own.
-//! Then the service cannot show each voter a different log.
+//! A saved checkpoint, for example from the notice board, can be used instead of the service's
+//! current one. This stops the service from showing each voter a different log.
 //!
-//! Exit codes as of `verify`: 0 valid, 1 invalid, 2 could not be checked.
+//! The exit codes match those of `verify`: 0 valid, 1 invalid, 2 could not be checked.
 
 #[cfg(feature = "service")]
 mod online;
@@ -43,10 +43,10 @@ use super::verify::{
 };
 use super::{Exit, Unusable};
 
-/// The longest opening, election and proof.
-const SMALL: u64 = 16 << 20;
-/// Characters of a fault that are shown.
-const TEXT: usize = 300;
+/// The size limit for an opening, election or proof file.
+const MAX_FILE_BYTES: u64 = 16 << 20;
+/// Error messages are truncated to this many characters.
+const MAX_MESSAGE_CHARS: usize = 300;
 const OPENING: &str = "opening.json";
 const ELECTION: &str = "election.json";
 
@@ -85,27 +85,28 @@ pub(super) fn command(lang: Language) -> Command {
         )
 }
 
-/// What was found out.
-struct Found {
-    /// Each thing that was looked at: what it is called, whether it holds, and what it says.
+/// The results of checking a receipt.
+struct Findings {
+    /// The name of each check, whether it passed, and its message.
     steps: Vec<(&'static str, bool, String)>,
-    /// The promise, if it is one.
+    /// The receipt, if it is valid.
     receipt: Option<Receipt>,
-    /// Whether the log was looked into.
-    looked: bool,
+    /// Whether the receipt was checked against the log.
+    log_checked: bool,
     is_other_poll: bool,
 }
 
-impl Found {
+impl Findings {
     const fn new() -> Self {
-        Self { steps: Vec::new(), receipt: None, looked: false, is_other_poll: false }
+        Self { steps: Vec::new(), receipt: None, log_checked: false, is_other_poll: false }
     }
 
-    fn holds(&self) -> bool {
-        self.steps.iter().all(|(_, holds, _)| *holds)
+    fn passed(&self) -> bool {
+        self.steps.iter().all(|(_, passed, _)| *passed)
     }
 
-    /// A step that holds with `words`, or does not with a fault. The value, if it holds.
+    /// Records a check with the message from `words` or from its error. Returns the value if the
+    /// check passed.
     fn step<T>(
         &mut self,
         name: &'static str,
@@ -113,11 +114,11 @@ impl Found {
         words: impl FnOnce(&T) -> String,
         lang: Language,
     ) -> Option<T> {
-        let (holds, said) = match &outcome {
+        let (passed, message) = match &outcome {
             Ok(value) => (true, words(value)),
-            Err(fault) => (false, printable(&fault.say(lang), TEXT)),
+            Err(fault) => (false, printable(&fault.say(lang), MAX_MESSAGE_CHARS)),
         };
-        self.steps.push((name, holds, said));
+        self.steps.push((name, passed, message));
         outcome.ok()
     }
 }
@@ -139,21 +140,23 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         return Err(Unusable(advice.into()));
     };
 
-    let given = Given { file, checkpoint: path("checkpoint"), proof: path("proof"), lang };
+    let inputs = Inputs { file, checkpoint: path("checkpoint"), proof: path("proof"), lang };
     let place = Path::new(poll);
-    let found = if as_link(place).is_some() {
-        given.at_service(poll)?
+    let findings = if as_link(place).is_some() {
+        inputs.at_service(poll)?
     } else if place.is_dir() && !is_unpacked_record(place) {
-        given.in_folder(place)?
+        inputs.in_folder(place)?
     } else {
-        given.in_record(place)?
+        inputs.in_record(place)?
     };
-    let said = if matches.get_flag("json") { machine(&found) } else { human(&found, lang) };
-    print(&said, lang)?;
-    Ok(if found.holds() { Exit::Good } else { Exit::Invalid })
+
+    let message =
+        if matches.get_flag("json") { to_json(&findings) } else { to_text(&findings, lang) };
+    print(&message, lang)?;
+    Ok(if findings.passed() { Exit::Good } else { Exit::Invalid })
 }
 
-/// What was fixed before the vote, as far as receipts need it.
+/// The keys and election fingerprint that verify a receipt. They are fixed before voting starts.
 struct Anchor {
     receipts: NoteKey,
     log: NoteKey,
@@ -161,10 +164,11 @@ struct Anchor {
 }
 
 impl Anchor {
-    /// `None` where opening and election are not of each other.
+    /// Returns `None` if either file is invalid or the two belong to different polls.
     fn of(opening: &[u8], election: &[u8]) -> Option<Self> {
         let opening = Opening::parse(opening).ok()?;
         let election = Election::parse(election).ok()?;
+
         let parameters = election.parameters();
         let bound = opening.authority().ok()? == *parameters.credential_authority.as_ref()?
             && opening.uuid == parameters.uuid;
@@ -174,22 +178,22 @@ impl Anchor {
     }
 }
 
-/// The hashes of a proof as the service gives it.
+/// Parses the hashes of an inclusion proof from the service's response.
 fn hashes(text: &[u8]) -> Option<Vec<Digest>> {
     let proof: Value = serde_json::from_slice(text).ok()?;
     proof.get("proof")?.as_array()?.iter().map(|hash| hash.as_str()?.parse().ok()).collect()
 }
 
-/// What was given on the command line.
-struct Given<'p> {
+/// The command-line arguments.
+struct Inputs<'p> {
     file: &'p Path,
     checkpoint: Option<&'p Path>,
     proof: Option<&'p Path>,
     lang: Language,
 }
 
-impl Given<'_> {
-    /// The bytes of a note as it was sent.
+impl Inputs<'_> {
+    /// Reads a signed note and returns its original bytes.
     fn note(&self, path: &Path) -> Result<Vec<u8>, Unusable> {
         Ok(read_note(path, self.lang)?.to_string().into_bytes())
     }
@@ -208,15 +212,16 @@ impl Given<'_> {
         })
     }
 
-    /// Whether the receipt is one, and true.
-    fn promised(&self, found: &mut Found, anchor: &Anchor) -> Result<(), Unusable> {
+    /// Checks the receipt's format and signature.
+    fn check_signature(&self, findings: &mut Findings, anchor: &Anchor) -> Result<(), Unusable> {
         let note = read_note(self.file, self.lang)?;
-        found.is_other_poll = names_other_poll(&note, anchor.receipts.name());
-        let outcome = if found.is_other_poll {
+        findings.is_other_poll = names_other_poll(&note, anchor.receipts.name());
+        let outcome = if findings.is_other_poll {
             Err(ReceiptFault::OtherElection)
         } else {
             Receipt::open(&note, &anchor.receipts, &anchor.phi)
         };
+
         let lang = self.lang;
         let words = |_: &Receipt| {
             lang.pick(
@@ -225,12 +230,17 @@ impl Given<'_> {
             )
             .to_owned()
         };
-        found.receipt = found.step(lang.pick("回执签名", "Signature"), outcome, words, lang);
+        findings.receipt = findings.step(lang.pick("回执签名", "Signature"), outcome, words, lang);
         Ok(())
     }
 
-    /// Whether a head is the log's.
-    fn head(&self, found: &mut Found, anchor: &Anchor, bytes: &[u8]) -> Option<Checkpoint> {
+    /// Checks that a checkpoint was signed with the log's key.
+    fn check_checkpoint(
+        &self,
+        findings: &mut Findings,
+        anchor: &Anchor,
+        bytes: &[u8],
+    ) -> Option<Checkpoint> {
         let outcome = kept_note(bytes).map_err(CheckpointFault::from);
         let outcome = outcome.and_then(|note| Ok(Checkpoint::open(&note, &anchor.log, &[])?.0));
         let lang = self.lang;
@@ -238,12 +248,12 @@ impl Given<'_> {
             Language::Chinese => format!("公开记录 {} 条，签名是真的", checkpoint.size),
             Language::English => format!("truly signed, for {} entries", checkpoint.size),
         };
-        found.step(lang.pick("防改码", "Head"), outcome, words, lang)
+        findings.step(lang.pick("防改码", "Head"), outcome, words, lang)
     }
 
-    /// Whether the promise was kept.
-    fn kept(&self, found: &mut Found, checkpoint: &Checkpoint, proof: &[Digest]) {
-        let Some(receipt) = &found.receipt else { return };
+    /// Checks that the receipt's ballot is included in the log.
+    fn check_inclusion(&self, findings: &mut Findings, checkpoint: &Checkpoint, proof: &[Digest]) {
+        let Some(receipt) = &findings.receipt else { return };
         let index = receipt.leaf.index;
         let lang = self.lang;
         let outcome = receipt.verify_in(checkpoint, proof);
@@ -251,12 +261,16 @@ impl Given<'_> {
             Language::Chinese => format!("第 {index} 条就是这张选票"),
             Language::English => format!("entry {index} is this ballot"),
         };
-        found.looked = true;
-        found.step(lang.pick("公开记录", "Log"), outcome, words, lang);
+        findings.log_checked = true;
+        findings.step(lang.pick("公开记录", "Log"), outcome, words, lang);
     }
 
-    /// A head that is older than the ballot says nothing about it.
-    fn young_enough(&self, receipt: &Receipt, checkpoint: &Checkpoint) -> Result<(), Unusable> {
+    /// Rejects a checkpoint that predates the ballot, since it cannot prove inclusion.
+    fn require_recent_checkpoint(
+        &self,
+        receipt: &Receipt,
+        checkpoint: &Checkpoint,
+    ) -> Result<(), Unusable> {
         let index = receipt.leaf.index;
         if checkpoint.size > index {
             return Ok(());
@@ -265,8 +279,8 @@ impl Given<'_> {
         Err(self.unusable(&fault, "请换一份更新的防改码", "take a newer head"))
     }
 
-    fn proof_of(&self, path: &Path) -> Result<Vec<Digest>, Unusable> {
-        hashes(&as_utf8(read_small(path, SMALL, self.lang)?)).ok_or_else(|| {
+    fn read_proof(&self, path: &Path) -> Result<Vec<Digest>, Unusable> {
+        hashes(&as_utf8(read_small(path, MAX_FILE_BYTES, self.lang)?)).ok_or_else(|| {
             self.unusable(
                 &shown(path),
                 "不是证明（log/inclusion 的回答）",
@@ -275,36 +289,39 @@ impl Given<'_> {
         })
     }
 
-    /// Refuses: without the feature `service` nothing can be asked over the network.
+    /// Always fails, because network access requires the `service` feature.
     #[cfg(not(feature = "service"))]
-    fn at_service(&self, _page: &str) -> Result<Found, Unusable> {
+    fn at_service(&self, _page: &str) -> Result<Findings, Unusable> {
         let what = self.lang.pick("--poll 网址", "--poll with an address");
         Err(super::absent::only_in_full(what, self.lang))
     }
 
-    /// Nobody is asked.
-    fn in_folder(&self, folder: &Path) -> Result<Found, Unusable> {
-        let mut found = Found::new();
-        let read = |name| read_small(&folder.join(name), SMALL, self.lang);
+    /// Checks the receipt offline, against the files in a folder.
+    fn in_folder(&self, folder: &Path) -> Result<Findings, Unusable> {
+        let mut findings = Findings::new();
+        let read = |name| read_small(&folder.join(name), MAX_FILE_BYTES, self.lang);
         let anchor = self.anchor(&shown(folder), &read(OPENING)?, &read(ELECTION)?)?;
-        self.promised(&mut found, &anchor)?;
-        let (Some(path), Some(receipt)) = (self.checkpoint, found.receipt.clone()) else {
-            return Ok(found);
+        self.check_signature(&mut findings, &anchor)?;
+
+        let (Some(path), Some(receipt)) = (self.checkpoint, findings.receipt.clone()) else {
+            return Ok(findings);
         };
-        let Some(checkpoint) = self.head(&mut found, &anchor, &self.note(path)?) else {
-            return Ok(found);
+        let Some(checkpoint) = self.check_checkpoint(&mut findings, &anchor, &self.note(path)?)
+        else {
+            return Ok(findings);
         };
-        self.young_enough(&receipt, &checkpoint)?;
+        self.require_recent_checkpoint(&receipt, &checkpoint)?;
+
         if let Some(path) = self.proof {
-            let hashes = self.proof_of(path)?;
-            self.kept(&mut found, &checkpoint, &hashes);
+            let hashes = self.read_proof(path)?;
+            self.check_inclusion(&mut findings, &checkpoint, &hashes);
         }
-        Ok(found)
+        Ok(findings)
     }
 
-    /// All of the record is checked, and the receipt in it.
-    fn in_record(&self, record: &Path) -> Result<Found, Unusable> {
-        let mut found = Found::new();
+    /// Verifies the whole record, then checks the receipt against it.
+    fn in_record(&self, record: &Path) -> Result<Findings, Unusable> {
+        let mut findings = Findings::new();
         let lang = self.lang;
         if let Some(path) = self.proof {
             return Err(self.unusable(
@@ -313,6 +330,7 @@ impl Given<'_> {
                 "a record has the whole log: no --proof",
             ));
         }
+
         let Within { sound, checkpoint, receipt, is_other_poll } =
             receipt_within(record, self.file, self.checkpoint, lang)?;
         if let Some(Err(CheckpointFault::Shortened { .. })) = checkpoint {
@@ -322,12 +340,14 @@ impl Given<'_> {
                 "newer than the record, so it cannot be compared yet; give yepiao verify --later what was logged since",
             ));
         }
+
         let words = if sound {
             lang.pick("各项检查都通过", "every check of it passed")
         } else {
             lang.pick("没有通过检查，请看 yepiao verify", "is not valid: see yepiao verify")
         };
-        found.steps.push((lang.pick("选举档案", "Record"), sound, words.to_owned()));
+        findings.steps.push((lang.pick("选举档案", "Record"), sound, words.to_owned()));
+
         if let Some(outcome) = checkpoint {
             let words = |checkpoint: &Checkpoint| match lang {
                 Language::Chinese => format!("公开记录的前 {} 条就是当时的那些", checkpoint.size),
@@ -336,14 +356,19 @@ impl Given<'_> {
                     checkpoint.size
                 ),
             };
-            found.step(lang.pick("防改码", "Head"), outcome, words, lang);
+            findings.step(lang.pick("防改码", "Head"), outcome, words, lang);
         }
-        found.looked = true;
-        found.is_other_poll = is_other_poll;
-        let kept =
-            found.step(lang.pick("回执", "Receipt"), receipt, |(_, fate)| fate.clone(), lang);
-        found.receipt = kept.map(|(receipt, _)| receipt);
-        Ok(found)
+
+        findings.log_checked = true;
+        findings.is_other_poll = is_other_poll;
+        let verified = findings.step(
+            lang.pick("回执", "Receipt"),
+            receipt,
+            |(_, description)| description.clone(),
+            lang,
+        );
+        findings.receipt = verified.map(|(receipt, _)| receipt);
+        Ok(findings)
     }
 }
 
@@ -355,59 +380,61 @@ fn tracker(receipt: &Receipt) -> String {
     }
 }
 
-fn human(found: &Found, lang: Language) -> String {
+fn to_text(findings: &Findings, lang: Language) -> String {
     let mut text = String::new();
-    for (name, holds, words) in &found.steps {
+    for (name, passed, words) in &findings.steps {
         text.push_str(&check(
             lang,
-            if *holds { Status::Passed } else { Status::Failed },
+            if *passed { Status::Passed } else { Status::Failed },
             name,
             words,
         ));
     }
-    let sentence = match (&found.receipt, lang) {
-        (Some(receipt), Language::Chinese) if found.holds() => {
+
+    let sentence = match (&findings.receipt, lang) {
+        (Some(receipt), Language::Chinese) if findings.passed() => {
             let tracker = tracker(receipt);
-            let log = if found.looked {
+            let log = if findings.log_checked {
                 "，并且在公开记录里"
             } else {
                 "；公开记录没有查（要给 --checkpoint 和 --proof）"
             };
             format!("这份回执是真的{log}。查票码 {tracker}。")
         }
-        (Some(receipt), Language::English) if found.holds() => {
-            let log = if found.looked {
+        (Some(receipt), Language::English) if findings.passed() => {
+            let log = if findings.log_checked {
                 ", and its ballot stands in the log"
             } else {
                 "; the log was not looked into (give --checkpoint and --proof)"
             };
             format!("The receipt is true{log}. Tracker: {}", tracker(receipt))
         }
-        _ if found.is_other_poll => lang.select(OTHER_POLL).to_owned(),
+        _ if findings.is_other_poll => lang.select(OTHER_POLL).to_owned(),
         (_, Language::Chinese) => "没有通过核对。请保留回执和这段文字，提出异议。".to_owned(),
         (_, Language::English) => {
             "It does not hold. Keep the receipt and this text, and object.".to_owned()
         }
     };
+
     let lines = hanging(lang.pick("结论：", "Conclusion: "), &sentence);
     text.push_str(&format!(
         "{}\n",
-        paint(if found.holds() { GOOD } else { BAD }, lines.trim_end())
+        paint(if findings.passed() { GOOD } else { BAD }, lines.trim_end())
     ));
     text
 }
 
-fn machine(found: &Found) -> String {
-    let steps = found
+fn to_json(findings: &Findings) -> String {
+    let steps = findings
         .steps
         .iter()
-        .map(|(name, holds, words)| json!({ "name": name, "holds": holds, "says": words }));
+        .map(|(name, passed, words)| json!({ "name": name, "holds": passed, "says": words }));
     json_line(&json!({
-        "holds": found.holds(),
-        "log": found.looked,
-        "index": found.receipt.as_ref().map(|receipt| receipt.leaf.index),
-        "time": found.receipt.as_ref().map(|receipt| receipt.leaf.time),
-        "tracker": found.receipt.as_ref().map(tracker),
+        "holds": findings.passed(),
+        "log": findings.log_checked,
+        "index": findings.receipt.as_ref().map(|receipt| receipt.leaf.index),
+        "time": findings.receipt.as_ref().map(|receipt| receipt.leaf.time),
+        "tracker": findings.receipt.as_ref().map(tracker),
         "steps": steps.collect::<Vec<_>>(),
     }))
 }

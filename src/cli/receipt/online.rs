@@ -3,13 +3,13 @@
 
 use yepiao_crypto::hash::Digest;
 
-use super::{ELECTION, Found, Given, OPENING, TEXT, hashes};
+use super::{ELECTION, Findings, Inputs, MAX_MESSAGE_CHARS, OPENING, hashes};
 use crate::cli::Unusable;
 use crate::cli::client::{Client, Refused};
 use crate::cli::terminal::printable;
 
-/// Origin and poll of a public page's address, or of a slip's: what is behind `#` is secret and not
-/// sent.
+/// Extracts the origin and poll ID from a public page URL or a ballot link. The fragment is secret,
+/// so it is dropped.
 fn address(text: &str) -> Option<(&str, &str)> {
     let page = text.split(['#', '?']).next()?.trim_end_matches('/');
     let (origin, poll) = page.split_once("/p/").or_else(|| page.split_once("/v/"))?;
@@ -17,8 +17,8 @@ fn address(text: &str) -> Option<(&str, &str)> {
         .then_some((origin, poll))
 }
 
-/// Asks the service for the proof that entry `index` is in the log of `size` entries. `None` if the
-/// answer is no proof.
+/// Fetches the proof that entry `index` is in the log of `size` entries. Returns `None` if the
+/// response is malformed.
 pub(in crate::cli) fn proof(
     client: &Client,
     index: u64,
@@ -27,18 +27,19 @@ pub(in crate::cli) fn proof(
     Ok(hashes(client.get(&format!("log/inclusion?index={index}&size={size}"))?.as_bytes()))
 }
 
-impl Given<'_> {
+impl Inputs<'_> {
     /// Checks the receipt against the service behind `page`, the address of the poll's public page.
-    pub(super) fn at_service(&self, page: &str) -> Result<Found, Unusable> {
+    pub(super) fn at_service(&self, page: &str) -> Result<Findings, Unusable> {
         let (origin, poll) = address(page).ok_or_else(|| {
             self.unusable(
-                &printable(page.split('#').next().unwrap_or_default(), TEXT),
+                &printable(page.split('#').next().unwrap_or_default(), MAX_MESSAGE_CHARS),
                 "不是公开页的网址：https://网址/p/表决",
                 "not the address of a public page: https://host/p/poll",
             )
         })?;
+
         let client = &Client::new(format!("{origin}/api/v1/public/polls/{poll}"), self.lang);
-        let mut found = Found::new();
+        let mut findings = Findings::new();
         let opening = client.get(&format!("opening/{OPENING}"))?;
         let election = client.get(&format!("opening/{ELECTION}"))?;
         let anchor = self.anchor(
@@ -46,21 +47,26 @@ impl Given<'_> {
             opening.as_bytes(),
             election.as_bytes(),
         )?;
-        self.promised(&mut found, &anchor)?;
-        let Some(receipt) = found.receipt.clone() else { return Ok(found) };
+
+        self.check_signature(&mut findings, &anchor)?;
+        let Some(receipt) = findings.receipt.clone() else { return Ok(findings) };
+
         let head = match self.checkpoint {
             Some(path) => self.note(path)?,
             None => client.get("log/checkpoint")?.into_bytes(),
         };
-        let Some(checkpoint) = self.head(&mut found, &anchor, &head) else { return Ok(found) };
-        self.young_enough(&receipt, &checkpoint)?;
+        let Some(checkpoint) = self.check_checkpoint(&mut findings, &anchor, &head) else {
+            return Ok(findings);
+        };
+        self.require_recent_checkpoint(&receipt, &checkpoint)?;
+
         let hashes = match self.proof {
-            Some(path) => self.proof_of(path)?,
-            // A service that gives no hashes gives none that prove anything.
+            Some(path) => self.read_proof(path)?,
+            // A malformed response is treated as an empty proof.
             None => proof(client, receipt.leaf.index, checkpoint.size)?.unwrap_or_default(),
         };
-        self.kept(&mut found, &checkpoint, &hashes);
-        Ok(found)
+        self.check_inclusion(&mut findings, &checkpoint, &hashes);
+        Ok(findings)
     }
 }
 
@@ -69,7 +75,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_address_is_a_public_page_and_nothing_else() {
+    fn accepts_only_poll_page_urls_and_ballot_links() {
         let poll = "oX3JHbEwRLoXJh1oX3JHbE";
         for good in ["/p/", "/v/"] {
             let text = format!("https://vote.example.cn{good}{poll}");

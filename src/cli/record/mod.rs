@@ -19,9 +19,9 @@ use super::text::Chinese as _;
 use super::verify::audited;
 use super::{Exit, Unusable, files, vault};
 
-/// The longest signature and the longest part of the opening.
-const SIGNATURE: u64 = 4096;
-const PART: u64 = 16 << 20;
+/// The size limits for a signature and for a partial decryption.
+const MAX_SIGNATURE_BYTES: u64 = 4096;
+const MAX_DECRYPTION_BYTES: u64 = 16 << 20;
 
 pub(super) fn command(lang: Language) -> Command {
     let many = |name: &'static str, help| {
@@ -96,16 +96,17 @@ fn add(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let new = path(matches, "out")?;
     let unusable = |text: &str| Unusable(format!("{}: {text}", shown(old)));
     let (record, audited) = audited(old, lang)?;
-    let what = audited.decryption.filter(|_| audited.report.stage < RecordStage::Counted);
-    let what =
-        what.filter(|_| audited.report.stage != RecordStage::Cancelled).ok_or_else(|| {
+    let request = audited.decryption.filter(|_| audited.report.stage < RecordStage::Counted);
+    let request =
+        request.filter(|_| audited.report.stage != RecordStage::Cancelled).ok_or_else(|| {
             unusable(lang.pick(
                 "档案没有通过核对，或者已经开票、已经取消，不能再加；请看 yepiao verify",
                 "the record is not valid, or counted or cancelled already; see yepiao verify",
             ))
         })?;
-    let closing = signatures(matches, &what, lang)?;
-    let parts = parts(matches, &what, lang)?;
+
+    let closing = signatures(matches, &request, lang)?;
+    let parts = parts(matches, &request, lang)?;
     if let Some(part) =
         parts.iter().find(|part| record.container().lists(&names::strong(part.owner)))
     {
@@ -115,8 +116,9 @@ fn add(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
         );
         return Err(unusable(&format!("{text} ({})", part.owner)));
     }
-    if !parts.is_empty() || what.closing.is_some() || matches.contains_id("signature") {
-        let faults = closing.faults(&what.trustees, &what.statement);
+
+    if !parts.is_empty() || request.closing.is_some() || matches.contains_id("signature") {
+        let faults = closing.faults(&request.trustees, &request.statement);
         if !faults.is_empty() {
             let why = faults
                 .iter()
@@ -129,10 +131,12 @@ fn add(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
             )));
         }
     }
+
     let mut out = files::NewFile::create(new, lang)?;
     let written = write(&record, &closing, &parts, out.file());
     written.map_err(|why| Unusable(format!("{}: {}", shown(new), printable(&why, 300))))?;
     out.finish()?;
+
     let signed = closing.signatures.len();
     let opened = parts.len();
     let name = shown(new);
@@ -146,35 +150,39 @@ fn add(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     Ok(Exit::Good)
 }
 
-/// The signatures in the record and those received, each trustee's once.
-fn signatures(matches: &ArgMatches, what: &ToDecrypt, lang: Language) -> Result<Closing, Unusable> {
+/// Merges the record's signatures with the new ones, keeping one per trustee.
+fn signatures(
+    matches: &ArgMatches,
+    request: &ToDecrypt,
+    lang: Language,
+) -> Result<Closing, Unusable> {
     let mut all: Vec<_> =
-        what.closing.iter().flat_map(|closing| closing.signatures.clone()).collect();
+        request.closing.iter().flat_map(|closing| closing.signatures.clone()).collect();
     for path in matches.get_many::<PathBuf>("signature").into_iter().flatten() {
-        let signed: SignedStatement = read(path, SIGNATURE, lang)?;
-        if signed.statement != what.statement.to_string() {
+        let signed: SignedStatement = read(path, MAX_SIGNATURE_BYTES, lang)?;
+        if signed.statement != request.statement.to_string() {
             let text = lang.pick("签的是另一份声明", "signs another statement");
             return Err(Unusable(format!("{}: {text}", shown(path))));
         }
-        let checked = what.statement.verify(&what.trustees, &signed.signature);
+        let checked = request.statement.verify(&request.trustees, &signed.signature);
         checked.map_err(|fault| Unusable(format!("{}: {}", shown(path), fault.say(lang))))?;
         if all.iter().all(|known| known.owner != signed.signature.owner) {
             all.push(signed.signature);
         }
     }
-    Ok(Closing::new(&what.statement, all))
+    Ok(Closing::new(&request.statement, all))
 }
 
-/// The parts received, checked, by ascending owner.
+/// Reads and verifies the partial decryptions, and sorts them by trustee.
 fn parts(
     matches: &ArgMatches,
-    what: &ToDecrypt,
+    request: &ToDecrypt,
     lang: Language,
 ) -> Result<Vec<Contribution>, Unusable> {
     let mut parts: Vec<Contribution> = Vec::new();
     for path in matches.get_many::<PathBuf>("part").into_iter().flatten() {
-        let part: Contribution = read(path, PART, lang)?;
-        part.check(what)
+        let part: Contribution = read(path, MAX_DECRYPTION_BYTES, lang)?;
+        part.check(request)
             .map_err(|fault| Unusable(format!("{}: {}", shown(path), fault.say(lang))))?;
         if parts.iter().any(|known| known.owner == part.owner) {
             let text = lang.pick("这位保管人的数据写了两次", "this trustee's part was given twice");
@@ -188,16 +196,16 @@ fn parts(
 
 fn read<T: serde::Serialize + serde::de::DeserializeOwned>(
     path: &Path,
-    most: u64,
+    max_bytes: u64,
     lang: Language,
 ) -> Result<T, Unusable> {
-    let bytes = files::as_utf8(vault::read_small(path, most, lang)?);
+    let bytes = files::as_utf8(vault::read_small(path, max_bytes, lang)?);
     json::from_canonical(bytes.trim_ascii_end())
         .map_err(|fault| Unusable(format!("{}: {}", shown(path), fault.say(lang))))
 }
 
-/// The old files in their order, the archives with the new shares behind them, then the signatures
-/// and the strong proofs.
+/// Copies the record's files in order, appending the new partial decryptions to the archives. Then
+/// adds the signatures and the strong proofs.
 fn write<R: Read + Seek + Send>(
     record: &Record<R>,
     closing: &Closing,
@@ -218,6 +226,7 @@ fn write<R: Read + Seek + Send>(
             Some(_) => Some(tip(stream()?).ok_or_else(|| name.clone())?),
             None => None,
         };
+
         let mut stream = stream()?;
         let copied = writer.stream(name, |mut out| {
             io::copy(&mut stream, &mut out).map_err(|error| Failed(error.to_string()))?;
@@ -235,6 +244,7 @@ fn write<R: Read + Seek + Send>(
         });
         copied.map_err(|Failed(why)| why)?;
     }
+
     if !closing.signatures.is_empty() {
         let bytes = closing.to_bytes().map_err(|error| error.to_string())?;
         writer.file(names::CLOSING, &bytes).map_err(|error| error.to_string())?;
@@ -243,6 +253,7 @@ fn write<R: Read + Seek + Send>(
         let bytes = json::to_canonical(&part.strong).map_err(|error| error.to_string())?;
         writer.file(&names::strong(part.owner), &bytes).map_err(|error| error.to_string())?;
     }
+
     writer.finish().map_err(|error| error.to_string())?.flush().map_err(|error| error.to_string())
 }
 
@@ -254,7 +265,7 @@ impl From<yepiao_election::record::RecordError> for Failed {
     }
 }
 
-/// Where an archive goes on.
+/// Finds the end of an archive, where new events are appended.
 fn tip(archive: impl Read) -> Option<Tip> {
     let mut reader = Reader::new(archive);
     (&mut reader).for_each(drop);

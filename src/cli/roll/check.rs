@@ -1,8 +1,8 @@
 //! `yepiao roll check`: reads a spreadsheet exactly as the service does, and reports which rows are
 //! accepted, which were corrected and which wait for a person's decision.
 //!
-//! Exit codes: 0 every row is accepted; 1 rows wait, or a column is not understood; 2 the file
-//! cannot be used.
+//! Exit codes: 0 if every row is accepted, 1 if rows need review or a column is not recognised, and
+//! 2 if the file is unusable.
 
 use std::path::{Path, PathBuf};
 
@@ -20,8 +20,8 @@ use crate::cli::terminal::{print, printable, shown};
 use crate::cli::text::Chinese as _;
 use crate::cli::{Exit, Unusable, files, seconds_since_1970};
 
-/// Where the roll's owners live: the local date decides who is a minor.
-const EAST: i8 = 8;
+/// China's UTC offset. The local date determines who is a minor.
+const UTC_OFFSET_HOURS: i8 = 8;
 
 pub(super) fn command(lang: Language) -> Command {
     let exits = lang.pick(
@@ -127,6 +127,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let counting = rules(matches, lang)?;
     let decisions = decisions(matches, lang)?;
     let today = today(lang)?;
+
     let bytes = zeroize::Zeroizing::new(files::read(path, lang)?);
     let found = read(&bytes).and_then(|book| {
         preview_for_estate(&book, &Mapping(mapping), &decisions, counting, today, &estate)
@@ -145,7 +146,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
             return Err(Unusable(format!("{}: {}", shown(path), printable(&words, 400))));
         }
     };
-    // The preview keeps out whatever a roll cannot hold; should it ever fail to, that is no roll.
+
+    // This should not fail, because the preview already excludes invalid rows.
     let roll = match &preview.roll {
         Ok(roll) => roll,
         Err(faults) => {
@@ -153,6 +155,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
             return Err(Unusable(format!("{}: {fault}", shown(path))));
         }
     };
+
     print(
         &if as_json {
             json::report(&preview, roll)
@@ -182,7 +185,7 @@ fn rules(matches: &ArgMatches, lang: Language) -> Result<Counting, Unusable> {
 
 fn decisions(matches: &ArgMatches, lang: Language) -> Result<Vec<Decision>, Unusable> {
     let Some(path) = matches.get_one::<PathBuf>("decisions") else { return Ok(Vec::new()) };
-    // The reason is not repeated: it may quote a number.
+    // Omit the parser's message, which could quote an ID or phone number.
     serde_json::from_slice(&files::as_utf8(files::read(path, lang)?)).map_err(|error| {
         let what = lang.pick(
             "不是规定格式的决定；见 roll check --help",
@@ -196,5 +199,5 @@ fn today(lang: Language) -> Result<jiff::civil::Date, Unusable> {
     let wrong = || Unusable(lang.pick("系统时间不对", "the system's clock is wrong").into());
     let seconds = i64::try_from(seconds_since_1970(lang)?).map_err(|_| wrong())?;
     let time = jiff::Timestamp::from_second(seconds).map_err(|_| wrong())?;
-    Ok(time.to_zoned(jiff::tz::TimeZone::fixed(jiff::tz::offset(EAST))).date())
+    Ok(time.to_zoned(jiff::tz::TimeZone::fixed(jiff::tz::offset(UTC_OFFSET_HOURS))).date())
 }

@@ -1,5 +1,5 @@
-//! The report for a clerk: what was read, which rows wait and what to do about them, what was
-//! corrected, the conclusion.
+//! The text report on a roll: what was read, which rows need review and why, what was corrected,
+//! and the conclusion.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -14,10 +14,10 @@ use yepiao_election::weight::SquareMetres;
 use crate::cli::terminal::{hanging, printable, shown};
 use crate::cli::text::{repaired, waits};
 
-/// Corrections of one kind that are shown; all are in the JSON.
+/// The number of examples shown for each kind of correction. The JSON report has all of them.
 const EXAMPLES: usize = 5;
-/// Characters of a cell that are shown.
-const TEXT: usize = 60;
+/// Cells are truncated to this many characters.
+const MAX_CELL_CHARS: usize = 60;
 
 pub(super) fn report(path: &Path, preview: &Preview, roll: &Roll, lang: Language) -> String {
     let page = Page { preview, roll, lang };
@@ -75,7 +75,7 @@ impl Page<'_> {
             let sheet = if layout.sheet.is_empty() {
                 String::new()
             } else {
-                format!("“{}” ", printable(&layout.sheet, TEXT))
+                format!("“{}” ", printable(&layout.sheet, MAX_CELL_CHARS))
             };
             let line = match (layout.heading_line, lang) {
                 (Some(line), Language::Chinese) => format!("列名在第 {line} 行"),
@@ -85,6 +85,7 @@ impl Page<'_> {
                     .to_owned(),
             };
             text.push_str(&hanging(lang.pick("名册：", "Roll: "), &format!("{sheet}{line}")));
+
             let columns =
                 layout.columns.iter().filter(|column| column.field != Some(Field::Ignored));
             let columns: Vec<String> = columns
@@ -98,6 +99,7 @@ impl Page<'_> {
                 .collect();
             text.push_str(&hanging(lang.pick("各列：", "Columns: "), &columns.join(" ")));
         }
+
         let count =
             |purpose| self.roll.units().iter().filter(|unit| unit.purpose == purpose).count();
         let [homes, shops, parking, storage] =
@@ -126,7 +128,7 @@ impl Page<'_> {
     fn place(&self, at: RowPosition) -> String {
         let sheet = self.preview.layouts.get(at.table).filter(|_| self.preview.layouts.len() > 1);
         let sheet = sheet
-            .map(|layout| format!("“{}” ", printable(&layout.sheet, TEXT)))
+            .map(|layout| format!("“{}” ", printable(&layout.sheet, MAX_CELL_CHARS)))
             .unwrap_or_default();
         match self.lang {
             Language::Chinese => format!("{sheet}第 {} 行", at.line),
@@ -134,12 +136,14 @@ impl Page<'_> {
         }
     }
 
-    /// By reason, so that a clerk does the same work at once.
+    /// Lists the rows that need review, grouped by reason so that similar ones can be fixed
+    /// together.
     fn waiting(&self) -> String {
         let mut by_code: BTreeMap<(RowCode, Option<Topic>), Vec<&Waiting>> = BTreeMap::new();
         for wait in &self.preview.waiting {
             by_code.entry((wait.code, self.preview.topic(wait))).or_default().push(wait);
         }
+
         let causes = self.preview.causes();
         let causes = causes
             .iter()
@@ -147,21 +151,23 @@ impl Page<'_> {
         let causes: BTreeMap<_, _> = causes
             .map(|cause| ((cause.code, cause.column, cause.word.as_str()), &cause.rows))
             .collect();
+
         let mut text = String::new();
         for ((code, topic), waiting) in by_code {
             text.push_str(&format!("\n{}", hanging("● ", explain_wait(code, topic, self.lang))));
             for wait in waiting {
-                // Rows with the same word have one answer, so the first stands for all.
+                // Rows with the same value need the same decision, so only the first is listed.
                 let cause = causes.get(&(code, wait.column, wait.found.trim()));
                 if cause.is_some_and(|rows| rows.first() != Some(&wait.at)) {
                     continue;
                 }
+
                 let mut line = self.place(wait.at);
                 if !wait.found.trim().is_empty() {
                     line = format!(
                         "{line}{}{}",
                         self.lang.pick("：", ": "),
-                        printable(&wait.found, TEXT)
+                        printable(&wait.found, MAX_CELL_CHARS)
                     );
                 }
                 if let Some(count) = cause.map(|rows| rows.len()).filter(|count| *count > 1) {
@@ -179,6 +185,7 @@ impl Page<'_> {
                 text.push_str(&hanging("    ", &line));
             }
         }
+
         if !self.preview.held.is_empty() {
             let what = self.lang.pick(
                 "同一套房的另一行在等，这些行也先不算",
@@ -212,6 +219,7 @@ impl Page<'_> {
         for correction in &self.preview.corrected {
             by_code.entry(correction.code).or_default().push(correction);
         }
+
         let mut text = String::new();
         if !by_code.is_empty() {
             text.push_str(self.lang.pick("\n已更正（有把握的）：\n", "\nPut right (certain):\n"));
@@ -220,8 +228,8 @@ impl Page<'_> {
             let what = repaired(code, self.lang);
             text.push_str(&hanging("  ", &format!("{what}：{}", corrections.len())));
             for correction in corrections.iter().take(EXAMPLES) {
-                let from = printable(&correction.from, TEXT);
-                let to = printable(&correction.to, TEXT);
+                let from = printable(&correction.from, MAX_CELL_CHARS);
+                let to = printable(&correction.to, MAX_CELL_CHARS);
                 text.push_str(&hanging(
                     "    ",
                     &format!(
@@ -281,10 +289,11 @@ impl Page<'_> {
                         }
                     });
                 }
-                // Confirmed by a person, or no vote under this rule: in the JSON.
+                // These are already confirmed or carry no vote, so only the JSON report lists them.
                 (Finding::Unidentified { .. } | Finding::OnlyUncountedUnits { .. }, _) => {}
             }
         }
+
         let mut text = String::new();
         if !lines.is_empty() {
             text.push_str(self.lang.pick("\n请留意：\n", "\nTo look at:\n"));
@@ -322,6 +331,7 @@ impl Page<'_> {
         let waiting = rows.len();
         let corrected = self.preview.corrected.len();
         let checks = self.preview.notes().iter().any(|note| note.check);
+
         let sentence = match (waiting, self.lang) {
             (0, Language::Chinese) if checks => {
                 format!("读到的行都可以用，但请先核对上面标“!”的；更正了 {corrected} 处。")

@@ -1,4 +1,4 @@
-//! The report for machines: one JSON object in one line.
+//! The JSON report on a roll, printed as a single line.
 
 use serde_json::{Value, json};
 use yepiao_assembly::roll_import::{Preview, RowPosition};
@@ -6,7 +6,8 @@ use yepiao_election::roll::{Finding, Roll, UnitUse, masked_name};
 
 use crate::cli::terminal::json_line;
 
-/// The format, for `yepiao roll check --help`. English in both languages, as the object itself.
+/// The format description for `yepiao roll check --help`. Like the JSON itself, it is always
+/// English.
 pub(super) const DESCRIPTION: &str = r#"JSON (--json): one object in one line on stdout. Lines are those of the
 spreadsheet, from 1; with several tables, "sheet" and "table" say which.
   units       {residential, shops, parking, storage}: units that are in
@@ -47,7 +48,8 @@ pub(super) fn report(preview: &Preview, roll: &Roll) -> String {
     let count = |purpose| roll.units().iter().filter(|unit| unit.purpose == purpose).count();
     let total = roll.total();
     let parking = roll.totals().with_parking;
-    let place = |at: RowPosition| placed(preview, at);
+    let place = |at: RowPosition| position_object(preview, at);
+
     let waiting: Vec<Value> = preview
         .waiting
         .iter()
@@ -60,6 +62,7 @@ pub(super) fn report(preview: &Preview, roll: &Roll) -> String {
             value
         })
         .collect();
+
     let corrected: Vec<Value> = preview
         .corrected
         .iter()
@@ -72,15 +75,17 @@ pub(super) fn report(preview: &Preview, roll: &Roll) -> String {
             value
         })
         .collect();
+
     let causes = preview.causes().into_iter();
-    let causes = causes.map(|own| {
+    let causes = causes.map(|cause| {
         json!({
-            "code": own.code,
-            "column": own.column,
-            "word": own.word,
-            "rows": own.rows.len()
+            "code": cause.code,
+            "column": cause.column,
+            "word": cause.word,
+            "rows": cause.rows.len()
         })
     });
+
     let report = json!({
         "units": {
             "residential": count(UnitUse::Residential),
@@ -98,7 +103,7 @@ pub(super) fn report(preview: &Preview, roll: &Roll) -> String {
         "overlaps": roll.findings().iter().filter_map(
             |finding| overlap(roll, finding)
         ).collect::<Vec<_>>(),
-        "findings": roll.findings().iter().filter_map(other).collect::<Vec<_>>(),
+        "findings": roll.findings().iter().filter_map(other_finding).collect::<Vec<_>>(),
         "layouts": preview.layouts,
         "notes": preview.notes(),
         "causes": causes.collect::<Vec<_>>(),
@@ -109,7 +114,7 @@ pub(super) fn report(preview: &Preview, roll: &Roll) -> String {
 }
 
 /// `{"line": …}`, with the sheet where there are several.
-fn placed(preview: &Preview, at: RowPosition) -> Value {
+fn position_object(preview: &Preview, at: RowPosition) -> Value {
     let mut value = json!({ "line": at.line });
     if preview.layouts.len() > 1 {
         set(&mut value, "table", json!(at.table));
@@ -131,11 +136,12 @@ fn overlap(roll: &Roll, finding: &Finding) -> Option<Value> {
     Some(json!({ "voters": voters, "shared": shared, "units": units }))
 }
 
-/// Other findings, names masked.
-fn other(finding: &Finding) -> Option<Value> {
+/// Serialises a finding other than an overlap, with names masked.
+fn other_finding(finding: &Finding) -> Option<Value> {
     if matches!(finding, Finding::PartialOverlap { .. }) {
         return None;
     }
+
     let mut value = serde_json::to_value(finding).ok()?;
     let object = value.as_object_mut()?;
     for key in ["name", "names"] {

@@ -40,6 +40,7 @@ pub(super) fn command(lang: Language) -> Command {
                     "do nothing if an operator has an account; else withdraw earlier invitations",
                 )),
         );
+
     let reset =
         options::with_service(Command::new("reset-password"), lang)
             .about(lang.pick(
@@ -52,6 +53,7 @@ pub(super) fn command(lang: Language) -> Command {
                     .value_name("LOGIN")
                     .help(lang.pick("登录名", "the login")),
             );
+
     let reseal = options::with_service(Command::new("reseal"), lang).about(lang.pick(
         "换密钥之后，把旧密钥加密的个人信息重新加密",
         "re-encrypt personal data after rotating a key",
@@ -60,6 +62,7 @@ pub(super) fn command(lang: Language) -> Command {
         "打印短信模板，报运营商审核",
         "print the texts of messages, for the carrier's review",
     ));
+
     let resume = options::with_service(Command::new("resume"), lang)
         .about(lang.pick(
             "恢复备份或切换备库之后，出示最后签名的检查点，恢复签名",
@@ -91,9 +94,11 @@ pub(super) fn command(lang: Language) -> Command {
                     "a poll of which nobody has a checkpoint, to go on with as it is",
                 )),
         );
+
     let clock = options::with_service(Command::new("confirm-clock"), lang).about(
         lang.pick("确认服务器现在的时间是对的", "confirm that the server's clock is correct"),
     );
+
     Command::new("admin")
         .about(
             lang.pick(
@@ -127,6 +132,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     if let Some(outcome) = super::second_factor::run(name, matches, lang) {
         return outcome;
     }
+
     let service = options::service(matches, lang)?;
     if name == "sms-test" {
         return sms::run_test(service, matches, lang);
@@ -150,6 +156,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         }
         return Ok(Exit::Good);
     }
+
     let text =
         |name: &str| matches.try_get_one::<String>(name).ok().flatten().map_or("", String::as_str);
     let link = match name {
@@ -168,6 +175,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
             return Ok(Exit::Good);
         }
     };
+
     let link = link.map_err(|fault| describe_start_fault(&fault, lang))?;
     print(&format!("{}\n", *link), lang)?;
     if name == "reset-password" {
@@ -186,12 +194,14 @@ fn format_templates(matches: &ArgMatches, provider: Provider, lang: Language) ->
             "# This provider takes no templates. Choose one of those that Alibaba gives, such as --sms-template-ids code=100001\n",
         ));
     }
+
     let sms = options::sms(matches);
     let public_url = options::public_url(matches);
     let sets = match options::sms_templates(matches) {
         set if set.includes_third() => vec![set],
         _ => vec![TemplateSet::Fourth, TemplateSet::Second, TemplateSet::First],
     };
+
     let list = |set: TemplateSet| {
         let mut text = format!("# {}\n", describe_set(set, lang));
         for template in sms.registrations(set, public_url) {
@@ -259,6 +269,7 @@ fn run_resume(service: &Service, matches: &ArgMatches, lang: Language) -> Result
                 .filter(|path| path.try_exists().unwrap_or(true)),
         );
     }
+
     let read_file = |path: &PathBuf| {
         let note = kept_note(&files::read(path, lang)?);
         note.map_err(|fault| {
@@ -267,6 +278,7 @@ fn run_resume(service: &Service, matches: &ArgMatches, lang: Language) -> Result
     };
     let notes = paths.iter().map(read_file).collect::<Result<Vec<Note>, Unusable>>()?;
     service.record_proven_losses(&notes).map_err(|fault| describe_start_fault(&fault, lang))?;
+
     let mut answers = Vec::new();
     for (path, note) in paths.iter().zip(&notes) {
         let confirmation =
@@ -281,6 +293,7 @@ fn run_resume(service: &Service, matches: &ArgMatches, lang: Language) -> Result
                 .map(|verdict| (poll.clone(), verdict)),
         ));
     }
+
     let mut messages = Vec::new();
     let mut errors = Vec::new();
     for (what, answer) in answers {
@@ -311,6 +324,7 @@ fn run_resume(service: &Service, matches: &ArgMatches, lang: Language) -> Result
             Err(fault) => errors.push(format!("{what}: {}", describe_start_fault(&fault, lang).0)),
         }
     }
+
     // Several files for the same poll produce the same message.
     messages.dedup();
     errors.dedup();
@@ -322,6 +336,7 @@ fn run_resume(service: &Service, matches: &ArgMatches, lang: Language) -> Result
     let waiting_polls =
         service.list_unconfirmed_logs().map_err(|fault| describe_start_fault(&fault, lang))?;
     print(&messages, lang)?;
+
     if !errors.is_empty() {
         return Err(Unusable(errors.join("\n")));
     }
@@ -329,6 +344,7 @@ fn run_resume(service: &Service, matches: &ArgMatches, lang: Language) -> Result
         print(lang.pick("已核对，恢复签名\n", "they fit: it signs again\n"), lang)?;
         return Ok(Exit::Good);
     }
+
     let heading = lang.pick("还缺检查点的表决", "polls whose checkpoint is still to be shown");
     print(&format!("{heading}: {}\n{}\n", waiting_polls.len(), waiting_polls.join("\n")), lang)?;
     Ok(Exit::Invalid)

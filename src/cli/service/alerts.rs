@@ -47,9 +47,11 @@ pub(super) fn run_test(matches: &ArgMatches, lang: Language) -> Result<Exit, Unu
         );
         return Err(Unusable(advice.into()));
     };
+
     let text =
         format!("这是一条测试消息。以后 {} 出了问题，会发到这里。", options::public_url(matches));
     webhook.post(&text).map_err(|words| describe_fault(&words, lang))?;
+
     print(lang.pick("已经发出，请到群里看看\n", "it was taken; look for it in the group\n"), lang)?;
     Ok(Exit::Good)
 }

@@ -144,6 +144,7 @@ pub(super) fn copy_sqlite(
     let mut copy = store::open_and_verify_backup(file.path())
         .map_err(|fault| describe_backup_fault(path, &fault, lang))?;
     let chains = verify_audit_log(path, &mut copy, lang)?;
+
     // Mark the copy, so that a service started on it without `yepiao restore` does not reuse log
     // indexes.
     identity::mark_as_backup(&mut copy)
@@ -175,6 +176,7 @@ pub(super) fn save_and_report(
     let digest = hash_file(file.path())
         .map_err(|error| fault(path, lang.pick("不能读取", "cannot be read"), &error, lang))?;
     sync_and_rename(file, path, lang)?;
+
     let mut text = format!("{}\nSHA-256 {digest}\n", shown(path));
     for chain in chains {
         let what = lang.pick("操作日志", "audit log");
@@ -189,14 +191,17 @@ pub(super) fn save_and_report(
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let Some(path) = matches.get_one::<PathBuf>("file") else { return rotate::run(matches, lang) };
     let mut connection = options::connect(matches, lang)?;
-    // One copy by hand pushes out no other backup, and may be wanted of an abandoned file.
+    // Only warn, because a manual backup deletes no older ones, and the operator may want a copy of
+    // an abandoned database.
     if let Ok(Some(advice)) = moving::find_startup_blocker(&mut connection) {
         complain(&format!("{}{}", lang.pick("注意：", "warning: "), lang.select(advice)));
     }
+
     let url = options::database(matches);
     if store::sqlite_path(url).is_some() {
         check_room(&mut connection, url, path, lang)?;
     }
+
     let file = create_temp_file_beside(path, lang)?;
     let chains = copy_sqlite(&mut connection, &file, path, lang)?;
     save_and_report(file, path, &chains, lang)?;

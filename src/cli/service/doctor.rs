@@ -39,6 +39,7 @@ fn load_secrets(matches: &ArgMatches, lang: Language) -> Result<LoadedSecrets, S
     let is_test = secrets.is_test;
     let vault = Vault::new(&secrets).map_err(|fault| fault.to_string())?;
     let keys = Keys::Text(text);
+
     // Check the webhook settings first, so that their error messages stay the same as in earlier
     // releases.
     let sender = (options::sms(matches)
@@ -72,6 +73,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let https_ca_file = options::https_ca_file(matches);
     let backup_folder = options::backup_folder(matches);
     let secrets_result = load_secrets(matches, lang);
+
     // The check must not create a database if there is none.
     let mut database =
         options::connect_with_link(matches, lang).map_err(|Unusable(message)| message);
@@ -81,6 +83,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     };
     let keys = secrets_result.as_ref().ok().map(|secrets| &secrets.keys);
     let stamp_authority = super::time_stamps::read_authority(matches, keys);
+
     let setup = Setup {
         now: options::now(matches),
         has_test_clock: matches.get_flag("test-clock"),
@@ -112,6 +115,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
             },
         ),
     };
+
     let findings = checks::run_all(&setup, database);
     print(&findings.iter().map(|finding| format_line(finding, lang)).collect::<String>(), lang)?;
     Ok(if findings.iter().any(|finding| finding.level == Level::Bad) {

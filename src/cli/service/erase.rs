@@ -37,6 +37,7 @@ pub(super) fn run(
     let outcome = service
         .erase_community(text("community").unwrap_or_default(), text("confirm"))
         .map_err(|fault| describe_start_fault(&fault, lang))?;
+
     let message = printable(&lang.select(describe_outcome(&outcome)), 1000);
     if !matches!(outcome, EraseOutcome::Erased { .. }) {
         return Err(Unusable(message));

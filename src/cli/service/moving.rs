@@ -39,13 +39,16 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         );
         return Err(Unusable(advice.into()));
     }
+
     let mut source = options::connect(matches, lang)?;
     let (mut target, _link) = Connection::open_with_timeout(to, None)
         .map_err(|error| describe_start_fault(&error.into(), lang))?;
+
     let mut id = [0; 16];
     random(lang)?.fill_bytes(&mut id);
     let outcome = moving::move_database(&mut source, &mut target, &hex::encode(id))
         .map_err(|fault| describe_fault(&fault, lang))?;
+
     let next_step = lang.pick(
         "下一步：把 YEPIAO_DATABASE 改成新的地址，密钥文件不变，再启动服务。旧文件不能再用来启动；它有业主资料，新数据库有了备份以后请删除。",
         "Next: set YEPIAO_DATABASE to the new database, keep the secrets file, and start the \
@@ -65,6 +68,7 @@ fn describe_outcome(outcome: &MoveOutcome, lang: Language) -> String {
             )
             .into();
     };
+
     let table_count = tables.len();
     let row_count = tables.iter().map(|table| table.row_count).fold(0, u64::saturating_add);
     match lang {

@@ -66,6 +66,7 @@ fn define_service_options(command: Command, lang: Language) -> Command {
     let text = |name: &'static str, env: &'static str, zh, en| {
         Arg::new(name).long(name).env(env).value_name("TEXT").help(lang.pick(zh, en))
     };
+
     super::sms::with_provider(super::budgets::with_limits(with_database(command, lang), lang), lang)
         .arg(
             Arg::new("secrets-file")
@@ -370,6 +371,7 @@ pub(super) fn read_holidays(
     else {
         return Ok(None);
     };
+
     let bytes = files::as_utf8(files::read(path, lang)?);
     HolidayTable::parse(&bytes).map(Some).map_err(|fault| {
         let what = lang.pick("不是放假安排", "is no table of holidays");
@@ -396,6 +398,7 @@ fn describe_holiday_fault(text: &str, fault: &RulesFault, lang: Language) -> Str
             fault.to_string()
         };
     };
+
     let line = text.lines().nth(number.saturating_sub(1)).unwrap_or_default().trim();
     // Look only outside quoted strings, because Chinese punctuation is valid inside them.
     let mut outside = line.split('"').step_by(2).flat_map(str::chars);
@@ -587,6 +590,7 @@ pub(super) fn check_sqlite_files(
             ),
         }));
     }
+
     if must_exist && store::is_sqlite_file_missing(path) {
         let what = lang.pick(
             "没有这个数据库；地址用 --database 指定",
@@ -622,6 +626,7 @@ pub(super) fn migrate(matches: &ArgMatches, lang: Language) -> Result<Exit, Unus
     let (mut connection, _) = open_connection(matches, lang)?;
     let applied_migrations = store::migrate(&mut connection)
         .map_err(|fault| super::describe_start_fault(&fault.into(), lang))?;
+
     let text = if applied_migrations.is_empty() {
         lang.pick("已经是最新版本\n", "nothing to do\n").to_owned()
     } else {

@@ -28,6 +28,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     );
     let pages = yepiao_api::offline_pages(PAGES, version::label())
         .ok_or_else(|| Unusable(without.into()))?;
+
     if let Some(folder) = matches.get_one::<PathBuf>("out") {
         let paths: Vec<PathBuf> = pages.iter().map(|(name, _)| folder.join(name)).collect();
         // Write all files completely before renaming any of them to its final name.
@@ -37,6 +38,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
             .map(|(path, (_, content))| NewFile::holding(path, content, lang));
         files.collect::<Result<Vec<_>, _>>()?.into_iter().try_for_each(NewFile::finish)?;
     }
+
     for (name, content) in &pages {
         // The format that `sha256sum --check` reads.
         print(&format!("{}  {name}\n", Digest::of(content)), lang)?;

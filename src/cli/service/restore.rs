@@ -47,11 +47,13 @@ fn migrate_and_mark_restored(
 ) -> Result<Option<i64>, Unusable> {
     let now = i64::try_from(seconds_since_1970(lang)?).unwrap_or(0).saturating_mul(1000);
     store::migrate(connection).map_err(|fault| describe_start_fault(&fault.into(), lang))?;
+
     let mut bytes = [0; 10];
     rng.fill_bytes(&mut bytes);
     let id = uuid::Builder::from_unix_timestamp_millis(u64::try_from(now).unwrap_or(0), &bytes)
         .into_uuid()
         .to_string();
+
     let mark_result = store::write(connection, |connection| {
         restoration::mark_restored(connection, &id, now, source)?;
         Ok(restoration::latest(connection)?.and_then(|row| row.kept_until))
@@ -133,6 +135,7 @@ fn copy_journals(
         if !from.exists() {
             continue;
         }
+
         let to = PathBuf::from(format!("{}{end}", new_database.display()));
         let bytes = read(&from, lang)?;
         let write_result = std::fs::write(&to, bytes).and_then(|()| TempPath::try_from_path(&to));
@@ -157,20 +160,24 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
                 .into(),
             ));
         }
+
         let mut connection = options::connect(matches, lang)?;
         let since = migrate_and_mark_restored(&mut connection, "pg_restore", &mut rng, lang)?;
         return print_next_steps("PostgreSQL", since, lang);
     };
+
     let Some(file) = file else {
         return Err(Unusable(lang.pick("少了备份文件", "which copy?").into()));
     };
     let target = Path::new(target);
     check_target_is_absent(target, lang)?;
+
     let bytes = read(file, lang)?;
     let new_database = create_temp_file_beside(target, lang)?;
     std::fs::write(new_database.path(), &bytes)
         .map_err(|error| fault(target, lang.pick("不能写入", "cannot be written"), &error, lang))?;
     let _journals = copy_journals(file, new_database.path(), lang)?;
+
     let mut copy = store::open_and_verify_backup(new_database.path())
         .map_err(|fault| describe_backup_fault(file, &fault, lang))?;
     verify_audit_log(file, &mut copy, lang)?;
@@ -181,6 +188,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         lang,
     )?;
     drop(copy);
+
     // Verify the file again in its final state.
     drop(
         store::open_and_verify_backup(new_database.path())

@@ -34,6 +34,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         );
         return Err(Unusable(text.into()));
     };
+
     let keep = parse_keep_count(matches, lang)?;
     let to_folder_error = |error: io::Error| {
         let what = lang.pick(
@@ -42,6 +43,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         );
         fault(folder.path(), what, &error, lang)
     };
+
     let mut backups = folder.list_backups().map_err(to_folder_error)?;
     let now = Millis::try_from(seconds_since_1970(lang)?).unwrap_or(0).saturating_mul(1000);
     // Backups dated in the future were made while the clock was wrong. They are neither counted nor
@@ -67,6 +69,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
             lang.select(advice)
         )));
     }
+
     let database_id = audit::database_id(&mut connection)
         .map_err(|error| describe_start_fault(&error.into(), lang))?;
     if folder.has_foreign_backups(database_id.as_deref()).map_err(to_folder_error)? {
@@ -78,6 +81,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         return Err(Unusable(format!("{}: {what}", shown(folder.path()))));
     }
     folder.save_database_id(database_id.as_deref()).map_err(to_folder_error)?;
+
     remove_abandoned_backups(&folder);
     check_room(&mut connection, url, &path, lang)?;
     let file = tempfile::Builder::new()

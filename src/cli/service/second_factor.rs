@@ -1,5 +1,5 @@
-//! `yepiao admin second-factor`, `sign-in-code` and `set-phone`: the switch, and help for staff
-//! whom no SMS reaches.
+//! `yepiao admin second-factor`, `sign-in-code` and `set-phone`: turn sign-in codes on or off, and
+//! help staff who cannot receive SMS.
 
 use clap::{Arg, ArgMatches, Command};
 use yepiao_api::{Service, SmsFault};
@@ -23,6 +23,7 @@ pub(super) fn commands(lang: Language) -> [Command; 3] {
         .value_name("on|off")
         .value_parser(["on", "off"])
         .hide_possible_values(true);
+
     [
         command(
             "second-factor",
@@ -59,12 +60,13 @@ pub(super) fn run(
         "set-phone" => set_phone,
         _ => return None,
     };
+
     let message = options::service(matches, lang).and_then(|service| job(service, matches, lang));
     Some(message.and_then(|message| print(&format!("{message}\n"), lang)).map(|()| Exit::Good))
 }
 
-/// Tells an account's phone of the reset link that was just printed. The link counts also where no
-/// SMS can be sent.
+/// Notifies the account's owner by SMS that a reset link was issued. The link is valid even if the
+/// SMS cannot be sent.
 pub(super) fn notify_of_reset_link(service: Service, matches: &ArgMatches, lang: Language) {
     if let Ok(service) = connect_sms(service, matches, lang)
         && let Ok(account) = find_account(&service, matches, lang)
@@ -100,7 +102,7 @@ fn find_account(
 
 fn switch(service: Service, matches: &ArgMatches, lang: Language) -> Result<String, Unusable> {
     let turns_on = matches.get_one::<String>("state").map(|state| state == "on");
-    // Turning it off must work whatever is wrong with the settings for SMS.
+    // Turning it off must work even if the SMS settings are broken.
     let service =
         if turns_on == Some(false) { service } else { connect_sms(service, matches, lang)? };
     let obstacle = service
@@ -114,6 +116,7 @@ fn switch(service: Service, matches: &ArgMatches, lang: Language) -> Result<Stri
             lang.pick("没有开启登录验证码：", "Sign-in codes were not turned on: ")
         )));
     }
+
     let readiness = service
         .switch_second_factor(turns_on)
         .map_err(|fault| describe_start_fault(&fault, lang))?;
@@ -127,6 +130,7 @@ fn describe_state(readiness: &Readiness, obstacle: Option<String>, lang: Languag
             "Sign-in codes are off: a password alone signs staff in. They can be turned on at the desk, under System → Sign-ins.",
         ));
     }
+
     let mut lines = vec![String::from(lang.pick(
         "登录验证码已开启：工作人员在新的电脑或手机上登录，除了密码，还要输入短信里的验证码。\n\
          有人收不到短信：sudo yepiaoctl admin sign-in-code 登录名\n\
@@ -156,6 +160,7 @@ fn make_code(service: Service, matches: &ArgMatches, lang: Language) -> Result<S
     let account = find_account(&service, matches, lang)?;
     let code =
         service.make_sign_in_code(&account).map_err(|fault| describe_start_fault(&fault, lang))?;
+
     let advice = lang.select([
         format!(
             "请先确认是本人，再把上面的验证码告诉对方。{OPERATOR_CODE_MINUTES} 分钟内有效，只能用一次，填在短信验证码的位置。"
@@ -181,6 +186,7 @@ fn set_phone(service: Service, matches: &ArgMatches, lang: Language) -> Result<S
         );
         return Err(Unusable(fault.into()));
     }
+
     Ok(String::from(lang.pick(
         "手机号已更换。这个账号在所有电脑和手机上都已退出，请本人重新登录。",
         "The number is changed. The account is signed out everywhere, and its owner can sign in again.",

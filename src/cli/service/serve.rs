@@ -123,6 +123,7 @@ fn init_logging(matches: &ArgMatches, lang: Language) -> Result<(), Unusable> {
     let filter = EnvFilter::builder()
         .parse(translate_log_filter(filter))
         .map_err(|_| Unusable(lang.pick("--log: 写法不对", "--log: not a filter").into()))?;
+
     let builder = tracing_subscriber::fmt()
         .with_env_filter(filter)
         .with_writer(std::io::stderr)
@@ -185,6 +186,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     if matches.get_flag("test-clock") {
         complain(lang.pick("测试时钟：这不是正式的服务", "test clock: this is no real service"));
     }
+
     let listen_address = matches.get_one::<String>("listen").map_or("", String::as_str);
     let (public_url, listener) = choose_public_url(listen_address, matches, lang)
         .map_err(|error| describe_start_fault(&StartFault::Listen(error), lang))?;
@@ -202,10 +204,12 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let service = service
         .with_backup_folder(options::backup_folder(matches))
         .with_https_ca_file(options::https_ca_file(matches));
+
     let alert_webhook = super::alerts::read_webhook(matches)
         .map_err(|words| super::alerts::describe_fault(&words, lang))?;
     let authority = authority.map_err(|words| super::alerts::describe_fault(&words, lang))?;
     let service = service.with_alert_webhook(alert_webhook).with_stamp_authority(authority);
+
     let cache_bytes = matches
         .get_one::<u64>("cache-mib")
         .map_or(DEFAULT_CACHE_BYTES, |mib| mib.saturating_mul(1 << 20));

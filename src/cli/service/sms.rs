@@ -140,6 +140,7 @@ pub(super) fn read_phone(lang: Language) -> Result<Zeroizing<String>, Unusable> 
     if input.is_terminal() {
         complain(lang.pick("请输入手机号，再按回车：", "Type a mobile number and press Enter:"));
     }
+
     let mut line = Zeroizing::new(String::new());
     let read_result = input.lock().take(MAX_LINE_BYTES).read_line(&mut line);
     read_result.map_err(|error| {
@@ -168,6 +169,7 @@ pub(super) fn run_test(
             "these are secrets for tests, and SMS are not set up (--sms-provider or --sms-url)",
         )));
     }
+
     let code = service
         .send_test_sms(&read_phone(lang)?)
         .map_err(|fault| not_sent(&describe_sms_fault(&fault, lang)))?;

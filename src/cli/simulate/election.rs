@@ -27,10 +27,10 @@ use super::progress::Progress;
 use super::schedule::{Act, acts, on_paper};
 use super::source::{Source, below};
 
-/// Ballots made together, by all processors.
+/// The number of ballots encrypted in one parallel batch.
 const CHUNK: usize = 256;
 
-/// The files that are written, all of them empty.
+/// The output files, which must be empty.
 pub(super) struct Outputs<'o> {
     pub(super) people: &'o mut File,
     pub(super) area: &'o mut File,
@@ -39,7 +39,7 @@ pub(super) struct Outputs<'o> {
     pub(super) record: &'o mut File,
 }
 
-/// The totals by people and by area of the ballots that count, as the trustees open them.
+/// The expected totals of the counted electronic ballots, by people and by area.
 pub(super) struct Outcome {
     pub(super) people: Vec<Vec<u64>>,
     pub(super) area: Vec<Vec<u64>>,
@@ -68,25 +68,31 @@ pub(super) fn hold(
         close,
         &files,
     )?;
-    let clear = vote(plan, &source, &poll, &mut log, &mut pair, outputs.cast, &mut progress)?;
+
+    let plaintext_totals =
+        vote(plan, &source, &poll, &mut log, &mut pair, outputs.cast, &mut progress)?;
+
     progress.show_counting();
     let sheet = after::sheet(plan, &source, &poll)?;
     let history = log.close(&poll, &sheet, plan.trustee_list.is_none())?;
-    let made = match plan.trustee_list {
+    let decrypted = match plan.trustee_list {
         Some(_) => pair.close().map(|_| None)?,
         None => Some(after::decrypt(&source, &poll, &history, &mut pair)?),
     };
-    if made.as_ref().is_some_and(|made| made.people != clear.people || made.area != clear.area) {
+    if decrypted.as_ref().is_some_and(|decrypted| {
+        decrypted.people != plaintext_totals.people || decrypted.area != plaintext_totals.area
+    }) {
         return Err(Failure::Differs);
     }
+
     for mut out in pair.into_inner() {
         out.flush()?;
     }
-    after::pack(&poll, &history, &log, &sheet, made.as_ref(), outputs)?;
-    Ok(clear)
+    after::pack(&poll, &history, &log, &sheet, decrypted.as_ref(), outputs)?;
+    Ok(plaintext_totals)
 }
 
-/// Whether all this fits into a record, before hours are spent on it.
+/// Checks that the plan fits into a record, since running it can take hours.
 pub(super) fn has_room(plan: &Plan) -> Result<(), Failure> {
     let rules = RuleSet::parse(estate::rules(plan).as_bytes())
         .map_err(|faults| Failure::own(format!("{faults:?}")))?;
@@ -96,7 +102,7 @@ pub(super) fn has_room(plan: &Plan) -> Result<(), Failure> {
     Ok(record::has_room(&questions, u64::from(plan.voters), ballots)?)
 }
 
-/// Everybody votes; returns the totals of the ballots that count, counted in the clear.
+/// Casts all votes, and returns the plaintext totals of the ballots that count.
 fn vote<W: std::io::Write>(
     plan: &Plan,
     source: &Source,
@@ -109,8 +115,9 @@ fn vote<W: std::io::Write>(
     let questions = &poll.election.parameters().questions;
     let sealer = Sealer::new(&poll.election);
     let zero = || questions.iter().map(|q| vec![0_u64; q.ciphertexts()]).collect::<Vec<_>>();
-    let mut clear = Outcome { people: zero(), area: zero() };
+    let mut plaintext_totals = Outcome { people: zero(), area: zero() };
     let mut out = BufWriter::new(cast);
+
     let acts = acts(plan);
     let count = acts.len();
     for (index, acts) in acts.chunks(CHUNK).enumerate() {
@@ -127,34 +134,37 @@ fn vote<W: std::io::Write>(
             Ok(Some((bytes, checked, selections)))
         };
         let made = acts.par_iter().map(make).collect::<Result<Vec<_>, Failure>>()?;
+
         for (at, (act, made)) in acts.iter().zip(made).enumerate() {
             let number = index.saturating_mul(CHUNK).saturating_add(at);
-            log.act(poll, act, (number, count), made.as_ref().map(|(bytes, ..)| bytes.as_slice()))?;
+            log.act(poll, act, number, count, made.as_ref().map(|(bytes, ..)| bytes.as_slice()))?;
             let (Act::Cast { voter, counts, .. }, Some((bytes, checked, selections))) = (act, made)
             else {
                 continue;
             };
+
             out.write_all(&bytes)?;
             out.write_all(b"\n")?;
             if *counts {
-                tally(&mut clear.people, &selections, 1);
-                tally(&mut clear.area, &selections, poll.voter(*voter)?.area);
+                tally(&mut plaintext_totals.people, &selections, 1);
+                tally(&mut plaintext_totals.area, &selections, poll.voter(*voter)?.area);
                 pair.ballot(&bytes, checked)?;
             }
         }
         pair.settle();
     }
+
     out.flush()?;
     out.get_mut().rewind()?;
-    Ok(clear)
+    Ok(plaintext_totals)
 }
 
-/// What a voter chooses: now and then blank, else between min and max answers, the first ones a
-/// little more often.
+/// Makes a random selection. It is occasionally blank, and otherwise favours the earlier answers.
 fn choose(question: &Question, rng: &mut chacha20::ChaCha20Rng) -> Selection {
     if question.allows_blank() && below(rng, 25) == 0 {
         return Selection::Blank;
     }
+
     let answers = u64::try_from(question.answers.len()).unwrap_or(1);
     let range = u64::from(question.max.saturating_sub(question.min)).saturating_add(1);
     let wanted = below(rng, range).saturating_add(u64::from(question.min)).min(answers);
@@ -168,7 +178,7 @@ fn choose(question: &Question, rng: &mut chacha20::ChaCha20Rng) -> Selection {
     Selection::Answers(marks)
 }
 
-/// Counts in the clear; blank first, where it is possible.
+/// Adds a ballot to the plaintext totals. Blank votes come first if the question allows them.
 fn tally(totals: &mut [Vec<u64>], selections: &[Selection], weight: u64) {
     for (row, selection) in totals.iter_mut().zip(selections) {
         let marks = match selection {

@@ -1,4 +1,4 @@
-//! The simulated estate: its flats and owners, its rules, the questions of its poll.
+//! The simulated community: its flats, owners, rules and agenda.
 
 use chacha20::ChaCha20Rng;
 use yepiao_crypto::hash::Digest;
@@ -12,7 +12,7 @@ use yepiao_election::rules::{BuiltIn, RuleSet};
 use super::Plan;
 use super::source::{Source, below};
 
-/// What the poll is called.
+/// The poll's title.
 pub(super) const NAME: &str = "湖光示范小区业主大会";
 
 const SURNAMES: [&str; 12] =
@@ -27,13 +27,12 @@ const MATTERS: [(&str, Subject); 5] = [
     ("是否同意利用共有部分经营的方案", Subject::CommonParts),
 ];
 
-/// Flats of a building.
+/// The number of flats in a building.
 const BUILDING: u32 = 120;
-/// Flats of a stair, four on each floor.
+/// The number of flats in a stairwell, at four per floor.
 const STAIR: u32 = 40;
 
-/// The national rule set as it stands; where the plan lets voters vote again, with that one value
-/// changed.
+/// The national rule set, modified to allow revoting if the plan needs it.
 pub(super) fn rules(plan: &Plan) -> String {
     let text = BuiltIn::National.text();
     if plan.revotes == 0 {
@@ -64,6 +63,7 @@ pub(super) fn roll(
             .saturating_mul(100)
             .saturating_add(in_stair.rem_euclid(4));
         let from_one = |number: u32| number.saturating_add(1).to_string();
+
         HolderRow {
             address: UnitAddress {
                 building: from_one(i.div_euclid(BUILDING)),
@@ -75,7 +75,7 @@ pub(super) fn roll(
             area_basis: AreaBasis::Register,
             certificate: String::new(),
             name: name(i),
-            // No number of a real person has this form.
+            // This format cannot collide with a real ID number.
             identity: Some(Identity { kind: IdentityKind::Person, number: format!("模拟{i}") }),
             share: None,
             developer: None,
@@ -86,7 +86,7 @@ pub(super) fn roll(
     Roll::build(&(0..voters).map(row).collect::<Vec<_>>(), counting)
 }
 
-/// What is decided, without rule set and roll.
+/// The agenda items.
 fn items(plan: &Plan, rules: &RuleSet) -> Vec<Item> {
     let candidate = |i: u32| Candidate {
         name: format!("{} 号 {}", i.saturating_add(1), name(i)),
@@ -98,13 +98,14 @@ fn items(plan: &Plan, rules: &RuleSet) -> Vec<Item> {
         plans: "没有。".to_owned(),
         photo: None,
     };
+
     let seats = u16::try_from(plan.seats).unwrap_or(u16::MAX);
     let committee = (plan.candidates > 0).then(|| {
         Item::Committee(CommitteeItem {
             title: format!("选举业主委员会委员（最多选 {} 人）", plan.seats),
             text: String::new(),
-            // A whole committee has an odd number of seats, within bounds; any other number fills
-            // vacant seats 补选.
+            // A full committee has an odd number of seats from 5 to 11. Any other number is treated
+            // as a by-election.
             scope: if matches!(plan.seats, 5 | 7 | 9 | 11) {
                 Scope::Whole
             } else {
@@ -116,6 +117,7 @@ fn items(plan: &Plan, rules: &RuleSet) -> Vec<Item> {
             candidates: (0..plan.candidates).map(candidate).collect(),
         })
     });
+
     let matter = |i: u32| {
         let known = usize::try_from(i).ok().and_then(|i| MATTERS.get(i)).copied();
         Item::Matter(MatterItem {
@@ -127,6 +129,7 @@ fn items(plan: &Plan, rules: &RuleSet) -> Vec<Item> {
             text: "模拟的事项，没有全文。".to_owned(),
         })
     };
+
     committee.into_iter().chain((0..plan.matters).map(matter)).collect()
 }
 
@@ -151,7 +154,8 @@ fn name(i: u32) -> String {
     format!("{}{}", pick(&SURNAMES, 5), pick(&GIVEN, 3))
 }
 
-/// Mostly flats of 45 to 160 m², some shops, now and then somebody with many: at most 2,000 m².
+/// A random area: usually a flat of 45 to 160 m², sometimes a shop, and rarely a holding of up to
+/// 2,000 m².
 fn flat_area(rng: &mut ChaCha20Rng) -> u64 {
     match below(rng, 100) {
         0 => below(rng, 180_001).saturating_add(20_000),

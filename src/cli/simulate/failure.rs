@@ -35,7 +35,7 @@ pub(super) enum Failure {
     Shape(#[from] ShapeFault),
     #[error("the trustees opened other totals than were counted in the clear")]
     Differs,
-    /// What this program made, it then refuses: a fault in the program.
+    /// The simulation rejected its own output, which indicates a bug.
     #[error("the simulation contradicts itself: {0}")]
     Own(String),
 }

@@ -1,8 +1,8 @@
-//! `yepiao simulate`: a whole election through the real code, for trying, testing and measuring.
+//! `yepiao simulate`: runs a whole election through the real code, for experiments, tests and
+//! benchmarks.
 //!
-//! Everything is made here, so the keys of all trustees and voters pass through one process: never
-//! use it for a real vote. The totals are also counted in the clear and compared with what the
-//! trustees open.
+//! One process holds the keys of all trustees and voters, so this must never be used for a real
+//! vote. The votes are also counted in plaintext and compared with the decrypted totals.
 
 mod election;
 mod estate;
@@ -30,30 +30,29 @@ use super::terminal::{print, shown};
 use super::text::Chinese as _;
 use super::{Exit, Unusable, files};
 
-/// What is to be simulated.
+/// The parameters of a simulation.
 #[derive(Default)]
 struct Plan {
-    /// Everybody on the roll.
+    /// The number of voters on the roll.
     voters: u32,
     candidates: u32,
     seats: u32,
     matters: u32,
     trustees: u32,
-    /// How many of them are needed; all of them: single keys.
+    /// The number of trustees needed to decrypt. If all are needed, each gets an individual key.
     threshold: u32,
     /// Voters who vote on paper.
     papers: u32,
-    /// Ballots that are taken out.
+    /// Ballots that are voided.
     voids: u32,
-    /// Voters who vote again, beside those whose ballot was taken out.
+    /// Voters who vote again, not counting those whose ballot was voided.
     revotes: u32,
-    /// Other people's trustees: the list of their public keys. The poll then ends with the closing,
-    /// for them to go on.
+    /// The public keys of external trustees. If set, the simulation stops when voting closes and
+    /// leaves decryption to them.
     trustee_list: Option<Vec<Item>>,
 }
 
-/// 2026-01-01T00:00:00Z: the time in archives made from a seed, so that they are the same bytes
-/// every day.
+/// The timestamp of seeded archives (2026-01-01T00:00:00Z), fixed so that they are reproducible.
 const SEEDED_TIME: u64 = 1_767_225_600;
 
 const DEFAULT_SEATS: u32 = 5;
@@ -158,9 +157,7 @@ fn parse_trustees(text: &str) -> Result<(u32, u32), String> {
     }
 }
 
-/// What is asked for, if it can be simulated.
-/// Reads `--trustee-list`. People write it by hand or with `echo`, so spaces and line ends are as
-/// they like.
+/// Reads `--trustee-list`. Any whitespace is accepted, because people assemble the file by hand.
 fn read_trustees(path: &Path, lang: Language) -> Result<Vec<Item>, Unusable> {
     serde_json::from_slice(&files::as_utf8(files::read(path, lang)?)).map_err(|error| {
         let what = lang.pick(
@@ -195,6 +192,7 @@ fn plan(matches: &ArgMatches, lang: Language) -> Result<Plan, Unusable> {
             .map(|path| read_trustees(path, lang))
             .transpose()?,
     };
+
     if threshold < trustees
         && Shape::new(usize::try_from(trustees).unwrap_or(usize::MAX), threshold).is_err()
     {
@@ -222,6 +220,7 @@ fn plan(matches: &ArgMatches, lang: Language) -> Result<Plan, Unusable> {
             "--paper, --voids, --revotes: more than voters together",
         );
     }
+
     Ok(plan)
 }
 
@@ -243,6 +242,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     has_room(&plan).map_err(failed)?;
     std::fs::create_dir_all(folder)
         .map_err(|error| fault(folder, lang.pick("不能建立", "cannot be made"), &error, lang))?;
+
     let paths =
         ["people.bel", "area.bel", "expected.json", "record.zip"].map(|name| folder.join(name));
     let [people_path, area_path, expected_path, record_path] = &paths;
@@ -250,7 +250,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let mut area = NewFile::create(area_path, lang)?;
     let mut expected = NewFile::create(expected_path, lang)?;
     let mut record = NewFile::create(record_path, lang)?;
-    // Has no name and vanishes by itself.
+    // This anonymous file is deleted automatically.
     let scratch = tempfile::tempfile_in(folder);
     let mut cast = scratch
         .map_err(|error| fault(folder, lang.pick("不能写入", "cannot be written"), &error, lang))?;
@@ -264,6 +264,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         record: record.file(),
     };
     let outcome = hold(&plan, seed, time, outputs, Progress::start(lang)).map_err(failed)?;
+
     let json = serde_json::json!({ "people": outcome.people, "area": outcome.area });
     std::io::Write::write_all(expected.writer(), format!("{json}\n").as_bytes()).map_err(
         |error| fault(expected_path, lang.pick("不能写入", "cannot be written"), &error, lang),
@@ -271,6 +272,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     for file in [people, area, expected, record] {
         file.finish()?;
     }
+
     for path in [people_path, area_path, record_path] {
         print(&format!("{}\n", shown(path)), lang)?;
     }

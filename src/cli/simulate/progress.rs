@@ -1,4 +1,4 @@
-//! Shows how far a simulation has come.
+//! Shows the progress of a simulation.
 
 use yepiao_election::language::Language;
 

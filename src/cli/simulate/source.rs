@@ -5,7 +5,7 @@ use chacha20::ChaCha20Rng;
 use rand_core::{Rng as _, SeedableRng as _};
 use yepiao_crypto::hash::Digest;
 
-/// Generators by purpose and number.
+/// The seed from which a separate generator is derived for each purpose and index.
 pub(super) struct Source(pub(super) [u8; 32]);
 
 impl Source {
@@ -23,7 +23,7 @@ impl Source {
     }
 }
 
-/// A number below `bound`, nearly uniform: this is make-believe.
+/// A random number below `bound`. The slight modulo bias is harmless in a simulation.
 pub(super) fn below(rng: &mut ChaCha20Rng, bound: u64) -> u64 {
     rng.next_u64().checked_rem(bound).unwrap_or_default()
 }

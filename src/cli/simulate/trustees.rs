@@ -11,11 +11,11 @@ use super::Plan;
 use super::failure::Failure;
 use super::source::Source;
 
-/// What the trustees made, and what those who will decrypt keep.
+/// The trustees' public keys, and the secret keys needed to decrypt.
 pub(super) struct Made {
     /// The list of trustees.
     pub(super) items: Vec<Item>,
-    /// The secret keys of as many as are needed, with their numbers.
+    /// The numbers and secret keys of a quorum of trustees.
     pub(super) deciders: Vec<(u32, Zeroizing<Scalar>)>,
 }
 
@@ -36,7 +36,7 @@ fn single(plan: &Plan, source: &Source) -> Made {
     Made { items, deciders: (1..).zip(keys.iter().map(|key| key.secret().clone())).collect() }
 }
 
-/// Everybody's part of the ceremony, message by message.
+/// Runs the key ceremony for all members.
 fn joint(plan: &Plan, source: &Source) -> Result<Made, Failure> {
     let size = usize::try_from(plan.trustees).unwrap_or(usize::MAX);
     let shape = Shape::new(size, plan.threshold)?;
@@ -44,9 +44,11 @@ fn joint(plan: &Plan, source: &Source) -> Result<Made, Failure> {
         .map(|i| Member::new(&MemberSeed::random(&mut source.of("trustee", i))))
         .collect();
     let numbered = || (1_usize..).zip((0_u32..).zip(&members));
+
     let certificates = numbered()
         .map(|(index, (i, member))| member.certify(shape, index, &mut source.of("certificate", i)));
     let certificates = Certificates::read(shape, &certificates.collect::<Result<Vec<_>, _>>()?)?;
+
     let deal = |(i, member): (u32, &Member)| {
         certificates.participant(member)?.deal(&mut source.of("polynomial", i))
     };
@@ -54,6 +56,7 @@ fn joint(plan: &Plan, source: &Source) -> Result<Made, Failure> {
         &certificates,
         &(0..).zip(&members).map(deal).collect::<Result<Vec<_>, _>>()?,
     )?;
+
     let finish = |(index, (i, member)): (usize, (u32, &Member))| {
         let message = dealt.for_member(index)?;
         certificates
@@ -61,6 +64,7 @@ fn joint(plan: &Plan, source: &Source) -> Result<Made, Failure> {
             .receive(message.as_bytes(), &mut source.of("share key", i))
     };
     let assembled = dealt.assemble(&numbered().map(finish).collect::<Result<Vec<_>, _>>()?)?;
+
     let needed = members
         .iter()
         .zip(&assembled.shares)

@@ -230,7 +230,7 @@ mod tests {
 
     /// That none is forgotten the compiler sees; here, that each is a Chinese sentence of its own.
     #[test]
-    fn every_fault_is_said_in_chinese() {
+    fn every_fault_has_a_chinese_message() {
         use EncryptedFault::{Alpha, Beta, Data, Tag};
         let mut said: Vec<(String, String)> = Vec::new();
         let mut add = |fault: &dyn Chinese| said.push((fault.zh(), fault.to_string()));

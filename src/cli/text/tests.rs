@@ -150,7 +150,7 @@ fn is_chinese(text: &str) -> bool {
 }
 
 #[test]
-fn every_fault_is_said_in_chinese() {
+fn every_fault_has_a_chinese_message() {
     let mut faults: Vec<Fault> = archive().into_iter().map(Fault::from).collect();
     faults.extend([setup(), ballots(), count()].concat());
     let mut seen = BTreeSet::new();
@@ -167,7 +167,7 @@ fn every_fault_is_said_in_chinese() {
 }
 
 #[test]
-fn what_is_said_about_a_roll_is_chinese_too() {
+fn roll_import_messages_are_translated_into_chinese() {
     let bounds =
         [Bound::File, Bound::Unpacked, Bound::Parts, Bound::Sheets, Bound::Lines, Bound::Cells];
     let refusals = [
@@ -194,7 +194,7 @@ fn what_is_said_about_a_roll_is_chinese_too() {
 }
 
 #[test]
-fn small_words_are_chinese_too() {
+fn short_labels_are_translated_into_chinese() {
     use EventKind::*;
     use HeaderField as Field;
     let kinds = [Setup, Ballot, EndBallots, EncryptedTally, PartialDecryption, Result]

@@ -10,16 +10,17 @@ use yepiao_election::participants::ceremony::Shape;
 use yepiao_election::participants::custody::{Custody, Progress, SeatFault, Step, Table};
 
 use super::key::Key;
-use super::{key_argument, place, required};
+use super::{key_argument, path_argument, required};
 use crate::cli::files::NewFile;
 use crate::cli::terminal::{flowing, print, shown};
 use crate::cli::text::Chinese as _;
 use crate::cli::{Exit, Unusable, passphrase, random, vault};
 
-/// The longest message: a polynomial for 255 members has 400 kB.
-const LONGEST: u64 = 1 << 20;
-/// The longest joint key: 255 members' certificates, polynomials and keys have less than 3 MB.
-const LONGEST_JOINT: u64 = 16 << 20;
+/// The size limit for a message. A polynomial for 255 members takes 400 kB.
+const MAX_MESSAGE_BYTES: u64 = 1 << 20;
+/// The size limit for a joint key. The certificates, polynomials and keys of 255 members take less
+/// than 3 MB.
+const MAX_JOINT_KEY_BYTES: u64 = 16 << 20;
 
 pub(super) fn command(lang: Language) -> Command {
     let number = |name: &'static str, help| {
@@ -57,7 +58,7 @@ pub(super) fn command(lang: Language) -> Command {
         .long_about(long)
         .arg(key_argument(lang))
         .arg(
-            place(
+            path_argument(
                 "folder",
                 "DIR",
                 lang.pick("大家的文件放在这个文件夹里", "the folder with everybody's messages"),
@@ -90,37 +91,39 @@ pub(super) fn command(lang: Language) -> Command {
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
-    let private = required(matches, "key")?;
+    let key_path = required(matches, "key")?;
     let folder = required(matches, "folder")?;
-    let begins = matches.get_one::<u32>("member");
-    if begins.is_none() && !private.exists() {
+    let new_member = matches.get_one::<u32>("member");
+    if new_member.is_none() && !key_path.exists() {
         let text = lang.pick(
             "没有这个钥匙文件；第一次运行要写 --member、--members 和 --threshold",
             "there is no such key file; the first time takes --member, --members and --threshold",
         );
-        return Err(Unusable(format!("{}: {text}", shown(private))));
+        return Err(Unusable(format!("{}: {text}", shown(key_path))));
     }
     if !folder.is_dir() {
         let text = lang.pick("没有这个文件夹；请先建好", "there is no such folder; make it first");
         return Err(Unusable(format!("{}: {text}", shown(folder))));
     }
-    let mut key = match begins {
-        Some(member) => begin(matches, private, *member, lang)?,
-        None => Key::open(private, matches, lang)?,
+
+    let mut key = match new_member {
+        Some(member) => begin(matches, key_path, *member, lang)?,
+        None => Key::open(key_path, matches, lang)?,
     };
     let Some((index, shape)) = key.custody().seat() else {
         let text = lang.pick(
             "这是一人一把的钥匙，不是共管钥匙",
             "this is a key of one's own, not a joint one",
         );
-        return Err(Unusable(format!("{}: {text}", shown(private))));
+        return Err(Unusable(format!("{}: {text}", shown(key_path))));
     };
+
     let table = table(folder, shape.members(), lang)?;
     let advanced = key.custody_mut().advance(&table, &mut random(lang)?);
     let Some(advanced) = advanced else { return Ok(Exit::Good) };
-    let progress = advanced.map_err(|fault| blamed(folder, &fault, lang))?;
-    // The order that saves a member who is interrupted: what was drawn is kept before it is shown
-    // to anybody.
+    let progress = advanced.map_err(|fault| member_error(folder, &fault, lang))?;
+
+    // Save the new secrets before publishing anything, so that an interrupted member can resume.
     if progress.changed {
         key.save()?;
     }
@@ -131,25 +134,26 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     if let Some(joint) = &progress.joint {
         publish_joint(&folder.join(JOINT), joint, lang)?;
     }
-    print(&flowing(&told(&progress, index, shape, folder, lang)), lang)?;
+
+    print(&flowing(&describe_progress(&progress, index, shape, folder, lang)), lang)?;
     Ok(Exit::Good)
 }
 
-/// The first time: a key file with a fresh place in a joint key.
+/// Creates the member's key file on the first run.
 fn begin<'p>(
     matches: &ArgMatches,
-    private: &'p Path,
+    key_path: &'p Path,
     member: u32,
     lang: Language,
 ) -> Result<Key<'p>, Unusable> {
-    vault::not_there(private, lang)?;
+    vault::not_there(key_path, lang)?;
     let number = |name: &str| matches.get_one::<u32>(name).copied().unwrap_or_default();
     let count = |number: u32| usize::try_from(number).unwrap_or_default();
     let shape = Shape::new(count(number("members")), number("threshold"))
         .map_err(|fault| Unusable(format!("--members, --threshold: {}", fault.say(lang))))?;
     let custody = Custody::member("", shape, count(member), &mut random(lang)?);
     let custody = custody.map_err(|fault| Unusable(format!("--member: {}", fault.say(lang))))?;
-    Key::begin(private, &custody, matches, lang)
+    Key::begin(key_path, &custody, matches, lang)
 }
 
 const JOINT: &str = "joint-key.json";
@@ -163,15 +167,16 @@ fn file_name(step: Step, member: usize) -> String {
     format!("{}-{word}-{member}.json", step.number())
 }
 
-/// The messages in the folder. A line feed that a mail program or an editor put behind one is no
-/// part of it.
+/// Reads the messages in the folder, ignoring any trailing newline added by an editor or mail
+/// client.
 fn table(folder: &Path, members: usize, lang: Language) -> Result<Table, Unusable> {
     let mut table = Table::default();
     for step in Step::ALL {
         for member in 1..=members {
             let path: PathBuf = folder.join(file_name(step, member));
             if path.exists() {
-                let message = crate::cli::files::as_utf8(vault::read_small(&path, LONGEST, lang)?);
+                let message =
+                    crate::cli::files::as_utf8(vault::read_small(&path, MAX_MESSAGE_BYTES, lang)?);
                 table.put(step, member, message.trim_ascii_end().to_vec());
             }
         }
@@ -179,13 +184,13 @@ fn table(folder: &Path, members: usize, lang: Language) -> Result<Table, Unusabl
     Ok(table)
 }
 
-/// The joint key is the same for everybody: another in its place is an error, not to be
-/// overwritten.
+/// Writes the joint key. All members compute the same key, so an existing file that differs is
+/// reported and never overwritten.
 fn publish_joint(path: &Path, joint: &[u8], lang: Language) -> Result<(), Unusable> {
     if !path.exists() {
         return NewFile::holding(path, joint, lang)?.finish();
     }
-    if vault::read_small(path, LONGEST_JOINT, lang)?.trim_ascii_end() == joint {
+    if vault::read_small(path, MAX_JOINT_KEY_BYTES, lang)?.trim_ascii_end() == joint {
         return Ok(());
     }
     let text = lang.pick(
@@ -195,7 +200,7 @@ fn publish_joint(path: &Path, joint: &[u8], lang: Language) -> Result<(), Unusab
     Err(Unusable(format!("{}: {text}", shown(path))))
 }
 
-fn blamed(folder: &Path, fault: &SeatFault, lang: Language) -> Unusable {
+fn member_error(folder: &Path, fault: &SeatFault, lang: Language) -> Unusable {
     let advice = lang.pick(
         "请当面或打电话问那位成员，换一份新的文件；问清楚以前不要再做下去",
         "ask that member in person or by telephone for a new file, and do not go on before it is clear",
@@ -203,8 +208,14 @@ fn blamed(folder: &Path, fault: &SeatFault, lang: Language) -> Unusable {
     Unusable(format!("{}: {}; {advice}", shown(folder), fault.say(lang)))
 }
 
-/// What the member reads.
-fn told(progress: &Progress, index: usize, shape: Shape, folder: &Path, lang: Language) -> String {
+/// Describes the progress of the ceremony and what the member should do next.
+fn describe_progress(
+    progress: &Progress,
+    index: usize,
+    shape: Shape,
+    folder: &Path,
+    lang: Language,
+) -> String {
     let members = shape.members();
     let threshold = shape.threshold();
     let place = shown(folder);
@@ -218,6 +229,7 @@ fn told(progress: &Progress, index: usize, shape: Shape, folder: &Path, lang: La
             )
         }
     };
+
     for (step, _) in &progress.publish {
         let name = file_name(*step, index);
         text.push_str(&match lang {
@@ -230,6 +242,7 @@ fn told(progress: &Progress, index: usize, shape: Shape, folder: &Path, lang: La
             ),
         });
     }
+
     if let Some(certificates) = &progress.certificates {
         let code = certificates.spoken();
         text.push_str(&match lang {
@@ -243,6 +256,7 @@ fn told(progress: &Progress, index: usize, shape: Shape, folder: &Path, lang: La
             }
         });
     }
+
     if let Some((step, missing)) = &progress.missing {
         let names = missing.iter().map(|member| file_name(*step, *member)).collect::<Vec<_>>();
         text.push_str(&match lang {
@@ -257,6 +271,7 @@ fn told(progress: &Progress, index: usize, shape: Shape, folder: &Path, lang: La
             }
         });
     }
+
     if progress.joint.is_some() {
         text.push_str(&match lang {
             Language::Chinese => format!(

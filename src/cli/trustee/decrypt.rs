@@ -12,14 +12,14 @@ use yepiao_election::record::ToDecrypt;
 
 use super::key::Key;
 use super::material::{arguments, with_checked_record};
-use super::{backup, key_argument, place, required};
+use super::{backup_warning, key_argument, path_argument, required};
 use crate::cli::files::NewFile;
 use crate::cli::terminal::{complain, flowing, print, shown};
 use crate::cli::text::Chinese as _;
 use crate::cli::{Exit, Unusable, passphrase, vault};
 
-/// The longest signature file.
-const SIGNATURE: u64 = 4096;
+/// The size limit for a signature file.
+const MAX_SIGNATURE_BYTES: u64 = 4096;
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("decrypt")
@@ -41,29 +41,29 @@ pub(super) fn command(lang: Language) -> Command {
         )
         .arg(key_argument(lang))
         .arg(
-            place("out", "FILE", lang.pick("开票数据写到此文件", "write the part here"))
+            path_argument("out", "FILE", lang.pick("开票数据写到此文件", "write the part here"))
                 .required(true),
         )
         .arg(passphrase::argument(lang))
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
-    let private = required(matches, "key")?;
+    let key_path = required(matches, "key")?;
     let out = required(matches, "out")?;
     vault::not_there(out, lang)?;
-    with_checked_record(matches, lang, |what| decrypt(what, private, out, matches, lang))
+    with_checked_record(matches, lang, |request| decrypt(request, key_path, out, matches, lang))
 }
 
 /// Writes the decryption shares to `out`, if the signatures suffice.
 fn decrypt(
-    what: &ToDecrypt,
-    private: &Path,
+    request: &ToDecrypt,
+    key_path: &Path,
     out: &Path,
     matches: &ArgMatches,
     lang: Language,
 ) -> Result<Exit, Unusable> {
-    let closing = closing(matches, what, lang)?;
-    let faults = closing.faults(&what.trustees, &what.statement);
+    let closing = closing(matches, request, lang)?;
+    let faults = closing.faults(&request.trustees, &request.statement);
     if !faults.is_empty() {
         let why = faults
             .iter()
@@ -73,9 +73,11 @@ fn decrypt(
         let text = lang.pick("签名还不够，不能开票", "not enough signatures to decrypt");
         return Err(Unusable(format!("{text}: {why}")));
     }
-    complain(backup(lang));
-    let part = Key::open(private, matches, lang)?.locked(what)?.decrypt(what, &closing)?;
+
+    complain(backup_warning(lang));
+    let part = Key::open(key_path, matches, lang)?.locked(request)?.decrypt(request, &closing)?;
     NewFile::holding(out, &part, lang)?.finish()?;
+
     let text = match lang {
         Language::Chinese => {
             format!(
@@ -95,26 +97,30 @@ fn decrypt(
 }
 
 /// Collects the signatures from the record and from files, one for each trustee.
-fn closing(matches: &ArgMatches, what: &ToDecrypt, lang: Language) -> Result<Closing, Unusable> {
+fn closing(matches: &ArgMatches, request: &ToDecrypt, lang: Language) -> Result<Closing, Unusable> {
     let mut signatures: Vec<ClosingSignature> =
-        what.closing.iter().flat_map(|closing| closing.signatures.clone()).collect();
+        request.closing.iter().flat_map(|closing| closing.signatures.clone()).collect();
     for path in matches.get_many::<PathBuf>("signature").into_iter().flatten() {
         let refused = |why: &str| Unusable(format!("{}: {why}", shown(path)));
-        let bytes = crate::cli::files::as_utf8(vault::read_small(path, SIGNATURE, lang)?);
+        let bytes = crate::cli::files::as_utf8(vault::read_small(path, MAX_SIGNATURE_BYTES, lang)?);
         let signed: SignedStatement = json::from_canonical(bytes.trim_ascii_end())
             .map_err(|fault| refused(&fault.say(lang)))?;
-        if signed.statement != what.statement.to_string() {
+
+        if signed.statement != request.statement.to_string() {
             return Err(refused(lang.pick(
                 "签的是另一份声明，不能开票；请马上告诉其他保管人和监督人",
                 "signs another statement; nothing is decrypted: tell the other trustees at once",
             )));
         }
-        what.statement
-            .verify(&what.trustees, &signed.signature)
+        request
+            .statement
+            .verify(&request.trustees, &signed.signature)
             .map_err(|fault| refused(&fault.say(lang)))?;
+
         if signatures.iter().all(|known| known.owner != signed.signature.owner) {
             signatures.push(signed.signature);
         }
     }
-    Ok(Closing::new(&what.statement, signatures))
+
+    Ok(Closing::new(&request.statement, signatures))
 }

@@ -6,15 +6,15 @@ use yepiao_election::language::Language;
 use yepiao_election::participants::custody::Custody;
 use zeroize::Zeroizing;
 
-use super::{given, key, key_argument, name_argument, place, required};
+use super::{key, key_argument, name_argument, optional, path_argument, required};
 use crate::cli::terminal::{flowing, print, shown};
 use crate::cli::text::Chinese as _;
 use crate::cli::{Exit, Unusable, passphrase, vault};
 
-/// The longest private file of the tool: a share has a kilobyte.
-const PRIVATE: u64 = 1 << 16;
-/// The longest list of trustees.
-const TRUSTEES: u64 = 16 << 20;
+/// The size limit for a `belenios-tool` private file. A share takes about a kilobyte.
+const MAX_KEY_BYTES: u64 = 1 << 16;
+/// The size limit for the list of trustees.
+const MAX_TRUSTEES_BYTES: u64 = 16 << 20;
 
 pub(super) fn command(lang: Language) -> Command {
     let single = |argument: Arg| argument.conflicts_with_all(["member-key", "dkey", "trustees"]);
@@ -24,13 +24,13 @@ pub(super) fn command(lang: Language) -> Command {
             "take a key that belenios-tool made",
         ))
         .arg(key_argument(lang))
-        .arg(single(place(
+        .arg(single(path_argument(
             "privkey",
             "FILE",
             lang.pick("一人一把的私钥 .privkey", "a private key of one's own, .privkey"),
         )))
         .arg(
-            place(
+            path_argument(
                 "member-key",
                 "FILE",
                 lang.pick("共管钥匙成员的 .key", "a member's .key of a joint key"),
@@ -39,11 +39,11 @@ pub(super) fn command(lang: Language) -> Command {
             .requires_all(["dkey", "trustees"]),
         )
         .arg(
-            place("dkey", "FILE", lang.pick("同一成员的 .dkey", "the same member's .dkey"))
+            path_argument("dkey", "FILE", lang.pick("同一成员的 .dkey", "the same member's .dkey"))
                 .requires("member-key"),
         )
         .arg(
-            place(
+            path_argument(
                 "trustees",
                 "FILE",
                 lang.pick("保管人名单，共管钥匙在其中", "the list of trustees with the joint key"),
@@ -58,22 +58,25 @@ pub(super) fn command(lang: Language) -> Command {
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let private = required(matches, "key")?;
     vault::not_there(private, lang)?;
-    let secret =
-        |name: &str| vault::read_small(required(matches, name)?, PRIVATE, lang).map(Zeroizing::new);
-    let (taken, file) = if let Some(file) = given(matches, "privkey") {
+
+    let secret = |name: &str| {
+        vault::read_small(required(matches, name)?, MAX_KEY_BYTES, lang).map(Zeroizing::new)
+    };
+    let (imported, file) = if let Some(file) = optional(matches, "privkey") {
         let name = matches.get_one::<String>("name").map_or("", String::as_str);
         (Custody::of_private_key(name, &secret("privkey")?), file)
     } else {
-        let trustees = vault::read_small(required(matches, "trustees")?, TRUSTEES, lang)?;
+        let trustees = vault::read_small(required(matches, "trustees")?, MAX_TRUSTEES_BYTES, lang)?;
         (
             Custody::of_member(&secret("member-key")?, &secret("dkey")?, &trustees),
             required(matches, "member-key")?,
         )
     };
     let custody =
-        taken.map_err(|fault| Unusable(format!("{}: {}", shown(file), fault.say(lang))))?;
+        imported.map_err(|fault| Unusable(format!("{}: {}", shown(file), fault.say(lang))))?;
     let public = custody.public_key().map_err(|fault| Unusable(fault.say(lang)))?;
     key::create(private, &custody, matches, lang)?.finish()?;
+
     let private = shown(private);
     let text = match lang {
         Language::Chinese => format!(

@@ -13,7 +13,7 @@ use crate::cli::text::Chinese as _;
 use crate::cli::vault::{NewVault, Vault};
 use crate::cli::{Unusable, passphrase, random, vault};
 
-/// A key file that is written and was read back, but has not got its name.
+/// Writes a key file under a temporary name and verifies it by reading it back.
 pub(super) fn create<'p>(
     path: &'p Path,
     custody: &Custody,
@@ -21,10 +21,10 @@ pub(super) fn create<'p>(
     lang: Language,
 ) -> Result<NewVault<'p>, Unusable> {
     let passphrase = passphrase::choose(matches, path, lang)?;
-    sealed(path, custody, &passphrase, matches, lang)
+    write_encrypted(path, custody, &passphrase, matches, lang)
 }
 
-fn sealed<'p>(
+fn write_encrypted<'p>(
     path: &'p Path,
     custody: &Custody,
     passphrase: &str,
@@ -44,7 +44,7 @@ pub(super) struct Key<'p> {
 }
 
 impl<'p> Key<'p> {
-    /// A new key file, at once in use: the passphrase is asked for once.
+    /// Creates a key file and opens it without asking for the passphrase again.
     pub(super) fn begin(
         path: &'p Path,
         custody: &Custody,
@@ -52,22 +52,22 @@ impl<'p> Key<'p> {
         lang: Language,
     ) -> Result<Self, Unusable> {
         let passphrase = passphrase::choose(matches, path, lang)?;
-        sealed(path, custody, &passphrase, matches, lang)?.finish()?;
-        Self::opened(path, passphrase, lang)
+        write_encrypted(path, custody, &passphrase, matches, lang)?.finish()?;
+        Self::open_with_passphrase(path, passphrase, lang)
     }
 
-    /// Opens the file for this process alone.
+    /// Opens the file with exclusive access.
     pub(super) fn open(
         path: &'p Path,
         matches: &ArgMatches,
         lang: Language,
     ) -> Result<Self, Unusable> {
-        // Nobody types a passphrase for a file that is not there.
+        // Check that the file is readable before prompting for its passphrase.
         vault::read_small(path, vault::LARGEST, lang)?;
-        Self::opened(path, passphrase::ask(matches, path, lang)?, lang)
+        Self::open_with_passphrase(path, passphrase::ask(matches, path, lang)?, lang)
     }
 
-    fn opened(
+    fn open_with_passphrase(
         path: &'p Path,
         passphrase: Zeroizing<String>,
         lang: Language,
@@ -79,30 +79,32 @@ impl<'p> Key<'p> {
         Ok(Self { path, vault, custody, lang })
     }
 
-    /// What is in it.
+    /// The decrypted contents of the file.
     pub(super) const fn custody(&self) -> &Custody {
         &self.custody
     }
 
-    /// To be changed; [`Self::save`] before anything made from it leaves.
+    /// After a change, call [`Self::save`] before publishing anything derived from it.
     pub(super) const fn custody_mut(&mut self) -> &mut Custody {
         &mut self.custody
     }
 
-    /// Puts the changed state on the disk.
+    /// Writes the changed state to disk.
     pub(super) fn save(&mut self) -> Result<(), Unusable> {
         let text = self.custody.to_json().map_err(|fault| Unusable(fault.say(self.lang)))?;
         self.vault.replace(&text)
     }
 
-    /// Locks the key to the statement, on the disk, before anything is signed or decrypted. From
-    /// here on no other statement gets anything from this key, whatever happens to this process.
-    pub(super) fn locked(mut self, what: &ToDecrypt) -> Result<Locked<'p>, Unusable> {
-        // Not to be locked to a poll of strangers.
-        self.custody.owner(&what.trustees).map_err(|fault| self.refused(&fault.say(self.lang)))?;
+    /// Locks the key to the statement and saves the lock before anything is signed or decrypted.
+    /// The key then rejects every other statement, even if this process crashes.
+    pub(super) fn locked(mut self, request: &ToDecrypt) -> Result<Locked<'p>, Unusable> {
+        // Never lock the key to a poll in which it is not a trustee.
+        self.custody
+            .owner(&request.trustees)
+            .map_err(|fault| self.refused(&fault.say(self.lang)))?;
         if self
             .custody
-            .lock(&what.statement)
+            .lock(&request.statement)
             .map_err(|fault| self.refused(&fault.say(self.lang)))?
         {
             self.save()?;
@@ -119,28 +121,28 @@ impl<'p> Key<'p> {
 pub(super) struct Locked<'p>(Key<'p>);
 
 impl Locked<'_> {
-    /// The signature's file.
-    pub(super) fn sign(&self, what: &ToDecrypt) -> Result<Vec<u8>, Unusable> {
+    /// Signs the statement and returns the contents of the signature file.
+    pub(super) fn sign(&self, request: &ToDecrypt) -> Result<Vec<u8>, Unusable> {
         let Self(key) = self;
         let signed = key
             .custody
-            .sign(what, &mut random(key.lang)?)
+            .sign(request, &mut random(key.lang)?)
             .map_err(|fault| key.refused(&fault.say(key.lang)))?;
         yepiao_election::json::to_canonical(&signed).map_err(|fault| Unusable(fault.say(key.lang)))
     }
 
-    /// The file with the shares of both archives and the strong proof, after it was stored with the
-    /// key.
+    /// Returns the partial decryptions of both archives with the strong proof, after saving them in
+    /// the key file.
     pub(super) fn decrypt(
         &mut self,
-        what: &ToDecrypt,
+        request: &ToDecrypt,
         closing: &yepiao_election::log::closing::Closing,
     ) -> Result<Vec<u8>, Unusable> {
         let Self(key) = self;
         let lang = key.lang;
         let bytes = key
             .custody
-            .decrypt(what, closing, &mut random(lang)?)
+            .decrypt(request, closing, &mut random(lang)?)
             .map_err(|fault| key.refused(&fault.say(lang)))?;
         key.save()?;
         Ok(bytes)

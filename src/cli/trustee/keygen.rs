@@ -6,7 +6,7 @@ use yepiao_election::language::Language;
 use yepiao_election::participants::custody::Custody;
 use yepiao_election::trustees::Item;
 
-use super::{key, key_argument, name_argument, place, required};
+use super::{key, key_argument, name_argument, path_argument, required};
 use crate::cli::files::NewFile;
 use crate::cli::terminal::{flowing, print, printable, shown};
 use crate::cli::text::Chinese as _;
@@ -20,8 +20,12 @@ pub(super) fn command(lang: Language) -> Command {
         ))
         .arg(key_argument(lang))
         .arg(
-            place("out", "FILE", lang.pick("公开的一半写到此文件", "write the public half here"))
-                .required(true),
+            path_argument(
+                "out",
+                "FILE",
+                lang.pick("公开的一半写到此文件", "write the public half here"),
+            )
+            .required(true),
         )
         .arg(name_argument(lang))
         .arg(passphrase::argument(lang))
@@ -41,8 +45,9 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let Item::Single(key) = &item else { return Ok(Exit::Good) };
     let shown_key = printable(&key.public_key.to_string(), 64);
     let item = json::to_canonical(&item).map_err(|fault| Unusable(fault.say(lang)))?;
-    // Both are complete before either gets its name. The key is the first: a public half without it
-    // would be a trap.
+
+    // Write both files before renaming either. The private key goes first, because votes encrypted
+    // to a public key without it could never be decrypted.
     let vault = key::create(private, &custody, matches, lang)?;
     let file = NewFile::holding(public, &item, lang)?;
     vault.finish()?;

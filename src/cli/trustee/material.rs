@@ -20,8 +20,8 @@ use crate::cli::verify::{
 };
 use crate::cli::{Exit, Unusable, vault};
 
-/// The longest checkpoint: many cosigners.
-const CHECKPOINT: u64 = 256 << 10;
+/// The size limit for a checkpoint, which allows for many cosigners.
+const MAX_CHECKPOINT_BYTES: u64 = 256 << 10;
 
 pub(super) fn arguments(lang: Language) -> [Arg; 3] {
     [
@@ -52,18 +52,18 @@ pub(super) fn arguments(lang: Language) -> [Arg; 3] {
     ]
 }
 
-/// The log: what the record has of it, and the later entries that were given.
-struct Known {
+/// The record's log, extended by any entries passed with `--later`.
+struct KnownLog {
     leaf_hashes: Vec<Digest>,
-    /// Whether anything was given.
+    /// Whether `--later` was used.
     grown: bool,
-    /// Whether the poll was cancelled since.
+    /// Whether the later entries cancel the poll.
     cancelled: bool,
-    /// What the log says that it lost when the service was restored from a backup.
+    /// The losses that the log declares after a restore from backup.
     losses: Vec<Loss>,
 }
 
-impl Known {
+impl KnownLog {
     fn of(
         matches: &ArgMatches,
         audited: &AuditedRecord,
@@ -75,6 +75,7 @@ impl Known {
             since.extend(entries(path).map_err(|obstacle| Unusable(obstacle.line(path, lang)))?);
             grown = true;
         }
+
         if !grown {
             let leaf_hashes = audited.leaf_hashes.clone();
             return Ok(Ok(Self {
@@ -84,6 +85,7 @@ impl Known {
                 losses: audited.losses.clone(),
             }));
         }
+
         let log = audited.grown(&since);
         Ok(log.map(|log| Self {
             leaf_hashes: log.leaf_hashes,
@@ -97,14 +99,14 @@ impl Known {
         matches!(checkpoint.agrees_with(&self.leaf_hashes), Err(CheckpointFault::Shortened { .. }))
     }
 
-    /// Whether the log says itself that entries were lost for which this head was signed.
+    /// Whether a declared loss explains why this checkpoint does not match the log.
     fn has_lost(&self, checkpoint: &Checkpoint) -> bool {
         checkpoint.agrees_with(&self.leaf_hashes).is_err()
             && self.losses.iter().any(|loss| loss.explains_checkpoint(checkpoint))
     }
 
-    /// Says at which address the service shows the missing entries.
-    fn to_fetch(&self, origin: &str, lang: Language) -> String {
+    /// Tells the user where to download the missing entries.
+    fn download_advice(&self, origin: &str, lang: Language) -> String {
         let address = address(origin, self.leaf_hashes.len()).unwrap_or_default();
         format!(
             "{}{}",
@@ -114,8 +116,8 @@ impl Known {
     }
 }
 
-/// Checks the record and the kept checkpoints, prints what would be signed, and goes on with
-/// `next`. If the record is wrong, prints why and returns [`Exit::Invalid`] without calling `next`.
+/// Verifies the record and the saved checkpoints, prints the statement to sign, and calls `next`.
+/// If the record is invalid, prints the reason and returns [`Exit::Invalid`] instead.
 pub(super) fn with_checked_record(
     matches: &ArgMatches,
     lang: Language,
@@ -124,7 +126,7 @@ pub(super) fn with_checked_record(
     match Material::read(matches, lang) {
         Ok(material) => {
             print(&flowing(&material.shown(lang)), lang)?;
-            next(&material.what)
+            next(&material.request)
         }
         Err(Refused::Wrong) => Ok(Exit::Invalid),
         Err(Refused::Unusable(unusable)) => Err(unusable),
@@ -133,11 +135,11 @@ pub(super) fn with_checked_record(
 
 /// A valid record, and what is to be signed and decrypted.
 struct Material {
-    what: ToDecrypt,
+    request: ToDecrypt,
     report: RecordReport,
-    /// Checkpoints that the log continues.
-    kept: usize,
-    /// What the service lost and what the totals show of choices, in words.
+    /// The number of saved checkpoints that match the log.
+    matching_checkpoints: usize,
+    /// Warnings about lost entries and about totals that reveal individual choices.
     warnings: Vec<String>,
 }
 
@@ -159,20 +161,21 @@ impl Material {
     fn read(matches: &ArgMatches, lang: Language) -> Result<Self, Refused> {
         let path = required(matches, "record")?;
         let (_, audited) = audited(path, lang)?;
-        let known = Known::of(matches, &audited, lang)?;
+        let known = KnownLog::of(matches, &audited, lang)?;
         let warnings =
             [describe_losses(&audited, lang), describe_exposure(&audited, lang)].concat();
         let AuditedRecord { report, decryption, .. } = audited;
-        let wrong = |text: &str| {
+
+        let reject = |text: &str| {
             complain(&format!("{}: {text}", shown(path)));
             Refused::Wrong
         };
         if report.is_valid() && report.stage == RecordStage::Cancelled {
-            return Err(wrong(
+            return Err(reject(
                 lang.pick("本次表决已取消，不开票", "the poll was cancelled; nothing is opened"),
             ));
         }
-        let Some(what) = decryption else {
+        let Some(request) = decryption else {
             for ran in report.checks.iter().filter(|ran| ran.failures > 0) {
                 for finding in &ran.findings {
                     complain(&format!(
@@ -183,28 +186,31 @@ impl Material {
                     ));
                 }
             }
-            return Err(wrong(lang.pick(
+            return Err(reject(lang.pick(
                 "档案没有通过核对，不要签名；用 yepiao verify 看详情，并告诉其他保管人",
                 "the record is not valid, do not sign; see yepiao verify, and tell the other trustees",
             )));
         };
-        let known = known.map_err(|fault| wrong(&fault.say(lang)))?;
+
+        let known = known.map_err(|fault| reject(&fault.say(lang)))?;
         if known.cancelled {
-            return Err(wrong(lang.pick(
+            return Err(reject(lang.pick(
                 "本次表决后来已取消，不开票",
                 "the poll was cancelled since; nothing is opened",
             )));
         }
-        let mut kept = 0_usize;
+
+        let mut matching_checkpoints = 0_usize;
         for file in matches.get_many::<PathBuf>("checkpoint").into_iter().flatten() {
-            let bytes = vault::read_small(file, CHECKPOINT, lang)?;
+            let bytes = vault::read_small(file, MAX_CHECKPOINT_BYTES, lang)?;
             let checked =
-                what.opening.log_key().map_err(|fault| fault.to_string()).and_then(|key| {
+                request.opening.log_key().map_err(|fault| fault.to_string()).and_then(|key| {
                     let note = kept_note(&bytes).map_err(|fault| fault.say(lang))?;
                     let (checkpoint, _) =
                         Checkpoint::open(&note, &key, &[]).map_err(|fault| fault.say(lang))?;
                     Ok(checkpoint)
                 });
+
             if checked.as_ref().is_ok_and(|checkpoint| known.has_lost(checkpoint)) {
                 complain(&format!("{}: {}", shown(file), lang.pick(
                     "这份防改码签名以后，服务器从备份恢复过，丢了记录；公开记录写明了。请先问清楚：丢了票的业主有没有重新投",
@@ -214,45 +220,49 @@ impl Material {
                 )));
                 continue;
             }
-            // Neither for nor against the record, as long as nobody gives what was logged since.
+
+            // A newer checkpoint cannot be compared with the record without the later entries.
             if checked.as_ref().is_ok_and(|checkpoint| !known.grown && known.is_behind(checkpoint))
             {
                 complain(&format!(
                     "{}: {}",
                     shown(file),
-                    known.to_fetch(&what.opening.origin, lang)
+                    known.download_advice(&request.opening.origin, lang)
                 ));
-                return Err(wrong(lang.pick(
+                return Err(reject(lang.pick(
                     "防改码是档案做好以后签的，还不能比对，先不要签名；请下载后来的公开记录，加 --later 再来",
                     "the head was signed after the record was made and cannot be compared yet, do \
                      not sign; fetch the entries since and give them with --later",
                 )));
             }
+
             let checked = checked.and_then(|checkpoint| {
                 checkpoint.agrees_with(&known.leaf_hashes).map_err(|fault| fault.say(lang))
             });
             if let Err(why) = checked {
                 complain(&format!("{}: {}", shown(file), printable(&why, 400)));
-                return Err(wrong(lang.pick(
+                return Err(reject(lang.pick(
                     "档案与您保存的防改码不符，不要签名；请告诉其他保管人和监督人",
                     "the record contradicts a head of the log that you kept, do not sign; tell the other trustees",
                 )));
             }
-            kept = kept.saturating_add(1);
+            matching_checkpoints = matching_checkpoints.saturating_add(1);
         }
-        Ok(Self { what, report, kept, warnings })
+
+        Ok(Self { request, report, matching_checkpoints, warnings })
     }
 
     /// The text that shows a person what would be signed.
     fn shown(&self, lang: Language) -> String {
-        let Self { what, report, kept, warnings } = self;
-        let parameters = what.election.parameters();
+        let Self { request, report, matching_checkpoints, warnings } = self;
+        let parameters = request.election.parameters();
         let log = report.log;
         let name = printable(&parameters.name, 200);
         let uuid = &parameters.uuid;
-        let digest = what.statement.digest();
-        let statement = &what.statement;
+        let digest = request.statement.digest();
+        let statement = &request.statement;
         let code = digest.spoken();
+
         let mut text = match lang {
             Language::Chinese => format!("核对通过：{name}（{uuid}）\n"),
             Language::English => format!("The record is valid: {name} ({uuid})\n"),
@@ -275,6 +285,7 @@ impl Material {
                 }
             });
         }
+
         text.push_str(&match lang {
             Language::Chinese => {
                 format!(
@@ -290,18 +301,19 @@ impl Material {
             }
         });
         text.extend(warnings.iter().flat_map(|warning| [warning, "\n"]));
-        text.push_str(&match (lang, kept) {
+        text.push_str(&match (lang, matching_checkpoints) {
             (Language::Chinese, 0) => {
                 "没有与以前的防改码比对（--checkpoint）：有没有删过选票，只能看别人保存的\n".to_owned()
             }
-            (Language::Chinese, _) => format!("与您保存的 {kept} 份防改码一致\n"),
+            (Language::Chinese, _) => format!("与您保存的 {matching_checkpoints} 份防改码一致\n"),
             (Language::English, 0) => {
                 "No kept head of the log was compared (--checkpoint): only others can tell whether it was cut\n".to_owned()
             }
             (Language::English, _) => {
-                format!("It continues the {kept} kept heads of the log that were given\n")
+                format!("It continues the {matching_checkpoints} kept heads of the log that were given\n")
             }
         });
+
         text.push_str(&match lang {
             Language::Chinese => format!(
                 "\n将要签名的声明：\n  {statement}\n它的摘要：\n  {digest}\n\

@@ -1,8 +1,7 @@
-//! `yepiao trustee`: everything a trustee does, on the trustee's own machine, with files in and
-//! out.
+//! `yepiao trustee`: commands that trustees run on their own machines, exchanging only files.
 //!
-//! Names only `election` and `crypto`, as `verify` does: who holds a key can read all that it is
-//! used for.
+//! This module uses only the `election` and `crypto` crates, so a trustee can review all the code
+//! that handles the key.
 
 mod ceremony;
 mod check;
@@ -55,22 +54,22 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
 }
 
 /// An argument that names a file or a folder.
-fn place(name: &'static str, value: &'static str, help: &'static str) -> Arg {
+fn path_argument(name: &'static str, value: &'static str, help: &'static str) -> Arg {
     Arg::new(name).long(name).value_name(value).value_parser(value_parser!(PathBuf)).help(help)
 }
 
-/// What was given for it. clap demands those that are required.
-fn given<'m>(matches: &'m ArgMatches, name: &str) -> Option<&'m Path> {
+/// The path passed for an argument, if any. clap enforces the required ones.
+fn optional<'m>(matches: &'m ArgMatches, name: &str) -> Option<&'m Path> {
     matches.get_one::<PathBuf>(name).map(PathBuf::as_path)
 }
 
 fn required<'m>(matches: &'m ArgMatches, name: &str) -> Result<&'m Path, Unusable> {
-    given(matches, name).ok_or_else(|| Unusable(format!("--{name}")))
+    optional(matches, name).ok_or_else(|| Unusable(format!("--{name}")))
 }
 
 /// `--key`.
 fn key_argument(lang: Language) -> Arg {
-    place(
+    path_argument(
         "key",
         "FILE",
         lang.pick("自己的钥匙文件（用口令加密）", "the own key file, encrypted with a passphrase"),
@@ -78,7 +77,7 @@ fn key_argument(lang: Language) -> Arg {
     .required(true)
 }
 
-/// `--name`: stands in the public list.
+/// `--name`, which appears in the public list of trustees.
 fn name_argument(lang: Language) -> Arg {
     Arg::new("name")
         .long("name")
@@ -88,8 +87,8 @@ fn name_argument(lang: Language) -> Arg {
         .help(lang.pick("姓名，会公布", "the trustee's name, to be published"))
 }
 
-/// Said before a key is locked.
-const fn backup(lang: Language) -> &'static str {
+/// The warning shown before a key is locked.
+const fn backup_warning(lang: Language) -> &'static str {
     lang.pick(
         "先把钥匙锁定到这份声明，再往下做。备份里没有这道锁：从现在起，请不要再用这把钥匙的任何备份。",
         "First the key is locked to this statement. A backup has no such lock: from now on use no copy of this key.",

@@ -12,7 +12,7 @@ use yepiao_election::record::ToDecrypt;
 
 use super::key::Key;
 use super::material::{arguments, with_checked_record};
-use super::{backup, key_argument, place, required};
+use super::{backup_warning, key_argument, path_argument, required};
 use crate::cli::confirm::{Stated, heard_otherwise, stated};
 use crate::cli::files::NewFile;
 use crate::cli::terminal::{complain, flowing, print, shown};
@@ -43,34 +43,35 @@ pub(super) fn command(lang: Language) -> Command {
         )
         .arg(key_argument(lang))
         .arg(
-            place("out", "FILE", lang.pick("签名写到此文件", "write the signature here"))
+            path_argument("out", "FILE", lang.pick("签名写到此文件", "write the signature here"))
                 .required(true),
         )
         .arg(passphrase::argument(lang))
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
-    let private = required(matches, "key")?;
+    let key_path = required(matches, "key")?;
     let out = required(matches, "out")?;
     vault::not_there(out, lang)?;
-    with_checked_record(matches, lang, |what| match compared(what, matches, lang)? {
+    with_checked_record(matches, lang, |request| match compare_digits(request, matches, lang)? {
         Some(exit) => Ok(exit),
-        None => sign(what, private, out, matches, lang),
+        None => sign(request, key_path, out, matches, lang),
     })
 }
 
 /// Locks the key to the statement, then writes the signature to `out`.
 fn sign(
-    what: &ToDecrypt,
-    private: &Path,
+    request: &ToDecrypt,
+    key_path: &Path,
     out: &Path,
     matches: &ArgMatches,
     lang: Language,
 ) -> Result<Exit, Unusable> {
-    let key = Key::open(private, matches, lang)?;
-    complain(backup(lang));
-    let signature = key.locked(what)?.sign(what)?;
+    let key = Key::open(key_path, matches, lang)?;
+    complain(backup_warning(lang));
+    let signature = key.locked(request)?.sign(request)?;
     NewFile::holding(out, &signature, lang)?.finish()?;
+
     let text = match lang {
         Language::Chinese => {
             format!(
@@ -91,13 +92,13 @@ fn sign(
 
 /// Compares the digits with those that another trustee read out. `None` if the key may sign: they
 /// are the same, there is no other trustee, or `--not-compared` was given.
-fn compared(
-    what: &ToDecrypt,
+fn compare_digits(
+    request: &ToDecrypt,
     matches: &ArgMatches,
     lang: Language,
 ) -> Result<Option<Exit>, Unusable> {
     // A single trustee has nobody to compare with.
-    if what.trustees.owners().len() <= 1 {
+    if request.trustees.owners().len() <= 1 {
         return Ok(None);
     }
     if matches.get_flag("not-compared") {
@@ -108,8 +109,9 @@ fn compared(
         ));
         return Ok(None);
     }
-    let wrong = |heard: &str| {
-        let group = heard_otherwise(what.statement.digest(), heard)?;
+
+    let describe_mismatch = |heard: &str| {
+        let group = heard_otherwise(request.statement.digest(), heard)?;
         Some(match (group, lang) {
             (0, Language::Chinese) => "应是 13 组、每组三位数字；请照对方念的从头输入".to_owned(),
             (0, Language::English) => {
@@ -127,11 +129,17 @@ fn compared(
             ),
         })
     };
+
     let prompt = lang.pick(
         "请输入另一位保管人在电话里念的数字: ",
         "The digits that another trustee reads out: ",
     );
-    match stated(matches.get_one::<String>("heard").map(String::as_str), prompt, wrong, lang)? {
+    match stated(
+        matches.get_one::<String>("heard").map(String::as_str),
+        prompt,
+        describe_mismatch,
+        lang,
+    )? {
         Stated::Right => Ok(None),
         Stated::Wrong => Ok(Some(Exit::Invalid)),
         Stated::Nothing => Err(Unusable(

@@ -5,7 +5,7 @@ use yepiao_election::language::Language;
 
 use super::input::{Input, Obstacle, Watched};
 
-/// How the file stands to the older copy.
+/// The result of comparing the file with an older copy.
 pub(super) struct Against {
     pub(super) outcome: Comparison,
     /// Whether both have the same length. Two equal files prove nothing about what came later.
@@ -25,7 +25,7 @@ impl Against {
         let mut watched_newer = Watched::new(newer.read().map_err(Unreadable::Newer)?);
         match is_prefix(&mut watched_older, &mut watched_newer) {
             Ok(outcome) => Ok(Self { outcome, same_length }),
-            // Only an error while reading ends the comparison.
+            // The comparison can only fail with a read error.
             Err(error) => Err(match (watched_older.obstacle(), watched_newer.obstacle()) {
                 (Some(obstacle), _) => Unreadable::Older(obstacle),
                 (None, Some(obstacle)) => Unreadable::Newer(obstacle),
@@ -41,7 +41,7 @@ impl Against {
         matches!(self.outcome, Comparison::Continues { .. })
     }
 
-    /// What came of it, in one sentence for the list of checks.
+    /// Describes the result in one sentence for the list of checks.
     pub(super) fn finding(&self, lang: Language) -> String {
         let zh = lang == Language::Chinese;
         let record = |event: Option<u64>| match (event, zh) {
@@ -49,6 +49,7 @@ impl Against {
             (Some(event), false) => format!(" (event {event})"),
             (None, _) => String::new(),
         };
+
         match self.outcome {
             Comparison::Continues { events } if self.same_length => match lang {
                 Language::Chinese => format!("与旧文件完全相同，共 {events} 条记录"),

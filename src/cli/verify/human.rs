@@ -1,5 +1,5 @@
-//! The report for people: facts, one line for each check, turnout, totals, what is not proved, and
-//! the conclusion.
+//! The text report on an archive: basic facts, checks, turnout, totals, limitations and the
+//! conclusion.
 
 use anstyle::{AnsiColor, Style};
 use yepiao_election::archive::Comparison;
@@ -16,12 +16,12 @@ pub(in crate::cli) const GOOD: Style = AnsiColor::Green.on_default().bold();
 pub(in crate::cli) const BAD: Style = AnsiColor::Red.on_default().bold();
 pub(super) const HEADING: Style = Style::new().bold();
 
-/// Characters of a text from the archive that are shown.
+/// Text from the archive is truncated to this many characters.
 pub(super) const TEXT: usize = 1000;
-/// Columns of an answer beside its number; longer ones stand above it.
-const ANSWER: usize = 48;
+/// Answers wider than this many columns are wrapped.
+const ANSWER_COLUMNS: usize = 48;
 
-/// The whole report. `older` is the name of the older copy and how the file stands to it.
+/// Builds the report. `older` holds the older copy's name and the result of comparing with it.
 pub(super) fn report(
     file: &str,
     report: &Report,
@@ -48,7 +48,7 @@ pub(super) fn checked_by(lang: Language) -> (&'static str, String) {
     (lang.pick("核对程序", "Checked by"), format!("yepiao {}", version::label()))
 }
 
-/// A report in the making.
+/// Renders the sections of a report.
 pub(super) struct Page<'r> {
     pub(super) lang: Language,
     pub(super) report: &'r Report,
@@ -71,13 +71,14 @@ impl Page<'_> {
         }
         facts.push((lang.pick("进度", "Stage"), stage(self.report.stage, lang).to_owned()));
         facts.push(checked_by(lang));
+
         let column = match lang {
             Language::Chinese => 10,
             Language::English => 11,
         };
         let mut text = String::new();
         for (label, file) in files {
-            // A path is not wrapped: it is there to be copied.
+            // Paths are not wrapped, so that they can be copied.
             text.extend(file.map(|file| format!("{}  {file}\n", pad(label, column))));
         }
         text.extend(
@@ -89,21 +90,22 @@ impl Page<'_> {
     fn checks(&self, against: Option<&Against>) -> String {
         let lang = self.lang;
         let mut text = self.heading("逐项检查", "Checks");
-        for ran in &self.report.checks {
-            // Beside "failed", what would hold reads like the opposite unless it is called a
-            // demand.
-            let demand = match ran.status {
+        for result in &self.report.checks {
+            // Label a failed check's description as a requirement, or it would read as if it had
+            // passed.
+            let prefix = match result.status {
                 Status::Failed | Status::Impossible => lang.pick("要求：", "required: "),
                 Status::Passed | Status::NotReached => "",
             };
             text.push_str(&check(
                 lang,
-                ran.status,
-                name(ran.check, lang),
-                &format!("{demand}{}", meaning(ran.check, lang)),
+                result.status,
+                name(result.check, lang),
+                &format!("{prefix}{}", meaning(result.check, lang)),
             ));
-            text.push_str(&self.findings(ran));
+            text.push_str(&self.findings(result));
         }
+
         if let Some(against) = against {
             let status = if against.holds() { Status::Passed } else { Status::Failed };
             text.push_str(&check(
@@ -116,11 +118,14 @@ impl Page<'_> {
         text
     }
 
-    pub(super) fn findings(&self, ran: &CheckResult) -> String {
-        let mut text: String =
-            ran.findings.iter().map(|finding| hanging("    · ", &self.finding(finding))).collect();
-        let shown = u64::try_from(ran.findings.len()).unwrap_or(u64::MAX);
-        match ran.failures.saturating_sub(shown) {
+    pub(super) fn findings(&self, result: &CheckResult) -> String {
+        let mut text: String = result
+            .findings
+            .iter()
+            .map(|finding| hanging("    · ", &self.finding(finding)))
+            .collect();
+        let shown = u64::try_from(result.findings.len()).unwrap_or(u64::MAX);
+        match result.failures.saturating_sub(shown) {
             0 => {}
             more => text.push_str(&match self.lang {
                 Language::Chinese => format!("    · 还有 {more} 处\n"),
@@ -132,10 +137,11 @@ impl Page<'_> {
 
     fn finding(&self, finding: &Finding) -> String {
         let fault = printable(&finding.fault.say(self.lang), TEXT);
-        // Faults of the archive name their place themselves, to the byte.
+        // Archive faults already include their byte offset.
         if matches!(finding.fault, Fault::Archive(_)) {
             return fault;
         }
+
         let offset = finding.offset;
         match (self.lang, finding.height) {
             (Language::Chinese, Some(height)) => format!("字节 {offset}：记录 {height}：{fault}"),
@@ -145,7 +151,7 @@ impl Page<'_> {
         }
     }
 
-    /// Stands above every number of a file that is not valid.
+    /// The warning printed above the figures of an invalid file.
     fn warning(&self) -> String {
         if self.report.is_valid() {
             return String::new();
@@ -159,7 +165,7 @@ impl Page<'_> {
 
     fn turnout(&self) -> String {
         let Report { entitled, counted, ballots, .. } = self.report;
-        // Where everybody counts 1, the second number would only repeat the first.
+        // If every weight is 1, the total weight would only repeat the number of voters.
         let weighted = entitled.0 != entitled.1;
         let line = |label: &str, (voters, weight): (u64, u64)| match (self.lang, weighted) {
             (Language::Chinese, true) => format!("  {label}{voters} 人，合计 {weight} 票\n"),
@@ -167,6 +173,7 @@ impl Page<'_> {
             (Language::English, true) => format!("  {label}{voters} voters, weight {weight}\n"),
             (Language::English, false) => format!("  {label}{voters} voters, 1 vote each\n"),
         };
+
         let mut text = self.heading("参加情况", "Turnout");
         text.push_str(&self.warning());
         text.push_str(&line(self.lang.pick("有权投票  ", "entitled  "), *entitled));
@@ -177,6 +184,7 @@ impl Page<'_> {
                 format!("  ballots   {ballots}; of each voter only the last one counts\n")
             }
         });
+
         if weighted {
             let note = self.lang.pick(
                 "按面积计票时，1 票是多少面积由选举规定，文件里没有写（业票的规定：1 票是 0.01 平方米）。",
@@ -198,6 +206,7 @@ impl Page<'_> {
             ),
         };
         text.push_str(&self.warning());
+
         match counted(self.report) {
             Some(questions) => {
                 (1_u32..)
@@ -218,27 +227,34 @@ impl Page<'_> {
             Language::Chinese => format!("  第 {number} 题  "),
             Language::English => format!("  Question {number}: "),
         };
+
         let mut rows: Vec<(String, u64)> = counted
             .answers
             .iter()
             .map(|(answer, count)| (printable(answer, TEXT), *count))
             .collect();
         if let Some(blank) = counted.blank {
-            // Last, as on the ballot. In brackets: an answer may be called so too.
+            // Listed last, as on the ballot. The brackets distinguish it from an answer named
+            // "blank".
             rows.push((lang.pick("（空白票）", "(blank)").to_owned(), blank));
         }
+
         let names = rows
             .iter()
             .map(|(answer, _)| width(answer))
-            .filter(|width| *width <= ANSWER)
+            .filter(|width| *width <= ANSWER_COLUMNS)
             .max()
             .unwrap_or(0);
         let numbers = rows.iter().map(|(_, count)| count.to_string().len()).max().unwrap_or(0);
+
         let mut text = hanging(&head, &printable(&counted.question.question, TEXT));
         for (answer, count) in &rows {
-            let mut lines =
-                if width(answer) > names { wrap(answer, ANSWER) } else { vec![answer.clone()] };
-            // The number stands beside the last line of a long answer.
+            let mut lines = if width(answer) > names {
+                wrap(answer, ANSWER_COLUMNS)
+            } else {
+                vec![answer.clone()]
+            };
+            // The count goes on the last line of a long answer.
             let last = lines.pop().unwrap_or_default();
             lines.iter().for_each(|line| text.push_str(&format!("    {line}\n")));
             text.push_str(&format!("    {}  {count:>numbers$}\n", pad(&last, names)));
@@ -261,7 +277,7 @@ impl Page<'_> {
 
     fn last_sentence(&self, against: Option<&Against>) -> String {
         let lang = self.lang;
-        let sound = self.report.is_valid();
+        let is_valid = self.report.is_valid();
         let differs = match against.map(|against| against.outcome) {
             None | Some(Comparison::Continues { .. }) => None,
             Some(Comparison::Torn { .. }) => Some(lang.pick(
@@ -273,11 +289,12 @@ impl Page<'_> {
                 "The file is not the older copy, unchanged and continued.",
             )),
         };
+
         let gap = lang.pick("", " ");
         let sentence = match differs {
             None => conclusion(self.report, lang),
-            // Praise of the file would contradict what follows.
-            Some(differs) if sound => {
+            // The usual "valid" conclusion would contradict the failed comparison.
+            Some(differs) if is_valid => {
                 format!(
                     "{differs}{gap}{}",
                     lang.pick("这份文件自身的检查都通过。", "The file's own checks passed.")
@@ -285,7 +302,8 @@ impl Page<'_> {
             }
             Some(differs) => format!("{}{gap}{differs}", conclusion(self.report, lang)),
         };
-        let style = if sound && differs.is_none() { GOOD } else { BAD };
+
+        let style = if is_valid && differs.is_none() { GOOD } else { BAD };
         let lines = hanging(lang.pick("结论：", "Conclusion: "), &sentence);
         format!("\n{}\n", paint(style, lines.trim_end()))
     }
@@ -299,7 +317,7 @@ pub(in crate::cli) fn check(lang: Language, status: Status, name: &str, meaning:
     };
     let mark = format!("{} {}", sign(status), pad(word(status, lang), words));
     let name = pad(name, names);
-    // Laid out without colours, which take no columns.
+    // Add colour after wrapping, so that escape codes do not count towards the width.
     let line = hanging(&format!("{mark}  {name}  "), meaning);
     line.replacen(&mark, &paint(colour(status), &mark), 1)
 }

@@ -17,18 +17,18 @@ use crate::cli::files::as_link;
 use crate::cli::terminal::{printable, shown};
 use crate::cli::text::Chinese as _;
 
-/// How every archive begins: the name of its first member. A file that does not is none, and
-/// nothing else is said about it.
+/// Every archive starts with the name of its first member. A file without this prefix is not
+/// audited as an archive.
 const MAGIC: &[u8; 9] = b"BELENIOS\0";
 
 /// Why a file cannot be used.
 #[derive(Debug)]
 pub(in crate::cli) enum Obstacle {
-    /// There is none of that name.
+    /// The file does not exist.
     Missing,
-    /// A link to something that is not there.
+    /// A symbolic link whose target does not exist.
     BrokenLink,
-    /// Links that lead to one another.
+    /// A cycle of symbolic links.
     LinkLoop,
     /// The user may not read it.
     Forbidden,
@@ -50,20 +50,20 @@ pub(in crate::cli) enum Obstacle {
     },
     /// A pipe, device or socket.
     Special,
-    /// It does not begin like an archive, and is no zip; `true` if it is empty.
+    /// Neither an archive nor a zip. The flag is `true` if the file is empty.
     Foreign(bool),
-    /// A zip that is no record.
+    /// A zip without a record manifest.
     NoManifest,
-    /// Not entries of a log as the service shows them.
+    /// Not a page of log entries from the API.
     NoEntries,
-    /// Not the form of a receipt or a checkpoint.
+    /// Not a well-formed receipt or checkpoint.
     NoNote(NoteFault),
-    /// Anything else the system says, and how many bytes were read before.
+    /// Any other I/O error, with the number of bytes read before it.
     System(u64, io::Error),
 }
 
 impl Obstacle {
-    /// Place, what is wrong, what to do; in one line behind the file's name.
+    /// A one-line message with the file name, the location, the problem and what to do.
     pub(in crate::cli) fn line(&self, path: &Path, lang: Language) -> String {
         // A slip's link may be passed by mistake, and its fragment is the voter's credential.
         let file = match as_link(path).and_then(|link| link.split_once('#')) {
@@ -174,10 +174,11 @@ impl Obstacle {
         format!("{file}{}{text}", lang.pick("：", ": "))
     }
 }
+
 /// A file to be checked.
 pub(in crate::cli) struct Input {
     file: File,
-    /// Bytes it had when it was opened.
+    /// The size in bytes when the file was opened.
     pub(super) length: u64,
     /// Whether it begins like an archive.
     pub(in crate::cli) is_archive: bool,
@@ -186,15 +187,15 @@ pub(in crate::cli) struct Input {
 impl Input {
     /// Opens a file and looks at its first bytes.
     pub(in crate::cli) fn open(path: &Path) -> Result<Self, Obstacle> {
-        // Looked at before it is opened: to open a pipe is to wait.
-        let found = fs::metadata(path).map_err(|error| why_not(path, error))?;
+        // Check the file type first, because opening a pipe would block.
+        let found = fs::metadata(path).map_err(|error| classify_open_error(path, error))?;
         if found.is_dir() {
             return Err(Obstacle::Folder);
         }
         if !found.is_file() {
             return Err(Obstacle::Special);
         }
-        Self::from_file(File::open(path).map_err(|error| why_not(path, error))?)
+        Self::from_file(File::open(path).map_err(|error| classify_open_error(path, error))?)
     }
 
     pub(super) fn from_file(mut file: File) -> Result<Self, Obstacle> {
@@ -209,7 +210,7 @@ impl Input {
         Ok(Self { file, length: found.len(), is_archive: start == MAGIC })
     }
 
-    /// An archive, or why it is none.
+    /// Opens a file that must be an archive.
     pub(super) fn archive(path: &Path) -> Result<Self, Obstacle> {
         Self::open(path).and_then(|input| {
             if input.is_archive { Ok(input) } else { Err(Obstacle::Foreign(false)) }
@@ -236,25 +237,25 @@ impl Input {
         }
     }
 
-    /// The beginning of the file: one byte more than `most`, if it has them.
-    pub(in crate::cli) fn beginning(mut self, most: usize) -> Result<Vec<u8>, Obstacle> {
+    /// Reads up to `max_bytes` plus one byte, so that the caller can detect an oversized file.
+    pub(in crate::cli) fn beginning(mut self, max_bytes: usize) -> Result<Vec<u8>, Obstacle> {
         let mut bytes = Vec::new();
-        let most = u64::try_from(most).unwrap_or(u64::MAX).saturating_add(1);
+        let max_bytes = u64::try_from(max_bytes).unwrap_or(u64::MAX).saturating_add(1);
         self.read()?
-            .take(most)
+            .take(max_bytes)
             .read_to_end(&mut bytes)
             .map_err(|error| Obstacle::System(0, error))?;
         Ok(bytes)
     }
 
-    /// The whole file from its first byte on.
+    /// Rewinds the file and returns a buffered reader.
     pub(in crate::cli) fn read(&mut self) -> Result<BufReader<&mut File>, Obstacle> {
         self.file.rewind().map_err(|error| Obstacle::System(0, error))?;
         Ok(BufReader::with_capacity(1 << 16, &mut self.file))
     }
 }
 
-fn why_not(path: &Path, error: io::Error) -> Obstacle {
+fn classify_open_error(path: &Path, error: io::Error) -> Obstacle {
     let is_link = fs::symlink_metadata(path).is_ok_and(|found| found.is_symlink());
     match error.kind() {
         io::ErrorKind::NotFound if is_link => Obstacle::BrokenLink,
@@ -266,8 +267,8 @@ fn why_not(path: &Path, error: io::Error) -> Obstacle {
     }
 }
 
-/// Passes on what it reads and remembers an error: an audit reports one as a fault of the archive,
-/// but a bad disk is no forgery.
+/// A reader that remembers I/O errors. The audit reports them as faults in the archive, so without
+/// this a bad disk would look like forgery.
 pub(in crate::cli) struct Watched<R> {
     input: R,
     read: u64,
@@ -325,7 +326,7 @@ mod tests {
     }
 
     #[test]
-    fn an_error_in_the_middle_is_not_taken_for_a_forgery() {
+    fn read_error_is_not_reported_as_forgery() {
         let archive: &[u8] = include_bytes!("../../../tests/vectors/archives/mini.bel");
         let mut watched = Watched::new((&archive[..20_000]).chain(BadDisk));
         let report = audit(&mut watched, &mut |_| {});

@@ -1,6 +1,5 @@
-//! The report for machines, format `yepiao/verify/v1`: one JSON object in one line. What it holds
-//! is documented in [`DESCRIPTION`], which is also the long help, and pinned by
-//! `tests/cli/verify.rs`.
+//! The JSON report on an archive, in the format `yepiao/verify/v1`. Its fields are documented in
+//! [`DESCRIPTION`], which is also the long help, and pinned by `tests/cli/verify.rs`.
 
 use serde::{Serialize, Serializer};
 use yepiao_election::archive::{Comparison, Timestamp};
@@ -12,7 +11,7 @@ use super::totals::counted;
 use crate::cli::terminal::json_line as line;
 use crate::cli::text::LIMITS;
 
-/// The format, for `yepiao verify --help`. English in both languages, as the object itself.
+/// The format description for `yepiao verify --help`. Like the JSON itself, it is always English.
 pub(super) const DESCRIPTION: &str = r#"JSON (--json), format yepiao/verify/v1: one object in one line on stdout.
 Fields are never removed or renamed within v1; new ones may be added.
   format      "yepiao/verify/v1"
@@ -151,7 +150,7 @@ pub(super) struct NotProven {
     pub(super) text: String,
 }
 
-/// A number that a file can make as great as it likes.
+/// An untrusted number, serialised as a string if JavaScript could not represent it exactly.
 struct Number(u64);
 
 impl Serialize for Number {
@@ -198,7 +197,7 @@ pub(super) fn object(
         counted: voters(report.counted),
         totals: totals(report),
         checks: report.checks.iter().map(check).collect(),
-        against: against.map(|(file, against)| compared(file, against)),
+        against: against.map(|(file, against)| comparison_object(file, against)),
         not_proven: LIMITS
             .iter()
             .map(|limit| NotProven {
@@ -228,18 +227,18 @@ fn totals(report: &Report) -> Option<Numbers<'_>> {
     Some(Numbers { source, questions: questions.collect() })
 }
 
-pub(super) fn check(ran: &CheckResult) -> CheckObject {
+pub(super) fn check(result: &CheckResult) -> CheckObject {
     CheckObject {
-        check: ran.check.code(),
-        status: match ran.status {
+        check: result.check.code(),
+        status: match result.status {
             Status::Passed => "passed",
             Status::Failed => "failed",
             Status::NotReached => "not_reached",
             Status::Impossible => "impossible",
         },
-        examined: ran.examined,
-        failures: ran.failures,
-        findings: ran
+        examined: result.examined,
+        failures: result.failures,
+        findings: result
             .findings
             .iter()
             .map(|finding| FindingObject {
@@ -251,7 +250,7 @@ pub(super) fn check(ran: &CheckResult) -> CheckObject {
     }
 }
 
-fn compared<'r>(file: &'r str, against: &Against) -> AgainstObject<'r> {
+fn comparison_object<'r>(file: &'r str, against: &Against) -> AgainstObject<'r> {
     let (outcome, events, offset, event) = match against.outcome {
         Comparison::Continues { events } => ("continues", Some(events), None, None),
         Comparison::Differs { offset, event } => ("differs", None, Some(offset), event),
@@ -266,7 +265,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn hostile_texts_and_great_numbers_survive() {
+    fn json_preserves_control_characters_and_large_numbers() {
         let name = "a\u{202e}b\u{9b}c\u{e0041}\u{7f}\n业\"";
         let text = line(&(name, Number((1 << 53) - 1), Number(1 << 53)));
         assert_eq!(

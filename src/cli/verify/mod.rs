@@ -1,4 +1,4 @@
-//! `yepiao verify`: checks a record, an archive or an evidence file, and says what came of it.
+//! `yepiao verify`: checks a record, an archive or an evidence file, and prints a report.
 //!
 //! A zip that lists `evidence.json` claims to be evidence; `docs/spec/evidence.md` has its exit
 //! codes.
@@ -14,8 +14,8 @@
 //! asked (2); if it is one and not the beginning of the file, or breaks off in the middle of an
 //! event, the comparison failed (1).
 //!
-//! Names only `election` and `crypto`: a stranger can check an archive without reading anything of
-//! the service.
+//! Verification uses only the `election` and `crypto` crates, so an auditor does not have to read
+//! the service's code.
 
 mod against;
 mod evidence;
@@ -167,7 +167,7 @@ pub(super) fn command(lang: Language) -> Command {
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
-    // clap demands the file; without one there would be nothing to name.
+    // clap already requires this argument.
     let Some(argument) = matches.get_one::<PathBuf>("file") else {
         return Err(Unusable(String::new()));
     };
@@ -176,6 +176,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let older = matches.get_one::<PathBuf>("against").map(PathBuf::as_path);
     let style = Style::choose(matches);
     let as_json = style == Style::Json;
+
     let [checkpoint, sheet] =
         ["checkpoint", "report"].map(|name| matches.get_one::<PathBuf>(name).map(PathBuf::as_path));
     let [mut receipts, later, stamps, extracts] =
@@ -191,8 +192,10 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     if url.is_some_and(|url| kept_note(url.as_bytes()).is_ok()) {
         receipts.push(argument);
     }
-    // Told before minutes are spent.
+
+    // Check the output path now, because verification can take minutes.
     sheet.map(|sheet| not_there(sheet, lang)).transpose()?;
+
     let unusable = |culprit: &Path, obstacle: &Obstacle| {
         if as_json {
             print(
@@ -247,12 +250,14 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         ));
     }
     refuse_options(matches, &["stamp", "extract", "report"], lang)?;
+
     let checked = match Checked::new(path, older, lang) {
         Ok(checked) => checked,
         Err((culprit, obstacle)) => return unusable(culprit, &obstacle),
     };
     let Checked { report, against } = &checked;
     let valid = report.is_valid() && against.as_ref().is_none_or(Against::holds);
+
     if as_json {
         let older = older.map(Path::to_string_lossy);
         print(
@@ -274,8 +279,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     Ok(if valid { Exit::Good } else { Exit::Invalid })
 }
 
-/// Refuses options that mean nothing for this kind of file, because to ignore one would look like a
-/// pass.
+/// Rejects options that do not apply to this kind of file. Ignoring one would make its check appear
+/// to pass.
 fn refuse_options(matches: &ArgMatches, names: &[&str], lang: Language) -> Result<(), Unusable> {
     let Some(name) = names.iter().find(|name| matches.contains_id(name)) else { return Ok(()) };
     Err(Unusable(lang.select([
@@ -284,22 +289,21 @@ fn refuse_options(matches: &ArgMatches, names: &[&str], lang: Language) -> Resul
     ])))
 }
 
-/// Everything found out about the files.
+/// The results of checking an archive.
 struct Checked {
     report: Report,
     against: Option<Against>,
 }
 
 impl Checked {
-    /// Checks the file at `path`. Err: the file that cannot be used, and why.
+    /// Checks the archive at `path`. An error names the unusable file and the reason.
     fn new<'p>(
         path: &'p Path,
         older: Option<&'p Path>,
         lang: Language,
     ) -> Result<Self, (&'p Path, Obstacle)> {
         let mut newer = Input::archive(path).map_err(|obstacle| (path, obstacle))?;
-        // The comparison first: it is fast, and an unreadable copy should not be noticed after
-        // minutes.
+        // Compare first, so that an unreadable copy is reported before the slow audit starts.
         let against = match older {
             None => None,
             Some(older) => {
@@ -312,10 +316,12 @@ impl Checked {
                 )?)
             }
         };
+
         let mut line = Line::new(lang, newer.length);
         let mut watched = Watched::new(newer.read().map_err(|obstacle| (path, obstacle))?);
         let report = audit(BufReader::new(&mut watched), &mut |progress| line.update(progress));
         drop(line);
+
         match watched.obstacle() {
             Some(obstacle) => Err((path, obstacle)),
             None => Ok(Self { report, against }),

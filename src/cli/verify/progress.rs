@@ -7,10 +7,10 @@ use yepiao_election::language::Language;
 
 use crate::cli::status_line::StatusLine;
 
-/// Between two updates: fast enough to be seen moving, slow enough to cost nothing.
+/// The time between updates, which keeps the display responsive without slowing the check.
 const INTERVAL: Duration = Duration::from_millis(200);
 
-/// The line. Silent if standard error is not a terminal.
+/// A progress line, hidden if standard error is not a terminal.
 pub(super) struct Line {
     lang: Language,
     length: u64,
@@ -21,11 +21,11 @@ pub(super) struct Line {
 impl Line {
     /// For a file of `length` bytes.
     pub(super) fn new(lang: Language, length: u64) -> Self {
-        // The first update waits too: a small file is done before anybody could read it.
+        // Delay the first update too, so that small files show no progress line.
         Self { lang, length, last: Instant::now(), status: StatusLine::new() }
     }
 
-    /// There are `length` bytes to read.
+    /// Sets the total number of bytes to read.
     pub(super) fn of(&mut self, length: u64) {
         self.length = length;
     }
@@ -61,7 +61,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_line_says_how_much_is_done() {
+    fn progress_line_shows_percentage_size_and_ballots() {
         let progress = Progress { bytes: 3 << 20, ballots: 780 };
         assert_eq!(
             text(Language::Chinese, 4 << 20, progress),

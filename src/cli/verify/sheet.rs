@@ -1,5 +1,5 @@
-//! The report 核验报告 of a poll, a list or an entry: one page of HTML to print, and the same for
-//! the terminal.
+//! The verification report on a poll, consultation or notice, as a printable HTML page or as
+//! terminal output.
 
 use std::path::Path;
 
@@ -18,12 +18,12 @@ use crate::cli::terminal::{hanging, printable, width};
 use crate::cli::text::sign;
 use crate::cli::{Unusable, seconds_since_1970, version};
 
-/// The most characters of a name or title from the file.
+/// The maximum length of a name or title from the file.
 const MAX_NAME_LEN: usize = 60;
-/// The most rows of figures on the page. With more, the type would be too small to read.
+/// The maximum number of result rows on the page. More would need an unreadably small font.
 const MAX_ROWS: usize = 30;
-/// The sizes of type in points, each with the columns of a line and the lines that fit beside head,
-/// headings and foot.
+/// Font sizes in points, each with the columns and lines available after the header, headings and
+/// footer.
 const TYPE_SIZES: [(&str, usize, usize); 5] =
     [("10.5", 94, 27), ("9.5", 104, 33), ("8.5", 116, 39), ("7.5", 132, 47), ("6.5", 152, 57)];
 /// The columns that a term takes beside its text.
@@ -117,7 +117,7 @@ pub(super) fn shorten(text: &str) -> String {
     printable(text, MAX_NAME_LEN)
 }
 
-/// A time in Beijing, where the estates are. The report says so once.
+/// Formats a timestamp in Beijing time. The report states the time zone once.
 pub(super) fn format_time(millis: i64, lang: Language) -> String {
     let Ok(time) = Timestamp::from_millisecond(millis) else { return millis.to_string() };
     Offset::constant(8)
@@ -147,7 +147,7 @@ const fn choose_colour(status: Status) -> &'static str {
     }
 }
 
-/// A table of terms. Both halves of each are HTML.
+/// Renders a table of terms and descriptions, both of which must already be HTML.
 fn write_terms(terms: impl Iterator<Item = (String, String)>) -> String {
     let rows: Vec<String> =
         terms.map(|(term, text)| format!("<tr><th>{term}</th><td>{text}</td></tr>")).collect();
@@ -228,16 +228,19 @@ impl Sheet {
         let [checked, unproved, codes] = self.headings();
         let heading = |text: &str| format!("\n{}\n", paint(HEADING, text));
         let colon = lang.pick("：", ": ");
+
         let mut lines = vec![hanging("", &self.subject), heading(checked)];
         lines.extend(self.list_findings().map(|finding| finding.to_line(lang)));
         if !self.rows.is_empty() {
             lines.push(heading(self.rows_heading));
         }
         lines.push(self.write_text_figures());
+
         lines.push(heading(unproved));
         lines.extend(
             self.list_limits().map(|[term, text]| hanging("  · ", &format!("{term}{colon}{text}"))),
         );
+
         lines.push(heading(codes));
         lines.extend(self.list_codes().map(|code| code.to_text(lang)));
         lines.extend(self.commands.iter().map(|command| format!("  {command}\n")));
@@ -246,6 +249,7 @@ impl Sheet {
             format!("  核对程序：yepiao {program}；北京时间\n"),
             format!("  Checked by yepiao {program}; Beijing time\n"),
         ]));
+
         let conclusion = format!("{}{}{}", self.headline, lang.pick("。", ". "), self.caveat);
         let conclusion = hanging(lang.pick("结论：", "Conclusion: "), &conclusion);
         lines.push(format!(
@@ -256,7 +260,7 @@ impl Sheet {
         lines.concat()
     }
 
-    /// The largest type in which everything fits on one page.
+    /// The largest font size at which everything fits on one page.
     fn choose_type_size(&self) -> &'static str {
         let beside_terms = self.list_findings().map(|finding| width(&finding.text));
         let beside_terms = beside_terms.chain(self.list_limits().map(|[_, text]| width(text)));
@@ -280,6 +284,7 @@ impl Sheet {
             .map(|used| used.saturating_add(TERM_COLUMNS))
             .chain(paragraphs)
             .collect();
+
         let fits = |columns: usize, lines: usize| {
             widths.iter().map(|used| used.div_ceil(columns)).sum::<usize>() <= lines
         };
@@ -310,6 +315,7 @@ impl Sheet {
             }
             html.push("</table>".to_owned());
         }
+
         let left_out =
             self.rows.len().checked_sub(MAX_ROWS).filter(|count| *count > 0).map(|count| {
                 lang.select([
@@ -350,6 +356,7 @@ impl Sheet {
             .iter()
             .map(|command| format!("<p><code>{}</code></p>", escape(command)))
             .collect();
+
         let title = lang.pick("核验报告", "Verification report");
         let time = format_time(now, lang);
         let program = version::label();
@@ -376,6 +383,7 @@ impl Sheet {
                 "No notarial act or expert opinion; hand it in with the file".to_owned(),
             ],
         ]);
+
         let tag = lang.pick("zh-CN", "en");
         let style = include_str!("sheet.css");
         let size = self.choose_type_size();
@@ -390,6 +398,7 @@ impl Sheet {
         let mark = sign(status);
         let figures = self.write_figures();
         let commands = commands.concat();
+
         format!(
             "<!doctype html>\n<html lang=\"{tag}\"><meta charset=\"utf-8\"><title>{title}</title>\n\
              <style>{style}body {{ font-size: {size}pt; }}</style>\n\
@@ -404,7 +413,7 @@ impl Sheet {
         )
     }
 
-    /// Writes the page. It overwrites nothing.
+    /// Saves the HTML report. Fails if the file already exists.
     pub(super) fn save(&self, path: &Path) -> Result<(), Unusable> {
         let now =
             i64::try_from(seconds_since_1970(self.lang)?).unwrap_or_default().saturating_mul(1000);

@@ -12,18 +12,23 @@ pub(super) struct Counted<'r> {
     pub(super) answers: Vec<(&'r str, u64)>,
 }
 
-/// The totals by question. `None` if there are none, or numbers that do not fit the questions:
-/// nobody could say whose they are.
+/// Groups the totals by question. Returns `None` if there are no totals or their shape does not
+/// match the questions.
 pub(super) fn counted(report: &Report) -> Option<Vec<Counted<'_>>> {
     let (parameters, _) = report.election.as_ref()?;
     let (Totals::Published(rows) | Totals::Opened(rows)) = report.totals.as_ref()?;
     if rows.len() != parameters.questions.len() {
         return None;
     }
-    parameters.questions.iter().zip(rows).map(|(question, row)| one(question, row)).collect()
+    parameters
+        .questions
+        .iter()
+        .zip(rows)
+        .map(|(question, row)| count_question(question, row))
+        .collect()
 }
 
-fn one<'r>(question: &'r Question, row: &[u64]) -> Option<Counted<'r>> {
+fn count_question<'r>(question: &'r Question, row: &[u64]) -> Option<Counted<'r>> {
     if row.len() != question.ciphertexts() {
         return None;
     }

@@ -1,4 +1,4 @@
-//! Questions to the voter at the terminal.
+//! Prompts the voter on the terminal.
 
 use std::io::{self, BufRead as _};
 
@@ -23,7 +23,7 @@ pub(super) fn line(lang: Language) -> Result<Zeroizing<String>, Unusable> {
     }
 }
 
-/// Every question, until the answer can be sealed.
+/// Asks each question until the voter gives a valid answer.
 pub(super) fn choices(questions: &[Question], lang: Language) -> Result<Vec<Selection>, Unusable> {
     questions.iter().map(|question| choice(question, lang)).collect()
 }
@@ -33,6 +33,7 @@ fn choice(question: &Question, lang: Language) -> Result<Selection, Unusable> {
     for (number, answer) in (1_usize..).zip(&question.answers) {
         complain(&format!("  {number}. {}", printable(answer, 200)));
     }
+
     let blank = if question.allows_blank() {
         lang.pick("，空白票请输入 0", ", or 0 for a blank vote")
     } else {
@@ -45,6 +46,7 @@ fn choice(question: &Question, lang: Language) -> Result<Selection, Unusable> {
         Language::Chinese => format!("请输入 {what} 个编号，用空格隔开{blank}："),
         Language::English => format!("type {what} of the numbers with spaces between{blank}:"),
     });
+
     loop {
         let typed = line(lang)?;
         if let Some(selection) = selection(question, &typed) {
@@ -59,13 +61,14 @@ fn choice(question: &Question, lang: Language) -> Result<Selection, Unusable> {
     }
 }
 
-/// What somebody typed, if it is an answer.
+/// Parses the option numbers that the voter typed. Returns `None` for an invalid selection.
 fn selection(question: &Question, typed: &str) -> Option<Selection> {
     let numbers: Vec<usize> =
         typed.split_whitespace().map(str::parse).collect::<Result<_, _>>().ok()?;
     if numbers == [0] {
         return question.allows_blank().then_some(Selection::Blank);
     }
+
     let mut marks = vec![false; question.answers.len()];
     for number in &numbers {
         let mark = marks.get_mut(number.checked_sub(1)?)?;
@@ -73,6 +76,7 @@ fn selection(question: &Question, typed: &str) -> Option<Selection> {
             return None;
         }
     }
+
     let count = u32::try_from(numbers.len()).ok()?;
     (question.min..=question.max).contains(&count).then_some(Selection::Answers(marks))
 }
@@ -82,7 +86,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_typed_is_an_answer_or_asked_again() {
+    fn accepts_only_selections_that_the_question_allows() {
         let answers = ["甲", "乙", "丙"].map(str::to_owned).to_vec();
         let question =
             Question { answers, blank: Some(true), min: 1, max: 2, question: "选举".into() };

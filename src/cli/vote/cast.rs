@@ -1,5 +1,5 @@
-//! Casts a ballot and gets its receipt over a line that may break. The same ballot counts once,
-//! however often it is sent.
+//! Casts a ballot and fetches its receipt over an unreliable connection. Retrying is safe, because
+//! the same ballot is only counted once.
 
 use std::path::Path;
 use std::time::Duration;
@@ -18,11 +18,11 @@ use crate::cli::files::NewFile;
 use crate::cli::receipt::proof;
 use crate::cli::terminal::complain;
 
-/// Seconds between two attempts.
-const PAUSES: [u64; 7] = [1, 2, 4, 8, 15, 30, 30];
+/// The delays between attempts, in seconds.
+const RETRY_DELAYS: [u64; 7] = [1, 2, 4, 8, 15, 30, 30];
 
-/// Whether the same request may succeed later: nobody answered, or the service was not able to.
-fn is_passing(refused: &Refused) -> bool {
+/// Whether a retry may succeed, because the service was unreachable or temporarily unavailable.
+fn is_transient(refused: &Refused) -> bool {
     matches!(
         refused.code.as_str(),
         "" | "busy" | "cast_in_flight" | "too_many_requests" | "internal"
@@ -47,19 +47,21 @@ pub(super) fn cast(
     tracker: &str,
     lang: Language,
 ) -> Result<Value, Failure> {
-    let mut pauses = PAUSES.into_iter();
+    let mut pauses = RETRY_DELAYS.into_iter();
     loop {
         let refused = match client.post("ballots", body, Some(token)) {
             Ok(receipt) => return Ok(receipt),
             Err(refused) => refused,
         };
-        // The ballot may be in the log all the same: the answer was lost on its way.
+
+        // The ballot may be in the log anyway, if only the response was lost.
         if let Ok(Some(receipt)) = find_receipt(client, tracker) {
             return Ok(receipt);
         }
-        if !is_passing(&refused) {
+        if !is_transient(&refused) {
             return Err(refused.into());
         }
+
         complain(&refused.text);
         let Some(pause) = pauses.next() else {
             let what = lang.pick(
@@ -73,19 +75,21 @@ pub(super) fn cast(
     }
 }
 
-/// Stores the receipt before anything else can fail, then checks it. Returns whether the log was
-/// looked into.
-pub(super) fn keep(
+/// Saves the receipt before anything else can fail, then verifies it. Returns whether it could also
+/// be checked against the public log.
+pub(super) fn save_and_verify_receipt(
     client: &Client,
     poll: &Poll,
-    (text, tracker): (&str, &str),
+    text: &str,
+    tracker: &str,
     path: Option<&Path>,
     lang: Language,
 ) -> Result<bool, Unusable> {
     if let Some(path) = path {
         NewFile::holding(path, text.as_bytes(), lang)?.finish()?;
     }
-    let wrong = |what: &dyn std::fmt::Display| {
+
+    let invalid_receipt = |what: &dyn std::fmt::Display| {
         Unusable(format!(
             "{}: {what}",
             lang.pick(
@@ -94,32 +98,38 @@ pub(super) fn keep(
             )
         ))
     };
-    let note = Note::parse(text.as_bytes()).map_err(|fault| wrong(&fault))?;
-    let key = poll.opening.receipt_key().map_err(|fault| wrong(&fault))?;
-    let promise = Receipt::open(&note, &key, poll.election.phi()).map_err(|fault| wrong(&fault))?;
+    let note = Note::parse(text.as_bytes()).map_err(|fault| invalid_receipt(&fault))?;
+    let key = poll.opening.receipt_key().map_err(|fault| invalid_receipt(&fault))?;
+    let receipt =
+        Receipt::open(&note, &key, poll.election.phi()).map_err(|fault| invalid_receipt(&fault))?;
     if !note.text().lines().any(|line| line == tracker) {
-        return Err(wrong(&lang.pick("是另一张选票的", "of another ballot")));
+        return Err(invalid_receipt(&lang.pick("是另一张选票的", "of another ballot")));
     }
-    // Without a connection the promise stands all the same, and can be looked up later.
-    let Some(head) = patiently(|| client.get("log/checkpoint")) else { return Ok(false) };
-    let head = Note::parse(head.as_bytes()).map_err(|fault| wrong(&fault))?;
-    let log = poll.opening.log_key().map_err(|fault| wrong(&fault))?;
-    let (checkpoint, _) = Checkpoint::open(&head, &log, &[]).map_err(|fault| wrong(&fault))?;
-    let Some(hashes) = patiently(|| proof(client, promise.leaf.index, checkpoint.size)) else {
+
+    // The receipt is valid even if the log is unreachable, and can be checked against it later.
+    let Some(head) = with_retries(|| client.get("log/checkpoint")) else { return Ok(false) };
+    let head = Note::parse(head.as_bytes()).map_err(|fault| invalid_receipt(&fault))?;
+    let log = poll.opening.log_key().map_err(|fault| invalid_receipt(&fault))?;
+    let (checkpoint, _) =
+        Checkpoint::open(&head, &log, &[]).map_err(|fault| invalid_receipt(&fault))?;
+
+    let Some(hashes) = with_retries(|| proof(client, receipt.leaf.index, checkpoint.size)) else {
         return Ok(false);
     };
-    // A service that gives no hashes gives none that prove anything.
-    promise.verify_in(&checkpoint, &hashes.unwrap_or_default()).map_err(|fault| wrong(&fault))?;
+    // A malformed response is treated as an empty proof.
+    receipt
+        .verify_in(&checkpoint, &hashes.unwrap_or_default())
+        .map_err(|fault| invalid_receipt(&fault))?;
     Ok(true)
 }
 
-/// Asks up to three times. `None` if there was no answer.
-fn patiently<T>(ask: impl Fn() -> Result<T, Refused>) -> Option<T> {
-    let mut pauses = PAUSES.into_iter().take(2);
+/// Tries a request up to three times. Returns `None` if it never succeeds.
+fn with_retries<T>(ask: impl Fn() -> Result<T, Refused>) -> Option<T> {
+    let mut pauses = RETRY_DELAYS.into_iter().take(2);
     loop {
         match ask() {
             Ok(answer) => return Some(answer),
-            Err(refused) if !is_passing(&refused) => return None,
+            Err(refused) if !is_transient(&refused) => return None,
             Err(_) => std::thread::sleep(Duration::from_secs(pauses.next()?)),
         }
     }

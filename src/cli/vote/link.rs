@@ -3,27 +3,29 @@
 use yepiao_election::credential::PrivateCredential;
 use zeroize::Zeroizing;
 
-/// A link, taken apart.
+/// The parts of a ballot link.
 pub(in crate::cli) struct Link {
     /// `https://host[:port]`.
     pub(in crate::cli) origin: String,
     /// The poll's id.
     pub(in crate::cli) poll: String,
-    /// Whoever has it can vote.
+    /// The secret credential that authorises a vote.
     pub(in crate::cli) credential: PrivateCredential,
-    /// Of the slip.
+    /// The slip's serial number.
     pub(in crate::cli) serial: Zeroizing<String>,
 }
 
 impl Link {
-    /// Reads it.
+    /// Returns `None` if the text is not a ballot link.
     pub(in crate::cli) fn parse(text: &str) -> Option<Self> {
         let (address, secret) = text.trim().split_once('#')?;
         let (credential, serial) = secret.split_once('.')?;
         let (origin, poll) = address.split_once("/v/")?;
+
         let scheme = origin.starts_with("https://") || origin.starts_with("http://");
         let id = poll.len() == 22 && poll.bytes().all(|byte| byte.is_ascii_alphanumeric());
         (scheme && id).then_some(())?;
+
         let credential = PrivateCredential::parse(credential).ok()?;
         Some(Self {
             origin: origin.to_owned(),
@@ -39,7 +41,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_slips_link_is_taken_apart_and_nothing_else() {
+    fn parses_ballot_link_and_rejects_malformed_links() {
         let link =
             "https://vote.example.cn/v/oX3JHbEwRLoXJh1oX3JHbE#My9nJ-ruuhJC-Dt8gP-ZhGg1C.K7P492XD";
         let read = Link::parse(link).unwrap();

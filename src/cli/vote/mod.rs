@@ -148,12 +148,14 @@ fn vote(matches: &ArgMatches, lang: Language) -> Result<Outcome, Failure> {
         );
         Unusable(what.to_owned())
     })?;
+
     let server = matches.get_one::<String>("server").map_or(link.origin.as_str(), String::as_str);
     let client = Client::new(
         format!("{}/api/v1/public/polls/{}", server.trim_end_matches('/'), link.poll),
         lang,
     );
     let poll = Poll::fetch(&client, &link, lang)?;
+
     let secret = link.credential.secret(&link.poll);
     let point = Point::generator_times(&secret);
     let slip = Slip {
@@ -169,17 +171,19 @@ fn vote(matches: &ArgMatches, lang: Language) -> Result<Outcome, Failure> {
         );
         return Err(Failure::new(what));
     }
+
     let path = matches.get_one::<PathBuf>("receipt").map(PathBuf::as_path);
     if let Some(path) = path {
-        // Better now than when the ballot is cast and its receipt has no place.
+        // Fail now if the receipt cannot be saved, before the ballot is cast.
         drop(NewFile::create(path, lang)?);
     }
+
     let mut rng = random(lang)?;
     let session = session::begin(&client, &poll.election, &slip, &mut rng)?;
     let lost = matches.get_flag("lost-receipt");
     match &session.tracker {
         Some(tracker) if lost || session.is_hindered => {
-            return fetch_lost(&client, &poll, tracker, path, lang);
+            return fetch_lost_receipt(&client, &poll, tracker, path, lang);
         }
         None if lost => {
             return Err(Failure::new(
@@ -188,9 +192,10 @@ fn vote(matches: &ArgMatches, lang: Language) -> Result<Outcome, Failure> {
         }
         _ => {}
     }
+
     let questions = &poll.election.parameters().questions;
     let polls = Client::new(format!("{}/api/v1/public/polls", server.trim_end_matches('/')), lang);
-    tell_struck(&polls.get(&link.poll)?, lang);
+    warn_about_struck_candidates(&polls.get(&link.poll)?, lang);
     let selections: Vec<Selection> = match matches.get_one::<PathBuf>("choices") {
         None => ask::choices(questions, lang)?,
         Some(path) => read_choices(&files::read_text(path, lang)?, questions).ok_or_else(|| {
@@ -201,9 +206,10 @@ fn vote(matches: &ArgMatches, lang: Language) -> Result<Outcome, Failure> {
             Unusable(format!("{}: {what}", super::terminal::shown(path)))
         })?,
     };
+
     let chosen = ["witness", "official"].into_iter().find(|level| matches.get_flag(level));
     let token =
-        session::recognise(&client, &poll.election, &slip, &session, chosen, &mut rng, lang)?;
+        session::verify_identity(&client, &poll.election, &slip, &session, chosen, &mut rng, lang)?;
 
     let ballot = make_ballot(&poll.election, &secret, &selections, &mut rng, lang)?;
     let hints = (!matches.get_flag("compact"))
@@ -212,9 +218,10 @@ fn vote(matches: &ArgMatches, lang: Language) -> Result<Outcome, Failure> {
     let hints = hints.map_err(|fault| Unusable(fault.say(lang)))?.map(|hints| hints.to_text());
     let body = json!({ "ballot": String::from_utf8_lossy(&ballot), "hints": hints });
     let tracker = tracker(&ballot);
+
     let answer = cast::cast(&client, &token, &body, &tracker, lang)?;
     let receipt = read_receipt(&answer);
-    let in_log = cast::keep(&client, &poll, (&receipt, &tracker), path, lang)?;
+    let in_log = cast::save_and_verify_receipt(&client, &poll, &receipt, &tracker, path, lang)?;
     Ok(Outcome { status: Status::Cast, tracker, receipt, in_log })
 }
 
@@ -239,7 +246,7 @@ fn read_receipt(answer: &Value) -> String {
 }
 
 /// Fetches the receipt of the last ballot that was cast with the slip. Casts nothing.
-fn fetch_lost(
+fn fetch_lost_receipt(
     client: &Client,
     poll: &Poll,
     tracker: &str,
@@ -250,14 +257,15 @@ fn fetch_lost(
     let answer = answer.ok_or_else(|| {
         Unusable(lang.pick("公开记录里没有这张选票", "the log has no such ballot").into())
     })?;
+
     let receipt = read_receipt(&answer);
-    let in_log = cast::keep(client, poll, (&receipt, tracker), path, lang)?;
+    let in_log = cast::save_and_verify_receipt(client, poll, &receipt, tracker, path, lang)?;
     Ok(Outcome { status: Status::AlreadyCast, tracker: tracker.to_owned(), receipt, in_log })
 }
 
-/// Says which candidates cannot be elected any more, before anything is chosen. The ballot still
-/// has their names.
-fn tell_struck(poll: &str, lang: Language) {
+/// Warns about candidates who can no longer be elected, because their names are still on the
+/// ballot.
+fn warn_about_struck_candidates(poll: &str, lang: Language) {
     let shown: Value = serde_json::from_str(poll).unwrap_or_default();
     let struck = shown.get("struck").and_then(Value::as_array).into_iter().flatten();
     for name in struck.filter_map(|one| one.get("name")?.as_str()) {
@@ -267,7 +275,7 @@ fn tell_struck(poll: &str, lang: Language) {
     }
 }
 
-/// What is voted on, held against its own opening.
+/// The poll's public parameters, verified against its opening.
 struct Poll {
     election: Election,
     opening: Opening,
@@ -276,7 +284,7 @@ struct Poll {
 
 impl Poll {
     fn fetch(client: &Client, link: &Link, lang: Language) -> Result<Self, Failure> {
-        let differs = || {
+        let inconsistent = || {
             Unusable(
                 lang.pick(
                     "服务给出的表决资料前后不符",
@@ -288,19 +296,21 @@ impl Poll {
         let opening = client.get("opening/opening.json")?;
         let election = client.get("opening/election.json")?;
         let people = client.get("opening/people.json")?;
-        let fits = Digest::of(people.as_bytes());
-        let opening = Opening::parse(opening.as_bytes()).map_err(|_| differs())?;
-        let election = Election::parse(election.as_bytes()).map_err(|_| differs())?;
+        let people_digest = Digest::of(people.as_bytes());
+
+        let opening = Opening::parse(opening.as_bytes()).map_err(|_| inconsistent())?;
+        let election = Election::parse(election.as_bytes()).map_err(|_| inconsistent())?;
         let (people, faults) = CredentialList::parse(people.as_bytes());
+
         let parameters = election.parameters();
         let bound = opening.authority().ok() == parameters.credential_authority;
-        let right = parameters.uuid == link.poll
+        let is_same_poll = parameters.uuid == link.poll
             && opening.uuid == link.poll
-            && opening.credentials.people == fits;
-        if bound && right && faults.is_empty() {
+            && opening.credentials.people == people_digest;
+        if bound && is_same_poll && faults.is_empty() {
             Ok(Self { election, opening, people })
         } else {
-            Err(differs().into())
+            Err(inconsistent().into())
         }
     }
 }

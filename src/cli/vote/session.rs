@@ -16,20 +16,20 @@ use crate::cli::Unusable;
 use crate::cli::client::{Client, Refused};
 use crate::cli::terminal::complain;
 
-/// Between two looks whether somebody has confirmed.
-const PAUSE: Duration = Duration::from_secs(3);
-/// How often.
-const LOOKS: u32 = 600;
+/// How long to wait before checking again whether the voter's identity has been confirmed.
+const CHECK_INTERVAL: Duration = Duration::from_secs(3);
+/// How many times to check before giving up.
+const MAX_CHECKS: u32 = 600;
 
-/// What a slip gives.
+/// The values read or derived from a voting slip.
 pub(in crate::cli) struct Slip<'s> {
-    /// Where its link leads.
+    /// The origin of the slip's link.
     pub(in crate::cli) origin: &'s str,
-    /// As printed.
+    /// The serial number, as printed.
     pub(in crate::cli) serial: &'s str,
-    /// x.
+    /// The credential's secret key, x in the protocol.
     pub(in crate::cli) secret: &'s Scalar,
-    /// X.
+    /// The public credential, X in the protocol.
     pub(in crate::cli) credential: Encoding,
 }
 
@@ -39,9 +39,9 @@ pub(in crate::cli) struct Session {
     /// The digits that the voter tells a witness.
     pub(in crate::cli) pairing: String,
     levels: Vec<String>,
-    /// 查票码 of the last ballot that was cast with the slip.
+    /// The tracker of the last ballot that was cast with the slip.
     pub(in crate::cli) tracker: Option<String>,
-    /// Whether no ballot would be taken now.
+    /// Whether the service would reject a ballot right now.
     pub(in crate::cli) is_hindered: bool,
 }
 
@@ -49,7 +49,7 @@ fn text(value: &Value, name: &str) -> String {
     value.get(name).and_then(Value::as_str).unwrap_or_default().to_owned()
 }
 
-/// A nonce, and the proof for it.
+/// Fetches a nonce and returns it with a proof of possession of the credential.
 fn proof(
     client: &Client,
     election: &Election,
@@ -83,20 +83,21 @@ pub(in crate::cli) fn begin(
         "nonce": nonce,
         "proof": proof
     });
-    let begun = client.post("cast-sessions", &body, None)?;
-    let levels = begun.get("levels").and_then(Value::as_array).cloned().unwrap_or_default();
+    let response = client.post("cast-sessions", &body, None)?;
+
+    let levels = response.get("levels").and_then(Value::as_array).cloned().unwrap_or_default();
     Ok(Session {
-        secret: Zeroizing::new(text(&begun, "session")),
-        pairing: text(&begun, "pairing"),
+        secret: Zeroizing::new(text(&response, "session")),
+        pairing: text(&response, "pairing"),
         levels: levels.iter().filter_map(|level| level.as_str().map(str::to_owned)).collect(),
-        tracker: begun.get("tracker").and_then(Value::as_str).map(str::to_owned),
-        is_hindered: begun.get("hindrance").is_some(),
+        tracker: response.get("tracker").and_then(Value::as_str).map(str::to_owned),
+        is_hindered: response.get("hindrance").is_some(),
     })
 }
 
-/// Answers the second factor, in the way that was chosen or in the first that the poll takes; the
-/// token for casting.
-pub(super) fn recognise(
+/// Completes the second factor, using the chosen ID method or the first one that the poll accepts.
+/// Returns the token for casting.
+pub(super) fn verify_identity(
     client: &Client,
     election: &Election,
     slip: &Slip<'_>,
@@ -105,9 +106,10 @@ pub(super) fn recognise(
     rng: &mut ChaCha20Rng,
     lang: Language,
 ) -> Result<Zeroizing<String>, Failure> {
-    let takes = |level: &str| session.levels.iter().any(|known| known == level);
-    let only = session.levels.as_slice() == ["official"];
-    if chosen == Some("official") || (chosen.is_none() && only) {
+    let accepts = |level: &str| session.levels.iter().any(|known| known == level);
+    let is_official_only = session.levels.as_slice() == ["official"];
+
+    if chosen == Some("official") || (chosen.is_none() && is_official_only) {
         let sent = client.post(
             "cast-sessions/official",
             &json!({ "session": session.secret.as_str() }),
@@ -118,9 +120,10 @@ pub(super) fn recognise(
             "open this in a browser; it goes on here afterwards",
         );
         complain(&format!("{what}: {}", text(&sent, "address")));
-        return wait_for_others(client, election, slip, session, rng, lang);
+        return wait_for_confirmation(client, election, slip, session, rng, lang);
     }
-    if takes("sms") && chosen.is_none() {
+
+    if accepts("sms") && chosen.is_none() {
         match client.post(
             "cast-sessions/code",
             &json!({ "session": session.secret.as_str() }),
@@ -144,34 +147,38 @@ pub(super) fn recognise(
                         )
                     }
                 });
+
                 let typed = ask::line(lang)?;
                 let body = json!({ "session": session.secret.as_str(), "level": "sms", "challenge": text(&sent, "challenge"),
                     "typed": typed.as_str() });
                 let token = client.post("cast-sessions/confirm", &body, None)?;
                 return Ok(Zeroizing::new(text(&token, "access_token")));
             }
-            // Somebody of the staff helps then.
-            Err(refused) if refused.code == "voter_has_no_phone" && takes("witness") => {
+            // Fall back to confirmation by a staff member.
+            Err(refused) if refused.code == "voter_has_no_phone" && accepts("witness") => {
                 complain(&refused.text);
             }
             Err(refused) => return Err(refused.into()),
         }
     }
-    if takes("witness") {
+
+    if accepts("witness") {
         let what = lang.pick(
             "请工作人员看证件，并告诉他这四位数字",
             "show a member of the staff your document and these digits",
         );
         complain(&format!("{what}: {}", session.pairing));
-        return wait_for_others(client, election, slip, session, rng, lang);
+        return wait_for_confirmation(client, election, slip, session, rng, lang);
     }
-    if !takes("digits") {
+
+    if !accepts("digits") {
         let what = lang.pick(
             "这里不能确认您的身份，请用纸质选票投票",
             "nothing here can confirm you; vote on paper",
         );
         return Err(Failure::new(what));
     }
+
     let body = json!({
         "session": session.secret.as_str(),
         "level": "digits",
@@ -205,8 +212,8 @@ pub(in crate::cli) fn fetch_token(
     Ok(Zeroizing::new(text(&token, "access_token")))
 }
 
-/// Until a witness or a real-name service has confirmed.
-fn wait_for_others(
+/// Waits until a witness or a real-name service has confirmed the voter's identity.
+fn wait_for_confirmation(
     client: &Client,
     election: &Election,
     slip: &Slip<'_>,
@@ -214,10 +221,10 @@ fn wait_for_others(
     rng: &mut ChaCha20Rng,
     lang: Language,
 ) -> Result<Zeroizing<String>, Failure> {
-    for _ in 0..LOOKS {
+    for _ in 0..MAX_CHECKS {
         match fetch_token(client, election, slip, session, rng) {
             Ok(token) => return Ok(token),
-            Err(refused) if refused.code == "not_recognised" => std::thread::sleep(PAUSE),
+            Err(refused) if refused.code == "not_recognised" => std::thread::sleep(CHECK_INTERVAL),
             Err(refused) => return Err(refused.into()),
         }
     }

@@ -145,7 +145,7 @@ fn an_offer_wins_with_its_majority_or_there_is_a_run_off() {
 }
 
 #[test]
-fn a_run_off_has_no_run_off() {
+fn undecided_run_off_does_not_trigger_another() {
     let agenda: fn(&mut Agenda) = |agenda| {
         roof(agenda);
         agenda.items = vec![agenda.items.remove(1)];
@@ -169,7 +169,7 @@ fn a_trustee_checks_the_record_before_the_count() {
 }
 
 #[test]
-fn a_unit_outside_the_extent() {
+fn rejects_unit_outside_the_announced_scope() {
     let bundle =
         tell(Setup { roll: |roll| roll.voters[3].units[0].address.stair = "2".into(), ..setup() });
     assert_eq!(bundle.refused(), ["roll"]);
@@ -181,7 +181,7 @@ fn a_unit_outside_the_extent() {
 }
 
 #[test]
-fn a_changed_annex_digest() {
+fn rejects_changed_attachment_digest() {
     let bundle = change_package(|package| {
         package["items"][0]["offers"][1]["annexes"][0]["sha256"] = json!(Digest::of(b"other"));
     });
@@ -194,7 +194,7 @@ fn a_changed_annex_digest() {
 }
 
 #[test]
-fn offers_in_another_order() {
+fn rejects_reordered_offers() {
     let bundle =
         change_package(|package| package["items"][0]["offers"].as_array_mut().unwrap().swap(0, 1));
     assert_eq!(bundle.refused(), ["package", "outcome", "certificate"]);
@@ -222,7 +222,7 @@ fn a_wrong_winner() {
 }
 
 #[test]
-fn a_certificate_without_the_extent() {
+fn rejects_certificate_that_omits_the_scope() {
     let mut bundle = tell(setup());
     bundle.certificate.as_mut().unwrap().extent.clear();
     bundle.certify();
@@ -241,9 +241,10 @@ fn a_new_field_under_version_1() {
 }
 
 #[test]
-fn a_later_version_gets_the_advice_to_update() {
+fn suggests_updating_when_the_package_version_is_newer() {
     let bundle = change_package(|package| {
-        (package["version"], package["novelty"]) = (json!(3), json!(true));
+        package["version"] = json!(3);
+        package["novelty"] = json!(true);
     });
     check_report(
         &bundle,

@@ -40,7 +40,7 @@ pub(crate) fn one_line(text: &str) -> String {
 }
 
 #[test]
-fn a_record_is_told_in_both_languages() {
+fn prints_the_record_report_in_both_languages() {
     let world = World::new();
     let desk = Desk::with(&[("record.zip", &Story::honest(&world).tell().zip())]);
     for (lang, words) in [
@@ -120,7 +120,7 @@ fn a_forged_record_names_the_culprit() {
 }
 
 #[test]
-fn a_damaged_download_is_called_that_and_nobody_is_blamed() {
+fn damaged_download_is_not_reported_as_tampering() {
     let world = World::new();
     let mut zip = Story::honest(&world).tell().zip();
     let middle = zip.len() / 2;
@@ -148,7 +148,7 @@ fn a_damaged_download_is_called_that_and_nobody_is_blamed() {
 }
 
 #[test]
-fn what_somebody_kept_is_held_against_the_record() {
+fn saved_files_are_checked_against_the_record() {
     let world = World::new();
     let honest = Story::honest(&world);
     let hashes = honest.history().leaf_hashes;
@@ -265,7 +265,7 @@ fn what_somebody_kept_is_held_against_the_record() {
 }
 
 #[test]
-fn each_of_several_receipts_is_checked_and_one_from_another_poll_is_not_called_false() {
+fn checks_every_receipt_and_does_not_report_another_polls_as_forged() {
     let world = World::new();
     let honest = Story::honest(&world);
     let receipt = |index: usize| {
@@ -303,7 +303,7 @@ fn each_of_several_receipts_is_checked_and_one_from_another_poll_is_not_called_f
 }
 
 #[test]
-fn what_became_of_ballots_is_told() {
+fn report_explains_whether_ballots_were_counted() {
     let world = World::new();
     let honest = Story::honest(&world);
     let receipt = |index: usize| {
@@ -348,7 +348,7 @@ fn what_became_of_ballots_is_told() {
 }
 
 #[test]
-fn exit_codes_of_damaged_files() {
+fn damaged_files_produce_the_documented_exit_codes() {
     let world = World::new();
     let whole = Story::honest(&world).tell().zip();
     let told = Story::honest(&world).tell().files;

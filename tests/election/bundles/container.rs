@@ -50,7 +50,7 @@ fn entry(name: &str, fault: EntryFault) -> ContainerFault {
 }
 
 #[test]
-fn any_program_may_pack_a_record_again() {
+fn accepts_record_repacked_by_another_zip_tool() {
     let files = honest();
     assert_eq!(refused(&audit_zip(&zip(&entries(&files)))), Vec::<String>::new());
     // Stored, in another order, at another time, with modes and the mark of UTF-8 names.
@@ -58,14 +58,16 @@ fn any_program_may_pack_a_record_again() {
         files.iter().map(|(name, bytes)| Entry::stored(name, bytes)).collect();
     stored.reverse();
     for entry in &mut stored {
-        (entry.stamp, entry.flags, entry.attributes, entry.needed) =
-            (0x1234_5678, 0x0800, 0o100_600 << 16, 10);
+        entry.stamp = 0x1234_5678;
+        entry.flags = 0x0800;
+        entry.attributes = 0o100_600 << 16;
+        entry.needed = 10;
     }
     assert_eq!(refused(&audit_zip(&zip(&stored))), Vec::<String>::new());
 }
 
 #[test]
-fn what_is_no_record_is_not_judged() {
+fn file_that_is_not_a_record_fails_to_open() {
     let files = honest();
     let whole = zip(&entries(&files));
     for cut in [0, 1, 22, whole.len() / 2, whole.len() - 1] {
@@ -82,7 +84,7 @@ fn what_is_no_record_is_not_judged() {
 }
 
 #[test]
-fn a_name_that_stands_twice() {
+fn rejects_duplicate_entry_names() {
     let files = honest();
     let twice = faults(&files, |entries| entries.push(Entry::stored(files::RULES, b"other rules")));
     assert_eq!(twice, [entry(files::RULES, EntryFault::Twice)]);
@@ -140,7 +142,7 @@ fn a_path_trick() {
 }
 
 #[test]
-fn a_bomb() {
+fn rejects_zip_bomb() {
     let files = honest();
     let zeros = vec![0; 200 << 10];
     let bomb = faults(&files, |entries| {
@@ -161,15 +163,17 @@ fn a_bomb() {
     // Everything together.
     let all = faults(&files, |entries| {
         for name in [files::CAST, files::PEOPLE, files::AREA, files::LOG] {
-            (at(entries, name).size, at(entries, name).packed) = (u32::MAX, Vec::new());
+            at(entries, name).size = u32::MAX;
+            at(entries, name).packed = Vec::new();
         }
     });
     assert!(all.iter().any(|fault| matches!(fault, ContainerFault::Total { .. })), "{all:?}");
     // A header that says less than there is: no byte more than it says is unpacked.
     let mut lying = entries(&files);
     let readme = at(&mut lying, files::README_EN);
-    (readme.packed, readme.size, readme.crc) =
-        (deflate(&vec![b'x'; 1 << 20]), 1000, crc(&[b'x'; 1000]));
+    readme.packed = deflate(&vec![b'x'; 1 << 20]);
+    readme.size = 1000;
+    readme.crc = crc(&[b'x'; 1000]);
     let lying = zip(&lying);
     assert_eq!(refused(&audit_zip(&lying)), ["container", "manifest"]);
     let read = Record::open(Cursor::new(lying)).unwrap().file(files::README_EN).unwrap().unwrap();
@@ -177,7 +181,7 @@ fn a_bomb() {
 }
 
 #[test]
-fn too_many_entries() {
+fn rejects_zip_with_too_many_entries() {
     let files = honest();
     let many = faults(&files, |entries| {
         let missing = MAX_ENTRIES + 1 - entries.len();
@@ -188,7 +192,7 @@ fn too_many_entries() {
 }
 
 #[test]
-fn bytes_that_belong_to_no_file() {
+fn rejects_hidden_bytes_outside_entries() {
     let files = honest();
     let hidden = b"hidden".to_vec();
     assert!(matches!(
@@ -222,7 +226,7 @@ fn bytes_that_belong_to_no_file() {
 }
 
 #[test]
-fn headers_that_contradict_each_other() {
+fn rejects_local_header_that_contradicts_the_directory() {
     let files = honest();
     let local =
         |change: fn(&mut Entry)| faults(&files, |entries| change(at(entries, files::OPENING)));
@@ -235,7 +239,7 @@ fn headers_that_contradict_each_other() {
 }
 
 #[test]
-fn numbers_of_the_format_that_a_record_does_not_use() {
+fn rejects_unsupported_zip_header_values() {
     let files = honest();
     let header =
         |change: &dyn Fn(&mut Entry)| faults(&files, |entries| change(at(entries, files::OPENING)));
@@ -258,7 +262,8 @@ fn numbers_of_the_format_that_a_record_does_not_use() {
         );
     }
     let extra = header(&|entry| {
-        (entry.central_extra, entry.local_extra) = (vec![1, 0, 0, 0], vec![1, 0, 0, 0]);
+        entry.central_extra = vec![1, 0, 0, 0];
+        entry.local_extra = vec![1, 0, 0, 0];
     });
     assert!(
         extra.contains(&entry(files::OPENING, EntryFault::Header(HeaderField::Extra))),
@@ -270,7 +275,7 @@ fn numbers_of_the_format_that_a_record_does_not_use() {
 }
 
 #[test]
-fn bytes_that_are_not_what_the_header_says() {
+fn rejects_content_that_does_not_match_its_header() {
     let files = honest();
     let changes: [(&str, Change); 4] = [
         ("crc", |entry| entry.crc ^= 1),
@@ -290,7 +295,7 @@ fn bytes_that_are_not_what_the_header_says() {
 }
 
 #[test]
-fn files_missing() {
+fn rejects_record_without_a_required_file() {
     let files = honest();
     for name in files::ALWAYS {
         // The manifest does not name it either.
@@ -303,7 +308,7 @@ fn files_missing() {
 }
 
 #[test]
-fn a_manifest_that_is_not_true() {
+fn rejects_manifest_that_does_not_match_the_files() {
     let files = honest();
     let manifest = |change: &dyn Fn(&mut Manifest)| {
         let mut files = files.clone();
@@ -343,7 +348,7 @@ fn a_manifest_that_is_not_true() {
 }
 
 #[test]
-fn any_byte_changed_or_cut_never_panics_and_never_passes_for_something_else() {
+fn corrupted_zip_never_panics_or_verifies_with_different_content() {
     let files = honest();
     let whole = zip(&entries(&files));
     // Every header and the directory; of the data, a byte here and there.

@@ -17,7 +17,7 @@ use crate::bundles::world::{Decryptors, Setup, World, key, rng};
 use crate::weak_proof::{Prepared, ballot_with};
 
 #[test]
-fn a_pair_that_does_not_match() {
+fn rejects_mismatched_people_and_area_archives() {
     let world = World::new();
     let missing =
         Story { counted: [vec![0, 1, 2, 3, 4, 6], vec![0, 1, 2, 3, 4]], ..Story::honest(&world) };
@@ -30,7 +30,7 @@ fn a_pair_that_does_not_match() {
 }
 
 #[test]
-fn archives_of_two_polls() {
+fn rejects_archives_from_different_polls() {
     let world = World::new();
     let other = World::with(Setup { decryptors: Decryptors::One, ..Setup::default() });
     let area = Story::honest(&other).tell().files[files::AREA].clone();
@@ -39,7 +39,7 @@ fn archives_of_two_polls() {
 }
 
 #[test]
-fn a_strong_proof_missing_or_of_other_factors() {
+fn rejects_missing_or_mismatched_strong_proof() {
     let world = World::new();
     let bundle = || Story::honest(&world).tell();
     assert_eq!(bundle().without("strong/2.json").refused(), ["strong"]);
@@ -59,7 +59,7 @@ fn a_strong_proof_missing_or_of_other_factors() {
 }
 
 #[test]
-fn a_share_in_one_archive_only() {
+fn rejects_partial_decryption_present_in_only_one_archive() {
     let world = World::new();
     let bundle = Story::honest(&world).tell();
     // people.bel ends before the shares, area.bel goes on.
@@ -134,7 +134,7 @@ fn the_weak_proof_forgery() {
 }
 
 #[test]
-fn trustees_who_signed_something_else_or_not_at_all() {
+fn rejects_missing_or_mismatched_trustee_signatures() {
     let world = World::new();
     let bundle = || Story::honest(&world).tell();
     let honest = Closing::parse(&bundle().files[files::CLOSING]).unwrap();
@@ -197,7 +197,7 @@ fn a_wrong_outcome_signed_with_the_true_key() {
 }
 
 #[test]
-fn a_certificate_over_other_bytes() {
+fn rejects_certificate_for_different_files() {
     let world = World::new();
     let bundle = || Story::honest(&world).tell();
     // A README is nobody's evidence and may be exchanged; it is not certified.

@@ -10,7 +10,7 @@ use crate::bundles::story::{Story, Until, lined};
 use crate::bundles::world::{END, Setup, World};
 
 #[test]
-fn notes_on_envelopes_keep_the_rules_and_stand_in_the_log() {
+fn envelope_notes_must_follow_the_rules_and_be_logged() {
     let vectors: Value =
         serde_json::from_str(include_str!("../../vectors/envelopes-v1.json")).unwrap();
     assert_eq!(vectors["end"], END);

@@ -34,7 +34,7 @@ fn an_honest_record_is_valid_at_every_stage() {
 /// To look for numbers that nobody has published costs by the weights, which are anybody's: minutes
 /// for a record that says nothing by them.
 #[test]
-fn totals_that_are_not_published_are_not_looked_for() {
+fn audit_does_not_compute_unpublished_totals() {
     let world = World::new();
     let audited = Story::honest(&world).until(Until::Decrypting).tell().audit();
     assert!(audited.report.is_valid());
@@ -44,7 +44,7 @@ fn totals_that_are_not_published_are_not_looked_for() {
 }
 
 #[test]
-fn the_outcome_is_what_was_voted() {
+fn outcome_matches_the_votes_cast() {
     let world = World::new();
     let audited = Story::honest(&world).tell().audit();
     let outcome = audited.report.outcome.unwrap();
@@ -70,7 +70,7 @@ fn the_outcome_is_what_was_voted() {
 }
 
 #[test]
-fn the_same_poll_is_the_same_file() {
+fn same_poll_produces_an_identical_record() {
     let world = World::new();
     assert_eq!(Story::honest(&world).tell().zip(), Story::honest(&World::new()).tell().zip());
     assert!(
@@ -80,7 +80,7 @@ fn the_same_poll_is_the_same_file() {
 }
 
 #[test]
-fn one_trustee_alone_is_admitted_if_the_opening_says_so() {
+fn accepts_single_trustee_if_the_opening_allows_it() {
     let world = World::with(Setup { decryptors: Decryptors::One, ..Setup::default() });
     assert_eq!(Story::honest(&world).tell().refused(), Vec::<String>::new());
 }
@@ -205,7 +205,7 @@ fn a_later_record_continues_an_earlier_one() {
 /// The record that the fuzzer spoils. `YEPIAO_VECTORS=write cargo test --test election bundles::`
 /// writes it anew.
 #[test]
-fn the_kept_record_is_this_poll() {
+fn stored_record_matches_the_generated_one() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/vectors/record.zip");
     let told = Story::honest(&World::new()).tell().zip();
     if std::env::var("YEPIAO_VECTORS").as_deref() == Ok("write") {

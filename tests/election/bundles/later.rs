@@ -40,7 +40,7 @@ fn page(entries: &[Vec<u8>]) -> Vec<u8> {
 }
 
 #[test]
-fn a_head_that_is_newer_than_the_record_is_compared_with_what_came_since() {
+fn newer_checkpoint_is_checked_against_later_entries() {
     let world = World::new();
     let honest = Story::honest(&world);
     let whole = honest.leaves();
@@ -162,7 +162,7 @@ fn a_head_that_is_newer_than_the_record_is_compared_with_what_came_since() {
 }
 
 #[test]
-fn nothing_follows_that_may_not() {
+fn rejects_later_entries_that_cannot_follow_the_record() {
     let world = World::new();
     let honest = Story::honest(&world);
     let audited = honest.tell().audit();

@@ -24,7 +24,7 @@ fn insert(story: &mut Story<'_>, at: usize, entry: Entry) {
 }
 
 #[test]
-fn a_ballot_voided_after_the_close() {
+fn rejects_ballot_voided_after_closing() {
     let world = World::new();
     let mut story = Story::honest(&world);
     insert(
@@ -40,7 +40,7 @@ fn a_ballot_voided_after_the_close() {
 }
 
 #[test]
-fn a_ballot_logged_after_the_close() {
+fn rejects_ballot_logged_after_closing() {
     let world = World::new();
     let mut story = Story::honest(&world);
     let late = world.ballot(7, 1, 99);
@@ -68,7 +68,7 @@ fn a_ballot_left_out_of_both_archives() {
 }
 
 #[test]
-fn a_voided_ballot_counted_all_the_same() {
+fn rejects_tally_that_includes_a_voided_ballot() {
     let world = World::new();
     let story =
         Story { counted: [0, 1].map(|_| vec![0, 1, 2, 3, 4, 6, 5]), ..Story::honest(&world) };
@@ -76,7 +76,7 @@ fn a_voided_ballot_counted_all_the_same() {
 }
 
 #[test]
-fn a_ballot_that_was_never_logged() {
+fn rejects_ballot_that_was_never_logged() {
     let world = World::new();
     let mut story = Story::honest(&world);
     // It stands in both archives only.
@@ -89,7 +89,7 @@ fn a_ballot_that_was_never_logged() {
 }
 
 #[test]
-fn a_ballot_counted_for_a_paper_voter() {
+fn rejects_electronic_ballot_counted_for_a_paper_voter() {
     let world = World::new();
     let mut story = Story::honest(&world);
     story.cast.push(world.ballot(6, 1, 66));
@@ -106,7 +106,7 @@ fn a_ballot_counted_for_a_paper_voter() {
 }
 
 #[test]
-fn a_ballot_missing_among_those_cast() {
+fn rejects_cast_ballots_file_that_differs_from_the_log() {
     let world = World::new();
     let story = Story::honest(&world);
     for (gone, checks) in [(0, &["cast", "rebuilt"][..]), (5, &["cast"])] {
@@ -127,7 +127,7 @@ fn a_ballot_missing_among_those_cast() {
 }
 
 #[test]
-fn a_void_ballot_that_the_log_gives_to_somebody_else() {
+fn rejects_voided_ballot_logged_under_another_credential() {
     let world = World::new();
     let mut story = Story::honest(&world);
     // Entry 6 is voter 5's first ballot, void later; the log says it was voter 7's.
@@ -138,7 +138,7 @@ fn a_void_ballot_that_the_log_gives_to_somebody_else() {
 }
 
 #[test]
-fn somebody_who_is_not_entitled() {
+fn rejects_paper_vote_from_an_ineligible_voter() {
     let world = World::new();
     let mut story = Story::honest(&world);
     let stranger = yepiao::crypto::group::Point::generator().encode();
@@ -149,7 +149,7 @@ fn somebody_who_is_not_entitled() {
 }
 
 #[test]
-fn no_sheet_or_two() {
+fn rejects_log_without_exactly_one_tally_sheet() {
     let world = World::new();
     let mut story = Story::honest(&world);
     story.entries.retain(|(_, entry)| !matches!(entry, Entry::Sheet { .. }));
@@ -160,7 +160,7 @@ fn no_sheet_or_two() {
 }
 
 #[test]
-fn a_log_of_another_poll() {
+fn rejects_log_from_another_poll() {
     let world = World::new();
     let mut story = Story::honest(&world);
     let (_, Entry::Open { phi, .. }) = &mut story.entries[0] else { panic!() };
@@ -169,7 +169,7 @@ fn a_log_of_another_poll() {
 }
 
 #[test]
-fn a_head_that_is_not_this_logs() {
+fn rejects_checkpoint_from_another_log() {
     let world = World::new();
     let story = Story::honest(&world);
     let hashes = story.history().leaf_hashes;
@@ -234,7 +234,7 @@ fn a_forked_log_shows_only_beside_what_somebody_kept() {
 }
 
 #[test]
-fn a_log_with_one_leaf_fewer_than_an_older_head() {
+fn saved_checkpoint_reveals_a_truncated_log() {
     let world = World::new();
     let honest = Story::honest(&world);
     let mut shorter = Story::honest(&world);
@@ -251,7 +251,7 @@ fn a_log_with_one_leaf_fewer_than_an_older_head() {
 }
 
 #[test]
-fn an_annex_line_missing_or_moved() {
+fn rejects_missing_or_moved_annex_line() {
     let world = World::new();
     let with = |change: fn(&mut Vec<Line>)| {
         let mut story = Story::honest(&world);
@@ -285,7 +285,7 @@ fn an_annex_line_missing_or_moved() {
 }
 
 #[test]
-fn a_turnout_that_does_not_follow() {
+fn rejects_inflated_turnout() {
     let world = World::new();
     let bundle = Story::honest(&world).tell().with(files::TURNOUT, |bytes| {
         let mut turnout = yepiao::election::annex::turnout::Participation::parse(bytes).unwrap();
@@ -297,7 +297,7 @@ fn a_turnout_that_does_not_follow() {
 }
 
 #[test]
-fn a_sheet_above_its_weights() {
+fn rejects_tally_sheet_that_exceeds_the_paper_voters_weight() {
     let world = World::new();
     let told = |change: fn(&mut yepiao::election::paper::Sheet)| {
         let mut story = Story::honest(&world);
@@ -323,7 +323,7 @@ fn a_sheet_above_its_weights() {
 }
 
 #[test]
-fn a_sheet_that_was_not_logged_or_not_signed() {
+fn rejects_unlogged_or_wrongly_signed_tally_sheet() {
     let world = World::new();
     let mut sheet = Story::honest(&world).sheet;
     sheet.questions[0].options.swap(0, 1);
@@ -340,7 +340,7 @@ fn a_sheet_that_was_not_logged_or_not_signed() {
 /// A result that somebody dislikes cannot be cancelled, and the end cannot be put before what came
 /// after it.
 #[test]
-fn states_and_times_that_go_back() {
+fn rejects_out_of_order_states_and_timestamps() {
     let world = World::new();
     let mut story = Story { until: Until::Closed, ..Story::honest(&world) };
     let time = story.entries.last().unwrap().0;

@@ -40,7 +40,7 @@ fn make_record(world: &World, logged: &[String], listed: &[String]) -> Bundle {
 }
 
 #[test]
-fn only_voters_without_another_vote_are_uncounted_and_each_once() {
+fn lost_votes_count_each_voter_once_unless_they_voted_again() {
     let world = World::new();
     // Voter 0 has a ballot and 6 a paper; 7 has neither, and two receipts.
     let receipts = [(0, 10), (6, 11), (7, 12), (7, 99)].map(|(voter, index)| {
@@ -65,7 +65,7 @@ fn only_voters_without_another_vote_are_uncounted_and_each_once() {
 }
 
 #[test]
-fn a_receipt_must_be_signed_lost_logged_and_listed_once() {
+fn lost_ballot_receipts_must_be_genuine_logged_and_unique() {
     let world = World::new();
     let lost = [sign(&world, make_lost_leaf(&world, 7, 10), &world.receipt_signer())];
     let of_another_key = [sign(&world, make_lost_leaf(&world, 7, 10), &world.log_signer())];
@@ -83,7 +83,7 @@ fn a_receipt_must_be_signed_lost_logged_and_listed_once() {
 }
 
 #[test]
-fn a_loss_does_not_explain_a_receipt_that_is_as_new_as_the_ballots_after_it() {
+fn loss_does_not_explain_a_receipt_issued_after_voting_resumed() {
     let world = World::new();
     let mut record = Story::honest(&world).tell().audit();
     let index = record.ballots[0].index;

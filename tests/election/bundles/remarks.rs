@@ -87,7 +87,7 @@ fn choices_that_the_totals_show_are_told() {
 
 /// 指导规则 25: both totals are shown, and which of them counts.
 #[test]
-fn parking_is_told_both_ways() {
+fn reports_totals_with_and_without_parking() {
     let roll: fn(&mut yepiao::election::roll::MaskedRoll) =
         |roll| roll.totals.with_parking.area += 12_345;
     let world = World::with(Setup { roll, ..Setup::default() });

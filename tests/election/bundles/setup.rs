@@ -18,7 +18,7 @@ fn refused(setup: Setup) -> Vec<String> {
 }
 
 #[test]
-fn another_rule_set() {
+fn rejects_changed_rule_set() {
     let world = World::new();
     let other = Story::honest(&world)
         .tell()
@@ -34,7 +34,7 @@ fn another_rule_set() {
 }
 
 #[test]
-fn another_roll() {
+fn rejects_changed_roll() {
     let world = World::new();
     let bundle = || Story::honest(&world).tell();
     let renamed = bundle().with(files::ROLL, |roll| {
@@ -49,7 +49,7 @@ fn another_roll() {
 }
 
 #[test]
-fn a_roll_opened_that_does_not_add_up() {
+fn rejects_roll_with_inconsistent_totals() {
     // Opened honestly, so that only the sums can tell.
     let more = Setup { roll: |roll| roll.voters[0].area += 1, ..Setup::default() };
     assert_eq!(refused(more), ["roll"]);
@@ -76,7 +76,7 @@ fn a_roll_opened_that_does_not_add_up() {
 }
 
 #[test]
-fn another_announcement() {
+fn rejects_changed_announcement() {
     let world = World::new();
     let text = Story::honest(&world).tell().with(files::PACKAGE, |package| {
         *package = String::from_utf8(package.clone())
@@ -97,7 +97,7 @@ fn another_announcement() {
 }
 
 #[test]
-fn an_opening_that_the_election_does_not_name() {
+fn rejects_opening_that_is_invalid_or_not_bound_to_the_election() {
     let unnamed =
         Setup { election: |election| election.credential_authority = None, ..Setup::default() };
     assert_eq!(refused(unnamed), ["opening"]);
@@ -114,7 +114,7 @@ fn an_opening_that_the_election_does_not_name() {
 }
 
 #[test]
-fn another_opening() {
+fn rejects_changed_opening() {
     let world = World::new();
     let bundle = Story::honest(&world).tell().with(files::OPENING, |opening| {
         *opening = String::from_utf8(opening.clone())
@@ -126,18 +126,19 @@ fn another_opening() {
 }
 
 #[test]
-fn weights_other_than_the_openings() {
+fn rejects_weights_that_differ_from_the_opening() {
     let world = World::new();
     // One voter weighs double, another less, so that the sum is the same.
     let mut areas = AREAS;
-    (areas[0], areas[4]) = (areas[0] * 2, areas[4] - areas[0]);
+    areas[4] -= AREAS[0];
+    areas[0] *= 2;
     let story =
         Story { area_list: list(&world.voters, |voter| areas[voter]), ..Story::honest(&world) };
     assert_eq!(story.tell().refused(), ["roll", "opening"]);
 }
 
 #[test]
-fn two_voters_weights_exchanged() {
+fn rejects_swapped_voter_weights() {
     let world = World::new();
     let mut areas = AREAS;
     areas.swap(0, 4);
@@ -148,14 +149,14 @@ fn two_voters_weights_exchanged() {
 }
 
 #[test]
-fn a_threshold_that_two_groups_can_reach() {
+fn rejects_threshold_that_two_disjoint_groups_can_reach() {
     let setup = Setup { decryptors: Decryptors::OneOfThree, ..Setup::default() };
     assert_eq!(refused(setup), ["threshold", "closing"]);
 }
 
 /// The copy could sign in the other's name, and no strong proof could be made for it.
 #[test]
-fn a_trustee_with_the_key_of_another() {
+fn rejects_duplicate_trustee_key() {
     assert_eq!(
         refused(Setup { decryptors: Decryptors::Copied, ..Setup::default() }),
         ["threshold"]
@@ -164,7 +165,7 @@ fn a_trustee_with_the_key_of_another() {
 
 /// People are half of every majority: a voter without a home would be a vote out of nothing.
 #[test]
-fn voters_made_of_nothing() {
+fn rejects_voters_without_a_flat_of_their_own() {
     let empty = |roll: &mut yepiao::election::roll::MaskedRoll| roll.voters[0].units.clear();
     assert!(refused(Setup { roll: empty, ..Setup::default() }).contains(&"roll".to_owned()));
     // One flat for two voters: the areas add up all the same.
@@ -176,7 +177,8 @@ fn voters_made_of_nothing() {
     // A flat that the rules count, and the roll does not.
     let left_out = |roll: &mut yepiao::election::roll::MaskedRoll| {
         let mut unit = roll.voters[0].units[0].clone();
-        (unit.counts, unit.address.room) = (false, "9999".into());
+        unit.counts = false;
+        unit.address.room = "9999".into();
         roll.voters[0].units.push(unit);
     };
     assert!(refused(Setup { roll: left_out, ..Setup::default() }).contains(&"roll".to_owned()));
@@ -211,7 +213,7 @@ fn elect(package: &mut Package, scope: Scope, seats: u16) {
 const EACH: (&str, &str) = ("value = \"up_to_seats\"", "value = \"each\"");
 
 #[test]
-fn an_extension_that_the_rules_do_not_allow() {
+fn rejects_extension_that_the_rules_do_not_allow() {
     let election: fn(&mut Package) = |package| elect(package, Scope::Vacancies, 1);
     let longest: fn(&mut Opening) = |opening| opening.closing.extend_until = Some(END + 15 * DAY);
     let longer: fn(&mut Opening) =
@@ -235,7 +237,7 @@ fn an_extension_that_the_rules_do_not_allow() {
 
 /// Eight flats: few seats are for estates of at most as many households as the rules say.
 #[test]
-fn a_small_committee_of_an_estate_that_is_not_small() {
+fn rejects_small_committee_for_a_large_community() {
     let plain = "small_households = 0, small_seats = 0";
     let package: fn(&mut Package) = |package| elect(package, Scope::Whole, 3);
     for (small, refuses) in [
@@ -253,7 +255,7 @@ fn a_small_committee_of_an_estate_that_is_not_small() {
 }
 
 #[test]
-fn electronic_ballots_where_only_the_official_platform_takes_them() {
+fn rejects_electronic_ballots_where_the_official_platform_is_required() {
     let rules = vec![("value = \"electronic_and_paper\"", "value = \"official_only\"")];
     let world = World::with(Setup { rules, ..Setup::default() });
     let refused = Story::honest(&world).tell().refused();

@@ -351,7 +351,8 @@ fn sheet(world: &World) -> Sheet {
     );
     let weight = Weight { people: 1, area: AREAS[6] };
     for question in &mut sheet.questions {
-        (question.options[0], question.valid) = (weight, weight);
+        question.options[0] = weight;
+        question.valid = weight;
     }
     sheet.serials = Serials {
         printed: 10,
@@ -446,7 +447,8 @@ impl Bundle {
 }
 
 pub(crate) fn audit_zip(zip: &[u8]) -> AuditedRecord {
-    // A test's thread has its name, `container::a_bomb`.
+    // The saved file is named after the test's thread. The web tests load some of these files by
+    // name, so search for a test's name before changing it.
     let thread = std::thread::current();
     keep(&thread.name().unwrap_or("record").replace("::", "-"), "zip", zip);
     audit(&Record::open(Cursor::new(zip)).unwrap(), &mut |_| {})

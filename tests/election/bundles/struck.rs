@@ -101,7 +101,7 @@ fn names(candidates: &[yepiao::election::certificate::Candidate]) -> Vec<&str> {
 }
 
 #[test]
-fn the_next_by_rank_follows_a_candidate_who_withdrew() {
+fn next_ranked_candidate_replaces_one_who_withdrew() {
     let world = world();
     let all = result(&story(&world, &[], None).tell());
     assert_eq!((names(&all.elected), names(&all.alternates)), (vec!["赵一", "钱二"], vec!["孙三"]));
@@ -169,7 +169,7 @@ fn a_strike_must_be_logged_before_the_sheet_and_name_a_candidate_of_the_poll() {
 /// For the audit in TypeScript. `YEPIAO_VECTORS=write cargo test --test election bundles::` writes
 /// both files anew.
 #[test]
-fn the_kept_record_with_a_strike_is_this_poll() {
+fn stored_record_with_a_struck_candidate_matches_the_generated_one() {
     let world = world();
     let strikes = [
         strike(&world, 0, StrikeCause::Withdrew, None),

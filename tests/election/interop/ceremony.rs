@@ -309,7 +309,7 @@ pub(crate) fn newer() -> impl Iterator<Item = &'static Tool> {
 
 #[test]
 #[ignore = "needs belenios-tool 3.1 or later"]
-fn our_joint_key_carries_an_election() {
+fn our_joint_key_works_in_a_belenios_election() {
     for tool in newer() {
         let folder = tempfile::tempdir().unwrap();
         let finished = ceremony(tool, folder.path(), 2, &[Ours, Ours, Ours]);
@@ -320,7 +320,7 @@ fn our_joint_key_carries_an_election() {
 
 #[test]
 #[ignore = "needs belenios-tool 3.1 or later"]
-fn both_programs_sit_at_one_table() {
+fn yepiao_and_belenios_trustees_complete_one_ceremony() {
     for tool in newer() {
         let folder = tempfile::tempdir().unwrap();
         let finished = ceremony(tool, folder.path(), 3, &[Ours, Stock, Ours, Stock]);
@@ -334,7 +334,7 @@ fn both_programs_sit_at_one_table() {
 
 #[test]
 #[ignore = "needs belenios-tool 3.1 or later"]
-fn a_joint_key_of_the_stock_tool_is_taken() {
+fn accepts_joint_key_from_belenios() {
     for tool in newer() {
         let folder = tempfile::tempdir().unwrap();
         let finished = ceremony(tool, folder.path(), 2, &[Stock, Stock, Stock]);
@@ -346,7 +346,7 @@ fn a_joint_key_of_the_stock_tool_is_taken() {
 /// not those of 3.0.
 #[test]
 #[ignore = "needs belenios-tool"]
-fn the_stock_tools_shares_open() {
+fn decrypts_shares_from_belenios() {
     for tool in Tool::all() {
         let folder = tempfile::tempdir().unwrap();
         let made = tool
@@ -381,7 +381,7 @@ fn the_stock_tools_shares_open() {
 /// A member of ours who lies is refused by the stock tool too: what it checks, we may not send.
 #[test]
 #[ignore = "needs belenios-tool 3.1 or later"]
-fn the_stock_tool_refuses_exchanged_messages() {
+fn belenios_rejects_swapped_messages() {
     for tool in newer() {
         let folder = tempfile::tempdir().unwrap();
         let rng = &mut rng("exchanged");

@@ -38,7 +38,7 @@ fn single(tool: &Tool, folder: &Path) -> String {
 
 #[test]
 #[ignore = "needs belenios-tool 3.1 or later"]
-fn trustees_of_the_stock_tool_sign_and_decrypt_with_ours() {
+fn belenios_trustees_sign_and_decrypt_with_yepiao() {
     for tool in newer() {
         let folder = tempfile::tempdir().unwrap();
         let at = folder.path();

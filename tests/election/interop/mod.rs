@@ -46,13 +46,13 @@ fn flip_a_proof(ballot: &[u8]) -> Vec<u8> {
 
 #[test]
 #[ignore = "needs belenios-tool"]
-fn takes_the_reference_archive() {
+fn accepts_the_reference_archive() {
     independent_tool_agrees(&mini()).unwrap();
 }
 
 #[test]
 #[ignore = "needs belenios-tool"]
-fn refuses_a_flipped_proof_though_the_chain_is_whole() {
+fn rejects_corrupted_proof_despite_an_intact_chain() {
     let folder = tempfile::tempdir().unwrap();
     let original = fs::read(mini()).unwrap();
     let mut number = 0;
@@ -79,7 +79,7 @@ fn refuses_a_flipped_proof_though_the_chain_is_whole() {
 
 #[test]
 #[ignore = "needs belenios-tool"]
-fn refuses_a_ballot_twice_and_a_broken_chain() {
+fn rejects_duplicate_ballot_and_broken_chain() {
     let folder = tempfile::tempdir().unwrap();
     let original = fs::read(mini()).unwrap();
     let ballots = archive::ballots(&original).unwrap();
@@ -103,14 +103,14 @@ fn refuses_a_ballot_twice_and_a_broken_chain() {
 }
 
 #[test]
-fn rechaining_nothing_changes_nothing() {
+fn rechaining_an_unmodified_archive_leaves_it_unchanged() {
     let original = fs::read(mini()).unwrap();
     assert_eq!(archive::rechain(&original, |_, body| body.to_vec()).unwrap(), original);
 }
 
 #[test]
 #[ignore = "needs belenios-tool"]
-fn judges_single_ballots() {
+fn verifies_individual_ballots() {
     let folder = tempfile::tempdir().unwrap();
     let original = fs::read(mini()).unwrap();
     let setup = write(&folder, "setup.bel", archive::setup_only(&original).unwrap());
@@ -175,7 +175,7 @@ fn stock_elections() {
 }
 
 #[test]
-fn knows_releases_apart() {
+fn distinguishes_belenios_releases() {
     assert_eq!(Release::of("3.0 (3.0+20250220) [debug]"), Some(Release::Debian13));
     assert_eq!(Release::of("3.3.0 (3.3.0+20260702) [debug]"), Some(Release::Newer));
     assert_eq!(Release::of("3.1"), Some(Release::Newer));

@@ -116,7 +116,7 @@ fn the_archives_of_a_choice_pass_the_independent_tool() {
 /// blank, any min and max.
 #[test]
 #[ignore = "needs belenios-tool"]
-fn ballots_by_yepiao_are_taken_by_the_independent_tool() {
+fn belenios_accepts_ballots_from_yepiao() {
     let names = [
         "committee",
         "min-zero-blank",
@@ -173,7 +173,7 @@ fn ballots_by_yepiao_are_taken_by_the_independent_tool() {
 /// of their elections.
 #[test]
 #[ignore = "needs belenios-tool"]
-fn ballots_of_the_pages_are_taken_by_the_independent_tool() {
+fn belenios_accepts_ballots_from_the_web_app() {
     let file: serde_json::Value = serde_json::from_str(
         &fs::read_to_string(here("vectors/ballots-by-typescript.json")).unwrap(),
     )

@@ -52,7 +52,8 @@ fn elsewhere(w: &mut World, change: fn(&mut World)) {
     w.election = yepiao::election::json::to_canonical(&w.params).unwrap();
     let plain = w.votes[2].1.clone();
     w.ballots[2] = forge::bytes(&w.ballot(2, &plain));
-    (w.election, w.params.uuid) = (own, uuid);
+    w.election = own;
+    w.params.uuid = uuid;
     w.params.name = "湖光小区".into();
 }
 
@@ -77,7 +78,7 @@ const BLANK: &str = "event 3: ballot: answers[0].blank_proof: the proof is false
 const COUNT: &str = "event 3: ballot: answers[0]: a proof is missing";
 
 #[test]
-fn votes_for_other_numbers_are_refused() {
+fn rejects_votes_outside_the_allowed_range() {
     use Kind::{Blank, Heavy, Plain};
     judge(&[
         voter_case("b_vote_10", Plain, |w| planned(w, |p| p.plain = vec![0, 10, 0]), INDIVIDUAL),

@@ -192,7 +192,7 @@ fn broken_chains_are_refused() {
 }
 
 #[test]
-fn containers_that_differ_are_refused() {
+fn rejects_non_canonical_containers() {
     judge(&[
         bytes("a_end_blocks", |b| b.resize(b.len() + 1024, 0), Check::Bytes, "a block of zeros"),
         bytes("a_trailing_byte", |b| b.push(0), Check::Bytes, "ends inside the member"),
@@ -317,7 +317,7 @@ fn no_byte_can_be_changed() {
 }
 
 #[test]
-fn no_cut_is_mistaken_for_the_whole() {
+fn truncated_archive_is_never_accepted_as_complete() {
     let good = plain();
     let events = tape::members(&{
         let mut world = World::smallest();

@@ -17,7 +17,7 @@ fn admitted(text: &str) -> bool {
 }
 
 #[test]
-fn exactly_the_sequences_of_the_grammar_are_admitted() {
+fn accepts_exactly_the_event_sequences_in_the_grammar() {
     let mut world = World::smallest();
     world.write_setup();
     world.cast();

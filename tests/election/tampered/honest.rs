@@ -8,7 +8,7 @@ use yepiao::crypto::hash::Digest;
 use yepiao::election::audit::{Stage, Status, Totals};
 
 #[test]
-fn every_untampered_world_is_valid_with_exactly_the_right_totals() {
+fn untampered_elections_are_valid_and_have_the_right_totals() {
     for kind in KINDS {
         let mut world = World::plan(kind);
         world.write_setup();
@@ -52,7 +52,7 @@ fn replace(text: &mut Vec<u8>, from: &str, to: &str) {
 }
 
 #[test]
-fn honest_peculiarities_are_accepted() {
+fn accepts_unusual_but_valid_archives() {
     judge(&[
         accepted("ok_signed_again", Kind::Plain, Wrong::Ballots(signed_again)),
         accepted("ok_other_order_of_voters", Kind::Plain, Wrong::Ballots(|w| w.ballots.swap(1, 2))),
@@ -94,7 +94,8 @@ fn honest_peculiarities_are_accepted() {
             "ok_min_equals_max_equals_answers",
             Kind::Plain,
             Wrong::Plan(|w| {
-                (w.params.questions[0].min, w.params.questions[0].max) = (3, 3);
+                w.params.questions[0].min = 3;
+                w.params.questions[0].max = 3;
                 w.votes.iter_mut().for_each(|(_, plain)| plain[0] = vec![1, 1, 1]);
             }),
         ),
@@ -143,7 +144,7 @@ fn honest_peculiarities_are_accepted() {
 }
 
 #[test]
-fn the_seed_repeats_everything() {
+fn same_seed_reproduces_the_same_archive() {
     let make = || {
         let mut world = World::plan(Kind::Mixed);
         world.write_setup();

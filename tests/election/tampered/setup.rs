@@ -40,7 +40,7 @@ fn public_key(w: &mut World, to: &str) {
 }
 
 #[test]
-fn elections_that_are_none_are_refused() {
+fn rejects_invalid_election_parameters() {
     judge(&[
         election(
             "e_space",
@@ -186,7 +186,7 @@ fn elections_that_are_none_are_refused() {
 }
 
 #[test]
-fn credentials_that_are_none_are_refused() {
+fn rejects_invalid_credentials() {
     judge(&[
         credentials(
             "w_leading_zero",
@@ -266,7 +266,7 @@ fn credentials_that_are_none_are_refused() {
 }
 
 #[test]
-fn setup_data_that_refers_wrongly_is_refused() {
+fn rejects_setup_data_with_wrong_references() {
     let refer = |name, change: fn(&mut World, &mut Vec<crate::tampered::Event>), check, culprit| {
         refused(name, Kind::Plain, Wrong::Events(change), check, culprit).blinds()
     };

@@ -126,7 +126,7 @@ fn single_trustees_without_their_key_are_refused() {
 }
 
 #[test]
-fn joint_keys_made_otherwise_are_refused() {
+fn rejects_joint_keys_that_violate_the_protocol() {
     judge(&[
         mixed(
             "p_threshold_1_afterwards",

@@ -270,7 +270,8 @@ impl World {
         let mut total = 0_u64;
         for (credential, ballot) in last {
             let Some(weight) = weights.get(credential.as_str()).copied() else { continue };
-            (voters, total) = (voters + 1, total.saturating_add(weight));
+            voters += 1;
+            total = total.saturating_add(weight);
             for (row, answer) in sums.iter_mut().zip(&ballot.answers) {
                 for (sum, c) in row.iter_mut().zip(&answer.choices) {
                     let Ok(c) = c.decode() else { continue };

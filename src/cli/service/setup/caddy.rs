@@ -48,6 +48,7 @@ fn render_site(plan: &SetupPlan) -> String {
          \treverse_proxy {upstream}\n\
          }}\n"
     );
+
     // Redirect to HTTPS explicitly. The default Caddyfile serves every host name on port 80, which
     // can override Caddy's automatic redirect.
     if domain.port.is_none() {
@@ -74,6 +75,7 @@ fn find_conflict(
         Ok(draft)
     });
     let draft = draft.map_err(|error| machine.describe_write_error(&folder, &error))?;
+
     let adapt_outcome = machine::run(
         "caddy",
         &["adapt", "--adapter", "caddyfile", "--config", &draft.path().to_string_lossy()],
@@ -99,6 +101,7 @@ pub(super) fn configure(
         ])?;
         return Ok(fs::remove_file(machine.path(SITE_FILE)).is_ok());
     }
+
     let is_installed = machine.is_real() && machine::run("caddy", &["version"]).is_success;
     let Some(caddyfile) = machine.read(CADDYFILE)?.filter(|_| is_installed || !machine.is_real())
     else {
@@ -112,6 +115,7 @@ pub(super) fn configure(
         ])?;
         return Ok(false);
     };
+
     let site = render_site(plan);
     if is_installed && let Some(conflict) = find_conflict(machine, &caddyfile, &site)? {
         dialogue.warn([
@@ -128,6 +132,7 @@ pub(super) fn configure(
         ])?;
         return Ok(false);
     }
+
     if let HttpsMode::Files(pem) = &plan.https {
         let readers =
             machine.find_user("caddy").map(|caddy| FileOwner { user: 0, group: caddy.group });
@@ -138,6 +143,7 @@ pub(super) fn configure(
             readers,
         )?;
     }
+
     machine.write(SITE_FILE, site.as_bytes(), 0o644, None)?;
     if !caddyfile.lines().any(|line| line.trim() == IMPORT) {
         // Appending keeps the file's owner, mode and links.

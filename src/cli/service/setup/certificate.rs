@@ -57,6 +57,7 @@ pub(super) fn read_chain(
             "this is no certificate. Download the one for Nginx, unpack it, and give the file that ends in .pem or .crt",
         ));
     };
+
     if !ServerName::try_from(domain.name.as_str())
         .is_ok_and(|name| verify_server_name(&leaf, &name).is_ok())
     {
@@ -65,6 +66,7 @@ pub(super) fn read_chain(
             "this certificate is for another domain than the one above",
         ));
     }
+
     let roots = RootCertStore { roots: webpki_roots::TLS_SERVER_ROOTS.to_vec() };
     let algorithms = ring::default_provider().signature_verification_algorithms.all;
     let verdict = verify_server_cert_signed_by_trust_anchor(
@@ -86,6 +88,7 @@ pub(super) fn read_chain(
             "the certificate has expired or is not valid yet. Get another, or check the server's clock",
         ));
     }
+
     Ok(CertificateChain { pem, is_trusted: verdict.is_ok(), certificates })
 }
 

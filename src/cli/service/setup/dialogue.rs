@@ -87,12 +87,14 @@ impl Dialogue<'_> {
             return parse(given_answer)
                 .map_err(|Unusable(why)| Unusable(format!("--{flag}: {why}")));
         }
+
         let offer = if previous_answer.is_empty() {
             String::new()
         } else {
             format!(" [{}]", printable(previous_answer, 200))
         };
         let prompt = format!("{}{offer}{}", self.pick(label), self.lang.pick("：", ": "));
+
         loop {
             let line = self.read_line(&prompt)?.ok_or_else(|| self.cancellation_error())?;
             let answer = match half_width(&line).as_str() {
@@ -110,6 +112,7 @@ impl Dialogue<'_> {
                 CLEAR_INPUT => parse(""),
                 _ => parse(&line),
             };
+
             match answer {
                 Ok(answer) => return Ok(answer),
                 Err(Unusable(why)) => {
@@ -132,6 +135,7 @@ impl Dialogue<'_> {
         for (number, (_, description)) in numbered_choices().filter(|_| is_asked) {
             print(&hanging(&format!("  {number}  "), self.pick(*description)), self.lang)?;
         }
+
         let previous_answer = numbered_choices()
             .find(|(_, (word, _))| *word == previous_answer)
             .map(|(number, _)| number)

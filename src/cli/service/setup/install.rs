@@ -55,6 +55,7 @@ impl SetupPlan {
         let text = machine.read(SETTINGS)?;
         let settings =
             SettingsFile::parse(text.as_ref().map_or(DEFAULT_SETTINGS, |text| text.as_str()));
+
         let path = settings.get_or("YEPIAO_SECRETS_FILE", DEFAULT_SECRETS_FILE);
         let database = store::sqlite_path(settings.get_or("YEPIAO_DATABASE", "sqlite:yepiao.db"));
         let secrets = match machine.read(path)? {
@@ -70,6 +71,7 @@ impl SetupPlan {
                 return Err(Unusable(format!("{path}: {fault}")));
             }
         };
+
         Secrets::read(&secrets).map_err(|fault| {
             let what = lang.pick(
                 "密钥文件坏了，请换回保存的那一份",
@@ -133,14 +135,17 @@ pub(super) fn write_files(
     if machine.is_real() && machine.find_user(USER).is_none() {
         add_user(dialogue.lang)?;
     }
+
     let owner = machine.find_user(USER);
     let backups = plan.settings.get("YEPIAO_BACKUP_DIR");
     for folder in [HOME, "/var/lib/yepiao/secrets", "/var/lib/yepiao/scratch", backups] {
         machine.create_private_folder(folder, owner)?;
     }
+
     if !PACKAGED_UNITS.into_iter().any(|unit| machine.path(unit).exists()) {
         install_program(machine, dialogue.lang)?;
     }
+
     // The service writes checkpoints to the backup folder. The `-` prefix lets it start even if
     // that folder is missing.
     let permission =
@@ -153,6 +158,7 @@ pub(super) fn write_files(
             None,
         )?;
     }
+
     // Always rewrite the file, to fix its owner: a copy that root has restored belongs to root.
     machine.write(plan.secrets_file(), plan.secrets.as_bytes(), 0o600, owner)?;
     machine.write(SETTINGS, plan.settings.to_text().as_bytes(), 0o600, None)?;
@@ -160,5 +166,6 @@ pub(super) fn write_files(
         &format!("\n设置已保存：{SETTINGS}"),
         &format!("\nThe settings are saved: {SETTINGS}"),
     ])?;
+
     caddy::configure(dialogue, machine, plan)
 }

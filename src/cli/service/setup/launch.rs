@@ -41,7 +41,9 @@ pub(super) fn start_all(
             "systemd does not run here, so nothing was started. Start yepiaoctl serve and Caddy, and run yepiaoctl backup --rotate daily",
         ])?;
     }
+
     make_first_backup(dialogue, machine, plan)?;
+
     dialogue.say([
         "\n检查结果（以后在工作台的“系统”里看）：",
         "\nChecks (the desk's page System repeats them):",
@@ -52,13 +54,14 @@ pub(super) fn start_all(
     if dialogue.is_interactive && !plan.settings.get(ALERT_VARIABLE).is_empty() {
         report(dialogue, &yepiao(&["admin", "alert-test"]))?;
     }
+
     let invite_outcome = yepiao(&["admin", "invite", "--role", "operator", "--first"]);
     let is_new = invite_outcome.is_success && !invite_outcome.output.trim().is_empty();
     let was_sent = dialogue.is_interactive
         && sms::find_provider(&plan.settings).is_some()
         && offer_test_message(dialogue, machine, plan)?;
-    // Where people work already, the operator turns it on, because their programs need tokens
-    // first.
+    // Only enable sign-in codes on a new installation. On an existing one, API clients need tokens
+    // first, so the operator decides when.
     let turns_on = is_new && was_sent && confirm_arrival(dialogue)?;
     report(
         dialogue,
@@ -68,6 +71,7 @@ pub(super) fn start_all(
             &["admin", "second-factor"]
         }),
     )?;
+
     let secrets = plan.secrets_file();
     dialogue.say([
         &format!(
@@ -79,6 +83,7 @@ pub(super) fn start_all(
              This command shows it:\n  sudo cat {secrets}"
         ),
     ])?;
+
     let link = require_success(
         dialogue,
         invite_outcome,
@@ -91,6 +96,7 @@ pub(super) fn start_all(
             &format!("\nSign in with your account:\n  {desk}"),
         ]);
     }
+
     dialogue.say([
         "\n最后一步：用手机扫码，或者在浏览器里打开下面的链接，设登录名和密码，您就是系统管理员。链接 7 天内有效，只能用一次，不要给别人。",
         "\nLast step: scan the code or open the link, and choose the operator's login and password. It works once, within 7 days; \
@@ -112,7 +118,7 @@ fn require_success(
     }
 }
 
-/// Shows what a command said, or warns with the reason why it failed.
+/// Prints a command's output, or a warning if it failed.
 fn report(dialogue: &Dialogue<'_>, outcome: &ProgramOutput) -> Result<(), Unusable> {
     if outcome.is_success {
         dialogue.say([outcome.output.trim_end(); 2])
@@ -161,6 +167,7 @@ fn start_service(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<(), Unusab
         fault,
     )?;
     require_success(dialogue, systemctl(&["start", "yepiao-backup.timer"]), fault)?;
+
     // Reset the failure count, because systemd refuses to start a unit after several failed starts.
     systemctl(&["reset-failed", "yepiao.service"]);
     if systemctl(&["restart", "yepiao.service"]).is_success
@@ -168,6 +175,7 @@ fn start_service(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<(), Unusab
     {
         return Ok(());
     }
+
     let log = machine::run(
         "journalctl",
         &["--unit", "yepiao.service", "--lines", "10", "--output", "cat", "--no-pager"],
@@ -184,6 +192,7 @@ fn start_caddy(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<(), Unusable
         systemctl(&["try-restart", "caddy.service"]);
         return Ok(());
     }
+
     if !(systemctl(&["enable", "caddy.service"]).is_success
         && systemctl(&["restart", "caddy.service"]).is_success)
     {
@@ -195,6 +204,7 @@ fn start_caddy(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<(), Unusable
              -u caddy",
         ]);
     }
+
     if matches!(plan.https, HttpsMode::Automatic) && !plan.domain.is_local() {
         dialogue.say([
             "正在申请证书，最多等一分钟……",
@@ -225,6 +235,7 @@ fn make_first_backup(
     if entries.any(|entry| entry.file_name().to_string_lossy().starts_with("yepiao-auto-")) {
         return Ok(());
     }
+
     // Use the systemd unit if possible. This also tests that its sandbox can write to the folder.
     let backup_outcome = if machine.has_systemd() {
         systemctl(&["start", "yepiao-backup.service"])
@@ -237,6 +248,7 @@ fn make_first_backup(
             &format!("The first backup is in {folder}"),
         ]);
     }
+
     let reason = backup_outcome.last_error_line();
     dialogue.warn([
         &format!("备份没有做成。请再运行 sudo yepiao setup，换一个备份文件夹（{reason}）"),
@@ -246,7 +258,7 @@ fn make_first_backup(
     ])
 }
 
-/// Returns whether the provider took a test message.
+/// Offers to send a test SMS. Returns whether the provider accepted one.
 fn offer_test_message(
     dialogue: &Dialogue<'_>,
     machine: &Machine,

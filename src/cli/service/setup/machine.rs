@@ -54,6 +54,7 @@ fn run_and_capture(command: &mut Command, input: &str) -> ProgramOutput {
         let _ = child.stdin.take().map(|mut stdin| stdin.write_all(input.as_bytes()));
         child.wait_with_output()
     });
+
     let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
     match process_output {
         Ok(process_output) => ProgramOutput {
@@ -102,6 +103,7 @@ fn replace_file(
     owner: Option<FileOwner>,
 ) -> io::Result<()> {
     create_parent_folders(path)?;
+
     // The temporary file has a fixed name, so the next run removes a file left by an interrupted
     // run.
     let temp_path = path.with_file_name(".setup-draft");
@@ -111,6 +113,7 @@ fn replace_file(
         .write_all(content)
         .and_then(|()| set_owner_and_mode(&file, mode, owner))
         .and_then(|()| file.sync_all());
+
     write_result
         .and_then(|()| fs::rename(&temp_path, path))
         .inspect_err(|_| drop(fs::remove_file(&temp_path)))?;
@@ -126,6 +129,7 @@ impl Machine {
             );
             return Err(Unusable(fault.into()));
         }
+
         let root = root
             .map(std::path::absolute)
             .transpose()
@@ -196,6 +200,7 @@ impl Machine {
         {
             return Ok(());
         }
+
         let create_result = create_parent_folders(&path).and_then(|()| fs::create_dir_all(&path));
         create_result
             .and_then(|()| set_owner_and_mode(&File::open(&path)?, 0o700, owner))
@@ -230,6 +235,7 @@ impl Machine {
             .env_clear()
             .env("PATH", search_path())
             .env("HOME", self.path(HOME));
+
         for (name, value) in settings.variables() {
             match value.strip_prefix("sqlite:") {
                 Some(file) => command.env(name, format!("sqlite:{}", self.path(file).display())),
@@ -240,6 +246,7 @@ impl Machine {
         if let Some(owner) = self.find_user(USER) {
             command.uid(owner.user).gid(owner.group);
         }
+
         run_and_capture(&mut command, input)
     }
 }

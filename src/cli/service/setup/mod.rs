@@ -130,6 +130,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
             .into(),
         ));
     }
+
     let mut plan = install::SetupPlan::read(&machine, lang)?;
     questions::ask_all(&dialogue, &machine, &mut plan)?;
     let has_caddy_changed = install::write_files(&dialogue, &machine, &plan)?;

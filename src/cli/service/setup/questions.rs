@@ -55,6 +55,7 @@ pub(super) fn ask_all(
         "Setting Yepiao up takes six questions. Enter keeps the answer in [ ], and - clears it.\n\
          Nothing is changed until you save at the end; Ctrl-C stops at any time.",
     ])?;
+
     plan.settings.set("YEPIAO_LANG", dialogue.lang.pick("zh", "en"));
     let was_behind_proxy = plan.settings.get("YEPIAO_PUBLIC_URL").starts_with("https://");
     ask_domain(dialogue, machine, plan)?;
@@ -62,6 +63,7 @@ pub(super) fn ask_all(
     ask_operator(dialogue, plan)?;
     ask_filing_numbers(dialogue, plan)?;
     let provider = sms::ask(dialogue, machine, plan)?;
+
     dialogue.explain([
         "\n6/6 备份和提醒\n每天凌晨 3:30 自动备份。最好放在另一块硬盘上，并定期复制到这台服务器以外。",
         "\n6/6 Backups and alerts\nA backup is made each night at 3:30 Beijing time. Another disk is best; copy them off this server regularly.",
@@ -72,6 +74,7 @@ pub(super) fn ask_all(
         dialogue.ask("backup-dir", ["备份文件夹", "Folder for backups"], previous_answer, parse)?;
     plan.settings.set("YEPIAO_BACKUP_DIR", &folder);
     ask_alert_url(dialogue, plan)?;
+
     print_summary(dialogue, plan, provider)?;
     if dialogue.confirm(["保存并启动？y 是，n 否", "Save and start? y or n"], true)? {
         Ok(())
@@ -89,6 +92,7 @@ fn ask_domain(
         "\n1/6 域名\n业主用它打开网站，例如 vote.example.cn。它会印在通知单上，以后不要换。",
         "\n1/6 Domain\nOwners open the site by it, such as vote.example.cn. It is printed on the slips, so keep it.",
     ])?;
+
     let previous_answer =
         plan.settings.get("YEPIAO_PUBLIC_URL").strip_prefix("https://").unwrap_or_default();
     let domain = dialogue.ask("domain", ["域名", "Domain"], previous_answer, |answer| {
@@ -100,6 +104,7 @@ fn ask_domain(
             "with another domain, slips and links that were given out stop working, and the template with the link needs a new review",
         ])?;
     }
+
     if machine.is_real() && !domain.is_local() {
         // A cloud server does not know its public IP address, so print the DNS result for the
         // operator to check.
@@ -120,6 +125,7 @@ fn ask_domain(
             ])?;
         }
     }
+
     plan.settings.set("YEPIAO_PUBLIC_URL", &format!("https://{domain}"));
     plan.domain = domain;
     Ok(())
@@ -138,6 +144,7 @@ fn ask_https(
          trust the automatic certificate: those owners need another phone or a paper ballot. To serve them, buy a certificate whose \
          seller names old Android, and choose 2.",
     ])?;
+
     let previous_answer =
         plan.settings.get_or(HTTPS_VARIABLE, if was_behind_proxy { "proxy" } else { "auto" });
     let previous_answer =
@@ -148,6 +155,7 @@ fn ask_https(
         "proxy" => HttpsMode::OwnProxy,
         _ => HttpsMode::Automatic,
     };
+
     plan.settings.set(HTTPS_VARIABLE, choice);
     if plan.settings.get_or("YEPIAO_PROXIES", "0") == "0" {
         plan.settings.set("YEPIAO_PROXIES", "1");
@@ -164,6 +172,7 @@ fn ask_certificate(
         "请下载 Nginx 格式的证书，把两个文件传到服务器上。证书到期以前，用新的文件再运行一次 sudo yepiao setup。",
         "Download the certificate for Nginx and copy both files to the server. Before it expires, run sudo yepiao setup with new ones.",
     ])?;
+
     let lang = dialogue.lang;
     let copy = machine.path(caddy::CERTIFICATE);
     let previous_answer =
@@ -182,6 +191,7 @@ fn ask_certificate(
             |path| certificate::read_key(path, &chain, lang),
         )?
     };
+
     if !chain.is_trusted {
         dialogue.warn([
             "手机多半不认这张证书：文件里缺中间证书，或者签发机构不是公认的。请用带完整证书链的文件（fullchain 或 bundle）",
@@ -231,6 +241,7 @@ fn ask_filing_numbers(dialogue: &Dialogue<'_>, plan: &mut SetupPlan) -> Result<(
         })?;
         plan.settings.set(variable, &number);
     }
+
     let value =
         |variable| Some(plan.settings.get(variable).to_owned()).filter(|value| !value.is_empty());
     let site = Site {
@@ -267,6 +278,7 @@ fn parse_backup_folder(
         );
         return Err(Unusable(fault.into()));
     }
+
     let on_disk = machine.path(&text);
     let nearest = on_disk.ancestors().find(|folder| folder.exists()).unwrap_or(&on_disk);
     let resolved_path =
@@ -283,6 +295,7 @@ fn parse_backup_folder(
     }
     tempfile::tempfile_in(nearest)
         .map_err(|error| machine.describe_write_error(nearest, &error))?;
+
     // An existing folder such as /mnt/data may be shared with other programs, so use a subfolder of
     // it.
     let is_owned_by_service = on_disk.metadata().is_ok_and(|folder| {
@@ -292,7 +305,7 @@ fn parse_backup_folder(
     Ok(if is_shared { path.join(USER) } else { path }.to_string_lossy().into_owned())
 }
 
-/// Whoever has the address can write to the group, so a saved one is never shown.
+/// Asks for the chat webhook. A saved URL is never shown, because it lets anyone post to the group.
 fn ask_alert_url(dialogue: &Dialogue<'_>, plan: &mut SetupPlan) -> Result<(), Unusable> {
     dialogue.explain([
         "出了问题通知到哪个群？短信欠费时，提醒短信也发不出去，所以最好再填一个。\
@@ -302,6 +315,7 @@ fn ask_alert_url(dialogue: &Dialogue<'_>, plan: &mut SetupPlan) -> Result<(), Un
          webhook to a WeCom (消息推送), DingTalk or Feishu group (keyword: 业票) and paste its \
          address; Enter skips it.",
     ])?;
+
     let saved_url = plan.settings.get(ALERT_VARIABLE);
     let stand_in = dialogue.pick(ALERT_URL_IS_SET);
     let parse = |answer: &str| match answer.trim() {
@@ -314,6 +328,7 @@ fn ask_alert_url(dialogue: &Dialogue<'_>, plan: &mut SetupPlan) -> Result<(), Un
             Ok(url)
         }
     };
+
     let previous_answer = if saved_url.is_empty() { "" } else { stand_in };
     let url = dialogue.ask(
         "alert-url",
@@ -348,6 +363,7 @@ fn print_summary(
             if has_alert_url { dialogue.pick(ALERT_URL_IS_SET) } else { setting(ALERT_VARIABLE) },
         ),
     ];
+
     let lines = rows.map(|(label, value)| {
         format!("  {}{}\n", pad(dialogue.pick(label), 15), printable(value, 200))
     });

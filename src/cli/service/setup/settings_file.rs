@@ -45,6 +45,7 @@ impl SettingsFile {
         if self.get(name) == value {
             return;
         }
+
         let sets_variable =
             |line: &str| parse_line(line).is_some_and(|(variable_name, _)| variable_name == name);
         let example =
@@ -54,6 +55,7 @@ impl SettingsFile {
             .iter()
             .position(|line| sets_variable(line))
             .or(example.map(|index| index.saturating_add(1)));
+
         self.0.retain(|line| !sets_variable(line));
         if !value.is_empty() {
             self.0.insert(place.unwrap_or(self.0.len()), format!("{name}='{value}'"));

@@ -67,6 +67,7 @@ pub(super) fn ask(
             ])?;
             return Ok(LATER_LABEL);
         };
+
         ask_provider_settings(dialogue, machine, plan, provider, previous_provider)?;
         let is_good = match open_sender(dialogue, plan) {
             Ok(sender) => !machine.is_real() || check_account(dialogue, &sender)?,
@@ -78,6 +79,7 @@ pub(super) fn ask(
             }
             Err(fault) => return Err(fault),
         };
+
         if is_good
             || !dialogue.confirm(
                 ["重新填写短信的设置？y 是，n 先这样", "Enter the SMS settings again? y or n"],
@@ -115,6 +117,7 @@ fn ask_provider_settings(
             plan.settings.set(variable, "");
         }
     }
+
     plan.settings.set("YEPIAO_SMS_PROVIDER", provider.as_str());
     for (flag, variable) in [
         ("sms-templates", "YEPIAO_SMS_TEMPLATES"),
@@ -128,6 +131,7 @@ fn ask_provider_settings(
             );
         }
     }
+
     if provider != Provider::Webhook {
         // Both Alibaba products use the same keys. Never keep the keys when the company changes, so
         // that they are not sent to another company.
@@ -137,6 +141,7 @@ fn ask_provider_settings(
         };
         ask_keys(dialogue, plan, provider, previous_provider.is_some_and(is_same_company))?;
     }
+
     let address = match provider {
         Provider::Webhook => {
             Some(("sms-url", "YEPIAO_SMS_URL", ["短信网关的地址", "Address of the gateway"]))
@@ -158,10 +163,12 @@ fn ask_provider_settings(
             "by default Tencent sends a number only 2 messages a day, too few for voting. Raise that to 10 or more in the console, under 应用管理 → 基础配置",
         ])?;
     }
+
     ask_signature(dialogue, plan, provider)?;
     if machine.is_real() && dialogue.is_interactive && dialogue.flag("sms-keys-file").is_none() {
         ask_keys_until_accepted(dialogue, plan, provider)?;
     }
+
     let ids = match dialogue.flag("sms-template-ids") {
         Some(ids) => typed::parse_token(&typed::remove_spaces(ids), lang)?,
         None if dialogue.is_interactive => ask_template_ids(dialogue, plan, provider)?,
@@ -219,6 +226,7 @@ fn ask_keys(
             lang.pick("少了短信公司的密钥", "the provider's keys are missing")
         )));
     };
+
     plan.secrets = replace_keys(&plan.secrets, &id, &secret);
     Ok(())
 }
@@ -280,6 +288,7 @@ fn replace_keys(secrets: &str, id: &str, secret: &str) -> Zeroizing<String> {
             kept_lines.push(line);
         }
     }
+
     let kept_lines = Zeroizing::new(kept_lines.join("\n"));
     Zeroizing::new(
         [
@@ -310,6 +319,7 @@ fn ask_signature(
             "The signature is what stands in 【】, as the provider registered it. Filing it with the carriers takes 5 to 10 working days, and lapses after six months without messages.",
         ]
     })?;
+
     let previous_answer = plan.settings.get("YEPIAO_SMS_SIGNATURE");
     let name =
         dialogue.ask("sms-signature", ["短信签名", "Signature"], previous_answer, |answer| {
@@ -322,6 +332,7 @@ fn ask_signature(
             }
             Err(Unusable(dialogue.pick(signature::SignatureFault::Length.advice()).into()))
         })?;
+
     // This is only a warning, because a signature that was approved under older rules still works.
     if let Some(fault) = signature::find_fault(&name).filter(|_| !provider.is_codes_only()) {
         dialogue.warn(fault.advice())?;
@@ -381,6 +392,7 @@ fn ask_template_ids(
         )?;
         Ok::<_, Unusable>((!id.is_empty()).then(|| format!("{name}={id}")))
     };
+
     if provider.is_codes_only() {
         dialogue.say([
             "模板请从阿里云赠送的里面选一个，例如登录/注册模板 100001。",
@@ -388,6 +400,7 @@ fn ask_template_ids(
         ])?;
         return Ok(ask_id("code")?.unwrap_or_default());
     }
+
     dialogue.say([
         "下面是每个短信模板的全文。请照抄到短信公司的网站上申请，批下来会有一个模板编号（模板 \
          CODE、模板 ID）。还没有的直接按回车，以后再运行 sudo yepiao setup 补上。\
@@ -396,6 +409,7 @@ fn ask_template_ids(
          Enter where you have none yet, and run sudo yepiao setup again later. The first matters \
          most: without it no owner gets the code for voting.",
     ])?;
+
     let template_set = find_template_set(dialogue, &plan.settings)?;
     let templates = template_set
         .registrations(plan.settings.get("YEPIAO_SMS_SIGNATURE"), &plan.domain.to_string());
@@ -431,6 +445,7 @@ fn open_sender(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<SmsSender, U
     );
     let mut sender = sender.map_err(|fault| describe_start_fault(&fault, dialogue.lang))?;
     sender.set_templates(find_template_set(dialogue, &plan.settings)?);
+
     let settings = ProviderSettings {
         provider: value("YEPIAO_SMS_PROVIDER"),
         endpoint: value("YEPIAO_SMS_ENDPOINT"),

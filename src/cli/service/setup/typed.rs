@@ -40,6 +40,7 @@ impl Domain {
             .unwrap_or_default();
         let (name, port) = host.split_once(':').unwrap_or((host, "443"));
         let name = name.trim_end_matches('.');
+
         let is_label = |label: &str| {
             let has_valid_chars =
                 label.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
@@ -47,6 +48,7 @@ impl Domain {
         };
         let is_name = name == "localhost"
             || (name.contains('.') && name.len() <= 253 && name.split('.').all(is_label));
+
         let fault = match port.parse::<u16>() {
             _ if !name.is_empty()
                 && name.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.') =>

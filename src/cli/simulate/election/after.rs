@@ -25,17 +25,17 @@ use super::poll::Poll;
 use super::{Outputs, Plan, Selection, Source, choose, on_paper};
 use crate::cli::simulate::failure::Failure;
 
-/// What the trustees made.
+/// The decrypted totals, with the trustees' signatures and proofs.
 pub(super) struct Decrypted {
     pub(super) people: Vec<Vec<u64>>,
     pub(super) area: Vec<Vec<u64>>,
     results: [ElectionResult; 2],
     closing: Vec<u8>,
-    /// By trustee.
+    /// Each trustee's number and strong proof.
     strong: Vec<(u32, Vec<u8>)>,
 }
 
-/// The tellers count the paper; `paper.json`.
+/// Counts the paper ballots and returns the signed tally sheet, `paper.json`.
 pub(super) fn sheet(plan: &Plan, source: &Source, poll: &Poll) -> Result<Vec<u8>, Failure> {
     let questions = &poll.election.parameters().questions;
     let phi = poll.election.phi();
@@ -48,6 +48,7 @@ pub(super) fn sheet(plan: &Plan, source: &Source, poll: &Poll) -> Result<Vec<u8>
                 .ok_or_else(|| Failure::own("the paper is too heavy"))?;
         }
     }
+
     let valid = u64::from(plan.papers);
     // Somebody asked for paper and then voted electronically; a few sheets were left over.
     let outstanding = valid.div_euclid(5);
@@ -63,6 +64,7 @@ pub(super) fn sheet(plan: &Plan, source: &Source, poll: &Poll) -> Result<Vec<u8>
         void: 0,
         duplicate: 0,
     };
+
     let teller = |name: &str, minutes: u64| {
         let entered = poll.end.saturating_add(minutes.saturating_mul(60_000));
         Teller { name: name.to_owned(), entered }
@@ -86,7 +88,7 @@ fn mark(counted: &mut QuestionTotals, selection: &Selection, weight: Weight) -> 
     }
 }
 
-/// The trustees sign what they decrypt, and decrypt it.
+/// Has the trustees sign the closing statement and decrypt the tally.
 pub(super) fn decrypt<W: io::Write>(
     source: &Source,
     poll: &Poll,
@@ -99,6 +101,7 @@ pub(super) fn decrypt<W: io::Write>(
     let events = pair.tally_events().ok_or_else(|| Failure::own("no tally"))?;
     let sheet = history.sheet.as_ref().ok_or_else(|| Failure::own("no sheet"))?;
     let statement = Statement::new(phi, sheet, events);
+
     let sign = |(owner, x): &(u32, Zeroizing<Scalar>)| {
         statement.sign(
             *owner,
@@ -108,6 +111,7 @@ pub(super) fn decrypt<W: io::Write>(
     };
     let closing =
         Closing::new(&statement, poll.trustees.deciders.iter().map(sign).collect()).to_bytes()?;
+
     let mut strong = Vec::new();
     for (number, x) in &poll.trustees.deciders {
         let mut rng = source.of("share", *number);
@@ -128,6 +132,7 @@ pub(super) fn decrypt<W: io::Write>(
         ));
         pair.share(owner, &first, &second)?;
     }
+
     let results = pair.result()?;
     let numbers = |result: &ElectionResult| {
         result.result.iter().map(|row| row.iter().map(|n| n.0).collect()).collect()
@@ -136,19 +141,20 @@ pub(super) fn decrypt<W: io::Write>(
     Ok(Decrypted { people, area, results, closing, strong })
 }
 
-/// Everything goes into the record; `made`: nothing while the trustees have not decrypted.
+/// Writes the record. `decrypted` is `None` if the trustees have not decrypted the tally yet.
 pub(super) fn pack(
     poll: &Poll,
     history: &History,
     log: &Log,
     sheet: &[u8],
-    made: Option<&Decrypted>,
+    decrypted: Option<&Decrypted>,
     outputs: Outputs<'_>,
 ) -> Result<(), Failure> {
     let Outputs { people, area, cast, record } = outputs;
     let (credentials, _) = CredentialList::parse(&poll.area_list);
     let participation =
         Participation::of(history, &log.lines, &credentials).map_err(Failure::own)?;
+
     let mut writer = RecordWriter::new(BufWriter::new(record));
     let [zh, en] = revised_readmes();
     writer.file(files::README_ZH, zh.as_bytes())?;
@@ -166,16 +172,18 @@ pub(super) fn pack(
     writer.file(files::PAPER, sheet)?;
     writer.file(files::TURNOUT, &participation.to_bytes()?)?;
     writer.file(files::CHECKPOINT, &checkpoint(poll, history)?)?;
-    let Some(made) = made else {
+
+    let Some(decrypted) = decrypted else {
         writer.finish()?.flush()?;
         return Ok(());
     };
-    writer.file(files::CLOSING, &made.closing)?;
-    for (owner, proof) in &made.strong {
+    writer.file(files::CLOSING, &decrypted.closing)?;
+    for (owner, proof) in &decrypted.strong {
         writer.file(&files::strong(usize::try_from(*owner).map_err(Failure::own)?), proof)?;
     }
+
     let sheet = Sheet::open(sheet, &poll.opening.keys.paper).map_err(Failure::own)?;
-    let [people, area] = &made.results;
+    let [people, area] = &decrypted.results;
     let certificate = certificate::expected(Parts {
         opening: &poll.opening,
         election: &poll.election,
@@ -195,7 +203,7 @@ pub(super) fn pack(
     Ok(())
 }
 
-/// The head of the whole log, with the witness's cosignature.
+/// The checkpoint of the whole log, with the witness's cosignature.
 fn checkpoint(poll: &Poll, history: &History) -> Result<Vec<u8>, Failure> {
     let size = u64::try_from(history.leaf_hashes.len()).map_err(Failure::own)?;
     let head = Checkpoint {

@@ -11,7 +11,7 @@ use super::poll::Poll;
 use super::{Act, Source};
 use crate::cli::simulate::failure::Failure;
 
-/// Between the close and the sheet, and between the sheet and the result, in milliseconds.
+/// One hour in milliseconds.
 const HOUR: u64 = 3_600_000;
 
 pub(super) struct Log {
@@ -20,12 +20,12 @@ pub(super) struct Log {
     /// The leaves, each with its line feed.
     pub(super) leaves: Vec<u8>,
     pub(super) lines: Vec<Line>,
-    /// The leaves of the voters' first ballots.
+    /// The log index of each voter's first ballot.
     first: std::collections::HashMap<u32, u64>,
 }
 
 impl Log {
-    /// The voting begins.
+    /// Starts the log with its opening entry.
     pub(super) fn open(poll: &Poll, source: &Source) -> Result<Self, Failure> {
         let replay = Some(Replay::new(Rules::of(poll.rules.rules(), poll.opening.closing)));
         let mut log = Self {
@@ -51,18 +51,20 @@ impl Log {
         Ok(index)
     }
 
-    /// Act `number` of `count`; a ballot with its bytes.
+    /// Logs event `number` out of `count`. `ballot` holds the bytes of an electronic ballot.
     pub(super) fn act(
         &mut self,
         poll: &Poll,
         act: &Act,
-        (number, count): (usize, usize),
+        number: usize,
+        count: usize,
         ballot: Option<&[u8]>,
     ) -> Result<(), Failure> {
         let part = |number: usize| u64::try_from(number).unwrap_or(u64::MAX).saturating_add(1);
         let span = poll.end.saturating_sub(poll.begin);
         let step = span.saturating_mul(part(number)).checked_div(part(count)).unwrap_or_default();
         let time = poll.begin.saturating_add(step);
+
         let (voter, channel) = match *act {
             Act::Cast { voter, .. } if voter.is_multiple_of(10) => (voter, Channel::Assisted),
             Act::Cast { voter, .. } => (voter, Channel::Electronic),
@@ -75,6 +77,7 @@ impl Log {
                 return self.append(time, Entry::Void { voided, reason, authority }).map(drop);
             }
         };
+
         let credential = poll.voter(voter)?.encoding;
         let entry = match ballot {
             Some(bytes) => Entry::Ballot { credential, sha256: Digest::of(bytes) },
@@ -82,24 +85,25 @@ impl Log {
         };
         let index = self.append(time, entry)?;
         self.first.entry(voter).or_insert(index);
-        let seen = channel != Channel::Electronic;
+
+        let is_witnessed = channel != Channel::Electronic;
         let serial = format!("S{voter:07}");
         self.lines.push(Line {
             index,
             channel,
-            level: if seen { Identification::Witness } else { Identification::Sms },
+            level: if is_witnessed { Identification::Witness } else { Identification::Sms },
             time: minute(time),
             serial_digest: serial_digest(
                 &Source(self.source).bytes("serials"),
                 poll.election.phi(),
                 &serial,
             ),
-            attested_by: if seen { vec!["网格长甲".to_owned()] } else { Vec::new() },
+            attested_by: if is_witnessed { vec!["网格长甲".to_owned()] } else { Vec::new() },
         });
         Ok(())
     }
 
-    /// The voting ends, the paper is counted, and perhaps the result is known.
+    /// Logs the end of voting and the tally sheet, and the final state if the poll was `counted`.
     pub(super) fn close(
         &mut self,
         poll: &Poll,
@@ -113,6 +117,7 @@ impl Log {
         if counted {
             self.append(after(3), Entry::State { state: State::Counted, reason: None })?;
         }
+
         let replay = self.replay.take().ok_or_else(|| Failure::own("the log was closed"))?;
         Ok(replay.finish())
     }

@@ -35,9 +35,9 @@ pub(super) struct Voter {
     pub(super) area: u64,
 }
 
-/// The poll as it stands when the voting begins.
+/// The state of the poll when voting opens.
 pub(super) struct Poll {
-    /// Sorted by the points' texts.
+    /// Sorted by their encoded public credentials.
     voters: Vec<Voter>,
     pub(super) rules_text: String,
     pub(super) rules: RuleSet,
@@ -64,6 +64,7 @@ impl Poll {
         let mut rng = source.of("uuid", 0);
         let uuid: String = (0..22).map(|_| char::from(base58_character(&mut rng))).collect();
         let origin = format!("vote.example.cn/{uuid}");
+
         let rules_text = estate::rules(plan);
         let rules = RuleSet::parse(rules_text.as_bytes())
             .map_err(|faults| Failure::own(format!("{faults:?}")))?;
@@ -73,6 +74,7 @@ impl Poll {
         let roll = full.masked();
         let salted = full.digest(&source.bytes("salt"))?;
         let package = estate::package(plan, &rules, salted);
+
         let voters = voters(&full, source, &uuid);
         let trustees = trustees::make(plan, source)?;
         let trustees_json = json::to_canonical(&trustees.items)?;
@@ -83,12 +85,14 @@ impl Poll {
         };
         let people_list = list(|_| 1)?;
         let area_list = list(|voter| voter.area)?;
+
         let key = |role| SigningKey::from_seed(&source.bytes(role)).map_err(Failure::own);
         let log = key("log key")?;
         let receipt = key("receipt key")?;
         let certificate = key("certificate key")?;
         let paper = key("paper key")?;
         let witness = key("witness key")?;
+
         let end = close.seconds().saturating_mul(1000);
         let opening = Opening {
             uuid: uuid.clone(),
@@ -112,6 +116,7 @@ impl Poll {
             cosigners: vec![Cosigner { name: WITNESS.to_owned(), key: witness.verifying_key() }],
             closing: Schedule { at: end, extend_until: None },
         };
+
         let election_json = json::to_canonical(&Parameters {
             version: 1,
             description: package.text.clone(),
@@ -124,6 +129,7 @@ impl Poll {
             credential_authority: Some(opening.authority()?),
             language: None,
         })?;
+
         Ok(Self {
             election: Election::parse(&election_json)?,
             log_signer: NoteSigner::new(&origin, KeyKind::Note, log).map_err(Failure::own)?,
@@ -161,7 +167,7 @@ fn voters(full: &roll::Roll, source: &Source, uuid: &str) -> Vec<Voter> {
         Voter { secret, point, encoding: point.encode(), area: voter.area }
     };
     let mut voters: Vec<Voter> = full.voters().par_iter().map(make).collect();
-    // Sorted by the points' texts, as published: the order of the roll would show who is who.
+    // Sort by public credential, as in a real poll, where roll order would identify the voters.
     voters.sort_by_key(|voter| voter.encoding.to_string());
     voters
 }

@@ -1,4 +1,4 @@
-//! The report on an evidence file for programs.
+//! The JSON report on an evidence file.
 
 use serde_json::{Value, json};
 use yepiao_election::evidence::audit::{CheckedBoard, CheckedList, Evidence};

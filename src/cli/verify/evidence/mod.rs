@@ -1,4 +1,4 @@
-//! Checks `evidence.zip`, with the receipt and the checkpoint that were given beside it.
+//! Checks `evidence.zip`, along with any saved receipts and checkpoint.
 
 mod json;
 mod report;
@@ -24,7 +24,7 @@ use crate::cli::files::{as_link, as_utf8};
 use crate::cli::terminal::print;
 use crate::cli::{Exit, Unusable};
 
-/// Everything found out.
+/// The results of all checks.
 pub(super) struct Checked {
     /// The digest of the zip. A folder has none.
     digest: Option<Digest>,
@@ -34,7 +34,7 @@ pub(super) struct Checked {
 }
 
 impl Checked {
-    /// `Err`: the file that cannot be used, and why.
+    /// Runs the checks. An error names the unusable file and the reason.
     pub(super) fn new<'p>(
         path: &'p Path,
         container: Container<Source>,
@@ -45,10 +45,12 @@ impl Checked {
         for &kept_path in kept_paths {
             notes.push(read_kept(kept_path).map_err(|obstacle| (kept_path, obstacle))?);
         }
+
         let audited = audit(&container);
         if let Some(obstacle) = container.into_inner().obstacle() {
             return Err((path, obstacle));
         }
+
         let compare = |kept: Kept| {
             audited
                 .as_ref()
@@ -65,7 +67,7 @@ impl Checked {
         self.kept.iter().map(|(_, outcome)| outcome.verdict()).fold(of_file, Verdict::max)
     }
 
-    /// The line of an included receipt in the full form, with its status if the list was counted.
+    /// Finds a receipt's response in a full evidence file, with its status if it was recounted.
     fn find_line(&self, kept: &Kept, outcome: Outcome) -> Option<(&LineLeaf, Option<Status>)> {
         let (Claim::Receipt(receipt), Outcome::Included) = (&kept.claim, outcome) else {
             return None;
@@ -78,7 +80,7 @@ impl Checked {
         ))
     }
 
-    /// Prints what was found out, and writes the page to `sheet_path`.
+    /// Prints the results, and writes the HTML report to `sheet_path`.
     pub(super) fn report(
         &self,
         sheet_path: Option<&Path>,
@@ -87,12 +89,14 @@ impl Checked {
     ) -> Result<Exit, Unusable> {
         let sheet = report::build_sheet(self, lang);
         sheet_path.map(|path| sheet.save(path)).transpose()?;
+
         let text = match style {
             Style::Brief => sheet.to_brief_text(),
             Style::Full => sheet.to_text(),
             Style::Json => json::write_object(self),
         };
         print(&text, lang)?;
+
         Ok(match self.verdict() {
             Verdict::Valid => Exit::Good,
             Verdict::Incomplete => Exit::Incomplete,
@@ -101,8 +105,7 @@ impl Checked {
     }
 }
 
-/// Reads a file with a note or its link. The link of a QR code can also stand in place of the
-/// file's name.
+/// Reads a saved note from a file, or from a QR code link passed instead of a file name.
 fn read_kept(path: &Path) -> Result<Kept, Obstacle> {
     let bytes = match as_link(path) {
         Some(link) => link.as_bytes().to_vec(),

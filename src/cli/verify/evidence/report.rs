@@ -1,4 +1,4 @@
-//! The report on an evidence file for people.
+//! The human-readable report on an evidence file.
 
 use yepiao_election::audit::Status;
 use yepiao_election::evidence::audit::{CheckedBoard, CheckedList, Evidence, EvidenceFault};
@@ -16,7 +16,7 @@ use crate::cli::terminal::printable;
 use crate::cli::verify::figures::{Row, describe_electorate};
 use crate::cli::verify::sheet::{Code, Finding, Sheet, format_time, name_verdict, shorten};
 
-/// The most characters of an entry's text that the report quotes.
+/// The maximum length of a quotation from a notice.
 const MAX_QUOTE_LEN: usize = 200;
 
 pub(super) fn build_sheet(checked: &Checked, lang: Language) -> Sheet {
@@ -42,6 +42,7 @@ pub(super) fn build_sheet(checked: &Checked, lang: Language) -> Sheet {
         commands: Vec::new(),
         file_name: "evidence.zip",
     };
+
     match &checked.audited {
         Ok(evidence) => add_evidence(&mut sheet, checked, evidence),
         Err(fault) => add_fault(&mut sheet, fault),
@@ -63,6 +64,7 @@ fn add_fault(sheet: &mut Sheet, fault: &EvidenceFault) {
     let file = fault.file.as_deref().map_or_else(|| sheet.file_name.to_owned(), shorten);
     let text = [format!("{file}：{}", sheet.headline), format!("{file}: {}", sheet.headline)];
     add_finding(sheet, Status::Failed, ["证据文件", "Evidence file"], text);
+
     let advice = lang.pick(
         "这个文件不能采信。请从小区页面重新下载，再查一次；如果还是这样，请留着它，向街道、社区提出。",
         "Do not rely on this file. Download it from the estate's page and check again; if nothing \
@@ -90,12 +92,14 @@ fn add_evidence(sheet: &mut Sheet, checked: &Checked, evidence: &Evidence) {
         ),
     ];
     add_finding(sheet, Status::Passed, ["文件", "Files"], text);
+
     let advice = lang.pick("应与楼道海报上的相同", "compare with the poster in the stair");
     sheet.main_code = Some(Code {
         name: lang.pick("小区印记", "Estate's fingerprint"),
         value: fingerprint(&evidence.key),
         advice,
     });
+
     if let Some(board) = &evidence.board {
         add_board(sheet, board);
         // A list's report has figures of its own, which the entry's text repeats.
@@ -109,16 +113,19 @@ fn add_evidence(sheet: &mut Sheet, checked: &Checked, evidence: &Evidence) {
             );
         }
     }
+
     match &evidence.list {
         Some(list) => add_list(sheet, list),
         None => sheet.limits.push(words::TRUTH),
     }
     add_restores(sheet, evidence);
+
     let has_checkpoint = checked.kept.iter().any(|(kept, outcome)| {
         matches!((&kept.claim, outcome), (Claim::Checkpoint(_), Outcome::Included))
     });
     let rewritten = if has_checkpoint { words::LATER_BOARD } else { words::OTHER_BOARD };
     sheet.limits.extend(evidence.board.as_ref().map(|_| rewritten).into_iter().chain([words::KEY]));
+
     for (kept, outcome) in &checked.kept {
         add_kept(sheet, checked, kept, *outcome);
     }
@@ -131,6 +138,7 @@ fn add_evidence(sheet: &mut Sheet, checked: &Checked, evidence: &Evidence) {
             text.map(str::to_owned),
         );
     }
+
     for (file, stamp) in &evidence.stamps {
         let time = format_time(stamp.time, lang);
         let text = [
@@ -144,8 +152,10 @@ fn add_evidence(sheet: &mut Sheet, checked: &Checked, evidence: &Evidence) {
         add_finding(sheet, Status::Impossible, ["时间戳", "Time stamp"], text);
         sheet.commands.push(stamp.openssl_command(file));
     }
+
     let [headline, caveat] = lang.select(conclude(sheet.verdict, checked, evidence));
-    (sheet.headline, sheet.caveat) = (headline.to_owned(), caveat.to_owned());
+    headline.clone_into(&mut sheet.headline);
+    caveat.clone_into(&mut sheet.caveat);
 
     // The exit code stays 0, because the file is valid. A green tick would say more than that.
     let has_other_verdict =
@@ -160,7 +170,7 @@ fn add_evidence(sheet: &mut Sheet, checked: &Checked, evidence: &Evidence) {
     }
 }
 
-/// The headline, and what stands beside it.
+/// Chooses the headline and its caveat.
 fn conclude(verdict: Verdict, checked: &Checked, evidence: &Evidence) -> Text<[&'static str; 2]> {
     let has = |wanted: Outcome| checked.kept.iter().any(|(_, outcome)| *outcome == wanted);
     let [zh, en] = [
@@ -246,6 +256,7 @@ fn add_board(sheet: &mut Sheet, board: &CheckedBoard) {
         format!("Entry {number}, posted on {time}, {state_en}."),
     ];
     add_finding(sheet, Status::Passed, ["公告", "Entry"], text);
+
     let advice = lang.pick("开头应与公告上印的相同", "begins as on the printed notice");
     sheet.codes.push(Code::from_digest(lang.pick("公告校验码", "Entry"), board.digest, advice));
     if let count @ 1.. = board.attachments.len() {
@@ -255,6 +266,7 @@ fn add_board(sheet: &mut Sheet, board: &CheckedBoard) {
         ];
         add_finding(sheet, Status::Passed, ["所附文件", "Attachments"], text);
     }
+
     if board.is_joined {
         let time = format_time(board.proved_from, lang);
         sheet.notes.push(lang.select([
@@ -299,6 +311,7 @@ fn add_list(sheet: &mut Sheet, list: &CheckedList) {
             wording.title.as_str()
         });
     sheet.subject = format!("{} {}", shorten(&end.estate), shorten(title));
+
     let count = list.hashes.len();
     let time = format_time(end.ended_at, lang);
     let [state_zh, state_en] = if end.totals.is_some() {
@@ -313,6 +326,7 @@ fn add_list(sheet: &mut Sheet, list: &CheckedList) {
         ),
     ];
     add_finding(sheet, Status::Passed, ["签名册", "List"], text);
+
     if end.joined > 0 {
         let count = end.joined;
         let time = format_time(end.proved_from, lang);
@@ -323,6 +337,7 @@ fn add_list(sheet: &mut Sheet, list: &CheckedList) {
             ),
         ]));
     }
+
     sheet.warnings = list_warnings(list, lang);
     sheet.codes.push(Code::from_digest(lang.pick("结果校验码", "Signed end"), list.digest, ""));
     sheet.limits.extend([words::OWN_WORD, words::OTHER_LINES]);
@@ -440,6 +455,7 @@ fn add_kept(sheet: &mut Sheet, checked: &Checked, kept: &Kept, outcome: Outcome)
         Verdict::Incomplete => Status::Impossible,
         Verdict::Invalid => Status::Failed,
     };
+
     let (name, text) = match kept.claim {
         Claim::Receipt(_) => (
             ["您的回执", "Your receipt"],
@@ -457,6 +473,7 @@ fn add_kept(sheet: &mut Sheet, checked: &Checked, kept: &Kept, outcome: Outcome)
         ),
     };
     sheet.kept.push(Finding { status, name: lang.select(name), text: lang.select(text) });
+
     let list = checked.audited.as_ref().ok().and_then(|evidence| evidence.list.as_ref());
     if let Some(((line, line_status), list)) = checked.find_line(kept, outcome).zip(list) {
         let status =
@@ -476,7 +493,7 @@ fn add_kept(sheet: &mut Sheet, checked: &Checked, kept: &Kept, outcome: Outcome)
     }
 }
 
-/// Whose line it is, and what it says.
+/// Describes who gave a response and what it says.
 fn describe_line(list: &CheckedList, line: &LineLeaf, lang: Language) -> Vec<String> {
     let comma = lang.pick("、", ", ");
     let flats = line.units.iter().map(|unit| {
@@ -486,6 +503,7 @@ fn describe_line(list: &CheckedList, line: &LineLeaf, lang: Language) -> Vec<Str
         flats.map(|parts| parts.map(String::as_str).collect::<Vec<_>>().join("-")).collect();
     let mut parts =
         vec![format!("{} {}", shorten(&flats.join(comma)), shorten(&line.names.join(comma)))];
+
     for (question, options) in
         line.answers.iter().enumerate().filter(|(_, options)| !options.is_empty())
     {
@@ -493,6 +511,7 @@ fn describe_line(list: &CheckedList, line: &LineLeaf, lang: Language) -> Vec<Str
             options.iter().map(|option| name_option(list, question, *option, lang)).collect();
         parts.push(format!("{}. {}", question.saturating_add(1), shorten(&names.join(comma))));
     }
+
     parts.extend(line.comment.as_ref().map(|comment| format!("“{}”", shorten(&comment.text))));
     parts.extend(line.is_withdrawal.then(|| lang.pick("撤回", "withdrawn").to_owned()));
     parts.extend(

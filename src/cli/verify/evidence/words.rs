@@ -1,4 +1,4 @@
-//! The words for faults and outcomes. Each limit is a term and its text.
+//! Messages for faults, outcomes and limitations. Each limitation has a title and an explanation.
 
 use yepiao_election::evidence::audit::{Check, EvidenceFault};
 use yepiao_election::evidence::count::Status;

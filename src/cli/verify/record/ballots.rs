@@ -1,4 +1,5 @@
-//! Ballots in the report for people: those that were voided, and the one of a receipt.
+//! Describes individual ballots in the text report: voided ones, lost ones and those with a
+//! receipt.
 
 use yepiao_election::language::Language;
 use yepiao_election::log::leaf::Entry;
@@ -11,30 +12,31 @@ use yepiao_election::weight::SquareMetres;
 use crate::cli::terminal::{hanging, printable};
 use crate::cli::verify::human::TEXT;
 
-/// Taken-out ballots that are listed; JSON has all of them.
-const LISTED: usize = 50;
+/// The maximum number of voided ballots listed. The JSON report has all of them.
+const MAX_LISTED: usize = 50;
 
-/// Every ballot that was taken out, by whom and why, and why the poll was cancelled.
+/// Lists who voided each ballot and why, and the reason for any cancellation.
 pub(super) fn decisions(report: &RecordReport, lang: Language) -> String {
     let mut text = String::new();
-    for void in report.voids.iter().take(LISTED) {
+    for void in report.voids.iter().take(MAX_LISTED) {
         let line = match lang {
             Language::Chinese => format!(
                 "第 {} 条的选票由第 {} 条作废。{}",
                 void.ballot,
                 void.index,
-                why(void, lang)
+                describe_void_reason(void, lang)
             ),
             Language::English => format!(
                 "Ballot {} was taken out by entry {}. {}",
                 void.ballot,
                 void.index,
-                why(void, lang)
+                describe_void_reason(void, lang)
             ),
         };
         text.push_str(&hanging("  · ", &line));
     }
-    let more = report.voids.len().saturating_sub(LISTED);
+
+    let more = report.voids.len().saturating_sub(MAX_LISTED);
     if more > 0 {
         text.push_str(&match lang {
             Language::Chinese => format!("  · 还有 {more} 张作废的选票，用 --json 看全部\n"),
@@ -43,6 +45,7 @@ pub(super) fn decisions(report: &RecordReport, lang: Language) -> String {
             }
         });
     }
+
     if let Some(cancelled) = &report.cancelled {
         let reason = printable(&cancelled.reason, TEXT);
         let line = match lang {
@@ -56,18 +59,19 @@ pub(super) fn decisions(report: &RecordReport, lang: Language) -> String {
     text
 }
 
-/// Where the ballot of a receipt stands, and whether it counts.
+/// Describes the log position of a receipt's ballot, and whether it counts.
 pub(super) fn found(record: &AuditedRecord, index: u64, lang: Language) -> String {
     let place = match lang {
         Language::Chinese => format!("这张选票在公开记录第 {index} 条"),
         Language::English => format!("the ballot is entry {index} of the log"),
     };
     let Some(ballot) = record.ballot(index) else { return place };
+
     let voids = &record.report.voids;
     let void = |by: u64| {
         voids.binary_search_by_key(&by, |void| void.index).ok().and_then(|at| voids.get(at))
     };
-    let became = match (ballot.fate, lang) {
+    let status = match (ballot.fate, lang) {
         (Fate::Counts, _) if record.report.stage == RecordStage::Cancelled => lang
             .pick("，表决已取消，所有选票都不计", "; the poll was cancelled, no ballot is counted")
             .to_owned(),
@@ -75,13 +79,13 @@ pub(super) fn found(record: &AuditedRecord, index: u64, lang: Language) -> Strin
         (Fate::Void(by), Language::Chinese) => {
             format!(
                 "，没有计入：第 {by} 条把它作废了。{}",
-                void(by).map(|void| why(void, lang)).unwrap_or_default()
+                void(by).map(|void| describe_void_reason(void, lang)).unwrap_or_default()
             )
         }
         (Fate::Void(by), Language::English) => {
             format!(
                 ", and does not count: entry {by} took it out. {}",
-                void(by).map(|void| why(void, lang)).unwrap_or_default()
+                void(by).map(|void| describe_void_reason(void, lang)).unwrap_or_default()
             )
         }
         (Fate::Replaced(by), Language::Chinese) => {
@@ -97,7 +101,7 @@ pub(super) fn found(record: &AuditedRecord, index: u64, lang: Language) -> Strin
             format!(", and does not count: the voter voted on paper, entry {by}")
         }
     };
-    format!("{place}{became}")
+    format!("{place}{status}")
 }
 
 /// One sentence for each loss of the log, and one for the receipts that were handed in.
@@ -110,7 +114,7 @@ pub(in crate::cli) fn describe_losses(record: &AuditedRecord, lang: Language) ->
         .collect()
 }
 
-/// That the log lost entries, and what that means for the voters.
+/// Describes a loss of log entries and its effect on voters.
 fn loss(loss: &Loss, lang: Language) -> String {
     let Loss { index, kept, size, .. } = loss;
     let entries = size.saturating_sub(*kept);
@@ -129,7 +133,7 @@ fn loss(loss: &Loss, lang: Language) -> String {
     }
 }
 
-/// How many lost ballots are proved by receipts, and how much of them is missing from the result.
+/// Gives the number of receipts for lost ballots, and the voting weight missing from the result.
 fn lost_votes(LostVotes { receipts, uncounted }: LostVotes, lang: Language) -> String {
     let people = uncounted.people;
     let area = SquareMetres(uncounted.area);
@@ -147,7 +151,7 @@ fn lost_votes(LostVotes { receipts, uncounted }: LostVotes, lang: Language) -> S
     }
 }
 
-/// That a kept head was signed for entries that were lost.
+/// Explains that a saved checkpoint covers lost entries.
 pub(super) fn lost_part(loss: &Loss, lang: Language) -> String {
     let Loss { index, kept, .. } = loss;
     match lang {
@@ -164,7 +168,7 @@ pub(super) fn lost_part(loss: &Loss, lang: Language) -> String {
     }
 }
 
-/// That the ballot of a receipt was lost, and whether its voter voted again.
+/// Explains that a receipt's ballot was lost, and whether the voter voted again.
 pub(super) fn lost(
     record: &AuditedRecord,
     loss: &Loss,
@@ -194,6 +198,7 @@ pub(super) fn lost(
                 .to_owned()
         }
     };
+
     let lost = match lang {
         Language::Chinese => {
             format!("这张选票在服务器从备份恢复时丢了，没有计入（见第 {} 条）", loss.index)
@@ -208,7 +213,7 @@ pub(super) fn lost(
     format!("{lost}{next}")
 }
 
-fn why(void: &LoggedVoid, lang: Language) -> String {
+fn describe_void_reason(void: &LoggedVoid, lang: Language) -> String {
     let reason = printable(&void.reason, TEXT);
     let authority = printable(&void.authority, TEXT);
     match lang {

@@ -1,4 +1,5 @@
-//! Time stamps and extracts. They stand beside a record, which keeps its bytes.
+//! Checks timestamps and proofs of participation. They are separate files, so issuing them does not
+//! change the record.
 
 use std::path::Path;
 
@@ -18,13 +19,13 @@ use crate::cli::verify::human::TEXT;
 use crate::cli::verify::input::Input;
 use crate::cli::verify::sheet::{Finding, format_time};
 
-/// The files as they were given.
+/// The files before verification.
 pub(super) struct BesideFiles<'p> {
     stamps: Vec<(&'p Path, Vec<u8>)>,
     extracts: Vec<Note>,
 }
 
-/// What became of each.
+/// The verification result for each file.
 pub(super) struct Beside {
     stamps: Vec<Result<CheckedStamp, StampFault>>,
     extracts: Vec<Result<Extract, ExtractFault>>,
@@ -34,7 +35,7 @@ pub(super) struct Beside {
 
 struct CheckedStamp {
     stamp: Stamp,
-    /// The file of the record that it is for.
+    /// The file in the record that the timestamp covers.
     subject: &'static str,
     command: String,
 }
@@ -61,11 +62,13 @@ impl<'p> BesideFiles<'p> {
             let command = stamp.openssl_command(&path.to_string_lossy());
             Ok(CheckedStamp { stamp, subject: subject.ok_or(StampFault::OtherDigest)?, command })
         };
+
         let check_extract = |note: &Note| match &report.opening {
             _ if !Extract::is_claimed_by(note) => Err(ExtractFault::Form),
             Some(opening) => Extract::open(note, opening, report.digests.get(CERTIFICATE).copied()),
             None => Err(ExtractFault::OtherPoll),
         };
+
         let stamps: Vec<_> = self.stamps.iter().map(check_stamp).collect();
         let extracts: Vec<_> = self.extracts.iter().map(check_extract).collect();
 

@@ -1,4 +1,4 @@
-//! The report on a record for people.
+//! The full text report on a record.
 
 use yepiao_election::audit::{Report, Status};
 use yepiao_election::certificate::{Decision, DecisionItem};
@@ -21,9 +21,9 @@ use crate::cli::text::{
 use crate::cli::verify::human::{BAD, GOOD, HEADING, Page, TEXT, check, checked_by, paint};
 use crate::cli::verify::sheet::{Finding, group_digits, write_warnings};
 
-/// Columns of an answer beside its numbers.
-const ANSWER: usize = 30;
-/// Characters of an address at most.
+/// Answers wider than this many columns are wrapped.
+const ANSWER_COLUMNS: usize = 30;
+/// The maximum length of a printed URL.
 pub(super) const ADDRESS: usize = 400;
 
 /// The whole report.
@@ -36,16 +36,19 @@ pub(super) fn report(given: &Given<'_>, checked: &Checked, lang: Language) -> St
         text.push_str(&page.last_sentence(checked));
         return text;
     }
+
     text.push_str(&page.checks());
     text.extend(list_given(checked, lang).iter().map(|finding| finding.to_line(lang)));
-    // A command is not wrapped: it is there to be copied.
+    // Commands are not wrapped, so that they can be copied.
     text.extend(checked.beside.list_commands().iter().map(|command| format!("  {command}\n")));
+
     text.push_str(&page.turnout());
     if let Some(outcome) = &checked.record.decision {
         text.push_str(&page.outcome(outcome));
     }
     text.push_str(&page.remarks(&checked.record));
     text.push_str(&page.not_proven());
+
     let warnings = list_warnings(&checked.record, lang);
     if !warnings.is_empty() {
         text.push_str(&page.heading("请注意", "Please note"));
@@ -87,6 +90,7 @@ impl RecordPage<'_> {
             facts.push((lang.pick("结果校验码", "Result code"), group_digits(*digest)));
         }
         facts.push(checked_by(lang));
+
         let column = match lang {
             Language::Chinese => 10,
             Language::English => 11,
@@ -97,7 +101,7 @@ impl RecordPage<'_> {
         ];
         let mut text = String::new();
         for (label, file) in files {
-            // A path is not wrapped: it is there to be copied.
+            // Paths are not wrapped, so that they can be copied.
             text.extend(file.map(|file| format!("{}  {}\n", pad(label, column), shown(file))));
         }
         text.extend(
@@ -109,11 +113,14 @@ impl RecordPage<'_> {
     fn checks(&self) -> String {
         let lang = self.lang;
         let mut text = self.heading("逐项检查", "Checks");
-        for ran in &self.report.checks {
-            let meaning =
-                format!("{}{}", demand(ran.status, lang), record_meaning(ran.check, lang));
-            text.push_str(&check(lang, ran.status, record_check(ran.check, lang), &meaning));
-            text.push_str(&self.findings(ran));
+        for result in &self.report.checks {
+            let meaning = format!(
+                "{}{}",
+                requirement_prefix(result.status, lang),
+                record_meaning(result.check, lang)
+            );
+            text.push_str(&check(lang, result.status, record_check(result.check, lang), &meaning));
+            text.push_str(&self.findings(result));
         }
         for (side, archive) in [Side::People, Side::Area].into_iter().zip(&self.report.archives) {
             text.push_str(&self.archive(side, archive));
@@ -121,12 +128,12 @@ impl RecordPage<'_> {
         text
     }
 
-    /// What is damaged. The other checks fail because of that, and their findings would blame
-    /// somebody.
+    /// Describes a damaged file. The other checks are omitted, because their failures would wrongly
+    /// suggest tampering.
     fn damage(&self) -> String {
         let lang = self.lang;
         let mut text = self.heading("文件可能损坏", "The file may be damaged");
-        text.extend(self.report.of(RecordCheck::Container).map(|ran| self.findings(ran)));
+        text.extend(self.report.of(RecordCheck::Container).map(|result| self.findings(result)));
         let rest = lang.pick(
             "文件完好，其他检查和结果才说明问题，所以这里不列出；加 --json 可以看到全部。",
             "The other checks and the result say nothing unless the file is whole, so they are left out here; --json has them all.",
@@ -136,10 +143,10 @@ impl RecordPage<'_> {
         text
     }
 
-    fn findings(&self, ran: &RecordCheckResult) -> String {
+    fn findings(&self, result: &RecordCheckResult) -> String {
         let lang = self.lang;
         let mut text = String::new();
-        for finding in &ran.findings {
+        for finding in &result.findings {
             let fault = printable(&finding.fault.say(lang), TEXT);
             let place = if finding.file.is_empty() {
                 String::new()
@@ -148,8 +155,9 @@ impl RecordPage<'_> {
             };
             text.push_str(&hanging("    · ", &format!("{place}{fault}")));
         }
-        let shown = u64::try_from(ran.findings.len()).unwrap_or(u64::MAX);
-        match (lang, ran.failures.saturating_sub(shown)) {
+
+        let shown = u64::try_from(result.findings.len()).unwrap_or(u64::MAX);
+        match (lang, result.failures.saturating_sub(shown)) {
             (_, 0) => {}
             (Language::Chinese, more) => text.push_str(&format!("    · 还有 {more} 处\n")),
             (Language::English, more) => text.push_str(&format!("    · and {more} more\n")),
@@ -165,7 +173,7 @@ impl RecordPage<'_> {
             Side::Area => lang.pick("面积档案", "By area"),
         };
         let wrong = |status: Status| matches!(status, Status::Failed | Status::Impossible);
-        let passed = archive.checks.iter().filter(|ran| ran.status == Status::Passed).count();
+        let passed = archive.checks.iter().filter(|result| result.status == Status::Passed).count();
         let file = side.file();
         let status = if archive.is_valid() { Status::Passed } else { Status::Failed };
         let summary = match (lang, archive.is_valid()) {
@@ -174,22 +182,23 @@ impl RecordPage<'_> {
             (Language::English, true) => format!("all {passed} checks of {file} itself passed"),
             (Language::English, false) => format!("not all checks of {file} itself passed:"),
         };
+
         let mut text = check(lang, status, title, &summary);
         let page = Page { lang, report: archive };
-        for ran in archive.checks.iter().filter(|ran| wrong(ran.status)) {
+        for result in archive.checks.iter().filter(|result| wrong(result.status)) {
             let line = format!(
                 "{}{}{}",
-                name(ran.check, lang),
+                name(result.check, lang),
                 lang.pick("：要求", ": required: "),
-                meaning(ran.check, lang)
+                meaning(result.check, lang)
             );
             text.push_str(&hanging("  ✗ ", &line));
-            text.push_str(&page.findings(ran));
+            text.push_str(&page.findings(result));
         }
         text
     }
 
-    /// Stands above every number of a record that is not valid.
+    /// The warning printed above the figures of an invalid record.
     fn warning(&self) -> String {
         if self.report.is_valid() {
             return String::new();
@@ -217,6 +226,7 @@ impl RecordPage<'_> {
                 text.push_str(&format!("  {}  {}\n", pad(label, 12), figures(weight, lang)));
             }
         }
+
         let log = self.report.log;
         let line = match lang {
             Language::Chinese => format!(
@@ -230,6 +240,7 @@ impl RecordPage<'_> {
         };
         text.push_str(&hanging("  ", &line));
         text.push_str(&ballots::decisions(self.report, lang));
+
         if !self.report.cosigned.is_empty() {
             let names: Vec<String> =
                 self.report.cosigned.iter().map(|name| printable(name, TEXT)).collect();
@@ -260,7 +271,9 @@ impl RecordPage<'_> {
             Language::English => format!("  Item {number}: "),
         };
         let mut text = hanging(&head, &printable(item.title(), TEXT));
-        // Both channels together: the totals of the smaller one alone would show choices.
+
+        // Combine electronic and paper votes, because the smaller channel's totals could reveal
+        // choices.
         let mut rows: Vec<(String, Weight)> = item
             .options()
             .iter()
@@ -276,10 +289,11 @@ impl RecordPage<'_> {
                 .filter(|(_, both)| *both != Weight::ZERO)
                 .map(|(name, both)| (name.to_owned(), both)),
         );
+
         let names = rows
             .iter()
             .map(|(name, ..)| width(name))
-            .filter(|width| *width <= ANSWER)
+            .filter(|width| *width <= ANSWER_COLUMNS)
             .max()
             .unwrap_or(0);
         let people = rows.iter().map(|(_, both)| both.people.to_string().len()).max().unwrap_or(0);
@@ -288,9 +302,11 @@ impl RecordPage<'_> {
             .map(|(_, both)| SquareMetres(both.area).to_string().len())
             .max()
             .unwrap_or(0);
+
         for (name, both) in rows {
-            let mut lines = if width(&name) > names { wrap(&name, ANSWER) } else { vec![name] };
-            // The numbers stand beside the last line of a long name.
+            let mut lines =
+                if width(&name) > names { wrap(&name, ANSWER_COLUMNS) } else { vec![name] };
+            // The figures go on the last line of a long name.
             let last = lines.pop().unwrap_or_default();
             lines.iter().for_each(|line| text.push_str(&format!("    {line}\n")));
             let square = SquareMetres(both.area).to_string();
@@ -302,6 +318,7 @@ impl RecordPage<'_> {
                 both.people
             ));
         }
+
         for sentence in item.sentences() {
             let said = match lang {
                 Language::Chinese => &sentence.zh,
@@ -312,7 +329,7 @@ impl RecordPage<'_> {
         text
     }
 
-    /// The second tally, and what has to be said beside the numbers.
+    /// The second tally and the notes on the result.
     fn remarks(&self, record: &AuditedRecord) -> String {
         let mut text = String::new();
         if let Some(second) = &self.report.remarks.second {
@@ -320,6 +337,7 @@ impl RecordPage<'_> {
             text.push_str(&self.warning());
             text.push_str(&remarks::second(second, self.lang));
         }
+
         let exposure = remarks::describe_exposure(record, self.lang);
         let mut said: String = exposure.iter().map(|line| hanging("  · ", line)).collect();
         said.push_str(&remarks::remarks(record, self.lang));
@@ -349,7 +367,7 @@ impl RecordPage<'_> {
         let sentence = conclude(checked, lang);
         let style = if checked.holds() { GOOD } else { BAD };
         let lines = hanging(lang.pick("结论：", "Conclusion: "), &sentence);
-        // An address is not wrapped: it is there to be copied.
+        // The URL is not wrapped, so that it can be copied.
         let address = checked.later_at().filter(|_| checked.head_is_later());
         let address = address
             .map_or_else(String::new, |address| format!("{}\n", printable(&address, ADDRESS)));
@@ -357,7 +375,7 @@ impl RecordPage<'_> {
     }
 }
 
-/// What was given beside the record.
+/// The findings for the additional files, such as receipts and checkpoints.
 pub(super) fn list_given(checked: &Checked, lang: Language) -> Vec<Finding> {
     let status = |holds| if holds { Status::Passed } else { Status::Failed };
     let mut findings = Vec::new();
@@ -366,9 +384,10 @@ pub(super) fn list_given(checked: &Checked, lang: Language) -> Vec<Finding> {
         findings.push(Finding::new(
             status(holds),
             lang.pick("旧文件比对", "Older copy"),
-            &compared(against, lang),
+            &describe_comparison(against, lang),
         ));
     }
+
     if let Some(kept) = &checked.checkpoint {
         let found = match &kept.outcome {
             Ok(checkpoint) => match lang {
@@ -399,9 +418,10 @@ pub(super) fn list_given(checked: &Checked, lang: Language) -> Vec<Finding> {
         let status = kept.agreement.status();
         findings.push(Finding::new(status, lang.pick("留存的防改码", "Kept head"), &found));
     }
+
     if let Some(outcome) = &checked.later {
         let found = match outcome {
-            Ok(grown) => since(grown, lang),
+            Ok(grown) => describe_later_entries(grown, lang),
             Err(fault) => printable(&fault.say(lang), TEXT),
         };
         findings.push(Finding::new(
@@ -410,6 +430,7 @@ pub(super) fn list_given(checked: &Checked, lang: Language) -> Vec<Finding> {
             &found,
         ));
     }
+
     for (number, kept) in (1_usize..).zip(&checked.receipts) {
         let found = match (&kept.outcome, &kept.lost) {
             (Ok(receipt), _) => ballots::found(&checked.record, receipt.leaf.index, lang),
@@ -419,6 +440,7 @@ pub(super) fn list_given(checked: &Checked, lang: Language) -> Vec<Finding> {
         let found = if checked.receipts.len() > 1 { format!("({number}) {found}") } else { found };
         findings.push(Finding::new(kept.agreement.status(), lang.pick("回执", "Receipt"), &found));
     }
+
     findings.extend(checked.beside.list_findings(lang));
     findings
 }
@@ -450,7 +472,7 @@ Agreement::Lost => {
         )
     }
 Agreement::Contradicted => {
-        // Praise of the record would contradict what follows.
+        // The usual "valid" conclusion would contradict the mismatch.
         lang.pick(
             "这份档案自身的检查都通过，但与您另外给的材料对不上：两者至少有一份是假的，请保留两份，提出异议。",
             "The record's own checks passed, but it does not agree with what you gave beside it: \
@@ -461,15 +483,15 @@ Agreement::Contradicted => {
     sentence.to_owned()
 }
 
-/// Beside "failed", what would hold reads like the opposite unless it is called a demand.
-const fn demand(status: Status, lang: Language) -> &'static str {
+/// Labels a failed check's description as a requirement, or it would read as if it had passed.
+const fn requirement_prefix(status: Status, lang: Language) -> &'static str {
     match status {
         Status::Failed | Status::Impossible => lang.pick("要求：", "required: "),
         Status::Passed | Status::NotReached => "",
     }
 }
 
-/// An answer's name; those of a matter have names for machines.
+/// The display name of an answer. A proposal's answers are stored as codes and need translating.
 pub(super) fn answer(item: &DecisionItem, name: &str, lang: Language) -> String {
     let is_choice = matches!(item, DecisionItem::Choice(_));
     match name {
@@ -491,8 +513,8 @@ fn figures(weight: Weight, lang: Language) -> String {
     }
 }
 
-/// What the log says since, in one sentence.
-fn since(grown: &ContinuedLog, lang: Language) -> String {
+/// Summarises the later log entries in one sentence.
+fn describe_later_entries(grown: &ContinuedLog, lang: Language) -> String {
     let later = grown.later;
     match (grown.state.map(|state| state_word(state, lang)), lang) {
         (Some(state), Language::Chinese) => {
@@ -506,8 +528,8 @@ fn since(grown: &ContinuedLog, lang: Language) -> String {
     }
 }
 
-/// What came of the comparison, in one sentence.
-fn compared(against: RecordComparison, lang: Language) -> String {
+/// Describes the comparison with an older copy in one sentence.
+fn describe_comparison(against: RecordComparison, lang: Language) -> String {
     match (against, lang) {
         (RecordComparison::Continues { leaves, same: true }, Language::Chinese) => {
             format!("公开记录完全相同，共 {leaves} 条")

@@ -1,5 +1,5 @@
-//! The report on a record for machines, format `yepiao/verify-record/v1`; [`DESCRIPTION`] says what
-//! it holds.
+//! The JSON report on a record, in the format `yepiao/verify-record/v1`. [`DESCRIPTION`] documents
+//! its fields.
 
 use std::collections::BTreeMap;
 
@@ -214,6 +214,7 @@ pub(super) fn object(given: &Given<'_>, checked: &Checked) -> String {
     let [people, area] = &report.archives;
     let checks = |report: &Report| report.checks.iter().map(check).collect();
     let receipts = list_receipts(given, checked);
+
     line(&Object {
         format: "yepiao/verify-record/v1",
         file: &given.path.to_string_lossy(),
@@ -247,13 +248,13 @@ pub(super) fn object(given: &Given<'_>, checked: &Checked) -> String {
         items: checked.record.decision.as_ref().map(|outcome| outcome.items.as_slice()),
         remarks: remarks(&checked.record),
         statement: report.statement.as_ref().map(ToString::to_string),
-        checks: report.checks.iter().map(ran).collect(),
+        checks: report.checks.iter().map(check_object).collect(),
         archives: Archives { people: checks(people), area: checks(area) },
         files: &report.digests,
         against: given
             .older
             .zip(checked.against)
-            .map(|(file, against)| compared(file.to_string_lossy().into_owned(), against)),
+            .map(|(file, against)| comparison_object(file.to_string_lossy().into_owned(), against)),
         checkpoint: given.checkpoint.zip(checked.checkpoint.as_ref()).map(|(file, kept)| {
             let outcome = &kept.outcome;
             let size = outcome.as_ref().ok().map(|checkpoint| checkpoint.size);
@@ -292,7 +293,7 @@ fn list_receipts(given: &Given<'_>, checked: &Checked) -> Vec<KeptReceipt> {
     for (file, kept) in given.receipts.iter().zip(&checked.receipts) {
         let index = kept.outcome.as_ref().ok().map(|receipt| receipt.leaf.index);
         let ballot = index.and_then(|index| checked.record.ballot(index));
-        let (fate, by) = ballot.map(|ballot| became(ballot.fate)).unzip();
+        let (fate, by) = ballot.map(|ballot| ballot_status(ballot.fate)).unzip();
 
         receipts.push(KeptReceipt {
             file: file.to_string_lossy().into_owned(),
@@ -307,18 +308,18 @@ fn list_receipts(given: &Given<'_>, checked: &Checked) -> Vec<KeptReceipt> {
     receipts
 }
 
-fn ran(ran: &RecordCheckResult) -> RecordCheckObject<'_> {
+fn check_object(result: &RecordCheckResult) -> RecordCheckObject<'_> {
     RecordCheckObject {
-        check: ran.check.code(),
-        status: match ran.status {
+        check: result.check.code(),
+        status: match result.status {
             Status::Passed => "passed",
             Status::Failed => "failed",
             Status::NotReached => "not_reached",
             Status::Impossible => "impossible",
         },
-        examined: ran.examined,
-        failures: ran.failures,
-        findings: ran
+        examined: result.examined,
+        failures: result.failures,
+        findings: result
             .findings
             .iter()
             .map(|finding| Finding { file: &finding.file, message: finding.fault.to_string() })
@@ -326,7 +327,7 @@ fn ran(ran: &RecordCheckResult) -> RecordCheckObject<'_> {
     }
 }
 
-fn compared(file: String, against: RecordComparison) -> Against {
+fn comparison_object(file: String, against: RecordComparison) -> Against {
     let (outcome, leaves, index) = match against {
         RecordComparison::Continues { leaves, .. } => ("continues", Some(leaves), None),
         RecordComparison::OtherPoll => ("other_poll", None, None),
@@ -343,8 +344,8 @@ fn void(void: &LoggedVoid) -> Void<'_> {
     Void { index: *index, ballot: *ballot, time: *time, reason, authority }
 }
 
-/// A name for machines, and the leaf that decided.
-const fn became(fate: Fate) -> (&'static str, Option<u64>) {
+/// Returns the JSON code for a ballot's status, and the index of the entry that caused it.
+const fn ballot_status(fate: Fate) -> (&'static str, Option<u64>) {
     match fate {
         Fate::Counts => ("counts", None),
         Fate::Void(by) => ("void", Some(by)),

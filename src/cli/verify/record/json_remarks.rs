@@ -1,4 +1,4 @@
-//! The field `remarks` of the report for machines: what a reader must know beside the result.
+//! The `remarks` field of the JSON report, which gives context for the result.
 
 use std::collections::BTreeMap;
 
@@ -78,6 +78,7 @@ pub(super) fn remarks(record: &AuditedRecord) -> RemarksObject<'_> {
         exposed,
         second,
     } = &report.remarks;
+
     let one = |exposed: &ExposedChoice| ExposedObject {
         item: exposed.item,
         answer: exposed.answer,
@@ -92,6 +93,7 @@ pub(super) fn remarks(record: &AuditedRecord) -> RemarksObject<'_> {
         },
         among: exposed.among,
     };
+
     RemarksObject {
         rules: rules.as_ref().map(|RulesSummary { id, name, assumed }| RulesObject {
             id,

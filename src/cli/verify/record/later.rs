@@ -8,10 +8,10 @@ use serde::Deserialize;
 
 use crate::cli::verify::input::{Input, Obstacle};
 
-/// Bytes of a page: 200 entries, the longest with a reason of 1,000 characters.
-const PAGE: usize = 4 << 20;
+/// The size limit for a page of 200 entries, each with a reason of up to 1,000 characters.
+const MAX_PAGE_BYTES: usize = 4 << 20;
 
-/// A page of the log; what else the service tells is not needed.
+/// A page of log entries. The other fields of the response are ignored.
 #[derive(Deserialize)]
 struct Page {
     items: Vec<Item>,
@@ -19,21 +19,21 @@ struct Page {
 
 #[derive(Deserialize)]
 struct Item {
-    /// Missing while people vote.
+    /// Absent while voting is open.
     entry: Option<String>,
 }
 
 /// The entries of a file.
 pub(in crate::cli) fn entries(path: &Path) -> Result<Vec<String>, Obstacle> {
-    let bytes = Input::open(path).and_then(|input| input.beginning(PAGE))?;
-    if bytes.len() > PAGE {
+    let bytes = Input::open(path).and_then(|input| input.beginning(MAX_PAGE_BYTES))?;
+    if bytes.len() > MAX_PAGE_BYTES {
         return Err(Obstacle::NoEntries);
     }
     let page: Page = serde_json::from_slice(&bytes).map_err(|_| Obstacle::NoEntries)?;
     page.items.into_iter().map(|item| item.entry.ok_or(Obstacle::NoEntries)).collect()
 }
 
-/// Where the service shows the entries from this one on. `origin`: `<host>/<uuid>`.
+/// The API URL for the log entries starting at index `from`. `origin` is `<host>/<uuid>`.
 pub(in crate::cli) fn address(origin: &str, from: usize) -> Option<String> {
     let (host, uuid) = origin.split_once('/')?;
     let cursor = URL_SAFE_NO_PAD.encode(format!("[\"{from}\"]"));

@@ -39,7 +39,7 @@ use crate::cli::terminal::print;
 use crate::cli::vault::read_small;
 use crate::cli::{Exit, Unusable};
 
-/// Opens and checks a record for another command, which goes on with it if nothing is wrong.
+/// Opens and audits a record for use by another command.
 pub(in crate::cli) fn audited(
     path: &Path,
     lang: Language,
@@ -51,18 +51,18 @@ pub(in crate::cli) fn audited(
     Ok((record, audited))
 }
 
-/// A receipt, and a head that was kept, held against a whole record.
+/// The result of checking a receipt and an optional checkpoint against a record.
 pub(in crate::cli) struct Within {
     /// Whether the record itself is valid.
     pub(in crate::cli) sound: bool,
-    /// The head, if one was given.
+    /// The checkpoint, if one was given.
     pub(in crate::cli) checkpoint: Option<Result<Checkpoint, CheckpointFault>>,
-    /// The receipt, and in words where its ballot stands and whether it counts.
+    /// The receipt, with a description of its ballot's position and whether it counts.
     pub(in crate::cli) receipt: Result<(Receipt, String), ReceiptFault>,
     pub(in crate::cli) is_other_poll: bool,
 }
 
-/// The same for another command, which asks for nothing else.
+/// Audits a record and checks one receipt against it, for `yepiao receipt`.
 pub(in crate::cli) fn receipt_within(
     path: &Path,
     receipt: &Path,
@@ -92,7 +92,7 @@ pub(in crate::cli) fn receipt_within(
     Ok(Within { sound: record.report.is_valid(), checkpoint, receipt, is_other_poll })
 }
 
-/// What was given on the command line.
+/// The files named on the command line.
 pub(super) struct Given<'p> {
     pub(super) path: &'p Path,
     pub(super) older: Option<&'p Path>,
@@ -104,7 +104,7 @@ pub(super) struct Given<'p> {
     pub(super) extracts: Vec<&'p Path>,
 }
 
-/// Everything found out.
+/// The results of all checks.
 pub(super) struct Checked {
     record: AuditedRecord,
     against: Option<RecordComparison>,
@@ -118,7 +118,7 @@ pub(super) struct Checked {
 type Trouble<'p> = (&'p Path, Obstacle);
 
 impl Checked {
-    /// Checks the record and what was given beside it.
+    /// Checks the record and the additional files.
     pub(super) fn new<'p>(
         given: &Given<'p>,
         newer: Record<Source>,
@@ -126,7 +126,8 @@ impl Checked {
     ) -> Result<Self, Trouble<'p>> {
         let path = given.path;
         let mut line = Line::new(lang, 0);
-        // What cannot be used is told before minutes are spent.
+
+        // Read the additional files first, because the audit can take minutes.
         let older = given.older.map(|older| open(older)).transpose()?;
         let checkpoint = given.checkpoint.map(note).transpose()?;
         let receipts: Vec<Note> =
@@ -136,9 +137,11 @@ impl Checked {
         for &path in &given.later {
             since.extend(entries(path).map_err(|obstacle| (path, obstacle))?);
         }
+
         line.of(newer.size());
         let record = audit(&newer, &mut |progress| line.update(progress));
         drop(line);
+
         let against = match (&older, given.older) {
             (Some(older), Some(older_path)) => {
                 let compared = compare(older, &newer, &record.leaf_hashes);
@@ -149,6 +152,7 @@ impl Checked {
         if let Some(obstacle) = newer.into_inner().obstacle() {
             return Err((path, obstacle));
         }
+
         let later = (!given.later.is_empty()).then(|| record.grown(&since));
         let longer_log = later.as_ref().map(|later| match later {
             Ok(grown) => grown.leaf_hashes.as_slice(),
@@ -160,7 +164,7 @@ impl Checked {
         Ok(Self { record, against, checkpoint, later, receipts, beside })
     }
 
-    /// Whether everything holds that was asked.
+    /// Whether every requested check passed.
     pub(super) fn holds(&self) -> bool {
         self.record.report.is_valid() && self.agreement() == Agreement::Confirmed
     }
@@ -183,7 +187,7 @@ impl Checked {
         self.checkpoint.as_ref().is_some_and(|kept| kept.agreement == Agreement::Newer)
     }
 
-    /// Where the service shows the entries that the record has not.
+    /// The URL of the log entries that were added after the record was made.
     fn later_at(&self) -> Option<String> {
         address(&self.record.report.opening.as_ref()?.origin, self.record.leaf_hashes.len())
     }
@@ -197,7 +201,7 @@ fn open(path: &Path) -> Result<Record<Source>, Trouble<'_>> {
     }
 }
 
-/// A signed note. What has not even the form of one says nothing about the record.
+/// Reads a signed note. A malformed note is an input error and does not invalidate the record.
 fn note(path: &Path) -> Result<Note, Trouble<'_>> {
     let bytes = match as_link(path) {
         Some(link) => link.as_bytes().to_vec(),
@@ -208,7 +212,8 @@ fn note(path: &Path) -> Result<Note, Trouble<'_>> {
     kept_note(&bytes).map_err(|fault| (path, Obstacle::NoNote(fault)))
 }
 
-/// Reads a note that somebody kept, however it came to them. A fault is told of the file as it is.
+/// Parses a saved note, which may be a link or a copy in another encoding. Errors refer to the
+/// original bytes.
 pub(in crate::cli) fn kept_note(bytes: &[u8]) -> Result<Note, NoteFault> {
     let text = as_utf8(bytes.to_vec());
     let copy = std::str::from_utf8(&text)
@@ -227,7 +232,7 @@ pub(in crate::cli) fn read_note(path: &Path, lang: Language) -> Result<Note, Unu
     kept_note(&bytes).map_err(|fault| Unusable(Obstacle::NoNote(fault).line(path, lang)))
 }
 
-/// Prints what was found out, and writes the one-page report to `sheet_path`.
+/// Prints the results, and writes the one-page report to `sheet_path`.
 pub(super) fn report(
     given: &Given<'_>,
     checked: &Checked,

@@ -1,4 +1,4 @@
-//! Remarks in the report for people: what a reader must know beside the result.
+//! The notes in the text report, which give context for the result.
 
 use yepiao_election::certificate::Decision;
 use yepiao_election::envelope::EnvelopeCounts;
@@ -14,33 +14,40 @@ use yepiao_election::weight::{SquareMetres, Weight};
 use crate::cli::terminal::{hanging, printable};
 use crate::cli::verify::human::TEXT;
 
-/// Answers that are listed; JSON has all of them.
-const LISTED: usize = 20;
+/// The maximum number of exposed choices listed. The JSON report has all of them.
+const MAX_LISTED: usize = 20;
 
-/// Everything, a paragraph each; empty if there is nothing.
+/// Renders all notes as a bulleted list, which may be empty.
 pub(super) fn remarks(record: &AuditedRecord, lang: Language) -> String {
     let report = &record.report;
-    let mut said = Vec::new();
-    said.extend(parking(report, lang));
-    said.extend(assumed(report, lang));
-    said.extend(
+    let mut notes = Vec::new();
+    notes.extend(parking(report, lang));
+    notes.extend(assumed(report, lang));
+    notes.extend(
         report.opening.as_ref().map(|opening| maker(opening.credentials.made_by, lang).to_owned()),
     );
-    said.extend(levels(record, lang));
-    said.extend(unique(report, lang));
+    notes.extend(levels(record, lang));
+    notes.extend(unique(report, lang));
+
     if let Some(outcome) = &record.decision {
         let exposed = &report.remarks.exposed;
-        said.extend(exposed.iter().take(LISTED).map(|exposed| shown(exposed, outcome, lang)));
-        let more = exposed.len().saturating_sub(LISTED);
-        said.extend((more > 0).then(|| match lang {
+        notes.extend(
+            exposed
+                .iter()
+                .take(MAX_LISTED)
+                .map(|exposed| describe_exposed_choice(exposed, outcome, lang)),
+        );
+        let more = exposed.len().saturating_sub(MAX_LISTED);
+        notes.extend((more > 0).then(|| match lang {
             Language::Chinese => format!("还有 {more} 处这样的合计，用 --json 看全部"),
             Language::English => format!("and {more} more such totals; --json lists all of them"),
         }));
     }
-    said.iter().map(|line| hanging("  · ", line)).collect()
+    notes.iter().map(|line| hanging("  · ", line)).collect()
 }
 
-/// The envelopes that did not come the usual way.
+/// Describes the paper ballots that were cast by proxy, by a guardian or with help, or entered
+/// late.
 pub(super) fn envelopes(
     EnvelopeCounts { proxy, guardian, help, afterwards }: EnvelopeCounts,
     lang: Language,
@@ -73,7 +80,7 @@ const fn maker(maker: Maker, lang: Language) -> &'static str {
     }
 }
 
-/// How long people could vote, if not as long as the rules want.
+/// Describes the voting period if its length is outside the range set by the rules.
 pub(super) fn window(report: &RecordReport, lang: Language) -> Option<String> {
     const HOUR: u64 = 3_600_000;
     let window = report.remarks.window.filter(|window| !window.kept)?;
@@ -82,6 +89,7 @@ pub(super) fn window(report: &RecordReport, lang: Language) -> Option<String> {
     let hours = hours.rem_euclid(24);
     let least = window.days.min;
     let most = window.days.max;
+
     Some(match lang {
         Language::Chinese => {
             format!(
@@ -95,7 +103,7 @@ pub(super) fn window(report: &RecordReport, lang: Language) -> Option<String> {
     })
 }
 
-/// Both totals, where parking makes a difference.
+/// Gives the totals with and without parking spaces, if they differ.
 fn parking(report: &RecordReport, lang: Language) -> Option<String> {
     let totals = report.remarks.parking?;
     let figures = |weight: Weight| match lang {
@@ -106,6 +114,7 @@ fn parking(report: &RecordReport, lang: Language) -> Option<String> {
     };
     let with = figures(totals.with_parking);
     let without = figures(totals.without_parking);
+
     Some(match (lang, totals.parking_counts) {
         (Language::Chinese, true) => {
             format!("车位计入面积，全体是 {with}；不计入则是 {without}。本次按规则计入。")
@@ -142,7 +151,7 @@ pub(super) fn uncosigned(report: &RecordReport, lang: Language) -> Option<String
     })
 }
 
-/// What is only assumed is never shown as law.
+/// Lists the rules that have no legal source, so that nobody mistakes them for law.
 fn assumed(report: &RecordReport, lang: Language) -> Option<String> {
     let assumed = &report.remarks.rules.as_ref()?.assumed;
     let count = assumed.len();
@@ -155,7 +164,7 @@ fn assumed(report: &RecordReport, lang: Language) -> Option<String> {
     })
 }
 
-/// How voters were recognised; the weak way is called so.
+/// Describes how voters were identified, with a warning if ID digits were used.
 pub(super) fn levels(record: &AuditedRecord, lang: Language) -> Option<String> {
     let levels = record.ballots_by_level();
     let papers = record.report.log.papers;
@@ -173,6 +182,7 @@ pub(super) fn levels(record: &AuditedRecord, lang: Language) -> Option<String> {
     ]);
     let each = electronic.chain((papers > 0).then_some(paper));
     let each = each.collect::<Vec<_>>().join(lang.pick("，", ", "));
+
     let mut text = match lang {
         Language::Chinese => format!("怎样核验是不是本人：{each}。"),
         Language::English => format!("How those who took part were recognised: {each}."),
@@ -215,7 +225,7 @@ fn unique(report: &RecordReport, lang: Language) -> Option<String> {
     })
 }
 
-/// What the totals show of choices, a paragraph each.
+/// Explains which choices the totals may reveal, as a list of paragraphs.
 pub(in crate::cli) fn describe_exposure(record: &AuditedRecord, lang: Language) -> Vec<String> {
     let exposed = record.totals.count_exposed();
     let log = record.report.log;
@@ -238,6 +248,7 @@ pub(in crate::cli) fn describe_exposure(record: &AuditedRecord, lang: Language) 
             "Only {voters} voted {way}, fewer than {SAFE_VOTERS}: the totals may show some of their choices."
         )),
     };
+
     let always = lang.pick(
         "不公布单张选票。但按面积公布的合计可能推算出个别住户的选择；选同一项的人少，或用同一种方式（纸质或手机）投票的人少时，尤其如此。",
         "Single ballots are not published. Totals by area are, and they can show what a home \
@@ -246,7 +257,7 @@ pub(in crate::cli) fn describe_exposure(record: &AuditedRecord, lang: Language) 
     channels.into_iter().filter_map(of_channel).chain([always.to_owned()]).collect()
 }
 
-fn shown(exposed: &ExposedChoice, outcome: &Decision, lang: Language) -> String {
+fn describe_exposed_choice(exposed: &ExposedChoice, outcome: &Decision, lang: Language) -> String {
     let number = exposed.item.saturating_add(1);
     let name = |at: usize| {
         let item = outcome.items.get(exposed.item)?;
@@ -260,6 +271,7 @@ fn shown(exposed: &ExposedChoice, outcome: &Decision, lang: Language) -> String 
         TallyPart::Paper => lang.pick("纸质", "paper"),
     };
     let answer = printable(&answer, TEXT);
+
     let what = match (lang, exposed.chosen_by) {
         (Language::Chinese, ChosenBy::One) => {
             format!("第 {number} 项“{answer}”，{apart}只有 1 人选")
@@ -282,6 +294,7 @@ fn shown(exposed: &ExposedChoice, outcome: &Decision, lang: Language) -> String 
             )
         }
     };
+
     let who = match (lang, exposed.chosen_by, exposed.among) {
         (_, ChosenBy::All, _) => String::new(),
         (Language::Chinese, _, 0 | 1) => "：由面积看得出是哪一户".to_owned(),
@@ -292,7 +305,7 @@ fn shown(exposed: &ExposedChoice, outcome: &Decision, lang: Language) -> String 
     format!("{what}{who}{}", lang.pick("。", "."))
 }
 
-/// The second tally, never to be taken for the result.
+/// Renders the second tally, making clear that it is not the result.
 pub(super) fn second(second: &SecondTally, lang: Language) -> String {
     let people = second.silent.people;
     let area = SquareMetres(second.silent.area);
@@ -309,6 +322,7 @@ pub(super) fn second(second: &SecondTally, lang: Language) -> String {
              with all of them, the most there can be, and not the result."
         ),
     };
+
     let mut text = hanging("  ", &intro);
     for (number, item) in (1_u32..).zip(&second.items) {
         let head = match lang {

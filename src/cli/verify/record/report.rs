@@ -18,7 +18,7 @@ use crate::cli::text::{Chinese as _, record_check};
 use crate::cli::verify::figures::{Row, describe_electorate};
 use crate::cli::verify::sheet::{Code, Finding, Sheet, format_time, name_verdict, shorten};
 
-/// The most characters of a fault on the page.
+/// The maximum length of an error message on the page.
 const MAX_FAULT_LEN: usize = 200;
 
 const LIMITS: [Text<[&str; 2]>; 4] = [
@@ -69,6 +69,7 @@ pub(super) fn build_sheet(checked: &Checked, digest: Option<Digest>, lang: Langu
         ],
         (Verdict::Invalid, _) => ["核验没有通过", "The verification failed"],
     };
+
     let [own_vote, caveat] = describe_credentials(report);
     let caveat = if verdict == Verdict::Valid {
         lang.select(caveat).to_owned()
@@ -120,7 +121,8 @@ pub(super) fn build_sheet(checked: &Checked, digest: Option<Digest>, lang: Langu
     }
 }
 
-/// What the record cannot show of who voted: as a limit, and beside the verdict.
+/// Explains that the record cannot prove who voted. Returns one text for the list of limitations
+/// and one for the verdict.
 fn describe_credentials(report: &RecordReport) -> [Text; 2] {
     if report
         .opening
@@ -190,6 +192,7 @@ fn list_groups(report: &RecordReport, lang: Language) -> Vec<Finding> {
             ),
         ),
     ];
+
     let mut findings = Vec::new();
     for (checks, name, meaning) in groups {
         let results = || report.checks.iter().filter(|result| checks.contains(&result.check));
@@ -215,7 +218,8 @@ fn list_groups(report: &RecordReport, lang: Language) -> Vec<Finding> {
             ),
             None => Finding::new(Status::Passed, name, meaning),
         });
-        // The other checks fail with a damaged file, and would blame somebody.
+
+        // In a damaged file the other checks fail too, which would wrongly suggest tampering.
         if report.is_damaged() {
             break;
         }
