@@ -1,4 +1,4 @@
-//! `yepiao credentials` as the chair of an owners' meeting meets it.
+//! End-to-end tests of `yepiao credentials`.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -15,7 +15,7 @@ use yepiao::election::jcs::from_jcs;
 use yepiao::election::poll::serial::Serial;
 
 const UUID: &str = "2u7ms3ENMoqM4QLuhWD1Ac";
-/// What the notice says.
+/// The arguments copied from the posted notice.
 const NOTICE: [&str; 4] = ["--weborigin", "https://vote.example", "--uuid", UUID];
 
 fn serial(number: u8) -> String {
@@ -36,16 +36,16 @@ fn voters() -> String {
     )
 }
 
-struct Desk(tempfile::TempDir);
+struct Workspace(tempfile::TempDir);
 
-impl Desk {
+impl Workspace {
     fn new() -> Self {
-        let desk = Self(tempfile::tempdir().unwrap());
-        desk.write("voters.json", &voters());
-        desk.write("passphrase", "四个互不相干的词\n");
-        fs::set_permissions(desk.path().join("passphrase"), fs::Permissions::from_mode(0o600))
+        let workspace = Self(tempfile::tempdir().unwrap());
+        workspace.write("voters.json", &voters());
+        workspace.write("passphrase", "四个互不相干的词\n");
+        fs::set_permissions(workspace.path().join("passphrase"), fs::Permissions::from_mode(0o600))
             .unwrap();
-        desk
+        workspace
     }
 
     fn path(&self) -> &Path {
@@ -102,28 +102,33 @@ fn said(output: &Output) -> String {
 
 #[test]
 fn registrar_keeps_private_credentials_and_exports_public_ones() {
-    let desk = Desk::new();
-    let made = desk.generate("made");
+    let workspace = Workspace::new();
+    let made = workspace.generate("made");
     assert_eq!(made.status.code(), Some(0), "{}", said(&made));
-    let private = desk.path().join("made/credentials.age");
+
+    let private = workspace.path().join("made/credentials.age");
     assert_eq!(fs::metadata(&private).unwrap().mode() & 0o777, 0o600);
     assert!(fs::read(&private).unwrap().starts_with(b"age-encryption.org/v1\n"));
-    // It tells whose each ballot is.
-    assert_eq!(fs::metadata(desk.path().join("made/points.json")).unwrap().mode() & 0o777, 0o600);
-    assert_eq!(fs::metadata(desk.path().join("made")).unwrap().mode() & 0o777, 0o700);
+    // This file is private because it links ballots to voters.
+    assert_eq!(
+        fs::metadata(workspace.path().join("made/points.json")).unwrap().mode() & 0o777,
+        0o600
+    );
+    assert_eq!(fs::metadata(workspace.path().join("made")).unwrap().mode() & 0o777, 0o700);
     let points: Points =
-        from_jcs(&fs::read(desk.path().join("made/points.json")).unwrap()).unwrap();
+        from_jcs(&fs::read(workspace.path().join("made/points.json")).unwrap()).unwrap();
     assert_eq!(
         points.points.iter().map(|point| point.voter.as_str()).collect::<Vec<_>>(),
         ["v1", "v2", "v3"]
     );
 
-    // What is printed opens the door that the service knows.
-    let taken = desk.slips(&NOTICE);
+    // Each printed credential matches the public one given to the service.
+    let taken = workspace.slips(&NOTICE);
     assert_eq!(taken.status.code(), Some(0), "{}", said(&taken));
-    let slips = desk.path().join("slips.csv");
+    let slips = workspace.path().join("slips.csv");
     assert_eq!(fs::metadata(&slips).unwrap().mode() & 0o777, 0o600);
     let slips = fs::read_to_string(&slips).unwrap();
+
     let mut credentials = BTreeSet::new();
     for (line, point) in slips.lines().skip(1).zip(&points.points) {
         let (_, fragment) = line.split_once(&format!("https://vote.example/v/{UUID}#")).unwrap();
@@ -134,7 +139,8 @@ fn registrar_keeps_private_credentials_and_exports_public_ones() {
         credentials.insert(credential.to_owned());
     }
     assert_eq!(credentials.len(), 3);
-    // No credential was said aloud.
+
+    // No credential appears in the command output.
     for output in [&made, &taken] {
         let all = said(output) + std::str::from_utf8(&output.stdout).unwrap();
         assert!(credentials.iter().all(|credential| !all.contains(credential)));
@@ -143,11 +149,12 @@ fn registrar_keeps_private_credentials_and_exports_public_ones() {
 
 #[test]
 fn files_are_read_as_notepad_saves_them() {
-    let desk = Desk::new();
-    desk.write("voters.json", &format!("\u{feff}{}\r\n", voters()));
-    desk.write("passphrase", "\u{feff}四个互不相干的词\r\n");
-    let made = desk.generate("made");
+    let workspace = Workspace::new();
+    workspace.write("voters.json", &format!("\u{feff}{}\r\n", voters()));
+    workspace.write("passphrase", "\u{feff}四个互不相干的词\r\n");
+    let made = workspace.generate("made");
     assert_eq!(made.status.code(), Some(0), "{}", said(&made));
+
     let wide: Vec<u8> =
         "\u{feff}四个互不相干的词".encode_utf16().flat_map(u16::to_le_bytes).collect();
     for saved in [
@@ -156,23 +163,24 @@ fn files_are_read_as_notepad_saves_them() {
         &wide,
         &encoding_rs::GB18030.encode("四个互不相干的词").0,
     ] {
-        fs::write(desk.path().join("passphrase"), saved).unwrap();
-        let taken = desk.slips(&NOTICE);
+        fs::write(workspace.path().join("passphrase"), saved).unwrap();
+        let taken = workspace.slips(&NOTICE);
         assert_eq!(taken.status.code(), Some(0), "{}", said(&taken));
-        fs::remove_file(desk.path().join("slips.csv")).unwrap();
+        fs::remove_file(workspace.path().join("slips.csv")).unwrap();
     }
 }
 
 #[test]
 fn never_overwrites_files_or_leaves_partial_output() {
-    let desk = Desk::new();
-    fs::create_dir(desk.path().join("there")).unwrap();
-    let refused = desk.generate("there");
+    let workspace = Workspace::new();
+    fs::create_dir(workspace.path().join("there")).unwrap();
+    let refused = workspace.generate("there");
     assert_eq!(refused.status.code(), Some(2));
     assert!(said(&refused).starts_with("there: is already there"), "{}", said(&refused));
 
-    let nowhere = desk.generate("no/such/folder");
+    let nowhere = workspace.generate("no/such/folder");
     assert_eq!(nowhere.status.code(), Some(2));
+
     for (from, to, why) in [
         ("\"v3\"", "\"v1\"", "voters.json: voters[2].voter: the same as voters[0]"),
         (&serial(3), &serial(2), "voters.json: voters[2].serial: the same as voters[1]"),
@@ -184,45 +192,47 @@ fn never_overwrites_files_or_leaves_partial_output() {
         ("yepiao/voters/v1", "yepiao/voters/v2", "voters.json: format: not yepiao/voters/v1"),
         ("{\"format\"", "{ \"format\"", "voters.json: not canonical from byte 1 on"),
     ] {
-        desk.write("voters.json", &voters().replacen(from, to, 1));
-        let refused = desk.generate("made");
+        workspace.write("voters.json", &voters().replacen(from, to, 1));
+        let refused = workspace.generate("made");
         assert_eq!(refused.status.code(), Some(2));
         assert!(said(&refused).contains(why), "{}", said(&refused));
     }
-    assert_eq!(desk.names(), ["passphrase", "there", "voters.json"]);
+    assert_eq!(workspace.names(), ["passphrase", "there", "voters.json"]);
 }
 
 #[test]
 fn a_passphrase_that_others_can_read_or_guess_is_refused() {
-    let desk = Desk::new();
-    fs::set_permissions(desk.path().join("passphrase"), fs::Permissions::from_mode(0o640)).unwrap();
-    let refused = desk.generate("made");
+    let workspace = Workspace::new();
+    fs::set_permissions(workspace.path().join("passphrase"), fs::Permissions::from_mode(0o640))
+        .unwrap();
+    let refused = workspace.generate("made");
     assert_eq!(refused.status.code(), Some(2));
     assert!(said(&refused).contains("others can read this passphrase file"), "{}", said(&refused));
 
-    fs::set_permissions(desk.path().join("passphrase"), fs::Permissions::from_mode(0o600)).unwrap();
-    desk.write("passphrase", "1234567\n");
-    let refused = desk.generate("made");
+    fs::set_permissions(workspace.path().join("passphrase"), fs::Permissions::from_mode(0o600))
+        .unwrap();
+    workspace.write("passphrase", "1234567\n");
+    let refused = workspace.generate("made");
     assert!(said(&refused).contains("too short"), "{}", said(&refused));
     assert!(!said(&refused).contains("1234567"));
 
-    desk.write("passphrase", "12345678\n");
-    assert!(said(&desk.generate("made")).contains("too easy to guess"));
+    workspace.write("passphrase", "12345678\n");
+    assert!(said(&workspace.generate("made")).contains("too easy to guess"));
 
-    desk.write("passphrase", "tq7vhx2m\n");
-    assert_eq!(desk.generate("made").status.code(), Some(0));
-    desk.write("passphrase", "tq7vhx2n\n");
-    let refused = desk.slips(&NOTICE);
+    workspace.write("passphrase", "tq7vhx2m\n");
+    assert_eq!(workspace.generate("made").status.code(), Some(0));
+    workspace.write("passphrase", "tq7vhx2n\n");
+    let refused = workspace.slips(&NOTICE);
     assert_eq!(refused.status.code(), Some(2));
     assert_eq!(said(&refused), "made/credentials.age: this passphrase does not open the file\n");
-    assert_eq!(desk.names(), ["made", "passphrase", "voters.json"]);
+    assert_eq!(workspace.names(), ["made", "passphrase", "voters.json"]);
 }
 
-/// A list that leads elsewhere makes slips that give the votes away: what it says is held against
-/// the notice, which the service cannot exchange.
+/// A voter list with a false URL would produce slips that leak their credentials. It is therefore
+/// checked against the posted notice, which the service cannot alter.
 #[test]
 fn slips_require_confirming_the_url_on_the_notice() {
-    let desk = Desk::new();
+    let workspace = Workspace::new();
     let shown = |output: &Output| String::from_utf8(output.stdout.clone()).unwrap();
     for (notice, code, why) in [
         (vec![], 2, "as the notice has it, please give --weborigin"),
@@ -242,7 +252,7 @@ fn slips_require_confirming_the_url_on_the_notice() {
             "make no slips before this is clear",
         ),
     ] {
-        let refused = desk.generate_as("made", &notice);
+        let refused = workspace.generate_as("made", &notice);
         assert_eq!(refused.status.code(), Some(code), "{}", said(&refused));
         assert!(said(&refused).contains(why), "{}", said(&refused));
         assert!(
@@ -251,13 +261,14 @@ fn slips_require_confirming_the_url_on_the_notice() {
             shown(&refused)
         );
     }
-    assert_eq!(desk.names(), ["passphrase", "voters.json"]);
-    // As people write it.
-    let made = desk.generate_as("made", &["--weborigin", "vote.example/", "--uuid", UUID]);
+    assert_eq!(workspace.names(), ["passphrase", "voters.json"]);
+
+    // A missing scheme and a trailing slash are accepted.
+    let made = workspace.generate_as("made", &["--weborigin", "vote.example/", "--uuid", UUID]);
     assert_eq!(made.status.code(), Some(0), "{}", said(&made));
-    let refused = desk.slips(&["--weborigin", "vote.other", "--uuid", UUID]);
+    let refused = workspace.slips(&["--weborigin", "vote.other", "--uuid", UUID]);
     assert_eq!(refused.status.code(), Some(1));
-    assert_eq!(desk.slips(&[]).status.code(), Some(2));
-    assert_eq!(desk.names(), ["made", "passphrase", "voters.json"]);
-    assert_eq!(desk.slips(&NOTICE).status.code(), Some(0));
+    assert_eq!(workspace.slips(&[]).status.code(), Some(2));
+    assert_eq!(workspace.names(), ["made", "passphrase", "voters.json"]);
+    assert_eq!(workspace.slips(&NOTICE).status.code(), Some(0));
 }

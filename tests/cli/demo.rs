@@ -1,4 +1,4 @@
-//! `yepiao demo`, as whoever tries the program for the first time runs it.
+//! End-to-end tests of `yepiao demo`, from a first-time user's point of view.
 
 use std::collections::BTreeSet;
 use std::ffi::OsString;
@@ -14,18 +14,18 @@ use serde_json::{Value, json};
 
 mod visitors;
 
-/// The demo, running.
+/// A running demo process.
 struct Demo {
     child: Child,
-    /// What it has said.
+    /// Its standard output so far.
     said: String,
-    /// Where it answers.
+    /// Its base URL.
     origin: String,
-    /// The slip's link; empty once nobody votes any more.
+    /// The printed slip's link. Empty after voting has closed.
     link: String,
 }
 
-/// Of the demo's voters, so many vote on paper.
+/// The number of paper voters in the demo.
 const PAPERS: u64 = 263;
 
 /// Ends a test that hangs. It is far longer than any step takes, even on a busy machine.
@@ -54,11 +54,12 @@ fn answer(request: Request, body: &Value) -> (i32, Value) {
 }
 
 impl Demo {
-    /// Runs it until it has said everything.
-    fn started(folder: &Path, more: &[&str]) -> Self {
+    /// Starts the demo and reads its output until it is ready.
+    fn start(folder: &Path, more: &[&str]) -> Self {
         let mut command = yepiao(&["demo", "--data", folder.to_str().unwrap()]);
         let mut child =
             command.args(more).stdin(Stdio::null()).stdout(Stdio::piped()).spawn().unwrap();
+
         let mut said = String::new();
         for line in BufReader::new(child.stdout.take().unwrap()).lines() {
             let line = line.unwrap() + "\n";
@@ -67,6 +68,7 @@ impl Demo {
                 break;
             }
         }
+
         let word = |sought: &str| {
             said.split_whitespace()
                 .find(|word| word.contains(sought))
@@ -90,7 +92,7 @@ impl Demo {
         serde_json::from_slice(self.get(path).as_bytes()).unwrap()
     }
 
-    /// The poll's id, out of the address of its page.
+    /// The poll's ID, taken from the printed URL.
     fn poll(&self) -> &str {
         self.said.split_once("/p/").unwrap().1.split_whitespace().next().unwrap()
     }
@@ -111,8 +113,8 @@ impl Demo {
         codes.map(|message| message["text"].as_str().unwrap().to_owned()).collect()
     }
 
-    /// Slips, notices, forms and the poster: each says that it is a demo's.
-    fn prints_nothing_that_looks_real(&self, folder: &Path) {
+    /// Checks that slips, notices, forms and the poster are all marked as demo material.
+    fn assert_printouts_are_marked_as_demo(&self, folder: &Path) {
         let known: Value =
             serde_json::from_slice(&std::fs::read(folder.join("demo.json")).unwrap()).unwrap();
         let community = known["community"].as_str().unwrap();
@@ -138,12 +140,14 @@ impl Demo {
                 .unwrap()
                 .to_owned()
         };
+
         let chair = signs_in("zuzhang");
         let mut printed = vec![post(
             &format!("{community}/polls/{poll}/slips/sheet"),
             &json!({ "number": 1 }),
             &chair,
         )];
+
         let notices = self.json(&format!("api/v1/public/polls/{poll}/notices"));
         let meeting = notices["items"]
             .as_array()
@@ -160,6 +164,7 @@ impl Demo {
                 "the notice does not say {known}"
             );
         }
+
         let digest = notices["items"][0]["digest"].as_str().unwrap().to_owned();
         printed.push(self.get(&format!("api/v1/public/notices/{digest}/print")));
         for sheet in [
@@ -173,6 +178,7 @@ impl Demo {
                 request.with_header("Authorization", format!("Bearer {chair}")).send().unwrap(),
             );
         }
+
         for page in printed {
             let text = page.as_str().unwrap();
             assert!(
@@ -185,7 +191,7 @@ impl Demo {
         }
     }
 
-    /// Somebody votes with the slip, as the demo says.
+    /// Votes with `yepiao vote`, following the demo's instructions.
     fn votes(&self, link: &str) {
         let before = self.codes().pop();
         let mut command = yepiao(&["vote", link]);
@@ -197,6 +203,7 @@ impl Demo {
             .unwrap();
         let mut input = voter.stdin.take().unwrap();
         input.write_all("1 3 5\n1\n2\n3\n".as_bytes()).unwrap();
+
         let begun = Instant::now();
         let code = loop {
             assert!(begun.elapsed() < HANG_LIMIT, "no code came");
@@ -211,10 +218,12 @@ impl Demo {
                 None => std::thread::sleep(Duration::from_millis(50)),
             }
         };
+
         let sms = self.json("api/demo/sms");
         assert!(sms["code"] == code && sms["text"].as_str().unwrap().contains(&code), "{sms}");
         input.write_all(format!("{code}\n").as_bytes()).unwrap();
         drop(input);
+
         let out = voter.wait_with_output().unwrap();
         assert!(out.status.success(), "{}", String::from_utf8_lossy(&out.stderr));
         assert!(String::from_utf8(out.stdout).unwrap().contains("fits the public log"));
@@ -224,7 +233,7 @@ impl Demo {
         answer(minreq::post(format!("{}/{path}", self.origin)), body)
     }
 
-    /// A text of the tour's state.
+    /// A string field of the tour's state.
     fn tour(&self, field: &str) -> String {
         self.json("api/demo/tour")[field].as_str().unwrap().to_owned()
     }
@@ -240,9 +249,10 @@ impl Demo {
             // The first click may have begun to replace the service.
             Err(error) => assert_eq!(name, "restart", "{error}"),
         }
+
         let begun = Instant::now();
         loop {
-            // Nobody answers while the service is replaced.
+            // Requests fail while the service restarts.
             let asked = minreq::get(format!("{}/api/demo/tour", self.origin))
                 .with_timeout(HANG_LIMIT.as_secs())
                 .send();
@@ -258,13 +268,13 @@ impl Demo {
         }
     }
 
-    /// The same for a job that has to lead to this stage.
+    /// Runs a job and checks that the tour reaches this stage.
     fn reaches(&self, name: &str, stage: &str) {
         let tour = self.job(name);
         assert!(tour["stage"] == stage && tour["failed"].is_null(), "{name}: {tour}");
     }
 
-    /// One of the demo's people asks for something below the community, and gets it.
+    /// Sends a staff request to a path under the community, and checks that it succeeds.
     fn in_community(&self, login: &str, method: Method, path: &str, body: &Value) -> Value {
         let (_, session) = self.post("api/demo/sessions", &json!({ "login": login }));
         let bearer = format!("Bearer {}", session["access_token"].as_str().unwrap());
@@ -273,6 +283,7 @@ impl Demo {
             Request::new(method, format!("{community}/{path}"))
                 .with_header("Authorization", &bearer)
         };
+
         let poll = request(Method::Get, &format!("polls/{}", self.tour("poll"))).send().unwrap();
         let version = poll
             .headers
@@ -281,6 +292,7 @@ impl Demo {
             .map(|(_, tag)| tag.clone());
         // A role has a version of its own, and nobody has changed one.
         let version = if path.starts_with("staff/") { Some("\"1\"".to_owned()) } else { version };
+
         let (status, answer) = answer(
             request(method, path).with_header("If-Match", version.unwrap_or_default()),
             body,
@@ -289,13 +301,13 @@ impl Demo {
         answer
     }
 
-    /// The same below the poll.
-    fn acts(&self, login: &str, method: Method, path: &str, body: &Value) -> Value {
+    /// Like `in_community`, for a path under the poll.
+    fn in_poll(&self, login: &str, method: Method, path: &str, body: &Value) -> Value {
         self.in_community(login, method, &format!("polls/{}/{path}", self.tour("poll")), body)
     }
 
-    fn looks(&self, login: &str, path: &str) -> Value {
-        self.acts(login, Method::Get, path, &Value::Null)
+    fn get_in_poll(&self, login: &str, path: &str) -> Value {
+        self.in_poll(login, Method::Get, path, &Value::Null)
     }
 
     fn public(&self, path: &str) -> Value {
@@ -307,7 +319,7 @@ impl Demo {
         let mut papers = Vec::new();
         let mut cursor = Some(String::new());
         while let Some(from) = cursor {
-            let page = self.looks("jianpiao2", &format!("papers/list?limit=200{from}"));
+            let page = self.get_in_poll("jianpiao2", &format!("papers/list?limit=200{from}"));
             papers
                 .extend(items(&page["items"]).iter().filter(|row| row["state"] == state).cloned());
             cursor = page["next"].as_str().map(|next| format!("&cursor={next}"));
@@ -321,9 +333,9 @@ impl Demo {
         self.papers("handed_over")
     }
 
-    /// A teller takes an envelope in; what becomes of it.
-    fn takes_in(&self, paper: &Value, envelope: &str) -> Value {
-        self.acts(
+    /// Records a returned envelope as a teller, and returns its resulting status.
+    fn return_envelope(&self, paper: &Value, envelope: &str) -> Value {
+        self.in_poll(
             "jianpiao2",
             Method::Post,
             "papers/return",
@@ -332,7 +344,7 @@ impl Demo {
             .take()
     }
 
-    fn is_believable(&self) {
+    fn assert_data_is_realistic(&self) {
         let people = self.json("api/demo/people");
         assert_eq!(
             items(&people)
@@ -343,6 +355,7 @@ impl Demo {
             11,
             "{people}"
         );
+
         let estates = self.json("api/v1/public/communities");
         let [own, next_door] = [0, 1].map(|at| {
             format!("api/v1/public/communities/{}", estates["items"][at]["id"].as_str().unwrap())
@@ -363,11 +376,13 @@ impl Demo {
             5
         );
         assert_eq!(self.json(&format!("{next_door}/petitions"))["items"][0]["reached"], true);
+
         let poll = self.json(&format!("api/v1/public/polls/{}", self.poll()));
         let photos = items(&poll["items"][0]["candidates"])
             .iter()
             .filter_map(|candidate| candidate["photo"].as_str());
         assert_eq!(photos.collect::<BTreeSet<_>>().len(), 9, "{poll}");
+
         let listed = self.json("api/v1/public/polls");
         let second = self
             .json(&format!("api/v1/public/polls/{}", listed["items"][1]["id"].as_str().unwrap()));
@@ -376,6 +391,7 @@ impl Demo {
             (&json!("announced"), 3),
             "{second}"
         );
+
         let turnout = &self.public("turnout")["turnout"];
         assert_eq!(
             (&turnout["entitled"]["people"], &turnout["took_part"]["people"]),
@@ -384,7 +400,7 @@ impl Demo {
         let area = |of: &str| turnout[of]["area"].as_u64().unwrap();
         assert!(area("took_part") * 10 > area("entitled") * 7, "{turnout}");
 
-        let stairs = self.looks("zuzhang", "turnout");
+        let stairs = self.get_in_poll("zuzhang", "turnout");
         let delivered: u64 = items(&stairs["stairs"])
             .iter()
             .map(|stair| stair["handed_over"].as_u64().unwrap())
@@ -396,23 +412,25 @@ impl Demo {
         };
         let shares: BTreeSet<u64> = items(&stairs["stairs"]).iter().map(percent).collect();
         assert!(shares.first() < Some(&50) && shares.last() > Some(&90), "{shares:?}");
-        let canvassed = self.looks("louzhang", "turnout");
+        let canvassed = self.get_in_poll("louzhang", "turnout");
         assert!(
             items(&canvassed["stairs"]).iter().filter(|stair| percent(stair) < 80).count() >= 3,
             "{canvassed}"
         );
-        let days = self.looks("zuzhang", "turnout/days");
+
+        let days = self.get_in_poll("zuzhang", "turnout/days");
         let totals: BTreeSet<_> =
             items(&days["days"]).iter().map(|day| day["took_part"]["people"].as_u64()).collect();
         assert_eq!(totals.len(), 9, "{days}");
+
         let objections = self.public("objections");
         let answered: BTreeSet<bool> =
             items(&objections["items"]).iter().map(|one| one["answer"].is_object()).collect();
         assert_eq!(answered.len(), 2, "{objections}");
     }
 
-    /// As by Ctrl-C.
-    fn stopped(mut self) {
+    /// Stops the demo as Ctrl-C would.
+    fn stop(mut self) {
         kill_process(Pid::from_child(&self.child), Signal::INT).unwrap();
         assert!(self.child.wait().unwrap().success(), "a graceful stop");
     }
@@ -435,12 +453,12 @@ struct FirstRun {
 
 impl FirstRun {
     fn new() -> Self {
-        let within = tempfile::tempdir().unwrap();
-        let folder = within.path().join("demo");
+        let temp_dir = tempfile::tempdir().unwrap();
+        let folder = temp_dir.path().join("demo");
 
-        let demo = Demo::started(&folder, &["--port", "0"]);
+        let demo = Demo::start(&folder, &["--port", "0"]);
         let said = demo.said.clone();
-        demo.stopped();
+        demo.stop();
 
         let entries = std::fs::read_dir(&folder).unwrap().map(Result::unwrap);
         let files = entries
@@ -467,14 +485,14 @@ impl FirstRun {
     fn start_copy(&self, folder: &Path, options: &[&str]) -> Demo {
         self.copy_to(folder);
 
-        Demo::started(folder, options)
+        Demo::start(folder, options)
     }
 }
 
 const ANY_PORT: &[&str] = &["--listen", "127.0.0.1:0"];
 
-/// A command that cannot be done; why.
-fn impossible(arguments: &[&str]) -> String {
+/// Runs a command that must exit with 2, and returns its error message.
+fn expect_failure(arguments: &[&str]) -> String {
     let out = yepiao(arguments).stdin(Stdio::null()).output().unwrap();
     assert_eq!(out.status.code(), Some(2));
     String::from_utf8(out.stderr).unwrap()
@@ -482,17 +500,18 @@ fn impossible(arguments: &[&str]) -> String {
 
 #[test]
 fn demo_starts_an_election_in_which_a_visitor_can_vote() {
-    let within = tempfile::tempdir().unwrap();
-    let folder = within.path().join("demo");
+    let temp_dir = tempfile::tempdir().unwrap();
+    let folder = temp_dir.path().join("demo");
     let first_run = FirstRun::shared();
     let demo = first_run.start_copy(&folder, &[]);
 
     let FirstRun { said, folder: data, .. } = first_run;
     assert_eq!(said.lines().next(), Some(format!("Open in a browser: {}/", demo.origin).as_str()));
-    demo.is_believable();
-    // Nobody can take it for a vote: neither on a page nor in any answer.
+    demo.assert_data_is_realistic();
+
+    // The output warns that this is not a real vote.
     assert!(said.contains("nothing is secret"));
-    // Everything to look at and to try stands there, as it can be copied.
+    // All addresses and commands are printed ready to copy.
     for printed in [
         format!("{}/p/", demo.origin),
         format!("{}/api/test-outbox", demo.origin),
@@ -505,11 +524,12 @@ fn demo_starts_an_election_in_which_a_visitor_can_vote() {
     ] {
         assert!(said.contains(&printed), "{printed}: {said}");
     }
-    // The slip's code, half a row of modules in each line.
+    // The slip's QR code is drawn with half blocks.
     assert!(
         said.lines().filter(|line| line.matches(['█', '▀', '▄']).count() > 10).count() > 15,
         "{said}"
     );
+
     for path in ["api/v1/public/service", "health/live", "nothing"] {
         let answer = demo.get(path);
         let said = answer.headers.iter().find(|(name, _)| name.eq_ignore_ascii_case("yepiao-demo"));
@@ -520,42 +540,47 @@ fn demo_starts_an_election_in_which_a_visitor_can_vote() {
         (&service["demo"], &service["test_clock"]),
         (&Value::Bool(true), &Value::Bool(true))
     );
-    // Nor on what is printed.
-    demo.prints_nothing_that_looks_real(&folder);
+
+    // Printouts are marked too.
+    demo.assert_printouts_are_marked_as_demo(&folder);
+
     let before = demo.took_part();
     assert!(before > 400, "{before}");
     demo.votes(&demo.link);
     assert_eq!(demo.took_part(), before + 1);
 
-    // Stopped and started again it is where it was, by its own clock too.
+    // A restart preserves the state and the clock.
     let link = demo.link.clone();
     let now = service["now"].as_str().unwrap().to_owned();
-    demo.stopped();
-    let again = Demo::started(&folder, &[]);
+    demo.stop();
+    let again = Demo::start(&folder, &[]);
     assert_eq!((again.link.clone(), again.took_part()), (link, before + 1));
     assert!(again.json("api/v1/public/service")["now"].as_str().unwrap() > now.as_str());
     assert!(
-        impossible(&["demo", "--data", folder.to_str().unwrap(), "--port", "1"])
+        expect_failure(&["demo", "--data", folder.to_str().unwrap(), "--port", "1"])
             .contains("another port")
     );
-    assert_eq!(again.takes_in(&again.outstanding()[0], "sound"), "valid");
-    again.stopped();
+    assert_eq!(again.return_envelope(&again.outstanding()[0], "sound"), "valid");
+    again.stop();
+
     // Visitors may type passwords that they use elsewhere.
     let database = std::fs::read(folder.join("yepiao.db")).unwrap();
     assert!(String::from_utf8_lossy(&database).contains("$argon2id$v=19$m=19456,t=2,p=1$"));
 
-    // And on to the result, whose record says by itself that it is right.
+    // Counting produces a result and a record that verifies.
     let counted = yepiao(&["demo", "--data", folder.to_str().unwrap(), "--until", "counted"])
         .output()
         .unwrap();
     let said = String::from_utf8(counted.stdout).unwrap();
     assert!(counted.status.success(), "{said}{}", String::from_utf8_lossy(&counted.stderr));
     assert!(said.contains("The result"), "{said}");
+
     let record = folder.join("record.zip");
     let verified = yepiao(&["verify", record.to_str().unwrap()]).output().unwrap();
     let said = String::from_utf8(verified.stdout).unwrap();
     assert!(verified.status.success(), "{said}");
-    let result = Demo::started(&folder, &[]);
+
+    let result = Demo::start(&folder, &[]);
     let shown = result.json(&format!("api/v1/public/polls/{}/result", result.poll()));
     assert_eq!(shown["state"], "published", "{shown}");
     let participation = &shown["certified"]["participation"];
@@ -566,28 +591,30 @@ fn demo_starts_an_election_in_which_a_visitor_can_vote() {
         .map(|item| item["readings"]["by_rule"]["verdict"].as_str().unwrap())
         .collect();
     assert_eq!(verdicts, ["carried", "carried", "no_decision"], "{shown}");
-    result.stopped();
+    result.stop();
 }
 
-/// Whatever could get in the tour's way while the voting runs.
+/// Does things during voting that could break the tour.
 fn meddles_with_the_voting(demo: &Demo) {
     let slip = || demo.post("api/demo/slips", &Value::Null).1["link"].as_str().unwrap().to_owned();
     let links = [slip(), slip(), slip()];
     demo.votes(&format!("{}{}", demo.origin, links[0]));
-    let printed = demo.acts("zuzhang", Method::Post, "slips/print", &json!({}));
+
+    let printed = demo.in_poll("zuzhang", Method::Post, "slips/print", &json!({}));
     for (link, act) in links[1..].iter().zip(["slip/void", "slip"]) {
         let slip = items(&printed["slips"])
             .iter()
             .find(|slip| slip["link"].as_str().unwrap().ends_with(link))
             .unwrap();
-        demo.acts(
+        demo.in_poll(
             "zuzhang",
             Method::Post,
             &format!("voters/{}/{act}", slip["number"]),
             &json!({ "because": "lost" }),
         );
     }
-    // More than there are, so that each has had its turn.
+
+    // Request more slips than exist, so that each one comes up.
     let others: BTreeSet<String> = (0..200).map(|_| slip()).collect();
     assert!(
         others.len() > 50 && links.iter().all(|link| !others.contains(link)),
@@ -597,9 +624,10 @@ fn meddles_with_the_voting(demo: &Demo) {
 
     let papers = demo.outstanding();
     assert_eq!(
-        (demo.takes_in(&papers[0], "sound"), demo.takes_in(&papers[1], "torn")),
+        (demo.return_envelope(&papers[0], "sound"), demo.return_envelope(&papers[1], "torn")),
         (json!("valid"), json!("void"))
     );
+
     let until = (demo.json("api/v1/public/service")["now"]
         .as_str()
         .unwrap()
@@ -609,7 +637,8 @@ fn meddles_with_the_voting(demo: &Demo) {
     .to_string();
     let proxy = json!({ "kind": "proxy", "number": papers[2]["number"], "agent": "张三", "id_number": "990104194702218134",
         "property_staff": false, "items": [0], "instructed": false, "until": until });
-    let proxy = demo.acts("jianpiao1", Method::Post, "mandates", &proxy);
+    let proxy = demo.in_poll("jianpiao1", Method::Post, "mandates", &proxy);
+
     let (_, session) = demo.post("api/demo/sessions", &json!({ "login": "jianpiao1" }));
     let community = demo.tour("community");
     let poll = demo.tour("poll");
@@ -627,9 +656,10 @@ fn meddles_with_the_voting(demo: &Demo) {
             .status_code,
         201
     );
-    assert_eq!(demo.takes_in(&papers[2], "by_agent"), "valid");
+    assert_eq!(demo.return_envelope(&papers[2], "by_agent"), "valid");
 
-    demo.acts("zuzhang", Method::Post, "extend", &json!({ "until": until }));
+    demo.in_poll("zuzhang", Method::Post, "extend", &json!({ "until": until }));
+
     let objection = json!({
         "about": "ballot",
         "name": "李四",
@@ -638,12 +668,13 @@ fn meddles_with_the_voting(demo: &Demo) {
         "text": "我没投过"
     });
     assert_eq!(demo.post(&format!("api/v1/public/polls/{poll}/objections"), &objection).0, 201);
+
     // Past the end that was announced.
     demo.post("api/test-clock", &json!({ "seconds": 7 * 86_400 }));
     assert_eq!(demo.tour("stage"), "voting");
 }
 
-/// And after it.
+/// Does things after voting that could break the tour.
 fn meddles_with_the_count(demo: &Demo) {
     let versions = demo.in_community("zuzhang", Method::Get, "roll/versions", &Value::Null);
     let voters =
@@ -660,7 +691,8 @@ fn meddles_with_the_count(demo: &Demo) {
         area += on_paper.map(|voter| voter["area_centi_m2"].as_u64().unwrap()).sum::<u64>();
         cursor = page["next"].as_str().map(|next| format!("&cursor={next}"));
     }
-    // Possible, but not what is on the papers: all blank.
+
+    // Enter a plausible but wrong tally, with every paper blank.
     let none = json!({ "people": 0, "area": 0 });
     let all = json!({ "people": valid.len(), "area": area });
     let questions = [9, 3, 3, 3].map(|answers| {
@@ -671,21 +703,22 @@ fn meddles_with_the_count(demo: &Demo) {
             "invalid": none
         })
     });
-    let held = &demo.looks("jianpiao1", "papers")["balance"];
+
+    let held = &demo.get_in_poll("jianpiao1", "papers")["balance"];
     let pile = json!({
         "unused": held["unused"],
         "valid": held["valid"],
         "void": held["void"],
         "duplicate": held["duplicate"]
     });
-    demo.acts(
+    demo.in_poll(
         "jianpiao1",
         Method::Post,
         "papers/tally",
         &json!({ "pile": pile, "questions": questions }),
     );
 
-    demo.acts("zuzhang", Method::Post, "trustees/1/link", &Value::Null);
+    demo.in_poll("zuzhang", Method::Post, "trustees/1/link", &Value::Null);
     let (_, teller) = demo.post("api/demo/sessions", &json!({ "login": "jianpiao2" }));
     demo.in_community(
         "zuzhang",
@@ -697,8 +730,8 @@ fn meddles_with_the_count(demo: &Demo) {
 
 #[test]
 fn tour_reaches_the_result_and_restarts_despite_visitor_changes() {
-    let within = tempfile::tempdir().unwrap();
-    let folder = within.path().join("demo");
+    let temp_dir = tempfile::tempdir().unwrap();
+    let folder = temp_dir.path().join("demo");
     let demo = FirstRun::shared().start_copy(&folder, ANY_PORT);
 
     meddles_with_the_voting(&demo);
@@ -706,9 +739,9 @@ fn tour_reaches_the_result_and_restarts_despite_visitor_changes() {
     let (status, refusal) = demo.post("api/demo/slips", &Value::Null);
     assert_eq!((status, &refusal["code"]), (409, &json!("voting_ended")));
     meddles_with_the_count(&demo);
-    demo.stopped();
+    demo.stop();
 
-    let demo = Demo::started(&folder, ANY_PORT);
+    let demo = Demo::start(&folder, ANY_PORT);
     demo.reaches("count", "result");
     demo.reaches("close", "result");
     let participation = &demo.public("result")["certified"]["participation"];
@@ -716,8 +749,8 @@ fn tour_reaches_the_result_and_restarts_despite_visitor_changes() {
         (&participation["electronic"]["people"], &participation["paper"]["people"]),
         (&json!(528 - PAPERS), &json!(PAPERS + 2))
     );
-    assert_eq!(items(&demo.looks("zuzhang", "papers/boxes")["openings"]).len(), 1);
-    let gaps = demo.looks("zuzhang", "filing")["gaps"].take();
+    assert_eq!(items(&demo.get_in_poll("zuzhang", "papers/boxes")["openings"]).len(), 1);
+    let gaps = demo.get_in_poll("zuzhang", "filing")["gaps"].take();
     assert!(items(&gaps).iter().all(|gap| gap["key"] == "not_final"), "{gaps}");
     assert!(
         items(&demo.public("notices")["items"]).iter().any(|notice| notice["kind"] == "result")
@@ -739,7 +772,7 @@ fn tour_reaches_the_result_and_restarts_despite_visitor_changes() {
         "{slip}"
     );
 
-    demo.acts("zuzhang", Method::Post, "cancel", &json!({ "reason": "试一试" }));
+    demo.in_poll("zuzhang", Method::Post, "cancel", &json!({ "reason": "试一试" }));
     let tour = demo.job("count");
     let why = |language: &str| tour["failed"][language].as_str().unwrap();
     assert!(
@@ -748,15 +781,15 @@ fn tour_reaches_the_result_and_restarts_despite_visitor_changes() {
             && why("en").contains("was cancelled"),
         "{tour}"
     );
-    demo.stopped();
+    demo.stop();
 }
 
 #[test]
 fn no_shortcut_exists_outside_the_demo() {
-    let within = tempfile::tempdir().unwrap();
+    let temp_dir = tempfile::tempdir().unwrap();
     assert!(
         yepiao(&["secrets", "--test", "--out", "secrets.toml"])
-            .current_dir(&within)
+            .current_dir(&temp_dir)
             .output()
             .unwrap()
             .status
@@ -768,13 +801,14 @@ fn no_shortcut_exists_outside_the_demo() {
         command
             .args(["--database", "sqlite:yepiao.db", "--secrets-file", "secrets.toml"])
             .args(clock)
-            .current_dir(&within);
+            .current_dir(&temp_dir);
         let mut child = command.stderr(Stdio::piped()).spawn().unwrap();
         let mut log = BufReader::new(child.stderr.take().unwrap()).lines();
         let origin = log
             .find_map(|line| Some(line.unwrap().split_once("listening on ")?.1.to_owned()))
             .unwrap();
         let service = Demo { child, said: String::new(), origin, link: String::new() };
+
         assert_eq!(service.json("api/v1/public/service")["test_clock"], clock.is_some());
         for path in ["people", "tour", "sms", "slips/K7P492XD"] {
             assert_eq!(service.get(&format!("api/demo/{path}")).status_code, 404, "{path}");
@@ -789,10 +823,11 @@ fn no_shortcut_exists_outside_the_demo() {
 
 #[test]
 fn demo_leaves_an_unrelated_folder_untouched() {
-    let within = tempfile::tempdir().unwrap();
-    std::fs::write(within.path().join("thesis.txt"), "three years").unwrap();
+    let temp_dir = tempfile::tempdir().unwrap();
+    std::fs::write(temp_dir.path().join("thesis.txt"), "three years").unwrap();
     assert!(
-        impossible(&["demo", "--data", within.path().to_str().unwrap()]).contains("not the demo's")
+        expect_failure(&["demo", "--data", temp_dir.path().to_str().unwrap()])
+            .contains("not the demo's")
     );
-    assert_eq!(std::fs::read_dir(within.path()).unwrap().count(), 1);
+    assert_eq!(std::fs::read_dir(temp_dir.path()).unwrap().count(), 1);
 }

@@ -129,6 +129,7 @@ fn valid_files_pass_and_saved_notes_get_the_expected_outcome() {
             (&Value::Null, &VECTORS["fingerprint"]),
             "{name}"
         );
+
         let mut verdicts = vec![answer["verdict"].clone()];
         for kept in case["kept"].as_array().unwrap() {
             folder.put("kept", kept["text"].as_str().unwrap().as_bytes());
@@ -142,6 +143,7 @@ fn valid_files_pass_and_saved_notes_get_the_expected_outcome() {
             );
             verdicts.push(answer["verdict"].clone());
         }
+
         let worst = ["invalid", "incomplete", "valid"]
             .into_iter()
             .find(|verdict| verdicts.contains(&json!(verdict)));
@@ -154,13 +156,14 @@ fn a_flipped_bit_is_refused_unless_it_changes_nothing_that_is_shown() {
     let zip = decode_zip(find_case("survey"));
     let folder = Folder::new(&zip);
     let honest = folder.verify(&["--json"]);
+
     let mut refused = 0;
     for position in (0..zip.len()).step_by(53) {
         let mut changed = zip.clone();
         changed[position] ^= 1 << (position % 8);
         folder.put("file.zip", &changed);
         let answer = folder.verify(&["--json"]);
-        // A zip's attributes and the padding of a deflated stream are no content.
+        // Zip attributes and deflate padding do not affect the content.
         assert!(matches!(answer.0, 1 | 2) || answer == honest, "byte {position}: {answer:?}");
         refused += usize::from(answer.0 != 0);
     }
@@ -184,17 +187,21 @@ fn report_shows_the_owners_response_and_its_own_limitations() {
     );
     assert_has(&page, &["第 2 号答复（2027年5月1日 10:00）", "3-1-101 王安；1. 同意；计入了结果"]);
     assert!(!page.contains("李波"));
+
     let (code, text) = folder.verify(&["--lang", "en", "--report", "report-zh.html"]);
     assert_eq!(code, 2, "{text}");
 
     let (_, page) = Folder::with_kept("public vote", 0).write_report("en", &["--receipt", "kept"]);
     assert_has(&page, &["is in the list, unchanged", "not counted again", "only the staff's word"]);
     assert_has(&page, &["does not show whether it counts"]);
+
     let (_, page) = Folder::new(&decode_zip(find_case("survey"))).write_report("en", &[]);
     assert_has(&page, &["&lt;b&gt;怎么改", "No receipt or printed notice was compared"]);
+
     let (_, page) =
         Folder::new(&decode_zip(find_case("board and list that joined"))).write_report("en", &[]);
     assert_has(&page, &["up to number 3", "proved only from 2027-05-01 11:30 on"]);
+
     let (_, text) = Folder::new(&decode_zip(find_case("time stamps"))).verify(&["--lang", "en"]);
     assert_has(&text, &["openssl ts -verify -in stamps/end.tsr -digest "]);
 }
@@ -206,6 +213,7 @@ fn loss_in_a_declared_restore_is_reported_as_inconclusive() {
     assert_eq!(code, 3);
     assert_has(&lost, &["<strong>您留存的内容不在记录里，原因无法证实", "也可能是被人改了或删了"]);
     assert!(!lost.contains("事后被改过") && !lost.contains("全部通过"), "{lost}");
+
     let (code, forked) = Folder::with_kept("a restore excuses nothing else", 0)
         .write_report("zh", &["--receipt", "kept"]);
     assert_eq!(code, 1);
@@ -221,6 +229,7 @@ fn accepts_a_note_as_a_link_and_rejects_unusable_input() {
         [&answer["kept"][0]["kind"], &answer["kept"][1]["kind"], &answer["verdict"]],
         ["receipt", "checkpoint", "valid"]
     );
+
     folder.put("words", b"hello");
     for (arguments, complaint) in [
         (["--receipt", "words"], "no receipt or head"),
@@ -241,6 +250,7 @@ fn poll_record_gets_the_same_kind_of_report_as_evidence() {
         &page,
         &["重算结果与档案一致</strong>这只说明档案里的票算对了", "当选", "参加名单", "结果校验码"],
     );
+
     record[5000] ^= 1;
     let (code, page) = Folder::new(&record).write_report("zh", &[]);
     assert_eq!(code, 1);

@@ -1,4 +1,4 @@
-//! `yepiao simulate` and `yepiao ballot` as their users meet them.
+//! End-to-end tests of `yepiao simulate` and `yepiao ballot`.
 
 use std::fs;
 use std::path::Path;
@@ -55,12 +55,14 @@ fn the_same_seed_gives_the_same_files_and_nothing_is_overwritten() {
             assert_eq!(verified.status.code(), Some(0));
         }
     }
+
     for name in ["area.bel", "expected.json", "people.bel", "record.zip"] {
         assert_eq!(
             fs::read(folder.path().join("a").join(name)).unwrap(),
             fs::read(folder.path().join("b").join(name)).unwrap()
         );
     }
+
     fs::remove_file(folder.path().join("b/people.bel")).unwrap();
     let again = simulate(folder.path(), "b", "2-of-2");
     assert_eq!(again.status.code(), Some(2));
@@ -83,8 +85,9 @@ fn simulate_explains_invalid_parameters() {
         assert!(said(&refused).contains(message), "{}", said(&refused));
         assert!(!folder.path().join("out").exists());
     }
-    // Nobody waits an hour for what cannot be written in the end. The limit on CPU time ends a
-    // program that begins the work.
+
+    // An oversized plan must fail before the work starts. The CPU limit stops the process if it
+    // does not.
     let large = [
         "--voters",
         "50000",
@@ -115,8 +118,10 @@ fn simulate_explains_invalid_parameters() {
         said(&refused)
     );
     assert!(!folder.path().join("out").exists());
+
     let refused = yepiao(folder.path(), &["simulate", "--voters", "50001", "--lang", "en"]);
     assert!(said(&refused).contains("50001 is not in 1..=50000"), "{}", said(&refused));
+
     for (candidates, seats) in [("2", "3"), ("4", "5"), ("4", "0")] {
         let plan = [
             "--voters",
@@ -148,10 +153,12 @@ fn simulate_supports_threshold_keys_and_all_ballot_events() {
         ["--trustees", "2-of-3", "--paper", "2", "--voids", "2", "--revotes", "3", "--out", "out"];
     let made = yepiao(folder.path(), &[&["simulate"], plan.as_slice(), &more].concat());
     assert_eq!(made.status.code(), Some(0), "{}", said(&made));
+
     let verified = yepiao(folder.path(), &["verify", "out/record.zip", "--json"]);
     assert_eq!(verified.status.code(), Some(0));
     let object: serde_json::Value = serde_json::from_slice(&verified.stdout).unwrap();
-    // Ten vote electronically, one of the two voided once more, three twice.
+    // Ten owners vote electronically. One of the two with a voided ballot votes again, and three
+    // others vote twice.
     let log = &object["log"];
     assert_eq!(
         ["ballots", "counting", "papers"].map(|count| log[count].as_u64().unwrap()),
@@ -259,7 +266,8 @@ fn secrets_are_not_repeated_in_errors() {
     }
 }
 
-/// A whole committee is odd and has bounds (指导规则 31); vacant seats are filled in any number.
+/// A full committee has an odd, bounded size (指导规则 31), but a by-election can fill any number of
+/// seats.
 #[test]
 fn any_number_of_seats_can_be_filled() {
     for seats in ["1", "2", "4", "5"] {

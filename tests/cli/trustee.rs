@@ -1,5 +1,5 @@
-//! `yepiao trustee` as three owners and the grid officer of their street meet it, from the keys to
-//! the opening.
+//! End-to-end tests of `yepiao trustee` with three owners and a local official, from key generation
+//! to decryption.
 
 use std::fs;
 use std::os::unix::fs::{MetadataExt as _, PermissionsExt as _};
@@ -9,8 +9,8 @@ use std::sync::LazyLock;
 use unicode_width::UnicodeWidthStr as _;
 use yepiao::election::record::Record;
 
-/// A table with everybody's files. Members of the joint key are 1 to 3, the grid officer has a key
-/// of her own.
+/// A folder with all trustees' files. Members 1 to 3 share a joint key, and the official has her
+/// own key.
 struct Office(tempfile::TempDir);
 
 const MEMBERS: [usize; 3] = [1, 2, 3];
@@ -44,9 +44,9 @@ impl Office {
         self.at(name).exists()
     }
 
-    fn yepiao(&self, arguments: &[&str]) -> Said {
+    fn yepiao(&self, arguments: &[&str]) -> CommandOutput {
         let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
-        Said(
+        CommandOutput(
             command
                 .current_dir(self.0.path())
                 .args(arguments)
@@ -56,11 +56,11 @@ impl Office {
         )
     }
 
-    fn trustee(&self, arguments: &[&str]) -> Said {
+    fn trustee(&self, arguments: &[&str]) -> CommandOutput {
         self.yepiao(&[&["trustee"], arguments, &["--passphrase-file", "passphrase"]].concat())
     }
 
-    fn keygen(&self) -> Said {
+    fn keygen(&self) -> CommandOutput {
         self.trustee(&[
             "keygen",
             "--key",
@@ -74,8 +74,8 @@ impl Office {
         ])
     }
 
-    /// The first time of a member.
-    fn begin(&self, member: usize) -> Said {
+    /// Runs a member's first ceremony command.
+    fn begin(&self, member: usize) -> CommandOutput {
         let member = member.to_string();
         let key = format!("{member}.key");
         let shape =
@@ -85,23 +85,24 @@ impl Office {
         )
     }
 
-    fn go_on(&self, member: usize) -> Said {
+    fn continue_ceremony(&self, member: usize) -> CommandOutput {
         self.trustee(&["ceremony", "--key", &format!("{member}.key"), "--folder", "table"])
     }
 
-    /// Everybody's keys, and the list of trustees.
+    /// Generates all keys and the list of trustees.
     fn make_keys(&self) {
-        self.keygen().done();
+        self.keygen().assert_success();
         for member in MEMBERS {
-            self.begin(member).done();
+            self.begin(member).assert_success();
         }
         for _ in 0..3 {
             for member in MEMBERS {
-                self.go_on(member).done();
+                self.continue_ceremony(member).assert_success();
             }
         }
-        // As people write it: with a space, and a line end behind it.
-        // As Notepad saves it.
+
+        // Imitate a list written in Notepad, with a byte order mark, a space and a trailing
+        // newline.
         let list = format!(
             "\u{feff}[{}, {}]\r\n",
             self.text("officer.json"),
@@ -110,9 +111,9 @@ impl Office {
         self.write("trustees.json", &list);
     }
 
-    /// A poll with these trustees, held up to the closing. The same poll again with other `voids`:
-    /// another log, another sum.
-    fn hold(&self, out: &str, voids: u32) {
+    /// Simulates a poll with these trustees until it closes. Changing `voids` gives the same poll a
+    /// different log and tally.
+    fn simulate_poll(&self, out: &str, voids: u32) {
         let poll = [
             "simulate",
             "--voters",
@@ -129,14 +130,14 @@ impl Office {
         let voids = voids.to_string();
         let more =
             ["--trustee-list", "trustees.json", "--seed", "story", "--voids", &voids, "--out", out];
-        self.yepiao(&[poll.as_slice(), &more].concat()).done();
+        self.yepiao(&[poll.as_slice(), &more].concat()).assert_success();
     }
 
-    fn sign(&self, record: &str, key: &str, out: &str) -> Said {
+    fn sign(&self, record: &str, key: &str, out: &str) -> CommandOutput {
         self.trustee(&["sign", record, "--not-compared", "--key", key, "--out", out])
     }
 
-    fn decrypt(&self, record: &str, key: &str, out: &str, signatures: &[&str]) -> Said {
+    fn decrypt(&self, record: &str, key: &str, out: &str, signatures: &[&str]) -> CommandOutput {
         let signatures: Vec<&str> =
             signatures.iter().flat_map(|file| ["--signature", file]).collect();
         self.trustee(
@@ -154,9 +155,9 @@ impl Office {
     }
 }
 
-struct Said(Output);
+struct CommandOutput(Output);
 
-impl Said {
+impl CommandOutput {
     fn code(&self) -> Option<i32> {
         self.0.status.code()
     }
@@ -170,7 +171,7 @@ impl Said {
     }
 
     #[track_caller]
-    fn done(self) -> String {
+    fn assert_success(self) -> String {
         assert_eq!(self.code(), Some(0), "{}{}", self.out(), self.err());
         self.out()
     }
@@ -200,7 +201,7 @@ static AFTER_THE_VOTE: LazyLock<Vec<u8>> = LazyLock::new(|| {
     let office = Office::new();
     office.make_keys();
     for (folder, voids) in [("first", 0), ("second", 1)] {
-        office.hold(folder, voids);
+        office.simulate_poll(folder, voids);
         let record =
             Record::open(fs::File::open(office.at(folder).join("record.zip")).unwrap()).unwrap();
         let checkpoint = record.file("checkpoint").unwrap().unwrap();
@@ -223,7 +224,7 @@ const SECOND: &str = "second/record.zip";
 #[test]
 fn three_people_make_one_key_by_passing_files() {
     let office = Office::new();
-    let first = office.begin(2).done();
+    let first = office.begin(2).assert_success();
     assert!(first.contains("Round 1: 1-certificate-2.json is ready"), "{first}");
     assert!(
         first.contains("Still missing in table: 1-certificate-1.json, 1-certificate-3.json."),
@@ -231,23 +232,25 @@ fn three_people_make_one_key_by_passing_files() {
     );
     assert_eq!(fs::metadata(office.at("2.key")).unwrap().mode() & 0o777, 0o600);
     assert!(office.read("2.key").starts_with(b"age-encryption.org/v1\n"));
-    office.begin(1).done();
-    // A mail program put a line feed behind a message.
+
+    office.begin(1).assert_success();
+    // Imitate a mail client that appends a newline.
     office
         .write("table/1-certificate-1.json", &(office.text("table/1-certificate-1.json") + "\r\n"));
     let mut codes = vec![];
     for member in [3, 1, 2, 3, 1, 2, 3] {
         let said = if office.exists(&format!("{member}.key")) {
-            office.go_on(member)
+            office.continue_ceremony(member)
         } else {
             office.begin(member)
         }
-        .done();
-        codes.extend(Said::digits(&said).map(str::to_owned));
+        .assert_success();
+        codes.extend(CommandOutput::digits(&said).map(str::to_owned));
     }
     assert!(codes.len() >= 6);
     codes.dedup();
     assert_eq!(codes.len(), 1, "the members saw different certificates");
+
     let rounds = ["1-certificate", "2-polynomial", "3-key"];
     let messages =
         rounds.iter().flat_map(|round| MEMBERS.map(|member| format!("{round}-{member}.json")));
@@ -256,22 +259,26 @@ fn three_people_make_one_key_by_passing_files() {
     assert_eq!(office.names("table"), expected);
     let joint = office.text("table/joint-key.json");
     assert!(joint.starts_with("[\"Pedersen\",{\"threshold\":2,"));
-    // Again: nothing changes.
-    assert!(office.go_on(1).done().contains("The joint key is made"));
+
+    // Running it again changes nothing.
+    assert!(office.continue_ceremony(1).assert_success().contains("The joint key is made"));
     assert_eq!(office.text("table/joint-key.json"), joint);
-    // Nobody else's joint key is taken for it.
+
+    // A different joint key file is rejected.
     office.write("table/joint-key.json", &joint.replacen("\"threshold\":2", "\"threshold\":1", 1));
-    office.go_on(1).refused(2, "table/joint-key.json: is not the joint key that was made");
+    office
+        .continue_ceremony(1)
+        .refused(2, "table/joint-key.json: is not the joint key that was made");
 }
 
 #[test]
 fn ceremony_names_the_sender_of_an_invalid_message() {
     let office = Office::new();
     for member in MEMBERS {
-        office.begin(member).done();
+        office.begin(member).assert_success();
     }
     for member in MEMBERS {
-        office.go_on(member).done();
+        office.continue_ceremony(member).assert_success();
     }
     assert!(office.exists("table/2-polynomial-2.json"));
     let honest = office.text("table/2-polynomial-2.json");
@@ -281,7 +288,7 @@ fn ceremony_names_the_sender_of_an_invalid_message() {
         assert_ne!(changed, honest);
         office.write("table/2-polynomial-2.json", &changed);
     };
-    // The tag of the first secret, and the public polynomial.
+    // Corrupt the first secret's authentication tag, and then the public polynomial.
     let secrets = honest.find("\"secrets\":[").unwrap();
     let place = secrets + honest[secrets..].find("\\\"}\",").unwrap() - 1;
     let digit = if &honest[place..=place] == "0" { "1" } else { "0" };
@@ -289,39 +296,45 @@ fn ceremony_names_the_sender_of_an_invalid_message() {
         "table/2-polynomial-2.json",
         &format!("{}{digit}{}", &honest[..place], &honest[place + 1..]),
     );
-    office.go_on(1).refused(2, "table: member 2: the secret for member 1: ");
+    office.continue_ceremony(1).refused(2, "table: member 2: the secret for member 1: ");
     change("coefexps", "coefexpz");
-    office.go_on(1).refused(2, "table: member 2: ");
+    office.continue_ceremony(1).refused(2, "table: member 2: ");
     change("{\\\"coefexps\\\":[\\\"", "{\\\"coefexps\\\":[\\\"f");
-    office.go_on(1).refused(2, "table: member 2: ");
+    office.continue_ceremony(1).refused(2, "table: member 2: ");
+
     // Somebody else's message under this name.
     office.write("table/2-polynomial-2.json", &office.text("table/2-polynomial-3.json"));
-    office.go_on(1).refused(2, "table: member 2: the polynomial is not signed by the member");
-    // A certificate exchanged after it was answered, and one's own.
+    office
+        .continue_ceremony(1)
+        .refused(2, "table: member 2: the polynomial is not signed by the member");
+
+    // A replaced certificate is noticed both by its owner and by members who have already answered
+    // it.
     office.write("table/2-polynomial-2.json", &honest);
     let certificate = office.text("table/1-certificate-3.json");
     let other = Office::new();
-    other.begin(3).done();
+    other.begin(3).assert_success();
     office.write("table/1-certificate-3.json", &other.text("table/1-certificate-3.json"));
     office
-        .go_on(1)
+        .continue_ceremony(1)
         .refused(2, "table: the messages of step 1 are not those that this member answered");
-    office.go_on(3).refused(
+    office.continue_ceremony(3).refused(
         2,
         "table: the message of step 1 under this member's own name is not the one that it wrote",
     );
-    // With everything as it was, it goes on.
+
+    // The ceremony continues once the original files are restored.
     office.write("table/1-certificate-3.json", &certificate);
     for member in MEMBERS {
-        office.go_on(member).done();
+        office.continue_ceremony(member).assert_success();
     }
-    assert!(office.go_on(1).done().contains("The joint key is made"));
+    assert!(office.continue_ceremony(1).assert_success().contains("The joint key is made"));
 }
 
 #[test]
 fn key_files_are_private_written_atomically_and_never_overwritten() {
     let office = Office::new();
-    let made = office.keygen().done();
+    let made = office.keygen().assert_success();
     assert!(made.contains("The key is made, and was read back."));
     assert_eq!(fs::metadata(office.at("officer.key")).unwrap().mode() & 0o777, 0o600);
     let key = office.read("officer.key");
@@ -352,7 +365,7 @@ fn key_files_are_private_written_atomically_and_never_overwritten() {
         "2",
     ];
     office.trustee(&too_low).refused(2, "the threshold must be above half the number of members");
-    office.go_on(1).refused(2, "1.key: there is no such key file");
+    office.continue_ceremony(1).refused(2, "1.key: there is no such key file");
     assert_eq!(office.names("."), ["elsewhere.key", "officer.json", "passphrase", "table"]);
     assert!(office.names("table").is_empty());
 }
@@ -360,21 +373,24 @@ fn key_files_are_private_written_atomically_and_never_overwritten() {
 #[test]
 fn quorum_of_trustees_decrypts_the_tally() {
     let office = office_after_the_vote();
-    let seen = office.yepiao(&["trustee", "check", FIRST]).done();
-    let code = Said::digits(&seen).unwrap();
+    let seen = office.yepiao(&["trustee", "check", FIRST]).assert_success();
+    let code = CommandOutput::digits(&seen).unwrap();
     assert!(
         seen.starts_with("The record is valid: ") && seen.contains("yepiao/close/v1|"),
         "{seen}"
     );
-    assert_ne!(Said::digits(&office.yepiao(&["trustee", "check", SECOND]).done()), Some(code));
+    assert_ne!(
+        CommandOutput::digits(&office.yepiao(&["trustee", "check", SECOND]).assert_success()),
+        Some(code)
+    );
 
     // Nobody decrypts before enough have signed.
     office
         .decrypt(FIRST, "1.key", "1.part", &[])
         .refused(2, "not enough signatures to decrypt: trustee 1 has not signed");
     for (key, out) in [("officer.key", "officer.sig"), ("1.key", "1.sig")] {
-        let said = office.sign(FIRST, key, out).done();
-        assert_eq!(Said::digits(&said), Some(code));
+        let said = office.sign(FIRST, key, out).assert_success();
+        assert_eq!(CommandOutput::digits(&said), Some(code));
     }
     let two = ["officer.sig", "1.sig"];
     office
@@ -383,18 +399,19 @@ fn quorum_of_trustees_decrypts_the_tally() {
     office
         .decrypt(FIRST, "1.key", "1.part", &["officer.sig", "1.sig", "1.sig"])
         .refused(2, "joint key 2: 1 members");
-    office.sign(FIRST, "3.key", "3.sig").done();
+    office.sign(FIRST, "3.key", "3.sig").assert_success();
     let signatures = ["officer.sig", "1.sig", "3.sig"];
 
     // A member who did not sign may decrypt; the key is locked then, too.
     for (key, out) in [("officer.key", "officer.part"), ("2.key", "2.part"), ("3.key", "3.part")] {
-        office.decrypt(FIRST, key, out, &signatures).done();
+        office.decrypt(FIRST, key, out, &signatures).assert_success();
     }
     office
         .sign(SECOND, "2.key", "2.sig")
         .refused(2, "2.key: this key has already signed another statement of this poll");
-    // Once: asked again, it gives what it gave.
-    office.decrypt(FIRST, "2.key", "again.part", &signatures).done();
+
+    // Decrypting again returns the same bytes.
+    office.decrypt(FIRST, "2.key", "again.part", &signatures).assert_success();
     assert_eq!(office.read("2.part"), office.read("again.part"));
 
     let add = |record: &str, out: &str, more: &[&str]| {
@@ -402,15 +419,17 @@ fn quorum_of_trustees_decrypts_the_tally() {
     };
     add(FIRST, "early.zip", &["--part", "officer.part"]).refused(2, "not enough signatures");
     let signed = ["--signature", "officer.sig", "--signature", "1.sig", "--signature", "3.sig"];
-    add(FIRST, "signed.zip", &signed).done();
+    add(FIRST, "signed.zip", &signed).assert_success();
+
     // A record with the signatures in it takes the place of the files.
-    office.decrypt("signed.zip", "1.key", "1.part", &[]).done();
-    add("signed.zip", "some.zip", &["--part", "officer.part", "--part", "3.part"]).done();
-    add("some.zip", "open.zip", &["--part", "2.part"]).done();
+    office.decrypt("signed.zip", "1.key", "1.part", &[]).assert_success();
+    add("signed.zip", "some.zip", &["--part", "officer.part", "--part", "3.part"]).assert_success();
+    add("some.zip", "open.zip", &["--part", "2.part"]).assert_success();
     for record in [FIRST, "signed.zip", "some.zip", "open.zip"] {
-        office.yepiao(&["verify", record]).done();
+        office.yepiao(&["verify", record]).assert_success();
     }
-    // Of another sum, or changed.
+
+    // A signature for another tally and a modified partial decryption are both rejected.
     add(SECOND, "mixed.zip", &signed).refused(2, "officer.sig: signs another statement");
     let part = office.text("2.part");
     let place = part.find("\"response\":\"").unwrap() + 12;
@@ -426,45 +445,48 @@ fn quorum_of_trustees_decrypts_the_tally() {
 fn a_trustee_asked_for_a_second_statement_refuses() {
     let office = office_after_the_vote();
     let refused = "1.key: this key has already signed another statement of this poll";
-    office.sign(FIRST, "1.key", "1.sig").done();
+    office.sign(FIRST, "1.key", "1.sig").assert_success();
     let before = office.read("1.key");
     office.sign(SECOND, "1.key", "second.sig").refused(2, refused);
     for key in ["officer.key", "3.key"] {
-        office.sign(SECOND, key, &format!("{key}.sig")).done();
+        office.sign(SECOND, key, &format!("{key}.sig")).assert_success();
     }
-    // Even if everybody else agrees.
+
+    // The key refuses even if all other trustees have signed.
     fs::copy(office.at("2.key"), office.at("backup.key")).unwrap();
-    office.sign(SECOND, "2.key", "2.sig").done();
+    office.sign(SECOND, "2.key", "2.sig").assert_success();
     let signatures = ["officer.key.sig", "2.sig", "3.key.sig"];
     office.decrypt(SECOND, "1.key", "1.part", &signatures).refused(2, refused);
     assert!(!office.exists("second.sig") && !office.exists("1.part"));
     assert_eq!(office.read("1.key"), before, "a refusal changed the key");
-    // The same statement is signed again by whoever lost the file.
-    office.sign(FIRST, "1.key", "again.sig").done();
+
+    // A trustee who lost the signature file can sign the same statement again.
+    office.sign(FIRST, "1.key", "again.sig").assert_success();
+
     // A signature for the other statement does not open this one.
     office
         .decrypt(FIRST, "1.key", "1.part", &["2.sig"])
         .refused(2, "2.sig: signs another statement; nothing is decrypted");
-    // What the trustee was told: a backup has no lock.
-    office.sign(FIRST, "backup.key", "backup.sig").done();
+
+    // As the warning says, a backup of the key is not locked.
+    office.sign(FIRST, "backup.key", "backup.sig").assert_success();
 }
 
 #[test]
 fn key_stays_locked_if_signing_is_interrupted() {
     let office = office_after_the_vote();
-    // The place for the signature is gone when it is to be written: the lock was on the disk
-    // before.
+    // Writing the signature fails after the lock has been saved.
     office.sign(FIRST, "3.key", "lost/3.sig").refused(2, "cannot be written");
     office
         .sign(SECOND, "3.key", "3.sig")
         .refused(2, "3.key: this key has already signed another statement of this poll");
     assert!(!office.exists("3.sig"));
-    office.sign(FIRST, "3.key", "3.sig").done();
+    office.sign(FIRST, "3.key", "3.sig").assert_success();
     assert!(!office.names(".").iter().any(|name| name.starts_with(".yepiao-")));
 }
 
-/// Who shows two trustees two records wants two sums decrypted: nothing is locked or signed before
-/// the digits were compared.
+/// An attacker could get two tallies decrypted by showing trustees different records. The key must
+/// therefore stay unlocked and unused until the digits are compared.
 #[test]
 fn nothing_is_signed_before_the_digits_were_compared() {
     let office = office_after_the_vote();
@@ -472,10 +494,10 @@ fn nothing_is_signed_before_the_digits_were_compared() {
     let sign = |more: &[&str]| {
         office.trustee(&[&["sign", FIRST, "--key", "1.key", "--out", "1.sig"], more].concat())
     };
-    let shown = office.yepiao(&["trustee", "check", FIRST]).done();
-    let digits = Said::digits(&shown).unwrap().trim().to_owned();
-    let other = office.yepiao(&["trustee", "check", SECOND]).done();
-    let other = Said::digits(&other).unwrap().trim().to_owned();
+    let shown = office.yepiao(&["trustee", "check", FIRST]).assert_success();
+    let digits = CommandOutput::digits(&shown).unwrap().trim().to_owned();
+    let other = office.yepiao(&["trustee", "check", SECOND]).assert_success();
+    let other = CommandOutput::digits(&other).unwrap().trim().to_owned();
 
     let silent = sign(&[]);
     assert!(silent.out().contains(&digits), "{}", silent.out());
@@ -483,7 +505,7 @@ fn nothing_is_signed_before_the_digits_were_compared() {
         2,
         "nothing is signed yet: let another trustee read the digits out on the telephone",
     );
-    // What somebody sees who was shown the other record.
+    // These digits come from a trustee who was shown the other record.
     sign(&["--heard", &other]).refused(
         1,
         "differs. Let it be read again; if it does differ, you do not see the same record",
@@ -491,7 +513,7 @@ fn nothing_is_signed_before_the_digits_were_compared() {
     sign(&["--heard", &digits[..47]]).refused(1, "13 groups of three digits are needed");
     assert_eq!(office.read("1.key"), before, "locked to nothing");
     assert!(!office.exists("1.sig"));
-    sign(&["--heard", &digits.replace(' ', "-")]).done();
+    sign(&["--heard", &digits.replace(' ', "-")]).assert_success();
     assert!(office.exists("1.sig") && office.read("1.key") != before);
 
     let warned = office.sign(FIRST, "2.key", "2.sig");
@@ -500,7 +522,7 @@ fn nothing_is_signed_before_the_digits_were_compared() {
         "{}",
         warned.err()
     );
-    warned.done();
+    warned.assert_success();
     let both = office.trustee(&[
         "sign",
         FIRST,
@@ -525,6 +547,7 @@ fn key_is_not_locked_when_record_passphrase_or_key_is_wrong() {
     fs::write(office.at("changed.zip"), &record).unwrap();
     office.sign("changed.zip", "1.key", "1.sig").refused(1, "the record is not valid, do not sign");
     office.sign("first/people.bel", "1.key", "1.sig").refused(2, "first/people.bel: ");
+
     office.write("passphrase", "另外四个不相干的词\n");
     office
         .sign(FIRST, "1.key", "1.sig")
@@ -533,7 +556,8 @@ fn key_is_not_locked_when_record_passphrase_or_key_is_wrong() {
     office
         .sign(FIRST, "officer.json", "1.sig")
         .refused(2, "officer.json: not a file that is encrypted with a passphrase");
-    // Somebody who is no trustee of this poll.
+
+    // A key that is not among this poll's trustees.
     office
         .trustee(&[
             "keygen",
@@ -544,11 +568,12 @@ fn key_is_not_locked_when_record_passphrase_or_key_is_wrong() {
             "--work-factor",
             "4",
         ])
-        .done();
+        .assert_success();
     let stranger = office.read("stranger.key");
     office
         .sign(FIRST, "stranger.key", "1.sig")
         .refused(2, "stranger.key: this key is not one of this poll's trustees'");
+
     // A member whose joint key is not finished.
     fs::create_dir(office.at("other table")).unwrap();
     let begin = ["--member", "1", "--members", "3", "--threshold", "2", "--work-factor", "4"];
@@ -557,33 +582,37 @@ fn key_is_not_locked_when_record_passphrase_or_key_is_wrong() {
             &[&["ceremony", "--key", "new.key", "--folder", "other table"], begin.as_slice()]
                 .concat(),
         )
-        .done();
+        .assert_success();
     office
         .sign(FIRST, "new.key", "1.sig")
         .refused(2, "new.key: the joint key of this trustee is not finished yet");
+
     assert_eq!(
         (office.read("1.key"), office.read("stranger.key")),
         (before, stranger),
         "locked to nothing"
     );
     assert!(!office.exists("1.sig"));
-    office.sign(FIRST, "1.key", "1.sig").done();
+    office.sign(FIRST, "1.key", "1.sig").assert_success();
 }
 
 #[test]
 fn refuses_to_sign_a_truncated_or_forked_log() {
     let office = office_after_the_vote();
-    // The head of the other log is what a trustee kept: the same key signed both.
-    office.yepiao(&["trustee", "check", FIRST, "--checkpoint", "first/checkpoint"]).done();
+    // The trustee saved a checkpoint of the first log. The same key signed both logs.
+    office
+        .yepiao(&["trustee", "check", FIRST, "--checkpoint", "first/checkpoint"])
+        .assert_success();
     let check = office.yepiao(&["trustee", "check", SECOND, "--checkpoint", "first/checkpoint"]);
     check.refused(1, "the record contradicts a head of the log that you kept, do not sign");
-    // The other way round the head is of a longer log: without the entries since then nobody can
-    // tell.
+
+    // A checkpoint of a longer log cannot be checked without the later entries.
     let check = office.yepiao(&["trustee", "check", FIRST, "--checkpoint", "second/checkpoint"]);
     check.refused(
         1,
         "the head was signed after the record was made and cannot be compared yet, do not sign",
     );
+
     let sign = [
         "sign",
         FIRST,
@@ -599,8 +628,7 @@ fn refuses_to_sign_a_truncated_or_forked_log() {
     assert!(!office.exists("1.sig"));
 }
 
-/// What belenios-tool 3.3 left behind: the list of trustees of an election of its own, and the
-/// files of a member.
+/// Uses a trustee list and a member's key files generated by belenios-tool 3.3.
 #[test]
 fn imported_belenios_key_signs_and_decrypts() {
     use yepiao::election::archive::{Payload, Reader};
@@ -612,13 +640,15 @@ fn imported_belenios_key_signs_and_decrypts() {
         _ => None,
     });
     fs::write(office.at("trustees.json"), trustees.unwrap()).unwrap();
+
     let vectors =
         fs::read(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/vectors/belenios-v1-ed25519.json"))
             .unwrap();
     let vectors: serde_json::Value = serde_json::from_slice(&vectors).unwrap();
     office.write("id.key", vectors["dkg_seed"].as_str().unwrap());
     office.write("id.dkey", &format!("{}\n", vectors["dkey"].as_str().unwrap()));
-    office.hold("poll", 0);
+    office.simulate_poll("poll", 0);
+
     let import = |more: &[&str]| {
         office.trustee(&[&["import", "--work-factor", "4", "--key", "my.key"], more].concat())
     };
@@ -627,18 +657,21 @@ fn imported_belenios_key_signs_and_decrypts() {
     import(&["--member-key", "id.key"]).refused(2, "--dkey");
     import(&[]).refused(2, "--member-key");
     assert!(!office.exists("my.key"));
-    let said = import(&[files.as_slice(), &["trustees.json"]].concat()).done();
+
+    let said = import(&[files.as_slice(), &["trustees.json"]].concat()).assert_success();
     assert!(said.contains("never decrypt with"), "{said}");
     assert_eq!(fs::metadata(office.at("my.key")).unwrap().mode() & 0o777, 0o600);
-    office.sign("poll/record.zip", "my.key", "my.sig").done();
+    office.sign("poll/record.zip", "my.key", "my.sig").assert_success();
     assert!(office.text("my.sig").contains("\"owner\":2"));
-    // It is bound like any other.
-    office.hold("other", 1);
+
+    // An imported key is locked like any other.
+    office.simulate_poll("other", 1);
     office
         .sign("other/record.zip", "my.key", "other.sig")
         .refused(2, "this key has already signed another statement");
-    // It is a member's key, and has no further part in the making of one.
-    office.trustee(&["ceremony", "--key", "my.key", "--folder", "table"]).done();
+
+    // Its ceremony is already complete, so only the joint key is written.
+    office.trustee(&["ceremony", "--key", "my.key", "--folder", "table"]).assert_success();
     assert_eq!(office.names("table"), ["joint-key.json"]);
 }
 
@@ -653,7 +686,8 @@ fn imported_belenios_key_decrypts_a_single_trustee_poll() {
     let item = custody.single_item(&mut ChaCha20Rng::from_seed([7; 32])).unwrap();
     let list = yepiao::election::json::to_canonical(&[item]).unwrap();
     fs::write(office.at("trustees.json"), list).unwrap();
-    office.hold("poll", 0);
+    office.simulate_poll("poll", 0);
+
     let import = [
         "import",
         "--work-factor",
@@ -665,11 +699,14 @@ fn imported_belenios_key_decrypts_a_single_trustee_poll() {
         "--name",
         "网格员",
     ];
-    office.trustee(&import).done();
+    office.trustee(&import).assert_success();
     office.trustee(&import).refused(2, "my.key: is already there");
-    // Who is alone has nobody to compare with.
-    office.trustee(&["sign", "poll/record.zip", "--key", "my.key", "--out", "my.sig"]).done();
-    office.decrypt("poll/record.zip", "my.key", "my.part", &["my.sig"]).done();
+
+    // A sole trustee does not have to compare digits.
+    office
+        .trustee(&["sign", "poll/record.zip", "--key", "my.key", "--out", "my.sig"])
+        .assert_success();
+    office.decrypt("poll/record.zip", "my.key", "my.part", &["my.sig"]).assert_success();
     let add = [
         "record",
         "add",
@@ -681,8 +718,8 @@ fn imported_belenios_key_decrypts_a_single_trustee_poll() {
         "--out",
         "open.zip",
     ];
-    office.yepiao(&add).done();
-    office.yepiao(&["verify", "open.zip"]).done();
+    office.yepiao(&add).assert_success();
+    office.yepiao(&["verify", "open.zip"]).assert_success();
 }
 
 #[test]
@@ -711,7 +748,7 @@ fn every_page_of_help_fits_the_screen_in_both_languages() {
                 .args(["--help", "--lang", lang])
                 .output()
                 .unwrap();
-            let text = Said(ran).done();
+            let text = CommandOutput(ran).assert_success();
             assert!(!text.contains(foreign), "{text}");
             for line in text.lines() {
                 assert!(line.width() <= 80, "{page}: {line}");
@@ -723,7 +760,7 @@ fn every_page_of_help_fits_the_screen_in_both_languages() {
 #[test]
 fn key_file_uses_a_high_work_factor_by_default() {
     let office = Office::new();
-    office.trustee(&["keygen", "--key", "officer.key", "--out", "officer.json"]).done();
+    office.trustee(&["keygen", "--key", "officer.key", "--out", "officer.json"]).assert_success();
     let file = office.read("officer.key");
     let file = String::from_utf8_lossy(&file);
     let stanza = file.lines().find(|line| line.starts_with("-> scrypt ")).unwrap();

@@ -1,4 +1,4 @@
-//! `yepiao verify` as its users meet it: the built program, its output, its exit code.
+//! End-to-end tests of the output and exit codes of `yepiao verify`.
 
 #![allow(clippy::as_conversions, reason = "the numbers are small and known")]
 
@@ -17,17 +17,17 @@ use unicode_width::UnicodeWidthStr;
 const MINI: &[u8] = include_bytes!("../vectors/archives/mini.bel");
 const BUNDLE: &[u8] = include_bytes!("../vectors/archives.tar.zst");
 
-/// The archives of the bundle by their names in it.
+/// The test archives by name.
 static ARCHIVES: LazyLock<BTreeMap<String, Vec<u8>>> = LazyLock::new(|| pack::files(BUNDLE));
 
 /// A folder in which the program runs, so that reports name files without their folder.
-struct Desk(TempDir);
+struct Workspace(TempDir);
 
-impl Desk {
+impl Workspace {
     fn new() -> Self {
-        let desk = Self(TempDir::new().unwrap());
-        desk.put("mini.bel", MINI);
-        desk
+        let workspace = Self(TempDir::new().unwrap());
+        workspace.put("mini.bel", MINI);
+        workspace
     }
 
     fn put(&self, name: impl AsRef<Path>, bytes: &[u8]) -> PathBuf {
@@ -38,30 +38,30 @@ impl Desk {
 
     fn command(&self, arguments: &[&str]) -> Command {
         let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
-        // No locale, no colours, nothing else of whoever runs the tests.
+        // Clear the environment, so that the developer's locale and colour settings have no effect.
         command.env_clear().current_dir(self.0.path()).args(arguments).stdin(Stdio::null());
         command
     }
 
-    fn run(&self, arguments: &[&str]) -> Ran {
-        Ran::new(self.command(arguments).output().unwrap())
+    fn run(&self, arguments: &[&str]) -> RunOutput {
+        RunOutput::new(self.command(arguments).output().unwrap())
     }
 }
 
 #[derive(Debug)]
-struct Ran {
+struct RunOutput {
     code: Option<i32>,
     out: String,
     err: String,
 }
 
-impl Ran {
+impl RunOutput {
     fn new(output: Output) -> Self {
         let text = |bytes| String::from_utf8(bytes).unwrap();
         Self { code: output.status.code(), out: text(output.stdout), err: text(output.stderr) }
     }
 
-    /// Nothing on standard output and one line on standard error.
+    /// Checks for exit code 2 with a single error line and no other output, and returns that line.
     fn refused(&self) -> &str {
         assert_eq!(self.code, Some(2), "{self:?}");
         assert_eq!(self.out, "");
@@ -87,10 +87,10 @@ fn events(archive: &[u8]) -> Vec<usize> {
     ends
 }
 
-/// Compares with a file under `tests/data/snapshots`; `UPDATE_SNAPSHOTS=1` writes it instead, to be
-/// read word by word.
+/// Compares the text with a file in `tests/data/snapshots`. `UPDATE_SNAPSHOTS=1` rewrites the file,
+/// which must then be reviewed.
 fn snapshot(name: &str, text: &str) {
-    let text = text.replace(Desk::new().run(&["--version"]).out.trim_end(), "yepiao VERSION");
+    let text = text.replace(Workspace::new().run(&["--version"]).out.trim_end(), "yepiao VERSION");
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/snapshots").join(name);
     if std::env::var_os("UPDATE_SNAPSHOTS").is_some() {
         fs::write(&path, &text).unwrap();
@@ -100,9 +100,9 @@ fn snapshot(name: &str, text: &str) {
 
 #[test]
 fn valid_archive_produces_the_expected_report() {
-    let desk = Desk::new();
+    let workspace = Workspace::new();
     for lang in ["zh", "en"] {
-        let ran = desk.run(&["verify", "mini.bel", "--lang", lang]);
+        let ran = workspace.run(&["verify", "mini.bel", "--lang", lang]);
         assert_eq!((ran.code, ran.err.as_str()), (Some(0), ""));
         snapshot(&format!("verify_mini_{lang}.txt"), &ran.out);
     }
@@ -110,11 +110,12 @@ fn valid_archive_produces_the_expected_report() {
 
 #[test]
 fn tampered_archive_produces_the_expected_report() {
-    let desk = Desk::new();
-    // Every ballot replaced by the server, everything after them made anew.
-    desk.put("stuffed.bel", &ARCHIVES["tampered/b_all_replaced_closed.bel"]);
+    let workspace = Workspace::new();
+    // The server replaced every ballot and recomputed everything after them.
+    workspace.put("stuffed.bel", &ARCHIVES["tampered/b_all_replaced_closed.bel"]);
     for lang in ["zh", "en"] {
-        let ran = desk.run(&["--lang", lang, "verify", "stuffed.bel", "--against", "mini.bel"]);
+        let ran =
+            workspace.run(&["--lang", lang, "verify", "stuffed.bel", "--against", "mini.bel"]);
         assert_eq!((ran.code, ran.err.as_str()), (Some(1), ""));
         snapshot(&format!("verify_stuffed_{lang}.txt"), &ran.out);
     }
@@ -122,12 +123,14 @@ fn tampered_archive_produces_the_expected_report() {
 
 #[test]
 fn valid_archive_produces_the_expected_json() {
-    let desk = Desk::new();
-    let ran = desk.run(&["verify", "mini.bel", "--json", "--against", "mini.bel", "--lang", "zh"]);
+    let workspace = Workspace::new();
+    let ran =
+        workspace.run(&["verify", "mini.bel", "--json", "--against", "mini.bel", "--lang", "zh"]);
     assert_eq!((ran.code, ran.out.lines().count()), (Some(0), 1));
     let value: Value = serde_json::from_str(&ran.out).unwrap();
     snapshot("verify_mini.json", &format!("{value:#}\n"));
-    // The order of the fields, too: `value` has sorted them.
+
+    // Check the field order in the raw output, because parsing sorts the keys.
     let order = [
         "format",
         "file",
@@ -147,9 +150,9 @@ fn valid_archive_produces_the_expected_json() {
 
 #[test]
 fn json_report_describes_failures() {
-    let desk = Desk::new();
-    desk.put("copied.bel", &ARCHIVES["tampered/b_exact_duplicate_open.bel"]);
-    let ran = desk.run(&["verify", "copied.bel", "--json", "--lang", "zh"]);
+    let workspace = Workspace::new();
+    workspace.put("copied.bel", &ARCHIVES["tampered/b_exact_duplicate_open.bel"]);
+    let ran = workspace.run(&["verify", "copied.bel", "--json", "--lang", "zh"]);
     assert_eq!((ran.code, ran.err.as_str()), (Some(1), ""));
     let value: Value = serde_json::from_str(&ran.out).unwrap();
     assert_eq!(
@@ -160,7 +163,7 @@ fn json_report_describes_failures() {
     assert_eq!((&copies["check"], &copies["status"]), (&"ballot_copies".into(), &"failed".into()));
     assert_eq!(copies["findings"][0]["message"], "ballot: the same bytes as event 4");
 
-    let ran = desk.run(&["verify", "none.bel", "--json", "--lang", "zh"]);
+    let ran = workspace.run(&["verify", "none.bel", "--json", "--lang", "zh"]);
     assert_eq!(ran.code, Some(2));
     let line = r#"{"format":"yepiao/verify/v1","file":"none.bel","verdict":"unusable","error":"none.bel: there is no such file; check its name and folder"}"#;
     assert_eq!(ran.out.trim_end(), line);
@@ -184,17 +187,18 @@ fn reports_of_larger_archives_fit_the_terminal_and_name_every_check() {
 
 /// Checks one in `step` of the tampered archives.
 fn assert_reports_fit_the_terminal(archives: &BTreeMap<String, Vec<u8>>, step: usize) {
-    let desk = Desk::new();
+    let workspace = Workspace::new();
     let some = ["b_", "w_", "k_", "q_", "a_", "e_", "d_", "r_"];
     let mut seen = 0;
     let is_tampered = |name: &str| {
         some.iter().any(|prefix| name.trim_start_matches("tampered/").starts_with(prefix))
     };
+
     for (name, bytes) in archives.iter().filter(|(name, _)| is_tampered(name)).step_by(step) {
         seen += 1;
-        desk.put("a.bel", bytes);
+        workspace.put("a.bel", bytes);
         for lang in ["zh", "en"] {
-            let ran = desk.run(&["verify", "a.bel", "--lang", lang]);
+            let ran = workspace.run(&["verify", "a.bel", "--lang", lang]);
             assert_eq!(ran.err, "", "{name}");
             let marks =
                 ran.out.lines().filter(|line| line.starts_with(['✓', '✗', '–', '?'])).count();
@@ -215,11 +219,10 @@ fn assert_reports_fit_the_terminal(archives: &BTreeMap<String, Vec<u8>>, step: u
     assert!(seen > 15, "{seen}");
 }
 
-/// Cut where an event ends, an archive is valid so far, and the whole one continues it. Cut
-/// elsewhere it is not.
+/// An archive truncated at an event boundary is also accepted as an older copy of the full one.
 #[test]
 fn truncated_archive_is_valid_only_at_event_boundaries() {
-    let desk = Desk::new();
+    let workspace = Workspace::new();
     let stages = [
         "open",
         "open",
@@ -234,19 +237,19 @@ fn truncated_archive_is_valid_only_at_event_boundaries() {
     let ends = events(MINI);
     assert_eq!(ends.len(), stages.len());
     for (&end, stage) in ends.iter().zip(stages) {
-        desk.put("cut.bel", &MINI[..end]);
-        let ran = desk.run(&["verify", "cut.bel", "--json"]);
+        workspace.put("cut.bel", &MINI[..end]);
+        let ran = workspace.run(&["verify", "cut.bel", "--json"]);
         let value: Value = serde_json::from_str(&ran.out).unwrap();
         assert_eq!((ran.code, &value["stage"]), (Some(0), &stage.into()), "{end}");
-        let ran = desk.run(&["verify", "mini.bel", "--against", "cut.bel", "--lang", "en"]);
+        let ran = workspace.run(&["verify", "mini.bel", "--against", "cut.bel", "--lang", "en"]);
         assert_eq!(ran.code, Some(0), "{ran:?}");
-        // The other way round something was taken away.
-        let ran = desk.run(&["verify", "cut.bel", "--against", "mini.bel", "--lang", "en"]);
+        // With the files swapped, events appear to have been removed.
+        let ran = workspace.run(&["verify", "cut.bel", "--against", "mini.bel", "--lang", "en"]);
         assert_eq!(ran.code, Some(i32::from(end < MINI.len())), "{ran:?}");
 
-        desk.put("cut.bel", &MINI[..end - 1]);
-        assert_eq!(desk.run(&["verify", "cut.bel"]).code, Some(1));
-        let ran = desk.run(&["verify", "mini.bel", "--against", "cut.bel"]);
+        workspace.put("cut.bel", &MINI[..end - 1]);
+        assert_eq!(workspace.run(&["verify", "cut.bel"]).code, Some(1));
+        let ran = workspace.run(&["verify", "mini.bel", "--against", "cut.bel"]);
         assert_eq!(ran.code, Some(1));
         assert!(ran.out.contains("The older copy is incomplete"), "{}", ran.out);
     }
@@ -254,30 +257,32 @@ fn truncated_archive_is_valid_only_at_event_boundaries() {
 
 #[test]
 fn decrypted_totals_are_marked_as_unpublished() {
-    let desk = Desk::new();
+    let workspace = Workspace::new();
     let ends = events(MINI);
-    desk.put("cut.bel", &MINI[..ends[7]]);
+    workspace.put("cut.bel", &MINI[..ends[7]]);
     assert!(
-        desk.run(&["verify", "cut.bel"])
+        workspace
+            .run(&["verify", "cut.bel"])
             .out
             .contains("not published yet: opened from the trustees' shares")
     );
-    let zh = desk.run(&["verify", "cut.bel", "--lang", "zh"]).out;
+    let zh = workspace.run(&["verify", "cut.bel", "--lang", "zh"]).out;
     assert!(zh.contains("还没有公布") && zh.contains("9873"), "{zh}");
 }
 
 #[test]
 fn older_copy_must_be_a_prefix_of_the_archive() {
-    let desk = Desk::new();
-    desk.put("older.bel", &ARCHIVES["tampered/ok_open.bel"]);
-    desk.put("newer.bel", &ARCHIVES["tampered/ok_revote.bel"]);
-    let ran = desk.run(&["verify", "newer.bel", "--against", "older.bel"]);
+    let workspace = Workspace::new();
+    workspace.put("older.bel", &ARCHIVES["tampered/ok_open.bel"]);
+    workspace.put("newer.bel", &ARCHIVES["tampered/ok_revote.bel"]);
+    let ran = workspace.run(&["verify", "newer.bel", "--against", "older.bel"]);
     assert_eq!(ran.code, Some(0));
     assert!(ran.out.contains("begins with all 51 events of it, unchanged"), "{}", ran.out);
-    // Consistent in itself, but a ballot is gone: only an older copy shows it.
-    desk.put("dropped.bel", &ARCHIVES["tampered/t_ballot_dropped_retally.bel"]);
-    assert_eq!(desk.run(&["verify", "dropped.bel"]).code, Some(0));
-    let ran = desk.run(&["verify", "dropped.bel", "--against", "older.bel", "--lang", "zh"]);
+
+    // This archive is consistent but lacks a ballot, which only an older copy reveals.
+    workspace.put("dropped.bel", &ARCHIVES["tampered/t_ballot_dropped_retally.bel"]);
+    assert_eq!(workspace.run(&["verify", "dropped.bel"]).code, Some(0));
+    let ran = workspace.run(&["verify", "dropped.bel", "--against", "older.bel", "--lang", "zh"]);
     assert_eq!(ran.code, Some(1));
     assert!(
         ran.out.contains("✗ 不通过    旧文件比对") && ran.out.contains("与旧文件比对不上"),
@@ -285,16 +290,16 @@ fn older_copy_must_be_a_prefix_of_the_archive() {
         ran.out
     );
 
-    desk.put("text.bel", b"hello");
+    workspace.put("text.bel", b"hello");
     for older in ["text.bel", "none.bel", "."] {
-        let ran = desk.run(&["verify", "newer.bel", "--against", older]);
+        let ran = workspace.run(&["verify", "newer.bel", "--against", older]);
         assert!(ran.refused().starts_with(&format!("{older}: ")), "{ran:?}");
     }
 }
 
 #[test]
 fn corrupt_archives_are_invalid_and_other_files_are_unusable() {
-    let desk = Desk::new();
+    let workspace = Workspace::new();
     let garbage: Vec<u8> =
         (0..5000_u32).map(|index| (index.wrapping_mul(2_654_435_761) >> 13) as u8).collect();
     for (bytes, code) in [
@@ -314,9 +319,9 @@ fn corrupt_archives_are_invalid_and_other_files_are_unusable() {
         ([b"\n", MINI].concat(), 2),
         (garbage.clone(), 2),
     ] {
-        desk.put("a.bel", &bytes);
+        workspace.put("a.bel", &bytes);
         for lang in ["zh", "en"] {
-            let ran = desk.run(&["verify", "a.bel", "--lang", lang]);
+            let ran = workspace.run(&["verify", "a.bel", "--lang", lang]);
             assert_eq!(ran.code, Some(code), "{ran:?}");
             if code == 2 {
                 assert!(ran.refused().starts_with("a.bel"), "{ran:?}");
@@ -331,13 +336,14 @@ fn corrupt_archives_are_invalid_and_other_files_are_unusable() {
 #[test]
 fn unreadable_files_are_reported_as_unusable() {
     use std::os::unix::fs::{PermissionsExt, symlink};
-    let desk = Desk::new();
-    let at = |name: &str| desk.0.path().join(name);
+    let workspace = Workspace::new();
+    let at = |name: &str| workspace.0.path().join(name);
     fs::create_dir(at("folder")).unwrap();
     symlink(at("b"), at("a")).unwrap();
     symlink(at("a"), at("b")).unwrap();
     symlink(at("none"), at("broken")).unwrap();
     symlink(at("mini.bel"), at("good")).unwrap();
+
     let mut cases = vec![
         ("folder", "文件夹", "a folder"),
         ("a", "没有尽头", "lead in a circle"),
@@ -352,20 +358,21 @@ fn unreadable_files_are_reported_as_unusable() {
     if Command::new("mkfifo").arg(at("fifo")).status().is_ok_and(|status| status.success()) {
         cases.push(("fifo", "管道或设备", "pipe or device"));
     }
-    let locked = desk.put("locked", MINI);
+    let locked = workspace.put("locked", MINI);
     fs::set_permissions(&locked, fs::Permissions::from_mode(0o000)).unwrap();
-    // Nobody locks out root.
+    // Permissions do not apply to root.
     if fs::read(&locked).is_err() {
         cases.push(("locked", "没有权限", "no permission"));
     }
+
     for (file, zh, en) in cases {
         for (lang, words) in [("zh", zh), ("en", en)] {
-            let ran = desk.run(&["verify", file, "--lang", lang]);
+            let ran = workspace.run(&["verify", file, "--lang", lang]);
             let line = ran.refused();
             assert!(line.starts_with(file) && line.contains(words), "{line}");
         }
     }
-    assert_eq!(desk.run(&["verify", "good"]).code, Some(0));
+    assert_eq!(workspace.run(&["verify", "good"]).code, Some(0));
 }
 
 #[cfg(unix)]
@@ -373,13 +380,13 @@ fn unreadable_files_are_reported_as_unusable() {
 fn a_file_name_may_be_any_bytes() {
     use std::ffi::OsStr;
     use std::os::unix::ffi::OsStrExt;
-    let desk = Desk::new();
+    let workspace = Workspace::new();
     let name = OsStr::from_bytes(b"\xb2\xe2\x1b[31m.bel");
-    desk.put(name, MINI);
-    let ran = Ran::new(desk.command(&["verify"]).arg(name).output().unwrap());
+    workspace.put(name, MINI);
+    let ran = RunOutput::new(workspace.command(&["verify"]).arg(name).output().unwrap());
     assert_eq!(ran.code, Some(0));
     assert!(ran.out.starts_with("File         \u{fffd}\u{fffd}\\u{1b}[31m.bel\n"), "{}", ran.out);
-    let ran = Ran::new(desk.command(&["verify", "--json"]).arg(name).output().unwrap());
+    let ran = RunOutput::new(workspace.command(&["verify", "--json"]).arg(name).output().unwrap());
     assert_eq!(
         serde_json::from_str::<Value>(&ran.out).unwrap()["file"],
         "\u{fffd}\u{fffd}\u{1b}[31m.bel"
@@ -388,8 +395,9 @@ fn a_file_name_may_be_any_bytes() {
 
 #[test]
 fn hostile_texts_do_not_reach_the_terminal() {
-    let desk = Desk::new();
-    // In the room of two optional fields: the same length, so that only the digest is wrong.
+    let workspace = Workspace::new();
+    // Drop two optional fields to make room, so that the length is unchanged and only the digest is
+    // wrong.
     let good = r#""name":"n","#;
     let spare = r#","administrator":"adm","credential_authority":"ca""#;
     let hostile = "n\\u001b[31m\u{202e}\u{9b}2J\u{200f}";
@@ -397,6 +405,7 @@ fn hostile_texts_do_not_reach_the_terminal() {
     let at = MINI.windows(spare.len()).position(|window| window == spare.as_bytes()).unwrap();
     let start = MINI.windows(good.len()).position(|window| window == good.as_bytes()).unwrap();
     assert!(text.contains(good) && start < at);
+
     let fill = "票".repeat(spare.len() / 3);
     let mut name = format!("\"name\":\"{hostile}");
     while name.len() + "\",".len() < good.len() + spare.len() {
@@ -408,16 +417,18 @@ fn hostile_texts_do_not_reach_the_terminal() {
         [&MINI[..start], name.as_bytes(), &MINI[start + good.len()..at], &MINI[at + spare.len()..]]
             .concat();
     assert_eq!(archive.len(), MINI.len());
-    desk.put("a.bel", &archive);
+    workspace.put("a.bel", &archive);
+
     for arguments in [&["verify", "a.bel", "--lang", "zh"][..], &["verify", "a.bel", "--json"]] {
-        let ran = desk.run(arguments);
+        let ran = workspace.run(arguments);
         assert_eq!(ran.code, Some(1));
         let obeyed =
             |c: char| (c.is_control() && c != '\n') || ['\u{202e}', '\u{200f}'].contains(&c);
         assert!(!ran.out.contains(obeyed), "{}", ran.out);
         assert!(ran.out.contains("202e"), "{}", ran.out);
     }
-    let ran = desk.run(&["verify", "a.bel", "--json"]);
+
+    let ran = workspace.run(&["verify", "a.bel", "--json"]);
     let value: Value = serde_json::from_str(&ran.out).unwrap();
     assert!(
         value["election"]["name"]
@@ -429,7 +440,7 @@ fn hostile_texts_do_not_reach_the_terminal() {
 
 #[test]
 fn wrong_arguments_are_explained_in_the_users_language() {
-    let desk = Desk::new();
+    let workspace = Workspace::new();
     for (arguments, zh) in [
         (&["verify"][..], "参数：少了 <文件>；用法请看 yepiao verify --help"),
         (&["verify", "mini.bel", "more"], "参数：不认识 more；用法请看 yepiao verify --help"),
@@ -453,24 +464,26 @@ fn wrong_arguments_are_explained_in_the_users_language() {
             "参数：不认识 --\\u{1b}[31m；用法请看 yepiao verify --help",
         ),
     ] {
-        let ran = desk.run(&[&["--lang", "zh"], arguments].concat());
+        let ran = workspace.run(&[&["--lang", "zh"], arguments].concat());
         let line = ran.refused();
         assert!(line == zh || (zh.is_empty() && line.starts_with("参数：")), "{line}");
-        let ran = desk.run(&[&["--lang", "en"], arguments].concat());
+        let ran = workspace.run(&[&["--lang", "en"], arguments].concat());
         assert_eq!((ran.code, ran.out.as_str()), (Some(2), ""));
         assert!(ran.err.starts_with("error: "), "{}", ran.err);
     }
-    let ran = desk.run(&["verify", "mini.bel", "--lang", "fr"]);
+
+    let ran = workspace.run(&["verify", "mini.bel", "--lang", "fr"]);
     assert_eq!(ran.code, Some(2));
-    // Nothing at all is a question, too.
-    let ran = desk.run(&[]);
+
+    // Running without arguments prints the usage.
+    let ran = workspace.run(&[]);
     assert_eq!((ran.code, ran.out.as_str()), (Some(2), ""));
     assert!(ran.err.contains("Usage: yepiao"));
 }
 
 #[test]
 fn help_and_version_exit_successfully() {
-    let desk = Desk::new();
+    let workspace = Workspace::new();
     for arguments in [
         &["--help"][..],
         &["-h"],
@@ -480,7 +493,7 @@ fn help_and_version_exit_successfully() {
         &["help", "verify"],
     ] {
         for lang in ["zh", "en"] {
-            let ran = desk.run(&[&["--lang", lang], arguments].concat());
+            let ran = workspace.run(&[&["--lang", lang], arguments].concat());
             assert_eq!((ran.code, ran.err.as_str()), (Some(0), ""), "{arguments:?}");
             let zh = ["用法：yepiao", "选项：", "显示用法"];
             let en = ["Usage: yepiao", "Options:", "Print help"];
@@ -493,7 +506,7 @@ fn help_and_version_exit_successfully() {
             assert!(ran.out.lines().all(|line| line.width() <= 80), "{}", ran.out);
         }
     }
-    assert!(desk.run(&["verify", "--help"]).out.contains("yepiao/verify/v1"));
+    assert!(workspace.run(&["verify", "--help"]).out.contains("yepiao/verify/v1"));
 }
 
 #[test]
@@ -503,31 +516,35 @@ fn the_version_names_the_commit_where_git_knows_it() {
         .args(["rev-parse", "--short=8", "HEAD"])
         .current_dir(env!("CARGO_MANIFEST_DIR"))
         .output()
-        .map(Ran::new);
+        .map(RunOutput::new);
     let commit = match head {
-        Ok(Ran { code: Some(0), out, .. }) => format!(" ({})", out.trim_end()),
+        Ok(RunOutput { code: Some(0), out, .. }) => format!(" ({})", out.trim_end()),
         _ => String::new(),
     };
     let version = format!("yepiao {}{commit}\n", env!("CARGO_PKG_VERSION"));
-    let desk = Desk::new();
-    let ran = desk.run(&["--version"]);
+
+    let workspace = Workspace::new();
+    let ran = workspace.run(&["--version"]);
     assert_eq!((ran.code, &ran.out), (Some(0), &version));
+
     // The snapshots have this line for an archive.
-    desk.put("record.zip", include_bytes!("../vectors/record.zip"));
-    let report = desk.run(&["verify", "record.zip", "--lang", "en"]).out;
+    workspace.put("record.zip", include_bytes!("../vectors/record.zip"));
+    let report = workspace.run(&["verify", "record.zip", "--lang", "en"]).out;
     assert!(report.contains(&format!("\nChecked by   {version}")), "{report}");
 }
 
 #[test]
 fn language_defaults_to_the_system_locale_unless_specified() {
-    let desk = Desk::new();
+    let workspace = Workspace::new();
     let speaks_chinese = |environment: &[(&str, &str)], arguments: &[&str]| {
-        let mut command = desk.command(&["verify", "mini.bel"]);
-        let ran =
-            Ran::new(command.args(arguments).envs(environment.iter().copied()).output().unwrap());
+        let mut command = workspace.command(&["verify", "mini.bel"]);
+        let ran = RunOutput::new(
+            command.args(arguments).envs(environment.iter().copied()).output().unwrap(),
+        );
         assert_eq!(ran.code, Some(0));
         ran.out.contains("结论：")
     };
+
     assert!(speaks_chinese(&[], &["--lang", "zh"]));
     assert!(speaks_chinese(&[("LANG", "en_US.UTF-8")], &["--lang=zh"]));
     assert!(!speaks_chinese(&[("LANG", "zh_CN.UTF-8")], &["--lang", "en"]));
@@ -544,9 +561,9 @@ fn language_defaults_to_the_system_locale_unless_specified() {
 
 #[test]
 fn colours_are_only_used_on_a_terminal() {
-    let desk = Desk::new();
-    let mut command = desk.command(&["verify", "mini.bel"]);
-    let ran = Ran::new(
+    let workspace = Workspace::new();
+    let mut command = workspace.command(&["verify", "mini.bel"]);
+    let ran = RunOutput::new(
         command.envs([("CLICOLOR_FORCE", "1"), ("TERM", "xterm-256color")]).output().unwrap(),
     );
     assert!(!ran.out.contains('\u{1b}'));
@@ -555,16 +572,23 @@ fn colours_are_only_used_on_a_terminal() {
 #[cfg(unix)]
 #[test]
 fn closed_output_does_not_cause_a_crash() {
-    let desk = Desk::new();
+    let workspace = Workspace::new();
     for arguments in [&["verify", "mini.bel"][..], &["verify", "mini.bel", "--json"], &["--help"]] {
-        let mut child =
-            desk.command(arguments).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
+        let mut child = workspace
+            .command(arguments)
+            .stdout(Stdio::piped())
+            .stderr(Stdio::piped())
+            .spawn()
+            .unwrap();
         drop(child.stdout.take());
-        let ran = Ran::new(child.wait_with_output().unwrap());
+        let ran = RunOutput::new(child.wait_with_output().unwrap());
         assert_eq!((ran.code, ran.err.as_str()), (Some(0), ""), "{arguments:?}");
     }
+
     if let Ok(full) = fs::OpenOptions::new().write(true).open("/dev/full") {
-        let ran = Ran::new(desk.command(&["verify", "mini.bel"]).stdout(full).output().unwrap());
+        let ran = RunOutput::new(
+            workspace.command(&["verify", "mini.bel"]).stdout(full).output().unwrap(),
+        );
         assert!(ran.refused().starts_with("the report cannot be written"), "{ran:?}");
     }
 }

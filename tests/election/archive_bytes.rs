@@ -1,5 +1,5 @@
-//! Every flipped bit and every cut of an archive is noticed. Not unit tests, because they take
-//! minutes without optimisation.
+//! Checks that every bit flip and truncation of an archive is detected. These are integration tests
+//! because they take minutes without optimisation.
 //!
 //! The work grows with the square of the archive's length, so the longer sweeps count as tests of
 //! scale.
@@ -52,7 +52,7 @@ fn assert_truncations_are_noticed(archive: &[u8]) {
         if ends.contains(&(length as u64)) {
             assert_eq!(found, [], "{length}");
         } else if length == 1024 {
-            // The head alone: no byte is wrong, but there is no election.
+            // The header alone is well-formed, but contains no election.
             assert_eq!(found, [ArchiveFault::NoSetup { offset: 1024 }]);
         } else {
             assert!(

@@ -24,16 +24,17 @@ fn run(bytes: &[u8]) -> Report {
     audit(bytes, &mut |_| {})
 }
 
-/// Whether we accept what the manifest leaves open, and the check that refuses it otherwise.
+/// Our expected result for archives whose verdict the manifest leaves open.
 fn decided(name: &str) -> Result<(), Check> {
     match name {
-        // Randomness 0: no secret to anybody.
+        // With zero randomness, anyone can read the vote.
         "p_identity_r0_open" | "p_identity_r0_closed" => Err(Check::Ballots),
-        // One trustee, one share.
+        // Each trustee may submit only one partial decryption.
         "d_dup_owner" => Err(Check::Shares),
-        // The format's own default and the author's free choice.
+        // The format allows a default weight and any order.
         "w_missing_one" | "w_unsorted" => Ok(()),
-        // Consistent in itself: only the owners' roll, an older copy or the strong proof show it.
+        // These are internally consistent. Only the roll, an older copy or the strong proof reveals
+        // them.
         "w_wrong_weight_retally" | "t_ballot_dropped_retally" | "x_weakfs_forged" => Ok(()),
         other => panic!("no decision about {other}"),
     }
@@ -42,8 +43,8 @@ fn decided(name: &str) -> Result<(), Check> {
 #[test]
 fn tampered_archives_are_refused_and_honest_ones_accepted() {
     let manifest = String::from_utf8(FILES["manifest.tsv"].clone()).unwrap();
-    // Which checks refuse each: a fault that only some other check happens to notice would hide
-    // that its own no longer works.
+    // Pin the failing checks, so that a broken check is not masked by another that catches the same
+    // fault.
     let culprits: BTreeMap<&str, &str> =
         CULPRITS.lines().filter_map(|line| line.split_once('\t')).collect();
     let mut wrong = Vec::new();

@@ -1,5 +1,5 @@
-//! Whole ceremonies, honest and otherwise: every message that is changed, exchanged or replayed is
-//! refused, and the fault names the member whose message it was.
+//! Complete key ceremonies. Every modified, swapped or replayed message must be rejected with an
+//! error that names its sender.
 
 use chacha20::ChaCha20Rng;
 use proptest::prelude::*;
@@ -126,8 +126,8 @@ fn fault_of(fault: Option<CeremonyFault>) -> (usize, MessageFault) {
 fn any_threshold_of_members_decrypts_and_fewer_do_not() {
     for (n, threshold) in [(3, 2), (5, 3)] {
         let honest = Honest::hold(n, threshold, "combine");
-        // A Single before and a Single behind, so that numbers within the joint key and owners'
-        // numbers differ.
+        // Surround the joint key with individual keys, so that member numbers and trustee numbers
+        // differ.
         let rng = &mut rng("singles");
         let singles = [SingleKey::random(rng), SingleKey::random(rng)];
         let items = vec![
@@ -204,7 +204,7 @@ fn share_decrypts_only_for_its_own_member_and_joint_key() {
         one.members[0].open(shares[0].as_bytes(), &again.joint).err(),
         Some(OpenFault::OtherKey)
     );
-    // Shares of one ceremony are no answer in the other.
+    // Shares from one ceremony are rejected in the other.
     let fault = sorted.assemble(&one.finished).err();
     assert_eq!(fault_of(fault), (1, MessageFault::ShareKey));
     let mut empty = joint.clone();
@@ -239,8 +239,8 @@ fn certificates_of_other_ceremonies_members_and_keys_are_refused() {
     );
     assert_eq!(honest.checked().participant(&other).err(), Some(CeremonyFault::NotAmong));
 
-    // Keys that nobody or everybody holds. The signatures do not fit any more, but keys are looked
-    // at first.
+    // Keys whose secret is known to nobody or to everybody. This also breaks the signatures, but
+    // keys are checked first.
     let key_of = |key: &str| {
         let text = &honest.certificates[1];
         let at = text.find(&format!(r#"\"{key}\":\""#)).unwrap() + key.len() + 7;
@@ -266,7 +266,7 @@ fn certificates_of_other_ceremonies_members_and_keys_are_refused() {
     }
 }
 
-/// A member who lies properly signed: what only the mathematics can find.
+/// The signatures are valid, so only the mathematical checks can detect these.
 #[test]
 fn detects_false_messages_with_valid_signatures() {
     let honest = Honest::hold(3, 2, "liar");
@@ -286,7 +286,7 @@ fn detects_false_messages_with_valid_signatures() {
         all[1] = format!("{{{}}}", fields.join(",")).into_bytes();
         fault_of(honest.steps_4_and_5(&all))
     };
-    // A second, honest dealing is no fault; half of it is.
+    // A fresh polynomial is valid, but mixing parts of two is not.
     let mut dealt_anew = own.clone();
     dealt_anew[1] = again.clone().into_bytes();
     assert_eq!(honest.steps_4_and_5(&dealt_anew), None);
@@ -350,7 +350,7 @@ fn step_6_checks_keys_against_polynomials_and_certificates() {
     assert_eq!(fault_of(with("/public_key", 0).ok()), (2, MessageFault::ShareKey));
     assert_eq!(fault_of(with("/public_key/pok", 0).ok()), (2, MessageFault::ShareKnowledge));
     assert_eq!(fault_of(with("/public_key/signature", 0).ok()), (2, MessageFault::ShareSignature));
-    // Nobody but the member sees that; the member keeps the own share and notices when opening it.
+    // Only the member can detect this, when decrypting the share.
     assert!(matches!(with("/private_key", 0), Err((2, OpenFault::Envelope(_)))));
     let mut finished = bytes(&honest.finished);
     finished[1] = honest.finished[1]
@@ -377,7 +377,7 @@ fn every_flipped_byte_of_a_certificate_is_refused() {
     }
 }
 
-/// Where each value of an administrator's message stands, and whose it is.
+/// The byte range and sender of each value in an administrator's message.
 fn owners_of(received: &str, recipient: usize) -> Vec<(std::ops::Range<usize>, usize)> {
     let value: serde_json::Value = serde_json::from_str(received).unwrap();
     let mut owners = Vec::new();
@@ -426,8 +426,8 @@ proptest! {
         let owner = owners.into_iter().find_map(
             |(range, owner)| range.contains(&at).then_some(owner)
         );
-        // Beyond the parts' own bytes, and where a part is not even JSON any more, only the
-        // administrator can be named.
+        // Damage outside a member's part, or damage that breaks the JSON, can only be attributed to
+        // the administrator.
         let right = match culprit(&fault) {
             Some(named) => Some(named) == owner,
             None => matches!(fault, CeremonyFault::Administrator(_)),

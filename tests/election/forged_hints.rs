@@ -127,8 +127,8 @@ fn is_refused(election: &Election, batch: &[&(Vec<u8>, String)]) {
         &mut ChaCha20Rng::from_seed([5; 32]),
     ) {
         assert_eq!(verdict.ballot, Err(BallotFault::Proof(place)));
-        // The hints came as far as the equations: any earlier step has another fault or another
-        // verdict.
+        // This fault proves that the forgery reached the batch equations, since earlier steps fail
+        // differently.
         assert_eq!(verdict.hints, Err(HintsFault::Proofs));
     }
 }
@@ -168,8 +168,8 @@ fn moved_commitments_are_refused() {
     }
 }
 
-/// The cheapest forgery: every A is right, and B_0 is made up. Equations for A alone would admit
-/// any content.
+/// The simplest forgery has every A correct and B_0 invented. Checking only A would accept any
+/// plaintext.
 #[test]
 fn one_made_up_commitment_is_refused() {
     let forger = Forger::new();

@@ -1,13 +1,13 @@
-//! What a few bytes of a stranger may cost: bounds in time, with room for a slow machine, each far
-//! below what it once was.
+//! Time limits for rejecting malicious input. They allow for a slow machine, but are far below the
+//! cost of the original bugs.
 
 use std::time::{Duration, Instant};
 
 use yepiao::election::credential::{CredentialList, CredentialsFault};
 use yepiao::election::trustees::{Trustees, TrusteesFault};
 
-/// A joint key with one polynomial of 2,999 coefficients before 3,000 keys: once every key cost a
-/// sum over all coefficients.
+/// A joint key with 2,999 coefficients and 3,000 keys. Each key used to cost a sum over all
+/// coefficients.
 #[test]
 #[ignore = "measures time"]
 fn malformed_trustee_list_is_rejected_early() {
@@ -26,7 +26,7 @@ fn malformed_trustee_list_is_rejected_early() {
     assert!(trustees.joint_key().is_none());
 }
 
-/// Five million empty credentials: once each left a fault behind, gigabytes of them.
+/// Five million empty credentials used to produce gigabytes of errors.
 #[test]
 #[ignore = "measures time"]
 fn a_list_of_empty_credentials_is_refused_as_a_whole() {

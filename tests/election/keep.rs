@@ -1,11 +1,10 @@
-//! Keeps what the tests forge in the folder that `YEPIAO_KEEP` names: `tests/tools/pack-forged`
-//! makes the vectors of it which the second implementation of the audit, in TypeScript, has to
-//! judge alike.
+//! Saves forged files to the folder named by `YEPIAO_KEEP`. `tests/tools/pack-forged` turns them
+//! into vectors for the TypeScript verifier.
 
 use std::collections::HashMap;
 use std::sync::{Mutex, PoisonError};
 
-/// How many files of a name there are already.
+/// The number of files saved under each name.
 static KEPT: Mutex<Option<HashMap<String, u32>>> = Mutex::new(None);
 
 /// Keeps `bytes` as `<name>.<kind>`, or `<name>-2.<kind>` if the name was used before.

@@ -1,6 +1,6 @@
-//! The vectors of what is ours, `tests/vectors/ballot-seed-v1.json` and `hints-v1.json`: made here,
-//! compared with the files, and the files' statements checked against the ballots themselves.
-//! `tests/vectors/README.md` says what stands in them.
+//! Generates our own vectors, `tests/vectors/ballot-seed-v1.json` and `hints-v1.json`, compares
+//! them with the files, and checks them against the ballots. `tests/vectors/README.md` describes
+//! their fields.
 //!
 //! `YEPIAO_VECTORS=write cargo test --test election own_vectors::` writes the files anew. A change
 //! in them means that ballots sealed by older pages can no longer be checked with their seed: it
@@ -57,10 +57,10 @@ struct Sealed {
     seed: String,
     /// For each question null (blank) or 0 and 1 for its answers.
     selections: Vec<Option<Vec<u8>>>,
-    /// Every scalar that stands in the ballot or behind it; not for the large one.
+    /// Every scalar used to make the ballot. Omitted for the large ballot.
     #[serde(skip_serializing_if = "Option::is_none")]
     randomness: Option<Vec<Used>>,
-    /// Not for the large one: its hash is enough.
+    /// Omitted for the large ballot, where the hash is enough.
     #[serde(skip_serializing_if = "Option::is_none")]
     unsigned: Option<String>,
     hash: String,
@@ -169,7 +169,7 @@ fn seal(
     let sealed = Sealer::new(&election).seal(&point, &chosen, Seed::new(seed(number))).unwrap();
     let unsigned = String::from_utf8(to_canonical(&sealed.unsigned()).unwrap()).unwrap();
     let hash = sealed.unsigned().hash().unwrap();
-    // In the product w is always fresh and nobody can give it; here it stands in the file.
+    // Production code always draws a fresh nonce w. The vector needs a fixed one.
     let w = Zeroizing::new(Scalar::from_wide_bytes(&mut [number; 64]));
     let proof = signature::sign(&secret, &format!("sig|{hash}|"), &w);
     let signed = format!(
@@ -319,7 +319,7 @@ fn held<T: Serialize + DeserializeOwned + PartialEq>(name: &str, made: &T) {
         std::fs::write(&path, &text).unwrap();
     }
     let file = std::fs::read_to_string(&path).unwrap();
-    // The line alone: whole values would fill the screen.
+    // Report only the line number, because the values are too long to print.
     let differs = file.lines().zip(text.lines()).zip(1..).find(|((file, made), _)| file != made);
     assert!(differs.is_none(), "{name}: line {} is not what is made", differs.unwrap().1);
     assert!(file == text, "{name}: one ends before the other");
@@ -331,8 +331,7 @@ fn seeds_reproduce_the_ballot_vectors() {
     held("ballot-seed-v1.json", &seeds());
 }
 
-/// The name of a scalar says where it is in the ballot: without this, two wrong programs could
-/// agree.
+/// Without this check, two implementations could agree on the same mistake.
 #[test]
 fn each_named_scalar_is_used_in_its_documented_position() {
     let mut roles = std::collections::BTreeSet::new();
@@ -507,7 +506,7 @@ fn hint_vectors() -> HintVectors {
     }
 }
 
-/// What the check says about hints; the ballot is admitted whatever they are.
+/// Returns the result of checking the hints. The ballot must be accepted either way.
 fn verdict(election: &Election, ballot: &str, hints: &str) -> Result<(), String> {
     let batch = [Hinted { ballot: ballot.as_bytes(), hints }];
     let verdicts = check_batch(
@@ -525,7 +524,7 @@ fn hints_match_the_vectors() {
     held("hints-v1.json", &hint_vectors());
 }
 
-/// What the file says about hints, from the ballot's own numbers.
+/// Recomputes the vector's hints from the ballot.
 #[test]
 fn hints_are_the_points_divided_by_eight_in_the_specified_order() {
     let vectors = hint_vectors();

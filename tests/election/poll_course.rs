@@ -1,10 +1,9 @@
-//! No way around: whatever people do to a poll, in whatever order, it reaches no state without what
-//! that state needs.
+//! Property test: no sequence of actions brings a poll into a state whose preconditions are unmet.
 //!
-//! Random acts, most of them sensible and some not, are tried one after another. What was admitted
-//! is kept as a journal, and after every step the journal is judged by a second reading of the
-//! rules that shares no code with the first: it looks back instead of forward, and counts days as
-//! spans of 24 hours, which are never more than the legal ones.
+//! Random actions, mostly sensible ones, are attempted in turn, and those accepted go into a
+//! journal. After each step, an independent implementation of the rules checks the journal. It
+//! looks backwards through the history and counts days as 24-hour spans, which are never longer
+//! than the legal periods.
 
 use std::sync::OnceLock;
 
@@ -105,10 +104,10 @@ fn opening(roll_number: u8, list: Option<u8>, at: i64, extend_until: Option<i64>
     }
 }
 
-/// What somebody tries; the rest of an act follows from where the course stands.
+/// An attempted action. Its other details are derived from the poll's current state.
 #[derive(Debug, Clone)]
 struct Attempt {
-    /// 0 to 9: what helps here. Others: whatever it is.
+    /// Values 0 to 9 choose an action that advances the poll. Others choose an arbitrary one.
     what: u8,
     kind: u8,
     hours: i64,
@@ -259,7 +258,7 @@ fn act(course: &Course, now: i64, attempt: &Attempt, memory: Memory) -> Act {
         }
         _ => Action::Cancel { reason: attempt.reason.clone().unwrap_or_default() },
     };
-    // Time is not chosen freely where a date was announced, or nothing would ever open.
+    // Use the announced date, because a poll would never open at a random time.
     let at = match (&action, course.announced()) {
         (Action::Open { .. }, Some(announced)) if attempt.good => announced.opens.max(now),
         (Action::Close, _) if attempt.good => ends.max(now),
@@ -274,7 +273,7 @@ fn act(course: &Course, now: i64, attempt: &Attempt, memory: Memory) -> Act {
     Act { by, at, action, override_reason: attempt.reason.clone() }
 }
 
-/// Judges the last entry of a journal of admitted acts, each with the state that it led to.
+/// Checks the last entry in a journal of accepted actions and their resulting phases.
 fn judge(journal: &[(Act, Phase)]) {
     let (act, phase) = journal.last().unwrap();
     let before = &journal[..journal.len() - 1];
@@ -328,7 +327,7 @@ fn judge(journal: &[(Act, Phase)]) {
                 panic!()
             };
             assert_eq!(frozen_roll.as_ref(), Some(hung));
-            // Which package it was is known by its making: try all.
+            // Identify the package by generating every possible one.
             let same = |list| {
                 (0..3).any(|number| shown(number, list) == *package && roll(number) == *hung)
             };
@@ -412,7 +411,7 @@ fn announced(before: &[(Act, Phase)]) -> (i64, i64) {
         .unwrap()
 }
 
-/// Tries all; returns the journal and the course.
+/// Applies all attempts, and returns the journal and the final state.
 fn play(attempts: &[Attempt]) -> (Vec<(Act, Phase)>, Course) {
     let mut course = Course::draft(BEGIN);
     let mut journal: Vec<(Act, Phase)> = Vec::new();
@@ -443,7 +442,7 @@ proptest! {
         attempts in prop::collection::vec(attempt(), 1..60)
     ) {
         let (journal, course) = play(&attempts);
-        // What was set aside or missed is on record with a reason, and nothing else is.
+        // Every override is recorded with its reason, and there are no others.
         prop_assert!(course.overrides().iter().all(|set_aside| set_aside.reason == "街道要求"));
         let reasons = journal.iter().filter(
             |(act, _)| act.override_reason.as_deref() == Some("街道要求")
@@ -455,7 +454,7 @@ proptest! {
     }
 }
 
-/// The sequences above are worth something only if they get far.
+/// Ensures that the property test exercises the later states too.
 #[test]
 fn random_actions_reach_every_state() {
     use proptest::strategy::ValueTree;

@@ -26,9 +26,8 @@ fn read<T: DeserializeOwned>(file: &str) -> T {
     serde_json::from_slice(files.get(file).unwrap()).unwrap()
 }
 
-/// A hash of a case. Some are short texts ("dont care", or empty) to see them refused, or compared
-/// only; here a digest always has 32 bytes, so that another value stands for such a one: the same
-/// for the same in the same `role`.
+/// Decodes a test case's hash. Some cases use short placeholders, but our digests always have 32
+/// bytes, so a placeholder is mapped to a digest derived from its text and `role`.
 fn digest(role: &str, text: &str) -> Digest {
     let bytes = STANDARD.decode(text).unwrap();
     bytes
@@ -101,9 +100,8 @@ struct EdgeCase {
     flags: Option<Vec<String>>,
 }
 
-/// What we decided (see `crypto::ed25519`): a key with a component of low order or a second
-/// spelling is no key. Under a proper key there is one verdict: nothing of low order in R beyond R
-/// being the identity, R canonical.
+/// Our rules (see `crypto::ed25519`) reject keys that are non-canonical or have a low-order
+/// component. R must be canonical and have no low-order component, but may be the identity.
 #[test]
 fn ed25519_edge_cases_follow_our_validation_rules() {
     let cases = read::<Vec<EdgeCase>>("cctv-ed25519.json");
@@ -218,8 +216,8 @@ struct JwsCase {
     result: String,
 }
 
-/// What we decided (see `election::jws`): one algorithm, which none of these documents has, valid
-/// ones included. Nothing of them is read beyond the form.
+/// We support one algorithm (see `election::jws`), which none of these documents uses. Even the
+/// valid ones must fail the format check.
 #[test]
 fn every_document_of_another_algorithm_is_refused() {
     let file = read::<JwsFile>("wycheproof-json_web_signature.json");
@@ -240,7 +238,7 @@ fn every_document_of_another_algorithm_is_refused() {
     }
 }
 
-/// Where a document with the same fault has another verdict with us.
+/// The cases in which our result intentionally differs from the vector's.
 const DEVIATIONS: [(usize, &str); 6] = [
     (367, "the file has no padding there: letter for letter case 357, which is valid"),
     (370, "the same"),
@@ -250,7 +248,7 @@ const DEVIATIONS: [(usize, &str); 6] = [
     (377, "the same with other white space"),
 ];
 
-/// Lengths of the beginning and the end that two texts have in common, one after the other.
+/// The lengths of two texts' common prefix and suffix, without overlap.
 fn common(a: &str, b: &str) -> (usize, usize) {
     let start = a.bytes().zip(b.bytes()).take_while(|(a, b)| a == b).count();
     let most = a.len().min(b.len()) - start;
@@ -258,7 +256,7 @@ fn common(a: &str, b: &str) -> (usize, usize) {
     (start, end)
 }
 
-/// Does to `ours` what was done to `good` to make `bad` of it, at the same distance from the nearer
+/// Applies the edit that turns `good` into `bad` to `ours`, at the same distance from the nearer
 /// end.
 fn same_edit(good: &str, bad: &str, ours: &str) -> String {
     let (start, end) = common(good, bad);
@@ -273,7 +271,7 @@ fn decoded(part: &str) -> Option<String> {
     String::from_utf8(URL_SAFE_NO_PAD.decode(part).ok()?).ok()
 }
 
-/// A document of ours in which faults are put.
+/// One of our documents, used to reproduce the vectors' faults.
 struct Ours {
     key: SigningKey,
     text: String,
@@ -286,9 +284,8 @@ impl Ours {
         Self { key, text }
     }
 
-    /// Our document with the fault that makes `bad` of `good`. A signature that `bad` has of its
-    /// own, and not `good`'s with something done to it, is one by the right key: the fault is
-    /// elsewhere.
+    /// Reproduces the fault of `bad` in our document. If `bad` has a fresh signature rather than an
+    /// edit of `good`'s, the fault lies elsewhere, so the document is signed with the right key.
     fn with_the_fault(&self, good: &str, bad: &str) -> String {
         let parts = |text: &'_ str| text.split('.').map(str::to_owned).collect::<Vec<_>>();
         let ours = parts(&self.text);
@@ -313,7 +310,7 @@ impl Ours {
         };
         let payload = match decoded(payload) {
             _ if like(1, payload) => same_edit(&of_good[1], payload, &ours[1]),
-            // Another text is no fault; a spelling of its own is.
+            // A different payload is valid, but a non-canonical encoding is not.
             Some(_) => ours[1].clone(),
             None => payload.clone(),
         };
@@ -327,8 +324,7 @@ impl Ours {
     }
 }
 
-/// What is wrong with the form of these documents does not depend on the algorithm: the same faults
-/// in one of ours.
+/// Format errors do not depend on the algorithm, so they can be reproduced in our documents.
 #[test]
 fn faults_from_the_vectors_give_the_same_result_in_our_documents() {
     let file = read::<JwsFile>("wycheproof-json_web_signature.json");

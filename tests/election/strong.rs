@@ -1,5 +1,5 @@
-//! The attack on version 1's decryption proof, carried out (`weak_proof.rs` says how), and the
-//! strong proof that ends it.
+//! Carries out the attack on version 1's decryption proof (see `weak_proof.rs`), and checks that
+//! the strong proof prevents it.
 
 use crate::weak_proof;
 
@@ -174,14 +174,15 @@ fn a_trustee_and_the_last_voter_forge_version_1_but_not_the_strong_proof() {
         pair.result().map(|results| results.map(|result| json::to_canonical(&result).unwrap()));
     let area_truth = [AREAS[0] + AREAS[1] + AREAS[2], AREAS[3] + AREAS[4], 0];
     let area_text = format!(r#"{{"result":[[{},{},0]]}}"#, area_truth[0], area_truth[1]);
-    // True: 3, 2, 0.
+    // The true result is 3, 2, 0.
     assert_eq!(result.unwrap(), [br#"{"result":[[0,5,0]]}"#.to_vec(), area_text.into_bytes()]);
     let [people_archive, area_archive] = pair.into_inner();
     let report = audit(people_archive.as_slice(), &mut |_| {});
     assert!(report.is_valid(), "an archive of version 1 cannot show it");
     assert_eq!(report.totals, Some(Totals::Published(vec![vec![0, 5, 0]])));
 
-    // The strong proof of the truth holds; for the forged factors it is neither made nor accepted.
+    // The strong proof verifies for the true factors, but cannot be created or verified for the
+    // forged ones.
     let people_event = tally_event(&people_archive);
     let area_event = tally_event(&area_archive);
     let decryption = |share| Decryption {
@@ -195,8 +196,8 @@ fn a_trustee_and_the_last_voter_forge_version_1_but_not_the_strong_proof() {
     assert_eq!(decryption(&honest).verify(&good), Ok(()));
     assert_eq!(decryption(&forged).prove(x, &mut rng), Err(StrongFault::Proof));
     assert_eq!(decryption(&forged).verify(&good), Err(StrongFault::Proof));
-    // Nor by the same trick: commitments first, then whatever response fits one of the two
-    // equations.
+    // It also resists the same trick of fixing the commitments and then fitting the response to one
+    // equation.
     let w = Scalar::random(&mut rng);
     for challenge in [prepared[0].challenge, Scalar::random(&mut rng), Scalar::ZERO] {
         let proof = Proof { challenge, response: w - **x * challenge };
@@ -248,7 +249,7 @@ fn strong_proof_is_rejected_in_any_other_context() {
     let other = Scalar::random(&mut rng);
     assert_eq!(decryption.prove(&other, &mut rng), Err(StrongFault::Proof));
 
-    // One byte of the file changed: refused, whatever it is.
+    // Flipping any bit invalidates the proof.
     for at in 0..proof.len() {
         for bit in 0..8 {
             let mut changed = proof.clone();

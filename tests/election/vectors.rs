@@ -1,9 +1,8 @@
-//! Every value of `tests/vectors/belenios-v1-ed25519.json`, made by the independent tool: texts are
-//! read and written again, derived values derived, hashed texts put together from their parts.
+//! Checks every value in `tests/vectors/belenios-v1-ed25519.json`, which belenios-tool generated.
+//! Texts must round-trip, and derived values and hash inputs are recomputed.
 //!
-//! The values belong to the election in `tests/vectors/archives/mini.bel`, so that each can be
-//! derived from what it follows from instead of only being read. Which keys of the file were looked
-//! at is recorded: see the end.
+//! The values belong to the election in `tests/vectors/archives/mini.bel`, so each can be derived
+//! from its inputs. The last test checks that every key was used.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -30,7 +29,7 @@ use yepiao::election::trustees::{Item, Pedersen, SignedMessage, TrusteeKey, Trus
 const FILE: &str = include_str!("../vectors/belenios-v1-ed25519.json");
 const MINI: &[u8] = include_bytes!("../vectors/archives/mini.bel");
 
-/// The file, and which of its keys were asked for.
+/// The vectors, and the keys that tests have read.
 struct Vectors {
     values: Map<String, Value>,
     asked: RefCell<BTreeSet<String>>,
@@ -51,7 +50,7 @@ impl Vectors {
         self.values[key].as_array().unwrap().iter().map(|text| text.as_str().unwrap()).collect()
     }
 
-    /// For a key of which a part is tested here and the rest elsewhere: it stays in [`ELSEWHERE`].
+    /// Reads a key without marking it as tested, because it is listed in [`ELSEWHERE`].
     fn part(&self, key: &str) -> &str {
         self.values[key].as_str().unwrap()
     }
@@ -124,7 +123,7 @@ fn joined(points: &[Point]) -> String {
     points.iter().map(|point| point.encode().to_string()).collect::<Vec<_>>().join(",")
 }
 
-/// Each check is a test by itself, and all of them together show which keys are looked at.
+/// Defines a test for each check, and collects the checks to find out which keys they cover.
 macro_rules! checks {
     ($($(#[$doc:meta])* fn $name:ident($vectors:ident) $body:block)*) => {
         $($(#[$doc])* fn $name($vectors: &Vectors) $body)*
@@ -159,7 +158,7 @@ checks! {
     fn scalars_end_below_q(v) {
         let q = v.text("q");
         assert!(q.parse::<Scalar>().is_err());
-        // q ends in 9: the number before has the same digits but the last.
+        // q ends in 9, so q − 1 differs only in its last digit.
         let greatest = format!("{}8", q.strip_suffix('9').unwrap());
         assert_eq!((-Scalar::ONE).to_string(), greatest);
         assert!(greatest.parse::<Scalar>().unwrap() + Scalar::ONE == Scalar::ZERO);
@@ -407,7 +406,7 @@ checks! {
         assert!(signature::verify(&vk, &format!("sigmsg|{text}|"), &joint.signatures[0]));
     }
 
-    /// Everything around the encryption of a message, which itself is not in the crate yet.
+    /// Covers everything except message encryption, which `vectors_ceremony.rs` tests.
     fn a_decryption_key_fits_its_polynomials(v) {
         let dk = hash_to_scalar(&format!("dk|{}", v.text("dkg_seed")));
         let encrypted: Value = serde_json::from_str(v.part("dkey")).unwrap();
@@ -481,7 +480,7 @@ checks! {
             )
         );
         assert_eq!(election.to_string(), v.text("election_sha256"));
-        // The crate's own type for it is not public: what it writes is.
+        // The type is private, so test it through the writer's output.
         let time = Reader::new(MINI).timestamp().unwrap();
         let parts = SetupFiles {
             election: &mini.election,
@@ -552,7 +551,7 @@ checks! {
     }
 }
 
-/// Held by `vectors_ceremony.rs`, with the keys that open them.
+/// These keys are tested in `vectors_ceremony.rs`.
 const ELSEWHERE: &[&str] = &["dkey", "polynomial_keys", "vinput_keys", "voutput_keys"];
 
 #[test]

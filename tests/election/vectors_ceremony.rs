@@ -1,5 +1,5 @@
-//! The values that ceremonies and strong proofs have to give, from the independent tool and for the
-//! pages in TypeScript.
+//! Test vectors for key ceremonies and strong proofs. Some come from Belenios, and others are
+//! generated for the TypeScript implementation.
 //!
 //! `tests/vectors/belenios-v1-ed25519.json`: every value of the key generation, in both directions
 //! where there are two: where the secret key is known, a signature's nonce is `w = t + x·c`, and
@@ -12,8 +12,8 @@
 //! `tests/vectors/strong-v1.json`, ours: a strong proof with everything in between, and others that
 //! are refused.
 //!
-//! `YEPIAO_VECTORS=write cargo test --test election vectors_ceremony::` writes our two anew. If
-//! they change, so has the protocol.
+//! `YEPIAO_VECTORS=write cargo test --test election vectors_ceremony::` regenerates our two files.
+//! Any change in them is a protocol change.
 
 use std::collections::VecDeque;
 use std::convert::Infallible;
@@ -36,10 +36,9 @@ use yepiao::election::tally::PartialDecryption;
 use yepiao::election::trustees::{Item, Pedersen, SignedMessage, TrusteeKey, Trustees};
 use zeroize::Zeroizing;
 
-// ----------------------------------------------------------------------------------------------------------------
-// randomness
+// Randomness
 
-/// Gives prepared scalars, or draws and remembers.
+/// A random source that either replays given scalars or records those it draws.
 enum Source {
     Script(VecDeque<Scalar>),
     Record(Box<ChaCha20Rng>, Vec<Scalar>),
@@ -54,7 +53,7 @@ impl Source {
         Self::Record(Box::new(ChaCha20Rng::from_seed(Digest::of(name.as_bytes()).0)), Vec::new())
     }
 
-    /// What was drawn since; for a script, that nothing is left.
+    /// Returns the scalars drawn since the last call, or checks that a script was used up.
     fn taken(&mut self) -> Vec<String> {
         match self {
             Self::Script(left) => {
@@ -146,8 +145,7 @@ fn keys(text: &str) -> Vec<String> {
     serde_json::from_str::<Keys>(text).unwrap().0
 }
 
-// --------------------------------------------------------------------------------------------------
-// of the independent tool
+// Vectors from Belenios
 
 struct Stock {
     values: Value,
@@ -193,7 +191,7 @@ impl Stock {
     }
 }
 
-/// w of a signature whose secret key is known.
+/// Recovers a signature's nonce w from its secret key.
 fn nonce(x: &Scalar, proof: &Proof) -> Zeroizing<Scalar> {
     Zeroizing::new(proof.response + *x * proof.challenge)
 }
@@ -210,7 +208,7 @@ fn reproduces_belenios_keys_and_certificate() {
     let w = nonce(&v.sk, &cert.signature);
     let commitment = Point::generator_times(&w).encode();
     assert_eq!(format!("sigmsg|{}|{commitment}", cert.message), v.text("cert_sig_preimage"));
-    // The shape 2 of 3 is one of ours.
+    // Our ceremony also supports 2 of 3.
     let shape = Shape::new(3, 2).unwrap();
     assert_eq!(v.member.certify(shape, 1, &mut Source::script([*w])).unwrap(), v.text("dkg_cert"));
     let certificates: Vec<Vec<u8>> =
@@ -322,8 +320,7 @@ fn our_messages_have_the_same_fields_as_belenios() {
     );
 }
 
-// -----------------------------------------------------------------------------------------------------------------
-// our own
+// Our own vectors
 
 fn check_or_write(name: &str, made: &Value) {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/vectors").join(name);
@@ -421,7 +418,7 @@ fn message_of(signed: &str) -> String {
 fn ceremony_matches_the_vectors() {
     let made = ceremony(None);
     check_or_write("ceremony-v1.json", &made);
-    // From the listed randomness instead of the generator: the same messages.
+    // Replaying the listed randomness produces the same messages.
     let mut again = ceremony(Some(&made));
     for (again, made) in
         again["members"].as_array_mut().unwrap().iter_mut().zip(made["members"].as_array().unwrap())

@@ -2,8 +2,8 @@
 //! 7 and 8), made with known nonces, and what an authority gets and returns (11). `nonces`: scalars
 //! in the order in which they are drawn.
 //!
-//! `YEPIAO_VECTORS=write cargo test --test election vectors_custody::` writes it anew. If it
-//! changes, so has the protocol.
+//! `YEPIAO_VECTORS=write cargo test --test election vectors_custody::` regenerates it. Any change
+//! is a protocol change.
 
 use std::path::Path;
 
@@ -76,7 +76,7 @@ fn poll(custody: &Custody) -> ToDecrypt {
     };
     let [root, people, area] = ["root", "people", "area"].map(|text| Digest::of(text.as_bytes()));
     let statement = Statement { phi: election.phi().to_owned(), size: 12, root, people, area };
-    // Only its keys matter to a trustee, and they do not here.
+    // Any opening will do, because this test does not use its keys.
     let opening =
         Opening::parse(file("log-v1.json")["opening"]["text"].as_str().unwrap().as_bytes())
             .unwrap();
@@ -98,7 +98,7 @@ fn trustee_and_registrar_messages_match_the_vectors() {
     ));
     let closing = Closing::new(&what.statement, vec![signed.signature.clone()]);
     let part = custody.decrypt(&what, &closing, &mut rng("decrypt")).unwrap();
-    // Once: other randomness gives the same bytes.
+    // Decrypting again returns the same bytes, even with different randomness.
     assert_eq!(custody.decrypt(&what, &closing, &mut rng("again")).unwrap(), part);
 
     let text = |bytes: Vec<u8>| String::from_utf8(bytes).unwrap();
@@ -122,7 +122,7 @@ fn trustee_and_registrar_messages_match_the_vectors() {
         },
         "part": { "nonces": nonces("decrypt", 7), "file": text(part.clone()) },
     });
-    // The part holds what it says, and nothing else is taken for it.
+    // The partial decryption verifies, and modified ones do not.
     let parsed = Contribution::parse(&part).unwrap();
     assert_eq!(parsed.check(&what), Ok(()));
     let mut other = poll(&custody);

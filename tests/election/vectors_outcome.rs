@@ -1,9 +1,9 @@
-//! `tests/vectors/outcome-v1.json`: what totals decide, for programs in other languages: matters
-//! and elections with few voters, so that thresholds are hit exactly and votes are equal.
-//! `tests/vectors/README.md` describes the fields.
+//! `tests/vectors/outcome-v1.json` gives other implementations the outcomes of proposals and
+//! elections. Electorates are small, so exact thresholds and ties occur. `tests/vectors/README.md`
+//! describes the fields.
 //!
-//! `YEPIAO_VECTORS=write cargo test --test election vectors_outcome::` writes it anew. If anything
-//! changes, so has the law, or the words of it.
+//! `YEPIAO_VECTORS=write cargo test --test election vectors_outcome::` regenerates it. Any change
+//! means that the legal rules or their wording have changed.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -31,8 +31,8 @@ impl Dice {
         u64::from(self.0.next_u32()) % (most + 1)
     }
 
-    /// Of at most so much; areas are often the people's hundredfold, so that both counts stand
-    /// alike.
+    /// A random weight up to `most`. The area is often 100 times the people, so that both counts
+    /// agree.
     fn weight(&mut self, most: Weight) -> Weight {
         let people = self.up_to(most.people);
         let area =
@@ -120,7 +120,7 @@ fn committee(dice: &mut Dice) -> Value {
         ranking,
         blank,
     };
-    // Most have the votes of nearly everybody, or nobody would pass.
+    // Give most candidates nearly all votes, or nobody would be elected.
     let high = |dice: &mut Dice| {
         let missing = dice.up_to(2).min(turnout.valid.people);
         let people = turnout.valid.people - missing;
@@ -150,7 +150,7 @@ fn committee(dice: &mut Dice) -> Value {
     })
 }
 
-/// What became of a case: a verdict by the rules' own reading, or a fault.
+/// Classifies a case by its verdict or error.
 fn kind(case: &Value) -> String {
     let expected = &case["expected"];
     expected["readings"]["by_rule"]["verdict"]
@@ -160,7 +160,7 @@ fn kind(case: &Value) -> String {
         .to_owned()
 }
 
-/// The first cases of each kind among many: some kinds are rare.
+/// Draws many cases and keeps the first few of each kind, since some kinds are rare.
 fn some_of_each(dice: &mut Dice, draw: fn(&mut Dice) -> Value) -> Vec<Value> {
     let mut seen = BTreeMap::<String, usize>::new();
     let drawn = (0..2_000).map(|_| draw(dice));

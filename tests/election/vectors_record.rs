@@ -3,9 +3,8 @@
 //! all of the log in `log-v1.json`, and signed documents that have to be refused.
 //! `tests/vectors/README.md` describes the fields.
 //!
-//! `YEPIAO_VECTORS=write cargo test --test election vectors_record::` writes it anew. If anything
-//! but the words of a fault changes, so has the protocol, and the version in `typ` has to change
-//! too.
+//! `YEPIAO_VECTORS=write cargo test --test election vectors_record::` regenerates it. Any change
+//! other than error wording is a protocol change and needs a new version in `typ`.
 
 use std::path::Path;
 
@@ -49,7 +48,7 @@ struct Poll {
     opening: Opening,
     election: Election,
     area: CredentialList,
-    /// Up to the close.
+    /// The log entries up to the close of voting.
     leaves: Vec<Vec<u8>>,
 }
 
@@ -68,7 +67,7 @@ impl Poll {
         }
     }
 
-    /// The log that goes on with the sheet of this digest, where there is one.
+    /// The log, extended with this tally sheet if one is given.
     fn history(&self, sheet: Option<Digest>) -> (Vec<Vec<u8>>, History) {
         let rules = Rules {
             conflict: ConflictRule::Paper,
@@ -185,7 +184,7 @@ fn items() -> Vec<Item> {
     ]
 }
 
-/// Documents that a reader has to refuse: each signed by the right key where it is signed at all.
+/// Documents that must be rejected. Any signatures use the correct key.
 fn refused(document: &str) -> Vec<Value> {
     let parts: Vec<&str> = document.split('.').collect();
     let [header, payload, signature] = parts[..] else { panic!("{document}") };
@@ -356,13 +355,13 @@ fn signed_parts_match_the_vectors() {
         std::fs::write(&path, &made).unwrap();
     }
     let file = std::fs::read_to_string(&path).unwrap();
-    // The line alone: whole values would fill the screen.
+    // Report only the line number, because the values are too long to print.
     let differs = file.lines().zip(made.lines()).zip(1..).find(|((file, made), _)| file != made);
     assert!(differs.is_none(), "line {} is not what is made", differs.unwrap().1);
     assert!(file == made, "one ends before the other");
 }
 
-/// What another program has to find in the file, found without the program that wrote it.
+/// Checks the file as another implementation would, without the code that generated it.
 #[test]
 fn record_vectors_are_internally_consistent() {
     let file: Value = serde_json::from_str(include_str!("../vectors/record-v1.json")).unwrap();

@@ -88,7 +88,7 @@ fn texts(ciphertexts: &[Ciphertext]) -> String {
     texts.join(",")
 }
 
-/// Nonces as they come.
+/// Draws nonces from a random generator.
 struct Drawn<'a>(&'a mut Rng);
 
 impl Nonces for Drawn<'_> {
@@ -123,13 +123,12 @@ impl Prepared {
         Self { a, b, commitments, challenge }
     }
 
-    /// What the last voter, of weight W, takes as r, so that the total opens to d less than the
-    /// truth.
+    /// The randomness r with which the last voter, of weight W, lowers the decrypted total by d.
     pub(crate) fn randomness(&self, weight: u64, d: Scalar) -> Scalar {
         (self.b - self.challenge * d) * (self.a * Scalar::from(weight)).invert().unwrap()
     }
 
-    /// Factor and proof for whatever alpha has become.
+    /// Forges a decryption factor and proof for the final alpha.
     pub(crate) fn forge(&self, x: &Scalar, alpha: &Point) -> (Point, Proof) {
         let c = self.challenge;
         let t = self.a - *x * self.challenge;

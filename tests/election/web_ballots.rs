@@ -1,6 +1,6 @@
-//! `tests/vectors/ballots-by-typescript.json`: what the pages seal is admitted here and means what
-//! the voter chose; what they refuse is refused here with the same words; and they open sessions.
-//! `src/web/test/ballots-by-typescript.test.ts` makes the file and says what stands in it.
+//! Checks the web app's ballots in `tests/vectors/ballots-by-typescript.json`. Rust must accept and
+//! decrypt the valid ones, reject the invalid ones with the same errors, and accept the session
+//! proofs. `src/web/test/ballots-by-typescript.test.ts` generates and documents the file.
 
 use std::process::Command;
 
@@ -54,11 +54,11 @@ struct Attacked {
 #[serde(deny_unknown_fields)]
 struct Refused {
     name: String,
-    /// Bytes of the good ballot that stay at the beginning and at the end.
+    /// The lengths of the prefix and suffix kept from the valid ballot.
     keep: [usize; 2],
-    /// What stands between them.
+    /// The text inserted between them.
     middle: String,
-    /// `json` for what is not the text of a ballot.
+    /// The expected error, or `json` if the text cannot be parsed as a ballot.
     fault: String,
 }
 
@@ -160,8 +160,8 @@ fn seed_and_choices_reproduce_the_web_ballots() {
     }
 }
 
-/// One verdict for each attack, the same words in both programs, whether or not the credential is
-/// on the list.
+/// Both implementations must give the same error for each attack, whether or not the credential is
+/// listed.
 #[test]
 fn rejects_the_same_input_as_the_web_app_with_the_same_error() {
     let Attacked { election: text, good, refused } = file().attacked;
@@ -192,7 +192,7 @@ fn accepts_proof_of_possession_from_the_web_app() {
     }
 }
 
-/// As somebody checks who has the ballot from the page in a file.
+/// A voter can save a ballot from the web app and check the file.
 #[test]
 fn ballot_check_accepts_web_ballots() {
     for Sealed { name, election, ballot, hints, tracker, .. } in file().ballots {

@@ -4,7 +4,7 @@
 use yepiao_election::audit::Check;
 use yepiao_election::language::Language;
 
-/// What a check is called.
+/// A check's display name.
 pub(crate) const fn name(check: Check, lang: Language) -> &'static str {
     match check {
         Check::Bytes => lang.pick("文件", "File"),
@@ -26,7 +26,7 @@ pub(crate) const fn name(check: Check, lang: Language) -> &'static str {
     }
 }
 
-/// What holds if the check passed.
+/// What a passed check guarantees.
 pub(crate) const fn meaning(check: Check, lang: Language) -> &'static str {
     match check {
         Check::Bytes => {

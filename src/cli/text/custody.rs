@@ -228,7 +228,8 @@ mod tests {
         ]
     }
 
-    /// That none is forgotten the compiler sees; here, that each is a Chinese sentence of its own.
+    /// The compiler ensures that no message is missing. This checks that each is distinct and
+    /// Chinese.
     #[test]
     fn every_fault_has_a_chinese_message() {
         use EncryptedFault::{Alpha, Beta, Data, Tag};

@@ -7,21 +7,21 @@ use yepiao_election::language::Language;
 pub(crate) enum Limit {
     /// A ballot left out before it was chained leaves no trace in the file.
     OmittedBallots,
-    /// Any weights are consistent in themselves.
+    /// An archive with wrong weights is still internally consistent.
     Weights,
-    /// Credentials are points: nobody's name stands at them.
+    /// Public credentials are anonymous, so the archive cannot show who held them.
     Credentials,
     /// The decryption proof of version 1 hashes neither the ciphertext nor the factor (weak
     /// Fiat–Shamir).
     DecryptionProof,
-    /// An archive counts once, by people or by area, and knows no paper; the law asks for both, and
-    /// counts paper.
+    /// An archive counts electronic ballots by either people or area. The law requires both counts,
+    /// including paper ballots.
     LegalOutcome,
     /// A program cannot vouch for itself.
     ThisProgram,
 }
 
-/// All of them, in the order of the report.
+/// All limitations, in report order.
 pub(crate) const LIMITS: [Limit; 6] = [
     Limit::OmittedBallots,
     Limit::Weights,
@@ -32,7 +32,7 @@ pub(crate) const LIMITS: [Limit; 6] = [
 ];
 
 impl Limit {
-    /// A stable name for machines.
+    /// A stable code for JSON output.
     pub(crate) const fn code(self) -> &'static str {
         match self {
             Self::OmittedBallots => "omitted_ballots",

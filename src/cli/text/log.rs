@@ -126,7 +126,7 @@ impl Chinese for LogProblem {
     }
 }
 
-/// A state of a poll, as it stands in the log.
+/// The display name of a logged poll state.
 pub(crate) const fn state_word(state: State, lang: Language) -> &'static str {
     match (lang, state) {
         (Language::Chinese, state) => state_name(state),

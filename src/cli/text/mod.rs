@@ -1,9 +1,9 @@
 //! Every sentence about an archive, in Chinese and English.
 //!
-//! English is what the layers below say themselves (`Display`): paths and positions as in the file,
-//! counted from 0 as there. Chinese is for people who read a report on paper: questions, answers
-//! and list entries are counted from 1, as they are on a ballot, bytes and records as in the file.
-//! Every `match` names every variant, so that a new fault does not compile without its Chinese.
+//! The English messages are the errors' own `Display` output, with 0-based positions as in the
+//! file. The Chinese ones are for readers of a printed report, so they number questions, answers
+//! and list entries from 1, as a ballot does. Byte offsets and record numbers are unchanged. Every
+//! `match` is exhaustive, so a new fault does not compile without a Chinese message.
 
 mod archive;
 mod ballot;
@@ -39,7 +39,7 @@ use yepiao_crypto::group::NotAPoint;
 use yepiao_election::json::JsonFault;
 use yepiao_election::language::Language;
 
-/// What can be said in Chinese. English is `Display`.
+/// A value with a Chinese message. `Display` provides the English one.
 pub(crate) trait Chinese: Display {
     /// The sentence, without a full stop.
     fn zh(&self) -> String;

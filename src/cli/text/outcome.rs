@@ -6,7 +6,7 @@ use yepiao_election::language::Language;
 
 use super::record::load_again;
 
-/// A sign for a check's outcome. Never alone: [`word`] stands beside it.
+/// The symbol for a check's outcome, always shown together with its [`word`].
 pub(crate) const fn sign(status: Status) -> &'static str {
     match status {
         Status::Passed => "✓",
@@ -26,7 +26,7 @@ pub(crate) const fn word(status: Status, lang: Language) -> &'static str {
     }
 }
 
-/// How far the election had come.
+/// Describes the stage that the election had reached.
 pub(crate) const fn stage(stage: Stage, lang: Language) -> &'static str {
     match stage {
         Stage::Nothing => lang.pick("读不出这是哪一次选举", "no election can be read in it"),
@@ -45,8 +45,8 @@ pub(crate) const fn stage(stage: Stage, lang: Language) -> &'static str {
     }
 }
 
-/// The sentence a court clerk reads. In Chinese the file is never called 有效: that word is the
-/// law's, for the vote itself.
+/// The conclusion, worded for a non-technical reader. The Chinese avoids 有效 ("valid"), which is the
+/// legal term for a valid vote.
 pub(crate) fn conclusion(report: &Report, lang: Language) -> String {
     if report.stage == Stage::Nothing {
         let text = lang.pick(

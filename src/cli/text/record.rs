@@ -5,7 +5,7 @@ use yepiao_election::audit::{Report, Status};
 use yepiao_election::language::Language;
 use yepiao_election::record::{RecordCheck, RecordReport, RecordStage};
 
-/// What a check is called.
+/// A check's display name.
 pub(crate) const fn record_check(check: RecordCheck, lang: Language) -> &'static str {
     match check {
         RecordCheck::Container => lang.pick("压缩包", "Zip"),
@@ -31,7 +31,7 @@ pub(crate) const fn record_check(check: RecordCheck, lang: Language) -> &'static
     }
 }
 
-/// What holds if the check passed.
+/// What a passed check guarantees.
 pub(crate) const fn record_meaning(check: RecordCheck, lang: Language) -> &'static str {
     match check {
         RecordCheck::Container => {
@@ -93,7 +93,7 @@ pub(crate) const fn record_meaning(check: RecordCheck, lang: Language) -> &'stat
     }
 }
 
-/// How far the poll had come.
+/// Describes the stage that the poll had reached.
 pub(crate) const fn record_stage(stage: RecordStage, lang: Language) -> &'static str {
     match stage {
         RecordStage::Closed => lang.pick(
@@ -113,7 +113,7 @@ pub(crate) const fn record_stage(stage: RecordStage, lang: Language) -> &'static
     }
 }
 
-/// A stable name for machines.
+/// The stage's stable code for JSON output.
 pub(crate) const fn record_stage_code(stage: RecordStage) -> &'static str {
     match stage {
         RecordStage::Closed => "closed",
@@ -127,10 +127,9 @@ pub(crate) const fn record_stage_code(stage: RecordStage) -> &'static str {
 /// Something that no record can show.
 #[derive(Debug, Clone, Copy)]
 pub(crate) enum RecordLimit {
-    /// A ballot that never reached the log leaves no trace in it; nor does a second log shown to
-    /// others.
+    /// A record cannot reveal a ballot that was never logged, or a different log shown to others.
     Omitted,
-    /// That the roll is right.
+    /// Whether the roll is correct.
     Roll,
     /// Who held the credentials.
     Credentials,
@@ -140,7 +139,7 @@ pub(crate) enum RecordLimit {
     ThisProgram,
 }
 
-/// All of them, in the order of the report.
+/// All limitations, in report order.
 pub(crate) const RECORD_LIMITS: [RecordLimit; 5] = [
     RecordLimit::Omitted,
     RecordLimit::Roll,
@@ -150,7 +149,7 @@ pub(crate) const RECORD_LIMITS: [RecordLimit; 5] = [
 ];
 
 impl RecordLimit {
-    /// A stable name for machines.
+    /// A stable code for JSON output.
     pub(crate) const fn code(self) -> &'static str {
         match self {
             Self::Omitted => "omitted_ballots",
@@ -211,8 +210,7 @@ impl RecordLimit {
     }
 }
 
-/// What to do about a file that is not valid. Copies that people pass on are often not the one that
-/// was published.
+/// Advice for an invalid file. Forwarded copies often differ from the published one.
 pub(super) const fn load_again(lang: Language) -> &'static str {
     lang.pick(
         "请先从公布的网址重新下载，再查一次；如果还是这样，请留着它，提出异议。",
@@ -220,7 +218,7 @@ pub(super) const fn load_again(lang: Language) -> &'static str {
     )
 }
 
-/// The sentence a court clerk reads, about the record alone.
+/// The conclusion on the record itself, worded for a non-technical reader.
 pub(crate) fn record_conclusion(report: &RecordReport, lang: Language) -> String {
     let wrong = |status: Status| matches!(status, Status::Failed | Status::Impossible);
     let in_archive =
@@ -250,8 +248,8 @@ pub(crate) fn record_conclusion(report: &RecordReport, lang: Language) -> String
                 )
             }
         };
-        // These files gain fields from version to version, and an honest record must not be
-        // objected to for that.
+        // Newer versions add fields to these files, which must not make an honest record look
+        // forged.
         let growing = [RecordCheck::Manifest, RecordCheck::Rules, RecordCheck::Package];
         let may_be_newer =
             growing.into_iter().filter_map(|check| report.of(check)).any(|ran| wrong(ran.status));

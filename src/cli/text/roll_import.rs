@@ -1,4 +1,4 @@
-//! Messages of the roll import: rows that wait, corrections, refusals.
+//! Messages for roll import: rows that need review, corrections and errors.
 
 use yepiao_assembly::roll_import::{Bound, ImportRefusal, Repair, RowCode};
 use yepiao_election::language::Language;
@@ -38,7 +38,7 @@ impl Chinese for ImportRefusal {
     }
 }
 
-/// Why a row waits, and what to do.
+/// Explains why a row needs review and how to fix it.
 pub(crate) const fn waits(code: RowCode, lang: Language) -> &'static str {
     match code {
         RowCode::IdLostDigits => lang.pick(
@@ -96,7 +96,7 @@ pub(crate) const fn waits(code: RowCode, lang: Language) -> &'static str {
     }
 }
 
-/// What was put right.
+/// Describes an automatic correction.
 pub(crate) const fn repaired(code: Repair, lang: Language) -> &'static str {
     match code {
         Repair::Spacing => lang.pick("多余的空格、全角字符", "spaces and full-width characters"),

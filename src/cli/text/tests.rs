@@ -1,5 +1,5 @@
-//! Every fault has a Chinese sentence of its own. That none is forgotten the compiler sees; here,
-//! that each one is Chinese.
+//! Checks that each fault has a distinct Chinese message. The compiler already ensures that none is
+//! missing.
 
 use std::collections::BTreeSet;
 

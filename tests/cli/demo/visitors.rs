@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::{ANY_PORT, FirstRun, impossible};
+use super::{ANY_PORT, FirstRun, expect_failure};
 
 #[test]
 fn the_tour_never_hands_out_the_slip_from_the_terminal() {
@@ -41,7 +41,7 @@ fn a_slip_works_after_the_demo_moves_to_another_address() {
 #[test]
 fn an_unusable_public_url_is_refused_with_an_example() {
     for url in ["demo.test", "http://demo.test/tour", "http://demo.test:x", "http://[::1]:8080"] {
-        let error = impossible(&["demo", "--public-url", url]);
+        let error = expect_failure(&["demo", "--public-url", url]);
 
         assert!(error.contains("http://192.168.1.20:8080"), "{url}: {error}");
     }

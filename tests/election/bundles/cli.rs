@@ -1,4 +1,4 @@
-//! `yepiao verify record.zip` as its users meet it.
+//! End-to-end tests of `yepiao verify record.zip`.
 
 use std::fs;
 use std::process::{Command, Output};
@@ -34,7 +34,7 @@ impl Desk {
     }
 }
 
-/// Without spaces and line breaks: where a sentence is wrapped does not matter here.
+/// Removes whitespace, so that assertions do not depend on line wrapping.
 pub(crate) fn one_line(text: &str) -> String {
     text.split_whitespace().collect()
 }
@@ -138,7 +138,8 @@ fn damaged_download_is_not_reported_as_tampering() {
         };
         assert!(at(first) < at(then) && !said.contains(blamed), "{said}");
     }
-    // A program still gets every check.
+
+    // The JSON report still has every check.
     let (_, said, _) = desk.verify(&["record.zip", "--json"]);
     let object: Value = serde_json::from_str(&said).unwrap();
     assert_eq!(
@@ -226,7 +227,7 @@ fn saved_files_are_checked_against_the_record() {
         let (found, said, complaints) =
             desk.verify(&[&[file], given.as_slice(), &["--lang", "zh"]].concat());
         assert_eq!(found, Some(code), "{file} {given:?}\n{said}{complaints}");
-        // One line and nothing else if it could not be done, a report otherwise.
+        // An unusable input gives one error line and no report.
         assert_eq!(
             (said.is_empty(), complaints.lines().count()),
             if code == 2 { (true, 1) } else { (false, 0) }
@@ -236,7 +237,7 @@ fn saved_files_are_checked_against_the_record() {
         desk.verify(&["record.zip", "--receipt", "https://vote.example.cn/v/poll#credential"]);
     assert!(code == Some(2) && !complaints.contains("credential"), "{complaints}");
 
-    // The command that is about the receipt alone says the same.
+    // `yepiao receipt` gives the same results.
     for (file, given, code, words) in [
         ("record.zip", &["receipt"][..], 0, "计入结果"),
         ("record.zip", &["receipt", "--checkpoint", "head"], 0, "前8条就是当时的那些"),
@@ -322,7 +323,7 @@ fn report_explains_whether_ballots_were_counted() {
     ]);
     let said = |receipt: &str, lang: &str| {
         let (code, said, _) = desk.verify(&["record.zip", "--receipt", receipt, "--lang", lang]);
-        // That a ballot does not count is no fault of the record.
+        // An uncounted ballot does not make the record invalid.
         assert_eq!(code, Some(0), "{said}");
         one_line(&said)
     };

@@ -13,7 +13,7 @@ use crate::bundles::story::{Bundle, Story, audit_zip, refused};
 use crate::bundles::world::World;
 use crate::bundles::zip::{Entry, crc, deflate, zip};
 
-/// An honest record's files, the manifest too.
+/// The files of a valid record, including its manifest.
 fn honest() -> BTreeMap<String, Vec<u8>> {
     let mut files = Story::honest(&World::new()).tell().files;
     let digests = files.iter().map(|(name, bytes)| (name.clone(), Digest::of(bytes))).collect();
@@ -29,7 +29,7 @@ fn at<'e>(entries: &'e mut [Entry], name: &str) -> &'e mut Entry {
     entries.iter_mut().find(|entry| entry.name == name.as_bytes()).unwrap()
 }
 
-/// What the container of an honest record says once `change` has been at it.
+/// Applies `change` to a valid record's zip entries and returns the resulting faults.
 fn faults(
     files: &BTreeMap<String, Vec<u8>>,
     change: impl FnOnce(&mut Vec<Entry>),
@@ -53,7 +53,7 @@ fn entry(name: &str, fault: EntryFault) -> ContainerFault {
 fn accepts_record_repacked_by_another_zip_tool() {
     let files = honest();
     assert_eq!(refused(&audit_zip(&zip(&entries(&files)))), Vec::<String>::new());
-    // Stored, in another order, at another time, with modes and the mark of UTF-8 names.
+    // Use no compression, a different order and time, Unix modes and the UTF-8 flag.
     let mut stored: Vec<Entry> =
         files.iter().map(|(name, bytes)| Entry::stored(name, bytes)).collect();
     stored.reverse();
@@ -94,6 +94,7 @@ fn rejects_duplicate_entry_names() {
         by_case,
         [entry("Rules.toml", EntryFault::Twice), entry("Rules.toml", EntryFault::Unknown)]
     );
+
     // Two names for the same bytes.
     let shared = faults(&files, |entries| {
         let more = Entry { same_place_as: Some(0), ..entries[0].clone() };
@@ -123,7 +124,8 @@ fn a_path_trick() {
             "{name}"
         );
     }
-    // Not one name that a record does not have, however harmless.
+
+    // Unexpected file names are rejected even if they are harmless.
     for name in [
         "notes.txt",
         "strong/0.json",
@@ -152,7 +154,8 @@ fn rejects_zip_bomb() {
         matches!(bomb[..], [ContainerFault::Entry { fault: EntryFault::Bomb { .. }, .. }]),
         "{bomb:?}"
     );
-    // Longer than any file of the name.
+
+    // A file that exceeds its own size limit.
     let long = faults(&files, |entries| {
         *at(entries, files::CHECKPOINT) = Entry::stored(files::CHECKPOINT, &vec![b'x'; 300 << 10]);
     });
@@ -160,7 +163,8 @@ fn rejects_zip_bomb() {
         matches!(long[..], [ContainerFault::Entry { fault: EntryFault::TooLong { .. }, .. }]),
         "{long:?}"
     );
-    // Everything together.
+
+    // Files that exceed the total size limit.
     let all = faults(&files, |entries| {
         for name in [files::CAST, files::PEOPLE, files::AREA, files::LOG] {
             at(entries, name).size = u32::MAX;
@@ -168,7 +172,8 @@ fn rejects_zip_bomb() {
         }
     });
     assert!(all.iter().any(|fault| matches!(fault, ContainerFault::Total { .. })), "{all:?}");
-    // A header that says less than there is: no byte more than it says is unpacked.
+
+    // If a header understates the size, unpacking stops at the stated size.
     let mut lying = entries(&files);
     let readme = at(&mut lying, files::README_EN);
     readme.packed = deflate(&vec![b'x'; 1 << 20]);
@@ -210,16 +215,19 @@ fn rejects_hidden_bytes_outside_entries() {
     let behind = [whole.as_slice(), b"trailing"].concat();
     assert_eq!(container(&behind), [ContainerFault::Trailing(8)]);
     assert_eq!(refused(&audit_zip(&behind)), ["container"]);
-    // Before everything: all offsets are wrong by it.
+
+    // Prepended bytes shift every offset.
     let before = [b"MZ".as_slice(), &whole].concat();
     assert!(container(&before).contains(&ContainerFault::End));
-    // A comment of the whole.
+
+    // A zip file comment.
     let mut comment = whole.clone();
     let length = comment.len();
     comment[length - 2] = 2;
     comment.extend_from_slice(b"hi");
     assert_eq!(container(&comment), [ContainerFault::Trailing(2)]);
-    // Behind the compressed bytes of a file.
+
+    // Extra bytes after a file's compressed data.
     let mut padded = entries(&files);
     at(&mut padded, files::OPENING).packed.extend_from_slice(b"hidden");
     assert_eq!(refused(&audit_zip(&zip(&padded))), ["container"]);
@@ -250,7 +258,7 @@ fn rejects_unsupported_zip_header_values() {
         (HeaderField::Method, |entry| entry.method = 9),
         (HeaderField::Comment, |entry| entry.comment = b"hi".to_vec()),
         (HeaderField::Disk, |entry| entry.disk = 1),
-        // A link: unpacked, the file would be another one of the auditor's machine.
+        // A symbolic link, which could point to any file on the auditor's machine.
         (HeaderField::Attributes, |entry| entry.attributes = 0o120_777 << 16),
         (HeaderField::Attributes, |entry| entry.attributes = 0x10),
     ];
@@ -287,7 +295,7 @@ fn rejects_content_that_does_not_match_its_header() {
         let mut changed = entries(&files);
         change(at(&mut changed, files::OPENING));
         assert!(refused(&audit_zip(&zip(&changed))).contains(&"container".to_owned()), "{name}");
-        // The long ones are read piece by piece.
+        // Large files are streamed, which is a separate code path.
         let mut changed = entries(&files);
         change(at(&mut changed, files::PEOPLE));
         assert!(refused(&audit_zip(&zip(&changed))).contains(&"container".to_owned()), "{name}");
@@ -351,14 +359,14 @@ fn rejects_manifest_that_does_not_match_the_files() {
 fn corrupted_zip_never_panics_or_verifies_with_different_content() {
     let files = honest();
     let whole = zip(&entries(&files));
-    // Every header and the directory; of the data, a byte here and there.
+    // Sample the data sparsely, and the directory at the end densely.
     let data = whole.len() - 4000;
     for position in (0..data).step_by(5003).chain((data..whole.len()).step_by(7)) {
         let mut changed = whole.clone();
         changed[position] ^= 0x40;
         if let Ok(record) = Record::open(Cursor::new(changed)) {
             let audited = yepiao::election::record::audit(&record, &mut |_| {});
-            // Times are no content.
+            // Timestamps do not affect the content.
             let same = refused(&audited).is_empty();
             assert!(
                 !same || audited.report.digests == audit_zip(&whole).report.digests,

@@ -43,15 +43,15 @@ fn rejects_missing_or_mismatched_strong_proof() {
     let world = World::new();
     let bundle = || Story::honest(&world).tell();
     assert_eq!(bundle().without("strong/2.json").refused(), ["strong"]);
-    // Made for another sum: that without voter 4's ballot.
+    // A proof for a different tally, which omits voter 4's ballot.
     let other =
         Story { counted: [0, 1].map(|_| vec![0, 1, 2, 3, 6]), ..Story::honest(&world) }.tell();
     let proof = other.files["strong/1.json"].clone();
     assert_eq!(bundle().with("strong/1.json", |bytes| *bytes = proof).refused(), ["strong"]);
-    // Another trustee's.
+    // Another trustee's proof.
     let proof = bundle().files["strong/3.json"].clone();
     assert_eq!(bundle().with("strong/2.json", |bytes| *bytes = proof).refused(), ["strong"]);
-    // Of somebody who published no share.
+    // A proof from a trustee who published no partial decryption.
     let mut more = bundle();
     more.files.insert("strong/4.json".into(), more.files["strong/3.json"].clone());
     more.certify();
@@ -121,7 +121,7 @@ fn the_weak_proof_forgery() {
     }));
     let bundle = story.tell();
     let audited = bundle.audit();
-    // The archives see nothing, nor does anything but the strong proof.
+    // Only the strong proof detects the forgery.
     assert!(audited.report.archives.iter().all(yepiao::election::audit::Report::is_valid));
     assert_eq!(crate::bundles::story::refused(&audited), ["strong"]);
     let outcome = audited.report.outcome.unwrap();
@@ -200,11 +200,11 @@ fn a_wrong_outcome_signed_with_the_true_key() {
 fn rejects_certificate_for_different_files() {
     let world = World::new();
     let bundle = || Story::honest(&world).tell();
-    // A README is nobody's evidence and may be exchanged; it is not certified.
+    // The README is not evidence, so it is not certified and may be replaced.
     let mut readme = bundle();
     readme.files.insert(files::README_EN.into(), b"hello".to_vec());
     assert_eq!(readme.refused(), Vec::<String>::new());
-    // Any other file changed in a way that nothing else would notice: the annex's serials.
+    // Change the annex's serial digests, which only the certificate protects.
     let mut annex = bundle();
     let bytes = annex.files.get_mut(files::ANNEX).unwrap();
     let from = Digest::of_parts(&[
@@ -219,7 +219,7 @@ fn rejects_certificate_for_different_files() {
     assert!(text != changed);
     *bytes = changed.into_bytes();
     assert_eq!(annex.refused(), ["certificate"]);
-    // By another key, or for another purpose.
+    // A certificate signed with another key or for another purpose.
     let mut other = bundle();
     let certificate = other.certificate.clone().unwrap();
     other.files.insert(files::CERTIFICATE.into(), certificate.sign(&key(4)).unwrap());

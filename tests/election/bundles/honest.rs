@@ -1,4 +1,4 @@
-//! Records in which nothing is wrong.
+//! Valid records.
 
 use std::io::Cursor;
 
@@ -24,15 +24,15 @@ fn an_honest_record_is_valid_at_every_stage() {
         let audited = bundle.audit();
         assert_eq!(crate::bundles::story::refused(&audited), Vec::<String>::new());
         assert_eq!(audited.report.stage, stage);
-        // What trustees go on with is there at every stage, and the same.
+        // The data that trustees decrypt is available and identical at every stage.
         let decryption = audited.decryption.unwrap();
         assert_eq!(decryption.closing.is_some(), until >= Until::Signed);
         assert_eq!(Some(&decryption.statement), audited.report.statement.as_ref());
     }
 }
 
-/// To look for numbers that nobody has published costs by the weights, which are anybody's: minutes
-/// for a record that says nothing by them.
+/// The cost of recovering totals depends on untrusted weights. It could take minutes, and the
+/// report does not need them.
 #[test]
 fn audit_does_not_compute_unpublished_totals() {
     let world = World::new();
@@ -101,8 +101,7 @@ fn a_cancelled_poll_has_a_record_without_a_result() {
     }
 }
 
-/// What an auditor of a poll that was cancelled while people voted has: everything that was fixed
-/// and logged, every ballot sealed, nothing added up.
+/// The record of such a poll has the setup, the log and all encrypted ballots, but no tally.
 #[test]
 fn a_poll_cancelled_while_people_vote_has_a_record() {
     let world = World::new();
@@ -118,7 +117,7 @@ fn a_poll_cancelled_while_people_vote_has_a_record() {
     );
     assert!(audited.decryption.is_none(), "there is nothing to sign");
     assert_eq!(audited.report.participation.unwrap().took_part.people, 7);
-    // Later steps of it are refused.
+    // A cancelled poll cannot have later stages.
     for until in [Until::Signed, Until::Counted] {
         let refused = Story { until, ..story() }.tell().refused();
         assert!(refused.contains(&"rebuilt".to_owned()), "{refused:?}");
@@ -187,7 +186,7 @@ fn a_later_record_continues_an_earlier_one() {
         compare(&open(&late.zip()), &open(&early), &hashes).unwrap(),
         RecordComparison::Shorter { leaves: 13 }
     );
-    // What was given once cannot be taken back by leaving it away.
+    // A newer record cannot omit what an older one contained.
     let withdrawn = Story { until: Until::Closed, ..story_again(&Story::honest(&world)) }.tell();
     assert_eq!(
         compare(&open(&late.zip()), &open(&withdrawn.zip()), &leaf_hashes).unwrap(),
@@ -202,8 +201,8 @@ fn a_later_record_continues_an_earlier_one() {
     );
 }
 
-/// The record that the fuzzer spoils. `YEPIAO_VECTORS=write cargo test --test election bundles::`
-/// writes it anew.
+/// The fuzzer mutates this record. `YEPIAO_VECTORS=write cargo test --test election bundles::`
+/// regenerates it.
 #[test]
 fn stored_record_matches_the_generated_one() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/vectors/record.zip");
@@ -213,6 +212,6 @@ fn stored_record_matches_the_generated_one() {
     }
     let kept = crate::bundles::story::audit_zip(&std::fs::read(path).unwrap());
     assert_eq!(crate::bundles::story::refused(&kept), Vec::<String>::new());
-    // The compressed bytes may change with the library that compresses; what is in them may not.
+    // Compare the contents, because the compressed bytes depend on the zip library.
     assert_eq!(kept.report.digests, crate::bundles::story::audit_zip(&told).report.digests);
 }

@@ -1,5 +1,5 @@
-//! A head of the log that was signed after the record was made: neither for nor against it, until
-//! the entries since are there.
+//! Checkpoints that are newer than the record. They cannot be checked without the later log
+//! entries.
 
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
@@ -12,7 +12,7 @@ use crate::bundles::cli::{Desk, one_line};
 use crate::bundles::story::{Story, Until, checkpoint};
 use crate::bundles::world::{END, World};
 
-/// An entry that the log got later.
+/// Builds a log entry dated after the record.
 fn entry(index: u64, entry: Entry) -> Vec<u8> {
     Leaf { index, nonce: Nonce([1; 16]), time: END + 5_000_000 + index, entry }.to_bytes().unwrap()
 }
@@ -25,7 +25,7 @@ fn state(index: u64, state: State, reason: Option<&str>) -> Vec<u8> {
     entry(index, Entry::State { state, reason: reason.map(str::to_owned) })
 }
 
-/// As the service shows them.
+/// Formats entries as a page of the API.
 fn page(entries: &[Vec<u8>]) -> Vec<u8> {
     let item = |entry: &Vec<u8>| {
         json!({
@@ -47,8 +47,7 @@ fn newer_checkpoint_is_checked_against_later_entries() {
     let hashes =
         |leaves: &[Vec<u8>]| leaves.iter().map(|leaf| leaf_hash(leaf)).collect::<Vec<Digest>>();
     let size = u64::try_from(whole.len()).unwrap();
-    // What was logged since: that it was published, and an objection. The certificate cannot know
-    // of it.
+    // The publication and an objection are logged after the certificate was signed.
     let since = [state(size, State::Published, None), notice(size + 1, "反对")];
     let after: Vec<Vec<u8>> = whole.iter().chain(&since).cloned().collect();
     let otherwise = [state(size, State::Published, None), notice(size + 1, "无事")];
@@ -79,7 +78,7 @@ fn newer_checkpoint_is_checked_against_later_entries() {
         ("record.zip", "head", &["since"], 0),
         ("record.zip", "head", &["all"], 0),
         ("record.zip", "head", &["part", "rest"], 0),
-        // One is missing; or the service shows another one.
+        // An entry is missing or different.
         ("record.zip", "head", &["part"], 1),
         ("record.zip", "head", &["rest"], 1),
         ("record.zip", "head", &["otherwise"], 1),
@@ -87,7 +86,7 @@ fn newer_checkpoint_is_checked_against_later_entries() {
         ("early.zip", "head", &["counted", "since"], 0),
         ("early.zip", "head", &["since"], 1),
         ("early.zip", "cancelled-head", &["cancelled"], 0),
-        // Somebody's ballot was left out: the entries since do not help.
+        // Later entries cannot hide an omitted ballot.
         ("forked.zip", "head", &["since"], 1),
         ("forked.zip", "head", &["all"], 1),
         ("record.zip", "head", &["text"], 2),
@@ -100,7 +99,7 @@ fn newer_checkpoint_is_checked_against_later_entries() {
         assert_eq!(found, Some(code), "{file} {head} {later:?}\n{said}{complaints}");
     }
 
-    // No accusation, as long as nothing was compared, and what to do.
+    // Until the comparison is possible, the report gives instructions and accuses nobody.
     let (_, said, _) = desk.verify(&["record.zip", "--checkpoint", "head", "--lang", "zh"]);
     let address =
         format!("https://{}/api/v1/public/polls/", world.opening.origin.split('/').next().unwrap());
@@ -138,10 +137,12 @@ fn newer_checkpoint_is_checked_against_later_entries() {
         (&object["later"]["entries"], &object["later"]["state"]),
         (&json!(2), &json!("published"))
     );
-    // Entries alone are signed by nobody.
+
+    // Entries are unsigned, so they require a checkpoint.
     assert_eq!(desk.verify(&["record.zip", "--later", "since"]).0, Some(2));
 
-    // A trustee does not sign before the head is compared, and never what was cancelled since.
+    // A trustee must not sign before the checkpoint is compared, or if the poll was later
+    // cancelled.
     let check = |given: &[&str]| {
         desk.run(&[&["trustee", "check", "early.zip", "--lang", "zh"], given].concat())
     };

@@ -1,4 +1,4 @@
-//! Faults in the log, in what stands beside it, and in what the archives make of it.
+//! Faults in the log and its related files, and mismatches between the log and the archives.
 
 use yepiao::crypto::hash::Digest;
 use yepiao::election::annex::line::Line;
@@ -16,7 +16,7 @@ fn has(refused: &[String], check: &str) {
     assert!(refused.iter().any(|name| name == check), "{check} not in {refused:?}");
 }
 
-/// An entry told again after the close.
+/// Inserts a log entry with the same time as the preceding one.
 fn insert(story: &mut Story<'_>, at: usize, entry: Entry) {
     let time = story.entries[at - 1].0;
     story.entries.insert(at, (time, entry));
@@ -79,7 +79,7 @@ fn rejects_tally_that_includes_a_voided_ballot() {
 fn rejects_ballot_that_was_never_logged() {
     let world = World::new();
     let mut story = Story::honest(&world);
-    // It stands in both archives only.
+    // The ballot appears only in the two archives.
     story.cast.push(world.ballot(7, 0, 77));
     story.counted = [0, 1].map(|_| vec![0, 1, 2, 3, 4, 6, 7]);
     let mut bundle = story.tell();
@@ -98,6 +98,7 @@ fn rejects_electronic_ballot_counted_for_a_paper_voter() {
     bundle.files.insert(files::CAST.into(), lined(&story.cast[..7]));
     bundle.certify();
     assert_eq!(bundle.refused(), ["rebuilt", "paper", "outcome", "certificate"]);
+
     // Logged as well, after the paper.
     let entry =
         Entry::Ballot { credential: world.credential(6), sha256: Digest::of(&story.cast[7]) };
@@ -115,7 +116,7 @@ fn rejects_cast_ballots_file_that_differs_from_the_log() {
         let bundle = story.tell().with(files::CAST, |bytes| *bytes = lined(&cast));
         assert_eq!(bundle.refused(), checks, "ballot {gone}");
     }
-    // Two changed places; one more than logged; the last without its line feed.
+    // Try swapped ballots, an extra ballot and a missing final newline.
     let mut cast = story.cast.clone();
     cast.swap(0, 1);
     has(&story.tell().with(files::CAST, |bytes| *bytes = lined(&cast)).refused(), "cast");
@@ -191,7 +192,7 @@ fn rejects_checkpoint_from_another_log() {
     assert_eq!(forged.refused(), ["checkpoint"]);
 }
 
-/// A poll in which everything was told again without voter 4's ballot, all keys at hand.
+/// Rebuilds and re-signs the whole record without voter 4's ballot.
 pub(crate) fn forked(world: &World) -> Bundle {
     let mut story = Story::honest(world);
     story.entries.remove(5);
@@ -208,15 +209,16 @@ fn a_forked_log_shows_only_beside_what_somebody_kept() {
     let world = World::new();
     let honest = Story::honest(&world);
     let forked = forked(&world);
-    // By itself it is as good as the true one.
+    // On its own, the forged record verifies.
     assert_eq!(forked.refused(), Vec::<String>::new());
     let audited = forked.audit();
 
-    // A head signed while people voted.
+    // A checkpoint signed during voting.
     let hashes = honest.history().leaf_hashes;
     let note = Note::parse(&checkpoint(&world, &hashes[..8])).unwrap();
     let (kept, _) = Checkpoint::open(&note, &world.opening.log_key().unwrap(), &[]).unwrap();
     assert_eq!(kept.agrees_with(&audited.leaf_hashes), Err(CheckpointFault::Forked { size: 8 }));
+
     // The receipt of the voter whose ballot is gone.
     let leaf = Leaf::parse(&honest.leaves()[5]).unwrap();
     let receipt =
@@ -225,6 +227,7 @@ fn a_forked_log_shows_only_beside_what_somebody_kept() {
     let receipt =
         Receipt::open(&note, &world.opening.receipt_key().unwrap(), world.election.phi()).unwrap();
     assert_eq!(receipt.agrees_with(&audited.leaf_hashes), Err(ReceiptFault::Broken { index: 5 }));
+
     // An older record.
     let older = std::io::Cursor::new(honest.tell().zip());
     let older = yepiao::election::record::Record::open(older).unwrap();
@@ -260,13 +263,15 @@ fn rejects_missing_or_moved_annex_line() {
     };
     // A line of a void ballot: the participation does not change.
     assert_eq!(with(|lines| drop(lines.remove(5))).refused(), ["annex"]);
-    // Of a counting one it cannot even be computed.
+
+    // Without the line of a counted ballot, participation cannot be computed.
     has(
         &Story { lines: Story::honest(&world).lines[1..].to_vec(), ..Story::honest(&world) }
             .tell()
             .refused(),
         "annex",
     );
+
     // The line of entry 1 says it is entry 10's, where there is paper.
     let moved = with(|lines| {
         let line = lines.remove(0);
@@ -304,7 +309,7 @@ fn rejects_tally_sheet_that_exceeds_the_paper_voters_weight() {
         change(&mut story.sheet);
         story.tell().refused()
     };
-    // One voter on paper cannot be two, nor larger than the flat.
+    // One paper vote cannot count as two people, or as more than the flat's area.
     has(
         &told(|sheet| {
             sheet.questions[0].options[0].people = 2;
@@ -337,8 +342,7 @@ fn rejects_unlogged_or_wrongly_signed_tally_sheet() {
     has(&by_another_key.refused(), "paper");
 }
 
-/// A result that somebody dislikes cannot be cancelled, and the end cannot be put before what came
-/// after it.
+/// This prevents cancelling an unwelcome result or backdating an entry.
 #[test]
 fn rejects_out_of_order_states_and_timestamps() {
     let world = World::new();

@@ -1,6 +1,6 @@
-//! Records made, and records forged: each fault has a name and is pinned to the checks that must
-//! refuse it. Whatever stands above the fault (manifest, and where the attacker has the service's
-//! keys, head of the log and certificate) is made anew to fit.
+//! Valid and forged records. Each test names a fault and the checks that must detect it. The
+//! manifest is regenerated to match, as are the checkpoint and certificate if the attacker has the
+//! service's keys.
 
 mod choice;
 mod cli;

@@ -1,4 +1,4 @@
-//! What is said beside a result although nothing is wrong.
+//! The notes that accompany a valid result.
 
 use yepiao::election::annex::line::Channel;
 use yepiao::election::record::{Apart, ChosenBy, Exposed};
@@ -80,7 +80,7 @@ fn choices_that_the_totals_show_are_told() {
         exposed(&Story::honest(&world).until(Until::Closed).tell().zip()),
         r#"{"electronic":null,"paper":1}"#
     );
-    // Before the count there are no totals, but all that is known of who voted.
+    // Before the count there are no totals, but the notes on participation are complete.
     let closed = Story::honest(&world).until(Until::Closed).tell().audit().report.remarks;
     assert_eq!((closed.unique_areas, closed.exposed.len(), closed.levels.len()), (6, 0, 2));
 }
@@ -142,7 +142,7 @@ fn where_the_silent_follow_the_majority_that_is_counted_apart() {
         "{sentences:?}"
     );
     assert!(sentences[1].contains("同意 6 人"), "{sentences:?}");
-    // The result is what it was without them, and the certificate does not know of it.
+    // The second tally does not affect the result or the certificate.
     let certificate = report.outcome.unwrap();
     assert!(!format!("{:?}", certificate.items).contains("另计"));
     let desk = Desk::with(&[("record.zip", &bundle.zip())]);

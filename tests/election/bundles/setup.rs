@@ -1,4 +1,4 @@
-//! Faults in what stood before the voting.
+//! Faults in the data that is fixed before voting.
 
 use yepiao::crypto::hash::Digest;
 use yepiao::election::log::leaf::Entry;
@@ -24,7 +24,8 @@ fn rejects_changed_rule_set() {
         .tell()
         .with(files::RULES, |rules| *rules = BuiltIn::JilinChangchun.text().into());
     assert!(other.refused().contains(&"rules".to_owned()));
-    // One byte of a comment, no rule.
+
+    // Even an added comment is detected.
     let comment =
         Story::honest(&world).tell().with(files::RULES, |rules| rules.extend_from_slice(b"# x\n"));
     assert_eq!(comment.refused(), ["rules", "package", "certificate"]);
@@ -41,7 +42,8 @@ fn rejects_changed_roll() {
         *roll = String::from_utf8(roll.clone()).unwrap().replacen("王**", "李**", 1).into_bytes();
     });
     assert_eq!(renamed.refused(), ["roll"]);
-    // Two flats exchanged their areas: the multiset is the same, the digest is not.
+
+    // Even a trailing newline is detected.
     assert_eq!(
         bundle().with(files::ROLL, |roll| roll.push(b'\n')).refused(),
         ["roll", "outcome", "certificate"]
@@ -50,7 +52,7 @@ fn rejects_changed_roll() {
 
 #[test]
 fn rejects_roll_with_inconsistent_totals() {
-    // Opened honestly, so that only the sums can tell.
+    // The opening matches this roll, so only its totals reveal the fault.
     let more = Setup { roll: |roll| roll.voters[0].area += 1, ..Setup::default() };
     assert_eq!(refused(more), ["roll"]);
     let both = |roll: &mut yepiao::election::roll::MaskedRoll| {
@@ -59,7 +61,7 @@ fn rejects_roll_with_inconsistent_totals() {
         roll.totals.without_parking.area += 100;
         roll.totals.with_parking.area += 100;
     };
-    // By the list of areas the voter weighs less.
+    // The roll is consistent, but the credential list gives the voter a smaller area.
     assert_eq!(
         refused(Setup { roll: both, ..Setup::default() }),
         ["roll", "outcome", "certificate"]
@@ -85,7 +87,8 @@ fn rejects_changed_announcement() {
             .into_bytes();
     });
     assert_eq!(text.refused(), ["package"]);
-    // Announced so and opened so, but the ballot asks something else.
+
+    // The ballot's question differs from the announcement.
     let asks = Setup {
         election: |election| election.questions[0].question = "是否同意解聘".into(),
         ..Setup::default()
@@ -144,7 +147,7 @@ fn rejects_swapped_voter_weights() {
     areas.swap(0, 4);
     let story =
         Story { area_list: list(&world.voters, |voter| areas[voter]), ..Story::honest(&world) };
-    // As a multiset they are the roll's: only the digest in the opening tells.
+    // The same weights still occur, so only the digest in the opening reveals the swap.
     assert!(story.tell().refused().contains(&"opening".to_owned()));
 }
 
@@ -163,17 +166,19 @@ fn rejects_duplicate_trustee_key() {
     );
 }
 
-/// People are half of every majority: a voter without a home would be a vote out of nothing.
+/// Every majority also counts people, so a voter without a flat would be a fabricated vote.
 #[test]
 fn rejects_voters_without_a_flat_of_their_own() {
     let empty = |roll: &mut yepiao::election::roll::MaskedRoll| roll.voters[0].units.clear();
     assert!(refused(Setup { roll: empty, ..Setup::default() }).contains(&"roll".to_owned()));
-    // One flat for two voters: the areas add up all the same.
+
+    // Two voters claim the same flat, but the areas still add up.
     let twice = |roll: &mut yepiao::election::roll::MaskedRoll| {
         let address = roll.voters[0].units[0].address.clone();
         roll.voters[1].units[0].address = address;
     };
     assert_eq!(refused(Setup { roll: twice, ..Setup::default() }), ["roll"]);
+
     // A flat that the rules count, and the roll does not.
     let left_out = |roll: &mut yepiao::election::roll::MaskedRoll| {
         let mut unit = roll.voters[0].units[0].clone();
@@ -224,7 +229,8 @@ fn rejects_extension_that_the_rules_do_not_allow() {
     let none = || vec![("max_days = 15", "max_days = 0")];
     assert_eq!(refused(Setup { rules: none(), ..Setup::default() }), valid);
     assert_eq!(refused(Setup { rules: none(), opening: longest, ..Setup::default() }), ["opening"]);
-    // A matter may be extended there, an election not.
+
+    // These rules allow extending a vote on a proposal, but not an election.
     let rules =
         || vec![EACH, ("max_days = 15, elections = true", "max_days = 15, elections = false")];
     assert_eq!(refused(Setup { rules: rules(), opening: longest, ..Setup::default() }), valid);
@@ -235,7 +241,8 @@ fn rejects_extension_that_the_rules_do_not_allow() {
     );
 }
 
-/// Eight flats: few seats are for estates of at most as many households as the rules say.
+/// The rules only allow a small committee up to a certain number of households. This community has
+/// eight.
 #[test]
 fn rejects_small_committee_for_a_large_community() {
     let plain = "small_households = 0, small_seats = 0";
@@ -260,7 +267,8 @@ fn rejects_electronic_ballots_where_the_official_platform_is_required() {
     let world = World::with(Setup { rules, ..Setup::default() });
     let refused = Story::honest(&world).tell().refused();
     assert!(refused.contains(&"log".to_owned()), "{refused:?}");
-    // Roll, paper and audit are kept here all the same.
+
+    // A paper-only poll is still allowed.
     let mut paper = Story { counted: [vec![], vec![]], cast: vec![], ..Story::honest(&world) };
     paper.entries.retain(|(_, entry)| !matches!(entry, Entry::Ballot { .. } | Entry::Void { .. }));
     paper.lines = paper.annex();

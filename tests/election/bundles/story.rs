@@ -1,5 +1,5 @@
-//! What happened in a poll, and the record that tells it. Each part can be told otherwise; what
-//! follows from it is made honestly from there on, as somebody would who holds the keys.
+//! Builds a record from a poll's events. Tests can alter any part, and everything derived from it
+//! is recomputed, as an attacker with the keys would do.
 
 use std::collections::BTreeMap;
 use std::io::Cursor;
@@ -42,7 +42,7 @@ use crate::keep::keep;
 /// How far the record goes.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Until {
-    /// While people vote.
+    /// Cancelled during voting.
     Cancelled,
     Closed,
     Signed,
@@ -60,12 +60,12 @@ pub(crate) struct Story<'w> {
     pub(crate) entries: Vec<(u64, Entry)>,
     /// Every ballot of the log.
     pub(crate) cast: Vec<Vec<u8>>,
-    /// Which of them stand in `people.bel` and `area.bel`.
+    /// The indices of the ballots included in `people.bel` and `area.bel`.
     pub(crate) counted: [Vec<usize>; 2],
     pub(crate) area_list: Vec<u8>,
     pub(crate) sheet: Sheet,
     pub(crate) lines: Vec<Line>,
-    /// Candidates struck off; what is logged of them stands in `entries`.
+    /// Removed candidates. Their log entries are in `entries`.
     pub(crate) strikes: Vec<Strike>,
     /// In place of trustee 1's share of the people's tally.
     pub(crate) forge: Option<Forge<'w>>,
@@ -73,7 +73,7 @@ pub(crate) struct Story<'w> {
 }
 
 impl<'w> Story<'w> {
-    /// Told until then only: the log does not know of the count yet.
+    /// Stops the poll at this stage, removing the count from the log if necessary.
     pub(crate) fn until(mut self, until: Until) -> Self {
         if until < Until::Counted {
             self.entries
@@ -150,12 +150,12 @@ impl<'w> Story<'w> {
         (0..).zip(&self.entries).filter_map(line).collect()
     }
 
-    /// The leaves as they are told, whether they may stand or not.
+    /// Serialises the log entries without validating them.
     pub(crate) fn leaves(&self) -> Vec<Vec<u8>> {
         let paper = self.sheet.sign(&key(4)).unwrap();
         let leaf = |(index, (time, entry)): (u64, &(u64, Entry))| {
             let mut entry = entry.clone();
-            // The leaf of the sheet always names the sheet that is told.
+            // The tally sheet's entry always refers to the sheet in this record.
             if let Entry::Sheet { sha256 } = &mut entry {
                 *sha256 = Digest::of(&paper);
             }
@@ -172,7 +172,7 @@ impl<'w> Story<'w> {
         replay.finish()
     }
 
-    /// The record.
+    /// Builds the record.
     pub(crate) fn tell(&self) -> Bundle {
         let world = self.world;
         let history = self.history();
@@ -242,7 +242,7 @@ impl<'w> Story<'w> {
                     };
                     Decision::of(sources, &world.package, &self.strikes).ok()
                 });
-                // Where nothing lawful follows, a forger signs what would be lawful.
+                // If the forged data yields no certificate, use the honest poll's.
                 certificate =
                     certificate.or_else(|| Story::honest(&World::new()).tell().certificate);
             }
@@ -292,7 +292,7 @@ pub(crate) struct Archive {
 }
 
 impl Archive {
-    /// As far as people have voted.
+    /// Writes an archive up to its last ballot.
     fn open(world: &World, list: &[u8], time: Timestamp, ballots: &[&[u8]]) -> Writer<Vec<u8>> {
         let setup = SetupFiles {
             election: &world.election_json,
@@ -380,7 +380,7 @@ pub(crate) fn closing(world: &World, statement: &Statement) -> Closing {
     Closing::new(statement, world.deciders.iter().map(sign).collect())
 }
 
-/// The signed head of these leaves.
+/// The signed checkpoint for these leaves.
 pub(crate) fn checkpoint(world: &World, leaf_hashes: &[Digest]) -> Vec<u8> {
     let size = leaf_hashes.len().try_into().unwrap();
     let head =
@@ -388,7 +388,7 @@ pub(crate) fn checkpoint(world: &World, leaf_hashes: &[Digest]) -> Vec<u8> {
     head.sign(&world.log_signer()).unwrap().to_string().into_bytes()
 }
 
-/// Each ended by a line feed.
+/// Joins the lines, ending each with a newline.
 pub(crate) fn lined(lines: &[Vec<u8>]) -> Vec<u8> {
     lines.iter().flat_map(|line| line.iter().copied().chain([b'\n'])).collect()
 }
@@ -401,7 +401,7 @@ pub(crate) struct Bundle {
 }
 
 impl Bundle {
-    /// Signs the certificate again, over the files as they are: what the service can do.
+    /// Re-signs the certificate over the current files, as a malicious service could.
     pub(crate) fn certify(&mut self) {
         let Some(certificate) = &mut self.certificate else { return };
         let certified = self.files.iter().filter(|(name, _)| files::is_certified(name));
@@ -440,7 +440,7 @@ impl Bundle {
         audit_zip(&self.zip())
     }
 
-    /// The checks that refuse it; those of an archive as `people.bel: shares`.
+    /// The names of the failed checks. Archive checks have a prefix, as in `people.bel: shares`.
     pub(crate) fn refused(&self) -> Vec<String> {
         refused(&self.audit())
     }

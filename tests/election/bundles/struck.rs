@@ -73,7 +73,7 @@ fn story<'w>(world: &'w World, strikes: &[Strike], time: Option<u64>) -> Story<'
     }
     for strike in strikes {
         let time = time.unwrap_or(END - 50_000);
-        // Before the next later entry: leaves that others refer to keep their places.
+        // Insert in time order, so that entries referenced by others keep their indices.
         let at = story
             .entries
             .iter()
@@ -110,7 +110,7 @@ fn next_ranked_candidate_replaces_one_who_withdrew() {
     let left = result(&story(&world, std::slice::from_ref(&withdrew), None).tell());
     assert_eq!((names(&left.elected), names(&left.alternates)), (vec!["钱二", "孙三"], vec![]));
     assert_eq!(left.readings.by_rule.verdict, CommitteeVerdict::Complete);
-    // The votes are what they were.
+    // The vote counts are unchanged.
     assert_eq!(
         (&left.options, &left.readings.by_rule.approvals),
         (&all.options, &all.readings.by_rule.approvals)
@@ -124,7 +124,7 @@ fn next_ranked_candidate_replaces_one_who_withdrew() {
     );
     assert!(said.en.ends_with("withdrew and gets no seat."), "{}", said.en);
 
-    // The last alternate: nobody follows.
+    // Nobody is left to replace the last alternate.
     let last = strike(&world, 2, StrikeCause::Ineligible, Some("房屋已经出售"));
     let two = result(&story(&world, &[withdrew, last], None).tell());
     assert_eq!((names(&two.elected), names(&two.alternates)), (vec!["钱二"], vec![]));
@@ -178,7 +178,7 @@ fn stored_record_with_a_struck_candidate_matches_the_generated_one() {
     compare_with_vector("record-struck", &story(&world, &strikes, None).tell().zip());
 }
 
-/// Compares what the program says of a record with the vector of this name.
+/// Compares the verifier's report on a record with the named vector.
 pub(crate) fn compare_with_vector(name: &str, told: &[u8]) {
     let file = format!("{name}.zip");
     let desk = Desk::with(&[(&file, told)]);

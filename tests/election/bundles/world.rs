@@ -1,5 +1,5 @@
-//! A poll with known keys: eight voters, one matter, national rules. Everything an attacker could
-//! hold is here.
+//! A test poll with eight voters, one proposal and the national rules. All of its secrets are
+//! available for forging records.
 
 use chacha20::ChaCha20Rng;
 use rand_core::SeedableRng as _;
@@ -30,7 +30,7 @@ const UUID: &str = "oX3JHbEwRLoXJh1oX3JHbE";
 const ORIGIN: &str = "vote.example.cn/oX3JHbEwRLoXJh1oX3JHbE";
 /// When the voting ends.
 pub(crate) const END: u64 = 1_795_375_800_000;
-/// Of the voters in the order of the lists, in 0.01 m². Voter 6 is on paper, voter 7 stays at home.
+/// The voters' areas in 0.01 m², in list order. Voter 6 votes on paper and voter 7 does not vote.
 pub(crate) const AREAS: [u64; 8] = [8_950, 12_050, 4_500, 8_950, 30_000, 7_700, 9_100, 6_000];
 
 pub(crate) fn rng(text: &str) -> ChaCha20Rng {
@@ -40,9 +40,9 @@ pub(crate) fn rng(text: &str) -> ChaCha20Rng {
 /// Who decrypts.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Decryptors {
-    /// One trustee alone: enough to be corrupt.
+    /// A single trustee, who can cheat without accomplices.
     One,
-    /// One who handed in the key of the other.
+    /// Two trustees, one of whom submitted the other's key.
     Copied,
     /// A single key, and two out of three.
     SingleAndTwoOfThree,
@@ -67,9 +67,9 @@ pub(crate) struct World {
     pub(crate) area_list: Vec<u8>,
 }
 
-/// What may be otherwise from the beginning.
+/// Changes that a test can make to the poll's setup.
 pub(crate) struct Setup {
-    /// Changes of the national rule set: what stands there, and what is put in its place.
+    /// Text replacements in the national rule set, as (old, new) pairs.
     pub(crate) rules: Vec<(&'static str, &'static str)>,
     pub(crate) decryptors: Decryptors,
     /// Changes the package before it is opened.
@@ -213,7 +213,7 @@ impl World {
         self.voters[voter].1
     }
 
-    /// A ballot; another `seed`, another ballot.
+    /// Makes a ballot. Different seeds give different ballots.
     pub(crate) fn ballot(&self, voter: usize, choice: usize, seed: u8) -> Vec<u8> {
         self.ballot_for(voter, &[choice], seed)
     }
@@ -306,7 +306,7 @@ fn trustees(decryptors: Decryptors) -> (Vec<trustees::Item>, Vec<(usize, Zeroizi
     }
 }
 
-/// Two of three, by the ceremony.
+/// Generates a 2-of-3 key with the real ceremony.
 fn joint() -> (trustees::Item, Vec<Zeroizing<Scalar>>) {
     let shape = Shape::new(3, 2).unwrap();
     let members: Vec<Member> = (0..3)

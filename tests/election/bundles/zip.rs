@@ -1,11 +1,11 @@
-//! A zip put together by hand, with every number free: what a forger's tool can do.
+//! A zip writer that lets tests forge any header field.
 
 use std::io::Write as _;
 
 use flate2::Compression;
 use flate2::write::DeflateEncoder;
 
-/// One entry. Whatever is not set is as it must be.
+/// A zip entry whose fields default to valid values.
 #[derive(Clone)]
 pub(crate) struct Entry {
     pub(crate) name: Vec<u8>,
@@ -16,9 +16,9 @@ pub(crate) struct Entry {
     pub(crate) needed: u16,
     pub(crate) flags: u16,
     pub(crate) stamp: u32,
-    /// Name in the local header, if another.
+    /// Overrides the name in the local header.
     pub(crate) local_name: Option<Vec<u8>>,
-    /// Size in the local header, if another.
+    /// Overrides the size in the local header.
     pub(crate) local_size: Option<u32>,
     pub(crate) local_extra: Vec<u8>,
     pub(crate) central_extra: Vec<u8>,
@@ -27,7 +27,7 @@ pub(crate) struct Entry {
     pub(crate) attributes: u32,
     /// Bytes between the entry before and this one.
     pub(crate) gap: Vec<u8>,
-    /// The place of an entry before, in place of an own one.
+    /// Makes this entry point to the data of an earlier one.
     pub(crate) same_place_as: Option<usize>,
 }
 

@@ -1,6 +1,5 @@
-//! Archives as bytes, read and re-chained without the crate's own reader and writer: what judges
-//! them must not share their mistakes. Trusts the archives it is given no further than not to panic
-//! on them.
+//! Reads and rechains archives independently of our own reader and writer, so that the tests cannot
+//! share their bugs. Input is only validated enough to avoid panics.
 
 use std::ops::Range;
 
@@ -60,8 +59,7 @@ fn kind(event: &Value) -> &str {
     event["type"].as_str().unwrap_or_default()
 }
 
-/// The archive up to the last event whose type is among `kinds`, counted from the start without a
-/// gap.
+/// The longest prefix of the archive that contains only events of the given `kinds`.
 fn up_to<'a>(archive: &'a [u8], kinds: &[&str]) -> Result<&'a [u8], String> {
     let members = members(archive)?;
     let steps = steps(archive, &members)?;
@@ -109,7 +107,7 @@ fn hex_sha256(bytes: &[u8]) -> String {
     hex::encode(Sha256::digest(bytes))
 }
 
-/// A header like `model` for another name and size, its checksum made anew.
+/// Copies the header `model` with a new name, size and checksum.
 fn header(model: &[u8], name: &str, size: usize) -> Vec<u8> {
     let mut header = model.to_vec();
     header[..100].fill(0);
@@ -121,10 +119,9 @@ fn header(model: &[u8], name: &str, size: usize) -> Vec<u8> {
     header
 }
 
-/// The archive with each payload replaced by what `change` makes of it (given the event's type and
-/// the payload's bytes): names, payload hashes, parents and tar headers all follow, so that what is
-/// refused is refused for what the payload says. Events of several objects (Setup, EncryptedTally,
-/// PartialDecryption) stay as they are.
+/// Applies `change` to each event's type and payload, then updates names, hashes, parents and tar
+/// headers, so that only the payload can cause a rejection. Events with several objects (Setup,
+/// EncryptedTally, PartialDecryption) are left unchanged.
 pub(crate) fn rechain(
     archive: &[u8],
     mut change: impl FnMut(&str, &[u8]) -> Vec<u8>,
@@ -148,7 +145,8 @@ pub(crate) fn rechain(
             let digest = hex_sha256(&body);
             push(member, &format!("{digest}.data.json"), &body);
             if single {
-                // In the text, not by serialising anew: the order of the fields is forced.
+                // Edit the text directly, because serialising again would change the required field
+                // order.
                 text = text.replace(step.event["payload"].as_str().ok_or("no payload")?, &digest);
             }
         }

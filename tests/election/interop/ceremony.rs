@@ -1,8 +1,8 @@
-//! Ceremonies with our program, the stock tool's, and both at one table; and the elections that
-//! they make possible.
+//! Key ceremonies using Yepiao, belenios-tool or a mix of both, and elections with the resulting
+//! keys.
 //!
-//! Messages of 3.0 are encrypted otherwise and cannot be exchanged; the archives are the same for
-//! all.
+//! Belenios 3.0 encrypts ceremony messages differently, so it cannot take part. Its archive format
+//! is the same.
 
 use std::fs::{self, File};
 use std::path::Path;
@@ -76,8 +76,8 @@ pub(crate) struct Finished {
     pub(crate) members: Vec<(MemberSeed, String)>,
 }
 
-/// A ceremony with these programs, exchanging files; both administrators do their work and must
-/// come to the same bytes.
+/// Runs a ceremony with one program per member. Both programs also act as administrator and must
+/// produce identical output.
 pub(crate) fn ceremony(
     tool: &Tool,
     folder: &Path,
@@ -90,7 +90,7 @@ pub(crate) fn ceremony(
     let at = |name: String| folder.join(name);
     let read = |name: String| line(&fs::read_to_string(at(name)).unwrap());
 
-    // Step 1. A certificate is called by the digest of its message.
+    // Step 1. A certificate is named after the digest of its message.
     let mut ids = Vec::new();
     for (index, program) in (1..).zip(programs) {
         let id = match program {
@@ -186,7 +186,7 @@ pub(crate) fn ceremony(
     Finished { joint, members: seeds.into_iter().zip(shares).collect() }
 }
 
-/// Who decrypts, and with which program: owners' numbers.
+/// The numbers of the trustees who decrypt, and the program that each uses.
 type Decrypting<'a> = &'a [(usize, Program)];
 
 /// An election with a Single trustee (owner 1) and the joint key behind it, decrypted by some of
@@ -324,7 +324,7 @@ fn yepiao_and_belenios_trustees_complete_one_ceremony() {
     for tool in newer() {
         let folder = tempfile::tempdir().unwrap();
         let finished = ceremony(tool, folder.path(), 3, &[Ours, Stock, Ours, Stock]);
-        // Each with the other's program, and one more than needed.
+        // Each member decrypts with the other program, and one more than the threshold takes part.
         hold(tool, folder.path(), &finished, &[(2, Stock), (3, Ours), (4, Stock), (5, Ours)]);
         let folder = tempfile::tempdir().unwrap();
         let finished = ceremony(tool, folder.path(), 2, &[Stock, Ours, Stock]);
@@ -342,8 +342,7 @@ fn accepts_joint_key_from_belenios() {
     }
 }
 
-/// What the stock tool keeps after an election of its own: we open the shares of newer releases,
-/// not those of 3.0.
+/// We can decrypt the key shares saved by newer Belenios releases, but not those of 3.0.
 #[test]
 #[ignore = "needs belenios-tool"]
 fn decrypts_shares_from_belenios() {
@@ -378,7 +377,7 @@ fn decrypts_shares_from_belenios() {
     }
 }
 
-/// A member of ours who lies is refused by the stock tool too: what it checks, we may not send.
+/// Confirms that belenios-tool really checks the messages that our members send.
 #[test]
 #[ignore = "needs belenios-tool 3.1 or later"]
 fn belenios_rejects_swapped_messages() {

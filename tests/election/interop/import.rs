@@ -12,7 +12,7 @@ use yepiao::election::trustees::Item;
 use crate::interop::ceremony::{Finished, Program, ceremony, newer, stock};
 use crate::interop::tool::{Tool, independent_tool_agrees};
 
-/// Runs our program in a folder; what it prints.
+/// Runs `yepiao` in a folder and returns its output.
 fn ours(folder: &Path, arguments: &[&str]) -> String {
     let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
     let output =
@@ -24,8 +24,8 @@ fn ours(folder: &Path, arguments: &[&str]) -> String {
     out
 }
 
-/// A stock trustee's key of one's own: the public half as it stands in a list; the private one in
-/// `single.privkey`.
+/// Generates an individual key with belenios-tool. Returns its public list entry and saves the
+/// private key as `single.privkey`.
 fn single(tool: &Tool, folder: &Path) -> String {
     stock(tool, folder, &["setup", "generate-trustee-key", "--group", "Ed25519"], "").unwrap();
     let named = |extension: &str| {
@@ -59,7 +59,7 @@ fn belenios_trustees_sign_and_decrypt_with_yepiao() {
 
         let import = ["import", "--work-factor", "4", "--key"];
         trustee(&[&import[..], &["1.held", "--privkey", "single.privkey"]].concat());
-        // Of the joint key two of three.
+        // Two of the joint key's three members take part.
         for (owner, (seed, share)) in (2..).zip(&members).take(2) {
             fs::write(at.join("member.key"), seed.expose()).unwrap();
             fs::write(at.join("member.dkey"), share).unwrap();

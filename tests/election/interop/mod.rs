@@ -1,5 +1,4 @@
-//! Both ways between this crate and the stock `belenios-tool`: it accepts what we make, we read
-//! what it makes.
+//! Tests interoperability with the unmodified `belenios-tool` in both directions.
 //!
 //! `tool.rs` finds the tool and asks it, `archive.rs` cuts and re-chains archives without our own
 //! code, `stock-election` makes whole elections with the stock tool alone from the specifications
@@ -115,7 +114,7 @@ fn verifies_individual_ballots() {
     let original = fs::read(mini()).unwrap();
     let setup = write(&folder, "setup.bel", archive::setup_only(&original).unwrap());
     for ballot in archive::ballots(&original).unwrap() {
-        // The full archive does as well as one of the setup alone.
+        // A full archive works as well as one with only the setup.
         for archive in [&setup, &mini()] {
             independent_tool_accepts_ballot(archive, ballot).unwrap();
         }
@@ -130,7 +129,7 @@ fn verifies_individual_ballots() {
     }
 }
 
-/// What is checked of every election that the stock tool made.
+/// Runs the checks common to all elections created by belenios-tool.
 fn check_stock_election(made: &StockElection) -> Result<(), String> {
     independent_tool_agrees(&made.archive)?;
     ours::our_audit_agrees(made)?;
@@ -143,11 +142,11 @@ fn check_stock_election(made: &StockElection) -> Result<(), String> {
     }
 }
 
-/// Every specification in `stock/`, each by one release in turn (`YEPIAO_INTEROP=all`: by both),
-/// each checked by both.
+/// Creates an election from each specification in `stock/`, alternating between releases (or using
+/// both if `YEPIAO_INTEROP=all`). Both releases verify each one.
 #[test]
 #[ignore = "needs belenios-tool"]
-fn stock_elections() {
+fn belenios_elections_pass_both_verifiers() {
     let tools = Tool::all();
     if tools.is_empty() {
         return;

@@ -1,4 +1,4 @@
-//! What we make and the stock tool takes; what it makes and our audit takes.
+//! Checks that belenios-tool accepts our output, and that our audit accepts its output.
 
 use std::fs;
 use std::path::Path;
@@ -29,7 +29,7 @@ fn report(archive: &Path) -> Report {
     audit(fs::read(archive).unwrap().as_slice(), &mut |_| {})
 }
 
-/// A number as the archives write it: above 2^30 − 1 as a text.
+/// Parses a number from an archive, where values above 2^30 − 1 are strings.
 fn number(json: &serde_json::Value) -> u64 {
     json.as_u64().unwrap_or_else(|| json.as_str().unwrap().parse().unwrap())
 }
@@ -42,8 +42,7 @@ fn rows(json: &serde_json::Value) -> Vec<Vec<u64>> {
         .collect()
 }
 
-/// Our audit of an election that the stock tool made: valid, and with the result that was worked
-/// out in the clear.
+/// Checks that our audit accepts a belenios-tool election and finds the expected result.
 pub(crate) fn our_audit_agrees(made: &StockElection) -> Result<(), String> {
     let report = report(&made.archive);
     if !report.is_valid() {
@@ -112,8 +111,8 @@ fn the_archives_of_a_choice_pass_the_independent_tool() {
     }
 }
 
-/// Every vote of a stock election once more by `yepiao ballot make`: questions with and without
-/// blank, any min and max.
+/// Recreates each vote of a Belenios election with `yepiao ballot make`, covering blank votes and
+/// various limits.
 #[test]
 #[ignore = "needs belenios-tool"]
 fn belenios_accepts_ballots_from_yepiao() {
@@ -126,7 +125,7 @@ fn belenios_accepts_ballots_from_yepiao() {
         "weights-mixed",
         "two-of-three",
     ];
-    // The releases take turns in making the election; both judge the ballots.
+    // The releases take turns creating the election, and both verify the ballots.
     for (name, tool) in names.iter().zip(Tool::all().iter().cycle()) {
         let folder = tempfile::tempdir().unwrap();
         let made = tool
@@ -169,8 +168,8 @@ fn belenios_accepts_ballots_from_yepiao() {
     }
 }
 
-/// What the pages seal (`tests/vectors/ballots-by-typescript.json`), against a setup made for each
-/// of their elections.
+/// Verifies the web app's ballots (`tests/vectors/ballots-by-typescript.json`) against a setup
+/// built for each election.
 #[test]
 #[ignore = "needs belenios-tool"]
 fn belenios_accepts_ballots_from_the_web_app() {

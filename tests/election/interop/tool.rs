@@ -1,4 +1,4 @@
-//! The stock `belenios-tool`: found, asked, and its answers made short.
+//! Finds and runs the unmodified `belenios-tool`, and shortens its error output.
 //!
 //! Environment: `BELENIOS_TOOL_30` and `BELENIOS_TOOL_33` name the programs, else `belenios-tool`
 //! on the PATH is taken for the release it says it is.
@@ -13,8 +13,8 @@ use std::sync::{Mutex, OnceLock};
 
 use super::archive;
 
-/// The releases that judge us. Both matter: only newer ones recompute the encrypted tally in
-/// `verify`; 3.0 is what an auditor gets from a stable Debian.
+/// The releases that we test against. Only newer ones recompute the encrypted tally in `verify`,
+/// but auditors on Debian stable get 3.0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Release {
     Debian13,
@@ -22,8 +22,8 @@ pub(crate) enum Release {
 }
 
 impl Release {
-    /// From the text of `--version`, as `3.3.0 (3.3.0+20260702) [debug]`. Older and later major
-    /// numbers are none of ours.
+    /// Parses `--version` output such as `3.3.0 (3.3.0+20260702) [debug]`. Other major versions are
+    /// unsupported.
     pub(crate) fn of(version: &str) -> Option<Self> {
         let minor = version.strip_prefix("3.")?;
         let minor = minor.split(|c: char| !c.is_ascii_digit()).next()?;
@@ -84,7 +84,7 @@ impl Tool {
     fn find(release: Release) -> Option<Self> {
         let named = std::env::var_os(release.variable()).filter(|v| !v.is_empty());
         if let Some(program) = &named {
-            // Whoever names a program wants it used: a wrong one must not end in a skip.
+            // An explicitly configured tool must work, so fail instead of skipping it.
             let found = release_of(Path::new(program));
             assert_eq!(
                 found,
@@ -106,7 +106,7 @@ impl Tool {
         })
     }
 
-    /// The same for a test that is about the tool, and so fails without one.
+    /// Like `installed`, but panics if there is none.
     pub(crate) fn all() -> &'static [Self] {
         let tools = Self::installed();
         assert!(!tools.is_empty(), "there is no belenios-tool: see tests/tools/get-belenios-tool");
@@ -117,12 +117,12 @@ impl Tool {
         self.release
     }
 
-    /// The program, for what is not asked below.
+    /// A raw command, for operations without a helper below.
     pub(crate) fn command(&self) -> Command {
         make_command(&self.program)
     }
 
-    /// Its standard output, or what it says of its failure.
+    /// Runs the tool and returns its standard output or its error message.
     fn ask<A: AsRef<OsStr>>(&self, arguments: &[A]) -> Result<Vec<u8>, String> {
         run(self.command().args(arguments)).map_err(|e| format!("{}: {e}", self.release))
     }
@@ -149,8 +149,7 @@ impl Tool {
     }
 
     fn verify_ballot_in(&self, folder: &Path, name: &str, ballot: &[u8]) -> Result<(), String> {
-        // The tool reads the first line and forgets the rest: what it would judge must be all there
-        // is.
+        // The tool only reads the first line, so anything after it would go unchecked.
         if ballot.contains(&b'\n') {
             return Err("a line break in the ballot".to_owned());
         }
@@ -201,7 +200,7 @@ impl Tool {
         }
     }
 
-    /// All it can say of a whole archive, at any stage.
+    /// Runs all of the tool's checks on an archive at any stage.
     pub(crate) fn agrees(&self, archive: &Path) -> Result<(), String> {
         self.verify(archive)?;
         self.verify_ballots_one_by_one(archive)?;
@@ -254,8 +253,7 @@ fn run(command: &mut Command) -> Result<Vec<u8>, String> {
     Err(format!("{}: {}", out.status, short.trim_end()))
 }
 
-/// Does the work for every item on as many threads as there are cores; the failures in order of the
-/// items.
+/// Processes the items in parallel, and reports failures in their original order.
 pub(crate) fn side_by_side<T: Sync + Copy>(
     items: &[T],
     work: impl Fn(T) -> Result<(), String> + Sync,
@@ -281,12 +279,12 @@ pub(crate) fn side_by_side<T: Sync + Copy>(
     failures.into_iter().map(|(_, e)| e).collect()
 }
 
-/// Every release at hand takes the archive and each of its ballots.
+/// Checks that every installed release accepts the archive and each of its ballots.
 pub(crate) fn independent_tool_agrees(archive: &Path) -> Result<(), String> {
     Tool::all().iter().try_for_each(|tool| tool.agrees(archive))
 }
 
-/// Every release at hand takes this ballot for the election of this archive (of any stage).
+/// Checks that every installed release accepts this ballot for the archive's election.
 pub(crate) fn independent_tool_accepts_ballot(archive: &Path, ballot: &[u8]) -> Result<(), String> {
     Tool::all().iter().try_for_each(|tool| tool.verify_ballot(archive, ballot))
 }

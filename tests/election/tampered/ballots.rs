@@ -1,5 +1,4 @@
-//! Cheating voters, and servers that handle ballots falsely: added up and decrypted by people who
-//! check nothing.
+//! Ballots forged by voters or servers, then tallied and decrypted without validation.
 
 use crate::tampered::forge::{self, Plan, Voting};
 use crate::tampered::world::{Kind, World};
@@ -11,7 +10,7 @@ use yepiao::election::audit::Check;
 use yepiao::election::ballot::Ballot;
 use yepiao::election::parameters::Parameters;
 
-/// The third ballot again, its first question by another plan, signed properly.
+/// Remakes the third ballot with a modified first answer and a valid signature.
 fn planned(w: &mut World, change: fn(&mut Plan)) {
     let plain = w.votes[2].1.clone();
     let ballot = w.as_voter(2, |voting, params, rng| {
@@ -37,14 +36,14 @@ fn resigned(
     w.ballots[2] = forge::bytes(&ballot);
 }
 
-/// The third ballot, changed without its voter.
+/// Changes the third ballot without signing it again.
 fn changed(w: &mut World, change: impl FnOnce(&mut Ballot)) {
     let mut ballot: Ballot = serde_json::from_slice(&w.ballots[2]).unwrap();
     change(&mut ballot);
     w.ballots[2] = forge::bytes(&ballot);
 }
 
-/// Another election with the same credentials: its ballot.
+/// Substitutes a ballot from another election with the same credentials.
 fn elsewhere(w: &mut World, change: fn(&mut World)) {
     let own = w.election.clone();
     let uuid = w.params.uuid.clone();

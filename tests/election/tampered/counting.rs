@@ -1,4 +1,4 @@
-//! Those who add up, decrypt and announce.
+//! Tampering with the tally, the decryptions and the result.
 
 use crate::tampered::tape::Event;
 use crate::tampered::world::{Kind, World};
@@ -33,7 +33,7 @@ fn tally(e: &[Event]) -> Vec<Vec<Ciphertext>> {
     encoded.iter().map(|row| row.iter().map(|c| c.decode().unwrap()).collect()).collect()
 }
 
-/// Changes the tally and its digest, nothing behind it.
+/// Changes the tally and its digest, leaving later events unchanged.
 fn retold(e: &mut [Event], change: impl FnOnce(&mut Vec<Vec<Ciphertext>>)) {
     let mut sums = tally(e);
     change(&mut sums);
@@ -258,7 +258,7 @@ fn false_shares_are_refused() {
             "d_of_the_other_archive",
             Blank,
             |w, e| {
-                // As by people: all weights 1.
+                // Give every voter a weight of 1, as in the count by people.
                 let all: Vec<String> = w.voters.iter().map(|v| v.point.to_string()).collect();
                 w.credentials = to_canonical(&all).unwrap();
                 e[8] = w.hold()[8].clone();
@@ -600,7 +600,7 @@ fn false_results_are_refused() {
         ),
     ];
     for case in &mut cases {
-        // A result that cannot be read leaves nothing to say about the quorum.
+        // The quorum check cannot run if the result is unreadable.
         case.all_run = false;
     }
     judge(&cases);

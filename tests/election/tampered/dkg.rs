@@ -1,5 +1,4 @@
-//! A joint key made honestly, with every member's secrets kept, so that any single step can be done
-//! wrongly.
+//! Generates a joint key while keeping every member's secrets, so that tests can corrupt any step.
 
 use chacha20::ChaCha20Rng;
 use yepiao::crypto::group::{Encoding, Point, Scalar};
@@ -82,7 +81,7 @@ impl Dkg {
         signed(&self.signing[member - 1], message, rng)
     }
 
-    /// A member's signature over all certificates and the own polynomial.
+    /// A member's signature over all certificates and their own polynomial.
     pub fn seen(&self, member: usize, certs: &[SignedMessage], rng: &mut ChaCha20Rng) -> Proof {
         let certs = String::from_utf8(to_canonical(&certs).unwrap()).unwrap();
         let text = format!(

@@ -1,5 +1,4 @@
-//! A ballot maker that can lie: every plaintext, every proof's statement and every field is for the
-//! caller to choose.
+//! A ballot builder for forgeries. The caller controls every plaintext, proof statement and field.
 //!
 //! Written from the specification once more (protocol.md Part II section 4), not with the product's
 //! list of claims, so that a mistake in that list shows here.
@@ -16,13 +15,13 @@ use yepiao::election::json::to_canonical;
 use yepiao::election::parameters::Question;
 use zeroize::Zeroizing;
 
-/// A whole number as a scalar, negative ones too.
+/// Converts a signed integer to a scalar.
 pub fn number(n: i64) -> Scalar {
     let size = Scalar::from(n.unsigned_abs());
     if n < 0 { -size } else { size }
 }
 
-/// One ciphertext with everything that its maker knows.
+/// A ciphertext with its secrets.
 #[derive(Clone, Copy)]
 pub struct Sealed {
     pub m: i64,
@@ -110,7 +109,7 @@ pub struct Voting<'a> {
     pub phi: &'a str,
     pub uuid: &'a str,
     pub secret: Scalar,
-    /// Whose credential the ballot names and its proofs hash; of the secret, if honest.
+    /// The credential used in the ballot and its proofs. In an honest ballot it matches the secret.
     pub credential: Encoding,
 }
 

@@ -1,5 +1,4 @@
-//! Which events may follow which: every sequence of up to five, against a second statement of the
-//! grammar.
+//! Checks every sequence of up to five events against an independent implementation of the grammar.
 
 use crate::tampered::tape::{self, Event};
 use crate::tampered::world::World;

@@ -1,4 +1,4 @@
-//! What must be accepted.
+//! Archives that must be accepted.
 
 use crate::tampered::forge;
 use crate::tampered::tape::{self, Event};
@@ -22,11 +22,12 @@ fn untampered_elections_are_valid_and_have_the_right_totals() {
         );
         assert_eq!(report.totals, Some(Totals::Published(world.clear())), "{kind:?}");
         assert_eq!(report.stage, Stage::Result);
-        // Every stage on the way is valid too, and opened here from the quorum on.
+        // Every earlier stage is valid too, and the audit computes totals once a quorum has
+        // decrypted.
         for length in 1..events.len() {
             let archive = tape::bytes(&tape::members(&events[..length]));
-            // What is written again tells nothing new: every stage of one kind, of the others what
-            // is opened here.
+            // To avoid redundant vectors, save every stage for one kind, and only the last for the
+            // others.
             if kind == Kind::Mixed || length + 1 == events.len() {
                 crate::keep::keep(&format!("ok_{kind:?}_{length}"), "bel", &archive);
             }

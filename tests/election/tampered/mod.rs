@@ -1,6 +1,5 @@
-//! Own mutator: from fresh small elections, archives with exactly one thing wrong, named by what is
-//! wrong, and everything else (proofs, signatures, chain, headers, tally, shares, result) made
-//! consistent again by people who check nothing.
+//! Generates small archives with exactly one named fault each. Everything else (proofs, signatures,
+//! chain, headers, tally, shares and result) is recomputed to be consistent, without validation.
 //!
 //! Depths: a [`Wrong::Plan`] is there from the beginning; a [`Wrong::Setup`] changes the texts of
 //! the Setup, and all ballots are for those; [`Wrong::Ballots`] is added up, decrypted and
@@ -34,7 +33,7 @@ use tape::{Event, Member};
 use world::{Kind, World};
 use yepiao::election::audit::{Check, Report, Status, audit};
 
-/// Where the fault is put in.
+/// The stage at which the fault is injected.
 pub enum Wrong {
     Plan(fn(&mut World)),
     Setup(fn(&mut World)),
@@ -71,7 +70,7 @@ pub fn accepted(name: &'static str, kind: Kind, wrong: Wrong) -> Case {
 }
 
 impl Case {
-    /// What this fault hides cannot be checked any more.
+    /// Marks a fault that prevents some other checks from running.
     pub fn blinds(self) -> Self {
         Self { all_run: false, ..self }
     }
@@ -108,7 +107,7 @@ impl Case {
         bytes
     }
 
-    /// What is not as expected, if anything.
+    /// Runs the case, and describes any unexpected result.
     fn judge(&self) -> Option<String> {
         let archive = self.archive();
         keep::keep(self.name, "bel", &archive);
@@ -132,7 +131,7 @@ impl Case {
         if !named {
             return wrong(&format!("nobody says `{}`", self.culprit));
         }
-        // Without enough valid shares there is nothing to hold the result against.
+        // The result cannot be checked without enough valid shares.
         let below = failed(&report).contains(&Check::Quorum);
         let silent = |ran: &&yepiao::election::audit::Ran| {
             matches!(ran.status, Status::Impossible | Status::NotReached)
@@ -165,7 +164,7 @@ pub fn failed(report: &Report) -> Vec<Check> {
     report.checks.iter().filter(|ran| ran.status == Status::Failed).map(|ran| ran.check).collect()
 }
 
-/// Judges all cases and tells every one that came out otherwise.
+/// Runs all cases and reports every failure.
 pub fn judge(cases: &[Case]) {
     let mut names: Vec<&str> = cases.iter().map(|case| case.name).collect();
     names.sort_unstable();

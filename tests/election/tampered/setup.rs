@@ -1,4 +1,4 @@
-//! The organiser: election, credentials, weights.
+//! Tampering by the organiser with the election, credentials or weights.
 
 use crate::tampered::world::{Kind, World};
 use crate::tampered::{Case, Wrong, judge, refused};

@@ -1,11 +1,11 @@
-//! An archive as events, as members, as bytes: three levels on which something may be wrong while
-//! the rest is made right.
+//! Represents an archive as events, tar members or bytes, so that a test can corrupt one level and
+//! keep the others valid.
 
 use yepiao::crypto::hash::Digest;
 
 pub const TIME: u64 = 1_795_375_819;
 
-/// One event, its payloads in the order they stand; the event refers to the last of them.
+/// An event with its payloads in file order. It refers to the last one.
 #[derive(Clone)]
 pub struct Event {
     pub kind: &'static str,
@@ -27,7 +27,7 @@ pub fn event(body: Vec<u8>) -> Member {
     Member { name: format!("{}.event.json", Digest::of(&body)), body }
 }
 
-/// All members, the chain as it must be.
+/// Converts events to correctly chained members.
 pub fn members(events: &[Event]) -> Vec<Member> {
     let head = format!(r#"{{"version":1,"timestamp":"{TIME}"}}"#).into_bytes();
     let mut all = vec![Member { name: "BELENIOS".into(), body: head }];
@@ -47,7 +47,7 @@ pub fn members(events: &[Event]) -> Vec<Member> {
     all
 }
 
-/// Makes parents and names right again behind an event that was changed; heights stay.
+/// Recomputes parents and names after a changed event, keeping the heights.
 pub fn rechain(all: &mut [Member]) {
     let mut parent: Option<String> = None;
     for member in all.iter_mut().filter(|member| member.name.ends_with(".event.json")) {
@@ -72,7 +72,7 @@ pub fn header(name: &str, size: usize) -> Vec<u8> {
     block
 }
 
-/// Makes the checksum of a header right.
+/// Recomputes a header's checksum.
 pub fn checksum(header: &mut [u8]) {
     header[148..156].fill(b' ');
     let sum: u32 = header[..512].iter().map(|byte| u32::from(*byte)).sum();

@@ -1,4 +1,4 @@
-//! Trustees and those who would like to be all of them.
+//! Invalid trustee keys, including attempts by one trustee to control the election key.
 
 use crate::tampered::dkg::{self, Dkg};
 use crate::tampered::world::{Kind, World};
@@ -20,7 +20,7 @@ fn joint(w: &mut World, change: impl FnOnce(&mut Pedersen, &Dkg, &mut chacha20::
     change(public, &dkg, &mut w.rng);
 }
 
-/// A joint key made otherwise from the beginning, everything signed properly.
+/// Regenerates the joint key from modified secrets, with valid signatures.
 fn remade(w: &mut World, change: impl FnOnce(&mut Dkg)) {
     let mut dkg = w.dkg.take().unwrap();
     let x = w.x - dkg.share(0);
@@ -376,8 +376,8 @@ fn only_the_culprit_of_a_false_polynomial_is_named() {
     assert_eq!(told, ["joint key 2, member 2: the polynomial is not valid"]);
 }
 
-/// The members' polynomials are added up once and the certificates hashed once: what was cubic work
-/// is as long as the list.
+/// Summing the polynomials and hashing the certificates only once keeps this linear in the input
+/// instead of cubic.
 #[test]
 fn a_large_joint_key_is_checked_in_time() {
     let mut world = World::plan(Kind::Plain);

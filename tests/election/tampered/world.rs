@@ -1,4 +1,4 @@
-//! A fresh small election with every secret at hand.
+//! A small test election with all of its secrets.
 
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
@@ -46,12 +46,12 @@ pub struct World {
     pub rng: ChaCha20Rng,
     pub params: Parameters,
     pub items: Vec<Item>,
-    /// By owner.
+    /// The trustees' secret keys, in order.
     pub keys: Vec<Scalar>,
     /// The election's secret key.
     pub x: Scalar,
     pub dkg: Option<Dkg>,
-    /// Owners who take part.
+    /// The trustees who decrypt.
     pub sharers: Vec<usize>,
     pub voters: Vec<Voter>,
     /// Who votes what.
@@ -70,7 +70,7 @@ fn question(answers: &[&str], blank: Option<bool>, min: u32, max: u32) -> Questi
 }
 
 impl World {
-    /// Everything up to, not including, the texts and the ballots.
+    /// Sets up the election without serialising it or casting ballots.
     pub fn plan(kind: Kind) -> Self {
         let mut rng = ChaCha20Rng::from_seed(Digest::of(format!("tampered/{kind:?}").as_bytes()).0);
         let three = ["甲", "乙\u{7f}", "丙"];
@@ -221,7 +221,7 @@ impl World {
         }
     }
 
-    /// The same ballots for every case whose fault comes later: made once for each kind.
+    /// Casts the standard ballots, which are cached for each kind of election.
     pub fn cast_as_ever(&mut self, kind: Kind) {
         static MADE: [OnceLock<Vec<Vec<u8>>>; KINDS.len()] =
             [const { OnceLock::new() }; KINDS.len()];
@@ -232,7 +232,7 @@ impl World {
             world.ballots
         });
         self.ballots.clone_from(made);
-        // Not the randomness of those ballots once more.
+        // Reseed, so that the cached ballots' randomness is not reused.
         self.rng =
             ChaCha20Rng::from_seed(Digest::of(format!("tampered/{kind:?}/later").as_bytes()).0);
     }
@@ -251,8 +251,7 @@ impl World {
         totals
     }
 
-    /// The counting ballots, as honest trustees who check nothing would add them up; what cannot be
-    /// read counts nothing.
+    /// Sums the counted ballots without verifying them, skipping any that cannot be parsed.
     fn sums(&self) -> (Vec<Vec<Ciphertext>>, u64, u64) {
         let listed: Vec<String> = serde_json::from_slice(&self.credentials).unwrap_or_default();
         let weight = |text: &str| {
@@ -308,12 +307,12 @@ impl World {
         Event { kind: "PartialDecryption", data: vec![share, owned] }
     }
 
-    /// The whole archive, tallied and opened as it stands now.
+    /// Tallies and decrypts the current ballots, and returns the archive's events.
     pub fn hold(&mut self) -> Vec<Event> {
         self.hold_on(|_| {})
     }
 
-    /// The same with the sums changed before the trustees see them.
+    /// Like `hold`, but changes the encrypted tally before it is decrypted.
     pub fn hold_on(&mut self, change: impl FnOnce(&mut Vec<Vec<Ciphertext>>)) -> Vec<Event> {
         let (mut sums, voters, weight) = self.sums();
         change(&mut sums);
