@@ -148,7 +148,7 @@ fn a_trustee_and_the_last_voter_forge_version_1_but_not_the_strong_proof() {
     let shift = [three, -three, Scalar::ZERO];
     let r = [0, 1, 2].map(|i| prepared[i].randomness(1, shift[i]));
     let (secret, credential) = &estate.voters[4];
-    let last = ballot_with(&estate.election, (secret, credential), 1, &r, self::rng("last voter"));
+    let last = ballot_with(&estate.election, secret, credential, 1, &r, self::rng("last voter"));
     pair.ballot(&last, check(&estate.election, &last).unwrap()).unwrap();
     let [people, area] = pair.close().unwrap().map(<[_]>::to_vec);
 

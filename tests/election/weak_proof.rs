@@ -34,7 +34,8 @@ pub(crate) fn fresh(rng: &mut Rng) -> Zeroizing<Scalar> {
 /// A ballot with chosen randomness: every proof in it is honest.
 pub(crate) fn ballot_with(
     election: &Election,
-    (secret, credential): (&Zeroizing<Scalar>, &Encoding),
+    secret: &Zeroizing<Scalar>,
+    credential: &Encoding,
     choice: usize,
     r: &[Scalar; 3],
     mut rng: Rng,

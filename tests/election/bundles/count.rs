@@ -100,7 +100,8 @@ fn the_weak_proof_forgery() {
     let (secret, credential) = &world.voters[5];
     story.cast[6] = ballot_with(
         &world.election,
-        (secret, credential),
+        secret,
+        credential,
         0,
         &r,
         crate::bundles::world::rng("last voter"),
