@@ -36,10 +36,10 @@ struct NewTeam {
 #[serde(deny_unknown_fields)]
 struct NewTeamMember {
     /// The account of a member, teller or canvasser of the community.
-    #[schema(max_length = 64, nullable = false)]
+    #[schema(max_length = 64)]
     account: Option<String>,
     /// The name of somebody to invite.
-    #[schema(max_length = 40, nullable = false)]
+    #[schema(max_length = 40)]
     name: Option<String>,
     side: Side,
 }
