@@ -206,6 +206,7 @@ fn mount(config: &mut web::ServiceConfig, service: &Service) {
             web::PathConfig::default()
                 .error_handler(|_, request| Problem::new(request, Code::NotFound).into()),
         );
+
     let mut router = build_router();
     problem_types::routes(&mut router);
     if service.clock().is_movable() {
@@ -220,6 +221,7 @@ fn mount(config: &mut web::ServiceConfig, service: &Service) {
     if let Some(shortcut) = service.shortcut() {
         upkeep::demo::empty::routes(&mut router, shortcut);
     }
+
     router.mount(config);
     pages::mount(config);
     for file in DOCUMENTS.iter().chain(&document::SPECIFICATIONS) {

@@ -49,17 +49,20 @@ impl Service {
     fn spawn(self, listener: TcpListener, routes: Routes) -> Result<Running, StartFault> {
         let address = listener.local_addr().map_err(StartFault::Listen)?;
         self.check_clock(true)?;
+
         let workers = self.workers;
         let handle_signals = self.handles_signals;
         let connections = open_files::connections_per_worker(workers, self.pool().max_size());
         // Keep the grace period short in the demo: a visitor is waiting for the restart, and their
         // browser keeps connections open.
         let grace_secs = if self.clock().is_demo() { 1 } else { 30 };
+
         let service = web::Data::new(self);
         let shared_service = service.clone();
         let ballot_queue = BallotQueue::start(service.clone())
             .map_err(|error| StartFault::Machine(error.to_string()))?;
         let ballot_queue = web::Data::new(ballot_queue);
+
         let (handle_tx, handle_rx) = mpsc::channel();
         let thread = std::thread::Builder::new().name("serve".into()).spawn(move || {
             let system = actix_web::rt::System::new();
@@ -71,6 +74,7 @@ impl Service {
                 drop(actix_web::rt::spawn(alerts::watch(service.clone())));
                 drop(actix_web::rt::spawn(time_stamps::fetch_due_stamps(service.clone())));
                 let sms_workers = SenderThreads::start(&service)?;
+
                 let builder = HttpServer::new(move || {
                     App::new()
                         .app_data(service.clone())
@@ -86,6 +90,7 @@ impl Service {
                     .keep_alive(KEEP_ALIVE)
                     .max_connections(connections);
                 let builder = if handle_signals { builder } else { builder.disable_signals() };
+
                 let result = match builder.listen(listener) {
                     Ok(builder) => {
                         let server = builder.run();
@@ -95,11 +100,13 @@ impl Service {
                     }
                     Err(error) => Err(error),
                 };
+
                 sms_workers.stop();
                 result
             })
         });
         let thread = thread.map_err(|error| StartFault::Machine(error.to_string()))?;
+
         match handle_rx.recv() {
             Ok(handle) => Ok(Running { address, service: shared_service, handle, thread }),
             Err(_) => Err(match thread.join() {

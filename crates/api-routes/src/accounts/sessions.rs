@@ -101,6 +101,7 @@ async fn create_session(call: Call, body: Body<SignIn>) -> Answer {
     let SignIn { login, password, code, phone, remember } =
         body.read().map_err(|failure| call.problem(failure))?;
     let refuse = |refusal: Refusal| call.problem(refusal.into());
+
     if program_tokens::has_prefix(&password) {
         let login = login.clone();
         let token = password.clone();
@@ -114,6 +115,7 @@ async fn create_session(call: Call, body: Body<SignIn>) -> Answer {
             return session_response(&call, tokens.map_err(refuse)?);
         }
     }
+
     let cookie_name = browser_cookie_name(&login);
     let browser_secret = call.cookie(&cookie_name).map(Zeroizing::new);
     let proof = SecondProof { browser_secret, code, phone, remembers: remember.unwrap_or(true) };
@@ -122,6 +124,7 @@ async fn create_session(call: Call, body: Body<SignIn>) -> Answer {
         .write_anonymous_value(move |ctx| Ok(sign_in::finish(ctx, &attempt, is_valid, &proof)?))
         .await?;
     let (tokens, new_browser) = opened.map_err(refuse)?;
+
     let mut response = session_response(&call, tokens)?;
     if let Some(browser) = new_browser {
         response

@@ -103,17 +103,20 @@ async fn create_token(call: Call, body: Body<NewProgramToken>) -> Answer {
     call.check_attempt_limit()?;
     let NewProgramToken { name, password, code } =
         body.read().map_err(|failure| call.problem(failure))?;
-    // A stored reply keeps a quick digest of its request, so the password is left out of that.
+
+    // Leave out the password, because a stored reply keeps only a fast hash of its request.
     let request = Bytes::from(name.clone());
     if let Some(stored_reply) = call.find_stored_reply(request.clone()).await? {
         return Ok(reply::send(stored_reply));
     }
+
     let origin = read_origin(&call);
     let attempt = call
         .write_anonymous_value(move |ctx| Ok(sign_in::begin(ctx, &login, origin.clone())?))
         .await?;
     let password_ok =
         call.check_password(Password::new(password), attempt.password_hash.clone()).await?;
+
     call.write_signed_in_or_refuse(request, move |ctx, caller| {
         let request = TokenRequest {
             name: &name,

@@ -286,6 +286,7 @@ async fn read_taken_down_text(call: Call, path: PathParams<TakeDownPath>) -> Ans
         let access = access::authorize(ctx, caller, &path.community, Right::ReadTakenDown)?;
         let (row, KeptCopy { original, reason, readers: readings }) =
             copies::load_and_log_access(ctx, &access, &path.take_down)?;
+
         let mut readers = Vec::new();
         for (account, at) in readings {
             readers.push(TakenDownReader {
@@ -293,6 +294,7 @@ async fn read_taken_down_text(call: Call, path: PathParams<TakeDownPath>) -> Ans
                 at: to_rfc3339(at),
             });
         }
+
         let taken_by = copies::load_name(ctx, row.account_id.as_deref().unwrap_or_default())?;
         let Original { title, text, annexes, frozen, .. } = original;
         reply::json(

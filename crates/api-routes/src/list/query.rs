@@ -107,6 +107,7 @@ impl<R: ListRow> ListQuery<R> {
             ];
             return Err(invalid_param("q", "too_long", message));
         }
+
         let states = match self.text("state") {
             None | Some("all") => None,
             Some("open") if !R::OPEN.is_empty() => Some(R::OPEN.to_vec()),
@@ -115,12 +116,14 @@ impl<R: ListRow> ListQuery<R> {
                 None => return Err(unknown_value_error("state", Self::states())),
             },
         };
+
         let order = match self.text("order") {
             None => R::ORDERS.first(),
             Some(name) => R::ORDERS.iter().find(|order| order.name() == name),
         };
         let order =
             order.ok_or_else(|| unknown_value_error("order", R::ORDERS.iter().map(Order::name)))?;
+
         let count = match self.text("count") {
             None | Some("false") => false,
             Some("true") => true,
@@ -191,6 +194,7 @@ impl<R: ListRow> utoipa::IntoParams for ListQuery<R> {
         let format_names = |names: &mut dyn Iterator<Item = &str>| {
             names.map(|name| format!("`{name}`")).collect::<Vec<_>>().join(", ")
         };
+
         let default_order = R::ORDERS.first().map_or("", Order::name);
         let search = "Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number.";
         let state = format!("Only rows in this state: {}.", format_names(&mut Self::states()));
@@ -204,6 +208,7 @@ impl<R: ListRow> utoipa::IntoParams for ListQuery<R> {
             .format(Some(int64))
             .minimum(Some(1))
             .maximum(Some(200));
+
         let mut parameters = vec![
             ("q", search.to_owned(), string_schema().max_length(Some(MAX_SEARCH_LEN))),
             ("state", state, string_schema()),
@@ -221,6 +226,7 @@ impl<R: ListRow> utoipa::IntoParams for ListQuery<R> {
             ("limit", "Most items on the page: 1 to 200, by default 50.".to_owned(), limit),
         ];
         parameters.retain(|(name, ..)| *name != "state" || !R::STATES.is_empty());
+
         let params = parameters.into_iter().map(|(name, description, schema)| {
             let parameter = ParameterBuilder::new()
                 .name(name)

@@ -166,6 +166,7 @@ impl<R: ListRow, P> RowScanner<'_, R, P> {
         let selection = self.selection;
         let mut rows = Vec::new();
         let mut count = 0_usize;
+
         // For the first page, the rows are counted while they are read.
         let count_while_reading = must_count && after.is_none();
         if must_count && !count_while_reading {
@@ -174,8 +175,9 @@ impl<R: ListRow, P> RowScanner<'_, R, P> {
                 continue_if(true)
             })?;
         }
-        // The first batch may be all that is needed, also of a search: the database has done some
-        // searches already.
+
+        // The first batch may be enough even for a search, because the database applies some
+        // searches itself.
         let batch_size = if count_while_reading { BATCH_SIZE } else { limit };
         self.for_each(ctx, after.map_or_else(|| key_to_array(None), Ok)?, batch_size, |row| {
             if count_while_reading {
@@ -282,6 +284,7 @@ impl<R: ListRow> ListReader<R> {
         // before filters were added.
         let fingerprint = (!selection.is_default()).then(|| self.query.fingerprint());
         let after = self.query.decode_cursor::<N>(&page, fingerprint.as_deref())?;
+
         let mut scanner =
             RowScanner { selection: &selection, fetch_page: fetch, has_searched_names: false };
         let (mut rows, count) = if self.is_export {
@@ -314,6 +317,7 @@ impl<R: ListRow> ListReader<R> {
             rows.truncate(limit);
             (rows, count)
         };
+
         let mut next = None;
         if !self.is_export && rows.len() >= limit {
             rows.truncate(limit.saturating_sub(1));
@@ -324,6 +328,7 @@ impl<R: ListRow> ListReader<R> {
                 None => key.clone(),
             });
         }
+
         let rows = rows.into_iter().map(|(_, row)| row).collect();
         Ok(ListRows {
             rows,

@@ -70,11 +70,13 @@ async fn check_ready(call: Call) -> Answer {
     if !is_ready.await? {
         return Err(call.problem(Code::Busy.into()));
     }
+
     if DiskSpace::for_database(call.service().database_url())
         .is_some_and(|disk| disk.free_space_level() == FreeSpace::Full)
     {
         return Err(call.problem(Code::DiskFull.into()));
     }
+
     Ok(reply::send(
         reply::json(200, &Health { status: "up" }).map_err(|failure| call.problem(failure))?,
     ))

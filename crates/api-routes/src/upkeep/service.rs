@@ -85,6 +85,7 @@ async fn show_service(call: Call) -> Answer {
     let offline_pages = pages
         .map(|(name, digest)| OfflinePage { name: name.into(), sha256: digest.to_string() })
         .collect();
+
     let sender = service.sms();
     let sms = SmsInfo {
         available: sender.coverage().is_available(),
@@ -95,6 +96,7 @@ async fn show_service(call: Call) -> Answer {
         tells_decisions: sender.coverage().includes(Topic::Decision(Decision::ClaimConfirmed)),
         tells_replies: sender.coverage().includes(Topic::Decision(Decision::IssueAnswered)),
     };
+
     Ok(HttpResponse::Ok().json(ServiceInfo {
         demo,
         test_clock,

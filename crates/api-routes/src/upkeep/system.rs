@@ -124,6 +124,7 @@ async fn send_test_message(call: Call, body: Body<TestMessageInput>) -> Answer {
     if let Some(stored_reply) = call.find_stored_reply(body.raw_bytes()).await? {
         return Ok(reply::send(stored_reply));
     }
+
     let input = body.read().map_err(|failure| call.problem(failure))?;
     let phone = Zeroizing::new(
         fields::phone(&input.phone).map_err(|refusal| call.problem(refusal.into()))?,
@@ -131,6 +132,7 @@ async fn send_test_message(call: Call, body: Body<TestMessageInput>) -> Answer {
     if !call.service().limits().allow_test_message() {
         return Err(call.problem(Code::TooMany.into()));
     }
+
     // Write the audit entry first, so that no message is sent without being logged.
     call.write_signed_in_value(|ctx, caller| Ok(system::record_test_message(ctx, caller)?)).await?;
     let service = call.shared_service();
@@ -145,5 +147,6 @@ async fn send_test_message(call: Call, body: Body<TestMessageInput>) -> Answer {
             TestMessageResult { code: None, failure: Some(words.into()) }
         }
     };
+
     call.write_signed_in(body.raw_bytes(), move |_, _| reply::json(200, &result)).await
 }

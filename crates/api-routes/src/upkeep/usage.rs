@@ -248,10 +248,12 @@ fn list_estate_usage(
             access::require_operator(caller)?;
             let month = Month::parse(options.month.as_deref(), ctx.now)?;
             let estate_count = usize::try_from(usage::count_estates(ctx)?).ok();
+
             reader.read_rows_with_total(ctx, estate_count, |ctx, [after], limit| {
                 if after == TOTAL_KEY {
                     return Ok(Vec::new());
                 }
+
                 let estates =
                     usage::page_estates(ctx, caller, month, reader.search_text(), &after, limit)?;
                 let to_row = |estate: EstateUse| UsageRow {
@@ -260,6 +262,7 @@ fn list_estate_usage(
                     estate: Some(estate),
                 };
                 let mut rows: Vec<UsageRow> = estates.into_iter().map(to_row).collect();
+
                 if has_total && i64::try_from(rows.len()).is_ok_and(|count| count < limit) {
                     rows.push(UsageRow {
                         month,

@@ -80,6 +80,7 @@ fn list_public_shares(
         if let Some(unit) = &unit {
             polls::check_in_extent(ctx, &poll, unit)?;
         }
+
         let unit =
             unit.map(|unit| rolls::normalize_address(ctx, &community.id, &unit)).transpose()?;
         let view = Shares::new(
@@ -88,6 +89,7 @@ fn list_public_shares(
             usize::try_from(after_number).unwrap_or(usize::MAX),
             limit,
         );
+
         // Forbid indexing: the list is public only for some weeks, and a search engine would keep
         // it longer.
         let response = reply::with_header(

@@ -27,13 +27,13 @@ const CHECK_INTERVAL: Duration = Duration::from_secs(1);
 /// Interval between two checks for expired personal data, on the service's clock. A check begins a
 /// pass over all communities, unless the last one is still under way.
 const ERASURE_INTERVAL_MS: Millis = 10 * 60 * 1000;
-/// So many communities are looked at when a pass begins. Then one follows in each round, because
-/// each costs a dozen statements.
+/// The number of communities checked at the start of a pass. Later rounds check only one each,
+/// because a community costs a dozen statements.
 const FIRST_ERASURE_BATCH: usize = 10;
-/// So many lists are closed in one round, because each opens a roll and the polls must not wait.
+/// Maximum number of lists closed per round. Each one loads a roll, which must not delay polls.
 const LISTS_PER_ROUND: usize = 10;
 
-/// What one round leaves to the next.
+/// State carried over from one round to the next.
 #[derive(Default)]
 struct Backlog {
     /// The last timer of a full batch. More may be due behind it.
@@ -75,6 +75,7 @@ fn run_due_jobs(service: &Service, should_log: bool, backlog: &mut Backlog) {
     if should_log {
         disk::log_low_space(service);
     }
+
     // Errors are ignored here. If the database is unreachable, the next step fails too and logs the
     // error.
     if let Ok(sessions @ 1..) = service.pool().with_connection(store::end_stalled_sessions) {
@@ -83,6 +84,7 @@ fn run_due_jobs(service: &Service, should_log: bool, backlog: &mut Backlog) {
             "ended the database sessions of an instance that stopped while it held locks"
         );
     }
+
     match check_clock(service) {
         Ok(None) => {}
         // Automatic steps cannot be undone, so none run while the clock may be wrong.
@@ -90,6 +92,7 @@ fn run_due_jobs(service: &Service, should_log: bool, backlog: &mut Backlog) {
         Ok(Some(_)) => return,
         Err(error) => return tracing::error!(%error, "the clock cannot be compared"),
     }
+
     let mut due =
         match transaction::read(service, |ctx| schedule::list_due(ctx, last_timer.as_ref())) {
             Ok(due) => due,
@@ -102,6 +105,7 @@ fn run_due_jobs(service: &Service, should_log: bool, backlog: &mut Backlog) {
         backlog.last_timer = due.pop();
         return;
     }
+
     send_reminders(service);
     if should_log {
         backlog.failed_lists.clear();
@@ -148,7 +152,7 @@ fn index_older_roll(service: &Service, failed: &mut String) {
     }
 }
 
-/// Applies the elections that an older program made final, which knew of no terms.
+/// Updates committee terms for elections finalised by an older version that did not track terms.
 fn update_terms(service: &Service) {
     let communities = match transaction::read(
         service,
@@ -184,6 +188,7 @@ fn continue_erasure(service: &Service, backlog: &mut Backlog) {
             tracing::error!(%error, "expired data cannot be erased");
         }
     }
+
     if is_check_due && backlog.unchecked_communities.is_empty() {
         match transaction::read(service, erasure::list_communities) {
             Ok(communities) => backlog.unchecked_communities = communities.into(),
@@ -191,6 +196,7 @@ fn continue_erasure(service: &Service, backlog: &mut Backlog) {
         }
         batch_size = FIRST_ERASURE_BATCH;
     }
+
     let batch_size = batch_size.min(backlog.unchecked_communities.len());
     for community in backlog.unchecked_communities.drain(..batch_size) {
         let due = transaction::read(service, |ctx| erasure::has_pending_work(ctx, &community));

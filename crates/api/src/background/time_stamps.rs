@@ -1,5 +1,5 @@
-//! Fetches the time stamps that are due. This runs apart from the scheduler, so a slow authority
-//! keeps no poll from opening.
+//! Fetches the timestamps that are due. This runs separately from the scheduler, so that a slow
+//! authority cannot delay the opening of a poll.
 
 use std::time::Duration;
 
@@ -13,8 +13,8 @@ use crate::StampAuthority;
 use crate::state::service::Service;
 use crate::state::transaction;
 
-/// Pause between two looks at the database. Each look fetches one stamp at most, so a backlog does
-/// not flood the authority.
+/// Pause between two rounds. Each round fetches at most one timestamp, so that a backlog does not
+/// flood the authority.
 const TICK: Duration = Duration::from_millis(500);
 /// How long the authority is left alone after a failure, on the service's clock.
 const PAUSE_MS: Millis = MINUTE_MS;
@@ -28,6 +28,7 @@ pub(crate) async fn fetch_due_stamps(service: web::Data<Service>) {
         if failed_at.is_some_and(|at| (0..PAUSE_MS).contains(&now.saturating_sub(at))) {
             continue;
         }
+
         let service = service.clone();
         let run_round = move || {
             service.stamp_authority().map_or(Ok(None), |authority| fetch_next(&service, authority))

@@ -34,11 +34,13 @@ impl Download {
     pub fn send(self, call: &Call, file: &Arc<CachedFile>) -> Answer {
         let Self { media, disposition, policy, cache } = self;
         let length = file.length;
+
         let mut etag = file.digest.to_string();
         etag.truncate(32);
         let etag = format!("\"{etag}\"");
         let client_etags = call.header(header::IF_NONE_MATCH.as_str()).unwrap_or("");
         let not_modified = client_etags.split(',').any(|tag| tag.trim() == etag);
+
         // If the file has changed, a range would not match what the client already has, so the
         // whole file is sent.
         let if_range_matches = call.header(header::IF_RANGE.as_str()).is_none_or(|tag| tag == etag);
@@ -46,6 +48,7 @@ impl Download {
             call.header(header::RANGE.as_str()).filter(|_| if_range_matches && call.is_get());
         let range = range_header
             .map_or(RequestedRange::Whole, |value| RequestedRange::parse(value, length));
+
         let mut response = match &range {
             _ if not_modified => HttpResponse::NotModified(),
             RequestedRange::Whole => HttpResponse::Ok(),
@@ -59,6 +62,7 @@ impl Download {
         if not_modified {
             return Ok(response.finish());
         }
+
         response.content_type(media);
         response.insert_header((header::CONTENT_DISPOSITION, disposition));
         response.insert_header((header::CONTENT_SECURITY_POLICY, policy));
@@ -100,6 +104,7 @@ pub(crate) fn inline_disposition(title: &str, fallback: &str, extension: &str) -
     let to_legal = |character: char| {
         if character.is_control() || r#"/\:*?"<>|"#.contains(character) { '_' } else { character }
     };
+
     // Titles are often the names of files. A picture may have been stored in another format than it
     // was sent in.
     let is_ending = |ending: &str| {
@@ -112,6 +117,7 @@ pub(crate) fn inline_disposition(title: &str, fallback: &str, extension: &str) -
         .filter(|(stem, ending)| !stem.is_empty() && is_ending(ending))
         .map_or(title, |(stem, _)| stem);
     let name: String = title.chars().take(MAX_NAME_LEN).map(to_legal).collect();
+
     let encode = |byte: u8| {
         if byte.is_ascii_alphanumeric() {
             char::from(byte).to_string()

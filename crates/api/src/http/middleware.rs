@@ -20,7 +20,7 @@ use crate::state::service::Service;
 const DEMO_WARNING: &str =
     "all keys and credentials were made in one process; nothing here is secret";
 
-/// Machines ask these every few seconds, so only a failure gets a line in the log.
+/// Monitors poll these routes every few seconds, so only failures are logged.
 const MONITORING_ROUTES: [&str; 3] = ["/health/live", "/health/ready", "/metrics"];
 
 /// Makes sure that the warning about an unconfigured proxy is logged only once.
@@ -46,9 +46,11 @@ pub(crate) async fn middleware(
     let Some(service) = request.app_data::<web::Data<Service>>().cloned() else {
         return Ok(next.call(request).await?.map_into_left_body());
     };
+
     let id = new_request_id(service.now());
     request.extensions_mut().insert(RequestId(id.clone()));
     let method = request.method().as_str().to_owned();
+
     if service.proxy_count() == 0 && request.headers().contains_key("x-forwarded-for") {
         PROXY_WARNING.call_once(|| {
             tracing::warn!(
@@ -56,6 +58,7 @@ pub(crate) async fn middleware(
             );
         });
     }
+
     let allowed = client_address(request.request(), service.proxy_count())
         .is_none_or(|address| service.limits().allow_address(address));
     // No valid id contains a null character, and PostgreSQL does not accept one.
@@ -65,6 +68,7 @@ pub(crate) async fn middleware(
         (true, true) => Some(Code::NotFound),
         (true, false) => None,
     };
+
     let mut response = if let Some(code) = error_code {
         let problem = Problem::new(request.request(), code);
         request.into_response(problem.error_response()).map_into_right_body()
@@ -78,6 +82,7 @@ pub(crate) async fn middleware(
             Err(error) => return Err(error),
         }
     };
+
     // Use the route pattern instead of the path, because patterns contain no ids and there are few
     // of them.
     let route = response.request().match_pattern().unwrap_or_else(|| "none".into());
@@ -92,6 +97,7 @@ pub(crate) async fn middleware(
         let took_us = u64::try_from(elapsed.as_micros()).unwrap_or(u64::MAX);
         tracing::info!(request = id, method, route, status, took_us, "answered");
     }
+
     let request = response.request().clone();
     let headers = response.headers_mut();
     service.allowed_origins().add_headers(&request, headers);
@@ -99,12 +105,13 @@ pub(crate) async fn middleware(
     if let Ok(value) = HeaderValue::from_str(&id) {
         headers.insert(HeaderName::from_static("yepiao-request"), value);
     }
+
     if service.clock().is_movable()
         && let Ok(value) = HeaderValue::from_str(&to_rfc3339(service.now()))
     {
         headers.insert(HeaderName::from_static("yepiao-test-clock"), value);
-        // Days can pass within the minute for which a browser keeps a public answer. It never
-        // reuses one that varies by `*`.
+        // The test clock can advance by days during the minute for which a browser caches a public
+        // response. `Vary: *` stops the browser from reusing it.
         if headers.get(CACHE_CONTROL).is_some_and(|value| value.as_bytes().ends_with(b"max-age=60"))
         {
             headers.append(VARY, HeaderValue::from_static("*"));

@@ -377,6 +377,7 @@ impl ResponseError for Problem {
             }
             _ => self.invalid_fields.iter().map(|field| self.field_problem(field)).collect(),
         };
+
         let detail = match (&self.explanation, *self.code) {
             (Some(explanation), _) => {
                 Some(self.language.select(explanation.messages.each_ref()).clone())
@@ -385,6 +386,7 @@ impl ResponseError for Problem {
             (None, Code::Refused(_)) => self.retry_after().map(|wait| self.retry_message(wait)),
             _ => None,
         };
+
         let body = ProblemBody {
             kind: format!("/problems/{code}"),
             status,
@@ -399,6 +401,7 @@ impl ResponseError for Problem {
             instance: format!("urn:uuid:{}", self.request_id),
             errors,
         };
+
         let mut response = HttpResponseBuilder::new(self.status_code());
         if let Some(seconds) = self.retry_after() {
             response.insert_header((header::RETRY_AFTER, seconds.to_string()));

@@ -19,7 +19,8 @@ use crate::state::token::LIFETIME_SECS;
 
 pub const COOKIE_NAME: &str = "yepiao_refresh";
 const COOKIE_PATH: &str = "/api/v1/sessions";
-/// How much of a `User-Agent` is logged, in characters. WeChat names itself late in a long one.
+/// How many characters of a `User-Agent` are logged. WeChat's name comes near the end of a long
+/// one.
 const MAX_CLIENT_LEN: usize = 300;
 
 /// A new or refreshed session. Its refresh token is in the `Set-Cookie` header.

@@ -44,12 +44,14 @@ impl MessageBody for StreamingBody {
                 (chunks, chunk)
             }));
         }
+
         let Some(task) = &mut self.task else { return Poll::Ready(None) };
         let result = match Pin::new(task).poll(cx) {
             Poll::Pending => return Poll::Pending,
             Poll::Ready(result) => result,
         };
         self.task = None;
+
         let chunk = match result {
             Ok((chunks, Some(Ok(chunk)))) => {
                 self.chunks = Some(chunks);

@@ -1,6 +1,6 @@
-//! The cookies by which an estate's page knows an owner or a petition's initiator again. The
-//! service sets them, because browsers soon drop what a script has stored. Each is sent only below
-//! one path of one estate, and only from the service's own pages.
+//! The cookies that let a community's page recognise a returning owner or petition initiator. The
+//! service sets them, because browsers soon discard data stored by scripts. Each is limited to one
+//! path of one community, and to requests from the service's own pages.
 
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::owners::remembered::{NewCookie, SEPARATOR};
@@ -15,7 +15,7 @@ pub struct VisitorCookie {
     /// Part of the name, and the last segment of the path.
     kind: &'static str,
     is_https: bool,
-    /// The values of all, joined. Empty if the browser sent none.
+    /// The joined values of all such cookies. Empty if the browser sent none.
     pub value: Zeroizing<String>,
 }
 
@@ -44,7 +44,7 @@ impl VisitorCookie {
         }
     }
 
-    /// Adds the header that replaces the cookie. `community` must be the id of an estate that
+    /// Adds the header that replaces the cookie. `community` must be the id of a community that
     /// exists.
     pub fn set(&self, response: Reply, community: &str, cookie: &NewCookie, now: Millis) -> Reply {
         // A lifetime instead of a date, because the browser's clock may differ from the service's.

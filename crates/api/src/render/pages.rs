@@ -141,6 +141,7 @@ async fn page_with_preview(request: &HttpRequest, call: &Call, name: &str) -> Op
         }
         _ => return None,
     };
+
     let service = call.service();
     let title = service.title_for_print(&title);
     let html = share_card::with_link_preview(

@@ -31,6 +31,7 @@ pub(crate) fn svg(text: &str) -> Option<Zeroizing<String>> {
          width=\"34mm\" height=\"34mm\" shape-rendering=\"crispEdges\"><path fill=\"#fff\" d=\"M0 \
          0h{side_len}v{side_len}H0z\"/><path d=\""
     );
+
     for (row, line) in colors.chunks(width.max(1)).enumerate() {
         let mut x = QUIET_ZONE;
         let y = row.saturating_add(QUIET_ZONE);
@@ -44,6 +45,7 @@ pub(crate) fn svg(text: &str) -> Option<Zeroizing<String>> {
             x = x.saturating_add(length);
         }
     }
+
     svg.push_str("\"/></svg>");
     Some(svg)
 }
@@ -54,6 +56,7 @@ pub fn png(text: &str) -> Option<Zeroizing<Vec<u8>>> {
     let side_px =
         width.saturating_add(QUIET_ZONE.saturating_mul(2)).saturating_mul(PIXELS_PER_MODULE);
     let mut pixels = Zeroizing::new(Vec::with_capacity(side_px.saturating_mul(side_px)));
+
     for y in 0..side_px {
         for x in 0..side_px {
             let module_at = |pixel: usize| {
@@ -69,6 +72,7 @@ pub fn png(text: &str) -> Option<Zeroizing<Vec<u8>>> {
             pixels.push(if is_dark { 0 } else { u8::MAX });
         }
     }
+
     let side = u32::try_from(side_px).ok()?;
     let mut png = Zeroizing::new(Vec::new());
     PngEncoder::new(&mut *png).write_image(&pixels, side, side, ExtendedColorType::L8).ok()?;

@@ -109,6 +109,7 @@ pub(super) fn serve_file(
         .unwrap_or("");
     let is_cached =
         client_etags.split(',').any(|etag| etag.trim().trim_start_matches("W/") == own_etag);
+
     let mut response = if is_cached { HttpResponse::NotModified() } else { HttpResponse::Ok() };
     response
         .insert_header((header::ETAG, own_etag))
@@ -118,6 +119,7 @@ pub(super) fn serve_file(
     if is_cached {
         return response.finish();
     }
+
     response.content_type(file.media_type);
     if let Some(brotli) = file.brotli.as_ref().filter(|_| accepts_encoding(request, "br")) {
         return response.insert_header((header::CONTENT_ENCODING, "br")).body(brotli.clone());

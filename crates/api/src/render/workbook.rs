@@ -95,6 +95,7 @@ fn write_cell(
             return Ok(16);
         }
     };
+
     sheet.write_string_with_format(row, column, &text, &formats.text)?;
     Ok(text.lines().map(display_width).max().unwrap_or(0))
 }
@@ -117,17 +118,20 @@ pub fn build_table_xlsx(
         area: Format::new().set_num_format("#,##0.00"),
         time: Format::new().set_num_format("yyyy-mm-dd hh:mm"),
     };
+
     let mut widths = Vec::with_capacity(headings.len());
     for (column, &heading) in (0_u16..).zip(headings) {
         sheet.write_string_with_format(0, column, heading, &formats.heading)?;
         widths.push(display_width(heading));
     }
+
     for (line, row) in (1_u32..).zip(rows) {
         for ((column, cell), max_width) in (0_u16..).zip(row).zip(&mut widths) {
             *max_width =
                 write_cell(sheet, line, column, cell, &formats, language, offset)?.max(*max_width);
         }
     }
+
     for (column, max_width) in (0_u16..).zip(widths) {
         sheet.set_column_width(
             column,

@@ -1,5 +1,5 @@
-//! Keeps public annexes in unnamed temporary files. When a whole estate opens the same contract, it
-//! is unsealed once, and slow phones hold no copy of it in memory.
+//! Caches public attachments in unnamed temporary files. When a whole community opens the same
+//! contract, it is decrypted once, and slow downloads do not keep copies of it in memory.
 
 use std::io::Write as _;
 use std::sync::Arc;

@@ -7,7 +7,7 @@ use crate::state::open_files;
 /// Temporary files may take this many times the limit of the memory, because one large record has
 /// some hundred megabytes.
 const FILE_BYTES_FACTOR: u64 = 8;
-/// Two, so that one large estate does not hold up the others.
+/// Two, so that one large community does not hold up the others.
 const PARALLEL_LOADS: usize = 2;
 
 #[derive(Debug)]

@@ -17,7 +17,7 @@ const UPLOAD_KIB_PER_DAY: u32 = 200 * 1024;
 /// An IP address counts as a frequent submitter if it sends more than this many submissions of one
 /// kind per day.
 const SUBMISSIONS_PER_DAY: u32 = 10;
-/// So many test messages can be sent at once, and as many more in each hour. Each one costs money.
+/// The hourly limit and burst size for test messages, each of which costs money.
 const TEST_MESSAGES_PER_HOUR: u32 = 5;
 const DAY: Duration = Duration::from_millis(DAY_MS.unsigned_abs());
 

@@ -43,6 +43,7 @@ impl Metrics {
     /// Creates the metrics. Fails only if two have the same name.
     pub fn new() -> Result<Self, prometheus::Error> {
         let registry = Registry::new();
+
         let requests_total = IntCounterVec::new(
             Opts::new("yepiao_requests_total", "Requests answered."),
             &["method", "route", "status"],
@@ -57,10 +58,12 @@ impl Metrics {
             Opts::new("yepiao_refusals_total", "Problems answered, by code."),
             &["code"],
         )?;
+
         let connections =
             IntGauge::new("yepiao_database_connections", "Open connections to the database.")?;
         let idle_connections =
             IntGauge::new("yepiao_database_connections_idle", "Those of them that are free.")?;
+
         let messages_total = IntCounterVec::new(
             Opts::new("yepiao_messages_total", "Attempts to send a message."),
             &["template", "outcome"],
@@ -71,6 +74,7 @@ impl Metrics {
             "yepiao_messages_overdue_seconds",
             "For how long the message that is due for the longest has been.",
         )?;
+
         let statements_total = IntCounter::new(
             "yepiao_database_statements_total",
             "Statements sent to the database.",
@@ -79,6 +83,7 @@ impl Metrics {
             "yepiao_database_retries_total",
             "Transactions that were retried after a conflict or a deadlock.",
         )?;
+
         let cache_bytes = IntGaugeVec::new(
             Opts::new("yepiao_cache_bytes", "Room that is taken in the caches."),
             &["place"],
@@ -87,16 +92,19 @@ impl Metrics {
             Opts::new("yepiao_cache_loads_total", "What had to be loaded into a cache."),
             &["kind"],
         )?;
+
         let checked_ballots_total =
             IntCounter::new("yepiao_ballots_checked_total", "Ballots whose proofs held.")?;
         let ballot_commits_total =
             IntCounter::new("yepiao_ballot_commits_total", "Transactions that wrote ballots.")?;
+
         let scheduler_rounds_total =
             IntCounter::new("yepiao_scheduler_rounds_total", "Finished looks for what is due.")?;
         let counting_rounds_total =
             IntCounter::new("yepiao_counting_rounds_total", "Finished checks for counting steps.")?;
         let sms_rounds_total =
             IntCounter::new("yepiao_sms_rounds_total", "Finished checks for messages to send.")?;
+
         let build_info =
             IntGaugeVec::new(Opts::new("yepiao_build_info", "Always 1."), &["version"])?;
         let backup_age_seconds = IntGaugeVec::new(
@@ -117,6 +125,7 @@ impl Metrics {
             "yepiao_restore_waiting",
             "1 if a restore waits for `yepiao admin resume`.",
         )?;
+
         for gauges in [&build_info, &backup_age_seconds, &disk_free_bytes] {
             registry.register(Box::new(gauges.clone()))?;
         }
@@ -140,6 +149,7 @@ impl Metrics {
         registry.register(Box::new(refusals_total.clone()))?;
         registry.register(Box::new(connections.clone()))?;
         registry.register(Box::new(idle_connections.clone()))?;
+
         Ok(Self {
             registry,
             requests_total,

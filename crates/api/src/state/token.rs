@@ -115,18 +115,21 @@ impl TokenService {
         // This fails if the provider is already installed in this process. That is harmless, so the
         // error is ignored.
         let _ = CRYPTO_PROVIDER.install_default();
+
         let key_ring = &secrets.tokens;
         let mut verifying_keys = BTreeMap::new();
         for (id, seed) in &key_ring.keys {
             let key = SigningKey::from_seed(seed).ok()?.verifying_key();
             verifying_keys.insert(id.clone(), DecodingKey::from_ed_der(key.as_bytes()));
         }
+
         let mut validation = Validation::new(Algorithm::EdDSA);
         validation.set_audience(&[AUDIENCE]);
         validation.set_required_spec_claims(&["aud", "exp", "sub"]);
         // Disable the library's expiry check, because `verify` checks the expiry against the
         // service's own clock.
         validation.validate_exp = false;
+
         let signing_key = EncodingKey::from_ed_der(key_ring.current_key()?.as_slice());
         let cast_validation = super::cast_token::validation();
         Some(Self {

@@ -129,6 +129,7 @@ where
                 store::read(connection, run_job)
             }
         });
+
         match result {
             Err(error) if error.is_contention() && attempts < MAX_ATTEMPTS => {
                 tracing::info!(attempts, "retrying a transaction that conflicted with another");
@@ -148,11 +149,13 @@ fn pause_logs_if_stale(service: &Service, connection: &mut Connection) -> Result
     let mut rng = new_rng()?;
     let identity = identity.as_ref();
     let heads = service.written_heads().list(now);
+
     if store::read(connection, |conn| {
         continuity::is_database_intact(&mut service.context(conn, now, &mut rng), identity, &heads)
     })? {
         return Ok(());
     }
+
     let replication = service.replication();
     if store::write(connection, |conn| {
         continuity::adopt_database(
@@ -166,6 +169,7 @@ fn pause_logs_if_stale(service: &Service, connection: &mut Connection) -> Result
             "the database is a backup or a promoted standby and may lack votes: polls take none until `yepiao admin resume`; `yepiao doctor` lists them"
         );
     }
+
     service.written_heads().forget(&heads);
     Ok(())
 }

@@ -30,6 +30,7 @@ impl WriteQueue {
             queue.waiters.push_back((queue.last_ticket, thread::current()));
             queue.last_ticket
         });
+
         loop {
             let remaining = timeout.saturating_sub(start.elapsed());
             let is_next = self.with_state(|queue| {
@@ -39,6 +40,7 @@ impl WriteQueue {
                 }
                 is_next
             });
+
             if is_next {
                 return Some(WritePermit(self));
             }

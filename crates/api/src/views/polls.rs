@@ -476,6 +476,7 @@ impl From<&polls::Poll> for PollSummary {
         let row = &poll.row;
         let course = &poll.course;
         let rules = poll.rules.rules();
+
         let to_meeting = |meeting: yepiao_assembly::course::Announcement| AnnouncedMeeting {
             package: meeting.package.to_string(),
             announced_at: to_rfc3339(meeting.at),
@@ -493,6 +494,7 @@ impl From<&polls::Poll> for PollSummary {
             due: to_rfc3339(late.due),
             at: to_rfc3339(late.at),
         });
+
         Self {
             id: row.id.clone(),
             community: row.community_id.clone(),

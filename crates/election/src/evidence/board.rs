@@ -1,4 +1,4 @@
-//! The board as a log: its leaves, and the checkpoint that the estate's key signs.
+//! The board as a log: its leaves, and the checkpoint that the community's key signs.
 
 use std::fmt;
 
@@ -61,8 +61,8 @@ pub(super) fn find_last_number(leaves: &[BoardLeaf]) -> i64 {
     leaves.iter().rev().find_map(BoardLeaf::entry_number).unwrap_or(0)
 }
 
-/// The board's checkpoint 公告栏防改码. [`fmt::Display`] writes its text. It says how far the board
-/// had come, so that a verifier can tell a restore or an older file from a rewritten board.
+/// The board's checkpoint (公告栏防改码). [`fmt::Display`] writes its text. It includes the latest number
+/// and time, so that a verifier can tell a restore or an older file from a rewritten board.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct BoardHead {
     pub tree: Checkpoint,
@@ -73,7 +73,7 @@ pub struct BoardHead {
 }
 
 impl BoardHead {
-    /// The head over exactly these leaves. `origin` is the name of the estate's key.
+    /// The head over exactly these leaves. `origin` is the name of the community's key.
     pub fn from_leaves(origin: &str, leaves: &[BoardLeaf]) -> Result<Self, WriteFault> {
         let last_time = leaves.last().ok_or(WriteFault::EmptyBoard)?.time();
         let hashes = leaves.iter().map(BoardLeaf::hash).collect::<Result<Vec<_>, _>>()?;
@@ -91,7 +91,7 @@ impl BoardHead {
         sign_text(self.to_string(), signer)
     }
 
-    /// What a time stamp is for.
+    /// The digest that is timestamped.
     pub fn digest(&self) -> Digest {
         Digest::of(self.to_string().as_bytes())
     }

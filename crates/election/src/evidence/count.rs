@@ -1,5 +1,5 @@
-//! Which lines count, their totals, and the verdict of a signed vote. The service and the verifier
-//! share this one count.
+//! Decides which responses (lines) count, and computes their totals and the verdict of a recorded
+//! vote. The service and the verifier share this code.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,7 +9,7 @@ use crate::outcome::{Matter, MatterVerdict, MatterVotes, OutcomeFault, Subject, 
 use crate::rules::BlankBallots;
 use crate::weight::Weight;
 
-/// How a line came.
+/// How a response was submitted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Way {
@@ -65,7 +65,7 @@ impl Answer {
     }
 }
 
-/// Whose line it is, by the roll that the list is counted against.
+/// Who a response belongs to, according to the roll used for the count.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Signer<'l> {
     /// The voter at this position of the roll.
@@ -77,7 +77,7 @@ pub enum Signer<'l> {
 /// Who sent a line.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Source<'l> {
-    /// It reached the service in the moment in which it was made: from an owner's phone, or in a
+    /// The response reached the service as soon as it was made: from an owner's phone, or in a
     /// petition.
     Direct {
         /// Stands for the phone number, where that is known.
@@ -103,13 +103,13 @@ impl Source<'_> {
     }
 }
 
-/// What counting needs of a line.
+/// The fields of a response that counting needs.
 #[derive(Debug, Clone, Copy)]
 pub struct Line<'l> {
     pub signer: Signer<'l>,
     /// When the owner signed, which can be long before the line arrived.
     pub signed_at: i64,
-    /// The order of arrival. It decides between lines of the same instant.
+    /// The order of arrival, which breaks ties between responses signed at the same time.
     pub number: i64,
     /// The answer to each question. `None` for a withdrawal.
     pub answers: Option<&'l [Answer]>,
@@ -117,8 +117,8 @@ pub struct Line<'l> {
 }
 
 impl Line<'_> {
-    /// Whether a later line corrects it. Its date may be the mistake, so it comes with the earliest
-    /// of all times.
+    /// Whether a later response corrects this one. The date itself may be the mistake, so a
+    /// corrected response is given the earliest possible time.
     pub const fn is_mistyped(&self) -> bool {
         self.signed_at == i64::MIN
     }
@@ -129,7 +129,7 @@ impl Line<'_> {
 #[serde(rename_all = "snake_case")]
 pub enum Status {
     Counts,
-    /// Another line of the voter stands in its place.
+    /// Superseded by another response from the same voter.
     Replaced,
     /// It is the voter's last line, and takes the others back.
     Withdrawal,
@@ -137,7 +137,7 @@ pub enum Status {
     Lapsed,
 }
 
-/// The totals of a list. They stand in its signed end, so their JSON cannot change.
+/// The totals of a list. They are part of its signed tally, so their JSON must not change.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Totals {
     pub entitled: Weight,
@@ -162,9 +162,9 @@ pub struct QuestionTotals {
 
 /// The lines of one signer.
 pub struct SignerLines<'l> {
-    /// The line that stands, with its position among all lines.
+    /// The effective response, with its position among all responses.
     pub last: Option<(usize, Line<'l>)>,
-    /// The lines that could stand, including `last`.
+    /// The eligible responses, including `last`.
     pub admitted: Vec<Line<'l>>,
     /// Whether a line from a changed number was kept from replacing one from another number.
     pub has_held_back: bool,
@@ -196,7 +196,7 @@ impl<'l> SignerLines<'l> {
     }
 }
 
-/// Decides for each signer which line stands: the one that was signed last.
+/// Finds each signer's effective response: the one that was signed last.
 pub fn group_by_signer<'l>(lines: &[Line<'l>]) -> BTreeMap<Signer<'l>, SignerLines<'l>> {
     let mut by_arrival: Vec<(usize, Line<'l>)> = lines.iter().copied().enumerate().collect();
     by_arrival.sort_by_key(|(_, line)| line.number);
@@ -248,6 +248,7 @@ pub fn add_up(
         questions: option_counts.map(empty).collect(),
         verdict: None,
     };
+
     let mut answers_by_voter = BTreeMap::new();
     for (line, status) in lines.iter().zip(rank(lines)) {
         match (status, line.signer, line.answers) {
@@ -258,6 +259,7 @@ pub fn add_up(
             _ => {}
         }
     }
+
     for (voter, &area) in areas.iter().enumerate() {
         let add = |sum: &mut Weight| {
             sum.plus(Weight { people: 1, area }).map(|new| *sum = new).ok_or(OutcomeFault::TooLarge)
@@ -291,7 +293,8 @@ pub fn decide(subject: Subject, totals: &Totals) -> Result<MatterVerdict, Outcom
     else {
         return Err(OutcomeFault::OptionsDiffer);
     };
-    // An extent can lose all its voters, and nobody is two thirds of nobody.
+    // All voters in scope may have left the roll, and zero out of zero must not count as two
+    // thirds.
     if totals.answered == Weight::ZERO {
         return Ok(MatterVerdict::TooFewTookPart);
     }

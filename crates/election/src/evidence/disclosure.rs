@@ -1,8 +1,8 @@
-//! What a result says beside its totals: how the electorate changed, how the lines came, and how
-//! the list ended.
+//! What a result discloses besides its totals: how the electorate changed, how responses were
+//! submitted, and how the list ended.
 //!
-//! The staff keep the roll and enter lines, and they must be able to. So each such act that could
-//! have decided something is published, as a number without names.
+//! Staff need to be able to edit the roll and enter responses. Every such action that could have
+//! affected the outcome is therefore published, as a count without names.
 //!
 //! The Chinese sentences are signed and verifiers check them, so they must not be reworded.
 
@@ -18,8 +18,8 @@ use crate::weight::Weight;
 /// With fewer answers, the count of a cancelled vote would show what single neighbours chose.
 pub(super) const MIN_ANSWERS_SHOWN: u64 = 5;
 
-/// Changes of the roll in so many days before the publication are disclosed too, because the staff
-/// choose when to publish.
+/// Roll changes made this many days before publication are disclosed too, because the staff choose
+/// when to publish.
 pub const DAYS_BEFORE_PUBLICATION: i64 = 30;
 
 /// How a list ended.
@@ -72,9 +72,9 @@ pub struct Disclosure {
     pub electorate: ElectorateChanges,
     pub earlier: EarlierChanges,
     pub lines: LineCounts,
-    /// The verdict by the roll of the publication, if it is another one.
+    /// The verdict under the roll at publication, if it differs.
     pub verdict_as_published: Option<MatterVerdict>,
-    /// The verdict by [`super::marks::prefer_own_lines`], if it is another one.
+    /// The verdict by [`super::marks::prefer_own_lines`], if it differs.
     pub verdict_by_own_lines: Option<MatterVerdict>,
 }
 

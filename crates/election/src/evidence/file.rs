@@ -35,7 +35,7 @@ pub(super) const END_STAMP: &str = "stamps/end.tsr";
 
 const MIB: u64 = 1 << 20;
 
-/// The most bytes that a file of this name may have. `None` if there is no such file.
+/// The size limit in bytes for a file with this name. `None` if the name is not allowed.
 pub fn find_limit(name: &str) -> Option<u64> {
     match name {
         MANIFEST | MANIFEST_NOTE | README | CHECKPOINT | ENTRY | OPENING | END | WORDING
@@ -123,7 +123,7 @@ pub struct ListFiles {
 
 /// What only the full form has. A cancelled list has neither voters nor table.
 pub struct FullListFiles {
-    /// By rising number.
+    /// Sorted by number.
     pub lines: Vec<LineLeaf>,
     /// The canonical JSON of the [`super::list::Voters`].
     pub voters: Option<String>,
@@ -202,6 +202,7 @@ pub fn pack(
     if let Some(list) = list {
         list.add_to(&mut files)?;
     }
+
     let form = if files.keys().any(|name| name == LINES || name.starts_with(NAMED_FOLDER)) {
         Form::Full
     } else {
@@ -222,6 +223,7 @@ pub fn pack(
         (MANIFEST.to_owned(), manifest),
         (MANIFEST_NOTE.to_owned(), note.to_string().into_bytes()),
     ]);
+
     let mut writer = Writer::new(Cursor::new(Vec::new()));
     for (name, bytes) in &files {
         writer.file(name, |out| out.write_all(bytes).map_err(PackError::from))?;

@@ -12,8 +12,8 @@ use super::list::{LineReceipt, Opening, Purpose, Restore};
 use super::recount::find_line;
 use crate::log::note::{Note, NoteFault};
 
-/// For so long after an entry's time, a file can be packed without it: the entry's transaction may
-/// still have been running.
+/// How long after an entry's time a file may still omit it, because the entry's transaction may not
+/// have committed yet.
 const POSTING_MS: i64 = 60_000;
 
 /// What a kept note claims.
@@ -33,7 +33,7 @@ pub struct Kept {
 #[serde(rename_all = "snake_case")]
 pub enum Outcome {
     Included,
-    /// It is of another list, or the file has no board.
+    /// The note belongs to another list, or the file has no board.
     Unrelated,
     /// It was lost in a restore that the service declared.
     Lost,
@@ -45,7 +45,7 @@ pub enum Outcome {
     CheckpointFork,
 }
 
-/// The answer of a verifier, from the best to the worst.
+/// A verifier's verdict, ordered from best to worst.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Verdict {
@@ -178,6 +178,7 @@ fn is_packed_before(head: &BoardHead, board: &CheckedBoard, evidence: &Evidence)
 fn compare_checkpoint(head: &BoardHead, board: &CheckedBoard, evidence: &Evidence) -> Outcome {
     let leaves = &board.leaves;
     let size = usize::try_from(head.tree.size).unwrap_or(usize::MAX);
+
     let explains = |(position, leaf): (usize, &BoardLeaf)| {
         let BoardLeaf::Restore { at, next } = *leaf else { return false };
         let is_skipped = || {
@@ -194,6 +195,7 @@ fn compare_checkpoint(head: &BoardHead, board: &CheckedBoard, evidence: &Evidenc
             && (head.last_time < at || is_skipped())
             && !is_number_reused()
     };
+
     // After a restore, a newer board can have fewer leaves.
     let is_ahead = size > leaves.len() || head.last_number > find_last_number(leaves);
     if BoardHead::find_earlier(&head.tree.origin, leaves, head.tree.size).as_ref() == Some(head) {

@@ -1,8 +1,8 @@
 //! A named list as a tree: its opening, its lines, the receipt for a line, and the signed end.
 //! Times are in milliseconds.
 //!
-//! These types are apart from those that the service stores, so that a change there cannot change a
-//! hash.
+//! These types are separate from those that the service stores, so that a storage change cannot
+//! alter a hash.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -25,9 +25,10 @@ use crate::weight::Weight;
 
 const RECEIPT_FORMAT: &str = "yepiao/list-receipt/v1";
 const END_FORMAT: &str = "yepiao/list-end/v1";
-/// The most leaves of a list.
+/// The maximum number of leaves in a list.
 const MAX_SIZE: i64 = 1_000_000;
-/// Stands in the tree for a line that the service no longer has, so that no other line moves.
+/// The placeholder for a line that the service no longer has, so that other lines keep their
+/// positions in the tree.
 pub(super) const MISSING_LINE: Digest = Digest([0; 32]);
 
 /// What a list is for.
@@ -44,7 +45,7 @@ pub enum Purpose {
     SignedVote,
 }
 
-/// Leaf 0. It has no free text, so that a text can be taken down and the tree stays.
+/// Leaf 0. It has no free text, so that taking a text down does not change the tree.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Opening {
     pub list: String,
@@ -61,7 +62,7 @@ pub struct Opening {
 /// A question without its words.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct QuestionShape {
-    /// How many there are.
+    /// The number of options.
     pub options: usize,
     pub allows_several: bool,
 }
@@ -219,7 +220,7 @@ pub struct Restore {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct End {
     pub list: String,
-    /// The estate's name.
+    /// The community's name.
     pub estate: String,
     pub state: EndState,
     pub ended_at: i64,
@@ -262,7 +263,7 @@ pub struct Voters {
     /// Voters without a line who are not listed, because the reader may not learn the roll.
     pub others: Weight,
     pub has_roll: bool,
-    /// The plain spelling of each name, here or in a line, that has another.
+    /// The normalised spelling of each name, here or in a line, where it differs from the original.
     pub spellings: BTreeMap<String, String>,
 }
 

@@ -1,4 +1,4 @@
-//! Marks on lines: where the staff had a hand in what counts for a voter.
+//! Marks the responses where staff influenced what counts for a voter.
 
 use std::collections::BTreeSet;
 
@@ -51,6 +51,7 @@ pub fn mark(lines: &[Line<'_>]) -> Vec<Vec<LineMark>> {
         Source::Direct { .. } | Source::Entered { .. } => Vec::new(),
     };
     let mut marks: Vec<Vec<LineMark>> = lines.iter().map(own_marks).collect();
+
     for group in group_by_signer(lines).values() {
         let Some((position, last)) = group.last else { continue };
         let Some(line_marks) = marks.get_mut(position) else { continue };
@@ -69,7 +70,8 @@ pub fn mark(lines: &[Line<'_>]) -> Vec<Vec<LineMark>> {
     marks
 }
 
-/// How the lines came that count, and how many voters' last lines have each mark.
+/// The number of counted responses per submission method, and of voters whose last response has
+/// each mark.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LineCounts {
     pub phone: usize,
@@ -101,6 +103,7 @@ impl LineCounts {
     pub fn new(lines: &[Line<'_>]) -> Self {
         let statuses = rank(lines);
         let marks = mark(lines);
+
         let find_way = |line: &Line<'_>| match line.source {
             Source::Direct { .. } => Way::Phone,
             Source::Entered { way, .. } => way,
@@ -112,6 +115,7 @@ impl LineCounts {
                 .filter(|(line, status)| **status == Status::Counts && find_way(line) == way)
                 .count()
         };
+
         // Withdrawals are included, because they too can take an owner's answer away.
         let count_mark = |wanted: LineMark| {
             let standing = marks
@@ -120,10 +124,12 @@ impl LineCounts {
                 .filter(|(_, status)| matches!(status, Status::Counts | Status::Withdrawal));
             standing.filter(|(marks, _)| marks.contains(&wanted)).count()
         };
+
         // This mark also counts on a lapsed line, so that changing the roll afterwards cannot hide
         // it.
         let own_replaced =
             marks.iter().filter(|marks| marks.contains(&LineMark::ReplacesOwnLine)).count();
+
         // One differing line that was not declared mistyped keeps the voter out of this count.
         let is_corrected = |group: &&SignerLines<'_>| {
             group.last.is_some_and(|(position, last)| {
@@ -137,6 +143,7 @@ impl LineCounts {
                         .all(|line| line.answers == last.answers || line.is_mistyped())
             })
         };
+
         Self {
             phone: count_way(Way::Phone),
             door: count_way(Way::Door),

@@ -1,9 +1,9 @@
-//! Evidence for an estate's board and its named lists: what the estate's key signs, the file
-//! `evidence.zip`, and its audit.
+//! Evidence for a community's board and its consultations (lists): what the community's key signs,
+//! the file `evidence.zip`, and its audit.
 //!
-//! It shows that something was changed afterwards, not that an owner really gave a line.
+//! It detects later changes, but does not prove that a response (line) really came from an owner.
 //! `docs/spec/evidence.md` specifies every byte. Owners keep receipts for years, so nothing that is
-//! hashed or signed here may change its form.
+//! hashed or signed here may change its format.
 
 pub mod audit;
 pub mod board;
@@ -48,7 +48,7 @@ pub enum WriteFault {
     EmptyBoard,
 }
 
-/// The estate's fingerprint 小区印记 as it is printed: `3F2A 91C0 77BE 04D1 A9E5`.
+/// The community's fingerprint 小区印记 as it is printed: `3F2A 91C0 77BE 04D1 A9E5`.
 pub fn fingerprint(key: &NoteKey) -> String {
     let Digest(bytes) = Digest::of(key.to_string().as_bytes());
     bytes.chunks(2).take(5).map(hex::encode_upper).collect::<Vec<_>>().join(" ")
@@ -59,7 +59,7 @@ pub fn to_link_parameter(note: &Note) -> String {
     format!("{LINK_PARAMETER}{}", URL_SAFE_NO_PAD.encode(note.to_string()))
 }
 
-/// The digest by which an entry names a list's end, and which a time stamp is for.
+/// The digest that identifies a list's signed tally in a board entry and in a timestamp.
 pub fn digest_note(note: &Note) -> Digest {
     Digest::of(note.text().as_bytes())
 }

@@ -16,7 +16,7 @@ pub struct Question {
 }
 
 impl Question {
-    /// The text as it stands beside totals, which can add up to more than answered.
+    /// The label shown beside the totals, which can add up to more than the number of respondents.
     pub fn label(&self) -> String {
         format!("{}{}", self.text, if self.allows_several { "（可多选）" } else { "" })
     }

@@ -164,7 +164,7 @@ fn list_statuses(purpose: Purpose, lines: &[Line<'_>]) -> BTreeMap<i64, Status> 
             (Purpose::Comments, Signer::Gone(_)) => Status::Lapsed,
             _ => status,
         };
-        // A line of two voters is replaced only if it is for both.
+        // A response shared by two voters counts as replaced only if it was replaced for both.
         let known = statuses.entry(line.number).or_insert(status);
         if *known == Status::Replaced {
             *known = status;

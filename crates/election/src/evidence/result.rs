@@ -11,7 +11,7 @@ use crate::outcome::{Majority, MatterVerdict, Subject};
 use crate::package::Part;
 use crate::weight::{SquareMetres, Weight};
 
-/// What a result repeats of its list.
+/// The details of a list that its result quotes.
 pub struct Topic<'t> {
     pub purpose: Purpose,
     pub subject: Option<Subject>,
@@ -20,8 +20,8 @@ pub struct Topic<'t> {
     pub questions: &'t [Question],
 }
 
-/// The title and the text of a closed list's entry on the estate's board. Lists that an older
-/// program closed have no disclosure.
+/// The title and text of a closed list's entry on the community's board. Lists closed by an older
+/// version have no disclosure.
 pub fn write_result(
     topic: &Topic<'_>,
     totals: &Totals,
@@ -41,6 +41,7 @@ pub fn write_result(
     let mut lines = vec![format!(
         "这次{name}已经结束。{extent}共有业主 {entitled}；答复的 {answered}；没有答复的 {silent}。"
     )];
+
     for (question, sums) in topic.questions.iter().zip(&totals.questions) {
         let options = question
             .options
@@ -58,9 +59,11 @@ pub fn write_result(
                 .to_owned(),
         );
     }
+
     if totals.lapsed > 0 {
         lines.push(format!("另有 {} 人答复以后不再是名册上的业主，没有计入。", totals.lapsed));
     }
+
     match topic.subject.zip(totals.verdict) {
         Some((subject, verdict)) => lines.push(write_verdict(subject.majority(), verdict)),
         None => lines.push("这不是表决，不产生决定。".to_owned()),
@@ -72,6 +75,7 @@ pub fn write_result(
     if topic.purpose == Purpose::Comments {
         lines.push("意见答复以后，和答复一起在小区页面上公布，不写姓名。".to_owned());
     }
+
     (format!("{name}结果：{}", topic.title), lines.join("\n"))
 }
 

@@ -3,7 +3,7 @@
 
 use crate::package::{Part, extent_label};
 
-/// Most parts that a title or a salutation names.
+/// The maximum number of buildings or stairwells named in a title or salutation.
 const MAX_NAMED: usize = 3;
 
 /// `3栋、5栋2单元`, or the first parts and how many there are.

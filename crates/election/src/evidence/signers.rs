@@ -1,4 +1,4 @@
-//! Decides whose line it is, when the roll may have changed since the line was given.
+//! Matches responses to voters, allowing for roll changes since they were submitted.
 
 use std::collections::{BTreeSet, HashMap};
 

@@ -17,7 +17,7 @@ pub(super) enum Membership {
     Inside,
     /// In none.
     Outside,
-    /// In some, or it was not found out.
+    /// In some groups only, or undetermined.
     #[default]
     Unknown,
 }
@@ -32,9 +32,9 @@ struct Ways {
 /// Voters with the same area.
 #[derive(Clone, Copy)]
 struct Class {
-    /// Its number, from the smallest area on.
+    /// Its position in ascending order of area.
     index: usize,
-    /// The area above the smallest of the channel.
+    /// How much its area exceeds the smallest area in the channel.
     excess: u64,
     /// How many voters have a smaller area.
     below: usize,
@@ -56,7 +56,7 @@ struct Case {
 pub(super) struct Voters {
     smallest: u64,
     classes: Vec<Class>,
-    /// The excess of the 0, 1, 2, … smallest voters together.
+    /// Prefix sums of the voters' excess areas, in ascending order of area.
     least: Vec<u64>,
 }
 
@@ -86,14 +86,15 @@ impl Voters {
         self.classes.iter().map(|class| u64::try_from(class.size).unwrap_or_default())
     }
 
-    /// The membership of each class in each total. A total that no group has is left out, where
-    /// that is found.
+    /// The membership of each class in each total. Totals that are found to be impossible are
+    /// omitted.
     pub(super) fn find_memberships(
         &self,
         totals: &[Weight],
         budget: u64,
     ) -> HashMap<Weight, Vec<Membership>> {
         let (mut exact, mut rough, limit) = self.admit(totals, budget);
+
         // The table of all voters but one of each class.
         let sums = self.add_up(limit, 1);
         search(&sums, &self.classes, &mut exact.iter_mut().collect::<Vec<_>>());
@@ -101,6 +102,7 @@ impl Voters {
             case.ways =
                 self.classes.iter().map(|class| self.estimate(class, case.target)).collect();
         }
+
         let possible = exact
             .into_iter()
             .chain(rough)
@@ -117,7 +119,7 @@ impl Voters {
         possible.map(memberships).collect()
     }
 
-    /// The totals that are found to be those of no group.
+    /// The totals that provably match no group of voters.
     #[cfg(any(feature = "service", test))]
     pub(super) fn find_impossible(&self, totals: &[Weight], budget: u64) -> Vec<Weight> {
         let (exact, rough, limit) = self.admit(totals, budget);
@@ -144,7 +146,7 @@ impl Voters {
         }
     }
 
-    /// `None` if the total is less or more than so many voters can have in any case.
+    /// `None` if the total's area is outside the range possible for its number of voters.
     fn reduce(&self, total: Weight) -> Option<Case> {
         let all = self.all();
         let count = usize::try_from(total.people).ok()?;
@@ -194,7 +196,7 @@ impl Voters {
         sums
     }
 
-    /// The ways that are left without a table. It never rules out one that there is.
+    /// Estimates the possibilities without a table. It never rules out a real one.
     fn estimate(&self, class: &Class, target: Target) -> Ways {
         let may_make = |target| self.others_may_make(class, target).unwrap_or(false);
         Ways { with: remainder(target, class).is_some_and(may_make), without: may_make(target) }
@@ -240,9 +242,11 @@ fn search(sums: &Sums, classes: &[Class], cases: &mut [&mut Case]) {
             }
         }
     }
+
     if classes.len() < 2 {
         return;
     }
+
     // Every other class, so that each half has small and large areas and most totals are settled
     // after a step or two.
     let [even, odd] =
@@ -260,6 +264,7 @@ fn search(sums: &Sums, classes: &[Class], cases: &mut [&mut Case]) {
         let Some(limit) = open.iter().map(|case| case.target).reduce(Target::cover) else {
             continue;
         };
+
         let mut sums = sums.crop(limit);
         others.iter().for_each(|class| sums.add(class.excess));
         search(&sums, half, &mut open);

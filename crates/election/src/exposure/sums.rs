@@ -1,5 +1,4 @@
-//! Which sums so many of some numbers can have: the table of the subset-sum problem, one bit for
-//! each sum.
+//! A subset-sum table: for each subset size, one bit per sum says whether that sum is reachable.
 
 /// Row j has bit s set if j of the numbers added so far have the sum s. A row grows with its
 /// greatest sum, up to `width` words.
@@ -8,7 +7,7 @@ pub(super) struct Sums {
     width: usize,
 }
 
-/// So many numbers with this sum.
+/// A subset size and the sum to reach.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Target {
     pub(super) count: usize,
@@ -16,13 +15,13 @@ pub(super) struct Target {
 }
 
 impl Target {
-    /// The smallest target whose table also answers for both.
+    /// The smallest target whose table covers both.
     pub(super) fn cover(self, other: Self) -> Self {
         Self { count: self.count.max(other.count), sum: self.sum.max(other.sum) }
     }
 
-    /// The steps that adding one number to this target's table takes: a row costs its words, and as
-    /// much as 8 more to begin.
+    /// The cost of adding one number to this target's table: one step per word, plus an overhead of
+    /// 8 per row.
     pub(super) fn cost(self) -> u64 {
         u64::try_from(self.count)
             .unwrap_or(u64::MAX)
@@ -39,7 +38,7 @@ fn locate(sum: u64) -> (usize, u32) {
 }
 
 impl Sums {
-    /// The table of no numbers, for targets up to `limit`.
+    /// An empty table for targets up to `limit`.
     pub(super) fn new(limit: Target) -> Self {
         let mut rows = vec![vec![1]];
         rows.resize(limit.count.saturating_add(1), Vec::new());

@@ -1,8 +1,8 @@
 //! Changes single rules of a rule set for one poll.
 //!
-//! Why the result is a new text and not a list of differences: one text with one digest is frozen,
-//! and a reader needs nothing else. A rule of the statute itself (basis `L`) takes only values that
-//! still keep it, such as more days than its least number. The others differ by place. Each change
+//! The result is a complete text rather than a diff, so that one text with one digest is frozen and
+//! a reader needs nothing else. A statutory rule (basis `L`) accepts only values that comply with
+//! it, such as a period longer than the minimum. Other rules vary by jurisdiction. Each change
 //! states its source.
 
 use serde_json::Value;
@@ -66,10 +66,12 @@ pub fn adjusted(profile: &str, adjustments: &[Adjustment]) -> Result<String, Adj
         if adjustments.iter().take(position).any(|other| other.key == key) {
             return Err(AdjustFault::Twice(position));
         }
-        // The statute stays the source of what it says.
+
+        // If the value equals the statute's, keep the statute as its source.
         if is_law {
             continue;
         }
+
         let mut value = String::new();
         write(&adjustment.value, key == "calendar", &mut value)
             .ok_or(AdjustFault::Value(position))?;
@@ -82,7 +84,7 @@ pub fn adjusted(profile: &str, adjustments: &[Adjustment]) -> Result<String, Adj
     Ok(text)
 }
 
-/// The text with another section in the place of `[key]` and of what is below it.
+/// Replaces the section `[key]`, including its contents.
 pub(super) fn replaced(text: &str, key: &str, section: &str) -> String {
     let mut result = String::with_capacity(text.len());
     let head = format!("[{key}]");
@@ -106,7 +108,8 @@ pub(super) fn replaced(text: &str, key: &str, section: &str) -> String {
     result
 }
 
-/// A value on one line. JSON's texts are TOML's as well. `None` for what TOML, or no rule, has.
+/// Writes a value as one line of TOML, in which JSON strings are also valid. Returns `None` for a
+/// value that TOML cannot express or that no rule uses.
 fn write(value: &Value, dates: bool, text: &mut String) -> Option<()> {
     match value {
         Value::Null => return None,
@@ -139,7 +142,7 @@ fn write(value: &Value, dates: bool, text: &mut String) -> Option<()> {
 }
 
 fn quoted(text: &str) -> String {
-    // The one control character that JSON leaves and TOML does not take.
+    // DEL is the only control character that JSON leaves unescaped and TOML rejects.
     Value::String(text.replace('\u{7f}', " ")).to_string()
 }
 

@@ -1,16 +1,16 @@
 //! The legal calendar: computes the last day of a period in local days (民法典 200-204).
 //!
-//! How article 203 is read here. 201: the day on which a period begins is not counted. 203: if the
-//! last day is a statutory rest day 法定休假日, the day after the rest ends is the last; it ends at
-//! 24:00. Rest days are Saturdays and Sundays and the holidays of the State Council's yearly
-//! arrangement, without the weekend days that it makes working days. Nothing else moves: rest days
-//! inside a period count, and a day that an announcement names (the close of the vote) is no period
-//! and stays. The move is applied to least periods (publication, notice) as well as to limits
-//! (filing): it never gives owners less time.
+//! Under article 201, the day on which a period begins is not counted. Under article 203, if the
+//! last day is a statutory rest day (法定休假日), the period ends at 24:00 on the next working day. We
+//! take rest days to be weekends and the holidays that the State Council announces each year,
+//! except the weekend days that it declares working days. Rest days inside a period still count,
+//! and an announced date, such as the close of voting, never moves. The extension applies to
+//! minimum periods (publication, notice) as well as deadlines (filing), so it never gives owners
+//! less time.
 //!
-//! Mainland China has one time zone and no summer time since 1991, so the zone is a fixed offset in
-//! the data; no time zone database, whose versions differ between machines, has a part in a legal
-//! date. Dates are of `jiff`, without its clock.
+//! Mainland China has one time zone and has had no summer time since 1991, so the rule set stores a
+//! fixed offset. Legal dates therefore do not depend on a time zone database, whose version differs
+//! between machines. Dates use `jiff`, but not its clock.
 
 use jiff::Timestamp;
 use jiff::civil::{Date, Weekday};
@@ -55,13 +55,13 @@ pub enum CalendarFault {
     /// The rule set has no table of holidays for this year.
     #[error("the rule set has no holiday table for {0}")]
     NoTable(i16),
-    /// No date of the years -9999 to 9999, or no time zone.
+    /// The date is outside the years -9999 to 9999, or the UTC offset is invalid.
     #[error("the date is out of range")]
     OutOfRange,
 }
 
 impl CalendarFault {
-    /// Why a date cannot be computed and who can mend it, in Chinese and English.
+    /// Why a date cannot be computed and who can fix it, in Chinese and English.
     pub fn words(self) -> [String; 2] {
         match self {
             Self::NoTable(year) => {
@@ -133,7 +133,7 @@ impl Calendar {
         Ok(day)
     }
 
-    /// Like [`Self::last_day`], but in a year without a table only weekends rest.
+    /// Like [`Self::last_day`], but treats only weekends as rest days in a year without a table.
     #[doc(hidden)]
     pub fn provisional_last_day(&self, start: Date, period: Period) -> Result<Date, CalendarFault> {
         let mut calendar = std::borrow::Cow::Borrowed(self);
@@ -145,7 +145,7 @@ impl Calendar {
         }
     }
 
-    /// The holiday because of which a period that begins on `start` ends later, if there is one.
+    /// The holiday, if any, that extends a period beginning on `start`.
     #[doc(hidden)]
     pub fn find_delaying_holiday(&self, start: Date, period: Period) -> Option<&Holiday> {
         let last = self.last_day(start, period).ok()?;

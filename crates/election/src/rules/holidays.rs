@@ -47,6 +47,7 @@ impl HolidayTable {
         let File { calendar } = serde_path_to_error::deserialize(document).map_err(|error| {
             fault(&error.path().to_string(), error.inner().message().trim_end().to_owned())
         })?;
+
         let Ruled { value, basis, source } = calendar;
         if value.years.is_empty() || value.years.iter().any(|year| !YEARS.contains(year)) {
             return Err(fault(
@@ -54,6 +55,7 @@ impl HolidayTable {
                 format!("years from {} to {}, one at least", YEARS.start(), YEARS.end()),
             ));
         }
+
         let known = |year: i16| value.years.contains(&year);
         if let Some(stray) = value.holidays.iter().find(|holiday| !touches(holiday, known)) {
             return Err(fault(
@@ -67,8 +69,9 @@ impl HolidayTable {
                 format!("{stray} lies in no year of `years`"),
             ));
         }
-        // A year without a day off is a file that somebody meant to fill in.
-        // 全国年节及纪念日放假办法 has some in every year.
+
+        // A year without holidays means that the file is unfinished: 全国年节及纪念日放假办法 sets some for
+        // every year.
         for year in &value.years {
             if !value
                 .holidays
@@ -78,6 +81,7 @@ impl HolidayTable {
                 return Err(fault("calendar.value.holidays", format!("{year} has none")));
             }
         }
+
         if source.trim().is_empty() {
             return Err(fault("calendar.source", "must not be empty".into()));
         }
@@ -89,6 +93,7 @@ impl HolidayTable {
                 "`S` for what the State Council announced, `A` for what is only assumed".into(),
             ));
         }
+
         let table = Self { value, basis, source };
         for built_in in BuiltIn::ALL {
             let text = table.joined(built_in.text())?;
@@ -110,7 +115,7 @@ impl HolidayTable {
         Self { value, basis: Basis::S, source }
     }
 
-    /// The line, from 1, at which a file stops being of the table's form.
+    /// The 1-based line number of the first format error in a file.
     #[cfg(feature = "service")]
     #[doc(hidden)]
     pub fn unreadable_line(text: &str) -> Option<usize> {
@@ -118,8 +123,8 @@ impl HolidayTable {
         Some(text.get(..span.start)?.matches('\n').count().saturating_add(1))
     }
 
-    /// The text of a rule set with this table joined to its own; the same text where it has it
-    /// already.
+    /// Merges this table into the text of a rule set. The text is unchanged if it already contains
+    /// the table.
     pub fn joined(&self, text: &str) -> Result<String, RulesFault> {
         self.put_into(text, |_| true)
     }
@@ -129,7 +134,8 @@ impl HolidayTable {
         self.put_into(text, |known| !known)
     }
 
-    /// With the years that are `taken`, by whether the text knows them.
+    /// Merges the years that `taken` selects. Its argument says whether the text already has the
+    /// year.
     fn put_into(&self, text: &str, taken: fn(bool) -> bool) -> Result<String, RulesFault> {
         let set = RuleSet::parse(text.as_bytes());
         let set = set
@@ -142,12 +148,14 @@ impl HolidayTable {
             );
             return Err(RulesFault { key: "calendar.value.utc_offset_minutes".into(), reason });
         }
+
         let value = self.over(&own.value, |year| {
             self.value.years.contains(&year) && taken(own.value.years.contains(&year))
         });
         if value == own.value {
             return Ok(text.to_owned());
         }
+
         let basis = if own.basis == Basis::A { Basis::A } else { self.basis };
         let source = format!("{}; {}", own.source, self.source);
         let change = Adjustment { key: "calendar".into(), value: written(&value), basis, source };
@@ -178,13 +186,13 @@ impl HolidayTable {
     }
 }
 
-/// Whether days off belong to such a year. Those of New Year may begin in December.
+/// Whether a holiday falls in a selected year. The New Year holiday may begin in December.
 fn touches(holiday: &Holiday, ours: impl Fn(i16) -> bool) -> bool {
     ours(holiday.from.year()) || ours(holiday.to.year())
 }
 
-/// Whether a worked weekend day belongs to such a year. For the days off of New Year one may be
-/// worked in December.
+/// Whether a working weekend day belongs to a selected year. One that makes up for the New Year
+/// holiday may fall in December.
 fn belongs(day: Date, ours: impl Fn(i16) -> bool) -> bool {
     ours(day.year()) || day.month() == 12 && day.year().checked_add(1).is_some_and(ours)
 }
@@ -193,7 +201,7 @@ fn broken(reason: &str) -> RulesFault {
     RulesFault { key: ".".into(), reason: reason.to_owned() }
 }
 
-/// As an adjustment has it.
+/// Converts a calendar to the value of an adjustment.
 fn written(calendar: &Calendar) -> Value {
     let holiday = |Holiday { name, from, to }: &Holiday| {
         json!({

@@ -1,4 +1,4 @@
-//! What a poll may choose although a statute has a rule: whatever still keeps that rule.
+//! The values that a poll may choose for a statutory rule while still complying with it.
 
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
@@ -9,15 +9,15 @@ use super::values::{Alternates, Channel, DayUnit, NonResponse, Period, Seats};
 /// How a statute binds a rule.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Latitude {
-    /// A least number of days.
+    /// A minimum number of days.
     Longer,
     /// A deadline.
     Shorter,
-    /// The least and the greatest number of seats.
+    /// The minimum and maximum number of seats.
     SeatsWithin,
-    /// The most alternates.
+    /// The maximum number of alternates.
     FewerAlternates,
-    /// The most owners for one proxy.
+    /// The maximum number of owners per proxy.
     FewerPrincipals,
     /// Voting here is allowed, not required.
     OfficialPlatform,
@@ -28,7 +28,7 @@ pub enum Latitude {
 }
 
 impl Latitude {
-    /// Of the rule with this key.
+    /// Returns the latitude of the rule with this key.
     pub fn new(key: &str) -> Self {
         match key {
             "roll_publish_days"
@@ -45,7 +45,7 @@ impl Latitude {
         }
     }
 
-    /// Whether `chosen` keeps a statute that says `law`.
+    /// Whether `chosen` complies with the statutory value `law`.
     pub(super) fn allows(self, law: &Value, chosen: &Value) -> bool {
         let values = (law, chosen);
         match self {
@@ -86,8 +86,8 @@ fn holds<T: DeserializeOwned>(
         .is_some_and(|(law, chosen)| test(law, chosen))
 }
 
-/// On whichever day both begin: working days can last longer than any number of days that is near
-/// theirs, but need not.
+/// Whether `period` is at least as long as `other` for every start date. A period in working days
+/// may or may not outlast a similar number of calendar days.
 fn is_never_shorter(period: Period, other: Period) -> bool {
     period.count >= other.count
         && (period.unit == other.unit || period.unit == DayUnit::WorkingDays)

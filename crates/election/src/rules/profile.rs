@@ -19,17 +19,17 @@ pub struct Rules {
     pub schema: u32,
     /// Short name, e.g. `jilin-changchun`.
     pub id: String,
-    /// Its name for people.
+    /// The display name.
     pub name: String,
     /// Who chairs the preparatory group.
     pub chair_body: Ruled<ChairBody>,
     /// Within how many days the preparatory group finishes.
     pub prep_limit_days: Ruled<Period>,
-    /// How long the roll is published at least.
+    /// The minimum display period of the roll.
     pub roll_publish_days: Ruled<Period>,
-    /// How long the candidates are published at least; a changed list starts again.
+    /// The minimum display period of the candidates. It restarts if the list changes.
     pub candidate_publish_days: Ruled<Period>,
-    /// How long before the meeting it is announced at least.
+    /// The minimum notice period for the meeting.
     pub notice_days: Ruled<Period>,
     /// How long the vote is open.
     pub vote_window_days: Ruled<Window>,
@@ -37,7 +37,7 @@ pub struct Rules {
     pub extension: Ruled<Extension>,
     /// Within how many days of the count the result is published.
     pub result_publish_days: Ruled<Period>,
-    /// How long owners may comment on it at least.
+    /// The minimum period for comments on the result.
     pub result_comment_days: Ruled<Period>,
     /// Within how many days the result is filed 备案.
     pub filing_days: Ruled<Period>,
@@ -65,7 +65,7 @@ pub struct Rules {
     pub conflict: Ruled<Conflict>,
     /// Whether voting again is possible.
     pub revote: Ruled<Revote>,
-    /// For how many owners one person may be proxy.
+    /// The maximum number of owners per proxy.
     pub proxy_cap: Ruled<u16>,
     /// Who may not be proxy.
     pub proxy_ban: Ruled<ProxyBan>,

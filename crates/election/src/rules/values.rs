@@ -62,13 +62,13 @@ pub enum DayUnit {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Period {
-    /// How many.
+    /// The number of days.
     pub count: u16,
-    /// Of what.
+    /// Calendar days or working days.
     pub unit: DayUnit,
 }
 
-/// The least and the greatest number of days.
+/// The minimum and maximum number of days.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Window {
@@ -100,9 +100,9 @@ impl Extension {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Seats {
-    /// The least number, odd. Fewer elected members are no committee.
+    /// The minimum, an odd number. No committee is formed if fewer members are elected.
     pub min: u16,
-    /// The greatest number, odd.
+    /// The maximum, an odd number.
     pub max: u16,
     /// Up to how many households `small_seats` are allowed; 0: never.
     pub small_households: u16,
@@ -123,7 +123,7 @@ pub enum Alternates {
 }
 
 impl Alternates {
-    /// The greatest number for so many seats.
+    /// The maximum number of alternates for this number of seats.
     pub const fn most(self, seats: usize) -> usize {
         match self {
             Self::None => 0,
@@ -155,7 +155,7 @@ pub enum TieRule {
     Lot,
 }
 
-/// How voters are counted who got a ballot and did not vote.
+/// How to count voters who received a ballot but did not vote.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum NonResponse {
@@ -251,7 +251,7 @@ pub enum LiveTurnout {
     Nothing,
 }
 
-/// How long the record is kept; the longer of both.
+/// How long the record is kept. The longer of the two periods applies.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Retention {

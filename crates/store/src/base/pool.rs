@@ -74,6 +74,7 @@ impl ManageConnection for ConnectionManager {
     fn connect(&self) -> Result<PoolEntry> {
         let (mut connection, link) =
             Connection::open_with_timeout(&self.url, Some(STATEMENT_TIMEOUT))?;
+
         let millis = self.timeout.as_millis();
         let settings = match connection {
             // The default `random_page_cost` assumes spinning disks. With that value, PostgreSQL
@@ -87,8 +88,9 @@ impl ManageConnection for ConnectionManager {
             Connection::Sqlite(_) => format!("PRAGMA busy_timeout = {millis}"),
         };
         connection.batch_execute(&settings)?;
+
         let statement_count = Arc::clone(&self.statement_count);
-        // A program that embeds the service may watch diesel too.
+        // Keep any Diesel instrumentation installed by a program that embeds the service.
         let mut others = get_default_instrumentation();
         connection.set_instrumentation(move |event: InstrumentationEvent<'_>| {
             if matches!(event, InstrumentationEvent::StartQuery { .. }) {
@@ -98,6 +100,7 @@ impl ManageConnection for ConnectionManager {
                 others.on_connection_event(event);
             }
         });
+
         let generation = self.generation.load(Ordering::Relaxed);
         Ok(PoolEntry {
             connection,

@@ -135,6 +135,7 @@ pub fn consume_rate_limit(
     let period_start = now.saturating_sub(limit.period);
     let interval_start = now.saturating_sub(limit.min_interval);
     let row = limits::code_limits.find(key).filter(limits::last_at.le(interval_start));
+
     let row_below_limit =
         row.filter(limits::began_at.gt(period_start)).filter(limits::sent.lt(limit.max));
     let increment = diesel::update(row_below_limit)
@@ -142,11 +143,13 @@ pub fn consume_rate_limit(
     if increment.execute(conn)? == 1 {
         return Ok(None);
     }
+
     let reset = diesel::update(row.filter(limits::began_at.le(period_start)));
     let reset = reset.set((limits::began_at.eq(now), limits::sent.eq(1), limits::last_at.eq(now)));
     if reset.execute(conn)? == 1 {
         return Ok(None);
     }
+
     let counter = limits::code_limits
         .find(key)
         .select((limits::began_at, limits::sent, limits::last_at))
@@ -162,6 +165,7 @@ pub fn consume_rate_limit(
         diesel::insert_into(limits::code_limits).values(first).execute(conn)?;
         return Ok(None);
     };
+
     let next_allowed_at = last.saturating_add(limit.min_interval);
     Ok(Some(if sent < limit.max {
         next_allowed_at

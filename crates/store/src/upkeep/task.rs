@@ -135,6 +135,7 @@ pub fn list_public_cancellations(
     if titles.is_empty() {
         return Ok(Vec::new());
     }
+
     let ids: Vec<&str> = titles.iter().map(|(id, _)| id.as_str()).collect();
     let steps = poll_steps::table
         .filter(poll_steps::poll_id.eq_any(ids))
@@ -142,6 +143,7 @@ pub fn list_public_cancellations(
     let steps = steps.filter(poll_steps::at.ge(since)).order((poll_steps::at, poll_steps::poll_id));
     let times: Vec<(String, Millis)> =
         steps.select((poll_steps::poll_id, poll_steps::at)).load(conn)?;
+
     let with_title = |(poll, at): (String, Millis)| {
         let (_, title) = titles.iter().find(|(id, _)| *id == poll)?;
         Some(Cancellation { poll, title: title.clone(), at })

@@ -99,6 +99,7 @@ pub fn copy_tables(source: &mut Connection, target: &mut Connection) -> Result<V
         return Err(StoreError::Other("rows are copied from SQLite to PostgreSQL only".into()));
     };
     let tables: Vec<TextRow> = sql_query(LIST_TABLES_SQL).load(source)?;
+
     // Drop the foreign keys, so that tables can be filled in any order. Adding them back validates
     // every row.
     let mut foreign_keys: Vec<ForeignKey> = Vec::new();
@@ -110,6 +111,7 @@ pub fn copy_tables(source: &mut Connection, target: &mut Connection) -> Result<V
         );
     }
     foreign_keys.iter().try_for_each(|key| target.batch_execute(&key.drop_sql))?;
+
     let mut copied_tables = Vec::new();
     for TextRow { text: name } in tables {
         let source_checksum = copy_table(source, target, &name)?;
@@ -119,6 +121,7 @@ pub fn copy_tables(source: &mut Connection, target: &mut Connection) -> Result<V
             name,
         });
     }
+
     foreign_keys.iter().try_for_each(|key| target.batch_execute(&key.add_sql))?;
     Ok(copied_tables)
 }
@@ -140,6 +143,7 @@ fn copy_table(
         .iter()
         .map(|column| format!("'{}', {}", column.text, quote_identifier(&column.text)))
         .collect();
+
     target.batch_execute(&format!("DELETE FROM {table}"))?;
     let mut insert_rows = |rows: &[String]| -> QueryResult<usize> {
         let sql = format!(
@@ -147,6 +151,7 @@ fn copy_table(
         );
         sql_query(sql).bind::<Text, _>(format!("[{}]", rows.join(","))).execute(target)
     };
+
     let mut checksum = Checksum::default();
     let mut batch = Vec::new();
     let mut batch_bytes = 0_usize;
@@ -162,6 +167,7 @@ fn copy_table(
         }
     }
     insert_rows(&batch)?;
+
     // Update the statistics now. Otherwise the query planner assumes that the table is empty until
     // autovacuum analyses it.
     target.batch_execute(&format!("ANALYZE {table}"))?;

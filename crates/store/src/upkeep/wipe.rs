@@ -89,6 +89,7 @@ pub fn delete_personal_data(conn: &mut Connection, community: &str, poll: &str) 
         .filter(files::community_id.eq(community))
         .select((files::id, files::owner_id))
         .load(conn)?;
+
     guards::disable_triggers(conn)?;
     release_door_photos(conn, community, &[poll.to_owned()])?;
     delete_personal_rows(conn, &[poll.to_owned()])?;
@@ -98,10 +99,12 @@ pub fn delete_personal_data(conn: &mut Connection, community: &str, poll: &str) 
     }) {
         crate::base::file::remove(conn, &[id])?;
     }
+
     let is_about_voter =
         log_leaves::leaf.like(r#"%"credential":%"#).or(log_leaves::leaf.like(r#"%"type":"void"%"#));
     let leaves = log_leaves::table.filter(log_leaves::poll_id.eq(poll)).filter(is_about_voter);
     diesel::update(leaves).set(log_leaves::leaf.eq("")).execute(conn)?;
+
     guards::install_triggers(conn)
 }
 
@@ -118,9 +121,11 @@ pub fn replace_candidates(conn: &mut Connection, poll: &str, names: &str) -> Res
 pub fn delete_community(conn: &mut Connection, id: &str) -> Result<bool> {
     let ids: Vec<String> =
         polls::table.filter(polls::community_id.eq(id)).select(polls::id).load(conn)?;
+
     guards::disable_triggers(conn)?;
     release_door_photos(conn, id, &ids)?;
     release_community(conn, id)?;
+
     delete_personal_rows(conn, &ids)?;
     delete!(
         conn,
@@ -142,8 +147,10 @@ pub fn delete_community(conn: &mut Connection, id: &str) -> Result<bool> {
     delete!(conn, poll_id = &ids, [poll_steps, announced_packages, tie_lots, revotes, term_polls]);
     delete!(conn, poll_id = &ids, [poll_origins, poll_agendas]);
     delete!(conn, poll_id = &ids, [polls_without_checks]);
+
     let community = [id];
     delete!(conn, community_id = community, [polls, claims, sms_reports, community_rules]);
+
     let lists: Vec<String> = named_lists::table
         .filter(named_lists::community_id.eq(id))
         .select(named_lists::id)
@@ -154,6 +161,7 @@ pub fn delete_community(conn: &mut Connection, id: &str) -> Result<bool> {
     // `petition_phones` and `petition_tallies` go with their petition, and `roll_lookups` with
     // their unit.
     delete!(conn, id = &lists, [petitions, list_shares, list_tables, named_lists]);
+
     let file_ids = files::table.filter(files::community_id.eq(id)).select(files::id);
     diesel::delete(file_contents::table.filter(file_contents::id.eq_any(file_ids)))
         .execute(conn)?;
@@ -187,9 +195,11 @@ pub fn delete_community(conn: &mut Connection, id: &str) -> Result<bool> {
     delete!(conn, id = community, [erasure_holds]);
     delete!(conn, community_id = community, [stored_bytes]);
     delete!(conn, scope = community, [budget_limits, sms_counts]);
+
     diesel::delete(audit_entries::table.filter(audit_entries::chain.eq(id))).execute(conn)?;
     diesel::delete(chains::table.find(id)).execute(conn)?;
     let deleted_count = diesel::delete(communities::table.find(id)).execute(conn)?;
+
     guards::install_triggers(conn)?;
     Ok(deleted_count == 1)
 }

@@ -364,6 +364,7 @@ pub fn participations(
             inner,
         )?);
     }
+
     let mut all = Vec::new();
     for voters in voters.chunk_by(|(poll, _), (next_poll, _)| poll == next_poll) {
         let Some((poll, _)) = voters.first() else { continue };

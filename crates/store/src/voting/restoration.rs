@@ -65,6 +65,7 @@ pub fn mark_restored(
     );
     let kept_until = restorations::kept_until.eq(last_write_time(conn, now)?);
     diesel::insert_into(restorations::table).values((row, kept_until)).execute(conn)?;
+
     let row = |poll_id: String, size, last_at| RestoredLog {
         restoration_id: id.to_owned(),
         poll_id,
@@ -82,6 +83,7 @@ pub fn mark_restored(
         .into_iter()
         .map(|stored| row(stored.poll_id, stored.size, Some(stored.last_at)))
         .collect();
+
     // Polls that are due to open must wait for a checkpoint too, because they may have opened after
     // the backup was made.
     let due = poll_timers::table
@@ -92,9 +94,11 @@ pub fn mark_restored(
     for row in waiting {
         diesel::insert_into(restored_logs::table).values(&row).execute(conn)?;
     }
+
     crate::governance::number_floor::raise_all(conn, now)?;
     crate::governance::board_mark::add_restores(conn)?;
     crate::governance::list_end::add_restores(conn)?;
+
     identity::clear(conn)?;
     // Like any other copy, a database that was moved away signs again only once its logs are
     // confirmed.

@@ -323,6 +323,7 @@ fn preview_entry(
 fn show_board_defaults(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+
         let works = shares::list_carried_costs(ctx, access.community())?.into_iter().map(
             |(poll, poll_title, cost)| ApprovedProject {
                 poll,
@@ -333,12 +334,14 @@ fn show_board_defaults(call: Call, path: PathParams<CommunityPath>) -> PendingAn
             },
         );
         let works = works.collect();
+
         let mut relayed = Vec::new();
         for &signer in Convener::ALL {
             let mark =
                 relay::find(ctx, access.community(), &access.caller().account, signer.into())?;
             relayed.extend(mark.map(|by| RelayedSigner { signer, by }));
         }
+
         let signer = board::suggest_signer(ctx, access.community())?;
         let estate = communities::get(ctx, &access)?;
         let last_accounts = LastAccounts::find(ctx, access.community())?;
@@ -346,6 +349,7 @@ fn show_board_defaults(call: Call, path: PathParams<CommunityPath>) -> PendingAn
         let due_accounts = duties::find_due_accounts(ctx, &estate)?.map(BoardPeriod::from);
         let adopted_rules = duties::find_unposted_rules(ctx, &estate.id)?
             .map(|(title, text)| AdoptedRules { title, text });
+
         reply::json(
             200,
             &BoardDefaults {

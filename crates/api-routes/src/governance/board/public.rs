@@ -185,6 +185,7 @@ fn show_estate(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
         let Community { id, name, address, created_at, .. } =
             communities::load_public(ctx, &path.community)?;
         let (owners, buildings) = rolls::count_owners_and_buildings(ctx, &id)?.unzip();
+
         let now = ctx.now;
         let to_view = |poll: &polls::Poll| EstatePoll {
             id: poll.row.id.clone(),
@@ -202,11 +203,13 @@ fn show_estate(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
             .rev()
             .map(to_view)
             .collect();
+
         let last_accounts = LastAccounts::find(ctx, &id)?;
         let periods: Vec<LostPeriod> =
             lost_periods::list(ctx, created_at)?.into_iter().map(LostPeriod::from).collect();
         let lost_periods = Some(periods).filter(|periods| !periods.is_empty());
         let phone_change_due = claims::to_due_day(now).map(|day| day.to_string());
+
         let estate = PublicEstate {
             id,
             name,
@@ -333,6 +336,7 @@ fn list_final_shares(
             ctx,
             &figures.and_then(|figures| figures.settlement).ok_or(Error::NotFound)?,
         )?;
+
         let unit =
             unit.map(|unit| rolls::normalize_address(ctx, &community.id, &unit)).transpose()?;
         let view = Shares::new(

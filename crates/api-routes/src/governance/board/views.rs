@@ -57,6 +57,7 @@ impl BoardQuery {
             .transpose()
             .map_err(Error::from)?;
         let before = (parse_cursor_key(&at, Millis::MAX)?, tie_breaker);
+
         let items = feed::list_feed_page(
             ctx,
             community,

@@ -115,6 +115,7 @@ fn list_public_issues(
         if let Some(list) = list {
             links::check_list_is_public(ctx, &community, list)?;
         }
+
         let page = PageQuery::new(query.cursor.clone(), query.limit.clone());
         let limit = page.fetch_limit()?;
         let [before] = page.after_key()?;
@@ -125,6 +126,7 @@ fn list_public_issues(
             parse_cursor_key(&before, i64::MAX)?,
             limit,
         )?;
+
         let page = build_issue_page(ctx, rows, limit, PublicIssue::from)?;
         reply::json(
             200,

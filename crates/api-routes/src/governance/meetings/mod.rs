@@ -244,6 +244,7 @@ fn show_meeting_attendance(call: Call, path: PathParams<CommunityPath>) -> Pendi
             .as_ref()
             .map(|stored_term| minutes::count_absences(ctx, &access, stored_term, &law_and_date))
             .transpose()?;
+
         let term_duties = stored_term
             .as_ref()
             .map(|stored_term| duties::list_term_duties(ctx, stored_term))
@@ -254,6 +255,7 @@ fn show_meeting_attendance(call: Call, path: PathParams<CommunityPath>) -> Pendi
             .find(|open_duty| open_duty.duty == Duty::FirstMeeting);
         let first_meeting = first_meeting
             .and_then(|open_duty| law_and_date.law.due(open_duty.duty, open_duty.since));
+
         let has_ended =
             stored_term.map(|stored_term| stored_term.term.has_ended(law_and_date.today));
         let attendance = MeetingAttendance::new(

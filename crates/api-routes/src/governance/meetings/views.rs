@@ -284,6 +284,7 @@ pub(super) fn respond_with_meeting(
             }
         }
     };
+
     let to_member = |member: &Attendee| MeetingMember {
         id: member.id.clone(),
         name: member.name.clone(),
@@ -298,10 +299,12 @@ pub(super) fn respond_with_meeting(
         verdict: minutes.decide(resolution),
         owners_matter: resolution.is_owners_matter,
     };
+
     let Needed { present, agreed, agreed_of_seats } = minutes.needed;
     let quorum_law = Citation::new(&law.quorum);
     let majority_law = Citation::new(&law.majority);
     let absent_votes = law.absent_votes.value.then(|| Citation::new(&law.absent_votes));
+
     let view = CommitteeMeeting {
         summary: meeting.into(),
         version: meeting.row.version,

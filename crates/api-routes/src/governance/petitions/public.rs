@@ -292,6 +292,7 @@ async fn open_petition(
     call.check_attempt_limit()?;
     let submitter = call.count_submission(Submission::Petition);
     let cookie = VisitorCookie::of_initiator(&call);
+
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let PetitionRequest { kind, text, entitled: entitled_totals, owner, challenge, code } =
             body.read()?;
@@ -302,6 +303,7 @@ async fn open_petition(
             text,
             entitled: entitled_totals,
         };
+
         match opening::open_petition(
             ctx,
             &path.community,

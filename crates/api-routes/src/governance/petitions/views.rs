@@ -195,6 +195,7 @@ impl PetitionView {
         let sum =
             if shows_signers { signatures::count_signers(ctx, petition)? } else { Weight::ZERO };
         let signed_weight = shows_sum.then_some(sum);
+
         let area_is_withheld =
             viewer != ViewerRole::Supervisor && disclosure::is_roll_withheld(petition);
         let (area, area_is_rounded) = match viewer {
@@ -207,6 +208,7 @@ impl PetitionView {
             }
             ViewerRole::Initiator | ViewerRole::Supervisor => (sum.area, false),
         };
+
         let due = petition.find_due_day(ctx)?;
         let answer = load_answer(ctx, petition, due.as_ref().map(|due| due.value))?;
         Ok(Self {
@@ -349,6 +351,7 @@ impl PetitionDetails {
         } else {
             None
         };
+
         let on_roll_flags = check.as_ref().filter(|_| is_supervisor).map(|check| &check.is_on_roll);
         let signatures = lines.into_iter().enumerate().map(|(position, line)| PetitionSignature {
             may_strike: initiator::may_remove_signature(petition, &line),
@@ -363,6 +366,7 @@ impl PetitionDetails {
             on_roll: on_roll_flags.and_then(|on_roll_flags| on_roll_flags.get(position)).copied(),
         });
         let signatures = signatures.collect();
+
         let to_view = |check: supervision::RollComparison| PetitionRecount {
             signed: check.signed.into(),
             entitled: check.entitled.into(),
@@ -371,6 +375,7 @@ impl PetitionDetails {
         let withdrawals = signatures::list_doubtful_withdrawals(ctx, petition)?.into_iter();
         let withdrawal_notes = withdrawals.filter_map(|line| line.content.petition_note);
         let readers = initiator::list_readers(ctx, petition)?.into_iter();
+
         Ok(Self {
             petition: PetitionView::new(ctx, petition, viewer)?,
             signatures,

@@ -277,6 +277,7 @@ fn list_terms(
         let access = access::authorize(ctx, caller, &path.community, Right::SeeTerm)?;
         let limit = page.fetch_limit()?;
         let [before] = page.after_key()?;
+
         let current_number =
             committee::find_current(ctx, access.community())?.map(|stored_term| stored_term.number);
         let mut views = Vec::new();

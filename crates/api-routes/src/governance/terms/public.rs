@@ -106,6 +106,7 @@ fn show_committee(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer 
                 let mut members: Vec<PublicMember> =
                     term.sitting().map(PublicMember::from).collect();
                 members.sort_by_key(|member| member.office);
+
                 let changes = term.events.iter().rev().filter_map(|event| {
                     let name = term.find_member(&event.member)?.name.clone();
                     let notice = event.notice.clone()?;
@@ -116,6 +117,7 @@ fn show_committee(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer 
                         notice,
                     })
                 });
+
                 PublicTerm {
                     starts_on: term.starts_on.to_string(),
                     ends_on: term.ends_on.to_string(),
@@ -130,6 +132,7 @@ fn show_committee(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer 
                 }
             },
         );
+
         reply::json(200, &PublicCommittee { term })
     })
 }

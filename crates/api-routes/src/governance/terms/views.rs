@@ -216,8 +216,8 @@ impl TermOutlook {
     ) -> Result<Self, Error> {
         let (law, today) = committee::load_law_and_today(ctx, &stored_term.community)?;
         let mut duties = list_term_duties(ctx, stored_term)?;
-        // Programs for 0.3.0 were not told that this field could get more values. The list of tasks
-        // has this duty.
+        // Clients written for 0.3.0 do not expect new values in this field. The task list still
+        // includes this duty.
         duties.retain(|open_duty| open_duty.duty != Duty::EnterOffices);
         let duties = duties.into_iter().filter_map(|open_duty| {
             let due = law.due(open_duty.duty, open_duty.since)?.to_string();
@@ -230,6 +230,7 @@ impl TermOutlook {
                 citation,
             })
         });
+
         let to_poll = |RunningPoll { id, title, purpose, seats, recalled, bound, .. }| TermPoll {
             id,
             title,
@@ -239,6 +240,7 @@ impl TermOutlook {
             bound,
         };
         let leaving = committee::list_leaving_staff(ctx, stored_term)?;
+
         Ok(Self {
             today: today.to_string(),
             duties: duties.collect(),

@@ -329,6 +329,7 @@ fn show_claim(call: Call, path: PathParams<ClaimPath>) -> PendingAnswer {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeClaims)?;
         let details = claims::get_details(ctx, &access, &path.claim)?;
         let version = details.claim.version;
+
         let names: Vec<String> = details
             .unit
             .iter()
@@ -339,6 +340,7 @@ fn show_claim(call: Call, path: PathParams<ClaimPath>) -> PendingAnswer {
             .person
             .as_ref()
             .is_some_and(|person| name::find(&typed::name(&person.name), &names).is_some());
+
         let reviews = late_owners::list_reviews(ctx, &details.claim)?;
         let view = ClaimDetails {
             second_review: reviews

@@ -286,6 +286,7 @@ async fn decide_cause(
         Ok(decide_batch::check_batch_decision(&draft, decision, meta)?)
     });
     let checked = checked.await?;
+
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
         let version = version?;
@@ -349,10 +350,12 @@ async fn list_decisions(
         let page_size = page.fetch_limit()?;
         let [after] = page.after_key()?;
         let offset: usize = parse_cursor_key(&after, 0)?;
+
         let groups = group_decisions(&draft.decisions, batch_id.as_deref());
         if batch_id.is_some() && groups.is_empty() {
             return Err(Code::NotFound.into());
         }
+
         let max_rows = usize::try_from(page_size).unwrap_or(0);
         let records = groups.into_iter().enumerate().skip(offset).take(max_rows).collect();
         let key = |(position, _): &(usize, _)| [position.saturating_add(1).to_string()];
@@ -408,6 +411,7 @@ fn build_decision_item(
         }
         rows.insert(recorded.decision.at);
     }
+
     let at = rows.first().copied().unwrap_or(RowPosition { table: 0, line: 1 });
     let accepted = preview.taken.iter().filter(|accepted| accepted.at == at);
     let first = group.first();

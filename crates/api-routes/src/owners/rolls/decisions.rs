@@ -157,6 +157,7 @@ where
     else {
         return Ok(CheckedChange::Unchecked);
     };
+
     let outcome = call.run_computation(move || match check(draft, meta) {
         Ok(value) => CheckedChange::Valid(value),
         Err(Failure::Code(Code::Refused(refusal))) => CheckedChange::Refused(refusal),

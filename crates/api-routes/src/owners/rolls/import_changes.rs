@@ -94,6 +94,7 @@ async fn list_import_changes(
     let (draft, preview) = load_preview(&call, path.clone()).await?;
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeImports)?;
+
         let page = PageQuery::new(query.cursor.clone(), query.limit.clone());
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
@@ -104,11 +105,13 @@ async fn list_import_changes(
         {
             return Err(Refusal::Field { field: "kind", reason: FieldFault::Unknown }.into());
         }
+
         let diff = compare_with_latest(ctx, &access, &preview, draft.counting)?;
         let count = |kind_filter| {
             diff.changes.iter().filter(|change| change_kind(change) == kind_filter).count()
         };
         let [added, removed, changed] = ["added", "removed", "changed"].map(count);
+
         let mut predict = |keep_others| match diff
             .base
             .as_ref()
@@ -120,6 +123,7 @@ async fn list_import_changes(
         let effects = predict(false)?.map(RollEffects::from);
         let effects_keeping_others =
             if removed > 0 { predict(true)?.map(RollEffects::from) } else { None };
+
         let max_rows = usize::try_from(limit).unwrap_or(0);
         let filtered_changes = diff.changes.into_iter().filter(|change| {
             kind_filter.is_none_or(|kind_filter| change_kind(change) == kind_filter)
@@ -127,6 +131,7 @@ async fn list_import_changes(
         let records = filtered_changes.enumerate().skip(offset).take(max_rows).collect();
         let key = |(position, _): &(usize, Change)| [position.saturating_add(1).to_string()];
         let page = Page::new(records, limit, key, |(_, change)| RollChange::from(change));
+
         let base = diff.base.map(|base| base.id);
         let units_before = diff.units_before;
         reply::json(

@@ -146,6 +146,7 @@ impl ImportPreview {
             .cloned()
             .map(|Note { code, check, zh, en }| ImportNote { code, check, zh, en })
             .collect();
+
         // An error is not expected here, because the preview accepts only rows that are valid in a
         // roll.
         let roll = preview.roll.map_err(|_| Refusal::RollContradicts)?;
@@ -154,11 +155,13 @@ impl ImportPreview {
             let count: &mut usize = units.entry(unit.purpose.as_str()).or_default();
             *count = count.saturating_add(1);
         }
+
         let totals = roll.totals();
         let is_overlap = |finding: &&Finding| matches!(finding, Finding::PartialOverlap { .. });
         let waiting_rows: std::collections::BTreeSet<Row> =
             preview.waiting.iter().map(|issue| issue.at).collect();
         let unused = preview.unused.iter().filter_map(|position| draft.decisions.get(*position));
+
         Ok(Self {
             sheets: preview.layouts.into_iter().map(Sheet::from).collect(),
             columns: draft
@@ -265,12 +268,14 @@ pub(super) async fn start_import(
         Ok(access::authorize(ctx, caller, &path_copy.community, Right::ImportRoll).map(drop)?)
     })
     .await?;
+
     let bytes = call.receive_file(payload, roll_import::MAX_FILE).await?;
     let content = bytes.clone();
     let file = call
         .run_computation(move || read(&content))
         .await?
         .map_err(|failure| call.problem(failure))?;
+
     call.write_signed_in(bytes, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
         let row = upload::begin(ctx, &access, &file)?;
@@ -386,8 +391,10 @@ async fn complete_import(
         let CompleteImportBody { parking_as_area, .. } = request.read()?;
         Ok(complete::check_import(draft, parking_as_area)?)
     });
+
     let prepared = Arc::new(prepare_import(&call, &path, &body, checked.await?).await?);
     write_row_batches(&call, &path, version, &prepared).await?;
+
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
         let version = version?;
@@ -395,6 +402,7 @@ async fn complete_import(
         body.read()?;
         let saved =
             complete::complete_import(ctx, &access, &path.import, version, prepared.get()?)?;
+
         let changed = matches!(saved, SavedVersion::Created(_));
         let roll = saved.version();
         let location = format!("/api/v1/communities/{}/roll/versions/{}", path.community, roll.id);
@@ -420,6 +428,7 @@ async fn prepare_import(
         CheckedChange::Refused(refusal) => return Ok(CheckedChange::Refused(refusal)),
         CheckedChange::Unchecked => return Ok(CheckedChange::Unchecked),
     };
+
     let path = path.clone();
     let body = body.clone();
     call.query_signed_in_value(move |ctx, caller| {

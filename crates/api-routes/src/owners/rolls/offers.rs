@@ -171,18 +171,21 @@ async fn show_question(
         let questions = preview.list_questions(&cause);
         let skipped = skip.min(questions.len().saturating_sub(1));
         let question = questions.get(skipped).ok_or(Code::NotFound)?;
+
         let next = questions.iter().skip(skipped.saturating_add(1)).take(FOLLOWING_ROWS);
         let next = next.filter(|other| question.rows.len() == 1 && other.rows.len() == 1);
         let following =
             next.filter_map(|other| build_row(&preview, &cause, other.at, names)).collect();
         let rows =
             question.rows.iter().filter_map(|at| build_row(&preview, &cause, *at, names)).collect();
+
         let room = decide_batch::count_room(draft);
         let answers = question
             .offers
             .iter()
             .map(|offer| build_answer(offer, &question.list_alike(offer, &questions, room), names));
         let answers = answers.collect();
+
         let at = question.at.into();
         let count = questions.len();
         reply::json(
@@ -267,6 +270,7 @@ async fn answer_question(
         Ok(decide_batch::check_offer(&draft, &chosen, meta)?)
     });
     let checked = checked.await?;
+
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
         let version = version?;

@@ -62,6 +62,7 @@ async fn download_questions(
         Ok(import::load_draft(ctx, &access, &import_path.import)?)
     });
     let draft = draft.await?;
+
     let workbook = call.run_computation(move || {
         let preview = draft.preview()?;
         let rows: BTreeSet<RowPosition> = match &query.cause {
@@ -73,6 +74,7 @@ async fn download_questions(
         Ok((rows.len(), bytes))
     });
     let (rows, bytes) = workbook.await?.map_err(|failure| call.problem(failure))?;
+
     call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
         Ok(import::record_workbook_export(ctx, &access, &path.import, rows)?)
@@ -111,6 +113,7 @@ async fn upload_answers(call: Call, path: PathParams<ImportPath>, payload: web::
         Ok(access::authorize(ctx, caller, &import_path.community, Right::ImportRoll).map(drop)?)
     })
     .await?;
+
     let bytes = call.receive_file(payload, roll_import::MAX_FILE).await?;
     let import_path = path.clone();
     let content = bytes.clone();
@@ -118,6 +121,7 @@ async fn upload_answers(call: Call, path: PathParams<ImportPath>, payload: web::
         Ok(decide_batch::check_answers(&draft, &content, meta)?)
     });
     let checked = checked.await?;
+
     call.write_signed_in(bytes, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
         let version = version?;

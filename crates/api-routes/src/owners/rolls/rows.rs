@@ -243,6 +243,7 @@ fn build_rows_page(
         "skipped" => preview.skipped.clone(),
         _ => return Err(Refusal::Field { field: "state", reason: FieldFault::Unknown }.into()),
     };
+
     let (records, page_size) = paginate(row_positions.into_iter().map(|at| (at, ())), query)?;
     let key = |(at, ()): &(Row, ())| [at.table.to_string(), at.line.to_string()];
     reply::json(
@@ -306,6 +307,7 @@ async fn list_corrections(
         let page_size = page.fetch_limit()?;
         let [after] = page.after_key()?;
         let offset: usize = parse_cursor_key(&after, 0)?;
+
         let max_rows = usize::try_from(page_size).unwrap_or(0);
         let records: Vec<_> =
             preview.corrected.into_iter().enumerate().skip(offset).take(max_rows).collect();

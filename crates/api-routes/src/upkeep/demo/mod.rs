@@ -31,27 +31,32 @@ pub(crate) fn routes(router: &mut Router, tour: Option<&Arc<Tour>>) {
     router.add_undocumented(Method::GET, "/api/demo/people", list_people);
     router.add_undocumented(Method::POST, "/api/demo/sessions", create_session);
     router.add_undocumented(Method::GET, "/api/demo/sms", get_latest_code_sms);
+
     let Some(tour) = tour else { return };
     let shared_tour = tour.clone();
     router.add_undocumented(Method::GET, "/api/demo/tour", move |call: Call| {
         get_tour(call, &shared_tour)
     });
+
     let shared_tour = tour.clone();
     router.add_undocumented(Method::POST, "/api/demo/slips", move |call: Call| {
         take_unused_slip(call, shared_tour.clone())
     });
+
     let shared_tour = tour.clone();
     router.add_undocumented(
         Method::GET,
         "/api/demo/slips/{serial}",
         move |call: Call, path: PathParams<SlipPath>| get_slip_status(call, path, &shared_tour),
     );
+
     let shared_tour = tour.clone();
     router.add_undocumented(
         Method::POST,
         "/api/demo/owner-sessions",
         move |call: Call, body: Body<DemoOwner>| remember_owner(call, body, &shared_tour),
     );
+
     for (path, job) in [
         ("/api/demo/paperwork", Job::Paperwork),
         ("/api/demo/close", Job::Close),

@@ -94,6 +94,7 @@ async fn cast_ballot(
         if parsed.credential.to_string() != claims.sub {
             return Err(Refusal::BallotOfAnother.into());
         }
+
         let digest = Digest::of(ballot.as_bytes());
         let tracker = digest.to_base64();
         let incoming = IncomingBallot {
@@ -105,6 +106,7 @@ async fn cast_ballot(
         let receipt = call.ballot_queue()?.cast(poll, incoming, parsed, hints).await?;
         reply::json(201, &Receipt { receipt, tracker })
     };
+
     let result: Result<_> = result.await;
     Ok(reply::send(result.map_err(|failure| call.problem(failure))?))
 }

@@ -176,17 +176,20 @@ async fn list_entries(
         readers::authorize_download(&call, &path.poll, "log.jsonl").await?;
     }
     let may_see_voters = has_private_access || audience == Audience::Public;
+
     call.query_anonymous(move |ctx| {
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
         let start: u64 = parse_cursor_key(&after, 0)?;
         let count = u64::try_from(limit).map_err(|_| Code::BadCursor)?;
+
         log::head(ctx, &path.poll)?;
         let leaves = log::leaves(
             ctx,
             &path.poll,
             start..start.saturating_add(count).min(i64::MAX.unsigned_abs()),
         )?;
+
         let to_entry = |(index, hash, entry): (u64, String, Option<String>)| Entry {
             index,
             hash,
@@ -194,6 +197,7 @@ async fn list_entries(
         };
         let page =
             Page::new(leaves, limit, |(index, ..)| [index.saturating_add(1).to_string()], to_entry);
+
         // The reply changes over time: entries are added, and their content appears once the voting
         // ends.
         reply::json(200, &page).map(|response| {

@@ -68,6 +68,7 @@ async fn create_own_request(
         Some(session) => Some((call.casting_poll(&path.poll).await?, session)),
         None => None,
     };
+
     let created = call.write_anonymous_value(move |ctx| {
         let wish = Wish::new(way, phone.as_deref().map(String::as_str))?;
         let id = match (&unit, &slip) {
@@ -82,6 +83,7 @@ async fn create_own_request(
                 return Err(Refusal::Field { field: "session", reason: FieldFault::Unknown }.into());
             }
         };
+
         let (ticket, progress) = request_states::issue_ticket(ctx, &path.poll, id, &wish)?;
         reply::json(201, &CreatedOwnRequest { ticket, request: progress.into() })
     });

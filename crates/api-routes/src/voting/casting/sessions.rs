@@ -340,12 +340,14 @@ async fn begin_session(
         body.read().map_err(|failure| call.problem(failure))?;
     let claim = parse_possession_proof(&call, &credential, nonce, &proof)
         .map_err(|failure| call.problem(failure))?;
+
     let poll = call.casting_poll(&path.poll).await?;
     let job = move |ctx: &mut Context<'_>| {
         let release = release.as_ref().map(|release| release.as_str());
         Ok(session::begin(ctx, &poll, &claim, &serial, release)?)
     };
     let started = call.write_anonymous_value(job).await?;
+
     // Offer `official` only if a real-name service is configured.
     let is_available = |level: &&Identification| {
         **level != Identification::Official || call.service().identity_service().is_configured()

@@ -138,11 +138,13 @@ async fn record_visit(
         Ok(body.read()?.parse()?)
     });
     let (report, photo) = parsed.await?;
+
     let photo = match photo {
         // A photo of a door is processed like a photo of a notice board.
         Some(bytes) => Some(call.sanitize_file(bytes.into(), files::Kind::Posting).await?),
         None => None,
     };
+
     call.write_signed_in(raw, move |ctx, caller| {
         let access =
             access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::DeliverSlips)?;

@@ -70,6 +70,7 @@ async fn download_bundle(call: Call, path: PathParams<PollPath>) -> Answer {
         Ok((access, poll, deliveries))
     });
     let (access, poll, deliveries) = pending.await?;
+
     let service = call.shared_service();
     let bundle_file = call.run_computation(move || -> Result<CachedFile> {
         let record = get_or_build_record(&service, &poll.row.id)?;
@@ -83,6 +84,7 @@ async fn download_bundle(call: Call, path: PathParams<PollPath>) -> Answer {
         Ok(bundle.finish()?)
     });
     let file = bundle_file.await?.map_err(|failure| call.problem(failure))?;
+
     let range = 0..file.length;
     Ok(reply::file("application/zip", "filing.zip", &[])
         .set_body(FileBody::new(Arc::new(file), range))
@@ -105,6 +107,7 @@ fn build_bundle(
             bundle.add(&format!("{name}.xlsx"), &workbook.map_err(write_error)?)?;
         }
     }
+
     if let Some(table) = shares::find_table(ctx, poll)? {
         bundle.add_document(
             "分摊/各户预计分摊表.html",
@@ -115,6 +118,7 @@ fn build_bundle(
             &print::shares::build_workbook(&table).map_err(write_error)?,
         )?;
     }
+
     for (number, item) in (1_u32..).zip(filing::checklist(ctx, poll)?) {
         bundle.add_folder(
             ctx,
@@ -124,6 +128,7 @@ fn build_bundle(
             &item.name[0],
         )?;
     }
+
     for (number, mandate) in (1_u32..).zip(mandates::list(ctx, source.access, poll, "", i64::MAX)?)
     {
         bundle.add_folder(
@@ -134,6 +139,7 @@ fn build_bundle(
             &format!("委托与帮扶　第 {number} 号"),
         )?;
     }
+
     bundle.add_box_photos(ctx, source)?;
     for (folder, name, title) in [
         (documents::OFFLINE_FORMS_FOLDER, "计票/断网登记表", "断网登记表"),
@@ -148,6 +154,7 @@ fn build_bundle(
         bundle.append_uploads("纸质选票计票单", PictureSize::Scan, vec![path])?;
     }
     bundle.add("计票/表决票样张.html", render_sample_ballot(ctx, source)?.to_html().as_bytes())?;
+
     bundle.add_annexes(ctx, service, source)?;
     for (number, notice) in (1_u32..).zip(notices::public_page(ctx, &poll.row.id, "", i64::MAX)?) {
         let name = format!("公告/{number:02}-{}", notice.text.kind.names()[0]);
@@ -155,6 +162,7 @@ fn build_bundle(
             &format!("{name}.html"),
             &render_notice(ctx, service, poll, &notice, Some(Audience::Office))?,
         )?;
+
         let mut photos = Vec::new();
         for (photo_number, posting) in
             (1_u32..).zip(notices::list_postings(ctx, &notice, "", i64::MAX)?)
@@ -175,6 +183,7 @@ fn build_bundle(
             &photos,
         ))?;
     }
+
     bundle.add(
         "certificate.jws",
         counting::certified_result(ctx, &poll.row.id)?.certificate.as_bytes(),
@@ -326,6 +335,7 @@ impl BundleWriter {
             .iter()
             .find(|milestone| milestone.phase == Phase::Counted)
             .and_then(|count| count.reached_at);
+
         for (page, file) in (1_u32..).zip(documents::list(ctx, poll, folder)?) {
             let (_, bytes) = documents::open(ctx, poll, folder, &file.id)?;
             let path = format!("计票/开箱照片-{page}.{}", file.media.extension());
@@ -354,6 +364,7 @@ impl BundleWriter {
         if all.is_empty() {
             return Ok(());
         }
+
         let list = annex_list::to_document(&source.frame, source.poll, service.web_origin());
         self.add("附件/附件目录.html", list.to_html().as_bytes())?;
         for (number, placed) in (1_u32..).zip(all) {

@@ -156,11 +156,13 @@ fn show_filing(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeFiling)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
+
         let mut checklist = Vec::new();
         for ChecklistItem { folder, name: [zh, en] } in filing::checklist(ctx, &poll)? {
             let files = list_documents(ctx, &poll, &folder)?.len();
             checklist.push(FilingItem { key: folder, zh, en, missing: files == 0, files });
         }
+
         let gaps = filing::list_missing_steps(ctx, &poll)?.into_iter();
         let lines = gaps.map(|(key, [zh, en])| FilingItem {
             key: key.into(),
@@ -171,6 +173,7 @@ fn show_filing(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
         });
         let (gaps, warnings): (Vec<FilingItem>, Vec<FilingItem>) =
             lines.partition(|line| GAP_KEYS.contains(&line.key.as_str()));
+
         let filing::Minutes { host, recorder, guests, remarks } = filing::read_minutes(ctx, &poll)?;
         let exchanges = filing::list_office_exchanges(ctx, &poll)?;
         let counted_at = filing::find_counted_at(ctx, &poll)?;
@@ -179,6 +182,7 @@ fn show_filing(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
         let minutes = Minutes { host, recorder, guests, remarks };
         let answer_files = list_documents(ctx, &poll, filing::ANSWER_FOLDER)?.len();
         let lacks_box_photos = filing::lacks_box_photos(ctx, &poll)?;
+
         reply::json(
             200,
             &Filing {

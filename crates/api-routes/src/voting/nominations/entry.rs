@@ -206,6 +206,7 @@ async fn record_photo(call: Call, path: PathParams<NominationPath>, payload: Pay
             Ok(version)
         })
         .await?;
+
     let upload = call.receive_upload(payload, Kind::Nomination, Uploader::Staff).await?;
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ReviewNominations)?;

@@ -149,6 +149,7 @@ async fn record_posting(
         Ok(notices::load(ctx, &poll, &path_copy.notice).map(drop)?)
     })
     .await?;
+
     let invalid_field =
         |field| call.problem(Refusal::Field { field, reason: FieldFault::Unknown }.into());
     let at =
@@ -156,6 +157,7 @@ async fn record_posting(
     let status = query.seen.as_deref().and_then(Seen::of).ok_or_else(|| invalid_field("seen"))?;
     let ObservationQuery { place, at: raw_time, .. } = query.into_inner();
     let place = place.ok_or_else(|| invalid_field("place"))?;
+
     let photo = call.receive_upload(payload, files::Kind::Posting, Uploader::Staff).await?;
     let request_bytes = Bytes::from(format!(
         "{place}|{}|{}|{}",
@@ -163,6 +165,7 @@ async fn record_posting(
         raw_time.unwrap_or_default(),
         photo.digest()
     ));
+
     call.write_signed_in(request_bytes, move |ctx, caller| {
         let access =
             access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::PostNotices)?;

@@ -198,6 +198,7 @@ fn record_delivery(
         let access =
             access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::DeliverSlips)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
+
         let NewDelivery { serial, how: method, at, by: delivered_by } = body.read()?;
         let at = at.map(|at| parse_time_field("at", &at)).transpose()?;
         let (row, home) = deliveries::record_delivery(
@@ -206,6 +207,7 @@ fn record_delivery(
             &poll,
             DeliveryReport { serial, method, at, delivered_by },
         )?;
+
         let created = CreatedDelivery {
             id: row.id,
             number: row.number,

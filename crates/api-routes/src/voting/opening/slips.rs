@@ -164,6 +164,7 @@ async fn print_sheet(call: Call, path: PathParams<PollPath>, body: Body<SheetReq
     let pending = call.write_signed_in_reply(body_copy.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
+
         let SheetRequest { building, stair, number, numbers, boxes, contact, hours, size } =
             body.read()?;
         let check_line = |field, text: Option<String>| {
@@ -178,6 +179,7 @@ async fn print_sheet(call: Call, path: PathParams<PollPath>, body: Body<SheetReq
             contact = contact.or_else(|| Some(poll_contact.format_line()));
             boxes = if boxes.is_empty() { poll_contact.boxes.clone() } else { boxes };
         }
+
         let printed_slips = slips::load_for_printing(
             ctx,
             &access,
@@ -188,6 +190,7 @@ async fn print_sheet(call: Call, path: PathParams<PollPath>, body: Body<SheetReq
         )?;
         let community = communities::get(ctx, &access)?;
         let share_table = shares::find_table(ctx, &poll)?;
+
         let mut slips = Vec::with_capacity(printed_slips.len());
         for slip in printed_slips {
             let fragment = slip.fragment.ok_or(Refusal::MadeByAuthority)?;
@@ -204,6 +207,7 @@ async fn print_sheet(call: Call, path: PathParams<PollPath>, body: Body<SheetReq
                 share,
             });
         }
+
         let calendar = &poll.rules.rules().calendar.value;
         // The start date is printed without the year, like the end date. A delayed start has at
         // most an expected day.
@@ -218,6 +222,7 @@ async fn print_sheet(call: Call, path: PathParams<PollPath>, body: Body<SheetReq
                 .map(|day| format!("预计{}月{}日", day.month(), day.day()))
         });
         let until = polls::format_voting_end(&poll).unwrap_or_default();
+
         let title = poll.title_with_extent();
         let community = community.name;
         let host = service.host();
@@ -237,12 +242,14 @@ async fn print_sheet(call: Call, path: PathParams<PollPath>, body: Body<SheetReq
             contact,
             hours,
         };
+
         // This fails only if the link is too long for a QR code, which cannot happen with a valid
         // host name.
         let sheet = SlipDocument::new(header, slips).ok_or(Refusal::NoWebOrigin)?;
         Ok(reply::with_page_headers(reply::json(200, &sheet)?))
     });
     let response = pending.await?;
+
     let parsed = call
         .run_computation(move || {
             serde_json::from_str::<SlipDocument>(&response.body).map(|sheet| (response, sheet))

@@ -117,6 +117,7 @@ async fn freeze_voters(call: Call, path: PathParams<PollPath>, body: Body<NewVot
         }
     });
     let prepared: Arc<Result<PreparedVoterList, Refusal>> = Arc::new(pending_list.await?);
+
     for batch in 0..Result::as_ref(&prepared).map_or(0, PreparedVoterList::batch_count) {
         let path_copy = path.clone();
         let prepared = prepared.clone();
@@ -128,6 +129,7 @@ async fn freeze_voters(call: Call, path: PathParams<PollPath>, body: Body<NewVot
         })
         .await?;
     }
+
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
         polls::load(ctx, &access, &path.poll)?;

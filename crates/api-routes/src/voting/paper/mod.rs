@@ -279,6 +279,7 @@ fn issue_papers(call: Call, path: PathParams<PollPath>, body: Body<NewIssue>) ->
             access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
         polls::load(ctx, &access, &path.poll)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
+
         let NewIssue { voters, again: reissue, building, stair, handed: handed_over, boxes } =
             body.read()?;
         let to_request =
@@ -290,6 +291,7 @@ fn issue_papers(call: Call, path: PathParams<PollPath>, body: Body<NewIssue>) ->
             (None, Some(building)) => Recipients::Building { building, stair },
             _ => return Err(Refusal::Field { field: "voters", reason: FieldFault::Empty }.into()),
         };
+
         let papers = paper::issue(ctx, &access, &poll, recipients, handed_over)?;
         if boxes {
             paper::seals::mark_boxes_in_use(ctx, &access, &poll)?;

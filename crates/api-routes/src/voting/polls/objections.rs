@@ -623,11 +623,13 @@ async fn raise_objection(
     } else {
         Submission::Objection
     });
+
     let pass = call.secret();
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let NewObjection { about, name, room, contact, text, flat } = body.read()?;
         let mut statement = Statement::new(&name, &room, &contact, text);
         statement.person.flat = flat.map(Into::into);
+
         let (_, community) = polls::load_public(ctx, &path.poll)?;
         raisers::sign_statement(ctx, &community.id, &pass, &mut statement)?;
         let number =

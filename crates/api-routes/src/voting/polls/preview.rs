@@ -113,11 +113,13 @@ fn preview_step(
             PreviewStepBody::Announce { opens, closes, .. } => Some(parse_meeting(opens, closes)?),
             _ => None,
         };
+
         let findings = review::review(
             ctx,
             &poll,
             ReviewOptions { meeting, origin: Some(service.web_origin()) },
         )?;
+
         let kind = match step {
             PreviewStepBody::PublishRoll { roll_version } => {
                 polls::publish_roll(ctx, &access, &mut poll, &roll_version)?;
@@ -149,8 +151,10 @@ fn preview_step(
                 Kind::Result
             }
         };
+
         let request = notices::DraftRequest { kind, corrects: None, is_delivery: Some(false) };
         let notice = notices::create(ctx, &access, &poll, request, host(service.public_url()))?;
+
         let warnings = findings.into_iter().map(StepWarning::from).collect();
         let plan =
             polls::plan_calendar(ctx, &poll)?.stages.into_iter().map(PlanStage::from).collect();

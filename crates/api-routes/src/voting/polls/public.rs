@@ -132,6 +132,7 @@ fn show_poll(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
         if polls::hides_candidate_details(ctx, &poll)? {
             poll.strip_candidate_details()?;
         }
+
         let record_access = (
             retention::record::audience(ctx, &poll)?,
             polls::retention_deadlines(ctx, &poll)?.map(|deadlines| deadlines.record_until),
@@ -139,6 +140,7 @@ fn show_poll(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
         let losses = log::losses(ctx, &poll.row.id)?;
         let lost_receipt_count = log::lost_receipts::count(ctx, &poll.row.id)?;
         let restorations = log::list_restores(ctx, &poll.row.id)?;
+
         let view = PublicPoll::new(&poll, &community, &losses, lost_receipt_count, record_access)
             .with_restorations(&restorations);
         let view = view.with_nomination_end(polls::find_nomination_end(ctx, &poll)?);
@@ -256,6 +258,7 @@ fn list_voters(
         if let Some(unit) = &unit {
             polls::check_in_extent(ctx, &poll, unit)?;
         }
+
         let published_at = to_rfc3339(roll.published_at);
         let until = roll.until.map(to_rfc3339);
         let totals = roll.list.totals();
@@ -274,6 +277,7 @@ fn list_voters(
                 |voter| RollVoter::with_corrections(voter, roll.list.corrections()),
             ),
         };
+
         // Forbid indexing: the roll is public only for some days, and a search engine would keep it
         // longer.
         let response = reply::with_header(

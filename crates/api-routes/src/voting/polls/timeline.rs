@@ -237,12 +237,14 @@ fn show_next_steps(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
         let poll = polls::load(ctx, &access, &path.poll)?;
         let Timeline { milestones, next, progress: phase_progress } =
             timeline::load_timeline(ctx, &access, &poll)?;
+
         let to_view = |milestone: Milestone| TimelineMilestone {
             state: milestone.phase,
             name: milestone.phase.names().into(),
             reached_at: milestone.reached_at.map(to_rfc3339),
         };
         let milestones = milestones.into_iter().map(to_view).collect();
+
         let (voting, counting) = match phase_progress {
             Some(PhaseProgress::Voting {
                 turnout: Turnout { took_part, entitled },
@@ -278,6 +280,7 @@ fn show_next_steps(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
             }
             None => (None, None),
         };
+
         let next = next.map(|next| NextStep::new(&poll, next));
         let CalendarPlan { stages, voting: proposed } = polls::plan_calendar(ctx, &poll)?;
         let plan = stages.into_iter().map(PlanStage::from).collect();
@@ -285,6 +288,7 @@ fn show_next_steps(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
             opens: to_rfc3339(period.opens),
             closes: to_rfc3339(period.closes),
         });
+
         let options = ReviewOptions { meeting: None, origin: Some(service.web_origin()) };
         let findings = if access.has_right(Right::SeeFiling) {
             review::review(ctx, &poll, options)?
@@ -292,6 +296,7 @@ fn show_next_steps(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
             Vec::new()
         };
         let warnings = findings.into_iter().map(StepWarning::from).collect();
+
         let state = poll.phase();
         let stops = milestones;
         let extension_ends =
@@ -302,6 +307,7 @@ fn show_next_steps(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
             Repeat::Possible => (true, None),
             Repeat::Begun(id) => (false, Some(id)),
         };
+
         reply::json(
             200,
             &PollTimeline {

@@ -1,7 +1,7 @@
-//! Runs the checks while nobody looks, and tells the operator what is bad.
+//! Runs the health checks periodically, and alerts the operator to failures.
 //!
-//! This runs apart from the scheduler, so a provider or a backup folder that is slow keeps no poll
-//! from opening.
+//! This runs separately from the scheduler, so that a slow provider or backup folder cannot delay
+//! the opening of a poll.
 
 mod push;
 mod start;
@@ -21,7 +21,7 @@ use crate::background::checks::{self, Level};
 use crate::state::service::Service;
 use crate::state::transaction;
 
-/// Pause between two looks at the service's clock.
+/// Pause between two readings of the service's clock.
 const TICK: Duration = Duration::from_secs(1);
 const GAUGE_INTERVAL_MS: Millis = 5000;
 /// The first check also waits this long, which gives `yepiao setup` the time for its first backup.

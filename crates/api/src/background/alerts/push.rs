@@ -1,4 +1,4 @@
-//! Sends bad findings to the operators' phones and to the webhook.
+//! Sends failed health checks to the operators' phones and to the webhook.
 
 use std::collections::HashMap;
 
@@ -17,7 +17,7 @@ use crate::background::checks::Finding;
 use crate::state::service::Service;
 use crate::state::transaction;
 
-/// Group robots take twenty messages a minute. Further findings follow after the next check.
+/// Chat webhooks accept twenty messages a minute. Further findings follow after the next check.
 const MAX_POSTS_PER_CHECK: usize = 5;
 const ALL_CLEAR_SUBJECT: &str = "messages: all clear";
 const ALL_CLEAR: &str =
@@ -33,8 +33,8 @@ pub(super) struct Pusher {
     were_sms_out: bool,
 }
 
-/// What makes a finding the same as yesterday's. Its state does not, because that has times and
-/// counts in it.
+/// The key that identifies a finding across checks. It omits the state, which contains times and
+/// counts.
 fn to_subject(finding: &Finding) -> String {
     let [_, subject] = &finding.subject;
     format!("{}: {subject}", finding.topic.as_str())
@@ -67,8 +67,7 @@ impl Pusher {
         service.alert_webhook().is_some() || !self.phones.is_empty()
     }
 
-    /// Sends those of the bad findings that are due. The SMS only says to look, so one serves for
-    /// all.
+    /// Sends the alerts that are due. The SMS contains no details, so one covers all findings.
     pub(super) fn push(&mut self, service: &Service, findings: &[Finding]) {
         if let Some(webhook) = service.alert_webhook() {
             let mut posts_left = MAX_POSTS_PER_CHECK;
@@ -91,6 +90,7 @@ impl Pusher {
                 }
             }
         }
+
         if !self.phones.is_empty() {
             let subjects: Vec<String> = findings
                 .iter()
@@ -104,7 +104,7 @@ impl Pusher {
         }
     }
 
-    /// Withdraws what was said about an outage of SMS, once that is over.
+    /// Announces that an SMS outage is over.
     pub(super) fn push_all_clear(&mut self, service: &Service) {
         let Ok(health) =
             transaction::read(service, |ctx| Ok::<_, Error>(sms_health::read(ctx.conn, ctx.now)?))
@@ -130,8 +130,8 @@ impl Pusher {
         }
     }
 
-    /// Whether this instance is to send the alert now. Without a database to ask, its own memory
-    /// decides.
+    /// Whether this instance should send the alert now. If the database is unavailable, it uses the
+    /// due times in memory.
     fn claim(&mut self, service: &Service, channel: AlertChannel, subject: &str) -> bool {
         let key = (channel.as_str(), subject.to_owned());
         let now = service.now();

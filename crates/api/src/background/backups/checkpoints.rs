@@ -1,8 +1,8 @@
 //! Keeps the latest checkpoint of each poll in the backup folder. After a restore it shows whether
 //! votes are missing.
 //!
-//! This runs apart from requests and from the scheduler, so a folder that is full, missing or slow
-//! stops neither.
+//! This runs separately from requests and the scheduler, so that a full, missing or slow folder
+//! cannot block them.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -73,11 +73,13 @@ fn save_all(
     for poll in heads.keys() {
         polls.entry(poll.clone()).or_default();
     }
+
     polls.retain(|poll, saved_head| {
         let head = heads.get(poll).and_then(Option::as_ref);
         if !is_review && head.is_some() && head == saved_head.as_ref() {
             return true;
         }
+
         *saved_head = None;
         match save_one(service, folder, poll, head) {
             Ok(()) => {
@@ -100,10 +102,11 @@ fn save_all(
             }
         }
     });
+
     polls
 }
 
-/// Brings a poll's file up to date. A file that has `head` already costs no statement.
+/// Updates a poll's file. The database is not queried if the file already contains `head`.
 fn save_one(
     service: &Service,
     folder: &BackupFolder,
@@ -121,11 +124,13 @@ fn save_one(
     if saved.as_ref().zip(head).is_some_and(|(note, head)| note.text() == head.to_string()) {
         return Ok(());
     }
+
     let Some(update) =
         transaction::read(service, |ctx| log::update_checkpoint(ctx, poll, saved.as_ref()))?
     else {
         return Ok(());
     };
+
     let checkpoints = folder.checkpoint_folder();
     create_if_missing(&checkpoints)?;
     if update.contradicts_saved {
@@ -141,6 +146,7 @@ fn save_one(
             "the log lacks entries that its saved checkpoint had"
         );
     }
+
     Ok(write_atomically(&checkpoints, &path, update.note.to_string().as_bytes())?)
 }
 

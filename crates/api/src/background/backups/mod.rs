@@ -22,7 +22,7 @@ const BACKUP_PREFIX: &str = "yepiao-auto-";
 const TIME_FORMAT: &str = "%Y%m%dT%H%M%SZ";
 const SQLITE_EXTENSION: &str = "db";
 const POSTGRES_EXTENSION: &str = "dump";
-/// The file that says of which database the backups are.
+/// The file that identifies the database that the backups belong to.
 const DATABASE_ID_FILE: &str = "database-id.txt";
 
 /// The folder named by `--backup-dir`. Nothing creates it, so that a disk that is not mounted is
@@ -67,8 +67,8 @@ impl BackupFolder {
         Ok(backups)
     }
 
-    /// The same, without those that were made under a wrong clock. They must not look new for
-    /// years.
+    /// Lists the backups, except those dated in the future by a wrong clock, which could otherwise
+    /// count as recent for years.
     pub fn list_past_backups(&self, now: Millis) -> io::Result<Vec<Backup>> {
         let mut backups = self.list_backups()?;
         backups.retain(|backup| backup.made_at < now.saturating_add(HOUR_MS));
@@ -92,15 +92,15 @@ impl BackupFolder {
     }
 
     /// Whether the database is empty although the folder has backups of another one. The folder is
-    /// read only for an empty database, so one that hangs holds up no service that is in use.
+    /// read only if the database is empty, so a hung mount cannot block a service that is in use.
     pub fn shows_lost_database(&self, conn: &mut Connection) -> bool {
         matches!(moving::has_accounts_or_estates(conn), Ok(false))
             && audit::database_id(conn)
                 .is_ok_and(|id| self.has_foreign_backups(id.as_deref()).unwrap_or(false))
     }
 
-    /// Notes of which database the backups are from now on. One that was never used has no id, and
-    /// any other may follow it.
+    /// Records which database future backups belong to. An unused database has no id, so any other
+    /// database may replace it.
     pub fn save_database_id(&self, database_id: Option<&str>) -> io::Result<()> {
         if self.read_database_id()?.as_deref() == database_id {
             return Ok(());
@@ -121,7 +121,7 @@ impl BackupFolder {
         self.checkpoint_folder().join(format!("{poll}.txt"))
     }
 
-    /// Tries whether backups and checkpoints can be written. It leaves no file behind.
+    /// Checks that backups and checkpoints can be written, without leaving a file behind.
     pub(crate) fn check_writable(&self) -> io::Result<()> {
         let write_probe = |folder: &Path| tempfile::tempfile_in(folder)?.write_all(b"yepiao");
         write_probe(&self.0)?;

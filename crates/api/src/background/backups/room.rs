@@ -10,12 +10,12 @@ use yepiao_store::{self as store, Connection};
 
 use crate::background::disk::DiskSpace;
 
-/// What stays free at least on a disk that may be the database's. With less, the service says that
-/// its disk is full.
+/// The minimum space to keep free on a disk that may hold the database. Below this, the service
+/// reports a full disk.
 const MIN_RESERVE_BYTES: u64 = 32 << 20;
 
-/// If the next backup does not fit into `folder`, returns the figures as a sentence, followed by
-/// what to do. What cannot be measured keeps no backup from being tried.
+/// If the next backup does not fit into `folder`, returns a message with the sizes and advice.
+/// Returns `None` if the sizes cannot be measured, so that the backup is still attempted.
 pub fn describe_lack_of_room(
     conn: &mut Connection,
     database_url: &str,
@@ -28,12 +28,13 @@ pub fn describe_lack_of_room(
             room::measure_reserve(conn).unwrap_or(0).max(MIN_RESERVE_BYTES)
         }
         Some(_) => 0,
-        // PostgreSQL does not tell on which disk it is.
+        // PostgreSQL does not report which disk it uses.
         None => MIN_RESERVE_BYTES,
     };
     if backup_bytes.saturating_add(reserve_bytes) <= free_bytes {
         return None;
     }
+
     let free = free_bytes >> 20;
     let backup = backup_bytes.div_ceil(1 << 20);
     let reserve = reserve_bytes.div_ceil(1 << 20);
@@ -45,6 +46,7 @@ pub fn describe_lack_of_room(
     } else {
         Text::<String>::default()
     };
+
     Some([
         format!(
             "磁盘只剩 {free} MB，放不下一份备份：它大约要 {backup} MB{zh}。请把最旧的备份移到别处，或者换一块更大的磁盘"

@@ -115,11 +115,13 @@ impl BallotQueue {
             notify_queue: Queue::new(1),
             in_flight: InFlightSet::default(),
         });
+
         let checker_count = std::thread::available_parallelism().map_or(1, usize::from);
         // With the shared writer they take half of the connections, so that the other half stays
         // free for requests.
         let poll_writer_count =
             (shared.service.pool().max_size() / 2).saturating_sub(1).clamp(1, MAX_POLL_WRITERS);
+
         let spawn = |name: &str, run: fn(&SharedState)| {
             let shared = shared.clone();
             std::thread::Builder::new().name(name.into()).spawn(move || run(&shared))
@@ -130,6 +132,7 @@ impl BallotQueue {
             shared_writer: None,
             poll_writers: Vec::new(),
         };
+
         for _ in 0..checker_count {
             queue.threads.push(spawn("check", workers::run_checker)?);
         }

@@ -126,6 +126,7 @@ impl<T> Queue<T> {
                 state = self.state_changed.wait(state).unwrap_or_else(PoisonError::into_inner);
                 continue;
             };
+
             let delay = batching.max_delay.saturating_sub(since.elapsed());
             if state.is_closed
                 || delay.is_zero()
@@ -133,6 +134,7 @@ impl<T> Queue<T> {
             {
                 return Some(state);
             }
+
             state = self
                 .state_changed
                 .wait_timeout(state, delay)

@@ -35,8 +35,8 @@ const NOTIFY_BATCH_SIZE: i64 = 256;
 /// Delay before voters are notified, so that many are handled together and the database stays free
 /// for ballots.
 const NOTIFY_DELAY: Duration = Duration::from_millis(250);
-/// While the CPUs are busy with ballots, voters are notified this much later at most: each poll
-/// costs the notifier six statements, however few ballots it has.
+/// The maximum delay of notifications while the CPUs are busy with ballots. Delaying helps because
+/// each poll costs the notifier six statements, however few ballots it has.
 const BUSY_NOTIFY_DELAY: Duration = Duration::from_secs(5);
 
 /// The ballots of one poll in a batch.
@@ -140,7 +140,7 @@ fn precheck_ballots(
     log::dry_run(ctx, &polls)
 }
 
-/// Replies to the ballots whose fate the precheck has found, and returns the others.
+/// Replies to the ballots that the precheck has already decided, and returns the others.
 fn answer_known_ballots(jobs: Vec<BallotJob>, results: log::DryRun) -> Vec<BallotJob> {
     let mut remaining_jobs = Vec::new();
     for (job, result) in jobs.into_iter().zip(results) {
@@ -194,8 +194,10 @@ fn verify_batch(
         fail_jobs(jobs, || Code::Busy.into());
         return Vec::new();
     };
+
     let batch: Vec<_> = jobs.iter().map(BallotJob::to_submission).collect();
     let verdicts = admit_batch(&batch, &mut rng);
+
     let mut results = Vec::new();
     for (job, (verdict, hints)) in jobs.into_iter().zip(verdicts) {
         if hints.is_err() {
@@ -237,8 +239,8 @@ pub(super) fn run_shared_writer(shared: &SharedState) {
 /// No other of these writers takes that poll meanwhile, so a locked log blocks one at most.
 pub(super) fn run_poll_writer(shared: &SharedState) {
     while let Some((reservation, jobs)) = shared.locked_queue.take_poll(WRITE_BATCHING.max_items) {
-        // A frozen instance may hold hundreds of logs. Waiting for each in turn would keep the
-        // sound polls behind them.
+        // A frozen instance may hold locks on hundreds of logs. Waiting for each in turn would
+        // delay the unaffected polls queued behind them.
         let has_waited = reservation.since.elapsed() >= shared.service.pool().timeout();
         let skipped = write_ballots(
             shared,
@@ -280,6 +282,7 @@ fn write_ballots(
         }
         Ok(committed)
     };
+
     let mut skipped = Vec::new();
     for (batch, committed) in
         run_together(groups.into_iter().filter_map(PollBatch::new).collect(), &commit)
@@ -292,6 +295,7 @@ fn write_ballots(
             send_receipt(job, leaf);
         }
     }
+
     wake_notifier(shared);
     skipped
 }

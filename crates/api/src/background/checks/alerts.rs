@@ -1,4 +1,4 @@
-//! Checks whether the operator would hear of a bad finding.
+//! Checks that alerts can reach the operator.
 
 use yepiao_assembly::message::set::StaffText;
 use yepiao_election::language::Text;

@@ -9,8 +9,8 @@ use crate::background::checks::database::{LOOK_AT_DATABASE, REPORT_TAMPERING};
 use crate::background::checks::finding::Subject;
 use crate::background::checks::{Finding, Setup, Topic};
 
-/// A running service sums up more intact logs than this in one finding, so that the others can be
-/// seen.
+/// Above this number of intact logs, a running service combines them into one finding, so that they
+/// do not bury the other findings.
 const MAX_LISTED_LOGS: usize = 20;
 
 pub(super) fn check(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {

@@ -12,7 +12,7 @@ use crate::background::checks::finding::Subject;
 use crate::background::checks::{Finding, Level, Setup, Topic};
 use crate::state::clock::describe_time;
 
-/// One night without a backup is forgiven.
+/// Allows for one missed nightly backup.
 const MAX_BACKUP_AGE_MS: Millis = 48 * HOUR_MS;
 
 const BACK_UP_NOW: Text = [
@@ -34,6 +34,7 @@ pub(super) fn check(setup: &Setup<'_>) -> Finding {
             ],
         );
     };
+
     let path = folder.path().display();
     let backups = match folder.check_writable().and_then(|()| folder.list_past_backups(setup.now)) {
         Ok(backups) => backups,
@@ -60,12 +61,14 @@ pub(super) fn check(setup: &Setup<'_>) -> Finding {
             );
         }
     };
+
     let Some(last) = backups.last() else {
         return subject.bad(
             [format!("{path} 里还没有备份；"), format!("there is none in {path} yet; ")],
             BACK_UP_NOW,
         );
     };
+
     let [local_time, time] = describe_time(last.made_at);
     let count = backups.len();
     if setup.now.saturating_sub(last.made_at) > MAX_BACKUP_AGE_MS {
@@ -75,6 +78,7 @@ pub(super) fn check(setup: &Setup<'_>) -> Finding {
         ];
         return subject.bad(state, BACK_UP_NOW);
     }
+
     let [zh, en] = if room::shares_disk(setup.database_url, folder.path()) {
         [
             "。它和数据库在同一块磁盘上，请照使用说明定期复制到别处",
@@ -93,8 +97,7 @@ pub(super) fn check(setup: &Setup<'_>) -> Finding {
     ])
 }
 
-/// Checks that the database is the one of which the backups were made. What cannot be read is
-/// reported by other checks.
+/// Checks that the backups belong to this database. Other checks report read errors.
 pub(super) fn check_origin(conn: &mut Connection, setup: &Setup<'_>) -> Option<Finding> {
     let folder = setup.backup_folder?;
     let is_foreign = folder.has_foreign_backups(audit::database_id(conn).ok()?.as_deref()).ok()?;

@@ -1,5 +1,5 @@
-//! Checks whether a budget of SMS or of the disk is nearly spent. That is bad before anything is
-//! refused, so that the operator hears of it before an owner does.
+//! Checks whether an SMS or disk quota is nearly used up. The check fails before any request is
+//! refused, so that the operator finds out before an owner does.
 
 use yepiao_election::language::Text;
 use yepiao_flows::base::files::room;
@@ -16,7 +16,8 @@ const MAX_NAMED: usize = 5;
 /// The disk is nearly spent if files of this size no longer fit.
 const WARNING_BYTES: u64 = 20 << 20;
 const SMS: Subject<'static> = Subject(Topic::Messages, ["短信额度", "SMS budget"]);
-/// Voting has a subject of its own, so that it is pushed even on a day on which another share was.
+/// Voting has its own subject, so that its alert is sent even if another quota has already caused
+/// one that day.
 const VOTING_CODES: Subject<'static> =
     Subject(Topic::Messages, ["投票验证码的额度", "budget of voting codes"]);
 const QUOTAS: Subject<'static> =
@@ -121,6 +122,7 @@ fn check_room(conn: &mut Connection, setup: &Setup<'_>) -> Result<Option<Finding
             ],
         )));
     };
+
     let free_mib = free_bytes >> 20;
     let reserved_mib = room.reserved_bytes >> 20;
     let advice = if database_mib.is_some() {
@@ -139,5 +141,6 @@ fn check_room(conn: &mut Connection, setup: &Setup<'_>) -> Result<Option<Finding
             "{free_mib} MiB are left, of which voting needs {reserved_mib}, so uploads are or will soon be refused; "
         ),
     ];
+
     Ok((!room.fits(WARNING_BYTES.max(room.reserved_bytes >> 3))).then(|| ROOM.bad(state, advice)))
 }

@@ -50,7 +50,8 @@ pub(super) fn check(setup: &Setup<'_>) -> Finding {
             ["加上 --online 就会连接公开网址", "add --online to connect to the public address"],
         );
     }
-    // Tests and trials name addresses that are not theirs.
+
+    // Tests and trials may be configured with somebody else's address.
     let is_loopback =
         host == "localhost" || host.parse::<IpAddr>().is_ok_and(|address| address.is_loopback());
     if !is_loopback && !setup.secrets.as_ref().is_ok_and(|keyed| !keyed.is_test) {
@@ -62,6 +63,7 @@ pub(super) fn check(setup: &Setup<'_>) -> Finding {
             ["正式使用请换成正式的密钥", "a real vote needs such secrets"],
         );
     }
+
     let roots = match load_roots(setup.https_ca_file) {
         Ok(roots) => roots,
         Err(cause) => return SUBJECT.failed(&format!("--https-ca-file: {cause}"), CORRECT_SETTING),
@@ -81,7 +83,7 @@ fn split_host_port(authority: &str) -> (&str, u16) {
     (host.trim_matches(['[', ']']), port)
 }
 
-/// The authorities of the web, and those in `file`.
+/// Loads the public root certificates, plus those in `file`.
 fn load_roots(file: Option<&Path>) -> Result<RootCertStore, Box<dyn std::error::Error>> {
     let mut roots = RootCertStore { roots: webpki_roots::TLS_SERVER_ROOTS.to_vec() };
     if let Some(file) = file {
@@ -117,6 +119,7 @@ fn fetch_validity(
     let config = builder.with_root_certificates(roots).with_no_client_auth();
     let name = ServerName::try_from(host.to_owned()).map_err(io::Error::other)?;
     let mut connection = ClientConnection::new(Arc::new(config), name).map_err(io::Error::other)?;
+
     let mut socket = Err(io::Error::other("the host has no address"));
     for address in (host, port).to_socket_addrs()?.take(MAX_ADDRESSES) {
         socket = socket.or_else(|_| TcpStream::connect_timeout(&address, TIMEOUT));
@@ -124,6 +127,7 @@ fn fetch_validity(
     let mut socket = socket?;
     socket.set_read_timeout(Some(TIMEOUT))?;
     socket.set_write_timeout(Some(TIMEOUT))?;
+
     connection.complete_io(&mut socket)?;
     let leaf = connection.peer_certificates().and_then(<[_]>::first);
     leaf.and_then(|leaf| store::read_validity(leaf))
@@ -134,6 +138,7 @@ fn describe_validity(validity: &RangeInclusive<u64>, now: u64, has_private_roots
     let lifetime = validity.end().saturating_sub(*validity.start());
     let left = validity.end().saturating_sub(now);
     let days = left.div_euclid(DAY_SECS);
+
     // A proxy renews when a third of the lifetime is left, and some certificates live for only a
     // few days.
     let level = if days < 7 && left < lifetime.div_euclid(12) {
@@ -154,6 +159,7 @@ fn describe_validity(validity: &RangeInclusive<u64>, now: u64, has_private_roots
             format!("trusted, {days} days left{en}"),
         ]);
     };
+
     let state = [
         format!("只剩 {days} 天就到期，到期后业主打不开投票页。"),
         format!("only {days} days left, after which owners cannot open the pages. "),

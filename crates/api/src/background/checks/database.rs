@@ -35,6 +35,7 @@ pub(super) fn check(
         Err(cause) if setup.is_running => return vec![subject.failed(&cause, LOOK_AT_DATABASE)],
         Err(cause) => return vec![subject.bad([&cause, &cause], ["", ""])],
     };
+
     let conn = &mut connection;
     let mut findings = Vec::new();
     if link.is_unencrypted() {
@@ -46,11 +47,13 @@ pub(super) fn check(
             ],
         ));
     }
+
     match check_form(conn) {
         Ok(good) => findings.push(good),
         // The other checks need the tables of this version.
         Err(bad) => return [findings, vec![*bad]].concat(),
     }
+
     findings.extend(super::keys::check(conn, setup));
     findings.extend(super::alerts::check(conn, setup));
     findings.extend(super::time_stamps::check(conn, setup));
@@ -60,6 +63,7 @@ pub(super) fn check(
         findings.extend(backup::check_room(conn, setup));
         findings.extend(audit_logs::check(conn, setup));
     }
+
     findings.extend(sms::check_sending(conn, setup));
     findings.extend(super::budgets::check(conn, setup));
     findings.push(check_clock(conn, setup));
@@ -105,7 +109,7 @@ fn check_guards(conn: &mut Connection) -> Finding {
     }
 }
 
-/// Checks whether the machine's time can be believed.
+/// Checks whether the system clock is plausible.
 fn check_clock(conn: &mut Connection, setup: &Setup<'_>) -> Finding {
     let subject = Subject(Topic::Clock, ["时间", "clock"]);
     let [local_now, now] = describe_time(setup.now);
@@ -159,6 +163,7 @@ fn check_identity(conn: &mut Connection, replication: Replication) -> Vec<Findin
     if store::is_read_only(conn).unwrap_or(true) {
         return findings;
     }
+
     let current = Identity::query(conn);
     match identity::compare(conn, current.as_ref()) {
         Ok(change) if replication.may_have_lost_entries(change) => findings.push(subject.bad(
@@ -171,6 +176,7 @@ fn check_identity(conn: &mut Connection, replication: Replication) -> Vec<Findin
         Ok(_) => {}
         Err(error) => findings.push(subject.failed(&error, LOOK_AT_DATABASE)),
     }
+
     if current.is_some_and(|current| !current.can_detect_failover()) {
         findings.push(subject.note(
             [
@@ -180,6 +186,7 @@ fn check_identity(conn: &mut Connection, replication: Replication) -> Vec<Findin
             ["每次切换以后请运行 yepiao restore", "run yepiao restore after each"],
         ));
     }
+
     if replication == Replication::Synchronous && !store::waits_for_standby(conn).unwrap_or(false) {
         findings.push(subject.note(
             [
@@ -240,6 +247,7 @@ fn check_holidays(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
         Ok(table) => *table,
         Err(cause) => return vec![subject.bad([cause, cause], ["", ""])],
     };
+
     let known_gaps = setup.holiday_gaps.and_then(|gaps| gaps.recall(setup.now));
     let gaps_to_renew = setup.holiday_gaps.filter(|_| known_gaps.is_none());
     let (polls, year_for_new_polls) =
@@ -250,6 +258,7 @@ fn check_holidays(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
     if let Some(gaps) = gaps_to_renew {
         gaps.remember(setup.now, &polls);
     }
+
     let mut findings = Vec::from_iter(year_for_new_polls.map(|year| {
         let state = [
             format!("还没有 {year} 年的，新的表决到时算不出期限。"),
@@ -259,14 +268,15 @@ fn check_holidays(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
             "国务院每年 11 月公布下一年的；公布以后，请在“系统”的“放假安排”里录入",
             "The State Council announces each year in November before; then enter it under “System”, “Holidays”",
         ];
-        // Only a running service says that it is bad, which alerts the operator. Scripts depend on
-        // the exit code of `doctor`.
+        // Only a running service reports a failure, which alerts the operator. `doctor` reports a
+        // note, because scripts depend on its exit code.
         if setup.is_running && holidays::is_urgent(year, setup.now) {
             subject.bad(state, advice)
         } else {
             subject.note(state, advice)
         }
     }));
+
     for MissingHolidays { poll, year, is_fixable } in &polls {
         let zh = format!("放假安排 {poll}");
         let en = format!("holidays {poll}");
@@ -295,6 +305,7 @@ fn check_holidays(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
             )
         });
     }
+
     if findings.is_empty() {
         findings.push(subject.good(["够用", "long enough"]));
     }

@@ -12,7 +12,7 @@ use yepiao_store::Millis;
 pub struct HolidayGaps(Mutex<Option<(Millis, Vec<String>)>>);
 
 impl HolidayGaps {
-    /// The polls that are worth another look. `None` if it is time to read all.
+    /// The polls to check again, or `None` if it is time to check all polls.
     pub(super) fn recall(&self, now: Millis) -> Option<Vec<String>> {
         let known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         known

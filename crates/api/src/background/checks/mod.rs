@@ -1,5 +1,5 @@
-//! The checks of a service's settings, machine and database. `yepiao doctor` prints them, and the
-//! desk's page 系统 shows them.
+//! Health checks of a service's settings, machine and database. `yepiao doctor` prints them, and
+//! the staff console shows them on its System page.
 //!
 //! Scripts read the English lines of `doctor`, so their subjects and states keep the words that
 //! were released.
@@ -44,11 +44,11 @@ const CORRECT_SETTING: Text = ["请改正这项设置", "correct this setting"];
 pub struct Setup<'s> {
     pub now: Millis,
     pub has_test_clock: bool,
-    /// Whether the service itself asks. It then knows that it has not been switched off.
+    /// Whether the checks run inside the service, which is then known to be running.
     pub is_running: bool,
     /// Whether the checks may connect to the public address and to the SMS provider.
     pub may_connect: bool,
-    /// Whether to leave out the checks that cost more with more estates.
+    /// Whether to skip the checks whose cost grows with the number of communities.
     pub is_brief: bool,
     pub has_alert_webhook: Result<bool, Text<String>>,
     pub stamp_authority: Result<Option<&'s StampAuthority>, Text<String>>,
@@ -61,7 +61,7 @@ pub struct Setup<'s> {
     pub budgets: Limits,
     pub backup_folder: Option<&'s BackupFolder>,
     pub holidays: Result<Option<&'s HolidayTable>, String>,
-    /// What a running service remembers of its last look at all polls.
+    /// A running service's cached result of its last scan of all polls.
     pub holiday_gaps: Option<&'s holiday_gaps::HolidayGaps>,
     pub secrets: Result<KeyedSetup<'s>, String>,
 }
@@ -83,6 +83,7 @@ pub fn run_all(setup: &Setup<'_>, database: Result<(Connection, Link), String>) 
         .extend(setup.site.findings().into_iter().map(|words| site.explained(Level::Note, words)));
     findings.extend(check_proxies(setup));
     findings.push(certificate::check(setup));
+
     findings.extend(check_disk(
         ["数据库的磁盘", "disk of the database"],
         DiskSpace::for_database(setup.database_url),
@@ -93,11 +94,13 @@ pub fn run_all(setup: &Setup<'_>, database: Result<(Connection, Link), String>) 
     ));
     let backup_disk = setup.backup_folder.and_then(|folder| DiskSpace::for_folder(folder.path()));
     findings.extend(check_disk(["备份的磁盘", "disk of backups"], backup_disk));
+
     findings.push(backup::check(setup));
     findings.extend(database::check(setup, database));
     findings.extend(time_stamps::check_password(setup));
+
     sms::drop_contradicted(&mut findings);
-    // Secrets that can be read are not good if the database needs others.
+    // Do not report readable secrets as good if the database needs different ones.
     if findings.iter().any(|finding| finding.topic == Topic::Secrets && finding.level == Level::Bad)
     {
         findings.retain(|finding| finding.topic != Topic::Secrets || finding.level != Level::Good);

@@ -25,7 +25,8 @@ pub fn report(service: &Service, must_be_new: bool) -> Report {
     latest.insert(Report { checked_at: now, findings: run(service, now, false) }).clone()
 }
 
-/// Runs the checks that ask no other machine, and cost the same however many estates there are.
+/// Runs the checks that contact no other machine and whose cost does not depend on the number of
+/// communities.
 pub(crate) fn run_brief(service: &Service) -> Vec<Finding> {
     run(service, service.now(), true)
 }
@@ -62,7 +63,7 @@ fn run(service: &Service, now: Millis, is_brief: bool) -> Vec<Finding> {
     {
         return run_all(&setup, Err(format!("{path} 不见了 (the file is gone)")));
     }
-    // A connection of its own leaves the pool to the voters.
+    // Use a separate connection, so that the pool stays free for voters.
     let database = Connection::open_with_timeout(service.database_url(), Some(STATEMENT_TIMEOUT));
     run_all(&setup, database.map_err(|error| error.to_string()))
 }

@@ -15,7 +15,7 @@ use crate::background::checks::finding::Subject;
 use crate::background::checks::{CORRECT_SETTING, Finding, Level, Setup, Topic};
 use crate::{Provider, SmsFinding, SmsLevel, SmsSender, Way};
 
-/// A message that has been due for this long was forgotten.
+/// A message that has been due for this long counts as stuck.
 const OVERDUE_MS: Millis = 10 * MINUTE_MS;
 
 const SUBJECT: Subject<'static> = Subject(Topic::Messages, ["短信", "messages to phones"]);
@@ -32,6 +32,7 @@ pub(super) fn check(setup: &Setup<'_>, sender: &Result<&SmsSender, String>) -> V
         Ok(sender) => sender,
         Err(cause) => return vec![SUBJECT.failed(cause, CORRECT_SETTING)],
     };
+
     let mut findings = match sender.way() {
         Way::Outbox => {
             return vec![SUBJECT.good(["测试：只留在内存里", "for tests: kept in memory"])];
@@ -54,10 +55,12 @@ pub(super) fn check(setup: &Setup<'_>, sender: &Result<&SmsSender, String>) -> V
         }
         Way::Webhook => check_provider(setup, sender),
     };
+
     // Such an account has neither templates nor a signature of its own.
     if sender.is_codes_only() {
         return findings;
     }
+
     if sender.uses_first_templates() {
         findings.push(TEMPLATES.note(
             [
@@ -81,6 +84,7 @@ pub(super) fn check(setup: &Setup<'_>, sender: &Result<&SmsSender, String>) -> V
             ],
         ));
     }
+
     let subject = Subject(Topic::Messages, ["短信签名", "message signature"]);
     findings.extend(
         signature::find_fault(sender.signature())
@@ -136,6 +140,7 @@ fn list_sending_findings(conn: &mut Connection, setup: &Setup<'_>) -> Result<Vec
         ),
         None => subject.explained(level, [&zh, &en]),
     };
+
     let health = sms_health::read(conn, setup.now)?;
     let mut findings: Vec<Finding> = health
         .holds
@@ -149,6 +154,7 @@ fn list_sending_findings(conn: &mut Connection, setup: &Setup<'_>) -> Result<Vec
             trouble.describe(),
         ));
     }
+
     if let Some(accepted_at) = health.last_accepted_at().filter(|_| findings.is_empty()) {
         let minutes = setup.now.saturating_sub(accepted_at).max(0).div_euclid(MINUTE_MS);
         findings.push(RECENT.good(match (minutes, minutes.div_euclid(60)) {
@@ -159,8 +165,10 @@ fn list_sending_findings(conn: &mut Connection, setup: &Setup<'_>) -> Result<Vec
             (_, hours) => [format!("{hours} 小时前发出过"), format!("one was sent {hours} h ago")],
         }));
     }
+
     let has_cause = health.is_failing() || !health.holds.is_empty();
     findings.push(describe_queue(sending::backlog(conn, setup.now)?, has_cause));
+
     if let Some(crate::SmsFault([zh, en])) =
         sender.and_then(|sender| sender.check_can_send(StaffText::Code).err())
         && second_factor::is_on(conn)?
@@ -173,6 +181,7 @@ fn list_sending_findings(conn: &mut Connection, setup: &Setup<'_>) -> Result<Vec
         );
         findings.push(SIGN_IN_CODES.explained(Level::Bad, [&zh, &en]));
     }
+
     // Otherwise the provider has just been asked.
     if !setup.may_connect {
         let faults = sms_signature::list_faults(conn)?;

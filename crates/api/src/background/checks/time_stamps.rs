@@ -1,5 +1,5 @@
-//! Checks whether the time-stamp authority answers. It reads what the last attempts left, because a
-//! stamp for a test costs money.
+//! Checks whether the timestamp authority responds. It uses the results of recent requests, because
+//! a test request would cost money.
 
 use yepiao_election::time::DAY_MS;
 use yepiao_store::voting::time_stamp;
@@ -47,7 +47,7 @@ fn describe_queue(conn: &mut Connection, now: Millis) -> store::Result<Finding> 
         ]));
     };
     Ok(SUBJECT.finding(
-        // Only a bad finding is pushed to the operator, and a short outage needs nobody.
+        // Only failed checks alert the operator, and a short outage needs no action.
         if now.saturating_sub(since) < DAY_MS { Level::Note } else { Level::Bad },
         [
             format!("时间戳机构没有签发（{failure}），{count} 个在排队。"),

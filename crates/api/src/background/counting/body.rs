@@ -44,12 +44,14 @@ impl MessageBody for FileBody {
         if remaining == 0 {
             return Poll::Ready(None);
         }
+
         let file = self.file.clone();
         let offset = self.offset;
         let max_len = usize::try_from(remaining).unwrap_or(CHUNK_BYTES).min(CHUNK_BYTES);
         let pending_read = self
             .pending_read
             .get_or_insert_with(|| spawn_blocking(move || file.read(offset, max_len)));
+
         let result = match Pin::new(pending_read).poll(cx) {
             Poll::Pending => return Poll::Pending,
             Poll::Ready(Ok(Ok(chunk))) if chunk.is_empty() => {
@@ -58,6 +60,7 @@ impl MessageBody for FileBody {
             Poll::Ready(Ok(result)) => result,
             Poll::Ready(Err(_)) => Err(io::Error::other("the service stops")),
         };
+
         self.pending_read = None;
         if let Ok(chunk) = &result {
             self.offset = offset.saturating_add(u64::try_from(chunk.len()).unwrap_or(u64::MAX));

@@ -64,6 +64,7 @@ impl Call {
                     );
                     return Problem::new(&self.request, Code::Busy);
                 }
+
                 tracing::error!(request = id, %fault, "fault");
                 match fault {
                     Fault::Store(
@@ -74,6 +75,7 @@ impl Call {
                 }
             }
         };
+
         Problem::new(&self.request, code)
             .with_invalid_fields(invalid_fields)
             .with_explanation(explanation)

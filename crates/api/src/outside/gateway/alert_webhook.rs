@@ -1,7 +1,7 @@
 //! Posts alerts to a group chat, which still works when the SMS account is empty.
 //!
-//! The robots of WeCom (企业微信) and DingTalk (钉钉) take the same JSON, and so does any other
-//! address. Feishu (飞书) has its own. All three refuse a message inside a reply of status 200.
+//! WeCom (企业微信) and DingTalk (钉钉) accept the same JSON, which is also sent to any other URL. Feishu
+//! (飞书) has its own format. All three report errors in the body of a 200 response.
 
 use std::fmt;
 
@@ -14,14 +14,14 @@ use zeroize::Zeroizing;
 use crate::outside::gateway::http;
 use crate::state::urls;
 
-/// Begins every message, so that the operator can give it to a robot that asks for a keyword.
+/// The prefix of every message, for chat webhooks that filter by keyword.
 const KEYWORD: &str = "业票";
-/// WeCom takes no longer text.
+/// WeCom's limit on the length of a message.
 const MAX_TEXT_BYTES: usize = 2048;
 const MAX_REPLY_BYTES: u64 = 4096;
 const FEISHU_PATH: &str = "/open-apis/bot/";
 
-/// The address named by `--alert-url`. It contains the robot's key, so it is never shown.
+/// The address named by `--alert-url`. It contains the webhook's key, so it is never shown.
 pub struct AlertWebhook {
     url: Zeroizing<String>,
     agent: Agent,
@@ -50,8 +50,8 @@ impl AlertWebhook {
         })
     }
 
-    /// Posts a text, cut to the length that all robots take. It blocks for ten seconds at most. The
-    /// error says what to do.
+    /// Posts a text, truncated to a length that all chat services accept. Blocks for at most ten
+    /// seconds. The error says what to do.
     pub fn post(&self, text: &str) -> Result<(), Text<String>> {
         let mut text = format!("【{KEYWORD}】{text}");
         text.truncate(text.floor_char_boundary(MAX_TEXT_BYTES));
@@ -60,6 +60,7 @@ impl AlertWebhook {
         } else {
             (json!({ "msgtype": "text", "text": { "content": text } }), "errcode")
         };
+
         let request = self
             .agent
             .post(self.url.as_str())
@@ -76,7 +77,8 @@ impl AlertWebhook {
         if !response.status().is_success() {
             return Err(describe_refusal(&format!("HTTP {}", response.status().as_u16())));
         }
-        // Other receivers than robots may answer with anything.
+
+        // Receivers other than chat webhooks may respond in any format.
         let reply = response
             .body_mut()
             .with_config()

@@ -23,11 +23,11 @@ const CHECK_INTERVAL: Duration = Duration::from_millis(500);
 /// Pause between two turns while there is work. It lets results gather, and leaves the database
 /// time for ballots.
 const TURN_DELAY: Duration = Duration::from_millis(25);
-/// One in so many calls may carry a notice.
+/// Only one in this many concurrent calls may carry a notice.
 const CALLS_PER_NOTICE: usize = 4;
 /// This makes about a hundred notices a second at most. Few carriers accept more.
 const NOTICES_PER_TURN: usize = 3;
-/// Pause between two questions for a delivery report. Tencent allows twenty a second.
+/// Pause between two requests for a delivery report. Tencent allows twenty a second.
 const REPORT_DELAY: Duration = Duration::from_millis(100);
 /// Pause between two checks for due reports where no provider is set, and old ones are only
 /// deleted.

@@ -1,8 +1,8 @@
-//! Sends messages that belong to no estate: to staff, to the operator, and the operator's test.
+//! Sends messages that belong to no community: to staff, to the operator, and test messages.
 //!
-//! They go past the queue, because whoever sends one needs to know at once whether it went, and
-//! because an alert must not depend on the database that it may be about. So they are tried once,
-//! at any hour, also while queued messages are held.
+//! They bypass the queue, because the sender needs the result at once, and because an alert about
+//! the database must not depend on it. Each is attempted once, at any hour, even while queued
+//! messages are on hold.
 
 use rand_core::Rng as _;
 use yepiao_assembly::message::kind::Kind;
@@ -114,6 +114,7 @@ impl SmsSender {
             })?;
         let gateway =
             self.gateway.as_deref().ok_or_else(|| SmsFault(NOT_SET_UP.map(String::from)))?;
+
         let id =
             format!("{id_prefix}-{:016x}", transaction::new_rng().map_err(to_fault)?.next_u64());
         let text = template.render(&values).map_err(to_fault)?;
@@ -125,6 +126,7 @@ impl SmsSender {
             text: text.text(),
             now,
         };
+
         if let Some(provider) = self.provider_gateway.as_deref() {
             return provider.send_once(&message);
         }

@@ -72,7 +72,7 @@ pub(super) fn error_kind(error: &ureq::Error) -> &'static str {
     }
 }
 
-/// A failed handshake arrives as an error of input and output that wraps the error of rustls.
+/// A failed handshake arrives as an I/O error that wraps the rustls error.
 fn is_tls_failure(error: &ureq::Error) -> bool {
     match error {
         ureq::Error::Tls(_) | ureq::Error::Rustls(_) => true,

@@ -241,6 +241,7 @@ impl SmsSender {
             text.template(&settings.signature, host)
                 .map_err(|fault| StartFault::Sms(fault.to_string()))?;
         }
+
         let signature_keys = secrets.gateway.as_ref().map(SignatureKeys::new);
         let (mode, gateway, outbox): (_, Option<Arc<dyn Gateway>>, _) = match &settings.url {
             Some(url) => {
@@ -257,6 +258,7 @@ impl SmsSender {
             }
             None => (Way::Nowhere, None, None),
         };
+
         let signature = settings.signature.clone();
         let host = host.to_owned();
         Ok(Self {

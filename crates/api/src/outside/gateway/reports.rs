@@ -32,12 +32,14 @@ pub(super) fn pull_next(service: &Service) -> Result<bool, Error> {
     if !service.pool().with_connection(|conn| store::read(conn, has_due))? {
         return Ok(false);
     }
-    // Without a provider nobody is asked, but the phone numbers that an earlier one left are still
-    // deleted in time.
+
+    // This also runs without a provider, so that phone numbers stored for an earlier provider are
+    // still deleted on time.
     let query = transaction::write(service, sms_reports::claim_next)?;
     let Some((query, provider)) = query.zip(service.sms().provider_gateway.as_deref()) else {
         return Ok(true);
     };
+
     let sent = provider.list_sent(&query.phone, query.sent_at, service.now()).unwrap_or_default();
     let copies = sent.iter().filter(|sent| {
         sent.id == query.id || (!sent.reference.is_empty() && sent.reference == query.reference)
@@ -46,6 +48,7 @@ pub(super) fn pull_next(service: &Service) -> Result<bool, Error> {
         .clone()
         .find(|copy| copy.is_delivered == Some(false))
         .map_or("", |copy| copy.code.as_str());
+
     // A code may have been sent twice. It has failed only if every copy has.
     let results: Vec<Option<bool>> = copies.map(|copy| copy.is_delivered).collect();
     let is_delivered = results.contains(&Some(true));
@@ -66,6 +69,7 @@ pub(super) fn look_up(
     let Some((sent_at, provider)) = sent_at.zip(sms.provider_gateway.as_deref()) else {
         return Ok(None);
     };
+
     let sent = match provider.list_sent(&message.phone, sent_at, service.now()) {
         Ok(sent) => sent,
         Err(error) if matches!(error.class, ErrorClass::Temporary | ErrorClass::Unknown) => {
@@ -74,14 +78,14 @@ pub(super) fn look_up(
                 code: error.code,
             }));
         }
-        // The provider will not tell later either, and a notice that comes twice is better than
-        // none.
+        // Retrying the lookup would not help, and a duplicate notice is better than none.
         Err(_) => return Ok(None),
     };
+
     let reference = match sent.iter().find(|sent| sent.id == message.id) {
         Some(found) => Some(found.reference.clone()),
-        // Where the provider does not tell our ids, a message to this phone that is none of the
-        // known ones is this one.
+        // If the provider does not return our ids, assume that an unrecognised message to this
+        // phone is the one we are looking for.
         None => {
             let unnamed =
                 sent.iter().filter(|sent| sent.id.is_empty() && !sent.reference.is_empty());
@@ -89,6 +93,7 @@ pub(super) fn look_up(
             transaction::read(service, |ctx| sms_reports::find_unknown_reference(ctx, &references))?
         }
     };
+
     let found = reference.zip(sms.render(message));
     Ok(found.map(|(reference, (template, ..))| {
         SendOutcome::Submitted { template, reference: Some(reference), sent_at }.into()

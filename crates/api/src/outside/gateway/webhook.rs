@@ -77,12 +77,14 @@ impl Gateway for Webhook {
         else {
             return SendOutcome::Refused.into();
         };
+
         let seconds = now.div_euclid(1000);
         let Some((key, signature)) =
             self.signature_keys.sign(SignatureSubject::Send, seconds, &body)
         else {
             return SendOutcome::Unreachable { pause: 0 }.into();
         };
+
         let request = self
             .agent
             .post(&self.url)
@@ -91,6 +93,7 @@ impl Gateway for Webhook {
             .header(TIMESTAMP_HEADER, seconds.to_string())
             .header(KEY_HEADER, key)
             .header(SIGNATURE_HEADER, signature);
+
         match request.send(body.as_slice()) {
             Ok(response) => {
                 let status = response.status();

@@ -50,6 +50,7 @@ fn reencode(format: ImageFormat, bytes: &[u8], max_side: u32) -> Result<Vec<u8>,
     limits.max_image_width = Some(MAX_SIDE_PX);
     limits.max_image_height = Some(MAX_SIDE_PX);
     limits.max_alloc = Some(MAX_ALLOC_BYTES);
+
     let mut reader = ImageReader::with_format(Cursor::new(bytes), format);
     reader.limits(limits.clone());
     let mut decoder = reader.into_decoder()?;
@@ -58,16 +59,19 @@ fn reencode(format: ImageFormat, bytes: &[u8], max_side: u32) -> Result<Vec<u8>,
         let kind = image::error::LimitErrorKind::DimensionError;
         return Err(ImageError::Limits(image::error::LimitError::from_kind(kind)));
     }
+
     limits.reserve(decoder.total_bytes())?;
     decoder.set_limits(limits)?;
     let orientation = decoder.orientation()?;
     let mut picture = DynamicImage::from_decoder(decoder)?;
+
     let max_side = long_side_limit(width.max(height), width.min(height), max_side);
     if width.max(height) > max_side {
         // `thumbnail` averages pixels and needs no second copy of the whole picture.
         picture = picture.thumbnail(max_side, max_side);
     }
     picture.apply_orientation(orientation);
+
     let mut jpeg = Vec::new();
     JpegEncoder::new_with_quality(&mut jpeg, JPEG_QUALITY)
         .encode_image(&flatten_alpha(&picture))?;

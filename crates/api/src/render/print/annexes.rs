@@ -81,10 +81,12 @@ pub(crate) fn render_roll(
     let (large, small): (Vec<&[HomeRow<'_>]>, Vec<_>) =
         buildings.partition(|homes| homes.len() >= MIN_HOMES_FOR_OWN_PAGE);
     let other_homes = small.concat();
+
     let area = voters.iter().fold(0_u64, |sum, voter| sum.saturating_add(voter.area));
     let place = if extent.is_empty() { "全小区" } else { "表决范围内" };
     let totals_text =
         format!("{place}业主 {} 人，计入表决的面积 {} ㎡。", voters.len(), SquareMetres(area));
+
     html! {
         @for homes in &large {
             (render_building(
@@ -147,6 +149,7 @@ fn render_building(
         .filter(|(unit, _)| unit.counts)
         .fold(0_u64, |sum, (unit, _)| sum.saturating_add(unit.area));
     let title = format!("业主名册　{building}");
+
     let render_page = |number: usize, page: &[HomeRow<'_>]| {
         let body = html! {
             p {
@@ -172,6 +175,7 @@ fn render_building(
             ..Sheet::default()
         })
     };
+
     html! { @for (number, page) in (1_usize..).zip(pages) { (render_page(number, page)) } }
 }
 

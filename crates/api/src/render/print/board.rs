@@ -1,5 +1,4 @@
-//! An entry of the estate's board, and the poster with the lasting QR code that hangs in each
-//! stair.
+//! Prints an entry of the community's board, and the stairwell poster with its permanent QR code.
 
 use maud::html;
 use yepiao_assembly::board::{Balance, Remainder};
@@ -31,13 +30,13 @@ fn page_url(service: &Service, community: &Community) -> String {
     format!("{}/e/{}", service.web_origin(), community.id)
 }
 
-/// The fingerprint of the estate's key, with its name. Every notice and the poster print it.
+/// The labelled fingerprint of the community's key, printed on every notice and on the poster.
 pub(crate) fn describe_fingerprint(ctx: &Context<'_>, community: &str) -> Result<String, Error> {
     Ok(format!("小区印记 {}", fingerprint(log::derive_signer(ctx.vault, community)?.key())))
 }
 
-/// The link to an entry, with the checkpoint that ends with it. So each print of the entry has the
-/// same one.
+/// The link to an entry. It carries the checkpoint that ends at this entry, so that every printout
+/// has the same link.
 fn build_check_link(
     ctx: &mut Context<'_>,
     service: &Service,
@@ -54,7 +53,7 @@ fn build_check_link(
     ))
 }
 
-/// What the estate's page says beside the entry, and a reader of the sheet has to know too.
+/// The remarks shown beside the entry on the community's page, which the printout needs too.
 fn list_remarks(ctx: &mut Context<'_>, entry: &PostedEntry) -> Result<Vec<String>, Error> {
     let row = &entry.row;
     let mut remarks = Vec::new();
@@ -64,6 +63,7 @@ fn list_remarks(ctx: &mut Context<'_>, entry: &PostedEntry) -> Result<Vec<String
     if row.state == EntryState::FilesTakenDown {
         remarks.push("本公告的附件已撤下。".to_owned());
     }
+
     if let Some(Remainder { period, accounts, settlement, .. }) =
         board::find_first_figures(ctx, entry)?
     {
@@ -82,6 +82,7 @@ fn list_remarks(ctx: &mut Context<'_>, entry: &PostedEntry) -> Result<Vec<String
             format!("更正以前，最初公布的结算是 {} 元。", Yuan(settlement.final_sum))
         }));
     }
+
     if let Some(closing) = board::find_mismatched_closing_balance(ctx, entry)? {
         remarks.push(format!(
             "上一期现在的期末余额是 {} 元，和这里的期初余额不一致。",
@@ -102,12 +103,14 @@ pub fn render_entry(
     if entry.row.state == EntryState::FilesTakenDown {
         content.annexes.clear();
     }
+
     let caption = if content.annexes.is_empty() {
         "这是防改码\n扫码看公告\n查是否改过"
     } else {
         "这是防改码\n扫码看附件\n查是否改过"
     };
     let check_link = build_check_link(ctx, service, community, &entry.row)?;
+
     let text = content.to_notice(list_remarks(ctx, entry)?);
     let issuer = part_text(&text, Part::Signature);
     let date = part_text(&text, Part::Date);
@@ -115,6 +118,7 @@ pub fn render_entry(
     if entry.row.relayed_by.is_some() {
         frame.closing = Closing::Copy;
     }
+
     let table_pages =
         match content.settlement.as_ref().map(|settlement| board::load_shares(ctx, settlement)) {
             None | Some(Err(Error::Refused(Refusal::Erased))) => html! {},
@@ -129,6 +133,7 @@ pub fn render_entry(
                 shares::render_shares(&frame.clone().with_qr(qr).with_subject(&subject), &table)
             }
         };
+
     let remark = match entry.corrected_by {
         Some(_) if frame.has_links => "，已有更正，请扫码查看",
         Some(_) => "，已有更正",
@@ -158,6 +163,7 @@ pub fn render_stair_poster(
 ) -> Result<Document, Error> {
     let link = page_url(service, community);
     let estate_mark = describe_fingerprint(ctx, &community.id)?;
+
     let body = html! {
         @if let Some(code) = render_qr(&link) { (code) }
         @if community.rehearsal_of.is_some() {
@@ -172,11 +178,13 @@ pub fn render_stair_poster(
         p.fingerprint { b { (estate_mark) } br; "公告和核验报告上的小区印记，应当和这里一样。" }
         p.address { "扫出来的网址应当是 " (link) }
     };
+
     let body = if service.has_public_address() {
         body
     } else {
         html! { p.how { "本系统没有公开网址，业主的手机打不开，所以没有二维码。这一张不要张贴。" } }
     };
+
     let frame =
         Frame { closing: Closing::Omitted, ..Frame::new(service, community, &community.name, 0) };
     let page = frame.render(&Sheet {

@@ -72,6 +72,7 @@ pub fn html(
             }
         }
     };
+
     let signers: Vec<String> = tellers.iter().map(|teller| format!("计票人 {teller}")).collect();
     let ending = html! { p { "两名计票人分别清点、分别录入，结果一致。" } };
     let sheet = Sheet {

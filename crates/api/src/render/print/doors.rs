@@ -128,6 +128,7 @@ fn render_register_row(calendar: &Calendar, row: &RegisterRow) -> Markup {
         .or(notice_delivery_time(row));
     let name = recipient.name.as_deref().or(is_in_person.then_some(voter.name.as_str()));
     let relation = recipient.relation.as_deref().or(is_in_person.then_some("本人"));
+
     html! {
         td.keep { (voter.number) }
         td { (label_unit(&voter.unit)) }
@@ -170,11 +171,13 @@ pub fn render_register(frame: &Frame, now: i64, rows: &[RegisterRow]) -> Documen
         "签名",
         "备注",
     ];
+
     let mut methods: Vec<&str> = rows.iter().map(delivery_method_label).collect();
     methods.sort_unstable();
     let totals = methods
         .chunk_by(PartialEq::eq)
         .filter_map(|group| Some(format!("{} {} 户", group.first()?, group.len())));
+
     let body = html! {
         p {
             "截至 " (format_time(&frame.calendar, now)) "，共 " (rows.len()) " 户：" (
@@ -186,6 +189,7 @@ pub fn render_register(frame: &Frame, now: i64, rows: &[RegisterRow]) -> Documen
             rows.iter().map(|line| render_register_row(&frame.calendar, line))
         ))
     };
+
     let signers = ["制表人", "核对人"].map(str::to_owned);
     let sheet = Sheet {
         class: "doors register",
@@ -225,6 +229,7 @@ pub fn render_visit_lists(frame: &Frame, households: &[Household]) -> Document {
         let unit = &household.summary.unit;
         Part { building: unit.building.clone(), stair: Some(unit.stair.clone()) }.label()
     };
+
     let frame = frame.clone().without_seal();
     let render_sheet = |households: &[Household]| {
         let body = html! {
@@ -242,6 +247,7 @@ pub fn render_visit_lists(frame: &Frame, households: &[Household]) -> Document {
             class: "doors round", title: "上门名单", body, ..Sheet::default()
         })
     };
+
     let pages = html! {
         @for stair in households.chunk_by(
             |a, b| stair_label(a) == stair_label(b)

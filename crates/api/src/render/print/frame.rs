@@ -68,7 +68,7 @@ pub(super) enum Closing {
     Omitted,
 }
 
-/// All that a sheet says around its content.
+/// Everything printed around a sheet's content.
 #[derive(Clone)]
 pub struct Frame {
     pub letterhead: Letterhead,
@@ -132,7 +132,7 @@ impl Frame {
         }
     }
 
-    /// The frame of a sheet that one of the estate's bodies issues outside a poll.
+    /// The frame of a sheet that one of the community's bodies issues outside a poll.
     pub fn for_estate(
         service: &Service,
         community: &Community,
@@ -170,7 +170,7 @@ impl Frame {
         Self { qr: self.has_links.then_some(qr), ..self }
     }
 
-    /// Takes issuer and date from a frozen text, as they stand there.
+    /// Copies the issuer and date verbatim from a frozen text.
     pub(super) fn with_signature(mut self, issuer: &str, date: &str) -> Self {
         issuer.clone_into(&mut self.letterhead.issuer);
         Self { date: date.to_owned(), ..self }

@@ -35,11 +35,13 @@ pub fn render_minutes(
             sheet.add_text(words::explain_departure(minutes, member, day));
         }
     }
+
     sheet.add_heading("一、议程");
     sheet.add_text(words::number_agenda(plan).join("\n"));
     if !minutes.discussion.is_empty() {
         sheet.add_text(format!("讨论情况：{}", minutes.discussion));
     }
+
     sheet.add_heading("二、表决");
     if minutes.resolutions.is_empty() {
         sheet.add_text("本次会议没有表决。");
@@ -49,6 +51,7 @@ pub fn render_minutes(
         let verdict = words::describe_verdict(minutes, resolution);
         sheet.add_text(format!("{number}. {}\n{votes}\n表决结果：{verdict}", resolution.text));
     }
+
     sheet.add_heading("三、出席委员签字");
     let to_row = |member: &Attendee| {
         let absence = if member.left_on.is_some() { "已离任" } else { "缺席" };
@@ -68,6 +71,7 @@ pub fn render_minutes(
         &["姓名", "职务", "到会", "本人签字（确认以上记录属实）"],
         minutes.members.iter().map(to_row).collect(),
     );
+
     let signing = "只由出席会议的委员本人签字，不能由别人代签。".to_owned();
     let agreed_in_absence = |member: &Attendee| {
         !member.is_present && minutes.resolutions.iter().any(|one| one.agreed.contains(&member.id))
@@ -80,6 +84,7 @@ pub fn render_minutes(
     sheet.add_notes(
         [signing].into_iter().chain(papers).chain([words::LIMIT_OF_POWERS.to_owned()]).collect(),
     );
+
     let frame = Frame::for_estate(service, estate, Convener::OwnersCommittee, 0);
     sheet.to_document(&Frame { date: spoken(meeting.day), ..frame })
 }

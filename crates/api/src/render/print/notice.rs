@@ -100,6 +100,7 @@ fn build_lines(notice: &Notice) -> Vec<Line> {
             .map(|line| Line::Text(line.trim().to_owned()))
             .collect()
     };
+
     let mut lines = Vec::new();
     let mut heading_count = 0_usize;
     for part in &notice.parts {
@@ -119,6 +120,7 @@ fn build_lines(notice: &Notice) -> Vec<Line> {
             _ => lines.extend(split_lines(text)),
         }
     }
+
     if !notice.parts.iter().any(|part| part.text.contains("特此")) {
         lines.push(Line::Text("特此公告。".into()));
     }
@@ -208,6 +210,7 @@ impl NoticePage<'_> {
     fn render(&self) -> Markup {
         let issuer = part_text(self.text, Part::Signature);
         let lines = build_lines(self.text);
+
         let warning_count =
             self.corrected_by.len().saturating_add(usize::from(self.digest.is_none()));
         let imprint = self.list_digests();
@@ -223,6 +226,7 @@ impl NoticePage<'_> {
             extra_heights.into_iter().fold(FIXED_HEIGHT_UM, |sum, (count, height)| {
                 sum.saturating_add(count.saturating_mul(height))
             });
+
         let mut split_index = lines.len().saturating_sub(LINES_KEPT_WITH_SIGNATURE);
         if let Some(previous) = split_index
             .checked_sub(1)
@@ -231,6 +235,7 @@ impl NoticePage<'_> {
             split_index = previous;
         }
         let (first, last) = lines.split_at(split_index);
+
         let mut frame = self
             .frame
             .clone()
@@ -240,6 +245,7 @@ impl NoticePage<'_> {
         if Enterer::split_remark(issuer).is_some() && self.text.poll.is_empty() {
             frame.closing = Closing::Copy;
         }
+
         let body = html! {
             @if self.digest.is_none() { p.marked { "草稿，还没有定稿，不能张贴。" } }
             @for correction in self.corrected_by {

@@ -89,11 +89,13 @@ pub fn render_notice(
         },
         _ => qr_target(&page, notice.text.kind),
     };
+
     let frame = Frame::for_poll(ctx, service, poll)?.with_qr(qr_link);
     let text = notice.to_marked_text(ctx)?;
-    // The annexes are signed like their notice, because each hangs on the board by itself.
+    // Attachments are signed like their notice, because each is posted separately.
     let frame =
         frame.with_signature(part_text(&text, Part::Signature), part_text(&text, Part::Date));
+
     let annexes = reader
         .map(|reader| render_annexes(ctx, service, poll, notice, reader, &frame))
         .transpose()?
@@ -123,6 +125,7 @@ fn render_annexes(
     let package = polls::package(ctx, poll)?;
     let frame =
         &frame.clone().with_subject(&heading(&package.community, &poll.title_with_extent()));
+
     let listed = notices::list_annexes(ctx, poll, notice, reader)?;
     let mut pages = Vec::new();
     // The notice still names its annex, so an owner would look for it.
@@ -137,6 +140,7 @@ fn render_annexes(
             &[("附件已经不在网上".to_owned(), text.to_owned())],
         ));
     }
+
     for annex in listed {
         pages.push(match annex {
             Annex::Roll(voters, digest) => {

@@ -89,6 +89,7 @@ pub fn render_form(
     let signs_by_phone = ctx.has_public_address && ctx.sms.is_available();
     let caption = if signs_by_phone { "扫码签名或撤回" } else { "扫码看全文" };
     let frame = build_frame(ctx, service, &community).with_qr(QrLink { link, caption });
+
     let body = html! {
         (render_demand(petition))
         p { (describe_threshold(petition)) }
@@ -107,6 +108,7 @@ pub fn render_form(
             tbody { @for _ in 0..EMPTY_ROWS { tr { td {} td {} td {} td {} td {} } } }
         }
     };
+
     let pages = html! {
         div.bar {
             button #print hidden { "打印" } "请用 A4 纸。签好的纸由发起人保管、登记，递交时一起交给街道。"
@@ -133,6 +135,7 @@ pub fn render_table(
     } else {
         None
     };
+
     let evidence = lines::load_evidence(ctx, &petition.list)?;
     let describe_check =
         |position: usize| match check.as_ref().and_then(|check| check.is_on_roll.get(position)) {
@@ -142,6 +145,7 @@ pub fn render_table(
             None => "未核对",
         };
     let day = communities::local_date(&community, petition.row.handed_in_at.unwrap_or(ctx.now))?;
+
     let body = html! {
         (render_demand(petition))
         p { (describe_threshold(petition)) }
@@ -218,6 +222,7 @@ pub fn render_table(
             }
         }
     };
+
     let signers = ["发起人", "收件人"].map(str::to_owned);
     let figures = &petition.list.figures;
     let mut imprint: Vec<String> = figures
@@ -231,6 +236,7 @@ pub fn render_table(
             describe_fingerprint(ctx, &community.id)?,
         ]);
     }
+
     let frame = build_frame(ctx, service, &community);
     let sheet = Sheet {
         class: CLASS,

@@ -100,6 +100,7 @@ impl Poster<'_> {
             _ if no_quorum_count == figures.items.len() => "未达参与比例",
             _ => "部分事项参与不足",
         };
+
         let body = html! {
             div.turnout {
                 div { h2 { (verdict) } p { "参与表决的人数和面积都须达到三分之二（竖线处）。" } }
@@ -137,6 +138,7 @@ impl Poster<'_> {
                 }
             }
         };
+
         self.frame.render(&Sheet {
             class: "annex",
             title: "表决结果公告",
@@ -169,6 +171,7 @@ impl Poster<'_> {
         let by_lot = indices_of(&self.result.elected_by_lot);
         let alternates_by_lot = indices_of(&self.result.alternates_by_lot);
         let elected_indices: Vec<usize> = reading.elected.iter().chain(&by_lot).copied().collect();
+
         let mut unelected: Vec<(usize, &OptionVotes)> = item
             .options
             .iter()
@@ -181,12 +184,14 @@ impl Poster<'_> {
         unelected.sort_by_key(|(index, answer)| {
             Reverse((is_alternate(index), answer.votes.both.people, answer.votes.both.area))
         });
+
         let find_candidate =
             |index: usize| self.election.and_then(|election| election.candidates.get(index));
         let mut elected_photos =
             elected_indices.iter().filter_map(|index| find_candidate(*index)?.photo);
         let shows_faces =
             elected_photos.any(|digest| self.photos.contains_key(&digest.to_string()));
+
         html! {
             div.figures {
                 @for (index, answer) in elected_indices.iter().filter_map(

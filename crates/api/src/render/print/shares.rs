@@ -94,6 +94,7 @@ pub fn build_workbook(table: &ShareTable) -> Result<Vec<u8>, XlsxError> {
         table.costs.iter().map(|cost| format!("{}（元）", cost_label(cost))).collect();
     let mut headings = vec!["楼栋", "单元", "房号", "用途", "面积㎡"];
     headings.extend(cost_headings.iter().map(String::as_str));
+
     let to_row = |UnitShares { address, purpose, area, amounts }: &UnitShares| -> Vec<Cell> {
         let texts = [
             address.building.as_str(),
@@ -111,6 +112,7 @@ pub fn build_workbook(table: &ShareTable) -> Result<Vec<u8>, XlsxError> {
     let mut sums =
         vec![Cell::text("合计"), Cell::Empty, Cell::Empty, Cell::Empty, Cell::Area(table.area)];
     sums.extend(table.costs.iter().map(|cost| Cell::Money(cost.amount)));
+
     build_table_xlsx(
         title(table),
         &headings,

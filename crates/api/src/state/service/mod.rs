@@ -98,7 +98,7 @@ impl Service {
         self.with_template_set(templates.into())
     }
 
-    /// Like [`Self::with_sms_templates`], and also for the sets that are younger than that type.
+    /// Like [`Self::with_sms_templates`], but also accepts the newer template sets.
     pub const fn with_template_set(mut self, set: TemplateSet) -> Self {
         self.sms.set_templates(set);
         self
@@ -136,8 +136,8 @@ impl Service {
         Self { site, ..self }
     }
 
-    /// Sets the version that the desk and the auditor's page show. The default is the library's,
-    /// without a commit.
+    /// Sets the version shown in the staff console and on the auditor's page. The default is the
+    /// library's version, without a commit.
     pub fn with_version(mut self, version: &'static str) -> Self {
         self.pages.fill_in(&self.site, version);
         Self { version, ..self }
@@ -148,7 +148,7 @@ impl Service {
         Self { backup_folder, ..self }
     }
 
-    /// Sets a file with further authorities that the check of the certificate trusts.
+    /// Sets a file of additional root certificates for the HTTPS certificate check.
     pub fn with_https_ca_file(self, https_ca_file: Option<PathBuf>) -> Self {
         Self { https_ca_file, ..self }
     }
@@ -163,12 +163,12 @@ impl Service {
         self.budget_limits
     }
 
-    /// Sets who is asked for time stamps.
+    /// Sets the timestamp authority.
     pub fn with_stamp_authority(self, stamp_authority: Option<StampAuthority>) -> Self {
         Self { stamp_authority, ..self }
     }
 
-    /// Sets where bad findings are posted.
+    /// Sets the webhook that receives failed health checks.
     pub fn with_alert_webhook(self, alert_webhook: Option<AlertWebhook>) -> Self {
         Self { alert_webhook, ..self }
     }

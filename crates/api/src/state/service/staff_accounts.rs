@@ -72,12 +72,12 @@ impl Service {
         })
     }
 
-    /// Makes a code that stands in for the one by SMS.
+    /// Creates a sign-in code to use instead of an SMS code.
     pub fn make_sign_in_code(&self, account: &str) -> Result<Zeroizing<String>, StartFault> {
         self.run_flow(|ctx| staff::create_from_cli(ctx, account))
     }
 
-    /// Gives an account another phone. Returns false if that is no number that can get a code.
+    /// Replaces an account's phone number. Returns false if the new number cannot receive codes.
     pub fn replace_lost_phone(&self, account: &str, phone: &str) -> Result<bool, StartFault> {
         let Ok(phone) = second_factor::parse_phone(phone) else { return Ok(false) };
         self.run_flow(|ctx| {

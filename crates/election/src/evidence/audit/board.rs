@@ -62,12 +62,13 @@ pub(super) fn check_board<R: Read + Seek>(
     })
 }
 
-/// Returns the time and the next number of the start, if the numbers run on from there. Older
-/// programs did not log a restore, so the entries that joined may have gaps.
+/// Returns the start leaf's time and next number, if later entries are numbered consecutively.
+/// Entries from before the start may have gaps, because older versions did not log restores.
 fn check_numbers(leaves: &[BoardLeaf]) -> Option<(i64, i64)> {
     let (&BoardLeaf::Start { at, next: first_number }, later_leaves) = leaves.split_first()? else {
         return None;
     };
+
     let mut expected = first_number;
     let mut highest = 0;
     let mut is_restored = false;

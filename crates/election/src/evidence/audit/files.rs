@@ -13,8 +13,8 @@ use crate::evidence::{parse_json, split_lines};
 use crate::log::note::{KeyKind, Note, NoteKey};
 use crate::record::container::{Container, ContainerFault, EntryFault};
 
-/// A container without faults, which has the files that its manifest asks for. Files are unpacked
-/// when they are needed, so that many large ones are never in memory together.
+/// A valid container with all the files that its manifest requires. Files are unpacked on demand,
+/// so that many large ones are never in memory together.
 pub(super) struct Files<'c, R> {
     container: &'c Container<R>,
     digests: BTreeMap<String, Digest>,
@@ -61,9 +61,11 @@ impl<'c, R: Read + Seek> Files<'c, R> {
             .flat_map(|(_, names)| *names)
             .copied()
             .collect();
+
         for name in needed.iter().copied().chain(self.manifest.files.keys().map(String::as_str)) {
             Check::FileMissing.require(self.has(name), name)?;
         }
+
         for name in
             self.names().filter(|name| ![file::MANIFEST, file::MANIFEST_NOTE].contains(name))
         {
@@ -81,7 +83,7 @@ impl<'c, R: Read + Seek> Files<'c, R> {
         Ok(())
     }
 
-    /// The last check. It finds what no other has a name for.
+    /// Runs after the more specific checks, and catches any changes that they do not cover.
     pub(super) fn check_digests(&self) -> Result<(), EvidenceFault> {
         let expected = self.digest(file::MANIFEST).map(file::write_manifest_text);
         let note = self.read_note(file::MANIFEST_NOTE)?;

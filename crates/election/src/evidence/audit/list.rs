@@ -1,4 +1,4 @@
-//! Checks a list against its signed end: opening, lines, electorate, table, totals and verdict.
+//! Checks a list against its signed tally: opening, lines, electorate, table, totals and verdict.
 
 use std::collections::BTreeSet;
 use std::io::{Read, Seek};
@@ -47,8 +47,8 @@ pub(super) fn check_list<R: Read + Seek>(
     Ok(list)
 }
 
-/// Whether the result is posted follows from the list. Otherwise, leaving out the board would
-/// avoid every check against it.
+/// The list itself determines whether its result must be on the board. Otherwise, omitting the
+/// board would bypass every check against it.
 fn check_parts<R: Read + Seek>(
     files: &Files<'_, R>,
     list: &CheckedList,
@@ -69,17 +69,20 @@ fn read_list<R: Read + Seek>(files: &Files<'_, R>) -> Result<CheckedList, Eviden
     let note = files.read_note(END)?;
     let end = End::parse(note.text()).ok_or_else(|| Check::Malformed.in_file(END))?;
     let opening: Opening = files.read_json(OPENING)?;
+
     let is_full = files.manifest.form == Form::Full;
     let is_recounted = is_full && end.totals.is_some();
     for name in [VOTERS, TABLE] {
         let check = if is_recounted { Check::FileMissing } else { Check::FileUnknown };
         check.require(files.has(name) == is_recounted, name)?;
     }
+
     Check::OtherEnd.require(end.list == opening.list, END)?;
     Check::TextChanged.require(opening.hash().ok() == Some(end.opening), OPENING)?;
     Check::TextChanged
         .require(files.digest(WORDING).is_none_or(|digest| digest == opening.text), WORDING)?;
     let wording = files.has(WORDING).then(|| files.read_json(WORDING)).transpose()?;
+
     let hashes = check_hashes(files, &end)?;
     let lines = if is_full { check_lines(files, &end, &hashes)? } else { Vec::new() };
     Ok(CheckedList {

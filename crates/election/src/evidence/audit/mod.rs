@@ -90,14 +90,14 @@ impl Check {
     }
 }
 
-/// What a file that passed every check shows.
+/// The contents of a file that passed every check.
 pub struct Evidence {
     pub form: Form,
     pub key: NoteKey,
     pub made_at: i64,
     pub board: Option<CheckedBoard>,
     pub list: Option<CheckedList>,
-    /// By the names of their files.
+    /// Timestamps, keyed by file name.
     pub stamps: BTreeMap<String, Stamp>,
 }
 
@@ -128,7 +128,7 @@ impl CheckedBoard {
     }
 }
 
-/// What the audit reads of an entry.
+/// The fields of an entry that the audit uses.
 #[derive(Deserialize)]
 pub struct Entry {
     community: String,
@@ -150,10 +150,10 @@ pub struct CheckedList {
     /// `None` if it was taken down.
     pub wording: Option<Wording>,
     pub end: End,
-    /// The digest of the end.
+    /// The digest of the signed tally.
     pub digest: Digest,
     pub hashes: LineHashes,
-    /// By rising number. Empty in the public form.
+    /// Sorted by number. Empty in the public form.
     pub lines: Vec<LineLeaf>,
     /// The status of each line by its number, if the list was counted again.
     pub statuses: Option<BTreeMap<i64, Status>>,
@@ -173,6 +173,7 @@ pub fn audit<R: Read + Seek>(container: &Container<R>) -> Result<Evidence, Evide
         files.manifest.entry.map(|number| board::check_board(&files, number)).transpose()?;
     let list =
         files.has(file::END).then(|| list::check_list(&files, board.as_ref())).transpose()?;
+
     let mut stamps = BTreeMap::new();
     for name in files.names() {
         let digest = match (file::parse_stamped_size(name), &board) {
@@ -187,6 +188,7 @@ pub fn audit<R: Read + Seek>(container: &Container<R>) -> Result<Evidence, Evide
         let stamp = digest.and_then(|digest| Stamp::open(&reply, digest).ok());
         stamps.insert(name.to_owned(), stamp.ok_or_else(|| Check::OtherStamp.in_file(name))?);
     }
+
     files.check_digests()?;
     times::check_packing_time(files.manifest.made_at, board.as_ref(), list.as_ref())?;
     Ok(Evidence {

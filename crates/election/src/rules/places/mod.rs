@@ -1,8 +1,8 @@
-//! The places whose rule sets come with the program.
+//! The built-in rule sets of each jurisdiction.
 //!
-//! A file beside this one has only the rules in which its place differs; the others, and the
-//! holidays, are the national ones. The comment at its top names the texts that were read. Change
-//! that comment with every correction: drafts find by it that their rules are out of date.
+//! Each file in this folder has only the rules that differ from the national ones. It inherits the
+//! rest, and the holidays. The comment at its top names the sources that were read. Change that
+//! comment with every correction, because it is used to detect drafts with outdated rules.
 
 #[cfg(feature = "service")]
 pub(super) mod update;
@@ -12,7 +12,7 @@ use std::sync::LazyLock;
 use super::BuiltIn;
 use super::adjust::replaced;
 
-/// The places that [`BuiltIn`], which is closed, does not have.
+/// The jurisdictions that are missing from [`BuiltIn`], which cannot gain variants.
 const DIFFERENCES: [&str; 7] = [
     include_str!("beijing.toml"),
     include_str!("chongqing.toml"),

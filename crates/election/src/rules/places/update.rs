@@ -4,12 +4,12 @@ use super::{find_place, head};
 use crate::rules::adjust::CHOSEN;
 use crate::rules::{Adjustment, Basis, Cited, adjusted, cited};
 
-/// Marks the guesses of an earlier rule set. The desk sends them back with every choice, but nobody
-/// chose them.
+/// Marks the assumed values of an earlier rule set. The staff console sends them back with every
+/// choice, but nobody chose them.
 const GUESSED: &str = "; unread: ";
 
-/// Sources and values of an earlier rule set, which the desk sent back in the same way. They would
-/// hide the new article numbers.
+/// Sources and values of an earlier rule set, which the staff console sent back in the same way.
+/// They would hide the new article numbers.
 const SUPERSEDED: [(&str, &str); 2] = [
     (
         "《上海市住宅物业管理规定》第 16 条：会议召开 15 日前公示；公示几天没有规定，按 7 日",
@@ -21,8 +21,8 @@ const SUPERSEDED: [(&str, &str); 2] = [
     ),
 ];
 
-/// Rules that were made from an earlier rule set of the place `id`, made again from today's.
-/// Choices stay where the statute allows them. `None` if they are up to date.
+/// Rebuilds rules from the current rule set of the jurisdiction `id`, keeping the choices that the
+/// statute allows. Returns `None` if they are up to date.
 pub fn update_rules(text: &str, id: &str) -> Option<String> {
     let place = find_place(id).filter(|place| head(place) != head(text))?;
     let mut choices = list_choices(text)?;

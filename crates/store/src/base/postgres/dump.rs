@@ -37,6 +37,7 @@ pub fn dump_to(url: &str, file: &Path) -> Result<(), DumpFault> {
     });
     let (server, is_encrypted) =
         reachable.ok_or_else(|| DumpFault::NoConnection(errors.join("; ")))?;
+
     let encryption = is_encrypted
         .map(|is_encrypted| if is_encrypted { Encryption::Required } else { Encryption::Off });
     let tunnel = encryption
@@ -50,17 +51,19 @@ pub fn dump_to(url: &str, file: &Path) -> Result<(), DumpFault> {
         // A dump may wait long for a lock. Keepalives still end it if the server is gone.
         tunnel.set_probe(|_| true);
     }
+
     let (connection, password) =
         url.connection_string_and_password(server, tunnel.as_ref().map(|tunnel| tunnel.port));
     run("pg_dump", |command| {
         command
             .args(["--format=custom", "--no-password", "--dbname", &connection, "--file"])
             .arg(file);
-        // The tunnel understands no other encryption than its own.
+        // Disable GSS encryption, which the tunnel does not support.
         command
             .env("PGGSSENCMODE", "disable")
             .envs(password.map(|password| ("PGPASSWORD", password)));
     })?;
+
     run("pg_restore", |command| {
         command.arg("--file=-").arg(file);
     })

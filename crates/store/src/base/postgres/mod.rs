@@ -74,9 +74,11 @@ pub(crate) fn connect(
                 continue;
             }
         };
+
         let statement_limit =
             statement_timeout.map(|limit| ("statement_timeout", limit.as_millis()));
         set_session_limits(&mut connection, SESSION_LIMITS.into_iter().chain(statement_limit))?;
+
         if let Some(tunnel) = &link.0 {
             let session_query = format!(
                 "(SELECT {SESSION_ID_SQL} FROM pg_stat_activity WHERE pid = pg_backend_pid())"
@@ -92,6 +94,7 @@ pub(crate) fn connect(
         }
         return Ok((connection, link));
     }
+
     Err(StoreError::NoConnection(errors.join("; ")))
 }
 
@@ -103,12 +106,14 @@ fn connect_server(url: &Arc<PostgresUrl>, server: &Server) -> Result<(PgConnecti
             .map_err(|error| error.to_string())?;
         return Ok((connection, Link(None)));
     }
+
     let attempts: &[Encryption] = match url.mode {
         SslMode::Disable => &[Encryption::Off],
         SslMode::Allow => &[Encryption::Off, Encryption::Required],
         SslMode::Prefer => &[Encryption::IfOffered, Encryption::Off],
         SslMode::Require | SslMode::VerifyCa | SslMode::VerifyFull => &[Encryption::Required],
     };
+
     let mut errors = Vec::new();
     for &encryption in attempts {
         let (error, is_final) = match Tunnel::open(url.clone(), server.clone(), encryption) {
@@ -136,6 +141,7 @@ fn connect_server(url: &Arc<PostgresUrl>, server: &Server) -> Result<(PgConnecti
             break;
         }
     }
+
     errors.dedup();
     Err(format!("{}:{}: {}", server.name(), server.port, errors.join("; ")))
 }

@@ -50,6 +50,7 @@ fn config(url: &PostgresUrl) -> Result<ClientConfig, String> {
     if custom_roots.is_empty() && url.mode >= SslMode::VerifyCa {
         roots.extend(webpki_roots::TLS_SERVER_ROOTS.iter().cloned());
     }
+
     let algorithms = provider.signature_verification_algorithms;
     let verifier = CertVerifier {
         roots,
@@ -57,6 +58,7 @@ fn config(url: &PostgresUrl) -> Result<ClientConfig, String> {
         verify_hostname: url.mode == SslMode::VerifyFull,
         algorithms,
     };
+
     let versions: Vec<_> = [&TLS12, &TLS13]
         .into_iter()
         .zip(url.tls_versions)
@@ -125,6 +127,7 @@ impl CertVerifier {
         if self.roots.is_empty() || self.custom_roots.iter().any(|root| root == leaf) {
             return Ok(());
         }
+
         let Some(leaf) = parse_v1_certificate(leaf) else {
             let leaf = ParsedCertificate::try_from(leaf)?;
             return verify_server_cert_signed_by_trust_anchor(
@@ -135,6 +138,7 @@ impl CertVerifier {
                 self.algorithms.all,
             );
         };
+
         if !leaf.is_valid_at(now) {
             return Err(CertificateError::Expired.into());
         }

@@ -119,13 +119,16 @@ async fn run_tunnel(
     let socket = connect_tcp(url, server).await?;
     let (mut remote, is_encrypted) =
         with_timeout(url.connect_timeout, negotiate_tls(socket, url, server, encryption)).await??;
+
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await?;
     let shared = Arc::new(SharedState::default());
     on_open(Tunnel { port: listener.local_addr()?.port(), is_encrypted, shared: shared.clone() });
+
     // If the client library rejects a parameter, it never connects. Without a timeout, this would
     // wait forever.
     let (mut client, _) = with_timeout(Some(Duration::from_secs(30)), listener.accept()).await??;
     drop(listener);
+
     // The two sides exchange small messages in turn, so buffering would only add delay.
     client.set_nodelay(true)?;
     with_timeout(url.connect_timeout, relay_startup(&mut client, &mut remote)).await??;
@@ -214,6 +217,7 @@ async fn relay(
     };
     let mut copy =
         pin!(copy_bidirectional_with_sizes(&mut client, &mut server, BUFFER_LEN, BUFFER_LEN));
+
     let mut pause = CHECK_INTERVAL;
     while timeout(pause, &mut copy).await.is_err() {
         pause = CHECK_INTERVAL;

@@ -140,11 +140,13 @@ impl ConnectionParams {
         if database.contains('@') {
             return Err(ENCODING_HINT.into());
         }
+
         let (user, password) = login.split_once(':').unwrap_or((login, ""));
         let (hosts, ports): (Vec<&str>, Vec<&str>) =
             servers.split(',').map(split_host_port).unzip();
         let hosts = hosts.join(",");
         let ports = ports.join(",");
+
         let mut parameters = Self::default();
         for (name, value) in [
             ("user", user),
@@ -157,6 +159,7 @@ impl ConnectionParams {
                 parameters.set(name, &percent_decode(value)?);
             }
         }
+
         for parameter in query.split('&').filter(|parameter| !parameter.is_empty()) {
             let (name, value) = parameter.split_once('=').ok_or(ENCODING_HINT)?;
             match (percent_decode(name)?.as_str(), percent_decode(value)?.as_str()) {
@@ -293,10 +296,12 @@ impl PostgresUrl {
                 params.set(name, &value);
             }
         }
+
         let mut servers = params.take_servers()?;
         let mode = params.take_ssl_mode()?;
         let uses_tls = mode != SslMode::Disable && servers.iter().any(|server| !server.is_socket());
         params.refuse_unsupported(uses_tls)?;
+
         let path_in_home = |file: &str| Some(Path::new(&get_env("HOME")?).join(file));
         let root_cert_path = match params.take("sslrootcert").as_deref() {
             Some("system") if mode < SslMode::VerifyFull => {
@@ -316,6 +321,7 @@ impl PostgresUrl {
                     .into(),
             );
         }
+
         let passfile =
             params.get("passfile").map(PathBuf::from).or_else(|| path_in_home(".pgpass"));
         if let Some(text) = passfile
@@ -335,6 +341,7 @@ impl PostgresUrl {
                 );
             }
         }
+
         let min_tls_version = params.take_tls_version("ssl_min_protocol_version")?.unwrap_or(0);
         let max_tls_version =
             params.take_tls_version("ssl_max_protocol_version")?.unwrap_or(usize::MAX);
@@ -344,6 +351,7 @@ impl PostgresUrl {
                 "ssl_min_protocol_version, ssl_max_protocol_version: only TLSv1.2 and TLSv1.3 are supported".into()
             );
         }
+
         let timeout = params.clone().take_number("connect_timeout")?.unwrap_or(5);
         let none_if_zero = |number: u32| Some(u64::from(number)).filter(|number| *number > 0);
         Ok(Self {

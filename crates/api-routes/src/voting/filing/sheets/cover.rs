@@ -30,6 +30,7 @@ pub(super) fn build_checklist(
     for (_, [gap, _]) in filing::list_missing_steps(ctx, poll)? {
         sheet.add_text(format!("【注意】{gap}。"));
     }
+
     sheet.add_heading("一、签字材料");
     let mut rows = Vec::new();
     for (number, ChecklistItem { folder, name: [name, _] }) in
@@ -47,6 +48,7 @@ pub(super) fn build_checklist(
         ]);
     }
     sheet.add_table(&["序号", "材料", "在备案包里", "核收"], rows);
+
     sheet.add_heading("二、备案包里还有");
     sheet.add_text(
         "全部打印.html：先把备案包全部解压，再打开它，各张表、扫描件、公告、张贴照片和送达登记表就能一次印完。PDF 文件和上门的照片要另外打印。\n\
@@ -59,6 +61,7 @@ pub(super) fn build_checklist(
     if !list_costs(&poll.items, &poll.meaning).is_empty() {
         sheet.add_text("“分摊”：各户预计分摊表，另有一份 Excel。");
     }
+
     sheet.add_heading("三、办理经过");
     let rows = filing::list_office_exchanges(ctx, poll)?.into_iter().map(|memo| {
         let OfficeExchange { event, at, office, text } = memo.content;

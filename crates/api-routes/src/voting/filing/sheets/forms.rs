@@ -26,6 +26,7 @@ pub(super) fn build_proxy_form(source: &SheetContext<'_>) -> Report {
     sheet.add_text(
         "\n委托人（业主）：＿＿＿＿＿＿＿＿　房号：＿＿＿＿＿＿＿＿＿＿\n\n代理人：＿＿＿＿＿＿＿＿　证件号码：＿＿＿＿＿＿＿＿＿＿＿＿＿＿＿＿"
     );
+
     sheet.add_heading("一、代理事项");
     sheet.add_text(
         "我委托代理人领取、填写、交回本次会议的纸质表决票，对下面打勾的事项表决。没有打勾的事项，计为空白。"
@@ -33,15 +34,18 @@ pub(super) fn build_proxy_form(source: &SheetContext<'_>) -> Report {
     for (number, item) in (1_u32..).zip(&source.poll.items) {
         sheet.add_text(format!("□ {number}. {}", item.title()));
     }
+
     sheet.add_heading("二、权限");
     sheet.add_text(
         "□ 由代理人决定怎么选\n□ 按我另行告诉代理人的意见选（不要把意见写在这张纸上）\n代理人不得转委托。"
     );
+
     sheet.add_heading("三、期限");
     sheet.add_text(format!(
         "从签字之日起，到　□ {}　□ ＿＿＿年＿＿月＿＿日　为止。表决票交回以前，我可以撤回委托。",
         format_end_time(source)
     ));
+
     sheet.add_heading("四、代理人声明");
     let property_staff_clause = if rules.proxy_ban.value == ProxyBan::PropertyStaff {
         "我不是物业服务企业的人员。"

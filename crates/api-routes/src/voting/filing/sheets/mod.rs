@@ -193,6 +193,7 @@ async fn print_sheet(call: Call, path: PathParams<SheetPath>) -> Answer {
         }
         SheetName::Checklist => (Right::SeeFiling, cover::build_checklist),
     };
+
     let service = call.shared_service();
     let path_copy = path.clone();
     let pending = call.query_signed_in_value(move |ctx, caller| {
@@ -203,6 +204,7 @@ async fn print_sheet(call: Call, path: PathParams<SheetPath>) -> Answer {
         Ok((source.render(&build(ctx, &source)?).to_html(), access))
     });
     let (html, access) = pending.await?;
+
     let personal_list = match path.sheet {
         SheetName::Details => Some("participants"),
         SheetName::Members => Some("elected"),
@@ -221,6 +223,7 @@ async fn print_sheet(call: Call, path: PathParams<SheetPath>) -> Answer {
         })
         .await?;
     }
+
     call.to_response(Ok(reply::page(&html)))
 }
 

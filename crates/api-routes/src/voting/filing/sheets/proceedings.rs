@@ -58,6 +58,7 @@ pub(super) fn build_minutes_report(
             if text.is_empty() { "＿＿＿＿＿＿＿＿" } else { text }
         ));
     }
+
     report.add_heading("一、经过");
     if let Some((meeting, ends)) = poll.course.announced().zip(poll.course.ends()) {
         let late_start = poll.course.begins().filter(|at| *at != meeting.opens);
@@ -70,6 +71,7 @@ pub(super) fn build_minutes_report(
                 "会议公告写明 {opens} 开始投票{actual}；投票到 {ends} 为止。下表是各步在网上办理的时间；公示期按公告贴好的日子算。"
             ));
     }
+
     let steps = polls::list_steps(ctx, poll, -1, i64::MAX)?;
     let has_reasons =
         steps.iter().any(|step| step.reason.is_some() || step.override_reason.is_some());
@@ -96,6 +98,7 @@ pub(super) fn build_minutes_report(
     });
     report.add_table(columns, rows.collect());
     report.add_notes(list_display_periods(source));
+
     report.add_heading("二、参加情况");
     let turnout = figures.participation;
     let channels = [
@@ -113,6 +116,7 @@ pub(super) fn build_minutes_report(
         format_weight(turnout.entitled),
         format_weight(turnout.took_part)
     ));
+
     let mandates = mandates::list(ctx, source.access, poll, "", i64::MAX)?;
     let [proxy, guardian, help] = [MandateKind::Proxy, MandateKind::Guardian, MandateKind::Help]
         .map(|kind| {
@@ -126,6 +130,7 @@ pub(super) fn build_minutes_report(
             "委托代投 {proxy} 户，监护人代投 {guardian} 户，上门帮扶 {help} 户。"
         ));
     }
+
     report.add_heading("三、计票");
     let trustees = format_decrypting_trustees(ctx, source)?;
     if !trustees.is_empty() && !poll.is_paper_only() {
@@ -139,6 +144,7 @@ pub(super) fn build_minutes_report(
         ));
     }
     add_paper_count(ctx, source, &mut report)?;
+
     report.add_heading("四、表决结果和决定");
     for (number, item) in (1_u32..).zip(&figures.items) {
         report.add_text(format!("{number}. {}\n{}", item.title, item.sort_sentences().to_text()));
@@ -146,6 +152,7 @@ pub(super) fn build_minutes_report(
     if let Some((_, sentence)) = read_tie_break(ctx, source)? {
         report.add_text(sentence);
     }
+
     report.add_heading("五、异议和其他");
     let total = objections::page(ctx, poll, None, 0, i64::MAX)?.len();
     let unanswered = polls::count_open_objections(ctx, poll)?;
@@ -176,6 +183,7 @@ fn add_paper_count(
             "没有开箱记录。"
         });
     }
+
     for opening in openings {
         let BoxOpening { opened_at, place, boxes, witnesses, seals_intact, remark } =
             opening.content;
@@ -188,6 +196,7 @@ fn add_paper_count(
                 "{opened}，在{place}开箱。票箱：{boxes}。封条{seals}。{remark}\n见证人：{witnesses}。登记：{recorder}，{recorded}。"
             ));
     }
+
     for sealed_box in paper::seals::list(ctx, source.poll)? {
         let tellers = sealed_box.tellers();
         let valid = sealed_box.valid_count;
@@ -209,6 +218,7 @@ fn add_paper_count(
             "票箱“{name}”于{time}封箱，内有信封 {envelopes} 个，{fate}。{tellers}{status_text}。"
         ));
     }
+
     let Serials { printed, issued, unused, returned, outstanding, valid, void, duplicate } =
         state.serials;
     // In the same paragraph, so that it never stands alone at the top of a page.
@@ -217,6 +227,7 @@ fn add_paper_count(
         "纸质选票印制 {printed} = 发出 {issued} + 未用 {unused}\n发出 {issued} = 收回 {returned} + 未收回 {outstanding}\n\
          收回 {returned} = 有效 {valid} + 作废 {void} + 重复 {duplicate}{note}"
     ));
+
     for restart in &state.restarts {
         report.add_text(format!(
             "{}，{}要求重新计票：{}",
@@ -255,6 +266,7 @@ pub(super) fn build_mandates_report(
     report.add_text(
         "本表只写是否撤回，不写是否已投。本表、委托书和断网登记表只交备案机关，不要公示。",
     );
+
     let to_row = |(number, mandate): (i64, Mandate)| {
         let scope_cell = match &mandate.terms {
             Terms::Proxy { items, instructed, until, .. } => {
@@ -285,6 +297,7 @@ pub(super) fn build_mandates_report(
             state,
         ]
     };
+
     let rows = (1..)
         .zip(mandates::list(ctx, source.access, source.poll, "", i64::MAX)?)
         .map(to_row)
@@ -332,6 +345,7 @@ pub(super) fn build_objections_report(
         ("partly", ["部分成立", "Partly upheld"]),
         ("rejected", ["不成立", "Rejected"]),
     ];
+
     let mut report = Report::new("异议和答复");
     let rows =
         objections::page(ctx, source.poll, None, 0, i64::MAX)?.into_iter().map(|objection| {
@@ -355,6 +369,7 @@ pub(super) fn build_objections_report(
                 ),
             ]
         });
+
     report.add_table(&["编号", "提出时间", "内容", "结论", "答复", "答复时间"], rows.collect());
     Ok(report)
 }

@@ -65,6 +65,7 @@ fn format_verdict(item: &ItemTotals) -> String {
             .collect();
         return format!("{verdict}。可进入第二轮：{}", names.join("、"));
     }
+
     let names: Vec<&str> = outcome
         .elected
         .iter()
@@ -106,6 +107,7 @@ fn rank_answers(item: &ItemTotals) -> Vec<(Cell, &OptionVotes)> {
     if item.kind == ItemKind::Matter {
         return list_answers(item);
     }
+
     let ItemOutcome { elected, alternates, .. } = &item.readings.by_rule;
     let mut ranked_answers: Vec<(usize, &OptionVotes)> = item.options.iter().enumerate().collect();
     ranked_answers.sort_by_key(|(i, answer)| {
@@ -113,6 +115,7 @@ fn rank_answers(item: &ItemTotals) -> Vec<(Cell, &OptionVotes)> {
             elected.iter().chain(alternates).position(|index| index == i).unwrap_or(usize::MAX);
         (rank, Reverse((answer.votes.both.people, answer.votes.both.area)))
     });
+
     let seat_label = |i: usize| match (elected.contains(&i), alternates.contains(&i)) {
         (true, _) if item.readings.by_rule.verdict == Verdict::TooFewElected => "（过半，不就任）",
         (true, _) => "（当选）",
@@ -142,6 +145,7 @@ fn build_item_rows(
             percentage_cell(votes.area, whole.area),
         ]
     };
+
     let took_part = item.readings.by_rule.took_part;
     let mut rows = vec![
         build_row(Cell::text(label), entitled, Weight::ZERO),
@@ -190,11 +194,13 @@ pub(super) fn build_summary_report(
     let mut explanations = Vec::new();
     let mut annex = Vec::new();
     let entitled = (source.entitled_label(), figures.participation.entitled);
+
     let verdicts = (1_u32..)
         .zip(&figures.items)
         .map(|(number, item)| format!("{number}. {}：{}", item.title, format_verdict(item)));
     report.add_heading("结论");
     report.add_text(verdicts.collect::<Vec<_>>().join("\n"));
+
     for (number, item) in (1_u32..).zip(&figures.items) {
         let rows = build_item_rows(item, list_answers(item), entitled);
         let sentences = item.sort_sentences();
@@ -209,6 +215,7 @@ pub(super) fn build_summary_report(
             annex.push(format!("{number}. {}\n{}", item.title, sentences.comparison.join("\n")));
         }
     }
+
     report.add_two_columns(tables);
     if let Some((_, sentence)) = read_tie_break(ctx, source)? {
         report.add_text(sentence);
@@ -220,6 +227,7 @@ pub(super) fn build_summary_report(
         figures.certificate
     )]);
     report.set_spreadsheet(&SUMMARY_COLUMNS, all_rows);
+
     // The page that gets signed contains the outcomes and all figures. The explanations start on
     // the next page.
     let mut report = report.with_signatures(&["计票人", "监票人"]);
@@ -251,6 +259,7 @@ pub(super) fn build_participants_report(
         format_weight(turnout.entitled),
         format_weight(turnout.took_part)
     ));
+
     let to_row = |VoterTableRow { number, unit, name, area, took_part }| {
         let took_part = Cell::text(if took_part { "已参加" } else { "未参加" });
         vec![
@@ -294,6 +303,7 @@ pub(super) fn build_adopted_rules(
                 "业主大会表决通过，投票于{day}截止。下面的正文与交付表决的一致。\n{}",
                 result.sort_sentences().to_text()
             )]);
+
             let draft_title = format!("{}（草案）\n", rules_title(subject));
             report.add_heading(format!("{}{}", source.community, rules_title(subject)));
             let text =
@@ -305,7 +315,8 @@ pub(super) fn build_adopted_rules(
             }
         }
     }
-    // Rules can be adopted in a vote that gives the estate no committee.
+
+    // Rules can be adopted in a vote that gives the community no committee.
     let poll = source.poll;
     let has_director =
         poll.has_elected_members() || poll.origin.convener == Convener::OwnersCommittee;
@@ -350,6 +361,7 @@ pub(super) fn build_members_report(
         report.add_text("本次会议没有选举。");
         return Ok(report);
     };
+
     let (ties, lot_sentence) = read_tie_break(ctx, source)?.unwrap_or_default();
     let chosen_by_lot = |select: fn(&TieResult) -> &Vec<String>| -> Vec<usize> {
         ties.iter()
@@ -364,6 +376,7 @@ pub(super) fn build_members_report(
         ("候补委员", &outcome.alternates),
         ("候补委员（抽签）", &chosen_by_lot(|tie| &tie.alternates)),
     ];
+
     let mut rows = Vec::new();
     for (seat, positions) in seat_groups {
         let people = terms::load_elected_people(ctx, source.poll, positions)?;
@@ -373,6 +386,7 @@ pub(super) fn build_members_report(
             else {
                 continue;
             };
+
             let [status, occupation] = [&person.political_status, &person.occupation]
                 .map(|text| text.as_deref().unwrap_or_default());
             let building = shown_building(person, &person.name).unwrap_or_default();
@@ -391,6 +405,7 @@ pub(super) fn build_members_report(
             );
         }
     }
+
     let sentences = item.sort_sentences();
     report.add_text([sentences.turnout, sentences.outcome, lot_sentence].join("\n"));
     report.add_table(

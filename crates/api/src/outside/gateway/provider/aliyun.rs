@@ -64,7 +64,7 @@ fn authorize(key_id: &str, secret: &str, query: &str, headers: &[(&str, &str)]) 
     )
 }
 
-/// Sorts an error. Only the `explanation` tells which of a phone's limits was reached.
+/// Classifies an error. Only the `explanation` tells which of a phone's limits was reached.
 fn classify(code: &str, explanation: &str, is_codes_only: bool) -> ErrorClass {
     // 短信认证 has the same codes without the prefix.
     let name = code.strip_prefix("isv.").unwrap_or(code);
@@ -142,8 +142,8 @@ fn classify(code: &str, explanation: &str, is_codes_only: bool) -> ErrorClass {
             return ErrorClass::Temporary;
         }
         (_, "InternalError" | "UnknownError") => return ErrorClass::Unknown,
-        // PORT_NOT_REGISTERED is among the rest: it concerns one carrier, and a hold would stop the
-        // phones of the others.
+        // PORT_NOT_REGISTERED falls through on purpose: it affects one carrier, and a hold would
+        // also stop messages to the others.
         _ => return ErrorClass::Refused,
     })
 }
@@ -173,6 +173,7 @@ impl Aliyun {
         getrandom::fill(&mut nonce)
             .ok()
             .ok_or_else(|| ProviderError::new(ErrorClass::Temporary, "no random numbers"))?;
+
         let body_digest = sha256_hex(b"");
         let date = format_time(now, "%Y-%m-%dT%H:%M:%SZ");
         let nonce = hex::encode(nonce);
@@ -184,10 +185,12 @@ impl Aliyun {
             ("x-acs-signature-nonce", nonce.as_str()),
             ("x-acs-version", VERSION),
         ];
+
         let query = canonical_query(fields);
         let authorization =
             authorize(&self.endpoint.keys.key_id, &self.endpoint.keys.key_secret, &query, &headers);
         headers.extend([("accept", "application/json"), ("authorization", authorization.as_str())]);
+
         let reply = self.endpoint.post(&query, &headers, b"")?;
         match text_at(&reply, "/Code") {
             "OK" => {}
@@ -235,6 +238,7 @@ impl ProviderApi for Aliyun {
         let local_time = sent_at.saturating_add(BEIJING_OFFSET_MS);
         let days = [local_time.saturating_sub(MINUTE_MS), local_time.saturating_add(MINUTE_MS)];
         let page_size = PAGE_SIZE.to_string();
+
         let mut sent = Vec::new();
         for day in BTreeSet::from(days.map(|time| format_time(time, "%Y%m%d"))) {
             // A phone gets fewer than a hundred messages a day.

@@ -73,8 +73,8 @@ impl ProviderError {
     }
 }
 
-/// Takes the provider's "there is no such thing" as an answer. An error that is not known here says
-/// nothing about the thing.
+/// Converts the provider's "not found" error to `missing`. Other errors are returned, because they
+/// do not show whether the item exists.
 fn tolerate_missing<T>(result: Result<T, ProviderError>, missing: T) -> Result<T, ProviderError> {
     match result {
         Err(ProviderError {
@@ -126,6 +126,7 @@ impl ProviderGateway {
                 })
             }
         }));
+
         let mut approved = Vec::new();
         let mut unapproved = Vec::new();
         for (name, id) in self
@@ -139,6 +140,7 @@ impl ProviderGateway {
                 unapproved.push(name);
             }
         }
+
         if !unapproved.is_empty() {
             findings.push(SmsFinding::about_templates(&unapproved, HoldReason::Template));
         }
@@ -152,6 +154,7 @@ impl ProviderGateway {
             ];
             findings.push(SmsFinding { level: SmsLevel::Good, words });
         }
+
         // A new account has no template ids yet, and silence would look like a check that has
         // passed.
         if findings.is_empty() {
@@ -182,6 +185,7 @@ impl SmsSender {
             level: SmsLevel::Good,
             words: [format!("通过{zh}发送"), format!("through {en}")],
         }];
+
         if self.is_codes_only() {
             let words = [
                 "只能发验证码：不能用短信发通知单编号、催票，也不能告诉业主“已收到您的选票”。要发这些短信，请改用单位的短信账号",
@@ -189,6 +193,7 @@ impl SmsSender {
             ];
             findings.push(SmsFinding { level: SmsLevel::Note, words: words.map(String::from) });
         }
+
         let list_missing = |may_refuse: bool| -> Vec<&str> {
             let missing = gateway.templates.iter().filter(|(_, template)| template.id.is_none());
             missing
@@ -198,6 +203,7 @@ impl SmsSender {
         };
         let missing = list_missing(false);
         let refusable = list_missing(true);
+
         if !refusable.is_empty() {
             let titles: Vec<&str> = refusable.iter().map(|name| template_title(name)).collect();
             let words = [
@@ -229,10 +235,11 @@ impl SmsSender {
             ];
             return vec![SmsFinding { level: SmsLevel::Note, words: words.map(String::from) }];
         }
+
         let mut findings = Vec::new();
         match gateway.ask_about_account(&mut findings, now) {
             Ok(()) => {}
-            // Keys that may only send are a careful operator's choice, and no fault.
+            // A careful operator may restrict the keys to sending, so this is not an error.
             Err(ProviderError { class: ErrorClass::Hold(HoldReason::Permission), code }) => {
                 let words = [
                     format!(

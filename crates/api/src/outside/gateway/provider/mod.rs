@@ -37,7 +37,7 @@ const MAX_CODE_DIGITS: usize = 5;
 /// What an error of the provider means for the message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum ErrorClass {
-    /// This message will never be taken, for a reason that is not known here.
+    /// The message was permanently rejected, for an unrecognised reason.
     Refused,
     /// This phone number is wrong or blocked.
     Number,
@@ -45,9 +45,9 @@ pub(super) enum ErrorClass {
     PhoneLimit(LimitPeriod),
     /// The operator has to do something.
     Hold(HoldReason),
-    /// The message was not taken, and another attempt may work.
+    /// The message was not accepted, and another attempt may work.
     Temporary,
-    /// The message may have been taken.
+    /// The message may have been accepted.
     Unknown,
 }
 
@@ -152,7 +152,7 @@ trait ProviderApi: Send + Sync {
     ) -> Result<Option<SignatureStatus>, ProviderError>;
 }
 
-/// Where and as whom requests are made.
+/// The provider's address and the credentials for it.
 struct Endpoint {
     /// Scheme, host and port.
     origin: String,
@@ -182,6 +182,7 @@ impl Endpoint {
             headers.iter().fold(self.agent.post(url.as_str()), |request, (name, value)| {
                 request.header(*name, *value)
             });
+
         let reply = request.send(body).and_then(|mut reply| {
             Ok((
                 reply.status(),
@@ -195,6 +196,7 @@ impl Endpoint {
                 if http::is_unsent(&error) { ErrorClass::Temporary } else { ErrorClass::Unknown };
             ProviderError::new(class, http::error_kind(&error))
         })?;
+
         // The parser's message is dropped, because it can quote the reply.
         let reply: Value = serde_json::from_slice(&reply).unwrap_or_default();
         if status.is_success() || reply.get("Code").or(reply.get("Response")).is_some() {
@@ -287,6 +289,7 @@ impl Gateway for ProviderGateway {
             }
             Err(error) => error,
         };
+
         tracing::warn!(code = code.as_str(), template, "the SMS provider does not take a message");
         let outcome = match class {
             ErrorClass::Refused => SendOutcome::Refused,

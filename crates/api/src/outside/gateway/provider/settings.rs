@@ -175,6 +175,7 @@ fn parse_template_ids<'t>(
     let fault = |zh: String, en: String| {
         SmsFault::new(format!("--sms-template-ids：{zh}"), format!("--sms-template-ids: {en}"))
     };
+
     let mut ids = BTreeMap::new();
     for entry in text.split([',', '，']).map(str::trim).filter(|entry| !entry.is_empty()) {
         let Some((name, id)) =
@@ -185,6 +186,7 @@ fn parse_template_ids<'t>(
                 format!("write {entry:?} as name=id, with commas between the templates"),
             ));
         };
+
         if !names.contains(&name) {
             let names = names.join(", ");
             return Err(fault(
@@ -192,6 +194,7 @@ fn parse_template_ids<'t>(
                 format!("the set in use (--sms-templates) has no template {name}, only: {names}"),
             ));
         }
+
         let is_valid = if provider == Provider::Tencent { is_number(id) } else { is_word(id) };
         if !id.is_empty() && !is_valid {
             let example = if provider == Provider::Aliyun { "SMS_123456789" } else { "100001" };
@@ -200,10 +203,12 @@ fn parse_template_ids<'t>(
                 format!("{id:?} is no id for {name}; an id looks like {example}"),
             ));
         }
+
         if ids.insert(name, id).is_some() {
             return Err(fault(format!("{name} 写了两次"), format!("{name} is given twice")));
         }
     }
+
     ids.retain(|_, id| !id.is_empty());
     Ok(ids)
 }
@@ -215,6 +220,7 @@ impl SmsSender {
         let provider = settings.parse_provider()?;
         self.calls = settings.parse_calls()?;
         let agent = http::build_agent(http::read_authorities(&settings.ca_file)?);
+
         let default_origin = match provider {
             Provider::Webhook => {
                 if let Some((url, keys)) =
@@ -228,6 +234,7 @@ impl SmsSender {
             Provider::AliyunVerify => "https://dypnsapi.aliyuncs.com",
             Provider::Tencent => "https://sms.tencentcloudapi.com",
         };
+
         let endpoint = Endpoint {
             origin: self.choose_origin(&settings.endpoint, default_origin)?,
             agent,
@@ -238,6 +245,7 @@ impl SmsSender {
         } else {
             Box::new(Aliyun { endpoint, is_codes_only: provider.is_codes_only() })
         };
+
         let templates = self.register_templates(provider, &settings.template_ids)?;
         let gateway = Arc::new(ProviderGateway {
             provider,
@@ -245,6 +253,7 @@ impl SmsSender {
             signature: self.signature.clone(),
             templates,
         });
+
         self.provider_gateway = Some(Arc::clone(&gateway));
         self.gateway = Some(gateway);
         (self.mode, self.outbox) = (Way::Webhook, None);
@@ -301,7 +310,7 @@ impl SmsSender {
         if provider.is_codes_only() && !names.contains(&SHARED_CODE_TEMPLATE) {
             names.insert(0, SHARED_CODE_TEMPLATE);
         }
-        // Whoever changes from the third set only adds ids.
+        // An operator who upgrades from the third set only needs to add ids.
         if self.templates.is_fourth() {
             names.push(set::PAPER_RECORDED.name);
         }

@@ -55,8 +55,8 @@ pub(super) fn style() -> String {
     [include_str!("../styles/ballots.css"), &LARGE_FONTS.css(), &SMALL_FONTS.css()].concat()
 }
 
-/// Maximum height of a text between a question and its checkboxes, in the large font. The ballot
-/// only refers to a taller text, which hangs with the notice and stands on the poll's page.
+/// Maximum height of a text between a question and its checkboxes, in the large font. For a taller
+/// text, the ballot refers to the posted notice and the poll's page.
 const MAX_TEXT_HEIGHT: Height = 500;
 /// The same for 议事规则 and 管理规约, if that saves a sheet.
 const MAX_TIGHT_RULES_HEIGHT: Height = 120;
@@ -232,12 +232,14 @@ fn lay_out_question(
             CommitteeVote::UpToSeats => multiple_choice_table(committee, sizes),
         },
     };
+
     // The question number and the "continued" suffix need up to eight characters.
     let title_height = sizes
         .question
         .height(&format!("12345678{title}"), 0)
         .saturating_add(sizes.question_gap)
         .saturating_add(SPACING);
+
     let is_rules = matches!(
         item,
         AgendaItem::Matter(matter) if matches!(
@@ -253,11 +255,13 @@ fn lay_out_question(
         > max_height;
     let reference = is_long
         .then(|| format!("全文共 {} 字，见张贴的会议公告的附件和投票网页。", text.chars().count()));
+
     let amount = split_paragraphs(&describe_amount(item, meaning).unwrap_or_default(), sizes);
     let text = amount
         .into_iter()
         .chain(split_paragraphs(reference.as_deref().unwrap_or(text), sizes))
         .collect();
+
     QuestionLayout {
         title: format!("{number}. {title}").render().0,
         title_height,
@@ -358,6 +362,7 @@ fn offer_table(choice: &ChoiceItem, sizes: &FontSizes) -> AnswerTable {
                 .row_height(sizes.plain.height(answer, other_width).saturating_add(summary_height)),
         }
     });
+
     let instruction = instruction_block(
         "只选一格，多选无效。各方案的全部内容见会议公告所附的《方案对比表》。",
         sizes,

@@ -96,6 +96,7 @@ impl Paginator {
         {
             self.start_new_sheet();
         }
+
         let table_height = question.rows.first().map_or(0, |row| row.height);
         let table_height = table_height
             .saturating_add(question.instruction.height)
@@ -106,17 +107,20 @@ impl Paginator {
             question.text.iter().fold(table_height, |sum, block| sum.saturating_add(block.height)),
             false,
         );
+
         for block in &question.text {
             if block.height > self.remaining_height {
                 self.continue_on_new_sheet(question);
             }
             self.push(&block.html, block.height);
         }
+
         if table_height > self.remaining_height {
             self.continue_on_new_sheet(question);
         }
         self.push(&question.instruction.html, question.instruction.height);
         self.push(&question.table_start.html, question.table_start.height);
+
         for row in &question.rows {
             if row.height > self.remaining_height {
                 self.push("</table>", 0);

@@ -14,6 +14,7 @@ impl ListSheets<'_> {
         if self.list.row.ended_at.is_some() {
             return Err(Refusal::ListEnded.into());
         }
+
         let content = &self.list.content;
         let mut report = Report::new_form("签名表（一户一张）");
         report.add_heading(self.describe_nature());
@@ -22,6 +23,7 @@ impl ListSheets<'_> {
         } else {
             "全文见张贴的公告，也可以向工作人员索取。"
         });
+
         for question in &content.questions {
             let how = if question.allows_several { "可多选" } else { "选一个" };
             report.add_heading(format!("{}（{how}，打 √）", question.text));
@@ -34,6 +36,7 @@ impl ListSheets<'_> {
                     .join("　　"),
             );
         }
+
         if self.list.row.purpose == Purpose::Comments {
             report.add_blank_field(
                 "对第　　　段的意见（不写段号，就是对整份草案）：",
@@ -42,6 +45,7 @@ impl ListSheets<'_> {
         } else {
             report.add_blank_field("还想说的话（可以不写）：", BlankSize::Lines);
         }
+
         report.add_table(
             &["楼栋", "单元", "房号", "业主姓名"],
             vec![(0..4).map(|_| Cell::Empty).collect()],
@@ -52,6 +56,7 @@ impl ListSheets<'_> {
             content.convener.name()
         );
         report.add_notes(self.describe_majority().into_iter().chain([period]).collect());
+
         let frame = self.frame_with_qr(self.caption_for_answering());
         Ok(report
             .with_signatures(&["业主签字", "代理人签字（本人签的不用填）"])

@@ -34,11 +34,11 @@ pub struct ListSheets<'l> {
     list: &'l NamedList,
     /// Has today's date and no QR code.
     frame: Frame,
-    /// With the extent.
+    /// The title, including the scope.
     title: String,
-    /// The list on the estate's page.
+    /// The link to the list on the community's page.
     link: String,
-    /// The estate's fingerprint, with its name.
+    /// The community's fingerprint, with its label.
     fingerprint: String,
     objections: IssueCount,
     phone_votes: PhoneVotes,
@@ -118,7 +118,7 @@ impl<'l> ListSheets<'l> {
     /// What a signer has to know first: who reads the answer, and whether it decides anything.
     fn describe_nature(&self) -> String {
         let convener = self.list.content.convener;
-        // The estate's own staff read a list whoever convenes it.
+        // The community's own staff read a list whoever convenes it.
         let is_own_body =
             matches!(convener, Convener::OwnersCommittee | Convener::PreparatoryGroup);
         let own_staff = if is_own_body { "" } else { "业委会或筹备组、" };
@@ -173,7 +173,7 @@ impl<'l> ListSheets<'l> {
         Some(format!("{verdict}；{objections}（截至{}）。", self.describe_day(self.now)))
     }
 
-    /// How the electorate changed and how the lines came. Empty until the list is closed.
+    /// How the electorate changed and how responses were submitted. Empty until the list is closed.
     fn describe_circumstances(&self) -> Vec<String> {
         self.list.figures.disclosure.as_ref().map(write_disclosure).unwrap_or_default()
     }

@@ -26,6 +26,7 @@ impl ListSheets<'_> {
                 self.list.row.published_at.unwrap_or(self.now),
             ),
         };
+
         let owners = if content.extent.is_empty() {
             "全体".to_owned()
         } else {
@@ -33,6 +34,7 @@ impl ListSheets<'_> {
         };
         let mut lines = vec![Line::Salutation(format!("{owners}业主："))];
         lines.extend(paragraphs.into_iter().map(Line::Text));
+
         let frame = Frame { date: self.describe_day(dated_at), ..self.frame_with_qr(caption) };
         let table_digest =
             self.list.figures.digest.map(|digest| describe_digest("汇总表", &digest.to_string()));
@@ -44,6 +46,7 @@ impl ListSheets<'_> {
             signers: &[],
             imprint: table_digest.into_iter().chain([self.fingerprint.clone()]).collect(),
         };
+
         let pages = html! {
             (frame.clone().with_subject("").render(&sheet))
             @if totals.is_none() && !self.has_short_text() { (self.render_full_text(&frame)) }
@@ -73,6 +76,7 @@ impl ListSheets<'_> {
             }));
         }
         lines.extend(self.describe_majority());
+
         lines.push(format!("填写时间：{}。", self.describe_period()));
         let on_paper =
             format!("请向{}要纸质签名表，或者在工作人员上门时签字。", content.convener.name());
@@ -87,6 +91,7 @@ impl ListSheets<'_> {
             format!("填写办法：{on_paper}")
         });
         lines.extend(self.phone_votes.explain().map(|[zh, _]| zh));
+
         if purpose == Purpose::SignedVote {
             let way = if self.frame.has_links { "扫码" } else { "书面" };
             lines.push(format!("认为自己受影响的，不论是否在表决范围内，都可以{way}提出异议。"));
@@ -109,7 +114,7 @@ impl ListSheets<'_> {
             self.list.figures.disclosure.as_ref(),
         );
         let mut lines: Vec<String> = self.describe_verdict().into_iter().collect();
-        // The sheet hangs alone, so it says what was decided.
+        // The result is posted on its own, so it repeats what was decided.
         if self.list.row.purpose == Purpose::SignedVote && self.has_short_text() {
             lines.push(format!(
                 "表决的事项：{}",

@@ -156,6 +156,7 @@ impl ListSheets<'_> {
         {
             report.add_text(sentence);
         }
+
         if self.list.row.purpose != Purpose::Comments && !content.text.is_empty() {
             report.add_heading("内容");
             report.add_text(content.text.as_str());
@@ -173,6 +174,7 @@ impl ListSheets<'_> {
                 })
                 .collect(),
         );
+
         if let Some(totals) = &self.list.figures.totals {
             report.add_heading("合计");
             report.add_table(&["", "人数", "占全体", "面积㎡", "占全体"], self.list_totals(totals));
@@ -184,6 +186,7 @@ impl ListSheets<'_> {
             }
             report.add_notes(vec!["百分比只舍不入，相加可能不到 100%。".to_owned()]);
         }
+
         if data.received_comments > 0 {
             report.add_heading(format!(
                 "收到意见 {} 条，已答复 {} 条",
@@ -195,6 +198,7 @@ impl ListSheets<'_> {
                 data.answered_comments.iter().map(to_comment_row).collect(),
             );
         }
+
         report.add_heading("各户");
         let to_row =
             |row: &TableRow| self.to_row(row, vec![Cell::Text(self.list_answers(row).join("／"))]);
@@ -205,6 +209,7 @@ impl ListSheets<'_> {
         if !data.silent.is_empty() {
             report.add_text(format!("没有填写的：{}。", data.silent.join("、")));
         }
+
         if !data.objections.is_empty() {
             report.add_heading("已受理的异议");
             report.add_table(
@@ -212,8 +217,10 @@ impl ListSheets<'_> {
                 data.objections.iter().rev().map(to_objection_row).collect(),
             );
         }
+
         report.add_notes(vec![self.describe_digest()]);
         let mut report = report.with_signatures(&["经办人"]);
+
         if !data.shares.is_empty() {
             report.add_page_break();
             report.add_heading("费用分摊");
@@ -225,6 +232,7 @@ impl ListSheets<'_> {
             ));
             report.add_table(SHARE_HEADINGS, data.shares.iter().map(to_share_row).collect());
         }
+
         report.to_document(&self.frame)
     }
 
@@ -242,6 +250,7 @@ impl ListSheets<'_> {
             .chain(["日期", "方式"])
             .collect();
         headings.extend((!remarks.is_empty()).then_some("意见"));
+
         let to_row = |row: &TableRow| {
             let mut cells =
                 self.to_row(row, self.list_answers(row).into_iter().map(Cell::Text).collect());
@@ -249,6 +258,7 @@ impl ListSheets<'_> {
             cells
         };
         let mut rows: Vec<Vec<Cell>> = data.rows.iter().map(to_row).collect();
+
         rows.push(Vec::new());
         let heading = format!("{}{}", self.frame.letterhead.trial_mark, self.frame.subject);
         let sentences = [heading, self.describe_nature()].into_iter().chain(self.explain_verdict());
@@ -260,6 +270,7 @@ impl ListSheets<'_> {
             rows.extend([Vec::new(), SHARE_HEADINGS.iter().copied().map(Cell::text).collect()]);
             rows.extend(data.shares.iter().map(to_share_row));
         }
+
         build_table_xlsx(
             TITLE,
             &headings,
