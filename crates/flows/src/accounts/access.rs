@@ -261,16 +261,19 @@ pub fn authorize(
         }
         roles.push(role);
     }
+
     let is_office_staff = is_office_staff(ctx, &caller.account, community)?;
     if is_office_staff && !roles.contains(&Role::Supervisor) {
         roles.push(Role::Supervisor);
     }
+
     if roles.is_empty() && !caller.is_operator {
         return Err(Error::NotFound);
     }
     if caller.is_operator && community::by_id(ctx.conn, community)?.is_none() {
         return Err(Error::NotFound);
     }
+
     let access = CommunityAccess {
         caller: caller.clone(),
         community: community.to_owned(),
@@ -283,6 +286,7 @@ pub fn authorize(
         return Err(Refusal::Forbidden.into());
     }
     guards::check_right_not_suspended(ctx, &access)?;
+
     let buildings = access.allowed_buildings().map(<[String]>::to_vec);
     ctx.checked_rights.push(CheckedRight::Community {
         id: community.to_owned(),
@@ -293,7 +297,7 @@ pub fn authorize(
     Ok(access)
 }
 
-/// Whether an account is on the staff of a community's street office, or of the district of that.
+/// Whether an account is on the staff of a community's subdistrict office or its district.
 pub(crate) fn is_office_staff(
     ctx: &mut Context<'_>,
     account: &str,
@@ -406,7 +410,8 @@ impl OfficeAccess {
     }
 }
 
-/// Returns the caller's access to an office. Others are refused alike whether or not it exists.
+/// Returns the caller's access to an office. Callers without access get the same error whether or
+/// not the office exists.
 pub fn authorize_office(ctx: &mut Context<'_>, caller: &Caller, id: &str) -> Result<OfficeAccess> {
     let is_staff = office::list_supervised(ctx.conn, &caller.account)?
         .iter()

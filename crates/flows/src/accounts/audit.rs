@@ -209,12 +209,13 @@ actions! {
         ListExported => ("list.exported", ["把列表存为 Excel", "Saved a list as a spreadsheet"]),
         /// Somebody searched by name in a list that shows only masked names.
         LookedForName => ("looked.for_name", ["按姓名查找业主", "Searched for an owner by name"]),
-        /// Somebody confirmed a time that the service doubted.
+        /// Somebody confirmed a system time that the service found implausible.
         ClockConfirmed => ("clock.confirmed", ["确认系统的时间", "Time confirmed"]),
         /// A member of the staff sent a test message.
         MessageTried => ("message.tried", ["给自己发测试短信", "Test message sent"]),
-        /// An operator set a limit on SMS or files.
+        /// An operator entered a year's public holidays.
         HolidaysEntered => ("holidays.entered", ["录入放假安排", "Holidays of a year entered"]),
+        /// An operator set a limit on SMS or files.
         LimitSet => ("limit.set", ["调整短信或文件的额度", "Limit on SMS or files set"]),
         /// A roll file was uploaded.
         ImportBegun => ("roll.import_begun", ["上传名册文件", "Roll file uploaded"]),
@@ -842,8 +843,8 @@ pub(crate) fn verify_chains(conn: &mut Connection) -> Result<Vec<ChainStatus>, S
     Ok(chain_statuses)
 }
 
-/// Checks the entries behind those that `chain` covers, and that they end at `next_seq` with the
-/// digest `head`.
+/// Verifies the entries after those that `chain` covers, and checks that they end at `next_seq`
+/// with the digest `head`.
 pub(super) fn verify_rest(
     conn: &mut Connection,
     mut chain: ChainStatus,

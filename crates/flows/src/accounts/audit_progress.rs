@@ -15,8 +15,8 @@ pub struct AuditProgress {
     pub chains: Vec<ChainStatus>,
 }
 
-/// Checks the new entries, and names every log if there are at most `max_listed`. `conn` must be in
-/// no transaction.
+/// Verifies the new entries. The result lists every log if there are at most `max_listed`, and
+/// otherwise only the broken ones. `conn` must not be in a transaction.
 pub fn verify_new_entries(
     conn: &mut Connection,
     max_listed: usize,
@@ -28,6 +28,7 @@ pub fn verify_new_entries(
         } else {
             rows::list_unchecked_chains(conn)?
         };
+
         let mut statuses = Vec::new();
         let mut advanced = Vec::new();
         for Chain { id, next_seq, head, checked_count, checked_head } in chains {
@@ -38,19 +39,22 @@ pub fn verify_new_entries(
                 fault: None,
             };
             let status = audit::verify_rest(conn, checked, next_seq, &head)?;
-            // A broken log keeps its place, so that every later check finds it again.
+            // A broken log's progress is not saved, so that every later check reports it again.
             if status.fault.is_none() && status.valid_entry_count > checked_count {
                 advanced.push((status.id.clone(), status.valid_entry_count, head));
             }
             statuses.push(status);
         }
+
         Ok::<_, StoreError>((AuditProgress { log_count, chains: statuses }, advanced))
     })?;
+
     // A database that is full or read-only is reported by other checks. The next check then reads
     // these entries again.
     if let Err(error) = rows::save_checked(conn, &advanced) {
         tracing::warn!(%error, "how far the audit logs were checked cannot be saved");
     }
+
     if progress.log_count > max_listed {
         progress.chains.retain(|chain| chain.fault.is_some());
     }

@@ -93,6 +93,7 @@ impl CommunityInput {
         let name = fields::line("name", &self.name, MAX_NAME_LEN);
         let address = fields::line("address", &self.address, 200);
         fields::accept_all!(rules, time_zone, group_formed_on, name, address);
+
         Ok(Self { name, address, rules, time_zone, group_formed_on })
     }
 }
@@ -122,6 +123,7 @@ fn insert(
     input: CommunityInput,
 ) -> Result<Community> {
     let CommunityInput { name, address, rules, time_zone, group_formed_on } = input.validate()?;
+
     let id = ctx.new_id();
     let group_formed_on = group_formed_on.flatten();
     let community = Community {
@@ -139,6 +141,7 @@ fn insert(
     };
     community::add(ctx.conn, &community)?;
     yepiao_store::accounts::audit::create_chain(ctx.conn, &community.id)?;
+
     let details = community.office_id.as_deref().map(|office| ("office", office.into()));
     audit::record(
         ctx,
@@ -217,6 +220,7 @@ pub fn update(
     let CommunityInput { name, address, rules, time_zone, group_formed_on } = input.validate()?;
     let current = get(ctx, access)?;
     let earlier_place = current.rules.clone();
+
     let name = if current.rehearsal_of.is_some() {
         rehearsal::add_title_prefix(&name, MAX_NAME_LEN)
     } else {
@@ -228,6 +232,7 @@ pub fn update(
     if !community::update(ctx.conn, &community)? {
         return Err(Refusal::Stale.into());
     }
+
     let details = [
         ("version", community.version.saturating_add(1).into()),
         ("rules", community.rules.as_str().into()),

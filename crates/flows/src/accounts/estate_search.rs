@@ -13,14 +13,14 @@ use crate::{Context, Result};
 const PUNCTUATION: [char; 9] = ['(', ')', '·', '•', '.', ',', '、', '-', '/'];
 /// What people add to any estate's name.
 const ADDED_WORDS: [&str; 2] = ["小区", "社区"];
-/// The endings of names, which people mix up. One that is part of another comes after it.
+/// Name suffixes that people confuse. If one contains another, the longer one comes first.
 const ENDINGS: [&str; 14] = [
     "花园", "家园", "花苑", "公寓", "公馆", "新村", "大厦", "苑", "园", "村", "城", "府", "庭",
     "院",
 ];
 /// A single character would find a large part of a city.
 const MIN_LOOSE_LEN: usize = 2;
-/// A search that means more estates than this under other spellings has to be longer.
+/// Maximum number of matches under other spellings. Finding the rest takes a longer query.
 const MAX_RESPELLED: usize = 500;
 
 /// The ways to read a search, the strictest first. There is at least one.
@@ -45,9 +45,9 @@ fn has_words_in_order(mut text: &str, words: &[String]) -> bool {
     words.iter().all(|word| text.split_once(word.as_str()).map(|(_, rest)| text = rest).is_some())
 }
 
-/// Limits a filter to the estates that `search` means: those of the strictest reading that finds
-/// any. So a name that is typed exactly is not buried among similar ones. The choice does not
-/// depend on the page.
+/// Limits a filter to the communities that match the strictest interpretation of `search` that has
+/// any results, so that an exact match is not buried among similar names. The same interpretation
+/// is used for every page.
 pub(crate) fn narrow_filter(
     ctx: &mut Context<'_>,
     mut filter: Filter,
@@ -59,6 +59,7 @@ pub(crate) fn narrow_filter(
     if filter.search.is_none() || !community::page(ctx.conn, &filter, "", 1)?.is_empty() {
         return Ok(filter);
     }
+
     // SQL cannot fold scripts and numerals, so the looser readings are compared here.
     filter.search = None;
     let to_key = |text: &str| fold_for_search(text).replace(PUNCTUATION, "");
@@ -66,6 +67,7 @@ pub(crate) fn narrow_filter(
     let estates: Vec<_> = estates
         .map(|estate| ([to_key(&estate.name), to_key(&estate.address)], estate.id))
         .collect();
+
     for reading in list_readings(&fold(&search)) {
         let words: Vec<String> = reading.split_whitespace().map(fold_for_search).collect();
         let found = estates
@@ -77,11 +79,12 @@ pub(crate) fn narrow_filter(
             return Ok(filter);
         }
     }
+
     filter.search = as_typed.last().and_then(|reading| Pattern::new(reading));
     Ok(filter)
 }
 
-/// The filter for the estates with a public page that `search` means.
+/// Builds a filter for the communities that have a public page and match `search`.
 pub(crate) fn build_public_filter(ctx: &mut Context<'_>, search: Option<&str>) -> Result<Filter> {
     narrow_filter(ctx, Filter { without_rehearsals: true, ..Filter::default() }, search)
 }

@@ -103,6 +103,7 @@ pub fn find_reply(ctx: &mut Context<'_>, request: &IdempotentRequest) -> Result<
     if row.request_digest != request.digest {
         return Err(Refusal::KeyReused.into());
     }
+
     let stored: StoredReply =
         ctx.vault.open_json(StorageLocation("answers.answer", &request.row_id()), &row.answer)?;
     if let Some(caller) = &request.caller {
@@ -134,6 +135,7 @@ pub fn delete_expired(ctx: &mut Context<'_>) -> Result<()> {
 
 pub fn save(ctx: &mut Context<'_>, request: &IdempotentRequest, reply: &Reply) -> Result<()> {
     delete_expired(ctx)?;
+
     let operator = request.caller.as_ref().is_some_and(|caller| caller.is_operator);
     let stored =
         StoredReply { reply: reply.clone(), rights: Some(ctx.checked_rights.clone()), operator };
@@ -142,6 +144,7 @@ pub fn save(ctx: &mut Context<'_>, request: &IdempotentRequest, reply: &Reply) -
         StorageLocation("answers.answer", &request.row_id()),
         &stored,
     )?;
+
     let row = ReplyRow {
         scope: request.scope.clone(),
         key: request.key.clone(),

@@ -115,6 +115,7 @@ pub(crate) fn create_role_link(
     if !buildings.is_empty() && offer.role != Role::Canvasser {
         return Err(Refusal::BuildingsForCanvassers.into());
     }
+
     let buildings = column::to_json("invitations.buildings", &buildings)?;
     let name = validate_name(offer.name)?;
     let draft = NewLink {
@@ -129,6 +130,7 @@ pub(crate) fn create_role_link(
         ttl_days: ROLE_LINK_TTL_DAYS,
     };
     let link = create_link(ctx, draft)?;
+
     audit::record(
         ctx,
         community,
@@ -160,6 +162,7 @@ pub fn create_for_company(
     if !buildings.is_empty() {
         return Err(Refusal::BuildingsForCanvassers.into());
     }
+
     let draft = NewLink {
         community: Some(access.community()),
         office: None,
@@ -172,6 +175,7 @@ pub fn create_for_company(
         ttl_days: ROLE_LINK_TTL_DAYS,
     };
     let link = create_link(ctx, draft)?;
+
     audit::record_in_community(
         ctx,
         access,
@@ -189,6 +193,7 @@ pub fn create_for_office(
     name: Option<String>,
 ) -> Result<InvitationLink> {
     access::require_operator(access.caller())?;
+
     let office = access.office().id.as_str();
     let by = Some(access.caller().account.as_str());
     let draft = NewLink {
@@ -203,6 +208,7 @@ pub fn create_for_office(
         ttl_days: ROLE_LINK_TTL_DAYS,
     };
     let link = create_link(ctx, draft)?;
+
     let details = [("role", Role::Supervisor.as_str().into()), ("office", office.into())];
     audit::record(ctx, audit::SERVICE_CHAIN, by, Action::Invited, &link.id, &details)?;
     Ok(link)
@@ -247,6 +253,7 @@ pub fn create_office_reset(
     if account::by_id(ctx.conn, account_id)?.ok_or(Error::NotFound)?.operator {
         return Err(Refusal::NotSuperior.into());
     }
+
     let link = create_reset_link(ctx, account_id, Some(access.caller()))?;
     audit::record(
         ctx,
@@ -277,8 +284,8 @@ fn list_ranks(ctx: &mut Context<'_>, account: &str) -> Result<Vec<(String, Role)
     Ok(roles.chain(companies).collect())
 }
 
-/// Invites an operator, unless one has an account. Earlier links are withdrawn: they may still
-/// stand in some terminal.
+/// Invites an operator, unless one already has an account. Earlier links are withdrawn, because
+/// they may still be visible in a terminal.
 pub fn create_for_first_operator(ctx: &mut Context<'_>) -> Result<Option<InvitationLink>> {
     if has_operator(ctx)? {
         return Ok(None);
@@ -342,10 +349,12 @@ pub fn create_reset(
 ) -> Result<InvitationLink> {
     committee::check_may_change_staff(ctx, access)?;
     committee::guards::check_may_displace(ctx, access, account_id)?;
+
     let ranks = list_ranks(ctx, account_id)?;
     if ranks.iter().all(|(community, _)| community != access.community()) {
         return Err(Error::NotFound);
     }
+
     let account = account::by_id(ctx.conn, account_id)?.ok_or(Error::NotFound)?;
     let may_grant_all = ranks.iter().all(|(community, role)| {
         let in_scope = community == access.community() || access.caller().is_operator;
@@ -357,6 +366,7 @@ pub fn create_reset(
     {
         return Err(Refusal::NotSuperior.into());
     }
+
     let link = create_reset_link(ctx, account_id, Some(access.caller()))?;
     audit::record_in_community(ctx, access, Action::ResetMade, account_id, &[])?;
     Ok(link)
@@ -448,29 +458,35 @@ fn is_inviter_authorised(ctx: &mut Context<'_>, link: &Invitation) -> Result<boo
     if account::by_id(ctx.conn, inviter)?.is_some_and(|account| account.operator) {
         return Ok(true);
     }
-    // A member whose recall is public may invite nobody, so their earlier links rest until it ends.
+
+    // A member whose recall is public cannot invite anybody, so their earlier links are suspended
+    // until it ends.
     if let Some(community) = &link.community_id
         && committee::guards::is_under_recall(ctx, community, inviter)?
     {
         return Ok(false);
     }
+
     if let Some(community) = &link.community_id
         && let Some(inviter_role) = committee::find_inviter(ctx, community, &link.id)?
     {
         return Ok(matches!(inviter_role, committee::Inviter::Chair)
             || committee::sides::supervises(ctx, community, inviter)?);
     }
+
     if let Some(community) = &link.community_id
         && link.role == Grant::Role(Role::Chair)
     {
         return access::is_office_staff(ctx, inviter, community);
     }
-    // The account may have joined an office after a chair made the link for its password.
+
+    // The account may have joined an office after a chair created its password reset link.
     if let Some(account) = &link.account_id
         && works_for_office(ctx, account)?
     {
         return Ok(false);
     }
+
     let roles: Vec<(String, Role)> = match (&link.account_id, &link.community_id, link.role) {
         (Some(account), ..) => list_ranks(ctx, account)?,
         (None, Some(community), Grant::PropertyCompany) => vec![(community.clone(), COMPANY_RANK)],

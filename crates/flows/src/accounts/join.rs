@@ -67,6 +67,7 @@ pub fn get_details(ctx: &mut Context<'_>, secret: &str) -> Result<LinkDetails> {
     let mut row = invitation::by_digest(ctx.conn, &token::sha256_hex(secret))?
         .ok_or(Refusal::InvitationWorthless)?;
     invite::withdraw_if_unauthorised(ctx, &mut row)?;
+
     let mut find_account =
         |id: Option<&str>| id.map_or(Ok(None), |id| account::by_id(ctx.conn, id));
     let target = find_account(row.account_id.as_deref())?;
@@ -77,6 +78,7 @@ pub fn get_details(ctx: &mut Context<'_>, secret: &str) -> Result<LinkDetails> {
     };
     let office =
         row.office_id.as_deref().map(|id| office::by_id(ctx.conn, id)).transpose()?.flatten();
+
     let state = match invite::state(&row, ctx.now) {
         InvitationState::Open => LinkState::Good,
         InvitationState::Used => LinkState::Used,
@@ -87,6 +89,7 @@ pub fn get_details(ctx: &mut Context<'_>, secret: &str) -> Result<LinkDetails> {
         Some(id) => committee::is_link_to_committee(ctx, id, &row.id)?,
         None => false,
     };
+
     Ok(LinkDetails {
         has_committee,
         role: row.account_id.is_none().then_some(row.role),
@@ -119,6 +122,7 @@ pub fn validate_request(
             {
                 return Err(Refusal::LoginTaken.into());
             }
+
             let password = password.validate(checked_login.as_ref().unwrap_or(login));
             let phone =
                 phone.as_ref().and_then(|phone| fields::phone(phone).map(Zeroizing::new).err());
@@ -158,6 +162,7 @@ fn grant_role(ctx: &mut Context<'_>, invitation: &Invitation, account: &str) -> 
     let chain = invitation.community_id.as_deref().unwrap_or(audit::SERVICE_CHAIN);
     let details =
         [("role", invitation.role.as_str().into()), ("invitation", invitation.id.as_str().into())];
+
     match (&invitation.community_id, invitation.role) {
         (None, Grant::Operator) => account::make_operator(ctx.conn, account)?,
         (None, _) => {
@@ -180,6 +185,7 @@ fn grant_role(ctx: &mut Context<'_>, invitation: &Invitation, account: &str) -> 
             if handles_votes(role) && company_staff::contains(ctx.conn, community, account)? {
                 return Err(Refusal::ConflictOfInterest.into());
             }
+
             let row = Membership {
                 community_id: community.clone(),
                 account_id: account.to_owned(),
@@ -195,6 +201,7 @@ fn grant_role(ctx: &mut Context<'_>, invitation: &Invitation, account: &str) -> 
             reactions::after_invitation_accepted(ctx, invitation, account)?;
         }
     }
+
     audit::record(ctx, chain, Some(account), Action::Joined, account, &details)
 }
 
@@ -210,6 +217,7 @@ pub fn create_account(
     if invitation.account_id.is_some() {
         return Err(Refusal::InvitationOfOtherKind.into());
     }
+
     let id = ctx.new_id();
     let phone = match new_user.phone {
         None => None,
@@ -218,6 +226,7 @@ pub fn create_account(
             Some(ctx.vault.seal(ctx.rng, StorageLocation(PHONE_COLUMN, &id), phone.as_bytes())?)
         }
     };
+
     let row = Account {
         id,
         version: 1,
@@ -232,6 +241,7 @@ pub fn create_account(
         StoreError::Duplicate => Error::Refused(Refusal::LoginTaken),
         other => other.into(),
     })?;
+
     grant_role(ctx, &invitation, &row.id)?;
     Ok(row.id)
 }

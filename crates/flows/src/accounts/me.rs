@@ -22,9 +22,9 @@ pub struct Profile {
 
 /// The codes for a change of phone, which count only while the second factor is on.
 pub struct PhoneCodes {
-    /// The code that went to the number that the account has.
+    /// The code sent to the account's current number.
     pub old: Option<Zeroizing<String>>,
-    /// The code that went to the number that it is to have.
+    /// The code sent to the new number.
     pub new: Option<Zeroizing<String>>,
 }
 
@@ -55,15 +55,18 @@ pub fn update_profile(
     let phone =
         input.phone.as_ref().map(|phone| fields::phone(phone).map(Zeroizing::new)).transpose();
     accept_all!(name, phone);
+
     if get_profile(ctx, caller)?.0.name != name {
         committee::guards::note_renaming(ctx, &caller.account)?;
     }
+
     // A sign-in also locks the account before its codes.
     account::lock(ctx.conn, &caller.account)?;
     let (before, current_version) = get_profile(ctx, caller)?;
     if version != current_version {
         return Err(Refusal::Stale.into());
     }
+
     if phone != before.phone
         && second_factor::is_on(ctx)?
         && let Err(refusal) = second_factor::check_phone_change(
@@ -75,6 +78,7 @@ pub fn update_profile(
     {
         return Ok(Err(refusal));
     }
+
     save_profile(ctx, &caller.account, Some(&caller.account), &Profile { name, phone }).map(Ok)
 }
 
@@ -106,9 +110,11 @@ fn save_profile(
     if !account::set_profile(ctx.conn, id, version, name, sealed.as_deref())? {
         return Err(Refusal::Stale.into());
     }
+
     let memberships = membership::list_by_account(ctx.conn, id)?;
     let companies = company_staff::list_communities(ctx.conn, id)?;
-    // An office has many estates. Only those in whose log the account stands show its name.
+    // An office has many communities, but only those whose audit log mentions the account show its
+    // name.
     let is_office_staff = !office::list_by_account(ctx.conn, id)?.is_empty();
     let visited = if is_office_staff {
         store::accounts::audit::chains_by_account(ctx.conn, id)?
@@ -123,6 +129,7 @@ fn save_profile(
         .map(String::as_str)
         .collect();
     communities.remove(audit::SERVICE_CHAIN);
+
     let phone_action = if by.is_some() { Action::PhoneChanged } else { Action::PhoneReplaced };
     let changes =
         [(Action::NameChanged, *name != before.name), (phone_action, *phone != before.phone)];

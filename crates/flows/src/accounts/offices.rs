@@ -55,6 +55,7 @@ pub fn create(
 ) -> Result<Office> {
     access::require_operator(caller)?;
     let OfficeInput { name, district, address } = input.validate(ctx, kind)?;
+
     let address = address.unwrap_or_default();
     let row = Office {
         id: ctx.new_id(),
@@ -66,6 +67,7 @@ pub fn create(
         address,
     };
     office::add(ctx.conn, &row)?;
+
     let details = [("district", row.district_id.clone().into())];
     audit::record(
         ctx,
@@ -86,6 +88,7 @@ pub fn update(
     input: OfficeInput,
 ) -> Result<Office> {
     access::require_operator(access.caller())?;
+
     let current = access.office();
     let OfficeInput { name, district, address } = input.validate(ctx, current.kind)?;
     let address = address.unwrap_or_else(|| current.address.clone());
@@ -100,6 +103,7 @@ pub fn update(
     if !office::update(ctx.conn, &row)? {
         return Err(Refusal::Stale.into());
     }
+
     let details = [("district", row.district_id.clone().into())];
     audit::record(
         ctx,
@@ -168,7 +172,7 @@ pub fn remove_staff(ctx: &mut Context<'_>, access: &OfficeAccess, account: &str)
     )
 }
 
-/// The offices whose staff supervise an estate: its street office, then the district of that.
+/// The offices whose staff supervise a community: its subdistrict office, then its district.
 pub fn list_above(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Vec<Office>> {
     let Some(street) = communities::get(ctx, access)?.office_id else { return Ok(Vec::new()) };
     let street = office::by_id(ctx.conn, &street)?.ok_or(Error::NotFound)?;
@@ -177,7 +181,7 @@ pub fn list_above(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Vec
     Ok([street].into_iter().chain(district).collect())
 }
 
-/// Whether anybody is on the staff of an estate's street office, or of the district of that.
+/// Whether a community's subdistrict office or its district has any staff.
 pub(crate) fn has_staff_above(ctx: &mut Context<'_>, estate: &str) -> Result<bool> {
     has_other_staff_above(ctx, estate, None)
 }
@@ -201,7 +205,7 @@ pub(crate) fn has_other_staff_above(
     Ok(false)
 }
 
-/// Puts an estate into a street office, or with `None` takes it out of its own.
+/// Assigns a community to a subdistrict office. `None` removes the assignment.
 pub fn assign_estate(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -221,6 +225,7 @@ pub fn assign_estate(
             return Err(refuse_non_street());
         }
     }
+
     if estate.office_id.as_deref() == street {
         return Ok(());
     }

@@ -34,6 +34,7 @@ impl Password {
         if count > 128 {
             return refuse(FieldFault::Long);
         }
+
         let lowercase = Zeroizing::new(self.0.to_lowercase());
         let mut characters: Vec<char> = lowercase.chars().collect();
         characters.sort_unstable();

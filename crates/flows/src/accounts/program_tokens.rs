@@ -18,7 +18,8 @@ use crate::base::limits::MAX_PROGRAM_TOKENS;
 use crate::base::token;
 use crate::{Context, Error, Refusal, Result};
 
-/// Tells a token from a password, for the service and for whoever finds one in a file.
+/// Distinguishes a token from a password, both for the service and for anyone who finds one in a
+/// file.
 const PREFIX: &str = "yepiao_";
 
 /// A token with the login of its account.
@@ -37,8 +38,8 @@ pub struct TokenRequest<'r> {
     pub code: Option<&'r str>,
 }
 
-/// Returns the new token's id and secret. It takes all that a sign-in on a new browser takes,
-/// because it outlasts the session.
+/// Returns the new token's id and secret. A token outlives the session, so creating one requires
+/// the same credentials as signing in from a new browser.
 pub fn create(
     ctx: &mut Context<'_>,
     caller: &Caller,
@@ -47,11 +48,13 @@ pub fn create(
     if let Err(refusal) = sign_in::conclude(ctx, request.attempt, request.password_ok)? {
         return Ok(Err(refusal));
     }
+
     // Returned inside `Ok`, so that the right password is not left counted as a failure.
     let name = match fields::line("name", request.name, MAX_NAME_LEN) {
         Ok(name) => name,
         Err(refusal) => return Ok(Err(refusal)),
     };
+
     let held = program_token::page(ctx.conn, Some(&caller.account), "", MAX_PROGRAM_TOKENS)?;
     if i64::try_from(held.len())? >= MAX_PROGRAM_TOKENS {
         return Ok(Err(Refusal::TooManyTokens));
@@ -61,6 +64,7 @@ pub fn create(
     {
         return Ok(Err(refusal));
     }
+
     let secret = Zeroizing::new([PREFIX, token::generate(ctx.rng).as_str()].concat());
     let row = ProgramToken {
         id: ctx.new_id(),
@@ -72,6 +76,7 @@ pub fn create(
         revoked_at: None,
     };
     program_token::add(ctx.conn, &row)?;
+
     audit::record(
         ctx,
         audit::SERVICE_CHAIN,
@@ -83,8 +88,8 @@ pub fn create(
     Ok(Ok((row.id, secret)))
 }
 
-/// Opens a session if `secret` is a token of this login. `None` if it is none, and so has to be
-/// checked as a password.
+/// Opens a session if `secret` is one of this login's tokens. Otherwise returns `None`, and the
+/// caller must check it as a password.
 ///
 /// A token cannot be guessed, so it ignores the login's lock. A revoked one does not count as a
 /// wrong password either: a program that keeps trying would lock the person out.
@@ -102,10 +107,12 @@ pub fn open_session(
     {
         return Ok(None);
     }
+
     if !program_token::mark_used(ctx.conn, &row.id, ctx.now)? {
         sign_in_log::record(ctx, Some(&row.account_id), SignInEvent::RevokedToken, origin, None)?;
         return Ok(Some(Err(Refusal::TokenRevoked)));
     }
+
     let tokens = session::open(ctx, &row.account_id, Some(row.id))?;
     sign_in_log::record(
         ctx,

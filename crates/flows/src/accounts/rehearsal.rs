@@ -41,6 +41,7 @@ pub(crate) fn remove_role(
 ) -> Result<()> {
     let Some(Community { id, .. }) = community::rehearsal(ctx.conn, source)? else { return Ok(()) };
     let has_left = membership::list_in_community(ctx.conn, source, account)?.is_empty();
+
     for member in membership::list_in_community(ctx.conn, &id, account)?
         .into_iter()
         .filter(|member| has_left || member.role == role)
@@ -50,6 +51,7 @@ pub(crate) fn remove_role(
                 poll_staff::remove(ctx.conn, &poll_id, account, member.role)?;
             }
         }
+
         if !membership::remove(ctx.conn, &id, account, member.role, member.version)? {
             return Err(Refusal::Stale.into());
         }
@@ -62,6 +64,7 @@ pub(crate) fn remove_role(
             &[("role", member.role.as_str().into())],
         )?;
     }
+
     // A rehearsal needs a chair. Otherwise nobody could end it or start another one.
     if membership::count(ctx.conn, &id, Role::Chair)? == 0 {
         let staff = membership::page(ctx.conn, source, ("", ""), MAX_STAFF)?.into_iter();

@@ -131,8 +131,8 @@ pub(super) fn check_own_code(
     reactions::check_staff_codes(ctx, account, &[entered])
 }
 
-/// Checks the code of a sign-in. An account without a phone gets the typed one, if the code went
-/// there.
+/// Checks a sign-in code. If the account has no phone number, the one that the user entered is
+/// saved once the code is accepted.
 pub(super) fn check_sign_in_code(
     ctx: &mut Context<'_>,
     account: &str,
@@ -140,8 +140,8 @@ pub(super) fn check_sign_in_code(
     typed_phone: Option<&str>,
 ) -> Result<Result<(), Refusal>> {
     let has_phone = match find_phone(ctx, account) {
-        // An old key is missing. The operator's code still lets people in, also the operator, who
-        // has to read of that key.
+        // An old vault key is missing. A code from the operator still works, so that people can
+        // sign in, including the operator, who needs to see the warning about the key.
         Err(Error::Internal(Fault::Vault(_))) => {
             let Some(input) = code else { return Ok(Err(Refusal::CodeRequired)) };
             return reactions::check_staff_codes(
@@ -152,6 +152,7 @@ pub(super) fn check_sign_in_code(
         }
         phone => phone?.is_some(),
     };
+
     let (Some(input), Some(typed_phone), false) = (code, typed_phone, has_phone) else {
         return check_own_code(ctx, account, code);
     };
@@ -159,8 +160,9 @@ pub(super) fn check_sign_in_code(
         Ok(phone) => phone,
         Err(refusal) => return Ok(Err(refusal)),
     };
-    // The operator's code proves nothing of the number, but the operator has vouched for whoever
-    // typed it.
+
+    // A code from the operator does not verify the number, but the operator has vouched for the
+    // person who entered it.
     let entered = EnteredCode { phone: Some(phone.as_str()), takes_operators: true, input };
     let verdict = reactions::check_staff_codes(ctx, account, &[entered])?;
     if verdict.is_ok() {
@@ -169,8 +171,9 @@ pub(super) fn check_sign_in_code(
     Ok(verdict)
 }
 
-/// Checks the codes for a change of phone. The one to the old number stops whoever has only the
-/// session; the one to the new number stops a slip of the finger from locking the person out.
+/// Checks the codes for a change of phone number. The code sent to the old number stops somebody
+/// who has only the session. The code sent to the new number keeps a typo from locking the user
+/// out.
 pub(super) fn check_phone_change(
     ctx: &mut Context<'_>,
     account: &str,
@@ -180,6 +183,7 @@ pub(super) fn check_phone_change(
     let Some(new_phone) = new_phone.filter(|phone| takes_sms(phone)) else {
         return Ok(Err(Refusal::PhoneRequired));
     };
+
     let old_phone = find_phone(ctx, account)?;
     let mut entered = Vec::new();
     if let Some(old_phone) = &old_phone {
@@ -190,12 +194,14 @@ pub(super) fn check_phone_change(
             input: input.as_str(),
         });
     }
+
     let Some(input) = &codes.new else { return Ok(Err(Refusal::CodeRequired)) };
     entered.push(EnteredCode {
         phone: Some(new_phone),
         takes_operators: false,
         input: input.as_str(),
     });
+
     reactions::check_staff_codes(ctx, account, &entered)
 }
 
@@ -207,6 +213,7 @@ pub fn load_readiness(ctx: &mut Context<'_>) -> Result<Readiness> {
             without_token.push(id);
         }
     }
+
     let ids: Vec<&str> = without_token.iter().map(String::as_str).collect();
     let mut programs: Vec<String> = account::logins(ctx.conn, &ids)?.into_values().collect();
     programs.sort_unstable();
@@ -217,8 +224,8 @@ pub fn load_readiness(ctx: &mut Context<'_>) -> Result<Readiness> {
     })
 }
 
-/// Turns the second factor on or off at the desk. The code shows that the operator can get in
-/// afterwards, and that it is not only a stolen session that turns it off.
+/// Turns the second factor on or off from the staff console. Requiring a code proves that the
+/// operator can still sign in afterwards, and prevents a stolen session from turning it off.
 pub fn switch(
     ctx: &mut Context<'_>,
     caller: &Caller,
@@ -257,8 +264,8 @@ pub fn save_switch(ctx: &mut Context<'_>, by: Option<&str>, turns_on: bool) -> R
     audit::record(ctx, audit::SERVICE_CHAIN, by, action, audit::SERVICE_CHAIN, &[])
 }
 
-/// Gives an account another phone, on the command line. The old one may be in other hands, and
-/// signed in, so all sessions end.
+/// Replaces an account's phone number from the command line. All sessions end, because somebody
+/// else may have the old phone and be signed in on it.
 pub fn replace_lost_phone(
     ctx: &mut Context<'_>,
     account: &str,

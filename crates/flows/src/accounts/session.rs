@@ -82,6 +82,7 @@ pub fn refresh(
 ) -> Result<Result<SessionTokens, Refusal>> {
     let digest = token::sha256_hex(secret);
     let next = key.map(|key| Zeroizing::new(ctx.vault.keyed_digest("refresh", &[secret, key])));
+
     if let Some(id) = session::consume_token(ctx.conn, &digest, ctx.now)? {
         let session = session::by_id(ctx.conn, &id)?.filter(|session| is_valid(session, ctx.now));
         return match session {
@@ -89,6 +90,7 @@ pub fn refresh(
             None => Ok(Err(Refusal::SessionEnded)),
         };
     }
+
     if let Some(refresh) = next
         && let Some((id, refresh_expires_at)) =
             session::find_session_and_expiry(ctx.conn, &token::sha256_hex(&refresh))?
@@ -108,6 +110,7 @@ pub fn refresh(
         });
         return Ok(tokens.ok_or(Refusal::SessionEnded));
     }
+
     if let Some(id) = session::id_by_used_token(ctx.conn, &digest)?
         && session::end(ctx.conn, &id, SessionEndReason::TokenReused)?
     {

@@ -40,7 +40,7 @@ pub struct SignInAttempt {
     pub password_hash: Option<String>,
 }
 
-/// What somebody shows beside the password. It counts only while the second factor is on.
+/// The credentials sent along with the password. They are ignored unless the second factor is on.
 pub struct SecondProof {
     /// What the browser has kept since it last gave a code.
     pub browser_secret: Option<Zeroizing<String>>,
@@ -87,6 +87,7 @@ pub fn finish(
         Ok(account) => account,
         Err(refusal) => return Ok(Err(refusal)),
     };
+
     let [browser_secret, code, phone] = [&proof.browser_secret, &proof.code, &proof.phone]
         .map(|text| text.as_deref().map(String::as_str));
     let (event, browser_id, new_browser) = if !second_factor::is_on(ctx)? {
@@ -102,6 +103,7 @@ pub fn finish(
             proof.remembers.then(|| known_browsers::remember(ctx, account)).transpose()?.unzip();
         (SignInEvent::Code, id, secret)
     };
+
     let tokens = session::open(ctx, account, browser_id)?;
     sign_in_log::record(ctx, Some(account), event, &sign_in.origin, Some(&tokens.session))?;
     Ok(Ok((tokens, new_browser)))
@@ -154,6 +156,7 @@ fn record_failure(ctx: &mut Context<'_>, sign_in: &SignInAttempt) -> Result<()> 
             )?;
         }
     }
+
     let event = if is_locked { SignInEvent::Locked } else { SignInEvent::WrongPassword };
     sign_in_log::record(ctx, sign_in.account.as_deref(), event, &sign_in.origin, None)
 }

@@ -37,7 +37,7 @@ pub struct LoggedSignIn {
     pub is_current: bool,
 }
 
-/// PowerShell begins its name as a browser does.
+/// PowerShell's user agent starts like a browser's.
 fn is_browser(client: &str) -> bool {
     client.starts_with("Mozilla/") && !client.contains("PowerShell")
 }

@@ -73,11 +73,13 @@ pub fn assign_buildings(
     if !access.may_grant(Role::Canvasser) {
         return Err(Refusal::NotSuperior.into());
     }
+
     let buildings = fields::buildings(buildings)?;
     let json = column::to_json("memberships.buildings", &buildings)?;
     if !membership::assign_buildings(ctx.conn, access.community(), account, role, version, &json)? {
         return Err(Refusal::Stale.into());
     }
+
     audit::record_in_community(
         ctx,
         access,
@@ -99,6 +101,7 @@ pub fn remove(
     version: i64,
 ) -> Result<()> {
     let member = find_membership(ctx, access, account, role)?;
+
     // A director who stands again has to step down first, and should not need the operator for
     // that.
     let steps_down = role == Role::Chair
@@ -116,8 +119,10 @@ pub fn remove(
     if member.version != version {
         return Err(Refusal::Stale.into());
     }
+
     // Locks must always be taken in this order: first the polls, then the audit chain.
     reactions::before_role_removed(ctx, access, account, role)?;
+
     // Write the audit entry before counting the chairs. It locks the audit chain, so concurrent
     // removals are serialized.
     audit::record_in_community(
@@ -130,6 +135,7 @@ pub fn remove(
     if role == Role::Chair && membership::count(ctx.conn, access.community(), role)? < 2 {
         return Err(Refusal::LastChair.into());
     }
+
     if !membership::remove(ctx.conn, access.community(), account, role, version)? {
         return Err(Refusal::Stale.into());
     }
@@ -150,6 +156,7 @@ pub fn read_phone(
     if membership::list_in_community(ctx.conn, access.community(), account)?.is_empty() {
         return Err(Error::NotFound);
     }
+
     let row = account::by_id(ctx.conn, account)?.ok_or(Error::NotFound)?;
     audit::record_in_community(
         ctx,
@@ -158,6 +165,7 @@ pub fn read_phone(
         account,
         &[("purpose", purpose.into())],
     )?;
+
     let Some(sealed) = row.phone else { return Ok(None) };
     Ok(Some(ctx.vault.open_text(StorageLocation(PHONE_COLUMN, account), &sealed)?))
 }

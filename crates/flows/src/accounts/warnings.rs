@@ -17,9 +17,9 @@ use crate::{CommunityAccess, Context, Error, Refusal, Result};
 const MANY_LOOKS: usize = 30;
 /// How long they are shown, in milliseconds.
 const LOOKBACK_MS: Millis = 7 * DAY_MS;
-/// At most so many of an account's newest looks are read.
+/// Maximum number of an account's most recent logged accesses to read.
 const MAX_LOOKS_READ: i64 = 2000;
-/// The looks that show one person's phone number.
+/// The logged accesses that reveal one person's phone number.
 const LOOKS: [Action; 4] =
     [Action::LookedAtUnit, Action::LookedAtRow, Action::LookedAtClaim, Action::LookedAtContact];
 
@@ -52,11 +52,13 @@ fn list_many_looks(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Ve
     let actions = LOOKS.map(Action::as_str);
     let since = ctx.now.saturating_sub(LOOKBACK_MS);
     let mut found = Vec::new();
+
     for (id, count) in look::count_by_account(ctx.conn, access.community(), &actions, since)? {
         let Some(id) = id.filter(|id| *id != access.caller().account) else { continue };
         if usize::try_from(count)? < MANY_LOOKS {
             continue;
         }
+
         let newest_first =
             look::list_times(ctx.conn, access.community(), &id, &actions, since, MAX_LOOKS_READ)?;
         let began_at = newest_first.windows(MANY_LOOKS).rev().find_map(|looks| {
@@ -69,21 +71,24 @@ fn list_many_looks(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Ve
             found.push(ManyLooks { name, count, began_at });
         }
     }
+
     Ok(found)
 }
 
-/// After a term's end, these are all who had a role then, and whom they brought in since. During a
-/// term, they are the members of the previous committee who have no seat now. A caretaker is never
-/// one.
+/// Lists the staff whose roles have outlived their term. After a term ends, these are the people
+/// who had a role at the time and those they have invited since. During a term, they are the
+/// members of the previous committee who no longer have a seat. Caretakers are never included.
 fn list_outlived(ctx: &mut Context<'_>, community_id: &str) -> Result<Vec<String>> {
     let mut terms = committee::list_terms(ctx, community_id, i64::MAX, 2)?
         .into_iter()
         .map(|stored| stored.term);
     let Some(current) = terms.next() else { return Ok(Vec::new()) };
+
     let estate = community::by_id(ctx.conn, community_id)?.ok_or(Error::NotFound)?;
     let mut staff = membership::page(ctx.conn, community_id, ("", ""), i64::MAX)?;
     staff.retain(|row| matches!(row.membership.role, Role::Chair | Role::Member));
     staff.retain(|row| !current.is_caretaker(&row.membership.account_id));
+
     let mut outlived = BTreeSet::new();
     if current.has_ended(communities::local_date(&estate, ctx.now)?) {
         staff.sort_by_key(|row| row.membership.granted_at);
@@ -98,7 +103,8 @@ fn list_outlived(ctx: &mut Context<'_>, community_id: &str) -> Result<Vec<String
         let accounts = previous.members.into_iter().filter_map(|member| member.account);
         outlived.extend(accounts.filter(|account| current.find_seat(account).is_none()));
     }
-    // Removing names each account once, even if it has both roles.
+
+    // Removing each account from the set lists it only once, even if it has both roles.
     Ok(staff
         .into_iter()
         .filter(|row| outlived.remove(&row.membership.account_id))

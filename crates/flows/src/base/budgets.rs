@@ -1,5 +1,5 @@
-//! The limits on SMS and files. A limit that an operator has set on the page 系统 goes before the
-//! option, and one for a single estate goes before the one for all.
+//! Limits on SMS and files. A limit set on the System page overrides the configuration option, and
+//! a community's own limit overrides the one for all communities.
 
 pub use yepiao_store::base::budget_limit::LimitName;
 use yepiao_store::base::budget_limit::{self, SERVICE_SCOPE, StoredLimit};
@@ -15,7 +15,7 @@ pub struct Limits {
     pub sms_per_day: i64,
     /// The SMS of one estate in a day.
     pub sms_per_estate: i64,
-    /// The codes to typed numbers that one network address can ask for in an hour.
+    /// How many codes one network address can request per hour for manually entered numbers.
     pub sms_per_address: i64,
     /// The files of one estate, in MiB.
     pub estate_mib: i64,
@@ -34,7 +34,7 @@ impl Limits {
         database_mib: None,
     };
 
-    /// These limits with those of `stored` that apply to an estate, or to [`SERVICE_SCOPE`].
+    /// Applies the overrides in `stored` for a community, or for [`SERVICE_SCOPE`].
     pub(crate) fn with_stored(mut self, stored: &[StoredLimit], estate: &str) -> Self {
         for scope in [SERVICE_SCOPE, estate] {
             for limit in stored.iter().filter(|limit| limit.scope == scope) {

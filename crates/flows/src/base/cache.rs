@@ -12,9 +12,9 @@ pub const DEFAULT_CACHE_BYTES: u64 = 256 << 20;
 /// With a larger estimate `quick_cache` splits the room between shards, and a large estate would
 /// fit into none of them.
 const ESTIMATED_ENTRIES: usize = 32;
-/// A full cache keeps a new value only if it is used again soon. Hundreds of polls that are asked
-/// for in turn would then never replace those of last month. So one load in so many counts as two
-/// uses ("bimodal insertion": Qureshi et al., ISCA 2007).
+/// A full cache keeps a new value only if it is used again soon, so hundreds of polls requested in
+/// turn would never displace last month's. To prevent that, every nth load counts as two uses
+/// ("bimodal insertion": Qureshi et al., ISCA 2007).
 const LOADS_PER_PROMOTION: u64 = 4;
 
 /// A value that can be kept in a [`Cache`].
@@ -89,8 +89,8 @@ impl Cache {
                 InUsePin,
             ),
             min_entry_bytes: max_bytes.div_ceil(max_entries.max(1)).max(1),
-            // A value that is larger than the cache is kept too, as nearly all of it. Otherwise
-            // each request would load it.
+            // A value larger than the cache is still kept, and counts as nearly the whole capacity.
+            // Otherwise every request would load it again.
             max_entry_bytes: (max_bytes / 10).saturating_mul(9),
             load_count: AtomicU64::new(0),
         }

@@ -45,7 +45,7 @@ pub fn detect_long_downtime(
     Ok(clock::last_seen(connection)?.filter(|seen| now.saturating_sub(*seen) > MAX_DOWNTIME_MS))
 }
 
-/// Returns the last stored time if a running service would not believe `now`.
+/// Returns the last stored time if `now` is implausible for a running service.
 pub fn detect_runtime_jump(
     connection: &mut Connection,
     now: Millis,

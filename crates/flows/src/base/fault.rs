@@ -133,6 +133,7 @@ mod tests {
             plain.as_ref().unwrap_err().to_string().contains("Wang Fang"),
             "the parser quotes it"
         );
+
         let faults = [
             (plain.or_corrupt("t.c"), "JSON Data error at line 1 column 14"),
             (
@@ -149,6 +150,7 @@ mod tests {
                 "Faults: NoKey",
             ),
         ];
+
         for (result, cause) in faults {
             let fault = result.unwrap_err();
             assert_eq!(fault.to_string(), format!("t.c is corrupt: {cause}"));

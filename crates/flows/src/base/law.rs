@@ -1,4 +1,4 @@
-//! The law of an estate's place for the time between two polls.
+//! The local law that applies to a community between polls.
 
 use yepiao_assembly::duties::{Law, find_law};
 use yepiao_store::accounts::community::Community;

@@ -12,11 +12,11 @@ pub(crate) const UNUSED_ANNEX_DAYS: i64 = 7;
 /// JPEG needs up to 9 bytes per pixel while it is decoded.
 pub const MAX_PICTURE_PIXELS: u64 = 40_000_000;
 
-/// For so many days a number that the staff have changed cannot change or withdraw a nomination
-/// that was made with another.
+/// How many days must pass before a phone number that staff changed can edit or withdraw a
+/// nomination made with a different number.
 pub(crate) const NEW_NUMBER_WAIT_DAYS: i64 = 7;
 
-/// For so many days the committee can undo its own take-down.
+/// How many days the committee has to undo its own take-down.
 pub(crate) const UNDO_TAKE_DOWN_DAYS: i64 = 7;
 
 /// Maximum number of memos of one kind in a poll.

@@ -323,7 +323,7 @@ refusals! {
                 "Only the supervisor names a caretaker, and only if the term has ended, the next committee is being elected, too few members are left, nobody is chair, or the chair's recall is being voted on"
             ]
         ),
-        /// A link for this seat would take the desk from a committee that works.
+        /// A link for this seat would take console access away from a functioning committee.
         ChairInvites => (
             403,
             "chair_invites",
@@ -723,7 +723,7 @@ refusals! {
             "claim_unknown",
             ["没有这个登记，或者口令不对", "There is no such registration, or its secret is wrong"]
         ),
-        /// The estate has had today's codes to typed numbers.
+        /// The community has reached its daily limit of codes for manually entered numbers.
         ClaimCodesSpent => (
             409,
             "claim_codes_spent",
@@ -918,7 +918,7 @@ refusals! {
                 )
             ]
         ),
-        /// The board got as many entries as it takes in one day.
+        /// The board has reached its daily limit of entries.
         BoardDayFull => (
             409,
             "board_day_full",
@@ -1023,7 +1023,8 @@ refusals! {
                 "A re-vote is among the tied for the open seats and asks nothing else"
             ]
         ),
-        /// A choice has fewer than two offers. A draft may have, an announcement may not.
+        /// A choice has fewer than two options. That is allowed in a draft, but not in an
+        /// announcement.
         TooFewOffers => (
             409,
             "too_few_offers",
@@ -1140,7 +1141,7 @@ refusals! {
                 "These namesakes were already checked. To change the answer, undo it first"
             ]
         ),
-        /// A text of the poll still has a gap of its template.
+        /// A text in the poll still contains a template placeholder.
         GapsUnfilled => (
             409,
             "gaps_unfilled",
@@ -1301,7 +1302,7 @@ refusals! {
                 "The period of retention is over and these data are erased; results and certificates stay public"
             ]
         ),
-        /// A supervisor placed the hold on erasure, and the caller is none.
+        /// A supervisor placed the hold on erasure, and the caller is not a supervisor.
         SupervisorsHold => (
             403,
             "supervisors_hold",
@@ -1369,7 +1370,7 @@ refusals! {
                 "Today's codes for petitions are used up, and this one was not sent. Try tomorrow, or let the initiator take your signature in person"
             ]
         ),
-        /// This network address has had its codes to typed numbers for this hour.
+        /// This network address has reached its hourly limit of codes for manually entered numbers.
         AddressCodesSpent {
             /// When the next code can be asked for.
             until: Millis,
@@ -1871,13 +1872,14 @@ refusals! {
                 "This vote's roll has no such room; check building, stair and room, and if they are right ask the staff"
             ]
         ),
-        /// The owner's pass has expired, or never was one.
+        /// The owner token is expired or invalid.
         OwnerPassEnded => (
             401,
             "owner_pass_ended",
             ["验证已经过期，请重新获取验证码", "Your proof has expired; ask for a new code"]
         ),
-        /// The pass is that of a remembered owner, and the act needs a code within the hour.
+        /// The token comes from a remembered browser, but this action requires a code entered
+        /// within the last hour.
         OwnerCodeNeeded => (
             403,
             "owner_code_needed",
@@ -1895,8 +1897,8 @@ refusals! {
                 "Today's roll does not have you for this flat; if that is wrong, register as an owner or ask the committee"
             ]
         ),
-        /// The code of a petition is wrong, used up or too old. Which of these would tell whether
-        /// somebody else has asked for one.
+        /// The petition code is wrong, used or expired. Saying which would reveal whether somebody
+        /// else has requested one.
         PetitionCodeWrong => (
             422,
             "code_wrong_or_old",
@@ -2737,7 +2739,7 @@ refusals! {
                 "Have those present sign the minutes and upload a picture, then post the resolutions"
             ]
         ),
-        /// The program knows by itself when this duty is done.
+        /// The service detects automatically when this duty is done.
         DutyTakesNoTick => (
             409,
             "duty_takes_no_tick",
@@ -3002,8 +3004,8 @@ refusals! {
             "unusable_characters",
             ["有不能用的字符，请改掉", "This has characters that are not allowed here"]
         ),
-        /// The value is no mobile number. Its code is that of [`Self::Characters`], as it was
-        /// released.
+        /// The value is not a mobile number. For compatibility, it has the same code as
+        /// [`Self::Characters`].
         NoMobile => (
             422,
             "unusable_characters",
@@ -3015,7 +3017,7 @@ refusals! {
             "unknown",
             ["这里不能填这个，请核对", "This is none of the values that are possible here"]
         ),
-        /// None of the choices was made. Its code is that of [`Self::Unknown`], as it was released.
+        /// Nothing was selected. For compatibility, it has the same code as [`Self::Unknown`].
         NotChosen => (422, "unknown", ["还没有选，请选一个", "Nothing is chosen yet; choose one"]),
         /// The value is too easy to guess.
         Easy => (

@@ -148,12 +148,14 @@ impl KeyRing {
             {
                 return Err(SecretsFault::InvalidName { ring });
             }
+
             let bytes = Zeroizing::new(STANDARD.decode(value.as_bytes()).unwrap_or_default());
             let Ok(key) = <[u8; 32]>::try_from(bytes.as_slice()) else {
                 return Err(SecretsFault::NotAKey { ring, id });
             };
             keys.insert(id, Zeroizing::new(key));
         }
+
         if !keys.contains_key(&text.current) {
             return Err(SecretsFault::NoCurrent { ring });
         }
@@ -253,6 +255,7 @@ pub fn generate(rng: &mut ChaCha20Rng, id: &str, is_test: bool) -> Zeroizing<Str
     if is_test {
         text.push_str("test = true\n");
     }
+
     for ring in RING_NAMES {
         let mut key = Zeroizing::new([0; 32]);
         rng.fill_bytes(key.as_mut_slice());
@@ -305,12 +308,14 @@ mod tests {
         let secrets = Secrets::read(&text).unwrap();
         let vault = STANDARD.encode(secrets.vault.current_key().unwrap().as_slice());
         let tokens = STANDARD.encode(secrets.tokens.current_key().unwrap().as_slice());
+
         for weak in [demo, zero, vault] {
             assert_eq!(
                 fault(&text.replace(&tokens, &weak)),
                 SecretsFault::Weak { ring: "tokens", id: "k1".into() }
             );
         }
+
         assert_eq!(
             fault(&text.replace(&tokens, "AAAA")),
             SecretsFault::NotAKey { ring: "tokens", id: "k1".into() }
@@ -323,6 +328,7 @@ mod tests {
             fault(&text.replace("\"k1\" =", "\"k 1\" =")),
             SecretsFault::InvalidName { ring: "vault" }
         );
+
         let message = format!("{:?}", fault(&format!("{text} secret = \"abcdef\"")));
         assert!(!message.contains("abcdef"), "{message}");
     }

@@ -90,6 +90,7 @@ impl Vault {
                 .map_err(|_| VaultFault::SealFailed)?;
             keys.insert(id.clone(), LessSafeKey::new(key));
         }
+
         let lookup = secrets
             .lookup
             .current_key()
@@ -100,6 +101,7 @@ impl Vault {
         );
         let lookup =
             (secrets.lookup.current.clone(), hmac::Key::new(hmac::HMAC_SHA256, lookup.as_slice()));
+
         Ok(Self { current: secrets.vault.current.clone(), keys, lookup, fingerprints })
     }
 
@@ -129,6 +131,7 @@ impl Vault {
             self.keys.get(&self.current).ok_or_else(|| VaultFault::NoKey(self.current.clone()))?;
         let mut nonce = [0; NONCE_LEN];
         rng.fill_bytes(&mut nonce);
+
         let mut sealed =
             Vec::with_capacity(plain.len().saturating_add(NONCE_LEN).saturating_add(16));
         sealed.extend_from_slice(&nonce);
@@ -142,6 +145,7 @@ impl Vault {
             .map_err(|_| VaultFault::SealFailed)?;
         sealed.extend_from_slice(&text);
         sealed.extend_from_slice(tag.as_ref());
+
         Ok(format!("{}.{}", self.current, BASE64.encode(sealed)))
     }
 
@@ -154,12 +158,14 @@ impl Vault {
         let (id, value) = sealed.split_once('.').ok_or(VaultFault::Corrupt("it names no key"))?;
         let key =
             self.keys.get(id).ok_or_else(|| VaultFault::NoKey(id.chars().take(32).collect()))?;
+
         let mut bytes = Zeroizing::new(
             BASE64.decode(value).map_err(|_| VaultFault::Corrupt("it is no base64"))?,
         );
         let Some((nonce, sealed)) = bytes.split_first_chunk_mut::<NONCE_LEN>() else {
             return Err(VaultFault::Corrupt("it is cut off"));
         };
+
         let plain = key
             .open_in_place(
                 Nonce::assume_unique_for_key(*nonce),
@@ -316,6 +322,7 @@ mod tests {
         let old = Vault::new(&Secrets::read(&old_text).unwrap()).unwrap();
         let sealed = old.seal(&mut rng(), PLACE, b"x").unwrap();
         assert!(!old.uses_old_key(&sealed));
+
         let new_key = BASE64.encode([0; 0])
             + &base64::engine::general_purpose::STANDARD
                 .encode(digest::digest(&digest::SHA256, b"new"));
@@ -324,9 +331,11 @@ mod tests {
             &format!("[vault.keys]\n\"k2\" = \"{new_key}\""),
             1,
         );
+
         let new = Vault::new(&Secrets::read(&text).unwrap()).unwrap();
         assert!(new.uses_old_key(&sealed));
         assert_eq!(new.open(PLACE, &sealed).unwrap().as_slice(), b"x");
+
         let resealed = new.seal(&mut rng(), PLACE, b"x").unwrap();
         assert!(resealed.starts_with("k2.") && !new.uses_old_key(&resealed));
         assert_eq!(old.open(PLACE, &resealed), Err(VaultFault::NoKey("k2".into())));

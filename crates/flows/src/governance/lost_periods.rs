@@ -1,5 +1,5 @@
-//! The hours from which a restore may have lost something. They are the same for all estates, so
-//! they tell nothing of a petition.
+//! The periods from which a restore may have lost data. They are the same for all communities, so
+//! they reveal nothing about petitions.
 
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
@@ -7,9 +7,9 @@ use yepiao_store::voting::restoration;
 
 use crate::{Context, Result};
 
-/// For how long the estate's own page tells of a restore.
+/// How long the community's page mentions a restore.
 const RECENT_MS: Millis = 30 * DAY_MS;
-/// For how long the lists and petitions that ran through it can. None runs longer.
+/// How long affected lists and petitions can mention a restore. None of them runs for longer.
 const KEPT_MS: Millis = 366 * DAY_MS;
 
 /// The time between a backup and its restore.

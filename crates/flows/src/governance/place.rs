@@ -1,8 +1,8 @@
-//! Tells the owners when the estate's place changes.
+//! Notifies the owners when the community's jurisdiction changes.
 //!
-//! The place decides whether a vote takes phones, how many have to sign a petition and how many
-//! members have to agree. The chair can change it alone, because a wrong choice has to be
-//! correctable. So a change for one vote and back must not go unseen.
+//! The jurisdiction determines whether owners can vote by phone, how many must sign a petition and
+//! how many members must agree. The chair can change it alone, so that a wrong choice can be
+//! corrected. The notice ensures that switching it for a single vote does not go unnoticed.
 
 use yepiao_assembly::board::{EntryKind, Origin};
 

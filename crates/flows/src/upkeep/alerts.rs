@@ -1,4 +1,5 @@
-//! Decides which instance tells the operator of a finding, and when: once a day by each channel.
+//! Decides which instance alerts the operator to a failed health check, and when. Each alert is
+//! sent once a day per channel.
 
 use yepiao_assembly::message::phone::takes_sms;
 use yepiao_election::language::Text;
@@ -17,7 +18,7 @@ use crate::{Context, Result, StorageLocation};
 
 /// The pause after an alert that went out.
 pub const REPEAT_MS: Millis = DAY_MS;
-/// The pause after one that did not, or whose instance stopped while it was sending.
+/// The delay before retrying an alert that failed, or whose instance stopped while sending it.
 pub const RETRY_MS: Millis = 15 * 60_000;
 /// A due time further ahead was written under a wrong clock, and must not silence the alert.
 const MAX_PAUSE_MS: Millis = 7 * DAY_MS;
@@ -81,8 +82,8 @@ pub fn record_good_test(ctx: &mut Context<'_>) -> Result<()> {
     forget_sms_failure(ctx)
 }
 
-/// The operators' mobile numbers, each once. One whose key is missing is left out, so that the
-/// others hear of that key.
+/// The operators' mobile numbers, without duplicates. A number whose encryption key is missing is
+/// skipped, so that the other operators are still alerted about that key.
 pub fn list_operator_phones(
     conn: &mut Connection,
     vault: &Vault,

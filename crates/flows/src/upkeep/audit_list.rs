@@ -40,6 +40,7 @@ pub fn page(
         entries.iter().filter_map(|entry| entry.account_id.as_deref()).collect();
     let names_by_account: HashMap<String, String> =
         account::names(ctx.conn, &account_ids)?.into_iter().collect();
+
     let mut units = HashMap::new();
     let object_ids = |action_part: &str| -> Vec<&str> {
         entries
@@ -57,6 +58,7 @@ pub fn page(
             units.insert(id, UnitAddress { building, stair, room });
         }
     }
+
     let mut nominee_names = HashMap::new();
     if access.has_right(Right::SeeNominations) {
         for row in nomination::by_ids(ctx.conn, &object_ids("nomination"))? {
@@ -67,6 +69,7 @@ pub fn page(
             }
         }
     }
+
     let to_record = |entry: Entry| AuditRecord {
         account_name: entry.account_id.as_ref().and_then(|id| names_by_account.get(id).cloned()),
         unit: units.get(&entry.object).cloned(),

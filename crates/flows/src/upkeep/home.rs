@@ -21,7 +21,7 @@ use crate::voting::casting::request_states::{self, RequestProgress};
 use crate::voting::{nominations, own_objections, polls};
 use crate::{Context, Error, Refusal, Result};
 
-/// Each list takes some statements. The lines of older ones are on their own pages.
+/// Each list costs several queries. Responses to older lists are shown on those lists' own pages.
 const MAX_ENDED_LISTS: usize = 20;
 
 pub struct Home {
@@ -92,6 +92,7 @@ fn list_units(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<V
     let mut units = lookup::list_held_units(ctx, community, &owner.holder)?;
     // A co-owner's phone proves only the flat that they share.
     units.retain(|unit| owner.phone_lender.is_none() || unit.address == owner.unit);
+
     let to_home_unit = |Unit { address, content }: Unit| {
         let others = content
             .owners
@@ -102,6 +103,7 @@ fn list_units(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<V
             .collect();
         HomeUnit { address, purpose: content.purpose, area: content.area, co_owners }
     };
+
     let mut units: Vec<HomeUnit> = units.into_iter().map(to_home_unit).collect();
     units.sort_by_cached_key(|unit| {
         (matches!(unit.purpose, UnitUse::Parking | UnitUse::Storage), unit.address.sort_key())
@@ -132,12 +134,14 @@ fn list_lists(
         .into_iter()
         .filter(is_covered)
         .partition(|list| list.row.ended_at.is_none());
+
     let mut own_lists = Vec::new();
     for list in running.into_iter().chain(ended.into_iter().take(MAX_ENDED_LISTS)) {
         let participation = match own::load_participation(ctx, &list, owner) {
             Err(Error::Refused(Refusal::NotOnList | Refusal::Erased)) => continue,
             result => result?,
         };
+
         let takes_lines = list.accepts_responses(ctx.now);
         let response = summarize_response(&list, &participation);
         let is_shared = units
@@ -147,6 +151,7 @@ fn list_lists(
             own_lists.push(HomeList { list, takes_lines, is_shared, response });
         }
     }
+
     Ok(own_lists)
 }
 
@@ -156,6 +161,7 @@ fn summarize_response(list: &NamedList, participation: &Participation) -> Option
         .as_ref()
         .map(|line| line.row.signed_at)
         .or_else(|| Some(comments.last()?.row.created_at))?;
+
     let answers = last
         .iter()
         .filter(|_| list.row.purpose == Purpose::Opinion)
@@ -166,6 +172,7 @@ fn summarize_response(list: &NamedList, participation: &Participation) -> Option
             answer.options().iter().filter_map(|option| question.options.get(*option)).cloned(),
         );
     }
+
     Some(HomeResponse {
         at,
         is_entered: last.as_ref().is_some_and(|line| line.content.way != Way::Phone),

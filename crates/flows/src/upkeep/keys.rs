@@ -48,18 +48,17 @@ impl KeyFault {
 
 /// Whether a service may start with these secrets.
 pub enum KeyVerdict {
-    /// It may. What depends on the listed keys cannot be read meanwhile.
+    /// The service may start, but data that depends on the listed keys is unreadable.
     Usable(Vec<KeyFault>),
-    /// They belong to another database. What a service sealed with them could not be read with the
-    /// right ones.
+    /// The secrets belong to another database. Anything encrypted with them would be unreadable
+    /// with the correct ones.
     Foreign(Vec<KeyFault>),
 }
 
 /// How much of the sealed data is read.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Depth {
-    /// Of the files only the oldest and the newest, so that the first start after an upgrade is
-    /// quick.
+    /// Samples only the oldest and newest files, so that the first start after an upgrade is quick.
     WithoutFiles,
     Everything,
 }
@@ -86,14 +85,15 @@ pub fn search_faults(conn: &mut Connection, vault: &Vault) -> Result<Vec<KeyFaul
     Ok(list_faults(&list_needed_keys(conn, vault, &known, &samples)?, vault))
 }
 
-/// Checks the secrets of a service that starts, and notes the keys that it will use. The data are
-/// read only if the stored fingerprints do not vouch for the secrets. Call it outside a
-/// transaction, so that other instances can write meanwhile.
+/// Checks the secrets at startup, and records the keys that the service will use. Encrypted data is
+/// read only if the stored fingerprints cannot confirm the secrets. Call this outside a
+/// transaction, so that other instances can keep writing.
 pub fn check_at_start(conn: &mut Connection, vault: &Vault) -> Result<KeyVerdict, StoreError> {
     let known = known_key::list(conn)?;
     let current = format!("{VAULT_PREFIX}{}", vault.current_name());
     let mut keys = known.clone();
     let has_current = |keys: &[KnownKey]| keys.iter().any(|key| key.id == current);
+
     if known.is_empty() || !list_faults(&known, vault).is_empty() {
         let samples = open_samples(
             conn,
@@ -101,6 +101,7 @@ pub fn check_at_start(conn: &mut Connection, vault: &Vault) -> Result<KeyVerdict
             if known.is_empty() { Depth::WithoutFiles } else { Depth::Everything },
         )?;
         keys = list_needed_keys(conn, vault, &known, &samples)?;
+
         let opens_nothing =
             !samples.is_empty() && samples.values().all(|samples| !samples.has_opened);
         let is_current_wrong = samples.get(&current).is_some_and(|samples| !samples.has_opened);
@@ -112,11 +113,12 @@ pub fn check_at_start(conn: &mut Connection, vault: &Vault) -> Result<KeyVerdict
     } else if has_current(&keys) {
         return Ok(KeyVerdict::Usable(Vec::new()));
     }
+
     if !has_current(&keys) {
         keys.push(to_own_key(vault, current.clone()));
     }
     match store::write(conn, |conn| known_key::replace_all(conn, &keys)) {
-        // An instance that starts at the same time has noted the same.
+        // An instance that started at the same time has already recorded the same keys.
         Ok(()) | Err(StoreError::Duplicate | StoreError::Conflict) => {
             Ok(KeyVerdict::Usable(list_faults(&keys, vault)))
         }
@@ -155,6 +157,7 @@ fn open_samples(
         } else {
             known_key::list_ends_by_key(conn, column)?
         };
+
         for id in ids {
             let Some(sealed) = known_key::find_sealed(conn, column, &id)? else { continue };
             let Some((name, _)) = sealed.split_once('.') else { continue };
@@ -164,6 +167,7 @@ fn open_samples(
             samples.has_failed |= !opens;
         }
     }
+
     Ok(samples_by_key)
 }
 
@@ -188,9 +192,11 @@ fn list_needed_keys(
             to_own_key(vault, id.clone())
         });
     }
+
     let is_unused =
         |key: &&KnownKey| key.id.starts_with(VAULT_PREFIX) && !samples_by_key.contains_key(&key.id);
     keys.extend(known.iter().filter(is_unused).filter(|key| is_in_vault(key, vault)).cloned());
+
     let lookup_key =
         if known_key::has_roll(conn)? { find_lookup_key(conn, vault, known)? } else { None };
     keys.push(

@@ -76,11 +76,13 @@ pub fn move_database(
     if identity::compare(source, None)? == IdentityChange::Copy {
         return Err(MoveFault::SourceIsBackup);
     }
+
     if moving::find(source)?.is_none() {
         moving::set_early_mark(target)?;
     }
     store::migrate(source)?;
     store::migrate(target)?;
+
     let id = match (moving::find(source)?, moving::find(target)?) {
         (Some(source_move), Some(Move { id, state: MoveState::MovedIn }))
             if id == source_move.id =>
@@ -98,12 +100,14 @@ pub fn move_database(
             new_id.to_owned()
         }
     };
+
     store::write(target, |target| {
         claim_target(target, &id, MoveState::MovedIn)?;
         let tables = transfer::copy_tables(source, target)?;
         if let Some(table) = tables.iter().find(|table| !table.is_equal) {
             return Err(MoveFault::TableDiffers(table.name.clone()));
         }
+
         let log_count = verify_logs(target)?;
         store::write(source, |source| moving::save(source, &id, MoveState::MovedOut))?;
         Ok(MoveOutcome::Moved { tables, log_count })

@@ -124,8 +124,8 @@ impl EstateOverview {
         self.deadlines.iter().filter(|deadline| deadline.is_overdue)
     }
 
-    /// The overdue deadlines, or the overdue tasks if those are more: a voting's preparations are
-    /// no deadline.
+    /// Counts the overdue deadlines or the overdue tasks, whichever is greater. Preparations for
+    /// voting are tasks but not deadlines.
     pub fn count_overdue(&self) -> usize {
         self.overdue_deadlines().count().max(self.overdue_tasks().count())
     }
@@ -217,6 +217,7 @@ fn load_polls(ctx: &mut Context<'_>, estates: &[&str]) -> Result<Vec<Poll>> {
     let mut agendas = group_by(overview::list_agendas(ctx.conn, &ids)?, |agenda| &agenda.poll_id);
     let mut petitions: HashMap<_, _> =
         overview::list_petition_answers(ctx.conn, &ids)?.into_iter().collect();
+
     let mut polls = Vec::new();
     for row in rows {
         let mut poll = Poll::from_row(row)?;
@@ -227,6 +228,7 @@ fn load_polls(ctx: &mut Context<'_>, estates: &[&str]) -> Result<Vec<Poll>> {
         }
         polls.push(poll);
     }
+
     polls::load_decisions(ctx, &mut polls)?;
     notices::load_meeting_notices(ctx, &mut polls)?;
     Ok(polls)
@@ -239,11 +241,13 @@ fn load_poll_counts(ctx: &mut Context<'_>, polls: &[Poll]) -> Result<PollCounts>
         .filter(|poll| poll.phase() == Phase::Announced)
         .map(|poll| poll.row.id.as_str())
         .collect();
+
     let unfiled =
         polls.iter().filter(|poll| matches!(poll.phase(), Phase::Published | Phase::Final));
     let mut filings =
         filing::load_histories(ctx, &unfiled.map(|poll| poll.row.id.as_str()).collect::<Vec<_>>())?;
     filings.retain(|_, history| matches!(history.wait, Some(FilingWait::Answer)));
+
     Ok(PollCounts {
         unanswered_filings: filings.into_keys().collect(),
         turnouts: overview::poll_turnouts(ctx.conn, &ids)?,
@@ -252,7 +256,7 @@ fn load_poll_counts(ctx: &mut Context<'_>, polls: &[Poll]) -> Result<PollCounts>
     })
 }
 
-/// Loads what the duties of each estate follow from.
+/// Loads the data from which each community's duties are derived.
 fn load_estate_data(
     ctx: &mut Context<'_>,
     ids: &[&str],
@@ -263,6 +267,7 @@ fn load_estate_data(
     let mut petitions =
         group_by(overview::handed_in_petitions(ctx.conn, ids)?, |row| &row.community_id);
     let mut ticks = group_by(overview::list_duty_ticks(ctx.conn, ids)?, |row| &row.community_id);
+
     let mut all_data = Vec::new();
     for id in ids.iter().copied() {
         all_data.push(EstateOverviewData {
@@ -292,18 +297,22 @@ fn load_batch(
     let all_data = load_estate_data(ctx, &ids, all_polls)?;
     let with_data: Vec<(&Community, &EstateOverviewData)> = estates.iter().zip(&all_data).collect();
     let all_duties = duties::list_for_overview(ctx, &with_data)?;
+
     let mut all_issues = group_by(overview::count_issues(ctx.conn, &ids)?, |row| &row.community_id);
     let rolls = overview::newest_rolls(ctx.conn, &ids)?;
     let chairs = overview::list_chairs(ctx.conn, &ids)?;
     let with_invited_chair =
         overview::list_communities_inviting(ctx.conn, &ids, Role::Chair, ctx.now)?;
+
     let mut rows = Vec::new();
     for ((estate, data), open_duties) in with_data.into_iter().zip(&all_duties) {
         let id = &estate.id;
         let today = communities::local_date(estate, ctx.now)?;
+
         let mut sorted_polls: Vec<&Poll> = data.polls.iter().collect();
         sorted_polls.sort_by_key(|poll| poll.phase() == Phase::Open);
         let main_poll = sorted_polls.pop();
+
         let chair_account = chairs
             .iter()
             .find(|(community, _)| community == id)
@@ -315,6 +324,7 @@ fn load_batch(
         } else {
             ChairState::Missing
         };
+
         let roll_total = rolls
             .iter()
             .find(|roll| roll.community_id == *id)
@@ -325,6 +335,7 @@ fn load_batch(
             data.term.iter().flat_map(|stored_term| stored_term.term.open_proposals(today));
         let proposals: Vec<&Proposal> =
             proposals.filter(|proposal| proposal.waits_for == Side::Street).collect();
+
         let facts = EstateFacts {
             now: ctx.now,
             today,
@@ -343,6 +354,7 @@ fn load_batch(
             issues: &issues,
         };
         let tasks = tasks::summarize_tasks(ctx, estate, &facts)?;
+
         let poll_ids = data.polls.iter().map(|poll| &poll.row.id);
         let describe = |poll: &Poll| to_poll_overview(poll, &counts.turnouts);
         rows.push(EstateOverview {
@@ -373,6 +385,7 @@ fn load_batch(
             tasks,
         });
     }
+
     Ok(rows)
 }
 
@@ -420,9 +433,11 @@ fn list_deadlines(
             poll,
         })
         .collect();
+
     for poll in facts.polls {
         deadlines.extend(find_next_poll_deadline(poll, now)?);
     }
+
     let last_day = proposals.iter().copied().filter_map(Proposal::last_day).min();
     deadlines.extend(last_day.map(|day| Deadline {
         kind: DeadlineKind::TermProposal,
@@ -430,6 +445,7 @@ fn list_deadlines(
         is_overdue: false,
         poll: None,
     }));
+
     deadlines.sort_by_key(|deadline| deadline.day);
     Ok(deadlines)
 }
@@ -449,6 +465,7 @@ fn find_next_poll_deadline(poll: &Poll, now: Millis) -> Result<Option<Deadline>>
             poll: Some(poll.row.id.clone()),
         }));
     }
+
     let (kind, at) = match poll.phase() {
         Phase::Announced => (
             DeadlineKind::VotingBegins,
@@ -460,6 +477,7 @@ fn find_next_poll_deadline(poll: &Poll, now: Millis) -> Result<Option<Deadline>>
         }
         _ => return Ok(None),
     };
+
     let Some(at) = at else { return Ok(None) };
     let is_overdue = at.saturating_add(OPENING_GRACE_MS) < now;
     Ok(Some(Deadline {

@@ -33,6 +33,7 @@ pub fn begin(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Communit
     if source.rehearsal_of.is_some() || community::rehearsal(ctx.conn, &source.id)?.is_some() {
         return Err(Refusal::RehearsalRuns.into());
     }
+
     let id = ctx.new_id();
     let wipe_at = Some(ctx.now.saturating_add(LIFETIME_MS));
     let name = add_title_prefix(&source.name, communities::MAX_NAME_LEN);
@@ -50,6 +51,7 @@ pub fn begin(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Communit
     };
     community::add(ctx.conn, &rehearsal)?;
     yepiao_store::accounts::audit::create_chain(ctx.conn, &rehearsal.id)?;
+
     for colleague in membership::page(ctx.conn, access.community(), ("", ""), MAX_STAFF)? {
         let member = Membership {
             community_id: rehearsal.id.clone(),
@@ -59,6 +61,7 @@ pub fn begin(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Communit
         };
         membership::add(ctx.conn, &member)?;
     }
+
     let rehearsal_access =
         access::authorize(ctx, access.caller(), &rehearsal.id, Right::ImportRoll)?;
     let caller_account = &access.caller().account;
@@ -75,6 +78,7 @@ pub fn begin(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Communit
         &rehearsal_access,
         phone.as_ref().map(|phone| phone.as_str()),
     )?;
+
     audit::record_in_community(ctx, access, Action::RehearsalBegun, &rehearsal.id, &[])?;
     audit::record_in_community(
         ctx,

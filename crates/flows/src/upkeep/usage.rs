@@ -105,6 +105,7 @@ pub fn load_service_use(
         sent: counts.iter().find(|count| count.share == share).map_or(0, |count| count.sent),
         limit: sms_budget::allowance(share, limits.sms_per_day),
     };
+
     Ok(ServiceUse {
         sent_in_month: sms_count::sum_service(ctx.conn, month.days())?,
         today: Share::ALL.iter().map(describe).collect(),
@@ -137,6 +138,7 @@ pub fn page_estates(
     };
     let estates = community::page(ctx.conn, &filter, after, limit)?;
     let ids: Vec<&str> = estates.iter().map(|estate| estate.id.as_str()).collect();
+
     let today = sms_budget::to_day(ctx.now);
     let sent_in_month: HashMap<String, i64> =
         sms_count::sum_estates(ctx.conn, &ids, month.days())?.into_iter().collect();
@@ -145,6 +147,7 @@ pub fn page_estates(
     let counts = stored_bytes::list(ctx.conn, &ids)?;
     let imports = stored_bytes::list_import_bytes(ctx.conn, &ids)?;
     let stored = budget_limit::list_all(ctx.conn)?;
+
     let describe = |community::Community { id, name, .. }| {
         let import_bytes = imports
             .iter()
@@ -167,6 +170,7 @@ pub fn page_estates(
             name,
         }
     };
+
     Ok(estates.into_iter().map(describe).collect())
 }
 
@@ -199,6 +203,7 @@ pub fn set_limit(
             .filter(|row| row.rehearsal_of.is_none())
             .ok_or(Error::NotFound)?;
     }
+
     let scope = estate.unwrap_or(SERVICE_SCOPE);
     budget_limit::set(ctx.conn, scope, name, amount)?;
     if matches!(name, LimitName::SmsPerDay | LimitName::SmsPerEstate) {
@@ -209,6 +214,7 @@ pub fn set_limit(
             ctx.now.saturating_add(sms_budget::NOTICE_PAUSE_MS),
         )?;
     }
+
     let details = [("limit", name.as_str().into()), ("amount", amount.into())];
     audit::record(
         ctx,
@@ -269,6 +275,7 @@ pub fn list_sms_shortages(
         .filter_map(|&share| sms_budget::allowance(share, smallest))
         .min()
         .unwrap_or(1);
+
     let mut shortages = Vec::new();
     for count in sms_count::list_large(conn, sms_budget::to_day(now), warning_level(smallest_part))?
     {
@@ -279,6 +286,7 @@ pub fn list_sms_shortages(
             if is_service { limits.sms_per_day } else { limits.sms_per_estate },
         );
         let Some(limit) = part.filter(|part| count.sent >= warning_level(*part)) else { continue };
+
         let spender = if is_service {
             Spender::Service
         } else if sms_count::PETITION_SHARES.contains(&count.share) {
@@ -288,6 +296,7 @@ pub fn list_sms_shortages(
         };
         shortages.push((count.share, Shortage { spender, used: count.sent, limit }));
     }
+
     Ok(shortages)
 }
 
@@ -299,6 +308,7 @@ pub fn list_storage_shortages(
     let stored = budget_limit::list_all(conn)?;
     let smallest =
         mib_to_bytes(find_smallest(&stored, &[LimitName::EstateMib], options.estate_mib));
+
     let mut shortages = Vec::new();
     for count in stored_bytes::list_large(conn, warning_level(smallest))? {
         let Storage { used_bytes, quota_bytes } =
@@ -311,5 +321,6 @@ pub fn list_storage_shortages(
             });
         }
     }
+
     Ok(shortages)
 }

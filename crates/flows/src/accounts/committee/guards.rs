@@ -1,5 +1,5 @@
-//! What a recall and an ended term forbid a person. Polls, lists, rolls and invitations all ask
-//! here.
+//! Restrictions on people who face a recall or whose term has ended. Polls, lists, rolls and
+//! invitations all use these checks.
 
 use std::collections::BTreeSet;
 
@@ -16,9 +16,9 @@ use crate::accounts::committee::{
 };
 use crate::{CommunityAccess, Context, Refusal, Result, Right};
 
-/// The seats whose recall binds an account: the one that it is linked to. A chair or member who has
-/// linked none is taken for their present and former namesakes on seats without an account, because
-/// many never make the link.
+/// The seats whose recall restricts an account, normally just the seat that it is linked to. Many
+/// chairs and members never link a seat, so they are matched by their current and former names to
+/// seats without an account.
 pub(crate) fn list_own_seats<'t>(
     ctx: &mut Context<'_>,
     stored_term: &'t StoredTerm,
@@ -40,7 +40,7 @@ pub(crate) fn list_own_seats<'t>(
     Ok(term.sitting().filter(|member| member.account.is_none() && is_namesake(member)).collect())
 }
 
-/// The ids of the seats to which only its present name ties an account.
+/// The ids of the seats that match an account only by its current name.
 fn list_seats_by_name(
     ctx: &mut Context<'_>,
     stored_term: &StoredTerm,
@@ -53,8 +53,9 @@ fn list_seats_by_name(
     Ok(seats.into_iter().map(|member| member.id.clone()).collect())
 }
 
-/// Notes on its namesakes' seats that an account is about to be renamed, so that the new name frees
-/// it of no recall. It locks communities, so call it before the account is locked.
+/// Records an account on the seats that share its name before it is renamed, so that a new name
+/// cannot be used to escape a recall. This locks communities, so call it before locking the
+/// account.
 pub(crate) fn note_renaming(ctx: &mut Context<'_>, account: &str) -> Result<()> {
     let memberships = membership::list_by_account(ctx.conn, account)?;
     for community in memberships.into_iter().map(|held| held.community_id).collect::<BTreeSet<_>>()
@@ -64,6 +65,7 @@ pub(crate) fn note_renaming(ctx: &mut Context<'_>, account: &str) -> Result<()> 
         if seats.is_empty() {
             continue;
         }
+
         let Some(mut stored_term) = lock_current(ctx, &community)? else { continue };
         for member in
             stored_term.term.members.iter_mut().filter(|member| seats.contains(&member.id))
@@ -130,9 +132,9 @@ pub(crate) fn check_may_change_staff(
     check_no_own_recall(ctx, access, &stored_term)
 }
 
-/// Refuses a caretaker who would take the desk from a member of a committee that works. That
-/// changes once the election of the next committee is public, because the members who stand in it
-/// have to give up their roles.
+/// Prevents a caretaker from taking console access away from a member of a functioning committee.
+/// The restriction ends once the next committee's election is public, because members who stand in
+/// it must give up their roles.
 pub(crate) fn check_may_displace(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -195,8 +197,8 @@ fn find_ended_term(ctx: &mut Context<'_>, community: &str) -> Result<Option<Stor
     Ok(stored_term.term.has_ended(today).then_some(stored_term))
 }
 
-/// Whether a vote of these buildings and stairs counts as one of the whole estate. More than one
-/// building does, because a list of all of them would be the same.
+/// Whether a vote in these buildings and stairwells counts as community-wide. Any vote in more than
+/// one building does, because listing every building would otherwise bypass the check.
 pub(crate) fn spans_estate(extent: &[Part]) -> bool {
     extent.first().is_none_or(|first| extent.iter().any(|part| part.building != first.building))
 }

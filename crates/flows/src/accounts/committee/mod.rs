@@ -141,21 +141,24 @@ pub(crate) fn insert_term(
 ) -> Result<StoredTerm> {
     term.recorded_on = Some(load_law_and_today(ctx, community)?.1);
     let number = previous.as_ref().map_or(1, |previous| previous.number.saturating_add(1));
+
     if let Some(mut previous) = previous {
         for member in &mut previous.term.members {
             member.holding = None;
             roles::withdraw_invitation(ctx, community, member)?;
         }
         previous.term.proposals.clear();
+
         term.caretakers.clone_from(&previous.term.caretakers);
         term.caretakers.extend(
             previous.term.caretaker.as_ref().and_then(|caretaker| caretaker.account.clone()),
         );
-        // A caretaker who became the director was one no longer.
+        // A caretaker who became the director no longer counts as a caretaker.
         term.caretakers.retain(|account| previous.term.is_caretaker(account));
         term.caretakers.dedup();
         previous.save(ctx)?;
     }
+
     let id = ctx.new_id();
     let content = ctx.vault.seal_json(ctx.rng, StorageLocation(CONTENT_COLUMN, &id), &term)?;
     let row = TermRow {

@@ -86,6 +86,7 @@ fn set_role(
             &[("role", role.as_str().into())],
         )?;
     }
+
     for old in current_roles.into_iter().filter(|old| Some(old.role) != role) {
         membership::remove(ctx.conn, community, account, old.role, old.version)?;
         audit::record(
@@ -117,10 +118,12 @@ pub(crate) fn sync_roles_with_offices(
             members_with_roles.push((member.office, account));
         }
     }
+
     members_with_roles.sort_by_key(|(office, _)| *office);
     let Some((&(highest_office, first), others)) = members_with_roles.split_first() else {
         return Ok(());
     };
+
     // Without a director, the highest-ranking member becomes chair, but only if the estate has no
     // other chair.
     if highest_office == Office::Director
@@ -253,6 +256,7 @@ pub fn needs_caretaker(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Resul
     {
         return Ok(true);
     }
+
     for chair in sides::list_accounts(ctx, &stored_term.community, Role::Chair)? {
         if guards::is_account_being_recalled(ctx, stored_term, &chair)? {
             return Ok(true);
@@ -262,8 +266,8 @@ pub fn needs_caretaker(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Resul
 }
 
 /// Refuses a link that would take a seat from an account or give the committee another chair
-/// against its will. Unlike other changes, a link cannot wait for a second party, because whoever
-/// makes it can use it.
+/// against its will. Unlike other changes, a link cannot wait for a second approver, because
+/// whoever creates it can use it.
 fn check_may_invite(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -273,6 +277,7 @@ fn check_may_invite(
     let Some(member) = stored_term.term.sitting().find(|member| member.id == id) else {
         return Ok(());
     };
+
     let held_roles = match &member.account {
         Some(account) => list_roles(ctx, access.community(), account)?,
         None => Vec::new(),
@@ -281,6 +286,7 @@ fn check_may_invite(
     if !held_roles.is_empty() {
         check_may_replace_account(ctx, access, stored_term)?;
     }
+
     let replaces_chair = held_roles
         .iter()
         .any(|held| held.role == Role::Chair && held.account_id != access.caller().account);
@@ -306,6 +312,7 @@ pub fn invite_member(
         let offer = RoleOffer { role, buildings: Vec::new(), property_staff: false, name };
         invite::create_role_link(ctx, community, Some(&access.caller().account), offer)
     };
+
     let link = if let Some(id) = member {
         if stored_term.term.has_ended(load_law_and_today(ctx, community)?.1) {
             return Err(Refusal::TermEnded.into());
@@ -317,6 +324,7 @@ pub fn invite_member(
             .find_member_mut(id)
             .filter(|member| member.standing() == Standing::Sitting);
         let member = member.ok_or(Refusal::NotSitting)?;
+
         withdraw_invitation(ctx, community, member)?;
         let role = if member.office == Office::Director { Role::Chair } else { Role::Member };
         let link = create_link(
@@ -330,6 +338,7 @@ pub fn invite_member(
         if !is_supervisor(access) || !needs_caretaker(ctx, stored_term)? {
             return Err(Refusal::NoCaretakerNeeded.into());
         }
+
         if let Some(earlier) = &stored_term.term.caretaker {
             invitation::withdraw(ctx.conn, community, &earlier.invitation)?;
         }
@@ -337,6 +346,7 @@ pub fn invite_member(
         stored_term.term.caretaker = Some(Caretaker { invitation: link.id.clone(), account: None });
         link
     };
+
     stored_term.save(ctx)?;
     Ok(link)
 }
@@ -366,8 +376,8 @@ pub(crate) fn find_inviter(
     Ok(term.caretaker.filter(|caretaker| caretaker.invitation == id).map(|_| Inviter::Supervisor))
 }
 
-/// Notes a chair whom an office's staff invited without naming a seat. They are a caretaker in all
-/// but the route.
+/// Records a chair whom an office's staff invited without naming a seat. Such a chair is
+/// effectively a caretaker, invited through a different route.
 fn note_invited_chair(
     ctx: &mut Context<'_>,
     community: &str,
@@ -398,6 +408,7 @@ pub(crate) fn link_account(
     if find_inviter(ctx, community, invitation)?.is_none() {
         return note_invited_chair(ctx, community, link, account);
     }
+
     let Some(mut stored_term) = lock_current(ctx, community)? else { return Ok(()) };
     if let Some(caretaker) =
         stored_term.term.caretaker.as_mut().filter(|caretaker| caretaker.invitation == invitation)
@@ -406,6 +417,7 @@ pub(crate) fn link_account(
         stored_term.term.caretakers.push(account.to_owned());
         return stored_term.save(ctx);
     }
+
     let is_invited = |member: &Member| member.invitation.as_deref() == Some(invitation);
     if stored_term
         .term
@@ -417,6 +429,7 @@ pub(crate) fn link_account(
     let Some(member) = stored_term.term.members.iter_mut().find(|member| is_invited(member)) else {
         return Ok(());
     };
+
     member.invitation = None;
     // Remove the role of the member's previous account. Otherwise it would keep access after the
     // member leaves.
@@ -425,6 +438,7 @@ pub(crate) fn link_account(
     {
         set_role(ctx, community, Some(account), &earlier, None)?;
     }
+
     sync_roles_with_offices(ctx, &stored_term, Some(account))?;
     stored_term.save(ctx)
 }
@@ -482,6 +496,7 @@ pub fn hand_over(
     for account in &givers {
         set_role(ctx, community, actor, account, None)?;
     }
+
     let (_, today) = load_law_and_today(ctx, community)?;
     if !givers.is_empty() {
         let mut chairs = sides::list_accounts(ctx, community, Role::Chair)?;
@@ -489,10 +504,12 @@ pub fn hand_over(
         let taker = chairs.into_iter().next().ok_or(Refusal::NoSuccessor)?;
         stored_term.term.hand_overs.push(HandOver { day: today, givers, taker });
     }
+
     if !stored_term.term.has_ended(today) {
         stored_term.term.handed_over_on = stored_term.term.handed_over_on.or(Some(today));
         stored_term.term.caretaker = None;
     }
+
     audit::record_in_community(ctx, access, Action::TermHandedOver, &stored_term.id, &[])?;
     stored_term.save(ctx)
 }

@@ -63,7 +63,8 @@ fn list_recalled_members(stored_term: &StoredTerm, recalls: &[RecallItem<'_>]) -
         .collect()
 }
 
-/// Notes who wrote a poll's recalls and when, which decides how long its draft binds.
+/// Records who drafted a poll's recalls and when. This determines how long the draft restricts the
+/// members concerned.
 pub(crate) fn note_recall_drafts(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -92,6 +93,7 @@ pub fn list_running_polls(
         if matches!(row.state, Phase::Final | Phase::Filed | Phase::Cancelled) {
             continue;
         }
+
         let items: Vec<AgendaItem> = column::from_json("polls.items", &row.items)?;
         let meaning: PollMeaning = column::from_json("polls.meaning", &row.meaning)?;
         let recalled = list_recalled_members(stored_term, &list_recalls(&items, &meaning));
@@ -100,6 +102,7 @@ pub fn list_running_polls(
             None if recalled.is_empty() => continue,
             None => PollPurpose::Recall,
         };
+
         let is_public = row.public_since.is_some();
         let mut bound = recalled.clone();
         if !is_public && !bound.is_empty() {
@@ -109,6 +112,7 @@ pub fn list_running_polls(
                 stored_term.term.is_bound_by_draft((&row.id, created_on), member, today)
             });
         }
+
         let seats = items.iter().find_map(|item| {
             if let AgendaItem::Committee(election) = item { Some(election.seats) } else { None }
         });
@@ -122,5 +126,6 @@ pub fn list_running_polls(
             bound,
         });
     }
+
     Ok(running_polls)
 }

@@ -1,5 +1,5 @@
-//! Tells the committee's side from the street's, and whether a committee works. A change of power
-//! needs both sides.
+//! Determines whether somebody acts for the committee or the subdistrict office, and whether the
+//! committee is functioning. A change of power needs both sides.
 
 use jiff::ToSpan as _;
 use yepiao_assembly::term::proposal::{Proposal, Side};
@@ -10,8 +10,8 @@ use crate::accounts::roles::Role;
 use crate::accounts::{access, offices};
 use crate::{CommunityAccess, Context, Result};
 
-/// For so many days after a new committee is recorded, the street may bring it to the desk against
-/// the will of the old one.
+/// How many days after a new committee is recorded the subdistrict office may give it console
+/// access without the old committee's consent.
 const TAKING_OFFICE_DAYS: i64 = 90;
 
 /// How firmly a committee is in office.
@@ -19,7 +19,7 @@ const TAKING_OFFICE_DAYS: i64 = 90;
 pub(crate) enum Footing {
     /// The term has ended, too few members are left, or nobody is chair.
     Lapsed,
-    /// A new committee waits for the desk, or only a caretaker runs it.
+    /// A new committee is waiting for console access, or only a caretaker is in charge.
     Interim,
     /// The committee has its own chair.
     Working,
@@ -46,8 +46,10 @@ pub(crate) fn find_footing(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> R
     if term.has_ended(today) || term.has_too_few(law) || chairs.is_empty() {
         return Ok(Footing::Lapsed);
     }
+
     chairs.retain(|chair| !term.is_caretaker(chair));
-    // A committee that a chair typed in is that chair's own, even if nobody has linked a seat.
+    // A committee that a chair entered manually belongs to that chair, even if no seat is linked to
+    // an account.
     let is_taking_office = (term.poll.is_some() || term.entered_by == Some(Side::Street))
         && term.handed_over_on.is_none()
         && term
@@ -89,8 +91,8 @@ pub(crate) fn has_supervisor(
         || offices::has_other_staff_above(ctx, community, except)?)
 }
 
-/// Whether the caller is a second party for this proposal. Its author never is, whatever roles they
-/// have.
+/// Whether the caller can be the second approver of this proposal. Its author never can, whatever
+/// their roles.
 pub(crate) fn is_second_party(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -125,6 +127,7 @@ fn is_brought_in(ctx: &mut Context<'_>, stored_term: &StoredTerm, account: &str)
     if term.is_caretaker(account) {
         return Ok(true);
     }
+
     for held in roles::list_roles(ctx, community, account)? {
         if !term.has_ended(load_law_and_day(ctx, community, held.granted_at)?.1) {
             continue;
@@ -137,6 +140,7 @@ fn is_brought_in(ctx: &mut Context<'_>, stored_term: &StoredTerm, account: &str)
             return Ok(true);
         }
     }
+
     Ok(false)
 }
 

@@ -16,8 +16,8 @@ pub struct Titles {
     pub seat: Option<Office>,
 }
 
-/// Whether a committee runs the desk. The preparatory group does until it has handed over, and a
-/// caretaker after the term.
+/// Whether the committee is in charge of the staff console. The preparatory group is in charge
+/// until the hand-over, and a caretaker is once the term has ended.
 fn runs_desk(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Result<bool> {
     let term = &stored_term.term;
     if term.caretaker.as_ref().is_some_and(|caretaker| caretaker.account.is_some())
@@ -25,13 +25,15 @@ fn runs_desk(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Result<bool> {
     {
         return Ok(false);
     }
-    // A chair who types a committee in is its own, until the director turns out to be somebody
-    // else.
+
+    // A chair who enters a committee manually is assumed to be its chair, unless the director turns
+    // out to be somebody else.
     let follows_group =
         term.poll.is_some() || term.director().is_some_and(|director| director.account.is_some());
     if stored_term.number > 1 || term.handed_over_on.is_some() || !follows_group {
         return Ok(true);
     }
+
     let chairs = sides::list_accounts(ctx, &stored_term.community, Role::Chair)?;
     Ok(chairs.iter().all(|chair| term.find_seat(chair).is_some()))
 }
@@ -47,7 +49,7 @@ pub(crate) fn load_titles(ctx: &mut Context<'_>, access: &CommunityAccess) -> Re
     Ok(Titles { has_committee, seat })
 }
 
-/// Whether the holder of this invitation joins a committee's desk.
+/// Whether the holder of this invitation joins a committee's staff.
 pub(crate) fn is_link_to_committee(
     ctx: &mut Context<'_>,
     community: &str,

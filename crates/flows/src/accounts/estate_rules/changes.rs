@@ -92,5 +92,6 @@ fn rules_error(faults: &[RulesFault], changes: &[Adjustment]) -> Error {
             messages: [format!("不允许：{}", fault.reason), fault.reason.clone()],
         }
     };
+
     Error::InvalidFields(faults.iter().map(to_field_error).collect())
 }

@@ -18,8 +18,8 @@ use crate::base::{column, fields};
 use crate::{Context, Error, Fault, Result};
 
 const DAYS_COLUMN: &str = "holiday_years.days";
-/// The end of the table's source in a rule set. It tells entered years from a calendar that a chair
-/// chose.
+/// The suffix of the holiday table's source in a rule set. It distinguishes years that an operator
+/// entered from a calendar that a chair chose.
 const ENTERED_MARK: &str = "（系统管理员录入）";
 /// A year is announced in the November before it. Anything further ahead is a typing error.
 const MAX_YEARS_AHEAD: i16 = 2;
@@ -83,8 +83,8 @@ fn read_calendar(rules: &str) -> Result<Calendar> {
     Ok(parse_rules(rules)?.rules().calendar.value.clone())
 }
 
-/// The entered years, apart from those that the program or the file knows by now; and the calendar
-/// of those two.
+/// Returns the entered years that neither the built-in data nor the holiday file covers, and the
+/// combined calendar of those two sources.
 fn load_entered(
     conn: &mut Connection,
     file: Option<&HolidayTable>,
@@ -114,6 +114,7 @@ pub(super) fn load_entered_table(
     else {
         return Ok(None);
     };
+
     let years: Vec<i16> = entered.iter().map(|(year, _)| *year).collect();
     let mut holidays = Vec::new();
     let mut working_weekends = Vec::new();
@@ -128,8 +129,10 @@ pub(super) fn load_entered_table(
             working_weekends.push(parse(&day)?);
         }
     }
-    // A day that is worked for New Year can lie in a December that nobody has entered.
+
+    // A make-up working day for New Year can fall in December of a year that has not been entered.
     working_weekends.retain(|day| years.contains(&day.year()) || base.years.contains(&day.year()));
+
     let names: Vec<String> = years.iter().map(ToString::to_string).collect();
     let source =
         format!("国务院办公厅关于{}年部分节假日安排的通知{ENTERED_MARK}", names.join("、"));
@@ -166,6 +169,7 @@ pub fn enter_year(
     input: &YearDays,
 ) -> Result<()> {
     access::require_operator(caller)?;
+
     let this_year = to_beijing_date(ctx.now).map_or(0, Date::year);
     let last_year = this_year.saturating_add(MAX_YEARS_AHEAD).min(2100);
     if !(this_year..=last_year).contains(&year) {
@@ -175,6 +179,7 @@ pub fn enter_year(
         ];
         return Err(Error::field("/year", "out_of_range", messages));
     }
+
     if read_calendar(&add_holiday_file(ctx.holidays, "national")?)?.years.contains(&year) {
         let messages = [
             format!("系统里已经有 {year} 年的，不用录入"),
@@ -182,6 +187,7 @@ pub fn enter_year(
         ];
         return Err(Error::field("/year", "known", messages));
     }
+
     let days = column::to_json(DAYS_COLUMN, &check_days(year, input)?)?;
     // The entry locks the service's log, so that two operators do not write at once.
     audit::record(
@@ -193,6 +199,7 @@ pub fn enter_year(
         &[],
     )?;
     holiday_year::set(ctx.conn, year.into(), &days)?;
+
     // Around New Year, the days can contradict those of the neighbouring year. The error undoes the
     // change.
     if RuleSet::parse(load_region_rules(ctx.conn, ctx.holidays, "national")?.as_bytes()).is_err() {
@@ -205,7 +212,7 @@ pub fn enter_year(
     Ok(())
 }
 
-/// A day of the year, or one of the last days before it, which New Year can take.
+/// Parses a date in the year, or in the last days before it, when the New Year holiday can begin.
 fn parse_day(year: i16, text: &str, pointer: String) -> Result<Date> {
     let is_in_year = |day: &Date| {
         day.year() == year
@@ -229,6 +236,7 @@ fn check_holiday(year: i16, index: usize, input: &DaysOff) -> Result<Holiday> {
         ];
         return Err(Error::field(pointer("name"), "unknown", messages));
     };
+
     let from = parse_day(year, &input.from, pointer("from"))?;
     let to = parse_day(year, &input.to, pointer("to"))?;
     if to.year() != year
@@ -244,6 +252,7 @@ fn check_holiday(year: i16, index: usize, input: &DaysOff) -> Result<Holiday> {
         ];
         return Err(Error::field(pointer("to"), "period_order", messages));
     }
+
     Ok(Holiday { name, from, to })
 }
 
@@ -257,9 +266,11 @@ fn check_days(year: i16, input: &YearDays) -> Result<YearDays> {
         ];
         return Err(Error::field("/holidays", "too_long", messages));
     }
+
     let holidays =
         input.holidays.iter().enumerate().map(|(index, days)| check_holiday(year, index, days));
     let holidays: Vec<Holiday> = holidays.collect::<Result<_>>()?;
+
     let is_off =
         |day: Date| holidays.iter().any(|holiday| (holiday.from..=holiday.to).contains(&day));
     for (month, day, [chinese, english]) in FIXED_DAYS {
@@ -271,6 +282,7 @@ fn check_days(year: i16, input: &YearDays) -> Result<YearDays> {
             return Err(Error::field("/holidays", "incomplete", messages));
         }
     }
+
     let mut working_weekends = Vec::new();
     for (index, text) in input.working_weekends.iter().enumerate() {
         let pointer = format!("/working_weekends/{index}");
@@ -284,6 +296,7 @@ fn check_days(year: i16, input: &YearDays) -> Result<YearDays> {
         }
         working_weekends.push(day.to_string());
     }
+
     let to_days_off = |Holiday { name, from, to }: Holiday| DaysOff {
         name,
         from: from.to_string(),

@@ -22,7 +22,7 @@ use crate::base::column;
 use crate::{CommunityAccess, Context, Error, Fault, Result};
 
 const CHANGES_COLUMN: &str = "community_rules.changes";
-/// Holidays are no choice of an estate, and a saved table would hide those of later years.
+/// Communities do not choose their holidays, and a saved table would hide those of later years.
 const CALENDAR: &str = "calendar";
 
 /// An [`Adjustment`] as it is stored.
@@ -46,8 +46,8 @@ pub struct StartingRules {
     pub is_saved: bool,
 }
 
-/// Returns the rules for a new poll. An estate that has saved none goes on with the choices in
-/// `last_rules`, the rule set of the poll that it begins from.
+/// Returns the rules for a new poll. A community without saved rules keeps the choices in
+/// `last_rules`, the rule set of the poll that the new one is based on.
 pub fn load_starting_rules(
     ctx: &mut Context<'_>,
     community: &Community,
@@ -58,10 +58,12 @@ pub fn load_starting_rules(
     let is_saved = saved.is_some();
     let mut rules =
         StartingRules { text: base.clone(), changes: Vec::new(), dropped: Vec::new(), is_saved };
+
     let last_rules = last_rules
         .filter(|text| parse_rules(text).is_ok_and(|last| last.rules().id == community.rules));
     let Some(wanted) = saved.or_else(|| list_choices(last_rules?)) else { return Ok(rules) };
     let wanted = keep_differences(&base, wanted)?;
+
     let apply = |text: &str, changes: &[Adjustment]| {
         adjusted(text, changes).ok().filter(|text| RuleSet::parse(text.as_bytes()).is_ok())
     };
@@ -69,6 +71,7 @@ pub fn load_starting_rules(
     if let Some(text) = apply(&base, &wanted) {
         return Ok(StartingRules { text, changes: wanted, ..rules });
     }
+
     for change in wanted {
         if let Some(text) = apply(&rules.text, std::slice::from_ref(&change)) {
             rules.text = text;
@@ -87,7 +90,7 @@ pub(crate) fn counts_parking(ctx: &mut Context<'_>, community: &Community) -> Re
     Ok(parse_rules(&text)?.rules().parking_as_area.value)
 }
 
-/// Saves the estate's rules in the place of those saved before.
+/// Saves the community's rules, replacing any that were saved before.
 pub fn save_estate_rules(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -97,9 +100,11 @@ pub fn save_estate_rules(
         return Err(Error::NotFound);
     }
     committee::check_not_under_recall(ctx, access)?;
+
     let community = communities::get(ctx, access)?;
     let base = rules_for_region(ctx, &community.rules)?;
     apply_changes(&base, &changes)?;
+
     let to_saved = |Adjustment { key, value, basis, source }: Adjustment| SavedChange {
         key,
         value,
@@ -109,6 +114,7 @@ pub fn save_estate_rules(
     let saved: Vec<SavedChange> =
         keep_differences(&base, changes)?.into_iter().map(to_saved).collect();
     community_rule::set(ctx.conn, &community.id, &column::to_json(CHANGES_COLUMN, &saved)?)?;
+
     let keys: Vec<&str> = saved.iter().map(|change| change.key.as_str()).collect();
     audit::record_in_community(
         ctx,
@@ -136,8 +142,8 @@ fn find_saved(ctx: &mut Context<'_>, community: &Community) -> Result<Option<Vec
     Ok(None)
 }
 
-/// Leaves out what repeats the rules of the place, so that a later correction of those reaches the
-/// estate.
+/// Drops changes that merely repeat the jurisdiction's rules, so that later corrections to those
+/// rules apply to the community.
 fn keep_differences(base: &str, mut changes: Vec<Adjustment>) -> Result<Vec<Adjustment>> {
     let rules = cited(base).ok_or(Fault::Impossible("a rule set of ours that is none"))?;
     changes.retain(|change| {

@@ -24,7 +24,7 @@ pub(super) fn add_holiday_file(file: Option<&HolidayTable>, id: &str) -> Result<
     )
 }
 
-/// The same with the years that the operator has entered.
+/// Like [`add_holiday_file`], but also adds the years that the operator has entered.
 pub(crate) fn load_region_rules(
     conn: &mut Connection,
     file: Option<&HolidayTable>,

@@ -201,6 +201,7 @@ pub fn save(
     if upload.kind != kind {
         return Err(Fault::Impossible("a file cleaned for another kind").into());
     }
+
     let existing_files = file::list(ctx.conn, kind.owner_kind(), owner)?;
     let free_slot =
         (0..kind.max_files()).find(|slot| existing_files.iter().all(|file| file.place != *slot));
@@ -216,6 +217,7 @@ pub fn save(
         created_at: ctx.now,
         expires_at,
     };
+
     room::check(ctx, community, upload.bytes.len(), kind.allowance())?;
     let sealed =
         ctx.vault.seal(ctx.rng, StorageLocation(CONTENT_COLUMN, &row.id), &upload.bytes)?;

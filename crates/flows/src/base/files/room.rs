@@ -10,12 +10,11 @@ use yepiao_store::{Connection, StoreError};
 use crate::base::budgets::{Limits, mib_to_bytes};
 use crate::{Context, Refusal, Result};
 
-/// The room kept for each voter who has not voted yet. A usual ballot takes 16 kB with its session
-/// and message; the rest is for long ballots and second ones.
+/// Space reserved for each voter who has not voted yet. A typical ballot takes 16 kB including its
+/// session and message. The rest allows for long ballots and repeat votes.
 const BYTES_PER_VOTE: u64 = 64 << 10;
-/// The room kept for the database's journal and for all other work is a fiftieth of the disk,
-/// within these bounds. The lower one is above the level at which the service reports that it is
-/// not ready.
+/// 2% of the disk, within these bounds, is reserved for the database journal and all other work.
+/// The lower bound is above the level at which the service reports that it is not ready.
 const MIN_BASE_BYTES: u64 = 48 << 20;
 const MAX_BASE_BYTES: u64 = 1 << 30;
 /// How much of that an [`Allowance::Essential`] upload may take. The service stays ready with the
@@ -30,8 +29,8 @@ pub enum Allowance {
     /// Nine tenths, so that visitors cannot keep the staff from storing their files.
     Visitor,
     Staff,
-    /// The quota does not apply, and other estates' files leave room for it, because a poll cannot
-    /// go on without the upload and needs only few.
+    /// Exempt from the quota, with space reserved that other communities' files cannot use. A poll
+    /// needs only a few such uploads, but cannot proceed without them.
     Essential,
 }
 
@@ -43,9 +42,8 @@ pub struct Storage {
 }
 
 impl Storage {
-    /// `import_bytes` is the size of the estate's open imports. An estate that stored much before
-    /// there were quotas may store as much again, unless the operator has given it a quota of its
-    /// own.
+    /// `import_bytes` is the size of the community's open imports. A community that stored a lot
+    /// before quotas existed may double its usage, unless the operator has set a quota for it.
     pub fn new(
         options: Limits,
         stored: &[StoredLimit],
@@ -74,7 +72,7 @@ pub struct Room {
 }
 
 impl Room {
-    /// Whether uploads of so many bytes can be stored.
+    /// Whether there is space for an upload of this size.
     pub fn fits(self, bytes: u64) -> bool {
         self.free_bytes.is_none_or(|free| {
             free.saturating_sub(self.reserved_bytes) >= bytes.saturating_mul(DISK_BYTES_PER_BYTE)
@@ -91,24 +89,26 @@ pub fn measure_reserve(conn: &mut Connection) -> Result<u64, StoreError> {
     Ok(measure(conn, None)?.reserved_bytes)
 }
 
-/// Measures the room on the database's disk and below the limit `database_mib`. The smaller one
-/// counts.
+/// Measures the free space on the database's disk and under the `database_mib` limit, and uses the
+/// smaller of the two.
 pub fn measure(conn: &mut Connection, database_mib: Option<i64>) -> Result<Room, StoreError> {
     let disk = disk::measure_database_disk(conn)?;
     let base_bytes = compute_base_bytes(disk);
     let on_disk = match disk {
-        // The room of deleted files is of no use to the journal.
+        // The journal cannot use the space that deleted files freed inside the database.
         Some(disk) if disk.free_bytes >= base_bytes => {
             Some(disk.free_bytes.saturating_add(disk::measure_reusable_bytes(conn)?))
         }
         disk => disk.map(|disk| disk.free_bytes),
     };
+
     let below_limit = match database_mib {
         Some(mib) => Some(
             mib_to_bytes(mib).unsigned_abs().saturating_sub(disk::measure_database_bytes(conn)?),
         ),
         None => None,
     };
+
     let vote_bytes = disk::count_missing_votes(conn)?.saturating_mul(BYTES_PER_VOTE);
     Ok(Room {
         free_bytes: on_disk.into_iter().chain(below_limit).min(),
@@ -116,8 +116,8 @@ pub fn measure(conn: &mut Connection, database_mib: Option<i64>) -> Result<Room,
     })
 }
 
-/// Refuses so many bytes if the disk has no room for them beside the ballots. Drawn signatures pass
-/// only this check: the quota would show the operator where a petition is being signed.
+/// Refuses a write that would use the disk space reserved for ballots. This is the only check for
+/// drawn signatures, because quota usage would show the operator where a petition is being signed.
 pub fn check_disk(ctx: &mut Context<'_>, bytes: usize) -> Result<()> {
     check_reserve(ctx, bytes, 0)
 }
@@ -130,7 +130,7 @@ fn check_reserve(ctx: &mut Context<'_>, bytes: usize, lent_bytes: u64) -> Result
     if room.fits(u64::try_from(bytes)?) { Ok(()) } else { Err(Refusal::DiskReserved.into()) }
 }
 
-/// Refuses an upload of so many bytes if the disk or the estate's quota has no room for it.
+/// Refuses an upload that does not fit on the disk or in the community's quota.
 pub fn check(
     ctx: &mut Context<'_>,
     community: &str,
@@ -138,6 +138,7 @@ pub fn check(
     allowance: Allowance,
 ) -> Result<()> {
     check_reserve(ctx, bytes, if allowance == Allowance::Essential { ESSENTIAL_BYTES } else { 0 })?;
+
     let estate = stored_bytes::find_payer(ctx.conn, community)?;
     let stored = budget_limit::list_for(ctx.conn, &estate)?;
     let count = stored_bytes::list(ctx.conn, &[estate.as_str()])?.pop();
@@ -145,6 +146,7 @@ pub fn check(
     let import_bytes = imports.iter().map(|(_, bytes)| *bytes).fold(0, i64::saturating_add);
     let Storage { used_bytes, quota_bytes } =
         Storage::new(ctx.budgets, &stored, &estate, count.as_ref(), import_bytes);
+
     let max_bytes = match allowance {
         Allowance::Visitor => quota_bytes.saturating_sub(quota_bytes.div_euclid(10)),
         Allowance::Staff => quota_bytes,

@@ -111,9 +111,11 @@ pub fn list_feed_page(
     if matches!(kind, None | Some(EntryKind::Notice | EntryKind::Decision)) {
         items.extend(list_notices(ctx, community)?);
     }
+
     items.retain(|item| item.key < *before && kind.is_none_or(|kind| item.is_listed_under(kind)));
     items.sort_by(|one, other| other.key.cmp(&one.key));
     items.truncate(limit);
+
     // The details come last, so that only the items on this page are read.
     add_entry_details(ctx, &mut items)?;
     add_notice_details(ctx, &mut items)?;
@@ -127,6 +129,7 @@ fn list_notices(ctx: &mut Context<'_>, community: &str) -> Result<Vec<FeedItem>>
     // them.
     frozen_notices
         .sort_by(|one, other| (one.frozen_at, &one.id).cmp(&(other.frozen_at, &other.id)));
+
     let mut result_digests = HashSet::new();
     let mut items = Vec::new();
     for notice in frozen_notices {
@@ -149,12 +152,14 @@ fn add_entry_details(ctx: &mut Context<'_>, items: &mut [FeedItem]) -> Result<()
     let ids: Vec<&str> = rows().map(|row| row.id.as_str()).collect();
     let corrected_ids: HashSet<String> =
         board::list_corrected(ctx.conn, &ids)?.into_iter().collect();
+
     let wanted_ids: Vec<&str> = rows()
         .filter(|row| names_signer(row) || row.kind == EntryKind::Fund)
         .map(|row| row.id.as_str())
         .collect();
     let contents: HashMap<String, String> =
         board::list_contents(ctx.conn, &wanted_ids)?.into_iter().collect();
+
     for item in items {
         let FeedSource::Entry(row) = &item.source else { continue };
         item.is_corrected = corrected_ids.contains(&row.id);
@@ -185,6 +190,7 @@ fn add_notice_details(ctx: &mut Context<'_>, items: &mut [FeedItem]) -> Result<(
             }
             load_result => load_result?,
         };
+
         item.is_corrected = !notice.corrected_by.is_empty();
         item.relayed_by = notice.find_mark(ctx)?;
         item.title = notice

@@ -60,16 +60,19 @@ pub fn load_log_until(ctx: &mut Context<'_>, community: &str, last: i64) -> Resu
         }
         None => (community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?.created_at, 1),
     };
-    // A restore without a time has no entry after it yet, so the log only grows when it gets one.
+
+    // A restore has no time until an entry follows it, so giving it one only appends to the log.
     let restores = marks.iter().filter(|mark| mark.is_restore && mark.next_number <= last);
     let mut restores = restores.filter_map(|mark| Some((mark.at?, mark.next_number))).peekable();
     let to_leaf = |(at, next)| BoardLeaf::Restore { at, next };
+
     let mut leaves = vec![BoardLeaf::Start { at: proved_from, next }];
     for (number, kind, posted_at, digest) in board::list_digests(ctx.conn, community, last)? {
         while let Some(restore) = restores.next_if(|(_, next_number)| *next_number <= number) {
             leaves.push(to_leaf(restore));
         }
-        // A spoiled digest must show as a rewritten entry, and must not keep lists from ending.
+        // A corrupt digest must appear as a rewritten entry, and must not prevent lists from
+        // closing.
         let digest = digest.parse().unwrap_or_else(|_| Digest::of(digest.as_bytes()));
         leaves.push(BoardLeaf::Entry { number, kind: kind.as_str().to_owned(), posted_at, digest });
     }

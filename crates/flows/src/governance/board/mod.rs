@@ -192,8 +192,8 @@ pub fn find_mismatched_closing_balance(
     Ok((is_continued && closing != accounts.opening).then_some(closing))
 }
 
-/// The figures that were first posted, if this entry corrects them, directly or through other
-/// corrections, and has other ones.
+/// Returns the originally posted figures if this entry corrects them, directly or through other
+/// corrections, and its own figures differ.
 pub fn find_first_figures(ctx: &mut Context<'_>, entry: &PostedEntry) -> Result<Option<Remainder>> {
     let to_amounts = |figures: &Remainder| {
         (
@@ -201,11 +201,13 @@ pub fn find_first_figures(ctx: &mut Context<'_>, entry: &PostedEntry) -> Result<
             figures.settlement.as_ref().map(|settlement| settlement.final_sum),
         )
     };
+
     if entry.row.corrects.is_none()
         || !matches!(entry.row.kind, EntryKind::Accounts | EntryKind::Fund)
     {
         return Ok(None);
     }
+
     let mut earlier_id = entry.row.corrects.clone();
     let mut first = None;
     // The rows are newest first, so one pass follows the chain of corrections.
@@ -217,6 +219,7 @@ pub fn find_first_figures(ctx: &mut Context<'_>, entry: &PostedEntry) -> Result<
             earlier_id = row.corrects;
         }
     }
+
     let amounts = entry.figures()?.as_ref().map(to_amounts);
     Ok(first.filter(|first| Some(to_amounts(first)) != amounts))
 }

@@ -112,9 +112,11 @@ pub fn post_entry(
             ["截止日期不能早于开始日期", "The period ends before it begins"],
         ));
     }
+
     community::lock(ctx.conn, community)?;
     let estate = community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?;
     let today = communities::local_date(&estate, ctx.now)?;
+
     let corrects = entry
         .corrects
         .as_deref()
@@ -127,6 +129,7 @@ pub fn post_entry(
         .map(|sum| build_settlement(ctx, community, &entry, sum))
         .transpose()?;
     annexes::check_named(ctx, community, &entry.annexes, "/annexes")?;
+
     let number = number_floor::last_entry(ctx.conn, community)?
         .max(board::last_number(ctx.conn, community)?)
         .saturating_add(1);
@@ -134,6 +137,7 @@ pub fn post_entry(
         Some(account) => relay::find(ctx, community, account, entry.signer.into())?,
         None => entry.relayed_by,
     };
+
     let content = Content {
         version: 1,
         community: community.to_owned(),
@@ -155,6 +159,7 @@ pub fn post_entry(
         accounts: entry.accounts,
         settlement,
     };
+
     let content_json = column::to_jcs(CONTENT_COLUMN, &content)?;
     let row = BoardEntryRow {
         id: ctx.new_id(),
@@ -175,6 +180,7 @@ pub fn post_entry(
             .map(|news| poll_news::to_column(ctx, community, &news))
             .transpose()?,
     };
+
     // `yepiao restore` may have marked the database while this service was running.
     board_mark::date_in_community(ctx.conn, community, ctx.now)?;
     board::add(ctx.conn, &row, &content_json)?;
@@ -232,6 +238,7 @@ fn check_correction(
         ];
         return Err(invalid_field("corrects", "entry_unknown", messages));
     };
+
     // A notice about the committee is corrected by correcting the term.
     if corrected_entry.origin.is_permanent()
         || (corrected_entry.origin == Origin::Term && entry.origin == Origin::Typed)
@@ -245,6 +252,7 @@ fn check_correction(
         ];
         return Err(invalid_field("corrects", "corrected_already", messages));
     }
+
     Ok(u32::try_from(corrected_entry.number)?)
 }
 
@@ -261,6 +269,7 @@ fn check_accounts(
         ];
         return Err(invalid_field("accounts", "accounts_kind", messages));
     }
+
     let Some(accounts) = entry.accounts else { return Ok(()) };
     let Some(period) = entry.period else {
         return Err(invalid_field(
@@ -269,6 +278,7 @@ fn check_accounts(
             ["请填这一期的起止日期", "Give the first and the last day of the period"],
         ));
     };
+
     let others = list_financial_accounts(ctx, community)?
         .into_iter()
         .filter(|(id, _)| entry.corrects.as_ref() != Some(id));
@@ -276,6 +286,7 @@ fn check_accounts(
     accounts
         .check(period, &others, today)
         .map_err(|fault| Error::field(fault.pointer(), "accounts_wrong", fault.words()))?;
+
     if entry.annexes.is_empty() {
         return Err(invalid_field(
             "annexes",
@@ -301,9 +312,11 @@ fn build_settlement(
     };
     let cost =
         shares::find_carried_cost(ctx, &poll, sum.item.into())?.ok_or(Refusal::CostNotCarried)?;
+
     let split =
         if sum.may_exceed_vote { shares::split_any_final_sum } else { shares::split_final_sum };
     split(ctx, &poll, sum.item.into(), sum.amount)?;
+
     let is_same_work = |other: &Settlement| other.poll == sum.poll && other.item == sum.item;
     let fund_entries = list_current_entries(ctx, community, EntryKind::Fund)?;
     if fund_entries.iter().any(|(id, other)| {
@@ -315,6 +328,7 @@ fn build_settlement(
         ];
         return Err(invalid_field("final_sum", "settled_already", messages));
     }
+
     Ok(Settlement {
         poll: sum.poll.clone(),
         item: sum.item,

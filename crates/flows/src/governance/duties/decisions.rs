@@ -69,6 +69,7 @@ fn list_decisions(facts: &Facts) -> Vec<Decision<'_>> {
             decisions.push(Decision { source: &poll.id, subject, about, company, cost_item, at });
         }
     }
+
     for list in &facts.signed_votes {
         let is_carried = list
             .figures
@@ -93,6 +94,7 @@ fn list_decisions(facts: &Facts) -> Vec<Decision<'_>> {
             });
         }
     }
+
     decisions.sort_by_key(|decision| decision.at);
     decisions
 }
@@ -102,10 +104,11 @@ pub(super) fn list_decision_duties(
     facts: &Facts,
     ticks: &Ticks,
 ) -> Result<Vec<OpenDuty>> {
-    // What a rehearsal decides binds nobody.
+    // Decisions made in a rehearsal are not binding.
     let decisions =
         if day.estate.rehearsal_of.is_some() { Vec::new() } else { list_decisions(facts) };
     let mut open_duties = list_company_duties(day, facts, &decisions, ticks)?;
+
     let is_about_rules = |decision: &&Decision<'_>| {
         matches!(decision.subject, Subject::RulesOfProcedure | Subject::ManagementRules)
     };
@@ -119,6 +122,7 @@ pub(super) fn list_decision_duties(
             rules.to_duty(day, Duty::PostRules)?.map(|duty| OpenDuty { about: None, ..duty }),
         );
     }
+
     for decision in decisions.iter().filter(|decision| decision.subject == Subject::UseOfFund) {
         let Some(item) = decision.cost_item else { continue };
         let mut settlements = facts
@@ -135,6 +139,7 @@ pub(super) fn list_decision_duties(
             );
         }
     }
+
     Ok(open_duties)
 }
 
@@ -149,10 +154,12 @@ fn list_company_duties(
     };
     let named = find_last(CompanyDecision::names_company);
     let unnamed = find_last(CompanyDecision::leaves_choice);
+
     let mut open_duties = Vec::new();
     if let Some(dismissal) = find_last(|meaning| meaning == CompanyDecision::Dismissal) {
         open_duties.extend(dismissal.to_duty(day, Duty::NotifyCompany)?);
     }
+
     let is_signed = named.is_none_or(|named| has_contract_since(facts, named.at));
     // A contract from before the owners' last choice says nothing about the company that they
     // chose.
@@ -161,6 +168,7 @@ fn list_company_duties(
     if let Some(named) = named.filter(|_| !is_signed) {
         open_duties.extend(named.to_duty(day, Duty::SignContract)?);
     }
+
     if let Some(hire) = find_last(|meaning| meaning == CompanyDecision::Hire)
         && facts.company_admitted_at.is_some_and(|at| at < hire.at)
         && let Some(mut duty) = hire.to_duty(day, Duty::ChangeCompanyAccount)?
@@ -172,8 +180,9 @@ fn list_company_duties(
         duty.due.value = duty.due.value.max(first_day.unwrap_or(Date::MIN));
         open_duties.push(duty);
     }
-    // Until the staff have acted on such a decision, it may well be the vote that would be asked
-    // for.
+
+    // Until staff act on an unclassified decision, do not ask for a vote: that decision may already
+    // have been the vote.
     let is_newest = |unknown: &&Decision<'_>| {
         named.into_iter().chain(unnamed).all(|known| known.at <= unknown.at)
     };
@@ -185,6 +194,7 @@ fn list_company_duties(
         open_duties.push(duty);
         return Ok(open_duties);
     }
+
     let undecided = unnamed.filter(|unnamed| {
         named.is_none_or(|named| named.at < unnamed.at) && !has_contract_since(facts, unnamed.at)
     });

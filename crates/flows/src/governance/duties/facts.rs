@@ -118,6 +118,7 @@ pub(super) fn load_facts(
     let ids: Vec<&str> = estates.iter().map(|(estate, _)| estate.id.as_str()).collect();
     let term_ids: Vec<&str> =
         estates.iter().filter_map(|(_, term)| term.map(|term| term.id.as_str())).collect();
+
     let mut facts: HashMap<String, Facts> = HashMap::new();
     let poll_rows = duty::list_polls(ctx.conn, &ids, ctx.now.saturating_sub(FOLLOW_UP_MS))?;
     for (community, poll) in load_polls(ctx, poll_rows)? {
@@ -151,6 +152,7 @@ pub(super) fn load_facts(
     for (community, at) in duty::list_company_admissions(ctx.conn, &ids)? {
         facts.entry(community).or_default().company_admitted_at = at;
     }
+
     Ok(ids.iter().map(|id| facts.remove(*id).unwrap_or_default()).collect())
 }
 
@@ -167,13 +169,16 @@ pub(super) fn load_polls(
     for (id, counted_at, certificate) in duty::list_certificates(ctx.conn, &published)? {
         results.insert(id, PollResult { counted_at, outcomes: read_decisions(&certificate)? });
     }
+
     let member_lists =
         documents::list_filled(ctx, published.iter().map(|poll| (*poll, MEMBERS_FOLDER)))?;
     let with_member_list: HashSet<String> =
         member_lists.into_iter().map(|(poll, _)| poll.to_owned()).collect();
+
     let unfiled = rows.iter().filter(|row| matches!(row.state, Phase::Published | Phase::Final));
     let filings =
         filing::load_histories(ctx, &unfiled.map(|row| row.id.as_str()).collect::<Vec<_>>())?;
+
     let mut polls = Vec::new();
     for PollItemsRow { community_id, id, state, public_since, items, meaning } in rows {
         let result = results.remove(&id);

@@ -151,8 +151,9 @@ fn derive_duties(
     let mut open_duties = poll_duties;
     open_duties.retain(|open_duty| sources::has_arisen(open_duty, facts));
     open_duties.extend(decisions::list_decision_duties(day, facts, ticks)?);
+
     if let Some(stored_term) = stored_term {
-        // Once its successors are elected, a committee has no use for a director.
+        // A committee no longer needs a director once its successors are elected.
         let is_succeeded =
             facts.polls.iter().any(|poll| poll.is_running() && poll.has_elected_committee());
         let is_needed = |open_duty: &OpenDuty| {
@@ -187,7 +188,7 @@ pub(crate) fn list_open_duties(
         .map_or_else(|| Ok(Vec::new()), |party| list_duties_of(ctx, party, estate, poll_duties))
 }
 
-/// The same for a party, whoever asks.
+/// Lists a party's open duties, regardless of who the caller is.
 pub(crate) fn list_duties_of(
     ctx: &mut Context<'_>,
     party: DutyHolder,
@@ -199,14 +200,16 @@ pub(crate) fn list_duties_of(
     let stored_term = committee::find_current(ctx, &estate.id)?;
     let facts = load_estate_facts(ctx, estate, stored_term.as_ref())?;
     let mut open_duties = derive_duties(&day, &facts, stored_term.as_ref(), poll_duties, &ticks)?;
+
     let mut petitions = petition::list_handed_in(ctx.conn, &estate.id)?;
-    // Whether the committee's poll is the one that the owners asked for is for a supervisor to
-    // judge.
+    // Only a supervisor can decide whether the committee's poll is the one that the owners asked
+    // for.
     if party == DutyHolder::Committee && !petitions.is_empty() {
         let answered = duty::list_answered_petitions(ctx.conn, &estate.id)?;
         petitions.retain(|row| !answered.iter().flatten().any(|id| *id == row.id));
     }
     open_duties.extend(sources::list_petition_duties(estate, &petitions)?);
+
     open_duties.retain(|duty| duty.applies_to(party) && !duty.is_ticked(&ticks));
     open_duties.sort_by_key(|duty| (duty.due.value, duty.duty));
     Ok(open_duties)
@@ -268,6 +271,7 @@ pub(crate) fn list_for_overview(
         let day = EstateDay::new(estate, ctx.now)?;
         let [committee_ticks, supervisor_ticks] =
             [DutyHolder::Committee, DutyHolder::Supervisor].map(|party| data.list_ticks(party));
+
         let poll_duties = data
             .polls
             .iter()
@@ -277,9 +281,11 @@ pub(crate) fn list_for_overview(
         let mut open_duties =
             derive_duties(&day, &facts, data.term.as_ref(), poll_duties, &committee_ticks)?;
         open_duties.retain(|duty| !duty.is_ticked(&committee_ticks));
+
         let petition_duties = sources::list_petition_duties(estate, &data.petitions)?;
         open_duties
             .extend(petition_duties.into_iter().filter(|duty| !duty.is_ticked(&supervisor_ticks)));
+
         open_duties.sort_by_key(|duty| (duty.due.value, duty.duty));
         lists.push(open_duties);
     }
@@ -301,6 +307,7 @@ pub fn tick_duty(
     {
         return Ok(());
     }
+
     let estate = communities::get(ctx, access)?;
     let is_active_poll =
         task::active_poll_ids(ctx.conn, &estate.id, i64::MAX)?.iter().any(|id| id == subject);
@@ -309,6 +316,7 @@ pub fn tick_duty(
     } else {
         Vec::new()
     };
+
     let open_duties = list_open_duties(ctx, access, &estate, poll_duties)?;
     let matching_duty = open_duties
         .iter()
@@ -317,6 +325,7 @@ pub fn tick_duty(
     if !matching_duty.can_be_ticked() {
         return Err(Refusal::DutyTakesNoTick.into());
     }
+
     let ticked_by = access.caller().account.clone();
     let ticked_at = ctx.now;
     let tick = DutyTick {

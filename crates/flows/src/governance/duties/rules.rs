@@ -35,6 +35,7 @@ fn list_adopted_texts(ctx: &mut Context<'_>, community: &str) -> Result<Vec<Adop
             }
         }
     }
+
     texts.sort_by_key(|text| text.counted_at);
     Ok(texts)
 }

@@ -24,28 +24,32 @@ pub(crate) fn list_poll_duties(law: &Law, poll: &Poll) -> Result<Vec<OpenDuty>> 
     let is_counted = matches!(poll.phase(), Phase::Counted | Phase::Published | Phase::Final);
     let filing = poll.timetable().into_iter().find(|dates| dates.period == LegalPeriod::Filing);
     let Some(filing) = filing.filter(|_| is_counted) else { return Ok(Vec::new()) };
+
     let rules = poll.rules.rules();
     let id = poll.row.id.as_str();
     let title = Some(poll.title_with_extent());
     let counted_on = polls::local_day(poll, filing.began)?;
     let by_rule = |duty: Duty, rule: &Ruled<Period>, is_statutory: bool| {
-        // In a year without holidays this is the earliest day on which the period can end.
+        // If the year's holidays are unknown, this is the earliest day on which the period can end.
         let last_day = Planner::new(rules).last_day(counted_on, rule.value).ok()?;
         let due = cite_poll_rule(rule, last_day, is_statutory);
         Some(OpenDuty { duty, subject: id.to_owned(), about: title.clone(), due })
     };
+
     if poll.phase() == Phase::Counted {
         return Ok(Vec::from_iter(by_rule(Duty::PostResult, &rules.result_publish_days, true)));
     }
     if poll.has_decided_nothing() {
         return Ok(Vec::new());
     }
+
     // The statutory filing period applies only where a committee is elected.
     let election = poll.election().filter(|_| !poll.has_elected_nobody());
     let report = OpenDuty::new(law, Duty::ReportDecision, counted_on, id, title.clone())
         .filter(|_| election.is_none());
     let filing =
         report.or_else(|| by_rule(Duty::FileResult, &rules.filing_days, election.is_some()));
+
     // Once the result is final, the new term has this duty.
     let awaits_term = poll.phase() == Phase::Published
         && election.is_some_and(|election| election.scope == Scope::Whole);

@@ -28,7 +28,7 @@ fn is_being_elected(facts: &Facts, duty: Duty) -> bool {
     })
 }
 
-/// The duties of the term itself, however far off.
+/// Lists the term's own outstanding duties, however distant their deadlines are.
 pub(super) fn list_undone(
     day: &EstateDay<'_>,
     facts: &Facts,
@@ -37,6 +37,7 @@ pub(super) fn list_undone(
     let term = &stored_term.term;
     let mut duties = term.list_duties(day.law, day.today);
     duties.retain(|open_duty| !is_being_elected(facts, open_duty.duty));
+
     let election = term.poll.as_deref().and_then(|id| facts.find_poll(id));
     let has_minutes = facts
         .meetings
@@ -90,6 +91,7 @@ pub(super) fn list_meeting_duties(
             (Duty::PostResolutions, MeetingState::Called | MeetingState::Held) => meets_on <= today,
             _ => false,
         };
+
         let to_duty = |duty: Duty, since: Date| {
             OpenDuty::new(law, duty, since, &row.id, Some(words::title(meets_on)))
         };
@@ -100,10 +102,12 @@ pub(super) fn list_meeting_duties(
         {
             open_duties.extend(to_duty(Duty::DemandedMeeting, since));
         }
+
         if row.state != MeetingState::Cancelled {
             latest_day = latest_day.max(meets_on);
         }
     }
+
     let regular = OpenDuty::new(law, Duty::RegularMeeting, latest_day, &stored_term.id, None);
     let is_in_term = |duty: &OpenDuty| !stored_term.term.has_ended(today.max(duty.due.value));
     open_duties.extend(
@@ -128,6 +132,7 @@ pub(super) fn find_accounts_duty(
         posted.filter_map(|(_, figures)| figures.period).map(|period| period.until).max();
     let first_day =
         posted_until.and_then(|until| until.tomorrow().ok()).unwrap_or(stored_term.term.starts_on);
+
     let months = &day.law.accounts_months;
     let to_duty = |(from, until): (Date, Date)| {
         let about = format!("{}至{}", spoken(from), spoken(until));
@@ -137,6 +142,7 @@ pub(super) fn find_accounts_duty(
         Some((Window { from, until }, OpenDuty { due, ..duty }))
             .filter(|(_, duty)| !duty.is_ticked(ticks))
     };
+
     let mut periods = list_ended_periods(first_day, months.value, day.today);
     if posted_until.is_some() {
         periods.into_iter().find_map(to_duty)

@@ -81,6 +81,7 @@ mod tests {
         let text = "我是王小明，8-1-601 从 2027-10-18 起漏水。找我打１３９０４３１０００１，楼下是139 0431 0002。";
         let original =
             Statement::new("王小明", "8-1-601", "13904310001", Zeroizing::new(text.to_owned()));
+
         let redacted_statement = redact_statement(&original, &[ReporterDetail::Room]);
         assert_eq!(
             [

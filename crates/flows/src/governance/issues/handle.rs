@@ -29,8 +29,8 @@ use crate::{CommunityAccess, Context, Error, FieldFault, Refusal, Result};
 
 /// Maximum number of replies to one issue. One more is allowed if it closes the issue.
 const MAX_REPLIES: usize = 50;
-/// How many replies to one issue are told by SMS. The number is one that anybody may have typed.
-/// The interval is negative, so that an instance whose clock is behind still sends.
+/// Limits the SMS notifications for one issue, because anybody could have entered the phone number.
+/// The interval is negative, so that an instance whose clock is behind still sends them.
 const NOTICE_LIMIT: RateLimit = RateLimit { max: 3, period: DAY_MS, min_interval: -DAY_MS };
 
 /// The decrypted part of an issue, limited to what the caller may see.
@@ -180,6 +180,7 @@ pub fn assign_issue(
     if row.version != version {
         return Err(Refusal::Stale.into());
     }
+
     let summary = fields::line("summary", &input.summary, MAX_SUMMARY_LEN);
     let party = parse_party(&row, &input.party);
     let due = parse_deadline(&row, input.due.as_deref(), load_today(ctx, access.community())?);
@@ -189,6 +190,7 @@ pub fn assign_issue(
         "summary",
         &summary,
     )?;
+
     let details = [("party", party.as_str().into()), ("due", due.as_str().into())];
     take_downs::keep_replaced_summary(ctx, access, &row, &summary)?;
     let mut handling_record = HandlingRecord::parse(&row)?;
@@ -198,6 +200,7 @@ pub fn assign_issue(
     if row.state == IssueState::New {
         row.state = IssueState::Open;
     }
+
     save_and_log(ctx, &access.into(), row, Action::IssueAssigned, &details)
 }
 
@@ -233,13 +236,15 @@ pub fn add_reply(
     if access.is_company() && party != Party::PropertyCompany {
         return Err(Refusal::Forbidden.into());
     }
+
     let mut handling_record = HandlingRecord::parse(&row)?;
     if handling_record.replies.len() >= MAX_REPLIES
         && (!input.closes || row.state == IssueState::Closed)
     {
         return Err(Refusal::TooManyReplies.into());
     }
-    // A refusal must not let the company guess what it was not told.
+
+    // An error must not let the company guess details that were not shared with it.
     let original = decrypt_statement(ctx, &row)?;
     let redacted =
         access.is_company().then(|| company::redact_statement(&original, &handling_record.shares));
@@ -248,6 +253,7 @@ pub fn add_reply(
         "text",
         &text,
     )?;
+
     let body = match party {
         Party::PartyBranch | Party::ResidentsCommittee => Body::Authority,
         Party::OwnersCommittee => Body::Committee,
@@ -258,6 +264,7 @@ pub fn add_reply(
     } else {
         relay::find(ctx, access.community(), access.account(), body)?
     };
+
     let is_relayed = relayed_by.is_some();
     let text = Some(text);
     handling_record.replies.push(PublishedReply {
@@ -274,6 +281,7 @@ pub fn add_reply(
     } else {
         IssueState::Open
     };
+
     notify_reporter(ctx, &row, &original)?;
     save_and_log(
         ctx,

@@ -131,6 +131,7 @@ pub fn add_link(
     if find_target(ctx, access.community(), &link)?.is_none() {
         return Err(Refusal::Field { field: "id", reason: FieldFault::Unknown }.into());
     }
+
     let mut handling_record = HandlingRecord::parse(&row)?;
     if handling_record.links.contains(&link) {
         return Ok(row);
@@ -138,6 +139,7 @@ pub fn add_link(
     if handling_record.links.len() >= MAX_LINKS {
         return Err(Refusal::TooManyReplies.into());
     }
+
     let details = [("kind", link.kind.as_str().into()), ("id", link.id.as_str().into())];
     handling_record.links.push(link);
     row.handling = handling_record.to_json()?;

@@ -161,6 +161,7 @@ fn count_in_scope(
         IssueScope::List(list) if closed > 0 => issue::count_withdrawn(ctx.conn, community, list)?,
         IssueScope::All | IssueScope::Estate | IssueScope::List(_) | IssueScope::Party(_) => 0,
     };
+
     Ok(IssueCount {
         open: new_count.saturating_add(in_progress),
         waiting: new_count,
@@ -252,6 +253,7 @@ pub fn load_progress(ctx: &mut Context<'_>, row: Issue) -> Result<IssueProgress>
     let first_due =
         Some(find_first_due(ctx, &row, first_due)?).filter(|first_due| *first_due != row.due);
     let take_downs = take_downs::load_marks(ctx, &row.id)?;
+
     // The same condition as in `issue::load_overdue_backlog`.
     let awaits_answer =
         row.state == IssueState::New || (row.state == IssueState::Open && row.list_id.is_none());
@@ -262,6 +264,7 @@ pub fn load_progress(ctx: &mut Context<'_>, row: Issue) -> Result<IssueProgress>
     let is_past = |due: &String| today.as_ref().is_some_and(|today| due < today);
     let is_overdue = is_past(&row.due);
     let is_past_first_due = first_due.as_ref().is_some_and(is_past);
+
     let mut links_with_targets = Vec::new();
     for link in links {
         // Skip links to drafts that were deleted.
@@ -269,6 +272,7 @@ pub fn load_progress(ctx: &mut Context<'_>, row: Issue) -> Result<IssueProgress>
             links_with_targets.push((link, target));
         }
     }
+
     let links = links_with_targets;
     Ok(IssueProgress {
         row,

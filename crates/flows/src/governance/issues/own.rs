@@ -54,11 +54,13 @@ pub fn add_to_issue(
     if row.state == IssueState::Closed {
         return Err(Refusal::StatementClosed.into());
     }
+
     let mut statement = decrypt_statement(ctx, &row)?;
     addition.append_to(ctx, community, owner, &mut statement)?;
     let [_, text] = statement.seal(ctx, storage_locations(&row.id))?;
     row.text = text;
     row.erase_at = Some(expiry::issue_erasure_time(ctx.now));
+
     let mut handling_record = HandlingRecord::parse(&row)?;
     let action = if addition.withdraws {
         (row.state, handling_record.withdrawn_at) = (IssueState::Closed, Some(ctx.now));
@@ -68,6 +70,7 @@ pub fn add_to_issue(
         Action::IssueAddedTo
     };
     row.handling = handling_record.to_json()?;
+
     issue::save_addition(ctx.conn, &row)?;
     audit::record(ctx, community, None, action, &row.id, &[("number", number.into())])
 }

@@ -41,6 +41,7 @@ pub fn submit_issue(
 ) -> Result<(i64, Zeroizing<String>)> {
     let community = communities::load_public(ctx, community_id)?;
     community::lock(ctx.conn, community_id)?;
+
     let statement = input.statement.validate()?;
     let shared_details: Vec<ReporterDetail> = input
         .shares
@@ -56,6 +57,7 @@ pub fn submit_issue(
     if let Some(list) = &input.list {
         links::check_list_is_public(ctx, community_id, list)?;
     }
+
     let masked_name = statement.masked_name();
     let secret = token::generate(ctx.rng);
     let secret_digest = token::sha256_hex(&secret);
@@ -70,6 +72,7 @@ pub fn submit_issue(
             return Ok((earlier_issue.number, secret));
         }
     }
+
     // Each list has its own limit, so that a flood of other issues cannot block an objection.
     let scope = input.list.as_deref().map_or(IssueScope::Estate, IssueScope::List);
     if !submitter.may_submit(
@@ -78,10 +81,12 @@ pub fn submit_issue(
     ) {
         return Err(Refusal::TooManyIssues.into());
     }
+
     let today = communities::local_date(&community, ctx.now)?;
     let due_day = law::of_community(&community)?
         .due(Duty::AnswerIssue, today)
         .ok_or(Fault::Impossible("no period for issues"))?;
+
     let id = ctx.new_id();
     let [person, text] = statement.seal(ctx, storage_locations(&id))?;
     let row = Issue {
@@ -102,6 +107,7 @@ pub fn submit_issue(
         handling: handling_record,
         erase_at: Some(expiry::issue_erasure_time(ctx.now)),
     };
+
     issue::add(ctx.conn, &row)?;
     raisers::link_statement(ctx, community_id, StatementKind::Issue, &row.id, &statement.person)?;
     audit::record(
@@ -140,11 +146,13 @@ pub fn add_photo(
 ) -> Result<()> {
     community::lock(ctx.conn, community)?;
     let row = authorize_photo_upload(ctx, community, number, secret)?;
+
     let owner = Owner(Kind::Issue, &row.id);
     let digest = photo.digest();
     if files::list(ctx, owner)?.iter().any(|file| file.digest == digest) {
         return Ok(());
     }
+
     let size = i64::try_from(photo.content().len())?;
     if issue::list_waiting_photo_sizes(ctx.conn, community)?
         .into_iter()
@@ -153,6 +161,7 @@ pub fn add_photo(
     {
         return Err(Refusal::IssuePhotosFull.into());
     }
+
     files::save(ctx, community, owner, photo, None)?;
     Ok(())
 }

@@ -143,6 +143,7 @@ pub fn answer_comment(
     let mut comment = Comment::from_row(
         named_list::find_comment(ctx.conn, &list.row.id, number)?.ok_or(Error::NotFound)?,
     )?;
+
     let mut author = Person::default();
     let mut author_keys = Vec::new();
     if let Some(row) = named_list::find_line(ctx.conn, &list.row.id, &comment.row.id)? {
@@ -159,6 +160,7 @@ pub fn answer_comment(
             comment.text = remark.text;
         }
     }
+
     let validate = |field, text: &str, is_needed: bool| -> Result<Option<String>, Refusal> {
         (is_needed || !fields::is_blank(text))
             .then(|| fields::text(field, text, MAX_ANSWER_LEN))
@@ -167,6 +169,7 @@ pub fn answer_comment(
     let reason = validate("reason", &input.reason, !input.is_adopted);
     let summary = validate("summary", &input.summary, false);
     fields::accept_all!(reason, summary);
+
     let answer = CommentAnswer {
         is_adopted: input.is_adopted,
         reason,
@@ -175,11 +178,13 @@ pub fn answer_comment(
     };
     statement::check_summary(&author, "summary", &answer.text)?;
     statement::check_answer(&author, "reason", answer.reason.as_deref().unwrap_or_default())?;
+
     if let Some(earlier) = &comment.answer {
         take_downs::keep_replaced_answer(ctx, access, list, number, earlier, &answer)?;
     } else {
         trace::notify_of_answer(ctx, list, &author_keys)?;
     }
+
     named_list::set_answer(ctx.conn, &comment.row.id, &column::to_json(ANSWER_COLUMN, &answer)?)?;
     trace::log_action(ctx, access, list, Action::CommentAnswered, &[("number", number.into())])?;
     Ok(Comment { answer: Some(answer), ..comment })

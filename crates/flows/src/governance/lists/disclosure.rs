@@ -46,7 +46,8 @@ impl Tally {
         Ok(Self { at_end: Count::new(list, electorate, opened)?, as_published })
     }
 
-    /// Whether nobody is silent. Taking silent owners off the roll does not make it so.
+    /// Whether every voter has responded. Removing non-responders from the roll does not make this
+    /// true.
     pub(super) fn has_everybody_answered(&self) -> bool {
         let has_lost_silent_voters = |published: &Count| {
             published.totals.silent.people > 0
@@ -77,6 +78,7 @@ impl Tally {
             Ok(steps::decide(list, other)?
                 .filter(|other| ending != Ending::Cancelled && Some(*other) != verdict))
         };
+
         let published = self.as_published.as_ref().unwrap_or(&self.at_end);
         Ok(Disclosure {
             ending,
@@ -106,6 +108,7 @@ fn find_earlier_changes(
     let has_new_number =
         |voter: &&ListVoter| voter.holders.iter().any(|holder| changed_holders.contains(holder));
     let numbers = published.voters.iter().filter(has_new_number).count();
+
     let version = match roll::find_latest_before(ctx.conn, community, since)? {
         None => roll::by_number(ctx.conn, community, 1)?,
         found => found,
@@ -128,6 +131,7 @@ fn find_earlier_changes(
         }
         Some(Err(error)) => return Err(error),
     };
+
     Ok(EarlierChanges { removed, added, numbers, is_roll_erased: false })
 }
 
@@ -148,12 +152,14 @@ fn compare_electorates(
         .iter()
         .filter(|voter| voter.holders.iter().any(|holder| changed_holders.contains_key(holder)))
         .count();
+
     let mut find_number = |electorate: &Electorate| -> Result<i64> {
         let version =
             roll::by_id(ctx.conn, community, electorate.roll_id.as_deref().unwrap_or_default())?;
         Ok(version.map_or(0, |version| version.number))
     };
     let roll_versions = find_number(at_end)?.abs_diff(find_number(published)?);
+
     let (removed, renamed) = published.find_missing_in(at_end)?;
     let (added, _) = at_end.find_missing_in(published)?;
     Ok(ElectorateChanges {

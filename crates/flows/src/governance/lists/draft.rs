@@ -41,6 +41,7 @@ pub fn create_draft(
     {
         return Err(Refusal::TooManyLists.into());
     }
+
     let content = validate_content(ctx, access.community(), purpose, input)?;
     let list = lists::insert_draft(
         ctx,
@@ -106,6 +107,7 @@ fn validate_content(
         convener,
         days,
     } = input;
+
     let title = fields::line("title", &title, MAX_TITLE_LEN);
     let text = if purpose == Purpose::Opinion {
         fields::text_or_empty("text", &text, MAX_TEXT_LEN)
@@ -120,6 +122,7 @@ fn validate_content(
             [format!("请填 1 到 {MAX_DAYS} 天"), format!("Enter 1 to {MAX_DAYS} days")],
         ));
     }
+
     let (questions, subject) = match purpose {
         Purpose::Opinion => (validate_questions(&questions)?, None),
         Purpose::Comments => (Vec::new(), None),
@@ -139,6 +142,7 @@ fn validate_content(
             return Err(fields::invalid_field("purpose", "unknown", messages));
         }
     };
+
     if extent.len() > MAX_EXTENT_PARTS {
         return Err(Refusal::Field { field: "extent", reason: FieldFault::Long }.into());
     }
@@ -147,6 +151,7 @@ fn validate_content(
         check_extent(&extent, &Electorate::load(ctx, community, &version.id, &extent)?)?;
     }
     annexes::check_named(ctx, community, &annexes, "/annexes")?;
+
     Ok(Content {
         title,
         text: clean_document(&text),
@@ -203,6 +208,7 @@ fn validate_questions(questions: &[Question]) -> Result<Vec<Question>> {
         ];
         return Err(Error::field("/questions", "out_of_range", messages));
     }
+
     let mut valid = Vec::new();
     for (index, question) in questions.iter().enumerate() {
         let pointer = format!("/questions/{index}");
@@ -214,6 +220,7 @@ fn validate_questions(questions: &[Question]) -> Result<Vec<Question>> {
             ];
             return Err(Error::field(format!("{pointer}/options"), "out_of_range", messages));
         }
+
         let mut options = Vec::new();
         for (position, option) in question.options.iter().enumerate() {
             let pointer = format!("{pointer}/options/{position}");
@@ -227,8 +234,10 @@ fn validate_questions(questions: &[Question]) -> Result<Vec<Question>> {
             }
             options.push(option);
         }
+
         valid.push(Question { text, options, allows_several: question.allows_several });
     }
+
     Ok(valid)
 }
 

@@ -21,8 +21,8 @@ use crate::governance::take_downs;
 use crate::{CommunityAccess, Context, Error, Fault, Refusal, Result};
 
 const MAX_REASON_LEN: usize = 500;
-/// For so long after the deadline, lines that were signed in time can be entered. A poll's
-/// envelopes get as long.
+/// How long after the deadline staff can enter responses that were signed in time. A poll's
+/// envelopes have the same grace period.
 const LATE_ENTRY_MS: Millis = ENVELOPE_GRACE_HOURS.saturating_mul(HOUR_MS);
 /// The `entry_ends_at` that the migration gives the lists that were running at the upgrade.
 const NOT_YET_SET: Millis = 0;
@@ -34,7 +34,7 @@ pub(super) fn schedule_entry_end(closes_at: Millis, now: Millis) -> Millis {
     closes_at.max(now).saturating_add(LATE_ENTRY_MS)
 }
 
-/// When a published list closes by itself, or did. `None` for a list that an older program ended.
+/// When a published list closes automatically. `None` if it ended under an earlier release.
 pub fn find_entry_end(list: &NamedList, now: Millis) -> Option<Millis> {
     let (at, closes_at) = list.row.entry_ends_at.zip(list.row.closes_at)?;
     Some(if at == NOT_YET_SET { schedule_entry_end(closes_at, now) } else { at })
@@ -63,15 +63,17 @@ pub(super) fn close_if_due(ctx: &mut Context<'_>, list: &mut NamedList) -> Resul
     if !is_due(&list.row, ctx.now) {
         return Ok(());
     }
+
     clock::check(ctx)?;
     if list.row.entry_ends_at == Some(NOT_YET_SET) && !erasure::is_erased(ctx.conn, &list.row.id)? {
         // The version stays, because nothing has changed that a client has read.
         list.row.entry_ends_at = find_entry_end(list, ctx.now);
         return Ok(named_list::save(ctx.conn, &list.row)?);
     }
+
     match Tally::load(ctx, list) {
         Ok(tally) => finish(ctx, None, list, &tally, Ending::ByItself),
-        // An older program let lists stay open until their lines were erased.
+        // Earlier releases let lists stay open until their lines were erased.
         Err(Error::Refused(Refusal::Erased)) => {
             list.row.entry_ends_at = Some(ctx.now);
             mark_cancelled(ctx, list, ERASED_REASON.to_owned())?;
@@ -104,12 +106,14 @@ pub fn close_list(
     {
         return Ok(());
     }
+
     steps::check_is_open(list, ctx.now)?;
     let tally = Tally::load(ctx, list)?;
     let is_early = list.accepts_responses(ctx.now);
     if is_early && list.row.purpose != Purpose::Opinion && !tally.has_everybody_answered() {
         return Err(Refusal::ListStillRuns.into());
     }
+
     finish(
         ctx,
         Some(&access.caller().account),
@@ -176,8 +180,8 @@ fn post_entry(ctx: &mut Context<'_>, account: Option<&str>, list: &NamedList) ->
     Ok(list_end::set_entry(ctx.conn, &list.row.id, &posted.row.id)?)
 }
 
-/// Cancels a locked list. The reason is public. The staff know how a vote stands, so its count of
-/// people is published too, and after its deadline it cannot be cancelled.
+/// Cancels a locked list. The reason is public. Staff can see a vote's running totals, so its head
+/// count is published too, and it cannot be cancelled after its deadline.
 pub fn cancel_list(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -192,6 +196,7 @@ pub fn cancel_list(
         }
     }
     let reason = fields::text("reason", reason, MAX_REASON_LEN)?;
+
     if !erasure::is_erased(ctx.conn, &list.row.id)? {
         let opened = lines::open_lines(ctx, list)?;
         signed_end::sign_end(
@@ -201,12 +206,14 @@ pub fn cancel_list(
             None,
         )?;
     }
+
     if is_vote && named_list::count_lines(ctx.conn, &list.row.id)? > 0 {
         let tally = Tally::load(ctx, list)?;
         list.figures.head_count = Some(HeadCount::new(tally.fullest_totals()));
         list.figures.disclosure = Some(tally.disclose(ctx, list, Ending::Cancelled)?);
         post_entry(ctx, Some(&access.caller().account), list)?;
     }
+
     mark_cancelled(ctx, list, reason)?;
     trace::log_action(ctx, access, list, Action::ListCancelled, &[])
 }

@@ -62,8 +62,8 @@ pub fn list_households(
     build_households(ctx, access, &voters, &ranked_lines)
 }
 
-/// Like [`list_households`], for the flats that `words` can mean. A whole address gives its
-/// household alone, without opening the roll.
+/// Like [`list_households`], but only for the flats that match `words`. A full address returns just
+/// that household, without decrypting the whole roll.
 pub fn search_households(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -76,6 +76,7 @@ pub fn search_households(
         room: words.to_owned(),
     });
     addresses.retain(|unit| access.may_work_in(&unit.building));
+
     let electorate = Electorate::look_up(ctx, list, Wanted::Units(&addresses))?;
     let find_voter = |unit: &UnitAddress| {
         electorate.voters.iter().enumerate().find(|(_, voter)| voter.units.contains(unit))
@@ -84,6 +85,7 @@ pub fn search_households(
         let ranked_lines = lines::load_lines_of_voter(ctx, list, &electorate, position)?;
         return build_households(ctx, access, &[(position, voter)], &ranked_lines);
     }
+
     let search = Search::new(words);
     let is_meant = |unit: &UnitAddress| {
         search.is_unit(unit) || (search.is_for_name() && label_unit(unit).contains(words.trim()))
@@ -106,11 +108,13 @@ fn build_households(
     let holders: Vec<String> =
         voters.iter().flat_map(|(_, voter)| voter.holders.iter().cloned()).collect();
     let phones = rolls::load_sms_numbers(ctx, access.community(), &holders)?;
+
     let last_lines: HashMap<Option<usize>, &RankedLine> =
         lines.iter().filter(|line| line.is_latest()).map(|line| (line.voter, line)).collect();
     let find_line = |position: usize, status: Status| {
         last_lines.get(&Some(position)).filter(|line| line.status == status)
     };
+
     let to_household = |&(position, voter): &(usize, &ListVoter)| Household {
         key: voter.key.clone(),
         units: voter
@@ -133,6 +137,7 @@ fn build_households(
             .map(|line| (line.content.way, line.row.signed_at)),
         withdrawn: find_line(position, Status::Withdrawal).map(|line| line.content.way),
     };
+
     Ok(voters.iter().map(to_household).collect())
 }
 
@@ -155,6 +160,7 @@ pub fn enter_line(
     if voter.is_owner_unknown && list.row.purpose == Purpose::SignedVote {
         return Err(Refusal::OwnerUnknown.into());
     }
+
     new_line.evidence = validate_evidence(ctx, list, new_line.way, new_line.evidence)?;
     let is_early =
         list.row.opens_at.is_some_and(|opens_at| new_line.at < opens_at && opens_at <= ctx.now);
@@ -167,6 +173,7 @@ pub fn enter_line(
         ];
         return Err(fields::invalid_field("at", "too_early", messages));
     }
+
     new_line.entered_by = Some(access.caller().account.clone());
     if is_correction {
         let last_line = lines::load_lines_of_voter(ctx, list, &electorate, position)?
@@ -176,6 +183,7 @@ pub fn enter_line(
             .filter(|line| matches!(line.content.way, Way::Paper | Way::Mandate))
             .map(|line| line.row.number);
     }
+
     let append_outcome = lines::append_line(ctx, list, voter, new_line)?;
     let mut is_owner_notified = false;
     if append_outcome.is_new {
@@ -188,12 +196,14 @@ pub fn enter_line(
         )?;
         is_owner_notified = trace::notify_owner(ctx, list, voter)?;
     }
+
     let ranked_lines = lines::load_lines_of_voter(ctx, list, &electorate, position)?;
     let counts = list.row.purpose == Purpose::Comments
         || ranked_lines.iter().any(|line| line.row.id == append_outcome.id && line.is_latest());
     let household = build_households(ctx, access, &[(position, voter)], &ranked_lines)?
         .pop()
         .ok_or(Refusal::VoterGone)?;
+
     let entered: Vec<RankedLine> =
         ranked_lines.into_iter().filter(|line| line.row.id == append_outcome.id).collect();
     let receipt = receipts::issue_receipts(ctx, list, &entered, &|_| false)?.pop();
@@ -250,6 +260,7 @@ fn validate_evidence(
                 ];
                 return Err(fields::invalid_field("scan", "empty", messages));
             }
+
             let agent = (way == Way::Mandate)
                 .then(|| fields::line("agent", &agent.unwrap_or_default(), fields::MAX_NAME_LEN));
             Ok(Evidence { signature: None, scan, agent: agent.transpose()? })

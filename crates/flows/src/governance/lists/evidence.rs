@@ -33,8 +33,8 @@ impl Cached for PackedFile {
 
 fn to_public_files(ctx: &mut Context<'_>, list: &NamedList, end: StoredEnd) -> Result<ListFiles> {
     let StoredEnd { opening, hashes, note, .. } = end;
-    // Only a take-down withholds the wording. One that differs for another reason goes in, so that
-    // the verifiers name it.
+    // The wording is withheld only after a take-down. If it differs for any other reason, it is
+    // included so that verifiers report the mismatch.
     let is_taken_down = list.figures.published_wording.is_some()
         && leaves::digest_wording(&list.content)? != opening.text;
     let wording = (!is_taken_down).then(|| leaves::to_wording(&list.content));
@@ -83,6 +83,7 @@ pub fn load_public_form(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<u
     {
         return Ok(file.bytes.clone());
     }
+
     let end = load_end(ctx, list)?;
     let bytes = pack(ctx, list, end, None)?;
     if bytes.len() >= MIN_CACHED_BYTES {

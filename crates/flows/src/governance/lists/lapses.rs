@@ -1,4 +1,4 @@
-//! Says beforehand what a new version of the roll would do to the lists that are running.
+//! Previews how a new version of the roll would affect the running lists.
 
 use std::collections::BTreeSet;
 
@@ -24,6 +24,7 @@ pub(crate) fn count_lapsing_lines(
     let Some(version) = rolls::latest(ctx, community)?.filter(|_| !running.is_empty()) else {
         return Ok(0);
     };
+
     // The roll is opened once, however many lists there are.
     let present = rolls::open(ctx, community, &version.id)?;
     let mut lapsing = 0_usize;
@@ -43,11 +44,13 @@ pub(crate) fn count_lapsing_lines(
             &|holder| holder_keys.get(holder).map(String::as_str),
             extent,
         )?;
+
         let opened = lines::open_lines(ctx, list)?;
         let before = list_counting_lines(list, &before, opened.clone());
         let after = list_counting_lines(list, &after, opened);
         lapsing = lapsing.saturating_add(before.difference(&after).count());
     }
+
     Ok(u64::try_from(lapsing)?)
 }
 

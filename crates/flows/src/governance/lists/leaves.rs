@@ -67,8 +67,8 @@ pub(super) fn hash_line(leaf: &LineLeaf) -> Result<Digest> {
     Ok(leaf.hash().or_corrupt("list_lines.content")?)
 }
 
-/// The leaves of these lines by rising number, each once. `evidence_by_line` has their evidence by
-/// their ids.
+/// Builds one leaf for each line, in ascending order of number. `evidence_by_line` is keyed by line
+/// id.
 pub(super) fn build_leaves<'l>(
     ctx: &mut Context<'_>,
     list: &NamedList,
@@ -81,10 +81,11 @@ pub(super) fn build_leaves<'l>(
         .iter()
         .filter_map(|file| Some((file.id.as_str(), file.digest.parse().ok()?)))
         .collect();
+
     let mut leaves = BTreeMap::new();
     for (row, content) in lines {
-        // A line of an older program has no salt. It gets one from its random id, so that no row
-        // has to be rewritten.
+        // Lines from earlier releases have no salt. Derive one from the line's random id, so that
+        // no row has to be rewritten.
         let salt = content
             .salt
             .clone()
@@ -94,6 +95,7 @@ pub(super) fn build_leaves<'l>(
             evidence.and_then(|evidence| scan_digests.get(evidence.scan.as_deref()?)).copied();
         leaves.insert(row.number, to_leaf(row, content.clone(), salt, evidence, scan));
     }
+
     Ok(leaves.into_values().collect())
 }
 

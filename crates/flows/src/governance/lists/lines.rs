@@ -114,7 +114,7 @@ pub struct LineContent {
     /// The lookup keys of the right holders.
     #[serde(default)]
     pub(super) holders: Vec<String>,
-    /// Keeps the line's public hash from being guessed. A line of an older program has none.
+    /// Prevents guessing the line from its public hash. Lines from earlier releases have no salt.
     #[serde(default)]
     pub(super) salt: Option<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -210,11 +210,13 @@ pub(crate) fn append_line(
     if id.len() != 32 || !id.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f')) {
         return Err(Refusal::Field { field: "id", reason: FieldFault::Characters }.into());
     }
+
     let list_id = &list.row.id;
     let id = ctx.vault.keyed_digest("list_line", &[list_id, &voter.key, &id]);
     if named_list::has_line(ctx.conn, &id)? {
         return Ok(AppendOutcome { id, is_new: false });
     }
+
     steps::check_is_open(list, ctx.now)?;
     if let Some(signature) = &evidence.signature {
         room::check_disk(ctx, signature.len())?;
@@ -223,6 +225,7 @@ pub(crate) fn append_line(
     if !list.accepts_responses(signed_at) {
         return Err(Refusal::ListEnded.into());
     }
+
     let content = LineContent {
         units: voter.units.clone(),
         names: voter.names.clone(),
@@ -236,6 +239,7 @@ pub(crate) fn append_line(
         petition_note,
     };
     check_line_limit(ctx, list_id, &voter.key, entered_by.is_some(), &content)?;
+
     let number = named_list::count_lines(ctx.conn, list_id)?.saturating_add(1);
     if list.row.purpose == Purpose::Comments {
         let comment = CommentRow {
@@ -254,6 +258,7 @@ pub(crate) fn append_line(
         };
         named_list::add_comment(ctx.conn, &comment)?;
     }
+
     let content = ctx.vault.seal_json(ctx.rng, StorageLocation(LINE_COLUMN, &id), &content)?;
     let evidence =
         ctx.vault.seal_json(ctx.rng, StorageLocation(EVIDENCE_COLUMN, &id), &evidence)?;
@@ -301,6 +306,7 @@ fn validate_response(
         }
         return Ok(Response { is_withdrawal, ..Response::default() });
     }
+
     let is_unknown = |(index, answer): (usize, &Answer)| {
         questions.get(index).is_none_or(|question| {
             answer.options().iter().any(|option| *option >= question.options.len())
@@ -309,6 +315,7 @@ fn validate_response(
     if answers.iter().enumerate().any(is_unknown) {
         return Err(Refusal::Field { field: "answers", reason: FieldFault::Unknown }.into());
     }
+
     let has_too_many = |(question, answer): (&list::Question, &Answer)| {
         !question.allows_several && answer.options().len() > 1
     };
@@ -321,6 +328,7 @@ fn validate_response(
         return Err(Error::field(format!("/choices/{index}"), "out_of_range", messages));
     }
     answers.resize(questions.len(), Answer::Skipped);
+
     let comment = match comment.filter(|comment| !fields::is_blank(&comment.text)) {
         Some(OwnerComment { paragraph, text }) => {
             let paragraphs =
@@ -341,6 +349,7 @@ fn validate_response(
         }
         None => None,
     };
+
     let has_answer = answers.iter().any(|answer| *answer != Answer::Skipped);
     let is_empty = match purpose {
         Purpose::Comments if comment.is_none() => {
@@ -357,6 +366,7 @@ fn validate_response(
             ["还没有选，请选一项", "Nothing is chosen; choose an answer"],
         ));
     }
+
     Ok(Response { answers, comment, is_withdrawal })
 }
 
@@ -410,7 +420,9 @@ pub(super) fn load_lines_of_voter(
     position: usize,
 ) -> Result<Vec<RankedLine>> {
     let Some(voter) = electorate.voters.get(position) else { return Ok(Vec::new()) };
-    // The developer's key changes with the companies that have unsold units, so no unit tells it.
+
+    // The developer's key depends on which companies have unsold units, so it cannot be derived
+    // from any one unit.
     let community = &list.row.community_id;
     let opened = if voter.holders.is_empty()
         || lookup::may_have_been_developer(ctx, community, &voter.units, &voter.names)?
@@ -418,8 +430,8 @@ pub(super) fn load_lines_of_voter(
         open_lines(ctx, list)?
     } else {
         let own_lines = open_lines_of_units(ctx, list, voter, &voter.units)?;
-        // A line for two flats that now are two voters' may have been corrected in the name of the
-        // other voter.
+        // If a line covers two flats that now belong to different voters, it may have been
+        // corrected in the other voter's name.
         let mut units: Vec<UnitAddress> =
             own_lines.iter().flat_map(|(_, content)| &content.units).cloned().collect();
         units.retain(|unit| !voter.units.contains(unit));
@@ -429,6 +441,7 @@ pub(super) fn load_lines_of_voter(
             open_lines_of_units(ctx, list, voter, &[units, voter.units.clone()].concat())?
         }
     };
+
     let mut lines = rank_lines(list, electorate, opened);
     lines.retain(|line| line.voter == Some(position));
     Ok(lines)
@@ -481,11 +494,13 @@ pub(super) fn rank_lines(
         );
         lines.push(line);
     }
+
     let mistyped_numbers: HashSet<i64> =
         lines.iter().filter_map(|line| line.content.corrects).collect();
     for line in &mut lines {
         line.is_mistyped = mistyped_numbers.contains(&line.row.number);
     }
+
     let plain_lines: Vec<Line<'_>> = lines.iter().map(RankedLine::to_line).collect();
     let statuses = list::rank(&plain_lines);
     let marks = list::mark(&plain_lines);
@@ -500,6 +515,7 @@ pub(super) fn rank_lines(
         }
         (line.status, line.marks) = (status, marks);
     }
+
     lines
 }
 
@@ -578,11 +594,13 @@ pub fn load_and_log_access(
 ) -> Result<Vec<LineDetails>> {
     let electorate = Electorate::for_list(ctx, list)?;
     let lines = load_ranked_lines(ctx, list, &electorate)?;
+
     let mut accounts: Vec<&str> =
         lines.iter().filter_map(|line| line.row.entered_by.as_deref()).collect();
     accounts.sort_unstable();
     accounts.dedup();
     let names: HashMap<String, String> = account::names(ctx.conn, &accounts)?.into_iter().collect();
+
     let mut evidence_by_line = load_evidence(ctx, list)?;
     let mut details: Vec<LineDetails> = Vec::new();
     for mut line in lines {
@@ -595,6 +613,7 @@ pub fn load_and_log_access(
             }
             continue;
         }
+
         // A comment does not replace an earlier one.
         if list.row.purpose == Purpose::Comments {
             line.status = if line.voter.is_some() { Status::Counts } else { Status::Lapsed };
@@ -609,6 +628,7 @@ pub fn load_and_log_access(
             line.row.entered_by.as_ref().and_then(|account| names.get(account)).cloned();
         details.push(LineDetails { line, voter_key, evidence, entered_by_name });
     }
+
     trace::log_action(ctx, access, list, Action::LookedAtLines, &[("what", "lines".into())])?;
     Ok(details)
 }

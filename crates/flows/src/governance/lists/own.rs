@@ -34,8 +34,8 @@ pub struct Participation {
     pub share: Option<u64>,
 }
 
-/// A signed vote is given and read only with a fresh code. For other lists a remembered browser is
-/// enough.
+/// Casting or reading a recorded vote requires a fresh code. For other lists, a remembered browser
+/// is enough.
 pub fn authenticate(ctx: &mut Context<'_>, list: &NamedList, secret: &str) -> Result<Owner> {
     let community = &list.row.community_id;
     match list.row.purpose {
@@ -90,9 +90,11 @@ pub fn submit_response(
     if !list.figures.phone_votes.are_taken() {
         return Err(Refusal::VotingElsewhere.into());
     }
+
     let electorate = Electorate::look_up(ctx, list, Wanted::Holder(&owner.holder))?;
     let (_, voter) = electorate.find_owner(owner).ok_or(Refusal::NotOnList)?;
     let sender = Some(identify_sender(ctx, list, &electorate, voter, owner)?);
+
     let list = &lists::lock_unchecked(ctx, &list.row.community_id, &list.row.id)?;
     let new_line = NewLine {
         id,
@@ -122,6 +124,7 @@ fn identify_sender(
     // got the code.
     let number = rolls::find_sms_number(ctx, &list.row.community_id, owner.phone_holder())?
         .unwrap_or_default();
+
     let is_same_roll = list.published_roll_id() == electorate.roll_id.as_deref();
     // Removing an owner's number sends their codes to a co-owner's.
     let is_number_changed = has_new_number(ctx, list, &owner.holder)?
@@ -130,6 +133,7 @@ fn identify_sender(
             .as_deref()
             .map_or(Ok(false), |lender| has_new_number(ctx, list, lender))?
         || !(is_same_roll || held_at_publication(ctx, list, voter, owner, &number)?);
+
     // Checked owners who have no number must not appear to share one phone.
     let device = owner.check.as_deref().unwrap_or(number.as_str());
     let phone = ctx.vault.keyed_digest("list_phone", &[list.row.id.as_str(), device]);
@@ -160,6 +164,7 @@ fn held_at_publication(
 ) -> Result<bool> {
     let community = &list.row.community_id;
     let version = list.published_roll_id().ok_or(Refusal::NoRoll)?;
+
     let mut has_held_any = false;
     for address in &voter.units {
         let Some(unit) = rolls::find_unit(ctx, community, version, address)? else {
@@ -177,11 +182,13 @@ fn held_at_publication(
                         .is_some_and(|known| known.as_str() == number)
                     && !has_new_number(ctx, list, &key)?);
         }
+
         if !has_held && !matches!(unit.content.purpose, UnitUse::Parking | UnitUse::Storage) {
             return Ok(false);
         }
         has_held_any = has_held_any || has_held;
     }
+
     Ok(has_held_any)
 }
 

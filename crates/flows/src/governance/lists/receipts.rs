@@ -27,7 +27,7 @@ pub struct IssuedReceipt {
     pub line: Option<String>,
 }
 
-/// What the service has now in the place that a receipt names.
+/// What the service currently stores at the position that a receipt refers to.
 pub struct ReceiptPlace {
     pub list: NamedList,
     /// The hash of leaf 0.
@@ -49,9 +49,9 @@ fn load_leaves(
     leaves::build_leaves(ctx, list, lines.iter().copied(), &evidence_by_line)
 }
 
-/// Signs receipts for a few lines, oldest first. `may_read` says by its number whether the caller
-/// may read a line. A list that ended without a signed end has nothing to check a receipt against,
-/// and gives none.
+/// Signs receipts for a few lines, oldest first. `may_read` takes a line's number and returns
+/// whether the caller may read it. A list that ended without a signed tally issues no receipts,
+/// because there is nothing to check them against.
 pub fn issue_receipts(
     ctx: &mut Context<'_>,
     list: &NamedList,
@@ -61,9 +61,11 @@ pub fn issue_receipts(
     if lines.is_empty() || (list.row.ended_at.is_some() && list.figures.end.is_none()) {
         return Ok(Vec::new());
     }
+
     let signer = derive_signer(ctx.vault, &list.row.community_id)?;
     let opening = leaves::hash_opening(&leaves::build_opening(list)?)?;
     let parts: Vec<_> = lines.iter().map(|line| (&line.row, &line.content)).collect();
+
     let mut receipts = Vec::new();
     for leaf in load_leaves(ctx, list, &parts)? {
         let number = leaf.number;
@@ -80,11 +82,12 @@ pub fn issue_receipts(
             may_read(number).then(|| column::to_jcs("list_lines.content", &leaf)).transpose()?;
         receipts.push(IssuedReceipt { number, note, key: signer.key().to_string(), line });
     }
+
     Ok(receipts)
 }
 
-/// Looks up the place of a receipt, which is given in base64url. Only the estate's signature opens
-/// it, so nobody else learns how many lines a list has, or that a petition exists.
+/// Looks up the line for a base64url-encoded receipt. The receipt must carry the community's
+/// signature, so that outsiders cannot learn how many lines a list has, or that a petition exists.
 pub fn find_place(
     ctx: &mut Context<'_>,
     community: &str,
@@ -96,15 +99,18 @@ pub fn find_place(
         note.filter(|note| signer.is_some_and(|signer| note.verify_by(signer.key()).is_ok()));
     let receipt =
         note.and_then(|note| LineReceipt::parse(note.text())).ok_or(Refusal::ReceiptUnknown)?;
+
     let list = lists::load_unchecked(ctx, community, &receipt.list)?;
     // A restore can turn a list back into a draft.
     list.row.published_at.ok_or(Error::NotFound)?;
     let restores = signed_end::list_restores(ctx, &list)?;
+
     if let Some(StoredEnd { opening, hashes, .. }) = signed_end::find_end(ctx, &list.row.id)? {
         let opening = leaves::hash_opening(&opening)?;
         let line = hashes.get(&receipt.number).copied();
         return Ok(ReceiptPlace { list, opening, line, is_replaced: None, restores });
     }
+
     list.check_not_erased(ctx)?;
     let mut line = None;
     let mut is_replaced = None;
@@ -119,6 +125,7 @@ pub fn find_place(
             is_replaced = Some(is_line_replaced(ctx, &list, &row, &content)?);
         }
     }
+
     Ok(ReceiptPlace {
         opening: leaves::hash_opening(&leaves::build_opening(&list)?)?,
         list,

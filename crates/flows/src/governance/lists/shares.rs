@@ -155,11 +155,13 @@ pub fn load_flats_and_log_access(
     if !can_have_shares(list, ctx.now) {
         return Ok(Vec::new());
     }
+
     let electorate = Electorate::for_list(ctx, list)?;
     let floors = load_floors(ctx, list, &electorate)?;
     let mut units: Vec<UnitAddress> =
         electorate.voters.into_iter().flat_map(|voter| voter.units).collect();
     units.sort_by_cached_key(UnitAddress::sort_key);
+
     let in_favour: Option<HashSet<UnitAddress>> = if list.state(ctx.now) == State::Closed {
         Some(
             table::load_table(ctx, list)?
@@ -175,6 +177,7 @@ pub fn load_flats_and_log_access(
     let is_agreed = find_summary(ctx, list)?.is_some_and(|summary| summary.is_agreed);
     let saved_weights: HashMap<UnitAddress, u64> =
         load_payers(ctx, list)?.into_iter().map(|payer| (payer.unit, payer.weight)).collect();
+
     let to_flat = |unit: UnitAddress| {
         let floor = floors.get(&unit).copied();
         let weight = saved_weights.get(&unit).copied().unwrap_or_else(|| suggest_weight(floor));
@@ -189,6 +192,7 @@ pub fn load_flats_and_log_access(
             is_in_favour,
         }
     };
+
     trace::log_action(ctx, access, list, Action::LookedAtLines, &[("what", "shares".into())])?;
     Ok(units.into_iter().map(to_flat).collect())
 }
@@ -198,6 +202,7 @@ pub fn list_agreed_shares(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec
     let Some(summary) = find_summary(ctx, list)?.filter(|summary| summary.is_agreed) else {
         return Ok(Vec::new());
     };
+
     let electorate = Electorate::for_list(ctx, list)?;
     let payers = load_payers(ctx, list)?;
     let names: HashMap<&UnitAddress, &[String]> = electorate
@@ -205,6 +210,7 @@ pub fn list_agreed_shares(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec
         .iter()
         .flat_map(|voter| voter.units.iter().map(|unit| (unit, voter.names.as_slice())))
         .collect();
+
     let amounts = split(summary.amount, &payers);
     let to_share = |(payer, amount): (Payer, u64)| {
         let name = names.get(&payer.unit).map(|names| names.join("、")).unwrap_or_default();
@@ -231,12 +237,15 @@ pub fn save_shares(
         ];
         return Err(fields::invalid_field("amount", "out_of_range", messages));
     }
+
     let electorate = Electorate::for_list(ctx, list)?;
     check_payers(&payers, &electorate)?;
     payers.sort_by_cached_key(|payer| payer.unit.sort_key());
+
     let is_agreed = list.state(ctx.now) == State::Closed;
     let floors = group_by_floor(amount, &payers, &load_floors(ctx, list, &electorate)?);
     let summary = ShareSummary { amount, is_agreed, floors, saved_at: ctx.now };
+
     let sealed_payers =
         ctx.vault.seal_json(ctx.rng, StorageLocation(PAYERS_COLUMN, &list.row.id), &payers)?;
     let row = ListShares {
@@ -257,6 +266,7 @@ fn check_payers(payers: &[Payer], electorate: &Electorate) -> Result<()> {
         ];
         return Err(fields::invalid_field("payers", "empty", messages));
     }
+
     let mut unclaimed_units: HashSet<&UnitAddress> =
         electorate.voters.iter().flat_map(|voter| &voter.units).collect();
     for (index, Payer { unit, weight }) in payers.iter().enumerate() {
@@ -278,5 +288,6 @@ fn check_payers(payers: &[Payer], electorate: &Electorate) -> Result<()> {
             return Err(Error::field(format!("/payers/{index}/weight"), "out_of_range", messages));
         }
     }
+
     Ok(())
 }

@@ -82,6 +82,7 @@ impl SignedCount {
                 listed = listed.plus(Weight { people: 1, area: voter.area }).ok_or(TOO_HEAVY)?;
             }
         }
+
         let names = voters
             .iter()
             .flat_map(|voter| &voter.names)
@@ -90,6 +91,7 @@ impl SignedCount {
             .map(|name| (name.clone(), typed::name(name)))
             .filter(|(name, plain)| name != plain)
             .collect();
+
         // Without a roll, the electorate has only the signers, and its total is what the initiator
         // declared.
         let others = electorate.total.less(listed);
@@ -151,10 +153,12 @@ pub(super) fn sign_end(
     for leaf in leaves::build_leaves(ctx, list, lines.iter().copied(), &evidence_by_line)? {
         hashes.insert(leaf.number, leaves::hash_line(&leaf)?);
     }
+
     let opening_hash = leaves::hash_opening(&opening)?;
     let proved_from = find_proved_from(ctx, list)?;
     let (size, root) = build_tree(opening_hash, &hashes);
     let community = community::by_id(ctx.conn, &list.row.community_id)?.ok_or(Error::NotFound)?;
+
     let end = End {
         list: list.row.id.clone(),
         estate: community.name,
@@ -178,12 +182,14 @@ pub(super) fn sign_end(
     let note = end
         .sign(&derive_signer(ctx.vault, &community.id)?)
         .or_fault("an end that cannot be signed")?;
+
     let opening = column::to_json(OPENING_COLUMN, &opening)?;
     let hashes = column::to_json(HASHES_COLUMN, &hashes)?;
     list_end::add(
         ctx.conn,
         &EndRow { id: end.list, opening, hashes, note: note.to_string(), entry_id: None },
     )?;
+
     list.figures.end = Some(EndSummary { digest: digest_note(&note), proved_from });
     time_stamps::request(ctx, &community.id, Subject::ListEnd, note.text())
 }

@@ -69,9 +69,11 @@ pub fn publish_list(
             committee::spans_estate(&list.content.extent),
         )?;
     }
+
     let electorate = Electorate::for_list(ctx, list)?;
     // The roll may have changed since the draft was saved.
     draft::check_extent(&list.content.extent, &electorate)?;
+
     let (opens_at, closes_at) = find_schedule(ctx, list)?;
     list.figures.phone_votes = find_allowed_phone_votes(ctx, list)?;
     list.figures.relayed_by = relay::find(
@@ -81,6 +83,7 @@ pub fn publish_list(
         list.content.convener.into(),
     )?;
     list.row.entry_ends_at = Some(ending::schedule_entry_end(closes_at, ctx.now));
+
     mark_published(ctx, list, opens_at, closes_at, Some(&electorate))?;
     trace::log_action(ctx, access, list, Action::ListPublished, &[])
 }
@@ -120,12 +123,14 @@ pub(super) fn store_counted_result(
 ) -> Result<()> {
     let mut totals = lines::count_totals(list, electorate, ranked_lines)?;
     totals.verdict = decide(list, &totals)?;
+
     let count = SignedCount::new(ctx, list, electorate, ranked_lines, &totals)?;
     list.figures.digest =
         Some(table::store_table(ctx, list, electorate, ranked_lines, &count.voters)?);
     let counted_lines: Vec<_> =
         ranked_lines.iter().map(|line| (&line.row, &line.content)).collect();
     signed_end::sign_end(ctx, list, &counted_lines, Some(count))?;
+
     list.figures.entitled = Some(totals.entitled);
     list.figures.totals = Some(totals);
     list.row.state = StoredListState::Closed;

@@ -57,6 +57,7 @@ pub(super) fn store_table(
         })
     };
     let rows: Vec<TableRow> = valid_lines.into_iter().filter_map(to_row).collect();
+
     let community = community::by_id(ctx.conn, &list.row.community_id)?.ok_or(Error::NotFound)?;
     let rows_with_dates = rows
         .iter()
@@ -66,6 +67,7 @@ pub(super) fn store_table(
         format!("{} {}", community.name, add_to_title(&list.content.title, &list.content.extent));
     let csv = write_csv(&title, &list.content.questions, &rows_with_dates, &leaves::draw_salt(ctx));
     let digest = Digest::of(csv.as_bytes());
+
     let table = FinalTable { rows, csv, voters: Some(signed_voters.to_owned()) };
     let sealed_table =
         ctx.vault.seal_json(ctx.rng, StorageLocation(TABLE_COLUMN, &list.row.id), &table)?;

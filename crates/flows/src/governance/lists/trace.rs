@@ -63,11 +63,13 @@ fn notify_holders(
     if list.row.purpose == Purpose::Petition || !ctx.sms.includes(kind) {
         return Ok(false);
     }
+
     let numbers = rolls::load_sms_numbers(ctx, &list.row.community_id, holders)?;
     let mut phones: Vec<&str> =
         numbers.values().flatten().flatten().map(|phone| phone.as_str()).collect();
     phones.sort_unstable();
     phones.dedup();
+
     let new_messages: Vec<NewMessage<'_>> = phones
         .into_iter()
         .map(|phone| NewMessage {

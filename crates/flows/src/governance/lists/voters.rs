@@ -119,6 +119,7 @@ impl Electorate {
             if units.is_empty() {
                 continue;
             }
+
             let mut keys: Vec<&str> =
                 voter.holders.iter().filter_map(|holder| holder_key(*holder)).collect();
             keys.sort_unstable();
@@ -126,6 +127,7 @@ impl Electorate {
                 voter.holders.iter().filter_map(|holder| roll.holders().get(*holder)).collect();
             let mut names: Vec<String> = people.iter().map(|holder| holder.name.clone()).collect();
             names.sort_unstable();
+
             voters.push(ListVoter {
                 key: lookup::derive_voter_key(ctx.vault, &keys),
                 units,
@@ -139,6 +141,7 @@ impl Electorate {
                 area: voter.area,
             });
         }
+
         let total = sum_voters(&voters)?;
         Ok(Self::new(Some(version.to_owned()), voters, total))
     }
@@ -214,8 +217,8 @@ impl Electorate {
                 .any(|unit| self.index.find_by_unit(unit).is_none())
     }
 
-    /// Sums the voters whom `other` does not have with the same flats and area, and counts those
-    /// whom it has under other names.
+    /// Sums the voters who do not appear in `other` with the same flats and area, and counts those
+    /// who appear there under different names.
     pub(super) fn find_missing_in(&self, other: &Self) -> Result<(Weight, usize)> {
         let mut missing = Vec::new();
         let mut renamed = 0_usize;

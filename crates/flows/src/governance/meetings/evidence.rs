@@ -33,6 +33,7 @@ fn write_minutes(ctx: &Context<'_>, meeting: &Meeting, minutes: &Minutes) -> Res
                 "is_owners_matter": is_owners_matter
             })
         };
+
     let plan = &meeting.plan;
     let needed = minutes.needed;
     let document = json!({
@@ -70,8 +71,8 @@ pub(super) fn list_digests(
     Ok(digests)
 }
 
-/// Packs the notice of a meeting's resolutions with the minutes and the scans that it names. A
-/// notice that an older program posted, or that was taken down, names none.
+/// Packs the notice of a meeting's resolutions with the minutes and scans that it references. A
+/// notice that was posted by an earlier release, or was taken down, references none.
 pub fn pack_and_log_access(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -85,6 +86,7 @@ pub fn pack_and_log_access(
         .as_deref()
         .zip(meeting.minutes.as_ref())
         .ok_or(Refusal::MeetingState)?;
+
     let mut files = evidence::load_board_files(ctx, community, entry)?;
     let names = board::load_entry(ctx, community, entry)?
         .content
@@ -95,6 +97,7 @@ pub fn pack_and_log_access(
             .attachments
             .push(("minutes.json".to_owned(), write_minutes(ctx, &meeting, minutes)?.into_bytes()));
     }
+
     let mut scan_bytes = 0_i64;
     for (number, scan) in (1_usize..).zip(list_scans(ctx, &meeting)?) {
         scan_bytes = scan_bytes.saturating_add(scan.bytes);
@@ -107,6 +110,7 @@ pub fn pack_and_log_access(
                 .push((format!("scan-{number}.{}", scan.media.extension()), bytes.to_vec()));
         }
     }
+
     audit::record_in_community(ctx, access, Action::LookedAtMinutes, id, &[])?;
     evidence::pack(ctx, community, Contents { board: Some(files), list: None })
 }

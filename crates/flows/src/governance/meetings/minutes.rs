@@ -41,6 +41,7 @@ fn check_resolution(
 ) -> Result<Resolution> {
     let text = fields::text("text", &resolution.text, MAX_RESOLUTION_LEN)
         .map_err(|refusal| attach_json_pointer(format!("/resolutions/{index}/text"), refusal))?;
+
     let check_voters = |ids: &[String], field: &str| {
         let voters = members
             .iter()
@@ -56,6 +57,7 @@ fn check_resolution(
         ];
         Err(Error::field(format!("/resolutions/{index}/{field}"), "not_present", messages))
     };
+
     let agreed = check_voters(&resolution.agreed, "agreed")?;
     let opposed =
         resolution.opposed.as_deref().map(|ids| check_voters(ids, "opposed")).transpose()?;
@@ -66,6 +68,7 @@ fn check_resolution(
         ];
         return Err(Error::field(format!("/resolutions/{index}/opposed"), "voted_twice", messages));
     }
+
     Ok(Resolution { text, agreed, opposed, is_owners_matter: resolution.is_owners_matter })
 }
 
@@ -89,6 +92,7 @@ pub fn record_minutes(
         return Err(Refusal::MeetingNotYet.into());
     }
     check_minutes_unsigned(ctx, &meeting)?;
+
     let term = load_term_in_office(ctx, &meeting.row, meeting.day)?;
     let mut members = list_members(&term, meeting.day);
     if input.present.iter().any(|id| members.iter().all(|member| member.id != *id)) {
@@ -102,6 +106,7 @@ pub fn record_minutes(
         member.is_present = input.present.contains(&member.id);
         member.left_on = meeting.find_departure(&term, member);
     }
+
     if input.resolutions.len() > MAX_AGENDA_ITEMS {
         let messages = [
             format!("一次会议最多记 {MAX_AGENDA_ITEMS} 项决定"),
@@ -121,6 +126,7 @@ pub fn record_minutes(
         .enumerate()
         .map(|(index, resolution)| check_resolution(index, resolution, &members, law))
         .collect::<Result<_>>()?;
+
     let seats = usize::from(term.seats);
     let needed = Needed::new(law, members.len(), seats);
     meeting.minutes = Some(Minutes { seats, members, needed, guests, discussion, resolutions });
@@ -140,6 +146,7 @@ pub fn post_resolutions(
     if minutes.has_passed_any() && list_scans(ctx, &meeting)?.is_empty() {
         return Err(Refusal::MinutesUnsigned.into());
     }
+
     let title = format!(
         "{}{}",
         words::title(meeting.day),
@@ -152,6 +159,7 @@ pub fn post_resolutions(
     let names = evidence::list_digests(ctx, &meeting, minutes)?;
     let entry =
         board::post_staff_entry(ctx, access, NewEntry { names, ..build_entry(title, text) })?;
+
     (meeting.row.state, meeting.row.notice_entry) = (MeetingState::Posted, Some(entry.row.id));
     save_and_log(ctx, access, meeting, Action::MeetingPosted)
 }

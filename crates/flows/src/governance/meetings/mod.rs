@@ -140,6 +140,7 @@ fn save_and_log(
             minutes,
         )?);
     }
+
     meeting::update(ctx.conn, row)?;
     audit::record_in_community(ctx, access, action, &row.id, &[])?;
     Ok(meeting)

@@ -71,6 +71,7 @@ fn validate_plan(
         ];
         return Err(Error::field("/day", "outside_term", messages));
     }
+
     let Ok(time) = input.time.parse::<Time>() else {
         return Err(invalid_field(
             "time",
@@ -79,6 +80,7 @@ fn validate_plan(
         ));
     };
     let place = fields::line("place", &input.place, MAX_PLACE_LEN)?;
+
     if !(1..=MAX_AGENDA_ITEMS).contains(&input.agenda.len()) {
         let messages = [
             format!("请写 1 到 {MAX_AGENDA_ITEMS} 项议程"),
@@ -98,6 +100,7 @@ fn validate_plan(
                 .map_err(|refusal| attach_json_pointer(format!("/agenda/{index}"), refusal))?,
         );
     }
+
     let demanded_on = input
         .demanded_on
         .as_deref()
@@ -139,6 +142,7 @@ pub fn create_meeting(
     {
         return Err(Refusal::MeetingsFull.into());
     }
+
     let row = MeetingRow {
         id: ctx.new_id(),
         community_id: access.community().to_owned(),
@@ -153,6 +157,7 @@ pub fn create_meeting(
         notice_entry: None,
         created_at: ctx.now,
     };
+
     meeting::add(ctx.conn, &row)?;
     audit::record_in_community(ctx, access, Action::MeetingDrafted, &row.id, &[])?;
     Ok(Meeting { row, day, called_on: None, plan, minutes: None })
@@ -214,6 +219,7 @@ pub fn cancel_meeting(
 ) -> Result<Meeting> {
     let mut meeting = lock_meeting(ctx, access, id, None, &[MeetingState::Called])?;
     let reason = fields::line("reason", reason, MAX_REASON_LEN)?;
+
     let title = format!("{}取消", words::title(meeting.day));
     let text = words::call_off(meeting.day, &meeting.plan, &reason);
     let agenda = meeting
@@ -225,6 +231,7 @@ pub fn cancel_meeting(
     let corrects = agenda.filter(|entry| entry.corrected_by.is_none()).map(|entry| entry.row.id);
     let entry =
         board::post_staff_entry(ctx, access, NewEntry { corrects, ..build_entry(title, text) })?;
+
     (meeting.row.state, meeting.row.notice_entry) = (MeetingState::Cancelled, Some(entry.row.id));
     save_and_log(ctx, access, meeting, Action::MeetingCancelled)
 }

@@ -39,13 +39,14 @@ pub fn load_answer(
     if row.handed_in_at.is_none() {
         return Ok(answer);
     }
+
     let community = community::by_id(ctx.conn, &row.community_id)?.ok_or(Error::NotFound)?;
     if let Some(id) = petition::find_answering_poll(ctx.conn, &row.community_id, &row.id)? {
         let poll = polls::load_as_system(ctx, &id)?;
         if poll.phase() == Phase::Cancelled {
             answer.cancelled_poll = Some(id);
         } else {
-            // A voting that does not begin at its time has no day any more.
+            // If voting does not start on time, it no longer has a fixed date.
             let begins = poll.course.begins().filter(|_| !poll.is_start_delayed(ctx.now));
             answer.voting_day = begins.map(|at| polls::local_day(&poll, at)).transpose()?;
             let announced_day =
@@ -54,7 +55,8 @@ pub fn load_answer(
             answer.poll = Some(id);
         }
     }
-    // The assembly may have met without this service. Only a supervisor's word for that counts.
+
+    // The assembly may have met without this service, but only a supervisor can confirm that.
     let is_tick =
         |(duty, subject): &(String, String)| duty == row.kind.duty().as_str() && *subject == row.id;
     if answer.voting_day.is_none()
@@ -62,6 +64,7 @@ pub fn load_answer(
     {
         return Ok(Answer { cancelled_poll: None, ..answer });
     }
+
     // A delay must not make the voting look less late.
     let today = communities::local_date(&community, ctx.now)?;
     let day = answer.voting_day.unwrap_or_else(|| earliest_day.map_or(today, |day| day.max(today)));

@@ -19,7 +19,7 @@ use crate::{Context, Refusal, Result, StorageLocation};
 
 const DIRECTORY_COLUMN: &str = "petitions.directory";
 const PART_COLUMN: &str = "petition_phones.sealed";
-/// About so many right holders are in one part. A request decrypts only the part that it needs.
+/// Approximate number of right holders per part. A request decrypts only the part that it needs.
 const HOLDERS_PER_PART: usize = 64;
 
 /// The numbers of some right holders.
@@ -69,6 +69,7 @@ impl PhoneDirectory {
         let part_count = holders.len().div_ceil(HOLDERS_PER_PART).max(1);
         let mut parts: Vec<Numbers> =
             std::iter::repeat_with(Numbers::default).take(part_count).collect();
+
         for (holder, number) in rolls::load_sms_numbers(ctx, community, &holders)? {
             // Skip numbers that cannot be read. Those owners can still sign on paper.
             if let Ok(Some(number)) = number
@@ -78,6 +79,7 @@ impl PhoneDirectory {
                 part.phones.insert(holder, number);
             }
         }
+
         let since = ctx.now.saturating_sub(phone_changes::MARKED_FOR_MS);
         for holder in phone_changes::list_changes_since(ctx, community, since)?.into_keys() {
             if let Some(part) =
@@ -86,6 +88,7 @@ impl PhoneDirectory {
                 part.changed_holders.insert(holder);
             }
         }
+
         let buildings: BTreeSet<&String> = electorate
             .voters
             .iter()

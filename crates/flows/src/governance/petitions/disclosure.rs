@@ -14,8 +14,8 @@ use crate::{Context, Refusal, Result};
 /// add one.
 const UNKNOWN_NAMES_PER_DAY: u64 = 30;
 
-/// Whether only supervisors see what the roll says about the signers. The hand-in ends that, unless
-/// it took no support.
+/// Whether the signers' roll data is visible only to supervisors. Submitting the petition lifts
+/// this restriction, unless it could be submitted without support.
 pub fn is_roll_withheld(petition: &Petition) -> bool {
     petition.has_roll() && !petition.is_handed_in_with_support()
 }

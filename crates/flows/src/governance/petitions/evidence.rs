@@ -7,8 +7,9 @@ use crate::governance::lists::evidence::pack_full_form;
 use crate::governance::petitions::{Petition, disclosure, signatures};
 use crate::{Context, Refusal, Result};
 
-/// The file has what the roll says of everybody with a line. So an initiator could enter all
-/// neighbours and remove them again. So many removals pass for mistakes.
+/// How many removed signers are accepted as honest mistakes. The file contains roll data for
+/// everybody with a line, so an initiator could otherwise obtain it by entering all neighbours and
+/// removing them again.
 const MAX_REMOVED_SIGNERS: usize = 10;
 
 /// Whether the file tells the initiator little more of the roll than the table does.

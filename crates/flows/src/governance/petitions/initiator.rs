@@ -243,8 +243,10 @@ pub fn enter_signature(
     if let Some(path) = &drawn_signature {
         check_signature("signature", path)?;
     }
+
     let way = if drawn_signature.is_some() { Way::Door } else { Way::Paper };
     let evidence = Evidence { signature: drawn_signature, ..Evidence::default() };
+
     if !petition.has_roll() {
         let place = flat::read_declared(&identity.unit).sort_key();
         let area = claimant.validate_declared_area(Some(petition.entitled().area))?;
@@ -255,9 +257,11 @@ pub fn enter_signature(
             is_new && signatures::add_signature(ctx, petition, &voter, way, evidence, None)?
         ));
     }
+
     let directory = PhoneDirectory::open(ctx, petition)?;
     petition.lock_if_open(ctx)?;
     disclosure::check_may_look_up(ctx, petition)?;
+
     let owner =
         directory.find_owner(ctx, &petition.row.community_id, &identity)?.map(|(owner, _)| owner);
     let look_up = |owner: &pass::Owner| {
@@ -272,6 +276,7 @@ pub fn enter_signature(
         disclosure::count_unknown_name(ctx, petition)?;
         return Ok(Err(Refusal::PetitionerUnknown));
     };
+
     let note = signatures::build_note(&identity, false);
     let is_new = signatures::add_signature(ctx, petition, voter, way, evidence, Some(note))?;
     if is_new {
@@ -295,6 +300,7 @@ fn notify_owner(
     let mut phones: Vec<&str> = numbers.iter().map(|number| number.as_str()).collect();
     phones.sort_unstable();
     phones.dedup();
+
     let kind = Topic::Decision(Decision::LineEntered);
     for phone in phones {
         let new_message = NewMessage {
@@ -336,16 +342,19 @@ pub fn hand_in_petition(ctx: &mut Context<'_>, petition: &mut Petition) -> Resul
     {
         return Err(Refusal::PetitionShort.into());
     }
+
     let electorate = if petition.has_roll() {
         Electorate::for_list(ctx, &petition.list)?
     } else {
         build_declared_electorate(ctx, petition)?
     };
     steps::store_final_result(ctx, &mut petition.list, &electorate)?;
+
     // Restore the total of all owners. Closing the list replaced it with the sum of its voters,
     // which without a roll are only the signers.
     petition.list.figures.entitled = Some(entitled_weight);
     petition.list.save(ctx)?;
+
     petition.row.handed_in_at = Some(ctx.now);
     Ok(petition::mark_handed_in(ctx.conn, &petition.row.id, ctx.now)?)
 }

@@ -230,6 +230,7 @@ fn validate_declared_totals(declared_totals: Option<Weight>) -> Result<Weight> {
         ];
         return Err(fields::invalid_field("entitled/people", "unknown", messages));
     }
+
     if area.checked_div(people).is_none_or(|mean| !DECLARED_MEAN_AREA_RANGE.contains(&mean)) {
         let messages = [
             "总面积和业主人数对不上；请填全小区各户面积的总和，单位是平方米",
@@ -237,6 +238,7 @@ fn validate_declared_totals(declared_totals: Option<Weight>) -> Result<Weight> {
         ];
         return Err(fields::invalid_field("entitled/area", "unknown", messages));
     }
+
     Ok(Weight { people, area })
 }
 
@@ -247,8 +249,8 @@ fn check_own_limit(ctx: &mut Context<'_>, community: &str, initiator: &Initiator
         .filter(|row| initiator.has_opened(row))
     {
         let petition = Petition::from_row(ctx, row)?;
-        // One that has expired is still stored during a hold, with which the chair could otherwise
-        // keep an owner at the limit.
+        // Expired petitions do not count. They remain stored during a hold, which the chair could
+        // otherwise use to keep an owner at the limit.
         let counts = !petition.is_handed_in_with_support()
             && ctx.now < erasure::find_expiry(&petition.list.row);
         own_count = own_count.saturating_add(usize::from(counts));

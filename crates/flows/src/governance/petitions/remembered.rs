@@ -1,6 +1,6 @@
-//! The petitions that a browser has opened. Anybody can use up the codes of the initiator's phone,
-//! so a cookie for each leads back to it without one. It names the petition, not the phone: it
-//! opens nothing else that the same person has begun.
+//! Remembers the petitions that a browser has opened. Anybody can exhaust the initiator's SMS code
+//! quota, so each petition has a cookie that grants access without a code. The cookie identifies
+//! the petition rather than the phone, so it gives no access to the same person's other petitions.
 
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;

@@ -134,8 +134,8 @@ fn list_signatures_with_flats(
     let mut spellings = HashSet::new();
     let mut flats = CountedFlats::default();
     lines.retain(|line| is_signature(line) && spellings.insert(line.content.units.clone()));
-    // What was handed in stays as it was counted, also by a program that took two spellings for two
-    // flats.
+    // A submitted petition keeps its original count, even if an earlier release counted two
+    // spellings of an address as two flats.
     let handed_in = petition.list.figures.totals.as_ref().map(|totals| totals.answered.people);
     if !petition.has_roll() && handed_in != Some(u64::try_from(lines.len())?) {
         lines.retain(|line| insert_flat(&mut flats, &line.content.units, &line.content.names));
@@ -193,6 +193,7 @@ pub(super) fn add_signature(
     if earlier_lines.last().is_some_and(is_signature) {
         return Ok(false);
     }
+
     let last_by_phone = earlier_lines.iter().rfind(|line| line.content.way == Way::Phone);
     if let Some(withdrawal) = last_by_phone.filter(|line| way != Way::Phone && !is_signature(line))
     {
@@ -204,6 +205,7 @@ pub(super) fn add_signature(
             .ok_or(Refusal::SignerWithdrew)?;
         note.is_entered_again = true;
     }
+
     if note.as_ref().is_some_and(|note| note.is_from_changed_number)
         && earlier_lines.len() >= MAX_LINES_FOR_CHANGED_NUMBER
     {
@@ -214,6 +216,7 @@ pub(super) fn add_signature(
     {
         return Err(Refusal::PetitionFull.into());
     }
+
     append_line(ctx, petition, voter, way, Response::default(), evidence, note)?;
     Ok(true)
 }
@@ -259,6 +262,7 @@ fn append_line(
         sender: None,
         petition_note,
     };
+
     // Without a roll, whether a signature counts depends on who else has claimed the flat.
     let tally = petition.has_roll().then(|| SignatureTally::load(ctx, petition)).transpose()?;
     lines::append_line(ctx, &petition.list, voter, new_line)?;

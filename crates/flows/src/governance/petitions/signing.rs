@@ -59,8 +59,8 @@ fn pass_scope(petition: &Petition) -> String {
     format!("petition|{}", petition.row.id)
 }
 
-/// The subject of the code for an owner of the petition's roll. No reply tells of a petition's
-/// limits, so it may depend on the roll.
+/// The code's subject for an owner on the petition's roll. It can safely depend on the roll,
+/// because no response reveals a petition's rate limits.
 fn to_owner_subject(
     petition: &Petition,
     identity: &ClaimedIdentity,
@@ -88,6 +88,7 @@ pub fn send_code(
     petition.check_not_erased()?;
     let community = &petition.row.community_id;
     let identity = claimant.identity.validate()?;
+
     if !petition.has_roll() {
         let phone = claimant.parse_declared_phone()?;
         claimant.validate_declared_area(Some(petition.entitled().area))?;
@@ -99,6 +100,7 @@ pub fn send_code(
             address,
         );
     }
+
     let found = PhoneDirectory::open(ctx, petition)?.find_owner(ctx, community, &identity)?;
     let subject = to_owner_subject(petition, &identity, found.as_ref());
     let phone = found.and_then(|(_, phone)| phone);
@@ -116,6 +118,7 @@ pub fn issue_pass(
 ) -> Result<Result<(Zeroizing<String>, Millis), Refusal>> {
     let community = &petition.row.community_id;
     let identity = claimant.identity.validate()?;
+
     let signer = if petition.has_roll() {
         let directory = PhoneDirectory::open(ctx, petition)?;
         let found = directory.find_owner(ctx, community, &identity)?;
@@ -128,6 +131,7 @@ pub fn issue_pass(
         )? {
             return Ok(Err(refusal));
         }
+
         // No code is sent without a phone number, so a matching code must be a guess.
         let Some((owner, Some(_))) = found else { return Ok(Err(Refusal::PetitionCodeWrong)) };
         let electorate = Electorate::look_up(ctx, &petition.list, Wanted::Holder(&owner.holder))?;
@@ -143,9 +147,11 @@ pub fn issue_pass(
         {
             return Ok(Err(refusal));
         }
+
         let area = claimant.validate_declared_area(Some(petition.entitled().area))?;
         Signer::Stated { phone, unit: identity.unit, name: identity.name, area }
     };
+
     let until = ctx.now.saturating_add(pass::PASS_TTL_MS);
     Ok(Ok((pass::write_pass(ctx, &pass_scope(petition), &signer, until)?, until)))
 }
@@ -182,6 +188,7 @@ pub fn sign_petition(
             &declared_voter
         }
     };
+
     petition.lock_if_open(ctx)?;
     let is_new = signatures::add_signature(
         ctx,

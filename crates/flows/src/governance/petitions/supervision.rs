@@ -77,6 +77,7 @@ pub fn check_against_roll(
     let Some(version) = rolls::latest(ctx, community)?.filter(|_| !petition.has_roll()) else {
         return Ok(None);
     };
+
     let electorate = Electorate::load(ctx, community, &version.id, &[])?;
     let mut is_on_roll = Vec::new();
     let mut voters = HashSet::new();
@@ -86,6 +87,7 @@ pub fn check_against_roll(
         is_on_roll.push(voter.is_some());
         voters.extend(voter.map(|(position, voter)| (position, voter.area)));
     }
+
     let signed_weight = signatures::sum_people_and_area(voters.into_iter().map(|(_, area)| area))?;
     Ok(Some(RollComparison { is_on_roll, signed: signed_weight, entitled: electorate.total }))
 }

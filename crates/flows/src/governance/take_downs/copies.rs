@@ -118,6 +118,7 @@ pub(super) fn open_and_log_access(
     copy.readers.retain(|(account, _)| account != reader);
     copy.readers.push((reader.clone(), ctx.now));
     seal(ctx, &row.id, &copy)?;
+
     if row.subject != Subject::Petition {
         let details = [("subject", row.subject.as_str().into())];
         audit::record_in_community(

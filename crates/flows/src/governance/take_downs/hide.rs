@@ -23,7 +23,7 @@ use crate::governance::take_downs::{Act, Place, list_standing};
 use crate::governance::{meetings, petitions};
 use crate::{Context, Error, Refusal, Result};
 
-/// Stands where a text was, on every page and sheet.
+/// The placeholder that replaces a removed text on every page and printout.
 pub(super) const GONE: &str = "（已撤下）";
 const TITLE_GONE: &str = "（标题已撤下）";
 
@@ -43,9 +43,10 @@ pub(super) fn hide_entry(
     if only_files && annexes.is_empty() {
         return Ok(annexes);
     }
+
     let remainder = match row.origin {
         Origin::Result | Origin::Setting => return Err(Refusal::ResultStays.into()),
-        // It says who is on the committee, so the committee does not decide alone that it goes.
+        // This entry says who is on the committee, so the committee cannot take it down on its own.
         Origin::Term if !act.is_independent() => {
             return Err(Refusal::TakeDownNeedsSupervisor.into());
         }
@@ -56,6 +57,7 @@ pub(super) fn hide_entry(
         },
         Origin::Typed | Origin::Term => content.to_remainder(),
     };
+
     let original = Original { annexes: annexes.clone(), ..copy_entry(ctx, id, &content)? };
     act.keep_copy(ctx, &Place(Subject::Entry, id, 0), scope, original)?;
     if only_files {
@@ -63,6 +65,7 @@ pub(super) fn hide_entry(
     } else {
         board::replace_content(ctx, id, &remainder)?;
     }
+
     audit::record_in_community(
         ctx,
         act.access,
@@ -112,6 +115,7 @@ pub(super) fn hide_list(
     if scope == Scope::Everything && !act.is_independent() {
         return Err(Refusal::TakeDownNeedsSupervisor.into());
     }
+
     let earlier_content = list.content.clone();
     let earlier_reason = list.row.cancel_reason.clone();
     let annexes = mem::take(&mut list.content.annexes);
@@ -130,6 +134,7 @@ pub(super) fn hide_list(
     if list.content == earlier_content && list.row.cancel_reason == earlier_reason {
         return Ok(annexes);
     }
+
     // A reason for cancelling can follow a take-down, and the notice must go on saying that the
     // title is gone.
     let is_title_gone =
@@ -137,6 +142,7 @@ pub(super) fn hide_list(
     let place = Place(Subject::List, id, 0);
     let recorded_scope = if is_title_gone { Scope::Everything } else { scope };
     act.keep_copy(ctx, &place, recorded_scope, copy_list(earlier_content, earlier_reason)?)?;
+
     list.save(ctx)?;
     if scope == Scope::Everything && !is_title_gone {
         rewrite_results(ctx, act, &list)?;
@@ -209,9 +215,11 @@ pub(super) fn hide_comment(
     if answer.text == GONE && answer.reason.is_none() {
         return Ok(());
     }
+
     let place = Place(Subject::Comment, &list.row.id, number);
     let fields = Some(column::to_json(COPY_COLUMN, &answer)?);
     act.keep_copy(ctx, &place, Scope::Text, Original { fields, ..copy_answer(number, &answer) })?;
+
     (answer.text, answer.reason) = (GONE.to_owned(), None);
     named_list::set_answer(
         ctx.conn,
@@ -234,15 +242,18 @@ pub(super) fn copy_answer(number: i64, answer: &CommentAnswer) -> Original {
 /// Takes down the text that a petition's initiator wrote. Its kind and its signatures stay. There
 /// is no audit entry, because the chair reads the audit log.
 pub(super) fn hide_petition(ctx: &mut Context<'_>, act: &Act<'_>, id: &str) -> Result<()> {
-    // Before the petition is looked for, so that the committee cannot test whether an id exists.
+    // Check this before loading the petition, so that the committee cannot test whether an id
+    // exists.
     if !act.is_independent() {
         return Err(Refusal::TakeDownNeedsSupervisor.into());
     }
+
     petitions::load_petition(ctx, act.access.community(), id)?;
     let mut list = lists::lock_unchecked(ctx, act.access.community(), id)?;
     if list.content.text.is_empty() || list.content.text == GONE {
         return Ok(());
     }
+
     let original = Original::of_text(
         list.content.title.clone(),
         mem::replace(&mut list.content.text, GONE.to_owned()),

@@ -33,6 +33,7 @@ pub fn list_page(
     let names = load_names(ctx, &rows)?;
     let subject_ids: Vec<&str> = rows.iter().map(|row| row.subject_id.as_str()).collect();
     let standing = take_down::list_standing(ctx.conn, &subject_ids)?;
+
     let to_item = |row: TakeDownRow| {
         let is_newer = |other: &TakeDownRow| {
             other.subject_id == row.subject_id
@@ -57,6 +58,7 @@ fn load_names(ctx: &mut Context<'_>, rows: &[TakeDownRow]) -> Result<HashMap<Str
             .map(|row| row.subject_id.as_str())
             .collect()
     };
+
     let mut names = HashMap::new();
     for entry in board::list_by_ids(ctx.conn, &list_ids(&[Subject::Entry]))? {
         names.insert(
@@ -84,5 +86,6 @@ fn load_names(ctx: &mut Context<'_>, rows: &[TakeDownRow]) -> Result<HashMap<Str
             },
         );
     }
+
     Ok(names)
 }

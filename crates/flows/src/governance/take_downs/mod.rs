@@ -198,8 +198,8 @@ pub(super) fn keep_replaced_summary(
 
 /// What owners are told about one text.
 pub struct Mark {
-    /// The newest take-down that stands, which never covers less than an earlier one. If none
-    /// stands, the newest.
+    /// The newest take-down still in effect, which covers at least as much as any earlier one. If
+    /// all were undone, this is the newest of them.
     pub row: TakeDownRow,
     /// When a take-down of this text was last undone, and in which role.
     pub last_undoing: Option<(Millis, Enterer)>,
@@ -226,12 +226,14 @@ pub fn load_marks(ctx: &mut Context<'_>, subject_id: &str) -> Result<HashMap<i64
             .into_iter()
             .chain(row.undone_at.zip(row.undone_by));
         let last_undoing = undoings.max_by_key(|(at, _)| *at);
+
         let standing = earlier
             .map(|mark| mark.row)
             .filter(|earlier| earlier.undone_at.is_none() && row.undone_at.is_some());
         let row = standing.unwrap_or(row);
         marks.insert(part, Mark { undoers: undo::list_undoers(&row, ctx.now), row, last_undoing });
     }
+
     Ok(marks)
 }
 

@@ -1,8 +1,8 @@
-//! Undoes a take-down (恢复): puts the text back from its sealed copy. Owners go on seeing that it
-//! was down, and who put it back.
+//! Undoes a take-down (恢复) by restoring the text from its encrypted copy. Owners can still see that
+//! it was taken down, and who restored it.
 //!
-//! To put a text back is to publish it, so nobody undoes what somebody above them took down, and
-//! the committee only mends a recent mistake.
+//! Restoring a text publishes it, so nobody can undo a superior's take-down, and the committee can
+//! only correct a recent mistake.
 
 use yepiao_assembly::board::Content;
 use yepiao_assembly::list;
@@ -101,9 +101,11 @@ pub fn undo(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result
     if row.undone_at.is_some() {
         return Ok(());
     }
+
     let role = check_undo(ctx, access, &row)?;
     put_back(ctx, access, role, &row)?;
-    // The chair reads the audit log.
+
+    // Petitions are not logged, because the chair can read the audit log.
     if row.subject == Subject::Petition {
         return Ok(());
     }
@@ -123,6 +125,7 @@ fn put_back(
 ) -> Result<()> {
     let Original { text, frozen, fields, .. } = copies::open(ctx, &row.id)?.original;
     take_down::mark_undone(ctx.conn, &row.id, ctx.now, role)?;
+
     let id = row.subject_id.as_str();
     match row.subject {
         Subject::Entry => put_entry_back(ctx, id, &frozen.ok_or(Refusal::TakeDownStays)?),
@@ -152,7 +155,7 @@ fn put_back(
 
 fn put_entry_back(ctx: &mut Context<'_>, id: &str, frozen: &str) -> Result<()> {
     let content: Content = column::from_json(COPY_COLUMN, frozen)?;
-    // What still stands can only be an earlier take-down of its files.
+    // The only take-down that can still be in effect is an earlier one of the entry's files.
     let files_taken_down_at = list_standing(ctx, id, 0)?.last().map(|earlier| earlier.taken_at);
     Ok(board_rows::put_back(ctx.conn, id, &content.title, frozen, files_taken_down_at)?)
 }

@@ -20,8 +20,8 @@ pub struct ElectedPerson {
     pub phone: Option<Zeroizing<String>>,
 }
 
-/// Loads the candidates at these positions of the published list. The caller checks the right, and
-/// logs the look.
+/// Loads the candidates at these positions of the published list. The caller must check the
+/// permission and log the access.
 pub fn load_elected_people(
     ctx: &mut Context<'_>,
     poll: &Poll,
@@ -31,6 +31,7 @@ pub fn load_elected_people(
     terms.retain(|stored_term| {
         stored_term.term.members.iter().any(|member| member.office == Office::Director)
     });
+
     let mut people = Vec::new();
     for &position in positions {
         let member =
@@ -42,6 +43,7 @@ pub fn load_elected_people(
         let office = member
             .filter(|member| member.standing() == Standing::Sitting)
             .map(|member| member.office);
+
         let mut person = ElectedPerson { office, ..ElectedPerson::default() };
         if let Some(content) = nominations::find_published_content(ctx, poll, position)? {
             let form = content.nomination.form();
@@ -50,5 +52,6 @@ pub fn load_elected_people(
         }
         people.push(person);
     }
+
     Ok(people)
 }

@@ -49,6 +49,7 @@ pub fn apply_final_polls(ctx: &mut Context<'_>, community: &str) -> Result<()> {
     if term::list_unapplied_polls(ctx.conn, Some(community))?.is_empty() {
         return Ok(());
     }
+
     community::lock(ctx.conn, community)?;
     for (_, id) in term::list_unapplied_polls(ctx.conn, Some(community))? {
         let poll = polls::load_as_system(ctx, &id)?;
@@ -69,6 +70,7 @@ pub(crate) fn apply_tie_draw(ctx: &mut Context<'_>, poll: &str) -> Result<()> {
     if !term::is_applied(ctx.conn, poll)? {
         return Ok(());
     }
+
     let poll = polls::load_as_system(ctx, poll)?;
     let Some(mut stored_term) = lock_current(ctx, &poll.row.community_id)? else { return Ok(()) };
     let is_of_poll = |member: &Member| {
@@ -79,6 +81,7 @@ pub(crate) fn apply_tie_draw(ctx: &mut Context<'_>, poll: &str) -> Result<()> {
         .tied_seats
         .as_ref()
         .is_some_and(|tie_record| tie_record.poll == poll.row.id);
+
     let (_, today) = load_law_and_today(ctx, &stored_term.community)?;
     if (awaits_lot || stored_term.term.members.iter().any(is_of_poll))
         && !stored_term.term.has_ended(today)
@@ -96,6 +99,7 @@ fn apply_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     let final_at = poll_step::ended_at(ctx.conn, id)?
         .ok_or(Fault::Impossible("a final poll without its step"))?;
     let (law, day) = load_law_and_day(ctx, community, final_at)?;
+
     let mut current_term = lock_current(ctx, community)?;
     let is_running = |stored_term: &&mut StoredTerm| {
         stored_term.term.starts_on <= day && !stored_term.term.has_ended(day)
@@ -103,6 +107,7 @@ fn apply_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     if let Some(stored_term) = current_term.as_mut().filter(is_running) {
         apply_recalls(ctx, stored_term, poll, day)?;
     }
+
     let (Some(election), Some((ranking, names))) = (poll.election(), load_ranking(ctx, poll)?)
     else {
         return Ok(());
@@ -114,6 +119,7 @@ fn apply_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
         let years = adopted.unwrap_or(lawful.max).max(lawful.min).min(lawful.max);
         let ends_on =
             add_years(day, years).ok_or(Fault::Impossible("a term beyond the calendar"))?;
+
         let mut stored_term = insert_term(
             ctx,
             community,
@@ -128,6 +134,7 @@ fn apply_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
             &stored_term.id,
             &[("poll", id.into())],
         )?;
+
         seat_winners(ctx, &mut stored_term, poll, &ranking, &names, None)?;
         stored_term.save(ctx)?;
     } else if let Some(stored_term) =
@@ -174,12 +181,14 @@ fn load_ranking(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<(Ranking, V
     if poll.election().is_none() {
         return Ok(None);
     }
+
     let result = counting::certified_result(ctx, &poll.row.id)?.result;
     let election =
         result.into_election().ok_or(Fault::Impossible("a certificate without its election"))?;
     let ItemOutcome { verdict, elected, alternates, ties, .. } = election.readings.by_rule;
     let mut ranking = Ranking { verdict, elected, alternates, ties };
     let names: Vec<String> = election.options.into_iter().map(|option| option.name).collect();
+
     let drawn = match ties::get_tie_draw(ctx, &poll.row.id) {
         Ok(draw) => draw.outcome,
         Err(Error::NotFound) => None,
@@ -196,6 +205,7 @@ fn load_ranking(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<(Ranking, V
             ranking.resolve_tie(&tie, find(&result.seats), find(&result.alternates));
         }
     }
+
     Ok(Some((ranking, names)))
 }
 
@@ -226,6 +236,7 @@ fn seat_winners(
     let tied_count = ranking.ties.iter().map(|tie| tie.seats).fold(0, u16::saturating_add);
     stored_term.term.tied_seats =
         (tied_count > 0).then(|| TiedSeats { poll: poll.row.id.clone(), count: tied_count });
+
     let mut ranked_members = Vec::new();
     for position in ranking.elected.iter().chain(&ranking.alternates) {
         let name =
@@ -234,6 +245,7 @@ fn seat_winners(
     }
     let winners: Vec<String> =
         ranked_members.iter().take(ranking.elected.len()).map(|member| member.id.clone()).collect();
+
     // A by-election's alternates rank after the existing ones. A re-vote's alternates rank before
     // them, because they tied for a seat.
     let is_by_election =
@@ -243,6 +255,7 @@ fn seat_winners(
     let lower_ranked =
         members.split_off(first_alternate.filter(|_| !is_by_election).unwrap_or(members.len()));
     members.extend(ranked_members.into_iter().chain(lower_ranked));
+
     for id in winners {
         // A winner whose seat was filled in the meantime stays an alternate.
         let has_vacancy = stored_term.term.count_vacancies() > 0;

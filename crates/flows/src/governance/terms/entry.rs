@@ -48,12 +48,14 @@ fn check_dates(law: &Law, today: Date, starts_on: Date, ends_on: Date) -> Result
             ["任期的第一天太远了，请核对年份", "The first day is too far ahead; check the year"];
         return Err(Error::field("/starts_on", "future", messages));
     }
+
     let years = law.term_years.value.max;
     if ends_on > starts_on
         && add_years(starts_on, years).is_some_and(|latest_end| ends_on <= latest_end)
     {
         return Ok(());
     }
+
     let messages = [
         format!("任期的最后一天要晚于第一天，一届最长 {years} 年"),
         format!("The last day has to be after the first, and a term lasts at most {years} years"),
@@ -77,6 +79,7 @@ fn build_member(
             }
             other => other.into(),
         })?;
+
     if others.iter().any(|other| other.left_on.is_none() && other.name == name) {
         let messages = [
             format!("“{name}”写了两次。同名的两位，请在姓名后面加上楼栋，如“{name}（3栋）”"),
@@ -86,6 +89,7 @@ fn build_member(
         ];
         return Err(Error::field(format!("{pointer}/name"), "namesake", messages));
     }
+
     let holding = match &new_member.unit {
         None => None,
         Some(unit) => {
@@ -108,6 +112,7 @@ fn build_member(
             )
         }
     };
+
     Ok(Member { id: ctx.new_id(), name, holding, ..Member::default() })
 }
 
@@ -157,6 +162,7 @@ fn check_member_counts(new_term: &NewTerm) -> Result<()> {
 
 fn build_term(ctx: &mut Context<'_>, community: &str, new_term: &NewTerm) -> Result<Term> {
     check_member_counts(new_term)?;
+
     let mut term = Term::new(new_term.starts_on, new_term.ends_on, new_term.seats, None);
     for (index, entry) in new_term.members.iter().enumerate() {
         let member =
@@ -172,6 +178,7 @@ fn build_term(ctx: &mut Context<'_>, community: &str, new_term: &NewTerm) -> Res
             build_member(ctx, community, &format!("/alternates/{index}"), entry, &term.members)?;
         term.members.push(alternate);
     }
+
     sales::match_flats_by_name(ctx, community, &mut term.members)?;
     Ok(term)
 }
@@ -203,9 +210,11 @@ pub fn create_term(
             return Err(Refusal::TermEnded.into());
         }
     }
+
     check_dates(law, today, new_term.starts_on, new_term.ends_on)?;
     let mut term = build_term(ctx, community, new_term)?;
     term.entered_by = Some(sides::find_side(access, previous_term.as_ref()));
+
     let Some(mut stored_term) = previous_term else {
         return Ok((begin_term(ctx, community, caller, None, term, false)?, Submission::InForce));
     };
@@ -283,6 +292,7 @@ pub fn update_term(
         ];
         return Err(Error::field("/starts_on", "fixed", messages));
     }
+
     check_dates(law, today, settings.starts_on, settings.ends_on)?;
     submit(ctx, access, stored_term, Change::Settings(settings))
 }
@@ -308,6 +318,7 @@ pub(super) fn apply_settings(
     let term = &mut stored_term.term;
     let before = notices::describe_members(term);
     let old_director = term.director().map(|member| member.id.clone());
+
     if settings.ends_on != term.ends_on && term.find_typist(by, today).is_none() {
         term.typist =
             Some(Typist { account: by.to_owned(), on: today, latest_end: Some(term.ends_on) });
@@ -322,6 +333,7 @@ pub(super) fn apply_settings(
             }
         }
     }
+
     save_change(ctx, stored_term, by, &before)
 }
 
@@ -361,6 +373,7 @@ pub fn update_member(
     let mut corrected = build_member(ctx, access.community(), "", new_member, &others)?;
     sales::match_flats_by_name(ctx, access.community(), std::slice::from_mut(&mut corrected))?;
     check_details(ctx, stored_term, id, &corrected.name)?;
+
     let account = account.filter(|account| old_account.as_deref() != Some(*account));
     if let Some(account) = account {
         if old_account.is_some() {
@@ -368,6 +381,7 @@ pub fn update_member(
         }
         roles::check_linkable(ctx, stored_term, id, account)?;
     }
+
     let details = Details {
         member: id.to_owned(),
         name: corrected.name,

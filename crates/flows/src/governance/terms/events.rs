@@ -47,6 +47,7 @@ pub(super) fn apply_event(
     event: &Event,
 ) -> Result<()> {
     stored_term.term.apply(event.clone()).map_err(convert_fault)?;
+
     let (law, today) = load_law_and_today(ctx, &stored_term.community)?;
     let name = stored_term.term.find_member(&event.member).map_or("", |member| &member.name);
     let days = if event.kind == EventKind::SteppedIn {
@@ -64,9 +65,11 @@ pub(super) fn apply_event(
     if let Some(recorded_event) = stored_term.term.events.last_mut() {
         (recorded_event.notice, recorded_event.posted_on) = (Some(notice), Some(today));
     }
+
     if event.kind.is_departure() {
         roles::end_access(ctx, stored_term, actor, &event.member)?;
     }
+
     let kind: &str = event.kind.into();
     // The audit log cannot be erased, so it must not say why a member left.
     let details = [
@@ -161,6 +164,7 @@ pub(super) fn apply_withdrawal(
         .map(|member| member.name.clone())
         .unwrap_or_default();
     let (law, today) = load_law_and_today(ctx, &stored_term.community)?;
+
     if !event.kind.is_departure() {
         roles::end_access(ctx, stored_term, actor, &event.member)?;
         stored_term.term.keep_undone_seat(&event, today);
@@ -172,6 +176,7 @@ pub(super) fn apply_withdrawal(
     if event.kind == EventKind::SoldFlat {
         sales::rematch_member_to_roll(ctx, stored_term, &event.member)?;
     }
+
     let title_and_text = notices::describe_withdrawal(&stored_term.term, &name, &event);
     let correction = Announcement {
         title_and_text,
@@ -179,6 +184,7 @@ pub(super) fn apply_withdrawal(
         corrects: event.notice,
     };
     post_announcement(ctx, &stored_term.community, actor, correction)?;
+
     audit::record(
         ctx,
         &stored_term.community,

@@ -64,6 +64,7 @@ pub fn load_hand_over_parties(
     let (_, today) = committee::load_law_and_today(ctx, &stored_term.community)?;
     let has_ended = term.has_ended(today);
     let done = term.hand_overs.iter().find(|hand_over| term.has_ended(hand_over.day) == has_ended);
+
     let givers = match done {
         Some(hand_over) => list_names(ctx, &hand_over.givers)?,
         None => committee::list_leaving_staff(ctx, stored_term)?
@@ -72,6 +73,7 @@ pub fn load_hand_over_parties(
             .map(|row| row.name)
             .collect(),
     };
+
     let (giving_body, taking_body, expected_taker) = if has_ended {
         let caretaker = term.caretaker.as_ref().and_then(|caretaker| caretaker.account.as_ref());
         ("业主委员会", "临时负责人", list_names(ctx, caretaker)?.pop())
@@ -86,6 +88,7 @@ pub fn load_hand_over_parties(
         Some(hand_over) => name_taker(ctx, stored_term, &hand_over.taker)?,
         None => expected_taker,
     };
+
     Ok(HandOverParties {
         giving_body,
         givers,
@@ -111,10 +114,11 @@ fn name_taker(
 /// The caller's last hand-over in each estate in which they no longer have a role.
 pub fn list_own_hand_overs(ctx: &mut Context<'_>, caller: &Caller) -> Result<Vec<OwnHandOver>> {
     let memberships = membership::list_by_account(ctx.conn, &caller.account)?;
-    // Joining an estate leaves an entry in its log.
+    // Joining a community adds an entry to its audit log.
     let mut estates = audit::chains_by_account(ctx.conn, &caller.account)?;
     estates.retain(|id| memberships.iter().all(|held| held.community_id != *id));
     estates.sort();
+
     let mut found = Vec::new();
     for id in estates.iter().take(MAX_ESTATES) {
         let terms = committee::list_terms(ctx, id, i64::MAX, 2)?;
@@ -133,5 +137,6 @@ pub fn list_own_hand_overs(ctx: &mut Context<'_>, caller: &Caller) -> Result<Vec
             found.push(OwnHandOver { estate, day: hand_over.day, taker });
         }
     }
+
     Ok(found)
 }

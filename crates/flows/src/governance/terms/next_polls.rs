@@ -50,6 +50,7 @@ pub fn create_poll_draft(
     if stored_term.term.has_ended(today) && !matches!(poll_request, CommitteePollRequest::Renewal) {
         return Err(Refusal::TermEnded.into());
     }
+
     let running_polls = list_running_polls(ctx, stored_term)?;
     let last_poll = find_last_poll(ctx, &community.id)?;
     let is_already_running = running_polls.iter().any(|poll| match &poll_request {
@@ -62,6 +63,7 @@ pub fn create_poll_draft(
     if is_already_running {
         return Err(Refusal::TermPollRuns.into());
     }
+
     // The residents' committee convenes the poll if the owners' committee has too few members, or
     // if its director is to be recalled.
     let choose_convener = |has_conflict_of_interest: bool| {
@@ -71,6 +73,7 @@ pub fn create_poll_draft(
             Convener::OwnersCommittee
         }
     };
+
     let is_recall = matches!(poll_request, CommitteePollRequest::Recall(_));
     let mut meanings = Vec::new();
     let (subject, convener, items) = match poll_request {
@@ -115,6 +118,7 @@ pub fn create_poll_draft(
             )
         }
     };
+
     let year = polls::propose_voting_year(ctx, &community, !is_recall)?;
     let title = format!("{}{year}年{subject}", community.name);
     let (title, title_number) = polls::find_free_title(ctx, &community.id, &title, Some(1))?;
@@ -133,6 +137,7 @@ pub fn create_poll_draft(
         annexes: Vec::new(),
         petition: if is_recall { find_recall_petition(ctx, &community)? } else { None },
     };
+
     match last_poll {
         Some(last_poll) => next_vote::begin(ctx, access, &last_poll, content),
         None => polls::create(ctx, access, content, None),
@@ -161,6 +166,7 @@ fn build_recalls(stored_term: &StoredTerm, recalls: Vec<Recall>) -> Result<Vec<N
     if recalls.is_empty() {
         return Err(Refusal::Field { field: "recalls", reason: FieldFault::Empty }.into());
     }
+
     let to_item = |Recall { member, grounds, annexes }| {
         let member = stored_term
             .term
@@ -181,6 +187,7 @@ fn build_recalls(stored_term: &StoredTerm, recalls: Vec<Recall>) -> Result<Vec<N
         };
         Ok(NewItem::Matter(matter))
     };
+
     recalls.into_iter().map(to_item).collect()
 }
 

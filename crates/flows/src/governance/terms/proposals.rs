@@ -1,7 +1,8 @@
-//! Makes a typed change of a term take effect, at once or when a second party confirms it.
+//! Applies manually entered changes to a term, either immediately or once a second approver
+//! confirms them.
 //!
-//! Every typed change comes through [`submit`]. Whether it waits depends on what it would do to the
-//! committee, not on its route.
+//! All such changes go through [`submit`]. Whether one needs approval depends on its effect on the
+//! committee, not on the route that it came from.
 
 use jiff::civil::Date;
 use yepiao_assembly::duties::Law;
@@ -115,7 +116,7 @@ impl Effect<'_> {
     }
 }
 
-/// Whether a change typed by the street's side needs the committee's consent.
+/// Whether a change entered by the subdistrict office's side needs the committee's consent.
 fn needs_committee(
     ctx: &mut Context<'_>,
     community: &str,
@@ -136,9 +137,10 @@ fn needs_committee(
     if footing != Footing::Working {
         return Ok(false);
     }
+
     let names_director = match (before.director(), after.director()) {
         (Some(old), Some(new)) if old.id == new.id => match &new.account {
-            // To link the chair to her own seat gives nobody anything.
+            // Linking the chair to their own seat grants no new rights.
             Some(account) if old.account.is_none() => {
                 before.is_caretaker(account) || !roles::is_chair(ctx, community, account)?
             }
@@ -146,6 +148,7 @@ fn needs_committee(
         },
         (old, new) => old.is_some() || (new.is_some() && after.events.len() == before.events.len()),
     };
+
     Ok(names_director
         || effect.seats_winner()
         || effect.renamed().next().is_some()
@@ -169,10 +172,11 @@ fn find_second_party(
     if side == Side::Street && footing == Footing::Lapsed {
         return Ok(None);
     }
+
     let typist = before.find_typist(caller, today);
     let is_own_entry = typist.is_some_and(|typist| typist.latest_end.is_none());
     if matches!(change, Change::NewTerm(_)) {
-        // A term that begins later is the next one, and no correction of this one.
+        // A term that begins later is the next term, not a correction of this one.
         let is_correction =
             is_own_entry && (before.has_ended(today) || after.starts_on <= before.starts_on);
         return Ok((!is_correction).then_some(if side == Side::Street {
@@ -181,6 +185,7 @@ fn find_second_party(
             Side::Street
         }));
     }
+
     let effect = Effect { before, after };
     for account in effect.list_demoted_accounts() {
         if account != caller
@@ -194,6 +199,7 @@ fn find_second_party(
         return Ok(needs_committee(ctx, community, &effect, footing, law, today, is_own_entry)?
             .then_some(Side::Committee));
     }
+
     let latest_end =
         typist.and_then(|typist| typist.latest_end).unwrap_or(before.ends_on).max(before.ends_on);
     let extends = !is_own_entry && after.ends_on > latest_end;
@@ -202,8 +208,9 @@ fn find_second_party(
     Ok((extends || replaces_member || effect.seats_winner()).then_some(Side::Street))
 }
 
-/// Applies a change that the account `by` typed, and saves the term. After a new term,
-/// `stored_term` is that one. `is_checked` says that the change needed a second party.
+/// Applies a change that the account `by` entered, and saves the term. If the change starts a new
+/// term, that term replaces `stored_term`. `is_checked` means that the change needed a second
+/// approver.
 fn apply(
     ctx: &mut Context<'_>,
     stored_term: &mut StoredTerm,
@@ -253,6 +260,7 @@ fn apply_unconfirmed(
         Change::NewTerm(new_term) => &mut **new_term,
         _ => &mut stored_term.term,
     };
+
     term.is_unconfirmed = true;
     term.propose(Proposal {
         id,
@@ -264,7 +272,7 @@ fn apply_unconfirmed(
     apply(ctx, stored_term, by, change, true)
 }
 
-/// Applies a typed change, or keeps it as a proposal if it needs a second party.
+/// Applies a manually entered change, or stores it as a proposal if it needs a second approver.
 pub(super) fn submit(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -273,6 +281,7 @@ pub(super) fn submit(
 ) -> Result<Submission> {
     let by = access.caller().account.as_str();
     let after = preview(&stored_term.term, &change)?;
+
     match find_second_party(ctx, access, stored_term, &change, &after)? {
         None => apply(ctx, stored_term, by, change, false)?,
         Some(Side::Street) if !sides::has_supervisor(ctx, access.community(), None)? => {
@@ -311,8 +320,8 @@ fn describe_options(
     let caller = &access.caller().account;
     let may_confirm = sides::is_second_party(ctx, access, stored_term, &proposal)?
         && !guards::is_account_being_recalled(ctx, stored_term, caller)?;
-    // What is in force is put right by another entry. Until then it stays open, so that its mark
-    // can still be removed.
+    // A change that is already in force can only be corrected by another entry. Until then its
+    // proposal stays open, so that the "unconfirmed" mark can still be removed.
     let may_reject = (may_confirm || proposal.by == *caller) && !proposal.is_in_force();
     Ok(OpenProposal { proposal, may_confirm, may_reject })
 }
@@ -369,8 +378,8 @@ fn take_proposal(
     Ok((stored_term, open.ok_or(Error::NotFound)?))
 }
 
-/// Makes a proposal take effect. It is refused as its entry would be if the term has changed so
-/// that it no longer fits.
+/// Applies a proposal. If the term has changed and the proposal is no longer valid, this fails just
+/// as entering it again would.
 pub fn confirm_proposal(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<()> {
     let (mut stored_term, OpenProposal { proposal, may_confirm, .. }) =
         take_proposal(ctx, access, id)?;

@@ -94,6 +94,7 @@ fn remove_members_who_sold(
     if stored_term.term.has_ended(today) {
         return Ok(());
     }
+
     let mut sellers = Vec::new();
     for (id, ownership) in compare_holdings(ctx, stored_term)? {
         let Some(holding) =
@@ -112,6 +113,7 @@ fn remove_members_who_sold(
             Ownership::Sold | Ownership::Unclear => holding.is_in_doubt = true,
         }
     }
+
     // Several sales at once more likely mean that the imported file is wrong, so those members are
     // only flagged.
     if let [seller] = sellers.as_slice()
@@ -136,6 +138,7 @@ fn may_remove_automatically(
     if guards::is_account_being_recalled(ctx, stored_term, actor)? {
         return Ok(false);
     }
+
     let term = &stored_term.term;
     let (law, _) = load_law_and_today(ctx, &stored_term.community)?;
     let Some(member) = term.sitting().find(|member| member.id == seller) else { return Ok(true) };
@@ -144,6 +147,7 @@ fn may_remove_automatically(
     {
         return Ok(false);
     }
+
     match member.account.as_deref() {
         Some(account) => {
             Ok(account == actor || !roles::is_chair(ctx, &stored_term.community, account)?)
@@ -163,6 +167,7 @@ fn compare_holdings(
 ) -> Result<Vec<(String, Ownership)>> {
     let community = stored_term.community.as_str();
     let number = roll::latest_version_number(ctx.conn, community)?;
+
     let mut tracked_members = Vec::new();
     let mut missing_members = Vec::new();
     for member in stored_term.term.members.iter().filter(|member| member.left_on.is_none()) {
@@ -173,6 +178,7 @@ fn compare_holdings(
         }
         tracked_members.push((member.id.clone(), holding, current_unit));
     }
+
     let is_missing =
         |holder: &Holder| missing_members.iter().any(|member| holder.resembles(member));
     let others = if missing_members.is_empty() {
@@ -180,6 +186,7 @@ fn compare_holdings(
     } else {
         holders::list_units(ctx, community, number, is_missing)?
     };
+
     Ok(tracked_members
         .into_iter()
         .map(|(id, holding, current_unit)| (id, holding.compare(current_unit.as_ref(), &others)))

@@ -78,6 +78,7 @@ fn list_expiries(
         }
         expiry_by_id.insert(row.id, Expiry { kind: Kind::Poll, at, depends_on: Vec::new() });
     }
+
     for row in named_list::list_by_community(ctx.conn, community)? {
         // A petition that is not handed in expires years before its roll version, so that version's
         // date does not reveal it.
@@ -93,6 +94,7 @@ fn list_expiries(
         }
         expiry_by_id.insert(row.id, Expiry { kind: Kind::List, at, depends_on: Vec::new() });
     }
+
     // The versions are sorted newest first. The newest one is skipped, because it never expires.
     let versions = roll::page(ctx.conn, community, i64::MAX, i64::MAX)?;
     for (newer, version) in versions.iter().zip(versions.iter().skip(1)) {
@@ -101,6 +103,7 @@ fn list_expiries(
         let at = ends.into_iter().fold(add_years(newer.made_at, ROLL_RETENTION_YEARS), Millis::max);
         expiry_by_id.insert(version.id.clone(), Expiry { kind: Kind::Roll, at, depends_on });
     }
+
     for (id, started_at) in roll_import::list_open_imports(ctx.conn, community)? {
         expiry_by_id.insert(
             id,
@@ -111,6 +114,7 @@ fn list_expiries(
             },
         );
     }
+
     Ok(expiry_by_id)
 }
 
@@ -119,17 +123,20 @@ fn plan_erasure(ctx: &mut Context<'_>, community: &str) -> Result<ErasurePlan> {
     let earliest_due = add_days(ctx.now, ERASURE_NOTICE_DAYS);
     let (completed_erasures, announced_erasures): (Vec<_>, Vec<_>) =
         erasure::list(ctx.conn, community)?.into_iter().partition(|row| row.done_at.is_some());
+
     if erasure::find_hold(ctx.conn, community)?.is_some() {
         plan.to_withdraw = announced_erasures.into_iter().map(|row| row.subject).collect();
         plan.claims_to_postpone = claim::ids_due_for_erasure(ctx.conn, community, earliest_due)?;
         plan.issues_to_postpone = issue::list_expiring(ctx.conn, community, earliest_due)?;
         return Ok(plan);
     }
+
     let mut erased_ids: HashSet<String> =
         completed_erasures.into_iter().map(|row| row.subject).collect();
     let unerased_petitions = petitions::erasure::list_unerased(ctx, community)?;
     let mut expiry_by_id = list_expiries(ctx, community, &unerased_petitions)?;
     expiry_by_id.retain(|id, expiry| expiry.at <= earliest_due && !erased_ids.contains(id));
+
     let mut due_erasures = Vec::new();
     for row in announced_erasures {
         match expiry_by_id.remove(&row.subject) {
@@ -140,6 +147,7 @@ fn plan_erasure(ctx: &mut Context<'_>, community: &str) -> Result<ErasurePlan> {
             None => plan.to_withdraw.push(row.subject),
         }
     }
+
     due_erasures.sort_by_key(|(_, expiry)| expiry.kind);
     for (id, expiry) in due_erasures {
         if expiry.depends_on.iter().all(|poll| erased_ids.contains(poll)) {
@@ -151,6 +159,7 @@ fn plan_erasure(ctx: &mut Context<'_>, community: &str) -> Result<ErasurePlan> {
             }
         }
     }
+
     plan.unused_annexes = unused_annexes::list(ctx, community, &erased_ids)?;
     for (subject, expiry) in expiry_by_id {
         let community_id = community.to_owned();
@@ -163,6 +172,7 @@ fn plan_erasure(ctx: &mut Context<'_>, community: &str) -> Result<ErasurePlan> {
             done_at: None,
         });
     }
+
     plan.to_erase.extend(
         claim::ids_due_for_erasure(ctx.conn, community, ctx.now)?
             .into_iter()
@@ -207,12 +217,14 @@ pub fn process_erasures(ctx: &mut Context<'_>, community: &str) -> Result<()> {
     community::lock(ctx.conn, community)?;
     take_downs::copies::erase_or_postpone(ctx, community)?;
     let plan = plan_erasure(ctx, community)?;
+
     for subject in &plan.to_withdraw {
         erasure::cancel(ctx.conn, subject)?;
     }
     for row in &plan.to_announce {
         erasure::add(ctx.conn, row)?;
     }
+
     for id in &plan.claims_to_postpone {
         claims::postpone_erasure(
             ctx,
@@ -227,6 +239,7 @@ pub fn process_erasures(ctx: &mut Context<'_>, community: &str) -> Result<()> {
             add_days(ctx.now, ERASURE_NOTICE_DAYS.saturating_add(1)),
         )?;
     }
+
     for id in &plan.petitions_to_erase {
         petitions::erasure::erase_petition(ctx, community, id)?;
         // The petition's own row says that it is erased, and one that was not handed in leaves
@@ -244,6 +257,7 @@ pub fn process_erasures(ctx: &mut Context<'_>, community: &str) -> Result<()> {
         }
         erasure::finish(ctx.conn, id, ctx.now)?;
     }
+
     for id in &plan.unused_annexes {
         annexes::erase(ctx, community, id)?;
     }
@@ -255,6 +269,7 @@ pub fn process_erasures(ctx: &mut Context<'_>, community: &str) -> Result<()> {
         }
         rolls::erase_unused_units(ctx, community)?;
     }
+
     for (kind, id) in &plan.to_erase {
         audit::record(
             ctx,
@@ -310,6 +325,7 @@ pub fn list_upcoming_erasures(
     if erasure::find_hold(ctx.conn, access.community())?.is_some() {
         return Ok(upcoming_erasures);
     }
+
     let mut announced_rows = erasure::list(ctx.conn, access.community())?;
     announced_rows.retain(|row| row.done_at.is_none());
     let has_lists = announced_rows.iter().any(|row| row.kind == Kind::List);
@@ -318,12 +334,14 @@ pub fn list_upcoming_erasures(
     } else {
         Vec::new()
     };
+
     for row in announced_rows {
         let kind = row.kind;
         let of_petitions = petition_ids.contains(&row.subject);
         if of_petitions && !may_read_names(access) {
             continue;
         }
+
         let mut groups = upcoming_erasures.iter_mut().filter(|entry| entry.kind != Kind::Poll);
         if let Some(existing_entry) =
             groups.find(|entry| entry.kind == kind && entry.of_petitions == of_petitions)
@@ -340,6 +358,7 @@ pub fn list_upcoming_erasures(
             });
         }
     }
+
     if let (count, Some(due_at)) = task::expiring_claim_backlog(
         ctx.conn,
         access.community(),
@@ -353,6 +372,7 @@ pub fn list_upcoming_erasures(
             due_at,
         });
     }
+
     let expiring_issues =
         issue::list_expiring(ctx.conn, access.community(), add_days(ctx.now, ERASURE_NOTICE_DAYS))?;
     if let Some(&(_, due_at)) = expiring_issues.first() {
@@ -364,6 +384,7 @@ pub fn list_upcoming_erasures(
             due_at,
         });
     }
+
     upcoming_erasures.sort_by_key(|entry| entry.due_at);
     Ok(upcoming_erasures)
 }

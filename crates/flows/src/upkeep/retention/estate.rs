@@ -52,6 +52,7 @@ pub fn erase(
     if confirmed_name != Some(name.as_str()) {
         return Ok(EraseOutcome::Unconfirmed { name, polls: polls.len() });
     }
+
     let mut staff = BTreeSet::new();
     for id in community::rehearsal(ctx.conn, id)?
         .map(|rehearsal| rehearsal.id)
@@ -62,6 +63,7 @@ pub fn erase(
         staff.extend(store::accounts::audit::accounts(ctx.conn, &id)?);
         wipe::delete_community(ctx.conn, &id)?;
     }
+
     let mut accounts = 0_usize;
     for id in staff {
         let is_operator = account::by_id(ctx.conn, &id)?.is_none_or(|row| row.operator);
@@ -78,6 +80,7 @@ pub fn erase(
             accounts = accounts.saturating_add(1);
         }
     }
+
     audit::record(ctx, audit::SERVICE_CHAIN, None, Action::CommunityErased, id, &[])?;
     Ok(EraseOutcome::Erased { name, accounts })
 }

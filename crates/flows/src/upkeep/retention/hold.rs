@@ -21,8 +21,8 @@ pub struct Hold {
     pub by_supervisor: bool,
 }
 
-/// Whether a hold of the caller is a supervisor's hold. As for petitions, a supervisor who is on
-/// the committee is none.
+/// Whether the caller's hold counts as a supervisor's. As with petitions, a supervisor who is also
+/// on the committee does not count as one.
 pub fn acts_as_supervisor(access: &CommunityAccess) -> bool {
     supervision::may_read_names(access)
 }
@@ -54,6 +54,7 @@ pub fn place_hold(ctx: &mut Context<'_>, access: &CommunityAccess, reason: &str)
     if community::by_id(ctx.conn, id)?.is_some_and(|row| row.rehearsal_of.is_some()) {
         return Err(Refusal::RehearsalNotHeld.into());
     }
+
     erasure::remove_hold(ctx.conn, id)?;
     let reason =
         ctx.vault.seal(ctx.rng, StorageLocation(HOLD_REASON_COLUMN, id), reason.as_bytes())?;
@@ -62,6 +63,7 @@ pub fn place_hold(ctx: &mut Context<'_>, access: &CommunityAccess, reason: &str)
         ctx.conn,
         &LegalHold { id: id.to_owned(), reason, placed_at, by_supervisor },
     )?;
+
     process_erasures(ctx, id)?;
     audit::record_in_community(ctx, access, Action::HoldPlaced, id, &[])
 }

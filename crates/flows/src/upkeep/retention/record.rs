@@ -88,7 +88,7 @@ fn find_owners_unit(ctx: &mut Context<'_>, community: &str, secret: &str) -> Res
     Ok(unit.ok_or(Refusal::FormerOwner)?.id)
 }
 
-/// Released programs write the same, so their tokens outlast an upgrade.
+/// Earlier releases use the same format, so their tokens remain valid after an upgrade.
 fn sign_download_token(
     ctx: &Context<'_>,
     poll: &str,
@@ -158,10 +158,12 @@ pub fn issue_download_token(
     if let Err(refusal) = identity.check_code(ctx, scope, challenge, code)? {
         return Ok(Err(refusal));
     }
+
     let sort_key = rolls::normalize_address(ctx, &community, &identity.unit)?.sort_key();
     let Some(unit) = roll_unit::by_sort_key(ctx.conn, &community, &sort_key)? else {
         return Ok(Err(Refusal::CodeWorthless));
     };
+
     let until = ctx.now.saturating_add(pass::PASS_TTL_MS);
     Ok(Ok((sign_download_token(ctx, poll, &unit.id, until), until)))
 }

@@ -467,6 +467,7 @@ mod tests {
             include_str!("../../../../../docs/manual/security.md"),
             include_str!("../../../../../docs/reference/privacy.md")
         );
+
         for (language, header_row) in
             ["| 内容 | 为什么 | 给谁看 | 到什么时候 |", "| what | why | who sees it | until |"]
                 .into_iter()
@@ -482,6 +483,7 @@ mod tests {
                 .join(" | ")
             };
             let expected_rows: Vec<String> = DATA_KINDS.iter().map(cells).collect();
+
             let rows = page
                 .lines()
                 .skip_while(|line| *line != header_row)

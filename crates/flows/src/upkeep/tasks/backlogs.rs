@@ -215,15 +215,16 @@ pub(super) fn load_estate(
     let roles = access.roles().to_vec();
     let ids = task::active_poll_ids(ctx.conn, &community.id, MAX_POLLS_PER_COMMUNITY)?;
     let all_polls = poll::page(ctx.conn, &community.id, false, (0, ""), MAX_POLLS_PER_COMMUNITY)?;
+
     // After a community has filed a poll, starting another one is optional.
     let has_filed = all_polls.iter().any(|row| row.state == Phase::Filed);
     let mut tasks = count_community_backlogs(ctx, access, reach, ids.is_empty() && !has_filed)?;
-    // Some texts only a supervisor can take down again.
+    // Some texts can be taken down again only by a supervisor.
     if access.has_right(Right::Conduct) || roles.contains(&Role::Supervisor) {
         tasks.extend(find_restore_task(ctx, &community)?);
     }
     if access.has_right(Right::Conduct) {
-        // They have no time, because that would tell when somebody asked for a code.
+        // These tasks have no timestamp, because it would reveal when somebody asked for a code.
         let sms_tasks = [
             (BacklogKind::SmsOut, outage.stops_any_code()),
             (BacklogKind::SmsSignature, outage.is_signature_unfiled && !ids.is_empty()),
@@ -235,6 +236,7 @@ pub(super) fn load_estate(
             open_kinds.map(|kind| Backlog { kind, count: 1, oldest_at: None, due: None }),
         );
     }
+
     // An operator does not see the polls of an estate in which they have no role.
     let ids = if roles.is_empty() { Vec::new() } else { ids };
     let law = law::of_community(&community)?;
@@ -246,6 +248,7 @@ pub(super) fn load_estate(
         &community,
         polls.iter().flat_map(|poll| poll.duties.clone()).collect(),
     )?;
+
     let group_deadline = communities::group_deadline(&community)?;
     let plan = if all_polls.is_empty() {
         polls::plan_first_assembly(ctx, &community)?
@@ -276,6 +279,7 @@ fn count_community_backlogs(
     let community = access.community();
     let mut tasks = Collector::default();
     let one_task_if = |is_missing: bool| (i64::from(is_missing), None);
+
     if access.caller().is_operator || access.is_office_staff() {
         let chair_count = membership::count(ctx.conn, community, Role::Chair)?;
         tasks.add(BacklogKind::ChairMissing, one_task_if(chair_count == 0));
@@ -289,6 +293,7 @@ fn count_community_backlogs(
     if reach.covers(access, Right::DecideClaims) {
         tasks.add(BacklogKind::Claims, task::claim_backlog(ctx.conn, community)?);
     }
+
     // A member whose recall is public would be refused all of these.
     let is_about_roll = |task: &Backlog| {
         matches!(task.kind, BacklogKind::RollMissing | BacklogKind::Imports | BacklogKind::Claims)
@@ -298,6 +303,7 @@ fn count_community_backlogs(
     {
         tasks.0.retain(|task| !is_about_roll(task));
     }
+
     if access.has_right(Right::HandleIssues) {
         let [new_issues, open_issues, overdue_issues] =
             crate::governance::issues::load_backlogs(ctx, community)?;
@@ -305,6 +311,7 @@ fn count_community_backlogs(
         tasks.add(BacklogKind::IssuesNew, new_issues);
         tasks.add(BacklogKind::IssuesOpen, open_issues);
     }
+
     let keeps_term = access.has_right(Right::KeepTerm);
     let current_term = if keeps_term || access.caller().is_operator {
         committee::find_current(ctx, community)?
@@ -325,6 +332,7 @@ fn count_community_backlogs(
             .count();
         tasks.add(BacklogKind::MembersInDoubt, (i64::try_from(doubt_count)?, None));
     }
+
     if access.roles().contains(&Role::Supervisor) {
         let warnings::Warnings { many_looks, outlived } = warnings::load(ctx, access)?;
         tasks.add(
@@ -333,6 +341,7 @@ fn count_community_backlogs(
         );
         tasks.add(BacklogKind::AccountsOutlived, (i64::try_from(outlived.len())?, None));
     }
+
     if reach.covers(access, Right::Prepare) {
         tasks
             .add(BacklogKind::ListComments, named_list::load_comment_backlog(ctx.conn, community)?);
@@ -348,6 +357,7 @@ fn count_community_backlogs(
         );
         tasks.add(BacklogKind::PollMissing, one_task_if(needs_poll && current_term.is_none()));
     }
+
     if access.has_right(Right::SeeMessages) && access.has_right(Right::TryMessages) {
         let cutoff = ctx.now.saturating_sub(FAILED_MESSAGE_TTL_MS);
         tasks.add(
@@ -355,6 +365,7 @@ fn count_community_backlogs(
             task::failed_message_backlog(ctx.conn, community, cutoff)?,
         );
     }
+
     if access.has_right(Right::SeeErasures) {
         let upcoming_erasures = retention::erasure::list_upcoming_erasures(ctx, access)?;
         let count = upcoming_erasures.iter().map(|entry| entry.count).fold(0, i64::saturating_add);
@@ -367,6 +378,7 @@ fn count_community_backlogs(
         let held_since = erasure::find_hold(ctx.conn, community)?.map(|hold| hold.placed_at);
         tasks.add(BacklogKind::ErasureHeld, (i64::from(held_since.is_some()), held_since));
     }
+
     Ok(tasks.0)
 }
 
@@ -399,6 +411,7 @@ fn load_poll(
     let access = &poll_access;
     let roles = access.roles();
     let poll = polls::load(ctx, access, id)?;
+
     let mut tasks = Collector::default();
     if reach.covers(access, Right::Conduct) {
         tasks.add(BacklogKind::NextStep, (1, None));
@@ -408,6 +421,7 @@ fn load_poll(
             (i64::from(restoration::awaits_checkpoint(ctx.conn, id)?), None),
         );
     }
+
     let explain = |refusal: Refusal| match refusal {
         Refusal::Course(course) => (refusal, polls::explanation(&poll, course)),
         _ => (refusal, None),
@@ -420,12 +434,14 @@ fn load_poll(
             (i64::try_from(opening_blockers.len()).unwrap_or(i64::MAX), None),
         );
     }
+
     if reach.covers(access, Right::AnswerObjections) {
         tasks.add(BacklogKind::Objections, task::objection_backlog(ctx.conn, id)?);
     }
     if reach.covers(access, Right::ReviewNominations) && poll.phase() == Phase::Nominating {
         tasks.add(BacklogKind::Nominations, task::nomination_backlog(ctx.conn, id)?);
     }
+
     let required_notices = if access.has_right(Right::PostNotices) {
         notices::list_required_notices(ctx, &poll)?
     } else {
@@ -456,6 +472,7 @@ fn load_poll(
             (unposted_count.saturating_add(partly_posted_count), oldest),
         );
     }
+
     if roles.contains(&Role::Canvasser) {
         tasks.add(BacklogKind::Deliveries, (count_undelivered_slips(ctx, access, &poll)?, None));
     }
@@ -479,9 +496,11 @@ fn load_poll(
             ),
         );
     }
+
     if roles.contains(&Role::Teller) && poll.phase() == Phase::Closed {
         tasks.0.extend(next_teller_task(ctx, access, &poll)?);
     }
+
     let nomination_end = match poll.phase() {
         Phase::Nominating => polls::find_nomination_end(ctx, &poll)?.filter(|end| *end > ctx.now),
         _ => None,
@@ -549,6 +568,7 @@ fn next_teller_task(
     if !access.is_appointed(ctx, id, &[Role::Teller])? {
         return Ok(None);
     }
+
     let envelope_deadline = offline::envelope_deadline(ctx, poll)?;
     let (kind, is_pending) = match paper::find_count(ctx.conn, id)? {
         _ if envelope_deadline.is_some() => (BacklogKind::Envelopes, true),
@@ -565,7 +585,7 @@ fn next_teller_task(
     Ok(is_pending.then_some(Backlog { kind, count: 1, oldest_at: None, due: envelope_deadline }))
 }
 
-/// Whether a chair is alone at the desk, where some acts take two.
+/// Whether the chair has no colleague for the actions that need two people.
 pub(super) fn lacks_colleague(ctx: &mut Context<'_>, community: &str) -> Result<bool> {
     Ok(membership::count(ctx.conn, community, Role::Chair)? < 2
         && membership::count(ctx.conn, community, Role::Member)? == 0)

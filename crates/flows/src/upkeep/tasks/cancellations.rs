@@ -1,5 +1,5 @@
-//! What follows when a poll is cancelled that the owners knew of: its notices still hang, and its
-//! slips are in their homes.
+//! Follow-up tasks after a public poll is cancelled, while its notices are still posted and owners
+//! still have their slips.
 
 use std::collections::HashSet;
 
@@ -65,12 +65,13 @@ pub(super) fn list_recent(
     )?)
 }
 
-/// An estate that has no poll left is led to the cancelled one, whose texts a new one can take.
+/// Directs a community with no remaining poll to the cancelled one, whose texts a new poll can
+/// reuse.
 pub(super) fn describe_new_attempt(cancellation: &Cancellation) -> Task {
     Task { poll: Some(cancellation.poll.clone()), ..BEGIN_AGAIN.build() }
 }
 
-/// A task for each cancellation of which no later entry of the board tells.
+/// Returns a task for each cancellation that has not yet been announced on the board.
 pub(super) fn list_notice_tasks(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -78,6 +79,7 @@ pub(super) fn list_notice_tasks(
 ) -> Result<Vec<Task>> {
     let Some(oldest) = cancellations.first() else { return Ok(Vec::new()) };
     let notices = list_notices(ctx, access.community(), oldest.at)?;
+
     // One notice can name several polls. But a title that two polls share counts for only one.
     let mut counted = HashSet::new();
     let mut tasks = Vec::new();
@@ -97,5 +99,6 @@ pub(super) fn list_notice_tasks(
             tasks.push(Task { poll: Some(poll.clone()), details, ..task }.offer_to(access.roles()));
         }
     }
+
     Ok(tasks)
 }

@@ -1,5 +1,5 @@
-//! What follows when a meeting's notice was hung late: the paper on the boards names a start that
-//! no longer holds.
+//! Follow-up tasks after a meeting notice was posted late, which makes its printed start date
+//! wrong.
 
 use crate::governance::board::PollChange;
 use crate::upkeep::tasks::board_notices::list_notices;

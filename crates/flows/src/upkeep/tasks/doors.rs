@@ -20,7 +20,8 @@ use crate::voting::polls::{self, Poll};
 use crate::voting::timeline::{self, PhaseProgress};
 use crate::{Context, Result};
 
-/// So many days before the last one, a voting that lacks its two thirds is advised to be extended.
+/// How many days before the last day of voting to suggest an extension, if turnout is below two
+/// thirds.
 const EXTENSION_LEAD_DAYS: i64 = 3;
 
 /// How many people and how much area are missing. `None` if nothing is.
@@ -35,6 +36,7 @@ fn describe_shortfall(needed: Weight, took_part: Weight) -> Option<Text<String>>
     });
     let metres = format!("{}.{:02}", area.div_euclid(100), area.rem_euclid(100));
     let area = (area > 0).then(|| [format!("{metres} ㎡"), format!("{metres} m²")]);
+
     match (people, area) {
         (Some([people_zh, people_en]), Some([area_zh, area_en])) => {
             Some([format!("{people_zh}、{area_zh}"), format!("{people_en} and {area_en}")])
@@ -66,13 +68,14 @@ pub(super) fn warn_of_shortfall(
     ]))
 }
 
-/// Reminders, and slips. Both can be done until the voting ends.
+/// Lists the tasks to remind voters and deliver slips. Both can be done until voting ends.
 pub(super) fn list_door_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec<Task>> {
     let poll = facts.poll;
     let mut tasks = Vec::new();
     if !matches!(poll.phase(), Phase::Announced | Phase::Open | Phase::Closed) {
         return Ok(tasks);
     }
+
     let due = find_readiness_day(poll)?;
     // How many people can be left out without losing the two thirds.
     let mut spare_count = usize::MAX;
@@ -92,6 +95,7 @@ pub(super) fn list_door_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> R
             tasks.push(words::EXTEND_VOTING.build().with_due(due));
         }
     }
+
     let count = match facts
         .counted
         .tasks
@@ -109,6 +113,7 @@ pub(super) fn list_door_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> R
     else {
         return Ok(tasks);
     };
+
     let task = if poll.phase() == Phase::Closed {
         let title = [
             format!("补登 {count} 户的送达记录"),
@@ -135,7 +140,8 @@ pub(super) fn list_door_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> R
     } else {
         urge_during_voting(task.with_due(due), poll)
     };
-    // Reminders cannot bring the two thirds while so many have no slip.
+
+    // Reminders cannot raise turnout to two thirds while this many voters have no slip.
     if count > spare_count {
         tasks.insert(0, task.with_stakes(Stakes::Vote));
     } else {

@@ -57,6 +57,7 @@ pub(super) fn list_estate_tasks(
         {
             continue;
         }
+
         let task = match (backlog.kind, last_cancellation) {
             (BacklogKind::PollMissing, Some(cancellation)) => {
                 Some(cancellations::describe_new_attempt(cancellation))
@@ -64,6 +65,7 @@ pub(super) fn list_estate_tasks(
             _ => describe_counted(ctx, community, backlog)?,
         };
         let Some(task) = task else { continue };
+
         // These are counted only for those who may do them, which can be the operator too.
         let is_own = matches!(
             backlog.kind,
@@ -81,6 +83,7 @@ pub(super) fn list_estate_tasks(
             tasks.push(REHEARSE.build().offer_to(access.roles()));
         }
     }
+
     if access.has_right(Right::HandleIssues) {
         let issues = overview::count_issues(ctx.conn, &[community.id.as_str()])?;
         tasks.extend(
@@ -97,6 +100,7 @@ fn describe_counted(
 ) -> Result<Option<Task>> {
     let Some(mut task) = describe_backlog(backlog.kind, backlog.count) else { return Ok(None) };
     let since = backlog.oldest_at.map(|at| communities::local_date(community, at)).transpose()?;
+
     match (backlog.kind, backlog.oldest_at.zip(since)) {
         (BacklogKind::ChairMissing | BacklogKind::MemberMissing, _) => {
             let role =
@@ -140,6 +144,7 @@ fn describe_counted(
         }
         _ => task.waits_since = since,
     }
+
     Ok(Some(task))
 }
 
@@ -159,7 +164,8 @@ pub(super) fn await_invited(task: Task) -> Task {
     }
 }
 
-/// An issue is either new or in hand, so each is in one task, which has the earliest of their days.
+/// An issue is either new or in progress, so it belongs to exactly one task. The task is due on the
+/// earliest deadline among its issues.
 pub(super) fn describe_issues(issues: &IssueBacklog) -> Option<Task> {
     let kind = if issues.state == IssueState::New {
         BacklogKind::IssuesNew

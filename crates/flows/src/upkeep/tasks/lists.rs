@@ -15,9 +15,9 @@ use crate::upkeep::tasks::running::RunningList;
 use crate::upkeep::tasks::task::{Area, GROUP, Screen, Stakes, Task, Template, Wording};
 use crate::{Context, Result};
 
-/// How long the end of a list is news, in milliseconds.
+/// How long a list's result is shown as a task, in milliseconds.
 const NEWS_MS: Millis = 7 * DAY_MS;
-/// On so many last days of a list, the staff are told to look at its turnout.
+/// How many days before a list ends staff are reminded to check its turnout.
 const REMINDER_DAYS: i64 = 4;
 
 /// It stays until the end, because whether enough have answered is known only by opening every
@@ -104,5 +104,6 @@ pub(super) fn list_tasks_after_deadline(
         };
         tasks.push(task.with_name(&content.title).with_subject(&row.id));
     }
+
     Ok(tasks)
 }

@@ -248,6 +248,7 @@ fn adapt_to_meeting(
     else {
         return Ok(task);
     };
+
     if row.state == MeetingState::Held {
         return Ok(Task {
             title: ["公告会议结果", "Post the meeting's outcome"].map(str::to_owned),
@@ -260,6 +261,7 @@ fn adapt_to_meeting(
             ..task
         });
     }
+
     if meetings::parse_stored_day(&row.day)? != today {
         return Ok(task);
     }
@@ -301,11 +303,13 @@ fn list_all_duties(
 /// The task for a duty, as the law has it. `poll` is the id of the poll that the duty arises from.
 fn describe_duty(open_duty: &OpenDuty, poll: Option<&str>) -> Task {
     let OpenDuty { duty, subject, about, due } = open_duty;
-    // What follows from a decision outlasts its poll, so it does not belong to it.
+    // A duty that follows from a decision outlasts the poll, so its task is not attached to the
+    // poll.
     let poll = poll.filter(|_| polls::is_about_result(*duty) || *duty == Duty::FirstMeeting);
     let (area, roles) = duty_words::assign_duty(*duty);
     let wording = duty_words::describe_duty(*duty);
     let name = about.as_deref().unwrap_or_default();
+
     let task = Task {
         about: about.clone().filter(|_| !wording.title.iter().any(|title| title.contains("{}"))),
         poll: poll.map(str::to_owned),
@@ -318,6 +322,7 @@ fn describe_duty(open_duty: &OpenDuty, poll: Option<&str>) -> Task {
     if poll.is_none() || *duty != Duty::FirstMeeting {
         return task;
     }
+
     // Until the result is final there is no term, and the meeting is recorded with the poll's
     // papers.
     Task {
@@ -343,6 +348,7 @@ fn list_done(
         (false, true) => DutyHolder::Supervisor,
         (false, false) => return Ok(Vec::new()),
     };
+
     let to_done = |(duty, subject, at): (String, String, Millis)| {
         let duty = Duty::parse(&duty)?;
         let member = term.and_then(|StoredTerm { term, .. }| {
@@ -356,6 +362,7 @@ fn list_done(
         };
         Some(DoneTask { duty, subject, title: task.title, at })
     };
+
     Ok(rows::list_newest_ticks(ctx.conn, access.community(), party, MAX_DONE)?
         .into_iter()
         .filter_map(to_done)

@@ -32,8 +32,9 @@ const fn describe_hold(phase: Phase) -> Option<Text> {
     })
 }
 
-/// No rule sets a day for an answer, so the task has the last day on which it delays nothing. Once
-/// a period of display is over it has none: an objection can be younger than that day.
+/// No rule sets a deadline for answers, so the task is due on the last day on which it delays
+/// nothing. After the display period it has no deadline, because an objection may have arrived
+/// since that day.
 pub(super) fn date_objections(
     task: Task,
     poll: &Poll,

@@ -26,10 +26,11 @@ pub(super) fn find_paper_task(
             words::PRINT_PAPERS
         }
         Phase::Announced if access.has_right(Right::SeeTerm) => words::ASK_FOR_PAPERS,
-        // Owners may be waiting by now, so it is no suggestion any more.
+        // Owners may be waiting by now, so printing is no longer optional.
         Phase::Open if access.has_right(Right::SeeTerm) => words::PRINT_PAPERS,
         _ => return Ok(None),
     };
+
     let is_due = opening::is_prepared(ctx.conn, id)? && paper::count(ctx.conn, id)? == 0;
     let task = template.build();
     Ok(find_readiness_day(poll)?
@@ -37,8 +38,8 @@ pub(super) fn find_paper_task(
         .map(|day| urge_during_voting(task.with_due(Some(day)), poll)))
 }
 
-/// On the voting's last day and its eve. Afterwards no hand-over can be recorded, and such a paper
-/// is lost.
+/// Shown on the last two days of voting. After that, hand-overs can no longer be recorded, and an
+/// unrecorded paper ballot is lost.
 pub(super) fn find_sealing_task(
     ctx: &mut Context<'_>,
     facts: &PollFacts<'_>,
@@ -57,8 +58,8 @@ pub(super) fn find_sealing_task(
     Ok(is_due.then(|| words::SEAL_BOXES.build().with_due(Some(last_day))))
 }
 
-/// The end of the envelopes' entry is no day to wait for, since the count stands still until then.
-/// So it is no task's date.
+/// The deadline for entering envelopes is not used as a due date. Staff should not wait for it,
+/// because the count is blocked in the meantime.
 pub(super) fn warn_of_envelopes(mut task: Task, poll: &Poll, until: Millis) -> Task {
     if let Ok([zh, en]) = poll.rules.rules().calendar.value.end_in_words(until) {
         task.details.push([

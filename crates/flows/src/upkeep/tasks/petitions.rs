@@ -16,7 +16,7 @@ use crate::upkeep::tasks::{days, describe_duty};
 use crate::voting::polls::{self, Poll};
 use crate::{Context, Result};
 
-/// How a poll's plan stands to its petition.
+/// A poll's schedule compared with its petition's deadline.
 pub(super) struct PetitionPlan {
     today: Date,
     /// The last day on which the voting may begin.
@@ -112,6 +112,7 @@ impl PetitionPlan {
                 "The delay counts from {}, the last day for this step.",
             ]);
         }
+
         task.details.push(self.describe_limit());
         let missed_day = task.due.filter(|due| *due < self.today);
         task.details.extend(
@@ -144,8 +145,8 @@ impl PetitionPlan {
         ]
     }
 
-    /// When a poll that waits for the end of a period has to take its next step. No task may be
-    /// overdue from a day never shown.
+    /// Says when a poll that is waiting for a period to end must take its next step, so that no
+    /// task becomes overdue on a date that was never shown.
     pub(super) fn describe_next_day(&self) -> Text<String> {
         let words = if self.voting_day <= self.limit {
             [
@@ -268,6 +269,7 @@ pub(super) fn describe_beginning(
     let Some(plan) = PetitionPlan::of_new_poll(ctx, community, open_duty)? else {
         return Ok(task);
     };
+
     let hint = if plan.today <= plan.step_day {
         let words = [
             "最晚{}，要新建好表决，公布业主名册并贴出公示",
@@ -278,6 +280,7 @@ pub(super) fn describe_beginning(
         ["先新建表决，再公布名册", "First set up the vote, then publish the roll"]
             .map(str::to_owned)
     };
+
     let task = Task {
         kind: TaskKind::Errand(Errand::BeginForPetition),
         title: ["按业主的联名发起表决", "Begin the vote that a petition asks for"]

@@ -274,16 +274,18 @@ fn list_notice_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec
         let Some(notice) = round.first() else { continue };
         let kinds: Vec<Kind> = round.iter().map(|notice| notice.kind).collect();
         let task = describe_notices(&kinds, notice.is_frozen());
+
         let is_late = notice.phase < poll.phase();
         let Some(history) =
             facts.history.as_ref().filter(|_| !is_late || poll.phase() <= Phase::Open)
         else {
-            // In a rehearsal, and for the earlier notices after the voting, hanging it now makes up
-            // for nothing.
+            // Posting the notice now has no effect in a rehearsal, or if it belongs to an earlier
+            // phase and voting is over.
             let hint = if is_late { NOTICE_TOO_LATE.map(str::to_owned) } else { task.hint.clone() };
             tasks.push(Task { hint, stakes: Stakes::Nothing, ..task });
             continue;
         };
+
         let mut task =
             task.with_due(review::find_posting_day(poll, history, notice.kind, notice.phase)?);
         task.details.extend(petitions::explain_posting_day(poll, history, notice.phase, task.due));
@@ -298,6 +300,7 @@ fn list_notice_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec
             _ => task,
         });
     }
+
     Ok(tasks)
 }
 
@@ -353,6 +356,7 @@ fn list_counted_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Ve
             kind => describe_backlog(kind, backlog.count),
         };
         let Some(task) = task else { continue };
+
         let waits_since = backlog.oldest_at.map(|at| polls::local_day(poll, at)).transpose()?;
         let task = match backlog.due {
             Some(until) => papers::warn_of_envelopes(road::date_count(task, poll)?, poll, until),
@@ -365,6 +369,7 @@ fn list_counted_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Ve
             }
             None => Task { waits_since, ..task },
         };
+
         let is_objections = backlog.kind == BacklogKind::Objections;
         tasks.push(if is_objections {
             date_objections(task, poll, facts.duties, ctx.now)?
@@ -372,6 +377,7 @@ fn list_counted_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Ve
             task
         });
     }
+
     Ok(tasks)
 }
 
@@ -388,11 +394,13 @@ fn describe_reviews(
     if left > 0 {
         return Ok(describe_backlog(BacklogKind::Nominations, left));
     }
+
     let Some(task) = describe_backlog(BacklogKind::Nominations, waiting) else { return Ok(None) };
     let title = [
         format!("{waiting} 份报名等同事审查"),
         format!("Nominations that wait for a colleague: {waiting}"),
     ];
+
     let community = facts.poll.row.community_id.as_str();
     // An estate without a committee has a task of its own for that.
     if backlogs::lacks_colleague(ctx, community)?
@@ -411,6 +419,7 @@ fn describe_reviews(
             ..task
         }));
     }
+
     // After the deadline, the list of candidates waits for this.
     Ok(Some(Task {
         title,

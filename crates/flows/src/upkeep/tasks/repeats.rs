@@ -12,8 +12,8 @@ use crate::voting::polls::{self, Poll};
 use crate::voting::repeat::{self, Repeat};
 use crate::{Context, Result};
 
-/// For so many days after its end, a committee is led back to a failed election. Later, seats and
-/// nominations will have changed.
+/// How many days after a failed election the committee is prompted to repeat it. After that, the
+/// seats and nominations will have changed.
 const FOLLOW_UP_DAYS: i64 = 90;
 
 pub(super) const ELECT_AGAIN: Template = Template {
@@ -36,8 +36,8 @@ pub(super) fn has_failed(poll: &Poll) -> bool {
     poll.phase() >= Phase::Published && poll.has_elected_nobody()
 }
 
-/// The task to repeat an election. In an estate with a term it takes the place and the date of the
-/// duty to begin one.
+/// The task to repeat an election. In a community with a committee term, it replaces the duty to
+/// start an election and inherits that duty's deadline.
 pub(super) fn find_repeat_task(
     ctx: &mut Context<'_>,
     poll: &Poll,
@@ -47,6 +47,7 @@ pub(super) fn find_repeat_task(
     if !has_failed(poll) || repeat::find_repeat(ctx, poll)? != Repeat::Possible {
         return Ok(None);
     }
+
     let task = ELECT_AGAIN.build().with_poll(poll);
     if term.is_none() {
         let words = [
@@ -55,6 +56,7 @@ pub(super) fn find_repeat_task(
         ];
         return Ok(Some(Task { details: vec![words.map(str::to_owned)], ..task }));
     }
+
     let ended_on = polls::local_day(poll, poll.course.ends().unwrap_or(ctx.now))?;
     let today = polls::local_day(poll, ctx.now)?;
     let open_duty = duties.iter().find(|open_duty| stands_for(poll, open_duty, term));

@@ -30,8 +30,8 @@ use crate::voting::timeline::{self, PhaseProgress};
 use crate::voting::{nominations, review};
 use crate::{Context, Error, Refusal, Result, Right};
 
-/// A result becomes final by itself. Only if that has not happened after so long is it somebody's
-/// task, in milliseconds.
+/// Results become final automatically. A task appears only if that has not happened within this
+/// many milliseconds.
 const FINAL_GRACE_MS: Millis = 15 * 60 * 1000;
 const MIN_TELLERS: usize = 2;
 
@@ -85,6 +85,7 @@ fn find_draft_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Optio
     if facts.is_step_held() || polls::check_no_gaps(poll).is_err() {
         return Ok(None);
     }
+
     let undecided =
         match overlaps::count_undecided(ctx, access.community(), &version.id, &poll.extent) {
             // The roll was erased.
@@ -92,6 +93,7 @@ fn find_draft_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Optio
             undecided => undecided?,
         };
     let namesakes = review::count_unanswered_namesakes(ctx, poll)?;
+
     Ok(Some(match undecided {
         _ if polls::has_empty_part(ctx, poll, &version.id)? => words::CORRECT_EXTENT.build(),
         // Merging namesakes changes which voters overlap.
@@ -135,10 +137,12 @@ fn find_task_after_period(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Resul
             if facts.has_backlog(BacklogKind::Nominations) { Stakes::High } else { Stakes::Vote };
         return Ok(Some(Task { hint, stakes, ..words::PUBLISH_CANDIDATES.build() }));
     }
+
     let period = if has_candidates { LegalPeriod::Candidates } else { LegalPeriod::Roll };
     if facts.is_step_held() || !is_period_over(ctx, facts, period, now)? {
         return Ok(None);
     }
+
     let task = if poll.election().is_some() && !has_candidates {
         Some(words::OPEN_NOMINATION.build().with_step(StepAction::OpenNomination))
     } else {
@@ -197,6 +201,7 @@ pub(super) fn find_preparation_task(
         .filter(|(refusal, _)| missing.contains(refusal))
         .map(|(_, template)| template);
     let Some(template) = templates.next() else { return Ok(None) };
+
     let mut task = template.build().with_due(find_eve_of_voting(poll)?);
     if poll.course.announced().is_some_and(|meeting| meeting.opens <= now)
         && poll.find_expected_start(now).is_none()
@@ -214,19 +219,22 @@ pub(super) fn find_preparation_task(
         ];
         task.details.push(words.map(str::to_owned));
     }
-    // Until it hangs, the notice's own task says this.
+
+    // Until the notice is posted, its own task carries this warning.
     if polls::notice_posted_since(poll).is_some() {
         task.details.extend(describe_late_notice(poll, now)?);
     }
     Ok(Some(task))
 }
 
-/// The decision about a late notice is a task only once everything is locked, but has to be known
-/// before. `None` once its period is over, because it then delays nothing any more.
+/// Warns about a late notice. The decision becomes a task only once everything is locked, but staff
+/// need to know earlier. Returns `None` once the notice period is over, because it no longer delays
+/// anything.
 pub(super) fn describe_late_notice(poll: &Poll, now: Millis) -> Result<Option<Text<String>>> {
     let Some(late) = poll.find_late_notice(now).filter(|late| !late.is_over) else {
         return Ok(None);
     };
+
     let today = polls::local_day(poll, now)?;
     let rules = poll.rules.rules();
     if let Some(day) = poll.find_expected_start(now) {
@@ -236,6 +244,7 @@ pub(super) fn describe_late_notice(poll: &Poll, now: Millis) -> Result<Option<Te
         ];
         return Ok(Some(days::fill_day(words, day, today)));
     }
+
     let [[since_zh, since_en], [last_zh, last_en]] =
         [late.since, late.last_day].map(|day| days::name_day(day, today));
     let [holiday_zh, holiday_en] =
@@ -277,9 +286,9 @@ fn describe_last_start(poll: &Poll, now: Millis) -> Option<Text<String>> {
     })
 }
 
-/// After a late notice, the lawful way is to wait for the end of its period and then to begin by
-/// hand. `None` if the notice does not hang yet, or if waiting would leave too few days, so that
-/// the chair has to decide.
+/// After a late notice, the lawful course is to wait for the notice period to end and then open
+/// voting manually. Returns `None` if the notice is not posted yet, or if waiting would leave too
+/// few days, in which case the chair has to decide.
 fn find_late_start_task(poll: &Poll, now: Millis) -> Result<Option<Task>> {
     let late = poll.find_late_notice(now).filter(|_| polls::notice_posted_since(poll).is_some());
     if let Some(late) = late.filter(|late| late.is_over) {
@@ -290,6 +299,7 @@ fn find_late_start_task(poll: &Poll, now: Millis) -> Result<Option<Task>> {
         task.details.extend(describe_last_start(poll, now));
         return Ok(Some(task));
     }
+
     let Some(first_day) = poll.find_expected_start(now) else { return Ok(None) };
     let [zh, en] = days::name_day(first_day, polls::local_day(poll, now)?);
     Ok(Some(
@@ -310,12 +320,14 @@ fn find_opening_task(facts: &PollFacts<'_>, now: Millis) -> Result<Option<Task>>
     if let Some(task) = find_late_start_task(poll, now)? {
         return Ok(Some(task));
     }
+
     let Some((refusal, explanation)) = blockers.first() else { return Ok(None) };
     let is_unposted = *refusal == Refusal::Course(CourseRefusal::NoticeNotPosted);
     // The notice has its own task.
     if is_unposted && facts.history.is_some() {
         return Ok(None);
     }
+
     let can_be_waived = is_unposted
         || matches!(
             refusal,
@@ -329,6 +341,7 @@ fn find_opening_task(facts: &PollFacts<'_>, now: Millis) -> Result<Option<Task>>
         ];
         task.details.push(words.map(str::to_owned));
     }
+
     let hint = explanation
         .as_ref()
         .map_or_else(|| task.hint.clone(), |explanation| explanation.messages.clone());
@@ -409,6 +422,7 @@ pub(super) fn find_publishing_task(poll: &Poll, duties: &[OpenDuty]) -> Option<T
         ];
         task.details.push(words.map(str::to_owned));
     }
+
     (poll.phase() == Phase::Counted).then_some(task)
 }
 
@@ -423,10 +437,12 @@ pub(super) fn find_filing_task(poll: &Poll, duties: &[OpenDuty], today: Date) ->
         ];
         task.details.push(words.map(str::to_owned));
     }
+
     let has_time = days::count_days(today, open_duty.due.value) > SOON_DAYS;
     if poll.phase() == Phase::Final || task.tickable_duty.is_some() || !has_time {
         return Some(task);
     }
+
     let hint = [
         "结果生效以后再交，可以先备材料",
         "Hand it in once the result is final; the papers can be prepared now",
@@ -444,6 +460,7 @@ fn list_result_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec
             tasks.push(words::MAKE_FINAL.build().with_step(StepAction::MakeFinal));
         }
     }
+
     // Handing in ends the duty, so what is left has no date.
     tasks.extend(filing::find_progress(ctx, poll)?.and_then(|(_, wait)| {
         match wait {
@@ -456,6 +473,7 @@ fn list_result_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec
                 .then(|| words::RECORD_FILING.build().with_step(StepAction::File)),
         }
     }));
+
     let awaits_offices = facts
         .duties
         .iter()

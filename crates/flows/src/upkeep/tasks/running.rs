@@ -146,6 +146,7 @@ pub(super) fn describe_poll(
         Some(meeting) => expected_start.or(Some(polls::local_day(poll, meeting.opens)?)),
         None => counted.until.map(|end| find_last_day(poll, end)).transpose()?,
     };
+
     let [tag, dated, undated] = match describe_phase(phase) {
         [_, dated, undated] if poll.has_decided_nothing() => {
             [["没有形成决定", "nothing decided"], dated, undated]
@@ -155,6 +156,7 @@ pub(super) fn describe_poll(
         }
         words => words,
     };
+
     let awaits_notice =
         matches!(phase, Phase::RollPublished | Phase::CandidatesPublished | Phase::Published)
             && counted
@@ -205,6 +207,7 @@ pub(super) fn describe_poll(
         }
         None => undated.map(str::to_owned),
     };
+
     let shows_turnout = phase == Phase::Open && counted.access.has_right(Right::SeeTurnout);
     let turnout = match shows_turnout
         .then(|| timeline::load_phase_progress(ctx, poll))
@@ -216,6 +219,7 @@ pub(super) fn describe_poll(
         }
         Some(PhaseProgress::Counting { .. }) | None => None,
     };
+
     Ok(RunningPoll {
         id: poll.row.id.clone(),
         title: poll.title_with_extent(),
@@ -270,6 +274,7 @@ pub(super) fn list_coming_meetings(
         &[stored_term.id.as_str()],
     )?;
     rows.sort_by(|one, other| (&one.day, &one.id).cmp(&(&other.day, &other.id)));
+
     let mut coming = Vec::new();
     for row in rows {
         let tag = match row.state {
@@ -288,10 +293,11 @@ pub(super) fn list_coming_meetings(
             });
         }
     }
+
     Ok(coming)
 }
 
-/// The staff's lists that are announced or take answers, the one that ends first in front.
+/// The staff's lists that are announced or accepting responses, earliest deadline first.
 pub(super) fn list_running_lists(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -300,6 +306,7 @@ pub(super) fn list_running_lists(
     if !access.has_right(Right::SeeLines) && !access.has_right(Right::EnterLines) {
         return Ok(Vec::new());
     }
+
     let today = communities::local_date(community, ctx.now)?;
     let mut lists = Vec::new();
     for row in task::list_running_lists(ctx.conn, &community.id, ctx.now)? {
@@ -316,6 +323,7 @@ pub(super) fn list_running_lists(
             let [zh, en] = fill_day(["{}截止", "ends on {}"], last_day, today);
             [format!("已收到 {count} 份，{zh}"), format!("Received: {count}; {en}")]
         };
+
         let NamedList { row, content, .. } = NamedList::from_row(row)?;
         lists.push(RunningList {
             id: row.id,
@@ -325,5 +333,6 @@ pub(super) fn list_running_lists(
             note,
         });
     }
+
     Ok(lists)
 }

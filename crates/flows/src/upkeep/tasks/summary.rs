@@ -49,6 +49,7 @@ pub(crate) fn summarize_tasks(
     for poll in facts.polls {
         tasks.extend(summarize_poll(facts, poll)?.into_iter().map(|task| task.with_poll(poll)));
     }
+
     // With a term, the duty to elect says the same. A draft must not hide the failure from the
     // office.
     let last_election = facts
@@ -58,6 +59,7 @@ pub(crate) fn summarize_tasks(
     let failed_election =
         last_election.filter(|poll| facts.term.is_none() && repeats::has_failed(poll));
     tasks.extend(failed_election.map(|poll| repeats::ELECT_AGAIN.build().with_poll(poll)));
+
     let chair_task = describe_backlog(BacklogKind::ChairMissing, 1);
     tasks.extend(match facts.chair {
         ChairState::Missing => chair_task,
@@ -70,6 +72,7 @@ pub(crate) fn summarize_tasks(
         tasks.extend(describe_backlog(BacklogKind::TermProposals, facts.proposal_count));
     }
     tasks.extend(facts.issues.iter().filter_map(estate::describe_issues));
+
     let has_successor = facts.term.is_some_and(|stored| {
         facts.chairs.iter().any(|chair| committee::is_successor(&stored.term, facts.today, chair))
     });
@@ -90,6 +93,7 @@ pub(crate) fn summarize_tasks(
             task.map(|task| Task { tickable_duty: is_petition.then_some(open_duty.duty), ..task }),
         );
     }
+
     task::sort_by_urgency(&mut tasks, facts.today);
     Ok(tasks.into_iter().map(|task| task.offer_to(&[Role::Supervisor])).collect())
 }
@@ -98,12 +102,14 @@ fn summarize_poll(facts: &EstateFacts<'_>, poll: &Poll) -> Result<Vec<Task>> {
     if let Some(task) = polls::find_lapse_task(poll, facts.now)? {
         return Ok(vec![task]);
     }
+
     let id = &poll.row.id;
     let counts = facts.counts;
     let objections = counts
         .objections
         .get(id)
         .and_then(|count| describe_backlog(BacklogKind::Objections, *count));
+
     let road_task = match poll.phase() {
         Phase::Announced if !counts.preparations.prepared.contains(id) => {
             let mut missing = timeline::list_missing_preparations(&counts.preparations, id);
@@ -123,6 +129,7 @@ fn summarize_poll(facts: &EstateFacts<'_>, poll: &Poll) -> Result<Vec<Task>> {
         }
         _ => None,
     };
+
     let objections =
         objections.map(|task| date_objections(task, poll, facts.duties, facts.now)).transpose()?;
     Ok(polls::find_meeting_notice_task(poll, facts.now)?

@@ -171,8 +171,8 @@ impl Task {
         Self { title, ..self }
     }
 
-    /// Fills the gap in the title with what somebody has typed. English sets that off, because it
-    /// is Chinese.
+    /// Fills the title's placeholder with user-entered text. The English title sets that text
+    /// apart, because it is Chinese.
     pub(super) fn with_name(self, name: &str) -> Self {
         self.with_words([name, &format!("“{name}”")])
     }
@@ -276,7 +276,8 @@ impl Task {
 /// Sorts by urgency and date. Of tasks that are equal in both, what a voting needs comes first, and
 /// the others stay in the order in which they are best done.
 pub(super) fn sort_by_urgency(tasks: &mut [Task], today: Date) {
-    // High stakes make a task pressing weeks ahead. What is due before it must not stand below it.
+    // A high-stakes task becomes urgent weeks ahead, but must not outrank tasks that are due
+    // earlier.
     let horizon = tasks
         .iter()
         .filter(|task| task.rate_urgency(today) == Urgency::Soon)

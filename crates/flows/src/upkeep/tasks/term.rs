@@ -15,12 +15,12 @@ use crate::upkeep::tasks::task::{Stakes, Task};
 use crate::upkeep::tasks::{days, describe_duty, term_words as words};
 use crate::{CommunityAccess, Context, Result};
 
-/// For so many days after a member's sale, the roll is checked for the seller's name.
+/// How many days after a member's sale the roll is checked for the seller's name.
 const SALE_REMINDER_DAYS: i64 = 180;
-/// For so many days after an election, the director is reminded of the members who have no account.
+/// How many days after an election the director is reminded about members without an account.
 const INVITATION_REMINDER_DAYS: i64 = 60;
-/// For so many days after the last deputy has left, the director is reminded. A committee may
-/// choose to do without one.
+/// How many days the director is reminded after the last deputy leaves. The reminder ends because a
+/// committee may choose to have no deputy.
 const DEPUTY_REMINDER_DAYS: i64 = 60;
 
 /// The ids of the running polls that ask for the caller's recall.
@@ -94,6 +94,7 @@ pub(super) fn list_undated_tasks(
     let term = &stored_term.term;
     let has_caretaker =
         term.caretaker.as_ref().is_some_and(|caretaker| caretaker.account.is_some());
+
     let mut tasks = Vec::new();
     if term.has_ended(today) {
         tasks.extend(
@@ -115,8 +116,10 @@ pub(super) fn list_undated_tasks(
         if !has_caretaker && !asks_for_chair && committee::needs_caretaker(ctx, stored_term)? {
             tasks.push(words::INVITE_CARETAKER.build().with_stakes(Stakes::Nothing));
         }
+
         let doubted = term.members.iter().filter(|member| member.is_in_doubt());
         tasks.extend(doubted.map(|member| words::MEMBER_IN_DOUBT.build().with_member(member)));
+
         let has_revote = |tied: &String| {
             counted.polls.iter().any(|other| other.poll.revote_of.as_ref() == Some(tied))
         };
@@ -125,6 +128,7 @@ pub(super) fn list_undated_tasks(
         tasks.extend(
             tied_poll.map(|tied| Task { poll: Some(tied.clone()), ..words::SETTLE_TIE.build() }),
         );
+
         for event in term.events.iter().filter(|event| event.kind == EventKind::SoldFlat) {
             let seller = term
                 .find_member(&event.member)
@@ -133,6 +137,7 @@ pub(super) fn list_undated_tasks(
                 tasks.extend(find_sale_task(ctx, &stored_term.community, seller)?);
             }
         }
+
         tasks.extend(has_lost_deputy(term, today).then(|| words::CHOOSE_DEPUTY.build()));
         let absent_count = term.sitting().filter(|member| member.account.is_none()).count();
         let is_new = term.poll.is_some()
@@ -143,6 +148,7 @@ pub(super) fn list_undated_tasks(
         {
             tasks.push(words::INVITE_MEMBERS.build().with_count(absent_count));
         }
+
         let absent_director = term
             .director()
             .filter(|member| member.account.is_none() && !has_duty(duties, Duty::HandOver));
@@ -158,6 +164,7 @@ pub(super) fn list_undated_tasks(
             tasks.push(task);
         }
     }
+
     Ok(tasks.into_iter().map(|task| task.offer_to(access.roles())).collect())
 }
 
@@ -182,6 +189,7 @@ fn find_sale_task(ctx: &mut Context<'_>, community: &str, seller: &Member) -> Re
     {
         return Ok(None);
     }
+
     let parts = [&holding.unit.building, &holding.unit.stair, &holding.unit.room];
     let flat = parts
         .into_iter()
@@ -191,6 +199,7 @@ fn find_sale_task(ctx: &mut Context<'_>, community: &str, seller: &Member) -> Re
         .join("-");
     let segment =
         flat.replace('%', "%25").replace('/', "%2F").replace('#', "%23").replace('?', "%3F");
+
     let task = words::RECORD_SALE.build().with_name(&label_unit(&holding.unit));
     Ok(Some(Task {
         screen: task.screen.replace("ID", &segment),

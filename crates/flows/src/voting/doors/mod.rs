@@ -45,7 +45,7 @@ pub struct Household {
     pub requests: Vec<DoorRequest>,
 }
 
-/// What an owner has asked for on the phone and has not got yet. It stays when the home votes.
+/// A pending request that an owner made by phone. Voting does not close it.
 pub struct DoorRequest {
     pub kind: RequestKind,
     pub state: RequestState,
@@ -120,28 +120,33 @@ fn load_households(
     let id = &poll.row.id;
     let numbers = (first.number, last.number);
     let visits = visit::list_in_range(ctx.conn, id, numbers)?;
+
     let deliverers =
         page.iter().filter_map(SlipSummary::delivery).map(|record| record.row.handed_by.as_str());
     let account_ids: BTreeSet<&str> =
         visits.iter().map(|row| row.visited_by.as_str()).chain(deliverers).collect();
     let names: HashMap<String, String> =
         account::names(ctx.conn, &Vec::from_iter(account_ids))?.into_iter().collect();
+
     let wishing: Vec<i64> = visits
         .iter()
         .filter(|row| row.outcome == Outcome::WantsPaper)
         .map(|row| row.number)
         .collect();
     let hand_overs = paper::list_hand_overs(ctx.conn, id, &wishing)?;
+
     let mut visits = group_by_voter(visits, |row| row.number);
     let mut issued = group_by_voter(slip::list_in_range(ctx.conn, id, numbers)?, |row| row.number);
     let mut asked =
         group_by_voter(voter_request::list_in_range(ctx.conn, id, numbers)?, |row| row.number);
+
     let to_household = |summary: SlipSummary| -> Result<Household> {
         let issued_slips = issued.remove(&summary.number).unwrap_or_default();
         let valid_slip =
             issued_slips.iter().find(|slip| slip.void_at.is_none() && slip.sent.is_none());
         let slip_with_visible_serial =
             valid_slip.filter(|_| issued_slips.len() == 1 || poll.phase() > Phase::Open);
+
         let rows = visits
             .remove(&summary.number)
             .unwrap_or_default()
@@ -162,6 +167,7 @@ fn load_households(
                 visitor,
             })
         };
+
         let request_rows = asked.remove(&summary.number).unwrap_or_default();
         let delivery_recorded_at = summary.delivery().map(|record| record.row.recorded_at);
         let door_requests =
@@ -171,6 +177,7 @@ fn load_households(
                 is_remote: row.is_remote,
                 due_at: requests::due_at(poll, row.asked_at),
             });
+
         Ok(Household {
             requests: door_requests.filter(|request| request.state.is_pending()).collect(),
             slip: valid_slip.map(|slip| slip.id.clone()),
@@ -185,6 +192,7 @@ fn load_households(
             summary,
         })
     };
+
     page.into_iter().map(to_household).collect()
 }
 

@@ -64,6 +64,7 @@ pub(crate) fn count_unreached_voters(
         };
         notices.posted_since(&unit).is_some()
     };
+
     if poll.phase() >= Phase::Counted {
         let voted = participants::participant_numbers(ctx, id)?;
         let voters = unreached::list(ctx.conn, id)?;
@@ -74,7 +75,8 @@ pub(crate) fn count_unreached_voters(
             })
             .count());
     }
-    // The desk asks for this after most acts, so the voters are not loaded.
+
+    // The staff console requests this count after most actions, so avoid loading the voters.
     let count = match buildings {
         Some(buildings) => unreached::count_in_buildings(ctx.conn, id, buildings)?,
         None => unreached::count(ctx.conn, id)?,
@@ -115,6 +117,7 @@ pub fn read(
     let accounts: BTreeSet<&str> = papers.values().map(|(_, account)| account.as_str()).collect();
     let names: HashMap<String, String> =
         account::names(ctx.conn, &Vec::from_iter(accounts))?.into_iter().collect();
+
     audit::record_in_community(
         ctx,
         access,
@@ -122,6 +125,7 @@ pub fn read(
         &poll.row.id,
         &[("voters", households.len().into())],
     )?;
+
     let to_row = |household: Household| -> Result<RegisterRow> {
         let delivery = household.summary.delivery().map(|record| &record.row.id);
         let visit = delivery.and_then(|id| {
@@ -129,15 +133,18 @@ pub fn read(
         });
         let recipient =
             visit.map(|visit| Recipient::decrypt(ctx, &visit.row)).transpose()?.unwrap_or_default();
+
         let photo_required =
             rule == PhotoRule::Always || rule == PhotoRule::Unsigned && !recipient.has_signed();
         let lacks_photo =
             delivery.is_some() && photo_required && visit.is_none_or(|visit| !visit.row.has_photo);
+
         let notice_posted_since = notices.posted_since(&household.summary.unit);
         let paper_handover = papers
             .get(&household.summary.number)
             .map(|(at, by)| (*at, names.get(by).cloned().unwrap_or_default()));
         Ok(RegisterRow { household, recipient, lacks_photo, notice_posted_since, paper_handover })
     };
+
     households.into_iter().map(to_row).collect()
 }

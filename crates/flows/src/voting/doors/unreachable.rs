@@ -36,6 +36,7 @@ impl DeliveryNotices {
             let page = notices::page(ctx, poll, &after, 100)?;
             let Some(last) = page.last() else { return Ok(Self(flats)) };
             after.clone_from(&last.row.id);
+
             for notice in
                 page.iter().filter(|notice| notice.row.digest.is_some() && notice.is_delivery())
             {
@@ -55,7 +56,8 @@ impl DeliveryNotices {
         self.0.get(&unit.to_string()).copied().flatten()
     }
 
-    /// What can be the room of a flat in a posted notice. A room may have a hyphen of its own.
+    /// Lists the possible room numbers of the flats in posted notices. A room number may itself
+    /// contain a hyphen.
     pub(crate) fn list_possible_rooms(&self) -> Vec<&str> {
         let mut rooms = BTreeSet::new();
         for (flat, _) in self.0.iter().filter(|(_, posted_since)| posted_since.is_some()) {
@@ -90,6 +92,7 @@ pub fn draft_notice(
     slips::check_can_issue_slips(poll)?;
     let households = super::list(ctx, access, poll, Filter::default())?;
     let index = DeliveryNotices::read(ctx, poll)?;
+
     let mut remaining = MAX_FLAT_LIST_LEN;
     let fits = |flat: &String| {
         remaining = remaining.saturating_sub(flat.chars().count()).saturating_sub(1);
@@ -103,10 +106,12 @@ pub fn draft_notice(
     if flats.is_empty() {
         return Err(Refusal::NobodyUnreachable.into());
     }
+
     let package = polls::package(ctx, poll)?;
     let office = poll.contact.as_ref().map_or(GAP, |contact| &contact.place);
     let request = DraftRequest { kind: Kind::Reminder, corrects: None, is_delivery: Some(true) };
     let draft = notices::create(ctx, access, poll, request, host)?;
+
     let mut parts = draft.text.parts.clone();
     for part in &mut parts {
         part.text = match part.part {
@@ -119,6 +124,7 @@ pub fn draft_notice(
             _ => continue,
         };
     }
+
     let version = draft.row.version;
     let change = DraftUpdate { window: draft.text.window, parts, places: draft.places.clone() };
     notices::update(ctx, access, draft, version, change)

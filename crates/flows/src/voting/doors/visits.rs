@@ -141,12 +141,14 @@ pub fn record(
     let number = report.number;
     let account_id = &access.caller().account;
     let household = load(ctx, access, poll, number)?;
+
     if let Some(existing) = rows::by_id(ctx.conn, &report.id)? {
         let is_same_visit =
             (&existing.poll_id, existing.number, &existing.visited_by) == (id, number, account_id);
         ensure(is_same_visit && existing.outcome == report.outcome, "id", FieldFault::Taken)?;
         return Ok(household);
     }
+
     deliveries::check_delivery_phase(poll)?;
     polls::check_no_conflict(ctx, poll, account_id)?;
     let position = i64::try_from(rows::list_in_range(ctx.conn, id, (number, number))?.len())
@@ -154,6 +156,7 @@ pub fn record(
     if position >= MAX_HOUSEHOLD_VISITS {
         return Err(Refusal::DeliveriesFull.into());
     }
+
     let earliest_at =
         voter::find_voter_list(ctx.conn, id)?.ok_or(Refusal::VotersNotFrozen)?.frozen_at;
     let mut row = Visit {
@@ -178,17 +181,21 @@ pub fn record(
         recorded_at: ctx.now,
         withdrawn_at: None,
     };
-    // Every upload locks the estate's count before its audit log, which a delivery writes to.
+
+    // Every upload locks the community's storage counter before its audit log. A delivery writes to
+    // that log, so the photo must come first.
     let photo =
         photo.map(|photo| photos::seal(ctx, access.community(), &row.id, photo)).transpose()?;
     row.delivery_id = record_delivery_if_missing(ctx, access, poll, &household, &row)?;
     rows::add(ctx.conn, &row, photo.as_deref())?;
+
     if report.outcome == Outcome::RequestFulfilled {
         requests::end_at_door(ctx, id, number, RequestKind::Paper, row.visited_at)?;
     }
     if report.outcome == Outcome::WantsReminder {
         reminders::schedule_reminder(ctx, poll, number)?.ok_or(Refusal::ReminderTooLate)?;
     }
+
     let details = [
         ("voter", number.into()),
         ("visit", row.id.as_str().into()),
@@ -245,6 +252,7 @@ pub fn withdraw(
     if household.visits.iter().all(|entry| entry.row.id != visit) {
         return Ok(household);
     }
+
     deliveries::check_delivery_phase(poll)?;
     rows::withdraw(ctx.conn, visit, ctx.now)?;
     if row.outcome == Outcome::RequestFulfilled {
@@ -257,6 +265,7 @@ pub fn withdraw(
         id,
         &[("voter", row.number.into()), ("visit", visit.into())],
     )?;
+
     let reminder_requests =
         household.visits.iter().filter(|entry| entry.outcome == Outcome::WantsReminder);
     if reminder_requests.map(|entry| entry.row.id.as_str()).eq([visit]) {
@@ -265,6 +274,7 @@ pub fn withdraw(
     if let Some(delivery) = &row.delivery_id {
         withdraw_delivery(ctx, access, poll, delivery, CorrectionReason::Other)?;
     }
+
     load(ctx, access, poll, row.number)
 }
 
@@ -300,6 +310,7 @@ pub(crate) fn pending_request_times(
         .into_iter()
         .map(|row| (row.number, row))
         .collect();
+
     let mut request_times = Vec::new();
     for (number, visit) in latest {
         let is_fulfilled = match visit.outcome {
@@ -315,6 +326,7 @@ pub(crate) fn pending_request_times(
             request_times.push(visit.visited_at);
         }
     }
+
     Ok(request_times)
 }
 

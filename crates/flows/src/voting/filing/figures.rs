@@ -64,6 +64,7 @@ pub fn list_voters(
         name: voter.masked_name,
     };
     let lines: Vec<VoterTableRow> = voter::all(ctx.conn, id)?.into_iter().map(line).collect();
+
     let sum_weights = |filter: fn(&&VoterTableRow) -> bool| {
         lines
             .iter()

@@ -69,8 +69,8 @@ pub struct OfficeExchange {
 }
 
 impl OfficeExchange {
-    /// Whether it says that the office had the papers on a day before that of the count, which
-    /// cannot be right.
+    /// Whether the exchange claims that the office had the documents before the day of the count,
+    /// which is impossible.
     pub const fn predates(&self, counted_at: Millis) -> bool {
         matches!(self.event, OfficeEvent::HandedIn | OfficeEvent::Accepted)
             && self.at <= counted_at.saturating_sub(DAY_MS)
@@ -97,9 +97,11 @@ pub fn checklist(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<ChecklistItem
     };
     let items: Vec<AgendaItem> = poll.items.iter().filter(is_needed).cloned().collect();
     let needed = list_papers(&items, poll.rules.rules());
+
     let mut standard_docs = Vec::new();
     for paper in list_papers(&poll.items, poll.rules.rules()) {
-        // Without a committee its papers are not asked for, but what was uploaded stays.
+        // If no committee was elected, its documents are not required, but those already uploaded
+        // stay on the list.
         if needed.iter().any(|other| other.key == paper.key)
             || documents::has_files(ctx, &poll.row.id, paper.key)?
         {
@@ -110,6 +112,7 @@ pub fn checklist(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<ChecklistItem
         folder: paper.key.to_owned(),
         name: paper.name.map(str::to_owned),
     });
+
     let office_requests = list_office_exchanges(ctx, poll)?
         .into_iter()
         .filter(|memo| memo.content.event == OfficeEvent::Asked);
@@ -117,6 +120,7 @@ pub fn checklist(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<ChecklistItem
         folder: memo.id,
         name: [memo.content.text.clone(), memo.content.text],
     });
+
     Ok(standard_docs.chain(requested_items).collect())
 }
 
@@ -141,6 +145,7 @@ pub fn list_missing_steps(
     {
         is_result_posted |= !notices::list_postings(ctx, notice, "", 1)?.is_empty();
     }
+
     let has_envelopes = paper::state(ctx, poll)?.serials.returned > 0;
     let is_opening_recorded = !paper::boxes::list(ctx, poll)?.is_empty();
     let has_photos = documents::has_files(ctx, &poll.row.id, documents::BALLOT_BOX_FOLDER)?;
@@ -149,6 +154,7 @@ pub fn list_missing_steps(
     } else {
         ["计票人还没有填开箱记录", "The tellers have not recorded the opening of the boxes"]
     };
+
     let checks = [
         (
             !matches!(poll.phase(), Phase::Final | Phase::Filed),
@@ -170,12 +176,14 @@ pub fn list_missing_steps(
     let checks = checks.into_iter().filter_map(|(applies, code, messages)| {
         applies.then_some((code, messages.map(str::to_owned)))
     });
+
     let findings = review::review(ctx, poll, review::ReviewOptions::default())?
         .into_iter()
         .map(|concern| concern.finding);
     // A result notice without any photo is already reported as `result_not_posted`.
     let findings =
         findings.filter(|finding| is_result_posted || finding.notice() != Some(Kind::Result));
+
     Ok(checks.chain(findings.map(|finding| (finding.code(), finding.words()))).collect())
 }
 
@@ -207,7 +215,7 @@ pub fn list_office_exchanges(
     memos::list(ctx, poll)
 }
 
-/// What has passed between a poll's staff and the filing office.
+/// The history of exchanges between a poll's staff and the filing office.
 pub(crate) struct FilingHistory {
     exchanges: Vec<OfficeExchange>,
     /// `None` if the office has only asked for papers, and those are uploaded.
@@ -231,7 +239,8 @@ impl FilingHistory {
     }
 }
 
-/// The histories of those polls that have one, by their ids, with at most two statements.
+/// Loads the filing histories, keyed by poll id, in at most two queries. Polls without a history
+/// are omitted.
 pub(crate) fn load_histories(
     ctx: &mut Context<'_>,
     polls: &[&str],
@@ -241,6 +250,7 @@ pub(crate) fn load_histories(
     let uploaded =
         documents::list_filled(ctx, requests.map(|(poll, id, _)| (poll.as_str(), id.as_str())))?;
     let uploaded: HashSet<String> = uploaded.into_iter().map(|(_, id)| id.to_owned()).collect();
+
     let mut histories = HashMap::new();
     for (poll, id, exchange) in memos {
         let history =
@@ -263,7 +273,7 @@ pub fn find_counted_at(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Mill
     Ok(count::find_counted_at(ctx.conn, &poll.row.id)?)
 }
 
-/// What a filing that the office has received waits for.
+/// What a filing is waiting for after the office has received it.
 #[derive(Clone, Copy)]
 pub(crate) enum FilingWait {
     Answer,
@@ -301,6 +311,7 @@ pub fn record_office_exchange(
         }
     };
     fields::accept_all!(office, text);
+
     if !(0..=ctx.now).contains(&new.at) {
         return Err(fields::invalid_field(
             "at",
@@ -311,6 +322,7 @@ pub fn record_office_exchange(
     if new.event != OfficeEvent::Asked && find_counted_at(ctx, poll)?.is_none() {
         return Err(Refusal::NotCounted.into());
     }
+
     memos::add(ctx, access, poll, &OfficeExchange { office, text, ..*new })
 }
 

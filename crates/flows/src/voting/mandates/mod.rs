@@ -94,6 +94,7 @@ impl Mandate {
         let terms = Terms::open(ctx, &row)?;
         let folder = folder_name(&row);
         let scans = documents::list(ctx, poll, &folder)?;
+
         let state = match terms {
             _ if row.used_at.is_some() => MandateState::Used,
             _ if row.withdrawn_at.is_some() => MandateState::Withdrawn,
@@ -101,6 +102,7 @@ impl Mandate {
             _ if scans.is_empty() => MandateState::ScanMissing,
             _ => MandateState::InForce,
         };
+
         let unit = UnitAddress { building: voter.building, stair: voter.stair, room: voter.room };
         Ok(Self {
             row,

@@ -44,6 +44,7 @@ pub fn record(
 ) -> Result<Mandate> {
     check_appointed(ctx, access, poll)?;
     paper::check_can_issue_papers(poll)?;
+
     let id = poll.row.id.as_str();
     voter::find_voter_list(ctx.conn, id)?.ok_or(Refusal::VotersNotFrozen)?;
     let voter = voter::by_number(ctx.conn, id, new.number)?
@@ -52,6 +53,7 @@ pub fn record(
         return Err(Refusal::OtherBuilding.into());
     }
     holders::check_owner_known(ctx, access.community(), &voter)?;
+
     let terms = check_terms(ctx, poll, new.terms)?;
     let (kind, agent) = match &terms {
         Terms::Proxy { agent, .. } => (
@@ -67,6 +69,7 @@ pub fn record(
     if mandate::find_by_voter(ctx.conn, id, new.number)?.is_some() {
         return Err(Refusal::MandateExists.into());
     }
+
     // A guardian is appointed by law, not chosen, so neither the ban on property staff nor the
     // proxy limit applies.
     let rules = poll.rules.rules();
@@ -75,6 +78,7 @@ pub fn record(
     if ban_applies && (new.property_staff || includes_property_staff(ctx, access, terms.names())?) {
         return Err(Refusal::ProxyBanned.into());
     }
+
     if kind == MandateKind::Proxy {
         let proxy_count = mandate::list_by_kind(ctx.conn, id, kind)?
             .iter()
@@ -84,6 +88,7 @@ pub fn record(
             return Err(Refusal::ProxyCapReached.into());
         }
     }
+
     let mandate_id = ctx.new_id();
     let row = Row {
         terms: ctx.vault.seal_json(ctx.rng, StorageLocation(TERMS_COLUMN, &mandate_id), &terms)?,
@@ -98,6 +103,7 @@ pub fn record(
         withdrawn_at: None,
     };
     mandate::add(ctx.conn, &row)?;
+
     audit::record_in_community(
         ctx,
         access,
@@ -116,6 +122,7 @@ fn check_terms(ctx: &Context<'_>, poll: &Poll, terms: Terms) -> Result<Terms> {
             let fault = items.last().map_or(Some(FieldFault::Empty), |last| {
                 (*last >= poll.items.len()).then_some(FieldFault::Unknown)
             });
+
             let agent = fields::line("agent", &agent, fields::MAX_NAME_LEN);
             let items =
                 fault.map_or(Ok(items), |reason| Err(Refusal::Field { field: "items", reason }));
@@ -145,6 +152,7 @@ fn checked_agent_digest(
     ];
     let identity = typed::number(&fields::line("id_number", id_number, 40)?)
         .ok_or_else(|| fields::invalid_field("id_number", "unknown", messages))?;
+
     if is_only_holder(ctx, access.community(), voter, name, &identity)? {
         let messages = [
             "这是业主本人。本人投票不用登记；请别人代投的，请填那个人的姓名和证件号码",
@@ -152,6 +160,7 @@ fn checked_agent_digest(
         ];
         return Err(fields::invalid_field("id_number", "own_agent", messages));
     }
+
     let today = communities::local_date(&communities::get(ctx, access)?, ctx.now)?;
     if is_minor(&identity, today) {
         let messages = [
@@ -160,6 +169,7 @@ fn checked_agent_digest(
         ];
         return Err(fields::invalid_field("id_number", "minor", messages));
     }
+
     Ok(ctx.vault.keyed_digest("agent", &[&voter.poll_id, &identity.number]))
 }
 

@@ -57,6 +57,7 @@ impl Mandate {
         let parse = |text: &str| text.parse::<Digest>().or_fault("invalid digest");
         let scans = self.scans.iter().map(|scan| parse(&scan.digest)).collect::<Result<_, _>>()?;
         let agent = || parse(self.row.agent.as_deref().unwrap_or_default());
+
         match self.terms {
             Terms::Proxy { items, .. } => {
                 note.proxy = Some(Representation { agent: agent()?, items, scans });
@@ -70,6 +71,7 @@ impl Mandate {
             }
             Terms::Help { witnesses } => note.help = Some(Help { witnesses, scans }),
         }
+
         Ok(mandate::mark_used(ctx.conn, &self.row.id, ctx.now)?)
     }
 }

@@ -82,6 +82,7 @@ pub fn list_annexes(
     let is_referenced = |digest: &Digest| notice.text.names.contains(digest);
     let hides_candidates = reader == Audience::Public && polls::hides_candidate_details(ctx, poll)?;
     let candidates = poll.course.candidates().map(|list| list.digest).filter(|_| !hides_candidates);
+
     Ok(match notice.text.kind {
         Kind::Roll => {
             let Some(digest) = poll

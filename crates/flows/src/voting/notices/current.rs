@@ -63,7 +63,7 @@ pub(crate) fn find_current_notice(
     }
 }
 
-/// Loads the notices of those polls that are announced, with two statements.
+/// Loads the meeting notices of the announced polls in two queries.
 pub(crate) fn load_meeting_notices(ctx: &mut Context<'_>, polls: &mut [Poll]) -> Result<()> {
     let ids: Vec<&str> = polls
         .iter()
@@ -72,11 +72,13 @@ pub(crate) fn load_meeting_notices(ctx: &mut Context<'_>, polls: &mut [Poll]) ->
         .collect();
     let (notice_rows, posting_rows) =
         rows::list_frozen_with_postings(ctx.conn, &ids, Kind::Meeting)?;
+
     let mut postings: HashMap<String, Vec<rows::Posting>> = HashMap::new();
     for row in posting_rows {
         postings.entry(row.notice_id.clone()).or_default().push(row);
     }
     let notices = notice_rows.into_iter().map(Notice::parse_row).collect::<Result<Vec<_>>>()?;
+
     for poll in polls {
         let Some((Kind::Meeting, package)) = current_publication(poll) else { continue };
         let mut current = CurrentNotice::new(Kind::Meeting);
@@ -153,6 +155,7 @@ impl CurrentNotice {
         if self.posted_since.is_some() {
             return None;
         }
+
         let [chinese, english] = self.kind.names();
         let Some(missing) = &self.missing_places else {
             return Some([
@@ -162,6 +165,7 @@ impl CurrentNotice {
                 ),
             ]);
         };
+
         let places: Vec<&str> =
             missing.iter().take(MAX_LISTED_PLACES).map(String::as_str).collect();
         let omitted_count = missing.len().saturating_sub(MAX_LISTED_PLACES);

@@ -73,6 +73,7 @@ pub(crate) fn list_required_notices(
     let notices = page(ctx, poll, "", i64::MAX)?;
     let current = current_publication(poll);
     let mut required = Vec::new();
+
     for (kind, phase) in list_due_notices(ctx, poll)? {
         // A republished list needs a new notice.
         let digest = current.filter(|(published, _)| *published == kind).map(|(_, digest)| digest);
@@ -81,6 +82,7 @@ pub(crate) fn list_required_notices(
                 && (notice.row.digest.is_none()
                     || digest.is_none_or(|digest| notice.text.names.contains(&digest)))
         };
+
         let mut statuses = Vec::new();
         for notice in notices.iter().filter(is_relevant) {
             statuses.push(match posting_summary(ctx, notice, ctx.now)? {
@@ -94,12 +96,14 @@ pub(crate) fn list_required_notices(
                 }
             });
         }
+
         let status = statuses
             .into_iter()
             .min_by_key(PostingStatus::sort_key)
             .unwrap_or(PostingStatus::Unwritten);
         required.push(RequiredNotice { kind, phase, status });
     }
+
     Ok(required)
 }
 

@@ -64,7 +64,7 @@ impl Notice {
         Ok(Self { corrected_by, ..Self::parse_row(row)? })
     }
 
-    /// Without its corrections, which other rows hold.
+    /// Parses a notice without loading its corrections, which are stored in other rows.
     fn parse_row(row: rows::Notice) -> Result<Self> {
         let text = column::from_json("notices.text", &row.text)?;
         let places = column::from_json("notices.places", &row.places)?;
@@ -77,7 +77,7 @@ impl Notice {
         self.text.parts.iter().find(|entry| entry.part == part).map_or("", |entry| &entry.text)
     }
 
-    /// The mark 代录 of its signature. It is no part of the frozen text.
+    /// The "entered on behalf" mark (代录) on the signature. It is not part of the frozen text.
     pub fn find_mark(&self, ctx: &mut Context<'_>) -> Result<Option<Enterer>> {
         if self.row.digest.is_none() {
             // Only a chair can freeze it.

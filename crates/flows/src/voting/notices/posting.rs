@@ -47,6 +47,7 @@ pub fn record_posting_check(
     if observation.at < frozen_at || observation.at > ctx.now.saturating_add(MAX_CLOCK_SKEW_MS) {
         return Err(fault("at", FieldFault::Unknown).into());
     }
+
     let id = ctx.new_id();
     let file = files::save(ctx, access.community(), Owner(FileKind::Posting, &id), photo, None)?;
     let row = rows::Posting {
@@ -61,8 +62,10 @@ pub fn record_posting_check(
         photo_digest: file.digest,
     };
     rows::add_posting(ctx.conn, &row)?;
+
     let details = [("notice", notice.row.id.as_str().into()), ("seen", row.seen.word().into())];
     audit::record_in_community(ctx, access, Entry::NoticePosted, &row.id, &details)?;
+
     let poll = polls::load(ctx, access, &notice.row.poll_id)?;
     polls::postpone_finalization(ctx, &poll)?;
     polls::retry_refused_steps(ctx, &poll.row.id)?;

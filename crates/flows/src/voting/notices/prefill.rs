@@ -45,6 +45,7 @@ pub(super) fn collect_prefill(
         let polls::Contact { name, phone, place, boxes, .. } = contact;
         prefill = Known { name, phone, place, boxes, ..prefill };
     }
+
     match kind {
         Kind::CallForCandidates => {
             prefill.has_copied_nominations = nominations::has_copied_nominations(ctx, poll)?;
@@ -74,6 +75,7 @@ pub(super) fn collect_prefill(
                 .filter(|(member, _)| member.role == Role::Teller)
                 .map(|(_, name)| name)
                 .collect();
+
             // Use the community's tellers instead. A poll often has no tellers until somebody
             // requests a paper ballot.
             if prefill.tellers.is_empty() {
@@ -96,6 +98,7 @@ pub(super) fn collect_prefill(
         }
         _ => {}
     }
+
     Ok(prefill)
 }
 
@@ -113,6 +116,7 @@ pub(super) fn copy_voting_place(
         .iter_mut()
         .find(|part| part.part == Part::PlaceAndWay && part.text.contains(GAP));
     let Some(draft_part) = incomplete_part.filter(|_| is_about_voting) else { return Ok(()) };
+
     let meeting_notices = page(ctx, poll, "", i64::MAX)?
         .into_iter()
         .filter(|notice| notice.text.kind == Kind::Meeting);

@@ -8,8 +8,8 @@ use crate::Result;
 use crate::voting::notices::meaning::CommitteePlaces;
 use crate::voting::notices::{Context, Poll, page};
 
-/// What the newest final call for candidates says of seats and alternates
-/// (`应选 5 人，候补不超过 2 人`), if the poll has other numbers now and no correction is final.
+/// Returns the seats and alternates stated in the newest final call for candidates (`应选 5 人，候补不超过 2
+/// 人`), if they no longer match the poll and no correction is final.
 pub(crate) fn find_outdated_seats(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<String>> {
     let Some(election) = poll.election().filter(|_| poll.row.public_since.is_some()) else {
         return Ok(None);

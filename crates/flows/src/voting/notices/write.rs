@@ -201,8 +201,8 @@ pub(crate) fn find_latest_places(
     poll: &Poll,
 ) -> Result<Option<Vec<String>>> {
     let places = polls::find_in_lineage(ctx, poll, |ctx, id| {
-        // The boards of one building do not reach the whole estate, and its poll need not be posted
-        // everywhere.
+        // One building's notice boards do not reach the whole community, and a poll for one
+        // building need not be posted everywhere.
         let has_same_extent = polls::load_as_system(ctx, id)?.extent == poll.extent;
         Ok(rows::latest_locations(ctx.conn, id)?.filter(|_| has_same_extent))
     })?;
@@ -244,6 +244,7 @@ pub fn update(
     if change.places.len() > MAX_PLACES {
         return Err(Refusal::Field { field: "places", reason: FieldFault::Long }.into());
     }
+
     let mut places: Vec<String> = Vec::with_capacity(change.places.len());
     for place in &change.places {
         let place = fields::line("places", place, MAX_PLACE_LEN)?;
@@ -251,6 +252,7 @@ pub fn update(
             places.push(place);
         }
     }
+
     notice.text.window = change.window;
     notice.text.parts = change.parts;
     for part in &mut notice.text.parts {
@@ -260,12 +262,14 @@ pub fn update(
             clean_document(&part.text)
         };
     }
+
     notice.row.version = version;
     notice.row.text = to_json(&notice.text)?;
     notice.row.places = column::to_json("notices.places", &places)?;
     if !rows::update(ctx.conn, &notice.row)? {
         return Err(Refusal::Stale.into());
     }
+
     audit::record_in_community(ctx, access, Entry::NoticeChanged, &notice.row.id, &[])?;
     let version = version.saturating_add(1);
     Notice::from_row(ctx, rows::Notice { version, ..notice.row })
@@ -300,6 +304,7 @@ fn validate(
     let (digests, window) = with_poll_facts(ctx, poll, text.corrects, "", |facts| {
         (names(kind, facts), window(kind, facts))
     })?;
+
     let mut errors = Vec::new();
     match digests {
         Some(digests) => text.names = digests,
@@ -309,6 +314,7 @@ fn validate(
             messages: ["表决还没有走到这一步".into(), "the poll has not come so far".into()],
         }),
     }
+
     if kind.is_about_voting() && text.window != window {
         let messages =
             ["与表决的投票时间不同".into(), "these are not the days of the voting".into()];
@@ -318,8 +324,9 @@ fn validate(
         let messages = ["请写明张贴在哪里".into(), "where it has to hang is missing".into()];
         errors.push(InvalidField { pointer: "/places".into(), code: "empty", messages });
     }
+
     errors.extend(text.faults().into_iter().map(|fault| to_field_error(&fault, &text)));
-    // The gaps of a template, which come along when its text is copied.
+    // Text that was copied from a template may still contain its placeholders.
     let unfinished = text.parts.iter().filter(|part| part.text.contains(polls::GAP_START));
     errors.extend(unfinished.map(|part| to_field_error(&NoticeFault::Gap(part.part), &text)));
     Ok((text, errors))
@@ -371,15 +378,18 @@ pub fn freeze(
     if notice.text.kind == Kind::DraftRules {
         polls::check_no_gaps(poll)?;
     }
+
     let (text, errors) = validate(ctx, poll, &notice)?;
     if !errors.is_empty() {
         return Err(Error::InvalidFields(errors));
     }
+
     let bytes = text.freeze().map_err(Faults).or_corrupt("notices.text")?;
     let digest = Digest::of(&bytes).to_string();
     if rows::by_digest(ctx.conn, &digest)?.is_some() {
         return Err(Refusal::NoticeTwice.into());
     }
+
     let relayed_by = notice.decide_mark(ctx, &access.caller().account)?;
     let row = rows::Notice {
         text: String::from_utf8(bytes).or_corrupt("notices.text")?,
@@ -391,8 +401,10 @@ pub fn freeze(
     if !rows::freeze(ctx.conn, &row, &digest, now, &account_id)? {
         return Err(Refusal::Stale.into());
     }
+
     let details = [("poll", poll.row.id.as_str().into()), ("digest", digest.as_str().into())];
     audit::record_in_community(ctx, access, Entry::NoticeFrozen, &row.id, &details)?;
+
     let version = version.saturating_add(1);
     Notice::from_row(
         ctx,
