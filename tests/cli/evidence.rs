@@ -231,8 +231,10 @@ fn accepts_a_note_as_a_link_and_rejects_unusable_input() {
     );
 
     folder.put("words", b"hello");
+    folder.put("picture.png", b"\x89PNG\r\n\x1a\n");
     for (arguments, complaint) in [
         (["--receipt", "words"], "no receipt or head"),
+        (["--receipt", "picture.png"], "scan the QR code"),
         (["--against", "kept"], "--against: not for"),
     ] {
         let (code, text) = folder.verify(&[&arguments[..], &["--lang", "en"]].concat());
@@ -248,8 +250,15 @@ fn poll_record_gets_the_same_kind_of_report_as_evidence() {
     assert_eq!(code, 0);
     assert_has(
         &page,
-        &["重算结果与档案一致</strong>这只说明档案里的票算对了", "当选", "参加名单", "结果校验码"],
+        &["重算结果与档案一致</strong>这只说明档案里的票加对了", "当选", "参加名单", "结果校验码"],
     );
+    assert_has(&page, &["重新压缩后会变"]);
+
+    let folder = Folder::new(&record);
+    folder.put("picture.jpg", b"\xff\xd8\xff\xe0");
+    let (code, text) = folder.verify(&["--receipt", "picture.jpg", "--lang", "en"]);
+    assert_eq!(code, 2);
+    assert_has(&text, &["scan the QR code", "/verify"]);
 
     record[5000] ^= 1;
     let (code, page) = Folder::new(&record).write_report("zh", &[]);

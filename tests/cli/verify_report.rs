@@ -102,5 +102,6 @@ fn a_terminal_gets_the_verdict_first_on_one_screen_unless_verbose_is_given() {
     {
         assert!(brief.contains(words), "{words}: {brief}");
     }
+    assert!(brief.contains("计票单") && brief.contains("面积（㎡）"), "{brief}");
     assert!(show("--verbose").contains("逐项检查"));
 }

@@ -10,6 +10,8 @@ use crate::cli::terminal::{hanging, pad, width};
 
 /// The columns that a label may take beside its figures on a terminal.
 const LABEL_COLUMNS: usize = 26;
+const PEOPLE_COLUMNS: usize = 13;
+const AREA_COLUMNS: usize = 18;
 
 pub(super) struct Row {
     /// The number and title of the item, in its first row.
@@ -70,9 +72,22 @@ impl Row {
 
         let [people, area] = self.format_cells();
         let label = pad(label, LABEL_COLUMNS);
-        let line = format!("{label} {people:>13} {area:>18}  {}", self.conclusion);
+        let line =
+            format!("{label} {people:>PEOPLE_COLUMNS$} {area:>AREA_COLUMNS$}  {}", self.conclusion);
         format!("{text}{}\n", line.trim_end())
     }
+}
+
+/// The headings above the columns of [`Row::to_text`].
+pub(super) fn write_column_headings(lang: Language) -> String {
+    // `format!` pads by characters, but a Chinese character takes two columns.
+    let align = |text: &str, columns: usize| {
+        format!("{}{text}", " ".repeat(columns.saturating_sub(width(text))))
+    };
+
+    let people = align(lang.pick("人数", "People"), PEOPLE_COLUMNS);
+    let area = align(lang.pick("面积（㎡）", "Area (m²)"), AREA_COLUMNS);
+    format!("{} {people} {area}\n", pad("", LABEL_COLUMNS))
 }
 
 /// Rounds down, except that a share which reaches a legal threshold never seems to miss it.

@@ -21,6 +21,9 @@ use crate::cli::text::Chinese as _;
 /// audited as an archive.
 const MAGIC: &[u8; 9] = b"BELENIOS\0";
 
+/// The first bytes of PNG, JPEG and WebP files.
+const PICTURE_PREFIXES: [&[u8]; 3] = [b"\x89PNG", b"\xff\xd8\xff", b"RIFF"];
+
 /// Why a file cannot be used.
 #[derive(Debug)]
 pub(in crate::cli) enum Obstacle {
@@ -58,11 +61,19 @@ pub(in crate::cli) enum Obstacle {
     NoEntries,
     /// Not a well-formed receipt or checkpoint.
     NoNote(NoteFault),
+    /// A picture where a receipt or checkpoint was expected. Only the web app reads QR codes.
+    Picture,
     /// Any other I/O error, with the number of bytes read before it.
     System(u64, io::Error),
 }
 
 impl Obstacle {
+    /// Explains why `bytes` could not be parsed as a receipt or checkpoint.
+    pub(super) fn from_note_fault(fault: NoteFault, bytes: &[u8]) -> Self {
+        let is_picture = PICTURE_PREFIXES.into_iter().any(|prefix| bytes.starts_with(prefix));
+        if is_picture { Self::Picture } else { Self::NoNote(fault) }
+    }
+
     /// A one-line message with the file name, the location, the problem and what to do.
     pub(in crate::cli) fn line(&self, path: &Path, lang: Language) -> String {
         // A slip's link may be passed by mistake, and its fragment is the voter's credential.
@@ -139,6 +150,10 @@ impl Obstacle {
             Self::NoEntries => lang.pick(
                 "不是公开记录的条目；请照检查报告里的网址重新下载",
                 "not entries of a log; fetch them again from the address in the report",
+            ),
+            Self::Picture => lang.pick(
+                "这是图片，命令行读不了；请扫图上的二维码，用扫出的链接（加引号）代替文件名，或在 /verify 页面打开图片",
+                "this command cannot read pictures; scan the QR code and pass its link in quotes, or open the picture at /verify",
             ),
             Self::NoNote(fault) => {
                 let fault = fault.say(lang);

@@ -11,7 +11,7 @@ use yepiao_election::evidence::kept::Verdict;
 use yepiao_election::language::{Language, Text};
 use yepiao_election::outcome::MatterVerdict;
 
-use super::figures::Row;
+use super::figures::{Row, write_column_headings};
 use super::human::{BAD, GOOD, HEADING, check, paint};
 use crate::cli::files::NewFile;
 use crate::cli::terminal::{hanging, printable, width};
@@ -29,6 +29,11 @@ const TYPE_SIZES: [(&str, usize, usize); 5] =
 /// The columns that a term takes beside its text.
 const TERM_COLUMNS: usize = 24;
 const SMALLEST_TYPE: &str = "5.5";
+
+pub(super) const FILE_CODE_ADVICE: Text = [
+    "相同即为同一个文件；重新压缩后会变",
+    "identifies the file; zipping it again changes the code",
+];
 
 /// One thing that was checked.
 pub(super) struct Finding {
@@ -103,6 +108,8 @@ pub(super) struct Sheet {
     pub(super) rows_heading: &'static str,
     pub(super) rows: Vec<Row>,
     pub(super) notes: Vec<String>,
+    /// Further notes for the printed page, which would not fit on one terminal screen.
+    pub(super) printed_notes: Vec<String>,
     pub(super) limits: Vec<Text<[&'static str; 2]>>,
     pub(super) codes: Vec<Code>,
     /// The code that ties the file to a posted notice. Even the brief report has it.
@@ -187,6 +194,7 @@ impl Sheet {
         let mut text = String::new();
         if !self.rows.is_empty() {
             text.push_str(&hanging("", &self.electorate));
+            text.push_str(&write_column_headings(self.lang));
         }
         text.extend(self.rows.iter().map(Row::to_text));
         text.extend(self.notes.iter().map(|note| hanging("", note)));
@@ -275,6 +283,7 @@ impl Sheet {
         let paragraphs = self
             .notes
             .iter()
+            .chain(&self.printed_notes)
             .chain(&self.warnings)
             .chain(&self.commands)
             .chain([&self.subject, &self.caveat])
@@ -327,6 +336,7 @@ impl Sheet {
             left_out
                 .iter()
                 .chain(&self.notes)
+                .chain(&self.printed_notes)
                 .map(|note| format!("<p><small>{}</small></p>", escape(note))),
         );
         html.concat()

@@ -111,5 +111,6 @@ fn read_kept(path: &Path) -> Result<Kept, Obstacle> {
         Some(link) => link.as_bytes().to_vec(),
         None => Input::open(path)?.beginning(MAX_NOTE)?,
     };
-    Kept::parse(&String::from_utf8_lossy(&as_utf8(bytes))).map_err(Obstacle::NoNote)
+    Kept::parse(&String::from_utf8_lossy(&as_utf8(bytes.clone())))
+        .map_err(|fault| Obstacle::from_note_fault(fault, &bytes))
 }

@@ -14,13 +14,15 @@ use super::warnings::{list_other_verdicts, list_warnings};
 use super::{Checked, words};
 use crate::cli::terminal::printable;
 use crate::cli::verify::figures::{Row, describe_electorate};
-use crate::cli::verify::sheet::{Code, Finding, Sheet, format_time, name_verdict, shorten};
+use crate::cli::verify::sheet::{
+    Code, FILE_CODE_ADVICE, Finding, Sheet, format_time, name_verdict, shorten,
+};
 
 /// The maximum length of a quotation from a notice.
 const MAX_QUOTE_LEN: usize = 200;
 
 pub(super) fn build_sheet(checked: &Checked, lang: Language) -> Sheet {
-    let advice = lang.pick("相同即为同一个文件", "the same for the same file");
+    let advice = lang.select(FILE_CODE_ADVICE);
     let to_code = |digest| Code::from_digest(lang.pick("文件校验码", "File"), digest, advice);
     let mut sheet = Sheet {
         lang,
@@ -36,6 +38,7 @@ pub(super) fn build_sheet(checked: &Checked, lang: Language) -> Sheet {
         rows_heading: "",
         rows: Vec::new(),
         notes: Vec::new(),
+        printed_notes: Vec::new(),
         limits: Vec::new(),
         codes: checked.digest.map(to_code).into_iter().collect(),
         main_code: None,

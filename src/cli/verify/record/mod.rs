@@ -209,7 +209,7 @@ fn note(path: &Path) -> Result<Note, Trouble<'_>> {
             .and_then(|input| input.beginning(MAX_NOTE))
             .map_err(|obstacle| (path, obstacle))?,
     };
-    kept_note(&bytes).map_err(|fault| (path, Obstacle::NoNote(fault)))
+    kept_note(&bytes).map_err(|fault| (path, Obstacle::from_note_fault(fault, &bytes)))
 }
 
 /// Parses a saved note, which may be a link or a copy in another encoding. Errors refer to the
@@ -229,7 +229,8 @@ pub(in crate::cli) fn read_note(path: &Path, lang: Language) -> Result<Note, Unu
         Some(link) => link.as_bytes().to_vec(),
         None => read_small(path, u64::try_from(MAX_NOTE).unwrap_or(u64::MAX), lang)?,
     };
-    kept_note(&bytes).map_err(|fault| Unusable(Obstacle::NoNote(fault).line(path, lang)))
+    kept_note(&bytes)
+        .map_err(|fault| Unusable(Obstacle::from_note_fault(fault, &bytes).line(path, lang)))
 }
 
 /// Prints the results, and writes the one-page report to `sheet_path`.

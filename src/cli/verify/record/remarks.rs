@@ -227,6 +227,28 @@ fn unique(report: &RecordReport, lang: Language) -> Option<String> {
 
 /// Explains which choices the totals may reveal, as a list of paragraphs.
 pub(in crate::cli) fn describe_exposure(record: &AuditedRecord, lang: Language) -> Vec<String> {
+    let always = lang.pick(
+        "不公布单张选票。但按面积公布的合计可能推算出个别住户的选择；选同一项的人少，或用同一种方式（纸质或手机）投票的人少时，尤其如此。",
+        "Single ballots are not published. Totals by area are, and they can show what a home \
+         chose, above all if few chose the same or few voted the same way (paper or phone).",
+    );
+    describe_channels(record, lang).into_iter().chain([always.to_owned()]).collect()
+}
+
+/// The notes on assumed rules and ballot secrecy, shortened for the one-page report.
+pub(super) fn list_printed_notes(record: &AuditedRecord, lang: Language) -> Vec<String> {
+    let count = record.report.remarks.rules.as_ref().map_or(0, |rules| rules.assumed.len());
+    let assumptions = (count > 0).then(|| {
+        lang.select([
+            format!("规则里有 {count} 项没有法律出处，是假定的。"),
+            format!("Rules that are assumed and have no legal source: {count}."),
+        ])
+    });
+    assumptions.into_iter().chain(describe_channels(record, lang)).collect()
+}
+
+/// A sentence for each way of voting whose totals may reveal choices.
+fn describe_channels(record: &AuditedRecord, lang: Language) -> Vec<String> {
     let exposed = record.totals.count_exposed();
     let log = record.report.log;
     let channels = [
@@ -249,12 +271,7 @@ pub(in crate::cli) fn describe_exposure(record: &AuditedRecord, lang: Language) 
         )),
     };
 
-    let always = lang.pick(
-        "不公布单张选票。但按面积公布的合计可能推算出个别住户的选择；选同一项的人少，或用同一种方式（纸质或手机）投票的人少时，尤其如此。",
-        "Single ballots are not published. Totals by area are, and they can show what a home \
-         chose, above all if few chose the same or few voted the same way (paper or phone).",
-    );
-    channels.into_iter().filter_map(of_channel).chain([always.to_owned()]).collect()
+    channels.into_iter().filter_map(of_channel).collect()
 }
 
 fn describe_exposed_choice(exposed: &ExposedChoice, outcome: &Decision, lang: Language) -> String {

@@ -16,10 +16,17 @@ use super::{Checked, human, remarks};
 use crate::cli::terminal::printable;
 use crate::cli::text::{Chinese as _, record_check};
 use crate::cli::verify::figures::{Row, describe_electorate};
-use crate::cli::verify::sheet::{Code, Finding, Sheet, format_time, name_verdict, shorten};
+use crate::cli::verify::sheet::{
+    Code, FILE_CODE_ADVICE, Finding, Sheet, format_time, name_verdict, shorten,
+};
 
 /// The maximum length of an error message on the page.
 const MAX_FAULT_LEN: usize = 200;
+
+const PAPER_CAVEAT: Text = [
+    "纸质选票的合计取自计票人的计票单，没有重数。",
+    " Paper totals come from the tellers' sheets and were not recounted.",
+];
 
 const LIMITS: [Text<[&str; 2]>; 4] = [
     [
@@ -72,7 +79,9 @@ pub(super) fn build_sheet(checked: &Checked, digest: Option<Digest>, lang: Langu
 
     let [own_vote, caveat] = describe_credentials(report);
     let caveat = if verdict == Verdict::Valid {
-        lang.select(caveat).to_owned()
+        let has_paper_totals = report.stage == RecordStage::Counted && report.log.papers > 0;
+        let paper = if has_paper_totals { lang.select(PAPER_CAVEAT) } else { "" };
+        format!("{}{paper}", lang.select(caveat))
     } else {
         human::conclude(checked, lang)
     };
@@ -107,6 +116,9 @@ pub(super) fn build_sheet(checked: &Checked, digest: Option<Digest>, lang: Langu
         rows_heading: lang.pick("重算的结果", "The result, counted again"),
         rows: decision.map(|decision| list_rows(decision, lang)).unwrap_or_default(),
         notes: majorities.into_iter().chain(levels).collect(),
+        printed_notes: valid_record
+            .map(|record| remarks::list_printed_notes(record, lang))
+            .unwrap_or_default(),
         limits: [[["是否本人投票", own_vote_zh], ["Who voted", own_vote_en]]]
             .into_iter()
             .chain(LIMITS)
@@ -135,8 +147,8 @@ fn describe_credentials(report: &RecordReport) -> [Text; 2] {
                 "Whoever gets an owner's slip may vote with it. See the list of those who took part.",
             ],
             [
-                "这只说明档案里的票算对了，不证明每一票都是业主本人投的。",
-                "This shows that the ballots were counted rightly, not that the owners themselves cast them.",
+                "这只说明档案里的票加对了，不证明每一票都是业主本人投的。",
+                "This shows that the votes were added correctly, not that the owners themselves cast them.",
             ],
         ]
     } else {
@@ -146,8 +158,8 @@ fn describe_credentials(report: &RecordReport) -> [Text; 2] {
                 "See the list of those who took part; object if you are on it and did not vote.",
             ],
             [
-                "这只说明档案里的票算对了，不证明每一票都是业主本人投的：管系统的人在技术上能替没有投票的业主投票，请查参加名单。",
-                "This shows that the ballots were counted rightly, not that the owners cast them: \
+                "这只说明档案里的票加对了，不证明每一票都是业主本人投的：管系统的人在技术上能替没有投票的业主投票，请查参加名单。",
+                "This shows that the votes were added correctly, not that the owners cast them: \
                  whoever runs the service could vote for owners who did not. See the list of \
                  those who took part.",
             ],
@@ -267,7 +279,10 @@ fn describe_majorities(decision: &Decision, lang: Language) -> String {
         ])
     };
     if decision.items.iter().any(|item| !matches!(item, DecisionItem::Matter(_))) {
-        text.push_str(lang.pick("没有当选、选中的不一一列出。", " Not all who lost are listed."));
+        text.push_str(lang.pick(
+            "落选的候选人、选项未全部列出。",
+            " Losing candidates and options may be omitted.",
+        ));
     }
     text
 }
@@ -283,7 +298,12 @@ fn list_rows(decision: &Decision, lang: Language) -> Vec<Row> {
         };
 
         for (index, (option, conclusion)) in choose_options(item, lang).into_iter().enumerate() {
-            let label = shorten(&human::answer(item, &option.name, lang));
+            // After a proposal's title, a bare "in favour" would read as the outcome.
+            let label = if matches!(item, DecisionItem::Matter(_)) {
+                lang.pick("同意票数", "votes in favour").to_owned()
+            } else {
+                shorten(&human::answer(item, &option.name, lang))
+            };
             let row = Row { conclusion, ..Row::new(&label, option.both, Some(took_part)) };
             rows.push(row.in_item(number, (index == 0).then(|| item.title())));
         }
@@ -329,7 +349,7 @@ fn choose_options(item: &DecisionItem, lang: Language) -> Vec<(&OptionTotals, &'
 
 fn list_codes(report: &RecordReport, digest: Option<Digest>, lang: Language) -> Vec<Code> {
     let codes = [
-        (["文件校验码", "File"], digest, ["相同即为同一份档案", "the same for the same record"]),
+        (["文件校验码", "File"], digest, FILE_CODE_ADVICE),
         (
             ["名册校验码", "Roll"],
             report.opening.as_ref().map(|opening| opening.masked_roll),

@@ -30,7 +30,7 @@ import { isSingleFile } from './work/start.ts';
 
 const evidenceState = useEvidence();
 const { audited: evidence, sheet: evidenceSheet, notes, receiptStatus, ownPage } = evidenceState;
-const { state, opened, held, ballots, reveal, revealed, holds, open, openFolder, keep, begin, paste, stop, again } = useSession(evidenceState);
+const { state, opened, fetchedRecord, held, ballots, reveal, revealed, holds, open, openFolder, keep, begin, paste, stop, again } = useSession(evidenceState);
 onMounted(begin);
 // Another receipt's link, opened in the same tab.
 addEventListener('hashchange', () => location.hash.includes('note=') && location.reload());
@@ -125,7 +125,7 @@ function aloud(): string {
       </section>
 
       <template v-else-if="opened">
-        <ReportScreen :opened="opened" :file="state.file" :held="held" :tracker="ownTracker" :is-undecided="isOnlyOtherPoll" :holds="holds" :damaged="damaged" :verdict="verdict" :conclusion="conclusion" @kept="keep" />
+        <ReportScreen :opened="opened" :file="state.file" :fetched="fetchedRecord" :held="held" :tracker="ownTracker" :is-undecided="isOnlyOtherPoll" :holds="holds" :damaged="damaged" :verdict="verdict" :conclusion="conclusion" @kept="keep" />
         <p><button type="button" class="button" @click="again">{{ say(W.again) }}</button></p>
       </template>
       <template v-else-if="evidenceSheet || receiptStatus">

@@ -47,6 +47,8 @@ export function useSession(evidence?: EvidenceState) {
     problem: undefined as Said | undefined,
   });
   const opened = shallowRef<Audited>();
+  /** The record, if the page downloaded it and the reader therefore has no copy. */
+  const fetchedRecord = shallowRef<Blob>();
   const held = shallowRef<readonly Kept[]>([]);
   /** The reader's own ballots, with the names of their files. They may arrive before the record. */
   const ballots = shallowRef<readonly NamedBallot[]>([]);
@@ -83,6 +85,7 @@ export function useSession(evidence?: EvidenceState) {
   async function audit(file: Blob, name: string, query = '', listing?: Folder['listing']): Promise<void> {
     Object.assign(state, { step: 'working', file: name, progress: { part: 0, ballots: 0 }, timeLeft: undefined });
     [opened.value, held.value, later] = [undefined, [], []];
+    fetchedRecord.value = undefined;
     evidence?.closeFile();
     const estimate = watchPace();
     const found = await team.audit(file, name, (progress) => {
@@ -260,7 +263,12 @@ export function useSession(evidence?: EvidenceState) {
 
   async function fetchAndAudit(poll: string): Promise<void> {
     const record = await download(toRecordPath(poll));
-    if (record) return audit(record, 'record.zip');
+    if (record) {
+      await audit(record, 'record.zip');
+      fetchedRecord.value = record;
+      return;
+    }
+
     const access = fetching.signal.aborted ? undefined : await fetchRecordAccess(poll);
     state.step = 'start';
     if (access === 'restricted' || access === 'erased') state.problem = W[access];
@@ -284,6 +292,7 @@ export function useSession(evidence?: EvidenceState) {
   return {
     state,
     opened,
+    fetchedRecord,
     held,
     ballots,
     reveal,
@@ -303,6 +312,7 @@ export function useSession(evidence?: EvidenceState) {
       Object.assign(state, { step: 'start', file: '', problem: undefined });
       [opened.value, held.value, later, reveal.value, revealed.value] = [undefined, [], [], undefined, undefined];
       ballots.value = [];
+      fetchedRecord.value = undefined;
       evidence?.closeFile();
       if (evidence) evidence.notes.value = [];
     },

@@ -176,8 +176,8 @@ export const W = {
   ),
   failed: said('没有核对完，什么也没有证明。请再试一次，或换一台设备。', 'The check was not finished, so nothing is proved. Try again, or on another device.'),
   ballotWaits: said(
-    '已经读到您的回执，还没有核对。请再选择选举档案（record.zip），它在投票截止后公布。',
-    'Your receipt was read, but has not been checked yet. Now choose the record (record.zip), which is published after voting ends.',
+    '已经读到您的回执，还没有核对。请再选择选举档案（record.zip）。如果还没有计票，请等结果公布后再来。',
+    'Your receipt was read, but has not been checked yet. Now choose the record (record.zip). If the votes have not been counted yet, come back when the result is published.',
   ),
   checkInLog: said('先查这一票在不在公开记录里', 'Check this ballot in the public log now'),
   keptFirst: said('请先打开选举档案，再打开回执。', 'Open the record first, and then the receipt.'),

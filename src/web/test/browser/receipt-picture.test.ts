@@ -128,7 +128,13 @@ it('leads to a printed report that names the ballot after the count', async () =
   const page = await visit('/verify');
   await choose(page, picture);
   await page.getByText('找到了您的票，已计入结果').waitFor();
-  expect(await printReport(page, 'own-ballot')).toContain(`计入结果（查票码 ${shortCode(tracker)}）`);
+  const printed = await printReport(page, 'own-ballot');
+  expect(printed).toContain(`计入结果（查票码 ${shortCode(tracker)}）`);
+  expect(printed).toMatch(/30 天后不再公开下载[^]*重新压缩后它会变/);
+
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: '保存这份选举档案' }).click();
+  expect((await download).suggestedFilename()).toBe('record.zip');
 
   const scanned = await visit(`${link}。请核对`);
   await scanned.getByRole('link', { name: '核对全部选票，打印报告' }).click();

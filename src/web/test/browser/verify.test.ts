@@ -428,7 +428,7 @@ describe('what somebody kept', () => {
     await page.route('**/record', (route) => route.fulfill({ status: 404 }));
     await choose(page, named('receipt.txt', receipt(5)));
     await page.getByRole('alert').waitFor();
-    await page.getByText('已经读到您的回执，还没有核对').waitFor();
+    await page.getByText(/已经读到您的回执，还没有核对.*请等结果公布后再来/).waitFor();
     await audit(page, 'record.zip', bytesOf('log-a_forked_log_shows_only_beside_what_somebody_kept.zip'));
     expect(await page.locator('.kept li.failed').textContent()).toContain('回执上的承诺没有兑现');
     await context.close();

@@ -10,6 +10,7 @@ import FoldPart from '../../base/parts/FoldPart.vue';
 import { saveBytes } from '../../base/save.ts';
 import { ownTracker } from '../../public/check/own.ts';
 import { nameChecks, sortChecks } from '../checks.ts';
+import { E } from '../evidence/words.ts';
 import { exposureOf, warningsOf } from '../remarks.ts';
 import { describePoll } from '../sheet/poll.ts';
 import PrintButton from '../sheet/PrintButton.vue';
@@ -31,6 +32,8 @@ import VerdictCard from './VerdictCard.vue';
 const { opened, file, held, tracker, damaged, conclusion } = defineProps<{
   opened: Audited;
   file: string;
+  /** The record, if the page downloaded it. */
+  fetched: Blob | undefined;
   held: readonly (Held & { readonly name: string })[];
   /** The tracker of the receipt that the reader opened last. */
   tracker: string | undefined;
@@ -43,6 +46,8 @@ const { opened, file, held, tracker, damaged, conclusion } = defineProps<{
   conclusion: Said;
 }>();
 defineEmits<{ kept: [files: File[]] }>();
+
+const SAVE_RECORD = said('保存这份选举档案', 'Save this record');
 
 const record = computed(() => (opened.kind === 'record' && !damaged ? opened.report : undefined));
 const sheet = computed(() => (opened.kind === 'record' ? describePoll(opened, held, damaged, conclusion) : undefined));
@@ -93,6 +98,10 @@ function save(): void {
   />
   <WarningList v-if="hasOwnBallot" :warnings="warnings" />
   <PrintButton v-if="sheet" :sheet="sheet" />
+  <template v-if="fetched">
+    <p><button type="button" class="button" @click="saveBytes(fetched, file)">{{ say(SAVE_RECORD) }}</button></p>
+    <p class="hint">{{ say(E.saveHint) }}</p>
+  </template>
   <template v-if="record">
     <ResultCards v-if="opened.valid && record.items" :items="record.items" />
     <p v-for="(sentence, index) in exposureOf(record)" :key="`exposure${index}`" class="note"

@@ -35,7 +35,10 @@ const T = {
         `扫码，或在 ${location.host}/verify 打开这个文件；技术人员也可运行`,
         `Scan the code, open the file at ${location.host}/verify, or run`,
       ),
-  same: said('文件校验码（SHA-256）相同，即为同一份文件。', 'A file with the same digest (SHA-256) is the same file.'),
+  same: said(
+    '文件校验码（SHA-256）相同，即为同一份文件；重新压缩后它会变。',
+    'A file with the same digest (SHA-256) is the same file. Zipping it again changes the digest.',
+  ),
   exceptKept: said(
     '回执等留存的东西不在文件里，须由本人再出示。',
     'What was kept is not in the file: its holder has to show it again.',
@@ -140,6 +143,7 @@ onMounted(() => {
       <div class="grow">
         <h3>{{ numberTitle(T.again) }}</h3>
         <p>{{ say(T.open) }} <code>yepiao verify {{ sheet.file }}</code></p>
+        <p v-if="sheet.expiry">{{ say(sheet.expiry) }}</p>
         <p>{{ say(T.same) }}{{ ' ' }}<template v-if="sheet.kept.length > 0">{{ say(T.exceptKept) }}</template></p>
       </div>
       <p class="blanks"><span>{{ say(T.signature) }}</span><span>{{ say(T.date) }}</span></p>

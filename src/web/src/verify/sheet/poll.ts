@@ -9,7 +9,7 @@ import { tagOf } from '../../public/result/verdict.ts';
 import { nameChecks, sortChecks } from '../checks.ts';
 import { count } from '../figures.ts';
 import { listOffers, outcomeOf, rankCandidates, stageOf } from '../outcome.ts';
-import { levels, warningsOf } from '../remarks.ts';
+import { exposureOf, levels, warningsOf } from '../remarks.ts';
 import { W } from '../words.ts';
 import type { Audited, Held, RecordView } from '../work/messages.ts';
 import {
@@ -32,6 +32,9 @@ const COUNT_CHECKS: readonly RecordCheck[] = ['closing', 'strong', 'outcome', 'c
 
 /** `Date` throws beyond this, and a record may name any time. */
 const LAST_DATE = 8.64e15;
+
+/** After a proposal's title, a bare "in favour" would read as the outcome. */
+const VOTES_IN_FAVOUR = said('同意票数', 'votes in favour');
 
 const countPassed = (checks: readonly { readonly status: string }[]): number =>
   checks.filter(({ status }) => status === 'passed').length;
@@ -87,7 +90,7 @@ function listItemFigures(item: ItemResult, index: number): Figure[] {
     said(`${index + 1}. ${shown(item.title)}：${name.zh}`, `${index + 1}. ${shown(item.title)}: ${name.en}`);
   const verdict = tagOf(outcomeOf(item)).word;
   if (item.type === 'matter')
-    return item.options.slice(0, 1).map(({ both }) => ({ name: label(W.favour), part: both, whole, verdict }));
+    return item.options.slice(0, 1).map(({ both }) => ({ name: label(VOTES_IN_FAVOUR), part: both, whole, verdict }));
   const all =
     item.type === 'choice'
       ? listOffers(item).sort((one, other) => Number(other.votes.people - one.votes.people))
@@ -130,10 +133,35 @@ function listNotes(report: RecordView): Said[] {
         )
       : said('各事项按参与表决的业主算，须过半。', 'Shares are of those who took part; more than half is needed.'),
     report.items?.some(({ type }) => type !== 'matter') &&
-      said('没有当选、选中的不一一列出。', 'Not all who lost are listed.'),
+      said('落选的候选人、选项未全部列出。', 'Losing candidates and options may be omitted.'),
   ]);
-  return [...(report.items ? [majorities] : []), ...levels(report)];
+
+  const assumed = report.remarks.rules?.assumed.length ?? 0;
+  const assumptions = said(
+    `规则里有 ${assumed} 项没有法律出处，是假定的。`,
+    `Rules that are assumed and have no legal source: ${assumed}.`,
+  );
+  return [
+    ...(report.items ? [majorities] : []),
+    ...levels(report),
+    ...(assumed > 0 ? [assumptions] : []),
+    ...exposureOf(report),
+  ];
 }
+
+const writeCaveat = ({ stage, log }: RecordView): Said =>
+  joinSentences([
+    said(
+      '这只说明档案里的票加对了，不证明每一票都是业主本人投的。',
+      'This shows that the votes were added correctly, not that owners cast each themselves.',
+    ),
+    stage === 'counted' &&
+      log.papers > 0 &&
+      said(
+        '纸质选票的合计取自计票人的计票单，没有重数。',
+        'Paper totals come from the tellers’ sheets and were not recounted.',
+      ),
+  ]);
 
 const listLimits = ({ madeBy }: RecordView, held: readonly Held[]): Row[] => [
   {
@@ -230,12 +258,7 @@ export function describePoll(
     period: valid ? describePeriod(opened) : undefined,
     tone: holds ? 'passed' : valid && held.every((own) => own.holds || isUncompared(own)) ? 'open' : 'failed',
     headline: writeHeadline(opened, holds),
-    caveat: holds
-      ? said(
-          '这只说明档案里的票没有算错，不证明每一票都是业主本人投的。',
-          'This shows that the ballots were counted rightly, not that owners cast each themselves.',
-        )
-      : conclusion,
+    caveat: holds ? writeCaveat(report) : conclusion,
     checked: valid ? listPassed(report) : [{ label: W.failures, text: names, tone: 'failed' }],
     warnings: valid ? warningsOf(report) : [],
     kept: held.map((own) => ({
@@ -249,5 +272,9 @@ export function describePoll(
     codes: listCodes(opened),
     file: 'record.zip',
     query: parameters ? `?poll=${encodeURIComponent(parameters.uuid)}` : '',
+    expiry: said(
+      '结果确定或表决取消 30 天后不再公开下载，请保存好文件。',
+      'Keep the file: its public download ends 30 days after the poll is final or cancelled.',
+    ),
   };
 }

@@ -51,6 +51,8 @@ export interface Sheet {
   readonly file: string;
   /** The query of `/verify` that fetches the file again. */
   readonly query: string;
+  /** Says when that query stops working. */
+  readonly expiry?: Said;
 }
 
 export const TONE_SIGNS: Readonly<Record<Tone, string>> = { passed: '✓', failed: '✗', open: '?' };
