@@ -24,9 +24,9 @@ export const warningsOf = (report: RecordView): Said[] => [
   ...(report.lostVotes ? [lostVotesSaid(report.lostVotes)] : []),
   ...window(report),
   ...uncosigned(report),
-  ...describeCount(report.voids.length, '张选票被工作人员作废。', 'Ballots that the staff declared void'),
-  ...describeCount(countStruck(report), '名候选人在公告以后退出或被除名。', 'Candidates removed after the announcement'),
-  ...describeCount(Number(report.remarks.ballotLevels.get('digits')?.people ?? 0), '人只核对了身份证号后四位。', 'Voters identified only by the last four digits of their ID number'),
+  ...describeCount(report.voids.length, said('张选票被工作人员作废。', 'Ballots that the staff declared void')),
+  ...describeCount(countStruck(report), said('名候选人在公告以后退出或被除名。', 'Candidates removed after the announcement')),
+  ...describeCount(Number(report.remarks.ballotLevels.get('digits')?.people ?? 0), said('人只核对了身份证号后四位。', 'Voters identified only by the last four digits of their ID number')),
   ...envelopes(report),
 ];
 

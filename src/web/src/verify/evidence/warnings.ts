@@ -15,7 +15,7 @@ const VERDICT_NAMES: Readonly<Record<MatterVerdict, Said>> = {
 
 /** The verdicts that the vote would have had without the staff's changes. */
 export function listOtherVerdicts({ conduct, disclosure }: ListEvidence): Said[] {
-  const describe = (verdict: MatterVerdict | undefined, zh: string, en: string): Said[] =>
+  const describe = (verdict: MatterVerdict | undefined, { zh, en }: Said): Said[] =>
     verdict
       ? [
           said(
@@ -28,10 +28,12 @@ export function listOtherVerdicts({ conduct, disclosure }: ListEvidence): Said[]
   return [
     ...describe(
       (conduct ?? disclosure)?.verdictByOwnLines,
-      '如果以业主自己用原手机号作的答复为准',
-      "If the responses from the owners' original phone numbers stood",
+      said('如果以业主自己用原手机号作的答复为准', "If the responses from the owners' original phone numbers stood"),
     ),
-    ...describe(disclosure?.verdictAsPublished, '如果按发布时的名册计算', 'With the roll as it was at publication'),
+    ...describe(
+      disclosure?.verdictAsPublished,
+      said('如果按发布时的名册计算', 'With the roll as it was at publication'),
+    ),
   ];
 }
 
@@ -54,16 +56,20 @@ function describeResponses({ conduct, disclosure }: ListEvidence): Said[] {
     ),
     ...describeCount(
       counts.ownReplaced,
-      '户的手机答复被工作人员的登记取代。',
-      'Phone responses that the staff replaced',
+      said('户的手机答复被工作人员的登记取代。', 'Phone responses that the staff replaced'),
     ),
-    ...describeCount(counts.enteredReplaced, '户的登记后来被工作人员改过。', 'Entries that the staff changed later'),
-    ...describeCount(counts.enteredLate, '户是截止以后补录的。', 'Responses entered after the deadline'),
-    ...describeCount(counts.fromChangedNumbers, '户用新改的手机号答复。', 'Responses from recently changed numbers'),
+    ...describeCount(
+      counts.enteredReplaced,
+      said('户的登记后来被工作人员改过。', 'Entries that the staff changed later'),
+    ),
+    ...describeCount(counts.enteredLate, said('户是截止以后补录的。', 'Responses entered after the deadline')),
+    ...describeCount(
+      counts.fromChangedNumbers,
+      said('户用新改的手机号答复。', 'Responses from recently changed numbers'),
+    ),
     ...describeCount(
       counts.heldBack,
-      '户改号以后的答复没有计入。',
-      'Responses from changed numbers that did not count',
+      said('户改号以后的答复没有计入。', 'Responses from changed numbers that did not count'),
     ),
   ];
 }
@@ -85,13 +91,11 @@ function describeSignatures({ lines = [], statuses, hasRoll }: ListEvidence): Sa
     ),
     ...describeCount(
       count(({ petition }) => petition?.isFromChangedNumber),
-      '个签名来自新改的手机号。',
-      'Signatures from recently changed numbers',
+      said('个签名来自新改的手机号。', 'Signatures from recently changed numbers'),
     ),
     ...describeCount(
       count(({ petition }) => petition?.isEnteredAgain),
-      '个签名是撤回以后重新登记的。',
-      'Signatures entered again after a withdrawal',
+      said('个签名是撤回以后重新登记的。', 'Signatures entered again after a withdrawal'),
     ),
     ...(hasRoll ? [] : [withoutRoll]),
   ];
@@ -145,18 +149,18 @@ export function listWarnings(list: ListEvidence): Said[] {
     ...describeDisclosure(list),
     ...describeCount(
       conduct?.changedVoters ?? 0,
-      '户计票时的房屋、姓名或面积与答复时不同。',
-      'Voters whose flats, names or area changed after they responded',
+      said(
+        '户计票时的房屋、姓名或面积与答复时不同。',
+        'Voters whose flats, names or area changed after they responded',
+      ),
     ),
     ...describeCount(
       withoutOwnLine,
-      '人没有单独的答复却被计入，请查名册的更正。',
-      'Voters counted without a response of their own',
+      said('人没有单独的答复却被计入，请查名册的更正。', 'Voters counted without a response of their own'),
     ),
     ...describeCount(
       end.totals.lapsed,
-      '人答复以后不在名册上了，没有计入。',
-      'Responses not counted because the owner left the roll',
+      said('人答复以后不在名册上了，没有计入。', 'Responses not counted because the owner left the roll'),
     ),
     ...(isCutShort ? [said('工作人员在截止时间以前就结束了。', 'The staff closed it before the deadline.')] : []),
     ...describeRestores(list),

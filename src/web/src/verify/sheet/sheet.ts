@@ -89,7 +89,7 @@ export const joinSentences = (parts: readonly (Said | undefined | false)[]): Sai
 };
 
 /** A sentence about how often something happened, unless it never did. */
-export const describeCount = (times: number, zh: string, en: string): Said[] =>
+export const describeCount = (times: number, { zh, en }: Said): Said[] =>
   times > 0 ? [said(`有 ${times} ${zh}`, `${en}: ${times}.`)] : [];
 
 /** Says who was entitled to respond. An empty `scope` is the whole community. */
