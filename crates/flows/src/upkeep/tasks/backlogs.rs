@@ -553,7 +553,7 @@ fn count_undelivered_slips(
     {
         return Ok(0);
     }
-    Ok(i64::try_from(register::count_unreached_voters(ctx, poll, access.allowed_buildings())?)?)
+    Ok(i64::try_from(register::count_due_deliveries(ctx, poll, access.allowed_buildings())?)?)
 }
 
 /// A teller's next task after the voting: enter the envelopes from the boxes, then count, then seal

@@ -6,6 +6,7 @@ use yepiao_election::outcome::least_participation;
 use yepiao_election::weight::Weight;
 use yepiao_store::voting::slip_delivery;
 
+use crate::accounts::roles::Role;
 use crate::upkeep::tasks::backlog_words::describe_backlog;
 use crate::upkeep::tasks::backlogs::BacklogKind;
 use crate::upkeep::tasks::days::count_days;
@@ -17,12 +18,16 @@ use crate::voting::casting::turnout::{self, Turnout};
 use crate::voting::doors::register;
 use crate::voting::paper::offline;
 use crate::voting::polls::{self, Poll};
+use crate::voting::team;
 use crate::voting::timeline::{self, PhaseProgress};
 use crate::{Context, Result};
 
 /// How many days before the last day of voting to suggest an extension, if turnout is below two
 /// thirds.
 const EXTENSION_LEAD_DAYS: i64 = 3;
+
+/// A team's members check owners' documents, which they may not do after delivering their slips.
+const DELIVERERS_WITH_TEAM: &[Role] = &[Role::Chair, Role::Canvasser];
 
 /// How many people and how much area are missing. `None` if nothing is.
 fn describe_shortfall(needed: Weight, took_part: Weight) -> Option<Text<String>> {
@@ -96,25 +101,21 @@ pub(super) fn list_door_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> R
         }
     }
 
-    let count = match facts
-        .counted
-        .tasks
-        .iter()
-        .find(|backlog| backlog.kind == BacklogKind::Deliveries)
-    {
-        Some(backlog) => usize::try_from(backlog.count)?,
-        None if slip_delivery::has_slips(ctx.conn, &poll.row.id)? => {
-            register::count_unreached_voters(ctx, poll, facts.counted.access.allowed_buildings())?
-        }
-        None => 0,
-    };
+    let count =
+        match facts.counted.tasks.iter().find(|backlog| backlog.kind == BacklogKind::Deliveries) {
+            Some(backlog) => usize::try_from(backlog.count)?,
+            None if slip_delivery::has_slips(ctx.conn, &poll.row.id)? => {
+                register::count_due_deliveries(ctx, poll, facts.counted.access.allowed_buildings())?
+            }
+            None => 0,
+        };
     let task = describe_backlog(BacklogKind::Deliveries, count).filter(|_| count > 0);
     let Some(task) = task.and_then(|task| super::paper_only::adapt_delivery(task, poll, count))
     else {
         return Ok(tasks);
     };
 
-    let task = if poll.phase() == Phase::Closed {
+    let mut task = if poll.phase() == Phase::Closed {
         let title = [
             format!("补登 {count} 户的送达记录"),
             format!("Deliveries that are not on record: {count}"),
@@ -140,6 +141,10 @@ pub(super) fn list_door_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> R
     } else {
         urge_during_voting(task.with_due(due), poll)
     };
+
+    if !poll.is_paper_only() && !team::list(ctx, poll)?.is_empty() {
+        task.roles = DELIVERERS_WITH_TEAM;
+    }
 
     // Reminders cannot raise turnout to two thirds while this many voters have no slip.
     if count > spare_count {

@@ -11,6 +11,7 @@ use yepiao_store::voting::voter::VoterSummary;
 use yepiao_store::voting::{paper, slip_delivery, unreached};
 
 use crate::accounts::audit::{self, Action};
+use crate::owners::rolls::unknown;
 use crate::voting::casting::participants;
 use crate::voting::doors::Household;
 use crate::voting::doors::photos::{self, PhotoRule};
@@ -85,6 +86,28 @@ pub(crate) fn count_unreached_voters(
     Ok(usize::try_from(count)?.saturating_sub(
         listed.iter().filter(|voter| is_wanted(voter) && is_notified(voter)).count(),
     ))
+}
+
+/// Counts the deliveries that staff can still make. A flat whose owner is unknown gets a slip, but
+/// no paper ballot.
+pub(crate) fn count_due_deliveries(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    buildings: Option<&[String]>,
+) -> Result<usize> {
+    if !poll.is_paper_only() {
+        return count_unreached_voters(ctx, poll, buildings);
+    }
+
+    let notices = DeliveryNotices::read(ctx, poll)?;
+    let count = unreached::list(ctx.conn, &poll.row.id)?
+        .into_iter()
+        .filter(|voter| voter.masked_name != unknown::LABEL)
+        .filter(|voter| buildings.is_none_or(|names| names.contains(&voter.building)))
+        .map(|voter| UnitAddress { building: voter.building, stair: voter.stair, room: voter.room })
+        .filter(|unit| notices.posted_since(unit).is_none())
+        .count();
+    Ok(count)
 }
 
 /// Marks the voters who need no slip any more, so that a list of open deliveries agrees with

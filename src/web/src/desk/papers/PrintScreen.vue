@@ -22,12 +22,18 @@ import { STATES, T } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const { params, asked, isTeller } = usePapers(community, poll);
-const stairs = ask(async () =>
-  (await readSlips(community, poll)).map((own) => ({
-    ...own,
-    voters: onPaper(own) + own.sent + own.not_sent + own.without,
-  })),
-);
+const stairs = ask(async () => {
+  const slips = await readSlips(community, poll);
+  if (slips.length === 0) return [];
+
+  // A flat whose owner is unknown gets no ballot, so it must not add a serial to the stock.
+  const { doors } = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/doors', { params }));
+  const unknown = doors.filter((door) => door.is_owner_unknown);
+  return slips.map((own) => {
+    const skipped = unknown.filter((door) => door.building === own.building && door.stair === own.stair);
+    return { ...own, voters: onPaper(own) + own.sent + own.not_sent + own.without - skipped.length };
+  });
+});
 const sheet = shallowRef<string>();
 const { sending, problem, send } = useForm();
 

@@ -36,6 +36,7 @@ pub struct Header<'h> {
     /// The sentence that says where printed copies of the annexes are; empty if there are none.
     copies: String,
     meaning: PollMeaning,
+    is_paper_only: bool,
 }
 
 impl<'h> Header<'h> {
@@ -46,6 +47,7 @@ impl<'h> Header<'h> {
             until: polls::format_voting_end(poll).unwrap_or_default(),
             copies: annex_list::describe_copies(poll),
             meaning: poll.meaning.clone(),
+            is_paper_only: poll.is_paper_only(),
         }
     }
 }
@@ -205,7 +207,8 @@ fn lay_out_with_sizes(
     let questions: Vec<_> = (1..)
         .zip(package.items.iter().enumerate())
         .map(|(number, (position, item))| {
-            lay_out_question(number, item, head.meaning.of_item(position), sizes, max_rules_height)
+            let meaning = head.meaning.of_item(position);
+            lay_out_question(head, number, item, meaning, sizes, max_rules_height)
         })
         .collect();
     BallotLayout {
@@ -216,6 +219,7 @@ fn lay_out_with_sizes(
 }
 
 fn lay_out_question(
+    head: &Header<'_>,
     number: u32,
     item: &AgendaItem,
     meaning: &ItemMeaning,
@@ -253,8 +257,9 @@ fn lay_out_question(
         .map(|block| block.height)
         .fold(0, Height::saturating_add)
         > max_height;
+    let web_page = if head.is_paper_only { "" } else { "和投票网页" };
     let reference = is_long
-        .then(|| format!("全文共 {} 字，见张贴的会议公告的附件和投票网页。", text.chars().count()));
+        .then(|| format!("全文共 {} 字，见张贴的会议公告的附件{web_page}。", text.chars().count()));
 
     let amount = split_paragraphs(&describe_amount(item, meaning).unwrap_or_default(), sizes);
     let text = amount
@@ -488,6 +493,7 @@ mod tests {
             until: "3月27日24:00".into(),
             copies: String::new(),
             meaning: PollMeaning::default(),
+            is_paper_only: false,
         };
         let paper = |serial: &str, number| IssuedPaper {
             number,
