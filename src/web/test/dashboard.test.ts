@@ -231,6 +231,13 @@ it('the result follows the end of the voting on its day, and a delayed start is 
   expect([nameDay(start!.day).zh, start?.plan]).toEqual(['2月3日', 'proposed']);
 });
 
+it('a plan is in date order when nominations close before the review begins', () => {
+  const plan: Schema<'PlanStage'>[] = [
+    { state: 'nominating', from: '2027-01-12', until: '2027-01-11', provisional: false },
+  ];
+  expect(listPlanned(plan).milestones.map(({ name }) => name.zh)).toEqual(['报名截止', '开始审查报名']);
+});
+
 it('days in a year without holidays are shown as provisional', () => {
   const plan: Schema<'PlanStage'>[] = [
     { state: 'announced', from: '2027-12-20', provisional: false },

@@ -33,15 +33,14 @@ const stage = computed(() => {
   // The record is checked again on each visit, which must not look like a second request to sign.
   return STEPS[isChecking ? (me.value?.signature ? 'decrypt' : 'check') : step.value][0];
 });
+const heading = computed(() => {
+  if (isSingleFile && state.share) return T.lastFile;
+  return isAt('rounds') && board.value?.trustees.length === 1 ? T.prepareAlone : STEPS[step.value][1];
+});
 </script>
 
 <template>
-  <GuideFrame
-    :title="T.title"
-    :stages="STAGES"
-    :at="stage"
-    :heading="isSingleFile && state.share ? T.lastFile : STEPS[step][1]"
-  >
+  <GuideFrame :title="T.title" :stages="STAGES" :at="stage" :heading="heading">
     <template #about
       ><p v-if="board?.title" class="soft" lang="zh-CN"
         >{{ board.title }} · <strong>{{ me?.name }}</strong></p

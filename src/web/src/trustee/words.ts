@@ -189,8 +189,8 @@ export const T = {
     'The keys form a set, so that nobody can decrypt alone. This is automatic, and your key is never shared.',
   ),
   stay: said(
-    '请开着这一页，别人做好了它会自己往下走。关掉也不要紧：再进来，打开钥匙文件就行。',
-    'Leave this page open: it goes on when the others are done. If you close it, come back and open your key file.',
+    '请开着这一页，都准备好了它会自己往下走。关掉也不要紧：再进来，打开钥匙文件就行。',
+    'Leave this page open: it continues when everything is ready. If you close it, come back and open your key file.',
   ),
   exchange: said(
     '一共三轮。每一轮把您的文件发给负责人；等他发来新文件，再放进来。',
@@ -315,6 +315,7 @@ export const T = {
     'By signing you accept this record; only then can the totals be decrypted.',
   ),
   decrypt: said('开票', 'Decrypt the totals'),
+  prepareAlone: said('准备您的钥匙', 'Prepare your key'),
   lastFile: said('最后一步：把文件发给负责人', 'Last step: send the file to the chair'),
   destroy: said(
     '结果确定、异议期过了以后，请删掉钥匙文件，撕掉备份纸。',

@@ -51,6 +51,7 @@ export async function readInvitation(chair: Page, name: string): Promise<string>
 /** Names two new colleagues with every default, and returns their invitation links. */
 export async function nameTeam(chair: Page, names: readonly string[]): Promise<string[]> {
   await openTask(chair, 'team');
+  await chair.getByRole('radio', { name: '街道/居委会' }).first().check();
   for (const [index, name] of names.entries()) await chair.getByLabel(`第 ${index + 1} 位同事的姓名`).fill(name);
   await chair.getByRole('button', { name: '就定这三个人' }).click();
 

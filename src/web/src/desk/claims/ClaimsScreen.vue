@@ -20,7 +20,15 @@ import { STATES, T } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 const [route, router] = [useRoute(), useRouter()];
-const decides = isInGroup(usePlace().community.value);
+const place = usePlace();
+const decides = isInGroup(place.community.value);
+/** The public page has the form from the publication of the roll until the meeting is announced. */
+const formLink = computed(() => {
+  const poll = place.community.value?.polls.find(({ state }) =>
+    ['roll_published', 'nominating', 'candidates_published'].includes(state),
+  );
+  return poll && `/p/${poll.poll}#/claims`;
+});
 
 const asked = ask(() => openClaims(community));
 const open = computed(() => asked.value ?? []);
@@ -96,6 +104,9 @@ const position = computed(() =>
         ></PageActions
       >
       <p class="soft">{{ say(T.logged) }}</p>
+      <p v-if="decides && formLink">
+        <a class="button" :href="formLink" target="_blank" rel="noopener">{{ say(T.enterForOwner) }}</a>
+      </p>
       <ListFrame
         :page="(query) => claimsPage(community, query)"
         :search="say(T.find)"

@@ -10,6 +10,7 @@ export const STATES: Readonly<Record<ClaimState, Said>> = {
 
 export const T = {
   heading: said('业主登记与更正', 'Owner registrations'),
+  enterForOwner: said('替业主填登记表', 'Fill in the form for an owner'),
   start: said('开始审核', 'Begin'),
   logged: said(
     '打开登记能看到姓名、电话和证件照片。谁打开过，都会记下来。',

@@ -64,6 +64,10 @@ export function useScans(
           body: { serial, envelope, ...(box && { box }) },
         }),
       );
+      // The service offers a new paper for these faults, but a box is only emptied after voting has ended.
+      if (box && fate === 'void' && ['unsigned', 'torn', 'spoiled'].includes(envelope))
+        return { good: false, word: STATES[fate], flat: room(address), advice: T.voidAfterClose };
+
       return { good: fate === 'valid', word: STATES[fate], flat: room(address), advice };
     } catch (reason) {
       const { code, status, message } = asRefused(reason);

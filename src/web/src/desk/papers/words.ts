@@ -103,6 +103,10 @@ export const T = {
   job: said('现在登记', 'Record'),
   taking: said('收回的信封', 'envelopes that came back'),
   handing: said('交给业主的票', 'papers handed to owners'),
+  voidAfterClose: said(
+    '不要拆封。投票已经截止，不能再补领。',
+    'Keep it sealed. Voting has ended, so it cannot be replaced.',
+  ),
   sameHand: said(
     '这张票记在您名下发出（没有登记交给业主的，算印票的人），要另一个人来收。如果还没截止，现在是把票交给业主，请把上面的“现在登记”改成“交给业主的票”，再扫一次。',
     'This paper is on record as handed out by you (without a record, whoever printed it counts), so another person has to take it in. If voting has not ended and you are handing it out, choose “papers handed to owners” above and scan it again.',
@@ -146,8 +150,8 @@ export const T = {
   byPaper: said('一张一张录，电脑来加', 'paper by paper; the computer adds'),
   byTotals: said('已经加好了，只填合计', 'totals that I added myself'),
   staysHere: said(
-    '每张票的内容只留在这个页面里，交上去的只有合计。两人录的一致以前，请不要关闭页面或退出登录。',
-    'Single papers stay in this tab; only totals are sent. Keep the tab open and stay signed in until both entries agree.',
+    '每张票的内容只留在这个页面里，交上去的只有合计。关闭页面或退出登录，录的就清掉了。两人轮流用一台电脑的，交以前请抄下自己的合计，不给对方看；不一致时只重数有出入的几项，再选“已经加好了，只填合计”。',
+    'Single papers stay in this tab; only totals are sent. Closing the tab or signing out erases them. If you share a computer, write down your totals before submitting, and keep them to yourself. If the counts differ, recount only those lines and choose “totals that I added myself”.',
   ),
   keys: said(
     '回车到下一格。没有填的写 0，无效的写减号（-）。',

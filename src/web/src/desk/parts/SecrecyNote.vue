@@ -12,10 +12,11 @@ import AppIcon from '../../base/parts/AppIcon.vue';
 import { describeChannels, TOTALS_MAY_SHOW } from '../../base/secrecy.ts';
 import { api, read } from '../client.ts';
 
-const { community, poll, stage } = defineProps<{
+const { community, poll, stage, isPaperOnly } = defineProps<{
   community: string;
   poll: string;
   stage: 'before' | 'voting' | 'counted';
+  isPaperOnly?: boolean;
 }>();
 const emit = defineEmits<{ /** It is shown, and moves nothing below it any more. */ ready: [] }>();
 const asked = ask(() =>
@@ -40,6 +41,14 @@ const ADVICE = {
   counted: said(
     '不影响结果；请不要去推算、议论哪一户选了什么，也不要说哪一户用的是纸票。',
     'The result stands. Do not work out or discuss a home’s choice, nor tell who voted on paper.',
+  ),
+};
+const PAPER_ONLY_ADVICE = {
+  before: ADVICE.before,
+  voting: ADVICE.before,
+  counted: said(
+    '不影响结果；请不要去推算、议论哪一户选了什么。',
+    'The result stands. Do not work out or discuss a home’s choice.',
   ),
 };
 
@@ -67,7 +76,7 @@ const sentences = computed((): Said[] => {
   return asked.problem && stage !== 'voting' ? [stage === 'before' ? TOTALS_MAY_SHOW : MAY_SHOW] : [];
 });
 const text = computed(() => {
-  const all = [...sentences.value, ADVICE[stage]];
+  const all = [...sentences.value, isPaperOnly ? PAPER_ONLY_ADVICE[stage] : ADVICE[stage]];
   return said(all.map(({ zh }) => zh).join(''), all.map(({ en }) => en).join(' '));
 });
 </script>

@@ -122,7 +122,13 @@ const saveRecord = (): Promise<void> =>
           />
         </template>
       </ResultView>
-      <SecrecyNote v-if="!hasEnded(progress.road.state)" :community="community" :poll="poll" stage="counted" />
+      <SecrecyNote
+        v-if="!hasEnded(progress.road.state)"
+        :community="community"
+        :poll="poll"
+        :is-paper-only="progress.poll.paper_only === true"
+        stage="counted"
+      />
     </template>
     <p v-else-if="count?.stage === 'paper'" class="empty">
       {{ say(T.papers) }}

@@ -151,6 +151,9 @@ export function listPlanned(plan: readonly Schema<'PlanStage'>[], road?: Schema<
       if (names.span && until) spans.push({ kind: names.span, first: dayFrom(postBy ?? from), last: dayFrom(until) });
     }
   }
+
+  // Nominations can close before their review begins.
+  milestones.sort((one, other) => one.day - other.day);
   return { spans, milestones };
 }
 

@@ -35,7 +35,11 @@ const id = useId();
 const { sending, problem, wrong, key, send } = useForm();
 
 const accounts = listAccounts(facts.staff, session.me?.id);
-const chair = reactive<Person>({ name: session.me?.name ?? '', side: facts.members[0]?.side ?? 'office' });
+// The meeting notice prints the chair's side, so it has no default.
+const chair = reactive<{ name: string; side: Side | undefined }>({
+  name: session.me?.name ?? '',
+  side: facts.members[0]?.side,
+});
 const colleagues = reactive([proposeColleague(facts.members[1]), proposeColleague(facts.members[2])]);
 const keyHolders = ref(proposeKeyHolders(facts));
 const discardsKeys = ref(false);
@@ -60,11 +64,14 @@ function findAccount(name: string, members: readonly Member[]): string | undefin
 
 const submit = (): Promise<void> =>
   send(async () => {
+    const chairSide = chair.side;
+    if (!chairSide) return;
+
     const { community, id: poll } = facts.poll;
     // A colleague who joined while the form was open must not be invited again.
     const members = await readTeam(community, poll);
     const body = {
-      chair_side: chair.side,
+      chair_side: chairSide,
       colleagues: colleagues.map(({ name, side }) => {
         const account = findAccount(name, members);
         return account ? { account, side } : { name, side };
@@ -117,7 +124,7 @@ const submit = (): Promise<void> =>
           <div class="team-sides" role="radiogroup" :aria-label="`${person.name} ${say(T.from)}`">
             <span class="soft">{{ say(T.from) }}</span>
             <label v-for="(label, side) in SIDES" :key="side" class="choice"
-              ><input v-model="person.side" type="radio" :name="`${id}-side-${index}`" :value="side" />{{
+              ><input v-model="person.side" type="radio" :name="`${id}-side-${index}`" :value="side" required />{{
                 say(label)
               }}</label
             >

@@ -145,6 +145,7 @@ async function refresh(): Promise<void> {
         :key="value.turnout.took_part.people"
         :community="community"
         :poll="poll"
+        :is-paper-only="value.progress.poll.paper_only === true"
         stage="voting"
       />
       <FoldPart
