@@ -157,9 +157,6 @@ fn the_meeting_notice_lists_the_team_and_any_further_teller(server: &Server) {
     let expected = "负责人：王小明（街道或居委会）。成员：刘敏（业主）、陈志远（业主）。\
         计票人（核对身份、清点纸质选票）：刘敏、陈志远、王小明。钥匙保管人：王小明、刘敏、陈志远。";
     assert!(draft.to_string().contains(expected), "{draft}");
-
-    let (_, counting) = begun(&poll.chair, &poll.path, &json!({ "kind": "counting" }));
-    assert!(counting.to_string().contains("到场监督。计票人："), "{counting}");
 }
 
 stories!(

@@ -40,6 +40,16 @@ fn find_unclaimed_area(
     Ok((has_vote && unit.content.is_owner_unknown()).then_some(unit.content.area))
 }
 
+/// Whether nobody can vote for this unit until its owner has registered.
+pub(crate) fn lacks_owner(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    address: &UnitAddress,
+) -> Result<bool> {
+    let is_unknown = find_unclaimed_area(ctx, poll, address)?.is_some();
+    Ok(is_unknown && list_names(ctx, &poll.row.id, address)?.is_empty())
+}
+
 /// Asks for a second person's approval if the claim could let its owner vote in this poll. Returns
 /// the unit's area if it did.
 pub(crate) fn request_review(

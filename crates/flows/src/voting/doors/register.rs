@@ -11,12 +11,12 @@ use yepiao_store::voting::voter::VoterSummary;
 use yepiao_store::voting::{paper, slip_delivery, unreached};
 
 use crate::accounts::audit::{self, Action};
-use crate::owners::rolls::unknown;
 use crate::voting::casting::participants;
 use crate::voting::doors::Household;
 use crate::voting::doors::photos::{self, PhotoRule};
 use crate::voting::doors::unreachable::DeliveryNotices;
 use crate::voting::doors::visits::Recipient;
+use crate::voting::late_owners;
 use crate::voting::opening::deliveries::{Filter, SlipSummary};
 use crate::voting::polls::Poll;
 use crate::{CommunityAccess, Context, Result};
@@ -88,8 +88,8 @@ pub(crate) fn count_unreached_voters(
     ))
 }
 
-/// Counts the deliveries that staff can still make. A flat whose owner is unknown gets a slip, but
-/// no paper ballot.
+/// Like [`count_unreached_voters`], but zero if a paper-only poll has only unknown owners left to
+/// reach, because they cannot be given a paper ballot.
 pub(crate) fn count_due_deliveries(
     ctx: &mut Context<'_>,
     poll: &Poll,
@@ -100,14 +100,19 @@ pub(crate) fn count_due_deliveries(
     }
 
     let notices = DeliveryNotices::read(ctx, poll)?;
-    let count = unreached::list(ctx.conn, &poll.row.id)?
+    let units: Vec<UnitAddress> = unreached::list(ctx.conn, &poll.row.id)?
         .into_iter()
-        .filter(|voter| voter.masked_name != unknown::LABEL)
         .filter(|voter| buildings.is_none_or(|names| names.contains(&voter.building)))
         .map(|voter| UnitAddress { building: voter.building, stair: voter.stair, room: voter.room })
         .filter(|unit| notices.posted_since(unit).is_none())
-        .count();
-    Ok(count)
+        .collect();
+
+    for unit in &units {
+        if !late_owners::lacks_owner(ctx, poll, unit)? {
+            return Ok(units.len());
+        }
+    }
+    Ok(0)
 }
 
 /// Marks the voters who need no slip any more, so that a list of open deliveries agrees with

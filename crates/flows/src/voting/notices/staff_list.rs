@@ -23,9 +23,6 @@ struct Staff {
 }
 
 pub(super) fn add_to_notice(ctx: &mut Context<'_>, poll: &Poll, draft: &mut Notice) -> Result<()> {
-    if draft.kind == Kind::Counting {
-        return align_teller_title(ctx, poll, draft);
-    }
     if draft.kind != Kind::Meeting {
         return Ok(());
     }
@@ -45,20 +42,6 @@ pub(super) fn add_to_notice(ctx: &mut Context<'_>, poll: &Poll, draft: &mut Noti
     if let Some(part) = draft.parts.iter_mut().find(|part| part.part == Part::CountingRules) {
         part.text.push('\n');
         part.text.push_str(&sentences.concat());
-    }
-    Ok(())
-}
-
-/// Gives a team's tellers the same title as the meeting notice does.
-fn align_teller_title(ctx: &mut Context<'_>, poll: &Poll, draft: &mut Notice) -> Result<()> {
-    let has_teller = team::list(ctx, poll)?
-        .iter()
-        .any(|member| member.row.place != CHAIR_PLACE && member.state == MemberState::Joined);
-
-    if has_teller {
-        for part in &mut draft.parts {
-            part.text = part.text.replace("。监票人：", "。计票人：");
-        }
     }
     Ok(())
 }
