@@ -8380,6 +8380,7 @@ paths:
                     unit: 1栋-1-101
                   identified_by: []
                   identified_by_code: true
+                  is_sent_without_code: false
                   phone: "19900000001"
                   reviews: []
                 offices: []
@@ -40618,11 +40619,15 @@ components:
       - side
       properties:
         account:
-          type: string
+          type:
+          - string
+          - "null"
           description: The account of a member, teller or canvasser of the community.
           maxLength: 64
         name:
-          type: string
+          type:
+          - string
+          - "null"
           description: The name of somebody to invite.
           maxLength: 40
         side:

@@ -14011,9 +14011,9 @@ export interface components {
         /** @description One of the chair's two colleagues. Give either `account` or `name`. */
         NewTeamMember: {
             /** @description The account of a member, teller or canvasser of the community. */
-            account?: string;
+            account?: string | null;
             /** @description The name of somebody to invite. */
-            name?: string;
+            name?: string | null;
             /** @enum {string} */
             side: "office" | "owners";
         };
@@ -25090,6 +25090,7 @@ export interface operations {
                      *         },
                      *         "identified_by": [],
                      *         "identified_by_code": true,
+                     *         "is_sent_without_code": false,
                      *         "phone": "19900000001",
                      *         "reviews": []
                      *       },
