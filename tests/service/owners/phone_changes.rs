@@ -357,21 +357,15 @@ fn somebody_who_sold_or_was_left_out_still_gets_a_pass_but_cannot_answer(server:
     }
 }
 
-fn a_code_of_a_petition_delays_no_message_that_the_staff_see(server: &Server) {
+fn staff_cannot_infer_a_petition_code_from_the_times_of_other_codes(server: &Server) {
     let estate = Estate::new(server);
     with_code(server, &estate.public("petition-code"), &owner(101), &phone_of(101), json!({}));
     for room in [101, 102] {
         server.post(&estate.public("owner/code"), &owner(room)).ok(202);
     }
-    let time =
-        |text: &Value| text.as_str().unwrap().parse::<jiff::Timestamp>().unwrap().as_second();
+
     let listed = estate.chair.get(&estate.path("messages")).ok(200);
-    let is_prompt = |message: &Value| time(&message["at"]) - time(&message["created_at"]) < 30;
-    assert_eq!(
-        listed["items"].as_array().unwrap().iter().map(is_prompt).collect::<Vec<_>>(),
-        [true, true],
-        "{listed}"
-    );
+    assert_eq!(listed["items"], json!([]));
 }
 
 fn the_reviewers_see_that_a_nominee_got_the_code_at_a_changed_number(server: &Server) {
@@ -443,7 +437,7 @@ stories!(
     leaving_a_flat_out_first_or_changing_the_key_afterwards_hides_no_change,
     a_change_of_the_roll_says_beforehand_what_it_does_to_answers_and_phones,
     somebody_who_sold_or_was_left_out_still_gets_a_pass_but_cannot_answer,
-    a_code_of_a_petition_delays_no_message_that_the_staff_see,
+    staff_cannot_infer_a_petition_code_from_the_times_of_other_codes,
     the_reviewers_see_that_a_nominee_got_the_code_at_a_changed_number,
     a_poll_says_in_public_how_many_voters_were_frozen_with_a_changed_number
 );
