@@ -65,7 +65,7 @@ it('promises no reminder or code, and tells the chair, when there is no provider
       tells_decisions: false,
       tells_replies: false,
     };
-    const page = await renderToString(createSSRApp(reminder.default as Component));
+    const page = await renderToString(createSSRApp(reminder.default));
 
     expect(page.includes('提醒我')).toBe(available);
     expect(office.T.rehearsalFacts.zh.includes('验证码')).toBe(available);

@@ -45,8 +45,8 @@ export async function acceptForms(reviewer: Page, count: number): Promise<void> 
   for (let done = 0; done < count; done += 1) {
     // The next form has the same button, so wait until this very element has gone.
     const button = await reviewer.getByRole('button', { name: /^(?:符合|看过本人和证件)，通过$/ }).elementHandle();
-    await button!.click();
-    await button!.waitForElementState('hidden');
+    await button.click();
+    await button.waitForElementState('hidden');
   }
 }
 

@@ -37,8 +37,8 @@ export const T = {
     'The meeting notice will list their names and roles. Other members need no account.',
   ),
   correctNotice: said(
-    '会议公告如果已经写好，里面的名单不会跟着变。请修改草稿；已经定稿的，请贴更正公告。',
-    'A meeting notice that is already written will not change. Edit its draft, or post a correction if it is final.',
+    '会议公告如果已经写好，里面的名单不会跟着变。请修改草稿；已经打印的，请贴更正公告。',
+    'A meeting notice that is already written will not change. Edit its draft, or post a correction if it has been printed.',
   ),
   keepsAccount: said(
     '换下的人不再计票，也不再保管钥匙，账号还在。他要参选的，请到“人员与分工”撤销身份。',

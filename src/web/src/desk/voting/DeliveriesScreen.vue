@@ -133,6 +133,7 @@ function record(): void {
         <DoorsPart ref="doors" :community="community" :poll="poll" :has-ended="hasEnded" @changed="refresh" />
         <form v-if="delivers" class="card" @submit.prevent="record">
           <h2>{{ say(T.byHand) }}</h2>
+          <p>{{ say(T.endsCheck) }}</p>
           <TextField v-model="serial" :label="say(T.serial)" :hint="say(T.neverScan)" :most="16" />
           <ChoiceField v-model="how" class="inline" :label="say(T.how)" :choices="ways" />
           <div v-if="missed.size > 0" class="panel bad" role="alert">

@@ -13,6 +13,10 @@ export const T = {
     '投票通知单做好以后，在这里登记送达。',
     'Once the slips are made, their delivery is noted here.',
   ),
+  endsCheck: said(
+    '您当面核验过的业主，请让别人去送。您送了，他就要重新核验。',
+    'Let a colleague deliver to owners whom you checked, or they will need a new check.',
+  ),
   neverScan: said(
     '填 8 位编号，或者用扫码枪扫存根上的小码。不要扫大码：那是业主投票用的。',
     'Type the 8 characters, or scan the small code on the stub. Never scan the large code: the owner votes with it.',

@@ -10,7 +10,9 @@ export const loadOffer = (community: string): Promise<CheckOffer> =>
 
 export function nameWitnesses({ witnesses }: CheckOffer): Said {
   if (witnesses.length === 0) return said('计票人或您的楼栋长', 'A teller or your building’s canvasser');
-  return said(witnesses.join('或'), witnesses.join(' or '));
+
+  const separator = said('或', ' or ');
+  return said(witnesses.join(separator.zh), witnesses.join(separator.en));
 }
 
 export const toPhoneLink = ({ phone }: Schema<'PollContact'>): string => `tel:${phone.replace(/[^+\d]/g, '')}`;

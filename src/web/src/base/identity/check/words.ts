@@ -47,7 +47,7 @@ export const T = {
   witness: said('核验人', 'Checked by'),
   validUntil: said('有效期到', 'Valid until'),
   useWeChat: said('投票时，请还用微信扫码', 'Use WeChat again to vote'),
-  useBrowser: said('投票时，请还用这个浏览器', 'Use this browser again to vote'),
+  useBrowser: said('投票时，请还用这个浏览器扫码，不要用微信', 'Scan your slip with this browser, not with WeChat'),
   scanSlip: said('投票期间，扫一下您家的投票通知单，就能投票。', 'While voting is open, scan your voting slip.'),
   goOn: said('继续', 'Continue'),
 };
