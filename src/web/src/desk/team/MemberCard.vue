@@ -12,7 +12,7 @@ defineSlots<{ title(): unknown; side?(): unknown; default(): unknown }>();
 <template>
   <div class="team-member">
     <div class="team-name">
-      <span class="team-initial" aria-hidden="true"
+      <span class="team-initial" lang="zh-CN" aria-hidden="true"
         ><template v-if="name">{{ [...name][0] }}</template><AppIcon v-else :icon="UserRound" /></span
       >
       <div class="grow"><slot name="title" /></div>
