@@ -55,6 +55,7 @@ describe.skipIf(!hasDemo || !executable)("the owner's page", () => {
       await look('whose');
       expect(await inSight(page.getByRole('button', { name: '离开' }))).toBe(1);
       await main(page).click();
+      await seeTitle(page, /请证明是您本人/);
       // What helps to read stands in one row, also with the way back, and leaves the screen to what is asked.
       expect((await page.locator('.tools').boundingBox())?.height).toBeLessThan(120);
       await look('factor');
@@ -188,6 +189,7 @@ describe.skipIf(!hasDemo || !executable)("the owner's page", () => {
     await seeTitle(page, /这是您家的选票/);
     const titles = new Set([await page.title()]);
     await press(/开始投票/);
+    await seeTitle(page, /请证明是您本人/);
     await press(/发送验证码/);
     await page.locator('#typed').waitFor();
     await page.keyboard.type(await demo.code());
