@@ -37,6 +37,9 @@ it('every archive and record among the vectors is judged by a test', () => {
   judged.add(hex(digest(readFileSync(vectorPath('record-struck.zip')))));
   // By losses.test.ts.
   judged.add(hex(digest(readFileSync(vectorPath('record-lost.zip')))));
+  // verify-inputs.test.ts checks every file in these three folders.
+  const repacked = lying.filter((name) => /^repacked\/(?:valid|invalid|unusable)\//.test(name));
+  for (const name of repacked) judged.add(hex(digest(readFileSync(vectorPath(name)))));
   expect(lying.filter((name) => !judged.has(hex(digest(readFileSync(`${folder}${name}`)))))).toEqual([]);
 });
 
