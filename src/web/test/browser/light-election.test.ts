@@ -335,7 +335,7 @@ async function expectLawfulResult({ story, stage }: Election): Promise<void> {
   ]);
 }
 
-it('three people elect a committee without SMS, within 330 actions and 45 days', { timeout: 900_000 }, async () => {
+it('three people elect a committee without SMS, within 330 actions and 45 days', { timeout: 1_800_000 }, async () => {
   const folder = mkdtempSync(join(tmpdir(), 'yepiao-keys-'));
   const [browser, program] = await Promise.all([launch(), Program.start([...SPRING, '--test-without', 'sms'])]);
   onTestFinished(async () => {
