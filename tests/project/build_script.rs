@@ -15,7 +15,7 @@ const MAIN: &str =
 /// Returns a folder with the package in `before`, and an npm that builds nothing but fails without
 /// the manual.
 fn make_package() -> TempDir {
-    let folder = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
+    let folder = crate::scratch::create_folder();
     let package = folder.path().join("before");
     let npm = folder.path().join("npm");
     fs::create_dir_all(package.join("src")).unwrap();

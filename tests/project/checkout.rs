@@ -8,7 +8,7 @@ use std::process::Command;
 /// Returns the backend that `.cargo/config.toml` names to the curve's library. Only a build script
 /// runs, so the target need not be installed.
 fn find_backend(target: &str) -> String {
-    let package = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
+    let package = crate::scratch::create_folder();
     for (name, text) in [
         (
             "Cargo.toml",

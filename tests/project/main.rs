@@ -15,4 +15,5 @@ mod checkout;
 mod docs;
 mod ignored;
 mod layers;
+mod scratch;
 mod words;
