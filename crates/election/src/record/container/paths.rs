@@ -13,7 +13,7 @@ pub(super) enum Role {
     Folder,
     /// A file that Finder or Explorer adds without being asked.
     Metadata,
-    /// A path that could lead out of the folder, or that is not a path at all.
+    /// A path that is malformed, leaves the folder, or could displace a file to verify.
     Unsafe,
 }
 
@@ -38,7 +38,36 @@ pub(super) fn assign_roles(paths: &[&[u8]]) -> Vec<Role> {
         let name = parts.get(depth..).unwrap_or_default().join(&b'/');
         Role::Content(String::from_utf8_lossy(&name).into_owned())
     };
-    paths.iter().map(|parts| find_other_role(parts).unwrap_or_else(|| to_content(parts))).collect()
+    let displaces_content = |parts: &[&[u8]]| {
+        content.iter().any(|file| uses_as_folder(parts, file) || uses_as_folder(file, parts))
+    };
+
+    paths
+        .iter()
+        .map(|parts| match find_other_role(parts) {
+            None => to_content(parts),
+            Some(_) if displaces_content(parts) => Role::Unsafe,
+            Some(role) => role,
+        })
+        .collect()
+}
+
+/// Returns whether `path` has a folder with the name and depth of `file`, in which case an unzip
+/// program may create only one of them. Their parents are not compared, because file systems
+/// disagree about which non-ASCII names are equal.
+fn uses_as_folder(path: &[&[u8]], file: &[&[u8]]) -> bool {
+    let Some((name, parents)) = file.split_last() else { return false };
+    let Some([folder, _, ..]) = path.get(parents.len()..) else { return false };
+
+    trim_name(folder).eq_ignore_ascii_case(trim_name(name))
+}
+
+/// Drops the dots and spaces at the end of a name, as Windows does.
+const fn trim_name(mut name: &[u8]) -> &[u8] {
+    while let [rest @ .., b'.' | b' '] = name {
+        name = rest;
+    }
+    name
 }
 
 /// Returns `None` for a file that has to be verified.
@@ -55,8 +84,7 @@ fn find_other_role(parts: &[&[u8]]) -> Option<Role> {
 }
 
 fn is_unsafe(part: &[u8]) -> bool {
-    // Windows drops the dots and spaces at the end of a name.
-    part.iter().all(|byte| matches!(byte, b'.' | b' '))
+    trim_name(part).is_empty()
         || part.iter().any(|byte| matches!(byte, b'\\' | b':') || byte.is_ascii_control())
 }
 

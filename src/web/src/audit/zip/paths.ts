@@ -41,6 +41,23 @@ function countEnclosingFolders(paths: readonly (readonly string[])[]): number {
   return depth;
 }
 
+/** Ignores ASCII case and trailing dots and spaces, as Windows does. */
+function foldName(name: string): string {
+  let end = name.length;
+  while (name[end - 1] === '.' || name[end - 1] === ' ') end -= 1;
+
+  return name.slice(0, end).replace(/[A-Z]/g, (letter) => letter.toLowerCase());
+}
+
+/**
+ * Returns whether `path` has a folder with the name and depth of `file`, in which case an unzip program may create only
+ * one of them. Their parents are not compared, because file systems disagree about which non-ASCII names are equal.
+ */
+function usesAsFolder(path: readonly string[], file: readonly string[]): boolean {
+  const depth = file.length - 1;
+  return path.length > file.length && foldName(path[depth] ?? '') === foldName(file[depth] ?? '');
+}
+
 /** Returns the role of each path, in the same order. */
 export function assignRoles(rawPaths: readonly Uint8Array[]): Role[] {
   const texts = rawPaths.map(toByteString);
@@ -50,10 +67,14 @@ export function assignRoles(rawPaths: readonly Uint8Array[]): Role[] {
   const startsWithDot = texts.every((text) => text.startsWith(`.${separator}`));
   const paths = texts.map((text) => (startsWithDot ? `current${text.slice(1)}` : text).split(separator));
 
-  const depth = countEnclosingFolders(paths.filter((parts) => findKind(parts) === 'content'));
+  const content = paths.filter((parts) => findKind(parts) === 'content');
+  const depth = countEnclosingFolders(content);
+  const displacesContent = (parts: readonly string[]): boolean =>
+    content.some((file) => usesAsFolder(parts, file) || usesAsFolder(file, parts));
+
   return paths.map((parts): Role => {
     const kind = findKind(parts);
-    if (kind !== 'content') return { kind };
+    if (kind !== 'content') return { kind: displacesContent(parts) ? 'unsafe' : kind };
 
     const bytes = Uint8Array.from(parts.slice(depth).join('/'), (character) => character.charCodeAt(0));
     return { kind, name: decodePath(bytes) };
