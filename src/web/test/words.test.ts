@@ -13,6 +13,7 @@ const sources = files.map((name) => [name, readFileSync(new URL(name, folder), '
 
 const TEXT = /'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|`(?:[^`\\]|\\.)*`/.source;
 const SAID = new RegExp(`said\\(\\s*(${TEXT})\\s*,\\s*(${TEXT})\\s*,?\\s*\\)`, 'g');
+const CHINESE_ONLY = new RegExp(`chineseOnly\\(\\s*(?:${TEXT})\\s*,?\\s*\\)`, 'g');
 const han = /\p{Script=Han}/u;
 /** What is put in is the other's word. */
 const own = (text: string): string => text.slice(1, -1).replace(/\$\{[^}]*\}/g, '');
@@ -35,7 +36,8 @@ it('both languages say something, each in its own signs', () => {
 });
 
 it('the staff are addressed in written Chinese, by the glossary’s words', () => {
-  const staff = pairs.filter(({ name }) => /^(?:credentials|desk|doors|trustee)\//.test(name));
+  const untranslated = sources.flatMap(([name, source]) => [...source.matchAll(CHINESE_ONLY)].map(([zh]) => ({ name, zh: zh.replace(/\$\{[^}]*\}/g, '') })));
+  const staff = [...pairs, ...untranslated].filter(({ name }) => /^(?:credentials|desk|doors|trustee)\//.test(name));
   const saying = (words: RegExp): string[] => [...new Set(staff.filter(({ zh }) => words.test(zh)).map(({ name }) => name.split('/').slice(0, -1).join('/')))].sort();
   expect(saying(/不做了|凭什么|他说|已经做了|共[一二三四五六七八九]步|最晚开到|Enter/)).toEqual([]);
   // Only notices are made final, and only trustees handle the log's checkpoint.
@@ -67,6 +69,7 @@ it('nothing in Chinese stands beside them', () => {
   const beside = sources.flatMap(([name, source]) =>
     source
       .replace(SAID, '')
+      .replace(CHINESE_ONLY, '')
       .split('\n')
       .filter((line) => han.test(line) && !MEANT.some((meant) => meant.test(line)))
       .map((line) => `${name}: ${line.trim()}`),

@@ -13,6 +13,9 @@ export interface Said {
 
 export const said = (zh: string, en: string): Said => ({ zh, en });
 
+/** Marks text that stays in Chinese whatever the page's language is, such as the wording of a notice. */
+export const chineseOnly = (text: string): string => text;
+
 /** What is wrong, behind the place where it is. */
 export const at = (zh: string, en: string, what: Said): Said => said(`${zh}：${what.zh}`, `${en}: ${what.en}`);
 
