@@ -8,7 +8,7 @@ import { api, read } from '../client.ts';
 import { session } from '../session.ts';
 import { isInGroup, usePlace } from '../work.ts';
 import DayField from './DayField.vue';
-import FormDialog from './FormDialog.vue';
+import FormDialog from '../parts/FormDialog.vue';
 import PastEndField from './PastEndField.vue';
 import { listSittingMembers, splitNames, type Term } from './term.ts';
 import { T } from './words.ts';

@@ -8,7 +8,7 @@ import ChoiceField from '../../base/parts/ChoiceField.vue';
 import { api } from '../client.ts';
 import { session } from '../session.ts';
 import DayField from './DayField.vue';
-import FormDialog from './FormDialog.vue';
+import FormDialog from '../parts/FormDialog.vue';
 import type { Member, Outlook, TermEvent } from './term.ts';
 import { describeStepIn, EVENTS, previewChangeNotice, T } from './words.ts';
 

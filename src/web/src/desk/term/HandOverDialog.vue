@@ -12,7 +12,7 @@ import { saveBytes } from '../file.ts';
 import { linkTo } from '../link.ts';
 import SheetView from '../parts/SheetView.vue';
 import { usePlace } from '../work.ts';
-import FormDialog from './FormDialog.vue';
+import FormDialog from '../parts/FormDialog.vue';
 import type { Outlook, Term } from './term.ts';
 import { listNames, T } from './words.ts';
 

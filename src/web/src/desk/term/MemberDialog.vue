@@ -9,7 +9,7 @@ import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
 import { api } from '../client.ts';
 import DayField from './DayField.vue';
-import FormDialog from './FormDialog.vue';
+import FormDialog from '../parts/FormDialog.vue';
 import type { Member } from './term.ts';
 import { T } from './words.ts';
 

@@ -4,7 +4,7 @@ import { reactive, useId, watch } from 'vue';
 import { say } from '../../base/lang.ts';
 import { api } from '../client.ts';
 import DayField from './DayField.vue';
-import FormDialog from './FormDialog.vue';
+import FormDialog from '../parts/FormDialog.vue';
 import PastEndField from './PastEndField.vue';
 import { listSittingMembers, type Term } from './term.ts';
 import './term.css';

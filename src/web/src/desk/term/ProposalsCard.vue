@@ -6,7 +6,7 @@ import type { Form } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import { dayNamed } from '../calendar.ts';
 import { api } from '../client.ts';
-import FormDialog from './FormDialog.vue';
+import FormDialog from '../parts/FormDialog.vue';
 import { describeAuthor, describeLastDay, PROPOSALS } from './proposal-words.ts';
 import './term.css';
 import type { Proposal } from './term.ts';

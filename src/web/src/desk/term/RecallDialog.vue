@@ -8,7 +8,7 @@ import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
 import AnnexField from '../annexes/AnnexField.vue';
 import { session } from '../session.ts';
-import FormDialog from './FormDialog.vue';
+import FormDialog from '../parts/FormDialog.vue';
 import { listSittingMembers, type Term } from './term.ts';
 import { T } from './words.ts';
 

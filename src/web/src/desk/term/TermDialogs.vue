@@ -8,7 +8,7 @@ import type { Form } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import { api } from '../client.ts';
 import EventDialog from './EventDialog.vue';
-import FormDialog from './FormDialog.vue';
+import FormDialog from '../parts/FormDialog.vue';
 import HandOverDialog from './HandOverDialog.vue';
 import InviteDialog from './InviteDialog.vue';
 import MemberDialog from './MemberDialog.vue';

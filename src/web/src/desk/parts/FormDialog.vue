@@ -1,0 +1,59 @@
+<script setup lang="ts">
+/** A dialog with one form. It emits `done` when `submit` succeeds, and shows the error when it fails. */
+import type { IconNode } from 'lucide';
+import { useForm, type Form } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import { W } from '../words.ts';
+import DialogFrame from './DialogFrame.vue';
+
+const { submit } = defineProps<{
+  heading: string;
+  hint?: string | undefined;
+  icon?: IconNode | undefined;
+  /** The label of the submit button. */
+  button: string;
+  /** Replaces "Cancel" as the label of the button that closes the dialog. */
+  closeLabel?: string | undefined;
+  /** Styles the submit button as a destructive action. */
+  danger?: boolean;
+  /** Disables the submit button. */
+  disabled?: boolean;
+  /** Turns off the browser's own validation. */
+  novalidate?: boolean;
+  /** Shows the error below the fields instead of above them. */
+  problemBelow?: boolean;
+  submit: (key: Form['key']) => Promise<unknown>;
+}>();
+const emit = defineEmits<{ close: []; done: [] }>();
+defineSlots<{
+  default(props: { wrong: Form['wrong']; problem: Form['problem']['value']; sending: boolean }): unknown;
+  /** Extra content next to the buttons. */
+  actions?(): unknown;
+}>();
+const { sending, problem, wrong, key, send } = useForm();
+
+const submitForm = (): Promise<void> =>
+  send(async () => {
+    await submit(key);
+    emit('done');
+  });
+</script>
+
+<template>
+  <DialogFrame :heading="heading" :hint="hint" :icon="icon" @close="$emit('close')">
+    <!-- The dialog may be nested in another form, which must not receive the event. -->
+    <form :novalidate="novalidate" @submit.prevent.stop="submitForm">
+      <FormProblem v-if="!problemBelow" :problem="problem" />
+      <slot :wrong="wrong" :problem="problem" :sending="sending" />
+      <FormProblem v-if="problemBelow" :problem="problem" />
+      <div class="actions">
+        <button type="submit" class="button" :class="danger ? 'danger' : 'main'" :disabled="sending || disabled">{{
+          button
+        }}</button>
+        <button type="button" class="button" @click="$emit('close')">{{ closeLabel ?? say(W.cancel) }}</button>
+        <slot name="actions" />
+      </div>
+    </form>
+  </DialogFrame>
+</template>
