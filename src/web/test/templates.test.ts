@@ -1,7 +1,7 @@
 /** The templates of the votes between two elections. */
 import { expect, it } from 'vitest';
 import { isModel, MODELS } from '../src/desk/items/models.ts';
-import { SUBJECTS } from '../src/desk/items/subjects.ts';
+import { predictMajority, SUBJECTS } from '../src/desk/items/subjects.ts';
 import { fillIn, isPast, listGaps, TEMPLATES } from '../src/desk/next-vote/templates.ts';
 import { findFreeTitle } from '../src/desk/next-vote/words.ts';
 
@@ -11,7 +11,7 @@ it.each(Object.entries(TEMPLATES))(
     const { title, text } = fillIn(wording, Object.fromEntries(listGaps(wording).map(({ name }) => [name.zh, '甲'])));
     expect(title + text).not.toMatch(/[【】]/);
     expect(SUBJECTS[subject]?.name).toBeDefined();
-    expect(SUBJECTS[subject]?.special).toBeUndefined();
+    expect(predictMajority(subject)).toBe('ordinary');
   },
 );
 

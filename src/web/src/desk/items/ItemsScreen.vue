@@ -30,7 +30,7 @@ import { O } from './offer-words.ts';
 import { lacksOffers, MIN_OFFERS } from './offers.ts';
 import OffersPart from './OffersPart.vue';
 import { summaryOf } from './rules.ts';
-import { majorityOf, subjectOf } from './subjects.ts';
+import { describeItemMajority } from './subjects.ts';
 import VotingMethodCard from './VotingMethodCard.vue';
 import { seatsSaid, T } from './words.ts';
 
@@ -135,7 +135,7 @@ async function done(): Promise<void> {
                 <div v-if="item.offers.length < MIN_OFFERS && changeable" class="panel warn">{{ say(O.tooFew) }}</div>
                 <OffersPart v-if="item.offers.length > 0" :columns="item.columns" :offers="item.offers" />
               </template>
-              <p v-else>{{ say(majorityOf(subjectOf(item))) }}</p>
+              <p v-else>{{ say(describeItemMajority(item)) }}</p>
               <div v-if="lacksText(item) && changeable" class="panel warn">{{ say(T.document) }}</div>
               <div v-else-if="isModel(item) && changeable" class="panel warn small"
                 >{{ say(T.isModel) }}{{

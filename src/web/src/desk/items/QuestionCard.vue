@@ -20,6 +20,7 @@ import {
   COMMITTEE,
   guessSubject,
   majorityOf,
+  predictMajority,
   RECALL,
   RECALL_ANNEXES,
   RECALL_GROUNDS,
@@ -97,7 +98,7 @@ const alternateChoices = computed(() => withOwn(upTo(alternates(question.value.s
       </select>
     </div>
     <p class="soft">{{
-      say(isChoice ? choiceRuleSaid(subject?.special ? 'special' : 'ordinary', false) : majorityOf(question.subject))
+      say(isChoice ? choiceRuleSaid(predictMajority(question.subject), false) : majorityOf(question.subject))
     }}</p>
     <ChoiceField
       v-if="!elects && !recalls && (isChoice || !subject?.document)"

@@ -1,5 +1,7 @@
 /** The matters of 民法典 278 in plain words, with what a question on each begins with. */
+import * as law from '../../audit/outcome/law.ts';
 import { said, type Said } from '../../audit/said.ts';
+import type { Schema } from '../../base/asked.ts';
 
 export interface Subject {
   readonly name: Said;
@@ -7,8 +9,6 @@ export interface Subject {
   readonly title: Said;
   /** An example beside the field. */
   readonly example?: Said;
-  /** Whether three quarters are needed in the place of half. */
-  readonly special?: true;
   /** Whether owners decide about a text that they have to read first. */
   readonly document?: true;
 }
@@ -68,13 +68,11 @@ export const SUBJECTS: Readonly<Record<string, Subject>> = {
       '例：是否续筹维修资金，每平方米 30 元',
       'For example: whether to pay 30 yuan per square metre into the fund',
     ),
-    special: true,
   },
   rebuilding: {
     name: said('改建、重建楼房和附属设施', 'Alter or rebuild buildings and facilities'),
     title: said('', ''),
     example: said('例：是否重建小区围墙和大门', 'For example: whether to rebuild the wall and the gate'),
-    special: true,
   },
   common_parts: {
     name: said(
@@ -83,7 +81,6 @@ export const SUBJECTS: Readonly<Record<string, Subject>> = {
     ),
     title: said('', ''),
     example: said('例：是否把东侧绿地改成停车位', 'For example: whether to turn the green in the east into parking'),
-    special: true,
   },
   other_major: {
     name: said('别的大事', 'Another important matter'),
@@ -122,6 +119,18 @@ const ELECTED = said(
   'A candidate needs more than half of those who take part, by people and by area.',
 );
 
-/** What majority a subject needs. */
+/** The majority that an unsaved question will need. Saved agenda items get theirs from the API. */
+export function predictMajority(subject: string): law.Majority {
+  // Only RECALL is missing from the law's list, where it falls under the committee.
+  return law.majorityOf(law.SUBJECTS.find((listed) => listed === subject) ?? COMMITTEE);
+}
+
+const MATTER_RULES = { ordinary: ORDINARY, special: SPECIAL };
+
+/** Describes the majority that an unsaved question will need. */
 export const majorityOf = (subject: string): Said =>
-  subject === COMMITTEE ? ELECTED : SUBJECTS[subject]?.special ? SPECIAL : ORDINARY;
+  subject === COMMITTEE ? ELECTED : MATTER_RULES[predictMajority(subject)];
+
+/** Describes the majority that a saved election or motion needs. */
+export const describeItemMajority = (item: Schema<'PollItem'>): Said =>
+  item.type === 'committee' ? ELECTED : MATTER_RULES[item.majority];

@@ -1,5 +1,6 @@
 /** The order of the candidates before they are published, and how each will look. */
 import type { Schema } from '../../base/asked.ts';
+import { BEIJING, DAY } from '../local-time.ts';
 
 export type Listed = Schema<'ToBePublished'>;
 type Lot = Schema<'Lot'>;
@@ -20,9 +21,6 @@ export function drawnOrder({ order = [] }: Lot, all: readonly Listed[]): readonl
     return at < 0 ? [] : left.splice(at, 1);
   });
 }
-
-const BEIJING = 8 * 3_600_000;
-const DAY = 86_400_000;
 
 /**
  * The band of age that is published in the place of a birthday, as the service computes it: the month of birth counts

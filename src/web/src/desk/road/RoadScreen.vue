@@ -25,6 +25,7 @@ import { tell } from '../told.ts';
 import { labelled } from '../words.ts';
 import { hasLapsedIn, isDue, loadTasks, loadWork, rolesIn, tasksOf, usePlace } from '../work.ts';
 import { mayOpen } from './access.ts';
+import { isCancellable } from './cancel.ts';
 import ClockPart from './ClockPart.vue';
 import { closeOf, listDates, withShortDays } from './dates.ts';
 import DatesCard from './DatesCard.vue';
@@ -98,11 +99,7 @@ const earlier = computed(() => {
   const announced = stops.indexOf('announced');
   return here >= announced ? [] : EARLIER.filter((own) => stops.includes(own) && stops.indexOf(own) < here);
 });
-const cancellable = computed(() =>
-  ['draft', 'roll_published', 'nominating', 'candidates_published', 'announced', 'open', 'closed'].includes(
-    state.value,
-  ),
-);
+const cancellable = computed(() => isCancellable(state.value));
 /** Said early: missing offers block no step before the announcement. */
 const needsOffers = computed(() => {
   const { poll: own, road } = asked.value ?? {};

@@ -7,6 +7,7 @@ import { area, people } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import ShareMeter from '../../base/parts/ShareMeter.vue';
+import { overHalf } from './majority.ts';
 import OutcomeTag from './OutcomeTag.vue';
 import { hasSeat, rankCandidates, type Ranked, type Standing } from './ranking.ts';
 import type { Committee, ResultPoll } from './shape.ts';
@@ -43,8 +44,8 @@ function photoOf(position: number): string | undefined {
     </header>
     <p class="ranking-head soft small">
       <span>{{ say(W.rank) }}</span>
-      <span>{{ say(peopleNeeded(Math.floor(whole.people / 2) + 1)) }}</span>
-      <span>{{ say(areaNeeded(Math.floor(whole.area / 2))) }}</span>
+      <span>{{ say(peopleNeeded(overHalf(whole.people))) }}</span>
+      <span>{{ say(areaNeeded(overHalf(whole.area) - 1)) }}</span>
       <span class="standing">{{ say(W.outcome) }}</span>
     </p>
     <ol class="ranking">

@@ -1,6 +1,7 @@
 /** The result of a choice among offers in words: what was needed, what became of each answer, and what follows. */
 import { said, type Said } from '../../audit/said.ts';
 import { area, count } from '../../base/figures.ts';
+import { overHalf, threeQuarters } from './majority.ts';
 import type { Choice } from './shape.ts';
 import { meaningOf, outcomeOf, tagOf } from './verdict.ts';
 import { answerName, areaNeeded, peopleNeeded, W } from './words.ts';
@@ -20,10 +21,12 @@ export function findNeeded({ majority, readings }: Choice): { rule: Said; people
   if (majority !== 'special')
     return {
       rule: T.half,
-      people: peopleNeeded(Math.floor(whole.people / 2) + 1),
-      area: areaNeeded(Math.floor(whole.area / 2)),
+      people: peopleNeeded(overHalf(whole.people)),
+      area: areaNeeded(overHalf(whole.area) - 1),
     };
-  const [people, least] = [count(Math.ceil((3 * whole.people) / 4)), area(Math.ceil((3 * whole.area) / 4))];
+
+  const people = count(threeQuarters(whole.people));
+  const least = area(threeQuarters(whole.area));
   return {
     rule: T.threeQuarters,
     people: said(`人数（至少 ${people} 人）`, `People (at least ${people})`),
