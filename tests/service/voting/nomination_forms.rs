@@ -8,7 +8,7 @@ use crate::owners::large::execute;
 use crate::stories;
 use crate::support::election::{Election, Nominee, form, roll, unit};
 use crate::support::pictures::photo;
-use crate::support::server::{Answer, Server};
+use crate::support::server::{Answer, Person, Server};
 use crate::voting::notices::begun;
 
 fn form_of(room: &str, name: &str) -> Value {
@@ -26,6 +26,25 @@ fn send(election: &Election<'_>, room: &str, name: &str) -> Nominee {
 fn accept_in_person(election: &Election<'_>, member: usize, nominee: &Nominee) -> Answer {
     let review = json!({ "verdict": "accept", "saw_document": true });
     election.does(&election.members[member], nominee, "reviews", &review)
+}
+
+/// The chair sends a form in an owner's name and claims to have seen them.
+fn forge(election: &Election<'_>, room: &str, name: &str) -> Nominee {
+    let forged = send(election, room, name);
+    let review = json!({ "verdict": "accept", "saw_document": true });
+    election.does(&election.chair, &forged, "reviews", &review).ok(200);
+    forged
+}
+
+fn enter_paper_form(
+    election: &Election<'_>,
+    staff: &Person<'_>,
+    room: &str,
+    name: &str,
+) -> Nominee {
+    let mut body = form_of(room, name);
+    body["origin"] = json!({ "type": "self_nominated" });
+    Nominee::of(&staff.post(&format!("{}/nominations", election.path()), &body).ok(201))
 }
 
 fn accept_twice(election: &Election<'_>, nominee: &Nominee) {
@@ -234,7 +253,52 @@ fn an_unused_form_loses_its_photo_and_its_sender_can_erase_the_rest(server: &Ser
     assert_eq!(look(&election, &nominee)["nominee"], Value::Null);
 }
 
+fn a_forged_nomination_does_not_block_the_real_owner(server: &Server) {
+    let election = Election::nominating(server);
+    let mut forgeries = vec![
+        forge(&election, "107", "孙七"),
+        enter_paper_form(&election, &election.chair, "107", "孙七"),
+        forge(&election, "101", "张三"),
+        forge(&election, "105", "丁一"),
+    ];
+    let rejection = json!({ "verdict": "reject", "reasons": ["local_rule"], "note": "冒名" });
+    for member in &election.members {
+        election.does(member, &forgeries[0], "reviews", &rejection).ok(200);
+    }
+
+    let owner = send(&election, "107", "孙七");
+    assert_eq!(look(&election, &owner)["form_state"], "ready");
+    accept_in_person(&election, 0, &owner).ok(200);
+    forgeries.push(forge(&election, "107", "孙七"));
+    accept_in_person(&election, 1, &owner).ok(200);
+
+    election.accept(&election.nominates("101", &form()));
+    accept_twice(&election, &enter_paper_form(&election, &election.members[0], "105", "丁一"));
+
+    for forged in &forgeries {
+        assert_eq!(look(&election, forged)["nomination"]["standing"], "withdrawn");
+    }
+    let late = send(&election, "107", "孙七");
+    accept_in_person(&election, 0, &late).problem(409, "nominated_already");
+    publish(&election);
+    assert_eq!(election.names(), ["丁一", "孙七", "张三"]);
+}
+
+fn editing_a_forged_form_does_not_stop_its_withdrawal(server: &Server) {
+    let election = Election::nominating(server);
+    let forged = forge(&election, "107", "孙七");
+    election.does(&election.members[0], &forged, "withdraw", &Value::Null).ok(200);
+
+    let etag = election.etag(&forged);
+    forged.asks(server, "PUT", "").header("If-Match", &etag).json(&form()).send().ok(200);
+
+    let confirmed = election.does(&election.members[1], &forged, "withdraw", &Value::Null);
+    assert_eq!(confirmed.ok(200)["standing"], "withdrawn");
+}
+
 stories!(
+    editing_a_forged_form_does_not_stop_its_withdrawal,
+    a_forged_nomination_does_not_block_the_real_owner,
     a_form_is_accepted_when_two_reviewers_have_seen_its_sender,
     a_form_reveals_nothing_about_the_roll,
     a_flood_of_forms_blocks_neither_owners_nor_reviewers,

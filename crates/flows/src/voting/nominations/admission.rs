@@ -11,11 +11,12 @@ use zeroize::Zeroizing;
 use crate::accounts::audit::{self, Action};
 use crate::base::fields;
 use crate::owners::rolls;
+use crate::voting::nominations::duplicates::is_duplicate;
 use crate::voting::nominations::entry::lock_any;
 use crate::voting::nominations::offices::{RollPerson, find_staff};
 use crate::voting::nominations::{
     Content, Row, StoredNomination, address_for_form, build_circumstances, convert_refusal,
-    is_nominated, is_on_roll,
+    is_on_roll,
 };
 use crate::voting::polls::{self, Poll};
 use crate::{CommunityAccess, Context, Refusal, Result};
@@ -86,7 +87,9 @@ pub(super) fn classify_form(
     let holder = rolls::find_holder(ctx, &poll.row.community_id, &form.unit, &form.name, None)?;
     Ok(Some(match holder {
         None => FormState::Unmatched,
-        Some(holder) if is_nominated(nominations, &holder.key) => FormState::Duplicate,
+        Some(holder) if is_duplicate(ctx, poll, nominations, &holder.key, content)? => {
+            FormState::Duplicate
+        }
         Some(_) if queue == FormQueue::Bulk => FormState::Bulk,
         Some(_) => FormState::Ready,
     }))
@@ -106,7 +109,8 @@ pub(super) fn admit(
     let unit = rolls::normalize_address(ctx, community, &sent.unit)?;
     let holder = rolls::find_holder(ctx, community, &unit, &sent.name, None)?
         .ok_or(Refusal::NomineeMismatch)?;
-    if is_nominated(&nomination::all(ctx.conn, &poll.row.id)?, &holder.key) {
+    let nominations = nomination::all(ctx.conn, &poll.row.id)?;
+    if is_duplicate(ctx, poll, &nominations, &holder.key, &content)? {
         return Err(Refusal::NominatedAlready.into());
     }
 

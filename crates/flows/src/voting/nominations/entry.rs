@@ -14,6 +14,7 @@ use crate::base::fields;
 use crate::base::files::SanitisedFile;
 use crate::owners::rolls;
 use crate::owners::rolls::version::NamedHolder;
+use crate::voting::nominations::duplicates::withdraw_superseded;
 use crate::voting::nominations::offices::{RollPerson, find_staff, is_nominee};
 use crate::voting::nominations::{
     Content, FormInput, IdentityProof, NominationCredentials, StoredNomination,
@@ -227,6 +228,8 @@ pub fn record_id_check(
 
     content.identified.by_document.push(account_id.clone());
     stored.save_content(ctx, content)?;
+    withdraw_superseded(ctx, &poll, &stored)?;
+
     audit::record_in_community(
         ctx,
         access,

@@ -11,6 +11,7 @@
 
 mod admission;
 mod carry;
+mod duplicates;
 mod eligibility;
 mod entry;
 mod forms;
@@ -446,8 +447,7 @@ fn is_on_roll(
         .any(|owner| owner.key(ctx.vault, community, &unit.address) == holder))
 }
 
-/// Stores a nomination. Refused if the same person has another one in this poll that was not
-/// withdrawn.
+/// Stores a nomination, unless it [duplicates] another one.
 fn add(
     ctx: &mut Context<'_>,
     poll: &Poll,
@@ -455,19 +455,18 @@ fn add(
     account: Option<String>,
     content: &Content,
 ) -> Result<NominationCredentials> {
-    if is_nominated(&nomination::all(ctx.conn, &poll.row.id)?, holder) {
+    let nominations = nomination::all(ctx.conn, &poll.row.id)?;
+    if duplicates::is_duplicate(ctx, poll, &nominations, holder, content)? {
         return Err(Refusal::NominatedAlready.into());
     }
 
     let (row, created) = build_row(ctx, poll, content)?;
-    nomination::add(ctx.conn, &Row { holder: holder.to_owned(), account_id: account, ..row })?;
-    Ok(created)
-}
+    let row = Row { holder: holder.to_owned(), account_id: account, ..row };
+    nomination::add(ctx.conn, &row)?;
 
-fn is_nominated(nominations: &[Row], holder: &str) -> bool {
-    nominations
-        .iter()
-        .any(|row| row.holder == holder && row.standing != NominationStatus::Withdrawn)
+    let stored = StoredNomination { row, content: Some(content.clone()) };
+    duplicates::withdraw_superseded(ctx, poll, &stored)?;
+    Ok(created)
 }
 
 /// Builds a row with a new number and secret. It is not linked to anyone on the roll yet.

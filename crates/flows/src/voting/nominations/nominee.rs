@@ -19,6 +19,7 @@ use crate::owners::claimed_identity::ClaimedIdentity;
 use crate::owners::codes::{self, CodeScope, Purpose, SentCode};
 use crate::owners::pass::Owner;
 use crate::owners::rolls;
+use crate::voting::nominations::duplicates::withdraw_superseded;
 use crate::voting::nominations::offices::{RollPerson, find_staff};
 use crate::voting::nominations::{
     Content, FormInput, IdentityProof, NominationCredentials, StoredNomination,
@@ -261,6 +262,7 @@ pub(super) fn save_consent(
     stored.row.secret_digest = token::sha256_hex(&credentials.secret);
 
     stored.save_content(ctx, content)?;
+    withdraw_superseded(ctx, poll, stored)?;
     record_audit(ctx, poll, stored, Action::NominationChanged)?;
     Ok(credentials)
 }
@@ -291,7 +293,6 @@ pub fn update_form(
     content.surname = input.surname_len;
     content.removal = None;
     content.dismissal = None;
-    content.withdrawal_seen_by = None;
 
     stored.save_content(ctx, content)?;
     record_audit(ctx, &poll, &stored, Action::NominationChanged)?;

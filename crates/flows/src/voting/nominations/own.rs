@@ -34,8 +34,13 @@ pub fn list_own(
         return Ok(Vec::new());
     }
     let mut rows = nomination::list_public_by_holder(ctx.conn, community, &owner.holder)?;
+
+    // A forged nomination that was withdrawn can be newer than the real one, and must not hide it.
+    rows.sort_by_key(|(row, _)| row.standing == NominationStatus::Withdrawn);
     let mut seen_polls = BTreeSet::new();
     rows.retain(|(row, _)| seen_polls.insert(row.poll_id.clone()));
+
+    rows.sort_by(|(one, _), (other, _)| other.id.cmp(&one.id));
     Ok(rows.into_iter().map(|(row, poll_title)| ListedNomination { row, poll_title }).collect())
 }
 

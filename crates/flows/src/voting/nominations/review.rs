@@ -18,6 +18,7 @@ use crate::accounts::audit::{self, Action};
 use crate::base::files::{self, Kind, Owner};
 use crate::owners::{messages, phone_changes};
 use crate::voting::nominations::admission::{FormState, admit, classify_form};
+use crate::voting::nominations::duplicates::withdraw_superseded;
 use crate::voting::nominations::eligibility::{RollDoubt, find_doubt, trace};
 use crate::voting::nominations::entry::{lock, lock_any};
 use crate::voting::nominations::offices::{
@@ -69,7 +70,7 @@ pub struct NominationDetails {
 
 /// When the staff last changed the number of a nominee who is known only by a code, if that was
 /// shortly before the nomination or later. Somebody else may then have got the code.
-fn find_phone_change(
+pub(super) fn find_phone_change(
     ctx: &mut Context<'_>,
     community: &str,
     stored: &StoredNomination,
@@ -225,6 +226,8 @@ pub fn review(
     let previous_status = stored.row.standing;
     let phone = content.phone.clone();
     stored.save_content(ctx, content)?;
+    withdraw_superseded(ctx, &poll, &stored)?;
+
     let decision = match stored.row.standing {
         status if status == previous_status => None,
         NominationStatus::Accepted => Some(Decision::NominationAccepted),
