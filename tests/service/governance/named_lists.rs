@@ -8,6 +8,7 @@ use yepiao::crypto::hash::Digest;
 
 use super::list_evidence::assert_evidence_passes;
 use crate::stories;
+use crate::support::election::with_check_digit;
 use crate::support::pictures::{PAPER, contains};
 use crate::support::server::{Answer, Person, Server};
 use crate::support::wait::wait_for;
@@ -40,10 +41,7 @@ pub(super) fn phone_of(room: u32) -> String {
 /// An ID number with its check digit.
 pub(crate) fn id_number(serial: u32) -> String {
     let digits = format!("99010419470218{serial:03}");
-    let weights = [7, 9, 10, 5, 8, 4, 2, 1, 6, 3, 7, 9, 10, 5, 8, 4, 2];
-    let sum: usize =
-        digits.bytes().zip(weights).map(|(digit, weight)| usize::from(digit - b'0') * weight).sum();
-    format!("{digits}{}", char::from(b"10X98765432"[sum % 11]))
+    with_check_digit(&digits)
 }
 
 fn rooms() -> impl Iterator<Item = u32> {

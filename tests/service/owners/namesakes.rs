@@ -227,14 +227,6 @@ fn a_common_name_is_one_question() {
     assert!(!estate.is_warned());
 }
 
-/// A valid ID number (GB 11643) from a region that does not exist.
-fn invent_id_number(person: usize) -> String {
-    let digits = format!("990104{}0101{:03}", 1950 + person / 1000, person % 1000);
-    let sum = digits.bytes().fold(0, |sum, digit| (sum + usize::from(digit - b'0')) * 2 % 11);
-
-    format!("{digits}{}", char::from(b"10X98765432"[sum]))
-}
-
 /// A roll in which a tenth of the flats have one name, and another fifth are owned in pairs. Two
 /// fifths have an ID number, because an import can confirm only 20,000 rows without one.
 fn build_large_roll(flats: usize) -> String {
@@ -256,7 +248,7 @@ fn build_large_roll(flats: usize) -> String {
             ]),
         };
         let room = 101 + flat % 100 / 4 * 100 + flat % 4;
-        let id = if flat % 10 >= 6 { invent_id_number(person) } else { String::new() };
+        let id = if flat % 10 >= 6 { id_number(person) } else { String::new() };
         file.push_str(&format!("{},1,{room},80.00,{name},139{person:08},{id}\n", 1 + flat / 100));
     }
     file

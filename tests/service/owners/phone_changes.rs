@@ -7,7 +7,7 @@ use crate::governance::named_lists::{id_number, merge};
 use crate::governance::petitions::with_code;
 use crate::owners::claims::{of, submit};
 use crate::stories;
-use crate::support::election::{self, Election, form};
+use crate::support::election::{self, Election, form, with_check_digit};
 use crate::support::server::{Answer, Person, Server};
 use crate::support::wait::wait_for;
 use crate::voting::casting::remote::came;
@@ -445,10 +445,7 @@ stories!(
 /// Like [`id_number`], for more than a thousand people.
 fn many_id_numbers(serial: u32) -> String {
     let digits = format!("990104{}0218{:03}", 1960 + serial / 900, 100 + serial % 900);
-    let weights = [7, 9, 10, 5, 8, 4, 2, 1, 6, 3, 7, 9, 10, 5, 8, 4, 2];
-    let sum: usize =
-        digits.bytes().zip(weights).map(|(digit, weight)| usize::from(digit - b'0') * weight).sum();
-    format!("{digits}{}", char::from(b"10X98765432"[sum % 11]))
+    with_check_digit(&digits)
 }
 
 fn serve_with_templates(set: &str) -> Server {

@@ -5,16 +5,12 @@ use std::collections::BTreeSet;
 use serde_json::{Value, json};
 
 use crate::stories;
+use crate::support::election::with_check_digit;
 use crate::support::server::{Answer, Person, Server};
 
 /// A good ID number for the n-th adult.
 fn number(n: u32) -> String {
     with_check_digit(&format!("990104{}0101{n:03}", 1940 + n))
-}
-
-fn with_check_digit(body: &str) -> String {
-    let rest = body.chars().fold(0, |rest, digit| (rest + digit.to_digit(10).unwrap()) * 2 % 11);
-    format!("{body}{}", "10X98765432".chars().nth(usize::try_from(rest).unwrap()).unwrap())
 }
 
 /// A file of rows in building 1: room, use, area, owners, numbers, share, state of the sale,

@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 
 use crate::base::routes::OVERLAPPING;
 use crate::support::cluster::Database;
+use crate::support::election::with_check_digit;
 use crate::support::server::{Answer, PASSWORD, Person, Server};
 use crate::upkeep::durability::{changes_the_key, reseal};
 
@@ -19,11 +20,7 @@ fn number(n: u32) -> String {
         1 + n / 720 % 28,
         n / 20_160
     );
-    let weights = [7, 9, 10, 5, 8, 4, 2, 1, 6, 3, 7, 9, 10, 5, 8, 4, 2];
-    let sum: u32 =
-        body.chars().zip(weights).map(|(digit, weight)| digit.to_digit(10).unwrap() * weight).sum();
-    let check = "10X98765432".chars().nth(usize::try_from(sum % 11).unwrap()).unwrap();
-    format!("{body}{check}")
+    with_check_digit(&body)
 }
 
 /// An estate of so many flats, each of an area that `more` adds to, each with a phone.

@@ -20,17 +20,15 @@ pub(crate) const OWNERS: [(&str, &str, &str); 7] = [
 
 /// An ID number that nobody has, with its check digit.
 pub(crate) fn id_number(serial: usize) -> String {
-    let digits = format!("990104196001{:02}{:03}", serial % 28 + 1, serial);
-    let weights = [7, 9, 10, 5, 8, 4, 2, 1, 6, 3, 7, 9, 10, 5, 8, 4, 2];
-    let sum: u32 = digits
-        .chars()
-        .zip(weights)
-        .map(|(digit, weight)| digit.to_digit(10).unwrap() * weight)
-        .sum();
-    format!(
-        "{digits}{}",
-        ["1", "0", "X", "9", "8", "7", "6", "5", "4", "3", "2"][usize::try_from(sum % 11).unwrap()]
-    )
+    let digits =
+        format!("990104{}01{:02}{:03}", 1960 + serial / 1000, serial % 28 + 1, serial % 1000);
+    with_check_digit(&digits)
+}
+
+/// Appends the check digit (GB 11643) to the first 17 digits of an ID number.
+pub(crate) fn with_check_digit(digits: &str) -> String {
+    let sum = digits.bytes().fold(0, |sum, digit| (sum + usize::from(digit - b'0')) * 2 % 11);
+    format!("{digits}{}", char::from(b"10X98765432"[sum]))
 }
 
 /// The roll of these owners.

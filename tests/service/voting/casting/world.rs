@@ -18,6 +18,7 @@ use yepiao::election::parameters::Election;
 use yepiao::election::possession::Possession;
 use zeroize::Zeroizing;
 
+use crate::support::election::with_check_digit;
 use crate::support::server::{Answer, PASSWORD, Person, Server};
 use crate::support::sqlite::connect_sqlite;
 use crate::support::wait::wait_for;
@@ -64,9 +65,7 @@ pub(crate) fn number(voter: u32) -> String {
     let day = voter / 999;
     let serial = voter % 999 + 1;
     let body = format!("9901041960{:02}{:02}{serial:03}", 1 + day / 28, 1 + day % 28);
-    let sum: u32 =
-        body.bytes().enumerate().map(|(at, b)| u32::from(b - b'0') * (1 << (17 - at)) % 11).sum();
-    format!("{body}{}", "10X98765432".chars().nth(usize::try_from(sum % 11).unwrap()).unwrap())
+    with_check_digit(&body)
 }
 
 /// What a voter knows of the own ID number.

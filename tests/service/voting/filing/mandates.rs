@@ -7,6 +7,7 @@ use yepiao::election::record::RecordStage;
 use super::{refused_at, with};
 use crate::base::privacy::nowhere;
 use crate::stories;
+use crate::support::election::with_check_digit;
 use crate::support::server::{Answer, Server, secret};
 use crate::voting::casting::world::number;
 use crate::voting::notices::begun;
@@ -19,12 +20,7 @@ const ID: &str = "990104196705178472";
 fn child(server: &Server) -> String {
     let digits =
         format!("990104{}1231001", server.now().to_zoned(jiff::tz::TimeZone::UTC).year() - 17);
-    let sum: u32 = digits
-        .bytes()
-        .zip((1..=17).rev())
-        .map(|(digit, power)| u32::from(digit - b'0') << power)
-        .sum();
-    format!("{digits}{}", char::from(b"10X98765432"[usize::try_from(sum % 11).unwrap()]))
+    with_check_digit(&digits)
 }
 
 impl Desk<'_> {
