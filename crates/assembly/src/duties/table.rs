@@ -79,6 +79,13 @@ pub enum Duty {
     FollowDecision,
 }
 
+impl Duty {
+    /// Whether the duty arises from an owners' petition.
+    pub const fn is_about_petition(self) -> bool {
+        matches!(self, Self::FormGroup | Self::AnswerPetition)
+    }
+}
+
 /// What the period of a duty is counted from.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]

@@ -145,7 +145,7 @@ impl EstateOverview {
     /// Whether there is a submitted petition that the office has not marked as handled.
     pub fn has_unhandled_petition(&self) -> bool {
         self.deadlines.iter().any(|deadline| {
-            matches!(deadline.kind, DeadlineKind::Duty(Duty::FormGroup | Duty::AnswerPetition))
+            matches!(deadline.kind, DeadlineKind::Duty(duty) if duty.is_about_petition())
         })
     }
 

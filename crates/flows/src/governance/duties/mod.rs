@@ -363,7 +363,7 @@ fn log_tick(
     subject: &str,
 ) -> Result<()> {
     // Petitions never appear in the audit log.
-    if matches!(duty, Duty::FormGroup | Duty::AnswerPetition) {
+    if duty.is_about_petition() {
         return Ok(());
     }
     audit::record_in_community(ctx, access, action, subject, &[("duty", duty.as_str().into())])

@@ -16,6 +16,7 @@ mod candidates;
 mod days;
 mod delays;
 mod doors;
+mod duty_tasks;
 mod duty_words;
 mod estate;
 mod kind;
@@ -59,6 +60,7 @@ use crate::governance::duties::{self, OpenDuty};
 use crate::governance::meetings;
 use crate::owners::sms_health;
 use crate::upkeep::tasks::backlogs::{EstateBacklogs, Reach};
+use crate::upkeep::tasks::duty_tasks::DutyFacts;
 use crate::upkeep::tasks::kind::TaskKind;
 use crate::voting::polls::propose_voting_year;
 use crate::{CommunityAccess, Context, Result, Right};
@@ -145,13 +147,16 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<EstateTas
         tasks.extend(list_tasks.into_iter().map(|task| task.offer_to(access.roles())));
         tasks.extend(cancellations::list_notice_tasks(ctx, access, &cancelled)?);
     }
-    let has_successor = term::has_successor(ctx, term.as_ref(), &open_duties)?;
-    for open_duty in open_duties.iter().filter(|open_duty| !polls::is_about_result(open_duty.duty))
-    {
-        let answer =
-            backlogs.polls.iter().find(|counted| polls::is_answer_to(&counted.poll, open_duty));
+
+    let duty_facts = DutyFacts {
+        duties: &open_duties,
+        polls: backlogs.polls.iter().map(|counted| &counted.poll).collect(),
+        term: term.as_ref(),
+        has_successor: term::has_successor(ctx, term.as_ref(), &open_duties)?,
+    };
+    for open_duty in duty_facts.list_standalone() {
+        let answer = duty_facts.find_answer(open_duty);
         if open_duty.duty == Duty::AnswerPetition && !access.has_right(Right::Prepare) {
-            let answer = answer.map(|counted| &counted.poll);
             let task =
                 petitions::describe_supervision(ctx, &backlogs.community, open_duty, answer)?;
             tasks.push(task.offer_to(access.roles()));
@@ -161,11 +166,12 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<EstateTas
         let mut drafts = backlogs
             .polls
             .iter()
-            .filter(|counted| polls::is_draft_for(&counted.poll, open_duty.duty))
+            .map(|counted| &counted.poll)
+            .filter(|poll| polls::is_draft_for(poll, open_duty.duty))
             .chain(answer);
-        if drafts.any(|draft| {
-            tasks.iter().any(|task: &Task| task.poll.as_ref() == Some(&draft.poll.row.id))
-        }) {
+        if drafts
+            .any(|draft| tasks.iter().any(|task: &Task| task.poll.as_ref() == Some(&draft.row.id)))
+        {
             continue;
         }
         if failed_polls.iter().any(|poll| repeats::stands_for(poll, open_duty, term.as_ref())) {
@@ -178,12 +184,7 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<EstateTas
             );
             continue;
         }
-        let poll = backlogs
-            .polls
-            .iter()
-            .map(|counted| counted.poll.row.id.as_str())
-            .find(|id| *id == open_duty.subject);
-        let Some(task) = term::adapt_duty(open_duty, poll, term.as_ref(), has_successor) else {
+        let Some(task) = duty_facts.find_task(open_duty) else {
             continue;
         };
         tasks.push(adapt_to_meeting(ctx, access, task, today)?.offer_to(access.roles()));
@@ -287,8 +288,7 @@ fn list_all_duties(
             duties::list_duties_of(ctx, DutyHolder::Committee, &backlogs.community, poll_duties)?
         {
             // A petition is settled for the supervisors by their own tick.
-            let is_petition = matches!(other.duty, Duty::FormGroup | Duty::AnswerPetition);
-            if !is_petition
+            if !other.duty.is_about_petition()
                 && !open_duties
                     .iter()
                     .any(|own| own.duty == other.duty && own.subject == other.subject)

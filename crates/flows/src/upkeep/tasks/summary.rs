@@ -1,5 +1,8 @@
-//! The part of an estate's tasks that an office's overview shows: those that follow from what it
-//! reads for many estates at once.
+//! Selects the tasks that an office's overview shows for a community.
+//!
+//! Wording, deadlines and urgency come from the modules that build the full task list. Only the
+//! selection differs: it uses data that the overview loads in bulk, shows the whole count as one
+//! task, and keeps a duty visible even if the committee has drafted a poll for it.
 
 use jiff::civil::Date;
 use yepiao_assembly::course::{CourseRefusal, Phase};
@@ -13,11 +16,10 @@ use crate::accounts::roles::Role;
 use crate::governance::duties::OpenDuty;
 use crate::upkeep::overview::{ChairState, PollCounts};
 use crate::upkeep::tasks::backlog_words::describe_backlog;
+use crate::upkeep::tasks::duty_tasks::DutyFacts;
 use crate::upkeep::tasks::objections::date_objections;
 use crate::upkeep::tasks::task::{self, Task};
-use crate::upkeep::tasks::{
-    BacklogKind, estate, petitions, poll_words, polls, repeats, road, term,
-};
+use crate::upkeep::tasks::{BacklogKind, estate, petitions, poll_words, polls, repeats, road};
 use crate::voting::polls::{Poll, load_as_system};
 use crate::voting::timeline;
 use crate::{Context, Refusal, Result};
@@ -76,22 +78,23 @@ pub(crate) fn summarize_tasks(
     let has_successor = facts.term.is_some_and(|stored| {
         facts.chairs.iter().any(|chair| committee::is_successor(&stored.term, facts.today, chair))
     });
-    for open_duty in facts.duties.iter().filter(|open_duty| !polls::is_about_result(open_duty.duty))
-    {
-        let poll =
-            facts.polls.iter().map(|poll| poll.row.id.as_str()).find(|id| *id == open_duty.subject);
+    let duty_facts = DutyFacts {
+        duties: facts.duties,
+        polls: facts.polls.iter().collect(),
+        term: facts.term,
+        has_successor,
+    };
+    for open_duty in duty_facts.list_standalone() {
         let task = if open_duty.duty == Duty::AnswerPetition {
-            let answer = facts.polls.iter().find(|poll| polls::is_answer_to(poll, open_duty));
+            let answer = duty_facts.find_answer(open_duty);
             // The overview does not load all the notices on which a poll's dates depend.
             let answer = answer.map(|poll| load_as_system(ctx, &poll.row.id)).transpose()?;
             Some(petitions::describe_supervision(ctx, community, open_duty, answer.as_ref())?)
         } else {
-            term::adapt_duty(open_duty, poll, facts.term, has_successor)
+            duty_facts.find_task(open_duty)
         };
-        let is_petition = matches!(open_duty.duty, Duty::FormGroup | Duty::AnswerPetition);
-        tasks.extend(
-            task.map(|task| Task { tickable_duty: is_petition.then_some(open_duty.duty), ..task }),
-        );
+        let tickable_duty = open_duty.duty.is_about_petition().then_some(open_duty.duty);
+        tasks.extend(task.map(|task| Task { tickable_duty, ..task }));
     }
 
     task::sort_by_urgency(&mut tasks, facts.today);

@@ -12,7 +12,7 @@ use crate::governance::duties::OpenDuty;
 use crate::owners::rolls::holders;
 use crate::upkeep::tasks::backlogs::{BacklogKind, EstateBacklogs};
 use crate::upkeep::tasks::task::{Stakes, Task};
-use crate::upkeep::tasks::{days, describe_duty, term_words as words};
+use crate::upkeep::tasks::{days, term_words as words};
 use crate::{CommunityAccess, Context, Result};
 
 /// How many days after a member's sale the roll is checked for the seller's name.
@@ -53,30 +53,7 @@ fn has_duty(duties: &[OpenDuty], duty: Duty) -> bool {
     duties.iter().any(|open_duty| open_duty.duty == duty)
 }
 
-/// The next move in a duty, with its date. `None` while it waits for another duty. `poll` is the
-/// poll that it arises from.
-pub(super) fn adapt_duty(
-    open_duty: &OpenDuty,
-    poll: Option<&str>,
-    term: Option<&StoredTerm>,
-    has_successor: bool,
-) -> Option<Task> {
-    let term = term.map(|stored_term| &stored_term.term);
-    let deadline = Some(&open_duty.due);
-    let next_alternate = term.and_then(Term::next_alternate);
-    Some(match (open_duty.duty, next_alternate) {
-        (Duty::HandOver, _) if !has_successor => {
-            describe_invitation(term?.director()?).with_deadline(deadline)
-        }
-        (Duty::FillSeat, Some(member)) => {
-            let task = words::STEP_IN.build().with_member(member).with_deadline(deadline);
-            Task { subject: Some(open_duty.subject.clone()), ..task }
-        }
-        _ => describe_duty(open_duty, poll),
-    })
-}
-
-fn describe_invitation(director: &Member) -> Task {
+pub(super) fn describe_invitation(director: &Member) -> Task {
     let template =
         if director.invitation.is_some() { words::REMIND_DIRECTOR } else { words::INVITE_DIRECTOR };
     template.build().with_member(director)
