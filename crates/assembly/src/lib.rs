@@ -98,3 +98,6 @@ pub mod spelling;
 #[cfg(feature = "service")]
 #[doc(hidden)]
 pub mod term;
+#[cfg(test)]
+#[cfg(feature = "service")]
+mod web_rules;

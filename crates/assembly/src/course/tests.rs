@@ -705,6 +705,18 @@ fn a_poll_can_continue_with_a_reason_when_holidays_are_unknown() {
     assert!(course.apply(&chair(published + 30 * DAY_MS, Action::File), &rules).is_ok());
 }
 
+#[cfg(feature = "service")]
+#[test]
+fn cancellable_states_match_the_web_app() {
+    let cases = crate::web_rules::read_cases("states");
+    let act = chair(day("05-27"), Action::Cancel { reason: "重做".into() });
+
+    for phase in Phase::ALL {
+        let case = cases.iter().find(|case| case["state"] == phase.word()).unwrap();
+        assert_eq!(case["is_cancellable"], at(phase).apply(&act, &rules()).is_ok(), "{case}");
+    }
+}
+
 #[test]
 fn a_poll_can_be_cancelled_until_it_is_counted() {
     let act = chair(day("05-11"), Action::Cancel { reason: "名册遗漏 6 栋".into() });

@@ -1,5 +1,6 @@
 use super::*;
 use crate::duties::find_law;
+use crate::web_rules::{read_cases, read_field};
 
 /// The first `present` members came, and the first `agreed` agreed to the one resolution.
 fn meet(place: &str, members: usize, seats: usize, present: usize, agreed: usize) -> Minutes {
@@ -54,6 +55,18 @@ fn a_majority_of_remaining_members_passes_with_a_vacancy_warning() {
         description,
         "3 人同意，按现有委员 5 人计算通过；如按 7 个席位计算，须有 4 人同意。"
     );
+}
+
+#[test]
+fn verdicts_match_the_web_app() {
+    for case in read_cases("resolutions") {
+        let mut minutes =
+            meet(JILIN, 7, 7, read_field(&case, "present"), read_field(&case, "agreed"));
+        minutes.needed = read_field(&case, "needed");
+        let expected: Verdict = read_field(&case, "verdict");
+
+        assert_eq!(minutes.decide(&minutes.resolutions[0]), expected, "{case}");
+    }
 }
 
 #[test]
