@@ -159,7 +159,26 @@ fn the_meeting_notice_lists_the_team_and_any_further_teller(server: &Server) {
     assert!(draft.to_string().contains(expected), "{draft}");
 }
 
+fn an_overseer_with_a_staff_role_joins_only_by_invitation(server: &Server) {
+    let Stage { chair, poll, community, .. } = Stage::new(server, &[election()]);
+    let id = community.rsplit('/').next().unwrap();
+    let auditor = chair.brings(id, "auditor");
+    let join = |secret: &str| {
+        let answer = auditor.post("/api/v1/invitations/join", &json!({ "secret": secret }));
+        assert!(answer.status < 300, "{}", answer.text);
+    };
+    let colleagues = [colleague(&auditor), newcomer("陈志远")];
+
+    join(&chair.invites(id, "canvasser"));
+    name_team(&chair, &poll, &colleagues, "team").problem(404, "not_found");
+
+    let [link, _] = invite_team(&chair, &poll);
+    join(&link);
+    name_team(&chair, &poll, &colleagues, "team").ok(201);
+}
+
 stories!(
+    an_overseer_with_a_staff_role_joins_only_by_invitation,
     one_invitation_makes_a_reviewer_teller_and_trustee,
     one_account_cannot_fill_two_places,
     property_staff_and_auditors_cannot_be_put_on_the_team,

@@ -118,7 +118,7 @@ fn build_members(
     let mut members = Vec::new();
     for (place, colleague) in (CHAIR_PLACE..).zip([&chair, first, second]) {
         let (name, account_id) = match &colleague.person {
-            Person::Account(id) => (load_staff_name(ctx, access, id)?, Some(id.clone())),
+            Person::Account(id) => (load_staff_name(ctx, access, poll, id)?, Some(id.clone())),
             Person::Newcomer(name) => (fields::line("colleagues", name, MAX_NAME_LEN)?, None),
         };
         let is_trustee = match input.key_holders {
@@ -141,9 +141,21 @@ fn build_members(
 
 /// Supervisors and auditors oversee the team, so the chair cannot put them on it without an
 /// invitation that they accept.
-fn load_staff_name(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<String> {
+fn load_staff_name(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    id: &str,
+) -> Result<String> {
     let memberships = membership::list_in_community(ctx.conn, access.community(), id)?;
-    if memberships.iter().all(|row| matches!(row.role, Role::Supervisor | Role::Auditor)) {
+    let oversees = |role: Role| matches!(role, Role::Supervisor | Role::Auditor);
+    let is_overseer = memberships.iter().any(|row| oversees(row.role));
+    let is_staff = memberships.iter().any(|row| !oversees(row.role));
+
+    let team = rows::list(ctx.conn, &poll.row.id)?;
+    let has_agreed = access.caller().account == id
+        || team.iter().any(|member| member.account_id.as_deref() == Some(id));
+    if !is_staff || (is_overseer && !has_agreed) {
         return Err(Error::NotFound);
     }
     Ok(account::by_id(ctx.conn, id)?.ok_or(Error::NotFound)?.name)

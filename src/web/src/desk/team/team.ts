@@ -51,8 +51,11 @@ export function proposeKeyHolders({ members, trustees, poll, voterCount }: TeamF
 
 /** Maps the names that the chair can choose to their accounts. Namesakes are told apart by their logins. */
 export function listAccounts(staff: readonly Colleague[], chair: string | undefined): Map<string, string> {
+  // Supervisors and auditors have to accept an invitation, whatever other roles they hold.
+  const overseers = staff.filter(({ role }) => ['supervisor', 'auditor'].includes(role)).map(({ account }) => account);
   const eligible = staff.filter(
-    ({ account, role }) => account !== chair && ['member', 'teller', 'canvasser'].includes(role),
+    ({ account, role }) =>
+      account !== chair && !overseers.includes(account) && ['member', 'teller', 'canvasser'].includes(role),
   );
 
   const accounts = new Map<string, string>();
