@@ -4,7 +4,9 @@ use serde_json::{Value, json};
 
 use crate::governance::named_lists::Estate;
 use crate::owners::large::execute;
+use crate::owners::namesakes::import_without_ids;
 use crate::support::server::{Answer, Server};
+use crate::upkeep::tasks::{count_undelivered, list_kinds, read_list};
 use crate::voting::notices::begun;
 use crate::voting::opening::{Announced, DAY, ROLL, later, make_key};
 
@@ -30,18 +32,18 @@ fn freeze_voters(poll: &Announced<'_>) {
 }
 
 /// Returns a paper-only poll whose roll is on display.
-fn publish_paper_poll(server: &Server) -> Announced<'_> {
+fn publish_paper_poll<'s>(server: &'s Server, roll: &str) -> Announced<'s> {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
-    let version = chair.takes(&community, ROLL.as_bytes());
+    let version = import_without_ids(&chair, &community, roll.as_bytes());
 
     let polls = format!("/api/v1/communities/{community}/polls");
     let id = chair.post(&polls, &poll_body()).ok(201)["id"].as_str().unwrap().to_owned();
     let poll = Announced { chair, community, path: format!("{polls}/{id}"), poll: id, waited: 0 };
 
     edit_poll(&poll, Some(true)).ok(200);
-    poll.step("publish-roll", &json!({ "roll_version": version["id"] }));
+    poll.step("publish-roll", &json!({ "roll_version": version }));
     poll
 }
 
@@ -57,7 +59,7 @@ fn assert_lacks(answer: &Answer, words: &[&str]) {
 #[test]
 fn paper_only_survives_edits_and_is_fixed_once_the_roll_is_published() {
     let server = Server::on_sqlite();
-    let poll = publish_paper_poll(&server);
+    let poll = publish_paper_poll(&server, ROLL);
 
     assert_eq!(edit_poll(&poll, None).ok(200)["paper_only"], true);
     assert_eq!(edit_poll(&poll, Some(true)).ok(200)["paper_only"], true);
@@ -70,7 +72,7 @@ fn paper_only_survives_edits_and_is_fixed_once_the_roll_is_published() {
 #[test]
 fn a_paper_only_poll_gives_out_no_slips_and_starts_no_ballot_sessions() {
     let server = Server::on_sqlite();
-    let mut poll = publish_paper_poll(&server);
+    let mut poll = publish_paper_poll(&server, ROLL);
     poll.wait(&server, 13 * DAY);
     let dates = json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) });
     poll.step("announce", &dates);
@@ -108,6 +110,25 @@ fn a_paper_only_poll_gives_out_no_slips_and_starts_no_ballot_sessions() {
         "proof": { "challenge": "1", "response": "1" }
     });
     server.post(&format!("{public}/cast-sessions"), &session).problem(409, "paper_only");
+}
+
+#[test]
+fn paper_deliveries_are_due_until_only_unknown_owners_are_left() {
+    let server = Server::on_sqlite();
+    let roll = "楼栋,单元,房号,专有面积,权利人姓名\n1,1,101,56.80,不详\n1,1,102,72.35,李秀英\n";
+    let mut poll = publish_paper_poll(&server, roll);
+    poll.wait(&server, 13 * DAY);
+    let dates = json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) });
+    poll.step("announce", &dates);
+    freeze_voters(&poll);
+    assert_eq!(count_undelivered(&poll.chair, &poll.community), 2);
+
+    let teller = poll.appoints("teller");
+    teller.post(&format!("{}/papers", poll.path), &json!({ "count": 1 })).ok(201);
+    let handover = json!({ "voters": [{ "number": 2 }], "handed": true });
+    teller.post(&format!("{}/papers/issue", poll.path), &handover).ok(200);
+
+    assert!(!list_kinds(&read_list(&poll.chair, &poll.community)).contains(&"deliveries"));
 }
 
 #[test]

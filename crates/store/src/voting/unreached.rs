@@ -71,11 +71,38 @@ fn list_exceptions(conn: &mut Connection, poll: &str) -> Result<Vec<i64>> {
     Ok(Vec::from_iter(numbers))
 }
 
+/// Like [`count`], but faster if most voters get a paper ballot, since each would be an exception.
+pub fn count_by_scan(conn: &mut Connection, poll: &str) -> Result<i64> {
+    let voters = poll_voters::table.filter(poll_voters::poll_id.eq(poll));
+    Ok(voters.filter(sql::<Bool>(IS_UNREACHED_SQL)).count().get_result(conn)?)
+}
+
 pub fn count_in_buildings(conn: &mut Connection, poll: &str, buildings: &[String]) -> Result<i64> {
     let voters = poll_voters::table
         .filter(poll_voters::poll_id.eq(poll))
         .filter(poll_voters::building.eq_any(buildings));
     Ok(voters.filter(sql::<Bool>(IS_UNREACHED_SQL)).count().get_result(conn)?)
+}
+
+/// Returns the next unreached voters by number, in all buildings or in the given ones.
+pub fn page(
+    conn: &mut Connection,
+    poll: &str,
+    buildings: Option<&[String]>,
+    after: i64,
+    limit: i64,
+) -> Result<Vec<VoterSummary>> {
+    let voters = poll_voters::table
+        .filter(poll_voters::poll_id.eq(poll))
+        .filter(poll_voters::number.gt(after))
+        .filter(sql::<Bool>(IS_UNREACHED_SQL))
+        .order(poll_voters::number);
+
+    let Some(buildings) = buildings else {
+        return Ok(voters.limit(limit).select(VoterSummary::as_select()).load(conn)?);
+    };
+    let voters = voters.filter(poll_voters::building.eq_any(buildings));
+    Ok(voters.limit(limit).select(VoterSummary::as_select()).load(conn)?)
 }
 
 pub fn list(conn: &mut Connection, poll: &str) -> Result<Vec<VoterSummary>> {

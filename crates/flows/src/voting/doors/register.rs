@@ -21,6 +21,8 @@ use crate::voting::opening::deliveries::{Filter, SlipSummary};
 use crate::voting::polls::Poll;
 use crate::{CommunityAccess, Context, Result};
 
+const VOTERS_PER_PAGE: i64 = 50;
+
 /// One voter's row in the delivery register.
 pub struct RegisterRow {
     /// The household with its visits.
@@ -57,14 +59,7 @@ pub(crate) fn count_unreached_voters(
     let notices = DeliveryNotices::read(ctx, poll)?;
     let is_wanted =
         |voter: &VoterSummary| buildings.is_none_or(|names| names.contains(&voter.building));
-    let is_notified = |voter: &VoterSummary| {
-        let unit = UnitAddress {
-            building: voter.building.clone(),
-            stair: voter.stair.clone(),
-            room: voter.room.clone(),
-        };
-        notices.posted_since(&unit).is_some()
-    };
+    let is_notified = |voter: &VoterSummary| notices.posted_since(&to_address(voter)).is_some();
 
     if poll.phase() >= Phase::Counted {
         let voted = participants::participant_numbers(ctx, id)?;
@@ -80,6 +75,7 @@ pub(crate) fn count_unreached_voters(
     // The staff console requests this count after most actions, so avoid loading the voters.
     let count = match buildings {
         Some(buildings) => unreached::count_in_buildings(ctx.conn, id, buildings)?,
+        None if poll.is_paper_only() => unreached::count_by_scan(ctx.conn, id)?,
         None => unreached::count(ctx.conn, id)?,
     };
     let listed = unreached::list_in_rooms(ctx.conn, id, &notices.list_possible_rooms())?;
@@ -95,24 +91,40 @@ pub(crate) fn count_due_deliveries(
     poll: &Poll,
     buildings: Option<&[String]>,
 ) -> Result<usize> {
-    if !poll.is_paper_only() {
-        return count_unreached_voters(ctx, poll, buildings);
+    if poll.is_paper_only() && !has_unreached_known_owner(ctx, poll, buildings)? {
+        return Ok(0);
     }
+    count_unreached_voters(ctx, poll, buildings)
+}
 
+/// Reads the voters in pages, because the first one usually settles the question.
+fn has_unreached_known_owner(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    buildings: Option<&[String]>,
+) -> Result<bool> {
     let notices = DeliveryNotices::read(ctx, poll)?;
-    let units: Vec<UnitAddress> = unreached::list(ctx.conn, &poll.row.id)?
-        .into_iter()
-        .filter(|voter| buildings.is_none_or(|names| names.contains(&voter.building)))
-        .map(|voter| UnitAddress { building: voter.building, stair: voter.stair, room: voter.room })
-        .filter(|unit| notices.posted_since(unit).is_none())
-        .collect();
+    let mut after = i64::MIN;
+    loop {
+        let voters = unreached::page(ctx.conn, &poll.row.id, buildings, after, VOTERS_PER_PAGE)?;
+        let Some(last) = voters.last() else { return Ok(false) };
+        after = last.number;
 
-    for unit in &units {
-        if !late_owners::lacks_owner(ctx, poll, unit)? {
-            return Ok(units.len());
+        for unit in voters.iter().map(to_address) {
+            if notices.posted_since(&unit).is_none() && !late_owners::lacks_owner(ctx, poll, &unit)?
+            {
+                return Ok(true);
+            }
         }
     }
-    Ok(0)
+}
+
+fn to_address(voter: &VoterSummary) -> UnitAddress {
+    UnitAddress {
+        building: voter.building.clone(),
+        stair: voter.stair.clone(),
+        room: voter.room.clone(),
+    }
 }
 
 /// Marks the voters who need no slip any more, so that a list of open deliveries agrees with
