@@ -23,6 +23,7 @@ const emit = defineEmits<{ note: [Note]; withdraw: [id: string] }>();
 const form = ref<'hand_over' | 'appointment'>();
 const status = computed(() => judgeDoor(door));
 const isPaperOnly = computed(() => phone.snapshot?.rounds.some((round) => round.poll === poll && round.isPaperOnly));
+const mayBeWitness = computed(() => phone.snapshot?.rounds.some((round) => round.poll === poll && round.mayBeWitness));
 const WISHES = ['wants_paper', 'wants_help', 'wants_reminder'] as const;
 const wishes = computed(() => WISHES.filter((wish) => wish !== 'wants_reminder' || offersReminders.value));
 
@@ -76,6 +77,7 @@ function handToOwner(slip: string): void {
     <p v-if="door.state === 'handed_over' && door.deliverer">{{ say(labelled(T.deliverer, door.deliverer)) }}</p>
     <p v-if="isPaperOnly" class="panel">{{ say(T.paperOnly) }}</p>
     <template v-else-if="door.state === 'waiting' && door.slip">
+      <p v-if="mayBeWitness" class="panel warn">{{ say(T.witnessWarning) }}</p>
       <button type="button" class="button main" @click="handToOwner(door.slip)"
         ><AppIcon :icon="Check" />{{ say(T.quick) }}</button
       >

@@ -165,7 +165,7 @@ async function readRounds({ id, name, login }: Schema<'Me'>): Promise<void> {
           }),
         );
         skew = Date.parse(list.now) - Date.now();
-        const { extent } = await read(
+        const { extent, identity_checks: checkCount } = await read(
           api.GET('/api/v1/public/polls/{poll}', { params: { path: { poll } }, ...limit() }),
         );
         rounds.push({
@@ -175,6 +175,7 @@ async function readRounds({ id, name, login }: Schema<'Me'>): Promise<void> {
           extent,
           photoRule: list.photo_rule,
           isPaperOnly: list.paper_only === true,
+          mayBeWitness: Boolean(checkCount) && roles.some((role) => ['teller', 'canvasser'].includes(role)),
           doors: list.doors,
         });
       } catch (reason) {

@@ -16,6 +16,8 @@ export interface Round {
   readonly extent?: readonly Schema<'ExtentPart'>[] | undefined;
   /** Missing in what an older page stored. */
   readonly isPaperOnly?: boolean;
+  /** Whether this user may have checked some of the owners in advance. */
+  readonly mayBeWitness?: boolean;
   readonly photoRule: Schema<'PhotoRule'>;
   readonly doors: readonly Schema<'Door'>[];
 }

@@ -82,6 +82,10 @@ export const T = {
     '这次只用纸质选票。送到了的，请计票人在截止以前到“收票台”登记；没送到的，记在这里。',
     'This poll is on paper only. A teller must record each hand-over at the envelope desk before voting ends. Note failed visits here.',
   ),
+  witnessWarning: said(
+    '您核验过这一户的业主吗？核验过的，请让同事来送、来登记，不然业主要另找人再核验。',
+    'If you checked this owner’s ID, let a colleague deliver the slip and record it. Otherwise the owner will need a new check.',
+  ),
   slipLost: said('通知单丢了', 'Slip is lost'),
   slipLostNeedsSignal: said(
     '这一条要有信号才能报。没有信号，请先点“要人帮忙”。',

@@ -68,6 +68,8 @@ export const state = reactive({
   tooLate: false,
   /** How the voter chose to be recognised. */
   way: undefined as string | undefined,
+  /** The witnesses behind this phone's checks, if the service has barred one of them for this slip. */
+  barredWitnesses: [] as string[],
   /** The code that was sent to the voter's phone. */
   sent: undefined as SentCode | undefined,
   /** Where a real-name service waits for the voter. */
@@ -351,8 +353,16 @@ export async function confirm(level: 'sms' | 'digits', typed: string): Promise<v
 export async function confirmByCheck(community: string): Promise<Schemas['EndedSignIn'][]> {
   const { owners, ended } = await json<Schemas['RememberedOwners']>(`communities/${community}/owner/resume`, { withCookies: true });
   const passes = owners.filter(({ check }) => check).map(({ secret }) => secret);
+  state.barredWitnesses = [];
   if (passes.length > 0) {
-    takeToken(await askSession<Schemas['CastToken']>('check', { passes }));
+    try {
+      takeToken(await askSession<Schemas['CastToken']>('check', { passes }));
+    } catch (reason) {
+      if (reason instanceof Refused && reason.code === 'check_witness_barred') {
+        state.barredWitnesses = owners.map(({ check }) => check?.witness ?? '');
+      }
+      throw reason;
+    }
     if (state.screen === 'factor') continueRecognised(state.session?.session ?? '');
   }
   return ended;

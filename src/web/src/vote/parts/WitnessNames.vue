@@ -4,6 +4,7 @@ import { said } from '../../audit/said.ts';
 import { ask } from '../../base/asked.ts';
 import { loadOffer, nameWitnesses } from '../../base/identity/check/offer.ts';
 import { say } from '../../base/lang.ts';
+import { state } from '../voting.ts';
 
 const { community } = defineProps<{ community: string }>();
 
@@ -13,6 +14,6 @@ const offerQuery = ask(() => loadOffer(community));
 
 <template>
   <p v-if="offerQuery.value?.witnesses.length" class="small"
-    >{{ say(LABEL) }}<b lang="zh-CN">{{ say(nameWitnesses(offerQuery.value)) }}</b></p
+    >{{ say(LABEL) }}<b lang="zh-CN">{{ say(nameWitnesses(offerQuery.value, state.barredWitnesses)) }}</b></p
   >
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Shows a request's QR code until a witness has decided, or it expires. */
 import { Phone } from 'lucide';
-import { onBeforeUnmount, ref, shallowRef, useTemplateRef } from 'vue';
+import { computed, onBeforeUnmount, ref, shallowRef, useTemplateRef } from 'vue';
 import { fetchJson } from '../../api.ts';
 import { asRefused } from '../../asked.ts';
 import { room } from '../../figures.ts';
@@ -24,6 +24,10 @@ useStep(step, useTemplateRef<HTMLElement>('heading'));
 
 const claim = loadIdentity(community);
 const session = useSession(community);
+/** An owner who has a valid check needs another only if its witness has been barred. */
+const barredWitnesses = computed<string[]>(() =>
+  session.remembered.flatMap(({ name, check }) => (check && name === claim.name ? [check.witness] : [])),
+);
 const warning = ref('');
 let isAsking = false;
 
@@ -78,7 +82,7 @@ onBeforeUnmount(() => clearInterval(timer));
     <p v-if="warning" class="panel warn small" role="alert">{{ warning }}</p>
     <dl class="panel small">
       <dt>{{ say(T.who) }}</dt>
-      <dd>{{ say(nameWitnesses(offer)) }}</dd>
+      <dd>{{ say(nameWitnesses(offer, barredWitnesses)) }}</dd>
       <template v-if="offer.contact">
         <dt>{{ say(T.where) }}</dt>
         <dd lang="zh-CN">{{ offer.contact.place }}</dd>

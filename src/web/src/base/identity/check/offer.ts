@@ -8,7 +8,9 @@ export type CheckOffer = Schema<'CheckOffer'>;
 export const loadOffer = (community: string): Promise<CheckOffer> =>
   fetchJson(`communities/${encodeURIComponent(community)}/check-offer`);
 
-export function nameWitnesses({ witnesses }: CheckOffer): Said {
+/** Names the people to ask, except those in `barred`, whose check did not open this owner's ballot. */
+export function nameWitnesses(offer: Pick<CheckOffer, 'witnesses'>, barred: readonly string[] = []): Said {
+  const witnesses = offer.witnesses.filter((name) => !barred.includes(name));
   if (witnesses.length === 0) return said('计票人或您的楼栋长', 'A teller or your building’s canvasser');
 
   const separator = said('或', ' or ');

@@ -1,0 +1,11 @@
+/** The names that an owner is given when they need an in-person check. */
+import { expect, it } from 'vitest';
+import { nameWitnesses } from '../src/base/identity/check/offer.ts';
+
+it('does not send an owner back to a barred witness', () => {
+  const offer = { witnesses: ['刘敏', '陈志远'] };
+
+  expect(nameWitnesses(offer).zh).toBe('刘敏或陈志远');
+  expect(nameWitnesses(offer, ['刘敏']).zh).toBe('陈志远');
+  expect(nameWitnesses(offer, offer.witnesses).zh).toBe('计票人或您的楼栋长');
+});
