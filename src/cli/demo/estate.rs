@@ -53,7 +53,7 @@ pub(super) fn hold_voting(
     let count: usize = turnout.days.iter().map(|day| day.paper.len()).sum();
     stage.tell(
         &format!(
-            "{count} 张纸质选票：一位监票人上门发放，另一位收回密封的信封；没签名的作废，重复的不拆封"
+            "{count} 张纸质选票：一位计票人上门发放，另一位收回密封的信封；没签名的作废，重复的不拆封"
         ),
         &format!(
             "{count} paper ballots: one teller hands them out, another collects the sealed \
@@ -104,7 +104,7 @@ fn vote(
     let all: usize = turnout.days.iter().map(|day| day.electronic.len()).sum();
     let witnessed = all.saturating_sub(by_code);
     stage.tell(
-        &format!("已有 {all} 张电子选票：{witnessed} 人由监票人看证件，{by_code} 人凭短信验证码"),
+        &format!("已有 {all} 张电子选票：{witnessed} 人由计票人看证件，{by_code} 人凭短信验证码"),
         &format!(
             "{all} electronic ballots so far: {witnessed} voters showed a teller their ID, {by_code} used an SMS code"
         ),

@@ -36,7 +36,7 @@ pub(super) const TO_THE_NOTICE: Objection = Objection {
     text: "公告上写的值班时间是9点到17点，上班的人赶不上交纸质选票。",
     decision: "partly",
     summary: "一位业主认为值班时间太短，上班的人赶不上交纸质选票",
-    answer: "值班时间以外可以打电话，由监票人上门收取，也可以用手机投票。没有业主因此没能投票。",
+    answer: "值班时间以外可以打电话，由计票人上门收取，也可以用手机投票。没有业主因此没能投票。",
 };
 
 impl Objection {

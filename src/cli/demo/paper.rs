@@ -232,7 +232,7 @@ pub(super) fn count(stage: &Stage<'_>) -> Result<(), Unusable> {
         Err(refused) if refused.code == "counted_by_others" => {
             first.post(
                 &stage.path("papers/begin-anew"),
-                &json!({ "reason": "演示：由演示的两位监票人重新清点" }),
+                &json!({ "reason": "演示：由演示的两位计票人重新清点" }),
             )?;
             agree(stage)?;
             seal(stage, first, second)?;
@@ -242,7 +242,7 @@ pub(super) fn count(stage: &Stage<'_>) -> Result<(), Unusable> {
 
     let count = number(state.get("balance").unwrap_or(&Value::Null), "valid");
     stage.tell(
-        &format!("开箱：两位监票人各自清点 {count} 张纸质选票，结果一致，签字封存"),
+        &format!("开箱：两位计票人各自清点 {count} 张纸质选票，结果一致，签字封存"),
         &format!(
             "the boxes are opened: two tellers count {count} paper ballots separately, agree and seal the sheet"
         ),

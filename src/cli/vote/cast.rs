@@ -93,7 +93,7 @@ pub(super) fn save_and_verify_receipt(
         Unusable(format!(
             "{}: {what}",
             lang.pick(
-                "回执不对，请保留并告诉监票人",
+                "回执不对，请保留并告诉计票人",
                 "the receipt is wrong; keep it and tell the tellers"
             )
         ))

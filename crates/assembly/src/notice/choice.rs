@@ -43,13 +43,19 @@ pub(super) fn describe_run_off(package: &Agenda, rules: &Rules) -> String {
 }
 
 /// The paragraph with which a run-off's notice begins. Empty for other polls.
-pub(super) fn introduce_run_off(package: &Agenda, first_title: &str) -> String {
+pub(super) fn introduce_run_off(
+    package: &Agenda,
+    first_title: &str,
+    is_paper_only: bool,
+) -> String {
     if package.follows.is_none() {
         return String::new();
     }
+
+    let slips = if is_paper_only { "" } else { "和投票通知单" };
     format!(
         "本次是“{}”的第二轮表决。第一轮没有选定方案，现只在得票领先的方案中再选一次，方案的内容不变。\
-         第一轮的票和投票通知单不能用于本轮，投过的业主也请重新投票。\n",
+         第一轮的票{slips}不能用于本轮，投过的业主也请重新投票。\n",
         or_gap(first_title)
     )
 }

@@ -259,7 +259,7 @@ fn matter(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> String {
             )
         }
         Kind::Meeting => {
-            let run_off = introduce_run_off(package, &known.first_round);
+            let run_off = introduce_run_off(package, &known.first_round, known.is_paper_only);
             let title = &package.title;
             let items = items(package);
             let repeat = known.explain_repeat(package.items.len());
@@ -277,7 +277,7 @@ fn matter(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> String {
         ),
         Kind::Counting => {
             format!(
-                "业主大会“{}”投票截止后公开开箱、计票，欢迎业主到场监督。监票人：{}。",
+                "业主大会“{}”投票截止后公开开箱、计票，欢迎业主到场监督。计票人：{}。",
                 package.title,
                 listed(&known.tellers)
             )

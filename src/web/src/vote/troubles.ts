@@ -34,11 +34,11 @@ export const TROUBLES: Readonly<Record<string, Words>> = {
   differs: {
     title: said('先不要投票', 'Do not vote yet'),
     what: said('网站给出的选票资料前后不一致，可能被改动过。您的票还没有投出。', 'The ballot details are inconsistent and may have been altered. Your ballot was not cast.'),
-    next: said('请告诉工作人员和监票人，或用纸质选票投票。', 'Tell the staff and the tellers, or vote on paper.'),
+    next: said('请告诉工作人员和计票人，或用纸质选票投票。', 'Tell the staff and the tellers, or vote on paper.'),
     helper: true,
   },
   receipt_false: {
-    title: said('回执不对，请告诉监票人', 'Invalid receipt: tell the tellers'),
+    title: said('回执不对，请告诉计票人', 'Invalid receipt: tell the tellers'),
     what: said('网站收下了您的票，但给的回执对不上。您的票可能没有计入。', 'The site accepted your ballot, but the receipt does not match. Your ballot may not be counted.'),
     next: said('请截图保留这一页，保存回执文件，马上打通知单上的电话。不要再投纸质选票，先问清楚。', 'Take a screenshot, save the receipt file, and call the number on your slip at once. Ask before you vote on paper.'),
     helper: true,

@@ -135,7 +135,7 @@ it('notices in one round are finalised only when all are complete, and share a p
   const { page, complaints, close } = await sitDown(browser, program, stage.chair, `${screen}/write/counting,reminder`);
   const finalise = page.getByRole('button', { name: '都读过了，一起定稿' });
   await finalise.click();
-  await page.getByLabel('监票人有谁').and(page.locator(':focus')).waitFor();
+  await page.getByLabel('计票人有谁').and(page.locator(':focus')).waitFor();
   const paths =
     page
       .url()
@@ -146,7 +146,7 @@ it('notices in one round are finalised only when all are complete, and share a p
   for (const path of paths) expect(await stage.chair.ok('GET', path)).not.toHaveProperty('digest');
   await inspect(page, 'notice-round');
 
-  await page.getByLabel('监票人有谁').fill('刘敏、陈志远');
+  await page.getByLabel('计票人有谁').fill('刘敏、陈志远');
   await page.getByLabel('什么时候开箱').fill('次日 9 点');
   await page.getByLabel('在哪里举行').fill('门卫室');
   await page.getByLabel('贴在哪里').fill('西门');

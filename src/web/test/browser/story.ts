@@ -28,7 +28,7 @@ export async function printSheet(page: Page): Promise<void> {
 /** The only things that the drafts of notices may ask for. */
 const NOTICE_ANSWERS = {
   '有异议的，哪天以前提': '2026年3月9日',
-  监票人有谁: '李秀英、赵志强',
+  计票人有谁: '李秀英、赵志强',
   在哪里举行: '社区服务站',
 };
 

@@ -131,7 +131,7 @@ describe('the ballot is on its way:', () => {
       await page.route(path, answer);
     });
     await main(voter.page).click();
-    await seeTitle(voter.page, /回执不对，请告诉监票人/);
+    await seeTitle(voter.page, /回执不对，请告诉计票人/);
     expect(await voter.page.locator('main').innerText()).not.toContain('已计入');
     // What proves it can be kept; and nobody is sent to vote a second time before it is known whether this ballot counts.
     const tracker = ((await voter.page.locator('main code').textContent()) ?? 'none').replace(/\s/g, '');

@@ -144,7 +144,26 @@ fn the_adopted_rules_are_ready_to_be_posted(server: &Server) {
     assert!(read().is_null());
 }
 
+fn the_checklist_leaves_out_rules_that_were_voted_down(server: &Server) {
+    let item =
+        json!({ "type": "matter", "subject": "management_rules", "title": "是否通过管理规约" });
+    let mut open = Open::ruled(server, 3, &json!([item]), &[]);
+    let asks_for_rules = |poll: &Announced<'_>| {
+        let filing = poll.chair.get(&format!("{}/filing", poll.path)).ok(200);
+        filing["checklist"].to_string().contains("covenant")
+    };
+    assert!(asks_for_rules(&open.poll));
+
+    let teller = open.poll.appoints("teller");
+    (0..3).for_each(|voter| open.votes(&teller, voter, 1, 1));
+    open.ends(None);
+    open.opens();
+
+    assert!(!asks_for_rules(&open.poll));
+}
+
 stories!(
+    the_checklist_leaves_out_rules_that_were_voted_down,
     a_filing_that_was_handed_in_on_time_is_never_late,
     a_filing_that_was_refused_and_handed_in_again_too_late_is_late,
     a_filing_dated_before_the_count_is_marked_and_completes_no_duty,

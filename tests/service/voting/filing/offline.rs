@@ -284,7 +284,22 @@ fn the_minutes_list_every_envelope_and_do_not_promise_secrecy_for_a_lone_ballot(
     assert!(!minutes.contains("计入 1 个"));
 }
 
+fn a_replacement_paper_is_offered_only_while_voting_is_open(server: &Server) {
+    let mut desk = Desk::new(server, 3, &[], 2);
+    let [first, second] = [0, 1].map(|voter| desk.gives_for_box(voter));
+    let received = desk.takes(&first, "unsigned").ok(200);
+    assert!(received["said"]["zh"].as_str().unwrap().contains("补领"), "{received}");
+
+    let end = desk.has_just_ended();
+    for teller in 0..2 {
+        desk.confirms(teller, "北门", end, 1).ok(204);
+    }
+    let envelope = json!({ "serial": second, "envelope": "unsigned", "box": "北门" });
+    assert_eq!(desk.does(1, "return", &envelope).ok(200)["said"]["zh"], "作废：信封没有签名。");
+}
+
 stories!(
+    a_replacement_paper_is_offered_only_while_voting_is_open,
     the_minutes_list_every_envelope_and_do_not_promise_secrecy_for_a_lone_ballot,
     an_envelope_counts_if_two_confirm_that_its_box_was_sealed_in_time,
     the_count_waits_for_no_box_when_every_paper_is_back,

@@ -169,7 +169,7 @@ struct ReceivedPaperView {
 impl From<ReceivedPaper> for ReceivedPaperView {
     fn from(paper: ReceivedPaper) -> Self {
         Self {
-            said: words::instruction_for(paper.verdict),
+            said: words::instruction_for(paper.verdict, paper.is_voting_open),
             number: paper.number,
             room: paper.unit.to_string(),
             address: paper.unit.into(),

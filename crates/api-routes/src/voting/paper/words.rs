@@ -29,7 +29,7 @@ pub(super) struct Instruction {
 }
 
 /// Returns the instruction for the teller who holds a returned envelope.
-pub(super) fn instruction_for(verdict: Verdict) -> Instruction {
+pub(super) fn instruction_for(verdict: Verdict, is_voting_open: bool) -> Instruction {
     let [zh, en] = match verdict {
         Verdict::Valid { replaces_ballot: false } => [
             "已登记，不要拆。截止以前投入票箱，截止以后留着计票。",
@@ -47,6 +47,9 @@ pub(super) fn instruction_for(verdict: Verdict) -> Instruction {
             "不拆封，放入重复票袋。这一户已经交过一张纸质选票。",
             "Keep it sealed, among the duplicates. This voter has handed in a paper ballot already.",
         ],
+        Verdict::Invalid(InvalidReason::Unsigned) if !is_voting_open => {
+            ["作废：信封没有签名。", "Void: the envelope is not signed."]
+        }
         Verdict::Invalid(InvalidReason::Unsigned) => [
             "作废：信封没有签名。业主可以当场补领一张。",
             "Void: the envelope is not signed. The voter may have another paper.",
@@ -55,10 +58,16 @@ pub(super) fn instruction_for(verdict: Verdict) -> Instruction {
             "作废：不是业主本人或代理人交的。",
             "Void: handed in by somebody who is neither the voter nor a proxy.",
         ],
+        Verdict::Invalid(InvalidReason::Torn) if !is_voting_open => {
+            ["作废：信封已经拆开或破损。", "Void: the envelope is open or torn."]
+        }
         Verdict::Invalid(InvalidReason::Torn) => [
             "作废：信封已经拆开或破损。业主可以当场补领一张。",
             "Void: the envelope is open or torn. The voter may have another paper.",
         ],
+        Verdict::Invalid(InvalidReason::Spoiled) if !is_voting_open => {
+            ["作废：业主写错了。", "Void: spoiled by the voter."]
+        }
         Verdict::Invalid(InvalidReason::Spoiled) => [
             "作废：业主写错了。请当场给业主补发一张。",
             "Void: spoiled by the voter, who may have another paper.",

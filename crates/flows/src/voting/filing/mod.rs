@@ -10,6 +10,7 @@ use yepiao_assembly::course::Phase;
 use yepiao_assembly::filing::list_papers;
 use yepiao_assembly::notice::Kind;
 use yepiao_election::language::Text;
+use yepiao_election::outcome::Subject;
 use yepiao_election::package::AgendaItem;
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
@@ -96,12 +97,16 @@ pub fn checklist(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<ChecklistItem
         !(poll.has_elected_nobody() && matches!(item, AgendaItem::Committee(_)))
     };
     let items: Vec<AgendaItem> = poll.items.iter().filter(is_needed).cloned().collect();
-    let needed = list_papers(&items, poll.rules.rules());
+    let mut needed = list_papers(&items, poll.rules.rules());
+    needed.retain(|paper| match paper.key {
+        "procedure" => !poll.has_failed_to_pass(Subject::RulesOfProcedure),
+        "covenant" => !poll.has_failed_to_pass(Subject::ManagementRules),
+        _ => true,
+    });
 
     let mut standard_docs = Vec::new();
     for paper in list_papers(&poll.items, poll.rules.rules()) {
-        // If no committee was elected, its documents are not required, but those already uploaded
-        // stay on the list.
+        // A document that the result made unnecessary stays on the list if it was uploaded.
         if needed.iter().any(|other| other.key == paper.key)
             || documents::has_files(ctx, &poll.row.id, paper.key)?
         {

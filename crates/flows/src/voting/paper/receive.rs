@@ -83,6 +83,8 @@ pub struct ReceivedPaper {
     pub unit: UnitAddress,
     /// Whether the paper counts.
     pub verdict: Verdict,
+    /// Whether there is still time to vote with a replacement.
+    pub is_voting_open: bool,
 }
 
 /// Whether a returned paper counts.
@@ -244,7 +246,9 @@ pub(super) fn record_return(
     let details =
         [("voter", number.into()), ("fate", status.into()), ("because", reason_code.into())];
     audit::record_in_community(ctx, access, Action::PaperReturned, id, &details)?;
-    Ok(ReceivedPaper { number, unit: opening::to_address(&voter), verdict })
+
+    let is_voting_open = poll.phase() == Phase::Open && !is_late(poll, ctx.now);
+    Ok(ReceivedPaper { number, unit: opening::to_address(&voter), verdict, is_voting_open })
 }
 
 /// Stores a note that will be included in the poll's record. Returns the note's digest, which is

@@ -2,6 +2,7 @@
 //! also becomes final.
 
 use yepiao_assembly::course::Phase;
+use yepiao_election::outcome::Subject;
 use yepiao_election::package::AgendaItem;
 use yepiao_store::governance::duty;
 
@@ -19,6 +20,14 @@ pub(crate) enum ItemDecision {
 }
 
 impl Poll {
+    /// Whether the owners voted on this subject and passed none of its proposals.
+    pub(crate) fn has_failed_to_pass(&self, subject: Subject) -> bool {
+        let counted = self.items.iter().zip(&self.decisions);
+        let mut proposals = counted.filter(|(item, _)| item.subject() == subject).peekable();
+        proposals.peek().is_some()
+            && proposals.all(|(_, decision)| !matches!(decision, ItemDecision::Carried(_)))
+    }
+
     /// The questions that the count has left open.
     pub(crate) fn list_undecided(&self) -> impl Iterator<Item = &AgendaItem> {
         self.items

@@ -71,7 +71,13 @@ const KNOWN: readonly (Gap & { readonly after: Said })[] = [
     label: said('筹备组成员有谁', 'The members of the group'),
     example: NAMES,
   },
-  { key: 'tellers', after: said('监票人：', 'tellers'), label: said('监票人有谁', 'The tellers'), example: NAMES },
+  // Drafts from earlier releases use the second term.
+  {
+    key: 'tellers',
+    after: said('计票人：|监票人：', 'tellers'),
+    label: said('计票人有谁', 'The tellers'),
+    example: NAMES,
+  },
   {
     key: 'until',
     after: said('请在', 'until'),
