@@ -122,6 +122,7 @@ fn paper_deliveries_are_due_until_only_unknown_owners_are_left() {
     poll.step("announce", &dates);
     freeze_voters(&poll);
     assert_eq!(count_undelivered(&poll.chair, &poll.community), 2);
+    assert_lacks(&poll.chair.get(&format!("{}/doors/register", poll.path)), &["通知单编号"]);
 
     let teller = poll.appoints("teller");
     teller.post(&format!("{}/papers", poll.path), &json!({ "count": 1 })).ok(201);

@@ -82,7 +82,7 @@ async fn print_register(
         let poll = polls::load(ctx, &access, &path.poll)?;
         let lines = register::read(ctx, &access, &poll, query.filter())?;
         let frame = Frame::for_poll(ctx, &service, &poll)?;
-        Ok(reply::page(&print::doors::render_register(&frame, ctx.now, &lines).to_html()))
+        Ok(reply::page(&print::doors::render_register(&frame, &poll, ctx.now, &lines).to_html()))
     });
     Ok(reply::send(page.await?))
 }

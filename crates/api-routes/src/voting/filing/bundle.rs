@@ -394,7 +394,7 @@ impl BundleWriter {
     ) -> Result<(), Error> {
         self.add_document(
             "送达/表决票送达登记表.html",
-            &print::doors::render_register(&source.frame, ctx.now, lines),
+            &print::doors::render_register(&source.frame, source.poll, ctx.now, lines),
         )?;
         for household in lines.iter().map(|line| &line.household) {
             for (photo_number, visit) in

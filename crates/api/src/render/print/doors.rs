@@ -11,6 +11,7 @@ use yepiao_flows::voting::doors::register::RegisterRow;
 use yepiao_flows::voting::doors::visits::Outcome;
 use yepiao_flows::voting::doors::{Household, Visit};
 use yepiao_flows::voting::opening::deliveries::{DeliveryMethod, State};
+use yepiao_flows::voting::polls::Poll;
 
 use crate::render::print::frame::{Frame, Sheet};
 use crate::render::print::{Document, PAGE_NUMBER_STYLE};
@@ -115,7 +116,7 @@ fn render_remarks(calendar: &Calendar, row: &RegisterRow) -> Markup {
     }
 }
 
-fn render_register_row(calendar: &Calendar, row: &RegisterRow) -> Markup {
+fn render_register_row(calendar: &Calendar, row: &RegisterRow, has_slips: bool) -> Markup {
     let RegisterRow { household: door, recipient, .. } = row;
     let voter = &door.summary;
     let paper = paper_ballot_delivery(row);
@@ -135,8 +136,10 @@ fn render_register_row(calendar: &Calendar, row: &RegisterRow) -> Markup {
         td { (voter.name) }
         td.keep { (SquareMetres(voter.area.unsigned_abs())) }
         td { "1" }
-        td.keep {
-            (door.serial.as_deref().or(door.slip.as_ref().map(|_| "补发")).unwrap_or_default())
+        @if has_slips {
+            td.keep {
+                (door.serial.as_deref().or(door.slip.as_ref().map(|_| "补发")).unwrap_or_default())
+            }
         }
         td.keep {
             (delivery_method_label(row)) @if let Some(at) = delivered_at {
@@ -157,20 +160,25 @@ fn render_register_row(calendar: &Calendar, row: &RegisterRow) -> Markup {
 }
 
 /// Renders the register of deliveries as of `now`.
-pub fn render_register(frame: &Frame, now: i64, rows: &[RegisterRow]) -> Document {
+pub fn render_register(frame: &Frame, poll: &Poll, now: i64, rows: &[RegisterRow]) -> Document {
+    const SERIAL_HEADING: &str = "通知单编号";
     const HEADINGS: [&str; 11] = [
         "序号",
         "房号",
         "业主",
         "面积㎡",
         "票权",
-        "通知单编号",
+        SERIAL_HEADING,
         "送达方式、时间",
         "送达人",
         "签收人、关系",
         "签名",
         "备注",
     ];
+
+    let has_slips = !poll.is_paper_only();
+    let headings: Vec<&str> =
+        HEADINGS.into_iter().filter(|heading| has_slips || *heading != SERIAL_HEADING).collect();
 
     let mut methods: Vec<&str> = rows.iter().map(delivery_method_label).collect();
     methods.sort_unstable();
@@ -185,8 +193,8 @@ pub fn render_register(frame: &Frame, now: i64, rows: &[RegisterRow]) -> Documen
             ) "。"
         }
         (render_table(
-            &HEADINGS,
-            rows.iter().map(|line| render_register_row(&frame.calendar, line))
+            &headings,
+            rows.iter().map(|line| render_register_row(&frame.calendar, line, has_slips))
         ))
     };
 

@@ -2,6 +2,7 @@
 
 use yepiao_assembly::course::Phase;
 
+use crate::upkeep::tasks::backlogs::BacklogKind;
 use crate::upkeep::tasks::kind::{Errand, TaskKind};
 use crate::upkeep::tasks::task::{Stakes, Task};
 use crate::voting::polls::Poll;
@@ -27,6 +28,12 @@ pub(super) fn adapt_task(task: Task, poll: &Poll) -> Task {
             "每户一张，还没有印。请计票人用自己的账号登录来印",
             "Every home needs one, and none is printed yet. A teller has to sign in to print them",
         ],
+        TaskKind::Backlog(BacklogKind::VoterRequests) => {
+            let count = task.count;
+            let title =
+                [format!("{count} 户要纸质选票"), format!("Requests for a paper ballot: {count}")];
+            return Task { title, ..task };
+        }
         _ => return task,
     };
 

@@ -56,7 +56,7 @@ export const T = {
   ),
   contact: said('业主找谁帮忙', 'Contact for owners'),
   contactNone: said(
-    '还没有写。通知单、公告和投票页面都要印上这个人的电话。',
+    '还没有写。公告和发给业主的材料都要印上这个人的电话。',
     "Nobody is named yet. Slips, notices and the voting page show this person's phone.",
   ),
   contactOnce: said(
@@ -144,7 +144,7 @@ export const T = {
     'One place a line, at most 4, each of 40 characters at most.',
   ),
   contactPublic: said(
-    '这些会公开。已经印好的通知单不会跟着变。',
+    '这些会公开。已经印好的材料不会跟着变。',
     'All of this is public. Slips that are printed already do not change.',
   ),
 } satisfies Record<string, Said>;

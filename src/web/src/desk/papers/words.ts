@@ -68,7 +68,7 @@ export const T = {
 
   print: said('印发纸质选票', 'Print paper ballots'),
   printWhen: said(
-    '从通知单做好到投票截止，可以印发纸质选票。',
+    '从名册锁定到投票截止，可以印发纸质选票。',
     'Paper ballots can be printed from when the slips are made until voting ends.',
   ),
   printHow: said(
