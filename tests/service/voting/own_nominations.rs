@@ -92,7 +92,26 @@ fn a_number_changed_by_staff_cannot_withdraw_a_nomination_for_a_week(server: &Se
     withdraw(server, &own, &sign_in(server, &election, changed)).ok(204);
 }
 
+fn a_nomination_from_a_changed_number_does_not_block_the_owners_form(server: &Server) {
+    let election = Election::nominating(server);
+    let changed = (ZHANG.0, ZHANG.1, "13904319999");
+    let body = json!({ "unit": unit(ZHANG.0), "name": ZHANG.1, "form": form() });
+    let owner = Nominee::of(&server.post(&election.public("nominations/forms"), &body).ok(201));
+
+    submit(server, &election.community, &of("1-1-101", changed.1, changed.2));
+    confirm_number(&election);
+    let pass = sign_in(server, &election, changed);
+    stand(server, &election, &pass, &form()).ok(201);
+
+    let review = json!({ "verdict": "accept", "saw_document": true });
+    for member in &election.members {
+        election.does(member, &owner, "reviews", &review).ok(200);
+    }
+    assert_eq!(read_own(server, &election, &pass).ok(200)["number"], owner.number);
+}
+
 stories!(
+    a_nomination_from_a_changed_number_does_not_block_the_owners_form,
     standing_and_withdrawing_need_a_code_and_a_remembered_owner_can_only_read,
     somebody_recommended_agrees_without_the_link,
     a_number_changed_by_staff_cannot_withdraw_a_nomination_for_a_week

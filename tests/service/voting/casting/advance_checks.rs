@@ -5,9 +5,10 @@ use serde_json::{Value, json};
 use super::world::{Open, alter, number};
 use crate::governance::issues::leak;
 use crate::stories;
+use crate::support::election::{Election, form, unit};
 use crate::support::identity_check::{FIRST_OWNERS_PHONE, announce, owner, write_roll};
 use crate::support::owner::Browser;
-use crate::support::server::{Answer, Server};
+use crate::support::server::{Answer, PASSWORD, Server};
 use crate::support::wait::wait_for;
 use crate::voting::notices::begun;
 use crate::voting::opening::{Announced, DAY};
@@ -226,7 +227,53 @@ fn a_checked_owner_without_a_number_reports_issues_and_reads_old_records(server:
     assert_eq!(download.send().status, 200);
 }
 
+fn a_check_opens_no_ballot_once_its_witness_is_a_candidate(server: &Server) {
+    let election = Election::nominating(server);
+    let poll = Announced {
+        chair: server.signs_in(&election.chair.login, PASSWORD),
+        community: election.community.clone(),
+        poll: election.poll.clone(),
+        path: election.path(),
+        waited: 0,
+    };
+    let account = json!({
+        "secret": poll.chair.invites(&poll.community, "teller"),
+        "login": "zhang-san",
+        "name": "张三",
+        "phone": "13900000001",
+        "password": PASSWORD
+    });
+    server.post("/api/v1/invitations/accept", &account).ok(201);
+    let future_candidate = server.signs_in("zhang-san", PASSWORD);
+    poll.office("PUT", &future_candidate, "teller").ok(204);
+    let colleague = poll.appoints("teller");
+
+    // Both witnesses step down after a check, but only one of them stands for election.
+    let checks = [(&future_candidate, "106", "赵六"), (&colleague, "107", "孙七")];
+    let [barred, valid] = checks.map(|(witness, room, name)| {
+        let phone = Browser::new(server, &poll.community);
+        phone.get_checked(&poll, witness, &json!({ "unit": unit(room), "name": name }));
+
+        poll.office("DELETE", witness, "teller").ok(204);
+        let role =
+            format!("/api/v1/communities/{}/staff/{}/roles/teller", poll.community, witness.id);
+        poll.chair.request("DELETE", &role).header("If-Match", "\"1\"").send().ok(204);
+        phone
+    });
+    for room in ["101", "102", "103", "104", "105"] {
+        election.accept(&election.nominates(room, &form()));
+    }
+    election.publish().ok(200);
+    election.announce().ok(200);
+
+    let open = Open::of(server, poll);
+    open.use_check(&open.page(&open.voters[5]), &[&barred.resume()])
+        .problem(403, "check_witness_barred");
+    open.use_check(&open.page(&open.voters[6]), &[&valid.resume()]).ok(200);
+}
+
 stories!(
+    a_check_opens_no_ballot_once_its_witness_is_a_candidate,
     a_checked_owner_without_a_number_reports_issues_and_reads_old_records,
     an_owner_without_a_number_is_checked_once_and_votes_alone,
     a_sale_a_revocation_or_a_newer_check_ends_a_check,

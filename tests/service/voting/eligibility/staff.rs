@@ -116,7 +116,7 @@ impl<'s> Election<'s> {
         self.chair.get(&format!("{}/candidates", self.path())).ok(200)
     }
 
-    pub(super) fn publish(&self) -> Answer {
+    pub(crate) fn publish(&self) -> Answer {
         let proposal = self.proposal();
         let groups = proposal["groups"].as_array().unwrap().iter();
         let order: Vec<String> =
@@ -125,7 +125,7 @@ impl<'s> Election<'s> {
         self.step("publish-candidates", &body)
     }
 
-    pub(super) fn announce(&self) -> Answer {
+    pub(crate) fn announce(&self) -> Answer {
         let body =
             json!({ "opens": later(0, 21), "closes": later(0, 31), "override_reason": "街道同意" });
         self.step("announce", &body)
