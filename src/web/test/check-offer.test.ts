@@ -1,6 +1,9 @@
 /** The names that an owner is given when they need an in-person check. */
-import { expect, it } from 'vitest';
-import { nameWitnesses } from '../src/base/identity/check/offer.ts';
+import { expect, it, vi } from 'vitest';
+
+vi.stubGlobal('navigator', { language: 'zh-CN' });
+vi.stubGlobal('document', { documentElement: {} });
+const { nameWitnesses } = await import('../src/base/identity/check/offer.ts');
 
 it('does not send an owner back to a barred witness', () => {
   const offer = { witnesses: ['刘敏', '陈志远'] };

@@ -28,7 +28,7 @@ export const W = {
   cancelled: said('这次表决已经取消', 'This vote was cancelled'),
   reason: said('原因：', 'Reason: '),
   allBeijing: said('本页的时间都是北京时间。', 'All times on this page are Beijing time.'),
-  mayBeRepeated: said('要不要重新表决，请留意新的公告。重新表决要用新的投票通知单。', 'Any new vote will be announced and use new slips.'),
+  mayBeRepeated: said('要不要重新表决，请留意新的公告。重新表决的话，投过的也要再投。', 'If a new vote is announced, you will need to vote again.'),
   original: said('事项和公告的内容是中文原文。', 'Items and notices are in the Chinese original.'),
   help: said('不会用手机？可以向工作人员要纸质选票，一样有效。', 'Prefer paper? Ask the staff for a paper ballot. It counts the same.'),
 } satisfies Record<string, Said>;

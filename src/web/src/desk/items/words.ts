@@ -57,7 +57,7 @@ export const T = {
   contact: said('业主找谁帮忙', 'Contact for owners'),
   contactNone: said(
     '还没有写。公告和发给业主的材料都要印上这个人的电话。',
-    "Nobody is named yet. Slips, notices and the voting page show this person's phone.",
+    "Nobody is named yet. Notices and voting materials show this person's phone.",
   ),
   contactOnce: said(
     '这次表决只问一次：会印在每份公告上。纸质选票在这个地点领，投票箱也先放在那里，以后可以改。',
@@ -145,7 +145,7 @@ export const T = {
   ),
   contactPublic: said(
     '这些会公开。已经印好的材料不会跟着变。',
-    'All of this is public. Slips that are printed already do not change.',
+    'All of this is public. Anything already printed will not change.',
   ),
 } satisfies Record<string, Said>;
 

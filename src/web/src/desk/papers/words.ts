@@ -69,7 +69,7 @@ export const T = {
   print: said('印发纸质选票', 'Print paper ballots'),
   printWhen: said(
     '从名册锁定到投票截止，可以印发纸质选票。',
-    'Paper ballots can be printed from when the slips are made until voting ends.',
+    'Paper ballots can be printed from when the roll is locked until voting ends.',
   ),
   printHow: said(
     '按单元印，每户一张；再点一次，印出的还是原来的编号。交给业主时，要在“收票台”选“交给业主的票”登记，否则收不回来；把票交给业主的人，不能再收回这张票。只给一户的，到“名册”里点那一户。',
