@@ -46,7 +46,8 @@ pub(super) fn run(name: &str, _: &ArgMatches, lang: Language) -> Option<Result<E
 pub(super) fn only_in_full(what: &str, lang: Language) -> Unusable {
     let text = lang.pick(
         "本程序是单独的核验程序，没有这项功能；请用完整的 yepiao（编译：cargo build --release）",
-        "not in this program, which is the verifier alone; use the full yepiao (to build it: cargo build --release)",
+        "not available in the standalone verifier; use the full yepiao (to build it: cargo build \
+         --release)",
     );
     Unusable(format!("{what}: {text}"))
 }

@@ -32,7 +32,7 @@ fn ask(prompt: &str, lang: Language) -> Result<Option<String>, Unusable> {
         Ok(0) => Ok(None),
         Ok(_) => Ok(Some(line.trim().to_owned())),
         Err(error) => {
-            let text = lang.pick("不能输入", "nothing can be typed here");
+            let text = lang.pick("不能输入", "cannot prompt for input here");
             Err(Unusable(format!("{text}: {}", printable(&error.to_string(), 200))))
         }
     }

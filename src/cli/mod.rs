@@ -153,7 +153,7 @@ fn command(lang: Language) -> Command {
         .value_name("zh|en")
         .value_parser(["zh", "en"])
         .hide_possible_values(true)
-        .help(lang.pick("显示语言；默认随系统", "language; by default the system's"));
+        .help(lang.pick("显示语言；默认随系统", "display language (default: system)"));
 
     let root = Command::new("yepiao")
         .version(version::label())

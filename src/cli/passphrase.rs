@@ -39,7 +39,7 @@ pub(super) fn argument(lang: Language) -> Arg {
         .value_parser(value_parser!(PathBuf))
         .help(lang.pick(
             "口令所在的文件（权限 600）；不写则在终端输入",
-            "a file with the passphrase, mode 600",
+            "read the passphrase from a file (mode 600)",
         ))
 }
 
@@ -79,10 +79,15 @@ pub(super) fn choose(
                 ),
                 lang,
             )?;
-            let second = prompt_hidden(lang.pick("请再输入一遍: ", "Once more: "), lang)?;
+            let second =
+                prompt_hidden(lang.pick("请再输入一遍: ", "Repeat the passphrase: "), lang)?;
             if *first != *second {
                 return Err(Unusable(
-                    lang.pick("两次输入的口令不一样；请重来", "the two differ; begin again").into(),
+                    lang.pick(
+                        "两次输入的口令不一样；请重来",
+                        "the passphrases do not match; try again",
+                    )
+                    .into(),
                 ));
             }
             first
@@ -92,14 +97,16 @@ pub(super) fn choose(
     if passphrase.chars().count() < MIN_CHARS {
         let text = lang.pick(
             "口令太短：至少 8 个字；最好用四五个互不相干的词",
-            "the passphrase is too short: at least 8 characters, better four or five words that have nothing to do with each other",
+            "the passphrase is too short: use at least 8 characters, ideally four or five \
+             unrelated words",
         );
         return Err(Unusable(text.into()));
     }
     if is_trivial(&passphrase) {
         let text = lang.pick(
             "口令太容易猜：不要用生日、电话、连着的数字或字母；最好用四五个互不相干的词",
-            "the passphrase is too easy to guess: no birthday, phone number or run of keys; better four or five unrelated words",
+            "the passphrase is too easy to guess: avoid birthdays, phone numbers and keyboard \
+             patterns. Try four or five unrelated words",
         );
         return Err(Unusable(text.into()));
     }
@@ -128,7 +135,7 @@ fn prompt_hidden(prompt: &str, lang: Language) -> Result<Zeroizing<String>, Unus
     rpassword::prompt_password(prompt).map(Zeroizing::new).map_err(|error| {
         let text = lang.pick(
             "这里不能输入口令；请在终端运行，或用 --passphrase-file",
-            "no passphrase can be typed here; run it in a terminal, or use --passphrase-file",
+            "cannot prompt for a passphrase; run this in a terminal, or use --passphrase-file",
         );
         Unusable(format!("{text}: {}", printable(&error.to_string(), 200)))
     })
@@ -140,7 +147,7 @@ fn read(path: &Path, lang: Language) -> Result<Zeroizing<String>, Unusable> {
     if vault::others_can_read(path) {
         let text = lang.pick(
             "别人也能读这个口令文件；请先运行 chmod 600",
-            "others can read this passphrase file; first run chmod 600 on it",
+            "other users can read this passphrase file; run chmod 600 on it first",
         );
         return Err(Unusable(format!("{}: {text}", shown(path))));
     }

@@ -28,10 +28,7 @@ pub(super) fn work_argument(lang: Language) -> Arg {
         .value_name("N")
         .hide(true)
         .value_parser(value_parser!(u8).range(1..=20))
-        .help(lang.pick(
-            "口令的计算量 2^N，默认 18",
-            "cost of guessing the passphrase, 2^N; by default 18",
-        ))
+        .help(lang.pick("口令的计算量 2^N，默认 18", "passphrase hashing cost, 2^N (default: 18)"))
 }
 
 /// The scrypt work factor for a new file.
@@ -43,7 +40,8 @@ pub(super) fn work(matches: &ArgMatches, lang: Language) -> Work {
     if asked.log_n() < Work::USUAL.log_n() {
         complain(lang.pick(
             "警告：--work-factor 低于 18，口令容易被猜出，只可用于试验",
-            "warning: with --work-factor below 18 the passphrase is easy to guess; for trials only",
+            "warning: with --work-factor below 18 the passphrase is easy to guess; use this for \
+             testing only",
         ));
     }
     asked
@@ -120,7 +118,8 @@ impl<'p> Vault<'p> {
         if cfg!(windows) {
             return Err(unusable(lang.pick(
                 "本程序在 Windows 上不能打开这个文件；请用网页 yepiao-trustee.html 或 yepiao-credentials.html 打开",
-                "the program cannot open this file on Windows; open it in the page yepiao-trustee.html or yepiao-credentials.html",
+                "the program cannot open this file on Windows; open it with yepiao-trustee.html \
+                 or yepiao-credentials.html",
             )));
         }
 
@@ -129,7 +128,7 @@ impl<'p> Vault<'p> {
         if has_links(path) {
             return Err(unusable(lang.pick(
                 "这是一个链接，或者这个文件有两个名字；请直接用原来的文件，并删去别的名字",
-                "is a link, or the file has two names; use the file itself, and remove the other name",
+                "is a symbolic or hard link; use the original file, and remove the link",
             )));
         }
 
@@ -222,7 +221,8 @@ fn write_encrypted(
     } else {
         let text = lang.pick(
             "写下的文件读不回来；请检查磁盘，换一个地方再试",
-            "what was written cannot be read back; check the disk, and try another place",
+            "the file could not be read back after writing; check the disk, or try another \
+             location",
         );
         Err(Unusable(format!("{}: {text}", shown(path))))
     }
@@ -420,12 +420,12 @@ mod tests {
             .unwrap();
 
         std::os::unix::fs::symlink(&path, &link).unwrap();
-        assert!(open(&link, "passphrase").err().unwrap().contains("is a link"));
+        assert!(open(&link, "passphrase").err().unwrap().contains("is a symbolic or hard link"));
         assert!(open(&path, "passphrase").is_ok());
 
         fs::hard_link(&path, &twin).unwrap();
         for name in [&path, &twin] {
-            assert!(open(name, "passphrase").err().unwrap().contains("has two names"));
+            assert!(open(name, "passphrase").err().unwrap().contains("is a symbolic or hard link"));
         }
     }
 }

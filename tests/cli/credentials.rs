@@ -187,7 +187,7 @@ fn never_overwrites_files_or_leaves_partial_output() {
         (
             "\"people\":1",
             "\"people\":2",
-            "voters.json: voters[0].weight: not one person and an area",
+            "voters.json: voters[0].weight: expected one person and an area",
         ),
         ("yepiao/voters/v1", "yepiao/voters/v2", "voters.json: format: not yepiao/voters/v1"),
         ("{\"format\"", "{ \"format\"", "voters.json: not canonical from byte 1 on"),
@@ -207,7 +207,11 @@ fn a_passphrase_that_others_can_read_or_guess_is_refused() {
         .unwrap();
     let refused = workspace.generate("made");
     assert_eq!(refused.status.code(), Some(2));
-    assert!(said(&refused).contains("others can read this passphrase file"), "{}", said(&refused));
+    assert!(
+        said(&refused).contains("other users can read this passphrase file"),
+        "{}",
+        said(&refused)
+    );
 
     fs::set_permissions(workspace.path().join("passphrase"), fs::Permissions::from_mode(0o600))
         .unwrap();
@@ -235,11 +239,11 @@ fn slips_require_confirming_the_url_on_the_notice() {
     let workspace = Workspace::new();
     let shown = |output: &Output| String::from_utf8(output.stdout.clone()).unwrap();
     for (notice, code, why) in [
-        (vec![], 2, "as the notice has it, please give --weborigin"),
+        (vec![], 2, "copy the value from the notice and pass it with --weborigin"),
         (
             vec!["--weborigin", "https://vote.example"],
             2,
-            "as the notice has it, please give --uuid",
+            "copy the value from the notice and pass it with --uuid",
         ),
         (
             vec!["--weborigin", "https://vote.examp1e", "--uuid", UUID],
@@ -249,7 +253,7 @@ fn slips_require_confirming_the_url_on_the_notice() {
         (
             vec!["--weborigin", "https://vote.example", "--uuid", "2u7ms3ENMoqM4QLuhWD1Ad"],
             1,
-            "make no slips before this is clear",
+            "Find out why before you make any slips",
         ),
     ] {
         let refused = workspace.generate_as("made", &notice);

@@ -226,7 +226,7 @@ impl Demo {
 
         let out = voter.wait_with_output().unwrap();
         assert!(out.status.success(), "{}", String::from_utf8_lossy(&out.stderr));
-        assert!(String::from_utf8(out.stdout).unwrap().contains("fits the public log"));
+        assert!(String::from_utf8(out.stdout).unwrap().contains("matches the public log"));
     }
 
     fn post(&self, path: &str, body: &Value) -> (i32, Value) {

@@ -192,15 +192,18 @@ fn report_shows_the_owners_response_and_its_own_limitations() {
     assert_eq!(code, 2, "{text}");
 
     let (_, page) = Folder::with_kept("public vote", 0).write_report("en", &["--receipt", "kept"]);
-    assert_has(&page, &["is in the list, unchanged", "not counted again", "only the staff's word"]);
-    assert_has(&page, &["does not show whether it counts"]);
+    assert_has(
+        &page,
+        &["is in the file, unchanged", "not recounted", "cannot detect a response that was forged"],
+    );
+    assert_has(&page, &["does not show whether this response counts"]);
 
     let (_, page) = Folder::new(&decode_zip(find_case("survey"))).write_report("en", &[]);
     assert_has(&page, &["&lt;b&gt;怎么改", "No receipt or printed notice was compared"]);
 
     let (_, page) =
         Folder::new(&decode_zip(find_case("board and list that joined"))).write_report("en", &[]);
-    assert_has(&page, &["up to number 3", "proved only from 2027-05-01 11:30 on"]);
+    assert_has(&page, &["Responses 1 to 3", "changes before 2027-05-01 11:30 cannot be detected"]);
 
     let (_, text) = Folder::new(&decode_zip(find_case("time stamps"))).verify(&["--lang", "en"]);
     assert_has(&text, &["openssl ts -verify -in stamps/end.tsr -digest "]);

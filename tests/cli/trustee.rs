@@ -261,14 +261,14 @@ fn three_people_make_one_key_by_passing_files() {
     assert!(joint.starts_with("[\"Pedersen\",{\"threshold\":2,"));
 
     // Running it again changes nothing.
-    assert!(office.continue_ceremony(1).assert_success().contains("The joint key is made"));
+    assert!(office.continue_ceremony(1).assert_success().contains("The joint key is ready"));
     assert_eq!(office.text("table/joint-key.json"), joint);
 
     // A different joint key file is rejected.
     office.write("table/joint-key.json", &joint.replacen("\"threshold\":2", "\"threshold\":1", 1));
     office
         .continue_ceremony(1)
-        .refused(2, "table/joint-key.json: is not the joint key that was made");
+        .refused(2, "table/joint-key.json: does not match the joint key from this ceremony");
 }
 
 #[test]
@@ -317,25 +317,24 @@ fn ceremony_names_the_sender_of_an_invalid_message() {
     office.write("table/1-certificate-3.json", &other.text("table/1-certificate-3.json"));
     office
         .continue_ceremony(1)
-        .refused(2, "table: the messages of step 1 are not those that this member answered");
-    office.continue_ceremony(3).refused(
-        2,
-        "table: the message of step 1 under this member's own name is not the one that it wrote",
-    );
+        .refused(2, "table: the step 1 messages have changed since you answered them");
+    office
+        .continue_ceremony(3)
+        .refused(2, "table: the step 1 message in your name is not the one you wrote");
 
     // The ceremony continues once the original files are restored.
     office.write("table/1-certificate-3.json", &certificate);
     for member in MEMBERS {
         office.continue_ceremony(member).assert_success();
     }
-    assert!(office.continue_ceremony(1).assert_success().contains("The joint key is made"));
+    assert!(office.continue_ceremony(1).assert_success().contains("The joint key is ready"));
 }
 
 #[test]
 fn key_files_are_private_written_atomically_and_never_overwritten() {
     let office = Office::new();
     let made = office.keygen().assert_success();
-    assert!(made.contains("The key is made, and was read back."));
+    assert!(made.contains("Your key has been generated and verified."));
     assert_eq!(fs::metadata(office.at("officer.key")).unwrap().mode() & 0o777, 0o600);
     let key = office.read("officer.key");
     let public = office.text("officer.json");
@@ -408,7 +407,7 @@ fn quorum_of_trustees_decrypts_the_tally() {
     }
     office
         .sign(SECOND, "2.key", "2.sig")
-        .refused(2, "2.key: this key has already signed another statement of this poll");
+        .refused(2, "2.key: this key has already signed another statement for this poll");
 
     // Decrypting again returns the same bytes.
     office.decrypt(FIRST, "2.key", "again.part", &signatures).assert_success();
@@ -444,7 +443,7 @@ fn quorum_of_trustees_decrypts_the_tally() {
 #[test]
 fn a_trustee_asked_for_a_second_statement_refuses() {
     let office = office_after_the_vote();
-    let refused = "1.key: this key has already signed another statement of this poll";
+    let refused = "1.key: this key has already signed another statement for this poll";
     office.sign(FIRST, "1.key", "1.sig").assert_success();
     let before = office.read("1.key");
     office.sign(SECOND, "1.key", "second.sig").refused(2, refused);
@@ -466,7 +465,7 @@ fn a_trustee_asked_for_a_second_statement_refuses() {
     // A signature for the other statement does not open this one.
     office
         .decrypt(FIRST, "1.key", "1.part", &["2.sig"])
-        .refused(2, "2.sig: signs another statement; nothing is decrypted");
+        .refused(2, "2.sig: this signature is for a different statement, so nothing was decrypted");
 
     // As the warning says, a backup of the key is not locked.
     office.sign(FIRST, "backup.key", "backup.sig").assert_success();
@@ -479,7 +478,7 @@ fn key_stays_locked_if_signing_is_interrupted() {
     office.sign(FIRST, "3.key", "lost/3.sig").refused(2, "cannot be written");
     office
         .sign(SECOND, "3.key", "3.sig")
-        .refused(2, "3.key: this key has already signed another statement of this poll");
+        .refused(2, "3.key: this key has already signed another statement for this poll");
     assert!(!office.exists("3.sig"));
     office.sign(FIRST, "3.key", "3.sig").assert_success();
     assert!(!office.names(".").iter().any(|name| name.starts_with(".yepiao-")));
@@ -503,14 +502,14 @@ fn nothing_is_signed_before_the_digits_were_compared() {
     assert!(silent.out().contains(&digits), "{}", silent.out());
     silent.refused(
         2,
-        "nothing is signed yet: let another trustee read the digits out on the telephone",
+        "nothing is signed yet: ask another trustee to read out the digits over the phone",
     );
     // These digits come from a trustee who was shown the other record.
     sign(&["--heard", &other]).refused(
         1,
-        "differs. Let it be read again; if it does differ, you do not see the same record",
+        "differs. Ask to hear it again. If it still differs, you have different records",
     );
-    sign(&["--heard", &digits[..47]]).refused(1, "13 groups of three digits are needed");
+    sign(&["--heard", &digits[..47]]).refused(1, "enter all 13 groups of three digits");
     assert_eq!(office.read("1.key"), before, "locked to nothing");
     assert!(!office.exists("1.sig"));
     sign(&["--heard", &digits.replace(' ', "-")]).assert_success();
@@ -545,7 +544,9 @@ fn key_is_not_locked_when_record_passphrase_or_key_is_wrong() {
     let middle = record.len() / 2;
     record[middle] ^= 1;
     fs::write(office.at("changed.zip"), &record).unwrap();
-    office.sign("changed.zip", "1.key", "1.sig").refused(1, "the record is not valid, do not sign");
+    office
+        .sign("changed.zip", "1.key", "1.sig")
+        .refused(1, "the record is not valid, so do not sign");
     office.sign("first/people.bel", "1.key", "1.sig").refused(2, "first/people.bel: ");
 
     office.write("passphrase", "另外四个不相干的词\n");
@@ -555,7 +556,7 @@ fn key_is_not_locked_when_record_passphrase_or_key_is_wrong() {
     office.write("passphrase", "四个互不相干的词\n");
     office
         .sign(FIRST, "officer.json", "1.sig")
-        .refused(2, "officer.json: not a file that is encrypted with a passphrase");
+        .refused(2, "officer.json: not a passphrase-encrypted file");
 
     // A key that is not among this poll's trustees.
     office
@@ -572,7 +573,7 @@ fn key_is_not_locked_when_record_passphrase_or_key_is_wrong() {
     let stranger = office.read("stranger.key");
     office
         .sign(FIRST, "stranger.key", "1.sig")
-        .refused(2, "stranger.key: this key is not one of this poll's trustees'");
+        .refused(2, "stranger.key: this key does not belong to a trustee of this poll");
 
     // A member whose joint key is not finished.
     fs::create_dir(office.at("other table")).unwrap();
@@ -585,7 +586,7 @@ fn key_is_not_locked_when_record_passphrase_or_key_is_wrong() {
         .assert_success();
     office
         .sign(FIRST, "new.key", "1.sig")
-        .refused(2, "new.key: the joint key of this trustee is not finished yet");
+        .refused(2, "new.key: this trustee's key ceremony is not finished yet");
 
     assert_eq!(
         (office.read("1.key"), office.read("stranger.key")),
@@ -604,14 +605,11 @@ fn refuses_to_sign_a_truncated_or_forked_log() {
         .yepiao(&["trustee", "check", FIRST, "--checkpoint", "first/checkpoint"])
         .assert_success();
     let check = office.yepiao(&["trustee", "check", SECOND, "--checkpoint", "first/checkpoint"]);
-    check.refused(1, "the record contradicts a head of the log that you kept, do not sign");
+    check.refused(1, "the record contradicts your saved checkpoint, so do not sign");
 
     // A checkpoint of a longer log cannot be checked without the later entries.
     let check = office.yepiao(&["trustee", "check", FIRST, "--checkpoint", "second/checkpoint"]);
-    check.refused(
-        1,
-        "the head was signed after the record was made and cannot be compared yet, do not sign",
-    );
+    check.refused(1, "the checkpoint is newer than the record, so do not sign");
 
     let sign = [
         "sign",

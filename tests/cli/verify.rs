@@ -206,7 +206,7 @@ fn assert_reports_fit_the_terminal(archives: &BTreeMap<String, Vec<u8>>, step: u
             let failed = ran.out.lines().any(|line| line.starts_with(['✗', '?']));
             assert_eq!(ran.code, Some(i32::from(failed)), "{name}");
             assert_eq!(
-                ran.out.contains("不能采信") || ran.out.contains("relied"),
+                ran.out.contains("不能采信") || ran.out.contains("Do not rely"),
                 failed,
                 "{name}"
             );
@@ -264,7 +264,7 @@ fn decrypted_totals_are_marked_as_unpublished() {
         workspace
             .run(&["verify", "cut.bel"])
             .out
-            .contains("not published yet: opened from the trustees' shares")
+            .contains("not published yet; computed from the partial decryptions")
     );
     let zh = workspace.run(&["verify", "cut.bel", "--lang", "zh"]).out;
     assert!(zh.contains("还没有公布") && zh.contains("9873"), "{zh}");
@@ -277,7 +277,7 @@ fn older_copy_must_be_a_prefix_of_the_archive() {
     workspace.put("newer.bel", &ARCHIVES["tampered/ok_revote.bel"]);
     let ran = workspace.run(&["verify", "newer.bel", "--against", "older.bel"]);
     assert_eq!(ran.code, Some(0));
-    assert!(ran.out.contains("begins with all 51 events of it, unchanged"), "{}", ran.out);
+    assert!(ran.out.contains("all 51 of its events are here, unchanged"), "{}", ran.out);
 
     // This archive is consistent but lacks a ballot, which only an older copy reveals.
     workspace.put("dropped.bel", &ARCHIVES["tampered/t_ballot_dropped_retally.bel"]);

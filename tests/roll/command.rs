@@ -96,7 +96,7 @@ fn report_lists_rows_to_review_until_decisions_resolve_them() {
     let english =
         text(&yepiao(folder.path(), &["roll", "check", "名册.csv", "--lang", "en"]).stdout);
     assert!(
-        english.contains("line 2: 空置") && english.contains("1 rows wait for a person"),
+        english.contains("line 2: 空置") && english.contains("1 rows need review"),
         "{english}"
     );
 

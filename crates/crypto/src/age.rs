@@ -58,10 +58,10 @@ impl Work {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum AgeFault {
     /// Not of the format, or not encrypted with a passphrase.
-    #[error("not a file that is encrypted with a passphrase (age format, version 1)")]
+    #[error("not a passphrase-encrypted file (age format, version 1)")]
     Form,
     /// It would take too much memory to try a passphrase.
-    #[error("the file asks for more than 1 GiB of memory")]
+    #[error("decrypting the file would need more than 1 GiB of memory")]
     Work,
     /// Another passphrase.
     #[error("this passphrase does not open the file")]

@@ -50,7 +50,7 @@ pub enum EncryptedFault {
     #[error("data: not in lower-case hexadecimal with an authentication tag")]
     Data,
     /// For another key, or changed on its way.
-    #[error("not for this key, or changed on its way")]
+    #[error("encrypted for a different key, or altered in transit")]
     Tag,
 }
 

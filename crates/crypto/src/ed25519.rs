@@ -106,7 +106,7 @@ pub struct SigningKey(Ed25519KeyPair);
 
 /// The library refused a seed. Today it accepts all seeds of 32 bytes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("no Ed25519 key can be made of this seed")]
+#[error("cannot derive an Ed25519 key from this seed")]
 pub struct SeedRefused;
 
 impl SigningKey {

@@ -36,7 +36,7 @@ pub enum SerialFault {
     #[error("{0} characters instead of 8")]
     Length(usize),
     /// A character that no serial has.
-    #[error("a character that no serial has")]
+    #[error("contains a character that is not used in serial numbers")]
     Character,
     /// The check character does not fit: something was misread.
     #[error("a character was misread")]

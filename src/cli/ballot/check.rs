@@ -18,21 +18,19 @@ pub(super) fn command(lang: Language) -> Command {
     Command::new("check")
         .about(lang.pick(
             "检查一张选票：格式、证明、签名、是否在名单上",
-            "check a ballot: form, proofs, signature, whether it is listed",
+            "check a ballot's format, proofs, signature and credential",
         ))
         .arg(election_argument(lang))
         .arg(file(
             "hints",
-            lang.pick("同时检查这些提示是否可用", "also see whether these hints can be used"),
+            lang.pick("同时检查这些提示是否可用", "also check that these hints are usable"),
         ))
         .arg(
             Arg::new("ballot")
                 .value_name("BALLOT")
                 .required(true)
                 .value_parser(value_parser!(PathBuf))
-                .help(
-                    lang.pick("选票文件；- 为标准输入", "the ballot's file; - for standard input"),
-                ),
+                .help(lang.pick("选票文件；- 为标准输入", "the ballot file; - for standard input")),
         )
 }
 

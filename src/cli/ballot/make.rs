@@ -25,7 +25,7 @@ pub(super) fn command(lang: Language) -> Command {
         .about(
             lang.pick(
                 "用投票资格码和选择制作一张加密并签名的选票",
-                "make an encrypted, signed ballot from credential and choices",
+                "make an encrypted, signed ballot from a credential and choices",
             ),
         )
         .long_about(lang.pick(
@@ -33,10 +33,11 @@ pub(super) fn command(lang: Language) -> Command {
              选择是 JSON：每个问题一个数组，每个答案 0 或 1；可投空白票的问题，第一个数表示“空白”。例如 [[0,1,0],[1,0,0]]。\n\
              资格码和选择是秘密，只从文件或标准输入（-）读取，不写在命令行上。查票码写到标准错误。",
             "Makes an encrypted, signed ballot from a private credential and choices.\n\
-             The choices are JSON: an array for each question, 0 or 1 for each answer; where a blank vote is possible the first \
-             number is “blank”. For example [[0,1,0],[1,0,0]].\n\
-             Credential and choices are secrets: they are read from files or standard input (-), never from the command line. \
-             The tracker goes to standard error.",
+             The choices are JSON: one array per question, with 0 or 1 for each answer. If a \
+             blank vote is allowed, the first number means “blank”. For example \
+             [[0,1,0],[1,0,0]].\n\
+             The credential and choices are secret, so they are read from files or standard \
+             input (-), never from the command line. The tracker goes to standard error.",
         ))
         .arg(election_argument(lang))
         .arg(
@@ -63,14 +64,14 @@ pub(super) fn command(lang: Language) -> Command {
             "out",
             lang.pick(
                 "选票写到此文件；默认写到标准输出",
-                "write the ballot here; by default to standard output"
+                "write the ballot here (default: standard output)"
             )
         ))
         .arg(file(
             "hints",
             lang.pick(
                 "另把加速核验的提示写到此文件",
-                "also write hints that speed up checking here"
+                "also write hints to this file, to speed up verification"
             )
         ))
 }

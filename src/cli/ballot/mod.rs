@@ -46,11 +46,8 @@ fn path<'m>(matches: &'m ArgMatches, name: &str) -> Option<&'m Path> {
 
 /// `--election`: a `.bel` archive or an `election.json`.
 fn election_argument(lang: Language) -> Arg {
-    file(
-        "election",
-        lang.pick("选举文件 .bel 或 election.json", "an archive .bel, or election.json"),
-    )
-    .required(true)
+    file("election", lang.pick("选举文件 .bel 或 election.json", "a .bel archive or election.json"))
+        .required(true)
 }
 
 /// The size limit for `election.json`.

@@ -41,7 +41,7 @@ pub(super) fn command(lang: Language) -> Command {
                 "URL",
                 lang.pick(
                     "公告上印的网址；不写则在终端询问",
-                    "address as the notice has it; else asked for",
+                    "URL on the notice (prompts if omitted)",
                 ),
             ),
             notice_argument(
@@ -49,7 +49,7 @@ pub(super) fn command(lang: Language) -> Command {
                 "ID",
                 lang.pick(
                     "公开页网址中 /p/ 后的编号；不写则询问",
-                    "id behind /p/ of the public page; else asked for",
+                    "ID after /p/ in the URL (prompts if omitted)",
                 ),
             ),
         ]
@@ -66,17 +66,20 @@ pub(super) fn command(lang: Language) -> Command {
             Command::new("generate")
                 .about(lang.pick(
                     "为名单上每一位制作资格码",
-                    "make a credential for everybody on the list",
+                    "generate a credential for each voter on the list",
                 ))
                 .arg(path_argument(
                     "voters",
                     "FILE",
-                    lang.pick("系统给出的名单 voters.json", "the service's list, voters.json"),
+                    lang.pick(
+                        "系统给出的名单 voters.json",
+                        "voters.json, downloaded from the service",
+                    ),
                 ))
                 .arg(path_argument(
                     "out",
                     "DIR",
-                    lang.pick("新文件夹，放制作结果", "a new folder for what is made"),
+                    lang.pick("新文件夹，放制作结果", "a new folder for the output"),
                 ))
                 .args(notice_arguments())
                 .arg(passphrase::argument(lang))
@@ -86,17 +89,20 @@ pub(super) fn command(lang: Language) -> Command {
             Command::new("slips")
                 .about(lang.pick(
                     "取出要印的通知单（CSV 表格，含秘密，印完请删除）",
-                    "take out the slips for printing (CSV; secret, delete it afterwards)",
+                    "export slips for printing (secret CSV; delete it afterwards)",
                 ))
                 .arg(path_argument(
                     "private",
                     "FILE",
-                    lang.pick("制作时留下的 credentials.age", "credentials.age as it was made"),
+                    lang.pick(
+                        "制作时留下的 credentials.age",
+                        "the credentials.age file you generated",
+                    ),
                 ))
                 .arg(path_argument(
                     "out",
                     "FILE",
-                    lang.pick("表格写到此文件", "write the table here"),
+                    lang.pick("表格写到此文件", "write the CSV file here"),
                 ))
                 .args(notice_arguments())
                 .arg(passphrase::argument(lang)),
@@ -144,20 +150,22 @@ fn confirm_against_notice(
         }
         Language::English => {
             format!(
-                "The slips lead to:\n  {weborigin}\nThe poll's id:\n  {uuid}\nCompare both with the posted notice and its public page.\n"
+                "The slips link to:\n  {weborigin}\n\
+                 Poll ID:\n  {uuid}\n\
+                 Compare both with the posted notice and its public page.\n"
             )
         }
     };
     print(&flowing(&text), lang)?;
 
     let asked = [
-        ("weborigin", weborigin, lang.pick("公告上的网址: ", "The address on the notice: ")),
+        ("weborigin", weborigin, lang.pick("公告上的网址: ", "URL on the notice: ")),
         (
             "uuid",
             uuid,
             lang.pick(
                 "表决编号（公开页网址中 /p/ 后面）: ",
-                "The poll's id (behind /p/ in its public page's address): ",
+                "Poll ID (after /p/ in the public page's URL): ",
             ),
         ),
     ];
@@ -176,7 +184,8 @@ fn confirm_against_notice(
                 }
                 Language::English => {
                     format!(
-                        "the notice says {}, the list {expected}: make no slips before this is clear",
+                        "the notice says {}, but the list says {expected}. Find out why before \
+                         you make any slips",
                         printable(entered, 200)
                     )
                 }
@@ -191,7 +200,8 @@ fn confirm_against_notice(
             Stated::Right => {}
             Stated::Wrong => return Ok(false),
             Stated::Nothing => {
-                let text = lang.pick("请照公告写明", "as the notice has it, please give");
+                let text =
+                    lang.pick("请照公告写明", "copy the value from the notice and pass it with");
                 return Err(Unusable(format!("{text} --{name}")));
             }
         }
@@ -253,10 +263,13 @@ fn generate(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
              要印通知单时运行：yepiao credentials slips --private {private} --out 通知单.csv\n"
         ),
         Language::English => format!(
-            "{count} credentials are made, and were read back.\n\
-             {points}: give it back to the service, and to nobody else: it tells whose each ballot is (it opens none).\n\
-             {private}: all credentials, encrypted with the passphrase, for you to keep. Whoever opens it can vote for everybody.\n\
-             For printing the slips run: yepiao credentials slips --private {private} --out slips.csv\n"
+            "Generated and verified {count} credentials.\n\
+             {points}: upload this to the service, and share it with nobody else. It links \
+             ballots to voters, but cannot decrypt them.\n\
+             {private}: keep this safe. It contains every credential, encrypted with your \
+             passphrase. Anyone who can open it can vote as any owner.\n\
+             To print the slips, run: yepiao credentials slips --private {private} --out \
+             slips.csv\n"
         ),
     };
     print(&flowing(&text), lang)?;
@@ -286,7 +299,8 @@ fn slips(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
         }
         Language::English => {
             format!(
-                "{out}: {count} slips, not encrypted. Delete it as soon as they are printed, and never send it.\n"
+                "{out}: {count} slips, not encrypted. Delete the file as soon as they are \
+                 printed, and never send it by chat or email.\n"
             )
         }
     };

@@ -76,7 +76,9 @@ pub(super) fn fill_neighbour_page(
 
     stage.tell(
         "小区主页上有了账目、一次意见调查和一件办结的事；隔壁的南湖示范小区已经有业委会，有一次加装电梯的记名表决、一份征求意见的草案，还收到了一份联名",
-        "the estate's page has accounts, a survey and an answered issue; the Nanhu estate next door already has a committee, a signed vote on a lift, a draft open for comments, and a petition",
+        "the community page has financial statements, a survey and an answered issue; the Nanhu \
+         community next door already has a committee, a recorded vote on a lift, a draft open \
+         for comments, and a petition",
     )
 }
 

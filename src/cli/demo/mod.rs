@@ -68,13 +68,15 @@ const RELAXED_RATES: Rates = Rates { address: 1_000_000, attempts: 1_000_000, ac
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("demo")
-        .about(lang.pick("演示：一个小区的首次业主大会", "a demo: an estate's first election"))
+        .about(lang.pick("演示：一个小区的首次业主大会", "run a demo of a community's first election"))
         .long_about(lang.pick(
             "演示：一个小区的首次业主大会，从名册到结果，几百张加密选票。真实的服务，拨快的时钟；\n\
              所有密钥和投票资格码都由这一个程序生成，没有秘密，不能用于真实的表决。",
-            "A demo: an estate's first election, from the roll to the result, with hundreds of encrypted ballots. It runs the \
-             real service and skips the waiting periods.\nOne program makes all keys and credentials, so nothing is secret: \
-             never use it for a real vote.",
+            "Runs a demo of a community's first election, from the roll to the result, with \
+             hundreds of encrypted ballots. It runs the real service and skips the waiting \
+             periods.\n\
+             One program makes all keys and credentials, so nothing is secret: never use it for \
+             a real vote.",
         ))
         .arg(
             Arg::new("data")
@@ -123,7 +125,8 @@ fn port(given: Option<u16>, before: Option<&State>, lang: Language) -> Result<u1
         (Some(given), Some(before)) if given != before => {
             let what = lang.pick(
                 "这个演示的投票通知单指向另一个端口；请去掉 --port，或用 --data 另选文件夹。端口",
-                "this demo's slips lead to another port; leave --port out, or choose another folder with --data. Its port",
+                "this demo's slips link to another port; omit --port, or choose another folder \
+                 with --data. Original port",
             );
             return Err(Unusable(format!("{what}: {before}")));
         }

@@ -18,9 +18,9 @@ pub(super) fn beginning(origin: Option<&str>, lang: Language) -> String {
     let what = flowing(lang.pick(
         "业票演示：湖光示范小区第一次业主大会会议\n\
          这是演示。小区和人都是虚构的；所有密钥和投票资格码都由这一个程序生成，没有秘密，不能用于真实的表决。\n\n",
-        "Yepiao demo: the first election of the Huguang estate\n\
-         The estate and its people are fictional. One program makes all keys and credentials, so nothing is secret: never use \
-         the demo for a real vote.\n\n",
+        "Yepiao demo: the first election in the Huguang community\n\
+         The community and its people are fictional. One program makes all keys and credentials, \
+         so nothing is secret: never use the demo for a real vote.\n\n",
     ));
     address + &what
 }
@@ -96,7 +96,8 @@ fn missing_pages(client: &Client, lang: Language) -> String {
 
     flowing(lang.pick(
         "这个程序编译时没有带上网页：先运行 npm ci --prefix src/web，再编译一次。\n\n",
-        "This program was compiled without its pages: run npm ci --prefix src/web and compile it again.\n\n",
+        "This binary was built without the web app. Run npm ci --prefix src/web and rebuild it.\n\
+         \n",
     ))
 }
 

@@ -58,8 +58,9 @@ pub(super) fn command(lang: Language) -> Command {
         .long_about(lang.pick(
             "核对回执：签名是不是真的，您的选票在不在公开记录里。回执只说明选票收到了，看不出选了什么。\n\
              退出码：0 通过，1 不通过，2 没有查成。",
-            "Checks a receipt: whether its signature is true, and whether your ballot stands in the public log. A receipt shows that \
-             a ballot was taken, never what is in it.\nExit codes: 0 it holds, 1 it does not, 2 it could not be found out.",
+            "Checks that a receipt's signature is valid and that your ballot is in the public \
+             log. A receipt shows that a ballot was accepted, but never how you voted.\n\
+             Exit codes: 0 valid, 1 invalid, 2 could not be checked.",
         ))
         .arg(file("file").required(true).help(lang.pick(
             "回执文件，或回执图片上二维码里的网址（加引号）",
@@ -67,20 +68,20 @@ pub(super) fn command(lang: Language) -> Command {
         )))
         .arg(Arg::new("poll").long("poll").value_name("WHERE").help(lang.pick(
             "哪次表决：公开页的网址；或 record.zip；或一个文件夹，里面有 opening.json 和 election.json（不联网）。回执是网址时可以不填",
-            "of which poll: the address of its public page; or record.zip; or a folder with \
-             opening.json and election.json (no network). Optional if the receipt is a link",
+            "the poll's public URL, its record.zip, or a folder with opening.json and \
+             election.json (works offline). Optional if the receipt is a link",
         )))
         .arg(file("checkpoint").long("checkpoint").help(lang.pick(
             "公告栏上或别人保存的防改码：用它，而不用服务自己给的",
-            "a head that was kept, from the notice board say: instead of the service's own",
+            "use a saved checkpoint, such as one from the notice board, instead of the service's",
         )))
         .arg(file("proof").long("proof").requires("checkpoint").help(lang.pick(
             "服务给的证明（log/inclusion 的回答）：不联网时与 --checkpoint 一起用",
-            "the service's proof, the answer of log/inclusion: with --checkpoint, without a network",
+            "a saved response from log/inclusion; use it with --checkpoint to check offline",
         )))
         .arg(
             Arg::new("json").long("json").action(ArgAction::SetTrue).help(
-                lang.pick("给程序读的 JSON", "JSON for machines")
+                lang.pick("给程序读的 JSON", "print the result as JSON")
             )
         )
 }
@@ -135,7 +136,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let Some(poll) = poll else {
         let advice = lang.pick(
             "请用 --poll 说明是哪次表决：公开页的网址，或 record.zip",
-            "name the poll with --poll: the URL of its public page, or record.zip",
+            "specify the poll with --poll: the URL of its public page, or record.zip",
         );
         return Err(Unusable(advice.into()));
     };
@@ -207,7 +208,7 @@ impl Inputs<'_> {
             self.unusable(
                 what,
                 "opening.json 与 election.json 对不上，不能用来核对",
-                "opening.json and election.json do not fit each other; nothing can be checked by them",
+                "opening.json and election.json do not match, so the receipt cannot be checked",
             )
         })
     }
@@ -276,7 +277,7 @@ impl Inputs<'_> {
             return Ok(());
         }
         let fault = ReceiptFault::TooEarly { index, size: checkpoint.size }.say(self.lang);
-        Err(self.unusable(&fault, "请换一份更新的防改码", "take a newer head"))
+        Err(self.unusable(&fault, "请换一份更新的防改码", "use a newer checkpoint"))
     }
 
     fn read_proof(&self, path: &Path) -> Result<Vec<Digest>, Unusable> {
@@ -284,7 +285,7 @@ impl Inputs<'_> {
             self.unusable(
                 &shown(path),
                 "不是证明（log/inclusion 的回答）",
-                "is no proof, as log/inclusion answers",
+                "not a valid proof; expected a response from log/inclusion",
             )
         })
     }
@@ -292,7 +293,7 @@ impl Inputs<'_> {
     /// Always fails, because network access requires the `service` feature.
     #[cfg(not(feature = "service"))]
     fn at_service(&self, _page: &str) -> Result<Findings, Unusable> {
-        let what = self.lang.pick("--poll 网址", "--poll with an address");
+        let what = self.lang.pick("--poll 网址", "--poll with a URL");
         Err(super::absent::only_in_full(what, self.lang))
     }
 
@@ -327,7 +328,7 @@ impl Inputs<'_> {
             return Err(self.unusable(
                 &shown(path),
                 "档案里就有全部记录，不用 --proof",
-                "a record has the whole log: no --proof",
+                "a record contains the whole log, so omit --proof",
             ));
         }
 
@@ -337,7 +338,8 @@ impl Inputs<'_> {
             return Err(self.unusable(
                 &self.checkpoint.map(shown).unwrap_or_default(),
                 "这份防改码比档案新，还不能比对；请用 yepiao verify --later 加上其后的记录",
-                "newer than the record, so it cannot be compared yet; give yepiao verify --later what was logged since",
+                "this checkpoint is newer than the record; to compare them, pass the later log \
+                 entries to yepiao verify --later",
             ));
         }
 
@@ -405,14 +407,15 @@ fn to_text(findings: &Findings, lang: Language) -> String {
             let log = if findings.log_checked {
                 ", and its ballot stands in the log"
             } else {
-                "; the log was not looked into (give --checkpoint and --proof)"
+                "; the log was not checked (pass --checkpoint and --proof)"
             };
-            format!("The receipt is true{log}. Tracker: {}", tracker(receipt))
+            format!("The receipt is genuine{log}. Tracker: {}", tracker(receipt))
         }
         _ if findings.is_other_poll => lang.select(OTHER_POLL).to_owned(),
         (_, Language::Chinese) => "没有通过核对。请保留回执和这段文字，提出异议。".to_owned(),
         (_, Language::English) => {
-            "It does not hold. Keep the receipt and this text, and object.".to_owned()
+            "Verification failed. Keep the receipt and this output, and file an objection."
+                .to_owned()
         }
     };
 

@@ -34,7 +34,7 @@ impl Inputs<'_> {
             self.unusable(
                 &printable(page.split('#').next().unwrap_or_default(), MAX_MESSAGE_CHARS),
                 "不是公开页的网址：https://网址/p/表决",
-                "not the address of a public page: https://host/p/poll",
+                "not a poll's public URL; expected https://host/p/poll",
             )
         })?;
 

@@ -43,7 +43,7 @@ pub(super) fn command(lang: Language) -> Command {
             Command::new("add")
                 .about(lang.pick(
                     "核对档案和收到的文件，写成新的一份；旧的不动",
-                    "check record and messages, and write a new record",
+                    "verify trustees' files and write a new record that includes them",
                 ))
                 .arg(
                     Arg::new("record")
@@ -54,16 +54,13 @@ pub(super) fn command(lang: Language) -> Command {
                 )
                 .arg(many(
                     "signature",
-                    lang.pick(
-                        "保管人的签名文件，可以写多次",
-                        "a trustee's signature; several times",
-                    ),
+                    lang.pick("保管人的签名文件，可以写多次", "a trustee's signature (repeatable)"),
                 ))
                 .arg(many(
                     "part",
                     lang.pick(
                         "保管人的开票数据，可以写多次",
-                        "a trustee's part of the opening; several times",
+                        "a trustee's partial decryption (repeatable)",
                     ),
                 ))
                 .arg(
@@ -101,7 +98,8 @@ fn add(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
         request.filter(|_| audited.report.stage != RecordStage::Cancelled).ok_or_else(|| {
             unusable(lang.pick(
                 "档案没有通过核对，或者已经开票、已经取消，不能再加；请看 yepiao verify",
-                "the record is not valid, or counted or cancelled already; see yepiao verify",
+                "the record is invalid, already counted or cancelled; run yepiao verify for \
+                 details",
             ))
         })?;
 
@@ -112,7 +110,7 @@ fn add(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     {
         let text = lang.pick(
             "这位保管人的开票数据已经在档案里",
-            "this trustee's part is in the record already",
+            "this trustee's partial decryption is already in the record",
         );
         return Err(unusable(&format!("{text} ({})", part.owner)));
     }
@@ -143,7 +141,7 @@ fn add(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let text = match lang {
         Language::Chinese => format!("{name}：{signed} 人签名，新收 {opened} 份开票数据\n"),
         Language::English => {
-            format!("{name}: {signed} signatures, {opened} new parts of the opening\n")
+            format!("{name}: {signed} signatures, {opened} new partial decryptions\n")
         }
     };
     print(&text, lang)?;
@@ -161,7 +159,7 @@ fn signatures(
     for path in matches.get_many::<PathBuf>("signature").into_iter().flatten() {
         let signed: SignedStatement = read(path, MAX_SIGNATURE_BYTES, lang)?;
         if signed.statement != request.statement.to_string() {
-            let text = lang.pick("签的是另一份声明", "signs another statement");
+            let text = lang.pick("签的是另一份声明", "this signature is for a different statement");
             return Err(Unusable(format!("{}: {text}", shown(path))));
         }
         let checked = request.statement.verify(&request.trustees, &signed.signature);
@@ -185,7 +183,10 @@ fn parts(
         part.check(request)
             .map_err(|fault| Unusable(format!("{}: {}", shown(path), fault.say(lang))))?;
         if parts.iter().any(|known| known.owner == part.owner) {
-            let text = lang.pick("这位保管人的数据写了两次", "this trustee's part was given twice");
+            let text = lang.pick(
+                "这位保管人的数据写了两次",
+                "this trustee's partial decryption was given twice",
+            );
             return Err(Unusable(format!("{}: {text}", shown(path))));
         }
         parts.push(part);

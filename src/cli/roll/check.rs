@@ -26,7 +26,11 @@ const UTC_OFFSET_HOURS: i8 = 8;
 pub(super) fn command(lang: Language) -> Command {
     let exits = lang.pick(
         "退出码：\n  0  每一行都可以用\n  1  有的行要人来处理（或有一列不认识）\n  2  文件不能用，或参数有误\n证件号码和手机号只显示一部分。",
-        "Exit codes:\n  0  every row can be taken\n  1  rows wait for a person, or a column is not understood\n  2  the file cannot be used, or wrong arguments\nNumbers of identity cards and phones are shown in part only.",
+        "Exit codes:\n\
+         \x20 0  every row can be imported\n\
+         \x20 1  some rows need review, or a column is not recognised\n\
+         \x20 2  the file cannot be used, or the arguments are invalid\n\
+         ID and phone numbers are partly masked.",
     );
     Command::new("check")
         .about(lang.pick(
@@ -42,7 +46,7 @@ pub(super) fn command(lang: Language) -> Command {
         )
         .arg(Arg::new("json").long("json").action(ArgAction::SetTrue).help(lang.pick(
             "给程序读的 JSON（格式见 --help）",
-            "JSON for machines (see --help for its fields)",
+            "print JSON (see --help for the fields)",
         )))
         .arg(
             Arg::new("map")
@@ -52,7 +56,8 @@ pub(super) fn command(lang: Language) -> Command {
                 .value_parser(parse_mapping)
                 .help(lang.pick(
                     "说明某一列是什么：列名或列字母=内容，例如 产权面积=专有面积、E=area、K=不用；可写多次",
-                    "what a column holds: its heading or letter = field, e.g. E=area, K=ignored; may be repeated",
+                    "map a column heading or letter to a field, e.g. E=area, K=ignored \
+                     (repeatable)",
                 )),
         )
         .arg(
@@ -63,13 +68,15 @@ pub(super) fn command(lang: Language) -> Command {
                 .value_parser(parse_word)
                 .help(lang.pick(
                     "说明一个词的意思，例如 110=住宅、抵账=未售；'****=' 表示号码被遮住的也收进名册；可写多次",
-                    "what a word means, e.g. 110=住宅, 抵账=未售; '****=' takes owners whose numbers are hidden; may be repeated",
+                    "define a word used in the file, e.g. 110=住宅, 抵账=未售; '****=' accepts owners \
+                     with masked numbers (repeatable)",
                 )),
         )
         .arg(Arg::new("rules").long("rules").value_name(lang.pick("规则", "PROFILE")).help(
             lang.pick(
                 "规则：national（默认）、jilin-changchun 等地方的名称，或 rules.toml 文件",
-                "rule set: national (default), a place such as jilin-changchun, or a file rules.toml",
+                "rule set: national (default), a jurisdiction such as jilin-changchun, or a \
+                 rules.toml file",
             ),
         ))
         .arg(
@@ -189,7 +196,7 @@ fn decisions(matches: &ArgMatches, lang: Language) -> Result<Vec<Decision>, Unus
     serde_json::from_slice(&files::as_utf8(files::read(path, lang)?)).map_err(|error| {
         let what = lang.pick(
             "不是规定格式的决定；见 roll check --help",
-            "not decisions of the form in roll check --help",
+            "invalid decisions file; see roll check --help for the format",
         );
         Unusable(format!("{}: {what} ({}:{})", shown(path), error.line(), error.column()))
     })

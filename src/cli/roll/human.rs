@@ -47,15 +47,18 @@ fn explain_wait(code: RowCode, topic: Option<Topic>, lang: Language) -> &'static
     match topic {
         Some(Topic::Outdated) => lang.pick(
             "文件标着这一行已经不算数（注销、过户、迁出等）；请填现在的业主，是旧记录的就删去",
-            "the file says that the row is no longer true (cancelled, sold, moved out); enter the present owner, or remove an old record",
+            "the row is marked as out of date (cancelled, sold, moved out); enter the current \
+             owner, or delete the row",
         ),
         Some(Topic::OddPlace) => lang.pick(
             "这不像一套房的房号；请用 --map 说明哪一列是楼栋、房号或坐落",
-            "this is no flat's name; say with --map which column has the building, room or address",
+            "this does not look like a flat number; use --map to specify the building, room or \
+             address column",
         ),
         Some(Topic::OneNumber) => lang.pick(
             "几位业主只有一个证件号码；请按姓名的顺序写号码，用顿号分开，没有的写“无”",
-            "several owners with one identity number; write the numbers in the order of the names, and 无 for a missing one",
+            "several owners share one ID number; list the numbers in the same order as the \
+             names, with 无 for any that are missing",
         ),
         Some(Topic::NumberTwice) | None => waits(code, lang),
     }
@@ -79,9 +82,12 @@ impl Page<'_> {
             };
             let line = match (layout.heading_line, lang) {
                 (Some(line), Language::Chinese) => format!("列名在第 {line} 行"),
-                (Some(line), Language::English) => format!("headings in line {line}"),
+                (Some(line), Language::English) => format!("headings on line {line}"),
                 (None, _) => lang
-                    .pick("没有列名，按内容认定", "no headings; columns by their content")
+                    .pick(
+                        "没有列名，按内容认定",
+                        "no headings; columns detected from their content",
+                    )
                     .to_owned(),
             };
             text.push_str(&hanging(lang.pick("名册：", "Roll: "), &format!("{sheet}{line}")));
@@ -189,7 +195,7 @@ impl Page<'_> {
         if !self.preview.held.is_empty() {
             let what = self.lang.pick(
                 "同一套房的另一行在等，这些行也先不算",
-                "left out for now, because another row of the same unit waits",
+                "skipped for now, because another row for the same unit needs review",
             );
             text.push_str(&format!("\n{}", hanging("● ", what)));
             for at in &self.preview.held {
@@ -208,7 +214,7 @@ impl Page<'_> {
                 format!("小计、表头、说明等 {count} 行没有当作房屋（最先是{first}）")
             }
             Language::English => {
-                format!("{count} lines are no units: sums, headings, notes (the first is {first})")
+                format!("skipped {count} lines of totals, headings or notes (the first is {first})")
             }
         };
         format!("\n{}", hanging("", &what))
@@ -222,7 +228,9 @@ impl Page<'_> {
 
         let mut text = String::new();
         if !by_code.is_empty() {
-            text.push_str(self.lang.pick("\n已更正（有把握的）：\n", "\nPut right (certain):\n"));
+            text.push_str(
+                self.lang.pick("\n已更正（有把握的）：\n", "\nCorrected automatically:\n"),
+            );
         }
         for (code, corrections) in by_code {
             let what = repaired(code, self.lang);
@@ -259,7 +267,8 @@ impl Page<'_> {
                         ),
                         Language::English => {
                             format!(
-                                "{first} and {second} share some owners ({names}): still two voters; record a decision"
+                                "{first} and {second} share some owners ({names}) but count as \
+                                 two voters; please record a decision"
                             )
                         }
                     });
@@ -267,7 +276,7 @@ impl Page<'_> {
                 (Finding::SeveralDevelopers { .. }, lang) => lines.push(
                     lang.pick(
                         "标为未售的房屋有几个建设单位：请核对",
-                        "units marked unsold name several developers: check",
+                        "the unsold units list more than one developer; please check",
                     )
                     .to_owned(),
                 ),
@@ -276,7 +285,7 @@ impl Page<'_> {
                     lines.push(match lang {
                         Language::Chinese => format!("{units} 写了几位表决代表：只能有一位"),
                         Language::English => {
-                            format!("{units} name several representatives: there can be one only")
+                            format!("{units} list several representatives, but only one is allowed")
                         }
                     });
                 }
@@ -296,7 +305,7 @@ impl Page<'_> {
 
         let mut text = String::new();
         if !lines.is_empty() {
-            text.push_str(self.lang.pick("\n请留意：\n", "\nTo look at:\n"));
+            text.push_str(self.lang.pick("\n请留意：\n", "\nPlease check:\n"));
         }
         for line in lines {
             text.push_str(&hanging("  ", &printable(&line, 400)));
@@ -338,17 +347,20 @@ impl Page<'_> {
             }
             (0, Language::English) if checks => {
                 format!(
-                    "The rows that were read can be taken, but check what is marked “!”; {corrected} corrections."
+                    "The rows that were read can be imported, but check the items marked “!”; \
+                     {corrected} corrections."
                 )
             }
             (0, Language::Chinese) => format!("每一行都可以用；更正了 {corrected} 处。"),
-            (0, Language::English) => format!("Every row can be taken; {corrected} corrections."),
+            (0, Language::English) => {
+                format!("Every row can be imported; {corrected} corrections.")
+            }
             (_, Language::Chinese) => {
                 format!("有 {waiting} 行要人来处理，处理前不算在内；更正了 {corrected} 处。")
             }
             (_, Language::English) => {
                 format!(
-                    "{waiting} rows wait for a person and are not counted until then; {corrected} corrections."
+                    "{waiting} rows need review and are not counted yet; {corrected} corrections."
                 )
             }
         };

@@ -8,32 +8,32 @@ use crate::cli::terminal::json_line;
 
 /// The format description for `yepiao roll check --help`. Like the JSON itself, it is always
 /// English.
-pub(super) const DESCRIPTION: &str = r#"JSON (--json): one object in one line on stdout. Lines are those of the
+pub(super) const DESCRIPTION: &str = r#"JSON (--json): one object on one line of stdout. Line numbers match the
 spreadsheet, from 1; with several tables, "sheet" and "table" say which.
-  units       {residential, shops, parking, storage}: units that are in
+  units       {residential, shops, parking, storage}: accepted units
   voters, total_area_centi_m2
-              of the rows that are in, by the rule set, in 0.01 m2
+              for accepted rows, under the rule set; area in 0.01 m2
   with_parking {voters, total_area_centi_m2}: if parking counted
-  waiting     [{line, code, column, found, others: [line]}]: not in
+  waiting     [{line, code, column, found, others: [line]}]: rows to review
               code: id_lost_digits id_check_digit id_missing area_missing
               area_not_positive area_implausible unit_twice unit_missing
               owner_placeholder owner_missing owner_deceased
               minor_without_guardian two_owners_unclear column_unknown
-              (column_unknown without column: the line of the headings;
-              owner_placeholder in column remark: marked as no longer true)
-  held        [{line}]: left out because another row of the unit waits
-  skipped     [{line}]: no rows: sums, headings once more, notes
-  corrected   [{line, column, from, to, code}]: put right, and in
+              (column_unknown without column: the heading row;
+              owner_placeholder in column remark: marked as out of date)
+  held        [{line}]: left out because another row of the unit needs review
+  skipped     [{line}]: totals, repeated headings and notes
+  corrected   [{line, column, from, to, code}]: corrected and accepted
   overlaps    [{voters: [n, n], shared: [name], units: [[unit], [unit]]}]:
-              voters that share some of their right holders: a decision is
-              to be recorded; until then they are two. Where more than ten
-              share one, each is paired only with the next
-  findings    [{finding, ...}]: what else a person should look at
+              voters with overlapping ownership. They count as two until
+              a decision is recorded. If more than ten voters
+              share an owner, each is paired only with the next
+  findings    [{finding, ...}]: other things to review
   layouts     [{sheet, heading_line, columns: [{letter, heading, field}]}]
   notes       [{code, check, zh, en}]: what was assumed or left out;
-              check: the roll may be wrong unless somebody looks at it
-  causes      [{code, column, word, rows}]: waiting, one for each question
-  assumed     fields that no column gives
+              check: the roll may be wrong and needs review
+  causes      [{code, column, word, rows}]: waiting rows, grouped by cause
+  assumed     fields that no column provides
   unused      decisions (by position) that had no effect
 A file that cannot be used gives {"error": text} and exit 2.
 Decisions (--decisions): [{"line": n, "action": "fix", "column": field,

@@ -23,7 +23,7 @@ pub(super) fn command(lang: Language) -> Command {
                 .value_parser(value_parser!(PathBuf))
                 .help(lang.pick(
                     "要写的文件；已有的不会覆盖",
-                    "the file to write; nothing is overwritten",
+                    "the output file, which must not exist yet",
                 )),
         )
 }

@@ -37,7 +37,8 @@ pub(super) fn command(lang: Language) -> Command {
                 .conflicts_with("community")
                 .help(lang.pick(
                     "已经有系统管理员，就什么都不做；否则作废以前的邀请",
-                    "do nothing if an operator has an account; else withdraw earlier invitations",
+                    "do nothing if an operator account exists; otherwise revoke earlier \
+                     invitations",
                 )),
         );
 
@@ -51,7 +52,7 @@ pub(super) fn command(lang: Language) -> Command {
                 Arg::new("login")
                     .required(true)
                     .value_name("LOGIN")
-                    .help(lang.pick("登录名", "the login")),
+                    .help(lang.pick("登录名", "the account's login name")),
             );
 
     let reseal = options::with_service(Command::new("reseal"), lang).about(lang.pick(
@@ -60,13 +61,13 @@ pub(super) fn command(lang: Language) -> Command {
     ));
     let templates = options::with_service(Command::new("sms-templates"), lang).about(lang.pick(
         "打印短信模板，报运营商审核",
-        "print the texts of messages, for the carrier's review",
+        "print the SMS templates to submit for carrier approval",
     ));
 
     let resume = options::with_service(Command::new("resume"), lang)
         .about(lang.pick(
             "恢复备份或切换备库之后，出示最后签名的检查点，恢复签名",
-            "after a restore or a failover, show the latest checkpoints to sign again",
+            "resume signing after a restore or failover, using the latest checkpoints",
         ))
         .arg(
             Arg::new("checkpoints")
@@ -75,13 +76,15 @@ pub(super) fn command(lang: Language) -> Command {
                 .value_parser(value_parser!(PathBuf))
                 .help(lang.pick(
                     "检查点或回执文件，每个进行中的表决至少一个；备份文件夹里的不用写",
-                    "checkpoints or receipts, at least one for each poll that goes on; those in the backup folder are read anyway",
+                    "checkpoints or receipts, at least one per active poll; those in the backup \
+                     folder are read automatically",
                 )),
         )
         .arg(Arg::new("accept-loss").long("accept-loss").action(ArgAction::SetTrue).help(
             lang.pick(
                 "没有更新的备份时：缺了记录也继续，公开记录会写明缺了什么",
-                "where there is no newer backup: go on although entries are missing; the public log says which",
+                "resume despite missing entries, if there is no newer backup; the public log \
+                 records the loss",
             ),
         ))
         .arg(
@@ -91,7 +94,7 @@ pub(super) fn command(lang: Language) -> Command {
                 .action(ArgAction::Append)
                 .help(lang.pick(
                     "哪个表决谁都没有检查点，也继续",
-                    "a poll of which nobody has a checkpoint, to go on with as it is",
+                    "resume this poll even though nobody has a checkpoint for it",
                 )),
         );
 
@@ -145,7 +148,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     }
     if name == "confirm-clock" {
         let now = service.confirm_clock().map_err(|fault| describe_start_fault(&fault, lang))?;
-        print(&format!("{}: {now}\n", lang.pick("已确认时间", "the time is right")), lang)?;
+        print(&format!("{}: {now}\n", lang.pick("已确认时间", "clock confirmed")), lang)?;
         return Ok(Exit::Good);
     }
     if name == "invite" && matches.get_flag("first") {
@@ -169,7 +172,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
             let reencrypted_count =
                 service.reseal().map_err(|fault| describe_start_fault(&fault, lang))?;
             print(
-                &format!("{}: {reencrypted_count}\n", lang.pick("重新加密", "sealed again")),
+                &format!("{}: {reencrypted_count}\n", lang.pick("重新加密", "re-encrypted")),
                 lang,
             )?;
             return Ok(Exit::Good);
@@ -191,7 +194,8 @@ fn format_templates(matches: &ArgMatches, provider: Provider, lang: Language) ->
     if provider.is_codes_only() {
         return String::from(lang.pick(
             "# 阿里云短信认证不用申请模板。请从阿里云赠送的模板里选一个，例如 --sms-template-ids code=100001\n",
-            "# This provider takes no templates. Choose one of those that Alibaba gives, such as --sms-template-ids code=100001\n",
+            "# This provider does not accept custom templates. Choose one of Alibaba's built-in \
+             ones, such as --sms-template-ids code=100001\n",
         ));
     }
 
@@ -226,27 +230,34 @@ fn describe_set(set: TemplateSet, lang: Language) -> &'static str {
     match set {
         TemplateSet::Fourth => lang.pick(
             "第 4 套：新报备用这一套。批准以后，服务加上 --sms-templates 4。带链接的那一条不批准，请改用 --sms-templates 4-no-link",
-            "Set 4: register these. Once they are approved, serve with --sms-templates 4. If the one with a link is refused, use --sms-templates 4-no-link",
+            "Set 4: register these. Once they are approved, run the service with --sms-templates \
+             4. If the one with a link is rejected, use --sms-templates 4-no-link",
         ),
         TemplateSet::FourthWithoutLink => lang.pick(
             "第 4 套，不带链接。批准以后，服务加上 --sms-templates 4-no-link",
-            "Set 4 without a link. Once they are approved, serve with --sms-templates 4-no-link",
+            "Set 4 without a link. Once they are approved, run the service with --sms-templates \
+             4-no-link",
         ),
         TemplateSet::Third => lang.pick(
             "第 3 套：加 --sms-templates 3 时用。没有问题和申请的答复通知、手机号更改通知、工作人员验证码和故障提醒；要用，请加上 --sms-templates 4，补报多出来的模板",
-            "Set 3: in use with --sms-templates 3. It has no notice of a reply or of a changed phone number, code for staff or alert; for those, register what --sms-templates 4 adds",
+            "Set 3: used with --sms-templates 3. It has no templates for replies, phone number \
+             changes, staff sign-in codes or alerts. To send those, register the templates that \
+             --sms-templates 4 adds",
         ),
         TemplateSet::ThirdWithoutLink => lang.pick(
             "第 3 套，不带链接。没有问题和申请的答复通知、手机号更改通知、工作人员验证码和故障提醒；要用，请加上 --sms-templates 4-no-link，补报多出来的模板",
-            "Set 3 without a link. It has no notice of a reply or of a changed phone number, code for staff or alert; for those, register what --sms-templates 4-no-link adds",
+            "Set 3 without a link. It has no templates for replies, phone number changes, staff \
+             sign-in codes or alerts. To send those, register the templates that --sms-templates \
+             4-no-link adds",
         ),
         TemplateSet::Second => lang.pick(
             "第 2 套：加 --sms-templates 2 时用。已经报备的一直有效",
-            "Set 2: in use with --sms-templates 2. What is registered stays valid",
+            "Set 2: used with --sms-templates 2. Registered templates remain valid",
         ),
         TemplateSet::First => lang.pick(
             "第 1 套：第一版的模板，不加 --sms-templates 时用。已经报备的一直有效；新报备多半不批准",
-            "Set 1: those of the first release, in use without --sms-templates. What is registered stays valid; carriers hardly approve them now",
+            "Set 1: the original templates, used when --sms-templates is not set. Registered \
+             templates remain valid, but carriers rarely approve new registrations",
         ),
     }
 }
@@ -341,11 +352,14 @@ fn run_resume(service: &Service, matches: &ArgMatches, lang: Language) -> Result
         return Err(Unusable(errors.join("\n")));
     }
     if waiting_polls.is_empty() {
-        print(lang.pick("已核对，恢复签名\n", "they fit: it signs again\n"), lang)?;
+        print(
+            lang.pick("已核对，恢复签名\n", "the checkpoints match; signing has resumed\n"),
+            lang,
+        )?;
         return Ok(Exit::Good);
     }
 
-    let heading = lang.pick("还缺检查点的表决", "polls whose checkpoint is still to be shown");
+    let heading = lang.pick("还缺检查点的表决", "polls that still need a checkpoint");
     print(&format!("{heading}: {}\n{}\n", waiting_polls.len(), waiting_polls.join("\n")), lang)?;
     Ok(Exit::Invalid)
 }
@@ -353,31 +367,30 @@ fn run_resume(service: &Service, matches: &ArgMatches, lang: Language) -> Result
 /// The message for a log that resumes with no known loss. It warns that a loss cannot be ruled out.
 fn describe_possible_loss(poll: &str, verdict: Option<&RestoreVerdict>, lang: Language) -> String {
     let what = match verdict {
-        None => lang.pick("没有检查点，继续。注意：", "goes on without a checkpoint. Warning: "),
+        None => lang.pick("没有检查点，继续。注意：", "resumed without a checkpoint. Warning: "),
         Some(RestoreVerdict::Stale) => lang.pick(
             "继续。注意：这个检查点比备份还旧，",
-            "goes on. Warning: this checkpoint is older than the backup, so ",
+            "resumed. Warning: this checkpoint is older than the backup, so ",
         ),
         Some(_) => lang.pick(
             "记录齐全，继续。注意：这个检查点不比备份新，",
-            "its log is whole and goes on. Warning: this checkpoint is no newer than the backup, so ",
+            "resumed with its log intact. Warning: this checkpoint is no newer than the backup, \
+             so ",
         ),
     };
     let next_step = lang.pick(
         "不能证明备份以后没有人投过票。公开页会写明恢复过，请业主查票；以后找到更新的检查点或回执，请再运行一次",
-        "nothing proves that nobody voted after the backup. The poll's page tells of the restore \
-         and asks owners to check their ballots; if a newer checkpoint or receipt turns up, run \
-         this again",
+        "votes cast after the backup may be missing. The poll's page reports the restore and \
+         asks owners to check their ballots. If you find a newer checkpoint or receipt, run this \
+         again",
     );
     format!("{poll}: {what}{next_step}\n")
 }
 
 /// Formats the time of the backup's last log entry. Without an entry, returns "the voting began".
 fn format_last_entry_time(since: Option<i64>, lang: Language) -> String {
-    let [zh, en] = since.map_or_else(
-        || ["投票开始", "the voting began"].map(String::from),
-        yepiao_api::describe_time,
-    );
+    let [zh, en] = since
+        .map_or_else(|| ["投票开始", "voting began"].map(String::from), yepiao_api::describe_time);
     if lang == Language::Chinese { zh } else { en }
 }
 
@@ -396,10 +409,10 @@ fn describe_unaccepted_loss(
              以后投票的业主要再投一次"
         ),
         Language::English => format!(
-            "{poll}: the copy is older than the checkpoint and lacks {entries} entries, written \
-             after {since}. Look for a newer backup first. If there is none, add --accept-loss: \
-             the public log will say what is missing, and whoever voted after {since} has to vote \
-             again"
+            "{poll}: the backup is older than the checkpoint and is missing {entries} entries \
+             written after {since}. Look for a newer backup first. If there is none, add \
+             --accept-loss: the public log will say what is missing, and anyone who voted after \
+             {since} has to vote again"
         ),
     }
 }
@@ -413,9 +426,10 @@ fn describe_accepted_loss(poll: &str, entries: u64, since: Option<i64>, lang: La
              由组长决定：照常计票（档案会写明缺了什么），或者取消表决，重新发起\n"
         ),
         Language::English => format!(
-            "{poll}: goes on without {entries} entries, and the public log says so. Ask everybody who voted after {since} to vote \
-             again, or on paper. If the voting has ended, the chair either counts what is there, with the loss in the \
-             record, or cancels the poll and begins another\n"
+            "{poll}: resumed without {entries} entries, and the public log records the loss. Ask \
+             everybody who voted after {since} to vote again, or on paper. If voting has ended, \
+             the chair either counts the remaining ballots, with the loss noted in the record, \
+             or cancels the poll and starts a new one\n"
         ),
     }
 }

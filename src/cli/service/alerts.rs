@@ -16,7 +16,7 @@ pub(super) fn url_arg(lang: Language) -> Arg {
         .value_name("URL")
         .help(lang.pick(
             "出了问题通知到哪里：企业微信“消息推送”的网址，或者钉钉、飞书群机器人的网址",
-            "where bad findings are posted: a group robot of WeCom, DingTalk or Feishu, or a webhook of your own",
+            "where to send alerts: a WeCom, DingTalk or Feishu chat webhook, or your own webhook",
         ))
 }
 
@@ -34,16 +34,15 @@ pub(super) fn describe_fault(words: &Text<String>, lang: Language) -> Unusable {
 }
 
 pub(super) fn test_command(lang: Language) -> Command {
-    options::with_service(Command::new("alert-test"), lang).about(
-        lang.pick("给群机器人发一条测试消息", "post a test message to the webhook for alerts"),
-    )
+    options::with_service(Command::new("alert-test"), lang)
+        .about(lang.pick("给群机器人发一条测试消息", "send a test message to the alert webhook"))
 }
 
 pub(super) fn run_test(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let Some(webhook) = read_webhook(matches).map_err(|words| describe_fault(&words, lang))? else {
         let advice = lang.pick(
             "还没有设置群机器人。请运行 sudo yepiao setup（或者设置 --alert-url）",
-            "there is no webhook for alerts. Run sudo yepiao setup (or set --alert-url)",
+            "no alert webhook is configured. Run sudo yepiao setup (or set --alert-url)",
         );
         return Err(Unusable(advice.into()));
     };
@@ -52,6 +51,6 @@ pub(super) fn run_test(matches: &ArgMatches, lang: Language) -> Result<Exit, Unu
         format!("这是一条测试消息。以后 {} 出了问题，会发到这里。", options::public_url(matches));
     webhook.post(&text).map_err(|words| describe_fault(&words, lang))?;
 
-    print(lang.pick("已经发出，请到群里看看\n", "it was taken; look for it in the group\n"), lang)?;
+    print(lang.pick("已经发出，请到群里看看\n", "message sent; check the group chat\n"), lang)?;
     Ok(Exit::Good)
 }

@@ -30,7 +30,7 @@ pub(super) fn command(lang: Language) -> Command {
                 .value_name("FILE")
                 .required_unless_present("rotate")
                 .value_parser(value_parser!(PathBuf))
-                .help(lang.pick("新的备份文件（SQLite）", "the new file (SQLite)")),
+                .help(lang.pick("新的备份文件（SQLite）", "the backup file to create (SQLite)")),
         )
         .arg(
             Arg::new("rotate")
@@ -50,7 +50,7 @@ pub(super) fn command(lang: Language) -> Command {
                 .value_name("N")
                 .help(lang.pick(
                     "--rotate 保留几份备份；不写就是 14",
-                    "how many backups --rotate keeps; 14 unless set",
+                    "how many backups --rotate keeps (default: 14)",
                 )),
         )
 }
@@ -60,9 +60,9 @@ pub(super) fn describe_backup_fault(path: &Path, copy: &BackupFault, lang: Langu
     let what = match copy {
         BackupFault::Postgres => lang.pick(
             "PostgreSQL 请用 yepiao backup --rotate 或 pg_dump --format=custom 备份",
-            "this is PostgreSQL: use yepiao backup --rotate, or pg_dump --format=custom",
+            "for PostgreSQL, use yepiao backup --rotate, or pg_dump --format=custom",
         ),
-        BackupFault::Damaged(_) => lang.pick("备份已损坏", "the copy is damaged"),
+        BackupFault::Damaged(_) => lang.pick("备份已损坏", "the backup is damaged"),
         BackupFault::Store(_) => lang.pick("数据库不能用", "database"),
     };
     Unusable(format!("{}: {what}: {copy}", shown(path)))

@@ -24,7 +24,7 @@ pub(in crate::cli) fn read_origins(
     AllowedOrigins::parse(list).map_err(|InvalidOrigin(entry)| {
         let advice = lang.pick(
             "请写成 https://app.example.cn 这样，不能带路径或 *",
-            "write an origin such as https://app.example.cn, without a path or *",
+            "expected an origin such as https://app.example.cn, without a path or *",
         );
         Unusable(format!("--{OPTION}: {}: {advice}", printable(&entry, 200)))
     })

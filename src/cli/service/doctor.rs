@@ -17,11 +17,11 @@ pub(super) fn command(lang: Language) -> Command {
     options::with_service(Command::new("doctor"), lang)
         .about(lang.pick(
             "检查密钥、数据库、操作日志、短信等",
-            "check secrets, database, audit log, messages and more",
+            "check the secrets, database, audit log, SMS and more",
         ))
         .arg(Arg::new("online").long("online").action(ArgAction::SetTrue).help(lang.pick(
             "也连接公开网址检查证书，并向短信公司查询账号和模板",
-            "also check the certificate of the public address, and ask the SMS provider about account and templates",
+            "also check the public URL's certificate, and the SMS account and templates",
         )))
 }
 

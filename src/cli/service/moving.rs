@@ -35,7 +35,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     {
         let advice = lang.pick(
             "只能从 SQLite 搬到 PostgreSQL：--database 写 sqlite:文件，--to 写 postgres://…",
-            "only from SQLite to PostgreSQL: --database is sqlite:FILE, and --to is postgres://…",
+            "you can only move from SQLite to PostgreSQL: use --database sqlite:FILE and --to \
+             postgres://…",
         );
         return Err(Unusable(advice.into()));
     }
@@ -52,8 +53,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let next_step = lang.pick(
         "下一步：把 YEPIAO_DATABASE 改成新的地址，密钥文件不变，再启动服务。旧文件不能再用来启动；它有业主资料，新数据库有了备份以后请删除。",
         "Next: set YEPIAO_DATABASE to the new database, keep the secrets file, and start the \
-         service. The old file no longer serves. It has personal data: delete it once the new \
-         database has a backup.",
+         service. The old file can no longer be used. It contains personal data, so delete it \
+         once the new database has a backup.",
     );
     print(&format!("{}\n{next_step}\n", describe_outcome(&outcome, lang)), lang)?;
     Ok(Exit::Good)
@@ -64,7 +65,7 @@ fn describe_outcome(outcome: &MoveOutcome, lang: Language) -> String {
         return lang
             .pick(
                 "上次已经搬完，这次没有改动。",
-                "The move was finished before; nothing was changed.",
+                "The database has already been moved; nothing was changed.",
             )
             .into();
     };
@@ -79,7 +80,8 @@ fn describe_outcome(outcome: &MoveOutcome, lang: Language) -> String {
         }
         Language::English => {
             format!(
-                "Moved {row_count} rows in {table_count} tables, which are the same in both; {log_count} logs are whole."
+                "Moved {row_count} rows in {table_count} tables. Both databases match, and \
+                 {log_count} logs are intact."
             )
         }
     }
@@ -90,7 +92,7 @@ fn describe_fault(fault: &MoveFault, lang: Language) -> Unusable {
         matches!(fault, MoveFault::Migration(_) | MoveFault::Store(_) | MoveFault::Flow(_));
     let text = match (lang, fault) {
         (Language::English, _) if is_technical => {
-            format!("{fault}. Nothing is lost; run the same command again")
+            format!("{fault}. Nothing was lost; run the same command again")
         }
         (Language::English, _) => fault.to_string(),
         (Language::Chinese, MoveFault::SourceInUse) => {

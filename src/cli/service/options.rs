@@ -76,7 +76,8 @@ fn define_service_options(command: Command, lang: Language) -> Command {
                 .value_parser(value_parser!(PathBuf))
                 .help(lang.pick(
                     "密钥文件；不写就用 YEPIAO_SECRETS 的内容，或者数据库旁边的 secrets.toml",
-                    "the secrets; otherwise the text in YEPIAO_SECRETS, or secrets.toml beside the database",
+                    "the secrets file (default: the contents of YEPIAO_SECRETS, or secrets.toml \
+                     next to the database)",
                 )),
         )
         .arg(
@@ -87,7 +88,7 @@ fn define_service_options(command: Command, lang: Language) -> Command {
                 .default_value("http://localhost:8080")
                 .help(lang.pick(
                     "大家在浏览器里输入的网址；不写就随服务实际的地址",
-                    "the address in links; the default follows the running service",
+                    "the base URL for links (default: the running service's address)",
                 )),
         )
         .arg(
@@ -98,7 +99,7 @@ fn define_service_options(command: Command, lang: Language) -> Command {
                 .value_name("URL")
                 .help(lang.pick(
                     "短信网关的地址；没有就不发短信",
-                    "the gateway of messages; without it none are sent",
+                    "the SMS gateway's URL; no messages are sent without a gateway",
                 )),
         )
         .arg(
@@ -109,7 +110,7 @@ fn define_service_options(command: Command, lang: Language) -> Command {
                 .default_value("业主大会")
                 .help(lang.pick(
                     "在运营商登记的短信签名，【】里的字",
-                    "the messages' signature, as registered: what is in 【】",
+                    "the registered SMS signature (the sender name inside 【】)",
                 )),
         )
         .arg(
@@ -122,7 +123,8 @@ fn define_service_options(command: Command, lang: Language) -> Command {
                 .default_value("1")
                 .help(lang.pick(
                     "用第几套短信模板，见 yepiao admin sms-templates；新报备的用 4-no-link",
-                    "which set of message templates, see yepiao admin sms-templates; new installations should use 4-no-link",
+                    "the SMS template set (see yepiao admin sms-templates); new installations \
+                     should use 4-no-link",
                 )),
         )
         .arg(
@@ -133,7 +135,8 @@ fn define_service_options(command: Command, lang: Language) -> Command {
                 .value_name("URL")
                 .help(lang.pick(
                     "实名认证服务的地址，里面写一处 {reference}；没有就不用这种方式确认身份",
-                    "where voters prove who they are at a real-name service, with {reference} in it; without it none does",
+                    "the URL of an optional real-name service that verifies voters' identity; \
+                     must contain {reference}",
                 )),
         )
         .arg(text(
@@ -152,18 +155,19 @@ fn define_service_options(command: Command, lang: Language) -> Command {
             "icp",
             "YEPIAO_ICP",
             "ICP 备案号，写在每一页的底部",
-            "the ICP number, for the foot of every page",
+            "the ICP number, shown in the page footer",
         ))
         .arg(text(
             "police-number",
             "YEPIAO_POLICE_NUMBER",
             "公安备案号，写在每一页的底部",
-            "the police filing number, for the foot of every page",
+            "the police filing number, shown in the page footer",
         ))
         .arg(Arg::new("holidays").long("holidays").env("YEPIAO_HOLIDAYS").value_name("FILE").help(
             lang.pick(
                 "国务院新公布的放假安排，写法同规则里的 [calendar]；用于还没有公示名册的表决",
-                "holidays announced since this version, written as [calendar] in a rule set; for polls whose roll is not published yet",
+                "public holidays announced since this release, in a rule set's [calendar] \
+                 format; applies to polls whose roll is not yet published",
             ),
         ))
         .arg(
@@ -176,7 +180,8 @@ fn define_service_options(command: Command, lang: Language) -> Command {
                 .default_value("unknown")
                 .help(lang.pick(
                     "synchronous：您保证 PostgreSQL 只会切换到同步备库，切换后表决自动继续",
-                    "synchronous: your word that only a synchronous standby of PostgreSQL is promoted; polls then go on after a failover",
+                    "set to synchronous if PostgreSQL only ever promotes a synchronous standby; \
+                     polls then resume automatically after a failover",
                 )),
         )
         .arg(backup_dir_arg(lang))
@@ -189,7 +194,7 @@ fn define_service_options(command: Command, lang: Language) -> Command {
                 .value_name("FILE")
                 .help(lang.pick(
                     "检查公开网址的证书时，另外信任这个文件（PEM）里的签发机构",
-                    "authorities (PEM) to trust as well when the certificate of the public address is checked",
+                    "extra CA certificates (PEM) to trust when checking the public URL",
                 )),
         )
         .arg(number(
@@ -197,28 +202,28 @@ fn define_service_options(command: Command, lang: Language) -> Command {
             "YEPIAO_CONNECTIONS",
             "10",
             "数据库连接数上限",
-            "connections to the database at most",
+            "maximum number of database connections",
         ))
         .arg(number(
             "rate-address",
             "YEPIAO_RATE_ADDRESS",
             "1200",
             "每个网络地址每分钟的请求数",
-            "requests a minute from one address",
+            "requests per minute per IP address",
         ))
         .arg(number(
             "rate-attempts",
             "YEPIAO_RATE_ATTEMPTS",
             "30",
             "每个网络地址每分钟试密码或链接的次数",
-            "attempts a minute with a password or link from one address",
+            "password or link attempts per minute per IP address",
         ))
         .arg(number(
             "rate-account",
             "YEPIAO_RATE_ACCOUNT",
             "600",
             "每个账号每分钟的请求数",
-            "requests a minute of one account",
+            "requests per minute per account",
         ))
         .arg(
             Arg::new("proxies")
@@ -229,7 +234,7 @@ fn define_service_options(command: Command, lang: Language) -> Command {
                 .value_parser(value_parser!(u8))
                 .help(lang.pick(
                     "前面有几层反向代理写 X-Forwarded-For",
-                    "how many proxies in front add to X-Forwarded-For",
+                    "number of reverse proxies that append to X-Forwarded-For",
                 )),
         )
         .arg(
@@ -239,7 +244,7 @@ fn define_service_options(command: Command, lang: Language) -> Command {
                 .action(ArgAction::SetTrue)
                 .help(lang.pick(
                     "时间可以往前拨；只用于测试，须配合测试密钥",
-                    "let the clock be set forward; for tests only, with test secrets",
+                    "allow moving the clock forward; requires test secrets",
                 )),
         )
         .arg(
@@ -252,7 +257,7 @@ fn define_service_options(command: Command, lang: Language) -> Command {
                 })
                 .help(lang.pick(
                     "测试时钟从什么时候开始走（RFC 3339）",
-                    "when the test clock begins to run (RFC 3339)",
+                    "the test clock's start time (RFC 3339)",
                 )),
         )
 }
@@ -262,7 +267,7 @@ pub(super) fn backup_dir_arg(lang: Language) -> Arg {
     Arg::new("backup-dir").long("backup-dir").env("YEPIAO_BACKUP_DIR").value_name("FOLDER").help(
         lang.pick(
             "备份文件夹：存放 yepiao backup --rotate 的备份，以及各个表决最新的检查点",
-            "the folder for the backups of yepiao backup --rotate, and for the latest checkpoint of each poll",
+            "the folder for yepiao backup --rotate and for each poll's latest checkpoint",
         ),
     )
 }
@@ -349,7 +354,10 @@ fn check_file_is_private(path: &Path, lang: Language) -> Result<(), Unusable> {
         files::fault(path, lang.pick("不能读取", "cannot be read"), &error, lang)
     })?;
     if file_metadata.permissions().mode() & 0o077 != 0 {
-        let what = lang.pick("别人也能读；请先 chmod 600", "others can read it; chmod 600 first");
+        let what = lang.pick(
+            "别人也能读；请先 chmod 600",
+            "other users can read this file; run chmod 600 on it first",
+        );
         return Err(Unusable(format!("{}: {what}", shown(path))));
     }
     Ok(())
@@ -374,7 +382,7 @@ pub(super) fn read_holidays(
 
     let bytes = files::as_utf8(files::read(path, lang)?);
     HolidayTable::parse(&bytes).map(Some).map_err(|fault| {
-        let what = lang.pick("不是放假安排", "is no table of holidays");
+        let what = lang.pick("不是放假安排", "is not a valid holiday table");
         let why = describe_holiday_fault(&String::from_utf8_lossy(&bytes), &fault, lang);
         Unusable(format!("{}: {what}: {}", shown(path), printable(&why, 400)))
     })
@@ -409,7 +417,8 @@ fn describe_holiday_fault(text: &str, fault: &RulesFault, lang: Language) -> Str
         }
         (Some(sign), Language::English) => {
             format!(
-                "line {number} has the Chinese sign {sign}; write the plain one, and quotes as \": {line}"
+                "line {number} contains the Chinese punctuation mark {sign}; use the ASCII \
+                 equivalent, and write quotes as \": {line}"
             )
         }
         (None, Language::Chinese) => {
@@ -585,8 +594,9 @@ pub(super) fn check_sqlite_files(
                  {journal} 移到它旁边，两个文件一起用 yepiao restore 恢复"
             ),
             Language::English => format!(
-                "{file} is not there, and its newest entries are in {journal}: keep that. Put \
-                 {file} back, or move {journal} beside it and take both with yepiao restore"
+                "{file} is missing, and its newest entries are in {journal}, so do not delete \
+                 that file. Put {file} back, or move {journal} beside it and restore both with \
+                 yepiao restore"
             ),
         }));
     }
@@ -594,7 +604,7 @@ pub(super) fn check_sqlite_files(
     if must_exist && store::is_sqlite_file_missing(path) {
         let what = lang.pick(
             "没有这个数据库；地址用 --database 指定",
-            "there is no such database; --database says where it is",
+            "there is no such database; set its location with --database",
         );
         return Err(Unusable(format!("{file}: {what}")));
     }

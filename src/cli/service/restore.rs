@@ -33,7 +33,7 @@ pub(super) fn command(lang: Language) -> Command {
             Arg::new("file")
                 .value_name("FILE")
                 .value_parser(value_parser!(PathBuf))
-                .help(lang.pick("备份文件（SQLite）", "the copy (SQLite)")),
+                .help(lang.pick("备份文件（SQLite）", "the backup file (SQLite)")),
         )
 }
 
@@ -79,17 +79,26 @@ pub(super) fn describe_undone_changes(since: Option<i64>, lang: Language) -> Str
              \x20 · 议事厅、公告栏：问题、答复、公告不见了，业委会的会议和变动也一样。请重新登记、发布；新的编号会跳过一段，不和丢了的重复\n"
         ),
         Language::English => format!(
-            "What was done after {since} may be undone. Go through this list with each chair (their desks show it too):\n\
-             \x20 · slips: one that was replaced or made void votes again, and its replacement does not; replace it again\n\
-             \x20 · roles: whoever was removed or dismissed is back, and so are old passwords; remove and reset them again\n\
-             \x20 · sign-ins: revoked tokens work again; phones and the switch for codes are as they were. Check under System → Sign-ins\n\
-             \x20 · objections: \"I did not vote\", other objections and their answers are gone; ask owners to raise them again\n\
-             \x20 · envelopes, proxies, ballots taken out, claims, corrections of the roll, steps of a poll: enter them again\n\
-             \x20 · what was taken down is public again, perhaps with personal data; take it down again at once\n\
-             \x20 · named lists: answers are gone, and so are changes and withdrawals; enter papers again. Their pages ask owners to check\n\
-             \x20 · petitions: signatures are gone, and a withdrawn one counts again. Their pages say so; tell no chair whether there is one\n\
-             \x20 · issues, replies, entries of the board, the committee's meetings and changes: enter them again. New numbers jump, so \
-             that none is given twice\n"
+            "Changes made after {since} may have been lost. Go through this list with each chair \
+             (the staff console shows it too):\n\
+             \x20 · slips: replaced or voided slips work again, and their replacements do not; \
+             reissue them\n\
+             \x20 · roles: removed or dismissed staff are back, and so are old passwords; remove \
+             and reset them again\n\
+             \x20 · sign-ins: revoked tokens work again; phone numbers and the sign-in code \
+             setting have reverted. Check under System → Sign-ins\n\
+             \x20 · objections: \"I did not vote\", other objections and their answers are gone; \
+             ask owners to raise them again\n\
+             \x20 · envelopes, proxies, voided ballots, owner registrations, roll corrections, \
+             poll steps: enter them again\n\
+             \x20 · content that was taken down is public again, perhaps with personal data; \
+             take it down again at once\n\
+             \x20 · consultations: responses, changes and withdrawals are gone; re-enter the \
+             paper responses. Their pages ask owners to check\n\
+             \x20 · petitions: signatures are gone, and withdrawn ones count again. Their pages \
+             explain this. Never tell a chair whether a petition exists\n\
+             \x20 · issues, replies, posts, committee meetings and changes: enter them again. \
+             Numbering skips ahead to avoid duplicates\n"
         ),
     }
 }
@@ -97,8 +106,8 @@ pub(super) fn describe_undone_changes(since: Option<i64>, lang: Language) -> Str
 fn print_next_steps(what: &str, since: Option<i64>, lang: Language) -> Result<Exit, Unusable> {
     let next_step = lang.pick(
         "已经恢复。进行中的表决先停着，下一步请运行 yepiao admin resume：它会拿备份文件夹里的检查点来核对；存在别处的，把文件名写在命令后面",
-        "marked as restored: a poll that is open goes on when its last signed checkpoint is \
-         given: yepiao admin resume FILE… (those in the backup folder need not be named)",
+        "marked as restored. Open polls are paused until you provide their latest checkpoints: \
+         yepiao admin resume FILE… (those in the backup folder are read automatically)",
     );
     print(&format!("{what}\n{}{next_step}\n", describe_undone_changes(since, lang)), lang)?;
     Ok(Exit::Good)
@@ -112,8 +121,8 @@ fn check_target_is_absent(target: &Path, lang: Language) -> Result<(), Unusable>
         if path.try_exists().unwrap_or(true) {
             let what = lang.pick(
                 "已经存在；请先停止服务，把数据库和旁边的 -wal、-journal 文件一起移走，不要删：最新的记录在里面",
-                "is already there; stop the service, then move the database away together with \
-                 the -wal or -journal beside it, which has its newest entries",
+                "already exists; stop the service, then move the database elsewhere along with \
+                 its -wal or -journal file, which contains the newest entries",
             );
             return Err(Unusable(format!("{}: {what}", shown(&path))));
         }
@@ -155,7 +164,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
             return Err(Unusable(
                 lang.pick(
                     "PostgreSQL 请用 pg_restore 恢复，然后运行 yepiao restore 不带文件",
-                    "this is PostgreSQL: pg_restore, then yepiao restore without a file",
+                    "for PostgreSQL, run pg_restore, then yepiao restore without a file",
                 )
                 .into(),
             ));
@@ -167,7 +176,9 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     };
 
     let Some(file) = file else {
-        return Err(Unusable(lang.pick("少了备份文件", "which copy?").into()));
+        return Err(Unusable(
+            lang.pick("少了备份文件", "specify the backup file to restore").into(),
+        ));
     };
     let target = Path::new(target);
     check_target_is_absent(target, lang)?;

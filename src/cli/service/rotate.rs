@@ -29,8 +29,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let Some(folder) = options::backup_folder(matches) else {
         let text = lang.pick(
             "没有备份文件夹：请用 --backup-dir 或 YEPIAO_BACKUP_DIR 指定。用 yepiao setup 设置过的，请运行 sudo yepiaoctl backup --rotate",
-            "there is no backup folder: name one with --backup-dir or YEPIAO_BACKUP_DIR. After \
-             yepiao setup, run sudo yepiaoctl backup --rotate",
+            "there is no backup folder: set one with --backup-dir or YEPIAO_BACKUP_DIR. If you \
+             used yepiao setup, run sudo yepiaoctl backup --rotate",
         );
         return Err(Unusable(text.into()));
     };
@@ -39,7 +39,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let to_folder_error = |error: io::Error| {
         let what = lang.pick(
             "备份文件夹不能用，请检查它在不在、磁盘挂上没有、能不能写入",
-            "the backup folder cannot be used; see that it is there, mounted and writable",
+            "the backup folder cannot be used; check that it exists and is mounted and writable",
         );
         fault(folder.path(), what, &error, lang)
     };
@@ -75,8 +75,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     if folder.has_foreign_backups(database_id.as_deref()).map_err(to_folder_error)? {
         let what = lang.pick(
             "没有备份，也没有删除：这里的备份是另一个数据库的。原来的数据库丢了的话，请从备份恢复；确实要从头开始，请先把这些备份移到别处",
-            "nothing was backed up or deleted: the backups here are of another database. If that \
-             one was lost, restore it; to begin anew, move these backups away first",
+            "nothing was backed up or deleted: the backups here belong to another database. If \
+             that one was lost, restore it; to start over, move these backups away first",
         );
         return Err(Unusable(format!("{}: {what}", shown(folder.path()))));
     }
@@ -113,7 +113,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
             Err(error) => {
                 let what = lang.pick(
                     "新的备份已经做好，但这份旧的删不掉",
-                    "the new backup is good, but this old one cannot be deleted",
+                    "the backup succeeded, but this old backup cannot be deleted",
                 );
                 return Err(fault(&old_backup.path, what, &error, lang));
             }
@@ -130,8 +130,8 @@ fn parse_keep_count(matches: &ArgMatches, lang: Language) -> Result<usize, Unusa
         return Ok(DEFAULT_KEEP_COUNT);
     };
     text.parse().ok().filter(|keep| *keep > 0).ok_or_else(|| {
-        let what =
-            lang.pick("请写保留的份数，至少是 1", "write how many backups to keep, at least 1");
+        let what = lang
+            .pick("请写保留的份数，至少是 1", "the number of backups to keep must be at least 1");
         Unusable(format!("--backup-keep (YEPIAO_BACKUP_KEEP): {}: {what}", printable(text, 40)))
     })
 }
@@ -157,7 +157,7 @@ fn describe_dump_fault(path: &Path, fault: &DumpFault, lang: Language) -> Unusab
             "install pg_dump and pg_restore (postgresql-client), no older than the server",
         ),
         DumpFault::Failed(_) => {
-            lang.pick("没有备份成，旧的备份都还在", "no backup was made, and the old ones are kept")
+            lang.pick("没有备份成，旧的备份都还在", "the backup failed; existing backups were kept")
         }
     };
     Unusable(format!("{}: {what}: {}", shown(path), printable(&fault.to_string(), 600)))

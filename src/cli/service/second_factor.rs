@@ -17,7 +17,10 @@ pub(super) fn commands(lang: Language) -> [Command; 3] {
         options::with_service(Command::new(name), lang).about(lang.pick(zh, en))
     };
     let login = || {
-        Arg::new("login").required(true).value_name("LOGIN").help(lang.pick("登录名", "the login"))
+        Arg::new("login")
+            .required(true)
+            .value_name("LOGIN")
+            .help(lang.pick("登录名", "the account's login name"))
     };
     let state = Arg::new("state")
         .value_name("on|off")
@@ -28,21 +31,24 @@ pub(super) fn commands(lang: Language) -> [Command; 3] {
         command(
             "second-factor",
             "开启或关闭工作人员的登录验证码",
-            "turn the staff's sign-in codes on or off",
+            "turn staff sign-in codes on or off",
         )
         .arg(state.help(
-            lang.pick("on 开启，off 关闭；不写就只看现在的状态", "without it, only says how it is"),
+            lang.pick(
+                "on 开启，off 关闭；不写就只看现在的状态",
+                "omit to show the current setting",
+            ),
         )),
         command(
             "sign-in-code",
             "给收不到短信的工作人员一个临时验证码",
-            "print a code for somebody whom no SMS reaches",
+            "print a sign-in code for someone who cannot receive SMS",
         )
         .arg(login()),
         command(
             "set-phone",
             "给丢了手机的工作人员换手机号；手机号从标准输入读",
-            "give an account whose phone is lost the number on standard input",
+            "change an account's phone number (read from standard input)",
         )
         .arg(login()),
     ]
@@ -93,7 +99,7 @@ fn find_account(
         || {
             let fault = lang.pick(
                 "没有这个登录名。登录名在工作台的“人员与设置”里",
-                "there is no such login. The desk shows them under People",
+                "there is no such login. Logins are listed under People in the staff console",
             );
             Unusable(format!("{}: {fault}", printable(login, 100)))
         },
@@ -127,7 +133,8 @@ fn describe_state(readiness: &Readiness, obstacle: Option<String>, lang: Languag
     if !readiness.is_on {
         return String::from(lang.pick(
             "登录验证码没有开启：工作人员只凭密码就能登录。要开启，请到工作台的“系统 → 登录安全”里办。",
-            "Sign-in codes are off: a password alone signs staff in. They can be turned on at the desk, under System → Sign-ins.",
+            "Sign-in codes are off: staff only need a password. You can turn codes on in the \
+             staff console, under System → Sign-ins.",
         ));
     }
 
@@ -135,20 +142,25 @@ fn describe_state(readiness: &Readiness, obstacle: Option<String>, lang: Languag
         "登录验证码已开启：工作人员在新的电脑或手机上登录，除了密码，还要输入短信里的验证码。\n\
          有人收不到短信：sudo yepiaoctl admin sign-in-code 登录名\n\
          大家都收不到，先关掉：sudo yepiaoctl admin second-factor off",
-        "Sign-in codes are on: on a new computer or phone, staff give a code from an SMS beside the password.\n\
-         If no SMS reaches somebody: sudo yepiaoctl admin sign-in-code LOGIN\n\
-         If none reaches anybody: sudo yepiaoctl admin second-factor off",
+        "Sign-in codes are on: on a new computer or phone, staff need an SMS code as well as \
+         their password.\n\
+         If someone cannot receive SMS: sudo yepiaoctl admin sign-in-code LOGIN\n\
+         If nobody can: sudo yepiaoctl admin second-factor off",
     ))];
     if let Some(obstacle) = obstacle {
         lines.push(format!(
             "{}{obstacle}",
-            lang.pick("注意：现在发不出登录验证码。", "NOTE: no sign-in code can be sent now: ")
+            lang.pick(
+                "注意：现在发不出登录验证码。",
+                "NOTE: sign-in codes cannot be sent right now: "
+            )
         ));
     }
     if !readiness.programs.is_empty() {
         let note = lang.pick(
             "注意：有程序用这些账号的密码登录，请在“我的账号”里给它生成程序令牌：",
-            "NOTE: programs sign in with the passwords of these accounts, and need a token from My account: ",
+            "NOTE: API clients sign in to these accounts with a password, and need a token from \
+             My account: ",
         );
         lines.push(format!("{note}{}", printable(&readiness.programs.join(", "), 2200)));
     }
@@ -166,7 +178,8 @@ fn make_code(service: Service, matches: &ArgMatches, lang: Language) -> Result<S
             "请先确认是本人，再把上面的验证码告诉对方。{OPERATOR_CODE_MINUTES} 分钟内有效，只能用一次，填在短信验证码的位置。"
         ),
         format!(
-            "Make sure who asks, then tell them this code. It works once, within {OPERATOR_CODE_MINUTES} minutes, in the place of the one by SMS."
+            "Confirm the person's identity, then give them this code. They can use it once, \
+             within {OPERATOR_CODE_MINUTES} minutes, instead of the SMS code."
         ),
     ]);
     Ok(format!("{}\n{advice}", code.as_str()))
@@ -182,13 +195,14 @@ fn set_phone(service: Service, matches: &ArgMatches, lang: Language) -> Result<S
     {
         let fault = lang.pick(
             "没有改：请输入 11 位的中国大陆手机号",
-            "Nothing was changed: enter a mobile number of mainland China, 11 digits",
+            "Nothing was changed: enter an 11-digit mainland China mobile number",
         );
         return Err(Unusable(fault.into()));
     }
 
     Ok(String::from(lang.pick(
         "手机号已更换。这个账号在所有电脑和手机上都已退出，请本人重新登录。",
-        "The number is changed. The account is signed out everywhere, and its owner can sign in again.",
+        "The number has been changed. The account is signed out everywhere, and its owner can \
+         sign in again.",
     )))
 }

@@ -23,7 +23,7 @@ pub(super) fn command(lang: Language) -> Command {
                 .value_parser(value_parser!(PathBuf))
                 .help(lang.pick(
                     "写到哪个新文件，只有自己可读",
-                    "which new file, readable by nobody else",
+                    "the file to create, readable only by you",
                 )),
         )
         .arg(

@@ -17,7 +17,10 @@ use crate::cli::{Exit, Unusable};
 
 pub(super) fn command(lang: Language) -> Command {
     options::with_service(Command::new("serve"), lang)
-        .about(lang.pick("运行服务；第一次会自动建好数据库和密钥", "run the service, creating its database if needed"))
+        .about(lang.pick(
+            "运行服务；第一次会自动建好数据库和密钥",
+            "run the service, creating its database if needed",
+        ))
         .arg(
             Arg::new("listen")
                 .long("listen")
@@ -26,7 +29,7 @@ pub(super) fn command(lang: Language) -> Command {
                 .default_value("127.0.0.1:8080")
                 .help(lang.pick(
                     "监听的地址；端口 0 表示任选一个",
-                    "where to listen; port 0 takes a free one",
+                    "the address to listen on; port 0 picks a free port",
                 )),
         )
         .arg(
@@ -38,7 +41,8 @@ pub(super) fn command(lang: Language) -> Command {
                 .value_parser(value_parser!(u64).range(1..=1_000_000))
                 .help(lang.pick(
                     "缓存最多用多少内存（MiB）；缓存的临时文件最多是它的 8 倍",
-                    "memory for caches at most, in MiB; their temporary files take up to 8 times as much",
+                    "cache memory limit in MiB; temporary cache files can use up to 8 times as \
+                     much disk space",
                 )),
         )
         .arg(super::cors::option(lang).env("YEPIAO_CORS_ORIGINS"))
@@ -50,7 +54,7 @@ pub(super) fn command(lang: Language) -> Command {
                 .default_value("info")
                 .help(lang.pick(
                     "日志的详细程度：error、warn、info、debug",
-                    "how much to log: error, warn, info, debug",
+                    "log level: error, warn, info, debug",
                 )),
         )
         .arg(
@@ -61,7 +65,7 @@ pub(super) fn command(lang: Language) -> Command {
                 .value_parser(["json", "text"])
                 .hide_possible_values(true)
                 .default_value("text")
-                .help(lang.pick("日志的格式", "the log's format")),
+                .help(lang.pick("日志的格式", "log format")),
         )
         .arg(
             Arg::new("test-without")
@@ -122,7 +126,7 @@ fn init_logging(matches: &ArgMatches, lang: Language) -> Result<(), Unusable> {
     let filter = choose_log_filter(matches, std::io::stderr().is_terminal());
     let filter = EnvFilter::builder()
         .parse(translate_log_filter(filter))
-        .map_err(|_| Unusable(lang.pick("--log: 写法不对", "--log: not a filter").into()))?;
+        .map_err(|_| Unusable(lang.pick("--log: 写法不对", "--log: invalid filter").into()))?;
 
     let builder = tracing_subscriber::fmt()
         .with_env_filter(filter)
@@ -184,7 +188,10 @@ fn choose_public_url(
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     init_logging(matches, lang)?;
     if matches.get_flag("test-clock") {
-        complain(lang.pick("测试时钟：这不是正式的服务", "test clock: this is no real service"));
+        complain(lang.pick(
+            "测试时钟：这不是正式的服务",
+            "the test clock is on; do not use this service for real votes",
+        ));
     }
 
     let listen_address = matches.get_one::<String>("listen").map_or("", String::as_str);

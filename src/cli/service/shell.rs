@@ -25,7 +25,7 @@ pub(super) fn man_command(lang: Language) -> Command {
         .value_name("DIR")
         .required(true)
         .value_parser(value_parser!(PathBuf))
-        .help(lang.pick("写到哪个文件夹", "the folder to write them to"));
+        .help(lang.pick("写到哪个文件夹", "the output folder"));
 
     Command::new("man").about(lang.pick("生成 man 手册", "write the man pages")).arg(out)
 }

@@ -26,14 +26,15 @@ pub(super) fn with_provider(command: Command, lang: Language) -> Command {
             "YEPIAO_SMS_PROVIDER",
             "NAME",
             "短信公司：aliyun、aliyun-verify（只发验证码）、tencent；不写就是 webhook，即 --sms-url",
-            "who sends SMS: aliyun, aliyun-verify (codes only), tencent; the default, webhook, is --sms-url",
+            "the SMS provider: aliyun, aliyun-verify (codes only), tencent, or webhook (the \
+             default, which uses --sms-url)",
         ),
         option(
             "sms-template-ids",
             "YEPIAO_SMS_TEMPLATE_IDS",
             "NAME=ID,…",
             "短信公司给每个模板的编号",
-            "the provider's id of each template",
+            "the provider's ID for each template",
         ),
         option(
             "sms-app-id",
@@ -47,7 +48,7 @@ pub(super) fn with_provider(command: Command, lang: Language) -> Command {
             "YEPIAO_SMS_REGION",
             "REGION",
             "腾讯云的地域，不写就是 ap-guangzhou",
-            "Tencent's region, else ap-guangzhou",
+            "the Tencent Cloud region (default: ap-guangzhou)",
         ),
         option(
             "sms-calls",
@@ -61,14 +62,14 @@ pub(super) fn with_provider(command: Command, lang: Language) -> Command {
             "YEPIAO_SMS_ENDPOINT",
             "URL",
             "不用短信公司默认的地址，改用这个",
-            "an address to use instead of the provider's usual one",
+            "override the provider's API endpoint",
         ),
         option(
             "sms-ca-file",
             "YEPIAO_SMS_CA_FILE",
             "FILE",
             "发短信时只信任这个文件（PEM）里的证书机构",
-            "when sending SMS, trust only the authorities in this PEM file",
+            "when sending SMS, trust only the CA certificates in this PEM file",
         ),
     ])
 }
@@ -166,7 +167,7 @@ pub(super) fn run_test(
     if service.sms().way() == Way::Outbox {
         return Err(not_sent(lang.pick(
             "这是测试用的密钥文件，也没有设置短信（--sms-provider 或 --sms-url）",
-            "these are secrets for tests, and SMS are not set up (--sms-provider or --sms-url)",
+            "these are test secrets, and SMS is not set up (--sms-provider or --sms-url)",
         )));
     }
 
@@ -175,7 +176,7 @@ pub(super) fn run_test(
         .map_err(|fault| not_sent(&describe_sms_fault(&fault, lang)))?;
     let success_message = lang.pick(
         "短信公司已接受。手机应当收到验证码",
-        "The provider took the message. The phone should get the code",
+        "The provider accepted the message. The phone should receive the code",
     );
     print(&format!("{success_message} {code}\n"), lang)?;
     Ok(Exit::Good)

@@ -33,7 +33,7 @@ pub(super) enum Failure {
     Room(#[from] NoRoom),
     #[error("{0}")]
     Shape(#[from] ShapeFault),
-    #[error("the trustees opened other totals than were counted in the clear")]
+    #[error("the decrypted totals differ from the plaintext count")]
     Differs,
     /// The simulation rejected its own output, which indicates a bug.
     #[error("the simulation contradicts itself: {0}")]

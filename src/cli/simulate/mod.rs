@@ -80,11 +80,16 @@ pub(super) fn command(lang: Language) -> Command {
             "seats",
             0..=11,
             "应选人数，也是最多可选人数；默认 5，不超过候选人数",
-            "seats, and how many candidates one may choose; by default up to 5",
+            "seats, and the maximum choices per voter (default: up to 5)",
         ))
         .arg(
-            number("matters", 0..=50, "同意/反对/弃权的事项数", "matters with yes, no and abstain")
-                .default_value("3"),
+            number(
+                "matters",
+                0..=50,
+                "同意/反对/弃权的事项数",
+                "number of yes/no/abstain proposals",
+            )
+            .default_value("3"),
         )
         .arg(
             Arg::new("trustees")
@@ -94,7 +99,7 @@ pub(super) fn command(lang: Language) -> Command {
                 .value_parser(parse_trustees)
                 .help(lang.pick(
                     "钥匙保管人：N 人中需 T 人，T 要超过一半",
-                    "trustees: T of N are needed, more than half",
+                    "require T of N trustees; T must be more than half",
                 )),
         )
         .arg(
@@ -105,26 +110,26 @@ pub(super) fn command(lang: Language) -> Command {
                 .value_parser(value_parser!(PathBuf))
                 .help(lang.pick(
                     "别人的公钥名单；档案只到封票，由他们开票",
-                    "other people's public keys; they go on from the closing",
+                    "external trustees' public keys; stops before decryption",
                 )),
         )
         .arg(number(
             "paper",
             0..=50_000,
             "用纸质选票的人数；默认二十分之一",
-            "voters on paper; by default one in twenty",
+            "voters who use paper ballots (default: 5%)",
         ))
         .arg(number(
             "voids",
             0..=50_000,
             "作废的选票数；默认五十分之一",
-            "ballots that are voided; by default one in fifty",
+            "ballots to void (default: 2%)",
         ))
         .arg(number(
             "revotes",
             0..=50_000,
             "改投的人数；默认没有",
-            "voters who vote again; by default none",
+            "voters who vote again (default: none)",
         ))
         .arg(
             Arg::new("out")
@@ -162,7 +167,7 @@ fn read_trustees(path: &Path, lang: Language) -> Result<Vec<Item>, Unusable> {
     serde_json::from_slice(&files::as_utf8(files::read(path, lang)?)).map_err(|error| {
         let what = lang.pick(
             "不是保管人公钥的列表：[第一个文件的内容,第二个文件的内容]",
-            "not a list of trustees' public keys: [content of the first file,content of the second]",
+            "not a list of trustees' public keys; expected a JSON array of the key files' contents",
         );
         Unusable(format!("{}: {what} ({}:{})", shown(path), error.line(), error.column()))
     })
@@ -198,26 +203,27 @@ fn plan(matches: &ArgMatches, lang: Language) -> Result<Plan, Unusable> {
     {
         return refuse(
             "--trustees: T 要超过 N 的一半，否则两组人可以各自解密；例如 3-of-5",
-            "--trustees: T must be more than half of N, else two groups could decrypt apart; for example 3-of-5",
+            "--trustees: T must be more than half of N (for example 3-of-5), or two groups could \
+             decrypt independently",
         );
     }
     if plan.candidates == 0 && plan.matters == 0 {
         return refuse(
             "没有候选人也没有事项，无可表决",
-            "no candidates and no matters: nothing to vote on",
+            "there are no candidates or proposals, so there is nothing to vote on",
         );
     }
     if plan.candidates > 0 && !(1..=plan.candidates).contains(&plan.seats) {
         return refuse(
             "--seats: 至少 1，不超过候选人数",
-            "--seats: at least 1, and not more than candidates",
+            "--seats: must be between 1 and the number of candidates",
         );
     }
     let busy = [plan.papers, plan.voids, plan.revotes].into_iter().fold(0, u32::saturating_add);
     if busy > voters {
         return refuse(
             "--paper、--voids、--revotes: 合计超过了人数",
-            "--paper, --voids, --revotes: more than voters together",
+            "--paper, --voids, --revotes: their sum exceeds the number of voters",
         );
     }
 
@@ -241,7 +247,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         |fault: failure::Failure| Unusable(format!("{}: {}", shown(folder), fault.say(lang)));
     has_room(&plan).map_err(failed)?;
     std::fs::create_dir_all(folder)
-        .map_err(|error| fault(folder, lang.pick("不能建立", "cannot be made"), &error, lang))?;
+        .map_err(|error| fault(folder, lang.pick("不能建立", "cannot be created"), &error, lang))?;
 
     let paths =
         ["people.bel", "area.bel", "expected.json", "record.zip"].map(|name| folder.join(name));

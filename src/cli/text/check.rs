@@ -20,7 +20,7 @@ pub(crate) const fn name(check: Check, lang: Language) -> &'static str {
         Check::BallotCopies => lang.pick("复制的选票", "Copied ballots"),
         Check::EncryptedTally => lang.pick("加密的总数", "Encrypted sum"),
         Check::TallySize => lang.pick("参加的人数", "Turnout"),
-        Check::Shares => lang.pick("保管人开票", "Opening"),
+        Check::Shares => lang.pick("保管人开票", "Decryption"),
         Check::Quorum => lang.pick("开票人数", "Enough trustees"),
         Check::Result => lang.pick("公布的结果", "Result"),
     }
@@ -33,48 +33,48 @@ pub(crate) const fn meaning(check: Check, lang: Language) -> &'static str {
             lang.pick("文件完整，没有夹带别的东西", "complete, with nothing hidden in it")
         }
         Check::Digests => {
-            lang.pick("每份内容都与它的校验码相符", "every part matches the code it is filed under")
+            lang.pick("每份内容都与它的校验码相符", "every part matches its checksum")
         }
-        Check::Chain => lang.pick(
-            "每条记录都接着前一条，没有抽掉或插入",
-            "each event follows on; none removed or added",
+        Check::Chain => {
+            lang.pick("每条记录都接着前一条，没有抽掉或插入", "no event was removed or inserted")
+        }
+        Check::Grammar => lang.pick(
+            "先设定，再投票、截止、相加、开票",
+            "setup, votes, close, sum, decryption, result",
         ),
-        Check::Grammar => lang
-            .pick("先设定，再投票、截止、相加、开票", "setup, votes, close, sum, opening, result"),
         Check::Election => {
-            lang.pick("题目、选项和加密的钥匙都合规定", "questions, answers and key are in order")
+            lang.pick("题目、选项和加密的钥匙都合规定", "the questions, answers and key are valid")
         }
         Check::Trustees => {
-            lang.pick("每位保管人都证明了自己持有钥匙", "each has proved to hold a key")
+            lang.pick("每位保管人都证明了自己持有钥匙", "each trustee proved they hold their key")
         }
-        Check::ElectionKey => lang.pick(
-            "只由保管人的钥匙合成，别人打不开选票",
-            "made of the trustees' keys and no other",
-        ),
+        Check::ElectionKey => {
+            lang.pick("只由保管人的钥匙合成，别人打不开选票", "built only from the trustees' keys")
+        }
         Check::Credentials => lang.pick(
             "没有重复的资格码，每票按多少计都写得明白",
             "no duplicates; every weight is a plain number",
         ),
         Check::Ballots => lang
-            .pick("每张都填得合规，并有投票资格码的签名", "each is filled in properly and signed"),
+            .pick("每张都填得合规，并有投票资格码的签名", "every ballot is well formed and signed"),
         Check::BallotCredentials => {
             lang.pick("每张选票的资格码都在名单上", "every ballot's credential is on the list")
         }
-        Check::BallotCopies => {
-            lang.pick("没有一张选票被原样放进两次", "no ballot was put in twice")
-        }
-        Check::EncryptedTally => lang
-            .pick("重新加过，正是每人最后一张选票之和", "each voter's last ballot, added up again"),
+        Check::BallotCopies => lang.pick("没有一张选票被原样放进两次", "no ballot appears twice"),
+        Check::EncryptedTally => lang.pick(
+            "重新加过，正是每人最后一张选票之和",
+            "matches the sum of each voter's last ballot",
+        ),
         Check::TallySize => lang.pick(
             "写明的人数和票数，与计入的选票相符",
-            "as many voters and as much weight as stated",
+            "the voter count and total weight are correct",
         ),
         Check::Shares => {
             lang.pick("开票的保管人用的都是自己的钥匙", "every trustee used the right key")
         }
-        Check::Quorum => lang.pick("开票的保管人够数", "as many trustees as needed took part"),
+        Check::Quorum => lang.pick("开票的保管人够数", "the required number of trustees took part"),
         Check::Result => {
-            lang.pick("重新核过，正是保管人开出的数字", "what the trustees opened, checked again")
+            lang.pick("重新核过，正是保管人开出的数字", "matches the totals the trustees decrypted")
         }
     }
 }

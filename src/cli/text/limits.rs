@@ -76,11 +76,13 @@ impl Limit {
         match self {
             Self::OmittedBallots if compared => lang.pick(
                 "旧文件里的选票都在；在那以后投的，请投票人拿回执图片上的查票码到公开记录里查。",
-                "Those in the older copy are still here; for later ones, voters look up their receipt in the public log.",
+                "Every ballot in the older copy is still here. Later voters can look up their \
+                 receipts in the public log.",
             ),
             Self::OmittedBallots => lang.pick(
                 "请加 --against，与您以前保存的旧文件比对；投票人请拿回执图片上的查票码到公开记录里查。",
-                "Compare with an older copy that you kept (--against); voters look up their receipt in the public log.",
+                "Compare with an older copy that you saved (--against). Voters can look up their \
+                 receipts in the public log.",
             ),
             Self::Weights => lang.pick(
                 "请把上面的合计与公示的业主名册核对。",
@@ -88,20 +90,22 @@ impl Limit {
             ),
             Self::Credentials => lang.pick(
                 "请看公布的参加名单：没投却在名单上，请马上提出。",
-                "Look at the published list of who took part: object at once if you are on it and did not vote.",
+                "Check the participant list, and object if you are on it but did not vote.",
             ),
             Self::DecryptionProof => lang.pick(
                 "整套选举档案里有更强的开票证明，请一并检查。",
-                "The election's full record holds a stronger proof of the opening: check that too.",
+                "The full election record contains a stronger decryption proof, so verify that \
+                 too.",
             ),
             Self::LegalOutcome => lang.pick(
                 "那要看人数、面积两份文件，还要加上纸质选票；请看整套选举档案里的计票证书。",
-                "That takes both files, people and area, and the paper ballots: see the certificate in the full record.",
+                "That depends on both archives (people and area) and the paper ballots. See the \
+                 certificate in the full record.",
             ),
             Self::ThisProgram => lang.pick(
                 "请用别人写的 belenios-tool 再查一遍：先用 election verify 查这份文件，再用 election verify-ballot 逐张查选票，两样都要。",
-                "Check again with belenios-tool, which others wrote: election verify for this \
-                 file, and election verify-ballot for each single ballot. It takes both.",
+                "Cross-check with the independent belenios-tool. Run both election verify on \
+                 this file and election verify-ballot on each ballot.",
             ),
         }
     }

@@ -29,17 +29,19 @@ pub(crate) const fn word(status: Status, lang: Language) -> &'static str {
 /// Describes the stage that the election had reached.
 pub(crate) const fn stage(stage: Stage, lang: Language) -> &'static str {
     match stage {
-        Stage::Nothing => lang.pick("读不出这是哪一次选举", "no election can be read in it"),
+        Stage::Nothing => {
+            lang.pick("读不出这是哪一次选举", "the file contains no readable election")
+        }
         Stage::Open => lang.pick("投票中，还没有截止", "voting is open"),
         Stage::Closed => {
-            lang.pick("投票已截止，还没有计票", "voting has ended, nothing is counted yet")
+            lang.pick("投票已截止，还没有计票", "voting has ended; counting has not started")
         }
         Stage::Tallied => {
-            lang.pick("选票已加在一起，还没有开票", "the ballots are added up, not opened yet")
+            lang.pick("选票已加在一起，还没有开票", "the ballots are tallied but not yet decrypted")
         }
         Stage::Decrypting => lang.pick(
             "保管人正在开票，还没有公布结果",
-            "the trustees are opening, no result is published yet",
+            "the trustees are decrypting; no result is published yet",
         ),
         Stage::Result => lang.pick("结果已公布", "the result is published"),
     }
@@ -51,7 +53,8 @@ pub(crate) fn conclusion(report: &Report, lang: Language) -> String {
     if report.stage == Stage::Nothing {
         let text = lang.pick(
             "这份文件已损坏，读不出选举的内容，什么也不能证明。请重新下载。",
-            "This file is damaged: no election can be read in it, and it proves nothing. Load it again.",
+            "This file is damaged and contains no readable election, so it proves nothing. \
+             Download it again.",
         );
         return text.to_owned();
     }
@@ -66,13 +69,10 @@ pub(crate) fn conclusion(report: &Report, lang: Language) -> String {
                 format!("这份文件有问题：{bad} 项检查没有通过，里面的数字不能采信。")
             }
             Language::English if bad == 1 => {
-                "This file is not valid: 1 check did not pass; its numbers must not be relied on."
-                    .to_owned()
+                "This file is not valid: 1 check failed. Do not rely on its numbers.".to_owned()
             }
             Language::English => {
-                format!(
-                    "This file is not valid: {bad} checks did not pass; its numbers must not be relied on."
-                )
+                format!("This file is not valid: {bad} checks failed. Do not rely on its numbers.")
             }
         };
         return format!("{first}{}", load_again(lang));
@@ -88,7 +88,8 @@ pub(crate) fn conclusion(report: &Report, lang: Language) -> String {
         ),
         Stage::Result => lang.pick(
             "各项检查都通过；除以上几点外，公布的结果就是文件里选票的正确计票结果。",
-            "This file is valid: apart from the points listed above, the result it states is the correct count of the ballots it holds.",
+            "This file is valid: apart from the points listed above, its result is the correct \
+             count of its ballots.",
         ),
     };
     text.to_owned()

@@ -14,10 +14,10 @@ pub(crate) const fn record_check(check: RecordCheck, lang: Language) -> &'static
         RecordCheck::Rules => lang.pick("规则", "Rules"),
         RecordCheck::Roll => lang.pick("业主名册", "Owners' roll"),
         RecordCheck::Package => lang.pick("公告内容", "Announcement"),
-        RecordCheck::Opening => lang.pick("投票前约定", "Opening"),
+        RecordCheck::Opening => lang.pick("投票前约定", "Setup"),
         RecordCheck::Threshold => lang.pick("保管人门限", "Threshold"),
         RecordCheck::Log => lang.pick("公开记录", "Log"),
-        RecordCheck::Checkpoint => lang.pick("防改码", "Head of log"),
+        RecordCheck::Checkpoint => lang.pick("防改码", "Checkpoint"),
         RecordCheck::Cast => lang.pick("收到的选票", "Ballots cast"),
         RecordCheck::Pair => lang.pick("两份档案", "Both archives"),
         RecordCheck::Rebuilt => lang.pick("重新生成", "Rebuilt"),
@@ -35,61 +35,62 @@ pub(crate) const fn record_check(check: RecordCheck, lang: Language) -> &'static
 pub(crate) const fn record_meaning(check: RecordCheck, lang: Language) -> &'static str {
     match check {
         RecordCheck::Container => {
-            lang.pick("只装着档案的文件，没有夹带", "holds the record's files and nothing hidden")
+            lang.pick("只装着档案的文件，没有夹带", "contains only the record's files")
         }
         RecordCheck::Files => {
-            lang.pick("该有的文件都在，没有多余的", "all that belong to this stage, no others")
+            lang.pick("该有的文件都在，没有多余的", "no file is missing or unexpected")
         }
-        RecordCheck::Manifest => lang
-            .pick("每个文件都与清单上的文件校验码相符", "every file matches the list of digests"),
+        RecordCheck::Manifest => {
+            lang.pick("每个文件都与清单上的文件校验码相符", "every file matches its checksum")
+        }
         RecordCheck::Rules => {
-            lang.pick("就是事先定下的那套规则", "the rule set that was fixed beforehand")
+            lang.pick("就是事先定下的那套规则", "match the rules locked before voting")
         }
         RecordCheck::Roll => {
             lang.pick("就是公示的名册，人数和面积都对得上", "as published; people and areas agree")
         }
         RecordCheck::Package => {
-            lang.pick("选票上问的就是公告的事项", "the ballot asks what was announced")
+            lang.pick("选票上问的就是公告的事项", "the ballot matches the announcement")
         }
         RecordCheck::Opening => {
-            lang.pick("名单、面积、钥匙都在投票前定死", "lists, areas and keys were fixed before")
+            lang.pick("名单、面积、钥匙都在投票前定死", "lists, areas and keys locked in advance")
         }
         RecordCheck::Threshold => {
-            lang.pick("要过半数的保管人一起才能解密", "it takes more than half to decrypt")
+            lang.pick("要过半数的保管人一起才能解密", "decryption needs a majority of trustees")
         }
-        RecordCheck::Log => lang
-            .pick("每条都合规则，截止后没有再添选票", "keeps the rules; no ballot after the close"),
+        RecordCheck::Log => {
+            lang.pick("每条都合规则，截止后没有再添选票", "valid entries; no ballots after closing")
+        }
         RecordCheck::Checkpoint => {
-            lang.pick("公布的防改码就是这份记录的", "the signed head is that of this log")
+            lang.pick("公布的防改码就是这份记录的", "the signed checkpoint matches the log")
         }
-        RecordCheck::Cast => lang.pick("记录里的每一张选票都在", "every ballot of the log is here"),
+        RecordCheck::Cast => lang.pick("记录里的每一张选票都在", "every logged ballot is present"),
         RecordCheck::Pair => {
-            lang.pick("人数、面积两份里的选票完全相同", "people and area hold the same ballots")
+            lang.pick("人数、面积两份里的选票完全相同", "both contain the same ballots")
         }
         RecordCheck::Rebuilt => {
-            lang.pick("由公开记录重新生成，一字不差", "made again from the log, byte for byte")
+            lang.pick("由公开记录重新生成，一字不差", "rebuilt from the log, byte for byte")
         }
         RecordCheck::Annex => {
-            lang.pick("每一票从哪个渠道来，都有据可查", "how each vote came is on file")
+            lang.pick("每一票从哪个渠道来，都有据可查", "each vote's channel is recorded")
         }
         RecordCheck::Paper => {
-            lang.pick("票数平衡，没有人投了两次", "the papers balance; nobody counts twice")
+            lang.pick("票数平衡，没有人投了两次", "totals add up; nobody is counted twice")
         }
         RecordCheck::Turnout => {
-            lang.pick("参加的人数和面积算得对", "people and area that took part")
+            lang.pick("参加的人数和面积算得对", "correct by both people and area")
         }
         RecordCheck::Closing => {
-            lang.pick("保管人签字解密的正是这两个合计", "the trustees signed these very sums")
+            lang.pick("保管人签字解密的正是这两个合计", "the trustees signed these exact totals")
         }
         RecordCheck::Strong => {
-            lang.pick("每位保管人都证明没有解密别的", "each proved to have decrypted just that")
+            lang.pick("每位保管人都证明没有解密别的", "trustees decrypted the signed totals")
         }
         RecordCheck::Outcome => {
-            lang.pick("按法律和规则重新算过", "computed again by law and rules")
+            lang.pick("按法律和规则重新算过", "recomputed under the law and the rules")
         }
-        RecordCheck::Certificate => {
-            lang.pick("由约定的钥匙签发，说的就是这份档案", "signed, and about this very record")
-        }
+        RecordCheck::Certificate => lang
+            .pick("由约定的钥匙签发，说的就是这份档案", "validly signed, and matches this record"),
     }
 }
 
@@ -104,10 +105,10 @@ pub(crate) const fn record_stage(stage: RecordStage, lang: Language) -> &'static
             lang.pick("已取消，不会有结果", "cancelled: there will be no result")
         }
         RecordStage::Signed => lang
-            .pick("保管人已签字，还没有解密", "the trustees have signed, nothing is decrypted yet"),
+            .pick("保管人已签字，还没有解密", "the trustees have signed; nothing is decrypted yet"),
         RecordStage::Decrypting => lang.pick(
             "保管人正在解密，还没有结果",
-            "the trustees are decrypting, there is no result yet",
+            "the trustees are decrypting; there is no result yet",
         ),
         RecordStage::Counted => lang.pick("已计票，有结果", "counted"),
     }
@@ -189,22 +190,22 @@ impl RecordLimit {
         match self {
             Self::Omitted => lang.pick(
                 "投票人请加 --receipt 核对自己的回执；公告栏上的防改码请加 --checkpoint 核对。",
-                "Voters check their receipt (--receipt), and anybody the head on the notice board (--checkpoint).",
+                "Voters can check their receipts (--receipt), and anyone can check a checkpoint \
+                 from the notice board (--checkpoint).",
             ),
-            Self::Roll => {
-                lang.pick("请与公示的业主名册核对。", "Compare with the roll as it was posted.")
-            }
+            Self::Roll => lang.pick("请与公示的业主名册核对。", "Compare with the posted roll."),
             Self::Credentials => lang.pick(
                 "请看公布的参加名单：没投却在名单上，请马上提出。",
-                "Look at the published list of who took part: object at once if you are on it and did not vote.",
+                "Check the participant list, and object if you are on it but did not vote.",
             ),
             Self::Devices => lang.pick(
                 "投票时的“先检查加密”和纸质选票可以防。",
-                "The check before casting, and paper, guard against that.",
+                "Each voter can check the encryption before casting, or vote on paper.",
             ),
             Self::ThisProgram => lang.pick(
                 "请用别人写的 belenios-tool 再查一遍，做法见档案里的 README.zh.txt。",
-                "Check again with belenios-tool, which others wrote: README.en.txt in the record says how.",
+                "Cross-check with the independent belenios-tool. See README.en.txt in the record \
+                 for instructions.",
             ),
         }
     }
@@ -214,7 +215,8 @@ impl RecordLimit {
 pub(super) const fn load_again(lang: Language) -> &'static str {
     lang.pick(
         "请先从公布的网址重新下载，再查一次；如果还是这样，请留着它，提出异议。",
-        " Load it again from where it was published and check it once more; if nothing changes, keep it, and object.",
+        " Download it again from where it was published and retry. If it still fails, keep the \
+         file and raise an objection.",
     )
 }
 
@@ -228,8 +230,9 @@ pub(crate) fn record_conclusion(report: &RecordReport, lang: Language) -> String
     if report.is_damaged() {
         let text = lang.pick(
             "这份文件可能在下载或保存时损坏了：请重新下载，再查一次。如果还是这样，就是有人改过这份档案：里面的数字不能采信，请留着它，提出异议。",
-            "This file may be damaged: load it again and check it once more. If nothing changes, \
-             somebody altered the record: its numbers must not be relied on; keep it, and object.",
+            "This file may be damaged. Download it again and retry. If it still fails, someone \
+             has altered the record: do not rely on its numbers, keep the file and raise an \
+             objection.",
         );
         return text.to_owned();
     }
@@ -239,12 +242,11 @@ pub(crate) fn record_conclusion(report: &RecordReport, lang: Language) -> String
                 format!("这份档案有问题：{bad} 项检查没有通过，里面的数字不能采信。")
             }
             Language::English if bad == 1 => {
-                "This record is not valid: 1 check did not pass; its numbers must not be relied on."
-                    .to_owned()
+                "This record is not valid: 1 check failed. Do not rely on its numbers.".to_owned()
             }
             Language::English => {
                 format!(
-                    "This record is not valid: {bad} checks did not pass; its numbers must not be relied on."
+                    "This record is not valid: {bad} checks failed. Do not rely on its numbers."
                 )
             }
         };
@@ -255,15 +257,15 @@ pub(crate) fn record_conclusion(report: &RecordReport, lang: Language) -> String
             growing.into_iter().filter_map(|check| report.of(check)).any(|ran| wrong(ran.status));
         let update = lang.pick(
             "也可能是本程序太旧，请换最新版。",
-            " Or this program is too old: use the newest.",
+            " This verifier may also be too old, so try the latest version.",
         );
         return format!("{first}{}{}", if may_be_newer { update } else { "" }, load_again(lang));
     }
     let text = match report.stage {
         RecordStage::Counted => lang.pick(
             "各项检查都通过；除以上几点外，上面的结果就是按公开记录里的选票、纸质选票和法律算出来的结果。",
-            "This record is valid: apart from the points listed above, the result above is what \
-             follows by law from the ballots of the log and the paper.",
+            "This record is valid: apart from the points listed above, the result matches its \
+             online and paper ballots under the legal counting rules.",
         ),
         RecordStage::Cancelled => {
             lang.pick(

@@ -32,7 +32,7 @@ pub(super) fn command(lang: Language) -> Command {
     };
     let about = lang.pick(
         "几个人共管一把钥匙：每个人反复运行同一条命令，直到做好",
-        "share one key: each runs the same command until it is made",
+        "create a joint key; each member reruns this until it is done",
     );
     let long = lang.pick(
         "几个人共管一把钥匙，超过半数的人到场才能开票。\n\
@@ -42,16 +42,16 @@ pub(super) fn command(lang: Language) -> Command {
          程序在文件夹里放一个文件；请发给其他成员，把收到的文件也放进去，再运行：\n\
            \x20 yepiao trustee ceremony --key 钥匙 --folder 文件夹\n\
          一共三轮。每收到一份都先核对；谁的不对，程序会说是第几号成员。",
-        "Several people share one key. More than half of them are needed to open the\n\
-         votes. At the first time each gives the own number, how many members there\n\
-         are, and how many are needed:\n\
-           \x20 yepiao trustee ceremony --key my.key --folder table \\\n\
-             \x20   --member 2 --members 3 --threshold 2\n\
-         The program puts a file into the folder. Send it to the other members, put\n\
-         into the folder what they send you, and run:\n\
-           \x20 yepiao trustee ceremony --key my.key --folder table\n\
-         There are three rounds. Every message is checked before it is used; whose is\n\
-         wrong is named.",
+        "Several people share one key. More than half of them are needed to decrypt\n\
+         the totals. On the first run, give your member number, the number of members\n\
+         and the threshold:\n\
+         \x20 yepiao trustee ceremony --key my.key --folder shared \\\n\
+         \x20   --member 2 --members 3 --threshold 2\n\
+         This writes a file to the folder. Send it to the other members, add their\n\
+         files to the folder, and run:\n\
+         \x20 yepiao trustee ceremony --key my.key --folder shared\n\
+         There are three rounds. Every message is checked before it is used. If one is\n\
+         invalid, the error names its sender.",
     );
     Command::new("ceremony")
         .about(about)
@@ -61,18 +61,21 @@ pub(super) fn command(lang: Language) -> Command {
             path_argument(
                 "folder",
                 "DIR",
-                lang.pick("大家的文件放在这个文件夹里", "the folder with everybody's messages"),
+                lang.pick("大家的文件放在这个文件夹里", "the folder with all members' messages"),
             )
             .required(true),
         )
         .arg(
-            number("member", lang.pick("第一次：自己是第几号成员", "first time: the own number"))
-                .requires_all(["members", "threshold"]),
+            number(
+                "member",
+                lang.pick("第一次：自己是第几号成员", "first run: your member number"),
+            )
+            .requires_all(["members", "threshold"]),
         )
         .arg(
             number(
                 "members",
-                lang.pick("第一次：一共几个成员", "first time: how many members there are"),
+                lang.pick("第一次：一共几个成员", "first run: the number of members"),
             )
             .requires("member"),
         )
@@ -81,7 +84,7 @@ pub(super) fn command(lang: Language) -> Command {
                 "threshold",
                 lang.pick(
                     "第一次：开票要几个人，须超过一半",
-                    "first time: how many are needed, more than half",
+                    "first run: members needed (more than half)",
                 ),
             )
             .requires("member"),
@@ -97,12 +100,13 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     if new_member.is_none() && !key_path.exists() {
         let text = lang.pick(
             "没有这个钥匙文件；第一次运行要写 --member、--members 和 --threshold",
-            "there is no such key file; the first time takes --member, --members and --threshold",
+            "there is no such key file; on the first run, pass --member, --members and --threshold",
         );
         return Err(Unusable(format!("{}: {text}", shown(key_path))));
     }
     if !folder.is_dir() {
-        let text = lang.pick("没有这个文件夹；请先建好", "there is no such folder; make it first");
+        let text =
+            lang.pick("没有这个文件夹；请先建好", "there is no such folder; create it first");
         return Err(Unusable(format!("{}: {text}", shown(folder))));
     }
 
@@ -111,10 +115,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         None => Key::open(key_path, matches, lang)?,
     };
     let Some((index, shape)) = key.custody().seat() else {
-        let text = lang.pick(
-            "这是一人一把的钥匙，不是共管钥匙",
-            "this is a key of one's own, not a joint one",
-        );
+        let text = lang
+            .pick("这是一人一把的钥匙，不是共管钥匙", "this is an individual key, not a joint key");
         return Err(Unusable(format!("{}: {text}", shown(key_path))));
     };
 
@@ -195,7 +197,7 @@ fn publish_joint(path: &Path, joint: &[u8], lang: Language) -> Result<(), Unusab
     }
     let text = lang.pick(
         "与大家做出的共管钥匙不同；请移走它，再运行一次",
-        "is not the joint key that was made; move it away and run again",
+        "does not match the joint key from this ceremony; move it elsewhere and try again",
     );
     Err(Unusable(format!("{}: {text}", shown(path))))
 }
@@ -203,7 +205,8 @@ fn publish_joint(path: &Path, joint: &[u8], lang: Language) -> Result<(), Unusab
 fn member_error(folder: &Path, fault: &SeatFault, lang: Language) -> Unusable {
     let advice = lang.pick(
         "请当面或打电话问那位成员，换一份新的文件；问清楚以前不要再做下去",
-        "ask that member in person or by telephone for a new file, and do not go on before it is clear",
+        "ask that member in person or by telephone for a new file, and do not continue until you \
+         know what went wrong",
     );
     Unusable(format!("{}: {}; {advice}", shown(folder), fault.say(lang)))
 }
@@ -225,7 +228,8 @@ fn describe_progress(
         }
         Language::English => {
             format!(
-                "You are member {index} of {members}; {threshold} are needed to open the votes.\n"
+                "You are member {index} of {members}; {threshold} are needed to decrypt the \
+                 totals.\n"
             )
         }
     };
@@ -251,7 +255,7 @@ fn describe_progress(
             }
             Language::English => {
                 format!(
-                    "Read these digits to the other members by telephone; they are the same for all:\n  {code}\n"
+                    "Read these digits to the other members by phone. They must match:\n  {code}\n"
                 )
             }
         });
@@ -265,7 +269,8 @@ fn describe_progress(
             }
             Language::English => {
                 format!(
-                    "Still missing in {place}: {}.\nWhen they are there, run the same command again.\n",
+                    "Still missing from {place}: {}.\n\
+                     Once you have them, run the same command again.\n",
                     names.join(", ")
                 )
             }
@@ -279,8 +284,9 @@ fn describe_progress(
                  等其他成员的程序也说做好了，才算完成。自己的钥匙文件和口令保管好，开票时要用。\n"
             ),
             Language::English => format!(
-                "The joint key is made: {JOINT}. Give it to the organiser; it is public.\n\
-                 It is done when every other member's program says the same. Keep your key file and passphrase for the opening.\n"
+                "The joint key is ready: {JOINT}. Give it to the organiser; it is public.\n\
+                 The ceremony is complete once every member sees this message. Keep your key \
+                 file and passphrase for decryption.\n"
             ),
         });
     }

@@ -10,7 +10,7 @@ pub(super) fn command(lang: Language) -> Command {
     Command::new("check")
         .about(lang.pick(
             "核对整套档案，显示将要签名的内容；不需要钥匙",
-            "check the whole record and show what would be signed; takes no key",
+            "verify the record and show what you would sign (no key needed)",
         ))
         .args(arguments(lang))
 }

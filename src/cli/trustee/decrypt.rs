@@ -25,7 +25,7 @@ pub(super) fn command(lang: Language) -> Command {
     Command::new("decrypt")
         .about(lang.pick(
             "够人数签名以后，做自己的一份开票数据",
-            "when enough have signed, make the own part of the opening",
+            "create your partial decryption once enough trustees have signed",
         ))
         .args(arguments(lang))
         .arg(
@@ -36,13 +36,17 @@ pub(super) fn command(lang: Language) -> Command {
                 .value_parser(value_parser!(PathBuf))
                 .help(lang.pick(
                     "保管人的签名；可写多次；档案里有的不用写",
-                    "a trustee's signature; several times",
+                    "a trustee's signature (repeatable)",
                 )),
         )
         .arg(key_argument(lang))
         .arg(
-            path_argument("out", "FILE", lang.pick("开票数据写到此文件", "write the part here"))
-                .required(true),
+            path_argument(
+                "out",
+                "FILE",
+                lang.pick("开票数据写到此文件", "write the partial decryption here"),
+            )
+            .required(true),
         )
         .arg(passphrase::argument(lang))
 }
@@ -87,7 +91,8 @@ fn decrypt(
         }
         Language::English => {
             format!(
-                "The part is made: give {} to the organiser.\nIf it gets lost, run this again: it gives the same bytes.\n",
+                "Your partial decryption is ready. Give {} to the organiser.\n\
+                 If you lose it, run this again to get an identical file.\n",
                 shown(out)
             )
         }
@@ -109,7 +114,8 @@ fn closing(matches: &ArgMatches, request: &ToDecrypt, lang: Language) -> Result<
         if signed.statement != request.statement.to_string() {
             return Err(refused(lang.pick(
                 "签的是另一份声明，不能开票；请马上告诉其他保管人和监督人",
-                "signs another statement; nothing is decrypted: tell the other trustees at once",
+                "this signature is for a different statement, so nothing was decrypted. Tell the \
+                 other trustees immediately",
             )));
         }
         request

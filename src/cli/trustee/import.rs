@@ -21,25 +21,25 @@ pub(super) fn command(lang: Language) -> Command {
     Command::new("import")
         .about(lang.pick(
             "收下 belenios-tool 做的钥匙，才能签名开票",
-            "take a key that belenios-tool made",
+            "import a key created by belenios-tool",
         ))
         .arg(key_argument(lang))
         .arg(single(path_argument(
             "privkey",
             "FILE",
-            lang.pick("一人一把的私钥 .privkey", "a private key of one's own, .privkey"),
+            lang.pick("一人一把的私钥 .privkey", "an individual private key (.privkey)"),
         )))
         .arg(
             path_argument(
                 "member-key",
                 "FILE",
-                lang.pick("共管钥匙成员的 .key", "a member's .key of a joint key"),
+                lang.pick("共管钥匙成员的 .key", "your .key file for a joint key"),
             )
             .required_unless_present("privkey")
             .requires_all(["dkey", "trustees"]),
         )
         .arg(
-            path_argument("dkey", "FILE", lang.pick("同一成员的 .dkey", "the same member's .dkey"))
+            path_argument("dkey", "FILE", lang.pick("同一成员的 .dkey", "the matching .dkey file"))
                 .requires("member-key"),
         )
         .arg(
@@ -84,9 +84,11 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
              以后只用 {private} 签名、开票。belenios-tool 的那几个文件没有“只签一份”的锁：请删掉，绝不要再用它们解密。\n"
         ),
         Language::English => format!(
-            "Taken, and read back: {private}\nPublic key (compare with the list of trustees):\n  {public}\n\
-             From now on sign and decrypt with {private} only. The files of belenios-tool have no lock that keeps them to one \
-             statement: delete them, and never decrypt with them.\n"
+            "Imported and verified: {private}\n\
+             Public key (compare with the list of trustees):\n\
+             \x20 {public}\n\
+             From now on sign and decrypt with {private} only. The belenios-tool files cannot be \
+             locked to one statement, so delete them and never decrypt with them.\n"
         ),
     };
     print(&flowing(&text), lang)?;

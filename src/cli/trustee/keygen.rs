@@ -16,14 +16,14 @@ pub(super) fn command(lang: Language) -> Command {
     Command::new("keygen")
         .about(lang.pick(
             "做一把自己的钥匙；开票时缺了它不行",
-            "make a key of one's own, without which nothing is opened",
+            "generate an individual key, which decryption will require",
         ))
         .arg(key_argument(lang))
         .arg(
             path_argument(
                 "out",
                 "FILE",
-                lang.pick("公开的一半写到此文件", "write the public half here"),
+                lang.pick("公开的一半写到此文件", "write the public key here"),
             )
             .required(true),
         )
@@ -65,14 +65,14 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
              3. 可以把 {private} 抄一份到另一个 U 盘，锁好。注意：备份不知道您后来签过什么，签名以后不要再用备份。\n"
         ),
         Language::English => format!(
-            "The key is made, and was read back.\n\
+            "Your key has been generated and verified.\n\
              Public key: {shown_key}\n\n\
              Please do three things:\n\
              1. Give {public} to the organiser. It is public.\n\
-             2. Keep {private}, give it to nobody, and remember the passphrase. Without both nothing can be opened, and nobody \
-             can help.\n\
-             3. You may keep a copy of {private} on another disk, locked away. A copy does not know what you signed later: after \
-             signing, do not use it any more.\n"
+             2. Keep {private}, give it to nobody, and remember the passphrase. If you lose \
+             either, nobody can decrypt the totals.\n\
+             3. You may keep a copy of {private} on another disk, locked away. A copy does not \
+             record what you sign, so never use it after signing.\n"
         ),
     };
     print(&flowing(&text), lang)?;

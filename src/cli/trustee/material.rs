@@ -35,10 +35,9 @@ pub(super) fn arguments(lang: Language) -> [Arg; 3] {
             .value_name("FILE")
             .action(ArgAction::Append)
             .value_parser(value_parser!(PathBuf))
-            .help(lang.pick(
-                "投票期间保存的防改码；可写多次",
-                "a head of the log that you kept; several times",
-            )),
+            .help(
+                lang.pick("投票期间保存的防改码；可写多次", "a checkpoint you saved (repeatable)"),
+            ),
         Arg::new("later")
             .long("later")
             .value_name("FILE")
@@ -47,7 +46,7 @@ pub(super) fn arguments(lang: Language) -> [Arg; 3] {
             .value_parser(value_parser!(PathBuf))
             .help(lang.pick(
                 "防改码比档案新时：其后的公开记录；可写多次",
-                "for a head newer than the record: entries since",
+                "log entries added later (repeatable)",
             )),
     ]
 }
@@ -108,11 +107,7 @@ impl KnownLog {
     /// Tells the user where to download the missing entries.
     fn download_advice(&self, origin: &str, lang: Language) -> String {
         let address = address(origin, self.leaf_hashes.len()).unwrap_or_default();
-        format!(
-            "{}{}",
-            lang.pick("后来的公开记录在 ", "the entries since: "),
-            printable(&address, 400)
-        )
+        format!("{}{}", lang.pick("后来的公开记录在 ", "later entries: "), printable(&address, 400))
     }
 }
 
@@ -171,9 +166,10 @@ impl Material {
             Refused::Wrong
         };
         if report.is_valid() && report.stage == RecordStage::Cancelled {
-            return Err(reject(
-                lang.pick("本次表决已取消，不开票", "the poll was cancelled; nothing is opened"),
-            ));
+            return Err(reject(lang.pick(
+                "本次表决已取消，不开票",
+                "the poll was cancelled, so there is nothing to decrypt",
+            )));
         }
         let Some(request) = decryption else {
             for ran in report.checks.iter().filter(|ran| ran.failures > 0) {
@@ -188,7 +184,8 @@ impl Material {
             }
             return Err(reject(lang.pick(
                 "档案没有通过核对，不要签名；用 yepiao verify 看详情，并告诉其他保管人",
-                "the record is not valid, do not sign; see yepiao verify, and tell the other trustees",
+                "the record is not valid, so do not sign. Run yepiao verify for details, and \
+                 tell the other trustees",
             )));
         };
 
@@ -196,7 +193,7 @@ impl Material {
         if known.cancelled {
             return Err(reject(lang.pick(
                 "本次表决后来已取消，不开票",
-                "the poll was cancelled since; nothing is opened",
+                "the poll has since been cancelled, so there is nothing to decrypt",
             )));
         }
 
@@ -214,8 +211,8 @@ impl Material {
             if checked.as_ref().is_ok_and(|checkpoint| known.has_lost(checkpoint)) {
                 complain(&format!("{}: {}", shown(file), lang.pick(
                     "这份防改码签名以后，服务器从备份恢复过，丢了记录；公开记录写明了。请先问清楚：丢了票的业主有没有重新投",
-                    "after this head was signed the service was restored from a backup and lost \
-                     entries, as the log says. Ask first whether the owners whose votes were lost \
+                    "the log says that the service was restored from a backup and lost entries \
+                     after this checkpoint was signed. First ask whether the affected owners \
                      have voted again",
                 )));
                 continue;
@@ -231,8 +228,8 @@ impl Material {
                 ));
                 return Err(reject(lang.pick(
                     "防改码是档案做好以后签的，还不能比对，先不要签名；请下载后来的公开记录，加 --later 再来",
-                    "the head was signed after the record was made and cannot be compared yet, do \
-                     not sign; fetch the entries since and give them with --later",
+                    "the checkpoint is newer than the record, so do not sign yet. Download the \
+                     later entries and pass them with --later",
                 )));
             }
 
@@ -243,7 +240,8 @@ impl Material {
                 complain(&format!("{}: {}", shown(file), printable(&why, 400)));
                 return Err(reject(lang.pick(
                     "档案与您保存的防改码不符，不要签名；请告诉其他保管人和监督人",
-                    "the record contradicts a head of the log that you kept, do not sign; tell the other trustees",
+                    "the record contradicts your saved checkpoint, so do not sign. Tell the \
+                     other trustees",
                 )));
             }
             matching_checkpoints = matching_checkpoints.saturating_add(1);
@@ -278,7 +276,7 @@ impl Material {
                 }
                 Language::English => {
                     format!(
-                        "Entitled:  {}\nTook part: {}\n",
+                        "Eligible:  {}\nTook part: {}\n",
                         weight(part.entitled, lang),
                         weight(part.took_part, lang)
                     )
@@ -295,7 +293,7 @@ impl Material {
             }
             Language::English => {
                 format!(
-                    "{} ballots count, {} voters on paper, {} entries in the log\n",
+                    "{} electronic ballots counted, {} paper ballots, {} log entries\n",
                     log.counting, log.papers, log.leaves
                 )
             }
@@ -303,14 +301,17 @@ impl Material {
         text.extend(warnings.iter().flat_map(|warning| [warning, "\n"]));
         text.push_str(&match (lang, matching_checkpoints) {
             (Language::Chinese, 0) => {
-                "没有与以前的防改码比对（--checkpoint）：有没有删过选票，只能看别人保存的\n".to_owned()
+                "没有与以前的防改码比对（--checkpoint）：有没有删过选票，只能看别人保存的\n"
+                    .to_owned()
             }
             (Language::Chinese, _) => format!("与您保存的 {matching_checkpoints} 份防改码一致\n"),
             (Language::English, 0) => {
-                "No kept head of the log was compared (--checkpoint): only others can tell whether it was cut\n".to_owned()
+                "No saved checkpoint was given (--checkpoint), so this check cannot detect a \
+                 truncated log\n"
+                    .to_owned()
             }
             (Language::English, _) => {
-                format!("It continues the {matching_checkpoints} kept heads of the log that were given\n")
+                format!("Saved checkpoints that match the log: {matching_checkpoints}\n")
             }
         });
 
@@ -320,8 +321,12 @@ impl Material {
                  请与其他保管人通电话，逐位核对这些数字，人人都应相同：\n  {code}\n"
             ),
             Language::English => format!(
-                "\nThe statement to be signed:\n  {statement}\nIts digest:\n  {digest}\n\
-                 Compare these digits with the other trustees by telephone; they are the same for all:\n  {code}\n"
+                "\nThe statement to be signed:\n\
+                 \x20 {statement}\n\
+                 Its digest:\n\
+                 \x20 {digest}\n\
+                 Compare these digits with the other trustees by phone. They must match:\n\
+                 \x20 {code}\n"
             ),
         });
         text

@@ -26,7 +26,14 @@ pub(super) fn command(lang: Language) -> Command {
     );
     let order = lang.pick(
         "先后次序：\n  1. 表决开始以前：keygen（一人一把钥匙），或 ceremony（几个人共管一把钥匙）；\n     钥匙是用 belenios-tool 做的，用 import 收进来\n  2. 投票截止以后：check 核对档案，与其他保管人通电话核对数字\n  3. sign 签名（要输入别人念的数字）；够人数签了以后，decrypt 开票\n每次表决都要做新的钥匙。钥匙文件和口令自己保管，不交给任何人。",
-        "In this order:\n  1. before the vote: keygen (a key of one's own) or ceremony (several people\n     share one key); import takes a key that belenios-tool made\n  2. after the vote: check the record, and compare the digits with the other\n     trustees by telephone\n  3. sign, with the digits that another one reads out; when enough have signed,\n     decrypt\nKeys are made anew for each poll. Key file and passphrase stay with you.",
+        "In this order:\n\
+         \x20 1. before the vote: keygen (an individual key) or ceremony (several people\n\
+         \x20    share one key); or import a key from belenios-tool\n\
+         \x20 2. after the vote: check the record, and compare the digits with the other\n\
+         \x20    trustees by telephone\n\
+         \x20 3. sign, entering the digits that another trustee reads out\n\
+         \x20 4. decrypt, once enough trustees have signed\n\
+         Generate a new key for each poll. Never share your key file or passphrase.",
     );
     Command::new("trustee")
         .about(about)
@@ -72,7 +79,7 @@ fn key_argument(lang: Language) -> Arg {
     path_argument(
         "key",
         "FILE",
-        lang.pick("自己的钥匙文件（用口令加密）", "the own key file, encrypted with a passphrase"),
+        lang.pick("自己的钥匙文件（用口令加密）", "your passphrase-protected key file"),
     )
     .required(true)
 }
@@ -91,6 +98,7 @@ fn name_argument(lang: Language) -> Arg {
 const fn backup_warning(lang: Language) -> &'static str {
     lang.pick(
         "先把钥匙锁定到这份声明，再往下做。备份里没有这道锁：从现在起，请不要再用这把钥匙的任何备份。",
-        "First the key is locked to this statement. A backup has no such lock: from now on use no copy of this key.",
+        "Locking the key to this statement. Backups are not locked, so do not use any copy of \
+         this key from now on.",
     )
 }

@@ -22,7 +22,7 @@ pub(super) fn command(lang: Language) -> Command {
     Command::new("sign")
         .about(lang.pick(
             "核对档案，锁定钥匙，然后签名；这把钥匙不签第二份",
-            "check the record, lock the key to it, and sign: only once",
+            "verify the record, lock your key to it, and sign it",
         ))
         .args(arguments(lang))
         .arg(Arg::new("heard").long("heard").value_name("DIGITS").help(
@@ -38,7 +38,7 @@ pub(super) fn command(lang: Language) -> Command {
                 .conflicts_with("heard")
                 .help(lang.pick(
                     "没有与任何人核对就签名（危险）",
-                    "sign without having compared (dangerous)",
+                    "sign without comparing digits (dangerous)",
                 )),
         )
         .arg(key_argument(lang))
@@ -81,7 +81,8 @@ fn sign(
         }
         Language::English => {
             format!(
-                "Signed: give {} to the organiser.\nWhen enough have signed, run yepiao trustee decrypt.\n",
+                "Signed: give {} to the organiser.\n\
+                 When enough trustees have signed, run yepiao trustee decrypt.\n",
                 shown(out)
             )
         }
@@ -104,8 +105,9 @@ fn compare_digits(
     if matches.get_flag("not-compared") {
         complain(lang.pick(
             "警告：没有与其他保管人核对数字。如果有人给您看的是另一份档案，这个签名会帮他拆看选票。",
-            "warning: the digits were not compared with another trustee. If somebody shows you \
-             another record than the others, this signature helps to open single ballots.",
+            "warning: the digits were not compared with another trustee. If you were given a \
+             different record from theirs, your signature could help someone decrypt individual \
+             ballots.",
         ));
         return Ok(None);
     }
@@ -115,7 +117,8 @@ fn compare_digits(
         Some(match (group, lang) {
             (0, Language::Chinese) => "应是 13 组、每组三位数字；请照对方念的从头输入".to_owned(),
             (0, Language::English) => {
-                "13 groups of three digits are needed, as the other trustee reads them".to_owned()
+                "enter all 13 groups of three digits, as the other trustee reads them out"
+                    .to_owned()
             }
             (group, Language::Chinese) => {
                 format!(
@@ -123,16 +126,16 @@ fn compare_digits(
                 )
             }
             (group, Language::English) => format!(
-                "group {group} differs. Let it be read again; if it does differ, you do not see \
-                 the same record: do not sign, and tell the other trustees and the supervisor at \
-                 once"
+                "group {group} differs. Ask to hear it again. If it still differs, you have \
+                 different records: do not sign, and tell the other trustees and the supervisor \
+                 at once"
             ),
         })
     };
 
     let prompt = lang.pick(
         "请输入另一位保管人在电话里念的数字: ",
-        "The digits that another trustee reads out: ",
+        "Enter the digits that another trustee reads out: ",
     );
     match stated(
         matches.get_one::<String>("heard").map(String::as_str),
@@ -145,8 +148,8 @@ fn compare_digits(
         Stated::Nothing => Err(Unusable(
             lang.pick(
                 "还没有签名：请打电话请另一位保管人念数字，再用 --heard \"数字\" 运行",
-                "nothing is signed yet: let another trustee read the digits out on the telephone, \
-                 and run this again with --heard \"DIGITS\"",
+                "nothing is signed yet: ask another trustee to read out the digits over the \
+                 phone, and run this again with --heard \"DIGITS\"",
             )
             .into(),
         )),

@@ -57,7 +57,7 @@ impl Against {
             },
             Comparison::Continues { events } => match lang {
                 Language::Chinese => format!("旧文件的 {events} 条记录都原样在开头"),
-                Language::English => format!("begins with all {events} events of it, unchanged"),
+                Language::English => format!("all {events} of its events are here, unchanged"),
             },
             Comparison::Differs { offset, event } => {
                 let record = record(event);
@@ -68,8 +68,8 @@ impl Against {
                         )
                     }
                     Language::English => format!(
-                        "the files differ from byte {offset} on{record}: what the older copy \
-                         holds was changed, or these are two different elections"
+                        "the files differ from byte {offset} on{record}: the older copy's \
+                         content was changed, or these are two different elections"
                     ),
                 }
             }
@@ -82,8 +82,8 @@ impl Against {
                         )
                     }
                     Language::English => format!(
-                        "this file ends at byte {offset}{record}: what the older copy holds after \
-                         that was removed, or the two files were given the wrong way round"
+                        "this file ends at byte {offset}{record}: the rest of the older copy's \
+                         content was removed, or the two files were given the wrong way round"
                     ),
                 }
             }
@@ -94,8 +94,8 @@ impl Against {
                     )
                 }
                 Language::English => format!(
-                    "the older copy itself is incomplete, it breaks off at byte {offset}; nothing \
-                     in it was changed. Use a complete older copy"
+                    "the older copy is incomplete and ends at byte {offset}, but matches up to \
+                     there. Use a complete copy"
                 ),
             },
         }

@@ -158,7 +158,7 @@ impl Page<'_> {
         }
         let text = self.lang.pick(
             "！不能采信：上面有检查没有通过。",
-            "! Not to be relied on: not every check above passed.",
+            "! Do not rely on these numbers: some checks above failed.",
         );
         format!("  {}\n", paint(BAD, text))
     }
@@ -176,19 +176,20 @@ impl Page<'_> {
 
         let mut text = self.heading("参加情况", "Turnout");
         text.push_str(&self.warning());
-        text.push_str(&line(self.lang.pick("有权投票  ", "entitled  "), *entitled));
+        text.push_str(&line(self.lang.pick("有权投票  ", "eligible  "), *entitled));
         text.push_str(&line(self.lang.pick("已经计入  ", "counted   "), *counted));
         text.push_str(&match self.lang {
             Language::Chinese => format!("  选票      {ballots} 张，重投的只算最后一张\n"),
             Language::English => {
-                format!("  ballots   {ballots}; of each voter only the last one counts\n")
+                format!("  ballots   {ballots}; only each voter's last ballot counts\n")
             }
         });
 
         if weighted {
             let note = self.lang.pick(
                 "按面积计票时，1 票是多少面积由选举规定，文件里没有写（业票的规定：1 票是 0.01 平方米）。",
-                "Where votes count by area, the file does not say how much area a weight of 1 is (in Yepiao: 0.01 square metres).",
+                "For votes weighted by area, the file does not specify the unit. Yepiao uses \
+                 0.01 square metres.",
             );
             text.push_str(&hanging("  ", note));
         }
@@ -202,7 +203,7 @@ impl Page<'_> {
             Totals::Published(_) => self.heading("结果", "Result"),
             Totals::Opened(_) => self.heading(
                 "结果（还没有公布，由保管人已开出的数据算得）",
-                "Result (not published yet: opened from the trustees' shares)",
+                "Result (not published yet; computed from the partial decryptions)",
             ),
         };
         text.push_str(&self.warning());
@@ -215,7 +216,7 @@ impl Page<'_> {
             }
             None => text.push_str(lang.pick(
                 "  数字与题目对不上，无法列出。\n",
-                "  The numbers do not fit the questions.\n",
+                "  The numbers do not match the questions.\n",
             )),
         }
         text
@@ -286,7 +287,7 @@ impl Page<'_> {
             )),
             Some(Comparison::Differs { .. } | Comparison::Shorter { .. }) => Some(lang.pick(
                 "与旧文件比对不上：这份文件不是旧文件原样接写下来的。",
-                "The file is not the older copy, unchanged and continued.",
+                "This file is not a continuation of the older copy.",
             )),
         };
 

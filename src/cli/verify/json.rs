@@ -12,7 +12,7 @@ use crate::cli::terminal::json_line as line;
 use crate::cli::text::LIMITS;
 
 /// The format description for `yepiao verify --help`. Like the JSON itself, it is always English.
-pub(super) const DESCRIPTION: &str = r#"JSON (--json), format yepiao/verify/v1: one object in one line on stdout.
+pub(super) const DESCRIPTION: &str = r#"JSON (--json), format yepiao/verify/v1: one object on one line of stdout.
 Fields are never removed or renamed within v1; new ones may be added.
   format      "yepiao/verify/v1"
   file        the name as given
@@ -29,7 +29,7 @@ Fields are never removed or renamed within v1; new ones may be added.
   totals      null, or {source: "published" | "opened",
               questions: [{question, min, max, blank: N | null,
               answers: [{answer, count}]}]}
-              Not to be relied on unless the verdict is "valid".
+              Do not rely on these unless the verdict is "valid".
               "opened": from the trustees' shares, not published yet.
   checks      [{check, status, examined, failures, findings}], always all
               16 in this order: bytes digests chain grammar election
@@ -42,10 +42,10 @@ Fields are never removed or renamed within v1; new ones may be added.
   against     null without --against, else {file, holds, outcome:
               "continues" | "differs" | "shorter" | "torn", events, offset,
               event}; events only for continues, offset for the others
-  not_proven  [{code, text}]: what no archive alone can show
+  not_proven  [{code, text}]: what an archive alone cannot prove
 Numbers above 2^53 - 1 are strings of decimal digits: many readers would
-round them. message and text are English for people and may be reworded:
-decide by verdict, check and status.
+round them. message and text are human-readable and may be reworded:
+rely on verdict, check and status.
 Example: {"format":"yepiao/verify/v1","file":"a.bel","verdict":"valid",
 "stage":"result", ... ,"counted":{"voters":2,"weight":21923}, ... }"#;
 

@@ -82,7 +82,18 @@ pub(super) fn command(lang: Language) -> Command {
     );
     let exits = lang.pick(
         "退出码：\n  0  通过：各项检查都通过\n  1  不通过：是选举文件，但有任何一处不对；或与旧文件、防改码、回执对不上\n  2  无法检查：不是选举文件，读不出来，或参数有误\n  3  只用于证据文件：里面找不到回执或防改码，原因无法证实\n选举文件：含有 manifest.json 的 zip（record.zip），或开头是 BELENIOS 的 .bel。\n含有 evidence.json 的 zip 是证据文件，退出码相同。\n旧文件自己不是选举文件，或读不出来，也是 2；在一条记录中间断了，是 1。\n也接受重新压缩的文件和解压后的文件夹，不接受管道和设备。",
-        "Exit codes:\n  0  valid: every check passed\n  1  invalid: it is a record or an archive, and anything is wrong with it; or\n     it does not agree with the older copy, the head or the receipt\n  2  unusable: neither record nor archive, not readable, or wrong arguments\n  3  only evidence: it lacks the receipt or checkpoint, for a reason that\n     cannot be confirmed\nA record is a zip with manifest.json in it, an archive begins with BELENIOS.\nA zip with evidence.json in it is evidence, with the same codes.\nAn older copy that is neither or cannot be read gives 2, an archive that breaks\noff in the middle of an event gives 1. Repacked files and unpacked folders\nare accepted, but pipes and devices are not.",
+        "Exit codes:\n\
+         \x20 0  valid: every check passed\n\
+         \x20 1  invalid: a check failed, or the file does not match the older copy,\n\
+         \x20    checkpoint or receipt\n\
+         \x20 2  unusable: unrecognised or unreadable file, or invalid arguments\n\
+         \x20 3  evidence files only: the receipt or checkpoint is missing from the file,\n\
+         \x20    and the reason cannot be confirmed\n\
+         A record is a zip that contains manifest.json, and an evidence file is a zip\n\
+         that contains evidence.json. An archive begins with BELENIOS.\n\
+         An unrecognised or unreadable older copy gives exit code 2, and one that is\n\
+         truncated in the middle of an event gives 1. Repacked files and unpacked\n\
+         folders are accepted, but pipes and devices are not.",
     );
     Command::new("verify")
         .about(about)
@@ -93,13 +104,13 @@ pub(super) fn command(lang: Language) -> Command {
         .arg(file("against").long("against").value_name(lang.pick("旧文件", "OLDER")).help(
             lang.pick(
                 "您以前保存的旧文件：证明它原样是这份文件的开头",
-                "an older copy: must be the beginning of this one",
+                "check that this file extends an older copy",
             ),
         ))
         .arg(file("checkpoint").long("checkpoint").value_name(lang.pick("文件", "FILE")).help(
             lang.pick(
                 "公告栏上或别人保存的防改码：证明公开记录没有改过",
-                "a kept head: the log must begin as it says",
+                "check the log against a saved checkpoint",
             ),
         ))
         .arg(
@@ -110,7 +121,7 @@ pub(super) fn command(lang: Language) -> Command {
                 .requires("checkpoint")
                 .help(lang.pick(
                     "防改码比档案新时：其后的公开记录；可写多次",
-                    "for a head newer than the record: entries since",
+                    "log entries added later (repeatable)",
                 )),
         )
         .arg(
@@ -128,34 +139,30 @@ pub(super) fn command(lang: Language) -> Command {
                 .long("extract")
                 .value_name(lang.pick("文件", "FILE"))
                 .action(ArgAction::Append)
-                .help(lang.pick(
-                    "一户的参加证明；可写多次",
-                    "the signed extract for one flat of a record",
-                )),
+                .help(
+                    lang.pick("一户的参加证明；可写多次", "a flat's signed proof of participation"),
+                ),
         )
         .arg(
             file("stamp")
                 .long("stamp")
                 .value_name(lang.pick("文件", "FILE"))
                 .action(ArgAction::Append)
-                .help(
-                    lang.pick(
-                        "选举档案的时间戳（.tsr）；可写多次",
-                        "a time stamp (.tsr) of a record",
-                    ),
-                ),
+                .help(lang.pick(
+                    "选举档案的时间戳（.tsr）；可写多次",
+                    "a time stamp (.tsr) for the record",
+                )),
         )
         .arg(file("report").long("report").value_name(lang.pick("文件", "FILE")).help(lang.pick(
             "另存一页可以打印的核验报告（.html）",
             "also write a one-page report to print (.html)",
         )))
         .arg(Arg::new("verbose").long("verbose").action(ArgAction::SetTrue).help(
-            lang.pick("在终端上也列出全部检查和数字", "print the full report on a terminal too"),
+            lang.pick("在终端上也列出全部检查和数字", "print the full report, even on a terminal"),
         ))
-        .arg(Arg::new("json").long("json").action(ArgAction::SetTrue).help(lang.pick(
-            "给程序读的 JSON（格式见 --help）",
-            "JSON for machines (see --help for its fields)",
-        )))
+        .arg(Arg::new("json").long("json").action(ArgAction::SetTrue).help(
+            lang.pick("给程序读的 JSON（格式见 --help）", "print JSON (see --help for the fields)"),
+        ))
         .after_help(exits)
         .after_long_help(format!(
             "{exits}\n\n{}{}\n\n{}\n\n{}",
@@ -244,7 +251,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         return Err(Unusable(
             lang.pick(
                 "--checkpoint、--receipt: 只能与选举档案 record.zip 一起用，.bel 里没有公开记录",
-                "--checkpoint, --receipt: only with a record.zip; a .bel has no log",
+                "--checkpoint, --receipt: these need a record.zip, because a .bel file has no log",
             )
             .to_owned(),
         ));
@@ -285,7 +292,7 @@ fn refuse_options(matches: &ArgMatches, names: &[&str], lang: Language) -> Resul
     let Some(name) = names.iter().find(|name| matches.contains_id(name)) else { return Ok(()) };
     Err(Unusable(lang.select([
         format!("--{name}：不能用于这种文件；请去掉它，或改为检查选举档案 record.zip"),
-        format!("--{name}: not for this kind of file; leave it out, or check a record.zip"),
+        format!("--{name}: not supported for this kind of file; omit it, or check a record.zip"),
     ])))
 }
 

@@ -385,12 +385,13 @@ impl Sheet {
             [
                 format!("<b>Checked on {time}</b><br>All times are Beijing time"),
                 format!(
-                    "<b>Anybody can repeat this:</b> open the same file on Yepiao's page /verify, or run {command}."
+                    "<b>Anybody can repeat this:</b> open the same file on Yepiao's /verify \
+                     page, or run {command}."
                 ),
                 "Checked by".to_owned(),
                 "Date".to_owned(),
-                format!("Yepiao {program}, on the checker's own device"),
-                "No notarial act or expert opinion; hand it in with the file".to_owned(),
+                format!("Yepiao {program}, run on the reviewer's own device"),
+                "Not notarised or an expert opinion. Submit it with the file".to_owned(),
             ],
         ]);
 

@@ -44,7 +44,7 @@ fn choice(question: &Question, lang: Language) -> Result<Selection, Unusable> {
     let what = if min == max { format!("{max}") } else { format!("{min}-{max}") };
     complain(&match lang {
         Language::Chinese => format!("请输入 {what} 个编号，用空格隔开{blank}："),
-        Language::English => format!("type {what} of the numbers with spaces between{blank}:"),
+        Language::English => format!("enter {what} of the numbers, separated by spaces{blank}:"),
     });
 
     loop {
@@ -52,12 +52,10 @@ fn choice(question: &Question, lang: Language) -> Result<Selection, Unusable> {
         if let Some(selection) = selection(question, &typed) {
             return Ok(selection);
         }
-        complain(
-            lang.pick(
-                "编号或个数不对，请再输一次：",
-                "not these numbers, or not so many; once more:",
-            ),
-        );
+        complain(lang.pick(
+            "编号或个数不对，请再输一次：",
+            "invalid selection or wrong number of choices; try again:",
+        ));
     }
 }
 

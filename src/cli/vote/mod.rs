@@ -45,14 +45,18 @@ pub(super) fn command(lang: Language) -> Command {
         Arg::new(name).long(name).value_name("FILE").value_parser(parser).help(lang.pick(zh, en))
     };
     Command::new("vote")
-        .about(lang.pick("用投票通知单上的链接投票", "vote with the link of a slip"))
+        .about(lang.pick("用投票通知单上的链接投票", "vote using the link on a voting slip"))
         .long_about(lang.pick(
             "用投票通知单上的链接投票：证明投票资格、确认身份、在本机加密并签名、投出，再核验回执。\n\
              链接是秘密；写 - 则从标准输入的第一行读取，不留在命令历史里。\n\
              中途断了，用同一个链接再运行一次：票已经收下的，会取回回执；没有收下的，可以重新投。",
-            "Votes with the link of a slip: proves the credential, answers who you are, encrypts and signs here, casts, and \
-             verifies the receipt.\nThe link is a secret; with - it is the first line of standard input and stays in no history.\n\
-             If it breaks off, run it again with the same link: a ballot that was taken gives its receipt, otherwise you can vote.",
+            "Votes using the link on a voting slip. The command proves your credential, confirms \
+             your identity, encrypts and signs the ballot locally, casts it and verifies the \
+             receipt.\n\
+             The link is secret. Pass - to read it from the first line of standard input and \
+             keep it out of your shell history.\n\
+             If you are interrupted, run it again with the same link. You will get your receipt \
+             if the ballot was accepted, or can vote if it was not.",
         ))
         .arg(
             Arg::new("link")
@@ -68,7 +72,7 @@ pub(super) fn command(lang: Language) -> Command {
         .arg(file(
             "choices",
             "写有选择的文件（格式同 ballot make）；默认逐题询问",
-            "file with the choices, as for ballot make; by default every question is asked",
+            "file with the choices, as for ballot make (default: prompt for each question)",
         ))
         .arg(file("receipt", "回执写到此文件", "write the receipt here"))
         .arg(Arg::new("json").long("json").action(ArgAction::SetTrue).help(lang.pick(
@@ -77,7 +81,7 @@ pub(super) fn command(lang: Language) -> Command {
         )))
         .arg(Arg::new("lost-receipt").long("lost-receipt").action(ArgAction::SetTrue).help(lang.pick(
             "不投票，只取回用这张通知单投过的选票的回执",
-            "cast nothing, only fetch the receipt of the ballot that was cast with this slip",
+            "fetch the receipt for a ballot already cast with this slip, without voting",
         )))
         .arg(
             Arg::new("server")
@@ -97,7 +101,7 @@ pub(super) fn command(lang: Language) -> Command {
                 .help(
                     lang.pick(
                         "由工作人员看证件确认，不用短信",
-                        "a member of the staff confirms you, not a message"
+                        "have a staff member check your ID instead of using SMS"
                     )
                 ),
         )
@@ -109,7 +113,7 @@ pub(super) fn command(lang: Language) -> Command {
                 .help(
                     lang.pick(
                         "用官方实名认证，不用短信",
-                        "a real-name service confirms you, not a message"
+                        "use a real-name service instead of SMS"
                     )
                 ),
         )
@@ -117,7 +121,7 @@ pub(super) fn command(lang: Language) -> Command {
             Arg::new("compact")
                 .long("compact")
                 .action(ArgAction::SetTrue)
-                .help(lang.pick("不附加速核验的提示", "send no hints that speed up checking")),
+                .help(lang.pick("不附加速核验的提示", "do not send the hints that speed up verification")),
         )
 }
 
@@ -270,7 +274,7 @@ fn warn_about_struck_candidates(poll: &str, lang: Language) {
     let struck = shown.get("struck").and_then(Value::as_array).into_iter().flatten();
     for name in struck.filter_map(|one| one.get("name")?.as_str()) {
         let what = lang
-            .pick("不能当选：已经退出或被除名", "cannot be elected: withdrew or was struck off");
+            .pick("不能当选：已经退出或被除名", "cannot be elected: withdrew or was disqualified");
         complain(&format!("{}: {what}", printable(name, 200)));
     }
 }

@@ -48,19 +48,20 @@ impl Outcome {
 
     pub(super) fn to_text(&self, lang: Language) -> String {
         let what = match self.status {
-            Status::Cast => lang.pick("选票已收下", "the ballot was taken"),
+            Status::Cast => lang.pick("选票已收下", "the ballot was accepted"),
             Status::AlreadyCast => lang.pick(
                 "这张通知单已经投过票，这次没有再投。如果不是您投的，请马上联系工作人员。已经取回那张选票的回执",
-                "a ballot was cast with this slip before, and none was cast now. If it was not you, tell \
-                 the staff at once. Its receipt is here again",
+                "this slip has already been used, so no new ballot was cast. If you did not \
+                 vote, tell the staff immediately. The earlier ballot was found",
             ),
         };
         let receipt = if self.in_log {
-            lang.pick("，回执与公开记录相符", ", and its receipt fits the public log")
+            lang.pick("，回执与公开记录相符", ", and its receipt matches the public log")
         } else {
             lang.pick(
                 "，回执的签名是真的；公开记录现在连不上，请以后用 yepiao receipt 核对",
-                ", and its receipt is truly signed; the public log cannot be reached, so check it later with yepiao receipt",
+                ", and its receipt has a valid signature; the public log cannot be reached, so \
+                 check it later with yepiao receipt",
             )
         };
         let code = self

@@ -117,7 +117,7 @@ pub(super) fn verify_identity(
         )?;
         let what = lang.pick(
             "请业主本人在浏览器里打开这个网址，认证以后这里会继续",
-            "open this in a browser; it goes on here afterwards",
+            "open this link in a browser, then return here to continue",
         );
         complain(&format!("{what}: {}", text(&sent, "address")));
         return wait_for_confirmation(client, election, slip, session, rng, lang);
@@ -134,7 +134,7 @@ pub(super) fn verify_identity(
                 complain(&match (lang, wait) {
                     (Language::Chinese, 0) => "验证码已发到名册上的手机。验证码：".to_owned(),
                     (Language::English, 0) => {
-                        "a code was sent to the phone on the roll. The code:".to_owned()
+                        "a code was sent to your registered phone. Enter the code:".to_owned()
                     }
                     (Language::Chinese, _) => {
                         format!(
@@ -143,7 +143,8 @@ pub(super) fn verify_identity(
                     }
                     (Language::English, _) => {
                         format!(
-                            "the phone on the roll has just got another code; yours comes in {wait} s. The code:"
+                            "your registered phone just received another code, so this one will \
+                             be sent in {wait} s. Enter the code:"
                         )
                     }
                 });
@@ -165,7 +166,7 @@ pub(super) fn verify_identity(
     if accepts("witness") {
         let what = lang.pick(
             "请工作人员看证件，并告诉他这四位数字",
-            "show a member of the staff your document and these digits",
+            "show a staff member your ID and these digits",
         );
         complain(&format!("{what}: {}", session.pairing));
         return wait_for_confirmation(client, election, slip, session, rng, lang);

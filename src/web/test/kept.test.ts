@@ -68,7 +68,7 @@ describe('a receipt', () => {
     expect(held([]).said.en).toContain('the promise was broken');
     const { holds, said } = held([loss]);
     expect(holds).toBe(false);
-    expect(said.en).toBe(`the ballot was lost in a restoration and does not count, as entry ${index + 1} says; the voter voted again, and entry ${index} counts`);
+    expect(said.en).toBe(`the ballot was lost in a restore and does not count (see entry ${index + 1}); the voter voted again, and entry ${index} counts`);
   });
 
   it('of a ballot of a poll that was cancelled', () => {
@@ -81,7 +81,7 @@ describe('a receipt', () => {
     const { holds, said } = hold(receipt(index), report);
     expect(holds).toBe(true);
     expect(said.zh).toMatch(new RegExp(`，没有计入：第 ${by} 条把它作废了。理由：.+。决定人：.+`));
-    expect(said.en).toMatch(new RegExp(`, and does not count: entry ${by} took it out\\. Reason: .+\\. Decided by: .+`));
+    expect(said.en).toMatch(new RegExp(`, but does not count: entry ${by} voided it\\. Reason: .+\\. Decided by: .+`));
   });
 
   it.each([

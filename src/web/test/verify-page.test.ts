@@ -82,7 +82,7 @@ it('reports a flipped bit anywhere as a damaged file', async () => {
     const { zh, en } = recordConclusion(report);
     expect([
       zh.indexOf('重新下载') < zh.indexOf('有人改过'),
-      en.indexOf('load it again') < en.indexOf('altered'),
+      en.indexOf('Download it again') < en.indexOf('altered'),
     ]).toEqual([true, true]);
   }
 });

@@ -249,6 +249,6 @@ fn suggests_updating_when_the_package_version_is_newer() {
     check_report(
         &bundle,
         1,
-        [&["也可能是本程序太旧"], &["unknown field", "Or this program is too old"]],
+        [&["也可能是本程序太旧"], &["unknown field", "This verifier may also be too old"]],
     );
 }

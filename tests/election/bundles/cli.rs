@@ -92,8 +92,7 @@ fn a_forged_record_names_the_culprit() {
         "{said}"
     );
     assert!(
-        one_line(&said)
-            .contains(&one_line("Conclusion: This record is not valid: 1 check did not pass")),
+        one_line(&said).contains(&one_line("Conclusion: This record is not valid: 1 check failed")),
         "{said}"
     );
     assert!(!one_line(&said).contains(&one_line("too old")), "{said}");
@@ -126,9 +125,10 @@ fn damaged_download_is_not_reported_as_tampering() {
     let middle = zip.len() / 2;
     zip[middle] ^= 4;
     let desk = Desk::with(&[("record.zip", &zip)]);
-    for (lang, first, then, blamed) in
-        [("zh", "重新下载", "有人改过", "位保管人"), ("en", "load it again", "altered", "trustee")]
-    {
+    for (lang, first, then, blamed) in [
+        ("zh", "重新下载", "有人改过", "位保管人"),
+        ("en", "Download it again", "altered", "trustee"),
+    ] {
         let (code, said, _) = desk.verify(&["record.zip", "--lang", lang]);
         assert_eq!(code, Some(1));
         let (_, conclusion) = said.rsplit_once("\n\n").unwrap();
@@ -336,7 +336,7 @@ fn report_explains_whether_ballots_were_counted() {
         "这张选票在公开记录第 6 条，没有计入：第 7 条把它作废了。理由：冒用。决定人：组长",
     );
     has(&taken_out, "· 第 6 条的选票由第 7 条作废。理由：冒用。决定人：组长");
-    has(&said("void", "en"), "· Ballot 6 was taken out by entry 7. Reason: 冒用. Decided by: 组长");
+    has(&said("void", "en"), "· Ballot 6 was voided by entry 7. Reason: 冒用. Decided by: 组长");
     let (_, said, _) = desk.verify(&["record.zip", "--receipt", "void", "--json"]);
     let object: Value = serde_json::from_str(&said).unwrap();
     assert_eq!((&object["receipt"]["fate"], &object["receipt"]["by"]), (&"void".into(), &7.into()));

@@ -126,10 +126,7 @@ fn newer_checkpoint_is_checked_against_later_entries() {
         "--lang",
         "en",
     ]);
-    assert!(
-        one_line(&said).contains(&one_line("it does not agree with what you gave beside it")),
-        "{said}"
-    );
+    assert!(one_line(&said).contains(&one_line("it contradicts what you saved")), "{said}");
     let (_, said, _) =
         desk.verify(&["record.zip", "--checkpoint", "head", "--later", "since", "--json"]);
     let object: Value = serde_json::from_str(&said).unwrap();

@@ -60,12 +60,12 @@ fn choices_that_the_totals_show_are_told() {
         assert!(zh.contains(&one_line(words)), "{words}\n{zh}");
     }
     for words in [
-        "The credentials were made outside the service",
-        "6 of 8 owners (75%) have an area unlike all others",
+        "The credentials were generated outside the service",
+        "6 of 8 owners (75%) have a unique floor area",
         "For at least 6 of the 6 who voted by phone, at least one choice could be deduced from the totals",
-        "People could vote for 0 days and 0 hours; the rules have 5 to 60 days",
+        "Voting lasted 0 days and 0 hours, but the rules require 5 to 60 days",
         "not cosigned by jiedao.example.cn/w1",
-        "Item 1, against: chosen by 1 (electronic); the area tells which home",
+        "Item 1, against: chosen by 1 (electronic); the area identifies the home",
     ] {
         assert!(en.contains(&one_line(words)), "{words}\n{en}");
     }
@@ -151,7 +151,7 @@ fn where_the_silent_follow_the_majority_that_is_counted_apart() {
     let said = one_line(&said);
     assert!(
         said.contains(&one_line("Second tally, not the result"))
-            && said.contains(&one_line("no record holds that proof")),
+            && said.contains(&one_line("which the record does not show")),
         "{said}"
     );
     let (_, json, _) = desk.verify(&["record.zip", "--json"]);

@@ -552,7 +552,7 @@ fn a_gateway_that_is_not_safe_or_has_no_key_is_refused() {
     for (provider, expected) in [
         ("aliyun", "\nslip_void: 您的投票通知单已作废，编号前四位 ${first}，后四位 ${second}。"),
         ("tencent", "\nslip_void: 您的投票通知单已作废，编号前四位 {1}，后四位 {2}。"),
-        ("aliyun-verify", "takes no templates"),
+        ("aliyun-verify", "does not accept custom templates"),
     ] {
         let printed = for_console(provider).ok();
         assert!(printed.contains(expected) && !printed.contains('【'), "{printed}");

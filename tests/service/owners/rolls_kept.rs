@@ -149,8 +149,8 @@ fn a_change_of_keys_changes_no_digest(postgres: Option<Database>) {
     let throw_away = changes_the_key(&server);
     // Two accounts' phones and sign-ins; salt, two units, one contact; cells and decisions; one
     // reason.
-    assert_eq!(reseal(&server), "sealed again: 11\n");
-    assert_eq!(reseal(&server), "sealed again: 0\n");
+    assert_eq!(reseal(&server), "re-encrypted: 11\n");
+    assert_eq!(reseal(&server), "re-encrypted: 0\n");
     throw_away();
     let server = server.started_again();
     let chair = server.signs_in(&login, PASSWORD);

@@ -979,7 +979,7 @@ fn the_test_message_also_goes_to_a_gateway_of_ones_own() {
         "--secrets-file",
         secrets.to_str().unwrap(),
     ];
-    assert!(run_with_input(&command, PHONE).impossible().contains("SMS are not set up"));
+    assert!(run_with_input(&command, PHONE).impossible().contains("SMS is not set up"));
     let said =
         run_with_input(&[command.as_slice(), &["--sms-url", &gateway.url]].concat(), PHONE).ok();
     let message = gateway.next().json();

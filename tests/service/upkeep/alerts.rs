@@ -167,7 +167,7 @@ fn a_robot_gets_its_own_format_and_its_refusal_inside_status_200_is_noticed() {
                 said.impossible().contains(code) && !said.err.contains("SECRET"),
                 "{said:?}"
             ),
-            None => assert!(said.ok().contains("taken")),
+            None => assert!(said.ok().contains("message sent")),
         }
         assert!(robot.join().unwrap().contains(field));
     }

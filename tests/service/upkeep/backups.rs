@@ -158,9 +158,9 @@ fn a_replacement_database_does_not_rotate_out_the_lost_databases_backups() {
     let good = new_backup(&rotate(&lost));
     let kept = list_names(folder.path());
 
-    assert!(rotate(&new).impossible().contains("of another database"));
+    assert!(rotate(&new).impossible().contains("belong to another database"));
     invite(&new);
-    assert!(rotate(&new).impossible().contains("of another database"));
+    assert!(rotate(&new).impossible().contains("belong to another database"));
     assert_eq!(list_names(folder.path()), kept);
     let said = run(&["doctor"], &new);
     assert!(said.code == Some(1) && said.out.contains("BAD   database and backups: "), "{said:?}");

@@ -150,7 +150,7 @@ fn a_copy_of_a_busy_database_is_whole_and_a_restored_one_is_marked() {
     let again = program(&["backup", "--database", server.database(), file.to_str().unwrap()]);
     assert!(again.impossible().contains("copy.db"), "nothing is overwritten");
     let there = program(&["restore", "--database", server.database(), file.to_str().unwrap()]);
-    assert!(there.impossible().contains("already there"), "a database in use is not replaced");
+    assert!(there.impossible().contains("already exists"), "a database in use is not replaced");
 
     let elsewhere = format!("sqlite:{}", server.folder().join("restored.db").display());
     program(&["restore", "--database", &elsewhere, file.to_str().unwrap()]).ok();
@@ -418,8 +418,8 @@ fn a_key_is_changed(postgres: Option<Database>) {
     let login = chair.login.clone();
     let contact = format!("/api/v1/communities/{community}/staff/{}/contact", chair.id);
     let throw_away = changes_the_key(&server);
-    assert_eq!(reseal(&server), "sealed again: 4\n", "two phones, and the origins of two sign-ins");
-    assert_eq!(reseal(&server), "sealed again: 0\n");
+    assert_eq!(reseal(&server), "re-encrypted: 4\n", "two phones, and the origins of two sign-ins");
+    assert_eq!(reseal(&server), "re-encrypted: 0\n");
     throw_away();
     let server = server.started_again();
     let chair = server.signs_in(&login, PASSWORD);

@@ -168,7 +168,7 @@ fn a_moved_database_is_not_recreated_and_keeps_its_journal_entries() {
     let moved = away.join("a.db");
     let restore =
         || program(&["restore", "--database", &machine.database(), moved.to_str().unwrap()]);
-    assert!(restore().impossible().contains("already there"));
+    assert!(restore().impossible().contains("already exists"));
     assert_eq!(std::fs::read(&journal).unwrap(), bytes);
 
     // Both together.

@@ -69,8 +69,8 @@ fn a_poll_moves_in_the_middle_of_its_voting() {
     let kept = open.put_away();
     server.kill();
 
-    assert!(run_move(&source, &target).ok().contains("the same in both"));
-    assert!(run_move(&source, &target).ok().contains("finished before"));
+    assert!(run_move(&source, &target).ok().contains("Both databases match"));
+    assert!(run_move(&source, &target).ok().contains("already been moved"));
     assert!(open_as_service(&server, &source).impossible().contains("was moved to PostgreSQL"));
     let folder = tempfile::tempdir().unwrap();
     assert!(

@@ -56,9 +56,9 @@ fn a_restore_names_what_may_be_lost_and_gives_no_number_twice() {
     let said = program(&["restore", "--database", &restored, backup.to_str().unwrap()]).ok();
     for words in [
         "take it down again",
-        "named lists",
-        "a withdrawn one counts again",
-        "entries of the board",
+        "consultations",
+        "withdrawn ones count again",
+        "replies, posts",
         "revoked tokens",
     ] {
         assert!(said.contains(words), "{said}");

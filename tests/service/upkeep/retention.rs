@@ -351,7 +351,7 @@ fn erases_one_estate_and_leaves_the_other(server: &Server) {
     assert!(erase(&["--confirm", "湖光小区"]).impossible().contains("dispute"));
     chair.request("DELETE", &at("/retention/hold")).send().ok(204);
 
-    assert!(erase(&["--confirm", "湖光小区"]).ok().contains("only there (1)"));
+    assert!(erase(&["--confirm", "湖光小区"]).ok().contains("only to it (1)"));
     assert_eq!((counts(), count_rows(server, ["communities", "memberships"])), (before, [1, 1]));
     assert_eq!(
         (chair.get("/api/v1/me").status, server.try_sign_in(&chair.login, PASSWORD).status),

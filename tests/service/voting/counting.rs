@@ -281,7 +281,7 @@ impl Open<'_> {
         let told = program(&["verify", &record, "--checkpoint", &head, "--later", &later]).ok();
         // Wherever the line is broken.
         let words = told.split_whitespace().collect::<Vec<_>>().join(" ");
-        assert!(words.contains(&format!("the poll came to: {state}")), "{told}");
+        assert!(words.contains(&format!("the poll's latest state is: {state}")), "{told}");
     }
 
     /// Everybody but the last of six is on the list, by room; of what they chose it says nothing,

@@ -154,10 +154,10 @@ fn goes_on_in_january(postgres: Option<Database>) {
     ];
     let refused = program(&[serve.as_slice(), &["--holidays", broken.to_str().unwrap()]].concat())
         .impossible();
-    assert!(refused.contains("is no table of holidays: calendar.value.years"), "{refused}");
+    assert!(refused.contains("is not a valid holiday table: calendar.value.years"), "{refused}");
     std::fs::write(&broken, "\u{feff}[calendar]\r\nbasis = “S”\r\n").unwrap();
     let told = doctor(&["--holidays", broken.to_str().unwrap()]);
-    assert!(told.out.contains("line 2 has the Chinese sign “"), "{told:?}");
+    assert!(told.out.contains("line 2 contains the Chinese punctuation mark “"), "{told:?}");
 }
 
 #[test]

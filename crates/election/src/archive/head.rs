@@ -40,8 +40,9 @@ impl<'de> Deserialize<'de> for Timestamp {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let text = std::borrow::Cow::<'de, str>::deserialize(deserializer)?;
         let Count(seconds) = text.parse().map_err(de::Error::custom)?;
-        Self::new(seconds)
-            .ok_or_else(|| de::Error::custom("a time beyond the 11 octal digits of a header"))
+        Self::new(seconds).ok_or_else(|| {
+            de::Error::custom("the time does not fit in the header's 11 octal digits")
+        })
     }
 }
 

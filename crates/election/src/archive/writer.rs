@@ -37,7 +37,7 @@ pub enum WriteError {
     #[error(transparent)]
     Io(#[from] io::Error),
     /// The output has failed before.
-    #[error("the output has failed before")]
+    #[error("an earlier write failed")]
     Broken,
 }
 

@@ -109,16 +109,21 @@ impl Warning {
             }
             (Language::English, Self::Unreachable { candidates, seats, .. }) => {
                 format!(
-                    "{candidates} candidates and at most {seats} choices: perhaps nobody gets more than half. Let owners vote on each."
+                    "With {candidates} candidates and at most {seats} choices, it is possible \
+                     that nobody gets more than half. Let owners vote on each candidate."
                 )
             }
             (Language::English, Self::FewerThanSeats { candidates, seats, .. }) => {
                 format!(
-                    "Only {candidates} candidates for {seats} seats: some stay empty, and a new committee fails below its least number. Find more."
+                    "There are only {candidates} candidates for {seats} seats. Some seats will \
+                     stay empty, and a new committee cannot form below its minimum size. Find \
+                     more candidates."
                 )
             }
             (Language::English, Self::NoChoice { .. }) => {
-                "As many candidates as seats. If the local rule wants a choice, find more candidates.".to_owned()
+                "There are only as many candidates as seats. If local rules require a contested \
+                 election, find more candidates."
+                    .to_owned()
             }
         }
     }

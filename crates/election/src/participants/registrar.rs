@@ -101,10 +101,10 @@ pub enum VotersFault {
     #[error("weborigin: not of the form https://host or https://host:port")]
     WebOrigin,
     /// Nobody.
-    #[error("voters: there is nobody")]
+    #[error("voters: the list is empty")]
     Empty,
     /// A text is empty, too long, or has control characters.
-    #[error("voters[{index}].{field}: empty, too long, or with control characters")]
+    #[error("voters[{index}].{field}: empty, too long, or contains control characters")]
     Text {
         /// Position, from 0.
         index: usize,
@@ -112,7 +112,7 @@ pub enum VotersFault {
         field: &'static str,
     },
     /// A weight is not one person and a positive area.
-    #[error("voters[{index}].weight: not one person and an area")]
+    #[error("voters[{index}].weight: expected one person and an area")]
     Weight {
         /// Position, from 0.
         index: usize,
@@ -210,7 +210,7 @@ struct Slip {
 
 /// The text is not a list of private credentials.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("not a list of private credentials of this program")]
+#[error("not a Yepiao private credentials file")]
 pub struct NotAPrivateList;
 
 impl PrivateList {
@@ -353,7 +353,7 @@ pub enum PointsFault {
     #[error("format: not {POINTS}")]
     Format,
     /// For another poll.
-    #[error("uuid: of another poll")]
+    #[error("uuid: belongs to another poll")]
     Uuid,
     /// Not one for each voter.
     #[error("points: {found} instead of {expected}")]
@@ -364,7 +364,7 @@ pub enum PointsFault {
         expected: usize,
     },
     /// No voter of the poll, or one who has a point already.
-    #[error("points[{0}].voter: not a voter of this poll, or a second time")]
+    #[error("points[{0}].voter: not a voter in this poll, or listed twice")]
     Voter(usize),
     /// The same point as before.
     #[error("points[{0}].point: the same as an earlier one")]

@@ -33,16 +33,16 @@ pub enum AdjustFault {
     #[error("adjustment {0}: there is no such rule")]
     Unknown(usize),
     /// The value breaks the statute, or claims to be the statute's.
-    #[error("adjustment {0}: the statute itself fixes this rule")]
+    #[error("adjustment {0}: this rule is fixed by law")]
     Fixed(usize),
     /// The same key twice.
-    #[error("adjustment {0}: the rule is there twice")]
+    #[error("adjustment {0}: the rule appears twice")]
     Twice(usize),
     /// A value that no rule has.
-    #[error("adjustment {0}: no rule has such a value")]
+    #[error("adjustment {0}: the value is not valid for any rule")]
     Value(usize),
     /// The profile is no rule set.
-    #[error("the profile is no rule set")]
+    #[error("the profile is not a valid rule set")]
     Profile,
 }
 

@@ -36,7 +36,7 @@ pub(super) fn options(lang: Language) -> [Arg; 2] {
         .conflicts_with_all(["data", "until"])
         .help(lang.pick(
             "立即启动一个空的小区，用来试用 API；停止后不保留数据",
-            "start at once with an empty community for trying the API; nothing is saved",
+            "start immediately with an empty community for trying the API; nothing is saved",
         ));
     [empty, cors::option(lang).requires("empty")]
 }
@@ -92,8 +92,9 @@ fn welcome(origin: &str, password: &str, lang: Language) -> String {
              按 Ctrl-C 停止，数据随即删除。\n"
         ),
         Language::English => format!(
-            "An empty community is ready. Nothing here is secret: never hold a real vote.\n\n  \
-             API={origin}/api\n\n\
+            "An empty community is ready. Nothing here is secret, so never use it for a real \
+             vote.\n\n\
+             \x20 API={origin}/api\n\n\
              Tutorial:   docs/api/tutorial.md\n\
              Reference:  {origin}/api/docs\n\
              Console:    {origin}/desk ({login}, password {password})\n\n\

@@ -96,7 +96,8 @@ pub(super) fn configure(
                 "请让您的反向代理把 HTTPS 请求转到 {upstream}，加上 X-Forwarded-For，并挡住 /metrics 和 /health/"
             ),
             &format!(
-                "let your proxy pass HTTPS on to {upstream}, add X-Forwarded-For, and keep /metrics and /health/ from the public"
+                "configure your proxy to forward HTTPS requests to {upstream}, add \
+                 X-Forwarded-For, and block public access to /metrics and /health/"
             ),
         ])?;
         return Ok(fs::remove_file(machine.path(SITE_FILE)).is_ok());
@@ -125,9 +126,9 @@ pub(super) fn configure(
                  setup。Caddy 说：{conflict}"
             ),
             &format!(
-                "{CADDYFILE} does not go together with Yepiao's site, so Caddy was left as it is. \
-                 Take this domain out of it, give each site its braces, and run sudo yepiao setup \
-                 again. Caddy says: {conflict}"
+                "{CADDYFILE} conflicts with Yepiao's site, so Caddy was left unchanged. Remove \
+                 this domain from the file, wrap each site block in braces, and run sudo yepiao \
+                 setup again. Caddy says: {conflict}"
             ),
         ])?;
         return Ok(false);

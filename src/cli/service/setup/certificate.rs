@@ -31,7 +31,7 @@ fn read_pem(typed_path: &str, lang: Language) -> Result<Zeroizing<String>, Unusa
     if path.is_empty() {
         let fault = lang.pick(
             "请先把文件传到服务器上，再填它的完整路径",
-            "copy the file to the server, then give its full path",
+            "copy the file to the server, then enter its full path",
         );
         return Err(Unusable(fault.into()));
     }
@@ -54,7 +54,8 @@ pub(super) fn read_chain(
     let Some((leaf, issuers)) = parsed_chain else {
         return Err(fault(
             "这不是证书。请下载 Nginx 格式的证书，解压，用里面 .pem 或 .crt 结尾的文件",
-            "this is no certificate. Download the one for Nginx, unpack it, and give the file that ends in .pem or .crt",
+            "this is not a certificate. Download the Nginx version, unpack it, and use the .pem \
+             or .crt file",
         ));
     };
 
@@ -63,7 +64,7 @@ pub(super) fn read_chain(
     {
         return Err(fault(
             "这是别的域名的证书。请用上面填的域名申请",
-            "this certificate is for another domain than the one above",
+            "this certificate does not cover the domain you entered",
         ));
     }
 
@@ -123,11 +124,12 @@ fn find_key_fault(pem: &str, chain: &CertificateChain) -> Option<Text> {
     }) {
         None => Some([
             "这不是私钥，或者私钥带密码。请用和证书一起下载的 .key 结尾的文件",
-            "this is no private key, or it has a password. Give the file ending in .key that came with the certificate",
+            "this is not a private key, or it is password-protected. Use the .key file that came \
+             with the certificate",
         ]),
         Some(Err(Error::InconsistentKeys(_))) => Some([
             "这个私钥和证书不是一对。请用和证书一起下载的那个",
-            "this key does not belong to the certificate",
+            "this key does not match the certificate",
         ]),
         Some(_) => None,
     }

@@ -117,7 +117,7 @@ fn add_user(lang: Language) -> Result<(), Unusable> {
         USER,
     ];
     let useradd_outcome = machine::run("useradd", &options);
-    let fault = lang.pick("不能建立用户 yepiao", "the user yepiao cannot be made");
+    let fault = lang.pick("不能建立用户 yepiao", "cannot create the yepiao user");
     if useradd_outcome.is_success {
         Ok(())
     } else {
@@ -162,10 +162,8 @@ pub(super) fn write_files(
     // Always rewrite the file, to fix its owner: a copy that root has restored belongs to root.
     machine.write(plan.secrets_file(), plan.secrets.as_bytes(), 0o600, owner)?;
     machine.write(SETTINGS, plan.settings.to_text().as_bytes(), 0o600, None)?;
-    dialogue.say([
-        &format!("\n设置已保存：{SETTINGS}"),
-        &format!("\nThe settings are saved: {SETTINGS}"),
-    ])?;
+    dialogue
+        .say([&format!("\n设置已保存：{SETTINGS}"), &format!("\nSettings saved to {SETTINGS}")])?;
 
     caddy::configure(dialogue, machine, plan)
 }

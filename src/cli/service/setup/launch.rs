@@ -38,7 +38,8 @@ pub(super) fn start_all(
         )?;
         dialogue.warn([
             "这里没有运行 systemd，所以什么都没有启动。请自己启动 yepiaoctl serve 和 Caddy，并每天运行 yepiaoctl backup --rotate",
-            "systemd does not run here, so nothing was started. Start yepiaoctl serve and Caddy, and run yepiaoctl backup --rotate daily",
+            "systemd is not running, so nothing was started. Start yepiaoctl serve and Caddy, \
+             and run yepiaoctl backup --rotate daily",
         ])?;
     }
 
@@ -46,7 +47,7 @@ pub(super) fn start_all(
 
     dialogue.say([
         "\n检查结果（以后在工作台的“系统”里看）：",
-        "\nChecks (the desk's page System repeats them):",
+        "\nHealth checks (also on the staff console's System page):",
     ])?;
     let doctor_outcome =
         yepiao(if machine.has_systemd() { &["doctor", "--online"] } else { &["doctor"] });
@@ -79,15 +80,16 @@ pub(super) fn start_all(
              执行下面的命令，把显示的全部内容复制到自己电脑的记事本里，再存进 U 盘：\n  sudo cat {secrets}"
         ),
         &format!(
-            "\nCopy the secrets file to a safe place, apart from the backups, which cannot be read without it.\n\
-             This command shows it:\n  sudo cat {secrets}"
+            "\nCopy the secrets file to a safe place, separate from the backups, which cannot be \
+             read without it.\n\
+             To display it, run:\n  sudo cat {secrets}"
         ),
     ])?;
 
     let link = require_success(
         dialogue,
         invite_outcome,
-        ["不能生成邀请链接", "no invitation can be made"],
+        ["不能生成邀请链接", "cannot create an invitation"],
     )?;
     if link.trim().is_empty() {
         let desk = format!("https://{}/desk", plan.domain);
@@ -132,12 +134,12 @@ fn report(dialogue: &Dialogue<'_>, outcome: &ProgramOutput) -> Result<(), Unusab
 fn confirm_arrival(dialogue: &Dialogue<'_>) -> Result<bool, Unusable> {
     dialogue.say([
         "手机收到以后，业票就开启登录验证码：工作人员在新的电脑或手机上登录，除了密码，还要输入短信里的验证码。",
-        "If it arrives, Yepiao turns sign-in codes on: on a new computer or phone, staff then give a code beside the password.",
+        "If it arrives, Yepiao turns sign-in codes on: on a new computer or phone, staff then \
+         need a code as well as their password.",
     ])?;
-    let prompt = dialogue.lang.pick(
-        "收到了请输入 y，没收到就按回车：",
-        "Type y if it has arrived, or else press Enter: ",
-    );
+    let prompt = dialogue
+        .lang
+        .pick("收到了请输入 y，没收到就按回车：", "Type y if it arrived, or press Enter if not: ");
     Ok(dialogue.read_line(prompt)?.is_some_and(|answer| parse_yes_or_no(&answer) == Some(true)))
 }
 
@@ -159,7 +161,7 @@ fn wait_until_reachable(url: &str) -> bool {
 
 fn start_service(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<(), Unusable> {
     dialogue.say(["正在启动……", "Starting…"])?;
-    let fault = ["systemd 不接受服务", "systemd does not take the service"];
+    let fault = ["systemd 不接受服务", "systemd rejected the service"];
     require_success(dialogue, systemctl(&["daemon-reload"]), fault)?;
     require_success(
         dialogue,
@@ -182,7 +184,8 @@ fn start_service(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<(), Unusab
     );
     let fault = dialogue.lang.pick(
         "业票没有启动起来，原因见上面的日志。处理好以后，再运行 sudo yepiao setup；刚才的回答都还在",
-        "Yepiao did not start; its log above says why. See to it and run sudo yepiao setup again; your answers are kept",
+        "Yepiao did not start; see the log above. Fix the problem and run sudo yepiao setup \
+         again. Your answers have been saved",
     );
     Err(Unusable(format!("{}{fault}", log.output)))
 }
@@ -199,24 +202,24 @@ fn start_caddy(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<(), Unusable
         return dialogue.warn([
             "Caddy 没有启动起来，网站还打不开。多半是 Nginx、Apache 或宝塔占着 80、443 \
              端口：请停掉它，再运行 sudo yepiao setup。详细原因：sudo journalctl -u caddy",
-            "Caddy did not start, so the site cannot be reached. Mostly Nginx or Apache has port \
-             80 or 443: stop it and run sudo yepiao setup again. The cause is in: sudo journalctl \
-             -u caddy",
+            "Caddy did not start, so the site cannot be reached. Usually Nginx or Apache is \
+             using port 80 or 443: stop it and run sudo yepiao setup again. For details, run: \
+             sudo journalctl -u caddy",
         ]);
     }
 
     if matches!(plan.https, HttpsMode::Automatic) && !plan.domain.is_local() {
         dialogue.say([
             "正在申请证书，最多等一分钟……",
-            "Getting the certificate, for a minute at most…",
+            "Requesting the certificate. This can take up to a minute…",
         ])?;
         if !wait_until_reachable(&format!("https://{}/api/v1/public/service", plan.domain)) {
             dialogue.warn([
                 "从这台服务器还打不开网站。请核对：域名指向本服务器的公网 IP；\
                  安全组和防火墙放开了 80 和 443 端口；ICP 备案已经通过。办好以后 Caddy 会自己再试",
-                "this server cannot open the site yet. Check that the domain leads here, that the \
-                 firewalls open ports 80 and 443, and that the ICP filing is through. Caddy keeps \
-                 trying by itself",
+                "this server cannot reach the site yet. Check that the domain points here, that \
+                 ports 80 and 443 are open, and that the ICP filing is approved. Caddy will keep \
+                 retrying",
             ])?;
         }
     }
@@ -266,7 +269,7 @@ fn offer_test_message(
 ) -> Result<bool, Unusable> {
     let prompt = dialogue.lang.pick(
         "\n发一条测试短信。您的手机号（不发就按回车）：",
-        "\nYour mobile number for a test message (Enter skips it): ",
+        "\nYour mobile number for a test message (Enter to skip): ",
     );
     while let Some(phone) = dialogue.read_line(prompt)?.filter(|phone| !phone.is_empty()) {
         let send_outcome = machine.run_yepiao(&plan.settings, &["admin", "sms-test"], &phone);

@@ -125,7 +125,7 @@ impl Machine {
         if root.is_none() && !rustix::process::geteuid().is_root() {
             let fault = lang.pick(
                 "需要管理员权限。请在命令前面加上 sudo 再运行",
-                "this needs root. Run it again with sudo in front",
+                "this command requires root. Run it again with sudo",
             );
             return Err(Unusable(fault.into()));
         }

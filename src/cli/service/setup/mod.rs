@@ -32,11 +32,11 @@ pub(super) fn command(lang: Language) -> Command {
     Command::new("setup")
         .about(lang.pick(
             "回答几个问题，把这台服务器设置好",
-            "set this server up by answering a few questions",
+            "set up this server by answering a few questions",
         ))
         .arg(Arg::new("yes").long("yes").action(ArgAction::SetTrue).help(lang.pick(
             "不提问：用下面的选项，没有给的照旧",
-            "ask nothing: take the options below, and keep what they do not name",
+            "do not prompt; apply the options below and keep all other settings",
         )))
         .args([
             answer(
@@ -49,7 +49,7 @@ pub(super) fn command(lang: Language) -> Command {
                 "https",
                 "auto|files|proxy",
                 "证书：自动申请、用证书文件、自己配置反向代理",
-                "the certificate: automatic, from files, or at a proxy of your own",
+                "how to get the certificate: automatically, from files, or through your own proxy",
             ),
             answer(
                 "certificate",
@@ -64,7 +64,12 @@ pub(super) fn command(lang: Language) -> Command {
                 "the certificate's private key (PEM)",
             ),
             answer("operator", "TEXT", "运营单位", "who runs the service"),
-            answer("operator-contact", "TEXT", "运营单位的联系方式", "how owners reach them"),
+            answer(
+                "operator-contact",
+                "TEXT",
+                "运营单位的联系方式",
+                "the operator's contact details, shown to owners",
+            ),
             answer("icp", "TEXT", "ICP 备案号", "the ICP number"),
             answer("police-number", "TEXT", "公安备案号", "the police filing number"),
             answer(
@@ -77,42 +82,44 @@ pub(super) fn command(lang: Language) -> Command {
                 "sms-keys-file",
                 "FILE",
                 "短信公司的密钥：第一行 ID，第二行 Secret；- 为标准输入",
-                "the provider's keys: the id in the first line, the secret in the second; - for standard input",
+                "a file with the provider's key ID on line 1 and secret on line 2; - for \
+                 standard input",
             ),
-            answer("sms-signature", "TEXT", "短信签名", "the messages' signature"),
+            answer("sms-signature", "TEXT", "短信签名", "the SMS signature (sender name)"),
             answer(
                 "sms-templates",
                 "1|2|3|4|3-no-link|4-no-link",
                 "用第几套短信模板；新设置的是 4-no-link",
-                "the set of templates; 4-no-link for a new setup",
+                "the SMS template set (4-no-link for new installations)",
             ),
             answer(
                 "sms-template-ids",
                 "NAME=ID,…",
                 "短信公司给每个模板的编号",
-                "the provider's id of each template",
+                "the provider's ID for each template",
             ),
             answer("sms-app-id", "ID", "腾讯云短信的 SDKAppID", "Tencent's SDKAppID"),
             answer("sms-region", "REGION", "腾讯云的地域", "Tencent's region"),
-            answer("sms-url", "URL", "自己的短信网关的地址", "the address of your own gateway"),
+            answer("sms-url", "URL", "自己的短信网关的地址", "the URL of your own SMS gateway"),
             answer(
                 "sms-endpoint",
                 "URL",
                 "不用短信公司默认的地址，改用这个",
-                "an address to use instead of the provider's",
+                "override the provider's API endpoint",
             ),
-            answer("backup-dir", "FOLDER", "备份文件夹", "where backups go"),
+            answer("backup-dir", "FOLDER", "备份文件夹", "the backup folder"),
             answer(
                 "alert-url",
                 "URL",
                 "出了问题通知到哪个群：群机器人的网址",
-                "the address of a group's robot that gets alerts",
+                "the chat webhook URL for alerts",
             ),
             answer(
                 "root",
                 "FOLDER",
                 "试一试：把文件都写在这个文件夹下面，不启动服务，不查域名和短信账户",
-                "try it out: write all files below this folder, start nothing, and look up neither domain nor SMS account",
+                "dry run: write all files under this folder, start nothing, and skip the domain \
+                 and SMS checks",
             )
             .value_parser(value_parser!(PathBuf)),
         ])
@@ -125,7 +132,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         return Err(Unusable(
             lang.pick(
                 "这里不能回答问题。请在终端里运行；脚本请加 --yes，见 yepiao setup --help",
-                "nobody can answer questions here. Run it in a terminal; scripts add --yes, see yepiao setup --help",
+                "cannot prompt for answers. Run this in a terminal, or add --yes in scripts (see \
+                 yepiao setup --help)",
             )
             .into(),
         ));

@@ -21,11 +21,11 @@ use crate::cli::terminal::{pad, print, printable};
 const HTTPS_VARIABLE: &str = "YEPIAO_SETUP_HTTPS";
 pub(super) const ALERT_VARIABLE: &str = "YEPIAO_ALERT_URL";
 const HTTPS_CHOICES: [(&str, Text); 3] = [
-    ("auto", ["自动申请：免费，自动续期", "automatic: free, and renewed by itself"]),
-    ("files", ["用自己的证书文件", "certificate files of my own"]),
+    ("auto", ["自动申请：免费，自动续期", "automatic: free, with automatic renewal"]),
+    ("files", ["用自己的证书文件", "my own certificate files"]),
     (
         "proxy",
-        ["我自己配置反向代理（已经有 Nginx、宝塔等）", "I run a proxy myself, such as Nginx"],
+        ["我自己配置反向代理（已经有 Nginx、宝塔等）", "my own reverse proxy, such as Nginx"],
     ),
 ];
 const ALERT_URL_IS_SET: Text = ["已设置", "set"];
@@ -52,8 +52,9 @@ pub(super) fn ask_all(
     dialogue.explain([
         "设置业票，一共六个问题。直接按回车，就用 [ ] 里的答案；输入 - 是清空。\n\
          最后保存以前不会改动任何东西，随时可以按 Ctrl-C 退出。\n(English: yepiao setup --lang en)",
-        "Setting Yepiao up takes six questions. Enter keeps the answer in [ ], and - clears it.\n\
-         Nothing is changed until you save at the end; Ctrl-C stops at any time.",
+        "Setup has six questions. Press Enter to accept the answer in [ ], or type - to clear \
+         it.\n\
+         Nothing changes until you save at the end. Press Ctrl-C to quit at any time.",
     ])?;
 
     plan.settings.set("YEPIAO_LANG", dialogue.lang.pick("zh", "en"));
@@ -66,12 +67,14 @@ pub(super) fn ask_all(
 
     dialogue.explain([
         "\n6/6 备份和提醒\n每天凌晨 3:30 自动备份。最好放在另一块硬盘上，并定期复制到这台服务器以外。",
-        "\n6/6 Backups and alerts\nA backup is made each night at 3:30 Beijing time. Another disk is best; copy them off this server regularly.",
+        "\n6/6 Backups and alerts\n\
+         Backups run every night at 3:30 Beijing time. Use a separate disk if you can, and copy \
+         them off this server regularly.",
     ])?;
     let previous_answer = plan.settings.get_or("YEPIAO_BACKUP_DIR", DEFAULT_BACKUP_FOLDER);
     let parse = |answer: &str| parse_backup_folder(answer, machine, dialogue.lang);
     let folder =
-        dialogue.ask("backup-dir", ["备份文件夹", "Folder for backups"], previous_answer, parse)?;
+        dialogue.ask("backup-dir", ["备份文件夹", "Backup folder"], previous_answer, parse)?;
     plan.settings.set("YEPIAO_BACKUP_DIR", &folder);
     ask_alert_url(dialogue, plan)?;
 
@@ -90,7 +93,9 @@ fn ask_domain(
 ) -> Result<(), Unusable> {
     dialogue.explain([
         "\n1/6 域名\n业主用它打开网站，例如 vote.example.cn。它会印在通知单上，以后不要换。",
-        "\n1/6 Domain\nOwners open the site by it, such as vote.example.cn. It is printed on the slips, so keep it.",
+        "\n1/6 Domain\n\
+         This is the address owners will visit, such as vote.example.cn. It is printed on the \
+         voting slips, so avoid changing it later.",
     ])?;
 
     let previous_answer =
@@ -101,7 +106,8 @@ fn ask_domain(
     if !previous_answer.is_empty() && previous_answer != domain.to_string() {
         dialogue.warn([
             "换了域名，已经发出的通知单和链接就打不开了；带网址的短信模板也要重新申请",
-            "with another domain, slips and links that were given out stop working, and the template with the link needs a new review",
+            "if you change the domain, existing slips and links will stop working, and the SMS \
+             template with the link must be approved again",
         ])?;
     }
 
@@ -114,13 +120,15 @@ fn ask_domain(
         if addresses.is_empty() {
             dialogue.warn([
                 "查不到这个域名。请核对拼写，并在域名的管理页面添加 A 记录，指向这台服务器的公网 IP。可以先往下填",
-                "this domain is not found. Check its spelling, and add an A record with this server's public address. You can go on",
+                "this domain was not found. Check its spelling, and add an A record with this \
+                 server's public address. You can continue for now",
             ])?;
         } else {
             dialogue.say([
                 &format!("域名指向 {addresses}，这应当是本服务器的公网 IP。"),
                 &format!(
-                    "The domain leads to {addresses}, which has to be this server's public address."
+                    "The domain points to {addresses}. Make sure that this is the server's \
+                     public IP address."
                 ),
             ])?;
         }
@@ -140,9 +148,11 @@ fn ask_https(
     dialogue.explain([
         "\n2/6 HTTPS 证书\n一般选 1，并在云服务器的安全组里放开 80 和 443 端口。7.1.1 以前的安卓手机不认自动申请的证书：这些业主可以换一部手机，\
          或者用纸质选票。要照顾他们，请买一张卖方写明支持旧安卓的证书，选 2。",
-        "\n2/6 Certificate for HTTPS\nMost choose 1, and open ports 80 and 443 in the cloud's firewall. Android before 7.1.1 does not \
-         trust the automatic certificate: those owners need another phone or a paper ballot. To serve them, buy a certificate whose \
-         seller names old Android, and choose 2.",
+        "\n2/6 Certificate for HTTPS\n\
+         In most cases, choose 1 and open ports 80 and 443 in your cloud firewall. Android \
+         before 7.1.1 does not trust the automatic certificate, so owners who use it need \
+         another phone or a paper ballot. To support them, buy a certificate that works on old \
+         Android versions, and choose 2.",
     ])?;
 
     let previous_answer =
@@ -195,7 +205,8 @@ fn ask_certificate(
     if !chain.is_trusted {
         dialogue.warn([
             "手机多半不认这张证书：文件里缺中间证书，或者签发机构不是公认的。请用带完整证书链的文件（fullchain 或 bundle）",
-            "phones will hardly trust this certificate: the file lacks its intermediates, or its issuer is private. Use the full chain",
+            "most phones will not trust this certificate: intermediate certificates are missing, \
+             or the issuer is private. Use the full chain",
         ])?;
     }
     Ok(Zeroizing::new(format!("{}\n{}\n", chain.pem.trim_end(), key.trim_end())))
@@ -204,7 +215,9 @@ fn ask_certificate(
 fn ask_operator(dialogue: &Dialogue<'_>, plan: &mut SetupPlan) -> Result<(), Unusable> {
     dialogue.explain([
         "\n3/6 运营单位\n法律要求公开是谁在处理业主的个人信息。例如“湖光社区居民委员会”，和它的电话或地址。",
-        "\n3/6 Who runs the service\nThe law wants owners told who processes their data: a name, and a phone or an address.",
+        "\n3/6 Who runs the service\n\
+         By law, owners must be told who processes their data. Enter a name, and a phone number \
+         or address.",
     ])?;
     for (flag, variable, label) in [
         ("operator", "YEPIAO_OPERATOR", ["运营单位", "Name"]),
@@ -216,7 +229,7 @@ fn ask_operator(dialogue: &Dialogue<'_>, plan: &mut SetupPlan) -> Result<(), Unu
                 Unusable(
                     dialogue
                         .lang
-                        .pick("这一项要填，业主会看到", "this is needed; owners will see it")
+                        .pick("这一项要填，业主会看到", "this is required; owners will see it")
                         .into(),
                 )
             };
@@ -230,7 +243,9 @@ fn ask_operator(dialogue: &Dialogue<'_>, plan: &mut SetupPlan) -> Result<(), Unu
 fn ask_filing_numbers(dialogue: &Dialogue<'_>, plan: &mut SetupPlan) -> Result<(), Unusable> {
     dialogue.explain([
         "\n4/6 备案号\n显示在每一页的最下面，例如 吉ICP备2026000001号-1。还没有的直接按回车，以后再填。",
-        "\n4/6 Filing numbers\nThey stand at the foot of each page, such as 吉ICP备2026000001号-1. Press Enter for one that you lack.",
+        "\n4/6 Filing numbers\n\
+         These appear in the page footer, for example 吉ICP备2026000001号-1. Press Enter to skip \
+         any you do not have yet.",
     ])?;
     for (flag, variable, label) in [
         ("icp", "YEPIAO_ICP", ["ICP 备案号", "ICP number"]),
@@ -274,7 +289,8 @@ fn parse_backup_folder(
     {
         let fault = lang.pick(
             "请写以 / 开头的完整路径，不带空格和特殊符号，例如 /var/backups/yepiao",
-            "give a full path that begins with /, without spaces or special signs, such as /var/backups/yepiao",
+            "enter a full path that begins with /, without spaces or special characters, such as \
+             /var/backups/yepiao",
         );
         return Err(Unusable(fault.into()));
     }
@@ -289,7 +305,8 @@ fn parse_backup_folder(
     {
         let fault = lang.pick(
             "备份不能放在个人目录、临时目录或密钥旁边。请换一个，例如 /var/backups/yepiao",
-            "backups cannot be in a home folder, a temporary one or beside the keys. Choose another, such as /var/backups/yepiao",
+            "backups cannot be stored in a home folder, in a temporary folder or next to the \
+             secrets. Choose another, such as /var/backups/yepiao",
         );
         return Err(Unusable(fault.into()));
     }
@@ -311,9 +328,9 @@ fn ask_alert_url(dialogue: &Dialogue<'_>, plan: &mut SetupPlan) -> Result<(), Un
         "出了问题通知到哪个群？短信欠费时，提醒短信也发不出去，所以最好再填一个。\
          在企业微信的群里添加“消息推送”，或者在钉钉、飞书的群里添加机器人（安全设置选自定义关键词，填：业票），\
          把它的网址粘贴在这里；不用就按回车。",
-        "Which group chat gets alerts? An empty SMS account cannot send its own alert. Add a \
-         webhook to a WeCom (消息推送), DingTalk or Feishu group (keyword: 业票) and paste its \
-         address; Enter skips it.",
+        "Which group chat should get alerts? SMS alerts stop if your SMS credit runs out. Add a \
+         webhook to a WeCom (消息推送), DingTalk or Feishu group (keyword: 业票) and paste its URL, or \
+         press Enter to skip.",
     ])?;
 
     let saved_url = plan.settings.get(ALERT_VARIABLE);
@@ -332,7 +349,7 @@ fn ask_alert_url(dialogue: &Dialogue<'_>, plan: &mut SetupPlan) -> Result<(), Un
     let previous_answer = if saved_url.is_empty() { "" } else { stand_in };
     let url = dialogue.ask(
         "alert-url",
-        ["群机器人的网址", "Address of the group's robot"],
+        ["群机器人的网址", "Chat webhook URL"],
         previous_answer,
         parse,
     )?;
@@ -359,7 +376,7 @@ fn print_summary(
         (["短信", "SMS"], dialogue.pick(provider)),
         (["备份文件夹", "backups"], setting("YEPIAO_BACKUP_DIR")),
         (
-            ["群机器人", "group's robot"],
+            ["群机器人", "chat webhook"],
             if has_alert_url { dialogue.pick(ALERT_URL_IS_SET) } else { setting(ALERT_VARIABLE) },
         ),
     ];

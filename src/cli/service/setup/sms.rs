@@ -143,9 +143,7 @@ fn ask_provider_settings(
     }
 
     let address = match provider {
-        Provider::Webhook => {
-            Some(("sms-url", "YEPIAO_SMS_URL", ["短信网关的地址", "Address of the gateway"]))
-        }
+        Provider::Webhook => Some(("sms-url", "YEPIAO_SMS_URL", ["短信网关的地址", "Gateway URL"])),
         Provider::Tencent => {
             Some(("sms-app-id", "YEPIAO_SMS_APP_ID", ["SDKAppID（在“应用管理”里）", "SDKAppID"]))
         }
@@ -160,7 +158,8 @@ fn ask_provider_settings(
     if provider == Provider::Tencent {
         dialogue.warn([
             "腾讯云默认每个号码每天只能收 2 条短信，不够业主投票用。请在控制台“应用管理 → 基础配置”的发送频率限制里调到 10 条以上",
-            "by default Tencent sends a number only 2 messages a day, too few for voting. Raise that to 10 or more in the console, under 应用管理 → 基础配置",
+            "by default Tencent allows only 2 messages per number per day, which is too few for \
+             voting. Raise that to 10 or more in the console, under 应用管理 → 基础配置",
         ])?;
     }
 
@@ -180,7 +179,7 @@ fn ask_provider_settings(
 
 fn parse_required(dialogue: &Dialogue<'_>, answer: &str) -> Result<String, Unusable> {
     let missing_answer_error =
-        || Unusable(dialogue.lang.pick("这一项要填", "this is needed").into());
+        || Unusable(dialogue.lang.pick("这一项要填", "this is required").into());
     Some(typed::parse_token(answer, dialogue.lang)?)
         .filter(|token| !token.is_empty())
         .ok_or_else(missing_answer_error)
@@ -203,7 +202,7 @@ fn ask_keys(
             keys.collect::<Result<Vec<_>, _>>().ok().and_then(|keys| <[_; 2]>::try_from(keys).ok());
         let fault = lang.pick(
             "要有两行：第一行 ID，第二行 Secret",
-            "it needs two lines: the id, then the secret",
+            "the file needs two lines: the key ID, then the secret",
         );
         keys.ok_or_else(|| Unusable(format!("--sms-keys-file: {fault}")))?
     } else if may_keep_saved_keys
@@ -244,7 +243,8 @@ fn ask_keys_until_accepted(
     while open_sender(dialogue, plan).is_ok_and(|sender| sender.has_refused_keys(now)) {
         dialogue.warn([
             "短信公司不认这对密钥。请核对有没有少复制、多复制，两项有没有填反",
-            "the provider does not accept these keys. See that each was copied whole, and that they are not swapped",
+            "the provider rejected these keys. Check that you copied both in full, and that they \
+             are not swapped",
         ])?;
         if !dialogue.confirm(question, true)? {
             break;
@@ -311,12 +311,14 @@ fn ask_signature(
     dialogue.explain(if provider.is_codes_only() {
         [
             "签名请从阿里云“短信认证”控制台现在列出的赠送签名里选一个。网上教程里的可能已经停用。",
-            "Choose a signature that Alibaba's console lists now. Older ones may be retired.",
+            "Choose a signature currently listed in Alibaba's console. Older ones may be retired.",
         ]
     } else {
         [
             "签名是短信开头【】里的字，要和在短信公司申请的一样。它还要在运营商报备，要 5 到 10 个工作日；6 个月没有发过短信，就要重新报备。",
-            "The signature is what stands in 【】, as the provider registered it. Filing it with the carriers takes 5 to 10 working days, and lapses after six months without messages.",
+            "The signature is the sender name inside 【】, exactly as registered with the \
+             provider. Carrier registration takes 5 to 10 working days, and lapses after six \
+             months without messages.",
         ]
     })?;
 
@@ -370,7 +372,7 @@ fn ask_template_ids(
             .unwrap_or_default();
         let id = dialogue.ask(
             "sms-template-ids",
-            ["模板编号", "Template id"],
+            ["模板编号", "Template ID"],
             previous_answer,
             |answer| {
                 let id = typed::remove_spaces(answer).to_uppercase();
@@ -385,7 +387,7 @@ fn ask_template_ids(
                     true => Ok(format!("{prefix}{digits}")),
                     false => Err(Unusable(format!(
                         "{}{example}",
-                        lang.pick("模板编号应当像 ", "an id looks like ")
+                        lang.pick("模板编号应当像 ", "the ID should look like ")
                     ))),
                 }
             },
@@ -396,7 +398,7 @@ fn ask_template_ids(
     if provider.is_codes_only() {
         dialogue.say([
             "模板请从阿里云赠送的里面选一个，例如登录/注册模板 100001。",
-            "Choose one of the templates that Alibaba gives, such as 100001.",
+            "Choose one of Alibaba's built-in templates, such as 100001.",
         ])?;
         return Ok(ask_id("code")?.unwrap_or_default());
     }
@@ -405,9 +407,9 @@ fn ask_template_ids(
         "下面是每个短信模板的全文。请照抄到短信公司的网站上申请，批下来会有一个模板编号（模板 \
          CODE、模板 ID）。还没有的直接按回车，以后再运行 sudo yepiao setup 补上。\
          第一个最要紧：没有它，业主收不到投票的验证码。",
-        "Each template follows. Register its text with the provider, who gives it an id. Press \
-         Enter where you have none yet, and run sudo yepiao setup again later. The first matters \
-         most: without it no owner gets the code for voting.",
+        "Register each of the following templates with the provider, and enter the ID you \
+         receive. If you have no ID yet, press Enter and run sudo yepiao setup again later. The \
+         first template matters most, because owners cannot get a voting code without it.",
     ])?;
 
     let template_set = find_template_set(dialogue, &plan.settings)?;

@@ -55,19 +55,20 @@ impl Domain {
             {
                 lang.pick(
                     "这是 IP 地址。请填备案过的域名，例如 vote.example.cn",
-                    "this is an IP address. Give the domain, such as vote.example.cn",
+                    "this is an IP address. Enter the domain, such as vote.example.cn",
                 )
             }
             _ if !name.is_ascii() && name.contains('.') => lang.pick(
                 "中文域名请填它以 xn-- 开头的写法，域名的管理页面上有",
-                "write a domain with Chinese characters in its form with xn--, which the registrar shows",
+                "enter a Chinese domain name in its xn-- (Punycode) form, as shown by your \
+                 registrar",
             ),
             Ok(port @ 1..) if is_name && port != 80 => {
                 return Ok(Self { name: name.to_owned(), port: (port != 443).then_some(port) });
             }
             _ => lang.pick(
                 "请填一个域名，例如 vote.example.cn",
-                "give one domain, such as vote.example.cn",
+                "enter a single domain, such as vote.example.cn",
             ),
         };
         Err(Unusable(fault.into()))
@@ -96,7 +97,7 @@ pub(super) fn parse_text(typed_text: &str, lang: Language) -> Result<String, Unu
         return Err(Unusable(
             lang.pick(
                 "请写成一行普通的文字，最多 200 个字",
-                "write one plain line of 200 characters at most",
+                "enter one line of plain text, up to 200 characters",
             )
             .into(),
         ));
@@ -118,7 +119,7 @@ pub(super) fn parse_token(typed_text: &str, lang: Language) -> Result<String, Un
     if !token.bytes().all(|byte| byte.is_ascii_graphic() && !b"'\"\\".contains(&byte)) {
         let fault = lang.pick(
             "里面不能有汉字、空格或引号。请重新复制",
-            "it has no spaces, quotes or Chinese characters. Copy it again",
+            "this must not contain spaces, quotes or Chinese characters. Copy it again",
         );
         return Err(Unusable(fault.into()));
     }

@@ -9,7 +9,7 @@ use super::Checked;
 use crate::cli::terminal::json_line;
 
 /// The format, for `yepiao verify --help`.
-pub(in crate::cli::verify) const DESCRIPTION: &str = r#"JSON (--json) for evidence.zip: one line; docs/spec/evidence.md has it all.
+pub(in crate::cli::verify) const DESCRIPTION: &str = r#"JSON (--json) for evidence.zip: one line; see docs/spec/evidence.md.
   format        "yepiao/verify-evidence/v1"
   verdict       "valid" (exit 0), "invalid" (1) or "incomplete" (3)
   fault         null, or the first failed check: {check, file, number}

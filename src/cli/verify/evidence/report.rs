@@ -70,15 +70,15 @@ fn add_fault(sheet: &mut Sheet, fault: &EvidenceFault) {
 
     let advice = lang.pick(
         "这个文件不能采信。请从小区页面重新下载，再查一次；如果还是这样，请留着它，向街道、社区提出。",
-        "Do not rely on this file. Download it from the estate's page and check again; if nothing \
-         changes, keep it and tell the subdistrict office.",
+        "Do not rely on this file. Download it from the community page and check again. If it \
+         still fails, keep it and tell the subdistrict office.",
     );
     sheet.caveat = advice.to_owned();
     sheet.limits.push([
         ["是谁改的", "文件可能在系统里就不对，也可能在转发、保存时被改动或损坏。"],
         [
             "Who changed it",
-            "The file may have been wrong in the service, or changed or damaged on its way.",
+            "The file may have been wrong at the source, or altered or damaged in transit.",
         ],
     ]);
 }
@@ -90,15 +90,13 @@ fn add_evidence(sheet: &mut Sheet, checked: &Checked, evidence: &Evidence) {
         if evidence.form == Form::Full { ["完整版", "Full"] } else { ["公开版", "Public"] };
     let text = [
         format!("{form_zh}，{time} 生成。文件齐全，都与签过名的清单相符。"),
-        format!(
-            "{form_en} form, packed on {time}. Every file is as the signed list of files says."
-        ),
+        format!("{form_en} version, created on {time}. Every file matches the signed manifest."),
     ];
     add_finding(sheet, Status::Passed, ["文件", "Files"], text);
 
-    let advice = lang.pick("应与楼道海报上的相同", "compare with the poster in the stair");
+    let advice = lang.pick("应与楼道海报上的相同", "compare with the poster in the stairwell");
     sheet.main_code = Some(Code {
-        name: lang.pick("小区印记", "Estate's fingerprint"),
+        name: lang.pick("小区印记", "Community fingerprint"),
         value: fingerprint(&evidence.key),
         advice,
     });
@@ -112,7 +110,7 @@ fn add_evidence(sheet: &mut Sheet, checked: &Checked, evidence: &Evidence) {
                 MAX_QUOTE_LEN,
             );
             sheet.notes.push(
-                lang.select([format!("公告正文：“{text}”"), format!("The entry says: “{text}”")]),
+                lang.select([format!("公告正文：“{text}”"), format!("The post says: “{text}”")]),
             );
         }
     }
@@ -137,7 +135,7 @@ fn add_evidence(sheet: &mut Sheet, checked: &Checked, evidence: &Evidence) {
         add_finding(
             sheet,
             Status::Impossible,
-            ["回执、公告", "Kept notes"],
+            ["回执、公告", "Saved copies"],
             text.map(str::to_owned),
         );
     }
@@ -149,7 +147,8 @@ fn add_evidence(sheet: &mut Sheet, checked: &Checked, evidence: &Evidence) {
                 "{file} 写的是 {time}，内容相符。没有核对时间戳机构的签名，请用下面的命令核对。"
             ),
             format!(
-                "{file} says {time}, for the right digest. The authority's signature was not checked: use the command below."
+                "{file} is dated {time} and matches the digest. To check the authority's \
+                 signature, which was not checked here, use the command below."
             ),
         ];
         add_finding(sheet, Status::Impossible, ["时间戳", "Time stamp"], text);
@@ -178,8 +177,8 @@ fn conclude(verdict: Verdict, checked: &Checked, evidence: &Evidence) -> Text<[&
     let has = |wanted: Outcome| checked.kept.iter().any(|(_, outcome)| *outcome == wanted);
     let [zh, en] = [
         "这不证明每份答复都出自业主本人：当时就伪造的，仍然只是工作人员的说法。名册也没有核对。",
-        "This does not prove that the owners gave the lines: one forged at the time is still only \
-         the staff's word. Nor is the roll proved.",
+        "This check cannot detect a response that was forged when it was entered, or an error in \
+         the owner roll.",
     ];
     match (verdict, &evidence.list) {
         (Verdict::Invalid, _) if has(Outcome::ReceiptFork) || has(Outcome::CheckpointFork) => [
@@ -188,7 +187,7 @@ fn conclude(verdict: Verdict, checked: &Checked, evidence: &Evidence) -> Text<[&
                 "两份都有系统的签名，却互相矛盾。请留好两份，向街道、社区提出。",
             ],
             [
-                "It was changed afterwards: it contradicts what you kept",
+                "The file contradicts your saved copy, so it was changed afterwards",
                 "The service signed both. Keep both, and tell the subdistrict office.",
             ],
         ],
@@ -198,8 +197,8 @@ fn conclude(verdict: Verdict, checked: &Checked, evidence: &Evidence) -> Text<[&
                 "请把小区印记与楼道海报上的比对，看哪一份不对。",
             ],
             [
-                "What you kept is not signed with this file's key",
-                "Compare the fingerprint with the poster in the stair.",
+                "Your saved copy was signed with a different key",
+                "Compare the fingerprint with the poster in the stairwell.",
             ],
         ],
         (Verdict::Incomplete, _) if has(Outcome::Lost) => [
@@ -228,13 +227,13 @@ fn conclude(verdict: Verdict, checked: &Checked, evidence: &Evidence) -> Text<[&
         ],
         (Verdict::Valid, Some(_)) => [
             ["检查全部通过，与结束时签名的一致", zh],
-            ["Every check passed: it is as it was signed at its end", en],
+            ["Every check passed: the file matches the signed tally", en],
         ],
         (Verdict::Valid, None) => [
             ["检查全部通过，与签过名的公告栏一致", "这不证明公告说的属实。"],
             [
-                "Every check passed: it is as the signed board has it",
-                "This does not prove that the entry is true.",
+                "Every check passed: the post matches the signed board",
+                "This does not prove that the post is true.",
             ],
         ],
     }
@@ -247,25 +246,25 @@ fn add_board(sheet: &mut Sheet, board: &CheckedBoard) {
     let [state_zh, state_en] = match &board.entry {
         Some(entry) => {
             sheet.subject = format!("{} {}", shorten(&entry.signature), shorten(&entry.title));
-            ["内容与签过名的公告栏相符", "is as the signed board has it"]
+            ["内容与签过名的公告栏相符", "matches the signed board"]
         }
         None => [
             "已经撤下，只核对了它在公告栏上的记录",
-            "was taken down; only its place on the board was checked",
+            "was taken down; only its position on the board was checked",
         ],
     };
     let text = [
         format!("第 {number} 号公告，{time} 发布，{state_zh}。"),
-        format!("Entry {number}, posted on {time}, {state_en}."),
+        format!("Post {number}, published on {time}, {state_en}."),
     ];
-    add_finding(sheet, Status::Passed, ["公告", "Entry"], text);
+    add_finding(sheet, Status::Passed, ["公告", "Post"], text);
 
-    let advice = lang.pick("开头应与公告上印的相同", "begins as on the printed notice");
-    sheet.codes.push(Code::from_digest(lang.pick("公告校验码", "Entry"), board.digest, advice));
+    let advice = lang.pick("开头应与公告上印的相同", "compare with the printed notice");
+    sheet.codes.push(Code::from_digest(lang.pick("公告校验码", "Post"), board.digest, advice));
     if let count @ 1.. = board.attachments.len() {
         let text = [
             format!("{count} 个文件都是公告写明的那一份。"),
-            format!("The entry names each of the attached files: {count}."),
+            format!("Attachments that match the post: {count}."),
         ];
         add_finding(sheet, Status::Passed, ["所附文件", "Attachments"], text);
     }
@@ -274,7 +273,7 @@ fn add_board(sheet: &mut Sheet, board: &CheckedBoard) {
         let time = format_time(board.proved_from, lang);
         sheet.notes.push(lang.select([
             format!("这份公告发布得更早，只能证明它从 {time} 起没有改过。"),
-            format!("This entry is older than the signed board: it is proved only from {time} on."),
+            format!("This post predates signing, so changes before {time} cannot be detected."),
         ]));
     }
 }
@@ -300,7 +299,7 @@ fn add_restores(sheet: &mut Sheet, evidence: &Evidence) {
     let time = format_time(*last, lang);
     sheet.notes.push(lang.select([
         format!("系统自称从备份恢复过 {count} 次，最近一次在 {time}；备份以后、恢复以前的内容不在文件里。"),
-        format!("Restores that the service claims: {count}, the last on {time}. What came after the backup is missing."),
+        format!("Restores that the service claims: {count}, the last on {time}. Anything recorded between backup and restore is missing."),
     ]));
 }
 
@@ -325,10 +324,11 @@ fn add_list(sheet: &mut Sheet, list: &CheckedList) {
     let text = [
         format!("{time} {state_zh}。{count} 份答复（含改过、撤回的）与当时签名的一致，不多不少。"),
         format!(
-            "It was {state_en} on {time}. Its lines are those that were signed then: {count}, with replaced ones."
+            "It was {state_en} on {time}. Responses that match the signed tally, including \
+             replaced ones: {count}."
         ),
     ];
-    add_finding(sheet, Status::Passed, ["签名册", "List"], text);
+    add_finding(sheet, Status::Passed, ["签名册", "Responses"], text);
 
     if end.joined > 0 {
         let count = end.joined;
@@ -336,13 +336,14 @@ fn add_list(sheet: &mut Sheet, list: &CheckedList) {
         sheet.notes.push(lang.select([
             format!("前 {count} 份答复收到得更早，只能证明它们从 {time} 起没有改过。"),
             format!(
-                "The lines up to number {count} are older than the receipts: they are proved only from {time} on."
+                "Responses 1 to {count} predate signing, so changes before {time} cannot be \
+                 detected."
             ),
         ]));
     }
 
     sheet.warnings = list_warnings(list, lang);
-    sheet.codes.push(Code::from_digest(lang.pick("结果校验码", "Signed end"), list.digest, ""));
+    sheet.codes.push(Code::from_digest(lang.pick("结果校验码", "Signed tally"), list.digest, ""));
     sheet.limits.extend([words::OWN_WORD, words::OTHER_LINES]);
     if let Some(table) = end.table {
         let advice = lang.pick("应与汇总表上印的相同", "compare with the printed table");
@@ -361,11 +362,11 @@ fn add_totals(sheet: &mut Sheet, list: &CheckedList) {
             "A recount of the responses agrees with the signed totals and the table.",
         ];
         add_finding(sheet, Status::Passed, ["合计", "Totals"], text.map(str::to_owned));
-        sheet.rows_heading = lang.pick("重算的结果", "The result, counted again");
+        sheet.rows_heading = lang.pick("重算的结果", "Recounted result");
     } else {
         sheet.limits.push(words::NOT_RECOUNTED);
         sheet.rows_heading =
-            lang.pick("结束时系统签下的合计（没有重算）", "The signed totals (not counted again)");
+            lang.pick("结束时系统签下的合计（没有重算）", "The signed totals (not recounted)");
     }
     if list.disclosure.is_some() {
         let text =
@@ -386,7 +387,7 @@ fn add_totals(sheet: &mut Sheet, list: &CheckedList) {
     let note = match list.opening.purpose {
         Purpose::SignedVote => [
             "同意、反对、弃权按参与表决的业主算。",
-            "For, against and abstentions are shares of those who took part.",
+            "Percentages for, against and abstaining are based on those who took part.",
         ],
         Purpose::Petition => [
             "联名要达到的比例由当地规定，不在文件里，本报告不判断是否达到。",
@@ -394,7 +395,7 @@ fn add_totals(sheet: &mut Sheet, list: &CheckedList) {
         ],
         Purpose::Opinion | Purpose::Comments => [
             "比例按被征求意见的业主算。这不是表决，不产生决定。",
-            "Shares are of all owners who were asked. This is not a vote, and decides nothing.",
+            "Percentages are based on all owners consulted. This is not a binding vote.",
         ],
     };
     sheet.notes.insert(0, lang.select(note).to_owned());
@@ -464,14 +465,14 @@ fn add_kept(sheet: &mut Sheet, checked: &Checked, kept: &Kept, outcome: Outcome)
             ["您的回执", "Your receipt"],
             [
                 format!("第 {number} 号答复（{time}）：{zh}。"),
-                format!("Line {number} ({time}): {en}."),
+                format!("Response {number} ({time}): {en}."),
             ],
         ),
         Claim::Checkpoint(_) => (
-            ["留存的防改码", "Kept checkpoint"],
+            ["留存的防改码", "Your checkpoint"],
             [
                 format!("到第 {number} 号公告（{time}）：{zh}。"),
-                format!("Up to entry {number} ({time}): {en}."),
+                format!("Up to post {number} ({time}): {en}."),
             ],
         ),
     };
@@ -487,11 +488,11 @@ fn add_kept(sheet: &mut Sheet, checked: &Checked, kept: &Kept, outcome: Outcome)
         let is_uncounted = matches!(line_status, Some(LineStatus::Replaced | LineStatus::Lapsed));
         sheet.kept.push(Finding {
             status: if is_uncounted { Status::Impossible } else { Status::Passed },
-            name: lang.pick("您的答复", "Your line"),
+            name: lang.pick("您的答复", "Your response"),
             text,
         });
     } else if matches!((&kept.claim, outcome), (Claim::Receipt(_), Outcome::Included)) {
-        let name = lang.pick("您的答复", "Your line");
+        let name = lang.pick("您的答复", "Your response");
         sheet.kept.push(Finding::new(Status::Impossible, name, lang.select(words::MAYBE_REPLACED)));
     }
 }

@@ -71,7 +71,7 @@ pub(super) fn list_other_verdicts(list: &CheckedList, lang: Language) -> Vec<Str
             by_own_lines,
             [
                 "如果以业主自己用原手机号作的答复为准",
-                "If the responses from the owners' original phone numbers stood",
+                "If the responses from the owners' original phone numbers had counted",
             ],
         ),
         (as_published, ["如果按发布时的名册计算", "With the roll as it was at publication"]),

@@ -27,7 +27,7 @@ pub(super) fn decisions(report: &RecordReport, lang: Language) -> String {
                 describe_void_reason(void, lang)
             ),
             Language::English => format!(
-                "Ballot {} was taken out by entry {}. {}",
+                "Ballot {} was voided by entry {}. {}",
                 void.ballot,
                 void.index,
                 describe_void_reason(void, lang)
@@ -41,7 +41,7 @@ pub(super) fn decisions(report: &RecordReport, lang: Language) -> String {
         text.push_str(&match lang {
             Language::Chinese => format!("  · 还有 {more} 张作废的选票，用 --json 看全部\n"),
             Language::English => {
-                format!("  · and {more} more taken out; --json lists all of them\n")
+                format!("  · and {more} more voided; --json lists all of them\n")
             }
         });
     }
@@ -84,7 +84,7 @@ pub(super) fn found(record: &AuditedRecord, index: u64, lang: Language) -> Strin
         }
         (Fate::Void(by), Language::English) => {
             format!(
-                ", and does not count: entry {by} took it out. {}",
+                ", but does not count: entry {by} voided it. {}",
                 void(by).map(|void| describe_void_reason(void, lang)).unwrap_or_default()
             )
         }
@@ -92,13 +92,13 @@ pub(super) fn found(record: &AuditedRecord, index: u64, lang: Language) -> Strin
             format!("，没有计入：同一位业主又投了一次，以第 {by} 条为准")
         }
         (Fate::Replaced(by), Language::English) => {
-            format!(", and does not count: the voter voted again, entry {by} stands")
+            format!(", but does not count: the voter replaced it with entry {by}")
         }
         (Fate::Paper(by), Language::Chinese) => {
             format!("，没有计入：同一位业主用了纸质选票，见第 {by} 条")
         }
         (Fate::Paper(by), Language::English) => {
-            format!(", and does not count: the voter voted on paper, entry {by}")
+            format!(", but does not count: the voter voted on paper (entry {by})")
         }
     };
     format!("{place}{status}")
@@ -126,9 +126,9 @@ fn loss(loss: &Loss, lang: Language) -> String {
              除非那位业主后来又投了一次：请问清楚有没有通知到他们。"
         ),
         Language::English => format!(
-            "The service was restored from a backup and lost {entries} entries (then {kept} to \
-             {last}; entry {index} says so). Votes cast in that time do not count, unless their \
-             voters voted again: ask whether all of them were told."
+            "The service was restored from a backup and lost {entries} entries (originally \
+             {kept} to {last}; see entry {index}). The lost votes do not count, so ask whether \
+             everyone affected was told to vote again."
         ),
     }
 }
@@ -145,7 +145,8 @@ fn lost_votes(LostVotes { receipts, uncounted }: LostVotes, lang: Language) -> S
         }
         Language::English => {
             format!(
-                "Receipts handed in for lost ballots: {receipts}. Their voters without a vote in the result: {people} ({area} m²)."
+                "Receipts handed in for lost ballots: {receipts}. Of those voters, still not \
+                 counted: {people} ({area} m²)."
             )
         }
     }
@@ -162,7 +163,8 @@ pub(super) fn lost_part(loss: &Loss, lang: Language) -> String {
         }
         Language::English => {
             format!(
-                "what it was signed for from entry {kept} on was lost in a restoration, as entry {index} says"
+                "the entries it covers from {kept} onwards were lost in a restore (see entry \
+                 {index})"
             )
         }
     }
@@ -194,7 +196,8 @@ pub(super) fn lost(
             "；这位业主没有另外的电子选票：没有用纸质选票的话，请提出异议".to_owned()
         }
         (Language::English, None) => {
-            "; the voter has no other electronic ballot: who did not vote on paper should object"
+            "; the voter has no other electronic ballot, and should object unless they voted on \
+             paper"
                 .to_owned()
         }
     };
@@ -205,7 +208,7 @@ pub(super) fn lost(
         }
         Language::English => {
             format!(
-                "the ballot was lost in a restoration and does not count, as entry {} says",
+                "the ballot was lost in a restore and does not count (see entry {})",
                 loss.index
             )
         }

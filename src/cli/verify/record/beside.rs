@@ -119,7 +119,8 @@ fn describe_stamp(checked: &Result<CheckedStamp, StampFault>, lang: Language) ->
                     "写的是北京时间 {time}，与 {subject} 相符。没有核对时间戳机构的签名，请用下面的命令核对。"
                 ),
                 format!(
-                    "says {time}, Beijing time, for {subject}. The authority's signature was not checked: use the command below."
+                    "is dated {time}, Beijing time, for {subject}. The authority's signature was \
+                     not checked: use the command below."
                 ),
             ];
             (Status::Impossible, text)
@@ -145,9 +146,9 @@ fn describe_extract(checked: &Result<Extract, ExtractFault>, lang: Language) -> 
                     "系统签名证明：{flats}（名册第 {voter} 号）有一张表决票计入了这个结果。它不说明是谁投的、怎么投的、选了什么。"
                 ),
                 format!(
-                    "The service signed that a ballot of {flats} (number {voter} of the roll) was \
-                     counted in this result. It does not say who cast it, how, or what was \
-                     chosen."
+                    "The service certified that a ballot from {flats} (number {voter} on the \
+                     roll) was counted in this result. It does not say who cast it, how, or what \
+                     was chosen."
                 ),
             ];
             (Status::Passed, text)
@@ -162,5 +163,5 @@ fn describe_extract(checked: &Result<Extract, ExtractFault>, lang: Language) -> 
             (Status::Failed, [chinese.to_owned(), printable(&fault.to_string(), TEXT)])
         }
     };
-    Finding { status, name: lang.pick("参加证明", "Extract"), text: lang.select(text) }
+    Finding { status, name: lang.pick("参加证明", "Participation"), text: lang.select(text) }
 }

@@ -136,7 +136,8 @@ impl RecordPage<'_> {
         text.extend(self.report.of(RecordCheck::Container).map(|result| self.findings(result)));
         let rest = lang.pick(
             "文件完好，其他检查和结果才说明问题，所以这里不列出；加 --json 可以看到全部。",
-            "The other checks and the result say nothing unless the file is whole, so they are left out here; --json has them all.",
+            "The other checks and the result are omitted because they are meaningless for a \
+             damaged file. Use --json to see them.",
         );
         text.push_str(&hanging("  ", rest));
         text.push('\n');
@@ -179,8 +180,8 @@ impl RecordPage<'_> {
         let summary = match (lang, archive.is_valid()) {
             (Language::Chinese, true) => format!("{file} 自身的 {passed} 项检查都通过"),
             (Language::Chinese, false) => format!("{file} 自身的检查没有都通过："),
-            (Language::English, true) => format!("all {passed} checks of {file} itself passed"),
-            (Language::English, false) => format!("not all checks of {file} itself passed:"),
+            (Language::English, true) => format!("all {passed} checks on {file} passed"),
+            (Language::English, false) => format!("some checks on {file} failed:"),
         };
 
         let mut text = check(lang, status, title, &summary);
@@ -216,10 +217,10 @@ impl RecordPage<'_> {
         text.push_str(&self.warning());
         if let Some(participation) = &self.report.participation {
             let rows = [
-                (lang.pick("有权投票", "entitled"), participation.entitled),
+                (lang.pick("有权投票", "eligible"), participation.entitled),
                 (lang.pick("参加表决", "took part"), participation.took_part),
                 (lang.pick("　网上", "  online"), participation.electronic),
-                (lang.pick("　协助", "  with help"), participation.assisted),
+                (lang.pick("　协助", "  assisted"), participation.assisted),
                 (lang.pick("　纸质", "  on paper"), participation.paper),
             ];
             for (label, weight) in rows {
@@ -234,7 +235,7 @@ impl RecordPage<'_> {
                 log.leaves, log.ballots, log.counting, log.papers
             ),
             Language::English => format!(
-                "The log has {} entries: {} ballots, of which {} count; {} voters on paper.",
+                "The log has {} entries: {} ballots, of which {} count; {} paper ballots.",
                 log.leaves, log.ballots, log.counting, log.papers
             ),
         };
@@ -247,7 +248,7 @@ impl RecordPage<'_> {
             let names = names.join(lang.pick("、", ", "));
             let line = match lang {
                 Language::Chinese => format!("防改码另有见证人签名：{names}。"),
-                Language::English => format!("Its head is cosigned by {names}."),
+                Language::English => format!("Its checkpoint is cosigned by {names}."),
             };
             text.push_str(&hanging("  ", &line));
         }
@@ -342,7 +343,7 @@ impl RecordPage<'_> {
         let mut said: String = exposure.iter().map(|line| hanging("  · ", line)).collect();
         said.push_str(&remarks::remarks(record, self.lang));
         if !said.is_empty() {
-            text.push_str(&self.heading("还应该知道", "To be known besides"));
+            text.push_str(&self.heading("还应该知道", "Notes"));
             text.push_str(&said);
         }
         text
@@ -403,7 +404,7 @@ pub(super) fn list_given(checked: &Checked, lang: Language) -> Vec<Finding> {
                     fault.say(lang),
                     lang.pick(
                         "，要有后来的公开记录才能比对",
-                        "; the entries since are needed to compare"
+                        "; the later entries are needed for comparison"
                     )
                 )
             }
@@ -416,7 +417,7 @@ pub(super) fn list_given(checked: &Checked, lang: Language) -> Vec<Finding> {
             },
         };
         let status = kept.agreement.status();
-        findings.push(Finding::new(status, lang.pick("留存的防改码", "Kept head"), &found));
+        findings.push(Finding::new(status, lang.pick("留存的防改码", "Your checkpoint"), &found));
     }
 
     if let Some(outcome) = &checked.later {
@@ -426,7 +427,7 @@ pub(super) fn list_given(checked: &Checked, lang: Language) -> Vec<Finding> {
         };
         findings.push(Finding::new(
             status(outcome.is_ok()),
-            lang.pick("后来的记录", "Entries since"),
+            lang.pick("后来的记录", "Later entries"),
             &found,
         ));
     }
@@ -459,24 +460,25 @@ pub(super) fn conclude(checked: &Checked, lang: Language) -> String {
         lang.pick(
             "这份档案自身的检查都通过。您的防改码是档案做好以后签的，\
              还没有比对：请下载后来的公开记录，加 --later 再查一次；下载不到，请提出异议。",
-            "The record's own checks passed. The head was signed after it was made and is not \
-             compared yet: fetch the entries since and check again with --later. If they cannot \
-             be had, object.",
+            "The record's own checks passed. Your checkpoint is newer than the record and has \
+             not been compared yet. Download the later entries and check again with --later. If \
+             they are unavailable, raise an objection.",
         )
     }
 Agreement::Lost => {
         lang.pick(
             "这份档案自身的检查都通过。您留存的内容不在其中，系统自称是恢复备份时丢的，这个说法无法证实：请留好它；后来没有再投的，请提出异议。",
-            "The record's own checks passed. What you kept is missing. The service blames a \
-             restore, which cannot be confirmed: keep it, and object unless you voted again.",
+            "The record's own checks passed. What you saved is missing. The service blames a \
+             restore, which cannot be confirmed. Keep your copy, and object unless you voted \
+             again.",
         )
     }
 Agreement::Contradicted => {
         // The usual "valid" conclusion would contradict the mismatch.
         lang.pick(
             "这份档案自身的检查都通过，但与您另外给的材料对不上：两者至少有一份是假的，请保留两份，提出异议。",
-            "The record's own checks passed, but it does not agree with what you gave beside it: \
-             one of them is false. Keep both, and object.",
+            "The record's own checks passed, but it contradicts what you saved, so one of them \
+             is not genuine. Keep both and raise an objection.",
         )
     }
     };
@@ -522,9 +524,9 @@ fn describe_later_entries(grown: &ContinuedLog, lang: Language) -> String {
         }
         (None, Language::Chinese) => format!("接在档案后面，多 {later} 条"),
         (Some(state), Language::English) => {
-            format!("{later} more, which continue the log; the poll came to: {state}")
+            format!("{later} more entries continue the log; the poll's latest state is: {state}")
         }
-        (None, Language::English) => format!("{later} more, which continue the log"),
+        (None, Language::English) => format!("{later} more entries continue the log"),
     }
 }
 
@@ -541,10 +543,10 @@ fn describe_comparison(against: RecordComparison, lang: Language) -> String {
             format!("旧文件的 {leaves} 条记录都原样在开头")
         }
         (RecordComparison::Continues { leaves, same: false }, Language::English) => {
-            format!("begins with all {leaves} entries of it, unchanged")
+            format!("all {leaves} of its entries are here, unchanged")
         }
         (RecordComparison::OtherPoll, _) => {
-            lang.pick("旧文件是另一次表决的档案", "the older copy is of another poll").to_owned()
+            lang.pick("旧文件是另一次表决的档案", "the older copy is from another poll").to_owned()
         }
         (RecordComparison::Differs { index }, Language::Chinese) => {
             format!(
@@ -553,7 +555,8 @@ fn describe_comparison(against: RecordComparison, lang: Language) -> String {
         }
         (RecordComparison::Differs { index }, Language::English) => {
             format!(
-                "the logs differ from entry {index} on: one is damaged or was changed; load both again and compare once more"
+                "the logs differ from entry {index} on: one is damaged or was changed; download \
+                 both again and retry"
             )
         }
         (RecordComparison::Shorter { leaves }, Language::Chinese) => {
@@ -561,19 +564,20 @@ fn describe_comparison(against: RecordComparison, lang: Language) -> String {
         }
         (RecordComparison::Shorter { leaves }, Language::English) => {
             format!(
-                "this log ends after {leaves} entries, the older one goes on: some were removed, or the files were swapped"
+                "this log ends after {leaves} entries, but the older one is longer: entries were \
+                 removed, or the files were swapped"
             )
         }
         (RecordComparison::Withdrawn, _) => lang
             .pick(
                 "旧文件里保管人交来的内容或结果，新文件里没有了",
-                "what trustees gave, or the result, is missing since",
+                "the older copy has trustee data or a result that is missing here",
             )
             .to_owned(),
         (RecordComparison::OtherStatement, _) => lang
             .pick(
                 "保管人在旧文件里签的是另一个合计：有人签了两次",
-                "the trustees signed another statement in it: somebody signed twice",
+                "the older copy has a different signed statement, so someone signed twice",
             )
             .to_owned(),
     }

@@ -33,15 +33,15 @@ pub(in crate::cli::verify) const DESCRIPTION: &str = r#"JSON (--json) for a reco
                 time, reason}}; times in milliseconds since 1970. Only where
                 the service was restored without its newest entries: losses:
                 [{index, kept, root, size}], entries kept to size - 1 were
-                signed and lost, and the entry index says so; where receipts
+                signed and lost, and entry index records it; where receipts
                 were handed in, lost_votes: {receipts, uncounted: {people,
-                area}}. Only where papers came so: envelopes: {proxy, guardian,
-                help, afterwards}, how many
+                area}}. For special paper ballots: envelopes: {proxy, guardian,
+                help, afterwards}, as counts
   participation {entitled, took_part, electronic, paper, assisted}, each
                 {people, area}, area in 0.01 m2; or null
-  items         null, or what follows for each item, as in the certificate:
-                totals by way, readings, elected, sentences {zh, en}.
-                Not to be relied on unless the verdict is "valid".
+  items         null, or the outcome of each item, as in the certificate:
+                totals by channel, readings, elected, sentences {zh, en}.
+                Do not rely on these unless the verdict is "valid".
   remarks       {rules: null or {id, name, assumed: [key]}, parking: null or
                 {parking_counts, with_parking, without_parking}, window: null
                 or {from, until, min_days, max_days, kept}, uncosigned,
@@ -51,8 +51,8 @@ pub(in crate::cli::verify) const DESCRIPTION: &str = r#"JSON (--json) for a reco
                 "paper", chosen_by: "one" | "all_but_one" | "all", among}],
                 exposed_voters: {electronic, paper}, second: null or {silent,
                 items: [{title, sentences}]}}; item and answer count from 0,
-                answer null: blank; few_papers: 1 to 9; exposed_voters: for at
-                least so many a choice follows from the totals, null without
+                answer null: blank; few_papers: 1 to 9; exposed_voters: at
+                least this many have a deducible choice, null without
                 totals or if the record is invalid; second: with all who did
                 not vote, not the result; levels includes paper voters
   statement     what the trustees sign, or null
@@ -68,12 +68,12 @@ pub(in crate::cli::verify) const DESCRIPTION: &str = r#"JSON (--json) for a reco
                 leaves, index}
   checkpoint    null, or {file, holds, size, message}
   later         only with --later: {holds, entries, state, message}, entries
-                that the record has not, and the last state of the poll
+                added after the record, and the poll's latest state
   receipt       null, or {file, holds, index, fate: "counts" | "void" |
                 "replaced" | "paper", by, message}; by: the entry that decided
                 Both have lost_by, the entry of losses, if that explains it
   receipts      only with several --receipt: all of them, in order. Then
-                receipt is the first that does not hold, or else the first
+                receipt is the first that fails, or else the first
   stamps        only with --stamp: [{holds, of, time} or {holds, message}]
   extracts      only with --extract: [{holds, voter, flats} or the same]
   not_proven    [{code, text}]"#;

@@ -12,7 +12,7 @@ use yepiao_election::record::{AuditedRecord, RecordReport};
 /// Its signature cannot be checked without the other poll's key, so this does not call it genuine.
 pub(in crate::cli) const OTHER_POLL: Text = [
     "您留存的写的是另一次表决，没有比对，请用那一次的档案再查。如果确实是这次投票时拿到的，请留好它，提出异议。",
-    "What you saved names another poll and was not compared, so check it against that poll's \
+    "What you saved is from another poll and was not compared, so check it against that poll's \
      record. If you did get it in this poll, keep it and object.",
 ];
 

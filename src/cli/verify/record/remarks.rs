@@ -60,7 +60,8 @@ pub(super) fn envelopes(
         }
         Language::English => {
             format!(
-                "Of the papers, {proxy} came by proxy, {guardian} by guardian, {help} with help; {afterwards} entered afterwards by two, or taken from sealed boxes."
+                "Paper ballots: {proxy} by proxy, {guardian} by a guardian, {help} assisted, and \
+                 {afterwards} entered later by two tellers or taken from sealed boxes."
             )
         }
     }
@@ -70,12 +71,12 @@ const fn maker(maker: Maker, lang: Language) -> &'static str {
     match maker {
         Maker::Authority => lang.pick(
             "投票资格码由投票系统以外的人制作。",
-            "The credentials were made outside the service.",
+            "The credentials were generated outside the service.",
         ),
         Maker::Service => lang.pick(
             "投票资格码由投票系统自己制作：管系统的人能替没有投票的业主投票，请核对参加名单。",
-            "The credentials were made by the service itself: whoever runs it could vote for \
-             owners who did not. Check the list of those who took part.",
+            "The service generated the credentials itself, so its operator could vote for owners \
+             who did not. Check the participant list.",
         ),
     }
 }
@@ -97,8 +98,8 @@ pub(super) fn window(report: &RecordReport, lang: Language) -> Option<String> {
             )
         }
         Language::English => format!(
-            "People could vote for {days} days and {hours} hours; the rules have {least} to \
-             {most} days. A reason must have been published: see the notices."
+            "Voting lasted {days} days and {hours} hours, but the rules require {least} to \
+             {most} days. Check the notices for a published reason."
         ),
     })
 }
@@ -124,12 +125,14 @@ fn parking(report: &RecordReport, lang: Language) -> Option<String> {
         }
         (Language::English, true) => {
             format!(
-                "With parking as area, as the rules have it, all are {with}; without, {without}."
+                "The rules include parking in the area, giving {with}. Without parking, there \
+                 would be {without}."
             )
         }
         (Language::English, false) => {
             format!(
-                "Without parking as area, as the rules have it, all are {without}; with it, {with}."
+                "The rules exclude parking from the area, giving {without}. With parking, there \
+                 would be {with}."
             )
         }
     })
@@ -144,9 +147,7 @@ pub(super) fn uncosigned(report: &RecordReport, lang: Language) -> Option<String
             format!("约定的见证人没有在公开记录的防改码上签名：{names}。请问清楚原因。")
         }
         Language::English => {
-            format!(
-                "The head of the log is not cosigned by {names}, whom the opening names: ask why."
-            )
+            format!("These appointed witnesses did not cosign the checkpoint: {names}. Ask why.")
         }
     })
 }
@@ -159,7 +160,7 @@ fn assumed(report: &RecordReport, lang: Language) -> Option<String> {
     (count > 0).then(|| match lang {
         Language::Chinese => format!("规则里有 {count} 项没有法律出处，是假定的：{keys}。"),
         Language::English => {
-            format!("{count} values of the rules are assumed, not found in any law: {keys}.")
+            format!("{count} rule settings are assumptions with no legal source: {keys}.")
         }
     })
 }
@@ -185,12 +186,13 @@ pub(super) fn levels(record: &AuditedRecord, lang: Language) -> Option<String> {
 
     let mut text = match lang {
         Language::Chinese => format!("怎样核验是不是本人：{each}。"),
-        Language::English => format!("How those who took part were recognised: {each}."),
+        Language::English => format!("How voters were identified: {each}."),
     };
     if levels.contains_key(&Identification::Digits) {
         text.push_str(lang.pick(
             "只核对身份证号后四位很弱：知道这四位的人都能冒充。",
-            " The last digits of an id number prove little: whoever knows them can pretend to be the owner.",
+            " The last digits of an ID number are weak proof: anyone who knows them can \
+             impersonate the owner.",
         ));
     }
     Some(text)
@@ -198,11 +200,11 @@ pub(super) fn levels(record: &AuditedRecord, lang: Language) -> Option<String> {
 
 pub(super) const fn level_name(level: Identification, lang: Language) -> &'static str {
     match level {
-        Identification::Sms => lang.pick("短信验证码", "by a code sent to the phone"),
-        Identification::Witness => lang.pick("当面看证件", "by somebody who saw an identity card"),
+        Identification::Sms => lang.pick("短信验证码", "by SMS code"),
+        Identification::Witness => lang.pick("当面看证件", "by an in-person ID check"),
         Identification::Official => lang.pick("官方实名认证", "by an official real-name service"),
         Identification::Digits => {
-            lang.pick("身份证号后四位", "by the last four digits of the id number (weak)")
+            lang.pick("身份证号后四位", "by the last four digits of the ID number (weak)")
         }
     }
 }
@@ -219,7 +221,8 @@ fn unique(report: &RecordReport, lang: Language) -> Option<String> {
         }
         Language::English => {
             format!(
-                "{unique} of {entitled} owners ({percent}%) have an area unlike all others: the log shows whether and when they voted."
+                "{unique} of {entitled} owners ({percent}%) have a unique floor area, so the log \
+                 shows whether and when they voted."
             )
         }
     })
@@ -229,8 +232,9 @@ fn unique(report: &RecordReport, lang: Language) -> Option<String> {
 pub(in crate::cli) fn describe_exposure(record: &AuditedRecord, lang: Language) -> Vec<String> {
     let always = lang.pick(
         "不公布单张选票。但按面积公布的合计可能推算出个别住户的选择；选同一项的人少，或用同一种方式（纸质或手机）投票的人少时，尤其如此。",
-        "Single ballots are not published. Totals by area are, and they can show what a home \
-         chose, above all if few chose the same or few voted the same way (paper or phone).",
+        "Individual ballots are not published, but totals by area can reveal a household's \
+         choice, especially if few voters chose the same option or used the same method (paper \
+         or phone).",
     );
     describe_channels(record, lang).into_iter().chain([always.to_owned()]).collect()
 }
@@ -241,7 +245,7 @@ pub(super) fn list_printed_notes(record: &AuditedRecord, lang: Language) -> Vec<
     let assumptions = (count > 0).then(|| {
         lang.select([
             format!("规则里有 {count} 项没有法律出处，是假定的。"),
-            format!("Rules that are assumed and have no legal source: {count}."),
+            format!("Rule settings with no legal source: {count}."),
         ])
     });
     assumptions.into_iter().chain(describe_channels(record, lang)).collect()
@@ -316,8 +320,8 @@ fn describe_exposed_choice(exposed: &ExposedChoice, outcome: &Decision, lang: La
         (_, ChosenBy::All, _) => String::new(),
         (Language::Chinese, _, 0 | 1) => "：由面积看得出是哪一户".to_owned(),
         (Language::Chinese, _, among) => format!("：由面积看得出是 {among} 户中的一户"),
-        (Language::English, _, 0 | 1) => "; the area tells which home".to_owned(),
-        (Language::English, _, among) => format!("; the area leaves {among} homes"),
+        (Language::English, _, 0 | 1) => "; the area identifies the home".to_owned(),
+        (Language::English, _, among) => format!("; the area narrows it down to {among} homes"),
     };
     format!("{what}{who}{}", lang.pick("。", "."))
 }
@@ -333,10 +337,10 @@ pub(super) fn second(second: &SecondTally, lang: Language) -> String {
              是最多的情况，不是结果。"
         ),
         Language::English => format!(
-            "The rules let the silent follow the majority, so there is a second tally, apart. \
-             {people} owners with {area} m² did not vote. Only those count whose ballot was \
-             delivered with proof and who were warned, and no record holds that proof: this is \
-             with all of them, the most there can be, and not the result."
+            "The rules count non-voters with the majority, so there is a separate second tally. \
+             {people} owners with {area} m² did not vote. They only count if they were warned \
+             and delivery of their ballot was proved, which the record does not show. This tally \
+             includes all of them, so it is an upper bound, not the result."
         ),
     };
 
@@ -350,7 +354,7 @@ pub(super) fn second(second: &SecondTally, lang: Language) -> String {
         if item.sentences.is_empty() {
             let none = lang.pick(
                 "没有哪一方过半数，无从计入。",
-                "No side has more than half, so there is nothing to follow.",
+                "No side has more than half, so non-voters are not added to either.",
             );
             text.push_str(&hanging("    → ", none));
         }

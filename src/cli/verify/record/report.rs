@@ -35,11 +35,11 @@ const LIMITS: [Text<[&str; 2]>; 4] = [
     ],
     [
         ["手机是否如实加密", "只能由业主在投票时检查。"],
-        ["Honest phones", "Only the voter can check the encryption, while voting."],
+        ["Phone tampering", "Only the voter can check the encryption, while voting."],
     ],
     [
         ["纸质选票是否数对", "档案里的选择只有合计，须查封存的原票。"],
-        ["The count of paper", "The record has only its totals. See the sealed papers."],
+        ["The paper count", "The record only has totals. Check the sealed paper ballots."],
     ],
     [
         ["名册、程序是否无误", "须查不动产登记，以及召集、公告、送达的原始材料。"],
@@ -72,9 +72,9 @@ pub(super) fn build_sheet(checked: &Checked, digest: Option<Digest>, lang: Langu
         }
         (Verdict::Incomplete, _) => [
             "档案本身无误，但还不能确认您留存的内容",
-            "The record is valid, but does not confirm what you kept",
+            "The record is valid, but does not confirm what you saved",
         ],
-        (Verdict::Invalid, _) => ["核验没有通过", "The verification failed"],
+        (Verdict::Invalid, _) => ["核验没有通过", "Verification failed"],
     };
 
     let [own_vote, caveat] = describe_credentials(report);
@@ -113,7 +113,7 @@ pub(super) fn build_sheet(checked: &Checked, digest: Option<Digest>, lang: Langu
         electorate: decision.map_or_else(String::new, |decision| {
             describe_electorate(&decision.extent, decision.participation.entitled, lang)
         }),
-        rows_heading: lang.pick("重算的结果", "The result, counted again"),
+        rows_heading: lang.pick("重算的结果", "Recounted result"),
         rows: decision.map(|decision| list_rows(decision, lang)).unwrap_or_default(),
         notes: majorities.into_iter().chain(levels).collect(),
         printed_notes: valid_record
@@ -125,7 +125,7 @@ pub(super) fn build_sheet(checked: &Checked, digest: Option<Digest>, lang: Langu
             .collect(),
         codes: list_codes(report, digest, lang),
         main_code: report.digests.get(CERTIFICATE).map(|digest| {
-            let advice = lang.pick("开头应与结果公告上的相同", "begins as on the result's notice");
+            let advice = lang.pick("开头应与结果公告上的相同", "compare with the result notice");
             Code::from_digest(lang.pick("结果校验码", "Result code"), *digest, advice)
         }),
         commands,
@@ -144,7 +144,7 @@ fn describe_credentials(report: &RecordReport) -> [Text; 2] {
         [
             [
                 "拿到别人投票通知单的人可能替他投票。须查参加名单。",
-                "Whoever gets an owner's slip may vote with it. See the list of those who took part.",
+                "Anyone holding an owner's slip could vote with it. Check the participant list.",
             ],
             [
                 "这只说明档案里的票加对了，不证明每一票都是业主本人投的。",
@@ -155,13 +155,13 @@ fn describe_credentials(report: &RecordReport) -> [Text; 2] {
         [
             [
                 "须查公布的参加名单：没投却在名单上，请马上提出。",
-                "See the list of those who took part; object if you are on it and did not vote.",
+                "Check the participant list, and object if you are on it but did not vote.",
             ],
             [
                 "这只说明档案里的票加对了，不证明每一票都是业主本人投的：管系统的人在技术上能替没有投票的业主投票，请查参加名单。",
                 "This shows that the votes were added correctly, not that the owners cast them: \
-                 whoever runs the service could vote for owners who did not. See the list of \
-                 those who took part.",
+                 whoever runs the service could vote for owners who did not. Check the \
+                 participant list.",
             ],
         ]
     }
@@ -174,7 +174,8 @@ fn list_groups(report: &RecordReport, lang: Language) -> Vec<Finding> {
     let ballots = lang.select([
         format!("网上 {online} 张逐张验过，纸质 {paper} 张票数相符，没有重复计入。"),
         format!(
-            "Each of {online} electronic ballots was checked, {paper} papers add up, and nobody counts twice."
+            "All {online} online ballots were checked, {paper} paper ballots add up, and nobody \
+             is counted twice."
         ),
     ]);
     let groups = [
@@ -183,15 +184,15 @@ fn list_groups(report: &RecordReport, lang: Language) -> Vec<Finding> {
             lang.pick("文件", "Files"),
             lang.pick(
                 "选举档案齐全，每个文件都与清单相符。",
-                "The record is complete, and each file is as its manifest says.",
+                "The record is complete, and each file matches the manifest.",
             ),
         ),
         (
             RecordCheck::Rules..=RecordCheck::Threshold,
-            lang.pick("约定", "Opening"),
+            lang.pick("约定", "Setup"),
             lang.pick(
                 "名册、事项、规则和钥匙保管人，都在投票前锁定。",
-                "Roll, items, rules and trustees were fixed before the voting.",
+                "The roll, agenda, rules and trustees were locked before voting.",
             ),
         ),
         (RecordCheck::Log..=RecordCheck::Turnout, lang.pick("选票", "Ballots"), ballots.as_str()),
@@ -200,7 +201,7 @@ fn list_groups(report: &RecordReport, lang: Language) -> Vec<Finding> {
             lang.pick("计票", "Count"),
             lang.pick(
                 "解密证明和签名有效；人数、面积按民法典第二百七十八条重算。",
-                "Proofs and signatures hold; people and area were counted again.",
+                "Proofs and signatures are valid; people and area were recounted.",
             ),
         ),
     ];
@@ -218,15 +219,12 @@ fn list_groups(report: &RecordReport, lang: Language) -> Vec<Finding> {
             None if are_archives_wrong => Finding::new(
                 Status::Failed,
                 name,
-                lang.pick(
-                    "加密选票的档案没有通过检查。",
-                    "An archive of the ballots is not valid.",
-                ),
+                lang.pick("加密选票的档案没有通过检查。", "A ballot archive is not valid."),
             ),
             None if find(Status::NotReached).is_some() => Finding::new(
                 Status::NotReached,
                 name,
-                lang.pick("这份档案还没有走完这一步。", "The record does not go this far."),
+                lang.pick("这份档案还没有走完这一步。", "The record has not reached this stage."),
             ),
             None => Finding::new(Status::Passed, name, meaning),
         });
@@ -269,13 +267,13 @@ fn describe_majorities(decision: &Decision, lang: Language) -> String {
     let mut text = if special.is_empty() {
         let text = lang.pick(
             "各事项按参与表决的业主算，须过半。",
-            "Shares are of those who took part; more than half is needed.",
+            "Percentages are based on turnout; more than half is needed.",
         );
         text.to_owned()
     } else {
         lang.select([
             format!("各事项按参与表决的业主算：第 {special} 项须达到四分之三，其余须过半。"),
-            format!("Shares are of those who took part: item {special} needs three quarters, any other more than half."),
+            format!("Percentages are based on turnout: item {special} needs three quarters, and the rest need more than half."),
         ])
     };
     if decision.items.iter().any(|item| !matches!(item, DecisionItem::Matter(_))) {
@@ -353,7 +351,7 @@ fn list_codes(report: &RecordReport, digest: Option<Digest>, lang: Language) -> 
         (
             ["名册校验码", "Roll"],
             report.opening.as_ref().map(|opening| opening.masked_roll),
-            ["开头应与名册公示上的相同", "begins as on the roll's notice"],
+            ["开头应与名册公示上的相同", "compare with the posted roll"],
         ),
     ];
     let to_code = |(name, digest, advice): (Text, Option<Digest>, Text)| {

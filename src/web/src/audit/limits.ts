@@ -21,7 +21,7 @@ const CREDENTIALS = limit(
   ['投票通知单是不是都在本人手里。', "Whether each credential was in its owner's hands."],
   [
     '公开页上有参加名单，每户都可以看看自己家；没投却在名单上，请马上提出异议。',
-    'Look at the published list of who took part: object at once if you are on it and did not vote.',
+    'Check the participant list, and object if you are on it but did not vote.',
   ],
 );
 
@@ -33,7 +33,7 @@ export const ARCHIVE_LIMITS: readonly Limit[] = [
     ['大家投的票是不是都在这份文件里。', 'Whether any ballot was left out.'],
     [
       '请检查整套选举档案（record.zip）；投票人请拿回执上的查票码到公开记录里查。',
-      'Check the full record, record.zip; voters look up their receipt in the public log.',
+      'Check the full record, record.zip. Voters can look up their receipts in the public log.',
     ],
   ),
   // Any weights are consistent in themselves.
@@ -52,7 +52,7 @@ export const ARCHIVE_LIMITS: readonly Limit[] = [
     ],
     [
       '整套选举档案里有更强的开票证明，请一并检查。',
-      "The election's full record holds a stronger proof of the opening: check that too.",
+      "The full election record contains a stronger decryption proof, so verify that too.",
     ],
   ),
   // An archive counts once, by people or by area, and knows no paper; the law asks for both, and counts paper.
@@ -61,7 +61,7 @@ export const ARCHIVE_LIMITS: readonly Limit[] = [
     ['表决在法律上有没有通过。', 'Whether the decision is carried by law.'],
     [
       '那要看人数、面积两份文件，还要加上纸质选票；请看整套选举档案里的计票证书。',
-      'That takes both files, people and area, and the paper ballots: see the certificate in the full record.',
+      'That depends on both archives (people and area) and the paper ballots. See the certificate in the full record.',
     ],
   ),
   limit(
@@ -69,7 +69,7 @@ export const ARCHIVE_LIMITS: readonly Limit[] = [
     ['这一页自己算得对不对。', 'Whether this program itself is right.'],
     [
       '懂电脑的人可以用别人写的程序再查一遍，方法在下面。',
-      'A program that others wrote can check again; how is said below.',
+      'You can cross-check with an independent program, as described below.',
     ],
   ),
 ];
@@ -82,13 +82,13 @@ export const RECORD_LIMITS: readonly Limit[] = [
     ['大家投的票是不是都进了公开记录。', 'Whether a ballot never reached the log.'],
     [
       '每位业主都可以用“查我的票”找到自己的那一张；回执和公告栏上的防改码，可以在下面核对。',
-      'Each voter can look for their own under “Find my ballot”. Receipts, and the head of the log from the notice board, can be checked below.',
+      'Voters can use “Find my ballot”. You can also check receipts, and checkpoints from the notice board, below.',
     ],
   ),
   limit(
     'roll',
     ['名册上的人和面积对不对。', 'Whether people and areas on the roll are right.'],
-    ['可以与公示的业主名册对照。', 'Compare with the roll as it was posted.'],
+    ['可以与公示的业主名册对照。', 'Compare with the posted roll.'],
   ),
   CREDENTIALS,
   limit(
@@ -101,7 +101,7 @@ export const RECORD_LIMITS: readonly Limit[] = [
     ['这一页自己算得对不对。', 'Whether this program itself is right.'],
     [
       '懂电脑的人可以用别人写的程序再查一遍，方法在下面。',
-      'A program that others wrote can check again; how is said below.',
+      'You can cross-check with an independent program, as described below.',
     ],
   ),
 ];

@@ -30,7 +30,7 @@ export const isWrong = ({ status }: { readonly status: Status }): boolean => sta
 /** What to do about a file that is not valid. Copies that people pass on are often not the one that was published. */
 export const LOAD_AGAIN = said(
   '请先从公布的网址重新下载，再查一次；如果还是这样，请留着它，提出异议。',
-  'Load it again from where it was published and check it once more; if nothing changes, keep it, and object.',
+  'Download it again from where it was published and retry. If it still fails, keep the file and raise an objection.',
 );
 
 /** What is wrong, and where in an archive. */

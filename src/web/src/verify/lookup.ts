@@ -29,7 +29,7 @@ function findBallots(ballots: readonly LoggedBallot[], typed: string): LoggedBal
 
 const NO_CODE: Answer = {
   tone: 'warn',
-  headline: said('这不是查票码', 'This is no tracker'),
+  headline: said('这不是查票码', 'This is not a valid tracker'),
   detail: said('查票码在回执上，是 12 位字母和数字。', 'It is on your receipt: 12 letters and digits.'),
 };
 
@@ -38,15 +38,15 @@ function absent({ losses }: Searched, ballot: Said): Answer {
     losses.length > 0
       ? said(
           '请再看一遍查票码。服务器丢过记录，这张票可能在其中：请保留回执，提出异议。',
-          'Look at the code again. The service lost entries, perhaps this one: keep the receipt, and object.',
+          'Check the code for typos. The service lost entries, perhaps this one: keep the receipt and raise an objection.',
         )
       : said(
           '请再看一遍查票码。没有输错的话，请保留回执，提出异议。',
-          'Look at the code again. If it is right, keep the receipt, and object.',
+          'Check the code for typos. If it is right, keep the receipt and raise an objection.',
         );
   return {
     tone: 'bad',
-    headline: said(`这份档案里没有${ballot.zh}`, `This record does not have ${ballot.en}`),
+    headline: said(`这份档案里没有${ballot.zh}`, `This record does not contain ${ballot.en}`),
     detail,
   };
 }
@@ -65,7 +65,7 @@ function reasonOf({ fate }: LoggedBallot, { voids, stage }: Searched): Said | un
     case 'paper':
       return said(
         `同一位业主交了纸质选票（第 ${fate.by} 条），以纸质选票为准。`,
-        `The same owner voted on paper (entry ${fate.by}), which stands instead.`,
+        `The same owner voted on paper (entry ${fate.by}), which counts instead.`,
       );
     case 'void': {
       const decision = voids.find(({ index }) => index === fate.by);

@@ -49,7 +49,7 @@ const STANDINGS = {
   people: said('人数未过半', 'Too few voters'),
   area: said('面积未过半', 'Too little area'),
   chosen: said('选定', 'Chosen'),
-  runOff: said('可进入第二轮', 'For a run-off'),
+  runOff: said('可进入第二轮', 'Eligible for run-off'),
   noSeat: said('未当选', 'Not elected'),
 };
 

@@ -70,7 +70,7 @@ export function remarksOf(report: RecordView): Said[] {
     TOTALS_MAY_SHOW,
     ...exposed.slice(0, LISTED).map((own) => shownBy(own, items[own.item])),
     ...(more > 0
-      ? [said(`还有 ${more} 处这样的合计，保存检查报告可看全部`, `and ${more} more such totals; the report for machines lists all of them`)]
+      ? [said(`还有 ${more} 处这样的合计，保存检查报告可看全部`, `and ${more} more such totals; the JSON report lists all of them`)]
       : []),
   ];
 }
@@ -79,13 +79,13 @@ export function remarksOf(report: RecordView): Said[] {
 const lossSaid = ({ index, kept, size }: Loss): Said =>
   said(
     `服务器从备份恢复过，丢了 ${size - kept} 条记录（原来的第 ${kept} 条到第 ${size - 1} 条，见第 ${index} 条）。这期间投的票没有计入，除非那位业主后来又投了一次：请问清楚有没有通知到他们。`,
-    `The service was restored from a backup and lost ${size - kept} entries (then ${kept} to ${size - 1}; entry ${index} says so). Votes cast in that time do not count, unless their voters voted again: ask whether all of them were told.`,
+    `The service was restored from a backup and lost ${size - kept} entries (originally ${kept} to ${size - 1}; see entry ${index}). The lost votes do not count, so ask whether everyone affected was told to vote again.`,
   );
 
 const lostVotesSaid = ({ receipts, uncounted }: LostVotes): Said =>
   said(
     `业主交回了 ${receipts} 份丢失选票的回执。其中 ${uncounted.people} 人（${squareMetres(uncounted.area)} 平方米）没有票计入结果。`,
-    `Receipts handed in for lost ballots: ${receipts}. Their voters without a vote in the result: ${uncounted.people} (${squareMetres(uncounted.area)} m²).`,
+    `Receipts handed in for lost ballots: ${receipts}. Of those voters, still not counted: ${uncounted.people} (${squareMetres(uncounted.area)} m²).`,
   );
 
 /** How long people could vote, if not as long as the rules want. */
@@ -97,7 +97,7 @@ function window({ remarks }: RecordView): Said[] {
   return [
     said(
       `投票历时 ${days} 天 ${rest} 小时，规则是 ${own.min} 到 ${own.max} 天：应有公布过的理由，请查公告。`,
-      `People could vote for ${days} days and ${rest} hours; the rules have ${own.min} to ${own.max} days. A reason must have been published: see the notices.`,
+      `Voting lasted ${days} days and ${rest} hours, but the rules require ${own.min} to ${own.max} days. Check the notices for a published reason.`,
     ),
   ];
 }
@@ -117,11 +117,11 @@ function parking({ remarks }: RecordView): Said[] {
     parkingCounts
       ? said(
           `车位计入面积，全体是 ${counted.zh}；不计入则是 ${left.zh}。本次按规则计入。`,
-          `With parking as area, as the rules have it, all are ${counted.en}; without, ${left.en}.`,
+          `The rules include parking in the area, giving ${counted.en}. Without parking, there would be ${left.en}.`,
         )
       : said(
           `车位不计入面积，全体是 ${left.zh}；计入则是 ${counted.zh}。本次按规则不计入。`,
-          `Without parking as area, as the rules have it, all are ${left.en}; with it, ${counted.en}.`,
+          `The rules exclude parking from the area, giving ${left.en}. With parking, there would be ${counted.en}.`,
         ),
   ];
 }
@@ -132,7 +132,7 @@ function uncosigned({ remarks }: RecordView): Said[] {
   return [
     said(
       `约定的见证人没有在公开记录的防改码上签名：${names.join('、')}。请问清楚原因。`,
-      `The head of the log is not cosigned by ${names.join(', ')}, whom the opening names: ask why.`,
+      `These appointed witnesses did not cosign the checkpoint: ${names.join(', ')}. Ask why.`,
     ),
   ];
 }
@@ -145,7 +145,7 @@ function assumed({ remarks }: RecordView): Said[] {
   return [
     said(
       `规则里有 ${keys.length} 项没有法律出处，是假定的：${names.map(({ zh }) => zh).join('；')}。`,
-      `${keys.length} values of the rules are assumed, not found in any law: ${names.map(({ en }) => en).join('; ')}.`,
+      `${keys.length} rule settings are assumptions with no legal source: ${names.map(({ en }) => en).join('; ')}.`,
     ),
   ];
 }
@@ -156,10 +156,10 @@ function maker({ madeBy }: RecordView): Said[] {
 }
 
 const LEVELS: Readonly<Record<Identification, Said>> = {
-  sms: said('短信验证码', 'by a code sent to the phone'),
-  witness: said('当面看证件', 'by somebody who saw an identity card'),
+  sms: said('短信验证码', 'by SMS code'),
+  witness: said('当面看证件', 'by an in-person ID check'),
   official: said('官方实名认证', 'by an official real-name service'),
-  digits: said('身份证号后四位', 'by the last four digits of the id number (weak)'),
+  digits: said('身份证号后四位', 'by the last four digits of the ID number (weak)'),
 };
 const LEVEL_ORDER = Object.keys(LEVELS) as readonly Identification[];
 
@@ -176,7 +176,7 @@ export function levels({ remarks, log }: RecordView): Said[] {
   return [
     said(
       `怎样核验是不是本人：${each.map(({ zh }) => zh).join('，')}。${weak.zh}`,
-      `How those who took part were recognised: ${each.map(({ en }) => en).join(', ')}.${weak.en}`,
+      `How voters were identified: ${each.map(({ en }) => en).join(', ')}.${weak.en}`,
     ),
   ];
 }
@@ -189,7 +189,7 @@ function unique({ participation, remarks }: RecordView): Said[] {
   return [
     said(
       `${entitled} 位业主中有 ${own} 位（${percent}%）的面积与别人都不同：从公开记录看得出他们投没投、什么时候投的。`,
-      `${own} of ${entitled} owners (${percent}%) have an area unlike all others: the log shows whether and when they voted.`,
+      `${own} of ${entitled} owners (${percent}%) have a unique floor area, so the log shows whether and when they voted.`,
     ),
   ];
 }
@@ -200,7 +200,7 @@ function envelopes(report: RecordView): Said[] {
   return [
     said(
       `纸质选票里，委托代投 ${proxy} 张，监护人代投 ${guardian} 张，上门帮扶 ${help} 张；两人事后补录 ${afterwards} 张（含按时封箱、截止后取出的）。`,
-      `Of the papers, ${proxy} came by proxy, ${guardian} by guardian, ${help} with help; ${afterwards} entered afterwards by two, or taken from sealed boxes.`,
+      `Paper ballots: ${proxy} by proxy, ${guardian} by a guardian, ${help} assisted, and ${afterwards} entered later by two tellers or taken from sealed boxes.`,
     ),
   ];
 }
@@ -218,7 +218,7 @@ function shownBy({ item, answer, apart, chosenBy, among }: Exposed, of: ItemResu
   if (chosenBy === 'all') return said(`${zh}全都${chose.zh}，所以他们这一项的选择是看得出的。`, `${en} everybody ${chose.en}, so their choice is known.`);
   const few = chosenBy === 'one' ? said('里，只有 1 人', 'only one') : said('里，除了 1 人都', 'all but one');
   const home = among > 1 ? said(`是 ${among} 户中的一户`, `that it is one of ${among} homes`) : said('是哪一户', 'which home it is');
-  return said(`${zh}${few.zh}${chose.zh}。合计里也公布面积，由面积看得出这个人${home.zh}。`, `${en} ${few.en} ${chose.en}. Totals are published by area too, and the area tells ${home.en}.`);
+  return said(`${zh}${few.zh}${chose.zh}。合计里也公布面积，由面积看得出这个人${home.zh}。`, `${en} ${few.en} ${chose.en}. Totals are published by area too, and the area reveals ${home.en}.`);
 }
 
 /** Every ballot that was taken out, by whom and why, and why the poll was cancelled. */
@@ -226,7 +226,7 @@ export function decisionsOf({ voids, cancelled }: RecordView): Said[] {
   const own = voids.map(({ index, ballot, reason, authority }) =>
     said(
       `第 ${ballot} 条的选票由第 ${index} 条作废。理由：${shown(reason)}。决定人：${shown(authority)}`,
-      `Ballot ${ballot} was taken out by entry ${index}. Reason: ${shown(reason)}. Decided by: ${shown(authority)}`,
+      `Ballot ${ballot} was voided by entry ${index}. Reason: ${shown(reason)}. Decided by: ${shown(authority)}`,
     ),
   );
   const ended = cancelled
@@ -245,6 +245,6 @@ export function secondIntro(silent: Weight): Said {
   const [zh, en] = [`${people(silent.people).zh}、面积 ${area(silent.area).zh}`, figures(silent).en];
   return said(
     `规则里写明不表决的计入多数，所以另计一次。没有表决的业主 ${zh}；只有送达有证明、事先告知过后果的才能这样算，档案里没有这些证明。以下按全部计入，是最多的情况，不是结果。`,
-    `The rules let the silent follow the majority, so there is a second tally, apart. ${en} did not vote. Only those count whose ballot was delivered with proof and who were warned, and no record holds that proof: this is with all of them, the most there can be, and not the result.`,
+    `The rules count non-voters with the majority, so there is a separate second tally. ${en} did not vote. They only count if they were warned and delivery of their ballot was proved, which the record does not show. This tally includes all of them, so it is an upper bound, not the result.`,
   );
 }

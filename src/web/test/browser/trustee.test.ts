@@ -230,7 +230,7 @@ it('an invalid message is refused with its sender’s name, and all trustees der
   await fetchMessages();
   // The second run would refuse another joint key than the first has written.
   for (const key of [at('3.key'), li.key])
-    expect(trustee('ceremony', key, '--folder', at('table'))).toContain('The joint key is made');
+    expect(trustee('ceremony', key, '--folder', at('table'))).toContain('The joint key is ready');
 });
 
 it('the owners vote, and a trustee keeps a checkpoint', async () => {
@@ -324,7 +324,9 @@ it('the trustees decrypt the tally with key files from the browser or the CLI', 
   await li.press('开票');
   await liSends('part-2.json');
   await fetchPublic('record', 'signed.zip');
-  expect(trustee('decrypt', wang.key, at('signed.zip'), '--out', at('1.part'))).toContain('The part is made');
+  expect(trustee('decrypt', wang.key, at('signed.zip'), '--out', at('1.part'))).toContain(
+    'Your partial decryption is ready',
+  );
 
   const zhao = await Guest.come(browser, links[2] ?? '', folder);
   await zhao.openKey(at('3.key'));

@@ -67,13 +67,13 @@ fn checkpoints_reach_the_backup_folder_and_tell_what_a_restore_lost() {
                 .concat(),
         )
     };
-    assert!(resume(&[]).impossible().contains("lacks 1 entries"));
+    assert!(resume(&[]).impossible().contains("is missing 1 entries"));
     assert_eq!(
         fs::read_to_string(&file).unwrap(),
         before_loss,
         "the restored service leaves it alone"
     );
-    assert!(resume(&["--accept-loss"]).ok().contains("goes on without 1 entries"));
+    assert!(resume(&["--accept-loss"]).ok().contains("resumed without 1 entries"));
     open.cast(&casts[2].0, &casts[2].1, None).ok(201);
     wait_until_saved(&server, &open, &file);
     let replaced = fs::read_dir(folder.join("checkpoints/replaced")).unwrap();

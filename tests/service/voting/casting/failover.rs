@@ -158,7 +158,7 @@ fn after_a_failover_a_poll_goes_on_by_itself_only_if_nothing_was_lost() {
     cast(&open, 3).problem(503, "restored");
     assert!(doctor(&server).out.contains("BAD   restoration mark"));
     let resume = ["admin", "resume", "--without-checkpoint", &open.poll.poll];
-    assert!(operate(&server, &resume).impossible().contains("lacks 1 entries"));
+    assert!(operate(&server, &resume).impossible().contains("is missing 1 entries"));
     operate(&server, &[&resume[..], &["--accept-loss"]].concat()).ok();
     let public = open.path("").trim_end_matches('/').to_owned();
     assert_eq!(server.get(&public).ok(200)["losses"][0]["index"], open.promise(&lost).leaf.index);

@@ -118,7 +118,7 @@ fn a_restored_copy_accepts_ballots_once_it_is_proved_complete() {
     let server = serve_copy(server, "second.db");
     let poll = path.rsplit('/').next().unwrap();
     for shown in [&[early, late][..], &[early], &["--without-checkpoint", poll]] {
-        assert!(resume(&server, shown).impossible().contains("lacks 1 entries"), "{shown:?}");
+        assert!(resume(&server, shown).impossible().contains("is missing 1 entries"), "{shown:?}");
     }
     cast(&server, &casts[2]).problem(503, "restored");
     resume(&server, &["--accept-loss", early]).ok();
@@ -129,12 +129,12 @@ fn a_restored_copy_accepts_ballots_once_it_is_proved_complete() {
     assert_eq!(hand_in(&server).ok(202), json!({ "has_vote": false }));
     assert_eq!(server.get(&path).ok(200)["lost_receipts"], 1);
     for shown in [early, receipt_file] {
-        assert!(resume(&server, &[shown]).impossible().contains("lacks 1 entries"));
+        assert!(resume(&server, &[shown]).impossible().contains("is missing 1 entries"));
     }
     assert!(
         resume(&server, &["--accept-loss", receipt_file])
             .ok()
-            .contains("either counts what is there")
+            .contains("either counts the remaining ballots")
     );
     assert_eq!(hand_in(&server).ok(201)["index"], 2);
     assert_eq!(server.get(&path).ok(200)["lost_receipts"], 1);
@@ -186,7 +186,7 @@ fn an_intact_poll_resumes_immediately_and_a_lost_ballot_is_recorded_permanently(
         .map(|name| std::fs::read_to_string(file(name)).unwrap());
     let restored = format!("sqlite:{}", file("restored.db").display());
     let said = program(&["restore", "--database", &restored, copy.to_str().unwrap()]).ok();
-    assert!(said.contains("yepiao admin resume") && said.contains("may be undone"), "{said}");
+    assert!(said.contains("yepiao admin resume") && said.contains("may have been lost"), "{said}");
     let server = server.serving(&restored);
     let mut open = open.on(&server, 0);
     let secrets = server.folder().join("secrets.toml");
@@ -211,10 +211,10 @@ fn an_intact_poll_resumes_immediately_and_a_lost_ballot_is_recorded_permanently(
     open.cast(&casts[2].0, &casts[2].1, None).problem(503, "restored");
 
     let said = resume(&[late.to_str().unwrap()]).impossible();
-    assert!(said.contains("lacks 1 entries") && said.contains("--accept-loss"), "{said}");
+    assert!(said.contains("is missing 1 entries") && said.contains("--accept-loss"), "{said}");
     open.cast(&casts[2].0, &casts[2].1, None).problem(503, "restored");
     let said = resume(&["--accept-loss", late.to_str().unwrap()]).ok();
-    assert!(said.contains("goes on without 1 entries"), "{said}");
+    assert!(said.contains("resumed without 1 entries"), "{said}");
     let losses = server.get(open.path("").trim_end_matches('/')).ok(200)["losses"].clone();
     assert_eq!((&losses[0]["entries"], &losses[0]["index"]), (&json!(1), &json!(2)), "{losses}");
 
@@ -246,11 +246,11 @@ fn an_intact_poll_resumes_immediately_and_a_lost_ballot_is_recorded_permanently(
     };
     let (code, words) = verify(&[]);
     assert!(
-        code == Some(0) && words.contains("lost 1 entries (then 2 to 2; entry 2 says so)"),
+        code == Some(0) && words.contains("lost 1 entries (originally 2 to 2; see entry 2)"),
         "{words}"
     );
     assert!(
-        words.contains("lost ballots: 2. Their voters without a vote in the result: 1 (83.00 m²)"),
+        words.contains("lost ballots: 2. Of those voters, still not counted: 1 (83.00 m²)"),
         "{words}"
     );
     let (code, words) =
@@ -259,5 +259,5 @@ fn an_intact_poll_resumes_immediately_and_a_lost_ballot_is_recorded_permanently(
         code == Some(1) && words.contains("the voter voted again, and entry 3 counts"),
         "{words}"
     );
-    assert!(words.contains("was lost in a restoration, as entry 2 says"), "{words}");
+    assert!(words.contains("were lost in a restore (see entry 2)"), "{words}");
 }

@@ -105,19 +105,25 @@ fn receipt_can_be_checked_alone(server: &Server, open: &Open<'_>, receipt: &Path
         (&mailed, &page, &[], 0, "its ballot stands in the log"),
         (receipt, &page, &kept[..1], 0, "its ballot stands in the log"),
         (receipt, fixed, &kept, 0, "its ballot stands in the log"),
-        (receipt, fixed, &[], 0, "the log was not looked into"),
-        (&spoiled, fixed, &[], 1, "does not hold"),
-        (&spoiled, &page, &[], 1, "does not hold"),
-        (&foreign, &page, &[], 1, "does not hold"),
-        (&head, fixed, &[], 1, "does not hold"),
-        (receipt, fixed, &[("--checkpoint", receipt), ("--proof", &proof)], 1, "does not hold"),
-        (receipt, fixed, &[("--checkpoint", &head), ("--proof", &lying)], 2, "is no proof"),
-        (receipt, fixed, &[("--checkpoint", &head), ("--proof", &head)], 2, "is no proof"),
+        (receipt, fixed, &[], 0, "the log was not checked"),
+        (&spoiled, fixed, &[], 1, "Verification failed"),
+        (&spoiled, &page, &[], 1, "Verification failed"),
+        (&foreign, &page, &[], 1, "Verification failed"),
+        (&head, fixed, &[], 1, "Verification failed"),
+        (
+            receipt,
+            fixed,
+            &[("--checkpoint", receipt), ("--proof", &proof)],
+            1,
+            "Verification failed",
+        ),
+        (receipt, fixed, &[("--checkpoint", &head), ("--proof", &lying)], 2, "not a valid proof"),
+        (receipt, fixed, &[("--checkpoint", &head), ("--proof", &head)], 2, "not a valid proof"),
         (receipt, fixed, &[("--proof", &proof)], 2, "--checkpoint"),
         (&nothing, fixed, &[], 2, "no such file"),
         (receipt, folder.to_str().unwrap(), &[], 2, "opening.json"),
         (receipt, "http://127.0.0.1:9/p/oX3JHbEwRLoXJh1oX3JHbE", &[], 2, "does not answer"),
-        (receipt, "https://vote.example.cn/", &[], 2, "not the address of a public page"),
+        (receipt, "https://vote.example.cn/", &[], 2, "not a poll's public URL"),
     ];
     for (file, poll, more, code, words) in cases {
         let (ended, said) = checks(file, poll, more);
@@ -171,7 +177,7 @@ fn the_command_line_refers_a_voter_without_a_phone_to_the_staff() {
     let teller = open.poll.appoints("teller");
     let voter = of_room(&open, "2-1-101");
     let (mut child, mut said) = begins(&server, voter, &[]);
-    let pairing = hears(&mut said, "show a member of the staff your document and these digits: ");
+    let pairing = hears(&mut said, "show a staff member your ID and these digits: ");
     open.attest(&teller, voter, &pairing).ok(204);
     assert!(child.wait().unwrap().success());
     assert_eq!(open.checkpoint().size, 2);
@@ -214,7 +220,7 @@ fn a_voter_votes_from_the_command_line_and_is_told_by_message() {
     let (code, said) = vote(&server, voter, "7\n2", &receipt);
     assert_eq!(code, Some(0), "{said}");
     let credential = voter.link.split_once('#').unwrap().1.split_once('.').unwrap().0;
-    assert!(said.contains("fits the public log") && !said.contains(credential), "{said}");
+    assert!(said.contains("matches the public log") && !said.contains(credential), "{said}");
     let told = |label: &str| said.lines().find_map(|line| line.strip_prefix(label)).unwrap();
     assert_eq!(
         told("short code: ").replace('-', ""),
@@ -327,7 +333,7 @@ fn the_receipt_is_recovered_after_a_dropped_connection_or_a_killed_process() {
         let said = BufReader::new(child.stderr.take().unwrap());
         (child, said)
     };
-    let pairing = hears(&mut said, "show a member of the staff your document and these digits: ");
+    let pairing = hears(&mut said, "show a staff member your ID and these digits: ");
     open.attest(&teller, voter, &pairing).ok(204);
     assert!(child.wait().unwrap().success(), "the receipt was looked up");
     let receipt = std::fs::read(&first).unwrap();
@@ -347,8 +353,8 @@ fn the_receipt_is_recovered_after_a_dropped_connection_or_a_killed_process() {
         let (code, said) = run(&more);
         assert!(
             code == Some(0)
-                && said.contains("none was cast now")
-                && said.contains("fits the public log"),
+                && said.contains("no new ballot was cast")
+                && said.contains("matches the public log"),
             "{said}"
         );
         assert_eq!(std::fs::read(&path).unwrap(), receipt);

@@ -27,7 +27,7 @@ pub enum EnvelopeFault {
     #[error("{0}")]
     Encrypted(#[from] EncryptedFault),
     /// It decrypts to a text of another form.
-    #[error("decrypts to something of another form")]
+    #[error("the decrypted content has the wrong format")]
     Content,
     /// Written for somebody else.
     #[error("written for another recipient")]

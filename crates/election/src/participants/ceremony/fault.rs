@@ -24,7 +24,7 @@ pub enum CeremonyFault {
         expected: usize,
     },
     /// The member's own certificate is not among those given.
-    #[error("the own certificate is not among these")]
+    #[error("your own certificate is missing")]
     NotAmong,
     /// The administrator's message to a member is malformed.
     #[error("from the administrator: {0}")]
@@ -63,7 +63,7 @@ pub enum MessageFault {
     #[error("certificate, {0} key: the identity")]
     KeyIdentity(&'static str),
     /// A certificate's key is that of an earlier member.
-    #[error("the certificate has a key of member {0}")]
+    #[error("the certificate reuses a key from member {0}")]
     KeyTwice(usize),
     /// The certificate is not signed by its own key.
     #[error("the certificate is not signed by its own key")]
@@ -102,10 +102,10 @@ pub enum MessageFault {
         expected: usize,
     },
     /// A member's polynomial, sealed for itself, cannot be opened.
-    #[error("the polynomial kept for itself: {0}")]
+    #[error("the member's saved polynomial: {0}")]
     OwnPolynomial(EnvelopeFault),
     /// A member's polynomial, sealed for itself, is not the one published.
-    #[error("the polynomial kept for itself is not the one published")]
+    #[error("the member's saved polynomial differs from the published one")]
     OwnPolynomialDiffers,
     /// A secret that a member sent cannot be opened.
     #[error("the secret for member {recipient}: {fault}")]
@@ -128,7 +128,7 @@ pub enum MessageFault {
     #[error("the key does not follow from the polynomials")]
     ShareKey,
     /// A member's proof of knowing the share is false.
-    #[error("the proof of knowing the share is false")]
+    #[error("the proof of knowledge of the share is invalid")]
     ShareKnowledge,
     /// A member's key is not signed by its certificate.
     #[error("the key is not signed by the member's certificate")]

@@ -17,7 +17,7 @@ pub struct MemberSeed(String);
 
 /// The text is not 22 characters of Base58.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("not a trustee's key: 22 letters or digits")]
+#[error("not a trustee's key: expected 22 letters or digits")]
 pub struct NotASeed;
 
 /// Characters of a seed.

@@ -29,7 +29,7 @@ impl fmt::Debug for Share {
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum OpenFault {
     /// The joint key has no member with this seed's certificate.
-    #[error("the key is not one of this joint key's members'")]
+    #[error("the key does not belong to a member of this joint key")]
     NotAmong,
     /// The member's certified key is not a point of the group.
     #[error("certificate: {0}")]

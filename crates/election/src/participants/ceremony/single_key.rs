@@ -16,7 +16,7 @@ pub struct SingleKey(Zeroizing<Scalar>);
 
 /// The bytes are not a JSON string with a decimal number from 1 to q − 1.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("not a trustee's private key: a decimal number in quotation marks")]
+#[error("not a trustee's private key: expected a decimal number in quotation marks")]
 pub struct NotASingleKey;
 
 impl SingleKey {

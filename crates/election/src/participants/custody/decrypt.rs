@@ -51,10 +51,10 @@ pub enum DecryptFault {
     #[error("{0}")]
     Lock(#[from] LockFault),
     /// The key was not locked to this statement.
-    #[error("the key was not locked to this statement before")]
+    #[error("the key has not been locked to this statement")]
     NotLocked,
     /// No trustee of this poll has the key.
-    #[error("this key is not one of this poll's trustees'")]
+    #[error("this key does not belong to a trustee of this poll")]
     NotATrustee,
     /// The trustees' signatures do not suffice.
     #[error("{}", .0.iter().map(ToString::to_string).collect::<Vec<_>>().join("; "))]

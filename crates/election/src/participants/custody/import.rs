@@ -24,7 +24,8 @@ pub enum ImportFault {
     Seed(#[from] NotASeed),
     /// A `.dkey` of belenios-tool 3.0, which encrypts in another way.
     #[error(
-        "made by belenios-tool 3.0, whose encryption is another one; only newer releases' shares can be opened"
+        "created by belenios-tool 3.0, which uses different encryption; only shares from newer \
+         releases can be imported"
     )]
     Old,
     /// Not a list of trustees, nor a joint key.

@@ -75,7 +75,7 @@ struct Lock {
 
 /// The text is not a [`Custody`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("not a trustee's key of this program")]
+#[error("not a Yepiao trustee key file")]
 pub struct NotACustody;
 
 /// Why a key does not sign or decrypt.
@@ -83,16 +83,15 @@ pub struct NotACustody;
 pub enum LockFault {
     /// The key is locked to another statement of this poll.
     #[error(
-        "this key has already signed another statement of this poll, {signed}; it never signs or decrypts a second one"
+        "this key has already signed another statement for this poll, {signed}; it will not sign \
+         or decrypt a second one"
     )]
     OtherStatement {
         /// H(C) of what was signed.
         signed: Digest,
     },
     /// The key was used in another poll.
-    #[error(
-        "this key has already signed in another poll; trustees' keys are made anew for each poll"
-    )]
+    #[error("this key has already signed in another poll; generate a new key for each poll")]
     OtherPoll,
 }
 
@@ -100,7 +99,7 @@ pub enum LockFault {
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum KeyFault {
     /// The joint key is not finished.
-    #[error("the joint key of this trustee is not finished yet")]
+    #[error("this trustee's key ceremony is not finished yet")]
     Unfinished,
     /// The share kept does not open.
     #[error("{0}")]

@@ -81,12 +81,10 @@ pub enum SeatFault {
     #[error("{0}")]
     Ceremony(#[from] CeremonyFault),
     /// A message under this member's own name is not the one that it wrote.
-    #[error("the message of step {0} under this member's own name is not the one that it wrote")]
+    #[error("the step {0} message in your name is not the one you wrote")]
     Own(usize),
     /// Messages of an earlier step have changed since this member answered them.
-    #[error(
-        "the messages of step {0} are not those that this member answered; somebody exchanged one"
-    )]
+    #[error("the step {0} messages have changed since you answered them; someone replaced one")]
     Exchanged(usize),
     /// The own share does not open.
     #[error("{0}")]

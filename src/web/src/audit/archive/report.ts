@@ -13,11 +13,11 @@ export type Stage = (typeof STAGES)[number];
 export const isAtLeast = (stage: Stage, least: Stage): boolean => STAGES.indexOf(stage) >= STAGES.indexOf(least);
 
 export const STAGE_WORDS: Readonly<Record<Stage, Said>> = {
-  nothing: said('读不出这是哪一次选举', 'no election can be read in it'),
+  nothing: said('读不出这是哪一次选举', 'the file contains no readable election'),
   open: said('投票中，还没有截止', 'voting is open'),
-  closed: said('投票已截止，还没有计票', 'voting has ended, nothing is counted yet'),
-  tallied: said('选票已加在一起，还没有开票', 'the ballots are added up, not opened yet'),
-  decrypting: said('保管人正在开票，还没有公布结果', 'the trustees are opening, no result is published yet'),
+  closed: said('投票已截止，还没有计票', 'voting has ended; counting has not started'),
+  tallied: said('选票已加在一起，还没有开票', 'the ballots are tallied but not yet decrypted'),
+  decrypting: said('保管人正在开票，还没有公布结果', 'the trustees are decrypting; no result is published yet'),
   result: said('结果已公布', 'the result is published'),
 };
 
@@ -56,14 +56,14 @@ export function conclusion(report: ArchiveReport): Said {
   if (report.stage === 'nothing') {
     return said(
       '这份文件已损坏，读不出选举的内容，什么也不能证明。请重新下载。',
-      'This file is damaged: no election can be read in it, and it proves nothing. Load it again.',
+      'This file is damaged and contains no readable election, so it proves nothing. Download it again.',
     );
   }
   const bad = report.checks.filter(isWrong).length;
   if (bad > 0) {
     return said(
       `这份文件有问题：${bad} 项检查没有通过，里面的数字不能采信。${LOAD_AGAIN.zh}`,
-      `This file is not valid: ${bad} ${bad === 1 ? 'check' : 'checks'} did not pass; its numbers must not be relied on. ${LOAD_AGAIN.en}`,
+      `This file is not valid: ${bad} ${bad === 1 ? 'check' : 'checks'} failed. Do not rely on its numbers. ${LOAD_AGAIN.en}`,
     );
   }
   switch (report.stage) {
@@ -82,7 +82,7 @@ export function conclusion(report: ArchiveReport): Said {
     case 'result':
       return said(
         '各项检查都通过：公布的结果就是文件里选票的正确计票结果。',
-        'This file is valid: the result it states is the correct count of the ballots it holds.',
+        'This file is valid: its result is the correct count of its ballots.',
       );
   }
 }

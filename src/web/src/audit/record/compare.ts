@@ -26,7 +26,7 @@ export function compare(older: Source, newer: RecordReport): Comparison | NotARe
 
   const opening = read(OPENING);
   if (!opening || hex(digest(opening)) !== newer.digests.get(OPENING)) {
-    return no('旧文件是另一次表决的档案', 'the older copy is of another poll');
+    return no('旧文件是另一次表决的档案', 'the older copy is from another poll');
   }
   const known: Uint8Array[] = [];
   const stream = container.stream(LOG);
@@ -38,12 +38,12 @@ export function compare(older: Source, newer: RecordReport): Comparison | NotARe
   const { leafHashes } = newer;
   const index = known.findIndex((hash, at) => at < leafHashes.length && !same(hash, leafHashes[at] as Uint8Array));
   if (index >= 0) {
-    return no(`公开记录第 ${index} 条起不同：其中一份损坏了，或者被改过；请都重新下载，再比一次`, `the logs differ from entry ${index} on: one is damaged or was changed; load both again and compare once more`);
+    return no(`公开记录第 ${index} 条起不同：其中一份损坏了，或者被改过；请都重新下载，再比一次`, `the logs differ from entry ${index} on: one is damaged or was changed; download both again and retry`);
   }
   if (leafHashes.length < known.length) {
     return no(
       `这份的公开记录只有 ${leafHashes.length} 条，旧文件还有更多：有的被删掉，或两份给反了`,
-      `this log ends after ${leafHashes.length} entries, the older one goes on: some were removed, or the files were swapped`,
+      `this log ends after ${leafHashes.length} entries, but the older one is longer: entries were removed, or the files were swapped`,
     );
   }
   const bytes = read(CLOSING);
@@ -51,12 +51,12 @@ export function compare(older: Source, newer: RecordReport): Comparison | NotARe
   if (signed !== undefined && newer.signed !== undefined && signed !== newer.signed) {
     return no(
       '保管人在旧文件里签的是另一个合计：有人签了两次',
-      'the trustees signed another statement in it: somebody signed twice',
+      'the older copy has a different signed statement, so someone signed twice',
     );
   }
   const later = (name: string): boolean => name === CLOSING || name === CERTIFICATE || strongOwner(name) !== undefined;
   if (container.names.some((name) => later(name) && !newer.listed.has(name))) {
-    return no('旧文件里保管人交来的内容或结果，新文件里没有了', 'what trustees gave, or the result, is missing since');
+    return no('旧文件里保管人交来的内容或结果，新文件里没有了', 'the older copy has trustee data or a result that is missing here');
   }
   const count = known.length;
   return {
@@ -64,6 +64,6 @@ export function compare(older: Source, newer: RecordReport): Comparison | NotARe
     said:
       count === leafHashes.length
         ? said(`公开记录完全相同，共 ${count} 条`, `the logs are the same: ${count} entries`)
-        : said(`旧文件的 ${count} 条记录都原样在开头`, `begins with all ${count} entries of it, unchanged`),
+        : said(`旧文件的 ${count} 条记录都原样在开头`, `all ${count} of its entries are here, unchanged`),
   };
 }

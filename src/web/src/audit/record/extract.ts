@@ -57,7 +57,7 @@ export function holdExtract(
     holds: true,
     said: said(
       `系统签名证明：${zh}（名册第 ${voter} 号）有一张表决票计入了这个结果。它不说明是谁投的、怎么投的、选了什么`,
-      `the service signed that a ballot of ${en} (no. ${voter} of the roll) was counted in this result. It does not say who cast it, how, or for what`,
+      `the service certified that a ballot from ${en} (no. ${voter} on the roll) was counted in this result. It does not say who cast it, how, or for what`,
     ),
   };
 }

@@ -58,11 +58,11 @@ export function hold(bytes: Uint8Array, report: RecordReport, later: readonly Ui
     const again = report.ballots.find((own) => own.credential === leaf.credential && counts(own));
     const [zh, en] = again
       ? [`这位业主后来又投了一次，第 ${again.index} 条计入结果`, `the voter voted again, and entry ${again.index} counts`]
-      : ['这位业主没有另外的电子选票：没有用纸质选票的话，请提出异议', 'the voter has no other electronic ballot: who did not vote on paper should object'];
+      : ['这位业主没有另外的电子选票：没有用纸质选票的话，请提出异议', 'the voter has no other electronic ballot, and should object unless they voted on paper'];
     return refuse(
       said(
         `这张选票在服务器从备份恢复时丢了，没有计入（见第 ${lost.index} 条）；${zh}`,
-        `the ballot was lost in a restoration and does not count, as entry ${lost.index} says; ${en}`,
+        `the ballot was lost in a restore and does not count (see entry ${lost.index}); ${en}`,
       ),
     );
   }
@@ -93,7 +93,7 @@ function holdHead(head: Checkpoint, report: RecordReport, later: readonly Uint8A
     const refused = refuse(
       said(
         `签名时的第 ${lost.kept} 条以后，在服务器从备份恢复时丢了，公开记录第 ${lost.index} 条写明了`,
-        `what it was signed for from entry ${lost.kept} on was lost in a restoration, as entry ${lost.index} says`,
+        `the entries it covers from ${lost.kept} onwards were lost in a restore (see entry ${lost.index})`,
       ),
     );
     return { ...refused, since: 'lost' };
@@ -101,7 +101,7 @@ function holdHead(head: Checkpoint, report: RecordReport, later: readonly Uint8A
   if (fault && size > known.length) {
     // Neither for nor against the record, as long as nobody knows what was logged since.
     return {
-      ...refuse(said(`${fault.zh}，要有后来的公开记录才能比对`, `${fault.en}; the entries since are needed to compare`)),
+      ...refuse(said(`${fault.zh}，要有后来的公开记录才能比对`, `${fault.en}; the later entries are needed for comparison`)),
       needs: laterPath(head.origin, known.length),
     };
   }
@@ -109,14 +109,14 @@ function holdHead(head: Checkpoint, report: RecordReport, later: readonly Uint8A
   const same = said(`公开记录的前 ${size} 条就是当时的那些`, `the first ${size} entries of the log are those it was signed for`);
   if (!more) return { what: 'head', holds: true, said: same };
   const [zh, en] = more.state ? STATE_NAMES[more.state] : ['', ''];
-  const came = more.state ? said(`，表决后来到了“${zh}”`, `, and the poll came to: ${en.toLowerCase()}`) : said('', '');
+  const came = more.state ? said(`，表决后来到了“${zh}”`, `, and the poll's latest state is: ${en.toLowerCase()}`) : said('', '');
   return {
     what: 'head',
     holds: true,
     ...(more.state === 'cancelled' && { since: more.state }),
     said: said(
       `${same.zh}；档案做好以后又记了 ${more.later} 条${came.zh}`,
-      `${same.en}; ${more.later} came after the record was made${came.en}`,
+      `${same.en}; ${more.later} were added after the record was created${came.en}`,
     ),
   };
 }
@@ -141,18 +141,18 @@ function became({ fate }: LoggedBallot, voids: readonly LoggedVoid[], isCancelle
       const [reason, authority] = [shown(why?.reason ?? ''), shown(why?.authority ?? '')];
       return said(
         `，没有计入：第 ${fate.by} 条把它作废了。理由：${reason}。决定人：${authority}`,
-        `, and does not count: entry ${fate.by} took it out. Reason: ${reason}. Decided by: ${authority}`,
+        `, but does not count: entry ${fate.by} voided it. Reason: ${reason}. Decided by: ${authority}`,
       );
     }
     case 'replaced':
       return said(
         `，没有计入：同一位业主又投了一次，以第 ${fate.by} 条为准`,
-        `, and does not count: the voter voted again, entry ${fate.by} stands`,
+        `, but does not count: the voter replaced it with entry ${fate.by}`,
       );
     case 'paper':
       return said(
         `，没有计入：同一位业主用了纸质选票，见第 ${fate.by} 条`,
-        `, and does not count: the voter voted on paper, entry ${fate.by}`,
+        `, but does not count: the voter voted on paper (entry ${fate.by})`,
       );
   }
 }

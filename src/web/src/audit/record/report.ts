@@ -27,8 +27,8 @@ export const isStageAtLeast = (stage: RecordStage, least: RecordStage): boolean 
 export const RECORD_STAGE_WORDS: Readonly<Record<RecordStage, Said>> = {
   closed: said('投票已截止，等钥匙保管人签字', 'voting has ended; the trustees have not signed yet'),
   cancelled: said('已取消，不会有结果', 'cancelled: there will be no result'),
-  signed: said('保管人已签字，还没有解密', 'the trustees have signed, nothing is decrypted yet'),
-  decrypting: said('保管人正在解密，还没有结果', 'the trustees are decrypting, there is no result yet'),
+  signed: said('保管人已签字，还没有解密', 'the trustees have signed; nothing is decrypted yet'),
+  decrypting: said('保管人正在解密，还没有结果', 'the trustees are decrypting; there is no result yet'),
   counted: said('已计票，有结果', 'counted'),
 };
 
@@ -110,7 +110,7 @@ export function recordConclusion(report: RecordReport): Said {
   if (isDamaged(report.checks)) {
     return said(
       '这份文件可能在下载或保存时损坏了：请重新下载，再查一次。如果还是这样，就是有人改过这份档案：里面的数字不能采信，请留着它，提出异议。',
-      'This file may be damaged: load it again and check it once more. If nothing changes, somebody altered the record: its numbers must not be relied on; keep it, and object.',
+      'This file may be damaged. Download it again and retry. If it still fails, someone has altered the record: do not rely on its numbers, keep the file and raise an objection.',
     );
   }
   if (!isRecordValid(report)) {
@@ -118,7 +118,7 @@ export function recordConclusion(report: RecordReport): Said {
     const mayBeNewer = report.checks.some((ran) => ['manifest', 'rules', 'package'].includes(ran.check) && isWrong(ran));
     return said(
       `这份档案有问题：${bad} 项检查没有通过，里面的数字不能采信。${mayBeNewer ? '也可能是本程序太旧，请换最新版。' : ''}${LOAD_AGAIN.zh}`,
-      `This record is not valid: ${bad} ${bad === 1 ? 'check' : 'checks'} did not pass; its numbers must not be relied on. ${mayBeNewer ? 'Or this program is too old: use the newest. ' : ''}${LOAD_AGAIN.en}`,
+      `This record is not valid: ${bad} ${bad === 1 ? 'check' : 'checks'} failed. Do not rely on its numbers. ${mayBeNewer ? 'This verifier may also be too old, so try the latest version. ' : ''}${LOAD_AGAIN.en}`,
     );
   }
   switch (report.stage) {

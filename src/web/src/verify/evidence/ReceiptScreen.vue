@@ -17,31 +17,34 @@ const { status } = defineProps<{ status: ReceiptStatus }>();
 defineEmits<{ files: [files: File[]] }>();
 
 const T = {
-  genuine: said('回执是真的，记录还在', 'The receipt is genuine, and its line is there'),
+  genuine: said('回执是真的，记录还在', 'The receipt is genuine, and the response is on record'),
   replacedHeadline: said('回执是真的，但这一条现在不计入', 'The receipt is genuine, but this response does not count'),
   replaced: said(
     '您家另有一条答复或撤回，以那一条为准。如果不是您或家人改的，请留好回执，在截止以前重新答复，并向街道、社区提出。',
-    'Another response or a withdrawal for your flat stands in its place. If nobody in your household made that change, keep this receipt, respond again before the deadline, and tell the subdistrict office.',
+    'Another response or a withdrawal for your flat applies instead. If nobody in your household made that change, keep this receipt, respond again before the deadline, and tell the subdistrict office.',
   ),
-  goneHeadline: said('回执是真的，系统里却没有这件事', 'The receipt is genuine, but the service has no such list'),
+  goneHeadline: said(
+    '回执是真的，系统里却没有这件事',
+    'The receipt is genuine, but the service has no such consultation',
+  ),
   gone: said(
     '可能是保存期满删除了，或在恢复备份时丢了。请留好回执，问工作人员；说不清的，请提出异议。',
-    'It may have been erased after its retention, or lost in a restore. Keep the receipt and ask the staff; object if they cannot explain it.',
+    'It may have been erased after its retention period, or lost in a restore. Keep the receipt and ask the staff; object if they cannot explain it.',
   ),
-  erasedHeadline: said('回执是真的，记录已经到期删除', 'The receipt is genuine; the lines were erased'),
+  erasedHeadline: said('回执是真的，记录已经到期删除', 'The receipt is genuine, but the responses have been erased'),
   erased: said(
     '保存期满以后，只能用当时下载的证据文件核对。',
-    'After the retention, only an evidence file that was saved can confirm it.',
+    'The retention period has ended, so only a saved evidence file can confirm it.',
   ),
   running: said(
     '打开这一页时还没有结束，所以“还在”只是系统现在的说法。请留好回执，结束以后再扫一次，与签名的结果核对。',
-    'The list still ran when this page was opened, so this is only what the service says now. Keep the receipt, and scan it again after the end to check it against the signed result.',
+    'The consultation was still open when this page loaded, so this is only what the service says now. Keep the receipt, and scan it again after closing to check it against the signed result.',
   ),
   noPublicFile: said(
     '这只是系统现在的说法。这件事没有公开的证据文件；从发起人或街道拿到文件，可以在这里一起核对。',
-    'This is only what the service says now. There is no public evidence file; if the initiator or the street office gives you one, check it here.',
+    'This is only what the service says now. There is no public evidence file; if the initiator or the subdistrict office gives you one, check it here.',
   ),
-  again: said('还没有结束，请再提交一次。', 'The list still runs: please answer again.'),
+  again: said('还没有结束，请再提交一次。', 'The consultation is still open, so please respond again.'),
   choose: said('打开证据文件', 'Open an evidence file'),
 };
 

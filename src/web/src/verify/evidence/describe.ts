@@ -30,12 +30,12 @@ const PURPOSES: Readonly<Record<Opening['purpose'], Said>> = {
   opinion: said('意见调查', 'Survey'),
   comments: said('草案意见', 'Comments on a draft'),
   petition: said('联名', 'Petition'),
-  signed_vote: said('记名表决', 'Signed vote'),
+  signed_vote: said('记名表决', 'Recorded vote'),
 };
 
 const NOT_A_VOTE = said(
   '比例按被征求意见的业主算。这不是表决，不产生决定。',
-  'Shares are of all owners who were asked. This is not a vote, and decides nothing.',
+  'Percentages are based on all owners consulted. This is not a binding vote.',
 );
 
 const SHARE_NOTES: Readonly<Record<Opening['purpose'], Said>> = {
@@ -47,7 +47,7 @@ const SHARE_NOTES: Readonly<Record<Opening['purpose'], Said>> = {
   ),
   signed_vote: said(
     '同意、反对、弃权按参与表决的业主算。',
-    'For, against and abstentions are shares of those who took part.',
+    'Percentages for, against and abstaining are based on those who took part.',
   ),
 };
 
@@ -63,14 +63,14 @@ function listBoardChecks({ leaf, entry, attachments }: BoardEvidence): Row[] {
   const text = joinSentences([
     said(
       `第 ${leaf.number} 号公告 ${when.zh} 发布，系统签过名。`,
-      `Entry ${leaf.number}, posted on ${when.en}, is in the signed board.`,
+      `Post ${leaf.number}, published on ${when.en}, is on the signed board.`,
     ),
     entry
-      ? said('内容相符。', 'Its text agrees.')
+      ? said('内容相符。', 'Its text matches.')
       : said('它已撤下，文件里没有内容。', 'It was taken down, so the file has no text.'),
-    files > 0 && said(`${files} 份附件是公告写明的。`, `It names the ${files} attached files.`),
+    files > 0 && said(`${files} 份附件是公告写明的。`, `Attachments that match the post: ${files}.`),
   ]);
-  return [toPassedRow(said('公告', 'Entry'), text)];
+  return [toPassedRow(said('公告', 'Post'), text)];
 }
 
 function listListChecks({ hashes, lines, statuses, disclosure, end: { totals } }: ListEvidence): Row[] {
@@ -78,11 +78,11 @@ function listListChecks({ hashes, lines, statuses, disclosure, end: { totals } }
   const seen = lines
     ? said(
         `${all} 条记录（含改过、撤回的）逐条验过，与结束时的签名相符。`,
-        `${all} lines, with replaced ones, were checked one by one against the signed end.`,
+        `All ${all} responses, including replaced ones, match the signed tally.`,
       )
     : said(
         `${all} 条记录（含改过、撤回的）的校验码与结束时的签名相符。`,
-        `The hashes of ${all} lines, with replaced ones, agree with the signed end.`,
+        `The hashes of ${all} responses, including replaced ones, match the signed tally.`,
       );
   const counted = joinSentences([
     statuses
@@ -90,9 +90,12 @@ function listListChecks({ hashes, lines, statuses, disclosure, end: { totals } }
       : said('各项合计彼此相符。', 'The totals agree with each other.'),
     disclosure && said('公布的结果与签名的合计一致。', 'The posted result agrees with the signed totals.'),
     totals?.verdict !== undefined &&
-      said('结论符合民法典第二百七十八条。', 'The verdict follows by article 278 of the Civil Code.'),
+      said('结论符合民法典第二百七十八条。', 'The outcome follows article 278 of the Civil Code.'),
   ]);
-  return [toPassedRow(said('记录', 'Lines'), seen), ...(totals ? [toPassedRow(said('合计', 'Totals'), counted)] : [])];
+  return [
+    toPassedRow(said('记录', 'Responses'), seen),
+    ...(totals ? [toPassedRow(said('合计', 'Totals'), counted)] : []),
+  ];
 }
 
 function listChecks({ board, list, stamps }: Evidence): Row[] {
@@ -100,7 +103,7 @@ function listChecks({ board, list, stamps }: Evidence): Row[] {
     const when = moment(time);
     const what = file.includes('board')
       ? said('公告栏防改码', 'the board’s checkpoint')
-      : said('签名的结果', 'the signed end');
+      : said('签名的结果', 'the signed tally');
     const text = said(
       `写着${what.zh}在 ${when.zh} 已经存在。没有检查时间戳机构的签名。`,
       `It says that ${what.en} existed on ${when.en}. The authority’s signature was not checked.`,
@@ -112,7 +115,7 @@ function listChecks({ board, list, stamps }: Evidence): Row[] {
       said('文件', 'Files'),
       said(
         '证据文件齐全，每个文件都与小区的签名相符。',
-        'The file is complete, and each part matches the estate’s signature.',
+        'The file is complete, and each part matches the community’s signature.',
       ),
     ),
     ...(board ? listBoardChecks(board) : []),
@@ -168,12 +171,12 @@ function listListNotes({ opening, wording, end }: ListEvidence): (Said | false)[
     end.joined > 0 &&
       said(
         `前 ${end.joined} 条是系统升级以前记的，只能证明 ${proved.zh} 以后没有改过。`,
-        `Lines 1 to ${end.joined} are from before an upgrade, and are proved only from ${proved.en}.`,
+        `Responses 1 to ${end.joined} predate signing, so changes before ${proved.en} cannot be detected.`,
       ),
     ...end.restores.map(({ at, kept }) =>
       said(
         `系统自称 ${moment(at).zh} 从备份恢复过：备份里有前 ${kept} 条，此后到恢复时记下的都丢了。`,
-        `The service claims a restore on ${moment(at).en}, from a backup with ${kept} lines. Any recorded between the two were lost.`,
+        `The service claims a restore on ${moment(at).en}, from a backup with ${kept} responses. Any recorded between the two were lost.`,
       ),
     ),
   ];
@@ -186,13 +189,13 @@ const listBoardNotes = ({ leaves, leaf }: BoardEvidence): (Said | false)[] =>
     if (own.type === 'restore')
       return said(
         `系统自称 ${zh} 从备份恢复过公告栏，备份以后发的公告丢了。`,
-        `The service claims a restore of the board on ${en}. Entries since the backup were lost.`,
+        `The service claims a restore of the board on ${en}. Posts since the backup were lost.`,
       );
     return (
       leaf.number < own.next &&
       said(
         `这条公告是系统升级以前发的，只能证明 ${zh} 以后没有改过。`,
-        `This entry is from before an upgrade, and is proved only from ${en}.`,
+        `This post predates signing, so changes before ${en} cannot be detected.`,
       )
     );
   });
@@ -200,7 +203,7 @@ const listBoardNotes = ({ leaves, leaf }: BoardEvidence): (Said | false)[] =>
 function quoteEntry({ entry }: BoardEvidence): Said | false {
   if (!entry) return false;
   const text = shown(entry.text.trim().replace(/\s+/g, ' '));
-  return said(`公告正文：“${text}”`, `The entry says: “${text}”`);
+  return said(`公告正文：“${text}”`, `The post says: “${text}”`);
 }
 
 /** What could still have been made anew, beside what was kept and found. */
@@ -209,27 +212,27 @@ function describeUncompared({ list }: Evidence, kept: readonly Judged[]): Row {
     kept.some(({ kind, outcome }) => kind === wanted && outcome === 'included');
   if (!isFound('receipt') && !isFound('checkpoint'))
     return {
-      label: said('是否整份重做过', 'Made anew'),
+      label: said('是否整份重做过', 'A rewritten file'),
       text: joinSentences([
         said(
           '须用业主留存的回执或公告上的防改码核对。',
-          'Only a kept receipt, or the checkpoint of a printed notice, shows that.',
+          'Only a saved receipt or the checkpoint on a printed notice can reveal this.',
         ),
         kept.length === 0 && said('本次没有核对。', 'None was checked here.'),
       ]),
     };
   return {
-    label: said('其余的是否改过', 'The rest'),
+    label: said('其余的是否改过', 'Other responses'),
     text: joinSentences([
       list &&
         said(
           '一张回执只管一条记录，别的记录须用各自的回执核对。',
-          'A receipt covers one line. Each other line needs its own.',
+          'A receipt covers only one response. The others need their own receipts.',
         ),
       isFound('checkpoint') &&
         said(
           '留存的防改码只管到它的那一号。以后的公告，须用更晚印出的公告核对。',
-          'A kept checkpoint covers the board up to its own number. Later entries need a later notice.',
+          'A checkpoint only covers posts up to its own number. Use a newer notice to check later posts.',
         ),
     ]),
   };
@@ -239,23 +242,23 @@ function listLimits(evidence: Evidence, kept: readonly Judged[]): Row[] {
   const { list, form } = evidence;
   const anew = describeUncompared(evidence, kept);
   const key = {
-    label: said('是不是本小区签的', 'Whose key'),
-    text: said('须把小区印记与楼道里张贴的比对。', 'Compare the fingerprint with the poster in the stair.'),
+    label: said('是不是本小区签的', 'Who signed it'),
+    text: said('须把小区印记与楼道里张贴的比对。', 'Compare the fingerprint with the poster in the stairwell.'),
   };
   if (!list)
     return [
       {
         label: said('内容是否属实', 'Whether it is true'),
-        text: said('公告写的事，须查原始材料。', 'See the papers behind what the entry says.'),
+        text: said('公告写的事，须查原始材料。', 'Check the documents that the post is based on.'),
       },
       anew,
       key,
     ];
   const sums = {
-    label: said('合计是否加对', 'The sums'),
+    label: said('合计是否加对', 'The totals'),
     text: said(
       '公开的文件没有各户的回答，不能重算，也看不出某一条是否被替换。须用完整的文件，可请业委会或街道、社区的监督人核验。',
-      'The public file has no answers: it shows neither the sums nor which line counts. Ask the committee or the supervisor to check the full file.',
+      'The public file omits the answers, so it cannot confirm the totals or which responses count. Ask the committee or the supervisor to check the full file.',
     ),
   };
   return [
@@ -263,7 +266,7 @@ function listLimits(evidence: Evidence, kept: readonly Judged[]): Row[] {
       label: said('是否本人的意思', 'Who answered'),
       text: said(
         '当时就冒填的，仍然只有工作人员的说法。须向业主本人核实。',
-        'A line forged at the time is still only the staff’s word. Ask the owners.',
+        'A response forged when it was entered cannot be detected. Ask the owners.',
       ),
     },
     ...(form === 'public' && list.end.totals ? [sums] : []),
@@ -277,15 +280,15 @@ function listCodes({ key, board, list }: Evidence): Code[] {
   const codes = [
     { label: E.fingerprint, code: formatFingerprint(key), hint: E.compareFingerprint },
     {
-      label: said('公告校验码', 'Entry'),
+      label: said('公告校验码', 'Post'),
       code: groupDigits(board?.leaf.digest ?? ''),
-      hint: said('应与张贴的公告上的相同', 'as on the printed notice'),
+      hint: said('应与张贴的公告上的相同', 'compare with the printed notice'),
     },
-    { label: said('结果校验码', 'Signed end'), code: groupDigits(list?.digest ?? '') },
+    { label: said('结果校验码', 'Signed tally'), code: groupDigits(list?.digest ?? '') },
     {
       label: said('汇总表校验码', 'Table'),
       code: groupDigits(list?.end.table ?? ''),
-      hint: said('应与汇总表上的相同', 'as on the printed table'),
+      hint: said('应与汇总表上的相同', 'compare with the printed table'),
     },
   ];
   return codes.filter(({ code }) => code !== '');
@@ -296,7 +299,7 @@ function summarizeEvidence({ board, list }: Evidence): Said {
   if (!list)
     return said(
       `第 ${board?.leaf.number ?? 0} 号公告与系统签过名的一致`,
-      `Entry ${board?.leaf.number ?? 0} agrees with the signed board`,
+      `Post ${board?.leaf.number ?? 0} matches the signed board`,
     );
   const { totals } = list.end;
   const people = Number(totals?.answered.people);
@@ -313,11 +316,11 @@ function describeRefusal(fault: EvidenceFault): Omit<Sheet, 'codes' | 'file' | '
     subject: '',
     period: undefined,
     tone: 'failed',
-    headline: said(`没有通过：${what.zh}`, `Not passed. ${what.en}`),
+    headline: said(`没有通过：${what.zh}`, `Verification failed. ${what.en}`),
     caveat: joinSentences([
       said('这份文件不能采信。', 'Do not rely on this file.'),
       ['malformed', 'file_unknown'].includes(fault.check) &&
-        said('也可能是本程序太旧，请换最新版。', 'Or this program is too old: use the newest.'),
+        said('也可能是本程序太旧，请换最新版。', 'This verifier may also be too old, so try the latest version.'),
       LOAD_AGAIN,
     ]),
     checked: [
@@ -330,7 +333,7 @@ function describeRefusal(fault: EvidenceFault): Omit<Sheet, 'codes' | 'file' | '
     limits: [
       {
         label: said('是谁改的', 'Who changed it'),
-        text: said('文件在下载、转发时也可能损坏或被改动。', 'A file can also be damaged or altered on its way.'),
+        text: said('文件在下载、转发时也可能损坏或被改动。', 'A file can also be damaged or altered in transit.'),
       },
     ],
   };
@@ -349,7 +352,7 @@ function findQuery({ key, list }: Evidence): string | undefined {
 
 /** `query` is that of the page, if it fetched the file. */
 export function describeEvidence({ report, digest }: AuditedEvidence, kept: readonly Judged[], query: string): Sheet {
-  const hint = said('每次下载不同，请保存核验过的这一份', 'new with each download: keep the file that was checked');
+  const hint = said('每次下载不同，请保存核验过的这一份', 'changes with each download, so keep this file');
   const fileCodes = digest === undefined ? [] : [{ label: S.fileCode, code: groupDigits(digest, 64), hint }];
   const file = 'evidence.zip';
   if (report.fault) return { ...describeRefusal(report.fault), codes: fileCodes, file, query };
@@ -389,7 +392,7 @@ export function describeEvidence({ report, digest }: AuditedEvidence, kept: read
     result: list?.end.totals && {
       title: list.statuses
         ? S.recounted
-        : said('结束时系统签下的结果（没有重算）', 'The signed result (not counted again)'),
+        : said('结束时系统签下的结果（没有重算）', 'The signed result (not recounted)'),
       electorate: list.hasRoll
         ? describeElectorate(extentSaid(list.opening.extent), list.end.totals.entitled)
         : said('业主总数不详', 'The number of owners is unknown'),

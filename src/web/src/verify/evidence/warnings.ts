@@ -28,7 +28,10 @@ export function listOtherVerdicts({ conduct, disclosure }: ListEvidence): Said[]
   return [
     ...describe(
       (conduct ?? disclosure)?.verdictByOwnLines,
-      said('如果以业主自己用原手机号作的答复为准', "If the responses from the owners' original phone numbers stood"),
+      said(
+        '如果以业主自己用原手机号作的答复为准',
+        "If the responses from the owners' original phone numbers had counted",
+      ),
     ),
     ...describe(
       disclosure?.verdictAsPublished,

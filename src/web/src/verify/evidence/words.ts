@@ -11,46 +11,46 @@ export const E = {
   title: said('核对证据文件', 'Verify evidence'),
   intro: said(
     '记名表决、意见调查、联名和公告的证据文件（evidence.zip）也在这里核对。有回执图片的，直接选那张图片。',
-    'The evidence file (evidence.zip) of a signed vote, a survey, a petition or a notice is checked here too. If you have the picture of a receipt, choose it.',
+    'You can also check the evidence file (evidence.zip) for a recorded vote, survey, petition or notice here. If you have a picture of your receipt, choose that.',
   ),
   waiting: said(
     '已经读到您留存的回执或防改码。请再选择证据文件（evidence.zip），两者一起核对。',
-    'What you kept was read. Now choose the evidence file (evidence.zip) to check it against.',
+    'Your receipt or checkpoint has been read. Now choose the evidence file (evidence.zip) to check it against.',
   ),
   keep: said('核对我留存的回执', 'Check your saved receipt'),
   keepHint: said(
     '只看文件，查不出它是不是整份重做过。打开您保存的回执图片，或公告上二维码的照片，就能查出来。',
-    'The file alone cannot show that it was not made anew as a whole. The picture of your receipt, or a photo of a notice’s QR code, can.',
+    'The whole file could have been rewritten. To check, open the picture of your receipt or a photo of a notice’s QR code.',
   ),
   keepNotice: said('核对墙上的公告', 'Check the printed notice'),
   keepNoticeHint: said(
     '只看文件，查不出它是不是整份重做过。给墙上公告的二维码拍张照片，在这里打开，就能查出来。',
-    'The file alone cannot show that it was not made anew as a whole. A photo of the printed notice’s QR code can.',
+    'The whole file could have been rewritten. To check, open a photo of the printed notice’s QR code.',
   ),
   keepMore: said('再核对一张（可以不做）', 'Check another (optional)'),
   keepMoreHint: said(
     '您给的已经核对过，结果在最上面。还有别的，可以在这里打开。',
-    'What you gave was checked: see the top. If you kept more, open it here.',
+    'The result is at the top of the page. If you saved other receipts or checkpoints, open them here.',
   ),
   noticeChoose: said('打开二维码的照片', 'Open a photo of the QR code'),
   noticePaste: said('或者粘贴扫出来的链接', 'Or paste its link'),
-  ownPage: said('让报告写上我家的房号和选择', 'Put my flat and answer into the report'),
+  ownPage: said('让报告写上我家的房号和选择', 'Include my flat and response in the report'),
   ownPageHint: said(
     '验证身份以后，点“核对这张回执”，就回到这里。',
-    'Show who you are, then press “Check this receipt” to come back here.',
+    'Verify your identity, then press “Check this receipt” to come back here.',
   ),
   save: said('保存这份证据文件', 'Save this evidence file'),
   saveHint: said('交核验报告时，要连这份文件一起交。', 'Hand it in with the report.'),
   keepChoose: said('打开回执图片或文件', 'Open a picture or a file'),
   paste: said('或者粘贴回执的链接、文字', 'Or paste its link or text'),
-  fingerprint: said('小区印记', 'Estate’s fingerprint'),
+  fingerprint: said('小区印记', 'Community fingerprint'),
   compareFingerprint: said(
     '应与楼道里张贴的相同，否则什么也不能证明',
-    'must be that on the poster in your stair, or nothing is proved',
+    'must match the poster in your stairwell, or this proves nothing',
   ),
   notOwnersWord: said(
     '这不证明每一条都是业主本人的意思：当时就冒填的，仍然只有工作人员的说法。名册对不对也不能证明。',
-    'This does not prove that owners gave each line: one forged at the time is still only the staff’s word. Nor is the roll proved.',
+    'This check cannot detect a response that was forged when it was entered, or an error in the owner roll.',
   ),
   stamps: said('时间戳', 'Time stamps'),
   stampsHint: said(
@@ -60,28 +60,28 @@ export const E = {
 } satisfies Readonly<Record<string, Said>>;
 
 const FAULTS: Readonly<Record<EvidenceCheck, Said>> = {
-  container: said('压缩包损坏了，或夹带了别的东西', 'The zip is damaged, or hides something'),
-  file_doubled: said('同名的文件有两个', 'A file is there twice'),
-  file_unknown: said('多了不该有的文件', 'There is a file that does not belong'),
+  container: said('压缩包损坏了，或夹带了别的东西', 'The zip is damaged or contains hidden data'),
+  file_doubled: said('同名的文件有两个', 'A file appears twice'),
+  file_unknown: said('多了不该有的文件', 'There is an unexpected file'),
   file_missing: said('少了文件', 'A file is missing'),
-  file_changed: said('有文件在签名以后被改过', 'A file was changed after the signing'),
-  malformed: said('有文件不是规定的写法', 'A file is not in the prescribed form'),
-  signature: said('签名不对', 'A signature is wrong'),
+  file_changed: said('有文件在签名以后被改过', 'A file was changed after it was signed'),
+  malformed: said('有文件不是规定的写法', 'A file has an invalid format'),
+  signature: said('签名不对', 'A signature is invalid'),
   board_rewritten: said('公告栏的记录与防改码不符', 'The board is not the one that was signed'),
-  entry_dropped: said('公告栏少了公告', 'An entry of the board is missing'),
-  entry_rewritten: said('公告被改写过', 'The entry was rewritten'),
-  other_attachment: said('附件不是公告写明的那一份', 'An attachment is not one that the entry names'),
-  other_end: said('签名的结果不是这一次的', 'The signed end belongs to another list or entry'),
+  entry_dropped: said('公告栏少了公告', 'A post is missing from the board'),
+  entry_rewritten: said('公告被改写过', 'The post was altered'),
+  other_attachment: said('附件不是公告写明的那一份', 'An attachment does not match the post'),
+  other_end: said('签名的结果不是这一次的', 'The signed tally belongs to a different consultation or post'),
   text_changed: said('正文、题目或期限被改过', 'The text, the questions or the dates were changed'),
-  line_added: said('多了一条记录', 'A line was added'),
-  line_dropped: said('少了一条记录', 'A line was dropped'),
-  line_reordered: said('记录的次序被调换过', 'Lines were reordered'),
-  line_changed: said('有记录被改过', 'A line was changed'),
-  other_electorate: said('业主名单不是签名时的那一份', 'The electorate is not the one that was signed'),
-  other_table: said('汇总表不是签名时的那一份', 'The table is not the one that was signed'),
+  line_added: said('多了一条记录', 'A response was added'),
+  line_dropped: said('少了一条记录', 'A response was removed'),
+  line_reordered: said('记录的次序被调换过', 'Responses were reordered'),
+  line_changed: said('有记录被改过', 'A response was changed'),
+  other_electorate: said('业主名单不是签名时的那一份', 'The voter list differs from the signed one'),
+  other_table: said('汇总表不是签名时的那一份', 'The table differs from the signed one'),
   other_totals: said('合计算得不对', 'The totals are wrong'),
-  other_verdict: said('结论与合计不符', 'The verdict does not follow from the totals'),
-  other_stamp: said('时间戳不是给这份内容盖的', 'A time stamp is not for this content'),
+  other_verdict: said('结论与合计不符', 'The outcome does not match the totals'),
+  other_stamp: said('时间戳不是给这份内容盖的', 'A time stamp covers different content'),
   impossible_opening: said('题目、选项或期限前后矛盾', 'The questions, options or dates contradict each other'),
   impossible_end: said('结束的时间或方式不合规则', 'The consultation cannot have ended at this time or in this way'),
   impossible_electorate: said(
@@ -108,13 +108,16 @@ export function describeFault({ check, number }: EvidenceFault): Said {
   const { zh, en } = FAULTS[check];
   if (number === undefined) return FAULTS[check];
   return check === 'entry_rewritten'
-    ? said(`${zh}（第 ${number} 号）`, `${en} (entry ${number})`)
-    : said(`${zh}（第 ${number} 条）`, `${en} (line ${number})`);
+    ? said(`${zh}（第 ${number} 号）`, `${en} (post ${number})`)
+    : said(`${zh}（第 ${number} 条）`, `${en} (response ${number})`);
 }
 
 /** The headline and the explanation of each outcome. */
 export const OUTCOMES: Readonly<Record<KeptOutcome, readonly [Said, Said]>> = {
-  included: [said('留存的与记录相符', 'What you kept agrees'), said('在记录里，没有改过。', 'It is there, unchanged.')],
+  included: [
+    said('留存的与记录相符', 'Your saved copy matches'),
+    said('在记录里，没有改过。', 'It is on record, unchanged.'),
+  ],
   lost: [
     said('您留存的内容不在记录里，原因无法证实', 'What you saved is missing, and the reason cannot be confirmed'),
     said(
@@ -133,58 +136,61 @@ export const OUTCOMES: Readonly<Record<KeptOutcome, readonly [Said, Said]>> = {
     said('这份文件里找不到您留存的内容', 'This file does not contain what you saved'),
     said(
       '两者写的不是同一件事。请确认没有拿错文件。如果确实是同一件事，记录可能被换过，请向街道、社区提出。',
-      'They name different matters. Check that you have the right file. If you do, the records may have been replaced, so tell the subdistrict office.',
+      'They refer to different matters. Check that you have the right file. If you do, the records may have been replaced, so tell the subdistrict office.',
     ),
   ],
   other_key: [
-    said('您留存的不是同一个小区印记签的', 'What you kept was signed by another key'),
+    said('您留存的不是同一个小区印记签的', 'Your saved copy was signed with a different key'),
     said(
       '它和这里的小区印记不同：要么是别的小区的，要么有一份是假的。请与楼道里张贴的小区印记比对。',
-      'Another key signed it: it is another estate’s, or one of the two is false. Compare the fingerprint with the poster in your stair.',
+      'It was signed with a different key, so it is from another community or one of the two is forged. Compare the fingerprint with the poster in your stairwell.',
     ),
   ],
   false_note: [
-    said('您留存的签名不对', 'The signature of what you kept is false'),
+    said('您留存的签名不对', 'Your saved copy has an invalid signature'),
     said(
       '签名不对：它被改过，或者复制时损坏了。请用最初保存的那一份。',
-      'Its signature is false: it was changed, or damaged in copying. Use it as it was first saved.',
+      'The signature is invalid, so this copy was altered or damaged. Use the one you originally saved.',
     ),
   ],
   receipt_fork: [
-    said('记录与您的回执不符', 'The list contradicts your receipt'),
+    said('记录与您的回执不符', 'The records contradict your receipt'),
     said(
       '系统为这一条签过回执，后来却改了或删了它。请留好回执，提出异议。',
-      'The service signed for this line, and later changed or removed it. Keep the receipt, and object.',
+      'The service issued a receipt for this response, but later changed or removed it. Keep the receipt and raise an objection.',
     ),
   ],
   checkpoint_fork: [
     said('公告栏与您留存的防改码不符', 'The board contradicts your checkpoint'),
     said(
       '系统签过这个防改码，后来却改写了公告栏。请留好那张公告，提出异议。',
-      'The service signed this checkpoint, and later rewrote the board. Keep the notice, and object.',
+      'The service signed this checkpoint, and later rewrote the board. Keep the notice and raise an objection.',
     ),
   ],
 };
 
 const STATUSES: Readonly<Record<LineStatus, Said>> = {
   counts: said('已计入。', 'It counts.'),
-  replaced: said('没有计入：以同一位业主的另一条为准。', 'It does not count: another line of the same owner stands.'),
-  withdrawal: said('这是撤回，此前的都不计入。', 'It is a withdrawal: no earlier line counts.'),
+  replaced: said(
+    '没有计入：以同一位业主的另一条为准。',
+    'It does not count: another response from the same owner applies instead.',
+  ),
+  withdrawal: said('这是撤回，此前的都不计入。', 'This is a withdrawal, so earlier responses do not count.'),
   lapsed: said(
     '没有计入：结束时已不是名册上的业主。',
-    'It does not count: at the end the signer was no longer on the roll.',
+    'It does not count: the signer was no longer on the roll at closing.',
   ),
 };
 
 /** Only the full form shows which line of a home counts. */
 const MAYBE_REPLACED = said(
   '这里看不出它是否计入：后来改过或撤回的，这一条就不算，请到这次表决或征集的页面点“查我家的记录”，用最新的回执再查。',
-  'This does not show whether it counts. If you changed or withdrew it later, it does not: get the newest receipt from the list’s page, and check that.',
+  'This does not show whether the response counts. If you later changed or withdrew it, get your latest receipt from the consultation page and check that instead.',
 );
 
 const SAID_TO_STAND = said(
   '系统说它没有被别的记录取代；这一点，公开的文件不能证实。',
-  'The service says that no other line replaced it. The public file cannot confirm that.',
+  'The service says that no other response replaced it. The public file cannot confirm that.',
 );
 
 export const findTone = (outcome: KeptOutcome): Tone =>
@@ -211,11 +217,11 @@ export function describeKept(
   const isReceipt = kind === 'receipt';
   const isUncounted = status === 'replaced' || status === 'lapsed';
   const receipt = isUncounted
-    ? said(`回执：第 ${number} 条（没有计入）`, `Receipt: line ${number} (not counted)`)
-    : said(`回执：第 ${number} 条`, `Receipt: line ${number}`);
+    ? said(`回执：第 ${number} 条（没有计入）`, `Receipt: response ${number} (not counted)`)
+    : said(`回执：第 ${number} 条`, `Receipt: response ${number}`);
   return {
     tone: isUncounted ? 'open' : findTone(outcome),
-    label: isReceipt ? receipt : said(`防改码：第 ${number} 号及以前的公告`, `Checkpoint: up to entry ${number}`),
+    label: isReceipt ? receipt : said(`防改码：第 ${number} 号及以前的公告`, `Checkpoint: up to post ${number}`),
     text: joinSentences([
       isReceipt
         ? said(`${when.zh} 记下。`, `Recorded on ${when.en}.`)

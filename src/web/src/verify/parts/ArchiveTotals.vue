@@ -66,7 +66,7 @@ const questions = computed(() => {
       <dd>{{ say(voters(report.counted)) }}</dd>
       <dt>{{ say(said('选票', 'Ballots')) }}</dt>
       <dd>
-        {{ say(said(`${report.ballots} 张，重投的只算最后一张`, `${report.ballots}; of each voter only the last one counts`)) }}
+        {{ say(said(`${report.ballots} 张，重投的只算最后一张`, `${report.ballots}; only each voter's last ballot counts`)) }}
       </dd>
     </dl>
   </section>

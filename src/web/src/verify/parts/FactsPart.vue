@@ -25,7 +25,7 @@ const facts = computed(() => {
     [W.file, file],
     [W.election, election?.parameters.name],
     [W.id, election?.parameters.uuid],
-    [said('第一轮的编号', 'Run-off of'), opened.kind === 'record' ? opened.report.follows : undefined],
+    [said('第一轮的编号', 'First round'), opened.kind === 'record' ? opened.report.follows : undefined],
     [W.fingerprint, election?.phi],
     [W.rules, rules && say(said(`${shown(rules.name)}（${rules.id}）`, `${shown(rules.name)} (${rules.id})`))],
     [W.trustees, trustees.length > 0 ? nameTrustees(trustees) : undefined],

@@ -33,12 +33,12 @@ const matters = computed(() =>
 const seatsSaid = (seats: number): Said =>
   said(
     `应选 ${seats} 人，人数和面积都要过半（竖线）`,
-    `${seats} seats; each needs more than half by people and by area (the line)`,
+    `${seats} seats; each needs more than half by people and by area (marked by the line)`,
   );
 const offersSaid = (isSpecial: boolean): Said =>
   isSpecial
-    ? said('人数和面积都要达到四分之三（竖线）', 'Needs three quarters by people and by area (the line)')
-    : said('人数和面积都要过半（竖线）', 'Needs more than half by people and by area (the line)');
+    ? said('人数和面积都要达到四分之三（竖线）', 'Needs three quarters by people and by area (marked by the line)')
+    : said('人数和面积都要过半（竖线）', 'Needs more than half by people and by area (marked by the line)');
 </script>
 
 <template>

@@ -26,13 +26,13 @@ const log = computed((): Said => {
   const { leaves, ballots, counting, papers } = report.log;
   return said(
     `公开记录 ${leaves} 条：收到选票 ${ballots} 张，计入 ${counting} 张；纸质选票 ${papers} 人。`,
-    `The log has ${leaves} entries: ${ballots} ballots, of which ${counting} count; ${papers} voters on paper.`,
+    `The log has ${leaves} entries: ${ballots} ballots, of which ${counting} count; ${papers} paper ballots.`,
   );
 });
 
 const cosigned = computed((): Said => {
   const names = report.cosigned;
-  return said(`防改码另有见证人签名：${names.join('、')}。`, `Its head is cosigned by ${names.join(', ')}.`);
+  return said(`防改码另有见证人签名：${names.join('、')}。`, `Its checkpoint is cosigned by ${names.join(', ')}.`);
 });
 </script>
 

@@ -28,9 +28,9 @@ const T = {
   checkedAt: said(`${now.zh} 核验`, `Checked on ${now.en}`),
   demo: said('【演示，不算数】', '[Demo, not valid]'),
   area: said('面积（㎡）', 'Area (m²)'),
-  again: said('任何人都能重做', 'Anybody can do this again'),
+  again: said('任何人都能重做', 'Anyone can repeat this check'),
   open: isSingleFile
-    ? said('用业票的检查页打开这个文件；技术人员也可运行', 'Open the file with Yepiao’s checking page, or run')
+    ? said('用业票的检查页打开这个文件；技术人员也可运行', 'Open the file with Yepiao’s verification page, or run')
     : said(
         `扫码，或在 ${location.host}/verify 打开这个文件；技术人员也可运行`,
         `Scan the code, open the file at ${location.host}/verify, or run`,
@@ -41,15 +41,12 @@ const T = {
   ),
   exceptKept: said(
     '回执等留存的东西不在文件里，须由本人再出示。',
-    'What was kept is not in the file: its holder has to show it again.',
+    'Saved receipts are not in the file, so their holders must provide them.',
   ),
   signature: said('核验人签名', 'Signature'),
   date: said('日期', 'Date'),
-  maker: said(`业票 ${VERSION}，在核验人的设备上算出`, `Yepiao ${VERSION}, computed on the checker’s device`),
-  standing: said(
-    '不是公证书或鉴定意见，请连同文件提交',
-    'Neither notarised nor an expert opinion; hand it in with the file',
-  ),
+  maker: said(`业票 ${VERSION}，在核验人的设备上算出`, `Yepiao ${VERSION}, run on the reviewer's own device`),
+  standing: said('不是公证书或鉴定意见，请连同文件提交', 'Not notarised or an expert opinion. Submit it with the file'),
 };
 const hasVerdicts = computed(() => sheet.result?.figures.some(({ verdict }) => verdict));
 const link = computed(() => `${location.origin}/verify${sheet.query}`);

@@ -57,14 +57,14 @@ function listPassed(report: RecordView): Row[] {
     toRow(
       said('文件', 'Files'),
       files,
-      said('选举档案齐全，每个文件都与清单相符。', 'The record is complete, and each file matches its list.'),
+      said('选举档案齐全，每个文件都与清单相符。', 'The record is complete, and each file matches the manifest.'),
     ),
     toRow(
-      said('约定', 'Terms'),
+      said('约定', 'Setup'),
       opening,
       said(
         '名册、事项、规则和钥匙保管人，都在投票前锁定。',
-        'Roll, items, rules and trustees were fixed before the vote.',
+        'The roll, agenda, rules and trustees were locked before voting.',
       ),
     ),
     toRow(
@@ -72,13 +72,13 @@ function listPassed(report: RecordView): Row[] {
       countPassed(listAllChecks(report)) - files - opening - counting,
       said(
         `网上 ${report.log.counting} 张逐张验过，纸质 ${paper} 张票数相符，没有重复计入。`,
-        `${report.log.counting} online ballots were checked one by one, ${paper} on paper add up, and none counts twice.`,
+        `All ${report.log.counting} online ballots were checked, ${paper} paper ballots add up, and nobody is counted twice.`,
       ),
     ),
   ];
   const counted = said(
     '解密证明和签名有效；人数、面积按民法典第二百七十八条重算。',
-    'Proofs and signatures hold; people and area were counted by article 278.',
+    'Proofs and signatures are valid; people and area were recounted under article 278.',
   );
   return report.stage === 'counted' ? [...rows, toRow(said('计票', 'Count'), counting, counted)] : rows;
 }
@@ -129,9 +129,9 @@ function listNotes(report: RecordView): Said[] {
     special.length > 0
       ? said(
           `各事项按参与表决的业主算：第 ${special.join('、')} 项须达到四分之三，其余须过半。`,
-          `Shares are of those who took part: item ${special.join(', ')} needs three quarters, any other more than half.`,
+          `Percentages are based on turnout: item ${special.join(', ')} needs three quarters, and the rest need more than half.`,
         )
-      : said('各事项按参与表决的业主算，须过半。', 'Shares are of those who took part; more than half is needed.'),
+      : said('各事项按参与表决的业主算，须过半。', 'Percentages are based on turnout; more than half is needed.'),
     report.items?.some(({ type }) => type !== 'matter') &&
       said('落选的候选人、选项未全部列出。', 'Losing candidates and options may be omitted.'),
   ]);
@@ -139,7 +139,7 @@ function listNotes(report: RecordView): Said[] {
   const assumed = report.remarks.rules?.assumed.length ?? 0;
   const assumptions = said(
     `规则里有 ${assumed} 项没有法律出处，是假定的。`,
-    `Rules that are assumed and have no legal source: ${assumed}.`,
+    `Rule settings with no legal source: ${assumed}.`,
   );
   return [
     ...(report.items ? [majorities] : []),
@@ -153,7 +153,7 @@ const writeCaveat = ({ stage, log }: RecordView): Said =>
   joinSentences([
     said(
       '这只说明档案里的票加对了，不证明每一票都是业主本人投的。',
-      'This shows that the votes were added correctly, not that owners cast each themselves.',
+      'This shows that the votes were added correctly, not that the owners themselves cast them.',
     ),
     stage === 'counted' &&
       log.papers > 0 &&
@@ -170,28 +170,28 @@ const listLimits = ({ madeBy }: RecordView, held: readonly Held[]): Row[] => [
       madeBy === 'service'
         ? said(
             '本次表决中，管系统的人在技术上能替没有投票的业主投票。须查参加名单。',
-            'Whoever runs the service could vote for owners who did not. See the list of who took part.',
+            'Whoever runs the service could vote for owners who did not. Check the participant list.',
           )
         : said(
             '拿到投票通知单的人就能投票。须查参加名单。',
-            'Whoever holds a slip can vote with it. See the list of who took part.',
+            "Anyone holding an owner's slip could vote with it. Check the participant list.",
           ),
   },
   {
     label: said('是否漏收选票', 'Missing ballots'),
     text: joinSentences([
-      said('须用每位业主留存的回执核对。', 'Only each voter’s receipt shows that.'),
+      said('须用每位业主留存的回执核对。', "Only each owner's receipt shows that a ballot reached the log."),
       !held.some(({ what, isOtherPoll }) => what === 'receipt' && !isOtherPoll) &&
         said('本次没有核对回执。', 'None was checked here.'),
     ]),
   },
   {
-    label: said('手机是否如实加密', 'The phones'),
+    label: said('手机是否如实加密', 'Phone tampering'),
     text: said('只能由业主在投票时检查。', 'Only the voter can check the encryption, while voting.'),
   },
   {
     label: said('纸质选票是否数对', 'The paper count'),
-    text: said('档案里的选择只有合计，须查封存的原票。', 'The record has only its totals. See the sealed ballots.'),
+    text: said('档案里的选择只有合计，须查封存的原票。', 'The record only has totals. Check the sealed paper ballots.'),
   },
   { label: S.rollLimit, text: S.rollRemedy },
 ];
@@ -204,12 +204,12 @@ function listCodes({ report, digests }: AuditedRecord): Code[] {
     {
       label: said('名册校验码', 'Roll'),
       code: groupDigits(digests.roll ?? ''),
-      hint: said('应与名册公示上的相同', 'as on the posted roll'),
+      hint: said('应与名册公示上的相同', 'compare with the posted roll'),
     },
     {
       label: said('结果校验码', 'Result'),
       code: groupDigits(digests.result ?? ''),
-      hint: said('应与结果公告上的相同', 'as on the result’s notice'),
+      hint: said('应与结果公告上的相同', 'compare with the result notice'),
     },
   ];
   return codes.filter(({ code }) => code !== '');
@@ -230,11 +230,11 @@ function writeHeadline(opened: AuditedRecord, holds: boolean): Said {
   const all = listAllChecks(opened.report);
   const [passed, wrong] = [countPassed(all), all.filter(isWrong).length];
   if (!opened.valid)
-    return said(`${wrong} 项检查没有通过，数字不能采信`, `${wrong} checks did not pass: do not rely on the figures`);
+    return said(`${wrong} 项检查没有通过，数字不能采信`, `${wrong} checks failed: do not rely on the figures`);
   if (!holds)
     return said(
       '档案自身的检查通过，留存的文件没有得到确认',
-      'The record passed by itself, but does not confirm what was kept',
+      'The record is valid, but does not confirm what you saved',
     );
   if (opened.report.stage !== 'counted')
     return said(`${passed} 项检查通过，没有结果`, `${passed} checks passed; there is no result`);

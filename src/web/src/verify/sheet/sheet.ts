@@ -65,8 +65,8 @@ export const S = {
     'One page of A4, or a PDF. WeChat cannot print: choose “Open in browser” from its menu.',
   ),
   checked: said('核验了什么', 'What was checked'),
-  kept: said('核验人留存的回执等', 'What the checker kept'),
-  recounted: said('重算的结果', 'The result, counted again'),
+  kept: said('核验人留存的回执等', 'Saved copies'),
+  recounted: said('重算的结果', 'Recounted result'),
   limits: said('本报告不能证明的事', 'What this report does not prove'),
   codes: said('校验码', 'Digests'),
   fileCode: said('文件校验码', 'File'),
@@ -76,7 +76,7 @@ export const S = {
   rollLimit: said('名册、程序是否无误', 'Roll and procedure'),
   rollRemedy: said(
     '须查不动产登记，以及召集、公告、送达的原始材料。',
-    'See the land register, and the papers of convening, posting and delivery.',
+    'See the land register, and the original notices and proofs of delivery.',
   ),
 } satisfies Readonly<Record<string, Said>>;
 
