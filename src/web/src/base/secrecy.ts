@@ -6,7 +6,7 @@ const SAFE_VOTERS = 200;
 
 export const TOTALS_MAY_SHOW = said(
   '不公布单张选票。但按面积公布的合计可能推算出个别住户的选择；选同一项的人少，或用同一种方式（纸质或手机）投票的人少时，尤其如此。',
-  'Single ballots are not published. Totals by area are, and they can show what a home chose, above all if few chose the same or few voted the same way (paper or phone).',
+  "Individual ballots are not published, but totals by area can reveal a household's choice, especially if few voters chose the same option or used the same method (paper or phone).",
 );
 
 /** Stands wherever paper is asked for. */
