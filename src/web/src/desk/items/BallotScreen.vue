@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /**
- * The ballot in the words and the order in which owners see it. The voting page itself needs a slip and the sealed
- * questions of an opened poll, so this screen shows its words (`vote/words.ts`) without its machinery.
+ * Previews the ballot with the wording and order that owners will see. The real voting page needs a voting slip and an
+ * open poll, so this screen reuses only its texts (`vote/words.ts`).
  */
-import { said } from '../../audit/said.ts';
+import { chineseOnly, said, type Said } from '../../audit/said.ts';
 import { ask, type Schema } from '../../base/asked.ts';
 import { buildingOf } from '../../base/candidate.ts';
-import { lang, say } from '../../base/lang.ts';
+import { say } from '../../base/lang.ts';
 import { money } from '../../base/money.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { answerSaid } from '../../vote/asks.ts';
@@ -23,35 +23,37 @@ import { T } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const params = { path: { community, poll } };
-const asked = ask(async () => {
-  const [own, { rules }] = await Promise.all([
+const ballotQuery = ask(async () => {
+  const [pollDetails, { rules }] = await Promise.all([
     read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params })),
     read(api.GET('/api/v1/communities/{community}/polls/{poll}/rules', { params })),
   ]);
-  const again = rules.find(({ key }) => key === 'revote')?.value;
+
+  const revoteRule = rules.find(({ key }) => key === 'revote')?.value;
   return {
-    own,
-    questions: own.items.flatMap(questionsOf),
-    final: W.final[again === 'once' || again === 'until_close' ? again : 'no'],
+    pollDetails,
+    questions: pollDetails.items.flatMap(toBallotPages),
+    final: W.final[revoteRule === 'once' || revoteRule === 'until_close' ? revoteRule : 'no'],
   };
 });
 
-interface Shown {
+interface BallotPage {
   readonly title: string;
   readonly text: string;
   readonly candidates: readonly Schema<'Candidate'>[];
-  /** How many may be chosen; 0 where one answers 同意, 反对, 弃权. */
+  /** The maximum number of selections, or 0 for a question with a single answer such as for, against or abstain. */
   readonly most: number;
-  /** Whether the candidates are still to come. */
+  /** Whether the candidates have yet to be published. */
   readonly waits: boolean;
-  /** Unless it is an election. */
+  /** The agenda item. It is omitted for an election. */
   readonly item?: Exclude<Schema<'PollItem'>, { type: 'committee' }>;
 }
 
-/** The screens of a question: several where owners vote on each candidate. */
-function questionsOf(item: Schema<'PollItem'>): Shown[] {
+/** Returns the ballot pages for an item. If owners vote on each candidate separately, each gets a page. */
+function toBallotPages(item: Schema<'PollItem'>): BallotPage[] {
   const { title, text } = item;
   if (item.type !== 'committee') return [{ title, text, candidates: [], most: 0, waits: false, item }];
+
   const { candidates } = item;
   if (item.vote === 'up_to_seats')
     return [
@@ -63,18 +65,21 @@ function questionsOf(item: Schema<'PollItem'>): Shown[] {
         waits: candidates.length === 0,
       },
     ];
+
   if (candidates.length === 0) return [{ title, text, candidates, most: 0, waits: true }];
-  return candidates.map((own) => ({ title, text, candidates: [own], most: 0, waits: false }));
+  return candidates.map((candidate) => ({ title, text, candidates: [candidate], most: 0, waits: false }));
 }
-const ANSWERS = [said('同意', 'for'), said('反对', 'against'), said('弃权', 'abstain')].map(({ zh }) => answerSaid(zh));
-const AT_MOST = said('最多选', 'at most');
-const LAST_ANSWERS = [said('都不同意', 'none of them'), said('弃权', 'abstain')].map(({ zh }) => answerSaid(zh));
-const answersOf = ({ item }: Shown) =>
+
+const ANSWERS = [chineseOnly('同意'), chineseOnly('反对'), chineseOnly('弃权')].map((answer) => answerSaid(answer));
+const LAST_ANSWERS = [chineseOnly('都不同意'), chineseOnly('弃权')].map((answer) => answerSaid(answer));
+const describeLimit = (limit: number): Said => said(`（最多选 ${limit} 人）`, ` (at most ${limit})`);
+const answersOf = ({ item }: BallotPage) =>
   item?.type === 'choice' ? [...item.offers.map(({ name }) => said(name, name)), ...LAST_ANSWERS] : ANSWERS;
-/** Where two have the same name, the ballot adds the building. */
+
+/** The ballot adds the building if two candidates share a name. */
 const labelOf = ({ name, building }: Schema<'Candidate'>, all: readonly Schema<'Candidate'>[]): string =>
   all.filter((other) => other.name === name).length > 1 ? `${name}（${building}）` : name;
-const factsOf = (candidate: Schema<'Candidate'>): string =>
+const describeCandidate = (candidate: Schema<'Candidate'>): string =>
   [buildingOf(candidate), `${candidate.age_band} ${say(ITEM.age)}`, candidate.political_status, candidate.occupation]
     .filter(Boolean)
     .join(' · ');
@@ -83,12 +88,12 @@ const factsOf = (candidate: Schema<'Candidate'>): string =>
 <template>
   <p class="back"><RouterLink :to="linkTo('items', community, poll)">← {{ say(T.back) }}</RouterLink></p>
   <h1>{{ say(T.ballotHeading) }}</h1>
-  <p v-if="!asked.value?.own.paper_only" class="soft">{{ say(T.ballotNote) }}</p>
-  <AskedPart v-slot="{ value: { own, questions, final } }" :asked="asked">
+  <p v-if="!ballotQuery.value?.own.paper_only" class="soft">{{ say(T.ballotNote) }}</p>
+  <AskedPart v-slot="{ value: { pollDetails, questions, final } }" :asked="ballotQuery">
     <div class="ballot">
-      <p lang="zh-CN"><strong>{{ own.title }}</strong></p>
-      <p v-if="own.extent">{{ say(EXTENT.named(own.extent)) }}</p>
-      <p v-if="!own.meeting && own.items.some(({ type }) => type === 'choice')" class="panel">{{ say(O.order) }}</p>
+      <p lang="zh-CN"><strong>{{ pollDetails.title }}</strong></p>
+      <p v-if="pollDetails.extent">{{ say(EXTENT.named(pollDetails.extent)) }}</p>
+      <p v-if="!pollDetails.meeting && pollDetails.items.some(({ type }) => type === 'choice')" class="panel">{{ say(O.order) }}</p>
       <section
         v-for="(question, index) in questions"
         :key="index"
@@ -99,7 +104,7 @@ const factsOf = (candidate: Schema<'Candidate'>): string =>
         <h2 :id="`question-${index}`"
           ><span lang="zh-CN">{{ question.title }}</span
           ><template v-if="question.most > 0">{{
-            lang === 'zh' ? `（${AT_MOST.zh} ${question.most} 人）` : ` (at most ${question.most})`
+say(describeLimit(question.most))
           }}</template></h2
         >
         <details v-if="question.text">
@@ -116,7 +121,7 @@ const factsOf = (candidate: Schema<'Candidate'>): string =>
           :offers="question.item.offers"
         />
         <p v-if="question.waits" class="panel">{{ say(T.candidatesLater) }}</p>
-        <div v-for="(candidate, place) in question.candidates" :key="place" class="ballot-answer">
+        <div v-for="(candidate, position) in question.candidates" :key="position" class="ballot-answer">
           <span v-if="question.most > 0" class="ballot-mark several" aria-hidden="true"></span>
           <img
             v-if="candidate.photo"
@@ -127,9 +132,9 @@ const factsOf = (candidate: Schema<'Candidate'>): string =>
           />
           <div>
             <strong lang="zh-CN"
-              >{{ question.most > 0 ? `${place + 1}. ` : '' }}{{ labelOf(candidate, question.candidates) }}</strong
+              >{{ question.most > 0 ? `${position + 1}. ` : '' }}{{ labelOf(candidate, question.candidates) }}</strong
             ><br />
-            <small>{{ factsOf(candidate) }}</small>
+            <small>{{ describeCandidate(candidate) }}</small>
             <details v-if="candidate.resume || candidate.plans">
               <summary
                 >{{ say(ITEM.resume) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ candidate.name }}</span></summary
@@ -148,7 +153,7 @@ const factsOf = (candidate: Schema<'Candidate'>): string =>
           >
         </template>
       </section>
-      <section v-if="!own.paper_only" class="card ballot-page">
+      <section v-if="!pollDetails.paper_only" class="card ballot-page">
         <h2>{{ say(W.review) }}</h2>
         <p>{{ say(final) }}</p>
       </section>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Who helps owners: printed on slips and notices, and shown on the voting page. */
+/** Edits the contact for owners, which appears on slips, notices and the voting page. */
 import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
@@ -18,29 +18,31 @@ const { community, poll, own } = defineProps<{ community: string; poll: string; 
 const emit = defineEmits<{ close: []; done: [] }>();
 const path = { community, poll };
 
-/** The contact as fields; a line for each ballot box. */
+/** Converts the contact to form fields, with one line per ballot box. */
 function fieldsOf({ contact }: Schema<'Poll'>) {
   const { name = '', phone = '', place = '', hours = '', boxes = [] } = contact ?? {};
   return { name, phone, place, hours, boxes: boxes.join('\n') };
 }
 type Fields = ReturnType<typeof fieldsOf>;
-const versioned = ({ value, version }: Versioned<Schema<'Poll'>>): Versioned<Fields> => ({
+const toVersionedFields = ({ value, version }: Versioned<Schema<'Poll'>>): Versioned<Fields> => ({
   value: fieldsOf(value),
   version,
 });
 const listLines = ({ name, phone, place, hours, boxes }: Fields): string[] =>
   [name, phone, place, hours, boxes && say(T.boxesSaid) + boxes].filter(Boolean);
-const fresh = fieldsOf(own.value);
-const draft = useDraft(`poll/${poll}/contact`, { ...fresh, from: sourceOf(fresh) });
-const { theirs, save, take } = useEdition(versioned(own), draft.fields, async () =>
-  versioned(await readVersion(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } }))),
+
+const initialFields = fieldsOf(own.value);
+const draft = useDraft(`poll/${poll}/contact`, { ...initialFields, from: sourceOf(initialFields) });
+const { theirs, save, take } = useEdition(toVersionedFields(own), draft.fields, async () =>
+  toVersionedFields(await readVersion(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } }))),
 );
 const { sending, problem, wrong, send } = useForm();
 
-const change = (): Promise<void> =>
+const saveContact = (): Promise<void> =>
   send(async () => {
     const { name, phone, place, hours, boxes } = draft.fields;
     checkMobile(phone);
+
     const lines = boxes
       .split('\n')
       .map((line) => line.trim())
@@ -52,6 +54,7 @@ const change = (): Promise<void> =>
       ...(hours.trim() && { hours: hours.trim() }),
       boxes: lines,
     };
+
     await save(async (version) => {
       await read(
         api.PUT('/api/v1/communities/{community}/polls/{poll}/contact', {
@@ -61,6 +64,7 @@ const change = (): Promise<void> =>
       );
       return undefined;
     });
+
     draft.clear();
     emit('done');
   });
@@ -68,7 +72,7 @@ const change = (): Promise<void> =>
 
 <template>
   <DialogFrame :heading="say(T.contact)" @close="$emit('close')">
-    <form @submit.prevent="change">
+    <form @submit.prevent="saveContact">
       <StaleNote v-if="theirs" :theirs="listLines(theirs)" :mine="listLines(draft.fields)" @take="take" />
       <FormProblem v-if="problem?.code !== 'stale'" :problem="problem" />
       <p class="soft">{{ say(T.contactPublic) }}</p>

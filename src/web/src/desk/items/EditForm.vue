@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The form with the questions of a poll, as they were when the screen opened or as somebody has typed them since. */
+/** The form for editing a poll's questions. It restores any unsaved draft. */
 import { computed } from 'vue';
 import { useRouter } from 'vue-router';
 import type { Schema } from '../../base/asked.ts';
@@ -29,35 +29,37 @@ const { community, poll, own, rules } = defineProps<{
 }>();
 const router = useRouter();
 const path = { community, poll };
-const list = linkTo('items', community, poll);
+const itemsLink = linkTo('items', community, poll);
 
-const texts = ({ value, version }: Versioned<Schema<'Poll'>>): Versioned<PollText> => ({
+const toVersionedText = ({ value, version }: Versioned<Schema<'Poll'>>): Versioned<PollText> => ({
   value: textOf(value),
   version,
 });
-const fresh = textOf(own.value);
-const draft = useDraft<PollText & { from: string }>(`poll/${poll}/items`, { ...fresh, from: sourceOf(fresh) });
-const { theirs, save, take } = useEdition(texts(own), draft.fields, async () =>
-  texts(await readVersion(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } }))),
+const initialText = textOf(own.value);
+const draft = useDraft<PollText & { from: string }>(`poll/${poll}/items`, { ...initialText, from: sourceOf(initialText) });
+const { theirs, save, take } = useEdition(toVersionedText(own), draft.fields, async () =>
+  toVersionedText(await readVersion(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } }))),
 );
 const { sending, problem, wrong, send } = useForm();
 
-/** The seats with which nominations began, if the form has others. */
+/** Describes the seats that were announced when nominations opened, if the user has changed them. */
 const promisedSeats = computed(() => {
-  const [before, now] = [fresh, draft.fields].map(({ questions }) =>
+  const [original, edited] = [initialText, draft.fields].map(({ questions }) =>
     questions.find(({ subject }) => subject === COMMITTEE),
   );
-  if (!before || !['roll_published', 'nominating', 'candidates_published'].includes(own.value.state)) return undefined;
-  return before.seats === now?.seats && before.alternates === now.alternates
+  if (!original || !['roll_published', 'nominating', 'candidates_published'].includes(own.value.state)) return undefined;
+
+  return original.seats === edited?.seats && original.alternates === edited.alternates
     ? undefined
-    : seatsSaid(before.seats, before.alternates);
+    : seatsSaid(original.seats, original.alternates);
 });
 
 async function leave(): Promise<void> {
   draft.clear();
-  await router.push(list);
+  await router.push(itemsLink);
 }
-const change = (): Promise<void> =>
+
+const saveChanges = (): Promise<void> =>
   send(async () => {
     const body = bodyOf(draft.fields);
     await save(async (version) => {
@@ -69,6 +71,7 @@ const change = (): Promise<void> =>
       );
       return undefined;
     });
+
     await loadWork();
     await leave();
     tell(T.saved);
@@ -76,7 +79,7 @@ const change = (): Promise<void> =>
 </script>
 
 <template>
-  <form @submit.prevent="change">
+  <form @submit.prevent="saveChanges">
     <StaleNote v-if="theirs" :theirs="listPollLines(theirs)" :mine="listPollLines(draft.fields)" @take="take" />
     <FormProblem v-if="problem?.code !== 'stale'" :problem="problem" />
     <PollForm

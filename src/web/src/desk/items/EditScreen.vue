@@ -9,7 +9,7 @@ import { T } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const params = { path: { community, poll } };
-const asked = ask(async () => {
+const pollQuery = ask(async () => {
   const [own, { rules }] = await Promise.all([
     readVersion(api.GET('/api/v1/communities/{community}/polls/{poll}', { params })),
     read(api.GET('/api/v1/communities/{community}/polls/{poll}/rules', { params })),
@@ -20,7 +20,7 @@ const asked = ask(async () => {
 
 <template>
   <h1>{{ say(T.editHeading) }}</h1>
-  <AskedPart v-slot="{ value }" :asked="asked"
+  <AskedPart v-slot="{ value }" :asked="pollQuery"
     ><EditForm :community="community" :poll="poll" :own="value.own" :rules="value.rules" /></AskedPart
   >
 </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Asks, when a poll is made, who helps owners. */
+/** The contact fields that are shown when a poll is created. */
 import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
 import type { Helper } from './contact.ts';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 表决事项与规则: what the ballot asks, who helps owners, and the rules in a few sentences. */
+/** The overview of a poll's questions, contact and main rules (表决事项与规则). */
 import { computed, ref } from 'vue';
 import { listAnnexes } from '../../base/annex.ts';
 import { ask, type Schema } from '../../base/asked.ts';
@@ -38,28 +38,30 @@ const { community, poll } = defineProps<{ community: string; poll: string }>();
 const params = { path: { community, poll } };
 const place = usePlace();
 const roles = computed(() => rolesIn(place.community.value));
-const prepares = computed(() => isInGroup(place.community.value));
+const canEdit = computed(() => isInGroup(place.community.value));
 
-/**
- * Warnings about candidates who are not published yet; while nominations run, there may still be time to act on them.
- */
-async function early({ state }: Schema<'Poll'>): Promise<readonly Schema<'WarningShown'>[]> {
-  if (state !== 'nominating' || !(prepares.value || roles.value.includes('supervisor'))) return [];
+/** Loads warnings about unpublished candidates while nominations are open and there is still time to act. */
+async function loadCandidateWarnings({ state }: Schema<'Poll'>): Promise<readonly Schema<'WarningShown'>[]> {
+  if (state !== 'nominating' || !(canEdit.value || roles.value.includes('supervisor'))) return [];
+
   const { groups, warnings } = await read(
     api.GET('/api/v1/communities/{community}/polls/{poll}/candidates', { params }),
   );
   return groups.length > 0 ? warnings : [];
 }
-/** Whether all owners would pay, although a part of the estate could still be chosen. */
-async function warnsOfExtent({ state, extent, items }: Schema<'Poll'>): Promise<boolean> {
+
+/** Whether all owners would share the cost, although the poll could still be limited to part of the community. */
+async function needsScopeWarning({ state, extent, items }: Schema<'Poll'>): Promise<boolean> {
   if (state !== 'draft' || extent || !items.some((item) => item.type !== 'committee' && isShared(item.subject)))
     return false;
-  if (!prepares.value && !roles.value.includes('supervisor')) return false;
+  if (!canEdit.value && !roles.value.includes('supervisor')) return false;
+
   return hasParts(
     (await read(api.GET('/api/v1/communities/{community}/roll/stairs', { params: { path: { community } } }))).items,
   );
 }
-const asked = ask(async () => {
+
+const screenQuery = ask(async () => {
   const [own, { rules }] = await Promise.all([
     readVersion(api.GET('/api/v1/communities/{community}/polls/{poll}', { params })),
     read(api.GET('/api/v1/communities/{community}/polls/{poll}/rules', { params })),
@@ -67,33 +69,33 @@ const asked = ask(async () => {
   return {
     own,
     rules,
-    warnings: [...own.value.warnings, ...(await early(own.value))],
-    allPay: await warnsOfExtent(own.value),
+    warnings: [...own.value.warnings, ...(await loadCandidateWarnings(own.value))],
+    allPay: await needsScopeWarning(own.value),
   };
 });
 
-/** What the service lacks comes first, so that the chair reads it before publishing anything. */
+/** If the server has no SMS or public address, that is shown first, so the chair reads it before publishing. */
 const isLimited = computed(() => !hasSms() || !hasPublicAddress());
 const changeable = computed(() =>
-  ['draft', 'roll_published', 'nominating', 'candidates_published'].includes(asked.value?.own.value.state ?? ''),
+  ['draft', 'roll_published', 'nominating', 'candidates_published'].includes(screenQuery.value?.own.value.state ?? ''),
 );
-const helpChanges = computed(
-  () => prepares.value && !['final', 'filed', 'cancelled'].includes(asked.value?.own.value.state ?? ''),
+const canEditContact = computed(
+  () => canEdit.value && !['final', 'filed', 'cancelled'].includes(screenQuery.value?.own.value.state ?? ''),
 );
-const lacksText = (item: Schema<'PollItem'>): boolean => item.type === 'matter' && item.text === '';
-const isIncomplete = (own: Schema<'Poll'>): boolean => hasGap(own) || lacksOffers(own) || own.items.some(lacksText);
+const isTextMissing = (item: Schema<'PollItem'>): boolean => item.type === 'matter' && item.text === '';
+const isIncomplete = (own: Schema<'Poll'>): boolean => hasGap(own) || lacksOffers(own) || own.items.some(isTextMissing);
 
-const open = ref(false);
-async function done(): Promise<void> {
-  open.value = false;
-  await asked.again();
+const isContactDialogOpen = ref(false);
+async function onContactSaved(): Promise<void> {
+  isContactDialogOpen.value = false;
+  await screenQuery.again();
   tell(T.saved);
 }
 </script>
 
 <template>
   <h1 class="unseen">{{ say(T.heading) }}</h1>
-  <AskedPart v-slot="{ value: { own, rules, warnings, allPay } }" :asked="asked">
+  <AskedPart v-slot="{ value: { own, rules, warnings, allPay } }" :asked="screenQuery">
     <p class="soft">{{
       say(
         changeable
@@ -113,7 +115,7 @@ async function done(): Promise<void> {
       <p v-if="warning.code === 'unreachable' && changeable">{{ say(T.unreachable) }}</p>
     </div>
 
-    <VotingMethodCard v-if="isLimited" :poll="own" :may-edit="prepares" @changed="asked.again()" />
+    <VotingMethodCard v-if="isLimited" :poll="own" :may-edit="canEdit" @changed="screenQuery.again()" />
     <div class="grid items">
       <section class="card">
         <h2>{{ say(T.asked) }}</h2>
@@ -136,7 +138,7 @@ async function done(): Promise<void> {
                 <OffersPart v-if="item.offers.length > 0" :columns="item.columns" :offers="item.offers" />
               </template>
               <p v-else>{{ say(describeItemMajority(item)) }}</p>
-              <div v-if="lacksText(item) && changeable" class="panel warn">{{ say(T.document) }}</div>
+              <div v-if="isTextMissing(item) && changeable" class="panel warn">{{ say(T.document) }}</div>
               <div v-else-if="isModel(item) && changeable" class="panel warn small"
                 >{{ say(T.isModel) }}{{
                   item.type === 'matter' && item.subject === 'rules_of_procedure' ? say(T.evidenceClause) : ''
@@ -151,10 +153,10 @@ async function done(): Promise<void> {
           </li>
         </ol>
         <AnnexLinks :community="community" :annexes="own.value.annexes" />
-        <p v-if="helpChanges && listAnnexes(own.value).length > 0" class="panel">{{
+        <p v-if="canEditContact && listAnnexes(own.value).length > 0" class="panel">{{
           say(printedCopiesSaid(own.value.contact?.place))
         }}</p>
-        <RouterLink v-if="prepares && changeable" class="button" :to="linkTo('items/edit', community, poll)">{{
+        <RouterLink v-if="canEdit && changeable" class="button" :to="linkTo('items/edit', community, poll)">{{
           say(own.value.follows ? O.editName : T.edit)
         }}</RouterLink>
         <RouterLink class="button" :to="linkTo('items/ballot', community, poll)">{{ say(T.ballot) }}</RouterLink>
@@ -167,7 +169,7 @@ async function done(): Promise<void> {
             say(withRelay(CONVENERS[own.value.convener], own.value.relayed_by))
           }}</p
         >
-        <p v-if="helpChanges && namesPreparatoryGroup(own.value)" class="panel warn">{{ say(NEXT.staleContact) }}</p>
+        <p v-if="canEditContact && namesPreparatoryGroup(own.value)" class="panel warn">{{ say(NEXT.staleContact) }}</p>
         <p v-if="own.value.contact" lang="zh-CN">
           <strong>{{ own.value.contact.name }} {{ own.value.contact.phone }}</strong><br />
           {{ [own.value.contact.place, own.value.contact.hours].filter(Boolean).join(' · ') }}
@@ -177,11 +179,11 @@ async function done(): Promise<void> {
         </p>
         <p v-else class="panel warn">{{ say(T.contactNone) }}</p>
         <button
-          v-if="helpChanges"
+          v-if="canEditContact"
           type="button"
           class="button"
           :class="{ main: !own.value.contact && !isIncomplete(own.value) }"
-          @click="open = true"
+          @click="isContactDialogOpen = true"
           >{{
             say(own.value.contact ? T.change : T.contactSet)
           }}</button
@@ -210,10 +212,10 @@ async function done(): Promise<void> {
       </section>
     </div>
 
-    <VotingMethodCard v-if="!isLimited" :poll="own" :may-edit="prepares" @changed="asked.again()" />
+    <VotingMethodCard v-if="!isLimited" :poll="own" :may-edit="canEdit" @changed="screenQuery.again()" />
     <SharesCard v-if="own.value.items.some(hasShares)" :poll="own.value" />
 
-    <PageActions v-if="prepares && changeable">
+    <PageActions v-if="canEdit && changeable">
       <RouterLink v-if="isIncomplete(own.value)" class="button main" :to="linkTo('items/edit', community, poll)">{{
         say(T.finish)
       }}</RouterLink>
@@ -221,6 +223,6 @@ async function done(): Promise<void> {
         say(T.next)
       }}</RouterLink>
     </PageActions>
-    <ContactDialog v-if="open" :community="community" :poll="poll" :own="own" @close="open = false" @done="done" />
+    <ContactDialog v-if="isContactDialogOpen" :community="community" :poll="poll" :own="own" @close="isContactDialogOpen = false" @done="onContactSaved" />
   </AskedPart>
 </template>

@@ -22,7 +22,7 @@ const T = {
 
 const { subject, wrong } = defineProps<{
   subject: string;
-  /** What is wrong with a field, by its name. */
+  /** Returns the validation error for a field. */
   wrong: (field: string) => string | undefined;
 }>();
 const decision = defineModel<CompanyDecision>('decision', { required: true });

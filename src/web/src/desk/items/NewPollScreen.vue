@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Begins a poll: a first assembly with one click, a later vote from a template or with questions of one's own. */
+/** Creates a poll. A first assembly takes one click, and later polls use a template or custom questions. */
 import { computed, ref, watch } from 'vue';
 import { useRouter } from 'vue-router';
 import { said } from '../../audit/said.ts';
@@ -39,21 +39,23 @@ import { T } from './words.ts';
 const { community } = defineProps<{ community: string }>();
 const place = usePlace();
 const router = useRouter();
-const estate = computed(() => place.community.value?.name ?? '');
-const first = computed((): PollText => {
-  const poll = firstAssembly(estate.value);
+const communityName = computed(() => place.community.value?.name ?? '');
+const firstAssemblyPoll = computed((): PollText => {
+  const poll = firstAssembly(communityName.value);
   return {
     ...poll,
     questions: poll.questions.map((question) => ({ ...question, text: MODELS[question.subject] ?? '' })),
   };
 });
+
 const history = ask(async () => {
   const polls = await listPolls(community);
   const last = polls.filter(({ state }) => state !== 'draft' && state !== 'cancelled').pop()?.id;
   const hasCommittee =
     (await read(api.GET('/api/v1/communities/{community}/terms', { params: { path: { community } } }))).items.length >
     0;
-  // An estate that has a public poll, or a committee, is past the beginning of its first assembly.
+
+  // A community with a published poll or a committee has already started its first assembly.
   return {
     hasMet: hasCommittee || last !== undefined,
     titles: polls.filter(({ state }) => state !== 'cancelled').map(({ title }) => title),
@@ -63,19 +65,20 @@ const history = ask(async () => {
   };
 });
 
-interface Own extends PollText, NumberedTitle {
-  /** Whether somebody has begun to write. */
+interface NewPollDraft extends PollText, NumberedTitle {
+  /** Whether the user has started writing the poll. */
   begun: boolean;
-  /** The template whose gaps are being filled in, and what was typed into them. */
+  /** The key of the selected template. `values` holds the input for its placeholders. */
   template: string;
   values: Record<string, string>;
   amount: number | null;
   helper: Helper;
-  /** The id of the petition that the poll answers, or nothing. */
+  /** The ID of the petition that the poll responds to, or an empty string. */
   petition: string;
 }
+
 const helper = { name: session.me?.name ?? '', phone: '', place: '' };
-const own = useDraft<Own>(`poll/new/${community}`, {
+const draft = useDraft<NewPollDraft>(`poll/new/${community}`, {
   ...emptyPoll(),
   titleNumber: 1,
   begun: false,
@@ -85,20 +88,21 @@ const own = useDraft<Own>(`poll/new/${community}`, {
   helper,
   petition: '',
 });
-const asksForHelper = computed(() => history.value?.handover?.contact === undefined);
-const addsTemplate = ref(false);
-const template = computed(() => TEMPLATES[own.fields.template]);
+const needsContact = computed(() => history.value?.handover?.contact === undefined);
+const isTemplateListOpen = ref(false);
+const template = computed(() => TEMPLATES[draft.fields.template]);
 const { sending, problem, wrong, key, send } = useForm();
-watch([template, () => own.fields.begun], () => window.scrollTo(0, 0));
+watch([template, () => draft.fields.begun], () => window.scrollTo(0, 0));
 
 function titleFor(matter: Template['name'], kind: 'election' | 'other' = 'other'): NumberedTitle {
   const year = tasksOf(place.community.value)?.voting_years?.[kind].toString() ?? moment(serviceNow()).zh.slice(0, 4);
-  return findFreeTitle(nameVote(estate.value, year, matter).zh, history.value?.titles ?? []);
+  return findFreeTitle(nameVote(communityName.value, year, matter).zh, history.value?.titles ?? []);
 }
-function begin(usual: Convener, text: Partial<Own> = {}): void {
+
+function startDraft(defaultConvener: Convener, text: Partial<NewPollDraft> = {}): void {
   Object.assign(
-    own.fields,
-    { convener: history.value?.handover?.convener ?? (history.value?.hasCommittee ? 'owners_committee' : usual) },
+    draft.fields,
+    { convener: history.value?.handover?.convener ?? (history.value?.hasCommittee ? 'owners_committee' : defaultConvener) },
     text,
     {
       begun: true,
@@ -106,33 +110,35 @@ function begin(usual: Convener, text: Partial<Own> = {}): void {
   );
 }
 
-const lead = takeFollowUp('poll');
-// Whoever comes from the same petition again goes on with what they began.
-if (lead && !(own.fields.begun && lead.petition?.id === own.fields.petition)) {
-  const asked = findQuestion(lead.petition?.text ?? '');
+const followUp = takeFollowUp('poll');
+// If the user comes back from the same petition, continue the existing draft.
+if (followUp && !(draft.fields.begun && followUp.petition?.id === draft.fields.petition)) {
+  const petitionQuestion = findQuestion(followUp.petition?.text ?? '');
   const question = {
-    ...newQuestion(guessSubject(asked) ?? 'other_major', own.fields.questions),
-    title: lead.text ? asked : lead.title,
+    ...newQuestion(guessSubject(petitionQuestion) ?? 'other_major', draft.fields.questions),
+    title: followUp.text ? petitionQuestion : followUp.title,
   };
-  const questions = [...own.fields.questions, question];
-  // What somebody has begun to write here stays, and the issue becomes one more question.
-  if (own.fields.begun) own.fields.questions = questions;
-  else begin('owners_committee', { ...titleFor(said(lead.title, lead.title)), questions: questions.slice(-1) });
-  if (lead.petition) own.fields.petition = lead.petition.id;
-  if (lead.text && !own.fields.text.includes(lead.text)) own.fields.text = `${own.fields.text}\n${lead.text}`.trim();
+  const questions = [...draft.fields.questions, question];
+
+  // Keep any existing draft, and add the issue to it as another question.
+  if (draft.fields.begun) draft.fields.questions = questions;
+  else startDraft('owners_committee', { ...titleFor(said(followUp.title, followUp.title)), questions: questions.slice(-1) });
+  if (followUp.petition) draft.fields.petition = followUp.petition.id;
+  if (followUp.text && !draft.fields.text.includes(followUp.text)) draft.fields.text = `${draft.fields.text}\n${followUp.text}`.trim();
 }
 
-function electAgain(): void {
-  begin('preparatory_group', {
+function startElection(): void {
+  startDraft('preparatory_group', {
     ...titleFor(T.again, 'election'),
-    questions: firstAssembly(estate.value).questions,
+    questions: firstAssembly(communityName.value).questions,
   });
-  if (own.fields.convener === 'owners_committee') own.fields.convener = 'renewal_group';
+  if (draft.fields.convener === 'owners_committee') draft.fields.convener = 'renewal_group';
 }
 
-function addFilled({ name, subject, companyDecision, wording, needs }: Template): void {
-  const { fields } = own;
-  if (!fields.begun) begin('owners_committee', { ...titleFor(name) });
+function addTemplateQuestion({ name, subject, companyDecision, wording, needs }: Template): void {
+  const { fields } = draft;
+  if (!fields.begun) startDraft('owners_committee', { ...titleFor(name) });
+
   const question = (needs === 'offers' ? newChoice : newQuestion)(subject, fields.questions);
   fields.questions.push({
     ...question,
@@ -140,8 +146,9 @@ function addFilled({ name, subject, companyDecision, wording, needs }: Template)
     ...fillIn(wording, fields.values),
     amount: needs === 'amount' ? fields.amount : null,
   });
+
   Object.assign(fields, { template: '', values: {}, amount: null });
-  addsTemplate.value = false;
+  isTemplateListOpen.value = false;
 }
 
 /** A preparatory group may need several attempts at the first meeting. */
@@ -150,21 +157,20 @@ const isFirstMeeting = ({ convener }: PollText): boolean =>
 
 const create = (text: PollText): Promise<void> =>
   send(async () => {
-    if (asksForHelper.value && !isPhone(own.fields.helper.phone))
+    if (needsContact.value && !isPhone(draft.fields.helper.phone))
       throw new Refused('fields', say(T.phoneHint), 422, 0, '', [{ pointer: '/phone', detail: say(T.phoneHint) }]);
-    if (asksForHelper.value) checkMobile(own.fields.helper.phone);
-    const [body, poll] = [
-      {
+    if (needsContact.value) checkMobile(draft.fields.helper.phone);
+
+const body = {
         ...bodyOf(text),
         first_meeting: isFirstMeeting(text),
         paper_only: !hasPublicAddress(),
-        title_number: own.fields.titleNumber,
-        ...(own.fields.petition ? { petition: own.fields.petition } : {}),
-      },
-      history.value?.last,
-    ];
+        title_number: draft.fields.titleNumber,
+        ...(draft.fields.petition ? { petition: draft.fields.petition } : {}),
+};
+const poll = history.value?.last;
     const header = key(body);
-    const made = await read(
+    const created = await read(
       poll
         ? api.POST('/api/v1/communities/{community}/polls/{poll}/next', {
             params: { path: { community, poll }, header },
@@ -172,12 +178,14 @@ const create = (text: PollText): Promise<void> =>
           })
         : api.POST('/api/v1/communities/{community}/polls', { params: { path: { community }, header }, body }),
     );
-    // The poll is there in any case, and its screen asks for a helper if it has none.
-    if (asksForHelper.value) await saveHelper({ community, poll: made.id }, own.fields.helper).catch(() => undefined);
-    own.clear();
-    await lead?.link(made.id);
+
+    // Ignore a failure here, because the poll already exists and its screen will ask for the missing contact.
+    if (needsContact.value) await saveHelper({ community, poll: created.id }, draft.fields.helper).catch(() => undefined);
+    draft.clear();
+    await followUp?.link(created.id);
+
     await loadWork();
-    await router.replace(linkTo('items', community, made.id));
+    await router.replace(linkTo('items', community, created.id));
     tell(T.created);
   });
 </script>
@@ -187,55 +195,55 @@ const create = (text: PollText): Promise<void> =>
   <AskedPart v-slot="{ value: { hasMet, titles, handover } }" :asked="history">
     <TemplateForm
       v-if="template"
-      v-model="own.fields.values"
-      v-model:amount="own.fields.amount"
+      v-model="draft.fields.values"
+      v-model:amount="draft.fields.amount"
       :template="template"
-      @done="addFilled(template)"
-      @back="own.fields.template = ''"
+      @done="addTemplateQuestion(template)"
+      @back="draft.fields.template = ''"
     />
-    <form v-else-if="own.fields.begun" @submit.prevent="create(own.fields)">
+    <form v-else-if="draft.fields.begun" @submit.prevent="create(draft.fields)">
       <FormProblem :problem="problem" />
-      <p v-if="own.fields.petition" class="panel warn">{{ say(PETITION.checkQuestion) }}</p>
-      <PollForm v-model="own.fields" :wrong="wrong">
-        <button type="button" class="button" :aria-expanded="addsTemplate" @click="addsTemplate = !addsTemplate"
+      <p v-if="draft.fields.petition" class="panel warn">{{ say(PETITION.checkQuestion) }}</p>
+      <PollForm v-model="draft.fields" :wrong="wrong">
+        <button type="button" class="button" :aria-expanded="isTemplateListOpen" @click="isTemplateListOpen = !isTemplateListOpen"
           >+ {{ say(NEXT.another) }}</button
         >
       </PollForm>
-      <TemplateList v-if="addsTemplate" @pick="own.fields.template = $event" />
-      <section v-if="asksForHelper" class="card"><HelperFields v-model="own.fields.helper" :wrong="wrong" /></section>
+      <TemplateList v-if="isTemplateListOpen" @pick="draft.fields.template = $event" />
+      <section v-if="needsContact" class="card"><HelperFields v-model="draft.fields.helper" :wrong="wrong" /></section>
       <HandoverCard
         v-if="handover"
         :community="community"
         :handover="handover"
-        :convener="own.fields.convener"
-        :is-partial="own.fields.extent.length > 0"
+        :convener="draft.fields.convener"
+        :is-partial="draft.fields.extent.length > 0"
       />
       <div class="actions kept">
         <button type="submit" class="button main" :disabled="sending">{{ say(T.create) }}</button>
-        <button type="button" class="button" @click="own.clear()">{{ say(W.cancel) }}</button>
+        <button type="button" class="button" @click="draft.clear()">{{ say(W.cancel) }}</button>
       </div>
     </form>
     <template v-else>
       <FormProblem :problem="problem" />
-      <form v-if="!hasMet && !titles.includes(first.title)" class="card" @submit.prevent="create(first)">
+      <form v-if="!hasMet && !titles.includes(firstAssemblyPoll.title)" class="card" @submit.prevent="create(firstAssemblyPoll)">
         <h2>{{ say(T.first) }}</h2>
         <ol>
-          <li v-for="question in first.questions" :key="question.key" lang="zh-CN">{{ question.title }}</li>
+          <li v-for="question in firstAssemblyPoll.questions" :key="question.key" lang="zh-CN">{{ question.title }}</li>
         </ol>
         <p class="soft">{{ say(T.firstNote) }}</p>
-        <HelperFields v-model="own.fields.helper" :wrong="wrong" />
+        <HelperFields v-model="draft.fields.helper" :wrong="wrong" />
         <button type="submit" class="button main" :disabled="sending">{{ say(T.firstGo) }}</button>
       </form>
-      <TemplateList @pick="own.fields.template = $event" />
+      <TemplateList @pick="draft.fields.template = $event" />
       <section class="card">
         <ul class="list">
           <li v-if="hasMet">
             <div class="grow"><strong>{{ say(T.again) }}</strong><p>{{ say(T.againNote) }}</p></div>
-            <button type="button" class="small-button" @click="electAgain">{{ say(T.againGo) }}</button>
+            <button type="button" class="small-button" @click="startElection">{{ say(T.againGo) }}</button>
           </li>
           <li>
             <div class="grow"><strong>{{ say(T.other) }}</strong><p>{{ say(T.otherNote) }}</p></div>
-            <button type="button" class="small-button" @click="begin('preparatory_group')">{{ say(T.otherGo) }}</button>
+            <button type="button" class="small-button" @click="startDraft('preparatory_group')">{{ say(T.otherGo) }}</button>
           </li>
         </ul>
       </section>

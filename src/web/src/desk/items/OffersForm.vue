@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The offers of a choice in the form: typed or pasted, with the comparison that owners will see. */
+/** Edits the offers of a multiple-choice question, which can be typed or pasted, and previews their comparison. */
 import { computed, nextTick, ref, shallowRef, useTemplateRef } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
@@ -25,36 +25,40 @@ import { T } from './words.ts';
 
 const { subject, wrong } = defineProps<{
   subject: string;
-  /** What is wrong with a field, by its pointer below the question. */
+  /** Returns the validation error for a field, given its path within the question. */
   wrong: (field: string) => string | undefined;
 }>();
 const comparison = defineModel<Comparison>({ required: true });
-const filled = computed(() => trimOffers(comparison.value.offers).length);
+const filledCount = computed(() => trimOffers(comparison.value.offers).length);
 
-/** The last change that replaced or removed something, until anything is typed. */
-const change = shallowRef<{ readonly words: Said; readonly before: Comparison; readonly table?: Table | undefined }>();
+/** The last replacement or removal. It can be undone until the user types something. */
+const lastChange = shallowRef<{ readonly words: Said; readonly before: Comparison; readonly table?: Table | undefined }>();
 const undoButton = useTemplateRef<HTMLElement>('undoButton');
+
 async function replace(after: Comparison, words: Said, table?: Table, before = comparison.value): Promise<void> {
-  change.value = { words, before, table };
+  lastChange.value = { words, before, table };
   comparison.value = after;
   await nextTick();
   undoButton.value?.focus();
 }
+
 function undo(): void {
-  if (change.value) comparison.value = change.value.before;
-  change.value = undefined;
+  if (lastChange.value) comparison.value = lastChange.value.before;
+  lastChange.value = undefined;
 }
 
 const pasted = ref('');
-const pasteFault = ref<Said>();
+const pasteError = ref<Said>();
 function fill(table: Table, before: Comparison): void {
   const fault = findTableFault(table);
-  pasteFault.value = fault && O[fault];
+  pasteError.value = fault && O[fault];
   if (fault) return;
+
   pasted.value = '';
   void replace(fillOffers(table, before), filledWith(table.slice(1).map(([name = '']) => name)), table, before);
 }
-/** A whole table is also taken in the field of a name, where people try it first. */
+
+/** Name fields also accept a pasted table, because that is where people tend to try first. */
 function paste(event: ClipboardEvent, isOnlyTables: boolean): void {
   const table = readTable(event.clipboardData?.getData('text/plain') ?? '', comparison.value.columns);
   if (table.length < 3 && !isOnlyTables) return;
@@ -62,39 +66,44 @@ function paste(event: ClipboardEvent, isOnlyTables: boolean): void {
   fill(table, comparison.value);
 }
 
-const removed = (name: string): Said => said(T.removed.zh + name, T.removed.en + name);
+const describeRemoval = (name: string): Said => said(T.removed.zh + name, T.removed.en + name);
 function removeColumn(at: number): void {
   const { columns, offers } = comparison.value;
   const without = (cells: string[]): string[] => cells.filter((_, index) => index !== at);
   void replace(
     { columns: without(columns), offers: offers.map((offer) => ({ ...offer, cells: without(offer.cells) })) },
-    removed(columns[at] ?? ''),
+    describeRemoval(columns[at] ?? ''),
   );
 }
+
 function removeOffer(at: number): void {
   const { columns, offers } = comparison.value;
   void replace(
     padOffers({ columns, offers: offers.filter((_, index) => index !== at) }),
-    removed(offers[at]?.name ?? ''),
+    describeRemoval(offers[at]?.name ?? ''),
   );
 }
 
 const form = useTemplateRef<HTMLElement>('form');
-async function add(after: Comparison, parts: string): Promise<void> {
-  [comparison.value, change.value] = [after, undefined];
+async function addAndFocus(after: Comparison, selector: string): Promise<void> {
+comparison.value = after;
+lastChange.value = undefined;
+
   await nextTick();
-  [...(form.value?.querySelectorAll(parts) ?? [])].pop()?.querySelector('input')?.focus();
+  [...(form.value?.querySelectorAll(selector) ?? [])].pop()?.querySelector('input')?.focus();
 }
+
 function addColumn(): void {
   const { columns, offers } = comparison.value;
-  void add(
+  void addAndFocus(
     { columns: [...columns, ''], offers: offers.map((offer) => ({ ...offer, cells: [...offer.cells, ''] })) },
     '.offer-columns > div',
   );
 }
+
 function addOffer(): void {
   const { columns, offers } = comparison.value;
-  void add({ columns, offers: [...offers, newOffer(comparison.value)] }, '.offer-form');
+  void addAndFocus({ columns, offers: [...offers, newOffer(comparison.value)] }, '.offer-form');
 }
 </script>
 
@@ -107,17 +116,17 @@ function addOffer(): void {
       :hint="say(O.pasteHint)"
       :lines="2"
       :most="200000"
-      :wrong="pasted ? say(O.no_table) : pasteFault && say(pasteFault)"
+      :wrong="pasted ? say(O.no_table) : pasteError && say(pasteError)"
       optional
       @paste="paste($event, true)"
     />
-    <p v-if="change" class="panel" role="status">
-      {{ say(change.words) }}
+    <p v-if="lastChange" class="panel" role="status">
+      {{ say(lastChange.words) }}
       <button
-        v-if="change.table && !findTableFault(transpose(change.table))"
+        v-if="lastChange.table && !findTableFault(transpose(lastChange.table))"
         type="button"
         class="small-button"
-        @click="fill(transpose(change.table), change.before)"
+        @click="fill(transpose(lastChange.table), lastChange.before)"
         >{{
           say(O.transpose)
         }}</button
@@ -125,7 +134,7 @@ function addOffer(): void {
       <button ref="undoButton" type="button" class="small-button" @click="undo">{{ say(T.undo) }}</button>
     </p>
 
-    <div @input="change = undefined">
+    <div @input="lastChange = undefined">
       <h3>{{ say(O.columns) }}</h3>
       <div class="offer-columns">
         <div v-for="(_, index) in comparison.columns" :key="index">
@@ -159,7 +168,7 @@ function addOffer(): void {
             :label="say(O.name)"
             :most="MAX_NAME"
             :wrong="wrong(`offers/${index}/name`) ?? wrong(`offers/${index}`)"
-            :optional="index >= filled"
+            :optional="index >= filledCount"
             @paste="paste($event, false)"
           />
           <TextField
@@ -184,7 +193,7 @@ function addOffer(): void {
             :wrong="(field) => wrong(`offers/${index}/${field}`)"
           />
           <button
-            v-if="comparison.offers.length > MIN_OFFERS || index < filled"
+            v-if="comparison.offers.length > MIN_OFFERS || index < filledCount"
             type="button"
             class="small-button"
             @click="removeOffer(index)"
@@ -201,7 +210,7 @@ function addOffer(): void {
       <small v-if="comparison.offers.length > MIN_OFFERS" class="soft">{{ ' ' }}{{ say(O.scatter) }}</small>
     </p>
 
-    <section v-if="filled > 0" class="offers-preview">
+    <section v-if="filledCount > 0" class="offers-preview">
       <h3>{{ say(O.preview) }}</h3>
       <OffersPart :columns="comparison.columns" :offers="offersBody(comparison.offers)" />
     </section>

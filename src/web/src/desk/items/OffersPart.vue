@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The comparison that owners see, with annexes that the staff can open before the announcement. */
+/** Shows the comparison of offers as owners see it. Staff can open the attachments before the announcement. */
 import type { Schema } from '../../base/asked.ts';
 import OfferTable from '../../base/parts/OfferTable.vue';
 import AnnexLinks from '../annexes/AnnexLinks.vue';

@@ -22,20 +22,20 @@ const {
   seats = [5, 7, 9, 11],
   alternates = (most: number) => most,
 } = defineProps<{
-  /** What the service found wrong, by the field's pointer without its first slash. */
+  /** Validation errors from the API, keyed by JSON pointer without the leading slash. */
   wrong: Readonly<Record<string, string>>;
   seats?: readonly number[];
   alternates?: (seats: number) => number;
-  /** Of a run-off only title and text can be changed. */
+  /** In a run-off, the questions cannot be changed. */
   isRunOff?: boolean;
 }>();
 const fields = defineModel<PollText>({ required: true });
 
 /**
- * An election, rules and the company are for the whole estate, so there is nothing to choose unless the poll also costs
- * money.
+ * Elections, rules and the property company concern the whole community. A poll on those subjects offers a choice of
+ * scope only if it also has a shared cost.
  */
-const asksForExtent = computed(() => {
+const showsScopePicker = computed(() => {
   const subjects = fields.value.questions.map(({ subject }) => subject);
   return (
     fields.value.extent.length > 0 ||
@@ -43,24 +43,26 @@ const asksForExtent = computed(() => {
     !subjects.some((subject) => needsWholeEstate(subject))
   );
 });
-/** Read once, so that no field moves or is folded away while somebody works in it. */
+
+/** These values are not reactive, so that fields do not move or collapse while the user is editing them. */
 const isFirstAssembly = fields.value.convener === 'preparatory_group';
-const hasMore = fields.value.text !== '' || fields.value.annexes.length > 0;
-const isMoreWrong = computed(() => Object.keys(wrong).some((field) => field === 'text' || field.startsWith('annexes')));
-/** Offers stand side by side and need the whole width. */
+const hasAdvancedSettings = fields.value.text !== '' || fields.value.annexes.length > 0;
+const hasAdvancedError = computed(() => Object.keys(wrong).some((field) => field === 'text' || field.startsWith('annexes')));
+/** Offers are displayed side by side and need the full width. */
 const hasOffers = computed(() => fields.value.questions.some(({ kind }) => kind === 'choice'));
 
 const list = useTemplateRef<HTMLElement>('list');
-/** The keyboard goes on in the question that was moved or added. */
-async function goTo(index: number): Promise<void> {
+/** Moves the keyboard focus to a question that was moved or added. */
+async function focusQuestion(index: number): Promise<void> {
   await nextTick();
   const question = list.value?.querySelectorAll<HTMLElement>('fieldset.question')[index];
   question?.querySelector<HTMLElement>('input[type=text]')?.focus();
 }
+
 function move(from: number, to: number): void {
-  const [own] = fields.value.questions.splice(from, 1);
-  if (own) fields.value.questions.splice(to, 0, own);
-  void goTo(to);
+  const [question] = fields.value.questions.splice(from, 1);
+  if (question) fields.value.questions.splice(to, 0, question);
+  void focusQuestion(to);
 }
 
 const removed = shallowRef<{ readonly question: Question; readonly at: number }>();
@@ -68,21 +70,23 @@ function remove(at: number): void {
   const [question] = fields.value.questions.splice(at, 1);
   if (question) removed.value = { question, at };
 }
-function putBack(): void {
+
+function undoRemoval(): void {
   if (!removed.value) return;
+
   const { question, at } = removed.value;
   fields.value.questions.splice(at, 0, question);
   removed.value = undefined;
-  void goTo(at);
+  void focusQuestion(at);
 }
 
 const adding = ref(false);
-const taken = (subject: string): boolean =>
-  subject === COMMITTEE && fields.value.questions.some((own) => own.subject === COMMITTEE);
+const isUnavailable = (subject: string): boolean =>
+  subject === COMMITTEE && fields.value.questions.some((question) => question.subject === COMMITTEE);
 function add(subject: string, create = newQuestion): void {
   adding.value = false;
   fields.value.questions.push(create(subject, fields.value.questions));
-  void goTo(fields.value.questions.length - 1);
+  void focusQuestion(fields.value.questions.length - 1);
 }
 </script>
 
@@ -91,7 +95,7 @@ function add(subject: string, create = newQuestion): void {
     <section class="card">
       <TextField v-model="fields.title" :label="say(T.title)" :hint="say(T.titleHint)" :wrong="wrong['title']" />
       <ExtentPicker
-        v-if="!isRunOff && asksForExtent"
+        v-if="!isRunOff && showsScopePicker"
         v-model="fields.extent"
         :questions="fields.questions"
         :wrong="wrong"
@@ -99,7 +103,7 @@ function add(subject: string, create = newQuestion): void {
         <template #few><SignedVoteOffer :poll="fields" /></template>
       </ExtentPicker>
       <ConvenerField v-if="!isFirstAssembly" v-model="fields.convener" />
-      <FoldPart :title="say(T.more)" :open="hasMore || isMoreWrong">
+      <FoldPart :title="say(T.more)" :open="hasAdvancedSettings || hasAdvancedError">
         <ConvenerField v-if="isFirstAssembly" v-model="fields.convener" />
         <TextField
           v-model="fields.text"
@@ -127,7 +131,7 @@ function add(subject: string, create = newQuestion): void {
         <template v-for="(question, index) in fields.questions" :key="question.key">
           <p v-if="removed?.at === index" class="panel" role="status"
             >{{ say(T.removed) }}{{ removed.question.title }}
-            <button type="button" class="small-button" @click="putBack">{{ say(T.undo) }}</button></p
+            <button type="button" class="small-button" @click="undoRemoval">{{ say(T.undo) }}</button></p
           >
           <QuestionCard
             v-model="fields.questions[index]!"
@@ -152,7 +156,7 @@ function add(subject: string, create = newQuestion): void {
         </template>
         <p v-if="removed && removed.at >= fields.questions.length" class="panel" role="status"
           >{{ say(T.removed) }}{{ removed.question.title }}
-          <button type="button" class="small-button" @click="putBack">{{ say(T.undo) }}</button></p
+          <button type="button" class="small-button" @click="undoRemoval">{{ say(T.undo) }}</button></p
         >
       </div>
 
@@ -169,9 +173,9 @@ function add(subject: string, create = newQuestion): void {
             </button>
           </li>
           <li v-for="(subject, key) in SUBJECTS" :key="key">
-            <button type="button" :disabled="taken(key)" @click="add(key)">
+            <button type="button" :disabled="isUnavailable(key)" @click="add(key)">
               <strong>{{ say(subject.name) }}</strong>
-              <small>{{ say(taken(key) ? T.oneElection : majorityOf(key)) }}</small>
+              <small>{{ say(isUnavailable(key) ? T.oneElection : majorityOf(key)) }}</small>
             </button>
           </li>
         </ul>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One question in the form: its words, and for an election the number of seats. */
+/** Edits one question, including the number of seats if it is an election. */
 import { computed, useId } from 'vue';
 import { said } from '../../audit/said.ts';
 import { choiceRuleSaid } from '../../base/choice.ts';
@@ -30,19 +30,23 @@ import {
 import { T } from './words.ts';
 
 const { number, wrong, seats, alternates } = defineProps<{
-  /** Its place on the ballot, from 1. */
+  /** The question's position on the ballot, starting at 1. */
   number: number;
-  /** What is wrong with a field, by its name. */
+  /** Returns the validation error for a field. */
   wrong: (field: string) => string | undefined;
-  /** The numbers of seats that the rules allow a whole committee. */
+  /** The committee sizes that the rules allow. */
   seats: readonly number[];
-  /** The most alternates for so many seats. */
+  /** Returns the maximum number of alternates for a number of seats. */
   alternates: (seats: number) => number;
 }>();
 const question = defineModel<Question>({ required: true });
 const id = useId();
 const subject = computed(() => SUBJECTS[question.value.subject]);
-/** A petition or an issue arrives as 别的大事, and its real subject decides the majority. */
+
+/**
+ * A question from a petition or issue starts as `other_major`. Ask for its real subject, which determines the required
+ * majority.
+ */
 const asksForSubject = question.value.subject === 'other_major';
 const MATTERS = Object.entries(SUBJECTS).filter(([key, { document }]) => key !== COMMITTEE && !document);
 const WHICH_SUBJECT = said('这是哪一类事？', 'What kind of matter is it?');
@@ -52,9 +56,10 @@ const suggestion = computed(() => {
   if (!asksForSubject || key === undefined || !name) return undefined;
   return { key, words: said(`这一项看起来属于：${name.zh}。`, `This looks like: ${name.en}.`) };
 });
-const TAKE_SUBJECT = said('选这一类', 'Choose this kind');
-const elects = computed(() => question.value.subject === COMMITTEE);
-const recalls = computed(() => question.value.subject === RECALL);
+const ACCEPT_SUGGESTION = said('选这一类', 'Choose this kind');
+
+const isElection = computed(() => question.value.subject === COMMITTEE);
+const isRecall = computed(() => question.value.subject === RECALL);
 const isChoice = computed(() => question.value.kind === 'choice');
 const example = computed(() => (isChoice.value ? O.example : subject.value?.example));
 const kinds = computed(
@@ -67,7 +72,7 @@ const kinds = computed(
 const model = computed(() => MODELS[question.value.subject]);
 
 const gaps = computed(() => findGaps(`${question.value.title}\n${question.value.text}`));
-/** About so many characters fit into a line of the field. */
+/** The approximate number of characters per line of the text field. */
 const LINE_LENGTH = 30;
 const lines = computed(() => {
   if (subject.value?.document) return question.value.text ? 12 : 4;
@@ -77,20 +82,20 @@ const lines = computed(() => {
   return Math.min(20, Math.max(3, needed));
 });
 
-const upTo = (most: number): number[] => Array.from({ length: most + 1 }, (_, index) => index);
-/** With the number that is there already, whatever the rules say. */
-const withOwn = (all: readonly number[], own: number): readonly number[] =>
-  all.includes(own) ? all : [...all, own].sort((one, other) => one - other);
+const upTo = (max: number): number[] => Array.from({ length: max + 1 }, (_, index) => index);
+/** Adds the current value to the choices, even if the rules do not allow it. */
+const includeCurrent = (all: readonly number[], current: number): readonly number[] =>
+  all.includes(current) ? all : [...all, current].sort((one, other) => one - other);
 const seatChoices = computed(() => {
   const all = question.value.scope === 'whole' ? seats : upTo(Math.max(...seats)).slice(1);
-  return withOwn(all, question.value.seats);
+  return includeCurrent(all, question.value.seats);
 });
-const alternateChoices = computed(() => withOwn(upTo(alternates(question.value.seats)), question.value.alternates));
+const alternateChoices = computed(() => includeCurrent(upTo(alternates(question.value.seats)), question.value.alternates));
 </script>
 
 <template>
   <fieldset class="card question">
-    <legend>{{ number }}. {{ recalls ? say(RECALL_NAME) : subject ? say(subject.name) : question.subject }}</legend>
+    <legend>{{ number }}. {{ isRecall ? say(RECALL_NAME) : subject ? say(subject.name) : question.subject }}</legend>
     <div v-if="asksForSubject" class="field">
       <label :for="`${id}-subject`">{{ say(WHICH_SUBJECT) }}</label>
       <select :id="`${id}-subject`" v-model="question.subject">
@@ -101,17 +106,17 @@ const alternateChoices = computed(() => withOwn(upTo(alternates(question.value.s
       say(isChoice ? choiceRuleSaid(predictMajority(question.subject), false) : majorityOf(question.subject))
     }}</p>
     <ChoiceField
-      v-if="!elects && !recalls && (isChoice || !subject?.document)"
+      v-if="!isElection && !isRecall && (isChoice || !subject?.document)"
       v-model="question.kind"
       class="inline"
       :label="say(O.kind)"
       :choices="kinds"
     />
-    <!-- The title says whose recall it is. -->
-    <h3 v-if="recalls" lang="zh-CN">{{ question.title }}</h3>
-    <p v-if="recalls && wrong('subject')" class="complaint">{{ wrong('subject') }}</p>
+    <!-- The title names the member to be recalled. -->
+    <h3 v-if="isRecall" lang="zh-CN">{{ question.title }}</h3>
+    <p v-if="isRecall && wrong('subject')" class="complaint">{{ wrong('subject') }}</p>
     <TextField
-      v-if="!recalls"
+      v-if="!isRecall"
       v-model="question.title"
       :label="say(T.question)"
       :hint="example ? say(example) : ''"
@@ -120,7 +125,7 @@ const alternateChoices = computed(() => withOwn(upTo(alternates(question.value.s
     <p v-if="suggestion" class="panel warn">
       {{ say(suggestion.words) }}
       <button type="button" class="small-button" @click="question.subject = suggestion.key">{{
-        say(TAKE_SUBJECT)
+        say(ACCEPT_SUGGESTION)
       }}</button>
     </p>
     <MeaningFields
@@ -129,7 +134,7 @@ const alternateChoices = computed(() => withOwn(upTo(alternates(question.value.s
       :subject="question.subject"
       :wrong="wrong"
     />
-    <div v-if="elects" class="numbers">
+    <div v-if="isElection" class="numbers">
       <div class="field">
         <label :for="`${id}-scope`">{{ say(T.scope) }}</label>
         <select :id="`${id}-scope`" v-model="question.scope">
@@ -145,7 +150,7 @@ const alternateChoices = computed(() => withOwn(upTo(alternates(question.value.s
           :aria-invalid="wrong('seats') ? true : undefined"
           :aria-describedby="`${id}-seats-hint`"
         >
-          <option v-for="own in seatChoices" :key="own" :value="own">{{ own }}</option>
+          <option v-for="count in seatChoices" :key="count" :value="count">{{ count }}</option>
         </select>
         <p :id="`${id}-seats-hint`" :class="wrong('seats') ? 'complaint' : 'hint'">{{
           wrong('seats') ?? say(T.seatsHint)
@@ -158,14 +163,14 @@ const alternateChoices = computed(() => withOwn(upTo(alternates(question.value.s
           v-model="question.alternates"
           :aria-invalid="wrong('alternates') ? true : undefined"
         >
-          <option v-for="own in alternateChoices" :key="own" :value="own">{{ own }}</option>
+          <option v-for="count in alternateChoices" :key="count" :value="count">{{ count }}</option>
         </select>
         <p v-if="wrong('alternates')" class="complaint">{{ wrong('alternates') }}</p>
       </div>
     </div>
     <OffersForm v-else-if="isChoice" v-model="question.comparison" :subject="question.subject" :wrong="wrong" />
     <AmountField
-      v-else-if="!recalls && (!subject?.document || question.amount !== null)"
+      v-else-if="!isRecall && (!subject?.document || question.amount !== null)"
       v-model="question.amount"
       :label="say(O.amount)"
       :hint="question.shareBasis === 'area' ? say(amountHint(question.subject)) : ''"
@@ -174,7 +179,7 @@ const alternateChoices = computed(() => withOwn(upTo(alternates(question.value.s
     <TextField
       v-model="question.text"
       :class="{ document: subject?.document }"
-      :label="say(recalls ? RECALL_GROUNDS : elects || isChoice ? T.full : T.fullDocument)"
+      :label="say(isRecall ? RECALL_GROUNDS : isElection || isChoice ? T.full : T.fullDocument)"
       :hint="say(T.fullHint)"
       :lines="lines"
       :most="200000"
@@ -196,9 +201,9 @@ const alternateChoices = computed(() => withOwn(upTo(alternates(question.value.s
       <AnnexField v-model="question.annexes" :wrong="wrong" />
     </FoldPart>
     <AnnexField
-      v-else-if="!elects"
+      v-else-if="!isElection"
       v-model="question.annexes"
-      :hint="say(recalls ? RECALL_ANNEXES : isChoice ? O.commonAnnexes : T.itemAnnexesHint)"
+      :hint="say(isRecall ? RECALL_ANNEXES : isChoice ? O.commonAnnexes : T.itemAnnexesHint)"
       :wrong="wrong"
     />
     <slot />

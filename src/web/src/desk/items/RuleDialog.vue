@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Chooses another value for a rule, and says on what it rests. */
+/** Edits the value of a rule and records the basis for the change. */
 import { computed, reactive, ref, useId } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
@@ -17,7 +17,7 @@ import { CHOICES, latitudeOf, NUMBERS, PROOFS, PROXIES, SEATS } from './variants
 
 const { rule, form } = defineProps<{
   rule: Schema<'Rule'>;
-  /** The request that saves it, so that its problems are shown here. */
+  /** The state of the parent's save request, so that errors can be shown in this dialog. */
   form: Form;
 }>();
 const emit = defineEmits<{ close: []; save: [Schema<'Variant'>] }>();
@@ -25,46 +25,49 @@ const id = useId();
 const { value, key } = rule;
 
 const choices = CHOICES[key];
-const known = KNOWN[key];
-const latitude = rule.basis === 'L' ? latitudeOf(rule) : undefined;
+const localPractice = KNOWN[key];
+const legalLeeway = rule.basis === 'L' ? latitudeOf(rule) : undefined;
 const chosen = ref(String(value));
 const proofs = ref<string[]>(Array.isArray(value) ? value.map(String) : []);
-/** The parts of a rule with several: numbers, a unit, a yes or no. */
+/** The values of a compound rule, which can include numbers, a unit and a flag. */
 const parts = reactive<Record<string, unknown>>(
   typeof value === 'object' && value !== null && !Array.isArray(value) ? { ...value } : {},
 );
-const single = ref(typeof value === 'number' ? value : 0);
+const numericValue = ref(typeof value === 'number' ? value : 0);
 
-/** As people say them: the least before the most. */
+/** The rule's numeric fields in display order, with the minimum before the maximum. */
 const numbers = Object.keys(NUMBERS).filter((name) => typeof parts[name] === 'number');
 const limits = (name: string): { name: Said; least: number; most: number; step?: number } => {
-  const own = NUMBERS[name] ?? { name: said(name, name), least: 0, most: 10_000 };
-  return key === 'seats' && (name === 'min' || name === 'max') ? { ...own, ...SEATS } : own;
+  const range = NUMBERS[name] ?? { name: said(name, name), least: 0, most: 10_000 };
+  return key === 'seats' && (name === 'min' || name === 'max') ? { ...range, ...SEATS } : range;
 };
+
 const result = computed((): unknown => {
   if (choices) return chosen.value === 'true' ? true : chosen.value === 'false' ? false : chosen.value;
   if (Array.isArray(value)) return PROOFS.filter((proof) => proofs.value.includes(proof));
-  return typeof value === 'number' ? single.value : { ...parts };
+  return typeof value === 'number' ? numericValue.value : { ...parts };
 });
 
 const basis = ref<Schema<'VariantBasis'> | ''>('');
 const source = ref('');
-const lacksProof = ref(false);
+const isMethodMissing = ref(false);
 function save(): void {
-  lacksProof.value = Array.isArray(value) && proofs.value.length === 0;
-  if (basis.value && !lacksProof.value)
+  isMethodMissing.value = Array.isArray(value) && proofs.value.length === 0;
+  if (basis.value && !isMethodMissing.value)
     emit('save', { key, value: result.value, basis: basis.value, source: source.value.trim() });
 }
-/** The service names the place within the rule; here they are one. */
-const wrong = computed(() => Object.values(form.wrong).join(' '));
+
+/** The API reports an error for each part of the rule, but the dialog shows them as one message. */
+const errorMessage = computed(() => Object.values(form.wrong).join(' '));
+
 const T = {
-  now: said('现在：', 'Now: '),
+  now: said('现在：', 'Current value: '),
   known: said('各地怎么定：', 'Elsewhere: '),
   unit: said('怎么算', 'Counted as'),
   days: said('自然天', 'days'),
   working: said('工作日', 'working days'),
-  elections: said('选举业委会时也可以延期', 'also where a committee is elected'),
-  proofs: said('可以用哪几种', 'Which may be used'),
+  elections: said('选举业委会时也可以延期', 'Also allow extensions in committee elections'),
+  proofs: said('可以用哪几种', 'Allowed methods'),
   oneProof: said('至少选一种。', 'Choose at least one.'),
   basis: said('有没有明文规定？', 'Is there a written rule?'),
   text: said('有：本地规定或者议事规则', 'Yes: a local rule, or the rules of procedure'),
@@ -72,7 +75,7 @@ const T = {
   source: said('依据（会公开）', 'Basis (published)'),
   sourceHint: said(
     '例：议事规则第九条；或者：4 月 2 日的会议决定',
-    'For example the rules of procedure, article 9; or: the decision of 2 April',
+    'For example: article 9 of the rules of procedure, or the decision of 2 April',
   ),
 };
 const bases = computed(() => [
@@ -85,36 +88,36 @@ const bases = computed(() => [
   <DialogFrame :heading="say(KEYS[key] ?? said(key, key))" @close="$emit('close')">
     <form @submit.prevent="save">
       <FormProblem :problem="form.problem.value" />
-      <p v-if="wrong" class="complaint">✗ {{ wrong }}</p>
+      <p v-if="errorMessage" class="complaint">✗ {{ errorMessage }}</p>
       <p>{{ say(T.now) }}<strong>{{ say(wordsOf(key, value)) }}</strong></p>
-      <p v-if="latitude" class="panel"
-        >{{ say(latitude) }}{{ say(COLON) }}<span lang="zh-CN">{{ say(sourceSaid(rule)) }}</span></p
+      <p v-if="legalLeeway" class="panel"
+        >{{ say(legalLeeway) }}{{ say(COLON) }}<span lang="zh-CN">{{ say(sourceSaid(rule)) }}</span></p
       >
-      <p v-else-if="known" class="soft">{{ say(T.known) }}{{ say(known) }}</p>
+      <p v-else-if="localPractice" class="soft">{{ say(T.known) }}{{ say(localPractice) }}</p>
 
       <fieldset v-if="choices" class="field">
         <legend class="unseen">{{ say(KEYS[key] ?? said(key, key)) }}</legend>
-        <label v-for="(means, own) in choices" :key="own" class="choice explained">
-          <input v-model="chosen" type="radio" :name="`${id}-choice`" :value="own" />
+        <label v-for="(explanation, option) in choices" :key="option" class="choice explained">
+          <input v-model="chosen" type="radio" :name="`${id}-choice`" :value="option" />
           <span
-            >{{ say(wordsOf(key, own === 'true' ? true : own === 'false' ? false : own)) }}<br /><small>{{
-              say(means)
+            >{{ say(wordsOf(key, option === 'true' ? true : option === 'false' ? false : option)) }}<br /><small>{{
+              say(explanation)
             }}</small></span
           >
         </label>
       </fieldset>
-      <fieldset v-else-if="Array.isArray(value)" class="field" :class="{ wrong: lacksProof }">
+      <fieldset v-else-if="Array.isArray(value)" class="field" :class="{ wrong: isMethodMissing }">
         <legend>{{ say(T.proofs) }}</legend>
         <label v-for="proof in PROOFS" :key="proof" class="tick"
           ><input v-model="proofs" type="checkbox" :value="proof" />{{ say(wordsOf(key, proof)) }}</label
         >
-        <p v-if="lacksProof" class="complaint">✗ {{ say(T.oneProof) }}</p>
+        <p v-if="isMethodMissing" class="complaint">✗ {{ say(T.oneProof) }}</p>
       </fieldset>
       <div v-else-if="typeof value === 'number'" class="field">
         <label :for="`${id}-single`">{{ say(PROXIES.name) }}</label>
         <input
           :id="`${id}-single`"
-          v-model.number="single"
+          v-model.number="numericValue"
           type="number"
           required
           :min="PROXIES.least"

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * 全部规则: every rule with its value in words and what it rests on. Until the roll is published, the chair can choose
- * others.
+ * Lists all of a poll's rules (全部规则) with their values and sources. The chair can change them until the roll is
+ * published.
  */
 import { computed, shallowRef } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
@@ -29,59 +29,63 @@ type Rule = Schema<'Rule'>;
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const path = { community, poll };
 const place = usePlace();
-const asked = ask(async () => {
-  const [own, { name, rules }] = await Promise.all([
+const rulesQuery = ask(async () => {
+  const [versionedPoll, { name, rules }] = await Promise.all([
     readVersion(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } })),
     read(api.GET('/api/v1/communities/{community}/polls/{poll}/rules', { params: { path } })),
   ]);
   return {
-    version: own.version,
-    state: own.value.state,
-    extent: own.value.extent,
+    version: versionedPoll.version,
+    state: versionedPoll.value.state,
+    extent: versionedPoll.value.extent,
     name,
     rules,
-    seats: own.value.items.find((item) => item.type === 'committee')?.seats,
+    seats: versionedPoll.value.items.find((item) => item.type === 'committee')?.seats,
   };
 });
-const chooses = computed(() => asked.value?.state === 'draft' && rolesIn(place.community.value).includes('chair'));
+
+const canEdit = computed(() => rulesQuery.value?.state === 'draft' && rolesIn(place.community.value).includes('chair'));
 const mayChange = ({ key, basis, value }: Rule): boolean =>
-  chooses.value &&
+  canEdit.value &&
   (basis !== 'L' || latitudeOf({ key, value }) !== undefined) &&
   key !== 'calendar' &&
   (typeof value !== 'string' || CHOICES[key] !== undefined);
-/** Without an election its rules are folded away with the rest. */
-const shownKeys = computed(() =>
-  OFTEN.filter((key) => asked.value?.seats !== undefined || !/^(?:candidate_|alternates|tie)/.test(key)),
-);
-const often = (rules: readonly Rule[]): Rule[] =>
-  shownKeys.value.flatMap((key) => rules.filter((own) => own.key === key));
-const rest = (rules: readonly Rule[]): Rule[] => rules.filter((own) => !shownKeys.value.includes(own.key));
 
-const open = shallowRef<Rule>();
+/** If the poll has no election, the election rules move to the collapsed section. */
+const shownKeys = computed(() =>
+  OFTEN.filter((key) => rulesQuery.value?.seats !== undefined || !/^(?:candidate_|alternates|tie)/.test(key)),
+);
+const selectCommonRules = (rules: readonly Rule[]): Rule[] =>
+  shownKeys.value.flatMap((key) => rules.filter((rule) => rule.key === key));
+const selectOtherRules = (rules: readonly Rule[]): Rule[] => rules.filter((rule) => !shownKeys.value.includes(rule.key));
+
+const editedRule = shallowRef<Rule>();
 const form = useForm();
 
-/** The service takes all choices at once and forgets the others, so each goes along as it is. */
+/** The API replaces all custom rules at once, so unchanged ones must be sent too. */
 const listChoices = (rules: readonly Rule[]): Schema<'Variant'>[] =>
   rules.flatMap(({ key, value, basis, source }): Schema<'Variant'>[] =>
     basis === 'S' || basis === 'A' ? [{ key, value, basis, source }] : [],
   );
-const choose = async (rules: readonly Rule[]): Promise<void> => {
+
+const saveRules = async (rules: readonly Rule[]): Promise<void> => {
   const changes = listChoices(rules);
-  const params = { path, header: { 'If-Match': asked.value?.version ?? '' } };
+  const params = { path, header: { 'If-Match': rulesQuery.value?.version ?? '' } };
   await read(api.PUT('/api/v1/communities/{community}/polls/{poll}/rules', { params, body: { changes } }));
-  await asked.again();
+  await rulesQuery.again();
 };
+
 const save = (chosen: Schema<'Variant'>): Promise<void> =>
   form.send(async () => {
-    const before = asked.value?.rules ?? [];
-    await choose(before.map((own) => (own.key === chosen.key ? chosen : own)));
-    open.value = undefined;
-    tell(T.changed, () => choose(before));
+    const before = rulesQuery.value?.rules ?? [];
+    await saveRules(before.map((rule) => (rule.key === chosen.key ? chosen : rule)));
+    editedRule.value = undefined;
+    tell(T.changed, () => saveRules(before));
   });
 
 const T = {
   heading: said('全部规则', 'All rules'),
-  place: said('用的是这里的规则：', 'These are the rules of: '),
+  place: said('用的是这里的规则：', 'Jurisdiction: '),
   enough: said('大多数小区不用改，看完这几句就可以了', 'Most communities keep the defaults, summarised here'),
   until: withTitles(({ chair }) =>
     said(
@@ -91,19 +95,20 @@ const T = {
   ),
   fixed: said('名册已经公布，规则不能再改。', 'The roll is published, so the rules are locked.'),
   often: said('各地不一样、常有人问的', 'Rules that often vary by location'),
-  rest: said('其余的规则', 'All others'),
+  rest: said('其余的规则', 'Other rules'),
   change: said('改', 'Change'),
   law: said('法律规定，不能改', 'Fixed by law'),
   text: said('有规定可以参考', 'Based on a written rule'),
   assumed: said('没有明文，先这样定', 'No written rule'),
-  changed: said('规则改好了', 'The rule is changed'),
+  changed: said('规则改好了', 'The rule has been changed'),
   back: said('返回表决事项', 'Back to the questions'),
 };
+
 const BASES: Readonly<Record<string, typeof T.law>> = { L: T.law, S: T.text, A: T.assumed };
 const basisOf = (rule: Rule): Said =>
   (rule.basis === 'L' ? latitudeOf(rule) : undefined) ?? BASES[rule.basis] ?? T.assumed;
-const ASSUMED = computed(() => {
-  const count = assumed(asked.value?.rules ?? []);
+const assumptionNote = computed(() => {
+  const count = assumed(rulesQuery.value?.rules ?? []);
   return said(
     `有 ${count} 条没有查到明文规定，本次先这样定。请向街道核实。`,
     `No written rule was found for ${count} of these settings. Confirm them with the subdistrict office.`,
@@ -113,13 +118,13 @@ const ASSUMED = computed(() => {
 
 <template>
   <h1>{{ say(T.heading) }}</h1>
-  <AskedPart v-slot="{ value: { state, extent, name, rules, seats } }" :asked="asked">
+  <AskedPart v-slot="{ value: { state, extent, name, rules, seats } }" :asked="rulesQuery">
     <p>{{ say(T.place) }}<strong lang="zh-CN">{{ name }}</strong></p>
     <section class="card">
       <h2>{{ say(T.enough) }}</h2>
       <ul class="lines">
         <li v-for="(sentence, index) in summaryOf(rules, extent, seats)" :key="index">{{ say(sentence) }}</li>
-        <li>{{ say(ASSUMED) }}</li>
+        <li>{{ say(assumptionNote) }}</li>
       </ul>
       <RouterLink class="button main" :to="linkTo('items', community, poll)">{{ say(T.back) }}</RouterLink>
     </section>
@@ -127,14 +132,14 @@ const ASSUMED = computed(() => {
 
     <component
       :is="index === 0 ? 'section' : 'details'"
-      v-for="(part, index) in [often(rules), rest(rules)]"
+      v-for="(part, index) in [selectCommonRules(rules), selectOtherRules(rules)]"
       :key="index"
       class="card"
     >
       <component :is="index === 0 ? 'h2' : 'summary'">{{ say(index === 0 ? T.often : T.rest) }}</component>
       <ul class="rules">
         <li v-for="rule in part" :key="rule.key">
-          <button v-if="mayChange(rule)" type="button" class="small-button" @click="open = rule"
+          <button v-if="mayChange(rule)" type="button" class="small-button" @click="editedRule = rule"
             >{{ say(T.change)
             }}<span class="unseen">{{ ' ' }}{{ say(KEYS[rule.key] ?? said(rule.key, rule.key)) }}</span></button
           >
@@ -152,6 +157,6 @@ const ASSUMED = computed(() => {
       :community="community"
       :changes="listChoices(rules)"
     />
-    <RuleDialog v-if="open" :key="open.key" :rule="open" :form="form" @close="open = undefined" @save="save" />
+    <RuleDialog v-if="editedRule" :key="editedRule.key" :rule="editedRule" :form="form" @close="editedRule = undefined" @save="save" />
   </AskedPart>
 </template>

@@ -1,4 +1,4 @@
-/** Who helps owners, asked once for all notices and slips of a poll. */
+/** The contact for owners, which is entered once and used on all of a poll's notices and slips. */
 import { Refused } from '../../base/api.ts';
 import { say } from '../../base/lang.ts';
 import { isMistypedPhone } from '../../public/objections/phone.ts';
@@ -11,12 +11,10 @@ export interface Helper {
   place: string;
 }
 
-/** Whether the service will take it as a number to call. */
+/** Whether the API will accept the text as a contact phone number. */
 export const isPhone = (text: string): boolean => /^[+\s-]*(?:\d[+\s-]*){5,}$/.test(text.normalize('NFKC'));
 
-/**
- * Names the helper of a poll that has none. The ballot box stands at the helper's place until somebody changes that.
- */
+/** Sets the poll's contact unless it already has one. The ballot box defaults to the contact's location. */
 export async function saveHelper(
   path: { community: string; poll: string },
   { name, phone, place }: Helper,
@@ -25,6 +23,7 @@ export async function saveHelper(
     api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } }),
   );
   if (value.contact) return;
+
   const body = { name: name.trim(), phone: phone.trim(), place: place.trim(), boxes: [place.trim()] };
   await read(
     api.PUT('/api/v1/communities/{community}/polls/{poll}/contact', {
@@ -34,13 +33,13 @@ export async function saveHelper(
   );
 }
 
-/** Hotlines such as 12345 and 962121 are no owner's number, but can be a helper's. */
+/** Short hotline numbers such as 12345 and 962121 are valid for a contact, though not for an owner. */
 const MAX_HOTLINE_LENGTH = 6;
 
 export const isMistypedMobile = (text: string): boolean =>
   text.trim().length > MAX_HOTLINE_LENGTH && isMistypedPhone(text);
 
-/** Refuses such a number at the field `phone`, since every notice and slip would print it. */
+/** Throws a `phone` field error for a mistyped mobile number, which would otherwise appear on every notice and slip. */
 export function checkMobile(phone: string): void {
   if (isMistypedMobile(phone))
     throw new Refused('fields', say(T.mobileDigits), 422, 0, '', [{ pointer: '/phone', detail: say(T.mobileDigits) }]);

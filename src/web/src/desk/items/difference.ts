@@ -7,29 +7,31 @@ import type { PollText, Question } from './questions.ts';
 import { COMMITTEE } from './subjects.ts';
 import { seatsSaid } from './words.ts';
 
-const sayAmount = (fen: number | null): string => (fen === null ? '' : say(money(fen)));
+const formatAmount = (fen: number | null): string => (fen === null ? '' : say(money(fen)));
 
 function listQuestionLines(
   { subject, title, text, seats, alternates, kind, amount, annexes, comparison, companyDecision, shareBasis }: Question,
   index: number,
 ): string[] {
   const offers = comparison.offers.map((offer) =>
-    [offer.name, ...offer.cells, sayAmount(offer.amount), ...offer.annexes.map((annex) => annex.title)]
+    [offer.name, ...offer.cells, formatAmount(offer.amount), ...offer.annexes.map((annex) => annex.title)]
       .join(' ')
       .trim(),
   );
+
   const figures =
     subject === COMMITTEE
       ? [say(seatsSaid(seats, alternates))]
       : kind === 'choice'
         ? [comparison.columns.join(' '), ...offers]
-        : [sayAmount(amount)];
+        : [formatAmount(amount)];
   if (subject === 'property_company') figures.push(say(COMPANY_DECISIONS[companyDecision]));
   if (isShared(subject)) figures.push(say(SHARE_BASES[shareBasis]));
+
   return [`${index + 1}. ${title}`, ...figures, ...text.split('\n'), ...annexes.map((annex) => annex.title)];
 }
 
-/** All that a form says of a poll, in lines by which two versions are compared. */
+/** Converts the poll form to lines of text, so that two versions can be compared. */
 export function listPollLines({ title, convener, text, extent, annexes, questions }: PollText): string[] {
   const general = [
     title,

@@ -1,4 +1,4 @@
-/** What a question means, whatever its wording. The service derives duties and cost shares from it. */
+/** The meaning of a question, independent of its wording. The server derives duties and cost shares from it. */
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 
@@ -6,10 +6,10 @@ export type CompanyDecision = NonNullable<Schema<'ItemMeaning'>['company_decisio
 export type ShareBasis = NonNullable<Schema<'ItemMeaning'>['share_basis']>;
 
 export const COMPANY_DECISIONS: Readonly<Record<CompanyDecision, Said>> = {
-  hire: said('定下聘哪一家', 'Which company is hired'),
-  renewal: said('继续用现在这一家', 'The current company stays'),
-  dismissal: said('辞退现在这一家', 'The current company is dismissed'),
-  plan: said('只定怎么选，比如招不招标', 'Only how to choose, such as by tender'),
+  hire: said('定下聘哪一家', 'Hire a company'),
+  renewal: said('继续用现在这一家', 'Keep the current company'),
+  dismissal: said('辞退现在这一家', 'Dismiss the current company'),
+  plan: said('只定怎么选，比如招不招标', 'Agree on a selection method, such as a tender'),
   other: said('其他', 'Something else'),
 };
 

@@ -1,7 +1,4 @@
-/**
- * Whole texts to start from, by the key of their subject. What their writer should know is said beside them, never in
- * them.
- */
+/** Model documents, keyed by subject. Advice for the author belongs on the screen, never in the document itself. */
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 import managementRules from './models/management_rules.txt?raw';
@@ -17,7 +14,7 @@ const NAMES: Readonly<Record<string, Said>> = {
   rules_of_procedure: said('议事规则', 'the rules of procedure'),
 };
 
-/** The paragraph on evidence files (证据文件). Drafts that began with the model of an earlier version lack it. */
+/** Matches the paragraph on evidence files (证据文件), which is missing from drafts based on an older model. */
 const EVIDENCE_CLAUSE = /\n.*\u8bc1\u636e\u6587\u4ef6.*/;
 
 export function isModel(item: Schema<'PollItem'>): boolean {
@@ -26,13 +23,15 @@ export function isModel(item: Schema<'PollItem'>): boolean {
   return model !== undefined && (item.text === model || item.text === model.replace(EVIDENCE_CLAUSE, ''));
 }
 
-/** Says which texts of a ballot nobody has adapted, if there are any. */
+/** Returns a warning that names any model documents on the ballot that have not been edited. */
 export function describeModels(items: readonly Schema<'PollItem'>[]): Said | undefined {
   const names = items.flatMap((item) => (item.type === 'matter' && isModel(item) ? (NAMES[item.subject] ?? []) : []));
   if (names.length === 0) return undefined;
-  const [zh, en] = [names.map((name) => name.zh).join('、'), names.map((name) => name.en).join(' and ')];
+
+const zh = names.map((name) => name.zh).join('、');
+const en = names.map((name) => name.en).join(' and ');
   return said(
     `${zh}还是范本原文；要改，请在发布以前改。`,
-    `Still the model text: ${en}. Make any changes before you announce.`,
+    `The model text of ${en} has not been edited. Make any changes before you announce the meeting.`,
   );
 }

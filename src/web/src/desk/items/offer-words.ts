@@ -24,7 +24,7 @@ export const O = {
   ),
   scatter: said(
     '方案越多，票越分散，越难选出。',
-    'The more offers, the more the votes scatter, and the harder it is to choose one.',
+    'More offers split the vote, which makes it harder for one to win a majority.',
   ),
   tooFew: said(
     `至少要有 ${MIN_OFFERS} 个方案，才能发布会议公告。`,
@@ -39,7 +39,7 @@ export const O = {
   paste: said('有现成的表格？粘贴到这里', 'Have a table? Paste it here'),
   pasteHint: said(
     '在 Excel 或 WPS 里连表头一起复制。粘贴后，替换下面的内容。',
-    'Copy it in Excel or WPS with its headings. It replaces what is below.',
+    'Copy it from Excel or WPS, including the headings. It will replace the offers below.',
   ),
   no_table: said(
     '这不是表格。请在 Excel 或 WPS 里选中表头和各个方案，复制后再粘贴。',
@@ -47,36 +47,36 @@ export const O = {
   ),
   too_large: said(
     `表格太大：最多 ${MAX_OFFERS} 个方案、${MAX_COLUMNS} 个比较项目。请少选几行或几列；详细的内容可以作为附件。`,
-    `The table is too large: at most ${MAX_OFFERS} offers and ${MAX_COLUMNS} points. Select fewer rows or columns; details can be an attachment.`,
+    `The table can have at most ${MAX_OFFERS} offers and ${MAX_COLUMNS} criteria. Select fewer rows or columns, and put the details in an attachment.`,
   ),
   transpose: said('行和列反了，对调', 'Swap rows and columns'),
 
-  columns: said('比较哪些项目', 'What is compared'),
-  addColumn: said('加一个比较项目', 'Add a point'),
+  columns: said('比较哪些项目', 'Criteria to compare'),
+  addColumn: said('加一个比较项目', 'Add a criterion'),
   addOffer: said('加一个方案', 'Add an offer'),
   name: said('名称', 'Name'),
   amount: said('金额（元，可以不写）', 'Amount in yuan (optional)'),
   amountShared: said(
     '写了总金额，选票上会显示每户预计分摊多少。',
-    "With the total amount, the ballot shows each home's estimated share.",
+    'If you enter the total amount, the ballot shows each home’s estimated share.',
   ),
   amountCompany: said(
     '指合同总价。每平方米的物业费不要写在这里。',
-    'The price of the whole contract. A fee per square metre does not go here.',
+    'Enter the total contract price, not the fee per square metre.',
   ),
   annexes: said('这个方案的附件', "This offer's attachments"),
   commonAnnexes: said(
     '各个方案共用的文件。某一家的报价、合同，请加在那个方案里。',
-    'Files for all the offers. A quote or contract goes with its own offer.',
+    'Add files that apply to all offers here. Attach a quote or contract to its own offer.',
   ),
   preview: said('业主看到的对比', 'The comparison as owners see it'),
 } satisfies Record<string, Said>;
 
-export const columnNumber = (number: number): Said => said(`比较项目 ${number}`, `Point ${number}`);
+export const columnNumber = (number: number): Said => said(`比较项目 ${number}`, `Criterion ${number}`);
 export const offerNumber = (number: number): Said => said(`方案 ${number}`, `Offer ${number}`);
 export const filledWith = (names: readonly string[]): Said =>
   said(`已填入 ${names.length} 个方案：${names.join('、')}。`, `Filled in: ${names.join(', ')}.`);
 
-/** What the field for an amount says, by the subject of its question. */
+/** Returns the hint for the amount field, which depends on the question's subject. */
 export const amountHint = (subject: string): Said =>
   isShared(subject) ? O.amountShared : subject === 'property_company' ? O.amountCompany : said('', '');

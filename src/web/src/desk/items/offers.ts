@@ -1,17 +1,21 @@
-/** The offers of a choice as a form has them. */
-import { said } from '../../audit/said.ts';
+/** The form state for the offers of a multiple-choice question. */
+import { chineseOnly } from '../../audit/said.ts';
 import type { Annex } from '../../base/annex.ts';
 import type { Schema } from '../../base/asked.ts';
 
-export const [MIN_OFFERS, MAX_OFFERS, MAX_COLUMNS, MAX_NAME, MAX_CELL] = [2, 9, 8, 60, 1000];
+export const MIN_OFFERS = 2;
+export const MAX_OFFERS = 9;
+export const MAX_COLUMNS = 8;
+export const MAX_NAME = 60;
+export const MAX_CELL = 1000;
 
 export interface Offer {
-  /** Stays the same while others are removed. */
+  /** A stable key that does not change when other offers are removed. */
   readonly key: number;
   name: string;
-  /** One for each column. */
+  /** One value per column. */
   cells: string[];
-  /** In fen. */
+  /** The amount in fen. */
   amount: number | null;
   annexes: readonly Annex[];
 }
@@ -21,8 +25,8 @@ export interface Comparison {
   offers: Offer[];
 }
 
-const COMPANY_COLUMNS = [said('物业费', 'Fee'), said('服务内容', 'Services'), said('合同期限', 'Term')];
-const OTHER_COLUMNS = [said('主要内容', 'Content')];
+const COMPANY_COLUMNS = [chineseOnly('物业费'), chineseOnly('服务内容'), chineseOnly('合同期限')];
+const OTHER_COLUMNS = [chineseOnly('主要内容')];
 
 export function newOffer({ columns, offers }: Comparison): Offer {
   return {
@@ -34,7 +38,7 @@ export function newOffer({ columns, offers }: Comparison): Offer {
   };
 }
 
-/** With empty offers up to the least number. */
+/** Appends empty offers until there are at least `MIN_OFFERS`. */
 export function padOffers({ columns, offers }: Comparison): Comparison {
   return offers.length < MIN_OFFERS
     ? padOffers({ columns, offers: [...offers, newOffer({ columns, offers })] })
@@ -43,17 +47,14 @@ export function padOffers({ columns, offers }: Comparison): Comparison {
 
 export const newComparison = (subject: string): Comparison =>
   padOffers({
-    columns: (subject === 'property_company' ? COMPANY_COLUMNS : OTHER_COLUMNS).map(({ zh }) => zh),
+columns: [...(subject === 'property_company' ? COMPANY_COLUMNS : OTHER_COLUMNS)],
     offers: [],
   });
 
 const isBlank = ({ name, cells, amount, annexes }: Offer): boolean =>
   [name, ...cells].join('').trim() === '' && amount === null && annexes.length === 0;
 
-/**
- * Without the blank offers at the end. Those between others stay, so that the service's faults point at the right
- * offer.
- */
+/** Removes trailing blank offers. Other blank offers are kept, so that the indexes in API errors match the form. */
 export function trimOffers(offers: readonly Offer[]): readonly Offer[] {
   return offers.slice(0, offers.map(isBlank).lastIndexOf(false) + 1);
 }
@@ -61,7 +62,7 @@ export function trimOffers(offers: readonly Offer[]): readonly Offer[] {
 export const trimAnnexes = (annexes: readonly Annex[]): Annex[] =>
   annexes.map((annex) => ({ ...annex, title: annex.title.trim() }));
 
-/** As the service takes them. */
+/** Converts the offers to the API's format. */
 export const offersBody = (offers: readonly Offer[]): Schema<'Offer'>[] =>
   trimOffers(offers).map(({ name, cells, amount, annexes }) => ({
     name: name.trim(),
@@ -70,6 +71,6 @@ export const offersBody = (offers: readonly Offer[]): Schema<'Offer'>[] =>
     annexes: trimAnnexes(annexes),
   }));
 
-/** Whether a choice has too few offers to be announced. */
+/** Whether any question has too few offers for the poll to be announced. */
 export const lacksOffers = ({ items }: Schema<'Poll'>): boolean =>
   items.some((item) => item.type === 'choice' && item.offers.length < MIN_OFFERS);

@@ -1,10 +1,12 @@
 /** Reads a table of offers that was copied in Excel, WPS or Word. */
 import { MAX_COLUMNS, MAX_OFFERS, padOffers, type Comparison } from './offers.ts';
 
-/** Rows of equal length. The first has the headings, and each other is an offer. */
+/** Rows of equal length. The first row contains the headings, and each remaining row is an offer. */
 export type Table = readonly (readonly string[])[];
 
-/** A cell with a line break or a tab is copied in quotes; any other is copied as it is, also if it has quotes. */
+/**
+ * Spreadsheets quote a cell only if it contains a line break or tab. Other cells are copied as is, even with quotes.
+ */
 const CELL = /(?:"((?:[^"]|"")*)"|([^\t\n]*))(\t|\n|$)/g;
 
 function splitCells(text: string): string[][] {
@@ -32,17 +34,23 @@ const countHeadings = (line: readonly string[]): number =>
   ).length;
 const firstColumn = (table: Table): string[] => table.map(([cell = '']) => cell);
 
-/** Takes offers in rows or in columns. A table without headings gets `columns`. Empty if the text is no table. */
+/**
+ * Parses a table with its offers in either rows or columns, using `columns` if it has no headings. Returns an empty
+ * table if the text is not tabular.
+ */
 export function readTable(text: string, columns: readonly string[]): Table {
   const rows = splitCells(text).filter((row) => row.some(Boolean));
   if (!rows.some((row) => row.length > 1)) return [];
-  // A title above the table fills one cell.
+
+  // Skip any title above the table, which has only one filled cell.
   const start = rows.findIndex((row) => row.filter(Boolean).length > 1);
   const table = transpose(transpose(rows.slice(Math.max(0, start))).filter(hasText));
-  const [head = []] = table;
-  if (countHeadings(firstColumn(table).slice(1)) > countHeadings(head.slice(1))) return transpose(table);
-  const isOffer = countHeadings(head.slice(1)) === 0 && head[0] !== '' && head.some((cell) => /\d/.test(cell));
-  return isOffer ? [head.map((_, index) => columns[index - 1] ?? ''), ...table] : table;
+
+  const [header = []] = table;
+  if (countHeadings(firstColumn(table).slice(1)) > countHeadings(header.slice(1))) return transpose(table);
+
+  const startsWithOffer = countHeadings(header.slice(1)) === 0 && header[0] !== '' && header.some((cell) => /\d/.test(cell));
+  return startsWithOffer ? [header.map((_, index) => columns[index - 1] ?? ''), ...table] : table;
 }
 
 export function findTableFault(table: Table): 'no_table' | 'too_large' | undefined {
@@ -52,13 +60,15 @@ export function findTableFault(table: Table): 'no_table' | 'too_large' | undefin
 
 const oneLine = (text: string): string => text.replace(/\s*\n\s*/g, ' ');
 
-/** The table in the place of `before`. An offer that keeps its name keeps its amount and annexes. */
-export function fillOffers([head = [], ...rows]: Table, before: Comparison): Comparison {
+/**
+ * Replaces the offers in `before` with those in the table. Offers with the same name keep their amount and attachments.
+ */
+export function fillOffers([header = [], ...rows]: Table, before: Comparison): Comparison {
   const lastKey = Math.max(0, ...before.offers.map(({ key }) => key));
   const offers = rows.map(([first = '', ...cells], index) => {
     const name = oneLine(first);
     const { amount = null, annexes = [] } = before.offers.find((offer) => offer.name.trim() === name) ?? {};
     return { key: lastKey + index + 1, name, cells, amount, annexes };
   });
-  return padOffers({ columns: head.slice(1).map(oneLine), offers });
+  return padOffers({ columns: header.slice(1).map(oneLine), offers });
 }

@@ -1,6 +1,6 @@
-/** The questions of a poll as a form has them. */
+/** The form state for a poll's questions, and its conversion to and from the API's format. */
 import type { Schema } from '../../base/asked.ts';
-import { said } from '../../audit/said.ts';
+import { chineseOnly } from '../../audit/said.ts';
 import type { Convener } from '../../base/conveners.ts';
 import type { Annex } from '../../base/annex.ts';
 import type { Part } from '../../base/extent.ts';
@@ -10,34 +10,34 @@ import { newComparison, offersBody, padOffers, trimAnnexes, type Comparison } fr
 import { COMMITTEE, RECALL, subjectOf, SUBJECTS } from './subjects.ts';
 
 export interface Question {
-  /** Stays the same while questions change places. */
+  /** A stable key that does not change when questions are reordered. */
   readonly key: number;
   /** A key of `SUBJECTS`, or `RECALL`. */
   subject: string;
   title: string;
   text: string;
-  /** Of an election. */
+  /** The scope, seats and alternates apply only to elections. */
   scope: Schema<'ElectionScope'>;
   seats: number;
   alternates: number;
-  /** Of any other question. What was typed for the other kind stays in the form, and is not sent. */
+  /** Applies to questions other than elections. Input for the unselected kind stays in the form but is not sent. */
   kind: 'matter' | 'choice';
   annexes: readonly Annex[];
   /** The service ignores these two unless they apply to the subject. */
   companyDecision: CompanyDecision;
   shareBasis: ShareBasis;
-  /** Of a matter, in fen. */
+  /** The amount in fen, used when `kind` is `matter`. */
   amount: number | null;
-  /** Of a choice. */
+  /** The offers, used when `kind` is `choice`. */
   comparison: Comparison;
 }
 
-/** What a poll asks, as it is typed. */
+/** The editable content of a poll. */
 export interface PollText {
   convener: Convener;
   title: string;
   text: string;
-  /** Empty for the whole estate. */
+  /** The poll's scope. An empty list means the whole community. */
   extent: readonly Part[];
   annexes: readonly Annex[];
   questions: Question[];
@@ -52,14 +52,14 @@ export const emptyPoll = (): PollText => ({
   questions: [],
 });
 
-/** A new question with the usual words. */
+/** Creates a question with the default wording for its subject. */
 export function newQuestion(subject: string, others: readonly Question[]): Question {
-  const key = 1 + Math.max(0, ...others.map((own) => own.key));
-  const words = { title: SUBJECTS[subject]?.title.zh ?? '', text: '' };
+  const key = 1 + Math.max(0, ...others.map((other) => other.key));
+  const wording = { title: SUBJECTS[subject]?.title.zh ?? '', text: '' };
   return {
     key,
     subject,
-    ...words,
+    ...wording,
     scope: 'whole',
     seats: 5,
     alternates: 2,
@@ -73,7 +73,7 @@ export function newQuestion(subject: string, others: readonly Question[]): Quest
   };
 }
 
-/** A new question among several offers. */
+/** Creates a question that asks owners to choose between offers. */
 export function newChoice(subject: string, others: readonly Question[]): Question {
   return {
     ...newQuestion(subject, others),
@@ -82,13 +82,13 @@ export function newChoice(subject: string, others: readonly Question[]): Questio
   };
 }
 
-/** What a first assembly usually decides. `estate` is the community's name. */
-export function firstAssembly(estate: string): PollText {
+/** Creates a poll with the usual agenda of a first assembly. */
+export function firstAssembly(communityName: string): PollText {
   const questions: Question[] = [];
   for (const subject of [COMMITTEE, 'management_rules', 'rules_of_procedure'])
     questions.push(newQuestion(subject, questions));
-  const title = said(`${estate}首次业主大会会议`, `First assembly of ${estate}`);
-  return { ...emptyPoll(), title: title.zh, questions };
+
+return { ...emptyPoll(), title: chineseOnly(`${communityName}首次业主大会会议`), questions };
 }
 
 export function textOf(poll: Schema<'Poll'>): PollText {
@@ -103,8 +103,9 @@ export function textOf(poll: Schema<'Poll'>): PollText {
 
     const annexes = item.annexes ?? [];
     if (item.type === 'matter') return { ...question, annexes, amount: item.amount ?? null };
-    const offers = item.offers.map(({ name, cells, amount = null, annexes = [] }, at) => ({
-      key: at + 1,
+
+    const offers = item.offers.map(({ name, cells, amount = null, annexes = [] }, offerIndex) => ({
+      key: offerIndex + 1,
       name,
       cells: [...cells],
       amount,
@@ -112,6 +113,7 @@ export function textOf(poll: Schema<'Poll'>): PollText {
     }));
     return { ...question, kind: 'choice', annexes, comparison: padOffers({ columns: [...item.columns], offers }) };
   });
+
   return {
     convener: poll.convener,
     title: poll.title,
@@ -132,15 +134,17 @@ function itemOf({
   alternates,
   ...question
 }: Question): Schema<'NewItem'> {
-  const words = { title: question.title.trim(), text: question.text.trim() };
-  if (subject === COMMITTEE) return { type: 'committee', ...words, scope, seats, alternates };
+  const wording = { title: question.title.trim(), text: question.text.trim() };
+  if (subject === COMMITTEE) return { type: 'committee', ...wording, scope, seats, alternates };
+
   const common = {
-    ...words,
+    ...wording,
     subject: subject === RECALL ? COMMITTEE : subject,
     annexes: trimAnnexes(question.annexes),
     meaning: { company_decision: question.companyDecision, share_basis: question.shareBasis },
   };
   if (kind === 'matter') return { type: 'matter', ...common, ...(amount !== null && { amount }) };
+
   return {
     type: 'choice',
     ...common,
@@ -149,7 +153,7 @@ function itemOf({
   };
 }
 
-/** As the service takes it. It replaces the whole poll, so whatever `textOf` has read goes back. */
+/** Builds the request body. An update replaces the whole poll, so it must include everything that `textOf` reads. */
 export function bodyOf({ convener, title, text, extent, annexes, questions }: PollText): Schema<'AboutPoll'> {
   return {
     convener,

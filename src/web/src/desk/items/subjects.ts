@@ -1,22 +1,22 @@
-/** The matters of 民法典 278 in plain words, with what a question on each begins with. */
+/** The subjects listed in article 278 of the Civil Code, with plain names and default wording. */
 import * as law from '../../audit/outcome/law.ts';
-import { said, type Said } from '../../audit/said.ts';
+import { chineseOnly, said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 
 export interface Subject {
   readonly name: Said;
-  /** The question as a ballot may ask it. Ballots are in Chinese; an empty one has to be written. */
+  /** The default question. Ballots use the Chinese text, and if it is empty the user must write one. */
   readonly title: Said;
   /** An example beside the field. */
   readonly example?: Said;
-  /** Whether owners decide about a text that they have to read first. */
+  /** Whether owners vote on a document that they need to read first. */
   readonly document?: true;
 }
 
 export const COMMITTEE = 'committee';
 /**
- * A recall 罢免 in a form. The service has it as a matter whose subject is the committee; it begins from the term, so
- * no form offers it.
+ * The form's subject for a recall (罢免), which the API represents as a matter with the subject `committee`. Recalls are
+ * started from the committee screen, so the form does not offer this subject.
  */
 export const RECALL = 'recall';
 export const RECALL_GROUNDS = said('罢免的理由', 'Grounds');
@@ -26,7 +26,7 @@ export const RECALL_ANNEXES = said(
 );
 export const RECALL_NAME = said('罢免业主委员会委员', "Recall a member of the owners' committee");
 
-/** The subject under which a form has an item. */
+/** Returns the subject that the form uses for an agenda item. */
 export const subjectOf = (item: { readonly type: string; readonly subject?: string }): string =>
   item.subject === COMMITTEE ? RECALL : (item.subject ?? COMMITTEE);
 
@@ -80,7 +80,7 @@ export const SUBJECTS: Readonly<Record<string, Subject>> = {
       'Change the use of common areas, or use them commercially (parking, adverts)',
     ),
     title: said('', ''),
-    example: said('例：是否把东侧绿地改成停车位', 'For example: whether to turn the green in the east into parking'),
+    example: said('例：是否把东侧绿地改成停车位', 'For example: whether to turn the east lawn into parking'),
   },
   other_major: {
     name: said('别的大事', 'Another important matter'),
@@ -93,18 +93,19 @@ export const SUBJECTS: Readonly<Record<string, Subject>> = {
 };
 
 /**
- * Words that give a question's subject away. Raising the fund comes first, since such a question names the fund too.
+ * Keywords that suggest a question's subject. Raising the fund is checked first, because such a question also matches
+ * the keyword for using it.
  */
 const KEYWORDS = [
-  { subject: 'raising_of_fund', words: said('续筹 筹集维修资金 补交维修资金 续交维修资金', 'raise the fund') },
-  { subject: 'use_of_fund', words: said('维修资金', 'maintenance fund') },
-  { subject: 'property_company', words: said('选聘物业 续聘物业 解聘物业 更换物业', 'hire or dismiss the company') },
-  { subject: 'rebuilding', words: said('改建 重建', 'rebuild') },
+  { subject: 'raising_of_fund', words: chineseOnly('续筹 筹集维修资金 补交维修资金 续交维修资金') },
+  { subject: 'use_of_fund', words: chineseOnly('维修资金') },
+  { subject: 'property_company', words: chineseOnly('选聘物业 续聘物业 解聘物业 更换物业') },
+  { subject: 'rebuilding', words: chineseOnly('改建 重建') },
 ];
 
-/** The subject that the words of a question suggest. Ballots are in Chinese. */
+/** Guesses the subject from a question's Chinese title. */
 export const guessSubject = (title: string): string | undefined =>
-  KEYWORDS.find(({ words }) => words.zh.split(' ').some((word) => title.includes(word)))?.subject;
+  KEYWORDS.find(({ words }) => words.split(' ').some((word) => title.includes(word)))?.subject;
 
 const ORDINARY = said(
   '参加表决的业主中，人数、面积都超过一半同意，才通过。',

@@ -1,16 +1,16 @@
-/** What can be chosen of a rule, and what each choice means. */
+/** The values that each rule can take, with explanations. */
 import { said, type Said } from '../../audit/said.ts';
 
-/** What each value of a rule means for owners, by the rule's key. */
+/** Explains the effect of each value on owners, keyed by rule and then by value. */
 export const CHOICES: Readonly<Record<string, Readonly<Record<string, Said>>>> = {
   candidate_vote: {
     up_to_seats: said(
       '选票短，好填。候选人很多时票会分散，可能没有人过半数。',
-      'A short ballot. With many candidates votes scatter, and perhaps nobody gets more than half.',
+      'The ballot is short, but many candidates can split the vote so that nobody wins a majority.',
     ),
     each: said(
       '每位候选人都要答一次，选票长一些；候选人再多，票也不会分散。',
-      'An answer for each candidate: a longer ballot, but votes do not scatter however many there are.',
+      'Owners answer for each candidate. The ballot is longer, but extra candidates do not split the vote.',
     ),
   },
   alternates: {
@@ -35,11 +35,11 @@ export const CHOICES: Readonly<Record<string, Readonly<Record<string, Said>>>> =
   tie: {
     revote: said(
       '在票数相同的人中间再投一次票，要多花一次投票的时间。',
-      'Owners vote once more among the tied, which takes another voting period.',
+      'Owners vote again on the tied candidates, which takes another voting period.',
     ),
     lot: said(
       '公开抽签，谁都可以重算一遍，不用再投票。',
-      'A public lot that everybody can compute again; no other vote is needed.',
+      'The tie is decided by a public draw that anyone can verify. No further vote is needed.',
     ),
   },
   blank_or_invalid: {
@@ -47,7 +47,7 @@ export const CHOICES: Readonly<Record<string, Readonly<Record<string, Said>>>> =
       '交了空白票也算参加，三分之二容易达到，过半数难一些。',
       'Blank ballots count towards turnout, which makes the quorum easier to reach and a majority harder.',
     ),
-    does_not_participate: said('交了空白票不算参加，三分之二难达到一些。', 'Two thirds are harder to reach.'),
+    does_not_participate: said('交了空白票不算参加，三分之二难达到一些。', 'Blank ballots do not count towards turnout, which makes the quorum harder to reach.'),
   },
   parking_as_area: {
     false: said('只算房屋的面积。', 'Only flats and shops count.'),
@@ -57,11 +57,11 @@ export const CHOICES: Readonly<Record<string, Readonly<Record<string, Said>>>> =
     electronic_and_paper: said('业主自己选用手机还是纸。', 'Owners choose between phone and paper.'),
     official_only: said(
       '手机投票要到政府的平台；这里只管名册、纸质选票和核对。',
-      "Votes by phone are cast on the government's platform; roll, paper and audit stay here.",
+      'Owners vote online on the government’s platform. This service handles only the roll, paper ballots and checks.',
     ),
   },
   conflict: {
-    first_valid: said('先收到哪一张，就算哪一张。', 'The one that came first counts.'),
+    first_valid: said('先收到哪一张，就算哪一张。', 'The first ballot received counts.'),
     paper: said('交了纸质选票，手机上投的就不算。', 'If there is a paper ballot, the electronic one does not count.'),
   },
   revote: {
@@ -79,9 +79,9 @@ export const CHOICES: Readonly<Record<string, Readonly<Record<string, Said>>>> =
   live_turnout: {
     people_and_area: said(
       '业主能看到已经投了多少，方便提醒邻居；看不到投给谁。',
-      'Owners see how many have voted and can remind neighbours, but not for whom.',
+      'Owners can see the turnout and remind their neighbours. They cannot see how anyone voted.',
     ),
-    nothing: said('投票结束才公布参加了多少。', 'Turnout is published after the end only.'),
+    nothing: said('投票结束才公布参加了多少。', 'Turnout is published only after voting ends.'),
   },
   non_response: {
     not_participating: said(
@@ -96,7 +96,7 @@ export const CHOICES: Readonly<Record<string, Readonly<Record<string, Said>>>> =
   chair_body: {
     community: said('由社区居委会的人当筹备组组长。', "An officer of the residents' committee leads the group."),
     subdistrict: said('由街道办事处的人当筹备组组长。', 'An officer of the subdistrict leads the group.'),
-    community_or_subdistrict: said('两边的人都可以当筹备组组长。', 'An officer of either leads the group.'),
+    community_or_subdistrict: said('两边的人都可以当筹备组组长。', 'An officer of either body can lead the group.'),
     named_by_subdistrict: said(
       '街道办事处指定谁，谁当筹备组组长。',
       'The subdistrict office appoints the group’s leader.',
@@ -104,19 +104,19 @@ export const CHOICES: Readonly<Record<string, Readonly<Record<string, Said>>>> =
   },
 };
 
-/** Ways to prove who one is; several can hold. */
+/** The methods of verifying identity. A poll can allow more than one. */
 export const PROOFS = ['sms', 'witness', 'official', 'digits'] as const;
 
-/** The numbers within a rule, and what they may be. */
+/** The labels and allowed ranges of the numeric fields in rules. */
 export const NUMBERS: Readonly<
   Record<string, { readonly name: Said; readonly least: number; readonly most: number; readonly step?: number }>
 > = {
-  count: { name: said('多少天', 'How many days'), least: 1, most: 366 },
+  count: { name: said('多少天', 'Number of days'), least: 1, most: 366 },
   min: { name: said('最少', 'At least'), least: 1, most: 366 },
   max: { name: said('最多', 'At most'), least: 1, most: 366 },
-  max_days: { name: said('最多延长几天（0 是不能延期）', 'Days at most (0: no extension)'), least: 0, most: 366 },
+  max_days: { name: said('最多延长几天（0 是不能延期）', 'Maximum extension in days (0 for none)'), least: 0, most: 366 },
   after_term: { name: said('任期届满后几年', 'Years after the term'), least: 0, most: 100 },
-  after_result: { name: said('结果公布后至少几年', 'Years after the result at least'), least: 3, most: 100 },
+  after_result: { name: said('结果公布后至少几年', 'Minimum years after the result'), least: 3, most: 100 },
   small_households: {
     name: said(
       '不超过多少户算小的小区（0 是没有这种规定）',
@@ -125,13 +125,13 @@ export const NUMBERS: Readonly<
     least: 0,
     most: 10_000,
   },
-  small_seats: { name: said('小的小区选几位委员', 'Seats of a small community'), least: 0, most: 3 },
+  small_seats: { name: said('小的小区选几位委员', 'Seats in a small community'), least: 0, most: 3 },
 };
-/** Seats are odd, and 5 to 11. */
+/** A committee has an odd number of seats, from 5 to 11. */
 export const SEATS = { least: 5, most: 11, step: 2 };
-export const PROXIES = { name: said('最多几户', 'How many at most'), least: 1, most: 100 };
+export const PROXIES = { name: said('最多几户', 'Maximum number of homes'), least: 1, most: 100 };
 
-/** Those that people ask about; the rest is folded away. */
+/** The rules that people ask about most often. The others are shown in a collapsed section. */
 export const OFTEN = [
   'candidate_vote',
   'alternates',
@@ -144,28 +144,28 @@ export const OFTEN = [
   'proxy_cap',
 ];
 
-const longer = said('法律规定的最少天数，可以延长', 'Legal minimum; it can be longer');
-const shorter = said('法律规定的期限，可以提前', 'Legal deadline; it can be earlier');
-const within = said('法律规定的范围，可以从严', 'Legal limit; it can be stricter');
-/** What a statute leaves open of a rule, by its key. Of the others it leaves nothing. */
-const LATITUDE: Readonly<Record<string, Said>> = {
-  roll_publish_days: longer,
-  candidate_publish_days: longer,
-  notice_days: longer,
-  result_comment_days: longer,
-  prep_limit_days: shorter,
-  result_publish_days: shorter,
-  filing_days: shorter,
-  seats: within,
-  alternates: within,
-  proxy_cap: within,
-  channel: within,
+const MAY_BE_LONGER = said('法律规定的最少天数，可以延长', 'Legal minimum; it can be longer');
+const MAY_BE_EARLIER = said('法律规定的期限，可以提前', 'Legal deadline; it can be earlier');
+const MAY_BE_STRICTER = said('法律规定的范围，可以从严', 'Legal limit; it can be stricter');
+/** How each statutory rule may be adjusted. Statutory rules that are not listed cannot be changed. */
+const LEGAL_LEEWAY: Readonly<Record<string, Said>> = {
+  roll_publish_days: MAY_BE_LONGER,
+  candidate_publish_days: MAY_BE_LONGER,
+  notice_days: MAY_BE_LONGER,
+  result_comment_days: MAY_BE_LONGER,
+  prep_limit_days: MAY_BE_EARLIER,
+  result_publish_days: MAY_BE_EARLIER,
+  filing_days: MAY_BE_EARLIER,
+  seats: MAY_BE_STRICTER,
+  alternates: MAY_BE_STRICTER,
+  proxy_cap: MAY_BE_STRICTER,
+  channel: MAY_BE_STRICTER,
   non_response: said(
     '法律这样算；议事规则可以要求另算一份',
     'Set by law; the rules of procedure can ask for a second count',
   ),
 };
 
-/** How a rule of a statute can be changed; nothing if it cannot. */
+/** Describes how a statutory rule may be adjusted, or returns `undefined` if it is fixed. */
 export const latitudeOf = ({ key, value }: { key: string; value: unknown }): Said | undefined =>
-  value === 'official_only' ? undefined : LATITUDE[key];
+  value === 'official_only' ? undefined : LEGAL_LEEWAY[key];

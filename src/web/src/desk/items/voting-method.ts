@@ -1,4 +1,4 @@
-/** Explains how owners will vote, given the poll's setting and what the service lacks. */
+/** Explains how owners will vote, based on the poll's setting and whether the server has SMS and a public address. */
 import { said, type Said } from '../../audit/said.ts';
 import { hasPublicAddress, hasSms } from '../../base/service.ts';
 
@@ -24,7 +24,7 @@ const NO_SMS = said(
   'This service sends no SMS. To vote by phone, each owner shows staff an ID card once. Whoever prints or delivers the slip cannot do that check, so visit in pairs. Owners are not warned of a vote in their name, so the participation list is posted with the result.',
 );
 
-/** What the chair has to know before publishing anything. It is empty if nothing is unusual. */
+/** Lists the limitations that the chair should know about before publishing. Normally there are none. */
 export function explainMethod(isPaperOnly: boolean): Said[] {
   const method = isPaperOnly ? [PAPER_ONLY] : [];
 

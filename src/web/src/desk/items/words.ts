@@ -2,68 +2,68 @@ import { said, type Said } from '../../audit/said.ts';
 import { withTitles } from '../../base/titles.ts';
 
 export const T = {
-  newHeading: said('新建表决', 'A new vote'),
+  newHeading: said('新建表决', 'New vote'),
   first: said('小区第一次开业主大会', 'The first assembly of the community'),
   firstNote: said(
     '规约和议事规则先用范本。建好以后，事项和全文都可以改。',
     'Both sets of rules begin with a model text. You can change the questions and their texts afterwards.',
   ),
   other: said('没有合适的范本', 'No template fits'),
-  otherNote: said('例如改建、利用公共部分经营。', 'For example rebuilding, or business on common parts.'),
+  otherNote: said('例如改建、利用公共部分经营。', 'For example, rebuilding or commercial use of common areas.'),
   againNote: said(
     '换届，或者上次没有选成。从选举委员、管理规约、议事规则三项改起。',
-    'For a new term, or if nobody was elected: the election and the two sets of rules.',
+    'Use this for a new term, or if nobody was elected. It includes the election and both sets of rules.',
   ),
-  firstGo: said('就用这份，新建', 'Begin with these'),
-  otherGo: said('自己写', 'Write them'),
+  firstGo: said('就用这份，新建', 'Create with these questions'),
+  otherGo: said('自己写', 'Write your own'),
   again: said('重新选举业主委员会', 'Elect a new committee'),
-  againGo: said('从这三项改起', 'Begin with these three'),
-  create: said('新建', 'Begin'),
+  againGo: said('从这三项改起', 'Start with these three'),
+  create: said('新建', 'Create'),
   created: said('已经新建。请看一遍下面的内容。', 'The vote has been created. Please check it below.'),
 
   heading: said('表决事项与规则', 'Questions and rules'),
   changeable: said('发布会议公告以前，事项都可以改。', 'The questions can be changed until the meeting is announced.'),
   fixed: said(
     '会议公告已经发布，事项和规则不能再改。',
-    'The meeting is announced: questions and rules can no longer be changed.',
+    'The meeting has been announced, so the questions and rules can no longer be changed.',
   ),
   cancelled: said(
     '这次表决已经取消，事项和规则不能再改。',
-    'This vote was cancelled: questions and rules can no longer be changed.',
+    'This vote was cancelled, so the questions and rules can no longer be changed.',
   ),
-  asked: said('选票上问什么', 'What the ballot asks'),
+  asked: said('选票上问什么', 'Ballot questions'),
   none: said('还没有表决事项。', 'There are no questions yet.'),
   edit: said('修改事项', 'Change the questions'),
-  ballot: said('看业主看到的选票', 'See the ballot as owners will'),
+  ballot: said('看业主看到的选票', 'Preview the ballot'),
   document: said(
     '还没有附上全文。业主要先看到全文，才好表决。',
     'The full text is missing. Owners have to read it before they decide.',
   ),
   isModel: said(
     '全文还是范本的原文。请按本小区的情况改，并请律师或街道看一遍。',
-    'The text is still the model. Adapt it, and have a lawyer or the subdistrict office read it.',
+    'This is still the model text. Adapt it, and have a lawyer or the subdistrict office review it.',
   ),
   evidenceClause: said(
     '其中关于证据文件的约定只是草稿，要请律师看。',
-    ' Its clause on evidence files is a draft for a lawyer.',
+    ' The clause on evidence files is a draft that a lawyer should review.',
   ),
   whole: said('看全文', 'The full text'),
   unreachable: withTitles(({ chair }) =>
     said(
       `怎么改：请${chair.zh}在“进度”里退回到“准备中”，再到“全部规则”，把“怎么选候选人”改成对每人投同意、反对、弃权。`,
-      `To change it: the ${chair.en} goes back to the preparation under “Progress”, then chooses “for, against or abstain on each” under “All rules”.`,
+      `To fix this, the ${chair.en} must return the vote to preparation under “Progress”, then choose “for, against or abstain on each” under “All rules”.`,
     ),
   ),
   contact: said('业主找谁帮忙', 'Contact for owners'),
   contactNone: said(
     '还没有写。公告和发给业主的材料都要印上这个人的电话。',
-    "Nobody is named yet. Notices and voting materials show this person's phone.",
+    "No contact has been added yet. Their phone number will appear on notices and voting materials.",
   ),
   contactOnce: said(
     '这次表决只问一次：会印在每份公告上。纸质选票在这个地点领，投票箱也先放在那里，以后可以改。',
-    'Asked once for this vote, and printed on every notice. Paper ballots and the ballot box are at this place, until you change it.',
+    'These details are printed on every notice. Paper ballots and the ballot box will be at this location, which you can change later.',
   ),
-  helperPlace: said('在哪里找（例：社区服务站）', 'Where (such as the community office)'),
+  helperPlace: said('在哪里找（例：社区服务站）', 'Location (such as the community office)'),
   boxesSaid: said('投票箱：', 'Ballot boxes: '),
   contactSet: said('写上找谁帮忙', 'Add a contact'),
   change: said('修改', 'Change'),
@@ -75,18 +75,18 @@ export const T = {
 
   editHeading: said('修改表决事项', 'Change the questions'),
   saved: said('已经保存', 'Saved'),
-  title: said('这次会议叫什么', 'What this vote is called'),
+  title: said('这次会议叫什么', 'Title of the vote'),
   titleHint: said('印在选票和公告上。', 'Printed on the ballot and on notices.'),
   text: said('说明（可以不写）', 'Explanation (optional)'),
   pollAnnexesHint: said(
     '只和某一项有关的文件（方案、预算、合同），请加在那一项里。',
-    'What belongs to one question, such as a plan, a budget or a contract, goes with that question.',
+    'If a plan, budget or contract concerns only one question, attach it to that question.',
   ),
   itemAnnexesHint: said(
     '这一项的方案、预算、合同等。业主在选票上这一项里就能打开。',
-    'Plan, budget or contract of this question. Owners open them beside it on the ballot.',
+    'Attach any plan, budget or contract for this question. Owners can open them from the ballot.',
   ),
-  pollAnnexes: said('整个会议的附件', 'Attachments of the whole meeting'),
+  pollAnnexes: said('整个会议的附件', 'Attachments for the whole meeting'),
   more: said('不常用的设置', 'Advanced settings'),
   itemAnnexes: said('附件（一般不用）', 'Attachments (rarely needed)'),
   questions: said('选票上的事项，按这个顺序', 'The questions, in the order of the ballot'),
@@ -102,12 +102,12 @@ export const T = {
     '业主点“看全文”就能看到。可以从 Word 里复制、粘贴。',
     'Owners see it when they choose “Read the full text”. You can paste it from Word.',
   ),
-  scope: said('选什么', 'What is elected'),
+  scope: said('选什么', 'Type of election'),
   wholeCommittee: said('整个委员会', 'The whole committee'),
   vacancies: said('只补选空缺的委员', 'Vacant seats only'),
-  seats: said('应选几位委员', 'How many seats'),
+  seats: said('应选几位委员', 'Number of seats'),
   seatsHint: said('整个委员会必须是单数。', 'A full committee needs an odd number of seats.'),
-  alternates: said('候补委员最多几位', 'How many alternates at most'),
+  alternates: said('候补委员最多几位', 'Maximum number of alternates'),
   up: said('上移', 'Up'),
   down: said('下移', 'Down'),
   removeQuestion: said('删掉这一项', 'Remove this question'),
@@ -116,12 +116,12 @@ export const T = {
   undo: said('撤销', 'Undo'),
   add: said('加一项', 'Add a question'),
   addWhat: said('要表决什么？', 'What is to be decided?'),
-  oneElection: said('一次表决只能选举一次', 'a vote can have one election'),
+  oneElection: said('一次表决只能选举一次', 'A vote can include only one election'),
 
   ballotHeading: said('业主看到的选票', 'The ballot as owners see it'),
   ballotNote: said(
     '手机上一次显示一项，顺序和文字就是这样。纸质选票的内容相同。',
-    'A phone shows one question at a time, in this order and these words. The paper ballot says the same.',
+    'Phones show one question at a time, with this order and wording. The paper ballot has the same content.',
   ),
   candidatesLater: said('候选人公布以后，会排在这里。', 'The candidates will appear here once they are published.'),
   back: said('返回表决事项', 'Back to the questions'),
@@ -134,22 +134,22 @@ export const T = {
     'A mobile number has 11 digits, and this one does not. Please check it.',
   ),
   phoneHint: said('只写数字、空格和“-”，例：0431-88880000', 'Digits, spaces and “-” only, for example 0431-88880000'),
-  place: said('在哪里（也可以领纸质选票）', 'Where (paper ballots are there too)'),
+  place: said('在哪里（也可以领纸质选票）', 'Location (also for collecting paper ballots)'),
   placeHint: said('例：社区服务站', 'For example: the community office'),
-  hours: said('什么时间（可以不写）', 'When (optional)'),
-  hoursHint: said('例：每天 9 点到 17 点', 'For example: every day from 9 to 17'),
-  boxes: said('投票箱放在哪里（可以不写）', 'Where the ballot boxes are (optional)'),
+  hours: said('什么时间（可以不写）', 'Opening hours (optional)'),
+  hoursHint: said('例：每天 9 点到 17 点', 'For example: daily, 9:00 to 17:00'),
+  boxes: said('投票箱放在哪里（可以不写）', 'Ballot box locations (optional)'),
   boxesHint: said(
     '每行写一个地方，最多 4 个，每个不超过 40 个字。',
-    'One place a line, at most 4, each of 40 characters at most.',
+    'Enter up to 4 locations, one per line, with at most 40 characters each.',
   ),
   contactPublic: said(
     '这些会公开。已经印好的材料不会跟着变。',
-    'All of this is public. Anything already printed will not change.',
+    'These details are public. Anything already printed will not change.',
   ),
 } satisfies Record<string, Said>;
 
-/** `应选委员 5 人，候补最多 2 人`. */
+/** Describes the number of seats and alternates, such as `应选委员 5 人，候补最多 2 人`. */
 export const seatsSaid = (seats: number, alternates: number) =>
   alternates > 0
     ? said(`应选委员 ${seats} 人，候补最多 ${alternates} 人`, `Seats: ${seats}; alternates: ${alternates} at most`)

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Helps the staff announce a list or its result: a post for WeChat, and printouts. */
 import { computed } from 'vue';
-import { said } from '../../audit/said.ts';
+import { chineseOnly } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import type { Post } from '../parts/group-post.ts';
 import GroupPost from '../parts/GroupPost.vue';
@@ -15,11 +15,8 @@ const { community } = usePlace();
 
 function writeInvitation(): string[] {
   const kind = list.purpose === 'signed_vote' ? '' : T.noDecision.zh;
-  const invitation = said(
-    `请${extentLabel(list.extent).zh}业主在 ${periodLabel(list).zh} 填写。记名，不保密。${kind}`,
-    'Please answer in time. It is by name and not secret.',
-  );
-  return [invitation.zh, ...(list.phone_note ? [list.phone_note.zh] : [])];
+  const invitation = chineseOnly(`请${extentLabel(list.extent).zh}业主在 ${periodLabel(list).zh} 填写。记名，不保密。${kind}`);
+  return [invitation, ...(list.phone_note ? [list.phone_note.zh] : [])];
 }
 
 const post = computed(

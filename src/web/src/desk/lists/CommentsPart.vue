@@ -33,6 +33,7 @@ const paragraphText = ({ paragraph }: Comment): string => list.paragraphs[(parag
 const selectedComment = shallowRef<Comment>();
 const fields = reactive({ decision: '', reason: '', summary: '' });
 const { sending, problem, wrong, key, send } = useForm();
+
 function openReplyDialog(comment: Comment): void {
   const { answer: existingAnswer } = comment;
   const decision = existingAnswer && (existingAnswer.adopted ? 'adopted' : 'declined');
@@ -41,24 +42,29 @@ function openReplyDialog(comment: Comment): void {
     reason: existingAnswer?.reason ?? '',
     summary: existingAnswer?.text ?? comment.text,
   });
-  [selectedComment.value, problem.value] = [comment, undefined];
+selectedComment.value = comment;
 }
+
 const sendReply = ({ number, text }: Comment): Promise<void> =>
   send(async () => {
-    const [reason, summary] = [fields.reason.trim(), fields.summary.trim()];
+const reason = fields.reason.trim();
+const summary = fields.summary.trim();
     const body = {
       adopted: fields.decision === 'adopted',
       ...(reason && { reason }),
       ...(summary !== text && { summary }),
     };
+
     await api.POST('/api/v1/communities/{community}/lists/{list}/comments/{comment}/answer', {
       params: { path: { ...path, comment: number } },
       headers: key([number, body]),
       body,
     });
+
     await Promise.all([commentsQuery.again(), loadWork()]);
     selectedComment.value = undefined;
   });
+
 const DECISIONS = Object.entries({ adopted: T.commentAdopted, declined: T.commentDeclined });
 </script>
 

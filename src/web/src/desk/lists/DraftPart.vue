@@ -27,12 +27,14 @@ const { path, list, onChanged } = defineProps<{
 }>();
 const router = useRouter();
 const hasPlaceholders = computed(() => findGaps(list.text).length > 0);
+
 const listsQuery = ask(() =>
   read(api.GET('/api/v1/communities/{community}/lists', { params: { path: { community: path.community } } })),
 );
-const isRival = (other: Pick<NamedList, 'purpose' | 'state' | 'extent'>): boolean =>
+const isOverlappingVote = (other: Pick<NamedList, 'purpose' | 'state' | 'extent'>): boolean =>
   other.purpose === 'signed_vote' && ['published', 'open'].includes(other.state) && overlap(other.extent, list.extent);
-const rivals = computed(() => (list.purpose === 'signed_vote' ? (listsQuery.value?.items ?? []).filter(isRival) : []));
+const overlappingVotes = computed(() => (list.purpose === 'signed_vote' ? (listsQuery.value?.items ?? []).filter(isOverlappingVote) : []));
+
 const isRemoving = ref(false);
 const { sending, problem, key, send } = useForm();
 
@@ -43,6 +45,7 @@ const publish = (): Promise<void> =>
     tell(T.listPublished);
     window.scrollTo(0, 0);
   });
+
 async function remove(): Promise<void> {
   await api.DELETE('/api/v1/communities/{community}/lists/{list}', { params: { path } });
   await router.replace(linkTo('lists', path.community));
@@ -68,9 +71,9 @@ async function remove(): Promise<void> {
   </VerdictCard>
   <template v-if="mayAct">
     <FormProblem :problem="problem" />
-    <p v-for="rival in rivals" :key="rival.id" class="panel warn"
+    <p v-for="vote in overlappingVotes" :key="vote.id" class="panel warn"
       >{{ say(T.alreadyVoting)
-      }}<RouterLink :to="linkTo(`lists/${rival.id}`, path.community)" lang="zh-CN">{{ rival.title }}</RouterLink></p
+      }}<RouterLink :to="linkTo(`lists/${vote.id}`, path.community)" lang="zh-CN">{{ vote.title }}</RouterLink></p
     >
     <p class="panel warn">{{ say(T.publishWarning) }}</p>
   </template>

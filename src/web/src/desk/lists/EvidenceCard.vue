@@ -13,7 +13,7 @@ import { T } from './words.ts';
 const { path, list } = defineProps<{ path: ListPath; list: NamedList }>();
 const provedFrom = computed(() => describeProvedFrom(list));
 const { sending, problem, send } = useForm();
-const saveFullForm = (): Promise<void> =>
+const saveFullEvidence = (): Promise<void> =>
   send(async () =>
     saveBytes(await download(listFileUrl(path, 'evidence.zip')), `${list.title} ${say(T.evidenceFile)}.zip`),
   );
@@ -33,7 +33,7 @@ const saveFullForm = (): Promise<void> =>
           say(PUBLIC.checkResult)
         }}</a
       >
-      <button type="button" class="button" :disabled="sending" @click="saveFullForm">{{
+      <button type="button" class="button" :disabled="sending" @click="saveFullEvidence">{{
         say(T.saveFullEvidence)
       }}</button>
       <small>{{ say(T.fullEvidenceHint) }} {{ say(T.ownLineHint) }}</small>

@@ -52,6 +52,7 @@ const defaultsQuery = ask(async () => {
     if (!fields.purpose) Object.assign(fields, toListFields(storedList));
     return { version: storedList.version, convener: storedList.convener };
   }
+
   const terms = await read(api.GET('/api/v1/communities/{community}/terms', { params: { path: { community } } }));
   return {
     version: 0,
@@ -60,6 +61,7 @@ const defaultsQuery = ask(async () => {
       : ('preparatory_group' as const),
   };
 });
+
 const convener = computed({
   get: () => fields.convener || (defaultsQuery.value?.convener ?? 'preparatory_group'),
   set: (chosen) => (fields.convener = chosen),
@@ -76,6 +78,7 @@ const placeholders = computed(() => findGaps(fields.text));
 const { sending, problem, wrong, key, send } = useForm();
 const findFieldError = (prefix: string): string | undefined =>
   Object.entries(wrong).find(([field]) => field.startsWith(prefix))?.[1];
+
 const save = (): Promise<void> =>
   send(async () => {
     const body = toRequestBody({ ...fields, convener: convener.value });
@@ -92,10 +95,12 @@ const save = (): Promise<void> =>
             body,
           }),
     );
+
     await sourceIssue?.link(savedList.id);
     await router.replace(linkTo(`lists/${savedList.id}`, community));
     clear();
   });
+
 async function leaveForm(): Promise<void> {
   await router.push(linkTo(list ? `lists/${list}` : 'lists', community));
   clear();

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Previews a list as owners see it, using the components of the estate's page. */
+/** Previews a consultation as owners see it, using the components of the community page. */
 import { computed, ref } from 'vue';
 import { say } from '../../base/lang.ts';
 import AnswerFields from '../../estate/lists/AnswerFields.vue';
@@ -13,7 +13,7 @@ import { T } from './words.ts';
 
 const { list } = defineProps<{ community: string; list: NamedList }>();
 /**
- * Shows a draft in the state that it will have once published. The cast is safe, because the desk's endpoints for lists
+ * Shows a draft in the state that it will have once published. The cast is safe, because the staff endpoints for lists
  * never return a petition.
  */
 const previewList = computed(() => {
@@ -24,8 +24,8 @@ const previewList = computed(() => {
       : list
   ) as PublicList;
 });
-/** A running survey is answered on its first screen. */
-const asksAtOnce = computed(() => previewList.value.takes_lines && list.purpose === 'opinion');
+/** An open survey shows its answer fields on the first screen. */
+const showsAnswerFields = computed(() => previewList.value.takes_lines && list.purpose === 'opinion');
 const input = ref(createResponseInput(previewList.value));
 </script>
 
@@ -42,11 +42,11 @@ const input = ref(createResponseInput(previewList.value));
             ></template
           >
           <template #annexes><AnnexLinks :community="community" :annexes="list.annexes" /></template>
-          <template v-if="asksAtOnce" #answers><AnswerFields v-model="input" :list="previewList" /></template>
+          <template v-if="showsAnswerFields" #answers><AnswerFields v-model="input" :list="previewList" /></template>
         </ListWording>
       </div>
     </figure>
-    <figure v-if="!asksAtOnce">
+    <figure v-if="!showsAnswerFields">
       <figcaption>{{ say(T.secondScreen) }}</figcaption>
       <div><AnswerFields v-model="input" :list="previewList" /></div>
     </figure>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One line for each list. */
+/** Shows one row per consultation. */
 import { say } from '../../base/lang.ts';
 import { linkTo } from '../link.ts';
 import type { NamedList } from './list.ts';

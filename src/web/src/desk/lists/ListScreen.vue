@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One named list, from its preview to its result. */
+/** Shows one consultation at any stage, from draft to result. */
 import { computed, ref } from 'vue';
 import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Shows the estate's named lists, and the templates for a new one. */
+/** Shows the community's consultations, and the templates for a new one. */
 import { ClipboardList } from 'lucide';
 import { computed } from 'vue';
 import { useRouter } from 'vue-router';

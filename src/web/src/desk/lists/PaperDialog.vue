@@ -31,7 +31,7 @@ const SKIPPED = 'skipped';
 
 const id = useId();
 const days = findSigningDays(list, serviceNow());
-// After the deadline, its day would be a guess that outranks every paper with an earlier date.
+// After the deadline, leave the date empty. Defaulting to the last day could wrongly override forms with earlier dates.
 const day = ref(list.takes_lines ? days.last : '');
 /** `line` is the id of the response. A retry sends the same id, so the service stores the response only once. */
 const createFields = () => ({
@@ -48,8 +48,8 @@ const createFields = () => ({
 const fields = reactive(createFields());
 
 /**
- * The households that the typed flat can mean. `undefined` until the service has answered, so that none of an earlier
- * text is chosen.
+ * The households that match the entered flat. It is `undefined` during a search, so that an outdated result cannot be
+ * selected.
  */
 const matches = shallowRef<readonly Household[]>();
 const searchError = ref('');
@@ -57,18 +57,25 @@ let searchTimer = 0;
 
 async function searchFlat(): Promise<void> {
   clearTimeout(searchTimer);
-  const typed = fields.flat;
-  if (!typed.trim()) return;
-  const found = await findHouseholds(path, typed.trim());
-  if (typed !== fields.flat || matches.value) return;
-  [matches.value, searchError.value] = [found, ''];
+  const searchText = fields.flat;
+  if (!searchText.trim()) return;
+
+  const found = await findHouseholds(path, searchText.trim());
+  if (searchText !== fields.flat || matches.value) return;
+
+matches.value = found;
+searchError.value = '';
   fields.voter = found.length === 1 ? (found[0]?.voter ?? '') : '';
 }
+
 watch(
   () => fields.flat,
   () => {
     clearTimeout(searchTimer);
-    [matches.value, searchError.value, fields.voter] = [undefined, '', ''];
+matches.value = undefined;
+searchError.value = '';
+fields.voter = '';
+
     searchTimer = window.setTimeout(
       () => void searchFlat().catch((reason: unknown) => (searchError.value = asRefused(reason).message)),
       TYPING_PAUSE_MS,
@@ -77,6 +84,7 @@ watch(
   { flush: 'sync' },
 );
 onBeforeUnmount(() => clearTimeout(searchTimer));
+
 const household = computed(() => matches.value?.find(({ voter }) => voter === fields.voter));
 const mayCorrect = computed(() =>
   ['paper', 'mandate'].includes(household.value?.way ?? household.value?.withdrawn ?? ''),
@@ -101,7 +109,9 @@ const scanIds = new WeakMap<File, string>();
 async function uploadScan(file: File): Promise<string> {
   const scanId = scanIds.get(file);
   if (scanId) return scanId;
-  const [content, headers] = [await prepared(file, SCAN_SIDE_PIXELS), { 'Content-Type': 'application/octet-stream' }];
+
+const content = await prepared(file, SCAN_SIDE_PIXELS);
+const headers = { 'Content-Type': 'application/octet-stream' };
   const scan = await read(
     api.POST('/api/v1/communities/{community}/lists/{list}/scans', {
       params: { path },
@@ -110,6 +120,7 @@ async function uploadScan(file: File): Promise<string> {
       bodySerializer: () => content,
     }),
   );
+
   scanIds.set(file, scan.id);
   return scan.id;
 }
@@ -136,8 +147,11 @@ const { sending, problem, wrong, send } = useForm();
 const submitForm = (): Promise<void> =>
   send(async () => {
     if (!matches.value) await searchFlat();
-    const [file, signer, agent] = [scanInput.value?.files?.[0], household.value, fields.agent.trim()];
+const file = scanInput.value?.files?.[0];
+const signer = household.value;
+const agent = fields.agent.trim();
     if (!file || !signer) return;
+
     statusMessages.value = [];
     const at = findSigningTime(day.value, list, serviceNow());
     const evidence = {
@@ -150,6 +164,7 @@ const submitForm = (): Promise<void> =>
     const { counts: isCounted, told: isOwnerNotified } = await read(
       api.POST('/api/v1/communities/{community}/lists/{list}/lines', { params: { path }, body }),
     );
+
     const summary = fields.withdraws ? say(RESPONSE_STATES.withdrawal) : formatChoices(list, readChoices());
     const flat = formatUnits(signer.units);
     isSuperseded.value = !isCounted;
@@ -158,11 +173,13 @@ const submitForm = (): Promise<void> =>
       ...(fields.corrects ? [T.paperCorrected] : []),
       ...(isOwnerNotified ? [T.ownerNotified] : []),
     ];
+
     // If a later response overrides this form, keep its values: the user can tick one box and resend it as a
     // correction.
     if (isCounted) clearForm();
     else fields.line = randomKey();
     emit('entered');
+
     await nextTick();
     form.value?.querySelector('input')?.focus();
     form.value?.querySelector('[role=status]')?.scrollIntoView({ block: 'center' });
@@ -173,20 +190,21 @@ watch(
   () => {
     if (!isSuperseded.value) return;
     // The user has moved on to another household, so clear the answers and the photo kept from the previous form.
-    [isSuperseded.value, statusMessages.value] = [false, []];
+isSuperseded.value = false;
+statusMessages.value = [];
     clearForm({ flat: fields.flat });
   },
 );
 
-const asksToDiscard = ref(false);
-// The household is chosen when the service answers, which may be after the question was asked.
+const showsDiscardPrompt = ref(false);
+// Ignore changes to `voter`, because a slow search can set it after the discard prompt has appeared.
 watch(
   () => JSON.stringify({ ...fields, voter: '' }),
-  () => (asksToDiscard.value = false),
+  () => (showsDiscardPrompt.value = false),
 );
 function close(): void {
-  if (asksToDiscard.value || isSuperseded.value || !fields.flat.trim()) emit('close');
-  else asksToDiscard.value = true;
+  if (showsDiscardPrompt.value || isSuperseded.value || !fields.flat.trim()) emit('close');
+  else showsDiscardPrompt.value = true;
 }
 </script>
 
@@ -278,8 +296,8 @@ function close(): void {
         <button type="submit" class="button main" :disabled="sending || flatError !== ''">{{
           say(T.enterNext)
         }}</button>
-        <button type="button" class="button" @click="close">{{ say(asksToDiscard ? T.discardPaper : W.close) }}</button>
-        <span v-if="asksToDiscard" class="complaint" role="alert">{{ say(T.notEntered) }}</span>
+        <button type="button" class="button" @click="close">{{ say(showsDiscardPrompt ? T.discardPaper : W.close) }}</button>
+        <span v-if="showsDiscardPrompt" class="complaint" role="alert">{{ say(T.notEntered) }}</span>
       </div>
     </form>
   </DialogFrame>

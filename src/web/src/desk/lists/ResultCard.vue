@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A closed list: its totals, the verdict if it is a vote, and the table to hand in. */
+/** Shows a closed consultation's totals, its outcome if it was a vote, and the summary table for the authorities. */
 import { ClipboardCheck } from 'lucide';
 import { useRouter } from 'vue-router';
 import { useForm } from '../../base/form.ts';

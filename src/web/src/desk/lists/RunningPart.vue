@@ -1,7 +1,5 @@
 <script setup lang="ts">
-/**
- * A published list that is not closed yet: share it, follow its progress, enter paper forms, and close or cancel it.
- */
+/** Lets staff share a running consultation, follow its progress, enter paper forms, and close or cancel it. */
 import { ClipboardList } from 'lucide';
 import { computed, ref } from 'vue';
 import { ask } from '../../base/asked.ts';
@@ -36,22 +34,21 @@ const progressQuery = ask(async () => {
   ]);
   return { totals, households: items };
 });
+
 const isOpen = computed(() => list.state === 'open');
 const isOver = computed(() => isOpen.value && (!list.takes_lines || progressQuery.value?.totals.silent.people === 0));
-/**
- * After the deadline the thing to do is to enter the paper forms and wait: the result tells owners if the staff did
- * not.
- */
+/** After the deadline, staff should enter the paper forms and wait. If they close early, the result discloses it. */
 const isInLateEntry = computed(() => isOpen.value && !list.takes_lines);
 const advice = computed(() => {
   if (!isOpen.value) return T.opensLater(list);
   if (!list.takes_lines) return T.timeIsUp;
   return isOver.value ? T.everybodyAnswered : T.answerBy(list);
 });
-/** Until somebody has answered, the thing to do is to tell the owners, and the totals are all zero. */
+/** Until the first response arrives, the totals are hidden and notifying owners is the main action. */
 const hasAnswers = computed(() => (progressQuery.value?.totals.answered.people ?? 0) > 0);
-/** A signed vote cannot be cancelled after its deadline, because it must get a verdict. */
+/** A recorded vote cannot be cancelled after its deadline, because it must get a verdict. */
 const mayCancel = computed(() => list.purpose !== 'signed_vote' || !isOpen.value || list.takes_lines);
+
 const dialog = ref<'paper' | 'close' | 'cancel'>();
 /** Used as a `key`, so that the comments reload on every refresh. */
 const refreshCount = ref(0);
@@ -60,6 +57,7 @@ async function refresh(): Promise<void> {
   await Promise.all([progressQuery.again(), onChanged()]);
   refreshCount.value += 1;
 }
+
 async function close(_: string, headers: Readonly<Record<string, string>>): Promise<void> {
   await api.POST('/api/v1/communities/{community}/lists/{list}/close', { params: { path }, headers });
   await onChanged();

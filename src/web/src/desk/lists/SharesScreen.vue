@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Splits the cost of a signed vote by weights, among the flats that pay. */
+/** Splits the cost of a recorded vote by weights, among the flats that pay. */
 import { Coins } from 'lucide';
 import { computed, ref } from 'vue';
 import { ask, type Answer } from '../../base/asked.ts';
@@ -35,6 +35,7 @@ const sharesQuery = ask(async () => {
     readList(path),
     read(api.GET('/api/v1/communities/{community}/lists/{list}/shares', { params: { path } })),
   ]);
+
   amount.value = plan.published?.amount ?? plan.suggested_amount ?? null;
   flats.value = plan.flats.map((flat) => ({ ...flat, typedWeight: flat.weight / 100 }));
   return { list, isAgreed: plan.published?.agreed === true };
@@ -46,6 +47,7 @@ const amounts = computed(() => shares(amount.value ?? 0, flats.value.map(toWeigh
 const floors = computed(() =>
   [...new Set(flats.value.flatMap(({ floor }) => floor ?? []))].sort((lower, higher) => lower - higher),
 );
+
 /** Returns the weight shared by all flats on a floor, or an empty string if their weights differ. */
 function findFloorWeight(floor: number): Flat['typedWeight'] {
   const [first = '', ...others] = new Set(
@@ -53,6 +55,7 @@ function findFloorWeight(floor: number): Flat['typedWeight'] {
   );
   return others.length === 0 ? first : '';
 }
+
 function setFloorWeight(floor: number, { valueAsNumber: typedWeight }: HTMLInputElement): void {
   for (const flat of flats.value)
     if (flat.floor === floor) flat.typedWeight = Number.isNaN(typedWeight) ? '' : typedWeight;
@@ -72,6 +75,7 @@ const save = (): Promise<void> =>
       headers: key(body),
       body,
     });
+
     await sharesQuery.again();
     tell(T.sharesSaved);
     window.scrollTo(0, 0);

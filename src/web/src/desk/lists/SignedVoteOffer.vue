@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /**
- * Offers to turn a poll into a signed vote when it has too few voters to be secret. A signed vote has only one matter,
+ * Offers to turn a poll into a recorded vote when it has too few voters to be secret. A recorded vote has only one matter,
  * so there is a button for each.
  */
 import { computed } from 'vue';

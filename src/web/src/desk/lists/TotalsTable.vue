@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
  * The totals of each answer, by people and by area. A survey's percentages are based on everybody who is asked, and
- * each question also shows who did not answer, so that a few answers never look like a majority. A signed vote's
+ * each question also shows who did not answer, so that a few answers never look like a majority. A recorded vote's
  * percentages are based on those who took part, like its majority.
  */
 import { computed } from 'vue';
@@ -17,6 +17,7 @@ const tables = computed(() => {
   const noAnswerRow = { name: say(T.didNotAnswer), weight: totals.silent, isPale: true };
   const isVote = list.purpose === 'signed_vote';
   const allOwnersBase = { whole: totals.entitled, describeWhole: T.ofAll };
+
   const questions = list.questions.map(({ text, options, multiple }, index) => {
     const questionTotals = totals.questions[index];
     const optionRows = (questionTotals?.options ?? []).map((weight, option) => ({
@@ -27,6 +28,7 @@ const tables = computed(() => {
     const skippedRows = questionTotals?.skipped.people
       ? [{ name: say(T.skippedQuestion), weight: questionTotals.skipped, isPale: true }]
       : [];
+
     return isVote
       ? { heading: text, rows: optionRows, whole: totals.answered, describeWhole: T.ofTakingPart }
       : {
@@ -35,6 +37,7 @@ const tables = computed(() => {
           ...allOwnersBase,
         };
   });
+
   const answeredRow = { name: say(T.answeredLabel), weight: totals.answered, isPale: false };
   return [
     {
@@ -45,6 +48,7 @@ const tables = computed(() => {
     ...questions,
   ];
 });
+
 const MEASURES = [
   { key: 'people', name: T.people, format: people },
   { key: 'area', name: T.area, format: area },

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /**
- * Shows a signed vote's verdict, followed by the state of its objections, such as "The vote has passed; 1 objection,
+ * Shows a recorded vote's verdict, followed by the state of its objections, such as "The vote has passed; 1 objection,
  * unresolved".
  */
 import { Gavel } from 'lucide';
@@ -22,8 +22,9 @@ const VERDICTS: Readonly<Record<Verdict, Said>> = {
   carried: said('表决通过', 'The vote has passed'),
   rejected: said('表决未通过', 'The vote has failed'),
   no_decision: said('未形成有效决定', 'No decision'),
-  too_few_took_part: said('未达参与比例，未形成有效决定', 'Too few took part, so nothing is decided'),
+  too_few_took_part: said('未达参与比例，未形成有效决定', 'Turnout was too low, so no decision was made'),
 };
+
 const objectionsQuery = ask(() =>
   read(
     api.GET('/api/v1/communities/{community}/issues', {
@@ -31,13 +32,12 @@ const objectionsQuery = ask(() =>
     }),
   ),
 );
-// The desk reloads `work` whenever an objection is answered, so reload the objections then too.
+// The staff console reloads `work` whenever an objection is answered, so reload the objections then too.
 watch(work, () => objectionsQuery.again());
+
 const sentence = computed(() => {
-  const [outcome, objections] = [
-    VERDICTS[verdict],
-    objectionsQuery.value && describeObjectionCounts(objectionsQuery.value.count),
-  ];
+const outcome = VERDICTS[verdict];
+const objections = objectionsQuery.value && describeObjectionCounts(objectionsQuery.value.count);
   return objections ? said(`${outcome.zh}；${objections.zh}`, `${outcome.en}; ${objections.en}`) : outcome;
 });
 </script>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The sections that only a signed vote has: its objections, and a link to its cost shares. */
+/** The sections that only a recorded vote has: its objections, and a link to its cost shares. */
 import { say } from '../../base/lang.ts';
 import ListObjections from '../issues/ListObjections.vue';
 import { linkTo } from '../link.ts';

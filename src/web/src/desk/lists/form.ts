@@ -1,5 +1,5 @@
-/** The form fields of a named list, and the templates for a new one. */
-import { said, type Said } from '../../audit/said.ts';
+/** The form fields of a consultation, and the templates for a new one. */
+import { chineseOnly, said, type Said } from '../../audit/said.ts';
 import type { Annex } from '../../base/annex.ts';
 import type { Convener } from '../../base/conveners.ts';
 import type { Part } from '../../base/extent.ts';
@@ -24,9 +24,9 @@ export interface ListFields {
   annexes: readonly Annex[];
   /** Only for a survey. `options` has one option per line. */
   questions: { text: string; options: string; multiple?: boolean }[];
-  /** Only for a signed vote. */
+  /** Only for a recorded vote. */
   subject: NonNullable<NamedList['subject']>;
-  /** Empty until the estate's default convener has loaded. */
+  /** Empty until the community's default convener has loaded. */
   convener: Convener | '';
   days: number;
 }
@@ -48,9 +48,9 @@ export const emptyList = (): ListFields => ({
 /** The storage key under which the tab keeps an unsaved list. */
 export const draftKey = (community: string): string => `list/new/${community}`;
 
-const toQuestion = (text: Said, options: Said): ListFields['questions'][number] => ({
-  text: text.zh,
-  options: options.zh.split('|').join('\n'),
+const toQuestion = (text: string, options: string): ListFields['questions'][number] => ({
+text,
+options: options.split('|').join('\n'),
 });
 
 export const newQuestion = (): ListFields['questions'][number] => ({ text: '', options: '' });
@@ -58,25 +58,20 @@ export const newQuestion = (): ListFields['questions'][number] => ({ text: '', o
 /** These are only suggested, never prefilled, so that no question is published by accident. */
 export const EXAMPLE_QUESTIONS = [
   toQuestion(
-    said('您对小区现在的管理和服务满意吗？', 'Are you content with how the community is run?'),
-    said('满意|一般|不满意', 'Yes|So-so|No'),
+chineseOnly('您对小区现在的管理和服务满意吗？'), chineseOnly('满意|一般|不满意'),
   ),
   toQuestion(
-    said('您最希望先解决哪件事？', 'What should be dealt with first?'),
-    said('停车|电梯|卫生和绿化|治安和门禁|房屋维修|其他', 'Parking|Lifts|Cleaning and gardens|Safety|Repairs|Other'),
+chineseOnly('您最希望先解决哪件事？'), chineseOnly('停车|电梯|卫生和绿化|治安和门禁|房屋维修|其他'),
   ),
 ];
 
 /** The suggested question for a survey that was started from an owner's issue. */
 export const ISSUE_QUESTION = toQuestion(
-  said('您认为这件事要不要办？', 'Should this be dealt with?'),
-  said('要尽快办|可以缓一缓|不用办', 'Soon|Later|Not at all'),
+chineseOnly('您认为这件事要不要办？'), chineseOnly('要尽快办|可以缓一缓|不用办'),
 );
 
 export const USUAL_OPTIONS = [
-  said('赞成|不赞成|无所谓', 'For|Against|No matter'),
-  said('满意|一般|不满意', 'Yes|So-so|No'),
-].map(({ zh }) => zh.split('|'));
+chineseOnly('赞成|不赞成|无所谓'), chineseOnly('满意|一般|不满意')].map((options) => options.split('|'));
 
 interface Template {
   readonly name: Said;
@@ -90,16 +85,13 @@ export const TEMPLATES = {
     use: said('先问问大家怎么想。不是表决，不产生决定', 'Ask what owners think. It is not a vote and decides nothing'),
     fill: () => ({
       purpose: 'opinion',
-      text: said(
-        '为了把小区的事办好，想先听听您的想法。请花一分钟回答下面的问题。',
-        'We would like to hear what you think. It takes a minute.',
-      ).zh,
+      text: chineseOnly('为了把小区的事办好，想先听听您的想法。请花一分钟回答下面的问题。'),
       questions: [newQuestion()],
     }),
   },
   comments: {
     name: said('草案意见', 'Comments on a draft'),
-    use: said('贴上草案，业主按段提意见，逐条答复', 'Paste a draft; owners comment by paragraph, and each is answered'),
+    use: said('贴上草案，业主按段提意见，逐条答复', 'Publish a draft, collect comments by paragraph, and reply to each'),
     fill: () => ({ purpose: 'comments', days: 15 }),
   },
   lift: {
@@ -110,24 +102,25 @@ export const TEMPLATES = {
     ),
     fill: () => ({
       purpose: 'signed_vote',
-      title: said('是否同意加装电梯', 'Whether to add a lift').zh,
+      title: chineseOnly('是否同意加装电梯'),
       text: lift.trim(),
       days: 15,
     }),
   },
   signed_vote: {
     name: said('其他记名表决', 'Another recorded vote'),
-    use: said('一栋楼或一个单元自己的事，例如修屋顶', 'What one building or stairwell decides alone, such as its roof'),
+    use: said('一栋楼或一个单元自己的事，例如修屋顶', 'For matters that concern one building or stairwell, such as roof repairs'),
     fill: () => ({ purpose: 'signed_vote', subject: 'use_of_fund', days: 15 }),
   },
 } satisfies Record<string, Template>;
 
-/** Converts one matter of a poll into a signed vote, including all texts and annexes that owners would have seen. */
+/** Converts one matter of a poll into a recorded vote, including all texts and attachments that owners would have seen. */
 export function fromPoll(poll: PollText, matter: Question | undefined): ListFields {
   const amount = matter?.amount
-    ? said(`金额：${money(matter.amount).zh}。`, `Amount: ${money(matter.amount).en}.`).zh
+    ? chineseOnly(`金额：${money(matter.amount).zh}。`)
     : '';
   const annexes = [...poll.annexes, ...(matter?.annexes ?? [])];
+
   return {
     ...emptyList(),
     ...TEMPLATES.signed_vote.fill(),
@@ -140,8 +133,8 @@ export function fromPoll(poll: PollText, matter: Question | undefined): ListFiel
   };
 }
 
-const CONTACT_PREFIX = said('有疑问请联系：', 'Ask: ').zh;
-const YUAN = said('元', 'yuan').zh;
+const CONTACT_PREFIX = chineseOnly('有疑问请联系：');
+const YUAN = chineseOnly('元');
 
 export function toListFields({
   purpose,
@@ -160,6 +153,7 @@ export function toListFields({
     purpose !== 'comments' && lines[lines.length - 1]?.startsWith(CONTACT_PREFIX)
       ? (lines.pop() ?? '').slice(CONTACT_PREFIX.length)
       : '';
+
   return {
     ...emptyList(),
     purpose,
@@ -186,7 +180,8 @@ function formatPlaceholderValue(placeholder: string, input: string): string {
 /** A placeholder without a value is left in the text. */
 export function fillPlaceholders(text: string, values: ListFields['values']): string {
   const fill = (filled: string, name: string): string => {
-    const [placeholder, value] = [`${GAP_START}${name}\u3011`, formatPlaceholderValue(name, values[name] ?? '')];
+const placeholder = `${GAP_START}${name}\u3011`;
+const value = formatPlaceholderValue(name, values[name] ?? '');
     return value ? filled.split(placeholder).join(value) : filled;
   };
   return findGaps(text).reduce(fill, text);

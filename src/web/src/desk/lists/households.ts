@@ -1,4 +1,4 @@
-/** Formats flat numbers, and asks the service which households a flat number means. */
+/** Formats flat numbers, and searches for households by flat number. */
 import type { Said } from '../../audit/said.ts';
 import { room } from '../../base/figures.ts';
 import type { Address } from '../../base/shares.ts';

@@ -1,4 +1,4 @@
-/** The API's types and requests for a named list (签名册). */
+/** The API's types and requests for a consultation (签名册). */
 import type { Answer, RowOf } from '../../base/asked.ts';
 import { api, read } from '../client.ts';
 

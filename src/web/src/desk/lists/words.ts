@@ -14,12 +14,12 @@ export const PURPOSES: Readonly<Record<NamedList['purpose'], Said>> = {
 
 const STATES: Readonly<Record<NamedList['state'], Said>> = {
   draft: said('还没有发布', 'not published'),
-  published: said('公示中', 'on notice'),
+  published: said('公示中', 'in notice period'),
   open: said('进行中', 'running'),
   closed: said('已结束', 'closed'),
   cancelled: said('已取消', 'cancelled'),
 };
-const OVERDUE = said('已截止，还可以补录', 'time is up; papers can still be entered');
+const OVERDUE = said('已截止，还可以补录', 'deadline passed; paper forms can still be entered');
 
 export const stateLabel = ({ state, takes_lines: takesLines }: NamedList): Said =>
   state === 'open' && !takesLines ? OVERDUE : STATES[state];
@@ -28,7 +28,7 @@ const CHANNEL_LABELS: Readonly<Record<NonNullable<Household['way']>, Said>> = {
   phone: said('手机', 'by phone'),
   door: said('上门', 'at the door'),
   paper: said('纸质', 'on paper'),
-  mandate: said('委托', 'by mandate'),
+  mandate: said('委托', 'by proxy'),
 };
 
 /** How and when an owner answered. */
@@ -57,24 +57,24 @@ export const T = {
   notSecret: withTitles(({ chair, member }) =>
     said(
       `这里办的都是记名的，不保密：${chair.zh}、${member.zh}和街道社区监督人看得到每户填了什么，对外只公布合计和各楼层的分摊，从中可能推算出某一户的选择。`,
-      `All of these are by name and not secret: ${chair.en}, members and supervisors see what each home answered. Only totals and each floor’s share of a cost are published, which can give a home’s choice away.`,
+      `These responses are not secret. The ${chair.en}, members and supervisors can see each home’s answers. Only totals and each floor’s cost share are published, but those can reveal a home’s choice.`,
     ),
   ),
   noDecision: said('不是表决，不产生决定。', 'This is not a vote and decides nothing.'),
   newPoll: said('新建表决', 'New vote'),
   running: (lists: number): Said =>
     lists > 0
-      ? said(`${lists} 件事正在问业主`, `Matters put to the owners: ${lists}`)
-      : said('现在没有在问业主的事', 'Owners are not being asked anything'),
+      ? said(`${lists} 件事正在问业主`, `Consultations in progress: ${lists}`)
+      : said('现在没有在问业主的事', 'No consultations are in progress'),
   drafts: (lists: number): Said => said(`${lists} 份还没有发布。`, `Not published yet: ${lists}.`),
   pastDeadline: (lists: number): Said =>
     said(`${lists} 件已经截止，合计还没有公布。`, `Past the deadline, totals not published yet: ${lists}.`),
   endedLists: said('办过的', 'Past'),
-  backToLists: said('返回列表', 'Back to all'),
+  backToLists: said('返回列表', 'Back to the list'),
   title: said('标题', 'Title'),
-  state: said('状态', 'State'),
-  convener: said('由谁署名', 'In whose name'),
-  annexesAndConvener: said('附件和署名', 'Attachments and signature'),
+  state: said('状态', 'Status'),
+  convener: said('由谁署名', 'Issued by'),
+  annexesAndConvener: said('附件和署名', 'Attachments and issuer'),
 
   text: said('说明', 'Text'),
   draftText: said('草案全文', 'The whole draft'),
@@ -82,32 +82,32 @@ export const T = {
     '从 Word 或微信里复制，贴在这里。每一行算一段，系统自动编号。',
     'Paste it from Word or WeChat. Each line becomes a numbered paragraph.',
   ),
-  placeholdersHint: said('下面几项会填进说明里。', 'These go into the text.'),
+  placeholdersHint: said('下面几项会填进说明里。', 'These details will be inserted into the text.'),
   contact: said('联系人和电话', 'Contact name and phone'),
   contactHint: said('业主有疑问找谁。会写在说明的末尾，对外公开。', 'It goes at the end of the text, and is public.'),
   subject: said('属于哪类事项', 'Kind of matter'),
   question: (number: number): Said => said(`第 ${number} 题`, `Question ${number}`),
-  options: (number: number): Said => said(`第 ${number} 题的选项`, `Options of question ${number}`),
-  optionsHint: said('一行一个，2 到 9 个。', 'One to a line, from 2 to 9.'),
+  options: (number: number): Said => said(`第 ${number} 题的选项`, `Options for question ${number}`),
+  optionsHint: said('一行一个，2 到 9 个。', 'Enter 2 to 9 options, one per line.'),
   allowSeveral: said('可以多选', 'Owners may choose several'),
-  examples: said('也可以用现成的题：', 'Or take one of these: '),
+  examples: said('也可以用现成的题：', 'Or use one of these: '),
   usualOptions: said('常用的选项：', 'Usual options: '),
   addQuestion: said('再加一题', 'Add a question'),
   removeQuestion: (number: number): Said => said(`删去第 ${number} 题`, `Remove question ${number}`),
   daysToAnswer: said('给业主几天填写', 'Days for owners to answer'),
   daysHint: said(
     '这些天从公示期满算起：按规定，表决要至少提前 15 天通知业主。遇到春节、国庆这样的长假，自动延长一周。下一步会显示具体日期。',
-    'They begin after the notice of at least 15 days that the law asks for. A long holiday, such as the Spring Festival, adds a week. The next step shows the dates.',
+    'This period starts after the legal notice period of at least 15 days. A long holiday, such as the Spring Festival, adds a week. The next step shows the dates.',
   ),
   toPreview: said('下一步：预览', 'Next: preview'),
   annexWarning: said(
     '发布以后，任何人都能打开附件，不能再更换；撤下会留下公开的记录。请先下载查看，确认没有身份证号、手机号等个人信息。',
-    'Once the list is published, anybody can open the attachments, and they cannot be changed; taking them down leaves a public mark. Download them first, and see that they have no personal data.',
+    'Once published, attachments are public and cannot be replaced. Taking one down leaves a public note. Download them first and check that they contain no personal data.',
   ),
   toSignedVote: said('改为记名表决', 'Make it a recorded vote'),
   toSignedVoteHint: said(
     '人少的时候，不如直接记名表决：不用找人保管计票的钥匙，也不用印投票通知单，写好的内容和范围会带过去。',
-    'With so few, a recorded vote is simpler: it needs no keys or slips, and takes over text and scope.',
+    'With so few voters, a recorded vote is simpler because it needs no keys or slips. Your text and scope will be copied over.',
   ),
 
   notPublished: said('还没有发布', 'Not published yet'),
@@ -118,13 +118,13 @@ export const T = {
   content: said('全文和附件', 'Text and attachments'),
   alreadyVoting: said(
     '这些住户里，有人还有一项记名表决没有结束。如果是同一件事，请不要再发布。那一项是：',
-    'Some of these homes have another recorded vote that has not ended. If it is the same matter, do not publish this one. It is: ',
+    'Some of these homes are already in another recorded vote. Do not publish this one if it is about the same matter. The other vote is: ',
   ),
   publishWarning: said(
     '发布以后，内容、范围和时间都不能再改。标题、说明、题目和附件是公开的；各户的回答只公布合计，但人少的时候，从面积合计可能推算出某一户的选择。',
     'After publishing, the text, scope and dates are fixed. The title, text, questions and attachments are public. Answers are published only as totals, but if few take part, the totals by area can reveal a home’s choice.',
   ),
-  placeholdersLeft: said('说明里还有没填的空，请先点“修改”。', 'The text still has gaps. Edit it first.'),
+  placeholdersLeft: said('说明里还有没填的空，请先点“修改”。', 'The text still has blanks. Choose “Edit” to fill them in.'),
   publishList: said('发布', 'Publish'),
   listPublished: said(
     '已发布。请把链接发到业主群，把公告贴到楼门口。',
@@ -146,19 +146,19 @@ export const T = {
   printNotice: said('打印公告', 'Print the notice'),
   printResult: said('打印结果，用来张贴', 'Print the result to post'),
   printForm: said('打印纸质签名表', 'Print the paper form'),
-  printTable: said('打印汇总表', 'Print the table to hand in'),
+  printTable: said('打印汇总表', 'Print the summary table'),
   saveTable: said('汇总表存为 Excel', 'Save the table for Excel'),
   saveCsv: said('下载原始数据', 'Download the source data'),
-  table: said('汇总表', 'table to hand in'),
+  table: said('汇总表', 'summary table'),
   evidenceFile: said('证据文件', 'Evidence file'),
   evidenceNote: said(
     '有人质疑的，请他核对：事后有没有改过，查得出来。',
-    'Whoever doubts the result can check that nothing was changed afterwards.',
+    'Anyone who doubts the result can use this file to check that nothing was changed afterwards.',
   ),
   saveFullEvidence: said('下载完整的证据文件', 'Download the full evidence file'),
   fullEvidenceHint: said(
     '完整的文件可以重新计票，里面有姓名和各户的选择，只交给街道或法院。下载会记入操作记录。',
-    'The full file can be counted again. It has names and choices, so give it only to the authorities or a court. The download is logged.',
+    'The full file allows a recount. It contains names and choices, so give it only to the authorities or a court. The download is logged.',
   ),
   ownLineHint: said(
     '业主要查自己那一条是否计入的，在核对页打开完整的文件和该业主的回执图片，只把打印的报告交给本人。',
@@ -166,19 +166,19 @@ export const T = {
   ),
   tableHint: said(
     '汇总表上有姓名和每户的回答，只交给受理的部门，不要张贴，不要发到群里。',
-    'The table has names and answers. Hand it to the office; never post it or send it to a group.',
+    'The table contains names and answers. Give it only to the responsible authority. Never post it or share it in a group chat.',
   ),
-  digest: said('汇总表校验码', 'Digest of the table'),
+  digest: said('汇总表校验码', 'Table checksum'),
 
   progress: said('进展', 'Progress'),
   totals: said('合计', 'Totals'),
   answeredOf: (answered: number, entitled: number): Said =>
     said(`${entitled} 户中 ${answered} 户已填写`, `${answered} of ${entitled} homes have answered`),
-  onNotice: said('正在公示', 'On notice'),
+  onNotice: said('正在公示', 'In the notice period'),
   everybodyAnswered: said('每户都填写了，可以结束。', 'Every home has answered, so it can be closed.'),
   timeIsUp: said(
     '已经截止。请录完纸质签名表，等它自动结束。现在就结束，业主会看到“工作人员没有等满两天就结束了”。',
-    'Its time is up. Enter the paper forms, and let it close automatically. If you close it now, owners read that the staff did not wait the two days.',
+    'The deadline has passed. Enter the paper forms and wait for it to close automatically. If you close it now, the result will say that staff did not wait the full two days.',
   ),
   answerBy: ({ closes_at: at }: NamedList): Said =>
     said(`${deadline(at).zh} 截止。`, `It runs until ${deadline(at).en}.`),
@@ -196,14 +196,14 @@ export const T = {
   people: said('人数', 'People'),
   area: said('面积', 'Area'),
   answeredLabel: said('已填写', 'Answered'),
-  didNotAnswer: said('没有填写', 'Silent'),
+  didNotAnswer: said('没有填写', 'No response'),
   skippedQuestion: said('这一题没答', 'Skipped this one'),
   ofAll: (whole: Said): Said => said(`占全体 ${whole.zh}`, `of all ${whole.en}`),
   ofTakingPart: (whole: Said): Said => said(`占已填写的 ${whole.zh}`, `of the ${whole.en} that took part`),
   lapsedCount: (lines: number): Said =>
     said(
       `另有 ${lines} 条因房屋过户或名册更正而失效。`,
-      `${lines} more have lapsed, after a sale or a correction of the roll.`,
+      `Responses voided by a sale or a correction to the roll: ${lines}.`,
     ),
   afterFailure: said(
     '下一步：打印结果，把结果告诉业主；问问没有参与和不同意的住户，答复异议。商量好了可以重新表决，要重新公示，这一次的票不带过去。',
@@ -224,31 +224,31 @@ export const T = {
         )
       : said(
           '现在结束，业主会在结果上看到“工作人员没有等满两天就结束了”。不着急的，请等它自动结束。',
-          'Owners will read that the staff did not wait the two days of late entry. Unless it is urgent, let it close automatically.',
+          'The result will say that staff did not allow the full two days for late entries. Unless it is urgent, let it close automatically.',
         );
     return said(
       `${timing.zh}结束以后不能再填写，也不能补录。请先录完纸质签名表；有人上门收签名的，请他们联网上传。合计会对外公布。结果上还会写明：各种方式答复的户数，登记、名册和手机号更正过几处。`,
-      `${timing.en} Afterwards nothing can be answered or entered. Enter all paper forms first, and have any canvassers send what they hold. The totals become public. The result also says how the answers came, and how many entries, flats and numbers were corrected.`,
+      `${timing.en} No responses can be added afterwards, so enter all paper forms and ask canvassers to upload theirs first. The totals will be published, along with the number of responses by each method and the number of corrections to entries, flats and phone numbers.`,
     );
   },
   closeLater: said(
     '到截止时间，或者每户都填写以后，才能结束。发布以后从名册上去掉的住户，也算在“每户”里。',
-    'It can be closed when its time is up, or when every home has answered, including those taken off the roll since.',
+    'You can close it after the deadline, or once every home has responded, including any removed from the roll since publication.',
   ),
   entryEnds: (at: string): Said =>
     said(
       `按截止时的名册计算。截止以前签的，可以补录到 ${deadline(at).zh}，到时自动结束。名册的更正、改过的手机号和补录的户数，会随结果公布。`,
-      `The roll at the deadline decides. What was signed in time can be entered until ${deadline(at).en}; the list then closes automatically. The result counts corrections of the roll, changed numbers and late entries.`,
+      `The result uses the roll as it was at the deadline. Forms signed in time can be entered until ${deadline(at).en}, when the consultation closes automatically. The result discloses the number of roll corrections, changed phone numbers and late entries.`,
     ),
   listClosed: said('已结束，合计已经公布。', 'Closed; the totals are public.'),
-  cancelList: said('取消这一份', 'Cancel this list'),
-  cancelNote: said('取消以后不能恢复，已经填写的都不作数。', 'It cannot be undone, and no answer counts.'),
+  cancelList: said('取消这一份', 'Cancel this consultation'),
+  cancelNote: said('取消以后不能恢复，已经填写的都不作数。', 'This cannot be undone, and none of the responses will count.'),
   cancelVoteNote: said(
     '已经有人表决的，会公布表决的人数；满 5 人的，同意、反对、弃权的人数也会公布。',
     'If owners have voted, their number is published, and so are the totals for each choice if five or more voted.',
   ),
-  cancelReason: said('取消的原因（会公布）', 'Why (it is published)'),
-  cancelledReasonLabel: said('取消的原因', 'Why it was cancelled'),
+  cancelReason: said('取消的原因（会公布）', 'Reason (published)'),
+  cancelledReasonLabel: said('取消的原因', 'Reason for cancellation'),
 
   households: said('各户情况', 'Homes'),
   responses: said('每户填了什么', 'What each home answered'),
@@ -260,7 +260,7 @@ export const T = {
   evidence: said('方式和时间', 'How and when'),
   scan: said('扫描件', 'Scan'),
   signature: said('签名', 'Signature'),
-  agent: said('代理人', 'Agent'),
+  agent: said('代理人', 'Proxy'),
   enteredBy: said('录入人', 'Entered by'),
   paragraph: (number: number | undefined): Said =>
     number === undefined ? said('整份草案', 'The whole draft') : said(`第 ${number} 段`, `Paragraph ${number}`),
@@ -271,10 +271,10 @@ export const T = {
     'Enter what the paper says. If a home has answered more than once, the one signed last counts.',
   ),
   enterFlat: said('例：101 或 3-1-101', 'For example: 101 or 3-1-101'),
-  chooseHousehold: said('是哪一户', 'Which home'),
+  chooseHousehold: said('是哪一户', 'Home'),
   noFlat: said(
     '范围内没有这个房号。名册漏了的，请先到“业主名册”补上。',
-    'This flat is not in scope. If the roll lacks it, add it there first.',
+    'This flat is not in scope. If it is missing from the roll, add it there first.',
   ),
   manyFlats: said('符合的太多，请连楼栋、单元一起写。', 'Too many matches. Add the building and stairwell.'),
   alreadyWithdrawn: said('这一户的答复已经撤回。', 'This home’s answer was withdrawn.'),
@@ -282,28 +282,28 @@ export const T = {
   alreadyAnswered: said('这一户已经填写过。', 'This home has answered before.'),
   replacesOwnAnswer: said(
     '这一户用手机填写过。这张纸如果取代它，结果里会公布有几户被取代。',
-    'This home has answered by phone. If the paper replaces that, the result says for how many homes this happened.',
+    'This home has already responded by phone. The result will disclose how many phone responses were replaced by paper forms.',
   ),
-  paperWithdraws: said('这张纸写的是撤回', 'This paper withdraws an answer'),
+  paperWithdraws: said('这张纸写的是撤回', 'This form withdraws a response'),
   comment: said('业主写的意见', 'What the owner wrote'),
-  chooseParagraph: said('针对哪一段', 'On which paragraph'),
+  chooseParagraph: said('针对哪一段', 'Paragraph'),
   signedOn: said('签字日期', 'Signed on'),
-  agentField: said('代理人姓名（本人签的不用填）', 'Name of the agent (leave empty if the owner signed)'),
+  agentField: said('代理人姓名（本人签的不用填）', 'Proxy’s name (leave empty if the owner signed)'),
   agentHint: said(
     '代签的，扫描件里要有委托书。',
-    'If an agent signed, the scan has to include the proxy authorisation.',
+    'If a proxy signed, the scan must include the proxy authorisation.',
   ),
   scanField: said('照片或扫描件', 'Photo or scan'),
   scanHint: said(
     '要看得清签名。许多张扫成一个 PDF 的，选一次就行。',
-    'The signature has to be legible. A PDF with many forms is chosen once.',
+    'The signature must be legible. If one PDF contains several forms, you only need to select it once.',
   ),
   notEntered: said(
     '这一张还没有录入。要算上它，请点“录入”。',
-    'This form is not entered yet. Enter it to make it count.',
+    'This form has not been entered yet, so it will not count.',
   ),
-  discardPaper: said('不录这一张，关闭', 'Drop it and close'),
-  enterNext: said('录入，接着录下一张', 'Enter, and go on to the next'),
+  discardPaper: said('不录这一张，关闭', 'Discard and close'),
+  enterNext: said('录入，接着录下一张', 'Enter and continue'),
   paperEntered: (flat: Said, answers: string): Said =>
     answers
       ? said(`已录入：${flat.zh}，${answers}。`, `Entered: ${flat.en}, ${answers}.`)
@@ -315,12 +315,12 @@ export const T = {
   paperSuperseded: (flat: Said): Said =>
     said(
       `这一张没有算上：${flat.zh}另有一份日期更晚的，仍以那一份为准。如果那是录错的纸质表，请勾上“上次录错了”，再点“录入”。`,
-      `This form does not count: ${flat.en} has an answer with a later date. If that is a mistyped paper, enter this one again as its correction.`,
+      `This form does not count, because ${flat.en} has a later response. If that was a mistyped paper form, enter this one again as a correction.`,
     ),
   paperCorrects: said('上次录错了，用这一张更正', 'The last form was mistyped; this corrects it'),
   commentIsNoObjection: said(
     '这里的话不算异议，也不印在汇总表上。业主写了采光、噪音等影响的，请关闭以后再点“录入书面异议”。',
-    'This is not an objection, and is not printed in the table. If the owner names harm such as lost light or noise, enter a written objection as well.',
+    'This does not count as an objection and is not printed in the table. If the owner mentions harm such as noise or loss of light, enter a written objection too.',
   ),
   ownerNotified: said('会发短信告知业主。', 'The owner will be told by SMS.'),
 
@@ -331,11 +331,11 @@ export const T = {
   commentAdopted: said('采纳', 'Adopted'),
   commentDeclined: said('不采纳', 'Not adopted'),
   reason: said('理由或说明', 'Reason'),
-  reasonHint: said('不采纳的，一定要写理由。', 'A comment that is not adopted needs one.'),
-  summary: said('公布的意见内容', 'The comment as it is published'),
+  reasonHint: said('不采纳的，一定要写理由。', 'A reason is required if you do not adopt the comment.'),
+  summary: said('公布的意见内容', 'Comment to publish'),
   summaryHint: said(
     '意见和答复都会公布，不写是谁提的。请删去姓名、房号、电话。',
-    'Comment and answer are published without their author. Take out names, flats and phone numbers.',
+    'The comment and your reply are published without the author’s name. Remove any names, flats and phone numbers.',
   ),
   replySend: said('公布答复', 'Publish the answer'),
 
@@ -344,7 +344,7 @@ export const T = {
     said(`共 ${amount.zh}，${flats} 户分摊`, `${amount.en}, shared by ${flats}`),
   sharesLater: said(
     '各户分摊在发布以后算：公示期间就能公布，业主表决以前看得到。',
-    'Shares are worked out after publishing. Do it during the notice, and owners see them before they vote.',
+    'You can calculate the shares after publishing. Do so during the notice period, so that owners see them before voting.',
   ),
   toShares: said('算各户分摊', 'Work out the shares'),
   sharesHint: said(
@@ -357,7 +357,7 @@ export const T = {
   ),
   confirmPayers: said(
     '已经勾上了表决时同意的住户。同意加装不等于同意出资，请逐户核对；汇总表上留有出资人签字的位置。',
-    'Those who voted in favour are ticked. That is no promise to pay, so ask each; the table to hand in has room for their signatures.',
+    'Homes that voted in favour are ticked. A vote is not a promise to pay, so check with each home. The summary table has space for their signatures.',
   ),
   notCarried: said('表决没有通过，不用分摊。', 'The vote did not pass, so there is nothing to share.'),
   amount: said('要分摊的金额（元）', 'Amount to share, in yuan'),
@@ -365,7 +365,7 @@ export const T = {
   byFloor: said('每层的份数', 'Weight of each floor'),
   byFloorHint: said(
     '先按一楼不出、每高一层多一份填好了，请按业主的约定修改。车位、储藏室和看不出楼层的房屋没有勾选。',
-    'To begin with, the ground floor pays nothing and each floor one part more. Change it to what the owners agreed. Parking, storage and flats whose number shows no floor are not ticked.',
+    'By default, the ground floor pays nothing and each higher floor pays one more share. Adjust this to what the owners agreed. Parking spaces, storage rooms and flats with an unknown floor are not ticked.',
   ),
   floor: (floor: number): Said => said(`${floor} 楼`, `Floor ${floor}`),
   paysColumn: said('出资', 'Pays'),
@@ -381,11 +381,11 @@ export const T = {
   sharesSaved: said('分摊已保存。', 'The shares are saved.'),
 } satisfies Record<string, Said | ((...args: never[]) => Said)>;
 
-/** Labels for the extent picker. They differ from a poll's, because a list has no roll to publish. */
+/** Labels for the scope picker. They differ from a poll's, because a list has no roll to publish. */
 export const EXTENT_WORDS = {
   extent: said('问哪些业主', 'Who is asked'),
   part: said('只问部分楼栋或单元', 'Only some buildings or stairwells'),
-  hint: said('人数和面积只算范围内的房屋。', 'Only the flats inside count, by people and by area.'),
+  hint: said('人数和面积只算范围内的房屋。', 'Only flats within this scope count towards the totals of people and area.'),
   describeExtent: (extent: readonly Part[]): Said =>
     said(`范围：${extentSaid(extent).zh}`, `Who is asked: ${extentSaid(extent).en}`),
 };
@@ -401,7 +401,7 @@ export const MARK_LABELS: Readonly<Record<RecordedLine['marks'][number], Said>> 
   changed_number: said('号码改过', 'changed number'),
   kept_over_changed_number: said('改号后另有答复，未计入', 'an answer from a changed number did not count'),
   replaces_own_line: said('取代了手机答复', 'replaces an answer by phone'),
-  replaces_entered_line: said('改过登记', 'entered differently before'),
+  replaces_entered_line: said('改过登记', 'replaces an earlier entry'),
   entered_late: said('截止后补录', 'entered after the deadline'),
   entered_again: said('撤回后重新登记', 'entered again after a withdrawal'),
   remembered: said('未另收验证码', 'remembered phone, no new code'),

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Records a proxy, a guardian or help: first the flat, so that its owner is seen, then what the signed paper says, and
- * its scan.
+ * Records a proxy, a guardian or assisted voting. The user first finds the flat and checks its owner, then enters the
+ * signed form and uploads its scan.
  */
 import { computed, reactive, shallowRef, useId, useTemplateRef } from 'vue';
 import { Refused } from '../../base/api.ts';
@@ -25,7 +25,8 @@ const { own, kind } = defineProps<{ own: Schema<'Poll'>; kind: Kind }>();
 const emit = defineEmits<{ close: [] }>();
 const path = { community: own.community, poll: own.id };
 const { sending, problem, wrong, key, send } = useForm();
-// No draft: an ID number is not left in the browser.
+
+// These fields are not saved as a draft, because an ID number must not be stored in the browser.
 const fields = reactive({
   room: '',
   agent: '',
@@ -34,12 +35,15 @@ const fields = reactive({
   second: '',
   staff: '',
   scope: '',
-  items: own.items.map((_, at) => at),
+  items: own.items.map((_, index) => index),
   until: closeOf(own) ?? '',
 });
-const [voter, recorded] = [shallowRef<Schema<'SlipListed'>>(), shallowRef<Schema<'MandateShown'>>()];
-const [id, scans] = [useId(), useTemplateRef<HTMLInputElement>('files')];
-const answers = computed(() => [
+const voter = shallowRef<Schema<'SlipListed'>>();
+const recorded = shallowRef<Schema<'MandateShown'>>();
+const id = useId();
+const scanInput = useTemplateRef<HTMLInputElement>('files');
+
+const yesNoChoices = computed(() => [
   { value: 'no', name: say(T.no) },
   { value: 'yes', name: say(T.yes) },
 ]);
@@ -48,7 +52,7 @@ const scopes = computed(() => [
   { value: 'instructed', name: say(T.instructed) },
 ]);
 
-const find = (): Promise<void> =>
+const findVoter = (): Promise<void> =>
   send(async () => {
     const card = await orNone(
       read(api.GET('/api/v1/communities/{community}/roll/card', { params: { path, query: { unit: fields.room } } })),
@@ -59,10 +63,9 @@ const find = (): Promise<void> =>
   });
 
 function makeBody(number: number): Schema<'NewMandate'> {
-  const [agent, staff] = [
-    { agent: fields.agent, id_number: fields.idNumber },
-    { property_staff: fields.staff === 'yes' },
-  ];
+const agent = { agent: fields.agent, id_number: fields.idNumber };
+const staff = { property_staff: fields.staff === 'yes' };
+
   if (kind === 'help') return { kind, number, witnesses: [fields.first, fields.second], ...staff };
   return kind === 'guardian'
     ? { kind, number, ...agent }
@@ -76,13 +79,15 @@ function makeBody(number: number): Schema<'NewMandate'> {
         until: fields.until,
       };
 }
+
 const record = (number: number): Promise<void> =>
   send(async () => {
     const body = makeBody(number);
     recorded.value ??= await read(
       api.POST('/api/v1/communities/{community}/polls/{poll}/mandates', { params: { path, header: key(body) }, body }),
     );
-    await uploadDocuments({ ...path, folder: recorded.value.folder }, [...(scans.value?.files ?? [])]);
+    await uploadDocuments({ ...path, folder: recorded.value.folder }, [...(scanInput.value?.files ?? [])]);
+
     tell(labelled(T.recorded, room(recorded.value.address)));
     emit('close');
   });
@@ -90,7 +95,7 @@ const record = (number: number): Promise<void> =>
 
 <template>
   <DialogFrame :heading="say(KINDS[kind].record)" @close="$emit('close')">
-    <form v-if="!voter" @submit.prevent="find">
+    <form v-if="!voter" @submit.prevent="findVoter">
       <p>{{ say(KINDS[kind].means) }}</p>
       <TextField
         v-model="fields.room"
@@ -130,13 +135,13 @@ const record = (number: number): Promise<void> =>
           v-model="fields.staff"
           class="inline"
           :label="say(T.staff)"
-          :choices="answers"
+          :choices="yesNoChoices"
         />
         <template v-if="kind === 'proxy'">
           <fieldset class="field" :class="{ wrong: wrong['items'] }">
             <legend>{{ say(T.items) }}</legend>
-            <label v-for="(item, at) in own.items" :key="at" class="choice"
-              ><input v-model="fields.items" type="checkbox" :value="at" /><span lang="zh-CN">{{
+            <label v-for="(item, index) in own.items" :key="index" class="choice"
+              ><input v-model="fields.items" type="checkbox" :value="index" /><span lang="zh-CN">{{
                 item.title
               }}</span></label
             >

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 委托与帮扶: who votes for an owner or helps one, with the signed papers. */
+/** Lists the proxies, guardians and helpers of owners (委托与帮扶), with their signed forms. */
 import { computed, ref, shallowRef } from 'vue';
 import { ask, type Schema } from '../../base/asked.ts';
 import { area, room } from '../../base/figures.ts';
@@ -19,49 +19,54 @@ import { KINDS, STATES, T, type Kind } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const path = { community, poll };
-const asked = ask(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } })));
-const page = (query: ListQuery) =>
+const pollQuery = ask(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } })));
+const loadPage = (query: ListQuery) =>
   read(api.GET('/api/v1/communities/{community}/polls/{poll}/mandates', { params: { path, query } }));
-/** Nobody fills in a blank form any more. */
-const ENDED = ['closed', 'counted', 'published', 'final', 'filed', 'cancelled'];
+/** The poll states in which blank forms are no longer needed. */
+const ENDED_STATES = ['closed', 'counted', 'published', 'final', 'filed', 'cancelled'];
 const place = usePlace();
-const serves = computed(() => rolesIn(place.community.value).some((role) => role === 'teller' || role === 'canvasser'));
+const canRecord = computed(() => rolesIn(place.community.value).some((role) => role === 'teller' || role === 'canvasser'));
 
-const [recording, withdrawing, looked] = [ref<Kind>(), ref(''), shallowRef<Schema<'MandateShown'>>()];
-/** Counts the changes, so that the list is read again after each. */
-const changes = ref(0);
+const kindToRecord = ref<Kind>();
+const idToWithdraw = ref('');
+const viewedMandate = shallowRef<Schema<'MandateShown'>>();
+/** Used as the list's `key`, so that it reloads after each change. */
+const refreshCount = ref(0);
+
 function close(): void {
-  [recording.value, withdrawing.value] = [undefined, ''];
-  changes.value += 1;
+kindToRecord.value = undefined;
+idToWithdraw.value = '';
+  refreshCount.value += 1;
 }
+
 async function withdraw(): Promise<void> {
   await api.DELETE('/api/v1/communities/{community}/polls/{poll}/mandates/{mandate}', {
-    params: { path: { ...path, mandate: withdrawing.value } },
+    params: { path: { ...path, mandate: idToWithdraw.value } },
   });
 }
 </script>
 
 <template>
   <h1 class="unseen">{{ say(T.heading) }}</h1>
-  <AskedPart v-slot="{ value: own }" :asked="asked">
+  <AskedPart v-slot="{ value: pollDetails }" :asked="pollQuery">
     <section class="card">
-      <ul v-if="serves && ['announced', 'open'].includes(own.state)" class="list">
+      <ul v-if="canRecord && ['announced', 'open'].includes(pollDetails.state)" class="list">
         <li v-for="({ record, means }, kind) in KINDS" :key="kind">
           <span class="grow">{{ say(means) }}</span>
-          <button type="button" class="button" :class="{ main: kind === 'proxy' }" @click="recording = kind">{{
+          <button type="button" class="button" :class="{ main: kind === 'proxy' }" @click="kindToRecord = kind">{{
             say(record)
           }}</button>
         </li>
       </ul>
       <p v-else>{{ say(T.when) }}</p>
-      <template v-if="!ENDED.includes(own.state)">
+      <template v-if="!ENDED_STATES.includes(pollDetails.state)">
         <SheetButton v-bind="path" sheet="proxy_form" :name="say(T.proxyForm)" />
         <SheetButton v-bind="path" sheet="help_form" :name="say(T.helpForm)" />
       </template>
     </section>
     <ListFrame
-      :key="changes"
-      :page="page"
+      :key="refreshCount"
+      :page="loadPage"
       :search="say(T.search)"
       :sheet="{ path: `/api/v1/communities/${community}/polls/${poll}/mandates`, name: say(T.heading) }"
     >
@@ -79,12 +84,12 @@ async function withdraw(): Promise<void> {
                 {{ say(T.until) }} {{ say(deadline(row.authority.until)) }}
               </p>
             </div>
-            <button type="button" class="small-button" @click="looked = row">{{ say(T.scans) }}</button>
+            <button type="button" class="small-button" @click="viewedMandate = row">{{ say(T.scans) }}</button>
             <button
-              v-if="serves && !['used', 'withdrawn'].includes(row.state)"
+              v-if="canRecord && !['used', 'withdrawn'].includes(row.state)"
               type="button"
               class="small-button"
-              @click="withdrawing = row.id"
+              @click="idToWithdraw = row.id"
               >{{
                 say(T.withdraw)
               }}</button
@@ -94,24 +99,24 @@ async function withdraw(): Promise<void> {
       </template>
       <template #none><p class="empty">{{ say(T.none) }}</p></template>
     </ListFrame>
-    <MandateDialog v-if="recording" :own="own" :kind="recording" @close="close" />
+    <MandateDialog v-if="kindToRecord" :own="pollDetails" :kind="kindToRecord" @close="close" />
   </AskedPart>
-  <DialogFrame v-if="looked" :heading="say(room(looked.address))" @close="looked = undefined">
+  <DialogFrame v-if="viewedMandate" :heading="say(room(viewedMandate.address))" @close="viewedMandate = undefined">
     <FolderPart
       v-bind="path"
-      :folder="looked.folder"
-      :name="say(KINDS[looked.kind as Kind].paper)"
-      @changed="changes += 1"
+      :folder="viewedMandate.folder"
+      :name="say(KINDS[viewedMandate.kind as Kind].paper)"
+      @changed="refreshCount += 1"
     />
   </DialogFrame>
   <ReasonDialog
-    v-if="withdrawing"
+    v-if="idToWithdraw"
     :heading="T.withdraw"
     :note="T.withdrawNote"
     :reasons="[{ value: 'withdrawn', name: T.withdraw }]"
     :name="T.withdraw"
     :act="withdraw"
-    @close="withdrawing = ''"
+    @close="idToWithdraw = ''"
     @done="close"
   />
 </template>

@@ -38,7 +38,7 @@ const canEdit = computed(() => isInGroup(place.community.value));
 const meetingQuery = ask(() => readMeeting(community, id));
 const refresh = (): Promise<unknown> => Promise.all([meetingQuery.again(), loadWork()]);
 const stepToConfirm = ref<Step>();
-const estateApiPath = `/api/v1/communities/${community}`;
+const communityApiPath = `/api/v1/communities/${community}`;
 const planLink = linkTo(`meetings/${id}/plan`, community);
 const minutesLink = linkTo(`meetings/${id}/minutes`, community);
 
@@ -60,22 +60,27 @@ const findDueDate = (wanted: Meeting['deadlines'][number]['duty']): string | und
   meetingQuery.value?.deadlines.find(({ duty }) => duty === wanted)?.due;
 const deadlineText = computed(() => {
   if (nextStep.value === 'agenda' && meetingQuery.value?.demanded_on) return say(T.postSoon);
+
   const duty = nextStep.value === 'agenda' ? 'post_agenda' : 'post_resolutions';
-  const [line] = listTasks(
+  const [overdueRow] = listTasks(
     place.community.value,
     ({ kind, subject, urgency }) => kind === duty && subject === id && urgency === 'overdue',
   );
-  const [due, overdue] = [findDueDate(duty), line?.task.when];
+const due = findDueDate(duty);
+const overdue = overdueRow?.task.when;
   return due && [byDay(due), ...(overdue ? [overdue] : [])].map((words) => say(words)).join(' · ');
 });
+
 const demandWarning = computed(() => {
   const meeting = meetingQuery.value;
   const due = findDueDate('demanded_meeting');
   if (!meeting || !due || nextStep.value !== 'agenda') return undefined;
+
   if (due < meeting.today) return warnOfOverdueMeeting(dayNamed(due));
   return meeting.day > due ? warnOfLateMeeting(dayNamed(due)) : undefined;
 });
-/** Says in time what follows the agenda. Once that is posted, it is a task with its own button. */
+
+/** An early reminder to inform the residents' committee. Once the agenda is posted, this becomes a separate task. */
 const residentsReminder = computed(() => {
   const due = findDueDate('tell_residents');
   return due && nextStep.value === 'agenda' ? remindOfResidents(byDay(due)) : undefined;
@@ -83,7 +88,8 @@ const residentsReminder = computed(() => {
 const sideTasks = computed(() =>
   listTasks(place.community.value, ({ kind, subject }) => kind === 'tell_residents' && subject === id),
 );
-/** Empty seats change the numbers, which the committee should know before it meets. */
+
+/** Vacancies affect the quorum and majority, so the committee should see those figures before it meets. */
 const showsQuorum = computed(() => {
   const meeting = meetingQuery.value;
   return (meeting?.state === 'draft' || meeting?.state === 'called') && meeting.members.length < meeting.seats;
@@ -117,7 +123,7 @@ const showsQuorum = computed(() => {
         <p>{{ say(T.waitForDayHint) }}</p>
         <template #buttons
           ><PrintButton
-            :path="`${estateApiPath}/board/${meeting.agenda_entry}/print`"
+            :path="`${communityApiPath}/board/${meeting.agenda_entry}/print`"
             :name="say(T.printAgenda)"
             main
           /></template
@@ -136,14 +142,14 @@ const showsQuorum = computed(() => {
       <NextFrame v-else :heading="say(T.signMinutes)" :when="deadlineText">
         <p>{{ say(T.signHint) }}</p>
         <template #buttons>
-          <PrintButton :path="`${estateApiPath}/meetings/${id}/minutes`" :name="say(T.printMinutes)" main />
+          <PrintButton :path="`${communityApiPath}/meetings/${id}/minutes`" :name="say(T.printMinutes)" main />
           <ScanButton :path="{ community, meeting: id }" :refresh="refresh" />
         </template>
       </NextFrame>
     </div>
     <section v-if="sideTasks.length > 0" class="card"><TaskLines :tasks="sideTasks" /></section>
     <VerdictCard v-if="meeting.state === 'cancelled'" :icon="CalendarX" :heading="say(T.cancelled)" is-warning>
-      <PrintButton :path="`${estateApiPath}/board/${meeting.notice_entry}/print`" :name="say(T.printNotice)" />
+      <PrintButton :path="`${communityApiPath}/board/${meeting.notice_entry}/print`" :name="say(T.printNotice)" />
       <RouterLink v-if="canEdit" class="button main" :to="`${linkTo('meetings/new', community)}?like=${id}`">{{
         say(T.planAgain)
       }}</RouterLink>
@@ -154,7 +160,7 @@ const showsQuorum = computed(() => {
       :heading="say(summarizeMeeting(meeting))"
       :note="say(describeAttendance(meeting.members.filter(({ present }) => present).length, meeting.needed.present))"
     >
-      <PrintButton :path="`${estateApiPath}/board/${meeting.notice_entry}/print`" :name="say(T.printNotice)" main />
+      <PrintButton :path="`${communityApiPath}/board/${meeting.notice_entry}/print`" :name="say(T.printNotice)" main />
     </VerdictCard>
 
     <MinutesCard
@@ -175,7 +181,7 @@ const showsQuorum = computed(() => {
       <div class="actions">
         <PrintButton
           v-if="meeting.agenda_entry && nextStep !== 'wait' && meeting.state !== 'cancelled'"
-          :path="`${estateApiPath}/board/${meeting.agenda_entry}/print`"
+          :path="`${communityApiPath}/board/${meeting.agenda_entry}/print`"
           :name="say(T.printAgenda)"
         />
         <template v-if="canEdit">

@@ -32,9 +32,10 @@ const loadPage = (cursor: string | undefined): Promise<Page<Schema<'MeetingSumma
 const screenQuery = ask(() => Promise.all([readAttendance(community), loadPage(undefined)]));
 const reuseFirstPage: typeof loadPage = (cursor) =>
   !cursor && screenQuery.value ? Promise.resolve(screenQuery.value[1]) : loadPage(cursor);
+
 const attendance = computed(() => screenQuery.value?.[0]);
 const membersWithMeetings = computed(() => attendance.value?.members.filter(({ meetings }) => meetings > 0) ?? []);
-/** To miss the only meeting is half too, but no reason for a warning. */
+/** Missing the only meeting so far reaches the absence limit, but does not justify a warning. */
 const isAbsentee = ({ reaches_limit: reachesLimit, meetings }: { reaches_limit: boolean; meetings: number }): boolean =>
   reachesLimit && meetings > 1;
 const absenteeCount = computed(() => membersWithMeetings.value.filter(isAbsentee).length);
@@ -44,16 +45,16 @@ const verdict = computed(() => {
   const hasEnded = attendance.value?.term_has_ended;
   if (hasEnded !== false)
     return { heading: hasEnded ? T.termEnded : T.noTerm, note: hasEnded ? undefined : T.noTermHint };
-  // The latest day comes first.
+
+  // The meetings are sorted by date, latest first.
   const meetings = screenQuery.value?.[1].items ?? [];
   const next = meetings
     .filter(({ state, day }) => (state === 'draft' || state === 'called') && day >= findToday())
     .pop();
   if (next) return { heading: describeNextMeeting(dayNamed(next.day), next.time), note: labelled(T.place, next.place) };
-  const [due, last] = [
-    attendance.value?.first_meeting_due,
-    meetings.find(({ state }) => state === 'held' || state === 'posted'),
-  ];
+
+const due = attendance.value?.first_meeting_due;
+const last = meetings.find(({ state }) => state === 'held' || state === 'posted');
   if (due) return { heading: T.nothingPlanned, note: describeFirstMeeting(dayNamed(due), due < findToday()) };
   return { heading: T.nothingPlanned, note: last && describeLastMeeting(dayNamed(last.day)) };
 });

@@ -19,7 +19,7 @@ const { community, meeting, refresh } = defineProps<{
   community: string;
   meeting: Meeting;
   canEdit: boolean;
-  /** The next step has the buttons for printing and uploading. */
+  /** If true, the print and upload buttons are hidden here, because the next-step card shows them. */
   awaitsSigning: boolean;
   refresh: () => Promise<unknown>;
 }>();
@@ -31,6 +31,7 @@ const listNames = (predicate: (member: Meeting['members'][number]) => boolean): 
     .filter(predicate)
     .map(({ name }) => name)
     .join(' · ') || say(T.nobody);
+
 /** Older minutes have only the votes in favour. */
 function listVotes({ agreed, opposed }: Meeting['resolutions'][number]): string {
   const lines = [{ label: ANSWERS.agreed, names: listNames(({ id }) => agreed.includes(id)) }];
@@ -41,13 +42,12 @@ function listVotes({ agreed, opposed }: Meeting['resolutions'][number]): string 
       names: listNames(({ id, present }) => present && !agreed.includes(id) && !opposed.includes(id)),
     });
   }
+
   return lines.map(({ label, names }) => say(labelled(label, names))).join(say(SEMICOLON));
 }
 
 const router = useRouter();
-/**
- * A motion reaches the form for a new poll as a petition does: with a text, and with its questions still to be written.
- */
+/** Opens the new poll form with the motion's text. As with a petition, the user still has to write the questions. */
 async function beginAssembly(text: string): Promise<void> {
   startPollWithText(T.assembly.zh, text);
   await router.push(linkTo('polls/new', community));
@@ -61,8 +61,10 @@ const downloadScan = ({ id, media }: Meeting['scans'][number]): Promise<void> =>
       `${meeting.title}.${media === 'application/pdf' ? 'pdf' : 'jpg'}`,
     ),
   );
+
 const downloadEvidence = (): Promise<void> =>
   send(async () => saveBytes(await download(`${meetingApiPath}/evidence`), 'evidence.zip'));
+
 const removeScan = (file: string): Promise<void> =>
   send(async () => {
     // Download the scan first so that the deletion can be undone: it may be the only copy.
@@ -70,6 +72,7 @@ const removeScan = (file: string): Promise<void> =>
     await api.DELETE('/api/v1/communities/{community}/meetings/{meeting}/scans/{file}', {
       params: { path: { ...path, file } },
     });
+
     tell(T.scanRemoved, () => uploadScans(path, [scanFile]).then(refresh));
     await refresh();
   });

@@ -1,8 +1,5 @@
 <script setup lang="ts">
-/**
- * The form for the minutes: who attended, and what was said, and how each member voted. Verdicts update as boxes are
- * ticked.
- */
+/** The form for a meeting's attendance, discussion and votes. The outcomes update as the user ticks boxes. */
 import { computed } from 'vue';
 import { useRouter } from 'vue-router';
 import { useForm } from '../../base/form.ts';
@@ -36,9 +33,9 @@ interface Vote {
   /** The agenda item that the vote was created from. */
   item: string;
   text: string;
-  /** By the member's id. */
+  /** Each member's vote, keyed by member ID. */
   answers: Partial<Record<string, Answer>>;
-  /** Missing until the user answers, so that the suggestion follows the text. */
+  /** Unset until the user chooses. Until then, the answer is suggested from the resolution's text. */
   isOwnersMatter?: boolean;
 }
 
@@ -60,21 +57,26 @@ const toVote = ({
   answers: { ...giveAnswer(agreed, 'agreed'), ...giveAnswer(opposed, 'opposed') },
   isOwnersMatter,
 });
+
 const { fields, clear } = useDraft(`meeting-minutes/${meeting.id}/${meeting.version}`, {
-  present: toIds(meeting.members.filter(({ present: presentMembers }) => presentMembers)),
+present: toIds(meeting.members.filter(({ present }) => present)),
   guests: meeting.guests,
   discussion: meeting.discussion,
   resolutions: meeting.resolutions.map(toVote),
 });
 
-const leavers = computed(() => meeting.members.filter(({ left_on: leftOn }) => leftOn !== undefined));
+const formerMembers = computed(() => meeting.members.filter(({ left_on: leftOn }) => leftOn !== undefined));
 const presentMembers = computed(() => meeting.members.filter(({ id }) => fields.present.includes(id)));
-/** A leaver stays only while ticked in minutes that were entered before the departure was known. */
+/**
+ * Former members are listed only while they are ticked, which happens if the minutes predate the record of their
+ * departure.
+ */
 const eligibleMembers = computed(() =>
-  meeting.members.filter((member) => !leavers.value.includes(member) || presentMembers.value.includes(member)),
+  meeting.members.filter((member) => !formerMembers.value.includes(member) || presentMembers.value.includes(member)),
 );
 const voters = computed(() => (meeting.needed.absent_votes ? eligibleMembers.value : presentMembers.value));
-/** Leaves out the votes of members who are no longer ticked as present, unless the place lets absent members vote. */
+
+/** Omits the votes of members who are not ticked as present, unless local rules allow absent members to vote. */
 const listVoters = ({ answers }: Vote, answer: Answer): string[] =>
   toIds(voters.value).filter((id) => answers[id] === answer);
 const isSuggested = ({ text }: Vote): boolean => suggestsOwnersMatter(meeting.owners_matter_cues, text);
@@ -84,6 +86,7 @@ const previewVerdict = (vote: Vote): VerdictTag =>
     computeVerdict(meeting.needed, presentMembers.value.length, listVoters(vote, 'agreed').length),
     isForOwners(vote),
   );
+
 const itemsWithoutVote = computed(() =>
   meeting.agenda.filter((item) => fields.resolutions.every((resolution) => resolution.item !== item)),
 );
@@ -105,10 +108,12 @@ const save = (): Promise<void> =>
       discussion: fields.discussion,
       resolutions,
     };
+
     await api.PUT('/api/v1/communities/{community}/meetings/{meeting}/minutes', {
       params: toUpdateParams(community, meeting),
       body,
     });
+
     clear();
     await router.replace(meetingLink);
     await loadWork();
@@ -125,7 +130,7 @@ const save = (): Promise<void> =>
         >{{ say(T.absentMayVote) }}<br />{{ say(citeLaw(meeting.needed.absent_votes)) }}</p
       >
       <p v-else class="hint">{{ say(T.noProxy) }}</p>
-      <p v-for="{ id, name } in leavers" :key="id" class="panel warn">{{ say(warnOfLeaver(name)) }}</p>
+      <p v-for="{ id, name } in formerMembers" :key="id" class="panel warn">{{ say(warnOfLeaver(name)) }}</p>
       <label v-for="{ id, name } in eligibleMembers" :key="id" class="choice"
         ><input v-model="fields.present" type="checkbox" :value="id" /><span>{{ name }}</span></label
       >
@@ -133,7 +138,7 @@ const save = (): Promise<void> =>
         <button
           type="button"
           class="small-button"
-          @click="fields.present = toIds(meeting.members.filter((member) => !leavers.includes(member)))"
+          @click="fields.present = toIds(meeting.members.filter((member) => !formerMembers.includes(member)))"
           >{{
             say(T.allCame)
           }}</button

@@ -23,7 +23,7 @@ import { demandHint, describeFirstMeeting, noticeHint, T } from './words.ts';
 const { community, attendance, isPostponed, draft, prefill } = defineProps<{
   community: string;
   attendance: Schema<'MeetingAttendance'>;
-  /** The draft's day has passed without the meeting. */
+  /** Whether the draft's date passed without the meeting being held. */
   isPostponed: boolean;
   /** The meeting to change. */
   draft: Meeting | undefined;
@@ -34,13 +34,15 @@ const router = useRouter();
 const id = useId();
 const today = findToday();
 const { notice_days: noticeDays, demand_days: demandDays, first_meeting_due: firstMeetingDue } = attendance;
+
 /**
- * The notice period plus one day, which leaves time to print and post the notice; but not after a deadline that can
- * still be kept.
+ * The default date allows for the notice period, plus one day to print and post the notice. If the deadline for the
+ * first meeting is earlier and can still be met, that is proposed instead.
  */
-const usualDay = addDays(today, noticeDays + 1);
+const defaultDay = addDays(today, noticeDays + 1);
 const proposedDay =
-  firstMeetingDue && today <= firstMeetingDue && firstMeetingDue < usualDay ? firstMeetingDue : usualDay;
+  firstMeetingDue && today <= firstMeetingDue && firstMeetingDue < defaultDay ? firstMeetingDue : defaultDay;
+
 const { fields, clear } = useDraft(`meeting/${community}/${prefill?.id ?? ''}${isPostponed ? '/later' : ''}`, {
   day: draft && !isPostponed ? draft.day : proposedDay,
   time: prefill?.time ?? '19:00',
@@ -52,7 +54,7 @@ const isDemanded = ref(fields.demandedOn !== '');
 const sourceIssue = draft ? undefined : takeFollowUp('meeting');
 if (sourceIssue && !fields.agenda.includes(sourceIssue.title)) fields.agenda = `${sourceIssue.title}\n${fields.agenda}`;
 
-/** Deadlines come from the service, so the saved draft warns of them, before anything is posted. */
+/** The form checks only for a past date. The server computes the deadlines, and the saved draft warns about them. */
 const isPast = computed(() => /^\d{4}-/.test(fields.day) && fields.day < today);
 
 const { sending, problem, wrong, key, send } = useForm();
@@ -65,6 +67,7 @@ const save = (): Promise<void> =>
       agenda: splitAgenda(plan.agenda),
       ...(isDemanded.value && demandedOn && { demanded_on: demandedOn }),
     };
+
     const savedMeeting = await read(
       draft
         ? api.PUT('/api/v1/communities/{community}/meetings/{meeting}', {
@@ -78,6 +81,7 @@ const save = (): Promise<void> =>
           }),
     );
     await sourceIssue?.link(savedMeeting.id);
+
     clear();
     await router.replace(linkTo(`meetings/${savedMeeting.id}`, community));
     await loadWork();

@@ -23,7 +23,7 @@ const formQuery = ask(() =>
 <template>
   <h1>{{ say(id ? T.changePlan : T.planMeeting) }}</h1>
   <AskedPart v-slot="{ value: [attendance, meeting] }" :asked="formQuery">
-    <!-- Issues link to this screen even if the estate has no committee. -->
+    <!-- Issues link to this screen even if the community has no committee. -->
     <p v-if="!id && attendance.term_has_ended !== false" class="panel"
       >{{ say(attendance.term_has_ended ? T.termEnded : T.noTermHint) }}
       <RouterLink :to="linkTo('term', community)">{{ say(T.toTerm) }}</RouterLink></p

@@ -35,6 +35,7 @@ const WORDS = {
   postpone: { heading: T.postpone, description: T.postponeHint, button: T.confirmPostpone },
   discard: { heading: T.discardMeeting, description: T.discardHint, button: T.removeScan },
 };
+
 const missedDeadline = computed(() =>
   meeting.deadlines.find(({ duty, due }) => step === 'agenda' && duty === 'post_agenda' && due < meeting.today),
 );
@@ -45,13 +46,16 @@ const { sending, problem, wrong, key, send } = useForm();
 const confirm = (): Promise<void> =>
   send(async () => {
     const params = toUpdateParams(community, meeting);
-    const [path, headers] = [params.path, key([step, reason.value])];
+const { path } = params;
+const headers = key([step, reason.value]);
+
     if (step === 'discard') {
       await api.DELETE('/api/v1/communities/{community}/meetings/{meeting}', { params: { path } });
       await router.replace(linkTo('meetings', community));
       tell(T.meetingDiscarded);
       return loadWork();
     }
+
     if (step === 'cancel' || step === 'postpone')
       await api.POST('/api/v1/communities/{community}/meetings/{meeting}/cancel', {
         params: { path },
@@ -59,6 +63,7 @@ const confirm = (): Promise<void> =>
         body: { reason: reason.value },
       });
     else await api.POST(`/api/v1/communities/{community}/meetings/{meeting}/${step}`, { params, headers });
+
     await refresh();
     if (step === 'postpone') await router.push(`${linkTo('meetings/new', community)}?like=${meeting.id}`);
     tell(T.noticePosted);

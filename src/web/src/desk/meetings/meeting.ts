@@ -13,7 +13,7 @@ export const findToday = (): string => toLocal(new Date(serviceNow()).toISOStrin
 export const addDays = (day: string, days: number): string =>
   new Date(Date.parse(day) + days * DAY).toISOString().slice(0, 10);
 
-/** Splits the agenda into one item per line. The service takes off pasted numbers. */
+/** Splits the agenda into one item per line. The server removes any pasted numbering. */
 export const splitAgenda = (text: string): string[] => text.split('\n').flatMap((line) => line.trim() || []);
 
 /** Must give the same verdict as `crates/assembly/src/meeting/mod.rs`. */
@@ -26,7 +26,8 @@ export function computeVerdict(needed: Meeting['needed'], present: number, agree
 export const hasPassed = (verdict: Verdict): boolean => verdict === 'passed' || verdict === 'passed_with_seats_empty';
 
 /**
- * Guesses whether only the owners can decide what a resolution says. The service supplies the words, and guesses alike.
+ * Guesses whether a resolution is about a matter reserved for the owners. The server supplies the keywords and applies
+ * the same check.
  */
 export const suggestsOwnersMatter = (cues: Meeting['owners_matter_cues'], text: string): boolean =>
   cues.some(({ acts, objects }) => [acts, objects].every((words) => words.some((word) => text.includes(word))));

@@ -11,7 +11,7 @@ export const T = {
   noTerm: said('还没有在任的业委会', 'No committee is in office yet'),
   noTermHint: said(
     '选举结果生效或者登记了现任委员以后，就能在这里安排会议；当选以后已经开过的会可以补记。',
-    'Meetings are planned here once an election is final or the members are entered. Those held since the election can then be recorded.',
+    'You can plan meetings once an election is final or the current members have been entered. You can then also record meetings held since the election.',
   ),
   termEnded: said('任期已满，不能再安排会议', 'The term has ended, so no meeting can be planned'),
   toTerm: said('去看业委会', 'See the committee'),
@@ -19,10 +19,10 @@ export const T = {
   member: said('委员', 'Member'),
   meetingsHeld: said('应到（次）', 'Meetings'),
   meetingsMissed: said('缺席（次）', 'Missed'),
-  missedHalf: said('缺席达到一半', 'half missed'),
+  missedHalf: said('缺席达到一半', 'missed half'),
   missedHalfByLaw: said(
     '一年里缺席一半的会议，是提请业主大会罢免的理由。这里只算登记过的会议；会还开得少的，请满一年再看。',
-    'Missing half of a year’s meetings is a ground for asking the assembly for a recall. Only recorded meetings count here: while they are few, wait for the full year.',
+    'Missing half of a year’s meetings is grounds for asking the assembly to recall a member. Only recorded meetings count here. If there have been few, wait until the full year has passed.',
   ),
   missedHalfByDefault: said(
     '一年里缺席一半的会议，请对照本小区的议事规则处理。',
@@ -30,39 +30,39 @@ export const T = {
   ),
 
   changePlan: said('修改草稿', 'Change the draft'),
-  day: said('开会日期', 'Day'),
+  day: said('开会日期', 'Date'),
   time: said('几点开始', 'Time'),
   place: said('地点', 'Place'),
   agenda: said('议程', 'Agenda'),
   agendaHint: said(
     '每行写一项。议程会公开，请不要写业主的姓名、房号和电话。',
-    'One item on each line. It is published: name no owner, flat or phone.',
+    'Enter one item per line. The agenda is public, so leave out owners’ names, flats and phone numbers.',
   ),
-  demanded: said('这次会是委员提议开的', 'Members demanded this meeting'),
+  demanded: said('这次会是委员提议开的', 'Members requested this meeting'),
   firstAgenda: said('推选主任、副主任', 'Choose the director and deputies'),
   powers: said('哪些事业委会不能决定', 'What the committee cannot decide'),
-  demandedOn: said('委员哪天提议的', 'When they demanded it'),
+  demandedOn: said('委员哪天提议的', 'Date of the request'),
   shortNoticeOnDemand: said(
     '公告的天数不够了，但委员提议的会议不要推迟。会议记录会写明实际的公告日期。',
-    'The notice is too short, but do not put off a meeting that members demand. The minutes name the day of posting.',
+    'The notice period is too short, but do not delay a meeting that members requested. The minutes will show when the agenda was posted.',
   ),
   postSoon: said('议程请尽早公告', 'Post the agenda as soon as you can'),
   pastDay: said(
     '这一天已经过了：可以补填会议记录，不能再公告议程。',
-    'That day is past: the minutes can be entered, but no agenda can be posted.',
+    'That date has passed. You can enter the minutes, but you can no longer post an agenda.',
   ),
   saveAndContinue: said('保存，下一步', 'Save and continue'),
   powersNote: said(
     '业委会不能决定业主大会的事：选聘和解聘物业、使用和筹集维修资金、改建重建、改变共有部分的用途或者用它经营、修改议事规则和管理规约、罢免委员。这些事在会上只能决定“提请业主大会表决”（《民法典》第 278 条）。',
-    'The committee cannot decide the assembly’s matters: hiring or dismissing the company, using or raising the fund, rebuilding, changing or letting common parts, the community’s rules, recalling a member. It can only resolve to put them to the owners (Civil Code 278).',
+    'Only the owners can hire or dismiss the property company, use or raise the maintenance fund, rebuild, change or let common areas, amend the community’s rules or recall a member. The committee can only refer these matters to the assembly (Civil Code 278).',
   ),
 
   postAgenda: said('公告议程', 'Post the agenda'),
   postAgendaHint: said(
     '公告以后，所有人都能在小区主页上看到。以后要换日期、地点或议程，得点“改期”：先公告取消，再重新公告。',
-    'Everybody can then read it on the community page. To change day, place or agenda later, choose “Move it”: it is called off in public and posted again.',
+    'Anyone will be able to read it on the community page. To change the date, place or agenda later, choose “Reschedule”, which posts a cancellation before the new agenda.',
   ),
-  readFirst: said('先看一遍业主会看到的公告，再确认。', 'You see the notice first, and then confirm.'),
+  readFirst: said('先看一遍业主会看到的公告，再确认。', 'You can preview the notice before you confirm.'),
   confirmPost: said('确认公告', 'Post it'),
   noticePosted: said(
     '已经公告。请打印出来，贴到小区的公告栏。',
@@ -73,21 +73,21 @@ export const T = {
   discardMeeting: said('删除这次会议', 'Delete this meeting'),
   discardHint: said(
     '这次会议还没有公告过。删除以后不能恢复。',
-    'Nothing of this meeting was posted. Deleting it cannot be undone.',
+    'Nothing has been posted about this meeting. Deleting it cannot be undone.',
   ),
-  meetingDiscarded: said('会议已删除。', 'The meeting is deleted.'),
-  callOff: said('取消会议', 'Call it off'),
-  callOffReason: said('取消的原因', 'Why it is called off'),
+  meetingDiscarded: said('会议已删除。', 'The meeting has been deleted.'),
+  callOff: said('取消会议', 'Cancel the meeting'),
+  callOffReason: said('取消的原因', 'Reason for cancelling'),
   callOffHint: said('原因会随取消的公告公开。', 'The reason is published with the cancellation.'),
-  postpone: said('改期', 'Move it'),
-  notHeld: said('没有开成，改期', 'It was not held: move it'),
-  postponeReason: said('改期的原因', 'Why it is moved'),
+  postpone: said('改期', 'Reschedule'),
+  notHeld: said('没有开成，改期', 'Not held: reschedule'),
+  postponeReason: said('改期的原因', 'Reason for rescheduling'),
   postponeHint: said(
     '先公告原定的会议取消，原因会公开；接着选新的日期，议程不用重写。',
-    'First the planned meeting is called off in public, with the reason. Then you choose a new day; the agenda is kept.',
+    'A cancellation is posted first, with your reason. You then choose a new date for the same agenda.',
   ),
-  confirmPostpone: said('公告取消，选新的日期', 'Call it off and choose a day'),
-  cancelled: said('这次会议已经取消', 'This meeting was called off'),
+  confirmPostpone: said('公告取消，选新的日期', 'Post the cancellation and choose a date'),
+  cancelled: said('这次会议已经取消', 'This meeting was cancelled'),
   confirmCallOff: said('公告取消', 'Post the cancellation'),
   planAgain: said('照这个议程重新安排', 'Plan it again with this agenda'),
   waitForDay: said('等待开会', 'Wait for the meeting'),
@@ -102,7 +102,7 @@ export const T = {
     'Record who attended and how each voted. The outcomes are calculated for you.',
   ),
   changeMinutes: said('修改会议记录', 'Change the minutes'),
-  membersPresent: said('到会的委员', 'Members who came'),
+  membersPresent: said('到会的委员', 'Members present'),
   noProxy: said(
     '只勾选本人到会的。委员不能委托别人开会、表决或者签字。',
     'Tick only those who came in person. Nobody can attend, vote or sign for a member.',
@@ -113,8 +113,8 @@ export const T = {
   ),
   votesInAbsence: said('（没到会，书面或委托）', ' (absent: in writing or by proxy)'),
   whoDecides: said('这件事该由谁决定？', 'Who decides this matter?'),
-  committeeDecides: said('业委会可以决定', 'The committee can'),
-  ownersDecide: said('要由业主共同决定：提请业主大会表决', 'Only the owners can: put it to the assembly'),
+  committeeDecides: said('业委会可以决定', 'The committee'),
+  ownersDecide: said('要由业主共同决定：提请业主大会表决', 'The owners: refer it to the assembly'),
   ownersSuggested: said(
     '从文字看，这像是要由业主共同决定的事，所以先替您选了“提请业主大会表决”。',
     'This looks like a matter for the owners, so that answer is chosen for you.',
@@ -125,8 +125,8 @@ export const T = {
   ),
   putToOwners: said('提请业主大会表决', 'put to the assembly'),
   assembly: said('业委会提请的事项', 'The committee’s motion'),
-  beginAssembly: said('去新建业主大会的表决', 'Begin the owners’ vote'),
-  allCame: said('全部到会', 'All came'),
+  beginAssembly: said('去新建业主大会的表决', 'Create a vote for the owners'),
+  allCame: said('全部到会', 'All present'),
   guests: said('列席的人（可以不填）', 'Guests (optional)'),
   guestsHint: said(
     '例如居委会、物业的代表和候补委员。他们没有表决权，名字不公开。',
@@ -136,30 +136,30 @@ export const T = {
   optionalDiscussion: said('讨论情况（可以不填）', 'Discussion (optional)'),
   discussionHint: said(
     '谁提了什么意见。只写进会议记录，不上公告。',
-    'Who said what. It is in the minutes, and not in the notice.',
+    'Record who said what. This appears in the minutes, but not in the notice.',
   ),
   votes: said('表决', 'Votes'),
   votesHint: said(
     '会上表决了哪一项，就点哪一项；只是讨论的不用点。',
-    'Add each item that was put to a vote, and none that was only discussed.',
+    'Add each item that was put to a vote. Leave out items that were only discussed.',
   ),
   otherVote: said('表决别的事', 'A vote on something else'),
   resolutionHint: said(
     '写清楚谁、在哪天以前、做什么，例如：请物业在 1 月 20 日前修好 8 栋屋顶。这段话会公开，请不要写业主的姓名、房号和电话。',
-    'Say who does what by when, such as: the company repairs the roof of building 8 by 20 January. It is published: name no owner, flat or phone.',
+    'Say who will do what and by when, for example: the company will repair the roof of Building 8 by 20 January. This is public, so leave out owners’ names, flats and phone numbers.',
   ),
   howEachVoted: said('各人怎么表决', 'How each member voted'),
-  noAnswerAbstains: said('到会了却没有选的，记为弃权。', 'A member who came and has no answer counts as abstaining.'),
+  noAnswerAbstains: said('到会了却没有选的，记为弃权。', 'A member who attended counts as abstaining unless you select a vote.'),
   noVoteInAbsence: said('没有表决', 'Did not vote'),
   allAgreed: said('到会的都同意', 'All present agreed'),
-  tickPresentFirst: said('请先在上面勾选到会的委员。', 'First tick above who came.'),
+  tickPresentFirst: said('请先在上面勾选到会的委员。', 'First tick the members who attended.'),
   removeVote: said('删去这一项', 'Remove this vote'),
   saveMinutes: said('保存会议记录', 'Save the minutes'),
   noVotes: said('这次会议没有表决。', 'Nothing was put to a vote.'),
   attendedLabel: said('出席', 'Present'),
   leaversLabel: said(
     '已经离任，但开会以前还没有登记，仍算在全体委员里',
-    'Had left, but still count because that was recorded after the meeting',
+    'Former members who still count, because their departure was recorded after the meeting',
   ),
   absentLabel: said('缺席', 'Absent'),
   guestList: said('列席', 'Guests'),
@@ -176,7 +176,7 @@ export const T = {
   signedMinutes: said('签字的记录', 'Signed minutes'),
   saveEvidence: said('下载证据文件（含会议记录）', 'Download the evidence file, with the minutes'),
   removeScan: said('删除', 'Delete'),
-  scanRemoved: said('文件已删除。', 'The file is deleted.'),
+  scanRemoved: said('文件已删除。', 'The file has been deleted.'),
   signedMinutesNote: said(
     '要修改会议记录，请先删除上传的文件，改完重新签字。',
     'To change the minutes, delete the scans first, and have them signed again.',
@@ -188,7 +188,7 @@ export const T = {
   ),
   quorumLabel: said('到会人数，', 'Attendance. '),
   majorityLabel: said('同意人数，', 'Majority. '),
-  rules: said('人数和期限的规定', 'The rules on numbers and deadlines'),
+  rules: said('人数和期限的规定', 'Quorum, majority and deadlines'),
 } satisfies Record<string, Said>;
 
 export const STATES: Readonly<Record<Meeting['state'], Said>> = {
@@ -196,7 +196,7 @@ export const STATES: Readonly<Record<Meeting['state'], Said>> = {
   called: said('议程已公告', 'agenda posted'),
   held: said('结果待公告', 'outcome to be posted'),
   posted: said('结果已公告', 'outcome posted'),
-  cancelled: said('已取消', 'called off'),
+  cancelled: said('已取消', 'cancelled'),
 };
 
 export const SEMICOLON = said('；', '; ');
@@ -208,9 +208,9 @@ export const ANSWERS: Readonly<Record<Answer, Said>> = {
 };
 
 export const DEADLINES: Readonly<Partial<Record<Meeting['deadlines'][number]['duty'], Said>>> = {
-  demanded_meeting: said('召开委员提议的会议', 'Hold the meeting that members demand'),
+  demanded_meeting: said('召开委员提议的会议', 'Hold the meeting that members requested'),
   post_agenda: T.postAgenda,
-  tell_residents: said('把会议议程告知居委会', 'Tell the residents’ committee the agenda'),
+  tell_residents: said('把会议议程告知居委会', 'Send the agenda to the residents’ committee'),
   post_resolutions: T.postResolutions,
 };
 
@@ -221,12 +221,12 @@ export interface VerdictTag {
 
 const VERDICTS: Readonly<Record<Verdict, VerdictTag>> = {
   passed: { name: said('通过', 'passed'), tone: 'good' },
-  passed_with_seats_empty: { name: said('按现有委员计算通过', 'passed by those who are left'), tone: 'warn' },
+  passed_with_seats_empty: { name: said('按现有委员计算通过', 'passed by the remaining members'), tone: 'warn' },
   not_passed: { name: said('未通过', 'not passed'), tone: 'bad' },
-  too_few_present: { name: said('到会人数不足，未通过', 'too few came: not passed'), tone: 'bad' },
+  too_few_present: { name: said('到会人数不足，未通过', 'not passed: no quorum'), tone: 'bad' },
 };
 
-/** In a matter of the owners, a majority only puts it to them. */
+/** If a matter is reserved for the owners, a committee majority only refers it to them. */
 export const describeVerdict = (verdict: Verdict, isOwnersMatter: boolean): VerdictTag =>
   isOwnersMatter && hasPassed(verdict) ? { ...VERDICTS[verdict], name: T.putToOwners } : VERDICTS[verdict];
 export const resolutionLabel = (number: number): Said => said(`第 ${number} 项决定的内容`, `Resolution ${number}`);
@@ -235,7 +235,7 @@ export const describeVoteCount = (agreed: number, needed: number): Said =>
   said(`${agreed} 人同意，须有 ${needed} 人`, `${agreed} agreed; ${needed} needed`);
 export const describeAttendance = (present: number, needed: number): Said =>
   present >= needed
-    ? said(`到会 ${present} 人，人数够了。`, `${present} came, which is enough.`)
+    ? said(`到会 ${present} 人，人数够了。`, `${present} attended, so there is a quorum.`)
     : said(
         `到会 ${present} 人，不足 ${needed} 人，不能作出决定。`,
         `${present} attended. At least ${needed} are needed to make decisions.`,
@@ -243,19 +243,19 @@ export const describeAttendance = (present: number, needed: number): Said =>
 export const describeQuorum = ({ members, needed }: Meeting): Said =>
   said(
     `全体委员 ${members.length} 人：至少 ${needed.present} 人到会；每项决定至少 ${needed.agreed} 人同意，不按到会的人数算。`,
-    `Of all ${members.length} members, ${needed.present} have to come, and ${needed.agreed} have to agree to a resolution, however many came.`,
+    `At least ${needed.present} of the ${members.length} members must attend. A resolution needs ${needed.agreed} votes in favour, regardless of attendance.`,
   );
 export const warnOfEmptySeats = ({ members, seats, needed }: Meeting): Said =>
   said(
     `${seats} 个席位现在只有 ${members.length} 名委员。本系统按现有委员计算；如果按席位计算，要 ${needed.agreed_of_seats} 人同意。不到 ${needed.agreed_of_seats} 人同意的决定可能被质疑，请尽快补足委员。`,
-    `Only ${members.length} of ${seats} seats are filled. This program counts those who are left; by seats, ${needed.agreed_of_seats} would have to agree. A resolution with fewer can be challenged, so fill the seats soon.`,
+    `Only ${members.length} of ${seats} seats are filled, and the majority here is based on the remaining members. Based on all seats, it would be ${needed.agreed_of_seats}. A resolution with fewer votes could be challenged, so fill the seats soon.`,
   );
 export const TOO_FEW = said(
   '委员已经不足半数，不能再作出决定，应当重新选举业委会。',
-  'Under half of the members are left, so they can resolve nothing, and a new committee is due.',
+  'Fewer than half of the members remain, so they cannot make decisions. A new committee must be elected.',
 );
 export const remindOfResidents = (by: Said): Said =>
-  said(`还要把议程告知居委会，${by.zh}。`, `Also tell the residents’ committee the agenda, ${by.en}.`);
+  said(`还要把议程告知居委会，${by.zh}。`, `Also send the agenda to the residents’ committee ${by.en}.`);
 export const describeNextMeeting = (day: Said, time: string): Said =>
   said(`下一次会议：${day.zh} ${time}`, `Next meeting: ${day.en}, ${time}`);
 export const describeLastMeeting = (day: Said): Said => said(`上一次是 ${day.zh}。`, `The last one was on ${day.en}.`);
@@ -264,40 +264,41 @@ export const describeFirstMeeting = (due: Said, isOverdue: boolean): Said =>
   isOverdue
     ? said(
         `推选主任的会议应在 ${due.zh}以前召开。已经开过的，按实际的日期补记；还没有开的，请尽快开。`,
-        `The meeting that chooses the director was due by ${due.en}. If it was held, record it with its day; if not, hold it soon.`,
+        `The meeting to elect the director was due by ${due.en}. If it was held, record it with its actual date. Otherwise, hold it soon.`,
       )
-    : said(`推选主任的会议最晚 ${due.zh}召开。`, `The meeting that chooses the director is due by ${due.en}.`);
+    : said(`推选主任的会议最晚 ${due.zh}召开。`, `The meeting to elect the director is due by ${due.en}.`);
 export function summarizeMeeting({ resolutions }: Meeting): Said {
-  const [all, passed] = [resolutions.length, resolutions.filter(({ verdict }) => hasPassed(verdict)).length];
+const all = resolutions.length;
+const passed = resolutions.filter(({ verdict }) => hasPassed(verdict)).length;
   return all === 0
     ? said('这次会议没有表决', 'Nothing was put to a vote')
     : said(`表决 ${all} 项，${passed} 项获得多数同意`, `${passed} of ${all} had a majority`);
 }
 export const noticeHint = (days: number): Said =>
-  said(`议程要在开会 ${days} 天前公告。`, `The agenda is posted ${days} days before the meeting.`);
+  said(`议程要在开会 ${days} 天前公告。`, `The agenda must be posted ${days} days before the meeting.`);
 export const demandHint = (days: number): Said =>
   said(
     `三分之一以上的委员提议的才填。系统会提醒您在 ${days} 天内开会。`,
-    `Only if a third of the members did. You are reminded to meet within ${days} days.`,
+    `Fill this in only if at least a third of the members asked for the meeting. You will be reminded to hold it within ${days} days.`,
   );
 export const warnOfLateMeeting = (due: Said): Said =>
   said(
     `委员提议的会议最晚 ${due.zh}召开，请把开会日期改早。`,
-    `A meeting that members demand is due by ${due.en}. Choose an earlier day.`,
+    `The meeting that members requested is due by ${due.en}. Choose an earlier date.`,
   );
 export const warnOfOverdueMeeting = (due: Said): Said =>
   said(
     `委员提议的会议应在 ${due.zh}以前召开，已经过了期限。请尽快开。`,
-    `The meeting that members demand was due by ${due.en}. Hold it as soon as you can.`,
+    `The meeting that members requested was due by ${due.en}. Hold it as soon as you can.`,
   );
 export const warnOfShortNotice = (due: Said): Said =>
   said(
     `议程本应最晚 ${due.zh}公告。不是首次会议或者急事的，请把会议改晚一些；仍然公告的，会议记录会写明实际的公告日期。`,
-    `The agenda was due by ${due.en}. Unless the meeting is the first or urgent, move it; otherwise the minutes name the day of posting.`,
+    `The agenda was due by ${due.en}. Postpone the meeting unless it is urgent or the committee’s first. If you go ahead, the minutes will show when the agenda was posted.`,
   );
 
 export const warnOfLeaver = (name: string): Said =>
   said(
     `${name}在这次会以前已经离任，但会后才登记，所以仍算在全体委员里。他已经不能表决：即使到场，也只写在“列席的人”里。`,
-    `${name} left before this meeting, but that was entered afterwards, so the seat still counts. They can no longer vote: if they came, name them only as a guest.`,
+    `${name} left before this meeting, but the departure was recorded later, so the seat still counts. They can no longer vote. If they attended, list them as a guest.`,
   );

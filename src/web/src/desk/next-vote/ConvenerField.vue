@@ -5,7 +5,10 @@ import { CONVENERS, type Convener } from '../../base/conveners.ts';
 import { say } from '../../base/lang.ts';
 import { T } from './words.ts';
 
-defineProps<{ /** For what is no meeting. */ label?: string }>();
+defineProps<{
+/** Replaces the default label and hides the hint, for forms that are not about a meeting. */
+label?: string;
+}>();
 const convener = defineModel<Convener>({ required: true });
 const id = useId();
 </script>

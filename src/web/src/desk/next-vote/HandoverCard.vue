@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What a new vote takes over from the last one. */
+/** Lists the settings that a new poll inherits from the previous one. */
 import type { Schema } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import { linkTo } from '../link.ts';
@@ -11,12 +11,12 @@ import { basedOn, rollChanged, T } from './words.ts';
 defineProps<{
   community: string;
   handover: Schema<'Handover'>;
-  /** Of the new vote, once it is chosen. */
+  /** The convener of the new poll, if one has been chosen. */
   convener?: string;
-  /** A vote of a part of the estate has its own places for notices. */
+  /** Whether the poll covers only part of the community, in which case it has its own posting locations. */
   isPartial?: boolean;
 }>();
-const inRow = (names: readonly string[]): string => [...new Set(names)].join('、');
+const joinNames = (names: readonly string[]): string => [...new Set(names)].join('、');
 </script>
 
 <template>
@@ -51,19 +51,19 @@ const inRow = (names: readonly string[]): string => [...new Set(names)].join('�
       </template>
       <template v-if="handover.contact?.boxes?.length">
         <dt>{{ say(T.boxes) }}</dt>
-        <dd lang="zh-CN">{{ inRow(handover.contact.boxes) }}</dd>
+        <dd lang="zh-CN">{{ joinNames(handover.contact.boxes) }}</dd>
       </template>
       <template v-if="handover.notice_places.length > 0 && !isPartial">
         <dt>{{ say(T.places) }}</dt>
-        <dd lang="zh-CN">{{ inRow(handover.notice_places) }}</dd>
+        <dd lang="zh-CN">{{ joinNames(handover.notice_places) }}</dd>
       </template>
       <template v-if="handover.staff.length > 0">
         <dt>{{ say(T.staff) }}</dt>
-        <dd lang="zh-CN">{{ inRow(handover.staff.map(({ name }) => name)) }}</dd>
+        <dd lang="zh-CN">{{ joinNames(handover.staff.map(({ name }) => name)) }}</dd>
       </template>
       <template v-if="handover.trustees">
         <dt>{{ say(T.trustees) }}</dt>
-        <dd><span lang="zh-CN">{{ inRow(handover.trustees.names) }}</span> <small>{{ say(T.trusteesNote) }}</small></dd>
+        <dd><span lang="zh-CN">{{ joinNames(handover.trustees.names) }}</span> <small>{{ say(T.trusteesNote) }}</small></dd>
       </template>
     </dl>
     <p v-if="convener && namesPreparatoryGroup({ convener, contact: handover.contact })" class="panel warn">{{

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The gaps of a template as fields, beside the text that they make. */
+/** Shows a field for each placeholder in a template, next to a preview of the resulting text. */
 import { computed, ref } from 'vue';
 import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
@@ -19,12 +19,12 @@ const filled = computed(() => fillIn(template.wording, values.value));
 
 const today = toLocal(new Date(serviceNow()).toISOString()).day;
 
-const wasSent = ref(false);
-/** An amount leaves no gap in the text that would keep it from being published. */
-const lacksAmount = computed(() => template.needs === 'amount' && amount.value === null);
+const wasSubmitted = ref(false);
+/** The amount is required here, because it has no placeholder that would block publication later. */
+const isAmountMissing = computed(() => template.needs === 'amount' && amount.value === null);
 function submit(): void {
-  wasSent.value = true;
-  if (lacksAmount.value) window.scrollTo(0, 0);
+  wasSubmitted.value = true;
+  if (isAmountMissing.value) window.scrollTo(0, 0);
   else emit('done');
 }
 </script>
@@ -42,7 +42,7 @@ function submit(): void {
           v-if="template.needs === 'amount'"
           v-model="amount"
           :label="say(T.amount)"
-          :wrong="wasSent && lacksAmount ? say(T.amountMissing) : ''"
+          :wrong="wasSubmitted && isAmountMissing ? say(T.amountMissing) : ''"
         />
         <p class="soft">{{ say(T.gapsNote) }}</p>
         <template v-for="{ name, example, lines, isStart } in listGaps(template.wording)" :key="name.zh">

@@ -1,6 +1,6 @@
 import type { Schema } from '../../base/asked.ts';
 import { api, read } from '../client.ts';
 
-/** What a vote that begins from this poll takes over. */
+/** Loads the settings that a new poll would inherit from this one. */
 export const readHandover = (community: string, poll: string): Promise<Schema<'Handover'>> =>
   read(api.GET('/api/v1/communities/{community}/polls/{poll}/next', { params: { path: { community, poll } } }));

@@ -1,12 +1,12 @@
-/** What a template or the last vote has left in a poll, and somebody has to change. */
-import { said } from '../../audit/said.ts';
+/** Finds text left over from a template or the previous poll that the user still needs to change. */
+import { chineseOnly } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 import { CONVENERS } from '../../base/conveners.ts';
 
-/** How a gap begins. The service publishes no text that has it. */
-export const GAP_START = said('【请填写：', '[to fill in: ').zh;
+/** The prefix of a placeholder. The server refuses to publish text that contains it. */
+export const GAP_START = chineseOnly('【请填写：');
 
-/** The names of the gaps that are still in a text, each once. */
+/** Returns the distinct names of the placeholders that remain in a text. */
 export const findGaps = (text: string): string[] => [
   ...new Set(
     text
@@ -21,7 +21,7 @@ export const findPollGaps = ({ title, text, items }: Schema<'Poll'>): string[] =
 
 export const hasGap = (poll: Schema<'Poll'>): boolean => findPollGaps(poll).length > 0;
 
-/** Whether the contact is still that of the preparatory group, though another body convenes. */
+/** Whether the contact still mentions the preparatory group, although a different body is the convener. */
 export const namesPreparatoryGroup = ({
   convener,
   contact,

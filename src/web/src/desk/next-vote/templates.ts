@@ -1,7 +1,4 @@
-/**
- * The usual votes between two elections: the wording of each, the gaps that a chair fills in, and what the law asks
- * around it.
- */
+/** Templates for common polls between elections, with their wording, placeholders and legal hints. */
 import { said, type Said } from '../../audit/said.ts';
 import type { CompanyDecision } from '../items/meaning.ts';
 import { GAP_START } from './leftovers.ts';
@@ -16,21 +13,21 @@ import selectionPlan from './templates/selection_plan.txt?raw';
 
 export interface Template {
   readonly name: Said;
-  /** When to take it. */
+  /** Explains when to use this template. */
   readonly use: Said;
   /** A key of `SUBJECTS`, which decides the majority. */
   readonly subject: string;
   readonly companyDecision?: CompanyDecision;
-  /** The question in the first line, then its text. */
+  /** The first line is the question, and the remaining lines are its full text. */
   readonly wording: string;
   readonly hints: readonly Said[];
-  /** What it needs beside its gaps: offers to choose from, or an amount of money. */
+  /** The input that the template needs in addition to its placeholders. */
   readonly needs?: 'offers' | 'amount';
 }
 
-const WHOLE_TEXT = said(
+const FULL_TEXT_HINT = said(
   '要制定全文或者整篇换新的，请返回选“自己写”，那里有全文的范本。',
-  'For a whole new text, go back and write the questions yourself: there is a model of the whole text.',
+  'To replace the entire document, go back and choose “Write your own”, which offers a full model text.',
 );
 
 export const TEMPLATES: Readonly<Record<string, Template>> = {
@@ -44,30 +41,30 @@ export const TEMPLATES: Readonly<Record<string, Template>> = {
     hints: [
       said(
         '得票最多不算选定，人数、面积都要过半（民法典 278）。公司越多越难过半，最好只留两三家。现在的物业公司也可以是其中一家。',
-        'The most votes are not enough: an offer needs more than half, by people and by area (Civil Code 278). Two or three offers make that easier. The present company may be one of them.',
+        'To win, an offer needs more than half of the votes, by people and by area (Civil Code 278). That is easier with only two or three offers. The current company can be one of them.',
       ),
       said(
         '上海、杭州要先表决选聘方案；深圳要公开招标；重庆要在表决前公示合同草案。请向街道核实本地的要求。',
-        'Shanghai and Hangzhou vote on the plan of selection first, Shenzhen asks for a public tender, and Chongqing publishes the draft contract before the vote. Ask the subdistrict what applies here.',
+        'Shanghai and Hangzhou require a vote on the selection plan first. Shenzhen requires a public tender, and Chongqing requires publishing the draft contract before the vote. Ask the subdistrict office what applies locally.',
       ),
     ],
   },
   selection_plan: {
     name: said('物业选聘方案', 'Plan for choosing a company'),
-    use: said('先定怎么选、什么条件', 'First settle how, and on what terms'),
+    use: said('先定怎么选、什么条件', 'Agree on the method and terms first'),
     subject: 'property_company',
     companyDecision: 'plan',
     wording: selectionPlan,
     hints: [
       said(
         '上海、杭州规定选聘方案要先经业主大会表决。方案通过以后，聘哪一家还要再表决一次。',
-        'Shanghai and Hangzhou ask for this vote first. Which company is hired takes another vote.',
+        'Shanghai and Hangzhou require this vote first. Choosing the company then takes a second vote.',
       ),
     ],
   },
   renewal: {
     name: said('续聘物业公司', 'Renew the property company'),
-    use: said('合同快到期，还用这一家', 'The contract ends soon, and the company is to stay'),
+    use: said('合同快到期，还用这一家', 'Keep the current company when its contract ends'),
     subject: 'property_company',
     companyDecision: 'renewal',
     wording: renewal,
@@ -78,13 +75,13 @@ export const TEMPLATES: Readonly<Record<string, Template>> = {
       ),
       said(
         '请早点表决，留出另选的时间。有的地方定了期限：北京在合同到期前 6 个月，重庆、西安在到期前 90 天。',
-        'Vote early, to leave time for another choice. Some places set a limit: Beijing asks for 6 months before the contract ends, Chongqing and Xi’an for 90 days.',
+        'Vote early, to leave time to find another company. Some cities set a deadline: 6 months before the contract ends in Beijing, and 90 days in Chongqing and Xi’an.',
       ),
     ],
   },
   dismissal: {
     name: said('解聘物业公司', 'Dismiss the property company'),
-    use: said('不再用现在这一家', 'The present company is to go'),
+    use: said('不再用现在这一家', 'End the current company’s contract'),
     subject: 'property_company',
     companyDecision: 'dismissal',
     wording: dismissal,
@@ -98,13 +95,13 @@ export const TEMPLATES: Readonly<Record<string, Template>> = {
   },
   fee: {
     name: said('调整物业费', 'Change the property fee'),
-    use: said('涨价或者降价', 'Up or down'),
+    use: said('涨价或者降价', 'Raise or lower the fee'),
     subject: 'other_major',
     wording: fee,
     hints: [
       said(
         '杭州规定，涨价以前要把审计报告和调价方案公示 30 天。请向街道核实本地的要求。',
-        'Before a rise, Hangzhou has the audit and the plan posted for 30 days. Ask the subdistrict what applies here.',
+        'Hangzhou requires posting the audit report and the proposal for 30 days before an increase. Ask the subdistrict office what applies locally.',
       ),
     ],
   },
@@ -117,11 +114,11 @@ export const TEMPLATES: Readonly<Record<string, Template>> = {
     hints: [
       said(
         '维修资金只能用于共有部分的维修、更新和改造（民法典 281）。只修一栋楼或一个单元的，由那里的业主表决、分摊：请在下一步选好范围。',
-        'The fund pays only for repairing, renewing and altering common parts (Civil Code 281). Work on one building or stairwell is decided and paid by its owners: choose them in the next step.',
+        'The fund can be used only to repair, renew or alter common areas (Civil Code 281). The owners of a building or stairwell decide on and pay for its own repairs. You can set that scope in the next step.',
       ),
       said(
         '紧急维修不用表决，可以直接向维修资金管理部门申请（民法典 281）。',
-        'An emergency needs no vote: apply to the fund’s office at once (Civil Code 281).',
+        'Emergency repairs do not need a vote. Apply directly to the office that manages the fund (Civil Code 281).',
       ),
     ],
   },
@@ -135,7 +132,7 @@ export const TEMPLATES: Readonly<Record<string, Template>> = {
         '法定的参与比例和通过比例（民法典 278）不能改低。通过以后，请在下一次表决的“全部规则”里照着改，存为本小区的规则。',
         'The law’s quorum and majorities (Civil Code 278) cannot be lowered. Once it is passed, enter it under “All rules” of the next vote and save it for the community.',
       ),
-      WHOLE_TEXT,
+      FULL_TEXT_HINT,
     ],
   },
   management_rules: {
@@ -148,120 +145,123 @@ export const TEMPLATES: Readonly<Record<string, Template>> = {
         '管理规约对全体业主有约束力，不能违反法律法规。',
         'The management rules bind every owner, and must comply with the law.',
       ),
-      WHOLE_TEXT,
+      FULL_TEXT_HINT,
     ],
   },
 };
 
 export interface Gap {
-  /** In Chinese, what stands in the wording. */
+  /** The field's label. Its Chinese text is also the placeholder's name in the template. */
   readonly name: Said;
   readonly example: Said;
   readonly lines?: number;
-  /** Whether it is a day from which the decision holds. */
+  /** Whether the value is the date on which the decision takes effect. */
   readonly isStart?: true;
 }
 
-const DAY = said('写上哪年哪月哪日。', 'Year, month and day; in Chinese, as the ballot is');
-const FEE = said('每平方米每月多少元，只写数字。例：1.80', 'Yuan per square metre and month, the number alone: 1.80');
-const PASTE = said('可以从 Word 里复制、粘贴。', 'You can paste it from Word.');
-const FACTS = said('写事实，一两句话。', 'The facts, in a sentence or two.');
+const DATE_HINT = said('写上哪年哪月哪日。', 'Write the year, month and day in Chinese, as they will appear on the ballot.');
+const FEE_HINT = said('每平方米每月多少元，只写数字。例：1.80', 'Enter only the number, in yuan per square metre per month, such as 1.80');
+const PASTE_HINT = said('可以从 Word 里复制、粘贴。', 'You can paste it from Word.');
+const FACTS_HINT = said('写事实，一两句话。', 'The facts, in a sentence or two.');
 
 const GAPS: readonly Gap[] = [
   {
     name: said('物业公司全称', 'The company’s full name'),
     example: said('照合同写。例：绿园物业服务有限公司', 'As in the contract'),
   },
-  { name: said('新合同哪天开始', 'When the new contract begins'), example: DAY, isStart: true },
-  { name: said('现合同哪天到期', 'When the present contract ends'), example: DAY },
-  { name: said('哪天起执行', 'From which day'), example: DAY, isStart: true },
-  { name: said('合同几年', 'Years of the contract'), example: said('只写数字。例：3', 'The number alone: 3') },
+  { name: said('新合同哪天开始', 'When the new contract begins'), example: DATE_HINT, isStart: true },
+  { name: said('现合同哪天到期', 'When the current contract ends'), example: DATE_HINT },
+  { name: said('哪天起执行', 'Effective date'), example: DATE_HINT, isStart: true },
+  { name: said('合同几年', 'Years of the contract'), example: said('只写数字。例：3', 'Enter only the number, such as 3') },
   {
-    name: said('怎样找企业', 'How companies are found'),
+    name: said('怎样找企业', 'Selection method'),
     example: said('例：公开招标', 'For example by public tender'),
   },
   {
-    name: said('对企业的要求', 'What a company must have'),
-    example: said('例：管理住宅小区三年以上，没有严重失信记录', 'For example three years with housing estates'),
+    name: said('对企业的要求', 'Requirements for companies'),
+    example: said('例：管理住宅小区三年以上，没有严重失信记录', 'For example: three years of managing residential properties'),
     lines: 2,
   },
   {
-    name: said('服务内容和标准', 'Services and their standard'),
+    name: said('服务内容和标准', 'Services and standards'),
     example: said('例：门岗 24 小时值守，楼道每天清扫一次', 'For example a gate that is manned day and night'),
     lines: 3,
   },
-  { name: said('物业费上限', 'The highest fee'), example: FEE },
-  { name: said('续聘后的物业费', 'The fee after the renewal'), example: FEE },
-  { name: said('现在的物业费', 'The present fee'), example: FEE },
-  { name: said('调整后的物业费', 'The new fee'), example: FEE },
+  { name: said('物业费上限', 'Maximum fee'), example: FEE_HINT },
+  { name: said('续聘后的物业费', 'The fee after the renewal'), example: FEE_HINT },
+  { name: said('现在的物业费', 'Current fee'), example: FEE_HINT },
+  { name: said('调整后的物业费', 'The new fee'), example: FEE_HINT },
   {
-    name: said('与现合同相比有什么变化', 'What differs from the present contract'),
-    example: said('没有变化就写：与现合同相同', 'If nothing does, say so'),
+    name: said('与现合同相比有什么变化', 'Changes from the current contract'),
+    example: said('没有变化就写：与现合同相同', 'If there are no changes, say so'),
     lines: 2,
   },
-  { name: said('解聘的理由', 'Why it is dismissed'), example: FACTS, lines: 3 },
-  { name: said('调整的理由', 'Why the fee changes'), example: FACTS, lines: 3 },
-  { name: said('修改的理由', 'Why it is amended'), example: FACTS, lines: 2 },
+  { name: said('解聘的理由', 'Reason for dismissal'), example: FACTS_HINT, lines: 3 },
+  { name: said('调整的理由', 'Reason for the change'), example: FACTS_HINT, lines: 3 },
+  { name: said('修改的理由', 'Reason for the amendment'), example: FACTS_HINT, lines: 2 },
   {
-    name: said('以后由谁服务', 'Who serves afterwards'),
-    example: said('例：三个月内公开选聘新的物业服务企业', 'For example: another company is sought within three months'),
+    name: said('以后由谁服务', 'Plan for a replacement'),
+    example: said('例：三个月内公开选聘新的物业服务企业', 'For example: a new company will be chosen within three months'),
   },
   {
-    name: said('修什么', 'What is repaired'),
+    name: said('修什么', 'What needs repair'),
     example: said('例：3栋屋面防水维修', 'For example: the repair of the roof of building 3'),
   },
   {
-    name: said('坏到什么程度', 'What is wrong with it'),
+    name: said('坏到什么程度', 'Extent of the damage'),
     example: said('例：防水层老化，顶层六户漏雨', 'For example: six flats on the top floor have leaks'),
     lines: 2,
   },
   {
-    name: said('准备怎么修', 'The work'),
+    name: said('准备怎么修', 'Planned work'),
     example: said(
       '例：铲除旧防水层，重铺约 600 平方米，保修五年',
-      'For example: 600 m² are sealed again, with five years’ warranty',
+      'For example: replace 600 m² of waterproofing, with a five-year warranty',
     ),
     lines: 2,
   },
   {
     name: said('施工单位怎么定', 'How the contractor is chosen'),
-    example: said('例：三家比价，选符合要求的最低价', 'For example the lowest of three sound offers'),
+    example: said('例：三家比价，选符合要求的最低价', 'For example: the lowest of three qualifying bids'),
   },
   {
-    name: said('工期', 'How long it takes'),
+    name: said('工期', 'Duration of the work'),
     example: said('例：批准后 30 天内完工', 'For example 30 days from the approval'),
   },
   {
-    name: said('由谁验收', 'Who accepts the work'),
-    example: said('例：业主代表、业主委员会和物业公司共同验收', 'For example owners, committee and company together'),
+    name: said('由谁验收', 'Who will inspect the work'),
+    example: said('例：业主代表、业主委员会和物业公司共同验收', 'For example: owners, the committee and the property company together'),
   },
-  { name: said('改哪一条', 'Which article'), example: said('例：第九条', 'For example article 9') },
-  { name: said('现在的条文', 'Current wording'), example: PASTE, lines: 4 },
-  { name: said('修改后的条文', 'Proposed wording'), example: PASTE, lines: 4 },
+  { name: said('改哪一条', 'Which article'), example: said('例：第九条', 'For example: article 9') },
+  { name: said('现在的条文', 'Current wording'), example: PASTE_HINT, lines: 4 },
+  { name: said('修改后的条文', 'Proposed wording'), example: PASTE_HINT, lines: 4 },
 ];
 
 const GAP = new RegExp(`${GAP_START}(.+?)\\u3011(\\u3002|\\u5143|\\u5e74)?`, 'g');
 
-/** The gaps of a wording, each once, in the order of the text. */
+/** Returns the distinct placeholders of a template, in order of appearance. */
 export function listGaps(wording: string): Gap[] {
   const names = new Set(Array.from(wording.matchAll(GAP), ([, name]) => name));
   return [...names].flatMap((name) => GAPS.find((gap) => gap.name.zh === name) ?? []);
 }
 
-/** Whether a day as people type it lies before `today`, which is `2028-06-30`. What is no day does not. */
-export function isPast(typed: string, today: string): boolean {
-  const [, year, month = '', day = ''] = /(\d{4})\D+(\d{1,2})\D+(\d{1,2})/.exec(typed.normalize('NFKC')) ?? [];
+/** Whether a free-form date is before `today` (such as `2028-06-30`). Returns false if the input is not a date. */
+export function isPast(input: string, today: string): boolean {
+  const [, year, month = '', day = ''] = /(\d{4})\D+(\d{1,2})\D+(\d{1,2})/.exec(input.normalize('NFKC')) ?? [];
   return year !== undefined && `${year}-${month.padStart(2, '0')}-${day.padStart(2, '0')}` < today;
 }
 
-/** The question and its text with these values, by the Chinese names of the gaps. A gap without a value stays. */
+/**
+ * Fills in a template from values keyed by Chinese placeholder name. Placeholders without a value are left in place.
+ */
 export function fillIn(wording: string, values: Readonly<Record<string, string>>): { title: string; text: string } {
   const fill = (text: string): string =>
-    text.replace(GAP, (gap: string, name: string, after: string | undefined = '') => {
+    text.replace(GAP, (gap: string, name: string, suffix: string | undefined = '') => {
       const value = values[name]?.trim();
-      // People type the full stop or the unit that the wording has already.
-      return value ? (value.endsWith(after) ? value : value + after) : gap;
+      // Users often type the full stop or unit that follows the placeholder, so avoid repeating it.
+      return value ? (value.endsWith(suffix) ? value : value + suffix) : gap;
     });
+
   const [title = '', ...lines] = wording.trim().split(/\r?\n/);
   return { title: fill(title), text: fill(lines.join('\n')) };
 }

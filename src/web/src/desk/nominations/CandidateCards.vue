@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Candidates in the words and the order of the public page (`public/candidates`), with photos that only the staff can
- * load yet.
+ * Previews the candidates as the public page (`public/candidates`) will show them. Until publication, only staff can
+ * load the photos.
  */
 import type { Schema } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
@@ -10,28 +10,28 @@ import { W } from '../../public/candidates/words.ts';
 import PhotoView from './PhotoView.vue';
 
 const { candidates } = defineProps<{
-  /** Their `photo` is its path. */
+  /** In this list, `photo` holds the URL path of the candidate's photo. */
   candidates: readonly Schema<'Candidate'>[];
 }>();
 </script>
 
 <template>
   <ol class="candidates">
-    <li v-for="(own, index) in candidates" :key="index" class="person">
-      <PhotoView v-if="own.photo" :path="own.photo" :alt="say(W.photoOf) + own.name" />
+    <li v-for="(candidate, index) in candidates" :key="index" class="person">
+      <PhotoView v-if="candidate.photo" :path="candidate.photo" :alt="say(W.photoOf) + candidate.name" />
       <div v-else class="portrait none">{{ say(W.noPhoto) }}</div>
       <div>
         <p class="who"
-          ><strong>{{ index + 1 }} <span lang="zh-CN">{{ own.name }}</span></strong></p
+          ><strong>{{ index + 1 }} <span lang="zh-CN">{{ candidate.name }}</span></strong></p
         >
-        <p>{{ aboutCandidate(own) }}</p>
-        <details v-if="own.resume || own.plans" open>
+        <p>{{ aboutCandidate(candidate) }}</p>
+        <details v-if="candidate.resume || candidate.plans" open>
           <summary>{{ say(W.details) }}</summary>
-          <template v-if="own.resume"
-            ><h4>{{ say(W.resume) }}</h4><p class="text" lang="zh-CN">{{ own.resume }}</p></template
+          <template v-if="candidate.resume"
+            ><h4>{{ say(W.resume) }}</h4><p class="text" lang="zh-CN">{{ candidate.resume }}</p></template
           >
-          <template v-if="own.plans"
-            ><h4>{{ say(W.plans) }}</h4><p class="text" lang="zh-CN">{{ own.plans }}</p></template
+          <template v-if="candidate.plans"
+            ><h4>{{ say(W.plans) }}</h4><p class="text" lang="zh-CN">{{ candidate.plans }}</p></template
           >
         </details>
       </div>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What is rarely needed: another photo, a new review, a withdrawal on paper, a death. */
+/** Rarely used actions on a nomination: replace the photo, restart the review, or record a withdrawal or death. */
 import { computed, ref } from 'vue';
 import { said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
@@ -17,52 +17,54 @@ import RemoveButton from './RemoveButton.vue';
 import { sendPhoto, type NominationPath } from './requests.ts';
 import { T } from './words.ts';
 
-const { path, version, looked, nominee, state, isChair } = defineProps<{
+const { path, version, details, nominee, state, isChair } = defineProps<{
   path: NominationPath;
   version: string;
-  looked: Looked;
+  details: Looked;
   nominee: Schema<'Nominee'>;
-  /** Of the poll. */
+  /** The state of the poll. */
   state: string;
   isChair: boolean;
 }>();
 const emit = defineEmits<{ done: [] }>();
 const { sending, problem, send } = useForm();
-const standing = computed(() => looked.nomination.standing);
-const changes = computed(() => state === 'nominating' || state === 'candidates_published');
-const takesForms = computed<boolean>(() => changes.value || state === 'roll_published');
-const photographs = computed(
+
+const standing = computed(() => details.nomination.standing);
+const isReviewPeriod = computed(() => state === 'nominating' || state === 'candidates_published');
+const acceptsForms = computed<boolean>(() => isReviewPeriod.value || state === 'roll_published');
+const canChangePhoto = computed(
   () =>
-    takesForms.value &&
+    acceptsForms.value &&
     !nominee.identified_by_code &&
     !nominee.is_sent_without_code &&
     !['awaits_consent', 'withdrawn'].includes(standing.value),
 );
-const canRecordDeath = computed(() => isChair && changes.value && !['rejected', 'withdrawn'].includes(standing.value));
+const canRecordDeath = computed(() => isChair && isReviewPeriod.value && !['rejected', 'withdrawn'].includes(standing.value));
 const hasDecision = computed(() => nominee.reviews.length > 0 || nominee.removal !== undefined);
-const reopens = computed(() => changes.value && hasDecision.value && standing.value !== 'withdrawn');
-const withdraws = computed(
+const canReopen = computed(() => isReviewPeriod.value && hasDecision.value && standing.value !== 'withdrawn');
+const canWithdraw = computed(
   () =>
-    (takesForms.value || state === 'announced' || state === 'open') &&
+    (acceptsForms.value || state === 'announced' || state === 'open') &&
     nominee.withdrawal_seen_by !== session.me?.id &&
     !nominee.identified_by_code &&
     standing.value !== 'withdrawn',
 );
-const photoFirst = computed(() => photographs.value && !nominee.form.photo && nominee.reviews.length === 0);
+const needsPhoto = computed(() => canChangePhoto.value && !nominee.form.photo && nominee.reviews.length === 0);
 
-const add = (photo: File): Promise<void> =>
+const uploadPhoto = (photo: File): Promise<void> =>
   send(async () => {
     await sendPhoto(path, version, photo);
     tell(T.photoTaken);
     emit('done');
   });
 
-const open = ref<'reopen' | 'withdraw'>();
-async function ended(): Promise<void> {
+const openDialog = ref<'reopen' | 'withdraw'>();
+async function onActionDone(): Promise<void> {
   const withdrawal = nominee.is_sent_without_code && !nominee.withdrawal_seen_by ? T.withdrawalWaits : T.withdrawn;
-  const words = open.value === 'reopen' ? T.reopened : withdrawal;
-  open.value = undefined;
-  tell(said(`${nominee.form.name}：${words.zh}`, `${nominee.form.name}: ${words.en}`));
+  const message = openDialog.value === 'reopen' ? T.reopened : withdrawal;
+
+  openDialog.value = undefined;
+  tell(said(`${nominee.form.name}：${message.zh}`, `${nominee.form.name}: ${message.en}`));
   emit('done');
   await loadWork();
 }
@@ -70,20 +72,20 @@ async function ended(): Promise<void> {
 
 <template>
   <FoldPart
-    v-if="photographs || reopens || withdraws || nominee.identified_by_code"
-    :open="photoFirst"
+    v-if="canChangePhoto || canReopen || canWithdraw || nominee.identified_by_code"
+    :open="needsPhoto"
     :title="say(T.more)"
   >
-    <template v-if="photographs">
+    <template v-if="canChangePhoto">
       <h3>{{ say(nominee.form.photo ? T.newPhoto : T.addPhoto) }}</h3>
       <p v-if="nominee.reviews.length > 0" class="panel warn">{{ say(T.photoVoids) }}</p>
-      <PhotoPick camera="environment" :busy="sending" @picked="add" />
+      <PhotoPick camera="environment" :busy="sending" @picked="uploadPhoto" />
       <ChangeProblem :problem="problem" @stale="$emit('done')" />
     </template>
     <p v-if="nominee.identified_by_code && standing !== 'withdrawn'" class="hint">{{ say(T.onlyNominee) }}</p>
     <div class="actions">
-      <button v-if="reopens" type="button" class="button" @click="open = 'reopen'">{{ say(T.reopen) }}</button>
-      <button v-if="withdraws" type="button" class="button danger" @click="open = 'withdraw'">{{
+      <button v-if="canReopen" type="button" class="button" @click="openDialog = 'reopen'">{{ say(T.reopen) }}</button>
+      <button v-if="canWithdraw" type="button" class="button danger" @click="openDialog = 'withdraw'">{{
         say(T.withdraw)
       }}</button>
       <RemoveButton
@@ -97,14 +99,14 @@ async function ended(): Promise<void> {
     </div>
   </FoldPart>
   <EndDialog
-    v-if="open"
+    v-if="openDialog"
     :path="path"
     :version="version"
-    :act="open"
+    :act="openDialog"
     :state="state"
     :name="nominee.form.name"
-    @close="open = undefined"
-    @done="ended"
+    @close="openDialog = undefined"
+    @done="onActionDone"
     @stale="$emit('done')"
   />
 </template>

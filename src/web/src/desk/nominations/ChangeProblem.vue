@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Why a change was refused. If a colleague was faster, the newest is loaded, and what was typed stays. */
+/**
+ * Shows why a change failed. After an edit conflict it emits `stale`, so that the parent can load the latest version
+ * without losing the user's input.
+ */
 import { watch } from 'vue';
 import type { Refused } from '../../base/api.ts';
 import { say } from '../../base/lang.ts';
@@ -10,7 +13,7 @@ const { problem } = defineProps<{ problem: Refused | undefined }>();
 const emit = defineEmits<{ stale: [] }>();
 watch(
   () => problem,
-  (now) => now?.code === 'stale' && emit('stale'),
+  (latest) => latest?.code === 'stale' && emit('stale'),
 );
 </script>
 

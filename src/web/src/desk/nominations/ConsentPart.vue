@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A recommended person has not agreed yet: how they can, and the form that they signed. */
+/** Explains how a recommended nominee can give consent, and lets staff enter the form that the nominee signed. */
 import { ref } from 'vue';
 import { said } from '../../audit/said.ts';
 import { Refused } from '../../base/api.ts';
@@ -16,24 +16,26 @@ import { lacksOf, newForm, toForm } from './paper.ts';
 import { sendIdentity, type NominationPath } from './requests.ts';
 import { T } from './words.ts';
 
-const { path, version, nominee, works } = defineProps<{
+const { path, version, nominee, canEdit } = defineProps<{
   path: NominationPath;
   version: string;
   nominee: Schema<'Nominee'>;
-  /** Whether the reader may change something now. */
-  works: boolean;
+  /** Whether the user can edit the nomination at this stage. */
+  canEdit: boolean;
 }>();
 const emit = defineEmits<{ done: [] }>();
 const { fields, clear } = useDraft(`consent/${path.nomination}`, newForm(nominee.form));
 const { sending, problem, wrong, send } = useForm('form/');
-const open = ref(false);
+const isFormOpen = ref(false);
 
 const save = (): Promise<void> =>
   send(async () => {
-    const found = lacksOf(fields, true);
-    if (found.length > 0) throw new Refused('fields', say(T.fix), 422, 0, '', found);
+    const problems = lacksOf(fields, true);
+    if (problems.length > 0) throw new Refused('fields', say(T.fix), 422, 0, '', problems);
+
     await sendIdentity(path, version, toForm(fields, true));
     clear();
+
     tell(said(`${nominee.form.name}：${T.consented.zh}`, `${nominee.form.name}: ${T.consented.en}`));
     emit('done');
     await loadWork();
@@ -44,10 +46,10 @@ const save = (): Promise<void> =>
   <section class="card">
     <h2>{{ say(T.consent) }}</h2>
     <p>{{ say(hasSms() ? T.consentHow : T.consentOnlyOnPaper) }}</p>
-    <button v-if="works && !open" type="button" class="button main" @click="open = true">{{
+    <button v-if="canEdit && !isFormOpen" type="button" class="button main" @click="isFormOpen = true">{{
       say(T.consentPaper)
     }}</button>
-    <form v-else-if="works" novalidate @submit.prevent="save">
+    <form v-else-if="canEdit" novalidate @submit.prevent="save">
       <FormPart :model-value="fields" :wrong="wrong" signed />
       <ChangeProblem :problem="problem" @stale="$emit('done')" />
       <button type="submit" class="button main" :disabled="sending">{{ say(T.consentSave) }}</button>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Sets an unchecked form aside, with a reason for its sender. */
+/** Dismisses an unverified form, with a reason that its sender can read. */
 import { ref } from 'vue';
 import { said } from '../../audit/said.ts';
 import { useForm } from '../../base/form.ts';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Before the reviews of a nomination are set aside, or its withdrawal is recorded: what that means. */
+/** Asks for confirmation before restarting a nomination's review or recording its withdrawal. */
 import { computed } from 'vue';
 import { said } from '../../audit/said.ts';
 import { useForm } from '../../base/form.ts';
@@ -15,14 +15,14 @@ const { path, version, act, state, name } = defineProps<{
   path: NominationPath;
   version: string;
   act: 'reopen' | 'withdraw';
-  /** Of the poll. */
+  /** The state of the poll. */
   state: string;
-  /** The nominee's. */
+  /** The nominee's name. */
   name: string;
 }>();
 const emit = defineEmits<{ close: []; done: []; stale: [] }>();
 const { sending, problem, send } = useForm();
-const words = computed(() => T[act]);
+const actionLabel = computed(() => T[act]);
 
 const end = (): Promise<void> =>
   send(async () => {
@@ -38,7 +38,7 @@ const end = (): Promise<void> =>
 </script>
 
 <template>
-  <DialogFrame :heading="say(said(`${words.zh}：${name}`, `${words.en}: ${name}`))" @close="$emit('close')">
+  <DialogFrame :heading="say(said(`${actionLabel.zh}：${name}`, `${actionLabel.en}: ${name}`))" @close="$emit('close')">
     <p>{{ say(act === 'reopen' ? T.reopenMeans : T.withdrawMeans) }}</p>
     <p v-if="state === 'candidates_published'" class="panel warn">{{ say(T.reopenList) }}</p>
     <p v-if="act === 'withdraw' && ['roll_published', 'nominating'].includes(state)" class="panel warn">{{
@@ -56,7 +56,7 @@ const end = (): Promise<void> =>
         :disabled="sending"
         @click="end"
         >{{
-          say(words)
+          say(actionLabel)
         }}</button
       >
       <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>

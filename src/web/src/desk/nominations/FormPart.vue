@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The fields of the paper form, in its order. */
+/** The fields of the nomination form, in the same order as on paper. */
 import { computed } from 'vue';
 import { say } from '../../base/lang.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
@@ -13,10 +13,10 @@ import { STATEMENTS } from './words.ts';
 
 const { wrong, signed } = defineProps<{
   wrong: Readonly<Record<string, string>>;
-  /** Whether the nominee signed it, so that answers and pledge are on it. */
+  /** Whether the nominee signed the form. Only a signed form includes the declarations and the pledge. */
   signed: boolean;
 }>();
-/** Its fields are written in place: whoever shows the part keeps them as a draft. */
+/** The fields are mutated in place, because the parent component stores them as a draft. */
 const form = defineModel<PaperForm>({ required: true });
 const sexes = computed(() => [
   { value: 'male' as const, name: say(W.male) },
@@ -26,7 +26,7 @@ const yesNo = computed(() => [
   { value: 'no' as const, name: say(W.no) },
   { value: 'yes' as const, name: say(W.yes) },
 ]);
-function allNo(): void {
+function answerNoToAll(): void {
   for (const name of statements) form.value.statements[name] = 'no';
 }
 </script>
@@ -90,7 +90,7 @@ function allNo(): void {
   <template v-if="signed">
     <h2>{{ say(T.statements) }}</h2>
     <p
-      ><button type="button" class="small-button" @click="allNo">{{ say(T.allNo) }}</button>{{ ' '
+      ><button type="button" class="small-button" @click="answerNoToAll">{{ say(T.allNo) }}</button>{{ ' '
       }}<small>{{ say(T.yesNote) }}</small></p
     >
     <ChoiceField

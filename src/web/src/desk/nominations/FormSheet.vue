@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The form as it was handed in: what to look at, what becomes public, and what stays with those who review. */
+/** Shows a submitted form in three sections: points to check, public details, and details for reviewers only. */
 import { computed } from 'vue';
 import { said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
@@ -14,28 +14,31 @@ import type { Looked } from './nominations.ts';
 import PhotoView from './PhotoView.vue';
 import { SEAT_REMARKS, STATEMENTS, T } from './words.ts';
 
-const { community, poll, looked, nominee } = defineProps<{
+const { community, poll, details, nominee } = defineProps<{
   community: string;
   poll: string;
-  looked: Looked;
+  details: Looked;
   nominee: Schema<'Nominee'>;
 }>();
+
 const form = computed(() => nominee.form);
 const photo = computed(() => {
-  const { id } = looked.photos.find(({ digest }) => digest === form.value.photo) ?? {};
-  return id && `/api/v1/communities/${community}/polls/${poll}/nominations/${looked.nomination.id}/photos/${id}`;
+  const { id } = details.photos.find(({ digest }) => digest === form.value.photo) ?? {};
+  return id && `/api/v1/communities/${community}/polls/${poll}/nominations/${details.nomination.id}/photos/${id}`;
 });
-const roles = (own: readonly string[]): string => own.map((role) => say(ROLES[role as Role] ?? T.origin)).join('、');
-/** Whatever a reviewer should ask about. */
+const formatRoles = (roles: readonly string[]): string => roles.map((role) => say(ROLES[role as Role] ?? T.origin)).join('、');
+
+/** The points that a reviewer should ask the nominee about. */
 const remarks = computed(() => [
-  ...(looked.seat ? [say(SEAT_REMARKS[looked.seat])] : []),
+  ...(details.seat ? [say(SEAT_REMARKS[details.seat])] : []),
   ...(nominee.phone_changed_at ? [say(T.phoneWasChanged)] : []),
-  ...(looked.offices.length > 0 ? [say(T.holds) + roles(looked.offices)] : []),
-  ...(looked.same_name.length > 0 ? [say(T.sameName) + roles(looked.same_name)] : []),
+  ...(details.offices.length > 0 ? [say(T.holds) + formatRoles(details.offices)] : []),
+  ...(details.same_name.length > 0 ? [say(T.sameName) + formatRoles(details.same_name)] : []),
   ...statements
     .filter((name) => form.value.statements[name] === true)
     .map((name) => say(T.saysYes) + say(REASONS[name] ?? STATEMENTS[name])),
 ]);
+
 const birth = computed(() => {
   const { year, month } = form.value.birth;
   return said(`${year}年${month}月`, `${month}/${year}`);
@@ -54,7 +57,7 @@ const facts = computed(
 
 <template>
   <section
-    v-if="remarks.length > 0 || !(looked.doubt || looked.form_state)"
+    v-if="remarks.length > 0 || !(details.doubt || details.form_state)"
     class="card"
     :class="{ warn: remarks.length > 0 }"
   >

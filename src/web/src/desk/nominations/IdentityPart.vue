@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Who the nominee is: shown by a code, or by a document that two colleagues saw. */
+/** Shows how the nominee's identity was verified: by SMS code, or by two staff members checking an ID document. */
 import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
@@ -13,10 +13,10 @@ const { nominee, names } = defineProps<{
   nominee: Schema<'Nominee'>;
   names: ReadonlyMap<string, string> | undefined;
 }>();
-const sawIt = computed(() => nominee.identified_by.map((account) => names?.get(account) ?? '…').join('、'));
-const complete = computed(() => nominee.identified_by_code || nominee.identified_by.length >= 2);
+const verifierNames = computed(() => nominee.identified_by.map((account) => names?.get(account) ?? '…').join('、'));
+const isVerified = computed(() => nominee.identified_by_code || nominee.identified_by.length >= 2);
 
-function sayPhoneChanged(at: string): Said {
+function describePhoneChange(at: string): Said {
   const { zh, en } = day(at);
   return said(
     `凭验证码报的名，但名册上这位业主的手机号是工作人员在 ${zh}登记或更改的，收到验证码的不一定是本人。审查以前，请当面向本人核实。`,
@@ -27,16 +27,16 @@ function sayPhoneChanged(at: string): Said {
 
 <template>
   <section class="card">
-    <h2>{{ say(T.identity) }} <span v-if="complete && !nominee.phone_changed_at" class="is-good">✓</span></h2>
-    <p v-if="nominee.phone_changed_at" class="panel warn">{{ say(sayPhoneChanged(nominee.phone_changed_at)) }}</p>
+    <h2>{{ say(T.identity) }} <span v-if="isVerified && !nominee.phone_changed_at" class="is-good">✓</span></h2>
+    <p v-if="nominee.phone_changed_at" class="panel warn">{{ say(describePhoneChange(nominee.phone_changed_at)) }}</p>
     <p v-else-if="nominee.identified_by_code">{{ say(T.byCode) }}</p>
     <template v-else>
-      <p v-if="!complete">{{ say(T.byDocument) }}</p>
-      <p v-if="!complete && nominee.is_sent_without_code"
+      <p v-if="!isVerified">{{ say(T.byDocument) }}</p>
+      <p v-if="!isVerified && nominee.is_sent_without_code"
         >{{ say(T.compareReceipt) }}<strong class="keep">{{ groupedSerial(number) }}</strong></p
       >
       <p>
-        <template v-if="sawIt">{{ say(T.sawIt) }}<span lang="zh-CN">{{ sawIt }}</span></template>
+        <template v-if="verifierNames">{{ say(T.sawIt) }}<span lang="zh-CN">{{ verifierNames }}</span></template>
         <template v-else>{{ say(T.nobodySaw) }}</template>
       </p>
     </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 候选人名单: in which order the accepted candidates stand, and their publication. */
+/** The candidate list (候选人名单), where the chair orders and publishes the accepted candidates. */
 import { computed, ref } from 'vue';
 import { ask } from '../../base/asked.ts';
 import { buildingOf } from '../../base/candidate.ts';
@@ -24,80 +24,84 @@ import { T as W } from './words.ts';
 const place = defineProps<{ community: string; poll: string }>();
 const params = { path: { community: place.community, poll: place.poll } };
 const rule = ref<'strokes' | 'draw' | ''>('');
-const asked = ask(async () => {
-  const [own, proposal] = await Promise.all([
+const listQuery = ask(async () => {
+  const [versionedPoll, proposal] = await Promise.all([
     readVersion(api.GET('/api/v1/communities/{community}/polls/{poll}', { params })),
     read(api.GET('/api/v1/communities/{community}/polls/{poll}/candidates', { params })),
   ]);
-  // An announced lot is meant to be used.
+
+  // If a draw has been announced, select it by default.
   rule.value ||= proposal.lots.length > 0 ? 'draw' : 'strokes';
-  return { ...own, proposal };
+  return { ...versionedPoll, proposal };
 });
-const here = usePlace();
-const leads = computed(() => rolesIn(here.community.value).includes('chair'));
-const rules = computed(() => [
+
+const currentPlace = usePlace();
+const isChair = computed(() => rolesIn(currentPlace.community.value).includes('chair'));
+const ruleChoices = computed(() => [
   { value: 'strokes' as const, name: say(T.strokes) },
   { value: 'draw' as const, name: say(T.draw) },
 ]);
 
-const proposal = computed(() => asked.value?.proposal);
-const all = computed(() => proposal.value?.groups.flatMap(({ members }) => members) ?? []);
-const state = computed(() => asked.value?.value.state ?? '');
-const changes = computed(() => state.value === 'nominating' || state.value === 'candidates_published');
-const hangs = computed(() => asked.value?.value.candidates !== undefined && proposal.value?.differs === false);
-const standing = computed(
-  () => asked.value?.value.items.flatMap((item) => (item.type === 'committee' ? item.candidates : [])) ?? [],
+const proposal = computed(() => listQuery.value?.proposal);
+const candidates = computed(() => proposal.value?.groups.flatMap(({ members }) => members) ?? []);
+const state = computed(() => listQuery.value?.value.state ?? '');
+const isReviewPeriod = computed(() => state.value === 'nominating' || state.value === 'candidates_published');
+const isPublished = computed(() => listQuery.value?.value.candidates !== undefined && proposal.value?.differs === false);
+const publishedCandidates = computed(
+  () => listQuery.value?.value.items.flatMap((item) => (item.type === 'committee' ? item.candidates : [])) ?? [],
 );
-const ends = computed(
+const displayEndsAt = computed(
   () =>
-    asked.value?.value.periods.find(({ period, lacks_photos: lacksPhotos }) => period === 'candidates' && !lacksPhotos)
+    listQuery.value?.value.periods.find(({ period, lacks_photos: lacksPhotos }) => period === 'candidates' && !lacksPhotos)
       ?.ends,
 );
 
-/** By strokes, with those moved whom the strokes do not tell apart. */
-const moved = ref<readonly Listed[]>();
+/** The stroke order after the user has manually arranged the names that it cannot separate. */
+const manualOrder = ref<readonly Listed[]>();
 const reason = ref('');
-const inDoubt = computed(() => proposal.value?.groups.some(({ doubt }) => doubt !== undefined) ?? false);
+const isOrderAmbiguous = computed(() => proposal.value?.groups.some(({ doubt }) => doubt !== undefined) ?? false);
 const lot = computed(() => proposal.value?.lots[proposal.value.lots.length - 1]);
 const order = computed(() => {
-  if (rule.value === 'strokes') return moved.value?.length === all.value.length ? moved.value : all.value;
-  return lot.value?.order && covers(lot.value, all.value) ? drawnOrder(lot.value, all.value) : [];
+  if (rule.value === 'strokes') return manualOrder.value?.length === candidates.value.length ? manualOrder.value : candidates.value;
+  return lot.value?.order && covers(lot.value, candidates.value) ? drawnOrder(lot.value, candidates.value) : [];
 });
+
 const publication = computed(() => {
-  const own = rule.value === 'draw' ? ('draw' as const) : ('strokes' as const);
+  const chosenRule = rule.value === 'draw' ? ('draw' as const) : ('strokes' as const);
   return {
-    rule: own,
-    ...(own === 'strokes' &&
-      inDoubt.value && { order: order.value.map(({ number }) => number), reason: reason.value.trim() }),
+    rule: chosenRule,
+    ...(chosenRule === 'strokes' &&
+      isOrderAmbiguous.value && { order: order.value.map(({ number }) => number), reason: reason.value.trim() }),
   };
 });
 const reasonMissing = ref(false);
 
-const open = ref(false);
-function check(): void {
-  reasonMissing.value = rule.value === 'strokes' && inDoubt.value && reason.value.trim() === '';
-  open.value = !reasonMissing.value;
+const isPublishDialogOpen = ref(false);
+function openPublishDialog(): void {
+  reasonMissing.value = rule.value === 'strokes' && isOrderAmbiguous.value && reason.value.trim() === '';
+  isPublishDialogOpen.value = !reasonMissing.value;
 }
-async function done(): Promise<void> {
-  open.value = false;
+
+async function onPublished(): Promise<void> {
+  isPublishDialogOpen.value = false;
   tell(T.done);
-  await Promise.all([asked.again(), loadWork()]);
+  await Promise.all([listQuery.again(), loadWork()]);
 }
 </script>
 
 <template>
   <p class="back"><RouterLink :to="addressOf(place)">← {{ say(W.back) }}</RouterLink></p>
   <h1>{{ say(T.heading) }}</h1>
-  <AskedPart v-slot="{ value: { version, proposal: now } }" :asked="asked">
-    <DoubtList :community="community" :poll="poll" :doubts="now.doubts" />
-    <section v-if="hangs" class="card">
+  <AskedPart v-slot="{ value: { version, proposal: currentProposal } }" :asked="listQuery">
+    <DoubtList :community="community" :poll="poll" :doubts="currentProposal.doubts" />
+    <section v-if="isPublished" class="card">
       <p
         ><strong class="is-good">✓ {{ say(T.published) }}</strong>{{ ' '
-        }}<template v-if="ends">{{ say(T.until) }} {{ say(deadline(ends)) }}</template></p
+        }}<template v-if="displayEndsAt">{{ say(T.until) }} {{ say(deadline(displayEndsAt)) }}</template></p
       >
       <ol class="standing"
-        ><li v-for="(own, index) in standing" :key="index" lang="zh-CN"
-          >{{ own.name }} <small>{{ buildingOf(own) }}</small></li
+        ><li v-for="(candidate, index) in publishedCandidates" :key="index" lang="zh-CN"
+          >{{ candidate.name }} <small>{{ buildingOf(candidate) }}</small></li
         ></ol
       >
       <p v-if="state === 'candidates_published'">{{ say(T.hang) }}</p>
@@ -111,49 +115,49 @@ async function done(): Promise<void> {
       >
       <a class="button" :href="`/p/${poll}#/candidates`" target="_blank" rel="noopener">{{ say(T.publicPage) }}</a>
     </section>
-    <p v-else-if="all.length === 0" class="empty">{{ say(T.nobody) }}</p>
+    <p v-else-if="candidates.length === 0" class="empty">{{ say(T.nobody) }}</p>
     <section v-else class="card">
-      <p v-if="now.differs" class="panel warn">{{ say(T.differs) }}</p>
-      <p v-if="now.undecided > 0" class="panel warn">{{ say(T.undecided) }}</p>
+      <p v-if="currentProposal.differs" class="panel warn">{{ say(T.differs) }}</p>
+      <p v-if="currentProposal.undecided > 0" class="panel warn">{{ say(T.undecided) }}</p>
       <p>{{ say(T.why) }}</p>
-      <ChoiceField v-model="rule" class="inline" :label="say(T.rule)" :choices="rules" />
+      <ChoiceField v-model="rule" class="inline" :label="say(T.rule)" :choices="ruleChoices" />
       <StrokesList
         v-if="rule === 'strokes'"
-        v-model:order="moved"
+        v-model:order="manualOrder"
         v-model:reason="reason"
-        :groups="now.groups"
+        :groups="currentProposal.groups"
         :missing="reasonMissing"
       />
       <LotSteps
         v-else
         :community="community"
         :poll="poll"
-        :lots="now.lots"
-        :all="all"
+        :lots="currentProposal.lots"
+        :all="candidates"
         :order="order"
-        :decided="now.undecided === 0"
-        :leads="leads && changes"
-        @changed="asked.again()"
+        :decided="currentProposal.undecided === 0"
+        :can-draw="isChair && isReviewPeriod"
+        @changed="listQuery.again()"
       />
-      <p v-if="!leads">{{ say(T.chairOnly) }}</p>
-      <template v-else-if="changes && now.undecided === 0 && now.doubts.length === 0 && order.length > 0">
+      <p v-if="!isChair">{{ say(T.chairOnly) }}</p>
+      <template v-else-if="isReviewPeriod && currentProposal.undecided === 0 && currentProposal.doubts.length === 0 && order.length > 0">
         <p class="hint">{{ say(T.lookHint) }}</p>
-        <button type="button" class="button main" @click="check">{{ say(T.check) }}</button>
+        <button type="button" class="button main" @click="openPublishDialog">{{ say(T.check) }}</button>
       </template>
     </section>
     <PublishDialog
-      v-if="open"
+      v-if="isPublishDialogOpen"
       :community="community"
       :poll="poll"
       :version="version"
       :order="order"
       :publication="publication"
-      :warnings="now.warnings"
+      :warnings="currentProposal.warnings"
       @close="
-        open = false;
-        asked.again();
+        isPublishDialogOpen = false;
+        listQuery.again();
       "
-      @done="done"
+      @done="onPublished"
     />
   </AskedPart>
 </template>

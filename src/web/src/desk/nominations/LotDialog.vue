@@ -1,7 +1,7 @@
 <script setup lang="ts">
-/** Announces a lot, or enters the number that decides it. Neither can be taken back. */
+/** Announces a public draw, or enters the number that decides it. Neither action can be undone. */
 import { computed, ref } from 'vue';
-import { said } from '../../audit/said.ts';
+import { chineseOnly } from '../../audit/said.ts';
 import { Refused, type FieldProblem } from '../../base/api.ts';
 import { dayNamed } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
@@ -25,40 +25,44 @@ const {
 } = defineProps<{
   community: string;
   poll: string;
-  act: 'announce' | 'seed' /** Whether it decides a tie, not the order on the ballot. */;
+act: 'announce' | 'seed';
+/** Whether the draw breaks a tie. Otherwise it sets the order on the ballot. */
   tie?: boolean;
 }>();
 const emit = defineEmits<{ close: []; done: [] }>();
 const { sending, problem, wrong, key, send } = useForm();
 
-const from = ref(nextDraw(serviceNow()).toISOString());
-const drawDay = dayNamed(toLocal(from.value).day);
-/** In Chinese for everybody, because it is published so. */
+const seedKnownAt = ref(nextDraw(serviceNow()).toISOString());
+const drawDay = dayNamed(toLocal(seedKnownAt.value).day);
+/** This text is published, so it is in Chinese regardless of the user's language. */
 const source = ref(
-  said(`${drawDay.zh}双色球开奖号码，格式如：03 08 11 19 25 31 + 07`, `the lottery’s numbers of ${drawDay.en}`).zh,
+  chineseOnly(`${drawDay.zh}双色球开奖号码，格式如：03 08 11 19 25 31 + 07`),
 );
-const [seed, again] = [ref(''), ref('')];
+const seed = ref('');
+const repeatedSeed = ref('');
 const name = computed(() => say(act === 'announce' ? T.announce : T.enter));
 
-function faults(): readonly FieldProblem[] {
+function validate(): readonly FieldProblem[] {
   if (act === 'announce') return source.value.trim() ? [] : [{ pointer: '/source', detail: say(T.empty) }];
   if (!seed.value.trim()) return [{ pointer: '/seed', detail: say(T.empty) }];
-  return seed.value.trim() === again.value.trim() ? [] : [{ pointer: '/again', detail: say(T.seedDiffers) }];
+  return seed.value.trim() === repeatedSeed.value.trim() ? [] : [{ pointer: '/again', detail: say(T.seedDiffers) }];
 }
+
 const submit = (): Promise<void> =>
   send(async () => {
-    const found = faults();
-    if (found.length > 0) throw new Refused('fields', say(T.fix), 422, 0, '', found);
+    const problems = validate();
+    if (problems.length > 0) throw new Refused('fields', say(T.fix), 422, 0, '', problems);
+
     const path = { community, poll };
-    const lot = tie
+    const route = tie
       ? '/api/v1/communities/{community}/polls/{poll}/tie-lot'
       : '/api/v1/communities/{community}/polls/{poll}/candidates/lots';
     if (act === 'announce') {
-      const body = { source: source.value.trim(), seed_from: from.value };
-      await read(api.POST(lot, { params: { path, header: key(body) }, body }));
+      const body = { source: source.value.trim(), seed_from: seedKnownAt.value };
+      await read(api.POST(route, { params: { path, header: key(body) }, body }));
     } else {
       const body = { seed: seed.value.trim() };
-      await read(api.POST(`${lot}/seed`, { params: { path, header: key(body) }, body }));
+      await read(api.POST(`${route}/seed`, { params: { path, header: key(body) }, body }));
     }
     emit('done');
   });
@@ -76,14 +80,14 @@ const submit = (): Promise<void> =>
           :most="200"
           :wrong="wrong['source']"
         />
-        <TimeField v-model="from" :label="say(T.from)" :wrong="wrong['seed_from']" />
+        <TimeField v-model="seedKnownAt" :label="say(T.from)" :wrong="wrong['seed_from']" />
         <p>{{ say(T.announcePublic) }}</p>
         <p class="panel warn">{{ say(tie ? T.tieFixed : T.announceFixed) }}</p>
       </template>
       <template v-else>
         <p class="panel warn">{{ say(T.seedFixed) }}</p>
         <TextField v-model="seed" :label="say(T.seed)" :most="200" :wrong="wrong['seed']" />
-        <TextField v-model="again" :label="say(T.seedAgain)" :most="200" :wrong="wrong['again']" />
+        <TextField v-model="repeatedSeed" :label="say(T.seedAgain)" :most="200" :wrong="wrong['again']" />
       </template>
       <FormProblem :problem="problem" />
       <div class="actions">

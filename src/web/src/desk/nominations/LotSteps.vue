@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The lot for the order, step by step: announced, drawn, done. */
+/** Guides the chair through the draw for the ballot order: announce it, enter the number, and see the result. */
 import { computed, ref } from 'vue';
 import type { Schema } from '../../base/asked.ts';
 import { buildingOf } from '../../base/candidate.ts';
@@ -13,77 +13,77 @@ import { T } from './list-words.ts';
 import LotDialog from './LotDialog.vue';
 import { covers, type Listed } from './order.ts';
 
-const { lots, all, order, decided, leads } = defineProps<{
+const { lots, all, order, decided, canDraw } = defineProps<{
   community: string;
   poll: string;
   lots: readonly Schema<'Lot'>[];
   all: readonly Listed[];
-  /** As drawn; empty before. */
+  /** The candidates in the drawn order. The list is empty until the draw has taken place. */
   order: readonly Listed[];
-  /** Whether no nomination is under review. */
+  /** Whether all reviews are finished. */
   decided: boolean;
-  /** Whether the reader may announce and draw. */
-  leads: boolean;
+  /** Whether the user can announce the draw and enter its number. */
+  canDraw: boolean;
 }>();
 const emit = defineEmits<{ changed: [] }>();
 
-const last = computed(() => lots[lots.length - 1]);
-const fits = computed(() => last.value !== undefined && covers(last.value, all));
-const known = computed(() => last.value !== undefined && Date.parse(last.value.seed_from) <= serviceNow());
-/** Drawn again on this device. */
-const same = computed(() => {
-  const { seed, order: told, entrants = [] } = last.value ?? {};
-  return seed === undefined || told === undefined ? undefined : drawn(seed, entrants).join('\n') === told.join('\n');
+const latestLot = computed(() => lots[lots.length - 1]);
+const includesEveryone = computed(() => latestLot.value !== undefined && covers(latestLot.value, all));
+const isSeedKnown = computed(() => latestLot.value !== undefined && Date.parse(latestLot.value.seed_from) <= serviceNow());
+/** Whether recomputing the draw in the browser gives the order that the server reported. */
+const isOrderVerified = computed(() => {
+  const { seed, order: reportedOrder, entrants = [] } = latestLot.value ?? {};
+  return seed === undefined || reportedOrder === undefined ? undefined : drawn(seed, entrants).join('\n') === reportedOrder.join('\n');
 });
 
-const open = ref<'announce' | 'seed'>();
-function done(): void {
-  tell(open.value === 'announce' ? T.announced : T.drawn);
-  open.value = undefined;
+const openDialog = ref<'announce' | 'seed'>();
+function onDialogDone(): void {
+  tell(openDialog.value === 'announce' ? T.announced : T.drawn);
+  openDialog.value = undefined;
   emit('changed');
 }
 </script>
 
 <template>
   <p>{{ say(T.drawHow) }}</p>
-  <template v-if="!fits">
-    <p v-if="last" class="panel warn">{{ say(T.more) }}</p>
+  <template v-if="!includesEveryone">
+    <p v-if="latestLot" class="panel warn">{{ say(T.more) }}</p>
     <p v-if="!decided">{{ say(T.announceWhen) }}</p>
-    <button v-else-if="leads" type="button" class="button main" @click="open = 'announce'">{{
+    <button v-else-if="canDraw" type="button" class="button main" @click="openDialog = 'announce'">{{
       say(T.announce)
     }}</button>
   </template>
-  <section v-else-if="last" class="panel">
+  <section v-else-if="latestLot" class="panel">
     <table class="list">
       <tbody>
         <tr
-          ><th scope="row">{{ say(T.which) }}</th><td lang="zh-CN">{{ last.source }}</td></tr
+          ><th scope="row">{{ say(T.which) }}</th><td lang="zh-CN">{{ latestLot.source }}</td></tr
         >
         <tr
-          ><th scope="row">{{ say(T.announcedAt) }}</th><td>{{ say(moment(last.announced_at)) }}</td></tr
+          ><th scope="row">{{ say(T.announcedAt) }}</th><td>{{ say(moment(latestLot.announced_at)) }}</td></tr
         >
         <tr
-          ><th scope="row">{{ say(T.knownFrom) }}</th><td>{{ say(moment(last.seed_from)) }}</td></tr
+          ><th scope="row">{{ say(T.knownFrom) }}</th><td>{{ say(moment(latestLot.seed_from)) }}</td></tr
         >
-        <tr v-if="last.seed"
-          ><th scope="row">{{ say(T.number) }}</th><td><strong>{{ last.seed }}</strong></td></tr
+        <tr v-if="latestLot.seed"
+          ><th scope="row">{{ say(T.number) }}</th><td><strong>{{ latestLot.seed }}</strong></td></tr
         >
       </tbody>
     </table>
-    <p v-if="same === true" class="is-good">✓ {{ say(PUBLIC.recomputed) }}</p>
-    <p v-else-if="same === false" class="panel bad" role="alert">✗ {{ say(PUBLIC.differs) }}</p>
-    <template v-if="last.seed === undefined">
-      <button v-if="leads && known" type="button" class="button main" @click="open = 'seed'">{{ say(T.enter) }}</button>
+    <p v-if="isOrderVerified === true" class="is-good">✓ {{ say(PUBLIC.recomputed) }}</p>
+    <p v-else-if="isOrderVerified === false" class="panel bad" role="alert">✗ {{ say(PUBLIC.differs) }}</p>
+    <template v-if="latestLot.seed === undefined">
+      <button v-if="canDraw && isSeedKnown" type="button" class="button main" @click="openDialog = 'seed'">{{ say(T.enter) }}</button>
       <p v-else>{{ say(T.waits) }}</p>
     </template>
   </section>
   <template v-if="order.length > 0">
     <h2>{{ say(T.order) }}</h2>
     <ol class="standing"
-      ><li v-for="own in order" :key="own.number" lang="zh-CN"
-        >{{ own.name }} <small>{{ buildingOf(own) }}</small></li
+      ><li v-for="candidate in order" :key="candidate.number" lang="zh-CN"
+        >{{ candidate.name }} <small>{{ buildingOf(candidate) }}</small></li
       ></ol
     >
   </template>
-  <LotDialog v-if="open" :community="community" :poll="poll" :act="open" @close="open = undefined" @done="done" />
+  <LotDialog v-if="openDialog" :community="community" :poll="poll" :act="openDialog" @close="openDialog = undefined" @done="onDialogDone" />
 </template>

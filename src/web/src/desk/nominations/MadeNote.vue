@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * After a nomination was recorded: its number, what comes next, and a note for the nominee, whose QR code is shown this
- * once.
+ * Confirms a newly recorded nomination with its number, the next step and a printable receipt for the nominee. The
+ * receipt's QR code is shown only once.
  */
 import { computed, ref, shallowRef } from 'vue';
 import type { Said } from '../../audit/said.ts';
@@ -21,21 +21,21 @@ import { T as W } from './words.ts';
 
 const place = defineProps<{ community: string; poll: string; made: Made }>();
 defineEmits<{ another: [] }>();
-const { community: estate } = usePlace();
+const { community: currentCommunity } = usePlace();
 const link = computed(
   () =>
     `${location.origin}/p/${place.poll}#/nominate/${encodeURIComponent(`${place.made.number}.${place.made.secret}`)}`,
 );
-const asks = computed(() => !place.made.agreed || place.made.consentProblem !== '');
+const needsConsent = computed(() => !place.made.agreed || place.made.consentProblem !== '');
 const instructions = computed<Said>(() => {
-  if (asks.value) return hasSms() && hasPublicAddress() ? T.noteAsk : T.noteAskOnPaper;
+  if (needsConsent.value) return hasSms() && hasPublicAddress() ? T.noteAsk : T.noteAskOnPaper;
   return hasPublicAddress() ? T.noteWhy : T.noteOnPaper;
 });
 
 const problem = shallowRef(place.made.photoProblem);
-const busy = ref(false);
-async function again(photo: File): Promise<void> {
-  busy.value = true;
+const isUploading = ref(false);
+async function retryPhotoUpload(photo: File): Promise<void> {
+  isUploading.value = true;
   try {
     const { community, poll, made } = place;
     await sendPhoto({ community, poll, nomination: made.id }, made.version, photo);
@@ -43,9 +43,10 @@ async function again(photo: File): Promise<void> {
   } catch (reason) {
     problem.value = asRefused(reason).message;
   } finally {
-    busy.value = false;
+    isUploading.value = false;
   }
 }
+
 const print = (): void => window.print();
 </script>
 
@@ -56,11 +57,11 @@ const print = (): void => window.print();
     <p v-if="made.consentProblem" class="panel bad" role="alert">{{ say(T.signFailed) }}{{ made.consentProblem }}</p>
     <div v-if="problem" class="panel bad" role="alert">
       <p>{{ say(T.photoFailed) }}{{ problem }}</p>
-      <PhotoPick camera="environment" :busy="busy" @picked="again" />
+      <PhotoPick camera="environment" :busy="isUploading" @picked="retryPhotoUpload" />
     </div>
-    <p>{{ say(asks ? T.thenAsk : T.then) }}</p>
+    <p>{{ say(needsConsent ? T.thenAsk : T.then) }}</p>
     <section class="card nominee-note">
-      <SheetHead class="brief" :issuer="estate?.name ?? ''" />
+      <SheetHead class="brief" :issuer="currentCommunity?.name ?? ''" />
       <h2>{{ say(T.note) }}{{ say(COLON) }}<span lang="zh-CN">{{ made.name }}</span></h2>
       <div class="person">
         <QrCode v-if="hasPublicAddress()" :text="link" :label="say(T.note)" />

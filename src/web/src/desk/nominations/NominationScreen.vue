@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /**
- * One nomination. It opens only for somebody who was told that the look is recorded: a link from elsewhere asks first.
+ * Shows one nomination. Access is logged, so users who have not yet been told that, such as those following an external
+ * link, must confirm first.
  */
 import { computed, ref } from 'vue';
 import { useRouter } from 'vue-router';
@@ -16,15 +17,15 @@ import { T } from './words.ts';
 
 const place = defineProps<{ community: string; poll: string; nomination: string }>();
 const { look } = (history.state ?? {}) as { look?: unknown };
-const open = ref(look === true);
-const here = usePlace();
-const works = computed(() => isInGroup(here.community.value));
+const isAccessConfirmed = ref(look === true);
+const currentPlace = usePlace();
+const canReview = computed(() => isInGroup(currentPlace.community.value));
 
-const all = ask(async () => {
+const queueQuery = ask(async () => {
   const [nominations, forms] = await Promise.all([loadNominations(place), loadForms(place)]);
-  return here.poll.value?.state === 'candidates_published' ? nominations : [...nominations, ...selectReady(forms)];
+  return currentPlace.poll.value?.state === 'candidates_published' ? nominations : [...nominations, ...selectReady(forms)];
 });
-const next = computed(() => (works.value ? nextToReview(all.value ?? [], place.nomination) : undefined));
+const next = computed(() => (canReview.value ? nextToReview(queueQuery.value ?? [], place.nomination) : undefined));
 const router = useRouter();
 useKeys({ j: () => next.value && router.push(lookAt(place, next.value.id)) });
 </script>
@@ -36,20 +37,20 @@ useKeys({ j: () => next.value && router.push(lookAt(place, next.value.id)) });
       >{{ say(T.next) }}<KeyHint name="J" /></RouterLink
     >
   </p>
-  <!-- The queue comes first, so that even a quick review leads on to the next form. -->
+  <!-- Wait for the queue to load, so that the next form is known even if the review is very quick. -->
   <OpenNomination
-    v-if="open && (all.value || all.problem)"
+    v-if="isAccessConfirmed && (queueQuery.value || queueQuery.problem)"
     :community="community"
     :poll="poll"
     :nomination="nomination"
     :next="next"
-    @changed="all.again()"
+    @changed="queueQuery.again()"
   />
-  <template v-else-if="!open">
+  <template v-else-if="!isAccessConfirmed">
     <h1>{{ say(T.heading) }}</h1>
     <div class="empty">
       <p>{{ say(T.gate) }}</p>
-      <button type="button" class="button main" @click="open = true">{{ say(T.open) }}</button>
+      <button type="button" class="button main" @click="isAccessConfirmed = true">{{ say(T.open) }}</button>
     </div>
   </template>
 </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 报名与审查: what is to be done next, and all nominations as a queue. */
+/** The nominations screen (报名与审查), with the next step and the review queue. */
 import { computed, ref } from 'vue';
 import { useRouter } from 'vue-router';
 import { said } from '../../audit/said.ts';
@@ -32,7 +32,7 @@ import { ORIGINS, standingOf, T } from './words.ts';
 
 const place = defineProps<{ community: string; poll: string }>();
 const params = { path: { community: place.community, poll: place.poll } };
-const asked = ask(async () => {
+const screenQuery = ask(async () => {
   const [poll, proposal, all, forms] = await Promise.all([
     read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params })),
     read(api.GET('/api/v1/communities/{community}/polls/{poll}/candidates', { params })),
@@ -41,55 +41,57 @@ const asked = ask(async () => {
   ]);
   return { poll, proposal, all, forms };
 });
-const here = usePlace();
-const works = computed(() => isInGroup(here.community.value));
-const all = computed(() => asked.value?.all ?? []);
-const state = computed(() => asked.value?.poll.state ?? '');
-const elects = computed(() => asked.value?.poll.items.some(({ type }) => type === 'committee') ?? true);
-const before = computed(() => state.value === 'draft' || state.value === 'roll_published');
-/** While the ballot is fixed and nothing is counted. */
-const strikes = computed(() => ['announced', 'open', 'closed'].includes(state.value));
-const conducts = computed(() => rolesIn(here.community.value).includes('chair'));
-const changes = computed(() => state.value === 'nominating' || state.value === 'candidates_published');
-/** A vote between tied candidates takes no others. */
-const takes = computed(
+
+const currentPlace = usePlace();
+const canReview = computed(() => isInGroup(currentPlace.community.value));
+const nominations = computed(() => screenQuery.value?.all ?? []);
+const state = computed(() => screenQuery.value?.poll.state ?? '');
+const hasElection = computed(() => screenQuery.value?.poll.items.some(({ type }) => type === 'committee') ?? true);
+const isBeforeReviews = computed(() => state.value === 'draft' || state.value === 'roll_published');
+/** Candidates can be struck off after the ballot is fixed and before the votes are counted. */
+const isStrikePeriod = computed(() => ['announced', 'open', 'closed'].includes(state.value));
+const isChair = computed(() => rolesIn(currentPlace.community.value).includes('chair'));
+const isReviewPeriod = computed(() => state.value === 'nominating' || state.value === 'candidates_published');
+/** A run-off between tied candidates does not accept new nominations. */
+const canEnterForms = computed(
   () =>
-    works.value && ['roll_published', 'nominating'].includes(state.value) && asked.value?.poll.revote_of === undefined,
+    canReview.value && ['roll_published', 'nominating'].includes(state.value) && screenQuery.value?.poll.revote_of === undefined,
 );
 
-const accepted = computed(() => (asked.value?.proposal.groups ?? []).flatMap(({ members }) => members));
+const accepted = computed(() => (screenQuery.value?.proposal.groups ?? []).flatMap(({ members }) => members));
 const readyForms = computed<Nomination[]>(() =>
-  asked.value && state.value === 'nominating' ? selectReady(asked.value.forms) : [],
+  screenQuery.value && state.value === 'nominating' ? selectReady(screenQuery.value.forms) : [],
 );
-const toReview = computed(() => (works.value ? nextToReview([...all.value, ...readyForms.value]) : undefined));
-const isEmpty = computed<boolean>(() => all.value.length === 0 && !asked.value?.forms.count);
-const waiting = computed(() => all.value.filter(({ standing }) => standing === 'in_review').length);
-const published = computed(() => state.value === 'candidates_published' && asked.value?.proposal.differs === false);
-const WAITING = computed(() =>
+const toReview = computed(() => (canReview.value ? nextToReview([...nominations.value, ...readyForms.value]) : undefined));
+const isEmpty = computed<boolean>(() => nominations.value.length === 0 && !screenQuery.value?.forms.count);
+const inReviewCount = computed(() => nominations.value.filter(({ standing }) => standing === 'in_review').length);
+const isPublished = computed(() => state.value === 'candidates_published' && screenQuery.value?.proposal.differs === false);
+
+const inReviewSummary = computed(() =>
   said(
-    `${waiting.value} 份报名在审查。每份要两位同事审查。`,
-    `${waiting.value} under review. Each needs two colleagues.`,
+    `${inReviewCount.value} 份报名在审查。每份要两位同事审查。`,
+    `${inReviewCount.value} under review. Each needs two colleagues.`,
   ),
 );
-const ACCEPTED = computed(() => said(`${accepted.value.length} 人通过了审查。`, `${accepted.value.length} accepted.`));
+const acceptedSummary = computed(() => said(`${accepted.value.length} 人通过了审查。`, `${accepted.value.length} accepted.`));
 
 /**
- * The service gives the names to those who review. Others know those that will be public, and those whose form they
- * have seen.
+ * The API returns names only to reviewers. Other users see the names of accepted candidates and of the nominations they
+ * have opened.
  */
 const nameOf = ({ id, number, name }: Nomination): string =>
-  name ?? accepted.value.find((own) => own.number === number)?.name ?? seen.get(id)?.name ?? '';
+  name ?? accepted.value.find((candidate) => candidate.number === number)?.name ?? seen.get(id)?.name ?? '';
 
 const router = useRouter();
-const chosen = ref(0);
-const move = (by: number): void => {
-  chosen.value = Math.min(Math.max(chosen.value + by, 0), all.value.length - 1);
+const selectedIndex = ref(0);
+const moveSelection = (offset: number): void => {
+  selectedIndex.value = Math.min(Math.max(selectedIndex.value + offset, 0), nominations.value.length - 1);
 };
 useKeys({
-  j: () => move(1),
-  k: () => move(-1),
+  j: () => moveSelection(1),
+  k: () => moveSelection(-1),
   enter() {
-    const row = all.value[chosen.value];
+    const row = nominations.value[selectedIndex.value];
     if (row) return router.push(lookAt(place, row.id));
     return undefined;
   },
@@ -98,20 +100,20 @@ useKeys({
 
 <template>
   <h1 class="unseen">{{ say(T.heading) }}</h1>
-  <AskedPart v-slot="{ value }" :asked="asked">
-    <p v-if="!elects" class="empty">{{ say(T.noElection) }}</p>
+  <AskedPart v-slot="{ value }" :asked="screenQuery">
+    <p v-if="!hasElection" class="empty">{{ say(T.noElection) }}</p>
     <template v-else>
       <DoubtList :community="community" :poll="poll" :doubts="value.proposal.doubts" />
       <section class="card">
-        <template v-if="before">
+        <template v-if="isBeforeReviews">
           <p>{{ say(T.notYet) }}</p>
           <RouterLink class="button" :to="linkTo('', community, poll)">{{ say(T.toRoad) }}</RouterLink>
         </template>
-        <template v-else-if="changes">
+        <template v-else-if="isReviewPeriod">
           <p v-if="isEmpty">{{ say(hasPublicAddress() ? T.nobody : T.nobodyOnPaper) }}</p>
-          <h2 v-if="waiting > 0">{{ say(WAITING) }}</h2>
-          <component :is="waiting > 0 ? 'p' : 'h2'" v-if="accepted.length > 0"
-            >{{ say(ACCEPTED) }} {{ published ? say(T.published) : '' }}</component
+          <h2 v-if="inReviewCount > 0">{{ say(inReviewSummary) }}</h2>
+          <component :is="inReviewCount > 0 ? 'p' : 'h2'" v-if="accepted.length > 0"
+            >{{ say(acceptedSummary) }} {{ isPublished ? say(T.published) : '' }}</component
           >
           <p v-if="value.proposal.differs" class="panel warn">{{ say(T.differs) }}</p>
           <RouterLink v-if="toReview" class="button main" :to="lookAt(place, toReview.id)">{{
@@ -120,15 +122,15 @@ useKeys({
           <RouterLink
             v-if="accepted.length > 0"
             class="button"
-            :class="{ main: waiting === 0 && !toReview && !published }"
+            :class="{ main: inReviewCount === 0 && !toReview && !isPublished }"
             :to="addressOf(place, 'list')"
             >{{
-              say(published ? T.seeList : T.toList)
+              say(isPublished ? T.seeList : T.toList)
             }}</RouterLink
           >
         </template>
         <p v-else>{{ say(state === 'cancelled' ? T.cancelled : T.fixed) }}</p>
-        <template v-if="takes">
+        <template v-if="canEnterForms">
           <RouterLink class="button" :class="{ main: isEmpty }" :to="addressOf(place, 'new')">{{
             say(T.paper)
           }}</RouterLink>
@@ -136,7 +138,7 @@ useKeys({
         </template>
       </section>
 
-      <section v-if="all.length > 0" class="card">
+      <section v-if="nominations.length > 0" class="card">
         <header
           ><h2>{{ say(T.all) }}</h2><p>{{ say(T.listLooks) }}</p></header
         >
@@ -153,7 +155,7 @@ useKeys({
               </tr>
             </thead>
             <tbody>
-              <tr v-for="(row, index) in all" :key="row.id" :class="{ chosen: usesKeyboard && index === chosen }">
+              <tr v-for="(row, index) in nominations" :key="row.id" :class="{ chosen: usesKeyboard && index === selectedIndex }">
                 <td>{{ groupedSerial(row.number) }}</td>
                 <td v-if="nameOf(row)" lang="zh-CN">{{ nameOf(row) }}</td>
                 <td v-else class="soft">{{ say(T.unseen) }}</td>
@@ -176,10 +178,10 @@ useKeys({
             </tbody>
           </table>
         </div>
-        <p v-if="usesKeyboard && all.length > 1" class="hint minor">{{ say(T.keys) }}</p>
+        <p v-if="usesKeyboard && nominations.length > 1" class="hint minor">{{ say(T.keys) }}</p>
       </section>
       <UncheckedForms v-if="value.forms.count" :place="place" :first-page="value.forms" />
-      <StrikePart v-if="strikes" :community="community" :poll="value.poll" :acts="conducts" @done="asked.again" />
+      <StrikePart v-if="isStrikePeriod" :community="community" :poll="value.poll" :is-chair="isChair" @done="screenQuery.again" />
     </template>
   </AskedPart>
 </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A nomination with its personal data: the form at the left, what is to be done with it at the right. */
+/** Shows a nomination including its personal data, with the form on the left and the actions on the right. */
 import { computed } from 'vue';
 import type { Said } from '../../audit/said.ts';
 import { ask } from '../../base/asked.ts';
@@ -27,45 +27,48 @@ const place = defineProps<{
   community: string;
   poll: string;
   nomination: string;
-  /** What the reader can go on with. */
+  /** The next nomination for the user to review. */
   next: Nomination | undefined;
 }>();
 const emit = defineEmits<{ changed: [] }>();
 const names = ask(() => staffNames(place.community));
 const path = { community: place.community, poll: place.poll, nomination: place.nomination };
-const here = usePlace();
-const works = computed(() => isInGroup(here.community.value));
-const isChair = computed(() => rolesIn(here.community.value).includes('chair'));
-const state = computed(() => here.poll.value?.state ?? '');
-/** Reviews and forms change until the meeting is announced. */
-const changes = computed(() => state.value === 'nominating' || state.value === 'candidates_published');
-const takesForms = computed<boolean>(() => changes.value || state.value === 'roll_published');
+const currentPlace = usePlace();
+const canEdit = computed(() => isInGroup(currentPlace.community.value));
+const isChair = computed(() => rolesIn(currentPlace.community.value).includes('chair'));
+const state = computed(() => currentPlace.poll.value?.state ?? '');
+/** Reviews and forms can be changed until the meeting is announced. */
+const isReviewPeriod = computed(() => state.value === 'nominating' || state.value === 'candidates_published');
+const acceptsForms = computed<boolean>(() => isReviewPeriod.value || state.value === 'roll_published');
 
-const asked = ask(async () => {
-  const own = await readVersion(
+const nominationQuery = ask(async () => {
+  const response = await readVersion(
     api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/look', { params: { path } }),
   );
-  const { nominee, nomination } = own.value;
+
+  const { nominee, nomination } = response.value;
   if (nominee) {
-    const me = session.me?.id ?? '';
-    const isReviewed = nominee.reviews.some(({ by }) => by === me);
+    const accountId = session.me?.id ?? '';
+    const isReviewed = nominee.reviews.some(({ by }) => by === accountId);
     seen.set(nomination.id, { name: nominee.form.name, doneIn: isReviewed ? nomination.version : 0 });
   }
-  return own;
+
+  return response;
 });
+
 const obstacle = computed<Said | undefined>(() => {
-  const formState = asked.value?.value.form_state;
+  const formState = nominationQuery.value?.value.form_state;
   return formState && FORM_OBSTACLES[formState];
 });
 
-async function changed(): Promise<void> {
-  await asked.again();
+async function reload(): Promise<void> {
+  await nominationQuery.again();
   emit('changed');
 }
 </script>
 
 <template>
-  <AskedPart v-slot="{ value: { value, version } }" :asked="asked">
+  <AskedPart v-slot="{ value: { value, version } }" :asked="nominationQuery">
     <h1>
       <span lang="zh-CN">{{ value.nominee?.form.name ?? value.nomination.number }}</span>{{ ' '
       }}<span class="tag">{{
@@ -81,7 +84,7 @@ async function changed(): Promise<void> {
       :doubt="value.doubt"
       :poll-state="state"
       :is-chair="isChair"
-      @done="changed"
+      @done="reload"
     />
     <p v-if="value.nominee?.removal" class="panel">{{ say(REMOVALS[value.nominee.removal]) }}</p>
     <p v-if="value.nominee?.dismissal" class="panel">{{ say(T.dismissed) }}{{ value.nominee.dismissal }}</p>
@@ -91,7 +94,7 @@ async function changed(): Promise<void> {
     <p v-if="!value.nominee" class="panel">{{ say(T.erased) }}</p>
     <div v-else class="grid halves">
       <div>
-        <FormSheet :community="community" :poll="poll" :looked="value" :nominee="value.nominee" />
+        <FormSheet :community="community" :poll="poll" :details="value" :nominee="value.nominee" />
       </div>
       <div>
         <ConsentPart
@@ -99,8 +102,8 @@ async function changed(): Promise<void> {
           :path="path"
           :version="version"
           :nominee="value.nominee"
-          :works="works && takesForms"
-          @done="changed"
+          :can-edit="canEdit && acceptsForms"
+          @done="reload"
         />
         <p v-else-if="obstacle" class="panel warn">{{ say(obstacle) }}</p>
         <template v-else>
@@ -110,29 +113,29 @@ async function changed(): Promise<void> {
             v-else
             :path="path"
             :version="version"
-            :looked="value"
+            :details="value"
             :nominee="value.nominee"
             :names="names.value"
-            :works="works && changes"
+            :can-edit="canEdit && isReviewPeriod"
             :next="next"
-            @done="changed"
+            @done="reload"
           />
         </template>
         <DismissPart
-          v-if="works && takesForms && value.form_state && !value.nominee.dismissal"
+          v-if="canEdit && acceptsForms && value.form_state && !value.nominee.dismissal"
           :path="path"
           :version="version"
-          @done="changed"
+          @done="reload"
         />
         <ChangePart
-          v-if="works && !value.form_state"
+          v-if="canEdit && !value.form_state"
           :path="path"
           :version="version"
-          :looked="value"
+          :details="value"
           :nominee="value.nominee"
           :state="state"
           :is-chair="isChair"
-          @done="changed"
+          @done="reload"
         />
       </div>
     </div>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 录入纸质报名: the paper form with its photo, from top to bottom, in one go. */
+/** The screen for entering a paper nomination form (录入纸质报名) and its photo in one step. */
 import { computed, onBeforeUnmount, ref, shallowRef } from 'vue';
 import { Refused, type FieldProblem } from '../../base/api.ts';
 import { asRefused, type Schema } from '../../base/asked.ts';
@@ -37,7 +37,7 @@ type Entry = PaperForm & {
   phone: string;
   signed: 'yes' | 'no' | '';
 };
-const fresh: Entry = {
+const emptyEntry: Entry = {
   ...newForm(),
   origin: 'self_nominated',
   body: '',
@@ -49,21 +49,21 @@ const fresh: Entry = {
   phone: '',
   signed: '',
 };
-const { fields, clear } = useDraft<Entry>(`nomination/${place.poll}`, fresh);
-/** In no draft: it belongs to nobody but the nominee. */
+const { fields, clear } = useDraft<Entry>(`nomination/${place.poll}`, emptyEntry);
+/** The ID number is sensitive, so it is never saved in the draft. */
 const idNumber = ref('');
-const present = ref(false);
-const self = computed(() => fields.origin === 'self_nominated');
-const signed = computed(() => self.value || fields.signed === 'yes');
+const wasSeenInPerson = ref(false);
+const isSelfNominated = computed(() => fields.origin === 'self_nominated');
+const signed = computed(() => isSelfNominated.value || fields.signed === 'yes');
 
 const photo = shallowRef<File>();
-const picture = ref('');
-function pick(own: File | undefined): void {
-  if (picture.value) URL.revokeObjectURL(picture.value);
-  photo.value = own;
-  picture.value = own ? URL.createObjectURL(own) : '';
+const previewUrl = ref('');
+function selectPhoto(file: File | undefined): void {
+  if (previewUrl.value) URL.revokeObjectURL(previewUrl.value);
+  photo.value = file;
+  previewUrl.value = file ? URL.createObjectURL(file) : '';
 }
-onBeforeUnmount(() => pick(undefined));
+onBeforeUnmount(() => selectPhoto(undefined));
 
 const origins = computed(() => [
   { value: 'self_nominated' as const, name: say(T.self) },
@@ -75,45 +75,50 @@ const signatures = computed(() => [
   { value: 'no' as const, name: say(T.signedNo) },
 ]);
 const { sending, problem, wrong, key, send } = useForm('form/');
-const made = shallowRef<Made>();
+const createdNomination = shallowRef<Made>();
 
-function lacks(): readonly FieldProblem[] {
-  const found: FieldProblem[] = [];
-  const check = (good: boolean, field: string, detail: string): void =>
-    void (good || found.push({ pointer: `/${field}`, detail }));
+function validate(): readonly FieldProblem[] {
+  const problems: FieldProblem[] = [];
+  const check = (isValid: boolean, field: string, detail: string): void =>
+    void (isValid || problems.push({ pointer: `/${field}`, detail }));
+
   if (fields.origin === 'owners') check(fields.voters.length > 0, 'origin/voters', say(T.noRecommender));
   if (fields.origin === 'body') check(fields.body.trim() !== '', 'origin/name', say(T.empty));
   check(fields.name.trim() !== '', 'name', say(T.empty));
   check(fields.room.trim() !== '', 'unit/room', say(T.empty));
-  if (!self.value) check(fields.signed !== '', 'signed', say(T.choose));
-  found.push(...lacksOf(fields, signed.value));
-  if (signed.value) check(present.value, 'present', say(T.notPresent));
-  return found;
+  if (!isSelfNominated.value) check(fields.signed !== '', 'signed', say(T.choose));
+  problems.push(...lacksOf(fields, signed.value));
+  if (signed.value) check(wasSeenInPerson.value, 'present', say(T.notPresent));
+
+  return problems;
 }
 
-function origin(): Schema<'NominationOrigin'> {
+function buildOrigin(): Schema<'NominationOrigin'> {
   if (fields.origin === 'owners')
     return { type: 'owners', voters: fields.voters.map(({ number }) => number).sort((one, other) => one - other) };
   if (fields.origin === 'body') return { type: 'body', name: fields.body.trim() };
   return { type: 'self_nominated' };
 }
 
-/** Records the nomination; then what needs it to be there: the consent of somebody recommended, and the photo. */
+/** Creates the nomination, then adds the consent of a recommended nominee and the photo, which both need its ID. */
 const save = (): Promise<void> =>
   send(async () => {
-    const found = lacks();
-    if (found.length > 0) throw new Refused('fields', say(T.fix), 422, 0, '', found);
+    const problems = validate();
+    if (problems.length > 0) throw new Refused('fields', say(T.fix), 422, 0, '', problems);
+
     const form = toForm(fields, signed.value);
-    const [phone, number] = [fields.phone.trim(), idNumber.value.trim()];
+const phone = fields.phone.trim();
+const number = idNumber.value.trim();
     const unit = { building: fields.building.trim(), stair: fields.stair.trim(), room: fields.room.trim() };
     const body: Schema<'NewNomination'> = {
-      origin: origin(),
+      origin: buildOrigin(),
       name: fields.name.trim(),
       unit,
       phone: phone || null,
       id_number: number || null,
       form,
     };
+
     const path = { community: place.community, poll: place.poll };
     const access = await read(
       api.POST('/api/v1/communities/{community}/polls/{poll}/nominations', {
@@ -121,8 +126,9 @@ const save = (): Promise<void> =>
         body,
       }),
     );
+
     // A new nomination has version 1.
-    const own: Made = {
+    const created: Made = {
       ...access,
       version: '"1"',
       name: fields.name.trim(),
@@ -131,30 +137,34 @@ const save = (): Promise<void> =>
       photoProblem: '',
     };
     const nomination = { ...path, nomination: access.id };
+
     try {
-      if (!self.value && signed.value) {
-        const identified = await sendIdentity(nomination, own.version, form);
-        own.version = identified.version;
+      if (!isSelfNominated.value && signed.value) {
+        const identified = await sendIdentity(nomination, created.version, form);
+        created.version = identified.version;
       }
     } catch (reason) {
-      own.consentProblem = asRefused(reason).message;
+      created.consentProblem = asRefused(reason).message;
     }
+
     try {
-      if (photo.value && signed.value && !own.consentProblem) await sendPhoto(nomination, own.version, photo.value);
+      if (photo.value && signed.value && !created.consentProblem) await sendPhoto(nomination, created.version, photo.value);
     } catch (reason) {
-      own.photoProblem = asRefused(reason).message;
+      created.photoProblem = asRefused(reason).message;
     }
-    made.value = own;
+
+    createdNomination.value = created;
     clear();
-    [idNumber.value, present.value] = ['', false];
-    pick(undefined);
+idNumber.value = '';
+wasSeenInPerson.value = false;
+    selectPhoto(undefined);
     window.scrollTo(0, 0);
     await loadWork();
   });
 </script>
 
 <template>
-  <MadeNote v-if="made" :community="community" :poll="poll" :made="made" @another="made = undefined" />
+  <MadeNote v-if="createdNomination" :community="community" :poll="poll" :made="createdNomination" @another="createdNomination = undefined" />
   <form v-else class="paper-form" novalidate @submit.prevent="save">
     <p class="back"><RouterLink :to="addressOf(place)">← {{ say(W.back) }}</RouterLink></p>
     <h1>{{ say(T.heading) }}</h1>
@@ -230,7 +240,7 @@ const save = (): Promise<void> =>
           :wrong="wrong['surname']"
         />
       </FoldPart>
-      <template v-if="!self">
+      <template v-if="!isSelfNominated">
         <ChoiceField
           v-model="fields.signed"
           class="inline"
@@ -242,14 +252,14 @@ const save = (): Promise<void> =>
       </template>
       <FormPart :model-value="fields" :wrong="wrong" :signed="signed" />
       <template v-if="signed">
-        <TickField v-model="present" :wrong="wrong['present']">{{ say(T.present) }}</TickField>
+        <TickField v-model="wasSeenInPerson" :wrong="wrong['present']">{{ say(T.present) }}</TickField>
         <h2>{{ say(T.photo) }}</h2>
         <p class="hint">{{ say(T.photoHint) }}</p>
-        <p v-if="picture" class="beside">
-          <img :src="picture" :alt="say(T.photo)" class="portrait" />
-          <button type="button" class="small-button" @click="pick(undefined)">{{ say(T.photoOther) }}</button>
+        <p v-if="previewUrl" class="beside">
+          <img :src="previewUrl" :alt="say(T.photo)" class="portrait" />
+          <button type="button" class="small-button" @click="selectPhoto(undefined)">{{ say(T.photoOther) }}</button>
         </p>
-        <PhotoPick v-else camera="environment" @picked="pick" />
+        <PhotoPick v-else camera="environment" @picked="selectPhoto" />
       </template>
     </section>
     <div class="actions kept">

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** 公布候选人: the list as owners will see it, read from the forms, and what can no longer be changed. */
+/**
+ * The dialog for publishing the candidates (公布候选人). It previews the list from their forms and explains what becomes
+ * final.
+ */
 import { computed, ref } from 'vue';
 import { ask, type Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
@@ -23,7 +26,7 @@ import { loadForms, warnOfFormsLeftOut } from './unchecked.ts';
 const { community, poll, version, order, publication, warnings } = defineProps<{
   community: string;
   poll: string;
-  /** Of the poll. */
+  /** The version of the poll. */
   version: string;
   order: readonly Listed[];
   publication: Schema<'CandidatePublication'>;
@@ -33,20 +36,21 @@ const emit = defineEmits<{ close: []; done: [] }>();
 const words = STEP_WORDS['publish_candidates'];
 const { sending, problem, send } = useForm();
 
-/** One form after the other, so that a long list does not use up the account's requests at once. */
-const asked = ask(async () => {
-  const all = await loadNominations({ community, poll });
+/** The forms are loaded one at a time, so that a long list does not exceed the account's rate limit. */
+const previewQuery = ask(async () => {
+  const nominations = await loadNominations({ community, poll });
   const shown: Schema<'Candidate'>[] = [];
   for (const { number, name, building } of order) {
-    const nomination = all.find((own) => own.number === number)?.id ?? '';
+    const nomination = nominations.find((entry) => entry.number === number)?.id ?? '';
     const { nominee, photos } = await read(
       api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/look', {
         params: { path: { community, poll, nomination } },
       }),
     );
     if (!nominee) continue;
+
     const { birth, photo: digest, political_status, occupation, resume, plans } = nominee.form;
-    const photo = photos.find((own) => own.digest === digest)?.id;
+    const photo = photos.find((entry) => entry.digest === digest)?.id;
     shown.push({
       name,
       building,
@@ -60,14 +64,16 @@ const asked = ask(async () => {
       }),
     });
   }
+
   const road = await read(
     api.GET('/api/v1/communities/{community}/polls/{poll}/road', { params: { path: { community, poll } } }),
   );
   const forms = await loadForms({ community, poll });
-  return { shown, found: road.warnings, formsLeftOut: forms.count };
+return { shown, pollWarnings: road.warnings, formsLeftOut: forms.count };
 });
-const against = computed(() => asked.value?.found.filter((one) => speaksAgainst(one, 'publish_candidates')) ?? []);
-const isSettled = ref(false);
+
+const relevantWarnings = computed(() => previewQuery.value?.pollWarnings.filter((warning) => speaksAgainst(warning, 'publish_candidates')) ?? []);
+const areWarningsAccepted = ref(false);
 
 const publish = (): Promise<void> =>
   send(async () => {
@@ -83,8 +89,8 @@ const publish = (): Promise<void> =>
 
 <template>
   <DialogFrame :heading="say(T.publish)" @close="$emit('close')">
-    <AskedPart v-slot="{ value }" :asked="asked">
-      <StepChecks :warnings="value.found" :against="against" />
+    <AskedPart v-slot="{ value }" :asked="previewQuery">
+      <StepChecks :warnings="value.pollWarnings" :against="relevantWarnings" />
       <div v-if="warnings.length > 0" class="panel warn">
         <h3>{{ say(T.warnings) }}</h3>
         <p v-for="warning in warnings" :key="warning.code">{{ say(warning.words) }}</p>
@@ -102,11 +108,11 @@ const publish = (): Promise<void> =>
       <p v-if="problem?.code === 'stale'" class="panel warn" role="alert" tabindex="-1">{{ say(T.stale) }}</p>
       <FormProblem v-else :problem="problem" />
       <div class="actions">
-        <button type="button" class="button main" :disabled="sending || !isSettled" @click="publish">{{
+        <button type="button" class="button main" :disabled="sending || !areWarningsAccepted" @click="publish">{{
           say(T.publish)
         }}</button>
         <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
-        <WarningsTick :against="against" @settled="isSettled = $event" />
+        <WarningsTick :against="relevantWarnings" @settled="areWarningsAccepted = $event" />
       </div>
     </AskedPart>
   </DialogFrame>

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Flats whose owners recommend somebody: typed one by one, found on the published roll, shown with the masked name. */
+/**
+ * Collects the flats whose owners recommend a nominee. Each flat is looked up on the published roll and shown with its
+ * owner's masked name.
+ */
 import { ref, shallowRef, useId } from 'vue';
 import type { Refused } from '../../base/api.ts';
 import type { Said } from '../../audit/said.ts';
@@ -11,17 +14,17 @@ import { T } from './form-words.ts';
 import type { Recommender } from './paper.ts';
 
 const { community, poll, wrong } = defineProps<{ community: string; poll: string; wrong: string | undefined }>();
-const chosen = defineModel<readonly Recommender[]>({ required: true });
-const typed = ref('');
-/** Why no flat was found by what was typed. */
-const missing = shallowRef<Said>();
+const recommenders = defineModel<readonly Recommender[]>({ required: true });
+const flatInput = ref('');
+/** The error to show if the input matches no flat, or more than one. */
+const lookupError = shallowRef<Said>();
 const busy = ref(false);
 const problem = shallowRef<Refused>();
 const id = useId();
 
 let version: string | undefined;
-/** The version of the roll that was published for the poll, with the corrections since. */
-async function published(): Promise<string | undefined> {
+/** Finds the version of the roll that was published for this poll, including later corrections. */
+async function findPublishedVersion(): Promise<string | undefined> {
   const [{ roll }, { items }] = await Promise.all([
     read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path: { community, poll } } })),
     read(
@@ -30,19 +33,21 @@ async function published(): Promise<string | undefined> {
       }),
     ),
   ]);
-  // Newest first.
-  let at = items.findIndex(({ digest }) => digest === roll?.digest);
-  while (at > 0 && items[at - 1]?.origin === 'amendment') at -= 1;
-  return items[at]?.id;
+
+  // The versions are listed newest first.
+  let index = items.findIndex(({ digest }) => digest === roll?.digest);
+  while (index > 0 && items[index - 1]?.origin === 'amendment') index -= 1;
+  return items[index]?.id;
 }
 
 async function add(): Promise<void> {
-  const q = typed.value.trim();
+  const q = flatInput.value.trim();
   if (q === '' || busy.value) return;
+
   busy.value = true;
   problem.value = undefined;
   try {
-    version ??= await published();
+    version ??= await findPublishedVersion();
     const path = { community, version: version ?? '' };
     const { items } = version
       ? await read(
@@ -51,13 +56,15 @@ async function add(): Promise<void> {
           }),
         )
       : { items: [] };
+
     const [voter] = items;
-    missing.value = items.length === 1 ? undefined : voter ? T.severalFlats : T.noFlat;
-    if (!voter || missing.value) return;
+    lookupError.value = items.length === 1 ? undefined : voter ? T.severalFlats : T.noFlat;
+    if (!voter || lookupError.value) return;
+
     const words = `${voter.units.map((unit) => room(unit).zh).join('、')} ${voter.name}`;
-    if (!chosen.value.some(({ number }) => number === voter.number))
-      chosen.value = [...chosen.value, { number: voter.number, words }];
-    typed.value = '';
+    if (!recommenders.value.some(({ number }) => number === voter.number))
+      recommenders.value = [...recommenders.value, { number: voter.number, words }];
+    flatInput.value = '';
   } catch (reason) {
     problem.value = asRefused(reason);
   } finally {
@@ -67,17 +74,17 @@ async function add(): Promise<void> {
 </script>
 
 <template>
-  <div class="field" :class="{ wrong: wrong || missing }">
+  <div class="field" :class="{ wrong: wrong || lookupError }">
     <label :for="id">{{ say(T.recommenders) }}</label>
     <p :id="`${id}-hint`" class="hint">{{ say(T.recommendersHint) }}</p>
-    <ul v-if="chosen.length > 0">
-      <li v-for="own in chosen" :key="own.number">
-        <span lang="zh-CN">{{ own.words }}</span>
+    <ul v-if="recommenders.length > 0">
+      <li v-for="recommender in recommenders" :key="recommender.number">
+        <span lang="zh-CN">{{ recommender.words }}</span>
         <button
           type="button"
           class="small-button"
-          :aria-label="`${say(T.remove)} ${own.words}`"
-          @click="chosen = chosen.filter(({ number }) => number !== own.number)"
+          :aria-label="`${say(T.remove)} ${recommender.words}`"
+          @click="recommenders = recommenders.filter(({ number }) => number !== recommender.number)"
           >{{
             say(T.remove)
           }}</button
@@ -87,18 +94,18 @@ async function add(): Promise<void> {
     <p class="beside">
       <input
         :id="id"
-        v-model="typed"
+        v-model="flatInput"
         type="text"
         maxlength="60"
         autocomplete="off"
-        :aria-invalid="wrong || missing ? true : undefined"
+        :aria-invalid="wrong || lookupError ? true : undefined"
         :aria-describedby="`${id}-hint`"
         @keydown.enter.prevent="add"
       />
       <button type="button" class="small-button" :disabled="busy" @click="add">{{ say(T.add) }}</button>
     </p>
-    <p v-if="missing || wrong || problem" class="complaint" role="alert"
-      ><span aria-hidden="true">✗ </span>{{ problem?.message ?? (missing ? say(missing) : wrong) }}</p
+    <p v-if="lookupError || wrong || problem" class="complaint" role="alert"
+      ><span aria-hidden="true">✗ </span>{{ problem?.message ?? (lookupError ? say(lookupError) : wrong) }}</p
     >
   </div>
 </template>

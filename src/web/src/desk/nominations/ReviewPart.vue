@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The reviews, and the reader's own. A colleague's is shown only afterwards, so that each judges alone. */
+/**
+ * Shows a nomination's reviews and the review form. Colleagues' reviews are hidden until the user has submitted one, so
+ * that reviewers decide independently.
+ */
 import { computed } from 'vue';
 import { useRouter } from 'vue-router';
 import { said } from '../../audit/said.ts';
@@ -23,24 +26,24 @@ import { addressOf, lookAt, seen, type Looked, type Nomination } from './nominat
 import type { NominationPath } from './requests.ts';
 import { T } from './words.ts';
 
-const { path, version, looked, nominee, names, works, next } = defineProps<{
+const { path, version, details, nominee, names, canEdit, next } = defineProps<{
   path: NominationPath;
   version: string;
-  looked: Looked;
+  details: Looked;
   nominee: Schema<'Nominee'>;
   names: ReadonlyMap<string, string> | undefined;
-  /** Whether the reader may change something now. */
-  works: boolean;
+  /** Whether the user can review the nomination at this stage. */
+  canEdit: boolean;
   next: Nomination | undefined;
 }>();
 const emit = defineEmits<{ done: [] }>();
 
 const identified = computed(() => nominee.identified_by_code || nominee.identified_by.length >= 2);
-const isForm = computed<boolean>(() => looked.form_state !== undefined);
+const isForm = computed<boolean>(() => details.form_state !== undefined);
 /** A dismissed form can still be reviewed. */
-const inReview = computed(() => isForm.value || looked.nomination.standing === 'in_review');
-const mine = computed(() => nominee.reviews.some(({ by }) => by === session.me?.id));
-const asks = computed(() => works && inReview.value && !mine.value);
+const inReview = computed(() => isForm.value || details.nomination.standing === 'in_review');
+const hasReviewed = computed(() => nominee.reviews.some(({ by }) => by === session.me?.id));
+const needsMyReview = computed(() => canEdit && inReview.value && !hasReviewed.value);
 const router = useRouter();
 
 interface Review {
@@ -50,20 +53,21 @@ interface Review {
 }
 const { fields, clear } = useDraft<Review>(`review/${path.nomination}`, { rejects: false, reasons: [], note: '' });
 const { sending, problem, wrong, send } = useForm();
-/** Reasons that say nothing without what was found. */
-const NOTED = ['untrue_statement', 'objection_upheld', 'local_rule'];
+/** These reasons are too general on their own, so the reviewer must add a note. */
+const REASONS_NEEDING_NOTE = ['untrue_statement', 'objection_upheld', 'local_rule'];
 
-function faults({ reasons, note }: Review): readonly FieldProblem[] {
+function validateRejection({ reasons, note }: Review): readonly FieldProblem[] {
   if (reasons.length === 0) return [{ pointer: '/reasons', detail: say(T.chooseReason) }];
-  return note.trim() === '' && reasons.some((own) => NOTED.includes(own))
+  return note.trim() === '' && reasons.some((reason) => REASONS_NEEDING_NOTE.includes(reason))
     ? [{ pointer: '/note', detail: say(T.noteNeeded) }]
     : [];
 }
 
-const give = (verdict: 'accept' | 'reject'): Promise<void> =>
+const submitReview = (verdict: 'accept' | 'reject'): Promise<void> =>
   send(async () => {
-    const found = verdict === 'reject' ? faults(fields) : [];
-    if (found.length > 0) throw new Refused('fields', say(T.fix), 422, 0, '', found);
+    const problems = verdict === 'reject' ? validateRejection(fields) : [];
+    if (problems.length > 0) throw new Refused('fields', say(T.fix), 422, 0, '', problems);
+
     const { note } = fields;
     const sawDocument = verdict === 'accept' ? !identified.value : isForm.value;
     const body = {
@@ -72,35 +76,40 @@ const give = (verdict: 'accept' | 'reject'): Promise<void> =>
       note: note.trim(),
       ...(verdict === 'reject' && { reasons: fields.reasons }),
     };
-    const first = nominee.reviews.length === 0;
-    const made = await readVersion(
+
+    const isFirstReview = nominee.reviews.length === 0;
+    const updated = await readVersion(
       api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/reviews', {
         params: { path, header: { 'If-Match': version } },
         body,
       }),
     );
     clear();
-    // Setting all reviews aside takes back exactly this one, as long as it is the only one.
+
+    // Reopening discards all reviews, so it can serve as an undo only if this review is the first.
     const undo = async (): Promise<void> => {
       await read(
         api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/reopen', {
-          params: { path, header: { 'If-Match': made.version } },
+          params: { path, header: { 'If-Match': updated.version } },
         }),
       );
       emit('done');
       await router.push(lookAt(path, path.nomination));
     };
+
     const { name } = nominee.form;
-    // The next one opens without another look at this one, which would have noted it.
-    seen.set(path.nomination, { name, doneIn: made.value.version });
-    const verb = verdict === 'accept' ? T.passes : T.fails;
+    // Record the review here, because moving on to the next nomination skips the reload that normally does so.
+    seen.set(path.nomination, { name, doneIn: updated.value.version });
+
+    const verdictLabel = verdict === 'accept' ? T.passes : T.fails;
     if (next) await router.push(lookAt(path, next.id));
     else emit('done');
-    tell(said(`${name}：${T.given.zh}（${verb.zh}）`, `${name}: ${T.given.en} (${verb.en})`), first ? undo : undefined);
+    tell(said(`${name}：${T.given.zh}（${verdictLabel.zh}）`, `${name}: ${T.given.en} (${verdictLabel.en})`), isFirstReview ? undo : undefined);
     await loadWork();
   });
-/** The second half of a double click would land on the next nominee's button. */
-const accept = ({ detail: clicks }: MouseEvent): Promise<void> | undefined => (clicks > 1 ? undefined : give('accept'));
+
+/** Ignores the second click of a double click, which would otherwise accept the next nominee. */
+const accept = ({ detail: clicks }: MouseEvent): Promise<void> | undefined => (clicks > 1 ? undefined : submitReview('accept'));
 </script>
 
 <template>
@@ -108,31 +117,31 @@ const accept = ({ detail: clicks }: MouseEvent): Promise<void> | undefined => (c
     <h2
       >{{ say(T.reviews) }}
       <span v-if="!inReview" class="is-good"
-        >{{ say(T.conclusion) }}{{ say(STANDINGS[looked.nomination.standing] ?? T.standing) }}</span
+        >{{ say(T.conclusion) }}{{ say(STANDINGS[details.nomination.standing] ?? T.standing) }}</span
       ></h2
     >
     <p v-if="inReview" class="hint">{{ say(T.rule) }}</p>
-    <p v-if="asks && nominee.reviews.length > 0" class="panel">{{ say(T.hidden) }}</p>
+    <p v-if="needsMyReview && nominee.reviews.length > 0" class="panel">{{ say(T.hidden) }}</p>
     <ul v-else-if="nominee.reviews.length > 0">
-      <li v-for="own in nominee.reviews" :key="own.by">
-        <span lang="zh-CN">{{ names?.get(own.by) ?? '…' }}</span>{{ say(COLON)
-        }}<strong>{{ say(own.accepts ? T.passes : T.fails) }}</strong>{{ ' ' }}<small>{{ say(moment(own.at)) }}</small>
-        <template v-if="own.reasons.length > 0"
-          ><br />{{ own.reasons.map((reason) => say(REASONS[reason] ?? T.reasons)).join('、') }}</template
+      <li v-for="review in nominee.reviews" :key="review.by">
+        <span lang="zh-CN">{{ names?.get(review.by) ?? '…' }}</span>{{ say(COLON)
+        }}<strong>{{ say(review.accepts ? T.passes : T.fails) }}</strong>{{ ' ' }}<small>{{ say(moment(review.at)) }}</small>
+        <template v-if="review.reasons.length > 0"
+          ><br />{{ review.reasons.map((reason) => say(REASONS[reason] ?? T.reasons)).join('、') }}</template
         >
-        <template v-if="own.note"><br /><span class="text" lang="zh-CN">{{ own.note }}</span></template>
+        <template v-if="review.note"><br /><span class="text" lang="zh-CN">{{ review.note }}</span></template>
       </li>
     </ul>
-    <p v-else-if="inReview && !works">{{ say(T.noReview) }}</p>
-    <p v-if="works && inReview && mine">{{ say(T.waits) }}</p>
-    <template v-if="works && (mine || !inReview)">
+    <p v-else-if="inReview && !canEdit">{{ say(T.noReview) }}</p>
+    <p v-if="canEdit && inReview && hasReviewed">{{ say(T.waits) }}</p>
+    <template v-if="canEdit && (hasReviewed || !inReview)">
       <RouterLink v-if="next" class="button main" :to="lookAt(path, next.id)"
         >{{ say(T.next) }}<KeyHint name="J" /></RouterLink
       >
       <RouterLink v-else class="button" :to="addressOf(path)">{{ say(T.back) }}</RouterLink>
     </template>
 
-    <form v-if="asks" novalidate @submit.prevent="give('reject')">
+    <form v-if="needsMyReview" novalidate @submit.prevent="submitReview('reject')">
       <p><strong>{{ say(T.verdict) }}</strong></p>
       <p>
         <button type="button" class="button" :class="{ main: !fields.rejects }" :disabled="sending" @click="accept">{{

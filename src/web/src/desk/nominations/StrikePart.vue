@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /**
- * 退出和除名: after the announcement the ballot stays as it is; whoever cannot serve is struck off and gets no seat.
+ * Strikes off candidates who withdraw or cannot serve (退出和除名). The ballot cannot change after the announcement, so
+ * their names stay on it, but they cannot win a seat.
  */
 import { computed, ref } from 'vue';
 import { said } from '../../audit/said.ts';
@@ -18,10 +19,11 @@ import { labelled, W } from '../words.ts';
 const { community, poll } = defineProps<{
   community: string;
   poll: Schema<'Poll'>;
-  /** Whether the reader is the chair. */
-  acts: boolean;
+  /** Whether the user is the chair. */
+  isChair: boolean;
 }>();
 const emit = defineEmits<{ done: [] }>();
+
 const T = {
   heading: said('候选人退出或不能任职', 'Candidates who withdraw or may not serve'),
   hint: said(
@@ -33,25 +35,29 @@ const T = {
   reason: said('原因', 'Reason'),
   reasonHint: said(
     '会公布，并写进选举档案。不要写身份证号、电话和病情。',
-    'Public, and part of the record. No ID numbers, phones or illnesses.',
+    'This is published and included in the record. Do not include ID numbers, phone numbers or medical details.',
   ),
 };
+
 const candidates = computed(() => poll.items.flatMap((item) => (item.type === 'committee' ? item.candidates : [])));
-/** Names as on the ballot: with the building where two have the same. */
+/** The names as they appear on the ballot, which adds the building if two candidates share a name. */
 const labels = computed(() =>
   candidates.value.map(({ name, building }) =>
     candidates.value.filter((other) => other.name === name).length > 1 ? `${name}（${building}）` : name,
   ),
 );
-const struckAt = (index: number) => poll.struck.find(({ candidate }) => candidate === index);
-const asked = ref<number>();
-const [cause, reason] = [ref<'' | 'withdrew' | 'ineligible' | 'died'>(''), ref('')];
+const findStrike = (index: number) => poll.struck.find(({ candidate }) => candidate === index);
+
+const selectedIndex = ref<number>();
+const cause = ref<'' | 'withdrew' | 'ineligible' | 'died'>('');
+const reason = ref('');
 const { sending, problem, wrong, key, send } = useForm();
 
 const strike = (): Promise<void> =>
   send(async () => {
-    const candidate = asked.value;
+    const candidate = selectedIndex.value;
     if (candidate === undefined) return;
+
     const body = {
       name: labels.value[candidate] ?? '',
       cause: cause.value,
@@ -65,7 +71,7 @@ const strike = (): Promise<void> =>
         headers: key({ candidate, body }),
       }),
     );
-    asked.value = undefined;
+    selectedIndex.value = undefined;
     emit('done');
   });
 </script>
@@ -77,16 +83,16 @@ const strike = (): Promise<void> =>
     <ul class="list">
       <li v-for="(name, index) in labels" :key="name">
         <span class="grow" lang="zh-CN">{{ name }}</span>
-        <strong v-if="struckAt(index)">{{ say(struckSaid(struckAt(index)!)) }}</strong>
-        <button v-else-if="acts" type="button" class="small-button" @click="asked = index"
+        <strong v-if="findStrike(index)">{{ say(struckSaid(findStrike(index)!)) }}</strong>
+        <button v-else-if="isChair" type="button" class="small-button" @click="selectedIndex = index"
           >{{ say(T.strike) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ name }}</span></button
         >
       </li>
     </ul>
     <DialogFrame
-      v-if="asked !== undefined"
-      :heading="say(labelled(T.strike, labels[asked] ?? ''))"
-      @close="asked = undefined"
+      v-if="selectedIndex !== undefined"
+      :heading="say(labelled(T.strike, labels[selectedIndex] ?? ''))"
+      @close="selectedIndex = undefined"
     >
       <form @submit.prevent="strike">
         <FormProblem :problem="problem" />
@@ -108,7 +114,7 @@ const strike = (): Promise<void> =>
         />
         <div class="actions">
           <button type="submit" class="button danger" :disabled="sending">{{ say(T.strike) }}</button>
-          <button type="button" class="button" @click="asked = undefined">{{ say(W.cancel) }}</button>
+          <button type="button" class="button" @click="selectedIndex = undefined">{{ say(W.cancel) }}</button>
         </div>
       </form>
     </DialogFrame>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Lists the forms whose senders nobody has seen yet, and finds one by the number on its receipt. */
+/** Lists the forms whose senders have not been verified in person, with a search by receipt number or name. */
 import { computed, ref, shallowRef } from 'vue';
 import { said } from '../../audit/said.ts';
 import { groupedSerial, room } from '../../base/figures.ts';

@@ -1,18 +1,18 @@
-/** What the desk says about the paper form. */
+/** Texts for entering a paper nomination form. */
 import { said, type Said } from '../../audit/said.ts';
 
 export const T = {
   heading: said('录入纸质报名', 'Enter a paper form'),
   intro: said(
     '照着报名表从上往下填。没填完，内容会留在这里。请本人带着证件先别走：录完还要另一位同事当面看一次。',
-    'Follow the paper form from top to bottom. What you typed stays here. Ask the person to wait with their document: a colleague has to see both afterwards.',
+    'Copy the paper form from top to bottom. Your entries are saved as you type. Ask the nominee to wait, because a colleague must also check their ID in person.',
   ),
-  who: said('谁报名', 'Who stands'),
-  how: said('怎么报名的', 'How'),
+  who: said('谁报名', 'Nominee'),
+  how: said('怎么报名的', 'Type of nomination'),
   self: said('本人自荐', 'Self-nominated'),
   owners: said('业主推荐', 'Recommended by owners'),
   body: said('居委会、街道推荐', 'Recommended by a public body'),
-  bodyName: said('哪个单位推荐的', 'Which body'),
+  bodyName: said('哪个单位推荐的', 'Recommending organisation'),
   bodyHint: said('例如：湖光社区居委会', 'For example: the residents’ committee of Huguang'),
   recommenders: said('推荐人是哪几户', 'Recommending flats'),
   recommendersHint: said(
@@ -34,7 +34,7 @@ export const T = {
   phone: said('手机号（可不填）', 'Phone (optional)'),
   notOnRoll: said(
     '名册上这一户没有这个人。请核对姓名和房号；如果同一户有两个同名的人，请在下面填证件号码。',
-    'The roll has nobody of this name in this flat. Compare both with the paper; if two people there have the same name, enter the ID number below.',
+    'The roll lists nobody with this name in this flat. Check the name and flat against the paper form. If two people there share the name, enter the ID number below.',
   ),
   rare: said('同一户有同名的人，或者姓氏少见', 'Two people of the same name, or an unusual surname'),
   idNumber: said('证件号码', 'ID number'),
@@ -47,8 +47,8 @@ export const T = {
   form: said('报名表', 'The form'),
   year: said('出生年份', 'Year of birth'),
   month: said('月份', 'Month'),
-  yearWrong: said('请填四位数的年份，例如 1958。', 'A year with four digits, such as 1958.'),
-  monthWrong: said('请填 1 到 12。', 'A number from 1 to 12.'),
+  yearWrong: said('请填四位数的年份，例如 1958。', 'Enter a four-digit year, such as 1958.'),
+  monthWrong: said('请填 1 到 12。', 'Enter a number from 1 to 12.'),
   political: said('政治面貌', 'Political status'),
   education: said('文化程度', 'Education'),
   occupation: said('职业或专长', 'Occupation'),
@@ -65,7 +65,7 @@ export const T = {
   signedNo: said('还没有', 'Not yet'),
   notYetNote: said(
     '先记下推荐。保存以后会有一张报名回条，请交给本人；本人同意以后再审查。',
-    'The recommendation is recorded. You then get a note for the person, who has to agree before the review.',
+    'You can record the recommendation now. You will get a receipt to give to the nominee, who must consent before the review.',
   ),
   pledged: said('本人在承诺书上签了字', 'The nominee signed the pledge'),
   publishable: said(
@@ -78,7 +78,7 @@ export const T = {
   ),
   unsigned: said(
     '没有这个签字，不能报名。请本人补签。',
-    'Without this signature nobody can stand. Ask the nominee to sign.',
+    'This signature is required. Ask the nominee to sign.',
   ),
   notPresent: said('请看过本人和证件再打勾。', 'Tick this once you have seen the person and the document.'),
   photo: said('照片', 'Photo'),
@@ -93,7 +93,7 @@ export const T = {
   empty: said('这里还没有填。', 'This field is required.'),
   choose: said('请选一项。', 'Please choose one.'),
 
-  made: said('报名已经记下', 'The nomination is recorded'),
+  made: said('报名已经记下', 'Nomination recorded'),
   onPaper: said('请把编号写在纸质报名表上', 'Write this number on the paper form'),
   photoFailed: said('照片没有存上，请再加一次：', 'The photo was not stored. Please add it again: '),
   signFailed: said(
@@ -106,27 +106,27 @@ export const T = {
   ),
   thenAsk: said(
     '接下来：把下面的回条交给本人。本人同意以后才审查。',
-    'Next, give the note below to the person. The review begins once they have agreed.',
+    'Next, give the receipt below to the nominee. The review begins once they have agreed.',
   ),
-  note: said('给本人的报名回条', 'Note for the nominee'),
+  note: said('给本人的报名回条', 'Nominee’s receipt'),
   noteWhy: said(
     '用手机扫码，可以看审查结果、改报名表、退出。回条请不要给别人。',
-    'Scan it with a phone to see the result of the review, change the form or withdraw. Give this note to nobody.',
+    'Scan this code with your phone to check the review, edit your form or withdraw. Do not share this receipt.',
   ),
   noteAsk: said(
     '有人推荐您当业主委员会候选人。请用手机扫码，看清楚再决定同意不同意。回条请不要给别人；丢了，可以在小区页的“我家”里办。',
-    'You are recommended for the owners’ committee. Scan this with a phone, read it, and decide whether you agree. Give this note to nobody. If it is lost, use My home on the community page.',
+    'You have been recommended for the owners’ committee. Scan this code with your phone to read the details and decide whether to stand. Do not share this receipt. If you lose it, use My home on the community page.',
   ),
   noteOnPaper: said(
     '报名表已经收到。要问结果或退出，请带这张回条找工作人员。',
-    'Your form has been received. Take this note to the staff to ask for the result or to withdraw.',
+    'Your form has been received. Take this receipt to the staff to ask for the result or to withdraw.',
   ),
   noteAskOnPaper: said(
     '有人推荐您当业主委员会候选人。同意的话，请带身份证找工作人员，在报名表上签字。',
     'You have been recommended for the owners’ committee. If you agree, take your ID card to the staff and sign the form.',
   ),
   noteNumber: said('编号', 'Number'),
-  print: said('打印回条', 'Print the note'),
+  print: said('打印回条', 'Print the receipt'),
   another: said('再录一份', 'Enter another one'),
   toOne: said('打开这份报名', 'Open this nomination'),
 } satisfies Record<string, Said>;

@@ -1,4 +1,4 @@
-/** What the desk says about the list of candidates: its order, and its publication. */
+/** Texts for ordering and publishing the candidate list. */
 import { said, type Said } from '../../audit/said.ts';
 import { withTitles } from '../../base/titles.ts';
 
@@ -23,7 +23,7 @@ export const T = {
   ),
   rule: said('按什么排顺序？', 'What decides the order?'),
   strokes: said('按姓氏笔画（通常的做法）', 'Surname stroke order (the usual method)'),
-  draw: said('公开抽签', 'A public lot'),
+  draw: said('公开抽签', 'Public draw'),
   why: said(
     '排在前面的人容易多得票，所以按笔画或抽签来排。',
     'Names at the top tend to get more votes, so the list follows stroke order or a public draw.',
@@ -34,12 +34,12 @@ export const T = {
   ),
   drawHow: said(
     '先公告：用哪个号码来抽签。这个号码要大家都能查到、现在谁也不知道，例如下一期双色球的开奖号码。开奖以后填进来，系统按公开的算法排出顺序，谁都可以自己再算一遍。',
-    'First you announce which number decides: one that everybody can look up and nobody knows yet, such as the next draw of the state lottery. Once it is drawn you enter it, and the service computes the order by a public rule that anybody can repeat.',
+    'First announce a public number that nobody knows yet, such as the next state lottery result. Enter it once it is known. The order is then calculated with a published method, so anyone can check it.',
   ),
   doubt: said('这几位里，至少有一位按笔画定不了位置：', 'Stroke order cannot place at least one of these names: '),
   decide: said(
     '只有这几位的先后由召集人定，例如按房号：用“上移”排好，并写明理由。也可以改用公开抽签。',
-    'The group orders only these, for example by flat: move them with “Up”, and say why. Or use a public lot.',
+    'The convener decides the order of these names only, for example by flat number. Use “Up” to arrange them and give a reason, or hold a public draw instead.',
   ),
   reason: said('这样排的理由（会公开）', 'Reason for this order (published)'),
   reasonHint: said(
@@ -50,12 +50,12 @@ export const T = {
   order: said('现在的顺序', 'Current order'),
   lookHint: said(
     '下一步会打开每位候选人的报名表和照片，系统会记下是您看的。公布前还可以返回。',
-    'The next step opens the form and photo of every candidate; the service records that you looked. You can still go back.',
+    'The next step opens every candidate’s form and photo, and your access is logged. You can still go back before publishing.',
   ),
   check: said('核对名单，准备公布', 'Check the list, then publish'),
   chairOnly: withTitles(({ chair }) => said(`名单由${chair.zh}公布。`, `The ${chair.en} publishes the list.`)),
   ownersSee: said('业主会看到这份名单', 'This is what owners will see'),
-  warnings: said('请先看清楚', 'Look at this first'),
+  warnings: said('请先看清楚', 'Before you publish'),
   publish: said('公布候选人', 'Publish the candidates'),
   done: said(
     '候选人已经公布。公示期从公告贴好的第二天算起。',
@@ -66,54 +66,54 @@ export const T = {
     'The list or the vote has just changed. Close this window, look at the new list, then publish.',
   ),
 
-  announce: said('公告抽签', 'Announce the lot'),
+  announce: said('公告抽签', 'Announce the draw'),
   announceWhen: said('所有报名审查完以后才公告。', 'Announce it once all nominations are decided.'),
   more: said(
     '上次抽签以后多了候选人，要再抽一次。',
-    'There are new candidates since the last lot, so another one is needed.',
+    'Candidates have been added since the last draw, so another draw is needed.',
   ),
   source: said('用哪个号码？从哪里查？怎么写？', 'Which number, where to look it up, and how it is written'),
   sourceHint: said(
     '双色球每周二、四、日开奖，春节和国庆休市。改成别的号码也可以。',
-    'The lottery is drawn on Tuesday, Thursday and Sunday, not around Spring Festival and National Day. Any other such number will do.',
+    'The lottery is drawn on Tuesdays, Thursdays and Sundays, except around the Spring Festival and National Day. You can use another public number instead.',
   ),
   from: said('什么时候能知道这个号码？', 'When will the number be known?'),
   announcePublic: said(
     '公告马上公开：参加抽签的人、用哪个号码、什么时候知道。',
-    'Public at once: who takes part, which number decides, and when it will be known.',
+    'The entrants, the source of the number and the time of the draw are published immediately.',
   ),
   announceFixed: said(
     '公告以后不能改，也不能重抽；只有多了候选人才再抽一次。',
-    'It can be neither changed nor drawn again, unless there are new candidates.',
+    'Once announced, the draw cannot be changed. It is repeated only if candidates are added.',
   ),
-  tieFixed: said('公告以后不能改，也不能重抽。', 'It can be neither changed nor drawn again.'),
-  announced: said('抽签已经公告。', 'The lot is announced.'),
-  which: said('用哪个号码', 'Which number'),
+  tieFixed: said('公告以后不能改，也不能重抽。', 'Once announced, the draw cannot be changed or repeated.'),
+  announced: said('抽签已经公告。', 'The draw has been announced.'),
+  which: said('用哪个号码', 'Source of the number'),
   announcedAt: said('公告时间', 'Announced'),
-  knownFrom: said('什么时候知道', 'Known from'),
+  knownFrom: said('什么时候知道', 'Time of the draw'),
   number: said('号码', 'The number'),
   waits: withTitles(({ chair }) =>
     said(`号码出来以后，${chair.zh}在这里填。`, `Once the number is known, the ${chair.en} enters it here.`),
   ),
   enter: said('填号码，排出顺序', 'Enter the number'),
   seed: said('号码（照公告的写法）', 'The number, written as announced'),
-  seedAgain: said('再填一次', 'Once more'),
+  seedAgain: said('再填一次', 'Repeat the number'),
   seedDiffers: said('两次填的不一样。', 'The two entries do not match.'),
   seedFixed: said(
     '只能填一次，填错了不能改。请对照官方公布的号码。',
     'It can be entered once and never changed. Compare it with the official result.',
   ),
-  drawn: said('抽签完成，顺序已经排好。', 'The lot is drawn and the order is set.'),
+  drawn: said('抽签完成，顺序已经排好。', 'The draw is complete and the order is set.'),
   empty: said('这里还没有填。', 'This field is required.'),
   fix: said('有的地方还没有填好', 'Please correct the marked fields'),
 } satisfies Record<string, Said>;
 
-/** Why the strokes leave an order open, by the service's word for it. */
+/** The reasons why stroke order can be ambiguous, keyed by the API's code. */
 export const DOUBTS: Readonly<Record<string, (character: string) => Said>> = {
-  unknown_character: (own) => said(`系统不知道“${own}”字的笔画。`, `The strokes of ${own} are not known.`),
-  unknown_sequence: (own) =>
-    said(`系统只知道“${own}”字有几画，不知道笔顺。`, `Only the number of strokes of ${own} is known, not their order.`),
-  same_strokes: (own) =>
-    said(`“${own}”和另一个字的笔画、笔形都一样。`, `${own} and another character have the same strokes.`),
+  unknown_character: (character) => said(`系统不知道“${character}”字的笔画。`, `The strokes of ${character} are not known.`),
+  unknown_sequence: (character) =>
+    said(`系统只知道“${character}”字有几画，不知道笔顺。`, `Only the number of strokes of ${character} is known, not their order.`),
+  same_strokes: (character) =>
+    said(`“${character}”和另一个字的笔画、笔形都一样。`, `${character} and another character have the same strokes.`),
   same_name: () => said('姓名一样。', 'They have the same name.'),
 };

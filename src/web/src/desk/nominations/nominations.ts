@@ -1,4 +1,4 @@
-/** The nominations of a poll, and what this page learned of them. */
+/** Loads a poll's nominations and tracks which ones the user has opened. */
 import { reactive } from 'vue';
 import type { RouteLocationRaw } from 'vue-router';
 import type { RowOf, Schema } from '../../base/asked.ts';
@@ -14,51 +14,53 @@ export interface Place {
   readonly poll: string;
 }
 
-/** The address of a screen of this folder. */
+/** Builds the path of one of the nomination screens. */
 export const addressOf = ({ community, poll }: Place, rest = ''): string =>
   linkTo(rest ? `nominations/${rest}` : 'nominations', community, poll);
 
-/** The way to one nomination for somebody who was told that the look is recorded: without it, the screen asks first. */
+/**
+ * Links to a nomination without the confirmation step. Use it only where the user has been told that access is logged.
+ */
 export const lookAt = (place: Place, id: string): RouteLocationRaw => ({
   path: addressOf(place, id),
   state: { look: true },
 });
 
-const ORDER = ['in_review', 'awaits_consent', 'accepted', 'rejected', 'withdrawn'];
+const STATUS_ORDER = ['in_review', 'awaits_consent', 'accepted', 'rejected', 'withdrawn'];
 
-/** All nominations, those in review first, then the oldest first. Asking for `names` is logged as a look. */
+/** Loads all nominations, sorted by status (in review first) and then by age. Requesting `names` is audited. */
 export async function loadNominations(
   { community, poll }: Place,
-  wanted: { names?: true } = {},
+  options: { names?: true } = {},
 ): Promise<readonly Nomination[]> {
-  const all = await readWhole((cursor) =>
+  const nominations = await readWhole((cursor) =>
     read(
       api.GET('/api/v1/communities/{community}/polls/{poll}/nominations', {
-        params: { path: { community, poll }, query: { limit: 200, ...wanted, ...(cursor && { cursor }) } },
+        params: { path: { community, poll }, query: { limit: 200, ...options, ...(cursor && { cursor }) } },
       }),
     ),
   );
-  return all.sort((one, other) => ORDER.indexOf(one.standing) - ORDER.indexOf(other.standing));
+  return nominations.sort((one, other) => STATUS_ORDER.indexOf(one.standing) - STATUS_ORDER.indexOf(other.standing));
 }
 
-interface Seen {
+interface OpenedNomination {
   readonly name: string;
-  /** The version in which there was nothing for the reader to do; 0 if there was. */
+  /** The version of the nomination that the user has reviewed, or 0 if they have not reviewed it. */
   readonly doneIn: number;
 }
 
 /**
- * What the reader saw since the page was loaded, by the nomination's id. The service does not list whether somebody has
- * reviewed a nomination; it would be hard to find the next.
+ * The nominations opened since the page loaded, keyed by ID. The list endpoint does not say who has reviewed a
+ * nomination, so this is needed to find the user's next one.
  */
-export const seen = reactive(new Map<string, Seen>());
+export const seen = reactive(new Map<string, OpenedNomination>());
 
-/** Whether the reader has reviewed this version of a nomination. */
+/** Whether the user has reviewed this version of the nomination. */
 export const waitsForOthers = ({ id, version }: Nomination): boolean => seen.get(id)?.doneIn === version;
 
-/** The next nomination that waits for a review by the reader, behind this one or from the top. */
-export function nextToReview(all: readonly Nomination[], after = ''): Nomination | undefined {
-  const at = all.findIndex(({ id }) => id === after);
-  const turned = [...all.slice(at + 1), ...all.slice(0, Math.max(at, 0))];
-  return turned.find((own) => own.standing === 'in_review' && !waitsForOthers(own));
+/** Finds the next nomination that needs the user's review, starting after `after` and wrapping around. */
+export function nextToReview(nominations: readonly Nomination[], after = ''): Nomination | undefined {
+  const index = nominations.findIndex(({ id }) => id === after);
+  const rotated = [...nominations.slice(index + 1), ...nominations.slice(0, Math.max(index, 0))];
+  return rotated.find((nomination) => nomination.standing === 'in_review' && !waitsForOthers(nomination));
 }

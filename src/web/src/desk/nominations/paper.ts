@@ -1,4 +1,4 @@
-/** What stands on a paper form: the form that owners fill in on the public page, and what only the staff enter. */
+/** The data on a paper nomination form: the fields of the public form, plus those that only staff enter. */
 import type { FieldProblem } from '../../base/api.ts';
 import type { Schema } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
@@ -6,13 +6,13 @@ import { newAnswers, statements, toForm as toOwnersForm, type Answers } from '..
 import { T } from './form-words.ts';
 
 export interface PaperForm extends Answers {
-  /** Characters of a surname that is unusual. */
+  /** The number of characters in the surname. It is needed only for unusual surnames. */
   surname: string;
 }
 
 /** A flat whose owners recommend somebody. */
 export interface Recommender {
-  /** On the published roll. */
+  /** The voter's number on the published roll. */
   readonly number: number;
   readonly words: string;
 }
@@ -22,39 +22,38 @@ export interface Made extends Schema<'NominationMade'> {
   readonly name: string;
   /** Whether the nominee agreed in writing. */
   readonly agreed: boolean;
-  /** Why the consent or the photo was not stored; empty if they were. */
+  /** The errors from saving the consent and the photo. Each is empty on success. */
   consentProblem: string;
   photoProblem: string;
-  /** For the next change (`If-Match`). */
+  /** The `If-Match` value for the next update. */
   version: string;
 }
 
-/** Empty, or what is known. Pledge and consent are read from the paper each time. */
-export const newForm = (told?: Schema<'FormTold'>): PaperForm => ({ ...newAnswers(told), surname: '' });
+/** Creates a form, optionally prefilled. The pledge and consent must always be entered again from the paper. */
+export const newForm = (existing?: Schema<'FormTold'>): PaperForm => ({ ...newAnswers(existing), surname: '' });
 
-/**
- * Everything that is missing, by the names that the service gives the fields. `signed`: whether the nominee signed,
- * too.
- */
-export function lacksOf(own: PaperForm, signed: boolean): readonly FieldProblem[] {
-  const found: FieldProblem[] = [];
-  const check = (good: boolean, field: string, detail: string): void =>
-    void (good || found.push({ pointer: `/${field}`, detail }));
-  const { year, month } = toOwnersForm(own).birth;
-  check(own.sex !== '', 'sex', say(T.choose));
+/** Lists the missing or invalid fields by their API names. A signed form has more required fields. */
+export function lacksOf(paper: PaperForm, signed: boolean): readonly FieldProblem[] {
+  const problems: FieldProblem[] = [];
+  const check = (isValid: boolean, field: string, detail: string): void =>
+    void (isValid || problems.push({ pointer: `/${field}`, detail }));
+
+  const { year, month } = toOwnersForm(paper).birth;
+  check(paper.sex !== '', 'sex', say(T.choose));
   check(year >= 1900, 'birth', say(T.yearWrong));
   check(month >= 1 && month <= 12, 'birth/month', say(T.monthWrong));
-  if (!signed) return found;
-  check(own.resume.trim() !== '', 'resume', say(T.empty));
-  for (const name of statements) check(own.statements[name] !== '', `statements/${name}`, say(T.choose));
-  check(own.pledged, 'pledged', say(T.unsigned));
-  check(own.publishable, 'publishable', say(T.unsigned));
-  return found;
+  if (!signed) return problems;
+
+  check(paper.resume.trim() !== '', 'resume', say(T.empty));
+  for (const name of statements) check(paper.statements[name] !== '', `statements/${name}`, say(T.choose));
+  check(paper.pledged, 'pledged', say(T.unsigned));
+  check(paper.publishable, 'publishable', say(T.unsigned));
+  return problems;
 }
 
-/** Without the nominee's signature, nothing counts as answered or agreed. */
-export function toForm(own: PaperForm, signed: boolean): Schema<'NominationForm'> {
-  const form = { ...toOwnersForm(own), surname: Number(own.surname) || null };
+/** Builds the request body. If the nominee has not signed, the declarations and consent are left blank. */
+export function toForm(paper: PaperForm, signed: boolean): Schema<'NominationForm'> {
+  const form = { ...toOwnersForm(paper), surname: Number(paper.surname) || null };
   const unanswered = Object.fromEntries(statements.map((name) => [name, null]));
   return signed ? form : { ...form, statements: unanswered, pledged: false, publishable: false };
 }

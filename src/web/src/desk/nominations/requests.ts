@@ -1,4 +1,4 @@
-/** Changes of a nomination that several parts send. */
+/** API requests that are shared by several nomination components. */
 import type { Schema } from '../../base/asked.ts';
 import { prepared } from '../../public/parts/photo.ts';
 import { api, readVersion, type Versioned } from '../client.ts';
@@ -9,7 +9,7 @@ export interface NominationPath {
   readonly nomination: string;
 }
 
-/** Sends a photo. Reviews of the form become void. */
+/** Uploads a photo, which invalidates any existing reviews. */
 export async function sendPhoto(
   path: NominationPath,
   version: string,
@@ -20,14 +20,14 @@ export async function sendPhoto(
     api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/photo', {
       params: { path, header: { 'If-Match': version } },
       headers: { 'Content-Type': 'application/octet-stream' },
-      // The types know a file only as a text.
+      // The generated types describe a file body as a string.
       body: '',
       bodySerializer: () => file,
     }),
   );
 }
 
-/** Records that the reader saw the nominee and a document; with `form`, also that the nominee agreed by signing it. */
+/** Records that the user checked the nominee's ID in person. Passing `form` also records the signed consent. */
 export const sendIdentity = (
   path: NominationPath,
   version: string,

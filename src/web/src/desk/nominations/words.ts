@@ -1,6 +1,6 @@
 /**
- * What the desk says about nominations and their review. The form has its words in `form-words.ts`, the list in
- * `list-words.ts`.
+ * Texts for nominations and their review. See `form-words.ts` for the paper form and `list-words.ts` for the candidate
+ * list.
  */
 import type { NominationOrigin } from '../../api/enums.ts';
 import { said, type Said } from '../../audit/said.ts';
@@ -10,7 +10,7 @@ import { STANDINGS } from '../../public/nominations/words.ts';
 
 export const T = {
   heading: said('报名与审查', 'Nominations'),
-  noElection: said('这次表决没有选举，不用报名。', 'Nobody is elected in this vote, so there are no nominations.'),
+  noElection: said('这次表决没有选举，不用报名。', 'This vote does not include an election, so there are no nominations.'),
   notYet: withTitles(({ chair }) =>
     said(
       `公布名册以后，业主就能报名。名册公示期满，${chair.zh}在“进度”里开始审查。`,
@@ -24,16 +24,16 @@ export const T = {
   toRoad: said('去“进度”', 'Go to “Progress”'),
   nobody: said(
     '还没有人报名。业主可以在公开页上报名，也可以交纸质报名表。',
-    'Nobody is nominated yet. Owners nominate themselves on the public page, or hand in the paper form.',
+    'There are no nominations yet. Owners can nominate themselves on the public page or hand in a paper form.',
   ),
   nobodyOnPaper: said(
     '还没有人报名。请业主交纸质报名表。',
-    'Nobody is nominated yet. Ask owners to hand in a paper form.',
+    'There are no nominations yet. Ask owners to hand in a paper form.',
   ),
   published: said('名单已经公布。', 'The list is published.'),
   differs: said(
     '公布以后候选人有变动。名单要重新公布，公示从头算。',
-    'The candidates have changed since. The list has to be published again, for the whole period.',
+    'The candidates have changed. You must publish the list again, which restarts the display period.',
   ),
   fixed: said(
     '会议已经公告，候选人名单不能再改。本人书面退出的，仍然要在这里记下。',
@@ -41,7 +41,7 @@ export const T = {
   ),
   cancelled: said('这次表决已经取消，报名不再审查。', 'This vote was cancelled; nominations are no longer reviewed.'),
   review: said('审查下一份', 'Review the next one'),
-  toList: said('候选人名单：排顺序、公布', 'List of candidates: order and publish'),
+  toList: said('候选人名单：排顺序、公布', 'Order and publish the candidates'),
   seeList: said('候选人名单', 'List of candidates'),
   blankForm: said('空白报名表', 'Blank nomination form'),
   paper: said('录入纸质报名', 'Enter a paper form'),
@@ -52,25 +52,25 @@ export const T = {
   ),
   looks: said(
     '打开一份会看到报名表和照片，系统会记下是谁、什么时候看的。',
-    'Opening one shows the form and the photo; the service records who looked, and when.',
+    'Opening a nomination shows its form and photo. Your access is logged.',
   ),
   number: said('编号', 'No.'),
   name: said('姓名', 'Name'),
   unseen: said('打开后显示', 'shown once opened'),
-  standing: said('现在', 'Now'),
+  standing: said('现在', 'Status'),
   awaits: said('等本人同意', 'awaiting consent'),
   mineDone: said('您做完了，等同事', 'reviewed by you; awaiting a colleague'),
-  origin: said('怎么报名的', 'How'),
-  since: said('报名时间', 'Since'),
+  origin: said('怎么报名的', 'Type'),
+  since: said('报名时间', 'Submitted'),
   look: said('打开', 'Open'),
   keys: said(
     '也可以用键盘：按 J 到下一份，按 K 到上一份，按回车打开。',
-    'By keyboard: J goes to the next, K to the previous one, and Enter opens it.',
+    'Press J for the next nomination, K for the previous one, and Enter to open it.',
   ),
 
   gate: said(
     '这份报名有个人资料。打开以后，系统会记下是您看的。',
-    'This nomination has personal data. The service records that you opened it.',
+    'This nomination contains personal data. Your access will be logged.',
   ),
   open: said('打开报名表', 'Open the form'),
   back: said('全部报名', 'All nominations'),
@@ -99,7 +99,7 @@ export const T = {
     'The staff changed this person’s phone number. Confirm their identity another way.',
   ),
   saysYes: said('本人写明：', 'Stated on the form: '),
-  holds: said('本人现在担任工作，要先退出才能参选：', 'Holds an office that has to be given up first: '),
+  holds: said('本人现在担任工作，要先退出才能参选：', 'Must give up this role before standing: '),
   sameName: said(
     '工作人员里有同名的人，请核对是不是同一个人：',
     'A staff member has the same name. Check whether it is the same person: ',
@@ -112,7 +112,7 @@ export const T = {
     'Both reviewers must see the person and their original ID document.',
   ),
   sawIt: said('看过证件的：', 'Document seen by: '),
-  nobodySaw: said('还没有同事看过证件。', 'No colleague has seen a document yet.'),
+  nobodySaw: said('还没有同事看过证件。', 'Nobody has checked the nominee’s ID yet.'),
   compareReceipt: said(
     '别人也能冒名交表。请本人报出回执编号，应当是：',
     'Anyone could have sent this form. Ask the person for their receipt number. It must be: ',
@@ -127,7 +127,7 @@ export const T = {
   noReview: said('还没有同事审查。', 'Nobody has reviewed it yet.'),
   hidden: said(
     '已经有同事审查过。写完您的意见，再看同事的。',
-    'A colleague has reviewed it. You see that review once you have given yours.',
+    'A colleague has reviewed this nomination. You can read their review after submitting yours.',
   ),
   verdict: said('符合候选人条件吗？', 'Does the nominee qualify?'),
   accept: said('符合，通过', 'Yes, accept'),
@@ -148,7 +148,7 @@ export const T = {
   given: said('您的意见已经记下。', 'Your review is recorded.'),
   passes: said('通过', 'accept'),
   fails: said('不通过', 'reject'),
-  waits: said('等另一位同事审查。', 'Another colleague has to review it.'),
+  waits: said('等另一位同事审查。', 'Waiting for a colleague’s review.'),
   conclusion: said('结论：', 'Decided: '),
 
   stale: said(
@@ -159,43 +159,43 @@ export const T = {
   consent: said('1 本人同意', '1 Consent'),
   consentHow: said(
     '别人推荐的，要本人同意。本人可以在公开页或“我家”里收验证码同意，也可以在纸上签字，由您录入。',
-    'A recommended person has to agree: on the public page or in My home, with a code, or by signing the paper form, which you then enter.',
+    'A recommended person must consent. They can use an SMS code on the public page or in My home, or sign a paper form for you to enter.',
   ),
   consentOnlyOnPaper: said(
     '别人推荐的，要本人在纸质报名表上签字同意，由您录入。',
     'A recommended person must consent by signing a paper form, which you then enter.',
   ),
   consentPaper: said('录入本人签字的报名表', 'Enter the form that the nominee signed'),
-  consentSave: said('记下：本人同意，我看过证件', 'Record the consent; I saw the document'),
+  consentSave: said('记下：本人同意，我看过证件', 'Record consent and ID check'),
   consented: said('本人同意已经记下。', 'The consent is recorded.'),
 
   more: said('换照片、重新审查、退出或去世', 'Photo, new review, withdrawal or death'),
-  newPhoto: said('换照片', 'Another photo'),
+  newPhoto: said('换照片', 'Replace the photo'),
   addPhoto: said('加照片', 'Add a photo'),
   photoVoids: said('换照片以后，做过的审查作废，要重新审查。', 'Changing the photo restarts the review.'),
-  photoTaken: said('照片已经存好。', 'The photo is stored.'),
+  photoTaken: said('照片已经存好。', 'The photo has been saved.'),
   reopen: said('重新审查', 'Review it again'),
   reopenMeans: said(
     '做过的审查全部作废，从头再审。公示异议成立，或者发现了新情况，才需要这样做。',
-    'All reviews become void and begin again. Do it after an objection was upheld, or because of new facts.',
+    'This discards all reviews and starts again. Do this only if an objection was upheld or new facts have emerged.',
   ),
   reopenList: said(
     '名单已经公布：审查完要重新公布，公示从头算。',
-    'The list is published: it then has to be published again, for the whole period.',
+    'The list has already been published. You must publish it again afterwards, which restarts the display period.',
   ),
-  reopened: said('已经重新开始审查。', 'The review begins again.'),
+  reopened: said('已经重新开始审查。', 'The review has been restarted.'),
   withdraw: said('记下书面退出', 'Record a withdrawal'),
   withdrawMeans: said(
     '只在本人交来签了字的退出说明时做。记下以后不能恢复。',
-    'Only if the nominee handed in a signed withdrawal. It cannot be undone.',
+    'Do this only if the nominee has handed in a signed withdrawal. It cannot be undone.',
   ),
   withdrawErases: said(
     '还没有公布过的，报名表和照片马上删除。',
-    'If nothing was published yet, form and photo are erased at once.',
+    'If the nomination has not been published, its form and photo are erased immediately.',
   ),
   withdrawBallot: said(
     '会议已经公告：名字仍在选票上，公告栏会说明已经退出。',
-    'The meeting is announced: the name stays on the ballot, and the notice board says that the person withdrew.',
+    'The meeting has been announced, so the name stays on the ballot. The notice board will show that the candidate withdrew.',
   ),
   withdrawn: said('退出已经记下。', 'The withdrawal is recorded.'),
   withdrawalWaits: said(
@@ -208,11 +208,11 @@ export const T = {
   ),
 } satisfies Record<string, Said>;
 
-/** The questions of the form, as the staff read them. */
+/** The form's questions, worded for staff. */
 export const STATEMENTS: Readonly<Record<Statement, Said>> = {
   serves_property_company: said('在本小区物业企业任职吗', 'Works for the property company?'),
   owes_property_fee: said('欠缴物业费吗', 'Owes property fees?'),
-  owes_maintenance_fund: said('欠缴维修资金吗', 'Owes to the maintenance fund?'),
+  owes_maintenance_fund: said('欠缴维修资金吗', 'Owes maintenance fund contributions?'),
   illegal_building: said('有违法搭建吗', 'Has built illegally?'),
   dishonest_or_convicted: said('是失信被执行人，或受过刑事处罚吗', 'Listed as a dishonest debtor, or convicted?'),
 };
@@ -223,11 +223,11 @@ export const ORIGINS: Readonly<Record<NominationOrigin, Said>> = {
   body: said('居委会、街道推荐', 'by a public body'),
 };
 
-/** How a nomination stands. Its nominee reads 等您同意, the staff 等本人同意. */
+/** Returns a nomination's status for staff, who see "awaiting consent" where the nominee is asked for their consent. */
 export const standingOf = ({ standing }: { readonly standing: string }): Said =>
   standing === 'awaits_consent' ? T.awaits : (STANDINGS[standing] ?? T.standing);
 
-/** What the committee's term says of a nominee. */
+/** Warnings for reviewers about nominees who have served on the current committee. */
 export const SEAT_REMARKS = {
   sitting: said(
     '本人是在任委员，不能参加补选。请选“不通过”，理由选“不符合议事规则或地方规定”，并写明“在任委员”。',

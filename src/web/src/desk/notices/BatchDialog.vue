@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Photos of several boards, chosen at once: each gets its place, then they are sent one after the other. */
+/** Uploads photos of several notice boards. The user assigns a location to each, and they are sent one at a time. */
 import { computed, onBeforeUnmount, ref } from 'vue';
 import { randomKey, useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
@@ -15,22 +15,24 @@ const { files, boards } = defineProps<{ files: readonly File[]; boards: readonly
 const emit = defineEmits<{ close: [] }>();
 
 const places = boards.map(({ place }) => place);
-// In the order in which they were taken, which is the way from board to board.
+// Sort the photos by the time they were taken, which follows the photographer's route from board to board.
 const sorted = [...files].sort((one, other) => one.lastModified - other.lastModified);
-const proposed = matchPlaces(
+const suggestedPlaces = matchPlaces(
   sorted.map(({ name }) => name),
   places,
 );
+
 const photos = ref(
-  sorted.map((file, at) => ({ file, picture: URL.createObjectURL(file), place: proposed[at] ?? '', sent: false })),
+  sorted.map((file, index) => ({ file, picture: URL.createObjectURL(file), place: suggestedPlaces[index] ?? '', sent: false })),
 );
 onBeforeUnmount(() => photos.value.forEach(({ picture }) => URL.revokeObjectURL(picture)));
 
-const waiting = computed(() => photos.value.filter(({ place, sent }) => place && !sent));
+const pendingPhotos = computed(() => photos.value.filter(({ place, sent }) => place && !sent));
 const { sending, problem, send } = useForm();
+
 const sendAll = (): Promise<void> =>
   send(async () => {
-    for (const photo of waiting.value) {
+    for (const photo of pendingPhotos.value) {
       const { place, file } = photo;
       const paths = boards.find((board) => board.place === place)?.missing ?? [];
       await sendPosting(paths, { place, seen: 'hangs' }, await prepared(file), randomKey());
@@ -57,8 +59,8 @@ const sendAll = (): Promise<void> =>
     </ul>
     <FormProblem :problem="problem" />
     <div class="actions">
-      <button type="button" class="button main" :disabled="sending || waiting.length === 0" @click="sendAll">{{
-        say(sending ? T.sending : sendPhotos(waiting.length))
+      <button type="button" class="button main" :disabled="sending || pendingPhotos.length === 0" @click="sendAll">{{
+        say(sending ? T.sending : sendPhotos(pendingPhotos.length))
       }}</button>
       <button type="button" class="button" :disabled="sending" @click="$emit('close')">{{ say(W.cancel) }}</button>
     </div>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * A draft beside the notice that it makes: a field for each thing that is missing, the places where it will hang, and
- * folded away all its words.
+ * Edits a draft notice next to its preview. It has fields for the placeholders and posting locations, and the full
+ * wording in a collapsed section.
  */
 import { computed, nextTick, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { useRouter } from 'vue-router';
@@ -40,14 +40,14 @@ const { community, poll, own, convener, contact } = defineProps<{
   own: Versioned<Notice>;
   convener: string;
   contact: Schema<'Poll'>['contact'];
-  /** Whether the reader may make it final. */
-  leads: boolean;
+  /** Whether the user can finalise the notice. */
+  canFinalise: boolean;
 }>();
 const emit = defineEmits<{ frozen: [] }>();
 const router = useRouter();
 const path = { community, poll, notice: own.value.id };
 
-/** What can be written, as fields; a line for each place. */
+/** Converts the notice to form fields, with one line per posting location. */
 const fieldsOf = ({ parts, places, window }: Notice) => ({
   parts: parts.map((part) => ({ ...part })),
   places: places.join('\n'),
@@ -55,39 +55,42 @@ const fieldsOf = ({ parts, places, window }: Notice) => ({
   until: window?.until ?? '',
 });
 type Fields = ReturnType<typeof fieldsOf>;
-const fresh = fieldsOf(own.value);
+
+const initialFields = fieldsOf(own.value);
 const answers = shareAnswers(community, poll, contact);
-const typed = useDraft<{ from: string; fields: Fields; values: Record<string, string> }>(`notice/${own.value.id}`, {
-  from: sourceOf({ fields: fresh }),
-  fields: fresh,
+const localDraft = useDraft<{ from: string; fields: Fields; values: Record<string, string> }>(`notice/${own.value.id}`, {
+  from: sourceOf({ fields: initialFields }),
+  fields: initialFields,
   values: answers.known,
 });
-const fields = computed(() => typed.fields.fields);
-const versioned = ({ value, version }: Versioned<Notice>): Versioned<{ fields: Fields }> => ({
+const fields = computed(() => localDraft.fields.fields);
+
+const toVersionedFields = ({ value, version }: Versioned<Notice>): Versioned<{ fields: Fields }> => ({
   value: { fields: fieldsOf(value) },
   version,
 });
-const { theirs, save, take } = useEdition(versioned(own), typed.fields, async () =>
-  versioned(
+const { theirs, save, take } = useEdition(toVersionedFields(own), localDraft.fields, async () =>
+  toVersionedFields(
     await readVersion(api.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', { params: { path } })),
   ),
 );
-/** The draft as it was saved last, with what the service finds missing, and its version. */
+
+/** The last saved draft, including its version and the server's validation errors. */
 const saved = shallowRef(own);
 const { sending, problem, send } = useForm();
 
 const isVoting = ['meeting', 'voting_opens', 'reminder', 'extension'].includes(own.value.kind);
 const hasDays = !isVoting && findPart(own.value.parts, 'time_window') !== '';
-/** The service has only put in today, and somebody has to choose the days. */
-const asksForDays = hasDays && (own.value.window === undefined || findPart(own.value.parts, 'time_window') === GAP);
-const LINES = ['title', 'salutation', 'signature', 'date'];
-const rowsOf = (text: string): number =>
+/** Whether the user still has to choose the dates, because the server could only default them to today. */
+const needsDates = hasDays && (own.value.window === undefined || findPart(own.value.parts, 'time_window') === GAP);
+const SINGLE_LINE_PARTS = ['title', 'salutation', 'signature', 'date'];
+const countRows = (text: string): number =>
   Math.min(
     16,
     text.split('\n').reduce((sum, line) => sum + 1 + Math.floor(line.length / 26), 1),
   );
 
-// The text names the same days as the fields.
+// Keep the dates in the text in sync with the date fields.
 watch(
   () => ({ from: fields.value.from, until: fields.value.until }),
   (after, before) => {
@@ -98,7 +101,7 @@ watch(
 const today = computed(spellToday);
 
 const gaps = computed(() => listGaps(fields.value.parts));
-const parts = computed(() => fillGaps(fields.value.parts, typed.fields.values));
+const parts = computed(() => fillGaps(fields.value.parts, localDraft.fields.values));
 const doubts = computed(() => listDoubts(parts.value));
 const isUnfilled = computed(() => listGaps(parts.value).length > 0);
 const listLines = (texts: Fields['parts'], { places, from, until }: Fields): string[] =>
@@ -106,35 +109,39 @@ const listLines = (texts: Fields['parts'], { places, from, until }: Fields): str
     Boolean,
   );
 
-/** What is wrong with a field, as long as it stands as it was saved. */
-function wrong(pointer: string, now: string, before: string | undefined): string {
-  if (now !== before) return '';
+/** Returns the server's errors for a field, unless the field has been edited since it was saved. */
+function findError(pointer: string, current: string, before: string | undefined): string {
+  if (current !== before) return '';
+
   const found = saved.value.value.missing.filter(
     (fault) => fault.pointer === pointer && fault.code !== 'part_unfinished',
   );
   return found.map((fault) => (lang.value === 'zh' ? fault.text : fault.english)).join(' ');
 }
-const wrongPart = (index: number): string =>
-  wrong(`/parts/${index}/text`, fields.value.parts[index]?.text ?? '', saved.value.value.parts[index]?.text);
-const hasWrongPart = computed(() => fields.value.parts.some((_, index) => wrongPart(index) !== ''));
-const wrongPlaces = computed(() => wrong('/places', fields.value.places, saved.value.value.places.join('\n')));
-const wrongDays = computed(() =>
-  wrong(
+
+const findPartError = (index: number): string =>
+  findError(`/parts/${index}/text`, fields.value.parts[index]?.text ?? '', saved.value.value.parts[index]?.text);
+const hasPartError = computed(() => fields.value.parts.some((_, index) => findPartError(index) !== ''));
+const placesError = computed(() => findError('/places', fields.value.places, saved.value.value.places.join('\n')));
+const datesError = computed(() =>
+  findError(
     '/window',
     `${fields.value.from}${fields.value.until}`,
     `${saved.value.value.window?.from ?? ''}${saved.value.value.window?.until ?? ''}`,
   ),
 );
-/** What concerns no field, e.g. that the poll has not come so far. */
-const wrongWhole = computed(() =>
+
+/** Errors that do not belong to a field, such as the poll not having reached the required stage. */
+const generalErrors = computed(() =>
   saved.value.value.missing.filter(({ pointer }) => pointer === '' || pointer === '/parts'),
 );
-const isFaulty = computed(
-  () => hasWrongPart.value || wrongPlaces.value !== '' || wrongDays.value !== '' || wrongWhole.value.length > 0,
+const hasErrors = computed(
+  () => hasPartError.value || placesError.value !== '' || datesError.value !== '' || generalErrors.value.length > 0,
 );
-/** The wording opens for a fault in it, and stays open while that is mended. */
-const wasFaulty = ref(hasWrongPart.value);
-watch(hasWrongPart, () => (wasFaulty.value = true));
+
+/** The wording section expands if it has an error, and stays open while the user fixes it. */
+const hadPartError = ref(hasPartError.value);
+watch(hasPartError, () => (hadPartError.value = true));
 const places = computed(() => splitPlaces(fields.value.places));
 
 const form = useTemplateRef<HTMLFormElement>('form');
@@ -147,31 +154,33 @@ async function store(): Promise<void> {
     saved.value = await readVersion(
       api.PUT('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', { params, body }),
     );
-    return versioned(saved.value);
+    return toVersionedFields(saved.value);
   });
-  await answers.save(typed.fields.values);
-  // What is saved need not be remembered here too.
-  const now = fieldsOf(saved.value.value);
-  typed.clear();
-  Object.assign(typed.fields, { from: sourceOf({ fields: now }), fields: now });
+  await answers.save(localDraft.fields.values);
+
+  // The server has the draft now, so the local copy is no longer needed.
+  const current = fieldsOf(saved.value.value);
+  localDraft.clear();
+  Object.assign(localDraft.fields, { from: sourceOf({ fields: current }), fields: current });
 }
-/** Whether the fields stand as they were just saved. */
-const kept = ref(false);
-const keep = (): Promise<void> =>
+
+/** Whether the draft was just saved and has not been edited since. */
+const isSaved = ref(false);
+const saveDraft = (): Promise<void> =>
   send(async () => {
     await store();
     await nextTick();
-    kept.value = true;
+    isSaved.value = true;
   });
-watch(typed.fields, () => (kept.value = false), { deep: true });
+watch(localDraft.fields, () => (isSaved.value = false), { deep: true });
 
-const freezing = ref(false);
-const lacking = ref(false);
+const isConfirming = ref(false);
+const isIncomplete = ref(false);
 /**
- * A draft that stands as it was saved is on the screen whole, with the warning beside the button: a dialog would only
- * repeat both.
+ * Decides whether to confirm in a dialog. For an unchanged draft without warnings, the dialog would only repeat the
+ * text and caution that are already on the screen.
  */
-function needsSecondLook(): boolean {
+function needsConfirmation(): boolean {
   const { value } = saved.value;
   const isChanged =
     gaps.value.length > 0 || sourceOf(fields.value) !== sourceOf(fieldsOf(value)) || theirs.value !== undefined;
@@ -181,52 +190,58 @@ function needsSecondLook(): boolean {
     namesPreparatoryGroup({ convener, contact: value.parts });
   return isChanged || isDoubtful || findPart(value.parts, 'date') !== today.value;
 }
+
 /**
- * What was typed, with its gaps. Saving fills them in for good, and whoever goes back to change one needs its field
- * again.
+ * A snapshot of the input before saving. Saving replaces the placeholders permanently, so this restores their fields if
+ * the user goes back to edit.
  */
-let unsaved = '{}';
+let inputBeforeSave = '{}';
 function goBack(): void {
-  freezing.value = false;
-  Object.assign(typed.fields, JSON.parse(unsaved));
+  isConfirming.value = false;
+  Object.assign(localDraft.fields, JSON.parse(inputBeforeSave));
 }
-const check = ({ detail: clicks }: MouseEvent): Promise<void> =>
+
+const finalise = ({ detail: clicks }: MouseEvent): Promise<void> =>
   send(async () => {
-    const asks = needsSecondLook() || clicks > 1;
-    unsaved = JSON.stringify({ fields: typed.fields.fields, values: typed.fields.values });
+    const shouldConfirm = needsConfirmation() || clicks > 1;
+    inputBeforeSave = JSON.stringify({ fields: localDraft.fields.fields, values: localDraft.fields.values });
     await store();
-    lacking.value = saved.value.value.missing.length > 0;
-    if (lacking.value) {
+
+    isIncomplete.value = saved.value.value.missing.length > 0;
+    if (isIncomplete.value) {
       await nextTick();
       form.value?.querySelector<HTMLElement>('.field.wrong input, .field.wrong textarea')?.focus();
-    } else if (asks) freezing.value = true;
+    } else if (shouldConfirm) isConfirming.value = true;
     else {
       await freeze(path, saved.value.version);
-      frozen();
+      onFinalised();
     }
   });
+
 function setDateToToday(): void {
   for (const part of fields.value.parts) if (part.part === 'date') part.text = today.value;
 }
 
-function frozen(): void {
-  typed.clear();
+function onFinalised(): void {
+  localDraft.clear();
   void loadWork();
   emit('frozen');
   tell(T.frozenNow);
 }
+
 const discarding = ref(false);
 const discard = (): Promise<void> =>
   send(async () => {
-    const now = await readVersion(
+    const current = await readVersion(
       api.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', { params: { path } }),
     );
     await read(
       api.DELETE('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', {
-        params: { path, header: { 'If-Match': now.version } },
+        params: { path, header: { 'If-Match': current.version } },
       }),
     );
-    typed.clear();
+
+    localDraft.clear();
     void loadWork();
     await router.replace(linkTo('notices', community, poll));
     tell(T.discarded);
@@ -235,9 +250,9 @@ const discard = (): Promise<void> =>
 
 <template>
   <div class="grid drafting">
-    <form ref="form" class="card draft" novalidate @submit.prevent="keep">
+    <form ref="form" class="card draft" novalidate @submit.prevent="saveDraft">
       <h2 v-if="isUnfilled">{{ say(T.fillFirst) }}</h2>
-      <h2 v-else-if="isFaulty" class="is-warn">{{ say(T.incomplete) }}</h2>
+      <h2 v-else-if="hasErrors" class="is-warn">{{ say(T.incomplete) }}</h2>
       <h2 v-else-if="doubts.length > 0" class="is-warn">{{ say(T.doubtful) }}</h2>
       <h2 v-else-if="saved.value.warnings.length > 0" class="is-warn">{{ say(T.warned) }}</h2>
       <h2 v-else class="is-good">✓ {{ say(T.filled) }}</h2>
@@ -249,17 +264,17 @@ const discard = (): Promise<void> =>
         @take="take"
       />
       <FormProblem v-if="problem?.code !== 'stale'" :problem="problem" />
-      <p v-for="fault in wrongWhole" :key="fault.code" class="panel bad">{{
+      <p v-for="fault in generalErrors" :key="fault.code" class="panel bad">{{
         lang === 'zh' ? fault.text : fault.english
       }}</p>
-      <p v-if="isVoting && wrongDays" class="panel bad">{{ say(T.redo) }}</p>
+      <p v-if="isVoting && datesError" class="panel bad">{{ say(T.redo) }}</p>
       <p v-for="warning in listWarnings(saved.value)" :key="warning" class="panel warn">{{ warning }}</p>
       <p v-if="findPart(parts, 'date') !== today" class="panel"
         >{{ say(T.oldDate) }}
         <button type="button" class="small-button" @click="setDateToToday">{{ say(T.today) }}</button></p
       >
 
-      <GapFields v-model="typed.fields.values" :gaps="gaps" :marks-empty="lacking" />
+      <GapFields v-model="localDraft.fields.values" :gaps="gaps" :marks-empty="isIncomplete" />
       <p v-for="doubt in doubts" :key="doubt.en" class="panel warn">{{ say(doubt) }}</p>
       <TextField
         v-model="fields.places"
@@ -267,47 +282,47 @@ const discard = (): Promise<void> =>
         :hint="say(T.placesHint)"
         :lines="Math.min(6, places.length + 2)"
         :most="30000"
-        :wrong="wrongPlaces"
+        :wrong="placesError"
       />
 
       <FoldPart
         v-if="hasDays"
         :title="say(T.days)"
         :open="
-          asksForDays ||
+          needsDates ||
           saved.value.warnings.length > 0 ||
           saved.value.missing.some(({ pointer }) => pointer === '/window')
         "
       >
-        <fieldset class="field days" :class="{ wrong: wrongDays }" :aria-label="say(T.days)">
+        <fieldset class="field days" :class="{ wrong: datesError }" :aria-label="say(T.days)">
           <p class="hint">{{ say(T.daysChange) }}</p>
           <label>{{ say(T.from) }} <input v-model="fields.from" type="date" /></label>
           <label>{{ say(T.until) }} <input v-model="fields.until" type="date" :min="fields.from" /></label>
-          <p v-if="wrongDays" class="complaint">✗ {{ wrongDays }}</p>
+          <p v-if="datesError" class="complaint">✗ {{ datesError }}</p>
         </fieldset>
       </FoldPart>
       <p v-if="own.value.kind === 'group_formed'" class="panel">{{ say(T.checkGroup) }}</p>
-      <FoldPart :title="say(T.reword)" :open="wasFaulty">
+      <FoldPart :title="say(T.reword)" :open="hadPartError">
         <TextField
           v-for="(part, index) in fields.parts"
           :key="part.part"
           v-model="part.text"
           :label="say(PARTS[part.part] ?? T.text)"
-          :lines="LINES.includes(part.part) ? 1 : Math.max(2, rowsOf(part.text))"
-          :most="LINES.includes(part.part) ? 200 : 20000"
-          :wrong="wrongPart(index)"
+          :lines="SINGLE_LINE_PARTS.includes(part.part) ? 1 : Math.max(2, countRows(part.text))"
+          :most="SINGLE_LINE_PARTS.includes(part.part) ? 200 : 20000"
+          :wrong="findPartError(index)"
         />
       </FoldPart>
 
       <div class="actions kept">
-        <p v-if="leads" class="small"><strong>{{ say(T.freezeForever) }}</strong> {{ say(T.freezePublic) }}</p>
+        <p v-if="canFinalise" class="small"><strong>{{ say(T.freezeForever) }}</strong> {{ say(T.freezePublic) }}</p>
         <p v-else class="soft">{{ say(T.chairOnly) }}</p>
-        <button v-if="leads" type="button" class="button main" :disabled="sending" @click="check">{{
+        <button v-if="canFinalise" type="button" class="button main" :disabled="sending" @click="finalise">{{
           say(T.check)
         }}</button>
-        <button type="submit" class="button" :class="{ main: !leads }" :disabled="sending">{{ say(T.save) }}</button>
+        <button type="submit" class="button" :class="{ main: !canFinalise }" :disabled="sending">{{ say(T.save) }}</button>
         <button type="button" class="small-button" @click="discarding = true">{{ say(T.discard) }}</button>
-        <span role="status"><template v-if="kept">✓ {{ say(T.saved) }}</template></span>
+        <span role="status"><template v-if="isSaved">✓ {{ say(T.saved) }}</template></span>
       </div>
     </form>
     <div class="draft-preview">
@@ -324,7 +339,7 @@ const discard = (): Promise<void> =>
     </div>
   </div>
 
-  <FreezeDialog v-if="freezing" :path="path" :own="saved" :convener="convener" @close="goBack" @done="frozen" />
+  <FreezeDialog v-if="isConfirming" :path="path" :own="saved" :convener="convener" @close="goBack" @done="onFinalised" />
   <DialogFrame v-if="discarding" :heading="say(T.discard)" @close="discarding = false">
     <p>{{ say(T.discardAsk) }}</p>
     <FormProblem :problem="problem" />

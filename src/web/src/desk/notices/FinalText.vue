@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The text of a final notice, and the way to correct it. */
+/** Shows the text of a final notice, with a button for drafting a correction. */
 import { useRouter } from 'vue-router';
 import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
@@ -11,15 +11,15 @@ import NoticeText from '../parts/NoticeText.vue';
 import { begin } from './begin.ts';
 import { T } from './words.ts';
 
-const { community, notice } = defineProps<{ community: string; notice: Schema<'Notice'>; writes: boolean }>();
+const { community, notice } = defineProps<{ community: string; notice: Schema<'Notice'>; canEdit: boolean }>();
 const router = useRouter();
 const path = { community, poll: notice.poll };
 
 const { sending, problem, send } = useForm();
-const correct = (): Promise<void> =>
+const draftCorrection = (): Promise<void> =>
   send(async () => {
-    const made = await begin(path, { kind: 'correction', corrects: notice.digest ?? '' });
-    await router.push(linkTo(`notices/${made.id}`, community, notice.poll));
+    const correction = await begin(path, { kind: 'correction', corrects: notice.digest ?? '' });
+    await router.push(linkTo(`notices/${correction.id}`, community, notice.poll));
   });
 </script>
 
@@ -27,12 +27,12 @@ const correct = (): Promise<void> =>
   <FoldPart :title="say(T.text)">
     <NoticeText :kind="notice.kind" :parts="notice.parts" :relayed-by="notice.relayed_by" />
   </FoldPart>
-  <p v-if="!writes"
+  <p v-if="!canEdit"
     ><a :href="`/api/v1/public/notices/${notice.digest}/print`" target="_blank" rel="noopener">{{ say(T.print) }}</a></p
   >
   <FoldPart v-else :title="say(T.mistake)">
     <p>{{ say(T.mistakeNote) }}</p>
     <FormProblem :problem="problem" />
-    <button type="button" class="button" :disabled="sending" @click="correct">{{ say(T.correct) }}</button>
+    <button type="button" class="button" :disabled="sending" @click="draftCorrection">{{ say(T.correct) }}</button>
   </FoldPart>
 </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Before a notice becomes final: its whole text, what becomes public, and that nothing of it can ever be changed. */
+/** Asks for confirmation before finalising a notice. It shows the full text and warns that it cannot be changed. */
 import { Stamp } from 'lucide';
 import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';

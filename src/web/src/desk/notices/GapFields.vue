@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A field for each gap of a draft. */
+/** Shows a field for each placeholder in a draft notice. */
 import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
 import type { Answers } from './answers.ts';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Final notices that go up together: one print job, and one photo of each place. */
+/** Helps staff post final notices together, with one print job and one photo per location. */
 import { computed, shallowRef, useId } from 'vue';
 import { ask, type Schema } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
@@ -20,58 +20,62 @@ import { readBoards } from './posting.ts';
 import PrintButtons from './PrintButtons.vue';
 import { hangBy, photosCount, postedAt, T } from './words.ts';
 
-const { community, poll, notices, writes, posts } = defineProps<{
+const { community, poll, notices, canEdit, canPost } = defineProps<{
   community: string;
   poll: Schema<'Poll'>;
   notices: readonly Schema<'Notice'>[];
-  /** Of the notice of the meeting. */
+  /** The deadline for posting the meeting notice. */
   due?: Due | undefined;
-  writes: boolean;
-  /** Whether the reader may record where it hangs. */
-  posts: boolean;
+  canEdit: boolean;
+  /** Whether the user can record postings. */
+  canPost: boolean;
 }>();
 const emit = defineEmits<{ changed: [] }>();
 
-const only = computed(() => (notices.length === 1 ? notices[0] : undefined));
+const singleNotice = computed(() => (notices.length === 1 ? notices[0] : undefined));
 const hasMeeting = computed(() => notices.some(({ kind }) => kind === 'meeting'));
-const since = computed(() =>
+const postedSince = computed(() =>
   notices
     .flatMap(({ hung }) => hung?.since ?? [])
     .sort()
     .pop(),
 );
 
-const asked = ask(() => readBoards(community, notices));
-const missing = computed(() => asked.value?.filter((board) => board.missing.length > 0) ?? []);
-const done = computed(() => asked.value?.filter((board) => board.missing.length === 0) ?? []);
-const isPosted = computed(() => asked.value !== undefined && missing.value.length === 0);
+const boardsQuery = ask(() => readBoards(community, notices));
+const pendingBoards = computed(() => boardsQuery.value?.filter((board) => board.missing.length > 0) ?? []);
+const completedBoards = computed(() => boardsQuery.value?.filter((board) => board.missing.length === 0) ?? []);
+const isPosted = computed(() => boardsQuery.value !== undefined && pendingBoards.value.length === 0);
 
-async function recorded(): Promise<void> {
-  await asked.again();
+async function onPostingRecorded(): Promise<void> {
+  await boardsQuery.again();
   emit('changed');
   if (!isPosted.value) return;
-  // That line asks to print and hang it.
+
+  // Dismiss the message that asks the user to print and post the notice.
   if (told.value?.words === T.frozenNow) quiet();
   window.scrollTo(0, 0);
   void loadWork();
 }
-const here = location.href;
+
+const pageUrl = location.href;
 const batchId = useId();
 const batch = shallowRef<readonly File[]>([]);
+
 function pickBatch(event: Event): void {
   const input = event.target as HTMLInputElement;
   batch.value = [...(input.files ?? [])];
   input.value = '';
 }
+
 async function closeBatch(): Promise<void> {
   batch.value = [];
-  await recorded();
+  await onPostingRecorded();
 }
 </script>
 
 <template>
-  <p v-if="only && only.corrected_by.length > 0" class="panel warn">{{ say(T.wasCorrected) }}</p>
-  <div v-if="hasMeeting && poll.state === 'announced' && missing.length > 0" class="panel warn">
+  <p v-if="singleNotice && singleNotice.corrected_by.length > 0" class="panel warn">{{ say(T.wasCorrected) }}</p>
+  <div v-if="hasMeeting && poll.state === 'announced' && pendingBoards.length > 0" class="panel warn">
     <p><strong>{{ say(T.mustHang) }}</strong></p>
     <p v-if="due?.isOverdue">{{ say(T.lateForOpening) }}</p>
     <p v-else-if="due">{{ say(hangBy(dayNamed(due.day))) }}</p>
@@ -79,64 +83,64 @@ async function closeBatch(): Promise<void> {
 
   <section v-if="isPosted" class="card">
     <h2 class="is-good">✓ {{ say(T.allHang) }}</h2>
-    <p v-if="since">{{ say(postedAt(moment(since))) }}</p>
-    <RouterLink v-if="writes" class="button main" :to="linkTo('', community, poll.id)">{{
+    <p v-if="postedSince">{{ say(postedAt(moment(postedSince))) }}</p>
+    <RouterLink v-if="canEdit" class="button main" :to="linkTo('', community, poll.id)">{{
       say(T.toNextStep)
     }}</RouterLink>
   </section>
 
-  <section v-if="writes" class="card">
+  <section v-if="canEdit" class="card">
     <h2>{{ say(T.printStep) }}</h2>
-    <PrintButtons :community="community" :notices="notices" :main="done.length === 0" />
+    <PrintButtons :community="community" :notices="notices" :main="completedBoards.length === 0" />
   </section>
 
   <section class="card">
-    <h2>{{ say(writes ? T.hangStep : T.hangOnly) }}</h2>
-    <AskedPart v-slot="{ value: boards }" :asked="asked">
-      <p role="status"><strong>{{ say(photosCount(done.length, boards.length)) }}</strong></p>
-      <template v-if="missing.length > 0">
-        <div v-if="posts" class="to-phone">
-          <QrCode v-if="hasPublicAddress()" :text="here" :label="say(T.toPhone)" />
+    <h2>{{ say(canEdit ? T.hangStep : T.hangOnly) }}</h2>
+    <AskedPart v-slot="{ value: boards }" :asked="boardsQuery">
+      <p role="status"><strong>{{ say(photosCount(completedBoards.length, boards.length)) }}</strong></p>
+      <template v-if="pendingBoards.length > 0">
+        <div v-if="canPost" class="to-phone">
+          <QrCode v-if="hasPublicAddress()" :text="pageUrl" :label="say(T.toPhone)" />
           <div class="grow">
             <p>{{ say(T.hangNote) }}</p>
-            <p v-if="missing.length > 1" class="picks">
+            <p v-if="pendingBoards.length > 1" class="picks">
               <input :id="batchId" class="unseen" type="file" accept="image/*" multiple @change="pickBatch" />
               <label :for="batchId" class="button">{{ say(T.batch) }}</label>
             </p>
           </div>
         </div>
-        <p v-if="!only"><strong>{{ say(T.photoOfAll) }}</strong></p>
+        <p v-if="!singleNotice"><strong>{{ say(T.photoOfAll) }}</strong></p>
         <h3>{{ say(T.missing) }}</h3>
         <ul class="places">
           <PlaceLine
-            v-for="board in missing"
+            v-for="board in pendingBoards"
             :key="board.place"
             v-bind="board"
-            :is-round="!only"
-            :posts="posts"
-            @recorded="recorded"
+            :is-round="!singleNotice"
+            :can-post="canPost"
+            @recorded="onPostingRecorded"
           />
         </ul>
       </template>
-      <FoldPart v-if="done.length > 0" :title="`${say(T.done)} (${done.length})`">
-        <p v-if="posts" class="soft">{{ say(T.seeNote) }}</p>
+      <FoldPart v-if="completedBoards.length > 0" :title="`${say(T.done)} (${completedBoards.length})`">
+        <p v-if="canPost" class="soft">{{ say(T.seeNote) }}</p>
         <ul class="places">
           <PlaceLine
-            v-for="board in done"
+            v-for="board in completedBoards"
             :key="board.place"
             v-bind="board"
-            :is-round="!only"
-            :posts="posts"
-            @recorded="recorded"
+            :is-round="!singleNotice"
+            :can-post="canPost"
+            @recorded="onPostingRecorded"
           />
         </ul>
       </FoldPart>
     </AskedPart>
   </section>
 
-  <BatchDialog v-if="batch.length > 0" :files="batch" :boards="missing" @close="closeBatch" />
+  <BatchDialog v-if="batch.length > 0" :files="batch" :boards="pendingBoards" @close="closeBatch" />
 
-  <FinalText v-if="only" :community="community" :notice="only" :writes="writes" />
+  <FinalText v-if="singleNotice" :community="community" :notice="singleNotice" :can-edit="canEdit" />
   <template v-else>
     <p>{{ say(T.openAlone) }}</p>
     <ul class="list">

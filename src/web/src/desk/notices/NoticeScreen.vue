@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One notice: a draft to write, or a final one to print, hang and photograph. */
+/** Shows one notice, either as a draft to edit or as a final notice to print, post and photograph. */
 import { computed } from 'vue';
 import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
@@ -24,10 +24,10 @@ const { community, poll, notice } = defineProps<{ community: string; poll: strin
 const path = { community, poll };
 const place = usePlace();
 const roles = computed(() => rolesIn(place.community.value));
-const writes = computed(() => isInGroup(place.community.value));
+const canEdit = computed(() => isInGroup(place.community.value));
 
-const asked = ask(async () => {
-  const [own, about] = await Promise.all([
+const noticeQuery = ask(async () => {
+  const [versionedNotice, pollDetails] = await Promise.all([
     readVersion(
       api.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', {
         params: { path: { ...path, notice } },
@@ -35,60 +35,62 @@ const asked = ask(async () => {
     ),
     read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } })),
   ]);
-  if (isReplaced(own.value, about.candidates)) return { own, about, due: undefined, detour: REPLACED };
+  if (isReplaced(versionedNotice.value, pollDetails.candidates)) return { versionedNotice, pollDetails, due: undefined, detour: REPLACED };
 
-  const isCurrentMeeting = own.value.kind === 'meeting' && about.state === 'announced';
-  const isCurrentList = own.value.kind === 'candidates' && about.state === 'candidates_published';
-  if (!isCurrentMeeting && !isCurrentList) return { own, about, due: undefined, detour: undefined };
+  const isCurrentMeeting = versionedNotice.value.kind === 'meeting' && pollDetails.state === 'announced';
+  const isCurrentList = versionedNotice.value.kind === 'candidates' && pollDetails.state === 'candidates_published';
+  if (!isCurrentMeeting && !isCurrentList) return { versionedNotice, pollDetails, due: undefined, detour: undefined };
 
   const road = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/road', { params: { path } }));
-  return { own, about, due: findMeetingDue(about, road), detour: findListDetour(road) };
+  return { versionedNotice, pollDetails, due: findMeetingDue(pollDetails, road), detour: findListDetour(road) };
 });
 
-/** The draft was long, and its button at the end; what comes next begins at the top. */
+/**
+ * Scrolls up after finalising, because the button is at the end of a long draft and the next steps start at the top.
+ */
 async function showSteps(): Promise<void> {
-  await asked.again();
+  await noticeQuery.again();
   window.scrollTo(0, 0);
 }
 </script>
 
 <template>
   <p class="back"><RouterLink :to="linkTo('notices', community, poll)">← {{ say(T.back) }}</RouterLink></p>
-  <AskedPart v-slot="{ value: { own, about, due, detour } }" :asked="asked">
-    <h1>{{ say(nameKind(own.value.kind, own.value.delivery)) }}</h1>
+  <AskedPart v-slot="{ value: { versionedNotice, pollDetails, due, detour } }" :asked="noticeQuery">
+    <h1>{{ say(nameKind(versionedNotice.value.kind, versionedNotice.value.delivery)) }}</h1>
     <template v-if="detour">
       <DetourPanel :community="community" :poll="poll" :detour="detour" />
-      <FoldPart v-if="own.value.digest" :title="say(T.record)">
+      <FoldPart v-if="versionedNotice.value.digest" :title="say(T.record)">
         <HangPart
           :community="community"
-          :poll="about"
-          :notices="[own.value]"
+          :poll="pollDetails"
+          :notices="[versionedNotice.value]"
           :due="due"
-          :writes="false"
-          :posts="false"
+          :can-edit="false"
+          :can-post="false"
         />
       </FoldPart>
     </template>
     <HangPart
-      v-else-if="own.value.digest"
+      v-else-if="versionedNotice.value.digest"
       :community="community"
-      :poll="about"
-      :notices="[own.value]"
+      :poll="pollDetails"
+      :notices="[versionedNotice.value]"
       :due="due"
-      :writes="writes"
-      :posts="mayPost(roles)"
-      @changed="asked.again()"
+      :can-edit="canEdit"
+      :can-post="mayPost(roles)"
+      @changed="noticeQuery.again()"
     />
     <DraftForm
-      v-else-if="writes"
+      v-else-if="canEdit"
       :community="community"
       :poll="poll"
-      :own="own"
-      :convener="about.convener"
-      :contact="about.contact"
-      :leads="roles.includes('chair')"
+      :own="versionedNotice"
+      :convener="pollDetails.convener"
+      :contact="pollDetails.contact"
+      :can-finalise="roles.includes('chair')"
       @frozen="showSteps"
     />
-    <NoticeText v-else :kind="own.value.kind" :parts="own.value.parts" :relayed-by="own.value.relayed_by" />
+    <NoticeText v-else :kind="versionedNotice.value.kind" :parts="versionedNotice.value.parts" :relayed-by="versionedNotice.value.relayed_by" />
   </AskedPart>
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * One place where a notice has to hang. The photo is kept here until the service has it: there is often no signal on
- * the stairs.
+ * One posting location of a notice. The photo stays in memory until its upload succeeds, because stairwells often have
+ * no signal.
  */
 import { onBeforeUnmount, ref, shallowRef, useId } from 'vue';
 import type { Schema } from '../../base/asked.ts';
@@ -15,13 +15,13 @@ import DialogFrame from '../parts/DialogFrame.vue';
 import { sendPosting, type NoticePath } from './posting.ts';
 import { T } from './words.ts';
 
-const { path, missing, place, last, posts } = defineProps<{
+const { path, missing, place, last, canPost } = defineProps<{
   path: NoticePath;
   missing: readonly NoticePath[];
   place: string;
-  /** What was seen there last. */
+  /** The latest posting record for this location. */
   last: Schema<'Posting'> | undefined;
-  posts: boolean;
+  canPost: boolean;
   /** A missing notice is reported on its own page, because the others may still be there. */
   isRound: boolean;
 }>();
@@ -34,41 +34,44 @@ interface Photo {
   readonly seen: 'hangs' | 'gone';
   readonly key: string;
 }
-const kept = shallowRef<Photo>();
+const pendingPhoto = shallowRef<Photo>();
 
 const sendPhoto = (): Promise<void> =>
   send(async () => {
-    if (!kept.value) return;
-    const { file, seen, key } = kept.value;
+    if (!pendingPhoto.value) return;
+
+    const { file, seen, key } = pendingPhoto.value;
     await sendPosting(seen === 'hangs' ? missing : [path], { place, seen }, file, key);
-    kept.value = undefined;
+    pendingPhoto.value = undefined;
     emit('recorded');
   });
 
-async function pick(event: Event, seen: Photo['seen']): Promise<void> {
+async function onPhotoPicked(event: Event, seen: Photo['seen']): Promise<void> {
   const input = event.target as HTMLInputElement;
   const [file] = input.files ?? [];
   input.value = '';
   if (!file) return;
-  kept.value = { file: await prepared(file), seen, key: randomKey() };
+
+  pendingPhoto.value = { file: await prepared(file), seen, key: randomKey() };
   await sendPhoto();
 }
 
-const picture = ref('');
-const forget = (): void => {
-  URL.revokeObjectURL(picture.value);
-  picture.value = '';
+const photoUrl = ref('');
+const closePhoto = (): void => {
+  URL.revokeObjectURL(photoUrl.value);
+  photoUrl.value = '';
 };
-const look = (): Promise<void> =>
+
+const viewPhoto = (): Promise<void> =>
   send(async () => {
     const { community, poll, notice } = path;
-    picture.value = URL.createObjectURL(
+    photoUrl.value = URL.createObjectURL(
       await download(
         `/api/v1/communities/${community}/polls/${poll}/notices/${notice}/postings/${last?.id ?? ''}/photo`,
       ),
     );
   });
-onBeforeUnmount(forget);
+onBeforeUnmount(closePhoto);
 </script>
 
 <template>
@@ -78,10 +81,10 @@ onBeforeUnmount(forget);
       <small v-if="last?.seen === 'hangs'">✓ {{ say(moment(last.at)) }}</small>
       <small v-else-if="last" class="complaint">✗ {{ say(T.isGone) }}</small>
     </span>
-    <span v-if="sending" role="status">{{ say(kept ? T.sending : SHARED.waiting) }}</span>
-    <span v-else-if="posts" class="picks">
+    <span v-if="sending" role="status">{{ say(pendingPhoto ? T.sending : SHARED.waiting) }}</span>
+    <span v-else-if="canPost" class="picks">
       <template v-if="last?.seen === 'hangs'">
-        <button type="button" class="small-button" @click="look"
+        <button type="button" class="small-button" @click="viewPhoto"
           >{{ say(T.see) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ place }}</span></button
         >
         <input
@@ -91,7 +94,7 @@ onBeforeUnmount(forget);
           type="file"
           accept="image/*"
           capture="environment"
-          @change="pick($event, 'gone')"
+          @change="onPhotoPicked($event, 'gone')"
         />
         <label v-if="!isRound" :for="`${id}-gone`" class="small-button"
           >{{ say(T.gone) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ place }}</span></label
@@ -104,12 +107,12 @@ onBeforeUnmount(forget);
           type="file"
           accept="image/*"
           capture="environment"
-          @change="pick($event, 'hangs')"
+          @change="onPhotoPicked($event, 'hangs')"
         />
         <label :for="`${id}-take`" class="button"
           >{{ say(T.photo) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ place }}</span></label
         >
-        <input :id="`${id}-choose`" class="unseen" type="file" accept="image/*" @change="pick($event, 'hangs')" />
+        <input :id="`${id}-choose`" class="unseen" type="file" accept="image/*" @change="onPhotoPicked($event, 'hangs')" />
         <label :for="`${id}-choose`" class="small-button"
           >{{ say(T.album) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ place }}</span></label
         >
@@ -117,13 +120,13 @@ onBeforeUnmount(forget);
     </span>
     <p v-if="problem && !sending" class="complaint" role="alert">
       ✗ {{ problem.message }}
-      <template v-if="kept"
+      <template v-if="pendingPhoto"
         >{{ say(T.kept) }}
         <button type="button" class="small-button" @click="sendPhoto">{{ say(T.again) }}</button></template
       >
     </p>
-    <DialogFrame v-if="picture" :heading="place" @close="forget"
-      ><img class="seen" :src="picture" :alt="say(T.photoOfNotice)" tabindex="0" /></DialogFrame
+    <DialogFrame v-if="photoUrl" :heading="place" @close="closePhoto"
+      ><img class="seen" :src="photoUrl" :alt="say(T.photoOfNotice)" tabindex="0" /></DialogFrame
     >
   </li>
 </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Shows notices for printing: with their annexes, or alone for the other boards. */
+/** Opens the print preview for notices, with or without their attachments. */
 import { computed, shallowRef } from 'vue';
 import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The drafts of a round. It asks once for what they lack, and shows them in full before they become final. */
+/**
+ * Edits drafts that will be posted together. It asks for each missing value once, and shows the full texts before they
+ * are finalised.
+ */
 import { computed, nextTick, ref, useTemplateRef } from 'vue';
 import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
@@ -27,8 +30,8 @@ type Notice = Schema<'Notice'>;
 const { poll, drafts, reload } = defineProps<{
   poll: Schema<'Poll'>;
   drafts: readonly Versioned<Notice>[];
-  /** Whether the reader may finalise them. */
-  leads: boolean;
+  /** Whether the user can finalise the notices. */
+  canFinalise: boolean;
   reload: () => Promise<void>;
 }>();
 const path = { community: poll.community, poll: poll.id };
@@ -39,17 +42,17 @@ const { fields } = useDraft(`round/${drafts.map(({ value }) => value.id).join()}
 });
 const places = computed(() => splitPlaces(fields.places));
 
-/** The text as it is shown and saved. Notices that go up together all bear today's date. */
+/** Returns the text to show and save. Notices that are posted together all get today's date. */
 const complete = ({ parts }: Notice): Notice['parts'] =>
   fillGaps(parts, fields.values).map((part) => (part.part === 'date' ? { ...part, text: spellToday() } : part));
 
-/** A gap is asked for beside the first notice that has it. */
+/** Each placeholder's field appears next to the first notice that contains it. */
 function listOwnGaps(notice: Notice, index: number): Gap[] {
   const earlier = listGaps(drafts.slice(0, index).flatMap(({ value }) => value.parts));
   return listGaps(notice.parts).filter(({ key }) => earlier.every((gap) => gap.key !== key));
 }
 
-/** What the fields on this screen cannot fix. */
+/** Lists the errors that cannot be fixed with the fields on this screen. */
 const listFaults = ({ missing }: Notice): string[] =>
   missing
     .filter(({ code, pointer }) => code !== 'part_unfinished' && pointer !== '/places')
@@ -137,12 +140,12 @@ async function finalise(): Promise<void> {
     </section>
 
     <div class="card">
-      <p v-if="leads"><strong>{{ say(T.freezeForever) }}</strong> {{ say(T.freezePublic) }}</p>
+      <p v-if="canFinalise"><strong>{{ say(T.freezeForever) }}</strong> {{ say(T.freezePublic) }}</p>
       <p v-else>{{ say(T.chairOnly) }}</p>
-      <button v-if="leads" type="button" class="button main" :disabled="sending" @click="finalise">{{
+      <button v-if="canFinalise" type="button" class="button main" :disabled="sending" @click="finalise">{{
         say(T.freezeAll)
       }}</button>
-      <button type="button" class="button" :class="{ main: !leads }" :disabled="sending" @click="save">{{
+      <button type="button" class="button" :class="{ main: !canFinalise }" :disabled="sending" @click="save">{{
         say(T.save)
       }}</button>
     </div>

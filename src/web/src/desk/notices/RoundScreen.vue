@@ -18,15 +18,15 @@ import { roundHeading, T } from './words.ts';
 const { community, poll, notices } = defineProps<{
   community: string;
   poll: string;
-  /** Their IDs, separated by commas. */
+  /** The notice IDs, separated by commas. */
   notices: string;
 }>();
 const ids = notices.split(',');
 const place = usePlace();
 const roles = computed(() => rolesIn(place.community.value));
-const writes = computed(() => isInGroup(place.community.value));
+const canEdit = computed(() => isInGroup(place.community.value));
 
-const asked = ask(async () => {
+const screenQuery = ask(async () => {
   const requests = ids.map((notice) =>
     readVersion(
       api.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', {
@@ -45,29 +45,29 @@ const asked = ask(async () => {
 });
 
 async function reload(): Promise<void> {
-  await asked.again();
+  await screenQuery.again();
   window.scrollTo(0, 0);
 }
 </script>
 
 <template>
   <p class="back"><RouterLink :to="linkTo('notices', community, poll)">← {{ say(T.back) }}</RouterLink></p>
-  <AskedPart v-slot="{ value: { about, due, drafts, finals } }" :asked="asked">
+  <AskedPart v-slot="{ value: { pollDetails, due, drafts, finals } }" :asked="screenQuery">
     <h1>{{ say(roundHeading(ids.length)) }}</h1>
     <template v-if="drafts.length > 0">
-      <RoundForm v-if="writes" :poll="about" :drafts="drafts" :leads="roles.includes('chair')" :reload="reload" />
+      <RoundForm v-if="canEdit" :poll="pollDetails" :drafts="drafts" :can-finalise="roles.includes('chair')" :reload="reload" />
       <p v-else>{{ say(T.onlyStaff) }}</p>
     </template>
     <HangPart
       v-if="finals.length > 0"
       :key="finals.length"
       :community="community"
-      :poll="about"
+      :poll="pollDetails"
       :notices="finals"
       :due="due"
-      :writes="writes"
-      :posts="mayPost(roles)"
-      @changed="asked.again()"
+      :can-edit="canEdit"
+      :can-post="mayPost(roles)"
+      @changed="screenQuery.again()"
     />
   </AskedPart>
 </template>

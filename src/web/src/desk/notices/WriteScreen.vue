@@ -1,7 +1,5 @@
 <script setup lang="ts">
-/**
- * Where a task for notices leads. It finds or drafts a notice of each kind in the address, and opens them together.
- */
+/** The target of notice tasks. It finds or drafts a notice of each kind named in the URL, and opens them together. */
 import { useRouter } from 'vue-router';
 import { ask, type Schema } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
@@ -13,7 +11,7 @@ import { isInGroup, usePlace } from '../work.ts';
 import { begin } from './begin.ts';
 import { T } from './words.ts';
 
-type Listed = Pick<Schema<'Notice'>, 'id' | 'digest'>;
+type NoticeSummary = Pick<Schema<'Notice'>, 'id' | 'digest'>;
 
 const {
   community,
@@ -22,7 +20,7 @@ const {
 } = defineProps<{
   community: string;
   poll: string;
-  /** Separated by commas. */
+  /** The kinds of notice, separated by commas. */
   kind: string;
 }>();
 const path = { community, poll };
@@ -30,7 +28,7 @@ const place = usePlace();
 const router = useRouter();
 
 /** Leaves out drafts and notices that were written for an earlier list of candidates. */
-async function dropReplaced(kind: string, notices: readonly Listed[]): Promise<readonly Listed[]> {
+async function dropReplaced(kind: string, notices: readonly NoticeSummary[]): Promise<readonly NoticeSummary[]> {
   if (kind !== 'candidates') return notices;
 
   const { candidates } = await read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } }));
@@ -55,17 +53,20 @@ async function findNotice(kind: string): Promise<string | undefined> {
     kind,
     items.filter((notice) => notice.kind === kind),
   );
-  const [draft, final] = [written.filter(({ digest }) => !digest).pop(), written.filter(({ digest }) => digest).pop()];
-  const isWarnedOf = (code: string): boolean =>
+
+const draft = written.filter(({ digest }) => !digest).pop();
+const final = written.filter(({ digest }) => digest).pop();
+  const hasWarning = (code: string): boolean =>
     warnings.some((warning) => warning.notice === kind && warning.code === code);
-  if (final && isWarnedOf('notice_unposted')) return final.id;
+
+  if (final && hasWarning('notice_unposted')) return final.id;
   if (!isInGroup(place.community.value)) return final?.id;
   // A list that was published again needs a new notice.
-  return (draft ?? (isWarnedOf('notice_unwritten') ? undefined : final) ?? (await begin(path, { kind }))).id;
+  return (draft ?? (hasWarning('notice_unwritten') ? undefined : final) ?? (await begin(path, { kind }))).id;
 }
 
-const here = router.currentRoute.value.path;
-const asked = ask(async () => {
+const initialPath = router.currentRoute.value.path;
+const redirectQuery = ask(async () => {
   const ids: string[] = [];
   for (const kind of new Set(kinds.split(','))) {
     const id = await findNotice(kind);
@@ -73,11 +74,11 @@ const asked = ask(async () => {
   }
 
   const screen = `${ids.length > 1 ? 'notices/round' : 'notices'}/${ids.join(',')}`;
-  if (router.currentRoute.value.path === here) await router.replace(linkTo(screen, community, poll));
+  if (router.currentRoute.value.path === initialPath) await router.replace(linkTo(screen, community, poll));
 });
 </script>
 
 <template>
   <p class="back"><RouterLink :to="linkTo('notices', community, poll)">← {{ say(T.back) }}</RouterLink></p>
-  <AskedPart :asked="asked" />
+  <AskedPart :asked="redirectQuery" />
 </template>

@@ -1,13 +1,13 @@
-/** Answers to a draft's gaps that also belong to the poll or the community, so that nothing asks for them twice. */
+/** Shares placeholder values between a draft and its poll or community, so that the user enters each only once. */
 import type { Schema } from '../../base/asked.ts';
 import { saveHelper } from '../items/contact.ts';
 import { saveFormationDay } from '../office/formation-day.ts';
 
-/** By the key of their gap. */
+/** The entered values, keyed by placeholder. */
 export type Answers = Record<string, string>;
 
 interface SharedAnswers {
-  /** A draft may be older than the poll's contact. */
+  /** Values from the poll's contact, which may have been added after the draft was created. */
   readonly known: Answers;
   /** Never fails, because the notice has the answers even if the service rejects them elsewhere. */
   readonly save: (answers: Answers) => Promise<void>;

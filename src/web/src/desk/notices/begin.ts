@@ -2,17 +2,17 @@ import type { Schema } from '../../base/asked.ts';
 import { api, read } from '../client.ts';
 import { loadWork } from '../work.ts';
 
-/** Drafts a notice. The service writes into it what it knows. */
+/** Creates a draft notice, which the server prefills from the poll's data. */
 export async function begin(
   path: { community: string; poll: string },
   body: Schema<'NewNotice'>,
 ): Promise<Schema<'Notice'>> {
-  const made = await read(
+  const draft = await read(
     api.POST('/api/v1/communities/{community}/polls/{poll}/notices', {
       params: { path },
       body: { ...body, delivery: false },
     }),
   );
   void loadWork();
-  return made;
+  return draft;
 }

@@ -1,4 +1,4 @@
-/** What looks mistyped in a draft. It is said, and keeps nobody from making the notice final. */
+/** Finds likely typos in a draft. These are only warnings and do not prevent finalising the notice. */
 import { said, type Said } from '../../audit/said.ts';
 import { dayNamed } from '../../base/figures.ts';
 import type { NoticePart } from '../../base/notice.ts';
@@ -9,9 +9,11 @@ import { toLocal } from '../local-time.ts';
 function findPastDeadline(text: string): Said[] {
   const found = text.match(/请在\s*(\d{4})[年./-](\d{1,2})[月./-](\d{1,2})/);
   if (!found) return [];
+
   const [, year = '', month = '', day = ''] = found;
   const date = `${year}-${month.padStart(2, '0')}-${day.padStart(2, '0')}`;
   if (Number.isNaN(Date.parse(date)) || date >= toLocal(new Date(serviceNow()).toISOString()).day) return [];
+
   const { zh, en } = dayNamed(date);
   return [said(`写的期限 ${zh} 已经过了，请核对年月日。`, `The deadline, ${en}, has passed. Please check the date.`)];
 }

@@ -2,23 +2,21 @@ import type { Schema } from '../../base/asked.ts';
 import { toLocal } from '../local-time.ts';
 
 export interface Due {
-  /** The last day, `2026-04-04`. */
+  /** The last day for posting, such as `2026-04-04`. */
   readonly day: string;
   readonly isOverdue: boolean;
 }
 
-/**
- * What the service says of when the notice of the meeting has to hang everywhere, so that the voting begins as
- * announced.
- */
+/** Returns the server's deadline for posting the meeting notice everywhere, so that voting can open as announced. */
 export function findMeetingDue(
   { overrides }: Schema<'Poll'>,
   { state, warnings, plan }: Schema<'PollRoad'>,
 ): Due | undefined {
-  // The chair has published a reason for beginning without the whole period.
+  // There is no deadline if the chair has published a reason for shortening the notice period.
   if (state !== 'announced' || overrides.some(({ period }) => period === 'notice')) return undefined;
+
   const warning = warnings.find(({ notice, due }) => notice === 'meeting' && due !== undefined);
-  // Canvassers get no warnings.
+  // Canvassers do not receive warnings, so fall back to the plan.
   const day = warning?.due
     ? toLocal(warning.due, true).day
     : plan.find((stage) => stage.state === 'announced')?.post_by;

@@ -1,115 +1,113 @@
 /**
- * The gaps of a draft as fields with a label. What stands before a gap says what belongs into it; the same thing is
- * asked once.
+ * Turns a draft's placeholders into labelled fields. A placeholder is identified by the text before it, and repeated
+ * placeholders share one field.
  */
-import { said, type Said } from '../../audit/said.ts';
+import { chineseOnly, said, type Said } from '../../audit/said.ts';
 import { dayNamed } from '../../base/figures.ts';
 import type { NoticePart } from '../../base/notice.ts';
 import { PARTS, T } from './words.ts';
 
 export interface Gap {
-  /**
-   * The same for all gaps that take one value. `name`, `phone`, `place` and `boxes` are those of the poll's contact.
-   */
+  /** Placeholders with the same key share a value. `name`, `phone`, `place` and `boxes` refer to the poll's contact. */
   readonly key: string;
   readonly label: Said;
   readonly example?: Said;
   readonly lines?: number;
-  /** Its value is picked from a calendar: `2026-06-01`. */
+  /** Whether the value comes from a date picker, in the format `2026-06-01`. */
   readonly isDate?: boolean;
 }
 
-const UNTIL = said(
+const DEADLINE_HINT = said(
   '一般留 7 天以上。写上哪年哪月哪日。',
-  'Usually 7 days or more after it is posted; in Chinese, as the notice is',
+  'Allow at least 7 days after posting in most cases. Write the year, month and day in Chinese.',
 );
-const NAMES = said('几个人的，用顿号隔开。', 'All names in a row.');
-const PLACE = said('例：社区服务站', 'For example: the community office');
+const NAMES_HINT = said('几个人的，用顿号隔开。', 'List all names on one line.');
+const PLACE_HINT = said('例：社区服务站', 'For example: the community office');
 
-/** `after` has the words before the gap, with a bar between several. The first that fits counts. */
-const KNOWN: readonly (Gap & { readonly after: Said })[] = [
+/** `after` lists the phrases that can precede the placeholder, separated by `|`. The first matching entry is used. */
+const KNOWN_PLACEHOLDERS: readonly (Gap & { readonly after: string })[] = [
   {
     key: 'name',
-    after: said('受理人：', 'contact'),
+    after: chineseOnly('受理人：'),
     label: said('联系人', 'Contact'),
     example: said('例：王书记', 'For example: Secretary Wang'),
   },
   {
     key: 'phone',
-    after: said('电话：|请打电话 ', 'phone'),
+    after: chineseOnly('电话：|请打电话 '),
     label: said('联系电话', 'Telephone'),
     example: said('例：0431-88880000', 'For example: 0431-88880000'),
   },
   {
     key: 'place',
-    after: said('联系地点：|；地点：|也可以到', 'place'),
+    after: chineseOnly('联系地点：|；地点：|也可以到'),
     label: said('联系地点', 'Where to find the contact'),
-    example: PLACE,
+    example: PLACE_HINT,
   },
   {
     key: 'boxes',
-    after: said('投票箱在：', 'boxes'),
+    after: chineseOnly('投票箱在：'),
     label: said('投票箱放在哪里', 'Where the ballot boxes are'),
-    example: PLACE,
+    example: PLACE_HINT,
   },
-  { key: 'venue', after: said('地点：', 'venue'), label: said('在哪里举行', 'Where it takes place'), example: PLACE },
+  { key: 'venue', after: chineseOnly('地点：'), label: said('在哪里举行', 'Where it takes place'), example: PLACE_HINT },
   {
     key: 'formed',
-    after: said('筹备组已于', 'formed'),
+    after: chineseOnly('筹备组已于'),
     label: said('筹备组哪天成立的', 'When the group was formed'),
     isDate: true,
   },
   {
     key: 'chairs',
-    after: said('组长：', 'chair'),
+    after: chineseOnly('组长：'),
     label: said('筹备组组长是谁', 'Who chairs the group'),
-    example: NAMES,
+    example: NAMES_HINT,
   },
   {
     key: 'members',
-    after: said('成员：', 'members'),
+    after: chineseOnly('成员：'),
     label: said('筹备组成员有谁', 'The members of the group'),
-    example: NAMES,
+    example: NAMES_HINT,
   },
   // Drafts from earlier releases use the second term.
   {
     key: 'tellers',
-    after: said('计票人：|监票人：', 'tellers'),
+    after: chineseOnly('计票人：|监票人：'),
     label: said('计票人有谁', 'The tellers'),
-    example: NAMES,
+    example: NAMES_HINT,
   },
   {
     key: 'until',
-    after: said('请在', 'until'),
+    after: chineseOnly('请在'),
     label: said('有异议的，哪天以前提', 'Deadline for objections'),
-    example: UNTIL,
+    example: DEADLINE_HINT,
   },
   {
     key: 'opening',
-    after: said('开箱时间：', 'opening'),
+    after: chineseOnly('开箱时间：'),
     label: said('什么时候开箱', 'When the boxes are opened'),
-    example: said('写上哪天几点，要在投票截止以后。', 'Day and hour, after the end of the voting'),
+    example: said('写上哪天几点，要在投票截止以后。', 'Enter a date and time after voting ends.'),
   },
-  { key: 'filed', after: said('已于', 'filed'), label: said('哪天备案的', 'When it was filed'), isDate: true },
-  { key: 'office', after: said('向', 'office'), label: said('向哪个单位备案的', 'With which office it was filed') },
+  { key: 'filed', after: chineseOnly('已于'), label: said('哪天备案的', 'When it was filed'), isDate: true },
+  { key: 'office', after: chineseOnly('向'), label: said('向哪个单位备案的', 'Office it was filed with') },
   {
     key: 'correction',
-    after: said('内容不变：', 'correction'),
-    label: said('哪里写错了，应该怎么写', 'What is wrong, and what is right'),
+    after: chineseOnly('内容不变：'),
+    label: said('哪里写错了，应该怎么写', 'The mistake and its correction'),
     lines: 4,
   },
 ];
 
-/** A gap of the service, or a named one that came along with the text of a template. */
+/** Matches an unnamed placeholder from the server, or a named one from a template. */
 const GAP = /【请填写(?:：([^】]*))?】/g;
 
 function identify(part: string, before: string, name: string | undefined): Gap {
   if (name) return { key: `named/${name}`, label: said(name, name) };
-  const known = KNOWN.find(({ after }) => after.zh.split('|').some((words) => before.endsWith(words)));
+const known = KNOWN_PLACEHOLDERS.find(({ after }) => after.split('|').some((words) => before.endsWith(words)));
   return known ?? { key: `${part}/${before.length}`, label: PARTS[part] ?? T.text, lines: 3 };
 }
 
-/** The gaps of a draft, each once, in the order of its text. */
+/** Returns the distinct placeholders of a draft, in order of appearance. */
 export function listGaps(parts: readonly NoticePart[]): Gap[] {
   const all = parts.flatMap(({ part, text }) =>
     Array.from(text.matchAll(GAP), (match) => identify(part, text.slice(0, match.index), match[1])),
@@ -123,7 +121,7 @@ function formatValue({ key, isDate }: Gap, values: Readonly<Record<string, strin
   return /^\d{4}-\d\d-\d\d$/.test(value) ? dayNamed(value).zh : '';
 }
 
-/** The parts with these values, by the keys of their gaps. A gap without a value stays. */
+/** Fills in the placeholders from `values`. Placeholders without a value are left in place. */
 export function fillGaps<Part extends NoticePart>(
   parts: readonly Part[],
   values: Readonly<Record<string, string>>,
@@ -131,8 +129,8 @@ export function fillGaps<Part extends NoticePart>(
   const fill = ({ part, text }: Part): string =>
     text.replace(
       GAP,
-      (gap: string, name: string | undefined, at: number) =>
-        formatValue(identify(part, text.slice(0, at), name), values) || gap,
+      (gap: string, name: string | undefined, offset: number) =>
+        formatValue(identify(part, text.slice(0, offset), name), values) || gap,
     );
   return parts.map((part) => ({ ...part, text: fill(part) }));
 }

@@ -1,21 +1,21 @@
-/** The gaps and warnings of a draft, and its days, which stand in its texts, too. */
+/** Helpers for the placeholders, warnings and dates in a draft notice. */
 import type { Schema } from '../../base/asked.ts';
-import { said } from '../../audit/said.ts';
+import { chineseOnly } from '../../audit/said.ts';
 import { dayNamed } from '../../base/figures.ts';
 import { lang } from '../../base/lang.ts';
 import { serviceNow } from '../../base/service.ts';
 import { toLocal } from '../local-time.ts';
 
-export const GAP = said('【请填写】', '[to fill in]').zh;
+export const GAP = chineseOnly('【请填写】');
 
-/** How many places of a text are still to be filled in. */
+/** Counts the unfilled placeholders in a text. */
 export const gapsIn = (text: string): number => text.split(GAP).length - 1;
 
 /** The service gives each warning twice: in Chinese, then in English. */
 export const listWarnings = ({ warnings }: Schema<'Notice'>): string[] =>
   warnings.filter((_, index) => index % 2 === (lang.value === 'zh' ? 0 : 1));
 
-/** Today, as a notice is dated. */
+/** Returns today's date in the format used on notices. */
 export const spellToday = (): string => dayNamed(toLocal(new Date(serviceNow()).toISOString()).day).zh;
 
 export const splitPlaces = (text: string): string[] =>
@@ -24,17 +24,18 @@ export const splitPlaces = (text: string): string[] =>
     .map((line) => line.trim())
     .filter(Boolean);
 
-const TO = said(' 至 ', ' to ').zh;
-const UNTIL = ' 24:00';
-const span = ({ from, until }: Schema<'Days'>): string =>
-  from === until ? dayNamed(from).zh : dayNamed(from).zh + TO + dayNamed(until).zh;
+const RANGE_SEPARATOR = chineseOnly(' 至 ');
+const END_OF_DAY = ' 24:00';
+const formatPeriod = ({ from, until }: Schema<'Days'>): string =>
+  from === until ? dayNamed(from).zh : dayNamed(from).zh + RANGE_SEPARATOR + dayNamed(until).zh;
 
-/** A text in which the days of a notice are replaced by others. */
+/** Replaces the notice's old dates with its new ones in one part of its text. */
 export function redated(part: string, text: string, before: Schema<'Days'>, after: Schema<'Days'>): string {
   if (!after.from || !after.until) return text;
-  if (part === 'time_window' && text === GAP) return span(after);
-  const both = (days: Schema<'Days'>): string => dayNamed(days.from).zh + TO + dayNamed(days.until).zh;
-  const ends = (days: Schema<'Days'>): string => dayNamed(days.until).zh + UNTIL;
-  if (part === 'time_window' && text === span(before)) return span(after);
-  return text.split(both(before)).join(both(after)).split(ends(before)).join(ends(after));
+  if (part === 'time_window' && text === GAP) return formatPeriod(after);
+
+  const formatRange = (days: Schema<'Days'>): string => dayNamed(days.from).zh + RANGE_SEPARATOR + dayNamed(days.until).zh;
+  const formatDeadline = (days: Schema<'Days'>): string => dayNamed(days.until).zh + END_OF_DAY;
+  if (part === 'time_window' && text === formatPeriod(before)) return formatPeriod(after);
+  return text.split(formatRange(before)).join(formatRange(after)).split(formatDeadline(before)).join(formatDeadline(after));
 }

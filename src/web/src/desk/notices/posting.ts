@@ -1,4 +1,4 @@
-/** Reads and records what was seen at the places where notices are posted. */
+/** Loads and records the photos that show whether notices are posted. */
 import type { Schema } from '../../base/asked.ts';
 import { api, read } from '../client.ts';
 import type { Role } from '../screen.ts';
@@ -10,12 +10,12 @@ export interface NoticePath {
   readonly notice: string;
 }
 
-/** A place, and the state there of the notices that are posted together. */
+/** A posting location and the status of a group of notices there. */
 export interface Board {
   readonly place: string;
   /** The notices that still need a photo here. */
   readonly missing: readonly NoticePath[];
-  /** The notice that `last` is about: one that is missing, if any is. */
+  /** The notice that `last` refers to. A notice that still needs a photo takes priority. */
   readonly path: NoticePath;
   readonly last: Schema<'Posting'> | undefined;
 }

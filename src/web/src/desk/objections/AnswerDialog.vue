@@ -1,7 +1,5 @@
 <script setup lang="ts">
-/**
- * One objection with its text, and the answer that everybody will read. Opening it is a look that the service records.
- */
+/** Shows an objection and the form for its public answer. Opening the dialog is recorded in the audit log. */
 import { computed, ref, shallowRef } from 'vue';
 import { said } from '../../audit/said.ts';
 import { Refused } from '../../base/api.ts';
@@ -26,32 +24,32 @@ import CastDetails from './CastDetails.vue';
 import StatementPart from './StatementPart.vue';
 import { FOLLOWS, T } from './words.ts';
 
-const { community, poll, objection, answers } = defineProps<{
+const { community, poll, objection, canAnswer } = defineProps<{
   community: string;
   poll: string;
   objection: Objection;
-  /** Whether the reader may answer. */
-  answers: boolean;
+  /** Whether the user can answer objections. */
+  canAnswer: boolean;
 }>();
 const emit = defineEmits<{ close: []; done: [] }>();
 const path = { community, poll, objection: objection.number };
-const looked = ask(() =>
+const detailsQuery = ask(() =>
   read(api.POST('/api/v1/communities/{community}/polls/{poll}/objections/{objection}/look', { params: { path } })),
 );
 
 const place = usePlace();
 const isSupervisor = computed(() => rolesIn(place.community.value).includes('supervisor'));
-const FLAT = said('异议针对：', 'About the flat: ');
+const FLAT = said('异议针对：', 'Flat concerned: ');
 const ASK_SUPERVISOR = said(
   '这一户的票是什么时候、怎么来的，只有监督人员能查。答复以前，可以请他们打开这条异议看一看。',
-  'Only a supervisor can see when and how this flat’s ballot came. Before answering, you can ask one to open this objection.',
+  'Only a supervisor can see when and how this flat’s ballot was cast. You can ask one to open this objection before you answer.',
 );
 
-/** As the service has it now: a colleague may have answered meanwhile. */
+/** The latest known version of the objection, which a colleague may have answered in the meantime. */
 const current = shallowRef(objection);
-const overtaken = computed(() => current.value !== objection);
+const wasChangedElsewhere = computed(() => current.value !== objection);
 const { fields, clear } = useDraft(`objection/${poll}/${objection.number}`, written(objection));
-const others = ref('');
+const otherNumbers = ref('');
 const { sending, problem, wrong, send } = useForm();
 const choices = computed(() => DECISIONS.map((value) => ({ value, name: say(NAMES[value] ?? T.decision) })));
 const heading = computed(() => {
@@ -59,7 +57,7 @@ const heading = computed(() => {
   return say(said(`第 ${objection.number} 号：${about.zh}`, `No. ${objection.number}: ${about.en}`));
 });
 
-async function renew(): Promise<void> {
+async function reloadObjection(): Promise<void> {
   const all = await readWhole((cursor) =>
     read(
       api.GET('/api/v1/communities/{community}/polls/{poll}/objections', {
@@ -72,14 +70,16 @@ async function renew(): Promise<void> {
 
 const publish = (): Promise<void> =>
   send(async () => {
-    // Nobody answers what they have not read.
-    if (!looked.value) return;
-    const numbers = parseNumbers(others.value)?.filter((number) => number !== objection.number);
-    const found = [...faults(fields, objection.late)];
-    if (!numbers) found.push({ pointer: '/numbers', detail: say(T.numbersWrong) });
-    if (found.length > 0) throw new Refused('fields', say(W.fix), 422, 0, '', found);
-    // This one first: the service refuses words that give this objector away, and they must not stand under the others
-    // either.
+    // Do not allow an answer until the objection's text has loaded.
+    if (!detailsQuery.value) return;
+
+    const numbers = parseNumbers(otherNumbers.value)?.filter((number) => number !== objection.number);
+    const problems = [...faults(fields, objection.late)];
+    if (!numbers) problems.push({ pointer: '/numbers', detail: say(T.numbersWrong) });
+    if (problems.length > 0) throw new Refused('fields', say(W.fix), 422, 0, '', problems);
+
+    // Answer this objection first. The server rejects text that identifies this objector, and such text must not be
+    // published under the other objections either.
     const params = { path, header: { 'If-Match': `"${current.value.version}"` } };
     try {
       await read(
@@ -89,9 +89,10 @@ const publish = (): Promise<void> =>
         }),
       );
     } catch (reason) {
-      if (reason instanceof Refused && reason.code === 'stale') await renew();
+      if (reason instanceof Refused && reason.code === 'stale') await reloadObjection();
       throw reason;
     }
+
     if (numbers?.length) {
       const body = { numbers, answer: toAnswer(fields, objection.late) };
       try {
@@ -102,11 +103,12 @@ const publish = (): Promise<void> =>
           }),
         );
       } catch (reason) {
-        // The next attempt replaces the answer that was just given.
-        await renew();
+        // Load the new version, so that a retry can replace the answer that was just saved.
+        await reloadObjection();
         throw reason;
       }
     }
+
     clear();
     emit('done');
   });
@@ -114,23 +116,23 @@ const publish = (): Promise<void> =>
 
 <template>
   <DialogFrame :heading="heading" @close="$emit('close')">
-    <AskedPart v-slot="{ value }" :asked="looked">
+    <AskedPart v-slot="{ value }" :asked="detailsQuery">
       <StatementPart :statement="value" :at="objection.at" />
       <p v-if="value.flat">{{ say(FLAT) }}<b>{{ say(room(value.flat)) }}</b></p>
       <template v-if="objection.about === 'ballot'">
         <CastDetails v-if="isSupervisor" :community="community" :poll="poll" :objection="objection.number" />
         <p v-else class="hint">{{ say(ASK_SUPERVISOR) }}</p>
       </template>
-      <p v-if="answers && objection.about === 'roll'"
+      <p v-if="canAnswer && objection.about === 'roll'"
         ><RouterLink :to="linkTo(`roll/${encodeURIComponent(value.room)}`, community)">{{ say(T.flat) }}</RouterLink></p
       >
     </AskedPart>
-    <div v-if="overtaken && current.answer" class="panel warn" role="status">
+    <div v-if="wasChangedElsewhere && current.answer" class="panel warn" role="status">
       <p>{{ say(T.nowShown) }}</p>
       <p lang="zh-CN">{{ NAMES[current.answer.decision]?.zh }} · {{ current.answer.summary }}</p>
       <p class="text" lang="zh-CN">{{ current.answer.text }}</p>
     </div>
-    <form v-if="answers" novalidate @submit.prevent="publish">
+    <form v-if="canAnswer" novalidate @submit.prevent="publish">
       <ChoiceField
         v-model="fields.decision"
         class="inline"
@@ -176,7 +178,7 @@ const publish = (): Promise<void> =>
       <details v-if="!objection.answer">
         <summary>{{ say(T.common) }}</summary>
         <TextField
-          v-model="others"
+          v-model="otherNumbers"
           :label="say(T.numbers)"
           :hint="say(T.numbersHint)"
           :most="200"
@@ -186,7 +188,7 @@ const publish = (): Promise<void> =>
       <FormProblem :problem="problem" />
       <p class="hint">{{ say(T.atOnce) }}</p>
       <div class="actions">
-        <button type="submit" class="button main" :disabled="sending || !looked.value">{{
+        <button type="submit" class="button main" :disabled="sending || !detailsQuery.value">{{
           say(current.answer ? T.replace : T.publish)
         }}</button>
         <button type="button" class="button" @click="$emit('close')">{{ say(DESK.cancel) }}</button>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** For a supervisor: when and how the ballots came that an objection denies. Asking writes an audit entry. */
+/** Shows a supervisor when and how the disputed ballots were cast. Each request is recorded in the audit log. */
 import { shallowRef } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
@@ -15,40 +15,40 @@ const { community, poll, objection } = defineProps<{ community: string; poll: st
 type Ballot = Schema<'ObjectedBallot'>;
 
 const T = {
-  show: said('看这一户的票是怎么来的', 'See how this flat’s ballots came'),
+  show: said('看这一户的票是怎么来的', 'See how this flat’s ballots were cast'),
   logged: said(
     '只有监督人员能看，每次都记入操作日志。看不到选了什么。',
     'Only supervisors may see it, and each access is logged. The choices are not shown.',
   ),
   unknown: said(
     '名册上找不到异议里写的房号。请联系提出人，按名册上的房号重新提一条。',
-    'The flat in this objection is not on the roll. Ask the objector to object again, with the flat as on the roll.',
+    'The flat in this objection is not on the roll. Ask the objector to submit it again, using the flat number shown on the roll.',
   ),
   none: said('这一户名下没有票。', 'There is no ballot in this flat’s name.'),
   time: said('时间', 'Time'),
-  channel: said('方式', 'Way'),
-  level: said('怎么核验的', 'Check'),
+  channel: said('方式', 'Voting method'),
+  level: said('怎么核验的', 'ID method'),
   witness: said('见证人', 'Witness'),
-  state: said('情况', 'State'),
-  stands: said('有效', 'stands'),
+  state: said('情况', 'Status'),
+  stands: said('有效', 'valid'),
   replaced: said('已作废或被替换', 'void or replaced'),
   discreet: said(
     '投票方式和见证人请不要写进公开的答复：用纸质选票的人少时，别人能由此推算这一户的选择。',
-    'Keep the voting method and the witness out of the public answer: where few use paper, they can show this flat’s choice.',
+    'Leave the voting method and witness out of the public answer. If few owners voted on paper, those details could reveal this flat’s choice.',
   ),
   extract: said('下载参加证明', 'Download proof of participation'),
-  file: said('参加证明', 'extract'),
+  file: said('参加证明', 'proof of participation'),
 };
 const CHANNELS: Readonly<Record<Ballot['channel'], Said>> = {
   electronic: said('手机', 'phone'),
-  paper: said('纸质（登记信封的时间）', 'paper (time of entering the envelope)'),
-  assisted: said('别人协助', 'with help'),
+  paper: said('纸质（登记信封的时间）', 'paper (time the envelope was recorded)'),
+  assisted: said('别人协助', 'assisted'),
 };
 const LEVELS: Readonly<Record<Ballot['level'], Said>> = {
-  sms: said('短信验证码', 'code by SMS'),
+  sms: said('短信验证码', 'SMS code'),
   witness: said('当面核验', 'in person'),
   official: said('实名认证', 'real-name service'),
-  digits: said('证件号码后四位', 'last four of the ID number'),
+  digits: said('证件号码后四位', 'last four digits of the ID number'),
 };
 
 const voters = shallowRef<readonly Schema<'ObjectedVoter'>[]>();

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Objections as a queue: J and K choose one, Enter opens it. */
+/** A table of objections. The J and K keys move the selection, and Enter opens it. */
 import { computed, ref } from 'vue';
 import type { Said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
@@ -10,30 +10,31 @@ import { usesKeyboard } from '../parts/keyboard.ts';
 import type { Objection } from './answer.ts';
 import { T } from './words.ts';
 
-const { rows, answers } = defineProps<{
+const { rows, canAnswer } = defineProps<{
   rows: readonly Objection[];
-  /** By when those without an answer should have one. */
+  /** The deadline for answering open objections. */
   until: Said;
-  /** Whether the reader may answer. */
-  answers: boolean;
+  /** Whether the user can answer objections. */
+  canAnswer: boolean;
 }>();
 const emit = defineEmits<{ open: [Objection] }>();
 
-const chosen = ref(0);
-const move = (by: number): void => {
-  chosen.value = Math.min(Math.max(chosen.value + by, 0), rows.length - 1);
+const selectedIndex = ref(0);
+const moveSelection = (offset: number): void => {
+  selectedIndex.value = Math.min(Math.max(selectedIndex.value + offset, 0), rows.length - 1);
 };
 useKeys({
-  j: () => move(1),
-  k: () => move(-1),
+  j: () => moveSelection(1),
+  k: () => moveSelection(-1),
   enter() {
-    const row = rows[chosen.value];
+    const row = rows[selectedIndex.value];
     if (row) emit('open', row);
   },
 });
-const name = (row: Objection): string =>
-  say(!answers || (row.withdrawn_at && !row.answer) ? T.read : row.answer ? T.again : T.open);
-const several = computed(() => rows.length > 1);
+
+const actionLabel = (row: Objection): string =>
+  say(!canAnswer || (row.withdrawn_at && !row.answer) ? T.read : row.answer ? T.again : T.open);
+const hasSeveralRows = computed(() => rows.length > 1);
 </script>
 
 <template>
@@ -50,7 +51,7 @@ const several = computed(() => rows.length > 1);
         </tr>
       </thead>
       <tbody>
-        <tr v-for="(row, index) in rows" :key="row.number" :class="{ chosen: usesKeyboard && index === chosen }">
+        <tr v-for="(row, index) in rows" :key="row.number" :class="{ chosen: usesKeyboard && index === selectedIndex }">
           <td class="number">{{ row.number }}</td>
           <td>{{ say(ABOUT[row.about] ?? T.about) }}</td>
           <td lang="zh-CN">{{ row.name }}</td>
@@ -66,11 +67,11 @@ const several = computed(() => rows.length > 1);
               type="button"
               class="small-button"
               @click="
-                chosen = index;
+                selectedIndex = index;
                 emit('open', row);
               "
               >{{
-                name(row)
+                actionLabel(row)
               }}</button
             ></td
           >
@@ -78,5 +79,5 @@ const several = computed(() => rows.length > 1);
       </tbody>
     </table>
   </div>
-  <p v-if="usesKeyboard && several" class="hint minor">{{ say(T.next) }}</p>
+  <p v-if="usesKeyboard && hasSeveralRows" class="hint minor">{{ say(T.next) }}</p>
 </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 异议: what owners object to, how long there is to answer, and the way to the answer. */
+/** Lists owners' objections (异议) with their deadline, and lets staff answer them. */
 import { computed, ref, shallowRef } from 'vue';
 import { useRoute } from 'vue-router';
 import { said } from '../../audit/said.ts';
@@ -22,37 +22,37 @@ import { T } from './words.ts';
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const path = { community, poll };
 const place = usePlace();
-const answers = computed(() => isInGroup(place.community.value));
+const canAnswer = computed(() => isInGroup(place.community.value));
 
-/** The task of 今天 has the day, and says what waits for the answers. */
+/** The task from the Today screen provides the deadline and explains which step the open objections block. */
 const task = computed(() =>
-  tasksOf(place.community.value)?.tasks.find((own) => own.kind === 'objections' && own.poll === poll),
+  tasksOf(place.community.value)?.tasks.find((entry) => entry.kind === 'objections' && entry.poll === poll),
 );
 const states = computed(() => [
   { value: 'open', name: say(T.waiting) },
   { value: 'answered', name: say(T.answered) },
 ]);
 const route = useRoute();
-const answered = computed(() => route.query['state'] === 'answered');
+const showsAnswered = computed(() => route.query['state'] === 'answered');
 
-const page = (query: ListQuery) =>
+const loadPage = (query: ListQuery) =>
   read(api.GET('/api/v1/communities/{community}/polls/{poll}/objections', { params: { path, query } }));
 
-const open = shallowRef<Objection>();
-/** Counts the lists shown: a new one is read from the service. */
-const turn = ref(0);
-async function done(): Promise<void> {
-  const number = open.value?.number ?? 0;
-  open.value = undefined;
-  turn.value += 1;
+const selectedObjection = shallowRef<Objection>();
+/** Used as the list's `key`, so that it reloads after each change. */
+const refreshCount = ref(0);
+async function onAnswered(): Promise<void> {
+  const number = selectedObjection.value?.number ?? 0;
+  selectedObjection.value = undefined;
+  refreshCount.value += 1;
   tell(said(`第 ${number} 号：${T.done.zh}`, `No. ${number}: ${T.done.en}`));
   await loadWork();
 }
 
-const entering = ref(false);
+const isPaperDialogOpen = ref(false);
 async function showEntered(number: number): Promise<void> {
-  entering.value = false;
-  turn.value += 1;
+  isPaperDialogOpen.value = false;
+  refreshCount.value += 1;
   tell(said(`第 ${number} 号：${T.entered.zh}`, `No. ${number}: ${T.entered.en}`));
   await loadWork();
 }
@@ -60,15 +60,15 @@ async function showEntered(number: number): Promise<void> {
 
 <template>
   <h1 class="unseen">{{ say(T.heading) }}</h1>
-  <PageActions v-if="answers">
+  <PageActions v-if="canAnswer">
     <SheetButton v-bind="path" sheet="objection_form" :name="say(T.form)" />
-    <button type="button" class="button" @click="entering = true">{{ say(T.enter) }}</button>
+    <button type="button" class="button" @click="isPaperDialogOpen = true">{{ say(T.enter) }}</button>
   </PageActions>
   <p class="soft">{{ say(T.intro) }}</p>
   <p v-if="task" class="panel warn"><b>{{ say(task.title) }}</b>{{ say(COLON) }}{{ say(task.hint) }}</p>
   <ListFrame
-    :key="turn"
-    :page="page"
+    :key="refreshCount"
+    :page="loadPage"
     :search="say(T.find)"
     :states="states"
     :sheet="{ path: `/api/v1/communities/${community}/polls/${poll}/objections`, name: say(T.heading) }"
@@ -77,23 +77,23 @@ async function showEntered(number: number): Promise<void> {
       <ObjectionTable
         :rows="rows"
         :until="(task?.due && task.when) || T.soon"
-        :answers="answers"
-        @open="open = $event"
+        :can-answer="canAnswer"
+        @open="selectedObjection = $event"
       />
     </template>
-    <template #none><p class="empty">{{ say(answered ? T.noneAnswered : T.none) }}</p></template>
+    <template #none><p class="empty">{{ say(showsAnswered ? T.noneAnswered : T.none) }}</p></template>
   </ListFrame>
   <p class="hint">{{ say(T.looks) }}</p>
   <FoldPart :title="say(T.holdsWhat)"><p>{{ say(T.holds) }}</p></FoldPart>
-  <PaperDialog v-if="entering" :poll="poll" @close="entering = false" @done="showEntered" />
+  <PaperDialog v-if="isPaperDialogOpen" :poll="poll" @close="isPaperDialogOpen = false" @done="showEntered" />
   <AnswerDialog
-    v-if="open"
-    :key="open.number"
+    v-if="selectedObjection"
+    :key="selectedObjection.number"
     :community="community"
     :poll="poll"
-    :objection="open"
-    :answers="answers"
-    @close="open = undefined"
-    @done="done"
+    :objection="selectedObjection"
+    :can-answer="canAnswer"
+    @close="selectedObjection = undefined"
+    @done="onAnswered"
   />
 </template>

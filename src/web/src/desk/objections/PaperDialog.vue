@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Enters an objection that was handed in on paper. It takes the owners' own way, and gets a number like theirs. */
+/** Enters an objection that was handed in on paper. It uses the public endpoint, so it is numbered like any other. */
 import { reactive } from 'vue';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Who wrote an objection or an issue, and their text. Details that the reader may not see are empty. */
+/** Shows the author and text of an objection or issue. Details that the user is not allowed to see are empty. */
 import { say } from '../../base/lang.ts';
 import type { Statement } from '../../public/objections/statement.ts';
 import { day } from '../calendar.ts';
