@@ -88,12 +88,14 @@ const describeCandidate = (candidate: Schema<'Candidate'>): string =>
 <template>
   <p class="back"><RouterLink :to="linkTo('items', community, poll)">← {{ say(T.back) }}</RouterLink></p>
   <h1>{{ say(T.ballotHeading) }}</h1>
-  <p v-if="!ballotQuery.value?.own.paper_only" class="soft">{{ say(T.ballotNote) }}</p>
+  <p v-if="!ballotQuery.value?.pollDetails.paper_only" class="soft">{{ say(T.ballotNote) }}</p>
   <AskedPart v-slot="{ value: { pollDetails, questions, final } }" :asked="ballotQuery">
     <div class="ballot">
       <p lang="zh-CN"><strong>{{ pollDetails.title }}</strong></p>
       <p v-if="pollDetails.extent">{{ say(EXTENT.named(pollDetails.extent)) }}</p>
-      <p v-if="!pollDetails.meeting && pollDetails.items.some(({ type }) => type === 'choice')" class="panel">{{ say(O.order) }}</p>
+      <p v-if="!pollDetails.meeting && pollDetails.items.some(({ type }) => type === 'choice')" class="panel">{{
+        say(O.order)
+      }}</p>
       <section
         v-for="(question, index) in questions"
         :key="index"
@@ -103,9 +105,7 @@ const describeCandidate = (candidate: Schema<'Candidate'>): string =>
         <p class="soft">{{ say(W.step(index + 1, questions.length)) }}</p>
         <h2 :id="`question-${index}`"
           ><span lang="zh-CN">{{ question.title }}</span
-          ><template v-if="question.most > 0">{{
-say(describeLimit(question.most))
-          }}</template></h2
+          ><template v-if="question.most > 0">{{ say(describeLimit(question.most)) }}</template></h2
         >
         <details v-if="question.text">
           <summary>{{ say(ITEM.wholeText) }}</summary>

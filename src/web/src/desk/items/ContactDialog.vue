@@ -1,13 +1,12 @@
 <script setup lang="ts">
 /** Edits the contact for owners, which appears on slips, notices and the voting page. */
 import type { Schema } from '../../base/asked.ts';
-import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { api, read, readVersion, type Versioned } from '../client.ts';
 import { useDraft } from '../draft.ts';
-import DialogFrame from '../parts/DialogFrame.vue';
+import FormDialog from '../parts/FormDialog.vue';
 import { sourceOf, useEdition } from '../parts/edition.ts';
 import StaleNote from '../parts/StaleNote.vue';
 import { W } from '../words.ts';
@@ -15,7 +14,7 @@ import { checkMobile } from './contact.ts';
 import { T } from './words.ts';
 
 const { community, poll, own } = defineProps<{ community: string; poll: string; own: Versioned<Schema<'Poll'>> }>();
-const emit = defineEmits<{ close: []; done: [] }>();
+defineEmits<{ close: []; done: [] }>();
 const path = { community, poll };
 
 /** Converts the contact to form fields, with one line per ballot box. */
@@ -36,89 +35,88 @@ const draft = useDraft(`poll/${poll}/contact`, { ...initialFields, from: sourceO
 const { theirs, save, take } = useEdition(toVersionedFields(own), draft.fields, async () =>
   toVersionedFields(await readVersion(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } }))),
 );
-const { sending, problem, wrong, send } = useForm();
 
-const saveContact = (): Promise<void> =>
-  send(async () => {
-    const { name, phone, place, hours, boxes } = draft.fields;
-    checkMobile(phone);
+async function saveContact(): Promise<void> {
+  const { name, phone, place, hours, boxes } = draft.fields;
+  checkMobile(phone);
 
-    const lines = boxes
-      .split('\n')
-      .map((line) => line.trim())
-      .filter(Boolean);
-    const body = {
-      name: name.trim(),
-      phone: phone.trim(),
-      place: place.trim(),
-      ...(hours.trim() && { hours: hours.trim() }),
-      boxes: lines,
-    };
+  const lines = boxes
+    .split('\n')
+    .map((line) => line.trim())
+    .filter(Boolean);
+  const body = {
+    name: name.trim(),
+    phone: phone.trim(),
+    place: place.trim(),
+    ...(hours.trim() && { hours: hours.trim() }),
+    boxes: lines,
+  };
 
-    await save(async (version) => {
-      await read(
-        api.PUT('/api/v1/communities/{community}/polls/{poll}/contact', {
-          params: { path, header: { 'If-Match': version } },
-          body,
-        }),
-      );
-      return undefined;
-    });
-
-    draft.clear();
-    emit('done');
+  await save(async (version) => {
+    await read(
+      api.PUT('/api/v1/communities/{community}/polls/{poll}/contact', {
+        params: { path, header: { 'If-Match': version } },
+        body,
+      }),
+    );
+    return undefined;
   });
+
+  draft.clear();
+}
 </script>
 
 <template>
-  <DialogFrame :heading="say(T.contact)" @close="$emit('close')">
-    <form @submit.prevent="saveContact">
-      <StaleNote v-if="theirs" :theirs="listLines(theirs)" :mine="listLines(draft.fields)" @take="take" />
-      <FormProblem v-if="problem?.code !== 'stale'" :problem="problem" />
-      <p class="soft">{{ say(T.contactPublic) }}</p>
-      <TextField
-        v-model="draft.fields.name"
-        :label="say(T.name)"
-        :hint="say(T.nameHint)"
-        :most="19"
-        :wrong="wrong['name']"
-      />
-      <TextField
-        v-model="draft.fields.phone"
-        type="tel"
-        inputmode="tel"
-        :label="say(T.phone)"
-        :hint="say(T.phoneHint)"
-        :most="19"
-        :wrong="wrong['phone']"
-      />
-      <TextField
-        v-model="draft.fields.place"
-        :label="say(T.place)"
-        :hint="say(T.placeHint)"
-        :most="40"
-        :wrong="wrong['place']"
-      />
-      <TextField
-        v-model="draft.fields.hours"
-        :label="say(T.hours)"
-        :hint="say(T.hoursHint)"
-        :most="40"
-        :wrong="wrong['hours']"
-        optional
-      />
-      <TextField
-        v-model="draft.fields.boxes"
-        :label="say(T.boxes)"
-        :hint="say(T.boxesHint)"
-        :lines="3"
-        :wrong="wrong['boxes']"
-        optional
-      />
-      <div class="actions">
-        <button type="submit" class="button main" :disabled="sending">{{ say(W.save) }}</button>
-        <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
-      </div>
-    </form>
-  </DialogFrame>
+  <FormDialog
+    v-slot="{ wrong, problem }"
+    :heading="say(T.contact)"
+    :submit="saveContact"
+    :button="say(W.save)"
+    custom-problem
+    @done="$emit('done')"
+    @close="$emit('close')"
+  >
+    <StaleNote v-if="theirs" :theirs="listLines(theirs)" :mine="listLines(draft.fields)" @take="take" />
+    <FormProblem v-if="problem?.code !== 'stale'" :problem="problem" />
+    <p class="soft">{{ say(T.contactPublic) }}</p>
+    <TextField
+      v-model="draft.fields.name"
+      :label="say(T.name)"
+      :hint="say(T.nameHint)"
+      :most="19"
+      :wrong="wrong['name']"
+    />
+    <TextField
+      v-model="draft.fields.phone"
+      type="tel"
+      inputmode="tel"
+      :label="say(T.phone)"
+      :hint="say(T.phoneHint)"
+      :most="19"
+      :wrong="wrong['phone']"
+    />
+    <TextField
+      v-model="draft.fields.place"
+      :label="say(T.place)"
+      :hint="say(T.placeHint)"
+      :most="40"
+      :wrong="wrong['place']"
+    />
+    <TextField
+      v-model="draft.fields.hours"
+      :label="say(T.hours)"
+      :hint="say(T.hoursHint)"
+      :most="40"
+      :wrong="wrong['hours']"
+      optional
+    />
+    <TextField
+      v-model="draft.fields.boxes"
+      :label="say(T.boxes)"
+      :hint="say(T.boxesHint)"
+      :lines="3"
+      :wrong="wrong['boxes']"
+      optional
+    />
+  </FormDialog>
 </template>

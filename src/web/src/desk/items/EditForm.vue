@@ -36,7 +36,10 @@ const toVersionedText = ({ value, version }: Versioned<Schema<'Poll'>>): Version
   version,
 });
 const initialText = textOf(own.value);
-const draft = useDraft<PollText & { from: string }>(`poll/${poll}/items`, { ...initialText, from: sourceOf(initialText) });
+const draft = useDraft<PollText & { from: string }>(`poll/${poll}/items`, {
+  ...initialText,
+  from: sourceOf(initialText),
+});
 const { theirs, save, take } = useEdition(toVersionedText(own), draft.fields, async () =>
   toVersionedText(await readVersion(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } }))),
 );
@@ -47,7 +50,8 @@ const promisedSeats = computed(() => {
   const [original, edited] = [initialText, draft.fields].map(({ questions }) =>
     questions.find(({ subject }) => subject === COMMITTEE),
   );
-  if (!original || !['roll_published', 'nominating', 'candidates_published'].includes(own.value.state)) return undefined;
+  if (!original || !['roll_published', 'nominating', 'candidates_published'].includes(own.value.state))
+    return undefined;
 
   return original.seats === edited?.seats && original.alternates === edited.alternates
     ? undefined

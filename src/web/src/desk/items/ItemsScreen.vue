@@ -223,6 +223,13 @@ async function onContactSaved(): Promise<void> {
         say(T.next)
       }}</RouterLink>
     </PageActions>
-    <ContactDialog v-if="isContactDialogOpen" :community="community" :poll="poll" :own="own" @close="isContactDialogOpen = false" @done="onContactSaved" />
+    <ContactDialog
+      v-if="isContactDialogOpen"
+      :community="community"
+      :poll="poll"
+      :own="own"
+      @close="isContactDialogOpen = false"
+      @done="onContactSaved"
+    />
   </AskedPart>
 </template>

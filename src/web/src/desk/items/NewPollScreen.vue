@@ -21,7 +21,7 @@ import HandoverCard from '../next-vote/HandoverCard.vue';
 import TemplateForm from '../next-vote/TemplateForm.vue';
 import TemplateList from '../next-vote/TemplateList.vue';
 import { fillIn, TEMPLATES, type Template } from '../next-vote/templates.ts';
-import { findFreeTitle, nameVote, T as NEXT, type NumberedTitle } from '../next-vote/words.ts';
+import { findFreeTitle, buildPollTitle, T as NEXT, type NumberedTitle } from '../next-vote/words.ts';
 import { findQuestion, T as PETITION } from '../petitions/words.ts';
 import { listPolls } from '../polls.ts';
 import { session } from '../session.ts';
@@ -96,13 +96,16 @@ watch([template, () => draft.fields.begun], () => window.scrollTo(0, 0));
 
 function titleFor(matter: Template['name'], kind: 'election' | 'other' = 'other'): NumberedTitle {
   const year = tasksOf(place.community.value)?.voting_years?.[kind].toString() ?? moment(serviceNow()).zh.slice(0, 4);
-  return findFreeTitle(nameVote(communityName.value, year, matter).zh, history.value?.titles ?? []);
+  return findFreeTitle(buildPollTitle(communityName.value, year, matter).zh, history.value?.titles ?? []);
 }
 
 function startDraft(defaultConvener: Convener, text: Partial<NewPollDraft> = {}): void {
   Object.assign(
     draft.fields,
-    { convener: history.value?.handover?.convener ?? (history.value?.hasCommittee ? 'owners_committee' : defaultConvener) },
+    {
+      convener:
+        history.value?.handover?.convener ?? (history.value?.hasCommittee ? 'owners_committee' : defaultConvener),
+    },
     text,
     {
       begun: true,
@@ -122,9 +125,14 @@ if (followUp && !(draft.fields.begun && followUp.petition?.id === draft.fields.p
 
   // Keep any existing draft, and add the issue to it as another question.
   if (draft.fields.begun) draft.fields.questions = questions;
-  else startDraft('owners_committee', { ...titleFor(said(followUp.title, followUp.title)), questions: questions.slice(-1) });
+  else
+    startDraft('owners_committee', {
+      ...titleFor(said(followUp.title, followUp.title)),
+      questions: questions.slice(-1),
+    });
   if (followUp.petition) draft.fields.petition = followUp.petition.id;
-  if (followUp.text && !draft.fields.text.includes(followUp.text)) draft.fields.text = `${draft.fields.text}\n${followUp.text}`.trim();
+  if (followUp.text && !draft.fields.text.includes(followUp.text))
+    draft.fields.text = `${draft.fields.text}\n${followUp.text}`.trim();
 }
 
 function startElection(): void {
@@ -161,14 +169,14 @@ const create = (text: PollText): Promise<void> =>
       throw new Refused('fields', say(T.phoneHint), 422, 0, '', [{ pointer: '/phone', detail: say(T.phoneHint) }]);
     if (needsContact.value) checkMobile(draft.fields.helper.phone);
 
-const body = {
-        ...bodyOf(text),
-        first_meeting: isFirstMeeting(text),
-        paper_only: !hasPublicAddress(),
-        title_number: draft.fields.titleNumber,
-        ...(draft.fields.petition ? { petition: draft.fields.petition } : {}),
-};
-const poll = history.value?.last;
+    const body = {
+      ...bodyOf(text),
+      first_meeting: isFirstMeeting(text),
+      paper_only: !hasPublicAddress(),
+      title_number: draft.fields.titleNumber,
+      ...(draft.fields.petition ? { petition: draft.fields.petition } : {}),
+    };
+    const poll = history.value?.last;
     const header = key(body);
     const created = await read(
       poll
@@ -180,7 +188,8 @@ const poll = history.value?.last;
     );
 
     // Ignore a failure here, because the poll already exists and its screen will ask for the missing contact.
-    if (needsContact.value) await saveHelper({ community, poll: created.id }, draft.fields.helper).catch(() => undefined);
+    if (needsContact.value)
+      await saveHelper({ community, poll: created.id }, draft.fields.helper).catch(() => undefined);
     draft.clear();
     await followUp?.link(created.id);
 
@@ -205,7 +214,11 @@ const poll = history.value?.last;
       <FormProblem :problem="problem" />
       <p v-if="draft.fields.petition" class="panel warn">{{ say(PETITION.checkQuestion) }}</p>
       <PollForm v-model="draft.fields" :wrong="wrong">
-        <button type="button" class="button" :aria-expanded="isTemplateListOpen" @click="isTemplateListOpen = !isTemplateListOpen"
+        <button
+          type="button"
+          class="button"
+          :aria-expanded="isTemplateListOpen"
+          @click="isTemplateListOpen = !isTemplateListOpen"
           >+ {{ say(NEXT.another) }}</button
         >
       </PollForm>
@@ -225,7 +238,11 @@ const poll = history.value?.last;
     </form>
     <template v-else>
       <FormProblem :problem="problem" />
-      <form v-if="!hasMet && !titles.includes(firstAssemblyPoll.title)" class="card" @submit.prevent="create(firstAssemblyPoll)">
+      <form
+        v-if="!hasMet && !titles.includes(firstAssemblyPoll.title)"
+        class="card"
+        @submit.prevent="create(firstAssemblyPoll)"
+      >
         <h2>{{ say(T.first) }}</h2>
         <ol>
           <li v-for="question in firstAssemblyPoll.questions" :key="question.key" lang="zh-CN">{{ question.title }}</li>
@@ -243,7 +260,9 @@ const poll = history.value?.last;
           </li>
           <li>
             <div class="grow"><strong>{{ say(T.other) }}</strong><p>{{ say(T.otherNote) }}</p></div>
-            <button type="button" class="small-button" @click="startDraft('preparatory_group')">{{ say(T.otherGo) }}</button>
+            <button type="button" class="small-button" @click="startDraft('preparatory_group')">{{
+              say(T.otherGo)
+            }}</button>
           </li>
         </ul>
       </section>

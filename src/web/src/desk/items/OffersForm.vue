@@ -32,7 +32,11 @@ const comparison = defineModel<Comparison>({ required: true });
 const filledCount = computed(() => trimOffers(comparison.value.offers).length);
 
 /** The last replacement or removal. It can be undone until the user types something. */
-const lastChange = shallowRef<{ readonly words: Said; readonly before: Comparison; readonly table?: Table | undefined }>();
+const lastChange = shallowRef<{
+  readonly words: Said;
+  readonly before: Comparison;
+  readonly table?: Table | undefined;
+}>();
 const undoButton = useTemplateRef<HTMLElement>('undoButton');
 
 async function replace(after: Comparison, words: Said, table?: Table, before = comparison.value): Promise<void> {
@@ -86,8 +90,8 @@ function removeOffer(at: number): void {
 
 const form = useTemplateRef<HTMLElement>('form');
 async function addAndFocus(after: Comparison, selector: string): Promise<void> {
-comparison.value = after;
-lastChange.value = undefined;
+  comparison.value = after;
+  lastChange.value = undefined;
 
   await nextTick();
   [...(form.value?.querySelectorAll(selector) ?? [])].pop()?.querySelector('input')?.focus();

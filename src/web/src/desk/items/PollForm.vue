@@ -47,7 +47,9 @@ const showsScopePicker = computed(() => {
 /** These values are not reactive, so that fields do not move or collapse while the user is editing them. */
 const isFirstAssembly = fields.value.convener === 'preparatory_group';
 const hasAdvancedSettings = fields.value.text !== '' || fields.value.annexes.length > 0;
-const hasAdvancedError = computed(() => Object.keys(wrong).some((field) => field === 'text' || field.startsWith('annexes')));
+const hasAdvancedError = computed(() =>
+  Object.keys(wrong).some((field) => field === 'text' || field.startsWith('annexes')),
+);
 /** Offers are displayed side by side and need the full width. */
 const hasOffers = computed(() => fields.value.questions.some(({ kind }) => kind === 'choice'));
 

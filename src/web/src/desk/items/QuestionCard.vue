@@ -90,7 +90,9 @@ const seatChoices = computed(() => {
   const all = question.value.scope === 'whole' ? seats : upTo(Math.max(...seats)).slice(1);
   return includeCurrent(all, question.value.seats);
 });
-const alternateChoices = computed(() => includeCurrent(upTo(alternates(question.value.seats)), question.value.alternates));
+const alternateChoices = computed(() =>
+  includeCurrent(upTo(alternates(question.value.seats)), question.value.alternates),
+);
 </script>
 
 <template>

@@ -12,8 +12,8 @@ import TextField from '../../base/parts/TextField.vue';
 import { KEYS } from '../../public/items/words.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import { COLON, W } from '../words.ts';
-import { wordsOf } from './rules.ts';
-import { CHOICES, latitudeOf, NUMBERS, PROOFS, PROXIES, SEATS } from './variants.ts';
+import { describeRuleValue } from './rules.ts';
+import { CHOICES, describeLegalLeeway, NUMBERS, ID_METHODS, PROXIES, SEATS } from './variants.ts';
 
 const { rule, form } = defineProps<{
   rule: Schema<'Rule'>;
@@ -26,7 +26,7 @@ const { value, key } = rule;
 
 const choices = CHOICES[key];
 const localPractice = KNOWN[key];
-const legalLeeway = rule.basis === 'L' ? latitudeOf(rule) : undefined;
+const legalLeeway = rule.basis === 'L' ? describeLegalLeeway(rule) : undefined;
 const chosen = ref(String(value));
 const proofs = ref<string[]>(Array.isArray(value) ? value.map(String) : []);
 /** The values of a compound rule, which can include numbers, a unit and a flag. */
@@ -44,7 +44,7 @@ const limits = (name: string): { name: Said; least: number; most: number; step?:
 
 const result = computed((): unknown => {
   if (choices) return chosen.value === 'true' ? true : chosen.value === 'false' ? false : chosen.value;
-  if (Array.isArray(value)) return PROOFS.filter((proof) => proofs.value.includes(proof));
+  if (Array.isArray(value)) return ID_METHODS.filter((proof) => proofs.value.includes(proof));
   return typeof value === 'number' ? numericValue.value : { ...parts };
 });
 
@@ -89,7 +89,7 @@ const bases = computed(() => [
     <form @submit.prevent="save">
       <FormProblem :problem="form.problem.value" />
       <p v-if="errorMessage" class="complaint">✗ {{ errorMessage }}</p>
-      <p>{{ say(T.now) }}<strong>{{ say(wordsOf(key, value)) }}</strong></p>
+      <p>{{ say(T.now) }}<strong>{{ say(describeRuleValue(key, value)) }}</strong></p>
       <p v-if="legalLeeway" class="panel"
         >{{ say(legalLeeway) }}{{ say(COLON) }}<span lang="zh-CN">{{ say(sourceSaid(rule)) }}</span></p
       >
@@ -100,16 +100,15 @@ const bases = computed(() => [
         <label v-for="(explanation, option) in choices" :key="option" class="choice explained">
           <input v-model="chosen" type="radio" :name="`${id}-choice`" :value="option" />
           <span
-            >{{ say(wordsOf(key, option === 'true' ? true : option === 'false' ? false : option)) }}<br /><small>{{
-              say(explanation)
-            }}</small></span
+            >{{ say(describeRuleValue(key, option === 'true' ? true : option === 'false' ? false : option))
+            }}<br /><small>{{ say(explanation) }}</small></span
           >
         </label>
       </fieldset>
       <fieldset v-else-if="Array.isArray(value)" class="field" :class="{ wrong: isMethodMissing }">
         <legend>{{ say(T.proofs) }}</legend>
-        <label v-for="proof in PROOFS" :key="proof" class="tick"
-          ><input v-model="proofs" type="checkbox" :value="proof" />{{ say(wordsOf(key, proof)) }}</label
+        <label v-for="proof in ID_METHODS" :key="proof" class="tick"
+          ><input v-model="proofs" type="checkbox" :value="proof" />{{ say(describeRuleValue(key, proof)) }}</label
         >
         <p v-if="isMethodMissing" class="complaint">✗ {{ say(T.oneProof) }}</p>
       </fieldset>

@@ -20,8 +20,8 @@ import { rolesIn, usePlace } from '../work.ts';
 import { COLON } from '../words.ts';
 import './items.css';
 import RuleDialog from './RuleDialog.vue';
-import { assumed, summaryOf, wordsOf } from './rules.ts';
-import { CHOICES, latitudeOf, OFTEN } from './variants.ts';
+import { countAssumedRules, summaryOf, describeRuleValue } from './rules.ts';
+import { CHOICES, describeLegalLeeway, COMMON_RULES } from './variants.ts';
 import { T as ITEMS } from './words.ts';
 
 type Rule = Schema<'Rule'>;
@@ -47,17 +47,18 @@ const rulesQuery = ask(async () => {
 const canEdit = computed(() => rulesQuery.value?.state === 'draft' && rolesIn(place.community.value).includes('chair'));
 const mayChange = ({ key, basis, value }: Rule): boolean =>
   canEdit.value &&
-  (basis !== 'L' || latitudeOf({ key, value }) !== undefined) &&
+  (basis !== 'L' || describeLegalLeeway({ key, value }) !== undefined) &&
   key !== 'calendar' &&
   (typeof value !== 'string' || CHOICES[key] !== undefined);
 
 /** If the poll has no election, the election rules move to the collapsed section. */
 const shownKeys = computed(() =>
-  OFTEN.filter((key) => rulesQuery.value?.seats !== undefined || !/^(?:candidate_|alternates|tie)/.test(key)),
+  COMMON_RULES.filter((key) => rulesQuery.value?.seats !== undefined || !/^(?:candidate_|alternates|tie)/.test(key)),
 );
 const selectCommonRules = (rules: readonly Rule[]): Rule[] =>
   shownKeys.value.flatMap((key) => rules.filter((rule) => rule.key === key));
-const selectOtherRules = (rules: readonly Rule[]): Rule[] => rules.filter((rule) => !shownKeys.value.includes(rule.key));
+const selectOtherRules = (rules: readonly Rule[]): Rule[] =>
+  rules.filter((rule) => !shownKeys.value.includes(rule.key));
 
 const editedRule = shallowRef<Rule>();
 const form = useForm();
@@ -106,9 +107,9 @@ const T = {
 
 const BASES: Readonly<Record<string, typeof T.law>> = { L: T.law, S: T.text, A: T.assumed };
 const basisOf = (rule: Rule): Said =>
-  (rule.basis === 'L' ? latitudeOf(rule) : undefined) ?? BASES[rule.basis] ?? T.assumed;
+  (rule.basis === 'L' ? describeLegalLeeway(rule) : undefined) ?? BASES[rule.basis] ?? T.assumed;
 const assumptionNote = computed(() => {
-  const count = assumed(rulesQuery.value?.rules ?? []);
+  const count = countAssumedRules(rulesQuery.value?.rules ?? []);
   return said(
     `有 ${count} 条没有查到明文规定，本次先这样定。请向街道核实。`,
     `No written rule was found for ${count} of these settings. Confirm them with the subdistrict office.`,
@@ -144,7 +145,7 @@ const assumptionNote = computed(() => {
             }}<span class="unseen">{{ ' ' }}{{ say(KEYS[rule.key] ?? said(rule.key, rule.key)) }}</span></button
           >
           {{ say(KEYS[rule.key] ?? said(rule.key, rule.key)) }}{{ say(COLON)
-          }}<strong>{{ say(wordsOf(rule.key, rule.value)) }}</strong>
+          }}<strong>{{ say(describeRuleValue(rule.key, rule.value)) }}</strong>
           <br /><span class="tag basis">{{ say(basisOf(rule)) }}</span>
           <small :lang="sourceSaid(rule).en === sourceSaid(rule).zh ? 'zh-CN' : undefined">{{
             say(sourceSaid(rule))
@@ -157,6 +158,13 @@ const assumptionNote = computed(() => {
       :community="community"
       :changes="listChoices(rules)"
     />
-    <RuleDialog v-if="editedRule" :key="editedRule.key" :rule="editedRule" :form="form" @close="editedRule = undefined" @save="save" />
+    <RuleDialog
+      v-if="editedRule"
+      :key="editedRule.key"
+      :rule="editedRule"
+      :form="form"
+      @close="editedRule = undefined"
+      @save="save"
+    />
   </AskedPart>
 </template>

@@ -18,7 +18,7 @@ const POWERS: Readonly<Record<string, number>> = {
   [chineseOnly('亿')]: 8,
 };
 const AMOUNT_PATTERN = new RegExp(
-`^(?:${CURRENCY_PREFIXES})*(\\d{1,3}(?:,\\d{3})+|\\d+)(?:\\.(\\d*))?(${Object.keys(POWERS).join('|')})(?:${CURRENCY_SUFFIXES})?$`,
+  `^(?:${CURRENCY_PREFIXES})*(\\d{1,3}(?:,\\d{3})+|\\d+)(?:\\.(\\d*))?(${Object.keys(POWERS).join('|')})(?:${CURRENCY_SUFFIXES})?$`,
   'i',
 );
 

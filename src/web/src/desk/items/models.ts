@@ -28,8 +28,8 @@ export function describeModels(items: readonly Schema<'PollItem'>[]): Said | und
   const names = items.flatMap((item) => (item.type === 'matter' && isModel(item) ? (NAMES[item.subject] ?? []) : []));
   if (names.length === 0) return undefined;
 
-const zh = names.map((name) => name.zh).join('、');
-const en = names.map((name) => name.en).join(' and ');
+  const zh = names.map((name) => name.zh).join('、');
+  const en = names.map((name) => name.en).join(' and ');
   return said(
     `${zh}还是范本原文；要改，请在发布以前改。`,
     `The model text of ${en} has not been edited. Make any changes before you announce the meeting.`,

@@ -11,7 +11,6 @@ export const O = {
     '价格、服务并排比较。别的事项也可以改成“几个方案选一个”。',
     'Prices and services side by side. Other questions can have offers too.',
   ),
-  companyTitle: said('选聘哪一家物业服务企业', 'Which property company to hire'),
   example: said('例：选用哪一个方案', 'For example: which offer to take'),
   order: said(
     '发布会议公告时，系统抽签排定方案的顺序。',

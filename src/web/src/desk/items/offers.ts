@@ -47,7 +47,7 @@ export function padOffers({ columns, offers }: Comparison): Comparison {
 
 export const newComparison = (subject: string): Comparison =>
   padOffers({
-columns: [...(subject === 'property_company' ? COMPANY_COLUMNS : OTHER_COLUMNS)],
+    columns: [...(subject === 'property_company' ? COMPANY_COLUMNS : OTHER_COLUMNS)],
     offers: [],
   });
 

@@ -49,7 +49,8 @@ export function readTable(text: string, columns: readonly string[]): Table {
   const [header = []] = table;
   if (countHeadings(firstColumn(table).slice(1)) > countHeadings(header.slice(1))) return transpose(table);
 
-  const startsWithOffer = countHeadings(header.slice(1)) === 0 && header[0] !== '' && header.some((cell) => /\d/.test(cell));
+  const startsWithOffer =
+    countHeadings(header.slice(1)) === 0 && header[0] !== '' && header.some((cell) => /\d/.test(cell));
   return startsWithOffer ? [header.map((_, index) => columns[index - 1] ?? ''), ...table] : table;
 }
 

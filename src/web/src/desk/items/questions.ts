@@ -5,7 +5,6 @@ import type { Convener } from '../../base/conveners.ts';
 import type { Annex } from '../../base/annex.ts';
 import type { Part } from '../../base/extent.ts';
 import type { CompanyDecision, ShareBasis } from './meaning.ts';
-import { O } from './offer-words.ts';
 import { newComparison, offersBody, padOffers, trimAnnexes, type Comparison } from './offers.ts';
 import { COMMITTEE, RECALL, subjectOf, SUBJECTS } from './subjects.ts';
 
@@ -55,7 +54,7 @@ export const emptyPoll = (): PollText => ({
 /** Creates a question with the default wording for its subject. */
 export function newQuestion(subject: string, others: readonly Question[]): Question {
   const key = 1 + Math.max(0, ...others.map((other) => other.key));
-  const wording = { title: SUBJECTS[subject]?.title.zh ?? '', text: '' };
+  const wording = { title: SUBJECTS[subject]?.title ?? '', text: '' };
   return {
     key,
     subject,
@@ -78,7 +77,7 @@ export function newChoice(subject: string, others: readonly Question[]): Questio
   return {
     ...newQuestion(subject, others),
     kind: 'choice',
-    title: subject === 'property_company' ? O.companyTitle.zh : '',
+    title: subject === 'property_company' ? chineseOnly('选聘哪一家物业服务企业') : '',
   };
 }
 
@@ -88,7 +87,7 @@ export function firstAssembly(communityName: string): PollText {
   for (const subject of [COMMITTEE, 'management_rules', 'rules_of_procedure'])
     questions.push(newQuestion(subject, questions));
 
-return { ...emptyPoll(), title: chineseOnly(`${communityName}首次业主大会会议`), questions };
+  return { ...emptyPoll(), title: chineseOnly(`${communityName}首次业主大会会议`), questions };
 }
 
 export function textOf(poll: Schema<'Poll'>): PollText {

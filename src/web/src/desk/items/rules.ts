@@ -8,7 +8,7 @@ import { METHOD } from './voting-method.ts';
 
 type Rules = readonly Schema<'Rule'>[];
 
-export const wordsOf = (key: string, value: unknown): Said =>
+export const describeRuleValue = (key: string, value: unknown): Said =>
   (typeof value === 'string' ? VALUES[value] : undefined) ?? valueSaid(key, value);
 
 const valueOf = (rules: Rules, key: string): unknown => rules.find((rule) => rule.key === key)?.value;
@@ -23,11 +23,11 @@ function numberIn(value: unknown, name: string, fallback: number): number {
 /** Returns the committee sizes that the rules allow. */
 export function seatsAllowed(rules: Rules): readonly number[] {
   const seats = valueOf(rules, 'seats');
-const min = numberIn(seats, 'min', 5);
-const max = numberIn(seats, 'max', 11);
-const smallCommunitySeats = numberIn(seats, 'small_seats', 0);
+  const min = numberIn(seats, 'min', 5);
+  const max = numberIn(seats, 'max', 11);
+  const smallCommunitySeats = numberIn(seats, 'small_seats', 0);
 
-const sizes = Array.from({ length: Math.floor((max - min) / 2) + 1 }, (_, index) => min + 2 * index);
+  const sizes = Array.from({ length: Math.floor((max - min) / 2) + 1 }, (_, index) => min + 2 * index);
   return smallCommunitySeats > 0 ? [smallCommunitySeats, ...sizes] : sizes;
 }
 
@@ -38,7 +38,7 @@ export function alternatesAllowed(rules: Rules): (seats: number) => number {
 }
 
 /** Counts the rules that have no written source. */
-export const assumed = (rules: Rules): number => rules.filter((rule) => rule.basis === 'A').length;
+export const countAssumedRules = (rules: Rules): number => rules.filter((rule) => rule.basis === 'A').length;
 
 const describeSelectionLimit = (seats: number): Said =>
   said(`选委员：一张票最多选 ${seats} 人，可以少选。`, `Owners can vote for up to ${seats} of the candidates.`);
@@ -50,14 +50,14 @@ export function summaryOf(
   seats?: number,
   isPaperOnly = false,
 ): readonly Said[] {
-  const describe = (key: string): Said => wordsOf(key, valueOf(rules, key));
-const roll = describe('roll_publish_days');
-const candidates = describe('candidate_publish_days');
-const notice = describe('notice_days');
-const window = describe('vote_window_days');
-const channel = isPaperOnly ? METHOD.paperOnly : describe('channel');
-const revote = describe('revote');
-const parking = describe('parking_as_area');
+  const describe = (key: string): Said => describeRuleValue(key, valueOf(rules, key));
+  const roll = describe('roll_publish_days');
+  const candidates = describe('candidate_publish_days');
+  const notice = describe('notice_days');
+  const window = describe('vote_window_days');
+  const channel = isPaperOnly ? METHOD.paperOnly : describe('channel');
+  const revote = describe('revote');
+  const parking = describe('parking_as_area');
 
   const votesOnEachCandidate = valueOf(rules, 'candidate_vote') === 'each';
   const perCandidateSummary = said(

@@ -5,8 +5,8 @@ import type { Schema } from '../../base/asked.ts';
 
 export interface Subject {
   readonly name: Said;
-  /** The default question. Ballots use the Chinese text, and if it is empty the user must write one. */
-  readonly title: Said;
+  /** The default question, in Chinese like all ballots. Without it, the user must write one. */
+  readonly title?: string;
   /** An example beside the field. */
   readonly example?: Said;
   /** Whether owners vote on a document that they need to read first. */
@@ -33,29 +33,27 @@ export const subjectOf = (item: { readonly type: string; readonly subject?: stri
 export const SUBJECTS: Readonly<Record<string, Subject>> = {
   [COMMITTEE]: {
     name: said('选举业主委员会', "Elect the owners' committee"),
-    title: said('选举业主委员会委员', "Election of the owners' committee"),
+    title: chineseOnly('选举业主委员会委员'),
   },
   management_rules: {
     name: said(
       '管理规约（大家住在小区里要遵守的约定）',
       'Management rules, which everybody in the community must follow',
     ),
-    title: said('是否通过《管理规约》', 'Whether to adopt the management rules'),
+    title: chineseOnly('是否通过《管理规约》'),
     document: true,
   },
   rules_of_procedure: {
     name: said('业主大会议事规则（怎么开会、怎么表决）', 'Rules of procedure: how the assembly meets and decides'),
-    title: said('是否通过《业主大会议事规则》', 'Whether to adopt the rules of procedure'),
+    title: chineseOnly('是否通过《业主大会议事规则》'),
     document: true,
   },
   property_company: {
     name: said('选聘、续聘或解聘物业公司', 'Hire, keep or dismiss the property company'),
-    title: said('', ''),
     example: said('例：是否选聘绿园物业服务有限公司', 'For example: whether to hire the company Lüyuan'),
   },
   use_of_fund: {
     name: said('使用维修资金（修电梯、屋顶等）', 'Use the maintenance fund, for lifts or roofs'),
-    title: said('', ''),
     example: said(
       '例：是否用维修资金更换 3 栋电梯（约 28 万元）',
       'For example: whether to replace the lift of building 3 from the fund',
@@ -63,7 +61,6 @@ export const SUBJECTS: Readonly<Record<string, Subject>> = {
   },
   raising_of_fund: {
     name: said('补交、续交维修资金', 'Pay more into the maintenance fund'),
-    title: said('', ''),
     example: said(
       '例：是否续筹维修资金，每平方米 30 元',
       'For example: whether to pay 30 yuan per square metre into the fund',
@@ -71,7 +68,6 @@ export const SUBJECTS: Readonly<Record<string, Subject>> = {
   },
   rebuilding: {
     name: said('改建、重建楼房和附属设施', 'Alter or rebuild buildings and facilities'),
-    title: said('', ''),
     example: said('例：是否重建小区围墙和大门', 'For example: whether to rebuild the wall and the gate'),
   },
   common_parts: {
@@ -79,12 +75,10 @@ export const SUBJECTS: Readonly<Record<string, Subject>> = {
       '改变公共部分的用途，或者用来经营（停车、广告）',
       'Change the use of common areas, or use them commercially (parking, adverts)',
     ),
-    title: said('', ''),
     example: said('例：是否把东侧绿地改成停车位', 'For example: whether to turn the east lawn into parking'),
   },
   other_major: {
     name: said('别的大事', 'Another important matter'),
-    title: said('', ''),
     example: said(
       '例：是否授权业主委员会起诉原物业公司',
       'For example: whether the committee may sue the former company',

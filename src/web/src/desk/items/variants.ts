@@ -47,7 +47,10 @@ export const CHOICES: Readonly<Record<string, Readonly<Record<string, Said>>>> =
       '交了空白票也算参加，三分之二容易达到，过半数难一些。',
       'Blank ballots count towards turnout, which makes the quorum easier to reach and a majority harder.',
     ),
-    does_not_participate: said('交了空白票不算参加，三分之二难达到一些。', 'Blank ballots do not count towards turnout, which makes the quorum harder to reach.'),
+    does_not_participate: said(
+      '交了空白票不算参加，三分之二难达到一些。',
+      'Blank ballots do not count towards turnout, which makes the quorum harder to reach.',
+    ),
   },
   parking_as_area: {
     false: said('只算房屋的面积。', 'Only flats and shops count.'),
@@ -105,7 +108,7 @@ export const CHOICES: Readonly<Record<string, Readonly<Record<string, Said>>>> =
 };
 
 /** The methods of verifying identity. A poll can allow more than one. */
-export const PROOFS = ['sms', 'witness', 'official', 'digits'] as const;
+export const ID_METHODS = ['sms', 'witness', 'official', 'digits'] as const;
 
 /** The labels and allowed ranges of the numeric fields in rules. */
 export const NUMBERS: Readonly<
@@ -114,7 +117,11 @@ export const NUMBERS: Readonly<
   count: { name: said('多少天', 'Number of days'), least: 1, most: 366 },
   min: { name: said('最少', 'At least'), least: 1, most: 366 },
   max: { name: said('最多', 'At most'), least: 1, most: 366 },
-  max_days: { name: said('最多延长几天（0 是不能延期）', 'Maximum extension in days (0 for none)'), least: 0, most: 366 },
+  max_days: {
+    name: said('最多延长几天（0 是不能延期）', 'Maximum extension in days (0 for none)'),
+    least: 0,
+    most: 366,
+  },
   after_term: { name: said('任期届满后几年', 'Years after the term'), least: 0, most: 100 },
   after_result: { name: said('结果公布后至少几年', 'Minimum years after the result'), least: 3, most: 100 },
   small_households: {
@@ -132,7 +139,7 @@ export const SEATS = { least: 5, most: 11, step: 2 };
 export const PROXIES = { name: said('最多几户', 'Maximum number of homes'), least: 1, most: 100 };
 
 /** The rules that people ask about most often. The others are shown in a collapsed section. */
-export const OFTEN = [
+export const COMMON_RULES = [
   'candidate_vote',
   'alternates',
   'revote',
@@ -167,5 +174,5 @@ const LEGAL_LEEWAY: Readonly<Record<string, Said>> = {
 };
 
 /** Describes how a statutory rule may be adjusted, or returns `undefined` if it is fixed. */
-export const latitudeOf = ({ key, value }: { key: string; value: unknown }): Said | undefined =>
+export const describeLegalLeeway = ({ key, value }: { key: string; value: unknown }): Said | undefined =>
   value === 'official_only' ? undefined : LEGAL_LEEWAY[key];

@@ -57,7 +57,7 @@ export const T = {
   contact: said('业主找谁帮忙', 'Contact for owners'),
   contactNone: said(
     '还没有写。公告和发给业主的材料都要印上这个人的电话。',
-    "No contact has been added yet. Their phone number will appear on notices and voting materials.",
+    'No contact has been added yet. Their phone number will appear on notices and voting materials.',
   ),
   contactOnce: said(
     '这次表决只问一次：会印在每份公告上。纸质选票在这个地点领，投票箱也先放在那里，以后可以改。',

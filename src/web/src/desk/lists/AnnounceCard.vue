@@ -15,7 +15,9 @@ const { community } = usePlace();
 
 function writeInvitation(): string[] {
   const kind = list.purpose === 'signed_vote' ? '' : T.noDecision.zh;
-  const invitation = chineseOnly(`请${extentLabel(list.extent).zh}业主在 ${periodLabel(list).zh} 填写。记名，不保密。${kind}`);
+  const invitation = chineseOnly(
+    `请${extentLabel(list.extent).zh}业主在 ${periodLabel(list).zh} 填写。记名，不保密。${kind}`,
+  );
   return [invitation, ...(list.phone_note ? [list.phone_note.zh] : [])];
 }
 

@@ -2,18 +2,16 @@
 /** The comments on a draft, each with its paragraph, and their answers. */
 import { computed, reactive, shallowRef } from 'vue';
 import { ask, type RowOf } from '../../base/asked.ts';
-import { useForm } from '../../base/form.ts';
+import type { Form } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
-import FormProblem from '../../base/parts/FormProblem.vue';
 import TakenDownNote from '../../base/parts/TakenDownNote.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { moment } from '../calendar.ts';
 import { api, read } from '../client.ts';
-import DialogFrame from '../parts/DialogFrame.vue';
+import FormDialog from '../parts/FormDialog.vue';
 import TakeDownButton from '../take-downs/TakeDownButton.vue';
-import { W } from '../words.ts';
 import { loadWork } from '../work.ts';
 import type { ListPath, NamedList } from './list.ts';
 import { T } from './words.ts';
@@ -32,7 +30,6 @@ const paragraphText = ({ paragraph }: Comment): string => list.paragraphs[(parag
 
 const selectedComment = shallowRef<Comment>();
 const fields = reactive({ decision: '', reason: '', summary: '' });
-const { sending, problem, wrong, key, send } = useForm();
 
 function openReplyDialog(comment: Comment): void {
   const { answer: existingAnswer } = comment;
@@ -42,28 +39,30 @@ function openReplyDialog(comment: Comment): void {
     reason: existingAnswer?.reason ?? '',
     summary: existingAnswer?.text ?? comment.text,
   });
-selectedComment.value = comment;
+  selectedComment.value = comment;
 }
 
-const sendReply = ({ number, text }: Comment): Promise<void> =>
-  send(async () => {
-const reason = fields.reason.trim();
-const summary = fields.summary.trim();
-    const body = {
-      adopted: fields.decision === 'adopted',
-      ...(reason && { reason }),
-      ...(summary !== text && { summary }),
-    };
+async function sendReply(key: Form['key']): Promise<void> {
+  if (!selectedComment.value) return;
 
-    await api.POST('/api/v1/communities/{community}/lists/{list}/comments/{comment}/answer', {
-      params: { path: { ...path, comment: number } },
-      headers: key([number, body]),
-      body,
-    });
+  const { number, text } = selectedComment.value;
+  const reason = fields.reason.trim();
+  const summary = fields.summary.trim();
+  const body = {
+    adopted: fields.decision === 'adopted',
+    ...(reason && { reason }),
+    ...(summary !== text && { summary }),
+  };
 
-    await Promise.all([commentsQuery.again(), loadWork()]);
-    selectedComment.value = undefined;
+  await api.POST('/api/v1/communities/{community}/lists/{list}/comments/{comment}/answer', {
+    params: { path: { ...path, comment: number } },
+    headers: key([number, body]),
+    body,
   });
+
+  await Promise.all([commentsQuery.again(), loadWork()]);
+  selectedComment.value = undefined;
+}
 
 const DECISIONS = Object.entries({ adopted: T.commentAdopted, declined: T.commentDeclined });
 </script>
@@ -104,42 +103,39 @@ const DECISIONS = Object.entries({ adopted: T.commentAdopted, declined: T.commen
       </ul>
     </AskedPart>
   </section>
-  <DialogFrame
+  <FormDialog
     v-if="selectedComment"
+    v-slot="{ wrong }"
     :heading="say(T.reply)"
     :hint="say(T.paragraph(selectedComment.paragraph))"
+    :submit="sendReply"
+    :button="say(T.replySend)"
+    problem-below
     @close="selectedComment = undefined"
   >
-    <form @submit.prevent="sendReply(selectedComment)">
-      <p v-if="paragraphText(selectedComment)" class="panel" lang="zh-CN">{{ paragraphText(selectedComment) }}</p>
-      <TextField
-        v-model="fields.summary"
-        :label="say(T.summary)"
-        :hint="say(T.summaryHint)"
-        :lines="3"
-        :most="1000"
-        :wrong="wrong['summary']"
-      />
-      <ChoiceField
-        v-model="fields.decision"
-        class="inline"
-        :label="say(T.reply)"
-        :choices="DECISIONS.map(([value, name]) => ({ value, name: say(name) }))"
-      />
-      <TextField
-        v-model="fields.reason"
-        :label="say(T.reason)"
-        :hint="say(T.reasonHint)"
-        :lines="3"
-        :most="1000"
-        :optional="fields.decision === 'adopted'"
-        :wrong="wrong['reason']"
-      />
-      <FormProblem :problem="problem" />
-      <div class="actions">
-        <button type="submit" class="button main" :disabled="sending">{{ say(T.replySend) }}</button>
-        <button type="button" class="button" @click="selectedComment = undefined">{{ say(W.cancel) }}</button>
-      </div>
-    </form>
-  </DialogFrame>
+    <p v-if="paragraphText(selectedComment)" class="panel" lang="zh-CN">{{ paragraphText(selectedComment) }}</p>
+    <TextField
+      v-model="fields.summary"
+      :label="say(T.summary)"
+      :hint="say(T.summaryHint)"
+      :lines="3"
+      :most="1000"
+      :wrong="wrong['summary']"
+    />
+    <ChoiceField
+      v-model="fields.decision"
+      class="inline"
+      :label="say(T.reply)"
+      :choices="DECISIONS.map(([value, name]) => ({ value, name: say(name) }))"
+    />
+    <TextField
+      v-model="fields.reason"
+      :label="say(T.reason)"
+      :hint="say(T.reasonHint)"
+      :lines="3"
+      :most="1000"
+      :optional="fields.decision === 'adopted'"
+      :wrong="wrong['reason']"
+    />
+  </FormDialog>
 </template>

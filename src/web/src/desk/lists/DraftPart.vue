@@ -33,7 +33,9 @@ const listsQuery = ask(() =>
 );
 const isOverlappingVote = (other: Pick<NamedList, 'purpose' | 'state' | 'extent'>): boolean =>
   other.purpose === 'signed_vote' && ['published', 'open'].includes(other.state) && overlap(other.extent, list.extent);
-const overlappingVotes = computed(() => (list.purpose === 'signed_vote' ? (listsQuery.value?.items ?? []).filter(isOverlappingVote) : []));
+const overlappingVotes = computed(() =>
+  list.purpose === 'signed_vote' ? (listsQuery.value?.items ?? []).filter(isOverlappingVote) : [],
+);
 
 const isRemoving = ref(false);
 const { sending, problem, key, send } = useForm();

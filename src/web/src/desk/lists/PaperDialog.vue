@@ -63,8 +63,8 @@ async function searchFlat(): Promise<void> {
   const found = await findHouseholds(path, searchText.trim());
   if (searchText !== fields.flat || matches.value) return;
 
-matches.value = found;
-searchError.value = '';
+  matches.value = found;
+  searchError.value = '';
   fields.voter = found.length === 1 ? (found[0]?.voter ?? '') : '';
 }
 
@@ -72,9 +72,9 @@ watch(
   () => fields.flat,
   () => {
     clearTimeout(searchTimer);
-matches.value = undefined;
-searchError.value = '';
-fields.voter = '';
+    matches.value = undefined;
+    searchError.value = '';
+    fields.voter = '';
 
     searchTimer = window.setTimeout(
       () => void searchFlat().catch((reason: unknown) => (searchError.value = asRefused(reason).message)),
@@ -110,8 +110,8 @@ async function uploadScan(file: File): Promise<string> {
   const scanId = scanIds.get(file);
   if (scanId) return scanId;
 
-const content = await prepared(file, SCAN_SIDE_PIXELS);
-const headers = { 'Content-Type': 'application/octet-stream' };
+  const content = await prepared(file, SCAN_SIDE_PIXELS);
+  const headers = { 'Content-Type': 'application/octet-stream' };
   const scan = await read(
     api.POST('/api/v1/communities/{community}/lists/{list}/scans', {
       params: { path },
@@ -147,9 +147,9 @@ const { sending, problem, wrong, send } = useForm();
 const submitForm = (): Promise<void> =>
   send(async () => {
     if (!matches.value) await searchFlat();
-const file = scanInput.value?.files?.[0];
-const signer = household.value;
-const agent = fields.agent.trim();
+    const file = scanInput.value?.files?.[0];
+    const signer = household.value;
+    const agent = fields.agent.trim();
     if (!file || !signer) return;
 
     statusMessages.value = [];
@@ -190,8 +190,8 @@ watch(
   () => {
     if (!isSuperseded.value) return;
     // The user has moved on to another household, so clear the answers and the photo kept from the previous form.
-isSuperseded.value = false;
-statusMessages.value = [];
+    isSuperseded.value = false;
+    statusMessages.value = [];
     clearForm({ flat: fields.flat });
   },
 );
@@ -296,7 +296,9 @@ function close(): void {
         <button type="submit" class="button main" :disabled="sending || flatError !== ''">{{
           say(T.enterNext)
         }}</button>
-        <button type="button" class="button" @click="close">{{ say(showsDiscardPrompt ? T.discardPaper : W.close) }}</button>
+        <button type="button" class="button" @click="close">{{
+          say(showsDiscardPrompt ? T.discardPaper : W.close)
+        }}</button>
         <span v-if="showsDiscardPrompt" class="complaint" role="alert">{{ say(T.notEntered) }}</span>
       </div>
     </form>

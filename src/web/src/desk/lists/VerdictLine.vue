@@ -36,8 +36,8 @@ const objectionsQuery = ask(() =>
 watch(work, () => objectionsQuery.again());
 
 const sentence = computed(() => {
-const outcome = VERDICTS[verdict];
-const objections = objectionsQuery.value && describeObjectionCounts(objectionsQuery.value.count);
+  const outcome = VERDICTS[verdict];
+  const objections = objectionsQuery.value && describeObjectionCounts(objectionsQuery.value.count);
   return objections ? said(`${outcome.zh}；${objections.zh}`, `${outcome.en}; ${objections.en}`) : outcome;
 });
 </script>

@@ -49,29 +49,27 @@ export const emptyList = (): ListFields => ({
 export const draftKey = (community: string): string => `list/new/${community}`;
 
 const toQuestion = (text: string, options: string): ListFields['questions'][number] => ({
-text,
-options: options.split('|').join('\n'),
+  text,
+  options: options.split('|').join('\n'),
 });
 
 export const newQuestion = (): ListFields['questions'][number] => ({ text: '', options: '' });
 
 /** These are only suggested, never prefilled, so that no question is published by accident. */
 export const EXAMPLE_QUESTIONS = [
-  toQuestion(
-chineseOnly('您对小区现在的管理和服务满意吗？'), chineseOnly('满意|一般|不满意'),
-  ),
-  toQuestion(
-chineseOnly('您最希望先解决哪件事？'), chineseOnly('停车|电梯|卫生和绿化|治安和门禁|房屋维修|其他'),
-  ),
+  toQuestion(chineseOnly('您对小区现在的管理和服务满意吗？'), chineseOnly('满意|一般|不满意')),
+  toQuestion(chineseOnly('您最希望先解决哪件事？'), chineseOnly('停车|电梯|卫生和绿化|治安和门禁|房屋维修|其他')),
 ];
 
 /** The suggested question for a survey that was started from an owner's issue. */
 export const ISSUE_QUESTION = toQuestion(
-chineseOnly('您认为这件事要不要办？'), chineseOnly('要尽快办|可以缓一缓|不用办'),
+  chineseOnly('您认为这件事要不要办？'),
+  chineseOnly('要尽快办|可以缓一缓|不用办'),
 );
 
-export const USUAL_OPTIONS = [
-chineseOnly('赞成|不赞成|无所谓'), chineseOnly('满意|一般|不满意')].map((options) => options.split('|'));
+export const USUAL_OPTIONS = [chineseOnly('赞成|不赞成|无所谓'), chineseOnly('满意|一般|不满意')].map((options) =>
+  options.split('|'),
+);
 
 interface Template {
   readonly name: Said;
@@ -91,7 +89,10 @@ export const TEMPLATES = {
   },
   comments: {
     name: said('草案意见', 'Comments on a draft'),
-    use: said('贴上草案，业主按段提意见，逐条答复', 'Publish a draft, collect comments by paragraph, and reply to each'),
+    use: said(
+      '贴上草案，业主按段提意见，逐条答复',
+      'Publish a draft, collect comments by paragraph, and reply to each',
+    ),
     fill: () => ({ purpose: 'comments', days: 15 }),
   },
   lift: {
@@ -109,16 +110,17 @@ export const TEMPLATES = {
   },
   signed_vote: {
     name: said('其他记名表决', 'Another recorded vote'),
-    use: said('一栋楼或一个单元自己的事，例如修屋顶', 'For matters that concern one building or stairwell, such as roof repairs'),
+    use: said(
+      '一栋楼或一个单元自己的事，例如修屋顶',
+      'For matters that concern one building or stairwell, such as roof repairs',
+    ),
     fill: () => ({ purpose: 'signed_vote', subject: 'use_of_fund', days: 15 }),
   },
 } satisfies Record<string, Template>;
 
 /** Converts one matter of a poll into a recorded vote, including all texts and attachments that owners would have seen. */
 export function fromPoll(poll: PollText, matter: Question | undefined): ListFields {
-  const amount = matter?.amount
-    ? chineseOnly(`金额：${money(matter.amount).zh}。`)
-    : '';
+  const amount = matter?.amount ? chineseOnly(`金额：${money(matter.amount).zh}。`) : '';
   const annexes = [...poll.annexes, ...(matter?.annexes ?? [])];
 
   return {
@@ -180,8 +182,8 @@ function formatPlaceholderValue(placeholder: string, input: string): string {
 /** A placeholder without a value is left in the text. */
 export function fillPlaceholders(text: string, values: ListFields['values']): string {
   const fill = (filled: string, name: string): string => {
-const placeholder = `${GAP_START}${name}\u3011`;
-const value = formatPlaceholderValue(name, values[name] ?? '');
+    const placeholder = `${GAP_START}${name}\u3011`;
+    const value = formatPlaceholderValue(name, values[name] ?? '');
     return value ? filled.split(placeholder).join(value) : filled;
   };
   return findGaps(text).reduce(fill, text);

@@ -124,7 +124,10 @@ export const T = {
     '发布以后，内容、范围和时间都不能再改。标题、说明、题目和附件是公开的；各户的回答只公布合计，但人少的时候，从面积合计可能推算出某一户的选择。',
     'After publishing, the text, scope and dates are fixed. The title, text, questions and attachments are public. Answers are published only as totals, but if few take part, the totals by area can reveal a home’s choice.',
   ),
-  placeholdersLeft: said('说明里还有没填的空，请先点“修改”。', 'The text still has blanks. Choose “Edit” to fill them in.'),
+  placeholdersLeft: said(
+    '说明里还有没填的空，请先点“修改”。',
+    'The text still has blanks. Choose “Edit” to fill them in.',
+  ),
   publishList: said('发布', 'Publish'),
   listPublished: said(
     '已发布。请把链接发到业主群，把公告贴到楼门口。',
@@ -143,10 +146,10 @@ export const T = {
     '彩排没有公开页，这个链接业主打不开。',
     'A rehearsal has no public page, so owners cannot open this link.',
   ),
-  printNotice: said('打印公告', 'Print the notice'),
-  printResult: said('打印结果，用来张贴', 'Print the result to post'),
-  printForm: said('打印纸质签名表', 'Print the paper form'),
-  printTable: said('打印汇总表', 'Print the summary table'),
+  printNotice: said('打印公告', 'Print the notice (in Chinese)'),
+  printResult: said('打印结果，用来张贴', 'Print the result to post (in Chinese)'),
+  printForm: said('打印纸质签名表', 'Print the paper form (in Chinese)'),
+  printTable: said('打印汇总表', 'Print the summary table (in Chinese)'),
   saveTable: said('汇总表存为 Excel', 'Save the table for Excel'),
   saveCsv: said('下载原始数据', 'Download the source data'),
   table: said('汇总表', 'summary table'),
@@ -242,7 +245,10 @@ export const T = {
     ),
   listClosed: said('已结束，合计已经公布。', 'Closed; the totals are public.'),
   cancelList: said('取消这一份', 'Cancel this consultation'),
-  cancelNote: said('取消以后不能恢复，已经填写的都不作数。', 'This cannot be undone, and none of the responses will count.'),
+  cancelNote: said(
+    '取消以后不能恢复，已经填写的都不作数。',
+    'This cannot be undone, and none of the responses will count.',
+  ),
   cancelVoteNote: said(
     '已经有人表决的，会公布表决的人数；满 5 人的，同意、反对、弃权的人数也会公布。',
     'If owners have voted, their number is published, and so are the totals for each choice if five or more voted.',
@@ -289,10 +295,7 @@ export const T = {
   chooseParagraph: said('针对哪一段', 'Paragraph'),
   signedOn: said('签字日期', 'Signed on'),
   agentField: said('代理人姓名（本人签的不用填）', 'Proxy’s name (leave empty if the owner signed)'),
-  agentHint: said(
-    '代签的，扫描件里要有委托书。',
-    'If a proxy signed, the scan must include the proxy authorisation.',
-  ),
+  agentHint: said('代签的，扫描件里要有委托书。', 'If a proxy signed, the scan must include the proxy authorisation.'),
   scanField: said('照片或扫描件', 'Photo or scan'),
   scanHint: said(
     '要看得清签名。许多张扫成一个 PDF 的，选一次就行。',
@@ -385,7 +388,10 @@ export const T = {
 export const EXTENT_WORDS = {
   extent: said('问哪些业主', 'Who is asked'),
   part: said('只问部分楼栋或单元', 'Only some buildings or stairwells'),
-  hint: said('人数和面积只算范围内的房屋。', 'Only flats within this scope count towards the totals of people and area.'),
+  hint: said(
+    '人数和面积只算范围内的房屋。',
+    'Only flats within this scope count towards the totals of people and area.',
+  ),
   describeExtent: (extent: readonly Part[]): Said =>
     said(`范围：${extentSaid(extent).zh}`, `Who is asked: ${extentSaid(extent).en}`),
 };

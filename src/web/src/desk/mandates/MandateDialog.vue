@@ -63,8 +63,8 @@ const findVoter = (): Promise<void> =>
   });
 
 function makeBody(number: number): Schema<'NewMandate'> {
-const agent = { agent: fields.agent, id_number: fields.idNumber };
-const staff = { property_staff: fields.staff === 'yes' };
+  const agent = { agent: fields.agent, id_number: fields.idNumber };
+  const staff = { property_staff: fields.staff === 'yes' };
 
   if (kind === 'help') return { kind, number, witnesses: [fields.first, fields.second], ...staff };
   return kind === 'guardian'

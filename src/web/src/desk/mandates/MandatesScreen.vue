@@ -25,7 +25,9 @@ const loadPage = (query: ListQuery) =>
 /** The poll states in which blank forms are no longer needed. */
 const ENDED_STATES = ['closed', 'counted', 'published', 'final', 'filed', 'cancelled'];
 const place = usePlace();
-const canRecord = computed(() => rolesIn(place.community.value).some((role) => role === 'teller' || role === 'canvasser'));
+const canRecord = computed(() =>
+  rolesIn(place.community.value).some((role) => role === 'teller' || role === 'canvasser'),
+);
 
 const kindToRecord = ref<Kind>();
 const idToWithdraw = ref('');
@@ -34,8 +36,8 @@ const viewedMandate = shallowRef<Schema<'MandateShown'>>();
 const refreshCount = ref(0);
 
 function close(): void {
-kindToRecord.value = undefined;
-idToWithdraw.value = '';
+  kindToRecord.value = undefined;
+  idToWithdraw.value = '';
   refreshCount.value += 1;
 }
 

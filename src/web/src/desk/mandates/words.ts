@@ -75,7 +75,10 @@ export const T = {
   until: said('有效到', 'Valid until'),
   record: said('登记', 'Record'),
   recorded: said('已登记', 'Recorded'),
-  scanAgain: said('已经登记，只差扫描件。请再传一次。', 'The details were saved, but the scan is missing. Please upload it again.'),
+  scanAgain: said(
+    '已经登记，只差扫描件。请再传一次。',
+    'The details were saved, but the scan is missing. Please upload it again.',
+  ),
   scans: said('扫描件', 'Scans'),
   withdraw: said('撤回', 'Withdraw'),
   withdrawNote: said(

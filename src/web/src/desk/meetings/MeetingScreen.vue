@@ -66,8 +66,8 @@ const deadlineText = computed(() => {
     place.community.value,
     ({ kind, subject, urgency }) => kind === duty && subject === id && urgency === 'overdue',
   );
-const due = findDueDate(duty);
-const overdue = overdueRow?.task.when;
+  const due = findDueDate(duty);
+  const overdue = overdueRow?.task.when;
   return due && [byDay(due), ...(overdue ? [overdue] : [])].map((words) => say(words)).join(' · ');
 });
 

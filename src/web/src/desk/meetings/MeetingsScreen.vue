@@ -53,8 +53,8 @@ const verdict = computed(() => {
     .pop();
   if (next) return { heading: describeNextMeeting(dayNamed(next.day), next.time), note: labelled(T.place, next.place) };
 
-const due = attendance.value?.first_meeting_due;
-const last = meetings.find(({ state }) => state === 'held' || state === 'posted');
+  const due = attendance.value?.first_meeting_due;
+  const last = meetings.find(({ state }) => state === 'held' || state === 'posted');
   if (due) return { heading: T.nothingPlanned, note: describeFirstMeeting(dayNamed(due), due < findToday()) };
   return { heading: T.nothingPlanned, note: last && describeLastMeeting(dayNamed(last.day)) };
 });

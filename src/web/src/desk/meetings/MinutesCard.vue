@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** The minutes as they are stored, with their signed scans. */
 import { useRouter } from 'vue-router';
+import { chineseOnly } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import { useForm } from '../../base/form.ts';
 import PrintButton from '../board/PrintButton.vue';
@@ -49,7 +50,7 @@ function listVotes({ agreed, opposed }: Meeting['resolutions'][number]): string 
 const router = useRouter();
 /** Opens the new poll form with the motion's text. As with a petition, the user still has to write the questions. */
 async function beginAssembly(text: string): Promise<void> {
-  startPollWithText(T.assembly.zh, text);
+  startPollWithText(chineseOnly('业委会提请的事项'), text);
   await router.push(linkTo('polls/new', community));
 }
 

@@ -59,7 +59,7 @@ const toVote = ({
 });
 
 const { fields, clear } = useDraft(`meeting-minutes/${meeting.id}/${meeting.version}`, {
-present: toIds(meeting.members.filter(({ present }) => present)),
+  present: toIds(meeting.members.filter(({ present }) => present)),
   guests: meeting.guests,
   discussion: meeting.discussion,
   resolutions: meeting.resolutions.map(toVote),

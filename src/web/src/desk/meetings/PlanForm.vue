@@ -2,6 +2,7 @@
 /** The form for a meeting's date, place and agenda. */
 import { computed, ref, useId } from 'vue';
 import { useRouter } from 'vue-router';
+import { chineseOnly } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
@@ -47,7 +48,7 @@ const { fields, clear } = useDraft(`meeting/${community}/${prefill?.id ?? ''}${i
   day: draft && !isPostponed ? draft.day : proposedDay,
   time: prefill?.time ?? '19:00',
   place: prefill?.place ?? '',
-  agenda: prefill?.agenda.join('\n') ?? (firstMeetingDue ? T.firstAgenda.zh : ''),
+  agenda: prefill?.agenda.join('\n') ?? (firstMeetingDue ? chineseOnly('推选主任、副主任') : ''),
   demandedOn: prefill?.demanded_on ?? '',
 });
 const isDemanded = ref(fields.demandedOn !== '');

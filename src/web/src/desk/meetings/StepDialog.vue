@@ -3,14 +3,13 @@
 import { Stamp } from 'lucide';
 import { computed, ref } from 'vue';
 import { useRouter } from 'vue-router';
-import { useForm } from '../../base/form.ts';
+import type { Form } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
-import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { dayNamed } from '../calendar.ts';
 import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
-import DialogFrame from '../parts/DialogFrame.vue';
+import FormDialog from '../parts/FormDialog.vue';
 import { tell } from '../told.ts';
 import { W } from '../words.ts';
 import { loadWork } from '../work.ts';
@@ -42,60 +41,55 @@ const missedDeadline = computed(() =>
 const reason = ref('');
 const needsReason = computed(() => step === 'cancel' || step === 'postpone');
 
-const { sending, problem, wrong, key, send } = useForm();
-const confirm = (): Promise<void> =>
-  send(async () => {
-    const params = toUpdateParams(community, meeting);
-const { path } = params;
-const headers = key([step, reason.value]);
+async function confirm(key: Form['key']): Promise<void> {
+  const params = toUpdateParams(community, meeting);
+  const { path } = params;
+  const headers = key([step, reason.value]);
 
-    if (step === 'discard') {
-      await api.DELETE('/api/v1/communities/{community}/meetings/{meeting}', { params: { path } });
-      await router.replace(linkTo('meetings', community));
-      tell(T.meetingDiscarded);
-      return loadWork();
-    }
+  if (step === 'discard') {
+    await api.DELETE('/api/v1/communities/{community}/meetings/{meeting}', { params: { path } });
+    await router.replace(linkTo('meetings', community));
+    tell(T.meetingDiscarded);
+    return loadWork();
+  }
 
-    if (step === 'cancel' || step === 'postpone')
-      await api.POST('/api/v1/communities/{community}/meetings/{meeting}/cancel', {
-        params: { path },
-        headers,
-        body: { reason: reason.value },
-      });
-    else await api.POST(`/api/v1/communities/{community}/meetings/{meeting}/${step}`, { params, headers });
+  if (step === 'cancel' || step === 'postpone')
+    await api.POST('/api/v1/communities/{community}/meetings/{meeting}/cancel', {
+      params: { path },
+      headers,
+      body: { reason: reason.value },
+    });
+  else await api.POST(`/api/v1/communities/{community}/meetings/{meeting}/${step}`, { params, headers });
 
-    await refresh();
-    if (step === 'postpone') await router.push(`${linkTo('meetings/new', community)}?like=${meeting.id}`);
-    tell(T.noticePosted);
-    emit('close');
-  });
+  await refresh();
+  if (step === 'postpone') await router.push(`${linkTo('meetings/new', community)}?like=${meeting.id}`);
+  tell(T.noticePosted);
+  emit('close');
+}
 </script>
 
 <template>
-  <DialogFrame
+  <FormDialog
+    v-slot="{ wrong }"
     :heading="say(WORDS[step].heading)"
     :icon="step === 'discard' ? undefined : Stamp"
+    :submit="confirm"
+    :button="say(WORDS[step].button)"
+    :close-label="say(W.back)"
+    :danger="step === 'discard'"
+    problem-below
     @close="$emit('close')"
   >
-    <form @submit.prevent="confirm">
-      <p><strong>{{ say(WORDS[step].description) }}</strong></p>
-      <p v-if="missedDeadline" class="panel warn">{{
-        say(meeting.demanded_on ? T.shortNoticeOnDemand : warnOfShortNotice(dayNamed(missedDeadline.due)))
-      }}</p>
-      <TextField
-        v-if="needsReason"
-        v-model="reason"
-        :label="say(step === 'cancel' ? T.callOffReason : T.postponeReason)"
-        :wrong="wrong['reason']"
-      />
-      <p v-else-if="step !== 'discard'" class="panel text" lang="zh-CN">{{ meeting.next_notice }}</p>
-      <FormProblem :problem="problem" />
-      <div class="actions">
-        <button class="button" :class="step === 'discard' ? 'danger' : 'main'" :disabled="sending">{{
-          say(WORDS[step].button)
-        }}</button>
-        <button type="button" class="button" @click="$emit('close')">{{ say(W.back) }}</button>
-      </div>
-    </form>
-  </DialogFrame>
+    <p><strong>{{ say(WORDS[step].description) }}</strong></p>
+    <p v-if="missedDeadline" class="panel warn">{{
+      say(meeting.demanded_on ? T.shortNoticeOnDemand : warnOfShortNotice(dayNamed(missedDeadline.due)))
+    }}</p>
+    <TextField
+      v-if="needsReason"
+      v-model="reason"
+      :label="say(step === 'cancel' ? T.callOffReason : T.postponeReason)"
+      :wrong="wrong['reason']"
+    />
+    <p v-else-if="step !== 'discard'" class="panel text" lang="zh-CN">{{ meeting.next_notice }}</p>
+  </FormDialog>
 </template>

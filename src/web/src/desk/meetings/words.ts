@@ -39,7 +39,6 @@ export const T = {
     'Enter one item per line. The agenda is public, so leave out owners’ names, flats and phone numbers.',
   ),
   demanded: said('这次会是委员提议开的', 'Members requested this meeting'),
-  firstAgenda: said('推选主任、副主任', 'Choose the director and deputies'),
   powers: said('哪些事业委会不能决定', 'What the committee cannot decide'),
   demandedOn: said('委员哪天提议的', 'Date of the request'),
   shortNoticeOnDemand: said(
@@ -68,8 +67,8 @@ export const T = {
     '已经公告。请打印出来，贴到小区的公告栏。',
     'Published. Print it and post it on the community’s boards.',
   ),
-  printAgenda: said('打印会议通知', 'Print the agenda'),
-  printNotice: said('打印公告', 'Print the notice'),
+  printAgenda: said('打印会议通知', 'Print the agenda (in Chinese)'),
+  printNotice: said('打印公告', 'Print the notice (in Chinese)'),
   discardMeeting: said('删除这次会议', 'Delete this meeting'),
   discardHint: said(
     '这次会议还没有公告过。删除以后不能恢复。',
@@ -124,7 +123,6 @@ export const T = {
     'This looks like a matter for the owners. If the committee still decides it, the notice tells them so.',
   ),
   putToOwners: said('提请业主大会表决', 'put to the assembly'),
-  assembly: said('业委会提请的事项', 'The committee’s motion'),
   beginAssembly: said('去新建业主大会的表决', 'Create a vote for the owners'),
   allCame: said('全部到会', 'All present'),
   guests: said('列席的人（可以不填）', 'Guests (optional)'),
@@ -149,7 +147,10 @@ export const T = {
     'Say who will do what and by when, for example: the company will repair the roof of Building 8 by 20 January. This is public, so leave out owners’ names, flats and phone numbers.',
   ),
   howEachVoted: said('各人怎么表决', 'How each member voted'),
-  noAnswerAbstains: said('到会了却没有选的，记为弃权。', 'A member who attended counts as abstaining unless you select a vote.'),
+  noAnswerAbstains: said(
+    '到会了却没有选的，记为弃权。',
+    'A member who attended counts as abstaining unless you select a vote.',
+  ),
   noVoteInAbsence: said('没有表决', 'Did not vote'),
   allAgreed: said('到会的都同意', 'All present agreed'),
   tickPresentFirst: said('请先在上面勾选到会的委员。', 'First tick the members who attended.'),
@@ -171,7 +172,7 @@ export const T = {
     '只由出席的委员本人签字。上传的文件只有业委会和街道、社区能看，不公开。',
     'Only those present sign. The scan is for the committee and the supervisor, and is not published.',
   ),
-  printMinutes: said('打印会议记录', 'Print the minutes'),
+  printMinutes: said('打印会议记录', 'Print the minutes (in Chinese)'),
   uploadMinutes: said('上传签字的记录', 'Upload the signed minutes'),
   signedMinutes: said('签字的记录', 'Signed minutes'),
   saveEvidence: said('下载证据文件（含会议记录）', 'Download the evidence file, with the minutes'),
@@ -268,8 +269,8 @@ export const describeFirstMeeting = (due: Said, isOverdue: boolean): Said =>
       )
     : said(`推选主任的会议最晚 ${due.zh}召开。`, `The meeting to elect the director is due by ${due.en}.`);
 export function summarizeMeeting({ resolutions }: Meeting): Said {
-const all = resolutions.length;
-const passed = resolutions.filter(({ verdict }) => hasPassed(verdict)).length;
+  const all = resolutions.length;
+  const passed = resolutions.filter(({ verdict }) => hasPassed(verdict)).length;
   return all === 0
     ? said('这次会议没有表决', 'Nothing was put to a vote')
     : said(`表决 ${all} 项，${passed} 项获得多数同意`, `${passed} of ${all} had a majority`);

@@ -6,8 +6,8 @@ import { say } from '../../base/lang.ts';
 import { T } from './words.ts';
 
 defineProps<{
-/** Replaces the default label and hides the hint, for forms that are not about a meeting. */
-label?: string;
+  /** Replaces the default label and hides the hint, for forms that are not about a meeting. */
+  label?: string;
 }>();
 const convener = defineModel<Convener>({ required: true });
 const id = useId();

@@ -63,7 +63,10 @@ const joinNames = (names: readonly string[]): string => [...new Set(names)].join
       </template>
       <template v-if="handover.trustees">
         <dt>{{ say(T.trustees) }}</dt>
-        <dd><span lang="zh-CN">{{ joinNames(handover.trustees.names) }}</span> <small>{{ say(T.trusteesNote) }}</small></dd>
+        <dd
+          ><span lang="zh-CN">{{ joinNames(handover.trustees.names) }}</span>{{ ' '
+          }}<small>{{ say(T.trusteesNote) }}</small></dd
+        >
       </template>
     </dl>
     <p v-if="convener && namesPreparatoryGroup({ convener, contact: handover.contact })" class="panel warn">{{

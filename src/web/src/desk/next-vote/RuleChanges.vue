@@ -4,13 +4,13 @@ import { said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import { KEYS } from '../../public/items/words.ts';
-import { wordsOf } from '../items/rules.ts';
+import { describeRuleValue } from '../items/rules.ts';
 import { COLON } from '../words.ts';
 import { T } from './words.ts';
 
 defineProps<{ rules: Schema<'EstateRules'> }>();
 const describeRule = ({ key, value }: Schema<'Rule'>): string =>
-  say(KEYS[key] ?? said(key, key)) + say(COLON) + say(wordsOf(key, value));
+  say(KEYS[key] ?? said(key, key)) + say(COLON) + say(describeRuleValue(key, value));
 </script>
 
 <template>

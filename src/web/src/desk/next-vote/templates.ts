@@ -159,8 +159,14 @@ export interface Gap {
   readonly isStart?: true;
 }
 
-const DATE_HINT = said('写上哪年哪月哪日。', 'Write the year, month and day in Chinese, as they will appear on the ballot.');
-const FEE_HINT = said('每平方米每月多少元，只写数字。例：1.80', 'Enter only the number, in yuan per square metre per month, such as 1.80');
+const DATE_HINT = said(
+  '写上哪年哪月哪日。',
+  'Write the year, month and day in Chinese, as they will appear on the ballot.',
+);
+const FEE_HINT = said(
+  '每平方米每月多少元，只写数字。例：1.80',
+  'Enter only the number, in yuan per square metre per month, such as 1.80',
+);
 const PASTE_HINT = said('可以从 Word 里复制、粘贴。', 'You can paste it from Word.');
 const FACTS_HINT = said('写事实，一两句话。', 'The facts, in a sentence or two.');
 
@@ -172,14 +178,20 @@ const GAPS: readonly Gap[] = [
   { name: said('新合同哪天开始', 'When the new contract begins'), example: DATE_HINT, isStart: true },
   { name: said('现合同哪天到期', 'When the current contract ends'), example: DATE_HINT },
   { name: said('哪天起执行', 'Effective date'), example: DATE_HINT, isStart: true },
-  { name: said('合同几年', 'Years of the contract'), example: said('只写数字。例：3', 'Enter only the number, such as 3') },
+  {
+    name: said('合同几年', 'Years of the contract'),
+    example: said('只写数字。例：3', 'Enter only the number, such as 3'),
+  },
   {
     name: said('怎样找企业', 'Selection method'),
     example: said('例：公开招标', 'For example by public tender'),
   },
   {
     name: said('对企业的要求', 'Requirements for companies'),
-    example: said('例：管理住宅小区三年以上，没有严重失信记录', 'For example: three years of managing residential properties'),
+    example: said(
+      '例：管理住宅小区三年以上，没有严重失信记录',
+      'For example: three years of managing residential properties',
+    ),
     lines: 2,
   },
   {
@@ -201,7 +213,10 @@ const GAPS: readonly Gap[] = [
   { name: said('修改的理由', 'Reason for the amendment'), example: FACTS_HINT, lines: 2 },
   {
     name: said('以后由谁服务', 'Plan for a replacement'),
-    example: said('例：三个月内公开选聘新的物业服务企业', 'For example: a new company will be chosen within three months'),
+    example: said(
+      '例：三个月内公开选聘新的物业服务企业',
+      'For example: a new company will be chosen within three months',
+    ),
   },
   {
     name: said('修什么', 'What needs repair'),
@@ -230,7 +245,10 @@ const GAPS: readonly Gap[] = [
   },
   {
     name: said('由谁验收', 'Who will inspect the work'),
-    example: said('例：业主代表、业主委员会和物业公司共同验收', 'For example: owners, the committee and the property company together'),
+    example: said(
+      '例：业主代表、业主委员会和物业公司共同验收',
+      'For example: owners, the committee and the property company together',
+    ),
   },
   { name: said('改哪一条', 'Which article'), example: said('例：第九条', 'For example: article 9') },
   { name: said('现在的条文', 'Current wording'), example: PASTE_HINT, lines: 4 },

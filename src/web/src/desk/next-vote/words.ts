@@ -57,7 +57,10 @@ export const T = {
   rulesUsual: said('本地的通用规则。', 'The standard local rules apply.'),
   rulesSaved: said('本小区存下的规则：', 'The rules that the community has saved:'),
   rulesLast: said('上一次改过的规则：', 'Rules changed for the last vote:'),
-  rulesDropped: said('本地规定已经不允许，这次不用：', 'These rules are no longer allowed locally and will not be used:'),
+  rulesDropped: said(
+    '本地规定已经不允许，这次不用：',
+    'These rules are no longer allowed locally and will not be used:',
+  ),
   contact: said('业主找谁帮忙', 'Contact for owners'),
   boxes: said('投票箱', 'Ballot boxes'),
   places: said('公告贴在哪里', 'Posting locations'),
@@ -98,7 +101,7 @@ export const rollChanged = (count: number): Said =>
   );
 
 /** Builds a poll's title. It includes the year and subject, so that slips and ballots can be told apart. */
-export const nameVote = (communityName: string, year: string, matter: Said): Said =>
+export const buildPollTitle = (communityName: string, year: string, matter: Said): Said =>
   said(`${communityName}${year}年业主大会：${matter.zh}`, `Assembly of ${communityName}, ${year}: ${matter.en}`);
 
 export interface NumberedTitle {

@@ -12,7 +12,7 @@ import { tell } from '../told.ts';
 import { loadWork } from '../work.ts';
 import ChangeProblem from './ChangeProblem.vue';
 import EndDialog from './EndDialog.vue';
-import type { Looked } from './nominations.ts';
+import type { NominationDetails } from './nominations.ts';
 import RemoveButton from './RemoveButton.vue';
 import { sendPhoto, type NominationPath } from './requests.ts';
 import { T } from './words.ts';
@@ -20,7 +20,7 @@ import { T } from './words.ts';
 const { path, version, details, nominee, state, isChair } = defineProps<{
   path: NominationPath;
   version: string;
-  details: Looked;
+  details: NominationDetails;
   nominee: Schema<'Nominee'>;
   /** The state of the poll. */
   state: string;
@@ -39,7 +39,9 @@ const canChangePhoto = computed(
     !nominee.is_sent_without_code &&
     !['awaits_consent', 'withdrawn'].includes(standing.value),
 );
-const canRecordDeath = computed(() => isChair && isReviewPeriod.value && !['rejected', 'withdrawn'].includes(standing.value));
+const canRecordDeath = computed(
+  () => isChair && isReviewPeriod.value && !['rejected', 'withdrawn'].includes(standing.value),
+);
 const hasDecision = computed(() => nominee.reviews.length > 0 || nominee.removal !== undefined);
 const canReopen = computed(() => isReviewPeriod.value && hasDecision.value && standing.value !== 'withdrawn');
 const canWithdraw = computed(

@@ -12,7 +12,7 @@ import { tell } from '../told.ts';
 import { loadWork } from '../work.ts';
 import ChangeProblem from './ChangeProblem.vue';
 import FormPart from './FormPart.vue';
-import { lacksOf, newForm, toForm } from './paper.ts';
+import { validatePaperForm, newForm, toForm } from './paper.ts';
 import { sendIdentity, type NominationPath } from './requests.ts';
 import { T } from './words.ts';
 
@@ -30,7 +30,7 @@ const isFormOpen = ref(false);
 
 const save = (): Promise<void> =>
   send(async () => {
-    const problems = lacksOf(fields, true);
+    const problems = validatePaperForm(fields, true);
     if (problems.length > 0) throw new Refused('fields', say(T.fix), 422, 0, '', problems);
 
     await sendIdentity(path, version, toForm(fields, true));

@@ -3,7 +3,7 @@
 import type { Schema } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import { COLON } from '../words.ts';
-import { lookAt } from './nominations.ts';
+import { linkToNomination } from './nominations.ts';
 import { DOUBTS, T } from './ruling-words.ts';
 
 defineProps<{ community: string; poll: string; doubts: readonly Schema<'DoubtedCandidate'>[] }>();
@@ -12,6 +12,8 @@ defineProps<{ community: string; poll: string; doubts: readonly Schema<'DoubtedC
 <template>
   <p v-for="{ nomination, name, doubt } in doubts" :key="nomination" class="panel warn">
     <strong lang="zh-CN">{{ name }}</strong>{{ say(COLON) }}{{ say(DOUBTS[doubt]) }}
-    <RouterLink class="small-button" :to="lookAt({ community, poll }, nomination)">{{ say(T.check) }}</RouterLink>
+    <RouterLink class="small-button" :to="linkToNomination({ community, poll }, nomination)">{{
+      say(T.check)
+    }}</RouterLink>
   </p>
 </template>

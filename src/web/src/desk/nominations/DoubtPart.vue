@@ -2,17 +2,16 @@
 /** Explains why a nomination no longer matches the roll, and lets the chair resolve it. */
 import { computed, reactive, ref } from 'vue';
 import type { Schema } from '../../base/asked.ts';
-import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
 import { api, read } from '../client.ts';
-import DialogFrame from '../parts/DialogFrame.vue';
+import FormDialog from '../parts/FormDialog.vue';
 import { tell } from '../told.ts';
-import { labelled, W } from '../words.ts';
+import { labelled } from '../words.ts';
 import { loadWork } from '../work.ts';
 import ChangeProblem from './ChangeProblem.vue';
 import { T as FORM } from './form-words.ts';
-import { addressOf } from './nominations.ts';
+import { nominationsPath } from './nominations.ts';
 import RemoveButton from './RemoveButton.vue';
 import type { NominationPath } from './requests.ts';
 import { DOUBTS, T } from './ruling-words.ts';
@@ -33,22 +32,20 @@ const canStrike = computed(() => ['announced', 'open', 'closed'].includes(pollSt
 const isMatching = ref(false);
 const name = ref(nominee.form.name);
 const unit = reactive({ ...nominee.form.address });
-const { sending, problem, wrong, send } = useForm();
 
-const match = (): Promise<void> =>
-  send(async () => {
-    await read(
-      api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/match', {
-        params: { path, header: { 'If-Match': version } },
-        body: { name: name.value, unit },
-      }),
-    );
+async function match(): Promise<void> {
+  await read(
+    api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/match', {
+      params: { path, header: { 'If-Match': version } },
+      body: { name: name.value, unit },
+    }),
+  );
 
-    isMatching.value = false;
-    tell(T.matched);
-    emit('done');
-    await loadWork();
-  });
+  isMatching.value = false;
+  tell(T.matched);
+  emit('done');
+  await loadWork();
+}
 </script>
 
 <template>
@@ -67,29 +64,27 @@ const match = (): Promise<void> =>
         :name="nominee.form.name"
         @done="$emit('done')"
       />
-      <RouterLink v-if="canStrike" class="button" :to="addressOf(path)">{{ say(T.strike) }}</RouterLink>
+      <RouterLink v-if="canStrike" class="button" :to="nominationsPath(path)">{{ say(T.strike) }}</RouterLink>
     </div>
     <p v-else>{{ say(T.chairOnly) }}</p>
 
-    <DialogFrame
+    <FormDialog
       v-if="isMatching"
+      v-slot="{ wrong, problem }"
       :heading="say(labelled(T.stillOwner, nominee.form.name))"
+      :submit="match"
+      :button="say(T.match)"
+      custom-problem
       @close="isMatching = false"
     >
-      <form @submit.prevent="match">
-        <p>{{ say(T.matchHint) }}</p>
-        <TextField v-model="name" :label="say(FORM.name)" :most="60" :wrong="wrong['name']" />
-        <div class="short-fields">
-          <TextField v-model="unit.building" :label="say(FORM.building)" optional :wrong="wrong['unit/building']" />
-          <TextField v-model="unit.stair" :label="say(FORM.stair)" optional :wrong="wrong['unit/stair']" />
-          <TextField v-model="unit.room" :label="say(FORM.room)" :wrong="wrong['unit/room']" />
-        </div>
-        <ChangeProblem :problem="problem" @stale="$emit('done')" />
-        <div class="actions">
-          <button type="submit" class="button main" :disabled="sending">{{ say(T.match) }}</button>
-          <button type="button" class="button" @click="isMatching = false">{{ say(W.cancel) }}</button>
-        </div>
-      </form>
-    </DialogFrame>
+      <p>{{ say(T.matchHint) }}</p>
+      <TextField v-model="name" :label="say(FORM.name)" :most="60" :wrong="wrong['name']" />
+      <div class="short-fields">
+        <TextField v-model="unit.building" :label="say(FORM.building)" optional :wrong="wrong['unit/building']" />
+        <TextField v-model="unit.stair" :label="say(FORM.stair)" optional :wrong="wrong['unit/stair']" />
+        <TextField v-model="unit.room" :label="say(FORM.room)" :wrong="wrong['unit/room']" />
+      </div>
+      <ChangeProblem :problem="problem" @stale="$emit('done')" />
+    </FormDialog>
   </section>
 </template>

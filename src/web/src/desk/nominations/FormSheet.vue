@@ -10,14 +10,14 @@ import { REASONS, W } from '../../public/nominations/words.ts';
 import { statements } from '../../public/nominations/answers.ts';
 import { ROLES } from '../words.ts';
 import type { Role } from '../screen.ts';
-import type { Looked } from './nominations.ts';
+import type { NominationDetails } from './nominations.ts';
 import PhotoView from './PhotoView.vue';
 import { SEAT_REMARKS, STATEMENTS, T } from './words.ts';
 
 const { community, poll, details, nominee } = defineProps<{
   community: string;
   poll: string;
-  details: Looked;
+  details: NominationDetails;
   nominee: Schema<'Nominee'>;
 }>();
 
@@ -26,7 +26,8 @@ const photo = computed(() => {
   const { id } = details.photos.find(({ digest }) => digest === form.value.photo) ?? {};
   return id && `/api/v1/communities/${community}/polls/${poll}/nominations/${details.nomination.id}/photos/${id}`;
 });
-const formatRoles = (roles: readonly string[]): string => roles.map((role) => say(ROLES[role as Role] ?? T.origin)).join('、');
+const formatRoles = (roles: readonly string[]): string =>
+  roles.map((role) => say(ROLES[role as Role] ?? T.origin)).join('、');
 
 /** The points that a reviewer should ask the nominee about. */
 const remarks = computed(() => [

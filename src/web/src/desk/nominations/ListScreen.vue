@@ -15,8 +15,8 @@ import DoubtList from './DoubtList.vue';
 import { T } from './list-words.ts';
 import LotSteps from './LotSteps.vue';
 import './nominations.css';
-import { addressOf } from './nominations.ts';
-import { covers, drawnOrder, type Listed } from './order.ts';
+import { nominationsPath } from './nominations.ts';
+import { includesAllCandidates, drawnOrder, type ListedCandidate } from './order.ts';
 import PublishDialog from './PublishDialog.vue';
 import StrokesList from './StrokesList.vue';
 import { T as W } from './words.ts';
@@ -46,24 +46,30 @@ const proposal = computed(() => listQuery.value?.proposal);
 const candidates = computed(() => proposal.value?.groups.flatMap(({ members }) => members) ?? []);
 const state = computed(() => listQuery.value?.value.state ?? '');
 const isReviewPeriod = computed(() => state.value === 'nominating' || state.value === 'candidates_published');
-const isPublished = computed(() => listQuery.value?.value.candidates !== undefined && proposal.value?.differs === false);
+const isPublished = computed(
+  () => listQuery.value?.value.candidates !== undefined && proposal.value?.differs === false,
+);
 const publishedCandidates = computed(
   () => listQuery.value?.value.items.flatMap((item) => (item.type === 'committee' ? item.candidates : [])) ?? [],
 );
 const displayEndsAt = computed(
   () =>
-    listQuery.value?.value.periods.find(({ period, lacks_photos: lacksPhotos }) => period === 'candidates' && !lacksPhotos)
-      ?.ends,
+    listQuery.value?.value.periods.find(
+      ({ period, lacks_photos: lacksPhotos }) => period === 'candidates' && !lacksPhotos,
+    )?.ends,
 );
 
 /** The stroke order after the user has manually arranged the names that it cannot separate. */
-const manualOrder = ref<readonly Listed[]>();
+const manualOrder = ref<readonly ListedCandidate[]>();
 const reason = ref('');
 const isOrderAmbiguous = computed(() => proposal.value?.groups.some(({ doubt }) => doubt !== undefined) ?? false);
 const lot = computed(() => proposal.value?.lots[proposal.value.lots.length - 1]);
 const order = computed(() => {
-  if (rule.value === 'strokes') return manualOrder.value?.length === candidates.value.length ? manualOrder.value : candidates.value;
-  return lot.value?.order && covers(lot.value, candidates.value) ? drawnOrder(lot.value, candidates.value) : [];
+  if (rule.value === 'strokes')
+    return manualOrder.value?.length === candidates.value.length ? manualOrder.value : candidates.value;
+  return lot.value?.order && includesAllCandidates(lot.value, candidates.value)
+    ? drawnOrder(lot.value, candidates.value)
+    : [];
 });
 
 const publication = computed(() => {
@@ -90,7 +96,7 @@ async function onPublished(): Promise<void> {
 </script>
 
 <template>
-  <p class="back"><RouterLink :to="addressOf(place)">← {{ say(W.back) }}</RouterLink></p>
+  <p class="back"><RouterLink :to="nominationsPath(place)">← {{ say(W.back) }}</RouterLink></p>
   <h1>{{ say(T.heading) }}</h1>
   <AskedPart v-slot="{ value: { version, proposal: currentProposal } }" :asked="listQuery">
     <DoubtList :community="community" :poll="poll" :doubts="currentProposal.doubts" />
@@ -140,7 +146,11 @@ async function onPublished(): Promise<void> {
         @changed="listQuery.again()"
       />
       <p v-if="!isChair">{{ say(T.chairOnly) }}</p>
-      <template v-else-if="isReviewPeriod && currentProposal.undecided === 0 && currentProposal.doubts.length === 0 && order.length > 0">
+      <template
+        v-else-if="
+          isReviewPeriod && currentProposal.undecided === 0 && currentProposal.doubts.length === 0 && order.length > 0
+        "
+      >
         <p class="hint">{{ say(T.lookHint) }}</p>
         <button type="button" class="button main" @click="openPublishDialog">{{ say(T.check) }}</button>
       </template>

@@ -4,16 +4,14 @@ import { computed, ref } from 'vue';
 import { chineseOnly } from '../../audit/said.ts';
 import { Refused, type FieldProblem } from '../../base/api.ts';
 import { dayNamed } from '../../base/figures.ts';
-import { useForm } from '../../base/form.ts';
+import type { Form } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
-import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { serviceNow } from '../../base/service.ts';
 import { api, read } from '../client.ts';
 import { toLocal } from '../local-time.ts';
-import DialogFrame from '../parts/DialogFrame.vue';
+import FormDialog from '../parts/FormDialog.vue';
 import TimeField from '../parts/TimeField.vue';
-import { W } from '../words.ts';
 import { T } from './list-words.ts';
 import { nextDraw } from './order.ts';
 
@@ -25,19 +23,16 @@ const {
 } = defineProps<{
   community: string;
   poll: string;
-act: 'announce' | 'seed';
-/** Whether the draw breaks a tie. Otherwise it sets the order on the ballot. */
+  act: 'announce' | 'seed';
+  /** Whether the draw breaks a tie. Otherwise it sets the order on the ballot. */
   tie?: boolean;
 }>();
-const emit = defineEmits<{ close: []; done: [] }>();
-const { sending, problem, wrong, key, send } = useForm();
+defineEmits<{ close: []; done: [] }>();
 
 const seedKnownAt = ref(nextDraw(serviceNow()).toISOString());
 const drawDay = dayNamed(toLocal(seedKnownAt.value).day);
 /** This text is published, so it is in Chinese regardless of the user's language. */
-const source = ref(
-  chineseOnly(`${drawDay.zh}双色球开奖号码，格式如：03 08 11 19 25 31 + 07`),
-);
+const source = ref(chineseOnly(`${drawDay.zh}双色球开奖号码，格式如：03 08 11 19 25 31 + 07`));
 const seed = ref('');
 const repeatedSeed = ref('');
 const name = computed(() => say(act === 'announce' ? T.announce : T.enter));
@@ -48,52 +43,52 @@ function validate(): readonly FieldProblem[] {
   return seed.value.trim() === repeatedSeed.value.trim() ? [] : [{ pointer: '/again', detail: say(T.seedDiffers) }];
 }
 
-const submit = (): Promise<void> =>
-  send(async () => {
-    const problems = validate();
-    if (problems.length > 0) throw new Refused('fields', say(T.fix), 422, 0, '', problems);
+async function submit(key: Form['key']): Promise<void> {
+  const problems = validate();
+  if (problems.length > 0) throw new Refused('fields', say(T.fix), 422, 0, '', problems);
 
-    const path = { community, poll };
-    const route = tie
-      ? '/api/v1/communities/{community}/polls/{poll}/tie-lot'
-      : '/api/v1/communities/{community}/polls/{poll}/candidates/lots';
-    if (act === 'announce') {
-      const body = { source: source.value.trim(), seed_from: seedKnownAt.value };
-      await read(api.POST(route, { params: { path, header: key(body) }, body }));
-    } else {
-      const body = { seed: seed.value.trim() };
-      await read(api.POST(`${route}/seed`, { params: { path, header: key(body) }, body }));
-    }
-    emit('done');
-  });
+  const path = { community, poll };
+  const route = tie
+    ? '/api/v1/communities/{community}/polls/{poll}/tie-lot'
+    : '/api/v1/communities/{community}/polls/{poll}/candidates/lots';
+  if (act === 'announce') {
+    const body = { source: source.value.trim(), seed_from: seedKnownAt.value };
+    await read(api.POST(route, { params: { path, header: key(body) }, body }));
+  } else {
+    const body = { seed: seed.value.trim() };
+    await read(api.POST(`${route}/seed`, { params: { path, header: key(body) }, body }));
+  }
+}
 </script>
 
 <template>
-  <DialogFrame :heading="name" @close="$emit('close')">
-    <form novalidate @submit.prevent="submit">
-      <template v-if="act === 'announce'">
-        <TextField
-          v-model="source"
-          :label="say(T.source)"
-          :hint="say(T.sourceHint)"
-          :lines="2"
-          :most="200"
-          :wrong="wrong['source']"
-        />
-        <TimeField v-model="seedKnownAt" :label="say(T.from)" :wrong="wrong['seed_from']" />
-        <p>{{ say(T.announcePublic) }}</p>
-        <p class="panel warn">{{ say(tie ? T.tieFixed : T.announceFixed) }}</p>
-      </template>
-      <template v-else>
-        <p class="panel warn">{{ say(T.seedFixed) }}</p>
-        <TextField v-model="seed" :label="say(T.seed)" :most="200" :wrong="wrong['seed']" />
-        <TextField v-model="repeatedSeed" :label="say(T.seedAgain)" :most="200" :wrong="wrong['again']" />
-      </template>
-      <FormProblem :problem="problem" />
-      <div class="actions">
-        <button type="submit" class="button main" :disabled="sending">{{ name }}</button>
-        <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
-      </div>
-    </form>
-  </DialogFrame>
+  <FormDialog
+    v-slot="{ wrong }"
+    :heading="name"
+    :submit="submit"
+    :button="name"
+    novalidate
+    problem-below
+    @done="$emit('done')"
+    @close="$emit('close')"
+  >
+    <template v-if="act === 'announce'">
+      <TextField
+        v-model="source"
+        :label="say(T.source)"
+        :hint="say(T.sourceHint)"
+        :lines="2"
+        :most="200"
+        :wrong="wrong['source']"
+      />
+      <TimeField v-model="seedKnownAt" :label="say(T.from)" :wrong="wrong['seed_from']" />
+      <p>{{ say(T.announcePublic) }}</p>
+      <p class="panel warn">{{ say(tie ? T.tieFixed : T.announceFixed) }}</p>
+    </template>
+    <template v-else>
+      <p class="panel warn">{{ say(T.seedFixed) }}</p>
+      <TextField v-model="seed" :label="say(T.seed)" :most="200" :wrong="wrong['seed']" />
+      <TextField v-model="repeatedSeed" :label="say(T.seedAgain)" :most="200" :wrong="wrong['again']" />
+    </template>
+  </FormDialog>
 </template>

@@ -11,15 +11,15 @@ import { moment } from '../calendar.ts';
 import { tell } from '../told.ts';
 import { T } from './list-words.ts';
 import LotDialog from './LotDialog.vue';
-import { covers, type Listed } from './order.ts';
+import { includesAllCandidates, type ListedCandidate } from './order.ts';
 
 const { lots, all, order, decided, canDraw } = defineProps<{
   community: string;
   poll: string;
   lots: readonly Schema<'Lot'>[];
-  all: readonly Listed[];
+  all: readonly ListedCandidate[];
   /** The candidates in the drawn order. The list is empty until the draw has taken place. */
-  order: readonly Listed[];
+  order: readonly ListedCandidate[];
   /** Whether all reviews are finished. */
   decided: boolean;
   /** Whether the user can announce the draw and enter its number. */
@@ -28,12 +28,16 @@ const { lots, all, order, decided, canDraw } = defineProps<{
 const emit = defineEmits<{ changed: [] }>();
 
 const latestLot = computed(() => lots[lots.length - 1]);
-const includesEveryone = computed(() => latestLot.value !== undefined && covers(latestLot.value, all));
-const isSeedKnown = computed(() => latestLot.value !== undefined && Date.parse(latestLot.value.seed_from) <= serviceNow());
+const includesEveryone = computed(() => latestLot.value !== undefined && includesAllCandidates(latestLot.value, all));
+const isSeedKnown = computed(
+  () => latestLot.value !== undefined && Date.parse(latestLot.value.seed_from) <= serviceNow(),
+);
 /** Whether recomputing the draw in the browser gives the order that the server reported. */
 const isOrderVerified = computed(() => {
   const { seed, order: reportedOrder, entrants = [] } = latestLot.value ?? {};
-  return seed === undefined || reportedOrder === undefined ? undefined : drawn(seed, entrants).join('\n') === reportedOrder.join('\n');
+  return seed === undefined || reportedOrder === undefined
+    ? undefined
+    : drawn(seed, entrants).join('\n') === reportedOrder.join('\n');
 });
 
 const openDialog = ref<'announce' | 'seed'>();
@@ -73,7 +77,9 @@ function onDialogDone(): void {
     <p v-if="isOrderVerified === true" class="is-good">✓ {{ say(PUBLIC.recomputed) }}</p>
     <p v-else-if="isOrderVerified === false" class="panel bad" role="alert">✗ {{ say(PUBLIC.differs) }}</p>
     <template v-if="latestLot.seed === undefined">
-      <button v-if="canDraw && isSeedKnown" type="button" class="button main" @click="openDialog = 'seed'">{{ say(T.enter) }}</button>
+      <button v-if="canDraw && isSeedKnown" type="button" class="button main" @click="openDialog = 'seed'">{{
+        say(T.enter)
+      }}</button>
       <p v-else>{{ say(T.waits) }}</p>
     </template>
   </section>
@@ -85,5 +91,12 @@ function onDialogDone(): void {
       ></ol
     >
   </template>
-  <LotDialog v-if="openDialog" :community="community" :poll="poll" :act="openDialog" @close="openDialog = undefined" @done="onDialogDone" />
+  <LotDialog
+    v-if="openDialog"
+    :community="community"
+    :poll="poll"
+    :act="openDialog"
+    @close="openDialog = undefined"
+    @done="onDialogDone"
+  />
 </template>

@@ -10,7 +10,7 @@ import { say } from '../../base/lang.ts';
 import { useKeys } from '../keys.ts';
 import KeyHint from '../parts/KeyHint.vue';
 import { isInGroup, usePlace } from '../work.ts';
-import { addressOf, loadNominations, lookAt, nextToReview } from './nominations.ts';
+import { nominationsPath, loadNominations, linkToNomination, nextToReview } from './nominations.ts';
 import OpenNomination from './OpenNomination.vue';
 import { loadForms, selectReady } from './unchecked.ts';
 import { T } from './words.ts';
@@ -23,17 +23,19 @@ const canReview = computed(() => isInGroup(currentPlace.community.value));
 
 const queueQuery = ask(async () => {
   const [nominations, forms] = await Promise.all([loadNominations(place), loadForms(place)]);
-  return currentPlace.poll.value?.state === 'candidates_published' ? nominations : [...nominations, ...selectReady(forms)];
+  return currentPlace.poll.value?.state === 'candidates_published'
+    ? nominations
+    : [...nominations, ...selectReady(forms)];
 });
 const next = computed(() => (canReview.value ? nextToReview(queueQuery.value ?? [], place.nomination) : undefined));
 const router = useRouter();
-useKeys({ j: () => next.value && router.push(lookAt(place, next.value.id)) });
+useKeys({ j: () => next.value && router.push(linkToNomination(place, next.value.id)) });
 </script>
 
 <template>
   <p>
-    <RouterLink class="small-button" :to="addressOf(place)">← {{ say(T.back) }}</RouterLink>{{ ' ' }}
-    <RouterLink v-if="next" class="small-button" :to="lookAt(place, next.id)"
+    <RouterLink class="small-button" :to="nominationsPath(place)">← {{ say(T.back) }}</RouterLink>{{ ' ' }}
+    <RouterLink v-if="next" class="small-button" :to="linkToNomination(place, next.id)"
       >{{ say(T.next) }}<KeyHint name="J" /></RouterLink
     >
   </p>

@@ -18,12 +18,12 @@ import { isInGroup, rolesIn, usePlace } from '../work.ts';
 import DoubtList from './DoubtList.vue';
 import StrikePart from './StrikePart.vue';
 import {
-  addressOf,
+  nominationsPath,
   loadNominations,
-  lookAt,
+  linkToNomination,
   nextToReview,
-  seen,
-  waitsForOthers,
+  openedNominations,
+  isReviewedByMe,
   type Nomination,
 } from './nominations.ts';
 import { loadForms, selectReady } from './unchecked.ts';
@@ -55,17 +55,23 @@ const isReviewPeriod = computed(() => state.value === 'nominating' || state.valu
 /** A run-off between tied candidates does not accept new nominations. */
 const canEnterForms = computed(
   () =>
-    canReview.value && ['roll_published', 'nominating'].includes(state.value) && screenQuery.value?.poll.revote_of === undefined,
+    canReview.value &&
+    ['roll_published', 'nominating'].includes(state.value) &&
+    screenQuery.value?.poll.revote_of === undefined,
 );
 
 const accepted = computed(() => (screenQuery.value?.proposal.groups ?? []).flatMap(({ members }) => members));
 const readyForms = computed<Nomination[]>(() =>
   screenQuery.value && state.value === 'nominating' ? selectReady(screenQuery.value.forms) : [],
 );
-const toReview = computed(() => (canReview.value ? nextToReview([...nominations.value, ...readyForms.value]) : undefined));
+const toReview = computed(() =>
+  canReview.value ? nextToReview([...nominations.value, ...readyForms.value]) : undefined,
+);
 const isEmpty = computed<boolean>(() => nominations.value.length === 0 && !screenQuery.value?.forms.count);
 const inReviewCount = computed(() => nominations.value.filter(({ standing }) => standing === 'in_review').length);
-const isPublished = computed(() => state.value === 'candidates_published' && screenQuery.value?.proposal.differs === false);
+const isPublished = computed(
+  () => state.value === 'candidates_published' && screenQuery.value?.proposal.differs === false,
+);
 
 const inReviewSummary = computed(() =>
   said(
@@ -73,14 +79,19 @@ const inReviewSummary = computed(() =>
     `${inReviewCount.value} under review. Each needs two colleagues.`,
   ),
 );
-const acceptedSummary = computed(() => said(`${accepted.value.length} 人通过了审查。`, `${accepted.value.length} accepted.`));
+const acceptedSummary = computed(() =>
+  said(`${accepted.value.length} 人通过了审查。`, `${accepted.value.length} accepted.`),
+);
 
 /**
  * The API returns names only to reviewers. Other users see the names of accepted candidates and of the nominations they
  * have opened.
  */
 const nameOf = ({ id, number, name }: Nomination): string =>
-  name ?? accepted.value.find((candidate) => candidate.number === number)?.name ?? seen.get(id)?.name ?? '';
+  name ??
+  accepted.value.find((candidate) => candidate.number === number)?.name ??
+  openedNominations.get(id)?.name ??
+  '';
 
 const router = useRouter();
 const selectedIndex = ref(0);
@@ -92,7 +103,7 @@ useKeys({
   k: () => moveSelection(-1),
   enter() {
     const row = nominations.value[selectedIndex.value];
-    if (row) return router.push(lookAt(place, row.id));
+    if (row) return router.push(linkToNomination(place, row.id));
     return undefined;
   },
 });
@@ -116,14 +127,14 @@ useKeys({
             >{{ say(acceptedSummary) }} {{ isPublished ? say(T.published) : '' }}</component
           >
           <p v-if="value.proposal.differs" class="panel warn">{{ say(T.differs) }}</p>
-          <RouterLink v-if="toReview" class="button main" :to="lookAt(place, toReview.id)">{{
+          <RouterLink v-if="toReview" class="button main" :to="linkToNomination(place, toReview.id)">{{
             say(T.review)
           }}</RouterLink>
           <RouterLink
             v-if="accepted.length > 0"
             class="button"
             :class="{ main: inReviewCount === 0 && !toReview && !isPublished }"
-            :to="addressOf(place, 'list')"
+            :to="nominationsPath(place, 'list')"
             >{{
               say(isPublished ? T.seeList : T.toList)
             }}</RouterLink
@@ -131,7 +142,7 @@ useKeys({
         </template>
         <p v-else>{{ say(state === 'cancelled' ? T.cancelled : T.fixed) }}</p>
         <template v-if="canEnterForms">
-          <RouterLink class="button" :class="{ main: isEmpty }" :to="addressOf(place, 'new')">{{
+          <RouterLink class="button" :class="{ main: isEmpty }" :to="nominationsPath(place, 'new')">{{
             say(T.paper)
           }}</RouterLink>
           <SheetButton :community="community" :poll="poll" sheet="nomination_form" :name="say(T.blankForm)" />
@@ -155,7 +166,11 @@ useKeys({
               </tr>
             </thead>
             <tbody>
-              <tr v-for="(row, index) in nominations" :key="row.id" :class="{ chosen: usesKeyboard && index === selectedIndex }">
+              <tr
+                v-for="(row, index) in nominations"
+                :key="row.id"
+                :class="{ chosen: usesKeyboard && index === selectedIndex }"
+              >
                 <td>{{ groupedSerial(row.number) }}</td>
                 <td v-if="nameOf(row)" lang="zh-CN">{{ nameOf(row) }}</td>
                 <td v-else class="soft">{{ say(T.unseen) }}</td>
@@ -167,13 +182,17 @@ useKeys({
                       say(standingOf(row))
                     }}</span
                   >
-                  <small v-if="row.standing === 'in_review' && waitsForOthers(row)"
+                  <small v-if="row.standing === 'in_review' && isReviewedByMe(row)"
                     >{{ ' ' }}{{ say(T.mineDone) }}</small
                   >
                 </td>
                 <td class="minor">{{ say(ORIGINS[row.origin]) }}</td>
                 <td class="minor">{{ say(day(row.created_at)) }}</td>
-                <td><RouterLink class="small-button" :to="lookAt(place, row.id)">{{ say(T.look) }}</RouterLink></td>
+                <td
+                  ><RouterLink class="small-button" :to="linkToNomination(place, row.id)">{{
+                    say(T.look)
+                  }}</RouterLink></td
+                >
               </tr>
             </tbody>
           </table>
@@ -181,7 +200,13 @@ useKeys({
         <p v-if="usesKeyboard && nominations.length > 1" class="hint minor">{{ say(T.keys) }}</p>
       </section>
       <UncheckedForms v-if="value.forms.count" :place="place" :first-page="value.forms" />
-      <StrikePart v-if="isStrikePeriod" :community="community" :poll="value.poll" :is-chair="isChair" @done="screenQuery.again" />
+      <StrikePart
+        v-if="isStrikePeriod"
+        :community="community"
+        :poll="value.poll"
+        :is-chair="isChair"
+        @done="screenQuery.again"
+      />
     </template>
   </AskedPart>
 </template>

@@ -18,7 +18,7 @@ import DoubtPart from './DoubtPart.vue';
 import FormSheet from './FormSheet.vue';
 import IdentityPart from './IdentityPart.vue';
 import './nominations.css';
-import { seen, type Nomination } from './nominations.ts';
+import { openedNominations, type Nomination } from './nominations.ts';
 import ReviewPart from './ReviewPart.vue';
 import { FORM_OBSTACLES, FORM_STATES } from './unchecked.ts';
 import { ORIGINS, standingOf, T } from './words.ts';
@@ -50,7 +50,7 @@ const nominationQuery = ask(async () => {
   if (nominee) {
     const accountId = session.me?.id ?? '';
     const isReviewed = nominee.reviews.some(({ by }) => by === accountId);
-    seen.set(nomination.id, { name: nominee.form.name, doneIn: isReviewed ? nomination.version : 0 });
+    openedNominations.set(nomination.id, { name: nominee.form.name, doneIn: isReviewed ? nomination.version : 0 });
   }
 
   return response;

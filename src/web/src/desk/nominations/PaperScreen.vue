@@ -16,10 +16,17 @@ import { useDraft } from '../draft.ts';
 import { loadWork } from '../work.ts';
 import { T } from './form-words.ts';
 import FormPart from './FormPart.vue';
-import MadeNote from './MadeNote.vue';
+import NominationReceipt from './NominationReceipt.vue';
 import './nominations.css';
-import { addressOf } from './nominations.ts';
-import { lacksOf, newForm, toForm, type Made, type PaperForm, type Recommender } from './paper.ts';
+import { nominationsPath } from './nominations.ts';
+import {
+  validatePaperForm,
+  newForm,
+  toForm,
+  type RecordedNomination,
+  type PaperForm,
+  type Recommender,
+} from './paper.ts';
 import RecommenderField from './RecommenderField.vue';
 import { sendIdentity, sendPhoto } from './requests.ts';
 import { T as W } from './words.ts';
@@ -75,7 +82,7 @@ const signatures = computed(() => [
   { value: 'no' as const, name: say(T.signedNo) },
 ]);
 const { sending, problem, wrong, key, send } = useForm('form/');
-const createdNomination = shallowRef<Made>();
+const createdNomination = shallowRef<RecordedNomination>();
 
 function validate(): readonly FieldProblem[] {
   const problems: FieldProblem[] = [];
@@ -87,7 +94,7 @@ function validate(): readonly FieldProblem[] {
   check(fields.name.trim() !== '', 'name', say(T.empty));
   check(fields.room.trim() !== '', 'unit/room', say(T.empty));
   if (!isSelfNominated.value) check(fields.signed !== '', 'signed', say(T.choose));
-  problems.push(...lacksOf(fields, signed.value));
+  problems.push(...validatePaperForm(fields, signed.value));
   if (signed.value) check(wasSeenInPerson.value, 'present', say(T.notPresent));
 
   return problems;
@@ -107,8 +114,8 @@ const save = (): Promise<void> =>
     if (problems.length > 0) throw new Refused('fields', say(T.fix), 422, 0, '', problems);
 
     const form = toForm(fields, signed.value);
-const phone = fields.phone.trim();
-const number = idNumber.value.trim();
+    const phone = fields.phone.trim();
+    const number = idNumber.value.trim();
     const unit = { building: fields.building.trim(), stair: fields.stair.trim(), room: fields.room.trim() };
     const body: Schema<'NewNomination'> = {
       origin: buildOrigin(),
@@ -128,7 +135,7 @@ const number = idNumber.value.trim();
     );
 
     // A new nomination has version 1.
-    const created: Made = {
+    const created: RecordedNomination = {
       ...access,
       version: '"1"',
       name: fields.name.trim(),
@@ -148,15 +155,16 @@ const number = idNumber.value.trim();
     }
 
     try {
-      if (photo.value && signed.value && !created.consentProblem) await sendPhoto(nomination, created.version, photo.value);
+      if (photo.value && signed.value && !created.consentProblem)
+        await sendPhoto(nomination, created.version, photo.value);
     } catch (reason) {
       created.photoProblem = asRefused(reason).message;
     }
 
     createdNomination.value = created;
     clear();
-idNumber.value = '';
-wasSeenInPerson.value = false;
+    idNumber.value = '';
+    wasSeenInPerson.value = false;
     selectPhoto(undefined);
     window.scrollTo(0, 0);
     await loadWork();
@@ -164,9 +172,15 @@ wasSeenInPerson.value = false;
 </script>
 
 <template>
-  <MadeNote v-if="createdNomination" :community="community" :poll="poll" :made="createdNomination" @another="createdNomination = undefined" />
+  <NominationReceipt
+    v-if="createdNomination"
+    :community="community"
+    :poll="poll"
+    :made="createdNomination"
+    @another="createdNomination = undefined"
+  />
   <form v-else class="paper-form" novalidate @submit.prevent="save">
-    <p class="back"><RouterLink :to="addressOf(place)">← {{ say(W.back) }}</RouterLink></p>
+    <p class="back"><RouterLink :to="nominationsPath(place)">← {{ say(W.back) }}</RouterLink></p>
     <h1>{{ say(T.heading) }}</h1>
     <p class="soft">{{ say(T.intro) }}</p>
     <section class="card">

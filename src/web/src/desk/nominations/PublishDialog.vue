@@ -20,7 +20,7 @@ import { COLON, W } from '../words.ts';
 import CandidateCards from './CandidateCards.vue';
 import { T } from './list-words.ts';
 import { loadNominations } from './nominations.ts';
-import { ageBand, type Listed } from './order.ts';
+import { ageBand, type ListedCandidate } from './order.ts';
 import { loadForms, warnOfFormsLeftOut } from './unchecked.ts';
 
 const { community, poll, version, order, publication, warnings } = defineProps<{
@@ -28,7 +28,7 @@ const { community, poll, version, order, publication, warnings } = defineProps<{
   poll: string;
   /** The version of the poll. */
   version: string;
-  order: readonly Listed[];
+  order: readonly ListedCandidate[];
   publication: Schema<'CandidatePublication'>;
   warnings: readonly Schema<'WarningShown'>[];
 }>();
@@ -69,10 +69,12 @@ const previewQuery = ask(async () => {
     api.GET('/api/v1/communities/{community}/polls/{poll}/road', { params: { path: { community, poll } } }),
   );
   const forms = await loadForms({ community, poll });
-return { shown, pollWarnings: road.warnings, formsLeftOut: forms.count };
+  return { shown, pollWarnings: road.warnings, formsLeftOut: forms.count };
 });
 
-const relevantWarnings = computed(() => previewQuery.value?.pollWarnings.filter((warning) => speaksAgainst(warning, 'publish_candidates')) ?? []);
+const relevantWarnings = computed(
+  () => previewQuery.value?.pollWarnings.filter((warning) => speaksAgainst(warning, 'publish_candidates')) ?? [],
+);
 const areWarningsAccepted = ref(false);
 
 const publish = (): Promise<void> =>

@@ -2,12 +2,11 @@
 /** Lets the chair remove a nominee before the announcement, after a confirmation. */
 import { computed, ref } from 'vue';
 import type { Schema } from '../../base/asked.ts';
-import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import { api, read } from '../client.ts';
-import DialogFrame from '../parts/DialogFrame.vue';
+import FormDialog from '../parts/FormDialog.vue';
 import { tell } from '../told.ts';
-import { labelled, W } from '../words.ts';
+import { labelled } from '../words.ts';
 import { loadWork, usePlace } from '../work.ts';
 import ChangeProblem from './ChangeProblem.vue';
 import type { NominationPath } from './requests.ts';
@@ -25,33 +24,36 @@ const here = usePlace();
 const isPublished = computed(() => here.poll.value?.state === 'candidates_published');
 const label = computed(() => REMOVAL_ACTIONS[cause]);
 const isOpen = ref(false);
-const { sending, problem, send } = useForm();
 
-const remove = (): Promise<void> =>
-  send(async () => {
-    await read(
-      api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/remove', {
-        params: { path, header: { 'If-Match': version } },
-        body: { cause },
-      }),
-    );
+async function remove(): Promise<void> {
+  await read(
+    api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/remove', {
+      params: { path, header: { 'If-Match': version } },
+      body: { cause },
+    }),
+  );
 
-    isOpen.value = false;
-    tell(T.removed);
-    emit('done');
-    await loadWork();
-  });
+  isOpen.value = false;
+  tell(T.removed);
+  emit('done');
+  await loadWork();
+}
 </script>
 
 <template>
   <button type="button" class="button danger" @click="isOpen = true">{{ say(label) }}</button>
-  <DialogFrame v-if="isOpen" :heading="say(labelled(label, name))" @close="isOpen = false">
+  <FormDialog
+    v-if="isOpen"
+    v-slot="{ problem }"
+    :heading="say(labelled(label, name))"
+    :submit="remove"
+    :button="say(label)"
+    danger
+    custom-problem
+    @close="isOpen = false"
+  >
     <p>{{ say(T.removalEffect) }}</p>
     <p v-if="isPublished" class="panel warn">{{ say(T.republish) }}</p>
     <ChangeProblem :problem="problem" @stale="$emit('done')" />
-    <div class="actions">
-      <button type="button" class="button danger" :disabled="sending" @click="remove">{{ say(label) }}</button>
-      <button type="button" class="button" @click="isOpen = false">{{ say(W.cancel) }}</button>
-    </div>
-  </DialogFrame>
+  </FormDialog>
 </template>

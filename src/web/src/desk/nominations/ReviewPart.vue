@@ -22,14 +22,20 @@ import { tell } from '../told.ts';
 import { loadWork } from '../work.ts';
 import { COLON } from '../words.ts';
 import ChangeProblem from './ChangeProblem.vue';
-import { addressOf, lookAt, seen, type Looked, type Nomination } from './nominations.ts';
+import {
+  nominationsPath,
+  linkToNomination,
+  openedNominations,
+  type NominationDetails,
+  type Nomination,
+} from './nominations.ts';
 import type { NominationPath } from './requests.ts';
 import { T } from './words.ts';
 
 const { path, version, details, nominee, names, canEdit, next } = defineProps<{
   path: NominationPath;
   version: string;
-  details: Looked;
+  details: NominationDetails;
   nominee: Schema<'Nominee'>;
   names: ReadonlyMap<string, string> | undefined;
   /** Whether the user can review the nomination at this stage. */
@@ -94,22 +100,26 @@ const submitReview = (verdict: 'accept' | 'reject'): Promise<void> =>
         }),
       );
       emit('done');
-      await router.push(lookAt(path, path.nomination));
+      await router.push(linkToNomination(path, path.nomination));
     };
 
     const { name } = nominee.form;
     // Record the review here, because moving on to the next nomination skips the reload that normally does so.
-    seen.set(path.nomination, { name, doneIn: updated.value.version });
+    openedNominations.set(path.nomination, { name, doneIn: updated.value.version });
 
     const verdictLabel = verdict === 'accept' ? T.passes : T.fails;
-    if (next) await router.push(lookAt(path, next.id));
+    if (next) await router.push(linkToNomination(path, next.id));
     else emit('done');
-    tell(said(`${name}：${T.given.zh}（${verdictLabel.zh}）`, `${name}: ${T.given.en} (${verdictLabel.en})`), isFirstReview ? undo : undefined);
+    tell(
+      said(`${name}：${T.given.zh}（${verdictLabel.zh}）`, `${name}: ${T.given.en} (${verdictLabel.en})`),
+      isFirstReview ? undo : undefined,
+    );
     await loadWork();
   });
 
 /** Ignores the second click of a double click, which would otherwise accept the next nominee. */
-const accept = ({ detail: clicks }: MouseEvent): Promise<void> | undefined => (clicks > 1 ? undefined : submitReview('accept'));
+const accept = ({ detail: clicks }: MouseEvent): Promise<void> | undefined =>
+  clicks > 1 ? undefined : submitReview('accept');
 </script>
 
 <template>
@@ -125,7 +135,8 @@ const accept = ({ detail: clicks }: MouseEvent): Promise<void> | undefined => (c
     <ul v-else-if="nominee.reviews.length > 0">
       <li v-for="review in nominee.reviews" :key="review.by">
         <span lang="zh-CN">{{ names?.get(review.by) ?? '…' }}</span>{{ say(COLON)
-        }}<strong>{{ say(review.accepts ? T.passes : T.fails) }}</strong>{{ ' ' }}<small>{{ say(moment(review.at)) }}</small>
+        }}<strong>{{ say(review.accepts ? T.passes : T.fails) }}</strong>{{ ' '
+        }}<small>{{ say(moment(review.at)) }}</small>
         <template v-if="review.reasons.length > 0"
           ><br />{{ review.reasons.map((reason) => say(REASONS[reason] ?? T.reasons)).join('、') }}</template
         >
@@ -135,10 +146,10 @@ const accept = ({ detail: clicks }: MouseEvent): Promise<void> | undefined => (c
     <p v-else-if="inReview && !canEdit">{{ say(T.noReview) }}</p>
     <p v-if="canEdit && inReview && hasReviewed">{{ say(T.waits) }}</p>
     <template v-if="canEdit && (hasReviewed || !inReview)">
-      <RouterLink v-if="next" class="button main" :to="lookAt(path, next.id)"
+      <RouterLink v-if="next" class="button main" :to="linkToNomination(path, next.id)"
         >{{ say(T.next) }}<KeyHint name="J" /></RouterLink
       >
-      <RouterLink v-else class="button" :to="addressOf(path)">{{ say(T.back) }}</RouterLink>
+      <RouterLink v-else class="button" :to="nominationsPath(path)">{{ say(T.back) }}</RouterLink>
     </template>
 
     <form v-if="needsMyReview" novalidate @submit.prevent="submitReview('reject')">

@@ -6,15 +6,14 @@
 import { computed, ref } from 'vue';
 import { said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
-import { useForm } from '../../base/form.ts';
+import type { Form } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
-import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { CAUSES, struckSaid } from '../../base/struck.ts';
 import { api, read } from '../client.ts';
-import DialogFrame from '../parts/DialogFrame.vue';
-import { labelled, W } from '../words.ts';
+import FormDialog from '../parts/FormDialog.vue';
+import { labelled } from '../words.ts';
 
 const { community, poll } = defineProps<{
   community: string;
@@ -51,29 +50,27 @@ const findStrike = (index: number) => poll.struck.find(({ candidate }) => candid
 const selectedIndex = ref<number>();
 const cause = ref<'' | 'withdrew' | 'ineligible' | 'died'>('');
 const reason = ref('');
-const { sending, problem, wrong, key, send } = useForm();
 
-const strike = (): Promise<void> =>
-  send(async () => {
-    const candidate = selectedIndex.value;
-    if (candidate === undefined) return;
+async function strike(key: Form['key']): Promise<void> {
+  const candidate = selectedIndex.value;
+  if (candidate === undefined) return;
 
-    const body = {
-      name: labels.value[candidate] ?? '',
-      cause: cause.value,
-      ...(reason.value.trim() && { reason: reason.value }),
-    };
-    const params = { path: { community, poll: poll.id, candidate } };
-    await read(
-      api.POST('/api/v1/communities/{community}/polls/{poll}/candidates/{candidate}/strike', {
-        params,
-        body,
-        headers: key({ candidate, body }),
-      }),
-    );
-    selectedIndex.value = undefined;
-    emit('done');
-  });
+  const body = {
+    name: labels.value[candidate] ?? '',
+    cause: cause.value,
+    ...(reason.value.trim() && { reason: reason.value }),
+  };
+  const params = { path: { community, poll: poll.id, candidate } };
+  await read(
+    api.POST('/api/v1/communities/{community}/polls/{poll}/candidates/{candidate}/strike', {
+      params,
+      body,
+      headers: key({ candidate, body }),
+    }),
+  );
+  selectedIndex.value = undefined;
+  emit('done');
+}
 </script>
 
 <template>
@@ -89,34 +86,29 @@ const strike = (): Promise<void> =>
         >
       </li>
     </ul>
-    <DialogFrame
+    <FormDialog
       v-if="selectedIndex !== undefined"
+      v-slot="{ wrong }"
       :heading="say(labelled(T.strike, labels[selectedIndex] ?? ''))"
+      :submit="strike"
+      :button="say(T.strike)"
+      danger
       @close="selectedIndex = undefined"
     >
-      <form @submit.prevent="strike">
-        <FormProblem :problem="problem" />
-        <p class="panel warn">{{ say(T.hint) }}</p>
-        <ChoiceField
-          v-model="cause"
-          :label="say(T.cause)"
-          :choices="
-            (['withdrew', 'ineligible', 'died'] as const).map((value) => ({ value, name: say(CAUSES[value]!) }))
-          "
-          :wrong="wrong['cause']"
-        />
-        <TextField
-          v-model="reason"
-          :label="say(T.reason)"
-          :hint="say(T.reasonHint)"
-          :wrong="wrong['reason']"
-          :optional="cause === 'withdrew'"
-        />
-        <div class="actions">
-          <button type="submit" class="button danger" :disabled="sending">{{ say(T.strike) }}</button>
-          <button type="button" class="button" @click="selectedIndex = undefined">{{ say(W.cancel) }}</button>
-        </div>
-      </form>
-    </DialogFrame>
+      <p class="panel warn">{{ say(T.hint) }}</p>
+      <ChoiceField
+        v-model="cause"
+        :label="say(T.cause)"
+        :choices="(['withdrew', 'ineligible', 'died'] as const).map((value) => ({ value, name: say(CAUSES[value]!) }))"
+        :wrong="wrong['cause']"
+      />
+      <TextField
+        v-model="reason"
+        :label="say(T.reason)"
+        :hint="say(T.reasonHint)"
+        :wrong="wrong['reason']"
+        :optional="cause === 'withdrew'"
+      />
+    </FormDialog>
   </section>
 </template>

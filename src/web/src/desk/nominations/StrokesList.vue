@@ -9,26 +9,26 @@ import { buildingOf } from '../../base/candidate.ts';
 import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
 import { DOUBTS, T } from './list-words.ts';
-import type { Listed } from './order.ts';
+import type { ListedCandidate } from './order.ts';
 
 const { groups, missing } = defineProps<{
   groups: readonly Schema<'StrokeGroup'>[];
   /** Whether the user tried to continue without giving a reason. */
   missing: boolean;
 }>();
-const order = defineModel<readonly Listed[] | undefined>('order', { required: true });
+const order = defineModel<readonly ListedCandidate[] | undefined>('order', { required: true });
 const reason = defineModel<string>('reason', { required: true });
 
 const candidates = computed(() => order.value ?? groups.flatMap(({ members }) => members));
 const ambiguousGroups = computed(() => groups.filter(({ doubt }) => doubt !== undefined));
-const groupOf = ({ number }: Listed): number =>
+const groupOf = ({ number }: ListedCandidate): number =>
   groups.findIndex(({ members }) => members.some((candidate) => candidate.number === number));
 
 /** A candidate can swap places with the previous one only if both are in the same tied group. */
 function canMoveUp(index: number): boolean {
-const previous = candidates.value[index - 1];
-const candidate = candidates.value[index];
-return previous !== undefined && candidate !== undefined && groupOf(previous) === groupOf(candidate);
+  const previous = candidates.value[index - 1];
+  const candidate = candidates.value[index];
+  return previous !== undefined && candidate !== undefined && groupOf(previous) === groupOf(candidate);
 }
 
 function moveUp(index: number): void {

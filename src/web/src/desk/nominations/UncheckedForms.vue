@@ -8,7 +8,7 @@ import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { day } from '../calendar.ts';
-import { lookAt, type Place } from './nominations.ts';
+import { linkToNomination, type Place } from './nominations.ts';
 import { FORM_STATES, loadForms, type FormPage } from './unchecked.ts';
 import { T } from './words.ts';
 
@@ -75,7 +75,11 @@ async function loadMore(): Promise<void> {
             <td class="minor">{{ say(room(address)) }}</td>
             <td><span class="tag" :class="{ warn: state === 'ready' }">{{ say(FORM_STATES[state]) }}</span></td>
             <td class="minor">{{ say(day(nomination.created_at)) }}</td>
-            <td><RouterLink class="small-button" :to="lookAt(place, nomination.id)">{{ say(T.look) }}</RouterLink></td>
+            <td
+              ><RouterLink class="small-button" :to="linkToNomination(place, nomination.id)">{{
+                say(T.look)
+              }}</RouterLink></td
+            >
           </tr>
         </tbody>
       </table>

@@ -76,10 +76,7 @@ export const T = {
     '我看过本人和身份证件原件，姓名一致',
     'I saw the person and the original ID document; the name matches',
   ),
-  unsigned: said(
-    '没有这个签字，不能报名。请本人补签。',
-    'This signature is required. Ask the nominee to sign.',
-  ),
+  unsigned: said('没有这个签字，不能报名。请本人补签。', 'This signature is required. Ask the nominee to sign.'),
   notPresent: said('请看过本人和证件再打勾。', 'Tick this once you have seen the person and the document.'),
   photo: said('照片', 'Photo'),
   photoHint: said(

@@ -110,9 +110,13 @@ export const T = {
 
 /** The reasons why stroke order can be ambiguous, keyed by the API's code. */
 export const DOUBTS: Readonly<Record<string, (character: string) => Said>> = {
-  unknown_character: (character) => said(`系统不知道“${character}”字的笔画。`, `The strokes of ${character} are not known.`),
+  unknown_character: (character) =>
+    said(`系统不知道“${character}”字的笔画。`, `The strokes of ${character} are not known.`),
   unknown_sequence: (character) =>
-    said(`系统只知道“${character}”字有几画，不知道笔顺。`, `Only the number of strokes of ${character} is known, not their order.`),
+    said(
+      `系统只知道“${character}”字有几画，不知道笔顺。`,
+      `Only the number of strokes of ${character} is known, not their order.`,
+    ),
   same_strokes: (character) =>
     said(`“${character}”和另一个字的笔画、笔形都一样。`, `${character} and another character have the same strokes.`),
   same_name: () => said('姓名一样。', 'They have the same name.'),

@@ -7,7 +7,7 @@ import { linkTo } from '../link.ts';
 import { readWhole } from '../whole.ts';
 
 export type Nomination = RowOf<'/api/v1/communities/{community}/polls/{poll}/nominations'>;
-export type Looked = Schema<'NominationLookedAt'>;
+export type NominationDetails = Schema<'NominationLookedAt'>;
 
 export interface Place {
   readonly community: string;
@@ -15,14 +15,14 @@ export interface Place {
 }
 
 /** Builds the path of one of the nomination screens. */
-export const addressOf = ({ community, poll }: Place, rest = ''): string =>
+export const nominationsPath = ({ community, poll }: Place, rest = ''): string =>
   linkTo(rest ? `nominations/${rest}` : 'nominations', community, poll);
 
 /**
  * Links to a nomination without the confirmation step. Use it only where the user has been told that access is logged.
  */
-export const lookAt = (place: Place, id: string): RouteLocationRaw => ({
-  path: addressOf(place, id),
+export const linkToNomination = (place: Place, id: string): RouteLocationRaw => ({
+  path: nominationsPath(place, id),
   state: { look: true },
 });
 
@@ -53,14 +53,14 @@ interface OpenedNomination {
  * The nominations opened since the page loaded, keyed by ID. The list endpoint does not say who has reviewed a
  * nomination, so this is needed to find the user's next one.
  */
-export const seen = reactive(new Map<string, OpenedNomination>());
+export const openedNominations = reactive(new Map<string, OpenedNomination>());
 
 /** Whether the user has reviewed this version of the nomination. */
-export const waitsForOthers = ({ id, version }: Nomination): boolean => seen.get(id)?.doneIn === version;
+export const isReviewedByMe = ({ id, version }: Nomination): boolean => openedNominations.get(id)?.doneIn === version;
 
 /** Finds the next nomination that needs the user's review, starting after `after` and wrapping around. */
 export function nextToReview(nominations: readonly Nomination[], after = ''): Nomination | undefined {
   const index = nominations.findIndex(({ id }) => id === after);
   const rotated = [...nominations.slice(index + 1), ...nominations.slice(0, Math.max(index, 0))];
-  return rotated.find((nomination) => nomination.standing === 'in_review' && !waitsForOthers(nomination));
+  return rotated.find((nomination) => nomination.standing === 'in_review' && !isReviewedByMe(nomination));
 }

@@ -2,19 +2,19 @@
 import type { Schema } from '../../base/asked.ts';
 import { BEIJING, DAY } from '../local-time.ts';
 
-export type Listed = Schema<'ToBePublished'>;
+export type ListedCandidate = Schema<'ToBePublished'>;
 type Lot = Schema<'Lot'>;
 
 /** Whether an entry in a draw refers to this candidate. Entries for namesakes add the building or number. */
-const isEntrant = ({ name, building, number }: Listed, text: string): boolean =>
+const isEntrant = ({ name, building, number }: ListedCandidate, text: string): boolean =>
   [name, `${name}（${building}）`].includes(text) || text.endsWith(` ${number}）`);
 
 /** Whether the draw includes every candidate. */
-export const covers = ({ entrants }: Lot, candidates: readonly Listed[]): boolean =>
+export const includesAllCandidates = ({ entrants }: Lot, candidates: readonly ListedCandidate[]): boolean =>
   candidates.every((candidate) => entrants.some((text) => isEntrant(candidate, text)));
 
 /** Returns the candidates in the drawn order, omitting anyone who has withdrawn since. */
-export function drawnOrder({ order = [] }: Lot, candidates: readonly Listed[]): readonly Listed[] {
+export function drawnOrder({ order = [] }: Lot, candidates: readonly ListedCandidate[]): readonly ListedCandidate[] {
   const remaining = [...candidates];
   return order.flatMap((text) => {
     const position = remaining.findIndex((candidate) => isEntrant(candidate, text));

@@ -18,7 +18,7 @@ export interface Recommender {
 }
 
 /** A nomination that was just recorded. */
-export interface Made extends Schema<'NominationMade'> {
+export interface RecordedNomination extends Schema<'NominationMade'> {
   readonly name: string;
   /** Whether the nominee agreed in writing. */
   readonly agreed: boolean;
@@ -33,7 +33,7 @@ export interface Made extends Schema<'NominationMade'> {
 export const newForm = (existing?: Schema<'FormTold'>): PaperForm => ({ ...newAnswers(existing), surname: '' });
 
 /** Lists the missing or invalid fields by their API names. A signed form has more required fields. */
-export function lacksOf(paper: PaperForm, signed: boolean): readonly FieldProblem[] {
+export function validatePaperForm(paper: PaperForm, signed: boolean): readonly FieldProblem[] {
   const problems: FieldProblem[] = [];
   const check = (isValid: boolean, field: string, detail: string): void =>
     void (isValid || problems.push({ pointer: `/${field}`, detail }));

@@ -10,7 +10,10 @@ import { STANDINGS } from '../../public/nominations/words.ts';
 
 export const T = {
   heading: said('报名与审查', 'Nominations'),
-  noElection: said('这次表决没有选举，不用报名。', 'This vote does not include an election, so there are no nominations.'),
+  noElection: said(
+    '这次表决没有选举，不用报名。',
+    'This vote does not include an election, so there are no nominations.',
+  ),
   notYet: withTitles(({ chair }) =>
     said(
       `公布名册以后，业主就能报名。名册公示期满，${chair.zh}在“进度”里开始审查。`,

@@ -23,7 +23,12 @@ const suggestedPlaces = matchPlaces(
 );
 
 const photos = ref(
-  sorted.map((file, index) => ({ file, picture: URL.createObjectURL(file), place: suggestedPlaces[index] ?? '', sent: false })),
+  sorted.map((file, index) => ({
+    file,
+    picture: URL.createObjectURL(file),
+    place: suggestedPlaces[index] ?? '',
+    sent: false,
+  })),
 );
 onBeforeUnmount(() => photos.value.forEach(({ picture }) => URL.revokeObjectURL(picture)));
 

@@ -29,7 +29,7 @@ import { freeze } from './freeze.ts';
 import FreezeDialog from './FreezeDialog.vue';
 import GapFields from './GapFields.vue';
 import { fillGaps, listGaps } from './gaps.ts';
-import { GAP, listWarnings, redated, spellToday, splitPlaces } from './known.ts';
+import { GAP, listWarnings, replaceDates, formatToday, splitPlaces } from './known.ts';
 import { PARTS, T } from './words.ts';
 
 type Notice = Schema<'Notice'>;
@@ -58,11 +58,14 @@ type Fields = ReturnType<typeof fieldsOf>;
 
 const initialFields = fieldsOf(own.value);
 const answers = shareAnswers(community, poll, contact);
-const localDraft = useDraft<{ from: string; fields: Fields; values: Record<string, string> }>(`notice/${own.value.id}`, {
-  from: sourceOf({ fields: initialFields }),
-  fields: initialFields,
-  values: answers.known,
-});
+const localDraft = useDraft<{ from: string; fields: Fields; values: Record<string, string> }>(
+  `notice/${own.value.id}`,
+  {
+    from: sourceOf({ fields: initialFields }),
+    fields: initialFields,
+    values: answers.known,
+  },
+);
 const fields = computed(() => localDraft.fields.fields);
 
 const toVersionedFields = ({ value, version }: Versioned<Notice>): Versioned<{ fields: Fields }> => ({
@@ -95,10 +98,10 @@ watch(
   () => ({ from: fields.value.from, until: fields.value.until }),
   (after, before) => {
     if (before.from && before.until)
-      for (const part of fields.value.parts) part.text = redated(part.part, part.text, before, after);
+      for (const part of fields.value.parts) part.text = replaceDates(part.part, part.text, before, after);
   },
 );
-const today = computed(spellToday);
+const today = computed(formatToday);
 
 const gaps = computed(() => listGaps(fields.value.parts));
 const parts = computed(() => fillGaps(fields.value.parts, localDraft.fields.values));
@@ -320,7 +323,9 @@ const discard = (): Promise<void> =>
         <button v-if="canFinalise" type="button" class="button main" :disabled="sending" @click="finalise">{{
           say(T.check)
         }}</button>
-        <button type="submit" class="button" :class="{ main: !canFinalise }" :disabled="sending">{{ say(T.save) }}</button>
+        <button type="submit" class="button" :class="{ main: !canFinalise }" :disabled="sending">{{
+          say(T.save)
+        }}</button>
         <button type="button" class="small-button" @click="discarding = true">{{ say(T.discard) }}</button>
         <span role="status"><template v-if="isSaved">✓ {{ say(T.saved) }}</template></span>
       </div>
@@ -339,7 +344,14 @@ const discard = (): Promise<void> =>
     </div>
   </div>
 
-  <FreezeDialog v-if="isConfirming" :path="path" :own="saved" :convener="convener" @close="goBack" @done="onFinalised" />
+  <FreezeDialog
+    v-if="isConfirming"
+    :path="path"
+    :own="saved"
+    :convener="convener"
+    @close="goBack"
+    @done="onFinalised"
+  />
   <DialogFrame v-if="discarding" :heading="say(T.discard)" @close="discarding = false">
     <p>{{ say(T.discardAsk) }}</p>
     <FormProblem :problem="problem" />

@@ -8,7 +8,7 @@ import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { linkTo } from '../link.ts';
 import NoticeText from '../parts/NoticeText.vue';
-import { begin } from './begin.ts';
+import { draftNotice } from './begin.ts';
 import { T } from './words.ts';
 
 const { community, notice } = defineProps<{ community: string; notice: Schema<'Notice'>; canEdit: boolean }>();
@@ -18,7 +18,7 @@ const path = { community, poll: notice.poll };
 const { sending, problem, send } = useForm();
 const draftCorrection = (): Promise<void> =>
   send(async () => {
-    const correction = await begin(path, { kind: 'correction', corrects: notice.digest ?? '' });
+    const correction = await draftNotice(path, { kind: 'correction', corrects: notice.digest ?? '' });
     await router.push(linkTo(`notices/${correction.id}`, community, notice.poll));
   });
 </script>

@@ -2,12 +2,10 @@
 /** Asks for confirmation before finalising a notice. It shows the full text and warns that it cannot be changed. */
 import { Stamp } from 'lucide';
 import type { Schema } from '../../base/asked.ts';
-import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
-import FormProblem from '../../base/parts/FormProblem.vue';
 import type { Versioned } from '../client.ts';
 import { namesPreparatoryGroup } from '../next-vote/leftovers.ts';
-import DialogFrame from '../parts/DialogFrame.vue';
+import FormDialog from '../parts/FormDialog.vue';
 import NoticeText from '../parts/NoticeText.vue';
 import { listDoubts } from './doubts.ts';
 import { freeze } from './freeze.ts';
@@ -19,19 +17,24 @@ const { path, own } = defineProps<{
   own: Versioned<Schema<'Notice'>>;
   convener: string;
 }>();
-const emit = defineEmits<{ close: []; done: [] }>();
-const { sending, problem, send } = useForm();
+defineEmits<{ close: []; done: [] }>();
 
-const confirm = (): Promise<void> =>
-  send(async () => {
-    await freeze(path, own.version);
-    emit('done');
-  });
+async function confirm(): Promise<void> {
+  await freeze(path, own.version);
+}
 </script>
 
 <template>
-  <DialogFrame :heading="say(T.freeze)" :hint="say(T.freezePublic)" :icon="Stamp" @close="$emit('close')">
-    <FormProblem :problem="problem" />
+  <FormDialog
+    :heading="say(T.freeze)"
+    :hint="say(T.freezePublic)"
+    :icon="Stamp"
+    :submit="confirm"
+    :button="say(T.freeze)"
+    :close-label="say(T.freezeBack)"
+    @done="$emit('done')"
+    @close="$emit('close')"
+  >
     <p class="panel warn"><strong>{{ say(T.freezeForever) }}</strong></p>
     <p v-for="warning in listWarnings(own.value)" :key="warning" class="panel warn">{{ warning }}</p>
     <p v-for="doubt in listDoubts(own.value.parts)" :key="doubt.en" class="panel warn">{{ say(doubt) }}</p>
@@ -41,9 +44,5 @@ const confirm = (): Promise<void> =>
     }}</p>
     <p>{{ say(T.freezeRead) }}</p>
     <NoticeText :kind="own.value.kind" :parts="own.value.parts" :relayed-by="own.value.relayed_by" />
-    <div class="actions">
-      <button type="button" class="button main" :disabled="sending" @click="confirm">{{ say(T.freeze) }}</button>
-      <button type="button" class="button" @click="$emit('close')">{{ say(T.freezeBack) }}</button>
-    </div>
-  </DialogFrame>
+  </FormDialog>
 </template>

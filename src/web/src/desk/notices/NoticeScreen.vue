@@ -14,7 +14,7 @@ import { isInGroup, rolesIn, usePlace } from '../work.ts';
 import DetourPanel from './DetourPanel.vue';
 import DraftForm from './DraftForm.vue';
 import { findMeetingDue } from './due.ts';
-import HangPart from './HangPart.vue';
+import PostingPart from './PostingPart.vue';
 import './notices.css';
 import { findListDetour, REPLACED } from './outdated.ts';
 import { mayPost } from './posting.ts';
@@ -35,7 +35,8 @@ const noticeQuery = ask(async () => {
     ),
     read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } })),
   ]);
-  if (isReplaced(versionedNotice.value, pollDetails.candidates)) return { versionedNotice, pollDetails, due: undefined, detour: REPLACED };
+  if (isReplaced(versionedNotice.value, pollDetails.candidates))
+    return { versionedNotice, pollDetails, due: undefined, detour: REPLACED };
 
   const isCurrentMeeting = versionedNotice.value.kind === 'meeting' && pollDetails.state === 'announced';
   const isCurrentList = versionedNotice.value.kind === 'candidates' && pollDetails.state === 'candidates_published';
@@ -61,7 +62,7 @@ async function showSteps(): Promise<void> {
     <template v-if="detour">
       <DetourPanel :community="community" :poll="poll" :detour="detour" />
       <FoldPart v-if="versionedNotice.value.digest" :title="say(T.record)">
-        <HangPart
+        <PostingPart
           :community="community"
           :poll="pollDetails"
           :notices="[versionedNotice.value]"
@@ -71,7 +72,7 @@ async function showSteps(): Promise<void> {
         />
       </FoldPart>
     </template>
-    <HangPart
+    <PostingPart
       v-else-if="versionedNotice.value.digest"
       :community="community"
       :poll="pollDetails"
@@ -91,6 +92,11 @@ async function showSteps(): Promise<void> {
       :can-finalise="roles.includes('chair')"
       @frozen="showSteps"
     />
-    <NoticeText v-else :kind="versionedNotice.value.kind" :parts="versionedNotice.value.parts" :relayed-by="versionedNotice.value.relayed_by" />
+    <NoticeText
+      v-else
+      :kind="versionedNotice.value.kind"
+      :parts="versionedNotice.value.parts"
+      :relayed-by="versionedNotice.value.relayed_by"
+    />
   </AskedPart>
 </template>

@@ -19,13 +19,13 @@ import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { isUnposted } from '../road/warnings.ts';
 import { isInGroup, usePlace } from '../work.ts';
-import { begin } from './begin.ts';
+import { draftNotice } from './begin.ts';
 import DetourPanel from './DetourPanel.vue';
 import { findMeetingDue } from './due.ts';
 import { KINDS, timeOf, type Kind } from './kinds.ts';
 import './notices.css';
 import { findListDetour, REPLACED } from './outdated.ts';
-import { hangBy, missingParts, missingPlaces, postedAt, T } from './words.ts';
+import { describePostingDeadline, missingParts, missingPlaces, postedAt, T } from './words.ts';
 
 type Notice = Schema<'Notice'>;
 
@@ -52,7 +52,13 @@ const screenQuery = ask(async () => {
       ),
     ),
   );
-  return { pollDetails, notices, warnings: road.warnings, due: findMeetingDue(pollDetails, road), detour: findListDetour(road) };
+  return {
+    pollDetails,
+    notices,
+    warnings: road.warnings,
+    due: findMeetingDue(pollDetails, road),
+    detour: findListDetour(road),
+  };
 });
 
 /** A row of the list, for either an existing notice or one that could be written. */
@@ -78,10 +84,12 @@ const rows = computed((): readonly NoticeRow[] => {
     const isIrrelevant =
       pollDetails.convener !== 'preparatory_group' &&
       (kind.kind === 'group_formed' || (kind.kind === 'draft_rules' && !adoptsRules));
-    if (written.length === 0) return pollDetails.state === 'cancelled' || isIrrelevant || row.time === 'later' ? [] : [row];
+    if (written.length === 0)
+      return pollDetails.state === 'cancelled' || isIrrelevant || row.time === 'later' ? [] : [row];
 
     const writtenRows = written.map((notice) => ({ ...row, notice, name: nameKind(notice.kind, notice.delivery) }));
-    const needsNew = pollDetails.state !== 'cancelled' && written.every((notice) => isReplaced(notice, pollDetails.candidates));
+    const needsNew =
+      pollDetails.state !== 'cancelled' && written.every((notice) => isReplaced(notice, pollDetails.candidates));
     return needsNew ? [...writtenRows, row] : writtenRows;
   });
 
@@ -91,14 +99,16 @@ const rows = computed((): readonly NoticeRow[] => {
   return [...standardRows, ...corrections];
 });
 
-const isOnHold = (kind: string | undefined): boolean => kind === 'candidates' && screenQuery.value?.detour !== undefined;
+const isOnHold = (kind: string | undefined): boolean =>
+  kind === 'candidates' && screenQuery.value?.detour !== undefined;
 
 /** Whether the row needs action because it is a draft, is missing a photo, or is due and not yet written. */
 function needsAction({ notice, kind, time }: NoticeRow): boolean {
   if (isOnHold(kind?.kind)) return false;
-  if (notice && isReplaced(notice, screenQuery.value?.own.candidates)) return false;
+  if (notice && isReplaced(notice, screenQuery.value?.pollDetails.candidates)) return false;
 
-  const isMissed = screenQuery.value?.warnings.some((warning) => isUnposted(warning) && warning.notice === kind?.kind) ?? false;
+  const isMissed =
+    screenQuery.value?.warnings.some((warning) => isUnposted(warning) && warning.notice === kind?.kind) ?? false;
   if (!notice) return isMissed || (canEdit.value && time === 'now' && !kind?.optional);
   if (!notice.digest) return canEdit.value;
   return (notice.hung?.missing.length ?? 0) > 0 && (isMissed || !isOver(notice));
@@ -108,7 +118,7 @@ function needsAction({ notice, kind, time }: NoticeRow): boolean {
 const isOver = ({ window, kind }: Notice): boolean =>
   kind !== 'meeting' && window !== undefined && Date.parse(`${window.until}T16:00:00Z`) < serviceNow();
 
-const cancelled = computed(() => screenQuery.value?.own.state === 'cancelled');
+const cancelled = computed(() => screenQuery.value?.pollDetails.state === 'cancelled');
 const pendingRows = computed(() =>
   cancelled.value
     ? []
@@ -129,14 +139,16 @@ const optionalRows = computed(() =>
 );
 
 function describeStatus(notice: Notice): Said {
-  if (isReplaced(notice, screenQuery.value?.own.candidates)) return REPLACED.reason;
+  if (isReplaced(notice, screenQuery.value?.pollDetails.candidates)) return REPLACED.reason;
   if (notice.kind === 'candidates' && screenQuery.value?.detour) return screenQuery.value.detour.reason;
 
   if (!notice.digest) return notice.missing.length > 0 ? missingParts(notice.missing.length) : T.ready;
   const missing = notice.hung?.missing.length ?? 0;
   if (missing > 0) return missingPlaces(missing);
 
-  const late = screenQuery.value?.warnings.find((warning) => warning.code === 'periods_overlap' && warning.notice === notice.kind);
+  const late = screenQuery.value?.warnings.find(
+    (warning) => warning.code === 'periods_overlap' && warning.notice === notice.kind,
+  );
   if (late) return late.words;
   const posted = postedAt(moment(notice.hung?.since ?? ''));
   return said(`✓ ${posted.zh}`, `✓ ${posted.en}`);
@@ -147,7 +159,7 @@ const linkOf = (notice: Notice): string => linkTo(`notices/${notice.id}`, commun
 const { sending, problem, send } = useForm();
 const createDraft = (kind: string): Promise<void> =>
   send(async () => {
-    const draft = await begin(path, { kind });
+    const draft = await draftNotice(path, { kind });
     await router.push(linkOf(draft));
   });
 </script>
@@ -173,7 +185,7 @@ const createDraft = (kind: string): Promise<void> =>
             <strong>{{ say(row.name) }}</strong>
             <p>{{ row.notice ? say(describeStatus(row.notice)) : row.kind && say(row.kind.why) }}</p>
             <strong v-if="row.kind?.kind === 'meeting' && due" class="is-warn small">{{
-              say(hangBy(dayNamed(due.day)))
+              say(describePostingDeadline(dayNamed(due.day)))
             }}</strong>
           </div>
           <RouterLink

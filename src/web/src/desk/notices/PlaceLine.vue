@@ -112,7 +112,13 @@ onBeforeUnmount(closePhoto);
         <label :for="`${id}-take`" class="button"
           >{{ say(T.photo) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ place }}</span></label
         >
-        <input :id="`${id}-choose`" class="unseen" type="file" accept="image/*" @change="onPhotoPicked($event, 'hangs')" />
+        <input
+          :id="`${id}-choose`"
+          class="unseen"
+          type="file"
+          accept="image/*"
+          @change="onPhotoPicked($event, 'hangs')"
+        />
         <label :for="`${id}-choose`" class="small-button"
           >{{ say(T.album) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ place }}</span></label
         >

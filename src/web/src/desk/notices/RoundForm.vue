@@ -22,7 +22,7 @@ import { listDoubts } from './doubts.ts';
 import { freeze } from './freeze.ts';
 import GapFields from './GapFields.vue';
 import { fillGaps, listGaps, type Gap } from './gaps.ts';
-import { listWarnings, spellToday, splitPlaces } from './known.ts';
+import { listWarnings, formatToday, splitPlaces } from './known.ts';
 import { T } from './words.ts';
 
 type Notice = Schema<'Notice'>;
@@ -44,7 +44,7 @@ const places = computed(() => splitPlaces(fields.places));
 
 /** Returns the text to show and save. Notices that are posted together all get today's date. */
 const complete = ({ parts }: Notice): Notice['parts'] =>
-  fillGaps(parts, fields.values).map((part) => (part.part === 'date' ? { ...part, text: spellToday() } : part));
+  fillGaps(parts, fields.values).map((part) => (part.part === 'date' ? { ...part, text: formatToday() } : part));
 
 /** Each placeholder's field appears next to the first notice that contains it. */
 function listOwnGaps(notice: Notice, index: number): Gap[] {

@@ -9,7 +9,7 @@ import { linkTo } from '../link.ts';
 import { readProgress } from '../road/progress.ts';
 import { isInGroup, rolesIn, usePlace } from '../work.ts';
 import { findMeetingDue } from './due.ts';
-import HangPart from './HangPart.vue';
+import PostingPart from './PostingPart.vue';
 import './notices.css';
 import { mayPost } from './posting.ts';
 import RoundForm from './RoundForm.vue';
@@ -55,10 +55,16 @@ async function reload(): Promise<void> {
   <AskedPart v-slot="{ value: { pollDetails, due, drafts, finals } }" :asked="screenQuery">
     <h1>{{ say(roundHeading(ids.length)) }}</h1>
     <template v-if="drafts.length > 0">
-      <RoundForm v-if="canEdit" :poll="pollDetails" :drafts="drafts" :can-finalise="roles.includes('chair')" :reload="reload" />
+      <RoundForm
+        v-if="canEdit"
+        :poll="pollDetails"
+        :drafts="drafts"
+        :can-finalise="roles.includes('chair')"
+        :reload="reload"
+      />
       <p v-else>{{ say(T.onlyStaff) }}</p>
     </template>
-    <HangPart
+    <PostingPart
       v-if="finals.length > 0"
       :key="finals.length"
       :community="community"

@@ -8,7 +8,7 @@ import { isReplaced } from '../../public/notices/replaced.ts';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { isInGroup, usePlace } from '../work.ts';
-import { begin } from './begin.ts';
+import { draftNotice } from './begin.ts';
 import { T } from './words.ts';
 
 type NoticeSummary = Pick<Schema<'Notice'>, 'id' | 'digest'>;
@@ -54,15 +54,15 @@ async function findNotice(kind: string): Promise<string | undefined> {
     items.filter((notice) => notice.kind === kind),
   );
 
-const draft = written.filter(({ digest }) => !digest).pop();
-const final = written.filter(({ digest }) => digest).pop();
+  const draft = written.filter(({ digest }) => !digest).pop();
+  const final = written.filter(({ digest }) => digest).pop();
   const hasWarning = (code: string): boolean =>
     warnings.some((warning) => warning.notice === kind && warning.code === code);
 
   if (final && hasWarning('notice_unposted')) return final.id;
   if (!isInGroup(place.community.value)) return final?.id;
   // A list that was published again needs a new notice.
-  return (draft ?? (hasWarning('notice_unwritten') ? undefined : final) ?? (await begin(path, { kind }))).id;
+  return (draft ?? (hasWarning('notice_unwritten') ? undefined : final) ?? (await draftNotice(path, { kind }))).id;
 }
 
 const initialPath = router.currentRoute.value.path;

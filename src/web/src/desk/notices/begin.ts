@@ -3,7 +3,7 @@ import { api, read } from '../client.ts';
 import { loadWork } from '../work.ts';
 
 /** Creates a draft notice, which the server prefills from the poll's data. */
-export async function begin(
+export async function draftNotice(
   path: { community: string; poll: string },
   body: Schema<'NewNotice'>,
 ): Promise<Schema<'Notice'>> {

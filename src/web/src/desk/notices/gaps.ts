@@ -50,7 +50,12 @@ const KNOWN_PLACEHOLDERS: readonly (Gap & { readonly after: string })[] = [
     label: said('投票箱放在哪里', 'Where the ballot boxes are'),
     example: PLACE_HINT,
   },
-  { key: 'venue', after: chineseOnly('地点：'), label: said('在哪里举行', 'Where it takes place'), example: PLACE_HINT },
+  {
+    key: 'venue',
+    after: chineseOnly('地点：'),
+    label: said('在哪里举行', 'Where it takes place'),
+    example: PLACE_HINT,
+  },
   {
     key: 'formed',
     after: chineseOnly('筹备组已于'),
@@ -103,7 +108,7 @@ const GAP = /【请填写(?:：([^】]*))?】/g;
 
 function identify(part: string, before: string, name: string | undefined): Gap {
   if (name) return { key: `named/${name}`, label: said(name, name) };
-const known = KNOWN_PLACEHOLDERS.find(({ after }) => after.split('|').some((words) => before.endsWith(words)));
+  const known = KNOWN_PLACEHOLDERS.find(({ after }) => after.split('|').some((words) => before.endsWith(words)));
   return known ?? { key: `${part}/${before.length}`, label: PARTS[part] ?? T.text, lines: 3 };
 }
 

@@ -97,7 +97,12 @@ export const KINDS: readonly Kind[] = [
     why: said('告诉业主可以投票了', 'Tells owners that voting is open'),
     optional: true,
   },
-  { kind: 'reminder', from: 'open', why: said('参加的人不够时提醒', 'Reminds owners to vote if turnout is low'), optional: true },
+  {
+    kind: 'reminder',
+    from: 'open',
+    why: said('参加的人不够时提醒', 'Reminds owners to vote if turnout is low'),
+    optional: true,
+  },
   {
     kind: 'extension',
     from: 'open',

@@ -16,7 +16,7 @@ export const listWarnings = ({ warnings }: Schema<'Notice'>): string[] =>
   warnings.filter((_, index) => index % 2 === (lang.value === 'zh' ? 0 : 1));
 
 /** Returns today's date in the format used on notices. */
-export const spellToday = (): string => dayNamed(toLocal(new Date(serviceNow()).toISOString()).day).zh;
+export const formatToday = (): string => dayNamed(toLocal(new Date(serviceNow()).toISOString()).day).zh;
 
 export const splitPlaces = (text: string): string[] =>
   text
@@ -30,12 +30,17 @@ const formatPeriod = ({ from, until }: Schema<'Days'>): string =>
   from === until ? dayNamed(from).zh : dayNamed(from).zh + RANGE_SEPARATOR + dayNamed(until).zh;
 
 /** Replaces the notice's old dates with its new ones in one part of its text. */
-export function redated(part: string, text: string, before: Schema<'Days'>, after: Schema<'Days'>): string {
+export function replaceDates(part: string, text: string, before: Schema<'Days'>, after: Schema<'Days'>): string {
   if (!after.from || !after.until) return text;
   if (part === 'time_window' && text === GAP) return formatPeriod(after);
 
-  const formatRange = (days: Schema<'Days'>): string => dayNamed(days.from).zh + RANGE_SEPARATOR + dayNamed(days.until).zh;
+  const formatRange = (days: Schema<'Days'>): string =>
+    dayNamed(days.from).zh + RANGE_SEPARATOR + dayNamed(days.until).zh;
   const formatDeadline = (days: Schema<'Days'>): string => dayNamed(days.until).zh + END_OF_DAY;
   if (part === 'time_window' && text === formatPeriod(before)) return formatPeriod(after);
-  return text.split(formatRange(before)).join(formatRange(after)).split(formatDeadline(before)).join(formatDeadline(after));
+  return text
+    .split(formatRange(before))
+    .join(formatRange(after))
+    .split(formatDeadline(before))
+    .join(formatDeadline(after));
 }

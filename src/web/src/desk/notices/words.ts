@@ -52,10 +52,7 @@ export const T = {
   save: said('保存草稿', 'Save the draft'),
   saved: said('草稿已经保存', 'Draft saved'),
   discard: said('删掉草稿', 'Discard the draft'),
-  discardAsk: said(
-    '删掉以后找不回来。公告可以重新起草。',
-    'This cannot be undone, but you can start a new draft.',
-  ),
+  discardAsk: said('删掉以后找不回来。公告可以重新起草。', 'This cannot be undone, but you can start a new draft.'),
   discarded: said('草稿已经删掉', 'Draft discarded'),
   check: said('写好了，定稿', 'Finalise the notice'),
   chairOnly: withTitles(({ chair }) =>
@@ -96,7 +93,7 @@ export const T = {
   freezeBack: said('再改改', 'Keep editing'),
   frozenNow: said('已经定稿。现在打印、张贴、拍照。', 'It is final. Now print it, post it and take the photos.'),
 
-  print: said('打印', 'Print'),
+  print: said('打印', 'Print (in Chinese)'),
   printStep: said('一、打印', '1. Print'),
   printNote: said('每个位置一份，盖章后张贴。', 'Print and stamp one copy per location.'),
   annexNote: said('附件贴在公告旁边。', 'Post the attachments beside it.'),
@@ -104,8 +101,8 @@ export const T = {
     '附件是名册，按楼栋分页：各栋贴本栋的那几张。',
     'The attached roll is split by building. Post each building’s pages at that building.',
   ),
-  printAll: said('打印公告和附件', 'Print it with its attachments'),
-  printAlone: said('只打印公告', 'Print the notice alone'),
+  printAll: said('打印公告和附件', 'Print it with its attachments (in Chinese)'),
+  printAlone: said('只打印公告', 'Print the notice alone (in Chinese)'),
   hangStep: said('二、张贴并拍照', '2. Post it and take photos'),
   hangOnly: said('张贴并拍照', 'Post it and take photos'),
   hangNote: saidIf(
@@ -179,7 +176,7 @@ export const missingPlaces = (count: number): Said =>
   said(`还差 ${count} 处照片`, `${count} photo${count === 1 ? '' : 's'} missing`);
 export const missingParts = (count: number): Said =>
   said(`草稿，还差 ${count} 处`, `a draft, ${count} thing${count === 1 ? '' : 's'} missing`);
-export const hangBy = (day: Said): Said =>
+export const describePostingDeadline = (day: Said): Said =>
   said(`最晚 ${day.zh}，要全部贴好、拍好照。`, `Post and photograph it at every location by ${day.en}.`);
 export const postedAt = (time: Said): Said => said(`${time.zh} 已全部贴出`, `Posted at all locations on ${time.en}`);
 export const sendPhotos = (count: number): Said => said(`上传 ${count} 张`, `Upload ${count}`);

@@ -19,10 +19,10 @@ import DialogFrame from '../parts/DialogFrame.vue';
 import { readWhole } from '../whole.ts';
 import { labelled, W as DESK } from '../words.ts';
 import { rolesIn, usePlace } from '../work.ts';
-import { DECISIONS, faults, parseNumbers, toAnswer, written, type Objection } from './answer.ts';
+import { DECISIONS, validateAnswer, parseNumbers, toAnswer, toAnswerFields, type Objection } from './answer.ts';
 import CastDetails from './CastDetails.vue';
 import StatementPart from './StatementPart.vue';
-import { FOLLOWS, T } from './words.ts';
+import { FOLLOW_UP_HINTS, T } from './words.ts';
 
 const { community, poll, objection, canAnswer } = defineProps<{
   community: string;
@@ -48,7 +48,7 @@ const ASK_SUPERVISOR = said(
 /** The latest known version of the objection, which a colleague may have answered in the meantime. */
 const current = shallowRef(objection);
 const wasChangedElsewhere = computed(() => current.value !== objection);
-const { fields, clear } = useDraft(`objection/${poll}/${objection.number}`, written(objection));
+const { fields, clear } = useDraft(`objection/${poll}/${objection.number}`, toAnswerFields(objection));
 const otherNumbers = ref('');
 const { sending, problem, wrong, send } = useForm();
 const choices = computed(() => DECISIONS.map((value) => ({ value, name: say(NAMES[value] ?? T.decision) })));
@@ -74,7 +74,7 @@ const publish = (): Promise<void> =>
     if (!detailsQuery.value) return;
 
     const numbers = parseNumbers(otherNumbers.value)?.filter((number) => number !== objection.number);
-    const problems = [...faults(fields, objection.late)];
+    const problems = [...validateAnswer(fields, objection.late)];
     if (!numbers) problems.push({ pointer: '/numbers', detail: say(T.numbersWrong) });
     if (problems.length > 0) throw new Refused('fields', say(W.fix), 422, 0, '', problems);
 
@@ -141,10 +141,10 @@ const publish = (): Promise<void> =>
         :wrong="wrong['decision']"
       />
       <p
-        v-if="FOLLOWS[objection.about] && !objection.late && fields.decision && fields.decision !== 'rejected'"
+        v-if="FOLLOW_UP_HINTS[objection.about] && !objection.late && fields.decision && fields.decision !== 'rejected'"
         class="panel warn"
         >{{
-          say(FOLLOWS[objection.about]!)
+          say(FOLLOW_UP_HINTS[objection.about]!)
         }}</p
       >
       <template v-if="objection.late">

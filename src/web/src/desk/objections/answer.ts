@@ -6,7 +6,7 @@ import { T } from './words.ts';
 
 export type Objection = RowOf<'/api/v1/communities/{community}/polls/{poll}/objections'>;
 
-export interface Written {
+export interface AnswerFields {
   decision: 'upheld' | 'partly' | 'rejected' | '';
   summary: string;
   answer: string;
@@ -17,7 +17,7 @@ export interface Written {
 export const DECISIONS = ['upheld', 'partly', 'rejected'] as const;
 
 /** Returns the initial form values, prefilled with the published answer if there is one. */
-export function written({ answer: published }: Objection): Written {
+export function toAnswerFields({ answer: published }: Objection): AnswerFields {
   const { people = '', area_centi_m2: area } = published?.disputed ?? {};
   return {
     decision: DECISIONS.find((decision) => decision === published?.decision) ?? '',
@@ -29,7 +29,7 @@ export function written({ answer: published }: Objection): Written {
 }
 
 /** Parses an area into hundredths of a square metre, so `89.56` becomes 8956. Returns `undefined` if it is invalid. */
-export function centi(text: string): number | undefined {
+export function parseArea(text: string): number | undefined {
   const [, whole = '', decimals = ''] = /^(\d{1,9})(?:\.(\d{1,2}))?$/.exec(text.trim()) ?? [];
   return whole === '' ? undefined : Number(whole + decimals.padEnd(2, '0'));
 }
@@ -39,15 +39,15 @@ const MAX_NUMBERS = 1000;
 
 /** Parses a list such as `5-7，10` into 5, 6, 7 and 10. Returns `undefined` if it is malformed or too long. */
 export function parseNumbers(text: string): number[] | undefined {
-const ranges = text
-.normalize('NFKC')
-.replace(/[第号]/g, '')
-.replace(/\s*[-~–—到至]+\s*/g, '-')
-.split(/[\s,、;]+/)
-.filter(Boolean);
+  const ranges = text
+    .normalize('NFKC')
+    .replace(/[第号]/g, '')
+    .replace(/\s*[-~–—到至]+\s*/g, '-')
+    .split(/[\s,、;]+/)
+    .filter(Boolean);
 
-const numbers = new Set<number>();
-for (const range of ranges) {
+  const numbers = new Set<number>();
+  for (const range of ranges) {
     const [, first, last = first] = /^(\d{1,9})(?:-(\d{1,9}))?$/.exec(range) ?? [];
     if (!(Number(first) <= Number(last))) return undefined;
 
@@ -67,20 +67,20 @@ export const findEmptyTexts = (texts: Readonly<Record<string, string>>): FieldPr
   );
 
 /** Lists the missing or invalid fields of an answer. */
-export function faults(fields: Written, late: boolean): readonly FieldProblem[] {
+export function validateAnswer(fields: AnswerFields, late: boolean): readonly FieldProblem[] {
   const problems: FieldProblem[] = [];
   const add = (field: string, detail: string): void => void problems.push({ pointer: `/${field}`, detail });
 
   if (!fields.decision) add('decision', say(T.choose));
   problems.push(...findEmptyTexts({ summary: fields.summary, answer: fields.answer }));
   if (late && !/^\d{1,6}$/.test(fields.people.trim())) add('disputed/people', say(T.whole));
-  if (late && centi(fields.area) === undefined) add('disputed/area_centi_m2', say(T.decimal));
+  if (late && parseArea(fields.area) === undefined) add('disputed/area_centi_m2', say(T.decimal));
   return problems;
 }
 
-export const toAnswer = (fields: Written, late: boolean): Schema<'NewAnswer'> => ({
+export const toAnswer = (fields: AnswerFields, late: boolean): Schema<'NewAnswer'> => ({
   decision: fields.decision,
   summary: fields.summary.trim(),
   answer: fields.answer.trim(),
-  ...(late && { disputed: { people: Number(fields.people), area_centi_m2: centi(fields.area) ?? 0 } }),
+  ...(late && { disputed: { people: Number(fields.people), area_centi_m2: parseArea(fields.area) ?? 0 } }),
 });

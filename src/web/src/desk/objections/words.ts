@@ -105,7 +105,7 @@ export const ON_PAPER = {
 };
 
 /** The follow-up action for an upheld objection, keyed by topic. */
-export const FOLLOWS: Readonly<Partial<Record<ObjectionTopic, Said>>> = {
+export const FOLLOW_UP_HINTS: Readonly<Partial<Record<ObjectionTopic, Said>>> = {
   roll: said(
     '成立的话，还要点上面的链接，更正名册上的这一户。更正马上在公开页上标明，不用重新公示。',
     'If you uphold it, also use the link above to correct the flat on the roll. The correction appears on the public page immediately, and you do not need to republish the roll.',

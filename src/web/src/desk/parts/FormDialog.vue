@@ -23,6 +23,8 @@ const { submit } = defineProps<{
   novalidate?: boolean;
   /** Shows the error below the fields instead of above them. */
   problemBelow?: boolean;
+  /** Leaves it to the default slot to show the error, for example to explain an edit conflict. */
+  customProblem?: boolean;
   submit: (key: Form['key']) => Promise<unknown>;
 }>();
 const emit = defineEmits<{ close: []; done: [] }>();
@@ -44,7 +46,7 @@ const submitForm = (): Promise<void> =>
   <DialogFrame :heading="heading" :hint="hint" :icon="icon" @close="$emit('close')">
     <!-- The dialog may be nested in another form, which must not receive the event. -->
     <form :novalidate="novalidate" @submit.prevent.stop="submitForm">
-      <FormProblem v-if="!problemBelow" :problem="problem" />
+      <FormProblem v-if="!problemBelow && !customProblem" :problem="problem" />
       <slot :wrong="wrong" :problem="problem" :sending="sending" />
       <FormProblem v-if="problemBelow" :problem="problem" />
       <div class="actions">

@@ -14,12 +14,12 @@ import PhotoPick from '../../public/parts/PhotoPick.vue';
 import { COLON } from '../words.ts';
 import { usePlace } from '../work.ts';
 import { T } from './form-words.ts';
-import { lookAt } from './nominations.ts';
-import type { Made } from './paper.ts';
+import { linkToNomination } from './nominations.ts';
+import type { RecordedNomination } from './paper.ts';
 import { sendPhoto } from './requests.ts';
 import { T as W } from './words.ts';
 
-const place = defineProps<{ community: string; poll: string; made: Made }>();
+const place = defineProps<{ community: string; poll: string; made: RecordedNomination }>();
 defineEmits<{ another: [] }>();
 const { community: currentCommunity } = usePlace();
 const link = computed(
@@ -74,7 +74,7 @@ const print = (): void => window.print();
     <div class="actions">
       <button type="button" class="button main" @click="print">{{ say(T.print) }}</button>
       <button type="button" class="button" @click="$emit('another')">{{ say(T.another) }}</button>
-      <RouterLink class="button" :to="lookAt(place, made.id)">{{ say(T.toOne) }}</RouterLink>
+      <RouterLink class="button" :to="linkToNomination(place, made.id)">{{ say(T.toOne) }}</RouterLink>
       <small>{{ say(W.looks) }}</small>
     </div>
   </div>

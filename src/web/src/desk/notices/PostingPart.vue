@@ -18,7 +18,7 @@ import FinalText from './FinalText.vue';
 import PlaceLine from './PlaceLine.vue';
 import { readBoards } from './posting.ts';
 import PrintButtons from './PrintButtons.vue';
-import { hangBy, photosCount, postedAt, T } from './words.ts';
+import { describePostingDeadline, photosCount, postedAt, T } from './words.ts';
 
 const { community, poll, notices, canEdit, canPost } = defineProps<{
   community: string;
@@ -78,7 +78,7 @@ async function closeBatch(): Promise<void> {
   <div v-if="hasMeeting && poll.state === 'announced' && pendingBoards.length > 0" class="panel warn">
     <p><strong>{{ say(T.mustHang) }}</strong></p>
     <p v-if="due?.isOverdue">{{ say(T.lateForOpening) }}</p>
-    <p v-else-if="due">{{ say(hangBy(dayNamed(due.day))) }}</p>
+    <p v-else-if="due">{{ say(describePostingDeadline(dayNamed(due.day))) }}</p>
   </div>
 
   <section v-if="isPosted" class="card">
