@@ -37,7 +37,7 @@ const screenQuery = ask(async () => {
   const [progress, all] = await Promise.all([readProgress(community, poll), Promise.all(requests)]);
 
   return {
-    about: progress.poll,
+    pollDetails: progress.poll,
     due: findMeetingDue(progress.poll, progress.road),
     drafts: all.filter(({ value }) => !value.digest),
     finals: all.map(({ value }) => value).filter(({ digest }) => digest),
