@@ -8,6 +8,7 @@ use yepiao_crypto::hash::Digest;
 use yepiao_election::language::Text;
 use yepiao_election::package::Annex;
 
+use crate::english::english_date;
 use crate::fund::Yuan;
 use crate::notice::draft::spoken;
 use crate::notice::{Kind, Notice, Part, PartText, Window};
@@ -238,13 +239,14 @@ impl AccountsFault {
     /// Chinese and English.
     pub fn words(self) -> Text<String> {
         match self {
-            Self::TooLarge => {
-                ["金额太大，请核对位数".into(), "A figure is too large; count its digits".into()]
-            }
+            Self::TooLarge => [
+                "金额太大，请核对位数".into(),
+                "An amount is too large. Check the number of digits".into(),
+            ],
             Self::Closing(closing) => [
                 format!("四个数对不上：期初余额加收入减支出是 {} 元，请核对", Balance(closing)),
                 format!(
-                    "The figures do not add up: opening balance + income − spent is {} yuan",
+                    "The figures do not add up: opening balance + income − spending is {} yuan",
                     Balance(closing)
                 ),
             ],
@@ -254,23 +256,28 @@ impl AccountsFault {
                     Balance(closing)
                 ),
                 format!(
-                    "The opening balance is the last closing balance, {} yuan. If that is wrong, correct it first",
+                    "The opening balance must equal the previous closing balance, {} yuan. If that is wrong, correct it first",
                     Balance(closing)
                 ),
             ],
             Self::Overlap(Window { from, until }) => [
                 format!("{}至{}的账目已经公示过。要改，请更正那一份", spoken(from), spoken(until)),
                 format!(
-                    "The accounts from {from} to {until} are posted already. To change them, correct that entry"
+                    "The accounts from {from} to {until} have already been posted. To change them, correct that entry",
+                    from = english_date(from),
+                    until = english_date(until)
                 ),
             ],
             Self::Gap(until) => [
                 format!("上一期到{}为止，这一期要从第二天开始", spoken(until)),
-                format!("The last period ended on {until}; this one begins on the next day"),
+                format!(
+                    "The previous period ended on {until}, so this one must start the next day",
+                    until = english_date(until)
+                ),
             ],
             Self::NotOver => [
                 "这一期还没有结束，截止日期不能晚于今天".into(),
-                "The period is not over; it ends today at the latest".into(),
+                "The period cannot end later than today".into(),
             ],
         }
     }

@@ -51,7 +51,7 @@ pub fn list_papers(items: &[AgendaItem], rules: &Rules) -> Vec<Paper> {
         (
             elects,
             MEMBERS_FOLDER,
-            ["当选名单（委员基本情况及分工）", "List of the elected, with details and duties"],
+            ["当选名单（委员基本情况及分工）", "List of elected members, with their details and duties"],
         ),
         (elects, "pledges", ["委员书面承诺", "Written pledges of the members"]),
         (
@@ -59,7 +59,7 @@ pub fn list_papers(items: &[AgendaItem], rules: &Rules) -> Vec<Paper> {
             "selection",
             [
                 "选聘方案及业主大会通过它的决定",
-                "Plan of selection, and the decision that adopted it",
+                "Selection plan, and the decision that adopted it",
             ],
         ),
         (
@@ -82,13 +82,13 @@ pub fn list_papers(items: &[AgendaItem], rules: &Rules) -> Vec<Paper> {
             "fund_plan",
             [
                 "维修资金使用方案（项目、范围、预算、由谁分摊、怎样选施工单位、验收办法、工期）",
-                "Plan for the fund: work, extent, budget, who pays, choice of contractor, acceptance, dates",
+                "Maintenance fund spending plan: work, scope, budget, who pays, choice of contractor, acceptance, dates",
             ],
         ),
         (
             uses_fund,
             "fund_offers",
-            ["施工单位的报价或预算书", "The contractors' offers or estimates"],
+            ["施工单位的报价或预算书", "The contractors' bids or estimates"],
         ),
         (uses_fund, "fund_shares", ["各户分摊表（盖章）", "Each flat's share, stamped"]),
         (
@@ -96,7 +96,7 @@ pub fn list_papers(items: &[AgendaItem], rules: &Rules) -> Vec<Paper> {
             "silence",
             [
                 "不表决计入多数的依据和告知证明",
-                "Basis and warning for counting silence with the majority",
+                "Legal basis for counting non-voters with the majority, and proof that owners were told",
             ],
         ),
         (is_official, "platform", ["政府平台的电子表决结果", "Result from the official platform"]),

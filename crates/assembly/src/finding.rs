@@ -5,6 +5,7 @@ use yepiao_election::language::Text;
 use yepiao_election::outcome::Language;
 use yepiao_election::package::Warning;
 
+use crate::english::english_date;
 use crate::notice::Kind;
 use crate::plan::MIN_VOTING_DAYS;
 
@@ -164,7 +165,7 @@ impl Finding {
             Self::PeriodsOverlap { kind: Kind::Meeting, last_day, .. } => [
                 format!("《{notice}》的公告期到 {}才满，与投票时间重叠", format_day(*last_day)),
                 format!(
-                    "The notice period of the meeting lasts until {last_day} and overlaps the voting"
+                    "The meeting notice period runs until {last_day}, which overlaps with voting", last_day = english_date(*last_day)
                 ),
             ],
             Self::PeriodsOverlap { last_day, .. } => [
@@ -173,12 +174,12 @@ impl Finding {
                     format_day(*last_day)
                 ),
                 format!(
-                    "A notice ({notice_en}) had to stay up until {last_day}, but the next step was taken earlier"
+                    "A notice ({notice_en}) had to stay up until {last_day}, but the next step was taken earlier", last_day = english_date(*last_day)
                 ),
             ],
             Self::NominationRuns(day) => [
                 format!("报名到 {} 24:00 才截止", format_day(*day)),
-                format!("Nominations are open until the end of {day}"),
+                format!("Nominations are open until the end of {day}", day = english_date(*day)),
             ],
             Self::Namesakes(names) => {
                 let [zh, _] = summarise_names(names, "个姓名");
@@ -189,12 +190,12 @@ impl Finding {
                 .map(|language| warning.words(language).trim_end_matches(['。', '.']).to_owned()),
             Self::SeatsChanged(promised) => [
                 format!("《候选人报名通知》写的是“{promised}”，现在的名额不一样了"),
-                format!("The seats differ from those in the call for candidates: “{promised}”"),
+                format!("The number of seats differs from the call for candidates: “{promised}”"),
             ],
             Self::PostingTight(day) => [
                 format!("留给张贴的时间太少：会议公告最晚 {}就要全部贴好", format_day(*day)),
                 format!(
-                    "Time is short: the notice of the meeting must be posted everywhere by {day}"
+                    "Time is short: the meeting notice must be posted everywhere by {day}", day = english_date(*day)
                 ),
             ],
             Self::VotingShort(days) => {
@@ -208,12 +209,12 @@ impl Finding {
             }
             Self::GroupLimit(day) => [
                 format!("投票要到筹备期限（{}）以后才截止", format_day(*day)),
-                format!("Voting would end after the preparatory group's deadline, {day}"),
+                format!("Voting would end after the preparatory group's deadline, {day}", day = english_date(*day)),
             ],
             Self::PetitionLimit { limit: day, .. } => [
                 format!("照现在的日期，投票会晚于业主联名的期限（{}）", format_day(*day)),
                 format!(
-                    "With these dates, voting would begin after {day}, the limit for the owners' petition"
+                    "With these dates, voting would begin after {day}, the deadline for the owners' petition", day = english_date(*day)
                 ),
             ],
             Self::CandidateTrustees(names) => {
@@ -221,12 +222,12 @@ impl Finding {
                 let [_, en] = summarise_names(&quote_all(names), "");
                 [
                     format!("钥匙保管人{zh}和候选人同名"),
-                    format!("Trustees who have a candidate's name: {en}"),
+                    format!("Trustees with the same name as a candidate: {en}"),
                 ]
             }
             Self::SameTitle => [
                 "本小区另一次正在进行的表决也叫这个名字",
-                "Another current vote in this estate has the same title",
+                "Another current vote in this community has the same title",
             ]
             .map(str::to_owned),
             Self::NoHttps => [
@@ -256,7 +257,7 @@ impl Finding {
             Self::NamedVotes(source) => [
                 format!("本地要求实名投票（{source}），街道可能不认可保密的选票"),
                 format!(
-                    "Local rules require votes by name ({source}), so the subdistrict may reject secret ballots"
+                    "Local rules require votes by name ({source}), so the subdistrict office may reject secret ballots"
                 ),
             ],
             Self::Undelivered(count) => [
@@ -279,7 +280,7 @@ impl Finding {
             .map(str::to_owned),
             Self::OfficersMissing => [
                 "还没有上传写明主任、副主任的委员名单",
-                "The list of committee members, naming the head and the deputy, has not been uploaded",
+                "The list of committee members, naming the director and the deputy, has not been uploaded",
             ]
             .map(str::to_owned),
         }
@@ -302,7 +303,7 @@ impl Finding {
             ],
             Self::PeriodsOverlap { can_be_mended: true, .. } => [
                 "请负责人在“进度”里决定：等期满再开始，写明理由照常开始，或者取消后重新公告",
-                "The chair decides under “Progress”: wait for its end, start anyway and publish the reason, or cancel and announce again",
+                "The chair can choose under “Progress” to wait for the notice period to end, publish a reason and start anyway, or cancel and announce again",
             ],
             Self::PeriodsOverlap { .. } => [
                 "请在会议记录里写明原因，备案时向街道说明",
@@ -319,11 +320,11 @@ impl Finding {
             Self::Candidates(_) => return None,
             Self::SeatsChanged(_) => [
                 "请改回去，或者打开那份通知，写更正公告",
-                "Change them back, or open that notice and write a correction",
+                "Change the number back, or open that notice and write a correction",
             ],
             Self::PostingTight(_) => [
                 "晚了，投票就不能按时开始。来得及贴好的，可以照这个日期；来不及的，请把开始日期往后推",
-                "Otherwise voting cannot start on time. Keep the day if you can post it by then; if not, start later",
+                "Otherwise voting cannot start on time. If you cannot post it by then, choose a later start date",
             ],
             Self::VotingShort(_) => {
                 return Some([
@@ -333,7 +334,7 @@ impl Finding {
             }
             Self::SameTitle => [
                 "通知单、选票和公告都靠名字区分，请在“修改事项”里改一个名字",
-                "Slips, ballots and notices are told apart by the title. Change it under “Change the questions”",
+                "Owners need the title to tell slips, ballots and notices apart. Change it under “Change the questions”",
             ],
             Self::PetitionLimit { earliest, .. } => {
                 return Some([
@@ -342,13 +343,14 @@ impl Finding {
                         format_day(*earliest)
                     ),
                     format!(
-                        "If the notice hangs on the day of the announcement, voting can begin as early as {earliest}. Owners and the subdistrict see how late it is"
+                        "If the notice is posted on the day of the announcement, voting can begin as early as {earliest}. Owners and the subdistrict office can see the delay",
+                        earliest = english_date(*earliest)
                     ),
                 ]);
             }
             Self::CandidateTrustees(_) => [
                 "是同一个人的，请重新指定：候选人不应保管开票的钥匙。全部锁定以后不能再换",
-                "If it is the same person, name somebody else: a candidate should hold no key to the count. They cannot be changed after “Lock it all”",
+                "If it is the same person, choose someone else, because a candidate should not hold a key. Trustees cannot be changed after “Lock it all”",
             ],
             Self::GroupLimit(_) => {
                 ["请先问街道能否延长筹备期限", "Ask the subdistrict office for more time first"]
@@ -363,11 +365,11 @@ impl Finding {
             ],
             Self::OfficialPlatform(_) => [
                 "请先问街道。不能用手机投票的，在公示名册以前到“全部规则”把“投票方式”改为“电子投票只在官方平台”，再点“存为本小区的规则”",
-                "Ask the subdistrict first. If phone votes are not allowed, choose the official platform under “All rules” before you publish the roll, and save that for the estate",
+                "Ask the subdistrict office first. If phone votes are not allowed, choose the official platform under “All rules” before you publish the roll, and save that for the community",
             ],
             Self::NamedVotes(_) => [
                 "本系统记下谁投了票，不记谁选了什么。请先问街道这样算不算实名；不算的，选举以外的事项可以改用记名表决",
-                "The service records who voted, not who chose what. Ask the subdistrict whether that is enough. If not, use a signed vote, except for elections",
+                "The service records who voted, not who chose what. Ask the subdistrict office whether that is enough. If not, use a recorded vote, except for elections",
             ],
             Self::NamesakesUnanswered(_) => [
                 "一个人有几套房也只算一人，多算了可能使表决结果出错。请到名册的“同名业主”里核对",
@@ -392,7 +394,7 @@ impl Finding {
             // The first meeting has its own task, which gives its date.
             Self::OfficersMissing => [
                 "请当选的委员开首次会议；再到“备案”打印“当选名单”，分工空着的请手填，签字后上传",
-                "The new members choose a head and a deputy at their first meeting. Write that on the list under “Filing”, and upload it signed",
+                "The new members choose a director and a deputy at their first meeting. Write that on the list under “Filing”, and upload a signed copy",
             ],
         };
         Some(advice.map(str::to_owned))

@@ -50,6 +50,8 @@ pub mod course;
 #[cfg(feature = "service")]
 #[doc(hidden)]
 pub mod duties;
+#[doc(hidden)]
+pub mod english;
 #[cfg(feature = "service")]
 mod enums;
 #[cfg(feature = "service")]

@@ -120,7 +120,7 @@ pub(super) fn verify_audit_log(
     match chains.iter().find_map(|chain| Some((chain, chain.fault?))) {
         None => Ok(chains),
         Some((chain, why)) => {
-            let what = lang.pick("操作日志断了", "the audit log is broken");
+            let what = lang.pick("操作记录断了", "the audit log is broken");
             Err(Unusable(format!(
                 "{}: {what}: {} {}: {why}",
                 shown(path),
@@ -179,7 +179,7 @@ pub(super) fn save_and_report(
 
     let mut text = format!("{}\nSHA-256 {digest}\n", shown(path));
     for chain in chains {
-        let what = lang.pick("操作日志", "audit log");
+        let what = lang.pick("操作记录", "audit log");
         text.push_str(&format!(
             "{what} {}: {} {}\n",
             chain.id, chain.valid_entry_count, chain.head_digest

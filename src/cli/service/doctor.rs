@@ -16,7 +16,7 @@ use crate::cli::{Exit, Unusable};
 pub(super) fn command(lang: Language) -> Command {
     options::with_service(Command::new("doctor"), lang)
         .about(lang.pick(
-            "检查密钥、数据库、操作日志、短信等",
+            "检查密钥、数据库、操作记录、短信等",
             "check the secrets, database, audit log, SMS and more",
         ))
         .arg(Arg::new("online").long("online").action(ArgAction::SetTrue).help(lang.pick(

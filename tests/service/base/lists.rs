@@ -228,7 +228,7 @@ fn an_export_matches_the_list_and_is_logged(server: &Server) {
         .header("Accept", WORKBOOK)
         .header("Accept-Language", "en-GB")
         .send();
-    assert_eq!(rows(&english)[0], ["Building", "Stair", "Room", "Owners", "Area (m²)", "Use"]);
+    assert_eq!(rows(&english)[0], ["Building", "Stairwell", "Flat", "Owners", "Area (m²)", "Use"]);
 
     let held = claims::submit(server, &community, &claims::of("3-2-501", "王小明", "13904310001"));
     let claims = rows(&saves(&chair, &format!("/api/v1/communities/{community}/claims?q=501")));

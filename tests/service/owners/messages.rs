@@ -558,7 +558,7 @@ fn a_gateway_that_is_not_safe_or_has_no_key_is_refused() {
         assert!(printed.contains(expected) && !printed.contains('【'), "{printed}");
     }
     assert!(for_console("aliyun").ok().contains("变量属性 of each variable, choose 其他号码"));
-    assert_eq!(for_console("tencent").ok().matches("may allow no variables").count(), 3);
+    assert_eq!(for_console("tencent").ok().matches("may not allow variables").count(), 3);
     assert!(templates.contains("\notp_staff: ") && !third.contains("\notp_staff: "), "{third}");
     assert!(for_console("huawei").impossible().contains("there is no \"huawei\""));
 }

@@ -301,9 +301,7 @@ fn secrets_that_others_can_read_or_that_are_missing_are_refused() {
     };
     assert!(doctor("YEPIAO_SECRETS").contains("good  secrets: for production"));
     assert!(doctor("SECRETS").contains("BAD   secrets"));
-    assert!(
-        serve(&["--secrets-file", secrets, "--test-clock"]).contains("a clock that can be set")
-    );
+    assert!(serve(&["--secrets-file", secrets, "--test-clock"]).contains("an adjustable clock"));
     assert!(
         serve(&["--secrets-file", secrets, "--public-url", "http://vote.example.cn"])
             .contains("https")

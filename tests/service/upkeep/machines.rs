@@ -243,7 +243,10 @@ fn the_service_and_doctor_report_a_full_disk() {
         &machine.database(),
     ]);
     let said = String::from_utf8(doctor.output().unwrap().stdout).unwrap();
-    assert!(said.contains("BAD   disk of the database") && said.contains("make room in"), "{said}");
+    assert!(
+        said.contains("BAD   disk of the database") && said.contains("free up space in"),
+        "{said}"
+    );
 }
 
 #[test]

@@ -176,7 +176,11 @@ fn an_interrupted_move_loses_nothing_and_is_run_again() {
     // The old file can be restored like any copy, but not be moved onto live data.
     let restored = format!("sqlite:{}", server.folder().join("restored.db").display());
     program(&["restore", "--database", &restored, &source["sqlite:".len()..]]).ok();
-    assert!(run_move(&restored, &target).impossible().contains("has accounts or estates"));
+    assert!(
+        run_move(&restored, &target)
+            .impossible()
+            .contains("already contains accounts or communities")
+    );
     let server = server.serving(target.url());
     let estate =
         server.signs_in(&login, PASSWORD).get(&format!("/api/v1/communities/{community}")).ok(200);

@@ -133,7 +133,7 @@ fn goes_on_in_january(postgres: Option<Database>) {
     let told = doctor(&["--holidays", &file]).ok();
     let id = new.rsplit('/').next().unwrap();
     assert!(
-        told.contains(&format!("NOTE  holidays {id}: ")) && told.contains("goes back to the draft"),
+        told.contains(&format!("NOTE  holidays {id}: ")) && told.contains("go back to the draft"),
         "{told}"
     );
     let broken = server.folder().join("broken.toml");

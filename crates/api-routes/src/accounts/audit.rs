@@ -107,7 +107,7 @@ impl ListRow for AuditRecord {
     const NAME: &'static str = "audit";
     const TITLE: Text = ["操作记录", "Audit log"];
     const STATES: &'static [(&'static str, Text)] = &[
-        ("look", ["查看个人信息", "Looks at personal data"]),
+        ("look", ["查看个人信息", "Personal data access"]),
         ("change", ["其他操作", "Other actions"]),
     ];
     const ORDERS: &'static [Order<Self>] = &[
@@ -121,11 +121,11 @@ impl ListRow for AuditRecord {
         Column(["谁", "Who"], |record| {
             Cell::from_option(record.account_name.as_deref(), Cell::text)
         }),
-        Column(["做了什么", "What"], |record| {
+        Column(["做了什么", "Action"], |record| {
             audit_labels::label(&record.entry)
                 .map_or_else(|| Cell::text(&record.entry.action), Cell::Label)
         }),
-        Column(["房号", "Room"], |record| {
+        Column(["房号", "Flat"], |record| {
             Cell::from_option(record.unit.as_ref(), |unit| Cell::Text(unit.to_string()))
         }),
         Column(["细节", "Details"], |record| Cell::text(&record.entry.details)),

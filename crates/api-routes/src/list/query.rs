@@ -75,7 +75,7 @@ fn unknown_value_error<'n>(name: &str, allowed: impl Iterator<Item = &'n str>) -
         "unknown",
         [
             format!("{name} 只能是：{}", allowed.join("、")),
-            format!("{name} is one of: {}", allowed.join(", ")),
+            format!("{name} must be one of: {}", allowed.join(", ")),
         ],
     )
 }
@@ -103,7 +103,7 @@ impl<R: ListRow> ListQuery<R> {
         if search.is_some_and(|text| text.chars().count() > MAX_SEARCH_LEN) {
             let message = [
                 format!("q 最多 {MAX_SEARCH_LEN} 个字"),
-                format!("q has at most {MAX_SEARCH_LEN} characters"),
+                format!("q can have at most {MAX_SEARCH_LEN} characters"),
             ];
             return Err(invalid_param("q", "too_long", message));
         }
@@ -162,7 +162,7 @@ impl<R: ListRow> ListQuery<R> {
         {
             let chinese_text = "这个 cursor 属于另一种筛选或排序，请从第一页开始";
             let english_text =
-                "The cursor belongs to another filter or order; begin with the first page";
+                "The cursor belongs to another filter or order. Begin with the first page";
             return Err(invalid_param(
                 "cursor",
                 "of_another_list",
@@ -199,7 +199,7 @@ impl<R: ListRow> utoipa::IntoParams for ListQuery<R> {
         let search = "Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number.";
         let state = format!("Only rows in this state: {}.", format_names(&mut Self::states()));
         let order = format!(
-            "The order: {}; by default `{default_order}`.",
+            "The sort order: {}. The default is `{default_order}`.",
             format_names(&mut R::ORDERS.iter().map(Order::name))
         );
         let int64 = SchemaFormat::KnownFormat(KnownFormat::Int64);

@@ -292,7 +292,7 @@ impl<R: ListRow> ListReader<R> {
             if rows.len() > MAX_EXPORT_ROWS {
                 let message = [
                     format!("超过 {MAX_EXPORT_ROWS} 行，请先查找或筛选"),
-                    format!("More than {MAX_EXPORT_ROWS} rows; search or filter first"),
+                    format!("There are more than {MAX_EXPORT_ROWS} rows. Search or filter first"),
                 ];
                 return Err(invalid_param("q", "too_many_rows", message));
             }

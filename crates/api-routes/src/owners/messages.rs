@@ -27,13 +27,13 @@ const MAX_REPORTS: usize = 200;
 const TEMPLATE_LABELS: &[(&str, Text)] = &[
     ("code", ["验证码", "Code"]),
     ("trial", ["测试", "Test"]),
-    ("slip_sent", ["通知单编号", "Serial of a slip"]),
+    ("slip_sent", ["通知单编号", "Slip serial number"]),
     ("slip_voided", ["通知单作废", "Slip voided"]),
     ("ballot_received", ["收到选票", "Ballot received"]),
     ("ballot_voided", ["选票作废", "Ballot voided"]),
     ("paper_received", ["收到纸质选票", "Paper ballot received"]),
     ("vote_reminder", ["投票提醒", "Reminder to vote"]),
-    ("line_entered", ["已代业主登记", "Line entered for an owner"]),
+    ("line_entered", ["已代业主登记", "Response entered for an owner"]),
     ("claim_confirmed", ["业主登记已确认", "Registration confirmed"]),
     ("claim_rejected", ["业主登记没有通过", "Registration rejected"]),
     ("nomination_accepted", ["报名通过审查", "Nomination accepted"]),
@@ -67,7 +67,7 @@ impl ListRow for message::Message {
     const COLUMNS: &'static [Column<Self>] = &[
         Column(["时间", "Time"], |message| Cell::Time(message.created_at)),
         Column(["内容", "About"], |message| label_cell(TEMPLATE_LABELS, message.kind.as_str())),
-        Column(["情况", "State"], Self::state_cell),
+        Column(["情况", "Status"], Self::state_cell),
         Column(["从什么时候", "Since"], |message| Cell::Time(message.at)),
         Column(["原因", "Reason"], |message| {
             Cell::from_option(message.because, |reason| label_cell(FAILURE_LABELS, reason.as_str()))

@@ -182,7 +182,7 @@ fn describe_deadline_kind(kind: DeadlineKind) -> (&'static str, Text) {
         DeadlineKind::VotingEnds => ("voting_ends", ["投票截止", "voting ends"]),
         DeadlineKind::PublicationEnds => ("publication_ends", ["最早期满", "earliest end"]),
         DeadlineKind::TermProposal => {
-            ("term_proposal", ["确认业委会的变动", "confirm a change of the committee"])
+            ("term_proposal", ["确认业委会的变动", "confirm a committee change"])
         }
     }
 }
@@ -302,9 +302,9 @@ fn describe_overdue(row: &EstateOverview) -> (Cell, Cell) {
 
 fn office_action_cell(row: &EstateOverview) -> Cell {
     match (row.has_unhandled_petition(), row.chair) {
-        (true, _) => Cell::Label(["联名已递交", "petition handed in"]),
+        (true, _) => Cell::Label(["联名已递交", "petition submitted"]),
         (false, ChairState::Missing) => Cell::Label(["还没有负责人", "no chair yet"]),
-        (false, _) if row.has_unanswered_filing => Cell::Label(["备案已递交", "filing handed in"]),
+        (false, _) if row.has_unanswered_filing => Cell::Label(["备案已递交", "filing submitted"]),
         (false, _) => Cell::Empty,
     }
 }
@@ -319,7 +319,7 @@ const fn missing_setup_cell(row: &EstateOverview) -> Cell {
 
 impl ListRow for EstateOverview {
     const NAME: &'static str = "overview";
-    const TITLE: Text = ["各小区", "Estates"];
+    const TITLE: Text = ["各小区", "Communities"];
     const STATES: &'static [(&'static str, Text)] = &[
         ("attention", ["要关注", "Need attention"]),
         ("overdue", ["有逾期事项", "Overdue"]),
@@ -329,8 +329,8 @@ impl ListRow for EstateOverview {
     const ORDERS: &'static [Order<Self>] =
         &[Order::Natural("oldest"), Order::Asc("urgency", urgency_sort_key)];
     const COLUMNS: &'static [Column<Self>] = &[
-        Column(["街道", "Street office"], |row| Cell::text(&row.street)),
-        Column(["小区", "Estate"], |row| Cell::text(&row.name)),
+        Column(["街道", "Subdistrict office"], |row| Cell::text(&row.street)),
+        Column(["小区", "Community"], |row| Cell::text(&row.name)),
         Column(["业主", "Owners"], |row| Cell::from_option(row.owners, count_cell)),
         Column(["事项", "Vote"], |row| {
             Cell::from_option(row.poll.as_ref(), |poll| Cell::text(&poll.title))
@@ -341,22 +341,22 @@ impl ListRow for EstateOverview {
         Column(["参与人数", "People who voted"], |row| {
             turnout_cell(row, |turnout| count_cell(turnout.took_part.people))
         }),
-        Column(["总人数", "All people"], |row| {
+        Column(["总人数", "Total people"], |row| {
             turnout_cell(row, |turnout| count_cell(turnout.entitled.people))
         }),
         Column(["参与面积（㎡）", "Area that voted (m²)"], |row| {
             turnout_cell(row, |turnout| Cell::Area(turnout.took_part.area))
         }),
-        Column(["总面积（㎡）", "All area (m²)"], |row| {
+        Column(["总面积（㎡）", "Total area (m²)"], |row| {
             turnout_cell(row, |turnout| Cell::Area(turnout.entitled.area))
         }),
         Column(["最近的期限", "Next date"], |row| day_cell(row.next_deadline())),
-        Column(["到期的事", "What is next"], |row| kind_cell(row.next_deadline())),
+        Column(["到期的事", "Next task"], |row| kind_cell(row.next_deadline())),
         Column(["逾期件数", "Overdue"], |row| count_cell(row.count_overdue())),
         Column(["最早逾期的事", "Longest overdue"], |row| describe_overdue(row).0),
         Column(["原定期限", "Was due on"], |row| describe_overdue(row).1),
         Column(["等街道处理", "Waiting for the office"], office_action_cell),
-        Column(["等小区处理", "Waiting for the estate"], missing_setup_cell),
+        Column(["等小区处理", "Waiting for the community"], missing_setup_cell),
         Column(["待答复的异议", "Unanswered objections"], |row| {
             Cell::Number(row.objection_count)
         }),

@@ -137,7 +137,7 @@ impl UsageRow {
 
 impl ListRow for UsageRow {
     const NAME: &'static str = "usage";
-    const TITLE: Text = ["各小区的用量", "Use by estate"];
+    const TITLE: Text = ["各小区的用量", "Usage by community"];
     const ORDERS: &'static [Order<Self>] = &[
         Order::Natural("oldest"),
         Order::Desc("messages", |row| pad_for_sorting(row.sent_in_month)),
@@ -149,22 +149,22 @@ impl ListRow for UsageRow {
     ];
     const FILTERS: &'static [&'static str] = &["month"];
     const COLUMNS: &'static [Column<Self>] = &[
-        Column(["小区", "Estate"], |row| match &row.estate {
+        Column(["小区", "Community"], |row| match &row.estate {
             Some(estate) => Cell::text(&estate.name),
             None => Cell::Label([
                 "整个系统（含联名、登录和报警的短信）",
-                "The whole service, with petitions, sign-ins and alerts",
+                "The whole service, including petitions, sign-ins and alerts",
             ]),
         }),
         Column(["月份", "Month"], |row| Cell::Text(row.month.to_string())),
         Column(["短信（条）", "Messages"], |row| Cell::Number(row.sent_in_month)),
-        Column(["每天的短信额度", "Messages allowed a day"], |row| {
+        Column(["每天的短信额度", "Daily SMS limit"], |row| {
             row.number_cell(|estate| estate.sms_per_day)
         }),
-        Column(["现有文件（MB）", "Files now (MiB)"], |row| {
+        Column(["现有文件（MB）", "Storage used (MiB)"], |row| {
             row.number_cell(|estate| estate.storage.used_bytes >> 20)
         }),
-        Column(["文件额度（MB）", "Files allowed (MiB)"], |row| {
+        Column(["文件额度（MB）", "Storage limit (MiB)"], |row| {
             row.number_cell(|estate| estate.storage.quota_bytes >> 20)
         }),
     ];

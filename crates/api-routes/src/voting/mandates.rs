@@ -190,7 +190,7 @@ impl From<Mandate> for MandateView {
 
 impl ListRow for Mandate {
     const NAME: &'static str = "mandates";
-    const TITLE: Text = ["委托与帮扶", "Proxies and help"];
+    const TITLE: Text = ["委托与帮扶", "Proxies and assisted votes"];
     const STATES: &'static [(&'static str, Text)] = &[
         ("scan_missing", ["缺扫描件", "Scan missing"]),
         ("in_force", ["有效", "In force"]),
@@ -202,14 +202,14 @@ impl ListRow for Mandate {
     const ORDERS: &'static [Order<Self>] =
         &[Order::Natural("oldest"), Order::Asc("voter", |item| pad_for_sorting(item.row.number))];
     const COLUMNS: &'static [Column<Self>] = &[
-        Column(["房号", "Room"], |item| Cell::Text(item.unit.to_string())),
+        Column(["房号", "Flat"], |item| Cell::Text(item.unit.to_string())),
         Column(["业主", "Owner"], |item| Cell::text(&item.owner)),
         Column(["面积（㎡）", "Area (m²)"], |item| Cell::Area(item.area)),
         Column(["类别", "Kind"], |item| label_cell(MANDATE_KIND_LABELS, item.row.kind.as_str())),
-        Column(["代理人或见证人", "Agent or witnesses"], |item| {
+        Column(["代理人或见证人", "Proxy or witnesses"], |item| {
             Cell::Text(mask_names(item))
         }),
-        Column(["情况", "State"], Self::state_cell),
+        Column(["情况", "Status"], Self::state_cell),
         Column(["登记时间", "Recorded"], |item| Cell::Time(item.row.recorded_at)),
     ];
 

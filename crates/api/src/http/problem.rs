@@ -36,7 +36,7 @@ refusals! {
             "not_found",
             [
                 "没有这个内容，或者您无权查看；请核对网址，或者换有权限的账号登录",
-                "It is not there, or not for you to see; check the address, or sign in with another account"
+                "This was not found, or you do not have access to it. Check the address, or sign in with another account"
             ]
         ),
         MethodNotAllowed => (
@@ -44,7 +44,7 @@ refusals! {
             "method_not_allowed",
             [
                 "这个网址不支持这种操作；支持的写在应答头 Allow 里",
-                "This address does not support that method; the header Allow names those that it does"
+                "This URL does not support that method. See the Allow header for the supported methods"
             ]
         ),
         BadRequest => (
@@ -52,7 +52,7 @@ refusals! {
             "bad_request",
             [
                 "请求的写法不对；请刷新页面再试，写程序的请对照接口说明",
-                "The request is malformed; load the page again, or compare your program with the interface's description"
+                "The request is malformed. Reload the page, or check your request against the API documentation"
             ]
         ),
         BadBody => (
@@ -68,7 +68,7 @@ refusals! {
             "not_json",
             [
                 "提交的内容要用 JSON（application/json）",
-                "The content has to be JSON (application/json)"
+                "The request body must be JSON (application/json)"
             ]
         ),
         TooLarge => (
@@ -76,7 +76,7 @@ refusals! {
             "too_large",
             [
                 "提交的内容太大；请分成几次，或者换小一点的文件",
-                "The content is too large; send it in parts, or a smaller file"
+                "The upload is too large. Split it up, or choose a smaller file"
             ]
         ),
         /// The body did not arrive in time.
@@ -85,7 +85,7 @@ refusals! {
             "too_slow",
             [
                 "内容没有收完，网络可能太慢；请再试一次",
-                "The content did not arrive in time; try again"
+                "The upload timed out. Please try again"
             ]
         ),
         BadCursor => (
@@ -96,7 +96,7 @@ refusals! {
                     "网址里的参数不对：翻页的位置、条数（1 到 {MAX_LIMIT}），或者多写、重复了参数；请回到第一页"
                 ),
                 format!(
-                    "A parameter of the address is wrong: the cursor, the limit (1 to {MAX_LIMIT}), or one that is unknown or stands twice; begin at the first page"
+                    "A URL parameter is invalid, unknown or repeated. Check the cursor and the limit (1 to {MAX_LIMIT}), or go back to the first page"
                 )
             ]
         ),
@@ -106,7 +106,7 @@ refusals! {
             [
                 format!("Idempotency-Key 要用 1 到 {MAX_IDEMPOTENCY_KEY_LEN} 个可见的 ASCII 字符"),
                 format!(
-                    "Idempotency-Key has to be 1 to {MAX_IDEMPOTENCY_KEY_LEN} visible ASCII characters"
+                    "Idempotency-Key must be 1 to {MAX_IDEMPOTENCY_KEY_LEN} visible ASCII characters"
                 )
             ]
         ),
@@ -115,7 +115,7 @@ refusals! {
             "version_required",
             [
                 "请先读取最新内容，再带上 If-Match 提交",
-                "Read it first, then send If-Match with its ETag"
+                "Fetch the resource first, then send its ETag in If-Match"
             ]
         ),
         /// `If-Match` is not a single ETag of the form that this service sends.
@@ -137,7 +137,7 @@ refusals! {
             "bad_signature",
             [
                 "签名不对、太旧，或者没有签名；请核对密钥和时钟，再签一次",
-                "The signature is missing, wrong or too old; check key and clock and sign again"
+                "The signature is missing, wrong or too old. Check the key and the clock, then sign again"
             ]
         ),
         /// The requested bytes are beyond the end of the file.
@@ -148,13 +148,13 @@ refusals! {
             "range_beyond_end",
             [
                 "文件没有这么长；请从头下载",
-                "The file is not that long; download it from its beginning"
+                "The requested range is beyond the end of the file. Restart the download"
             ]
         ),
         TooMany => (
             429,
             "too_many_requests",
-            ["操作太频繁，请稍后再试", "Too many requests; try again later"]
+            ["操作太频繁，请稍后再试", "Too many requests. Try again later"]
         ),
         /// Visitors from this address have used up their daily upload quota.
         UploadQuota => (
@@ -162,17 +162,17 @@ refusals! {
             "upload_quota",
             [
                 "这个网络今天上传的文件太多了，这一份没有保存。请换一个网络或明天再传，也可以把材料直接交给工作人员",
-                "Too many files came from this network today, and this one was not saved. Use another network, try tomorrow, or take the papers to the staff"
+                "This file was not saved because too many were uploaded from this network today. Use another network, try tomorrow, or take your documents to the staff"
             ]
         ),
-        Busy => (503, "busy", ["系统正忙，请稍后再试", "The service is busy; try again later"]),
+        Busy => (503, "busy", ["系统正忙，请稍后再试", "The service is busy. Try again later"]),
         /// The disk of the database is full.
         DiskFull => (
             507,
             "disk_full",
             [
                 "服务器的磁盘满了，刚才的内容没有保存。请告诉管理系统的人腾出空间，过一会儿再试",
-                "The server's disk is full, and nothing was saved. Tell whoever runs the service to make room, then try again"
+                "The server's disk is full, and nothing was saved. Ask the operator to free up space, then try again"
             ]
         ),
         /// The shortcut of the empty demo could not finish.
@@ -187,7 +187,7 @@ refusals! {
             "no_demo_slip",
             [
                 "演示里没用过的投票通知单都用完了；请在演示的首页重新开始",
-                "The demo has no unused slip left; begin again on its front page"
+                "All the demo slips have been used. Restart the demo from its home page"
             ]
         ),
         Internal => (
@@ -195,7 +195,7 @@ refusals! {
             "internal",
             [
                 "系统出错了，不是您的问题；请把编号告诉管理员",
-                "The service failed, it is not your fault; tell the operator the number"
+                "Something went wrong on our side. Please give the operator the reference number"
             ]
         ),
     }
@@ -324,9 +324,9 @@ impl Problem {
     fn retry_message(&self, seconds: u64) -> String {
         match (self.language, seconds) {
             (Language::Chinese, ..=120) => format!("{seconds} 秒后可以再试"),
-            (Language::English, ..=120) => format!("Possible again in {seconds} s"),
+            (Language::English, ..=120) => format!("Try again in {seconds} s"),
             (Language::Chinese, _) => format!("{} 分钟后可以再试", seconds.div_ceil(60)),
-            (Language::English, _) => format!("Possible again in {} minutes", seconds.div_ceil(60)),
+            (Language::English, _) => format!("Try again in {} minutes", seconds.div_ceil(60)),
         }
     }
 

@@ -134,7 +134,7 @@ fn explain_serde_error(message: &str) -> Option<Text<String>> {
     {
         return Some([
             format!("参数 {name} 写了两次"),
-            format!("The parameter {name} stands twice."),
+            format!("The parameter {name} appears twice."),
         ]);
     }
     let (_, known) = message.strip_prefix("unknown field `")?.rsplit_once("`, expected ")?;
@@ -142,7 +142,7 @@ fn explain_serde_error(message: &str) -> Option<Text<String>> {
     let known_names: Vec<&str> = known.split('`').skip(1).step_by(2).collect();
     Some([
         format!("这里可以用的参数：{}", known_names.join("、")),
-        format!("Parameters that exist here: {}.", known_names.join(", ")),
+        format!("Supported parameters: {}.", known_names.join(", ")),
     ])
 }
 
@@ -154,17 +154,14 @@ mod tests {
     fn a_query_error_lists_the_valid_parameters_without_echoing_the_unknown_one() {
         let english_text = |message: &str| explain_serde_error(message).map(|[_, english]| english);
         let unknown = "unknown field `<b>`, expected one of `x`, expected `cursor`, `limit`";
-        assert_eq!(
-            english_text(unknown).as_deref(),
-            Some("Parameters that exist here: cursor, limit.")
-        );
+        assert_eq!(english_text(unknown).as_deref(), Some("Supported parameters: cursor, limit."));
         assert_eq!(
             english_text("unknown field `a`, expected `cursor` or `limit`").as_deref(),
-            Some("Parameters that exist here: cursor, limit.")
+            Some("Supported parameters: cursor, limit.")
         );
         assert_eq!(
             english_text("duplicate field `limit`").as_deref(),
-            Some("The parameter limit stands twice.")
+            Some("The parameter limit appears twice.")
         );
         assert_eq!(english_text("invalid digit found in string"), None);
     }

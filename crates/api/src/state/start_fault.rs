@@ -12,7 +12,7 @@ pub enum StartFault {
     #[error("{0}")]
     Secrets(String),
     /// A movable clock is not allowed with these keys.
-    #[error("a clock that can be set is only for secrets made with `yepiao secrets --test`")]
+    #[error("an adjustable clock requires secrets made with `yepiao secrets --test`")]
     TestClock,
     /// The public URL is invalid.
     #[error(

@@ -26,7 +26,7 @@ const fn step_label(step: StepAction) -> Text {
         StepAction::OpenNomination => ["开始候选人报名", "Nominations opened"],
         StepAction::PublishCandidates => ["公布候选人", "Candidates published"],
         StepAction::Announce => ["发布会议公告", "Meeting announced"],
-        StepAction::Open => ["开始投票", "Voting begun"],
+        StepAction::Open => ["开始投票", "Voting started"],
         StepAction::Extend => ["延长投票", "Voting extended"],
         StepAction::Close => ["投票截止", "Voting ended"],
         StepAction::Count => ["计票完成", "Count completed"],
@@ -37,7 +37,7 @@ const fn step_label(step: StepAction) -> Text {
         StepAction::Cancel => ["取消这次表决", "Vote cancelled"],
         StepAction::ExcuseNotice => [
             "公告没有贴够，写明理由后照常投票",
-            "Gave a reason to vote although the notice has not hung as required",
+            "Gave a reason to start voting without the full notice period",
         ],
     }
 }

@@ -6,6 +6,7 @@ use yepiao_election::rules::CalendarFault;
 use yepiao_election::text::TextFault;
 
 use super::{LegalPeriod, Phase};
+use crate::english::english_date;
 
 /// Why an action on a poll is refused.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -104,13 +105,13 @@ impl LegalPeriod {
     /// The display name, in Chinese and English.
     pub const fn names(self) -> [&'static str; 2] {
         match self {
-            Self::Roll => ["名册公示期", "the publication of the roll"],
-            Self::Candidates => ["候选人公示期", "the publication of the candidates"],
-            Self::Notice => ["会议公告期", "the notice of the meeting"],
-            Self::VoteWindow => ["投票期", "the voting"],
-            Self::ResultPublish => ["结果公布期限", "the time to publish the result"],
-            Self::ResultComment => ["结果公示期", "the publication of the result"],
-            Self::Filing => ["备案期限", "the time to file"],
+            Self::Roll => ["名册公示期", "the roll display period"],
+            Self::Candidates => ["候选人公示期", "the candidate display period"],
+            Self::Notice => ["会议公告期", "the meeting notice period"],
+            Self::VoteWindow => ["投票期", "the voting period"],
+            Self::ResultPublish => ["结果公布期限", "the period for publishing the result"],
+            Self::ResultComment => ["结果公示期", "the result display period"],
+            Self::Filing => ["备案期限", "the filing period"],
         }
     }
 }
@@ -176,60 +177,63 @@ impl CourseRefusal {
         match self {
             Self::WrongRole => plain(
                 "您的身份不能做这一步，请找负责人。",
-                "Your office may not do this; ask the chair.",
+                "You do not have permission to do this. Ask the chair.",
             ),
             Self::ClockWentBack => plain(
                 "时间早于上一步，请检查服务器的时钟。",
-                "This is before the last step; check the server's clock.",
+                "The current time is earlier than the previous step. Check the server's clock.",
             ),
             Self::OtherRules => plain(
                 "规则已在名册公示时确定，不能更换；要换，请退回草稿重新公示名册。",
-                "The rules were fixed when the roll was published; to change them, go back to the draft.",
+                "The rules were fixed when the roll was published. To change them, go back to the draft.",
             ),
             Self::WrongPhase(phase) => {
                 let [chinese, english] = phase.names();
                 [
                     format!("现在是“{chinese}”阶段，不能做这一步；请看进度上的下一步。"),
-                    format!("Not possible while the poll is at: {english}. Look at its next step."),
+                    format!(
+                        "You cannot do this at the current stage ({english}). See the next step under “Progress”."
+                    ),
                 ]
             }
             Self::RowsWaiting(rows) => [
                 format!("名册还有 {rows} 行待核实，请先处理。"),
-                format!("{rows} rows of the roll wait for a decision."),
+                format!("Resolve the roll rows that still need review ({rows})."),
             ],
-            Self::SameAsPublished => {
-                plain("与已公示的内容相同，不用重新公示。", "The same is published already.")
-            }
+            Self::SameAsPublished => plain(
+                "与已公示的内容相同，不用重新公示。",
+                "Nothing has changed since this was published.",
+            ),
             Self::ObjectionsUnanswered(count) => [
                 format!("还有 {count} 条异议没有答复，请先答复。"),
-                format!("{count} objections have no answer; answer them first."),
+                format!("Answer the remaining objections first ({count})."),
             ],
             Self::NoCandidates => plain(
                 "还没有候选人。有业主报名、通过审查以后，才能公布名单。",
-                "There is no candidate yet. Owners have to stand and be accepted first.",
+                "There are no candidates yet. At least one nomination must be approved first.",
             ),
             Self::NominationsUndecided(count) => [
                 format!("还有 {count} 份报名没有审核完，请先审核。"),
-                format!("{count} nominations are not decided; review them first."),
+                format!("Review the remaining nominations first ({count})."),
             ],
             Self::RollNotFrozen => {
-                plain("名册还没有公示；请先公示名册。", "The roll is not frozen; publish it first.")
+                plain("名册还没有公示；请先公示名册。", "Publish the roll first.")
             }
             Self::RollDiffers => plain(
                 "锁定的名册与公示的名册不同，请重新公示。",
-                "The roll is not the one that was published; publish it again.",
+                "The roll has changed since it was published. Publish it again.",
             ),
             Self::CandidatesDiffer => plain(
                 "候选人或其次序与公示的不同，请重新公示。",
-                "The candidates are not those that were published; publish them again.",
+                "The candidate list has changed since it was published. Publish it again.",
             ),
             Self::NotNominated => plain(
                 "选举业委会要先报名、公示候选人。",
-                "The committee's candidates were not published; open nominations and publish them first.",
+                "To elect a committee, first open nominations and publish the candidates.",
             ),
             Self::NoElection => plain(
                 "已公示候选人，但表决事项里没有选举；请把选举加回表决事项。",
-                "Candidates were published, but no item elects anyone; put the election back.",
+                "Candidates have been published, but the agenda has no election. Add it back.",
             ),
             Self::PeriodRuns { period, last_day } => {
                 let [chinese, english] = period.names();
@@ -237,54 +241,54 @@ impl CourseRefusal {
                 [
                     format!("{chinese}到 {last_day} 24:00 才满。{more}。"),
                     format!(
-                        "Not before {english} has lasted to the end of {last_day}, unless a reason is given that becomes public."
+                        "Wait until {english} is over at the end of {last_day}, or publish a reason for continuing early.",
+                        last_day = english_date(*last_day)
                     ),
                 ]
             }
             Self::VoteWindow { min, max } => [
                 format!("投票期应为 {min} 到 {max} 天。不同的须写明理由，理由会公开。"),
-                format!(
-                    "The voting lasts {min} to {max} days, unless a reason is given that becomes public."
-                ),
+                format!("Voting must last {min} to {max} days, unless you publish a reason."),
             ],
             Self::EndsBeforeBeginning => {
-                plain("截止时间要晚于开始时间。", "The voting must end after it begins.")
+                plain("截止时间要晚于开始时间。", "Voting must end after it begins.")
             }
-            Self::TooEarly => plain("时间还没有到。", "It is not time yet."),
-            Self::TooLate => plain("时间已经过了。", "It is too late."),
+            Self::TooEarly => plain("时间还没有到。", "It is too early for this step."),
+            Self::TooLate => plain("时间已经过了。", "It is too late for this step."),
             Self::NoOpening => plain(
                 "还没有“全部锁定”；请在“投票准备”里做完剩下的步骤。",
-                "The preparations are not locked yet; finish the remaining steps under “Prepare for voting”.",
+                "The preparations are not locked yet. Finish the remaining steps under “Prepare for voting”.",
             ),
             Self::OpeningDiffers(_) => plain(
                 "投票开始前准备的内容与公告不同。",
-                "What is prepared for opening is not what was announced.",
+                "The voting setup does not match the announcement.",
             ),
             Self::NoticeNotPosted => plain(
                 "会议公告还没有张贴记录。",
-                "The notice of the meeting is not recorded as posted.",
+                "The meeting notice has not been recorded as posted.",
             ),
-            Self::NoExtension => plain("规则不允许延期。", "The rules allow no extension."),
+            Self::NoExtension => plain("规则不允许延期。", "The rules do not allow an extension."),
             Self::ExtendedBefore => {
-                plain("已经延期过一次，不能再延。", "It was extended once already.")
+                plain("已经延期过一次，不能再延。", "Voting can only be extended once.")
             }
-            Self::ExtensionTooLong => {
-                plain("延期太长，或没有延后。", "The extension is too long, or none.")
-            }
+            Self::ExtensionTooLong => plain(
+                "延期太长，或没有延后。",
+                "The new end time must be later than the current one and within the allowed extension.",
+            ),
             Self::SheetMissing => plain(
                 "纸质选票的计票单还没有登记；请两名计票人先录完。",
-                "The sheet of the paper ballots is missing; two tellers enter and seal it first.",
+                "Two tellers must enter and seal the paper tally sheet first.",
             ),
             Self::AuditFailed => plain(
                 "核对选举档案时发现问题，不能公布计票；请告诉系统管理员。",
-                "The audit of the record found a fault, so nothing is published; tell the operator.",
+                "The result cannot be published because the record failed verification. Tell the operator.",
             ),
             Self::CertificateDiffers => plain(
                 "公布的结果与计票结果不同；请重新读取结果再公布。",
-                "This is not the result that was counted; read the result again.",
+                "This does not match the counted result. Reload and try again.",
             ),
             Self::NotEarlier => {
-                plain("只能退回到更早的阶段。", "One can only go back to an earlier state.")
+                plain("只能退回到更早的阶段。", "You can only go back to an earlier stage.")
             }
             Self::ReasonMissing => plain("请写明理由。", "A reason is needed."),
             Self::Reason(fault) => {
@@ -298,7 +302,7 @@ impl CourseRefusal {
                         "{chinese}已经定了规则的表决用不上，由负责人写明理由后继续，理由会公开。"
                     ),
                     format!(
-                        "{english} A poll whose roll is published keeps its rules; the chair goes on with a reason that becomes public."
+                        "{english} The rules cannot change once the roll is published, so the chair must publish a reason to continue."
                     ),
                 ]
             }

@@ -737,6 +737,6 @@ fn refusals_say_what_to_do() {
     );
     assert_eq!(
         refusal.words(Language::English),
-        "Not before the publication of the roll has lasted to the end of 2026-03-09, unless a reason is given that becomes public."
+        "Wait until the roll display period is over at the end of 9 March 2026, or publish a reason for continuing early."
     );
 }

@@ -54,14 +54,14 @@ impl PhoneVotes {
                 ),
                 format!(
                     "One source says that votes by internet must use the government's platform \
-                     here, so an answer by phone may not be accepted. Ask the subdistrict first, \
-                     or sign on paper. Source: {source}"
+                     here, so an answer by phone may not be accepted. Ask the subdistrict office \
+                     first, or sign on paper. Source: {source}"
                 ),
             ]),
             Self::Refused { source } => Some([
                 format!("这次表决不能用手机，请在纸上签字，或者等工作人员上门。依据：{source}"),
                 format!(
-                    "This vote takes no answers by phone. Sign on paper, or at your door. Source: {source}"
+                    "You cannot vote by phone this time. Sign on paper, or when staff visit you. Source: {source}"
                 ),
             ]),
         }

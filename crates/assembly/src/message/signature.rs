@@ -37,11 +37,11 @@ impl SignatureFault {
             ],
             Self::Test => [
                 "带“测试”或 test 的短信签名，运营商不批准。请用居委会、街道办事处等单位的全称或简称申请",
-                "carriers refuse a signature with 测试 or \"test\". Register the name of the residents' committee, the street office or another organisation",
+                "carriers refuse a signature with 测试 or \"test\". Register the name of the residents' committee, the subdistrict office or another organisation",
             ],
             Self::Generic => [
                 "这个短信签名看不出是哪个单位，运营商不批准。请用居委会、街道办事处等单位的全称或简称申请，再写进设置",
-                "carriers refuse this signature, because it names no organisation. Register the name of the residents' committee, the street office or another organisation, and set it",
+                "carriers refuse this signature, because it names no organisation. Register the name of the residents' committee, the subdistrict office or another organisation, and set it",
             ],
         }
     }

@@ -41,15 +41,15 @@ impl Conflict {
         match self {
             Self::CandidateTouchesBallots => [
                 "候选人不能担任监票、计票或上门工作。",
-                "A candidate may not be teller or canvasser of this poll.",
+                "A candidate cannot be a teller or canvasser in the same vote.",
             ],
             Self::PropertyStaffTouchesBallots => [
                 "物业企业人员不能担任监票、计票或上门工作。",
-                "Staff of the property company may not be teller or canvasser.",
+                "Employees of the property company cannot be tellers or canvassers.",
             ],
             Self::CandidateInGroup => [
                 "本次表决的负责人、成员要参选，须先退出这项工作。",
-                "A chair or member who stands must give up that role first.",
+                "A chair or member who wants to stand must give up that role first.",
             ],
         }
     }

@@ -142,17 +142,15 @@ impl Lack {
             Self::Text(_, fault) => {
                 return [describe_in_chinese(*fault), format!("The text {fault}.")];
             }
-            Self::Birth => ["出生年月不对。", "The month of birth is not right."],
-            Self::UnderAge => ["未满十八周岁。", "Not of age."],
+            Self::Birth => ["出生年月不对。", "The month of birth is not valid."],
+            Self::UnderAge => ["未满十八周岁。", "The nominee must be at least 18."],
             Self::NotOnRoll => [
                 "公示的名册上，这一户没有这个人。",
-                "On the published roll this unit is not this person's.",
+                "The published roll does not list this person as an owner of this unit.",
             ],
-            Self::Statement(_) => {
-                ["这一项要回答“是”或“否”。", "This has to be answered with yes or no."]
-            }
-            Self::Pledge => ["没有确认承诺书。", "The pledge is not confirmed."],
-            Self::Consent => ["没有同意公开。", "There is no consent to publication."],
+            Self::Statement(_) => ["这一项要回答“是”或“否”。", "Please answer yes or no."],
+            Self::Pledge => ["没有确认承诺书。", "Please confirm the pledge."],
+            Self::Consent => ["没有同意公开。", "Consent to publication is required."],
         };
         [chinese.to_owned(), english.to_owned()]
     }

@@ -57,13 +57,15 @@ impl Reason {
                 ["在本小区物业企业任职", "works for the property company"]
             }
             Self::OwesPropertyFee => ["欠缴物业费", "owes property fees"],
-            Self::OwesMaintenanceFund => ["欠缴维修资金", "owes to the maintenance fund"],
-            Self::IllegalBuilding => ["有违法搭建未改正", "illegal building not removed"],
-            Self::DishonestOrConvicted => ["有失信或刑事记录", "dishonest debtor or convicted"],
-            Self::UntrueStatement => ["报名陈述不属实", "an untrue statement"],
+            Self::OwesMaintenanceFund => ["欠缴维修资金", "owes maintenance fund contributions"],
+            Self::IllegalBuilding => ["有违法搭建未改正", "has not removed an illegal structure"],
+            Self::DishonestOrConvicted => {
+                ["有失信或刑事记录", "is a listed debt defaulter or has a criminal record"]
+            }
+            Self::UntrueStatement => ["报名陈述不属实", "made a false statement"],
             Self::ConflictOfOffice => [
                 "仍是本次表决的负责人、成员，或担任监票、计票、上门工作",
-                "holds an office in this poll",
+                "is on the staff for this vote",
             ],
             Self::ObjectionUpheld => ["公示异议成立", "an objection was upheld"],
             Self::LocalRule => ["不符合议事规则或地方规定", "excluded by local rule"],
@@ -136,25 +138,22 @@ impl ReviewRefusal {
         match self {
             Self::NotInGroup => [
                 "只有负责人和成员审查；请他们来审",
-                "Only chair and members review; ask one of them",
+                "Only the chair and members can review nominations",
             ],
             Self::Twice => [
                 "您已经审查过这份报名；还要另一位成员审查",
-                "You have reviewed this nomination; another member has to, too",
+                "You have already reviewed this nomination. A second member must review it too",
             ],
             Self::Partial => [
                 "参选人和推荐人不参加审查；请另一位成员来审",
-                "Whoever stands, or recommended the nominee, does not review; ask another member",
+                "You cannot review this nomination if you are a candidate or recommended the nominee. Ask another member",
             ],
-            Self::Decided => {
-                ["审查已经有结论，不用再审", "The review is decided; nothing needs to be done"]
-            }
-            Self::Reasons => {
-                ["不通过要写明理由，同一理由只写一次", "A rejection needs reasons, each once"]
-            }
-            Self::Note => {
-                ["这个理由要写明查到了什么", "This reason needs a note that says what was found"]
-            }
+            Self::Decided => ["审查已经有结论，不用再审", "This review is already complete"],
+            Self::Reasons => [
+                "不通过要写明理由，同一理由只写一次",
+                "Give at least one reason for the rejection, with no duplicates",
+            ],
+            Self::Note => ["这个理由要写明查到了什么", "Add a note explaining what you found"],
         }
     }
 

@@ -101,11 +101,11 @@ impl Part {
             Self::LegalBasis => ["法律依据", "legal basis"],
             Self::Matter => ["事项", "matter"],
             Self::TimeWindow => ["时间", "time"],
-            Self::PlaceAndWay => ["地点和方式", "place and way"],
+            Self::PlaceAndWay => ["地点和方式", "place and method"],
             Self::CountingRules => ["计票规则", "counting rules"],
-            Self::EffectOfSilence => ["不投票的后果", "effect of silence"],
+            Self::EffectOfSilence => ["不投票的后果", "effect of not voting"],
             Self::Objections => ["异议", "objections"],
-            Self::Annexes => ["附件", "annexes"],
+            Self::Annexes => ["附件", "attachments"],
             Self::Signature => ["落款", "signature"],
             Self::Date => ["日期", "date"],
         }
@@ -175,17 +175,17 @@ impl Kind {
     /// Its name for people, in Chinese and English.
     pub const fn names(self) -> [&'static str; 2] {
         match self {
-            Self::GroupFormed => ["筹备组成立公告", "the preparatory group is formed"],
+            Self::GroupFormed => ["筹备组成立公告", "formation of the preparatory group"],
             Self::Roll => ["业主名册公示", "publication of the roll"],
             Self::DraftRules => ["管理规约与议事规则草案公告", "draft rules"],
-            Self::CandidateMethod => ["候选人产生办法公告", "how candidates are found"],
+            Self::CandidateMethod => ["候选人产生办法公告", "nomination procedure"],
             Self::CallForCandidates => ["候选人报名通知", "call for candidates"],
             Self::Candidates => ["候选人公示", "publication of the candidates"],
-            Self::Meeting => ["业主大会会议公告", "notice of the meeting"],
-            Self::VotingOpens => ["投票开始公告", "the voting begins"],
+            Self::Meeting => ["业主大会会议公告", "meeting notice"],
+            Self::VotingOpens => ["投票开始公告", "start of voting"],
             Self::Reminder => ["投票提醒", "reminder to vote"],
-            Self::Extension => ["投票延期公告", "extension of the voting"],
-            Self::Counting => ["开箱计票公告", "opening of the boxes and count"],
+            Self::Extension => ["投票延期公告", "voting extension"],
+            Self::Counting => ["开箱计票公告", "ballot box opening and count"],
             Self::Result => ["表决结果公示", "publication of the result"],
             Self::FirstCommitteeMeeting => {
                 ["首次业主委员会会议公告", "first meeting of the committee"]

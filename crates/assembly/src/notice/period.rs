@@ -34,9 +34,9 @@ impl PeriodFault {
                         "还没有 {year} 年的放假安排，期限暂时只按周末算。最后一天遇到节假日的，请把日期往后改。"
                     ),
                     format!(
-                        "The holidays of {year} are not known yet, so the period is provisional \
-                         and counts only weekends. If its last day is a holiday, choose a later \
-                         one."
+                        "The holidays for {year} are not known yet, so the period is provisional \
+                         and treats only weekends as days off. If its last day is a holiday, \
+                         choose a later one."
                     ),
                 ];
             }

@@ -83,7 +83,7 @@ fn rejects_malformed_notices() {
     assert_eq!(hidden.to_string(), "matter has a hidden character, U+202E");
     assert_eq!(
         fault(&|notice| notice.parts[7].text.clear()).to_string(),
-        "effect of silence is empty"
+        "effect of not voting is empty"
     );
 
     let bytes = notice(Kind::Meeting).freeze().unwrap();

@@ -59,7 +59,7 @@ impl Note {
             return Self::new(
                 "sheet_unused",
                 format!("{zh}不是名册，未采用。"),
-                format!("Not used, because it is no roll: {en}."),
+                format!("Skipped {en}, which does not look like a roll."),
             );
         }
         Self::warning(
@@ -68,7 +68,7 @@ impl Note {
                 "{zh}第 {first}–{last} 行未采用：找不齐房号、面积、业主三列。如果是名册的一部分，请补上这三列再导入。"
             ),
             format!(
-                "Lines {first}–{last} of {en} are not used: room, area or owner has no column. If they belong to the roll, add it and import again."
+                "Lines {first}–{last} of {en} were skipped because the flat, area or owner column is missing. If they belong to the roll, add the column and import again."
             ),
         )
     }
@@ -100,7 +100,7 @@ impl Note {
             "characters_broken",
             format!("有 {lines} 行带着残缺的字（最先是第 {first} 行），其余内容照常读入。"),
             format!(
-                "Lines with a broken character: {lines} (the first is line {first}). The rest of them is read."
+                "Lines with an unreadable character: {lines} (the first is line {first}). The rest of each line was read normally."
             ),
         )
     }
@@ -117,7 +117,7 @@ impl Note {
                 numbers.join("、")
             ),
             format!(
-                "A character in {en} is another program's own (lines: {}). It is printed as a box, and its owner cannot type it. Type it anew from the document and import again.",
+                "There is a non-standard character in {en} (lines: {}). It will print as a box, and the owner will not be able to type it. Retype it from their ID and import again.",
                 numbers.join(", ")
             ),
         )
@@ -130,7 +130,7 @@ impl Note {
                 "“{column}”一列有 {rows} 行写着车位（最先是第 {first} 行），现在没有按车位算。如果这些行就是车位，请把这一列选作“用途”。"
             ),
             format!(
-                "Column “{column}” says parking in rows that do not count as parking ({rows}; the first is line {first}). If they are parking spaces, choose this column as the use."
+                "Column “{column}” mentions parking in rows that do not count as parking ({rows}. The first is line {first}). If they are parking spaces, set this column to “Use”."
             ),
         )
     }
@@ -141,7 +141,7 @@ impl Note {
         Self::new(
             "headings_borrowed",
             format!("{zh}里没有列名的行，按{model_zh}的列名读入。"),
-            format!("Rows without headings in {en} are read under those of {model_en}."),
+            format!("Rows without headings in {en} use the headings of {model_en}."),
         )
     }
 
@@ -161,7 +161,7 @@ impl Note {
         Self::new(
             "table_repeated",
             format!("{zh}有 {rows} 行和{original_zh}重复，只算一次。"),
-            format!("Rows of {en} that repeat {original_en} count once ({rows})."),
+            format!("Rows of {en} that duplicate {original_en} are counted only once ({rows})."),
         )
     }
 
@@ -170,7 +170,7 @@ impl Note {
             "column_guessed",
             format!("“{column}”一列按内容当作{}。", field.title()),
             format!(
-                "Column “{column}” is read as {}, by its content.",
+                "Column “{column}” is read as {}, based on its content.",
                 field.key().replace('_', " ")
             ),
         )
@@ -190,7 +190,7 @@ impl Note {
         Self::new(
             "area_chosen",
             format!("面积按“{column}”；另有{zh}，未采用。"),
-            format!("The area is “{column}”, not {en}."),
+            format!("Areas come from “{column}”, not {en}."),
         )
     }
 
@@ -208,7 +208,7 @@ impl Note {
             "area_uncertain",
             format!("面积按“{column}”。表决要按房产证上的面积，请核对两者是否一样。"),
             format!(
-                "The area is “{column}”. Votes count by the area on the certificate: check that it is the same."
+                "Areas come from “{column}”. Check that they match the title deeds, which determine voting area."
             ),
         )
     }
@@ -226,7 +226,7 @@ impl Note {
         Self::new(
             "owners_chosen",
             format!("业主按“{column}”；另有{zh}，不算业主。"),
-            format!("The owners are “{column}”, not {en}."),
+            format!("Owners come from “{column}”, not {en}."),
         )
     }
 
@@ -235,7 +235,7 @@ impl Note {
             "owners_uncertain",
             format!("业主按“{column}”。请核对他们是不是产权人：租户和家属没有表决权。"),
             format!(
-                "The owners are “{column}”. Check that they hold the titles: tenants and relatives have no vote."
+                "Owners come from “{column}”. Check that these people hold the titles, because tenants and relatives cannot vote."
             ),
         )
     }
@@ -245,7 +245,7 @@ impl Note {
         Self::new(
             "co_owner_columns",
             format!("{zh}算作同一套房的共有人。"),
-            format!("The people in {en} own their unit together."),
+            format!("The people in {en} are treated as co-owners."),
         )
     }
 
@@ -254,7 +254,7 @@ impl Note {
             "one_certificate",
             format!("同一套房、同一个权证号的几个人算作共有人（{rows} 行）。"),
             format!(
-                "People with the same unit and the same certificate own it together ({rows} rows)."
+                "People with the same unit and the same certificate are treated as co-owners ({rows} rows)."
             ),
         )
     }
@@ -279,18 +279,18 @@ impl Note {
         let (zh, en) = if accepted {
             (
                 "按先前的决定，不写号码收进名册",
-                "As decided before, these owners are taken without numbers",
+                "As you chose earlier, these owners are imported without ID numbers",
             )
         } else {
             (
                 "可以要一份完整的，也可以一次全部不写号码收进名册",
-                "Ask for the whole numbers, or take all these owners without them",
+                "Ask for the full numbers, or import these owners without them",
             )
         };
         Self::new(
             "numbers_hidden",
             format!("给文件的人把证件号码遮住了。{zh}。"),
-            format!("The file hides the ID numbers on purpose. {en}."),
+            format!("The ID numbers in this file are masked. {en}."),
         )
     }
 
@@ -298,7 +298,7 @@ impl Note {
         Self::new(
             "stair_is_room",
             format!("“{column}”一列当作房号。"),
-            format!("Column “{column}” is the flat, not the stair."),
+            format!("Column “{column}” is read as the flat number, not the stairwell."),
         )
     }
 
@@ -307,7 +307,7 @@ impl Note {
         Self::new(
             "floor_in_room",
             format!("房号由{zh}合成：3 层 02 是 302。"),
-            format!("Rooms are made of {en}: 02 on floor 3 is 302."),
+            format!("Flat numbers combine {en}, so 02 on floor 3 becomes 302."),
         )
     }
 
@@ -316,7 +316,7 @@ impl Note {
         Self::new(
             "buildings_from_titles",
             format!("楼栋取自标题或工作表的名字：{zh}。"),
-            format!("Buildings come from titles or names of sheets: {en}."),
+            format!("Building names come from titles or sheet names: {en}."),
         )
     }
 
@@ -325,7 +325,7 @@ impl Note {
         Self::new(
             "parts",
             format!("小区分{zh}，写在楼栋前面。"),
-            format!("The names of buildings begin with their part of the estate: {en}."),
+            format!("Building names are prefixed with their phase or zone: {en}."),
         )
     }
 
@@ -333,7 +333,7 @@ impl Note {
         Self::new(
             "no_buildings",
             "文件里没有楼栋，按只有一栋楼算。如果不止一栋，请补上“楼栋”一列再导入。".into(),
-            "The file names no building, so the estate is one. If it has several, add a column for them and import again.".into(),
+            "The file lists no buildings, so all flats are placed in one. If there are several, add a building column and import again.".into(),
         )
     }
 
@@ -341,7 +341,9 @@ impl Note {
         Self::new(
             "villas",
             format!("{rows} 行只有楼栋，按独栋算，房号写作“整栋”。"),
-            format!("Buildings without rooms are one unit each, with the room “整栋” ({rows})."),
+            format!(
+                "Each building without flat numbers is treated as a single unit called “整栋” ({rows})."
+            ),
         )
     }
 
@@ -352,7 +354,7 @@ impl Note {
                 "{rows} 行没有写明用途：标题、楼栋或房号里有车位、商铺、储藏字样的照此算，其余算住宅。"
             ),
             format!(
-                "Rows that name no use ({rows}) are homes, unless their title, building or room says parking, shop or storage."
+                "Rows with no stated use ({rows}) are treated as homes, unless the title, building or flat number mentions parking, a shop or storage."
             ),
         )
     }
@@ -361,7 +363,7 @@ impl Note {
         Self::new(
             "basis_assumed",
             "文件没有写面积依据：有权证号的记为“登记”，其余记为“合同”。这不影响计票。".into(),
-            "Areas are recorded as from the register where a row has a certificate, else as from the contract. The count does not depend on it.".into(),
+            "The source of each area is recorded as the property register if the row has a certificate number, or the contract if not. This does not affect the count.".into(),
         )
     }
 
@@ -370,7 +372,7 @@ impl Note {
             "parking_without_area",
             format!("{rows} 个车位没有面积，未收进名册；按本小区的规则，车位不计入表决。"),
             format!(
-                "Parking spaces without an area are left out ({rows}); by the estate's rules parking does not count."
+                "Parking spaces without an area were skipped ({rows}), because the community's rules do not count parking."
             ),
         )
     }

@@ -54,21 +54,21 @@ macro_rules! actions {
 actions! {
     /// An action that the log records. Its word is stored and hashed, so it must never change.
     pub enum Action {
-        CommunityFounded => ("community.founded", ["新建小区", "Estate entered"]),
+        CommunityFounded => ("community.founded", ["新建小区", "Community created"]),
         /// A community's data were changed.
-        CommunityChanged => ("community.changed", ["修改小区资料", "Estate's data changed"]),
+        CommunityChanged => ("community.changed", ["修改小区资料", "Community details changed"]),
         /// An estate was put into a street office, or taken out.
         OfficeAssigned => (
             "community.office_assigned",
-            ["更改小区所属的街道", "Estate's street office changed"]
+            ["更改小区所属的街道", "Community's subdistrict office changed"]
         ),
-        OfficeCreated => ("office.created", ["新建街道或区", "Street office or district created"]),
+        OfficeCreated => ("office.created", ["新建街道或区", "Subdistrict office or district created"]),
         OfficeChanged => (
             "office.changed",
-            ["修改街道或区的资料", "Street office or district changed"]
+            ["修改街道或区的资料", "Subdistrict office or district changed"]
         ),
         /// A rehearsal was started for the community.
-        RehearsalBegun => ("rehearsal.begun", ["开始彩排", "Rehearsal begun"]),
+        RehearsalBegun => ("rehearsal.begun", ["开始彩排", "Rehearsal started"]),
         /// The community's rehearsal was deleted.
         RehearsalEnded => ("rehearsal.ended", ["彩排结束，已删除", "Rehearsal deleted"]),
         /// A member of the staff downloaded a record that is no longer public.
@@ -85,16 +85,16 @@ actions! {
         /// Personal data were erased because their retention period ended.
         DataErased => (
             "retention.erased",
-            ["保存期限已满，资料已删除", "Data erased at the end of their retention"]
+            ["保存期限已满，资料已删除", "Expired data erased"]
         ),
         /// Erasure was put on hold because of a dispute.
         HoldPlaced => ("retention.held", ["因争议暂停删除资料", "Erasure put on hold"]),
         /// The hold that blocked erasure was removed.
-        HoldLifted => ("retention.hold_lifted", ["恢复到期删除", "Hold on erasure ended"]),
+        HoldLifted => ("retention.hold_lifted", ["恢复到期删除", "Erasure hold lifted"]),
         /// A community was erased from the command line.
-        CommunityErased => ("community.erased", ["删除整个小区", "Estate erased"]),
+        CommunityErased => ("community.erased", ["删除整个小区", "Community erased"]),
         /// A link that grants a role was created.
-        Invited => ("staff.invited", ["发出邀请", "Invitation made"]),
+        Invited => ("staff.invited", ["发出邀请", "Invitation created"]),
         /// A link that grants a role was withdrawn.
         InvitationWithdrawn => ("staff.invitation_withdrawn", ["收回邀请", "Invitation withdrawn"]),
         /// Somebody accepted a role through a link.
@@ -105,58 +105,58 @@ actions! {
         /// Somebody got the role that goes with their office on the committee.
         RolePassedOn => (
             "staff.role_passed_on",
-            ["按业委会的职务取得角色", "Role received with an office on the committee"]
+            ["按业委会的职务取得角色", "Role granted for a committee position"]
         ),
-        TermBegun => ("term.begun", ["登记一届业委会", "Committee's term begun"]),
+        TermBegun => ("term.begun", ["登记一届业委会", "Committee term recorded"]),
         /// A term's dates or offices, or a member's details, were changed.
         TermChanged => (
             "term.changed",
             [
                 "修改业委会的任期、分工或委员资料",
-                "Committee's dates, offices or members' details changed"
+                "Committee dates, positions or member details changed"
             ]
         ),
         TermEventRecorded => (
             "term.event_recorded",
-            ["登记委员变动", "Change of the committee recorded"]
+            ["登记委员变动", "Committee change recorded"]
         ),
         TermEventWithdrawn => (
             "term.event_withdrawn",
-            ["撤销委员变动", "Change of the committee taken back"]
+            ["撤销委员变动", "Committee change undone"]
         ),
         TermProposed => (
             "term.proposed",
-            ["登记业委会的变动，等另一方确认", "Change of the committee proposed"]
+            ["登记业委会的变动，等另一方确认", "Committee change proposed"]
         ),
         TermProposalConfirmed => (
             "term.proposal_confirmed",
-            ["确认业委会的变动", "Proposed change of the committee confirmed"]
+            ["确认业委会的变动", "Committee change confirmed"]
         ),
         TermProposalRejected => (
             "term.proposal_rejected",
             [
                 "不同意或撤回业委会的变动",
-                "Proposed change of the committee turned down or withdrawn"
+                "Committee change rejected or withdrawn"
             ]
         ),
         TermHandedOver => ("term.handed_over", ["完成交接", "Roles handed over"]),
         /// A password reset link was created.
         ResetMade => (
             "account.reset_made",
-            ["生成重设密码的链接", "Link to reset a password made"]
+            ["生成重设密码的链接", "Password reset link created"]
         ),
-        PasswordReset => ("account.password_reset", ["用链接重设密码", "Password reset by a link"]),
+        PasswordReset => ("account.password_reset", ["用链接重设密码", "Password reset using a link"]),
         PasswordChanged => ("account.password_changed", ["修改密码", "Password changed"]),
         /// An account's owner changed the name that colleagues see.
-        NameChanged => ("account.name_changed", ["修改自己的姓名", "Own name changed"]),
+        NameChanged => ("account.name_changed", ["修改自己的姓名", "Changed their name"]),
         /// An account's owner changed or removed the phone number.
-        PhoneChanged => ("account.phone_changed", ["修改自己的手机号", "Own phone number changed"]),
+        PhoneChanged => ("account.phone_changed", ["修改自己的手机号", "Changed their phone number"]),
         /// A refresh token was used a second time, so its session was ended.
         TokenReused => (
             "session.token_reused",
             [
                 "登录可能被人冒用，已退出登录",
-                "A session's token was used twice; the session was ended"
+                "Signed out because the session may have been stolen"
             ]
         ),
         /// An account got another phone number on the command line.
@@ -170,14 +170,14 @@ actions! {
         /// A code that stands in for the one by SMS was made on the command line.
         SignInCodeMade => (
             "account.sign_in_code_made",
-            ["生成临时验证码", "Code for a sign-in made by the operator"]
+            ["生成临时验证码", "Temporary sign-in code issued by the operator"]
         ),
         OtherSessionsEnded => (
             "account.other_sessions_ended",
             ["在其他电脑和手机上退出", "Signed out everywhere else"]
         ),
-        TokenCreated => ("account.token_created", ["生成程序令牌", "Token for a program made"]),
-        TokenRevoked => ("account.token_revoked", ["作废程序令牌", "Token of a program revoked"]),
+        TokenCreated => ("account.token_created", ["生成程序令牌", "API token created"]),
+        TokenRevoked => ("account.token_revoked", ["作废程序令牌", "API token revoked"]),
         SecondFactorOn => (
             "service.second_factor_on",
             ["开启登录验证码", "Sign-in codes turned on"]
@@ -192,18 +192,18 @@ actions! {
             ["密码多次输错，暂停登录", "Sign-in locked after wrong passwords"]
         ),
         NoticeBegun => ("notice.begun", ["起草公告", "Notice drafted"]),
-        NoticeChanged => ("notice.changed", ["修改公告草稿", "Draft of a notice changed"]),
-        NoticeDiscarded => ("notice.discarded", ["删除公告草稿", "Draft of a notice discarded"]),
-        NoticeFrozen => ("notice.frozen", ["公告定稿", "Notice frozen"]),
+        NoticeChanged => ("notice.changed", ["修改公告草稿", "Draft notice changed"]),
+        NoticeDiscarded => ("notice.discarded", ["删除公告草稿", "Draft notice discarded"]),
+        NoticeFrozen => ("notice.frozen", ["公告定稿", "Notice finalised"]),
         /// Somebody recorded that a notice was posted or is no longer there.
         NoticePosted => (
             "notice.posted",
-            ["登记公告张贴或取下", "Notice recorded as hung or gone"]
+            ["登记公告张贴或取下", "Notice recorded as posted or removed"]
         ),
         /// Somebody looked at the photo of a notice board.
         LookedAtPosting => (
             "looked.posting",
-            ["查看公告栏照片", "Looked at the photo of a notice board"]
+            ["查看公告栏照片", "Viewed the photo of a notice board"]
         ),
         /// Somebody saved a list as a spreadsheet.
         ListExported => ("list.exported", ["把列表存为 Excel", "Saved a list as a spreadsheet"]),
@@ -214,34 +214,34 @@ actions! {
         /// A member of the staff sent a test message.
         MessageTried => ("message.tried", ["给自己发测试短信", "Test message sent"]),
         /// An operator entered a year's public holidays.
-        HolidaysEntered => ("holidays.entered", ["录入放假安排", "Holidays of a year entered"]),
+        HolidaysEntered => ("holidays.entered", ["录入放假安排", "Public holidays entered"]),
         /// An operator set a limit on SMS or files.
-        LimitSet => ("limit.set", ["调整短信或文件的额度", "Limit on SMS or files set"]),
+        LimitSet => ("limit.set", ["调整短信或文件的额度", "SMS or file limit set"]),
         /// A roll file was uploaded.
         ImportBegun => ("roll.import_begun", ["上传名册文件", "Roll file uploaded"]),
         /// The column mapping of an import was corrected.
         ImportMapped => (
             "roll.import_mapped",
-            ["更正名册文件的列", "Columns of a roll file corrected"]
+            ["更正名册文件的列", "Roll file columns corrected"]
         ),
         /// A saved word replacement for roll imports was deleted.
         WordForgotten => (
             "roll.word_forgotten",
-            ["收回对名册用词的解释", "Meaning of a word in rolls taken back"]
+            ["收回对名册用词的解释", "Saved definition of a roll term removed"]
         ),
         /// A decision was made about a row of an import.
-        RowDecided => ("roll.row_decided", ["处理名册文件的一行", "Row of a roll file decided"]),
+        RowDecided => ("roll.row_decided", ["处理名册文件的一行", "Roll file row resolved"]),
         /// A decision about a row was undone.
         RowUndone => ("roll.row_undone", ["撤销对一行的处理", "Decision about a row undone"]),
         /// Many rows of an import were decided together.
         RowsDecided => (
             "roll.rows_decided",
-            ["一次处理名册文件的多行", "Rows of a roll file decided together"]
+            ["一次处理名册文件的多行", "Roll file rows resolved in bulk"]
         ),
         /// Decisions about many rows were undone together.
         RowsUndone => (
             "roll.rows_undone",
-            ["撤销对多行的处理", "Decisions about many rows undone"]
+            ["撤销对多行的处理", "Bulk decision about rows undone"]
         ),
         ImportDiscarded => ("roll.import_discarded", ["放弃导入", "Import discarded"]),
         /// An import was saved as a new roll version, or was found to be identical to the newest
@@ -250,44 +250,44 @@ actions! {
         /// A decision was made about two voters that share right holders.
         OverlapDecided => (
             "roll.overlap_decided",
-            ["核对产权人部分相同的房屋", "Decided about voters who share owners"]
+            ["核对产权人部分相同的房屋", "Overlapping ownership reviewed"]
         ),
         NamesakesMerged => (
             "roll.namesakes_merged",
-            ["确认同名业主是同一个人", "Namesakes merged into one owner"]
+            ["确认同名业主是同一个人", "Owners with the same name merged"]
         ),
         NamesakesKeptApart => (
             "roll.namesakes_kept_apart",
-            ["确认同名业主是不同的人", "Namesakes confirmed as different people"]
+            ["确认同名业主是不同的人", "Owners with the same name confirmed as different people"]
         ),
         NamesakesReopened => (
             "roll.namesakes_reopened",
-            ["撤销同名业主的核对", "Answer about namesakes undone"]
+            ["撤销同名业主的核对", "Decision about owners with the same name undone"]
         ),
         LookedAtNamesakes => (
             "looked.namesakes",
-            ["查看同名业主", "Looked at owners with the same name"]
+            ["查看同名业主", "Viewed owners with the same name"]
         ),
         /// Somebody looked at a row of an import.
         LookedAtRow => (
             "looked.roll_row",
-            ["查看名册文件的一行", "Looked at a row of a roll file"]
+            ["查看名册文件的一行", "Viewed a row of a roll file"]
         ),
         /// Somebody downloaded the workbook of questions about an import's rows. It contains the
         /// owners' names.
         LookedAtRows => (
             "looked.roll_rows",
-            ["下载名册文件里待补的行", "Downloaded open rows of a roll file"]
+            ["下载名册文件里待补的行", "Downloaded unresolved rows of a roll file"]
         ),
         /// Somebody viewed an import's data with the owners' names unmasked.
         LookedAtRollNames => (
             "looked.roll_names",
-            ["查看名册文件里的业主姓名", "Looked at owners' names in a roll file"]
+            ["查看名册文件里的业主姓名", "Viewed owners' names in a roll file"]
         ),
         /// Somebody looked at a unit's owners or their contact data.
         LookedAtUnit => (
             "looked.roll_unit",
-            ["查看一户的产权人和电话", "Looked at a flat's owners and phone numbers"]
+            ["查看一户的产权人和电话", "Viewed a flat's owners and phone numbers"]
         ),
         /// A version of the roll was made by amending the previous one.
         RollAmended => ("roll.amended", ["更正名册", "Roll corrected"]),
@@ -300,7 +300,7 @@ actions! {
         /// owners, and the notices sent.
         RollPhonesChanged => (
             "roll.phones_changed",
-            ["换名册时更改业主的手机号", "Owners' phone numbers changed with the roll"]
+            ["换名册时更改业主的手机号", "Owners' phone numbers changed by a new roll"]
         ),
         /// The correction of a unit did so.
         UnitPhoneChanged => (
@@ -315,7 +315,7 @@ actions! {
         /// A confirmed claim did so.
         ClaimPhoneChanged => (
             "claim.phone_changed",
-            ["按业主登记更改手机号", "Phone number changed by a claim"]
+            ["按业主登记更改手机号", "Phone number changed by an owner registration"]
         ),
         /// A teller or canvasser confirmed a voter's identity.
         VoterAttested => ("voting.voter_attested", ["确认业主身份", "Voter's identity confirmed"]),
@@ -333,7 +333,7 @@ actions! {
         ),
         LookedAtVoter => (
             "looked.voter",
-            ["当面核验时查看业主姓名", "Looked at a voter's name for an in-person check"]
+            ["当面核验时查看业主姓名", "Viewed a voter's name for an in-person check"]
         ),
         /// A real-name service reported the identity of the person in a voting session.
         VoterIdentified => (
@@ -343,10 +343,10 @@ actions! {
         /// A ballot was voided by a formal decision.
         BallotVoided => ("voting.ballot_voided", ["作废一张电子选票", "Ballot voided"]),
         /// Somebody submitted a claim to be registered as an owner.
-        ClaimMade => ("claim.made", ["业主提交登记", "Owner's claim filed"]),
+        ClaimMade => ("claim.made", ["业主提交登记", "Owner registration submitted"]),
         /// A claimant withdrew a claim.
-        ClaimWithdrawn => ("claim.withdrawn", ["业主撤回登记", "Claim withdrawn by the owner"]),
-        ClaimConfirmed => ("claim.confirmed", ["确认业主登记", "Claim confirmed"]),
+        ClaimWithdrawn => ("claim.withdrawn", ["业主撤回登记", "Owner registration withdrawn"]),
+        ClaimConfirmed => ("claim.confirmed", ["确认业主登记", "Owner registration confirmed"]),
         LateOwnerApproved => (
             "claim.vote_approved",
             ["复核业主登记，准予投票", "Late registration approved for voting"]
@@ -355,7 +355,7 @@ actions! {
             "claim.vote_declined",
             ["复核业主登记，不准予投票", "Late registration declined for voting"]
         ),
-        ClaimRejected => ("claim.rejected", ["退回业主登记", "Claim rejected"]),
+        ClaimRejected => ("claim.rejected", ["退回业主登记", "Owner registration rejected"]),
         /// Somebody nominated themselves or another person.
         NominationMade => ("nomination.made", ["收到候选人报名", "Nomination received"]),
         /// A nominee accepted the nomination or changed the form, or a photo was added.
@@ -369,7 +369,7 @@ actions! {
         /// The reviews of a nomination were discarded.
         NominationReopened => (
             "nomination.reopened",
-            ["重新审查报名", "Reviews of a nomination set aside"]
+            ["重新审查报名", "Nomination reopened for review"]
         ),
         /// The chair removed a nominee who died or whom the roll no longer supports.
         NomineeRemoved => ("nomination.removed", ["取消报名", "Nominee removed"]),
@@ -394,27 +394,27 @@ actions! {
         /// A random draw for the order of candidates was announced.
         DrawAnnounced => (
             "candidates.draw_announced",
-            ["公布抽签办法", "Lot for the order of candidates announced"]
+            ["公布抽签办法", "Draw for candidate order announced"]
         ),
         /// The seed of a random draw was entered.
-        DrawSeeded => ("candidates.draw_seeded", ["填写抽签号码", "Number of the lot entered"]),
-        LookedAtNomination => ("looked.nomination", ["查看报名表", "Looked at a nomination"]),
+        DrawSeeded => ("candidates.draw_seeded", ["填写抽签号码", "Number for the draw entered"]),
+        LookedAtNomination => ("looked.nomination", ["查看报名表", "Viewed a nomination"]),
         /// Somebody got the list of nominations with the nominees' names.
         LookedAtNominees => (
             "looked.nominees",
-            ["查看报名人的姓名", "Looked at the nominees' names"]
+            ["查看报名人的姓名", "Viewed the nominees' names"]
         ),
         /// Somebody looked at a claim's personal data or documents.
-        LookedAtClaim => ("looked.claim", ["查看业主登记的材料", "Looked at a claim"]),
+        LookedAtClaim => ("looked.claim", ["查看业主登记的材料", "Viewed an owner registration"]),
         /// Somebody looked at a staff member's contact data.
         LookedAtContact => (
             "looked.staff_contact",
-            ["查看同事的电话", "Looked at a colleague's phone number"]
+            ["查看同事的电话", "Viewed a colleague's phone number"]
         ),
-        PollBegun => ("poll.begun", ["新建表决", "Vote begun"]),
+        PollBegun => ("poll.begun", ["新建表决", "Vote created"]),
         /// A poll's questions were changed.
         PollChanged => ("poll.changed", ["修改表决事项", "Questions changed"]),
-        PollContactSet => ("poll.contact_set", ["填写联系方式", "Contact for owners set"]),
+        PollContactSet => ("poll.contact_set", ["填写联系方式", "Contact details set"]),
         /// The rule overrides of a poll were set.
         RulesChosen => ("poll.rules_chosen", ["选择规则", "Rules chosen"]),
         /// A teller or canvasser was appointed for a poll.
@@ -423,7 +423,7 @@ actions! {
             ["指定监票、计票或送票人员", "Teller or canvasser appointed"]
         ),
         /// A poll's team of three was named or changed.
-        TeamNamed => ("poll.team_named", ["定下三人分工", "Team named"]),
+        TeamNamed => ("poll.team_named", ["定下三人分工", "Team appointed"]),
         /// A member of a poll's team was given a role that their duties need.
         TeamRoleGranted => ("poll.team_role_granted", ["按分工增加身份", "Role granted to a team member"]),
         /// A teller or canvasser of a poll was dismissed.
@@ -434,21 +434,21 @@ actions! {
         /// A poll moved to another state, forward or back.
         PollMoved => ("poll.moved", ["表决进入下一步或退回", "Vote moved to another step"]),
         /// The trustees of a poll were appointed, and each got a link.
-        TrusteesNamed => ("trustees.named", ["指定钥匙保管人", "Trustees named"]),
+        TrusteesNamed => ("trustees.named", ["指定钥匙保管人", "Trustees appointed"]),
         /// A trustee got a new link.
         TrusteeLinked => ("trustees.linked", ["给保管人换新链接", "New link for a trustee"]),
         /// A trustee's program submitted a message.
-        TrusteeMessage => ("trustees.message", ["保管人完成一步", "Step of a trustee received"]),
+        TrusteeMessage => ("trustees.message", ["保管人完成一步", "Trustee completed a step"]),
         /// The trustees finished generating a poll's key.
         TrusteesComplete => (
             "trustees.complete",
-            ["开票钥匙已经做好", "Key of the vote completed"]
+            ["开票钥匙已经做好", "Encryption key created"]
         ),
-        VotersFrozen => ("voters.frozen", ["锁定名册", "Roll frozen for the vote"]),
+        VotersFrozen => ("voters.frozen", ["锁定名册", "Roll locked for the vote"]),
         /// The voter list was exported for the authority that generates the credentials.
         VotersExported => (
             "voters.exported",
-            ["导出名单给资格码制作方", "Voter list exported for the authority"]
+            ["导出名单给资格码制作方", "Voter list exported for the credential authority"]
         ),
         /// The public credentials from the credential authority were imported.
         PointsImported => (
@@ -467,30 +467,30 @@ actions! {
         ),
         /// A voter's slip was voided and not replaced.
         SlipVoided => ("slips.voided", ["作废通知单，不补", "Slip voided"]),
-        SlipDelivered => ("slips.delivered", ["登记通知单送达", "Delivery of a slip recorded"]),
+        SlipDelivered => ("slips.delivered", ["登记通知单送达", "Slip delivery recorded"]),
         /// A record of a slip's delivery was marked as wrong.
         SlipDeliveryTakenBack => (
             "slips.delivery_taken_back",
             ["标明送达记录有误", "Delivery record marked as wrong"]
         ),
         /// A home visit was recorded.
-        DoorVisited => ("slips.door_visited", ["登记上门情况", "Visit at a door recorded"]),
+        DoorVisited => ("slips.door_visited", ["登记上门情况", "Home visit recorded"]),
         /// A visit was marked as wrong.
         VisitTakenBack => ("slips.visit_taken_back", ["撤销上门记录", "Visit marked as wrong"]),
         /// The rule that says which deliveries need a photo was set.
         PhotoRuleSet => (
             "slips.photo_rule_set",
-            ["设定送达拍照要求", "Rule on photos of deliveries set"]
+            ["设定送达拍照要求", "Delivery photo requirement set"]
         ),
         /// Somebody looked at recipients, signatures or photos of deliveries.
         LookedAtDeliveries => (
             "looked.deliveries",
-            ["查看签收人、签名或送达照片", "Looked at recipients or photos of deliveries"]
+            ["查看签收人、签名或送达照片", "Viewed recipients or photos of deliveries"]
         ),
         /// The voters of a stair were reminded by SMS.
         StairReminded => (
             "slips.stair_reminded",
-            ["给一个单元发投票提醒", "Stair reminded to vote"]
+            ["给一个单元发投票提醒", "Stairwell reminded to vote"]
         ),
         /// A request for a paper ballot or a new slip was marked as done.
         RequestDone => (
@@ -502,7 +502,7 @@ actions! {
         ),
         LookedAtCallbacks => (
             "looked.callbacks",
-            ["查看外地业主留的电话", "Looked at the numbers left by an owner who is away"]
+            ["查看外地业主留的电话", "Viewed the phone numbers left by an owner who is away"]
         ),
         /// Slips that do not contain credentials were exported for printing.
         SlipsPrinted => (
@@ -515,9 +515,9 @@ actions! {
         /// before the voting.
         OpeningPrepared => ("opening.prepared", ["完成投票准备", "Voting prepared"]),
         /// The count was started after the count sheet of the paper ballots was logged.
-        CountBegun => ("count.begun", ["开始计票", "Count begun"]),
+        CountBegun => ("count.begun", ["开始计票", "Count started"]),
         /// The encrypted sums by people and by area were computed.
-        CountTallied => ("count.tallied", ["算出加密的总数", "Encrypted sums computed"]),
+        CountTallied => ("count.tallied", ["算出加密的总数", "Encrypted totals computed"]),
         /// A trustee signed the closing statement.
         ClosingSigned => (
             "count.signed",
@@ -528,7 +528,7 @@ actions! {
         /// The sums by people and by area were decrypted, and the certificate was signed.
         Counted => ("count.counted", ["开票完成", "Result decrypted and signed"]),
         /// Paper ballots were printed.
-        PapersPrinted => ("papers.printed", ["制作纸质选票编号", "Serials of paper ballots made"]),
+        PapersPrinted => ("papers.printed", ["制作纸质选票编号", "Paper ballot serial numbers created"]),
         /// Ballot forms with the questions were printed for the voters who were issued a paper
         /// ballot.
         PaperFormsPrinted => ("papers.forms_printed", ["打印纸质选票", "Paper ballots printed"]),
@@ -548,38 +548,38 @@ actions! {
         /// A scan of the count sheet with two tellers' handwritten signatures was uploaded.
         PaperSheetScanned => (
             "papers.sheet_scanned",
-            ["上传签字的计票单", "Signed count sheet uploaded"]
+            ["上传签字的计票单", "Signed tally sheet uploaded"]
         ),
         /// The count sheet of the paper ballots was sealed and logged.
-        PaperSheetSealed => ("papers.sheet_sealed", ["封存计票单", "Count sheet sealed"]),
+        PaperSheetSealed => ("papers.sheet_sealed", ["封存计票单", "Tally sheet sealed"]),
         /// The count of the paper ballots was restarted after two tellers had agreed on it.
         PapersBegunAnew => (
             "papers.begun_anew",
-            ["重新计票", "Began the count of the papers anew"]
+            ["重新计票", "Paper ballot count restarted"]
         ),
-        ListDrafted => ("list.drafted", ["起草意见征集或记名表决", "Named list drafted"]),
+        ListDrafted => ("list.drafted", ["起草意见征集或记名表决", "Consultation drafted"]),
         ListChanged => (
             "list.changed",
-            ["修改意见征集或记名表决的草稿", "Draft of a named list changed"]
+            ["修改意见征集或记名表决的草稿", "Draft consultation changed"]
         ),
         ListDiscarded => (
             "list.discarded",
-            ["删除意见征集或记名表决的草稿", "Draft of a named list deleted"]
+            ["删除意见征集或记名表决的草稿", "Draft consultation deleted"]
         ),
-        ListPublished => ("list.published", ["发布意见征集或记名表决", "Named list published"]),
-        ListClosed => ("list.closed", ["结束意见征集或记名表决，公布结果", "Named list closed"]),
+        ListPublished => ("list.published", ["发布意见征集或记名表决", "Consultation published"]),
+        ListClosed => ("list.closed", ["结束意见征集或记名表决，公布结果", "Consultation closed"]),
         ListSharesSaved => (
             "list.shares_saved",
-            ["保存记名表决的费用分摊", "Shares of a signed vote's cost saved"]
+            ["保存记名表决的费用分摊", "Cost shares saved for a recorded vote"]
         ),
-        ListCancelled => ("list.cancelled", ["取消意见征集或记名表决", "Named list cancelled"]),
+        ListCancelled => ("list.cancelled", ["取消意见征集或记名表决", "Consultation cancelled"]),
         /// A signed sheet or a mandate was uploaded to a named list.
         ListScanned => (
             "list.scanned",
-            ["上传意见征集或记名表决的扫描件", "Scan of a named list uploaded"]
+            ["上传意见征集或记名表决的扫描件", "Scan of a consultation uploaded"]
         ),
         /// The staff entered a line for an owner.
-        LineEntered => ("list.line_entered", ["代业主登记答复", "Line entered for an owner"]),
+        LineEntered => ("list.line_entered", ["代业主登记答复", "Response entered for an owner"]),
         CommentAnswered => (
             "list.comment_answered",
             ["答复草案意见", "Comment on a draft answered"]
@@ -587,27 +587,27 @@ actions! {
         /// Somebody read the names, signatures or comments of a named list.
         LookedAtLines => (
             "looked.list_lines",
-            ["查看意见征集或记名表决里的姓名和意见", "Looked at the lines of a named list"]
+            ["查看意见征集或记名表决里的姓名和意见", "Viewed the responses to a consultation"]
         ),
         /// The mandate of a proxy, guardian or helper was recorded.
         MandateRecorded => (
             "mandate.recorded",
-            ["登记委托、监护或帮扶", "Recorded a proxy, guardian or help"]
+            ["登记委托、监护或帮扶", "Recorded a proxy, guardian or assisted vote"]
         ),
         /// The mandate of a proxy, guardian or helper was withdrawn.
         MandateWithdrawn => (
             "mandate.withdrawn",
-            ["撤回委托、监护或帮扶", "Withdrew a proxy, guardian or help"]
+            ["撤回委托、监护或帮扶", "Withdrew a proxy, guardian or assisted vote"]
         ),
         /// The form for recording envelopes during a network outage was prepared.
         OfflinePrepared => (
             "papers.offline_prepared",
-            ["备好断网登记表", "Prepared the form for a network failure"]
+            ["备好断网登记表", "Prepared the offline envelope form"]
         ),
         /// An envelope was first recorded offline and later entered into the service.
         EnvelopeEntered => (
             "papers.entered_afterwards",
-            ["补录信封", "Entered an envelope afterwards"]
+            ["补录信封", "Entered an envelope received offline"]
         ),
         EnvelopeEntryDiscarded => (
             "papers.entry_discarded",
@@ -618,7 +618,7 @@ actions! {
         /// Paper ballots were issued for use with ballot boxes, which are emptied after the voting.
         BoxesInUse => (
             "papers.boxes_in_use",
-            ["票箱留到截止后再取信封", "Boxes will be emptied after the end"]
+            ["票箱留到截止后再取信封", "Chose to empty the ballot boxes after voting ends"]
         ),
         /// Somebody confirmed the time at which a ballot box was sealed.
         BoxSealConfirmed => (
@@ -627,47 +627,47 @@ actions! {
         ),
         MeetingDrafted => (
             "meeting.drafted",
-            ["起草或修改业委会会议", "Meeting of the committee drafted"]
+            ["起草或修改业委会会议", "Committee meeting drafted"]
         ),
         MeetingDiscarded => (
             "meeting.discarded",
             ["删除没有公告的业委会会议", "Meeting deleted before anything was posted"]
         ),
-        MeetingCalled => ("meeting.called", ["公告业委会会议的议程", "Agenda of a meeting posted"]),
+        MeetingCalled => ("meeting.called", ["公告业委会会议的议程", "Meeting agenda posted"]),
         MeetingCancelled => ("meeting.cancelled", ["取消业委会会议", "Meeting called off"]),
         MeetingRecorded => (
             "meeting.recorded",
-            ["填写业委会会议记录", "Minutes of a meeting entered"]
+            ["填写业委会会议记录", "Meeting minutes entered"]
         ),
         MeetingPosted => (
             "meeting.posted",
-            ["公告业委会会议的决定", "Resolutions of a meeting posted"]
+            ["公告业委会会议的决定", "Meeting resolutions posted"]
         ),
-        DutyTicked => ("duty.ticked", ["把到期要办的事标为已办", "Duty ticked as done"]),
-        DutyUnticked => ("duty.unticked", ["撤销“已办”", "Tick of a duty taken back"]),
-        AnnexUploaded => ("annex.uploaded", ["上传附件", "Uploaded an annex"]),
-        BoardPosted => ("board.posted", ["在公告栏发布公告", "Posted an entry on the board"]),
+        DutyTicked => ("duty.ticked", ["把到期要办的事标为已办", "Duty marked as done"]),
+        DutyUnticked => ("duty.unticked", ["撤销“已办”", "Duty marked as not done"]),
+        AnnexUploaded => ("annex.uploaded", ["上传附件", "Uploaded an attachment"]),
+        BoardPosted => ("board.posted", ["在公告栏发布公告", "Posted on the notice board"]),
         BoardTakenDown => (
             "board.taken_down",
-            ["撤下公告栏的公告或附件", "Took down an entry of the board, or its files"]
+            ["撤下公告栏的公告或附件", "Took down a notice or its attachments"]
         ),
         /// Somebody took down a list's text or annexes, or a published comment.
         TextTakenDown => (
             "text.taken_down",
             [
                 "撤下调查、表决的正文或附件，或者一条意见",
-                "Took down a list's text or annexes, or a comment"
+                "Took down a consultation's text or attachments, or a comment"
             ]
         ),
         /// Somebody put back a text or annexes that had been taken down.
         TakeDownUndone => (
             "text.put_back",
-            ["恢复撤下的内容", "Put back something that was taken down"]
+            ["恢复撤下的内容", "Restored content that was taken down"]
         ),
         /// A supervisor read the copy of something that was taken down.
         LookedAtTakenDown => (
             "looked.taken_down",
-            ["查看已撤下的内容", "Looked at something that was taken down"]
+            ["查看已撤下的内容", "Viewed content that was taken down"]
         ),
         DocumentAdded => ("document.added", ["上传材料", "Uploaded a document"]),
         DocumentRemoved => ("document.removed", ["删除材料", "Deleted a document"]),
@@ -675,18 +675,18 @@ actions! {
             "looked.minutes",
             ["下载会议记录的证据文件", "Downloaded the evidence file of a meeting's minutes"]
         ),
-        LookedAtDocument => ("document.looked", ["查看材料", "Looked at a document"]),
+        LookedAtDocument => ("document.looked", ["查看材料", "Viewed a document"]),
         /// The meeting minutes were written.
         MinutesWritten => ("filing.minutes_written", ["填写会议记录", "Wrote the minutes"]),
         /// A communication with the government office was recorded.
         DealingRecorded => (
             "filing.dealing_recorded",
-            ["登记备案经过", "Recorded a dealing with the office"]
+            ["登记备案经过", "Recorded a filing update"]
         ),
         /// The record of a communication with the government office was deleted.
         DealingRemoved => (
             "filing.dealing_removed",
-            ["删除一条备案经过", "Deleted a dealing with the office"]
+            ["删除一条备案经过", "Deleted a filing update"]
         ),
         /// The filing bundle was downloaded.
         FilingExported => ("filing.exported", ["下载备案包", "Downloaded the filing bundle"]),
@@ -695,17 +695,17 @@ actions! {
         /// Somebody looked at the scan of the count sheet.
         LookedAtPaperSheet => (
             "looked.paper_sheet",
-            ["查看签字的计票单", "Looked at the signed count sheet"]
+            ["查看签字的计票单", "Viewed the signed tally sheet"]
         ),
         /// A member of the public raised an issue or objected to a named list.
         IssueRaised => ("issue.raised", ["议事厅收到问题或异议", "Issue received"]),
         IssueAddedTo => (
             "issue.added_to",
-            ["提出人补充问题或异议", "Issue added to by its raiser"]
+            ["提出人补充问题或异议", "Reporter added details to an issue"]
         ),
         IssueWithdrawn => (
             "issue.withdrawn",
-            ["提出人撤回对记名表决等的异议", "Objection to a list withdrawn"]
+            ["提出人撤回对记名表决等的异议", "Objection to a consultation withdrawn"]
         ),
         /// An issue got its summary, responsible party and day, or one of them was changed.
         IssueAssigned => ("issue.assigned", ["受理问题，定下由谁办理", "Issue assigned"]),
@@ -717,21 +717,21 @@ actions! {
             ["把问题转为会议、调查或表决", "Issue led to a meeting, survey or vote"]
         ),
         /// Somebody looked at an issue's text, raiser or photos.
-        LookedAtIssue => ("looked.issue", ["查看问题原文", "Looked at an issue"]),
+        LookedAtIssue => ("looked.issue", ["查看问题原文", "Viewed an issue"]),
         /// A member of the public raised an objection.
         ObjectionRaised => ("objection.raised", ["收到异议", "Objection received"]),
         ObjectionAddedTo => (
             "objection.added_to",
-            ["提出人补充异议", "Objection added to by the objector"]
+            ["提出人补充异议", "Objector added details to an objection"]
         ),
         ObjectionWithdrawn => ("objection.withdrawn", ["提出人撤回异议", "Objection withdrawn"]),
         ObjectionAnswered => ("objection.answered", ["答复异议", "Objection answered"]),
         /// Somebody looked at an objection's text and its author.
-        LookedAtObjection => ("looked.objection", ["查看异议", "Looked at an objection"]),
+        LookedAtObjection => ("looked.objection", ["查看异议", "Viewed an objection"]),
         /// A supervisor looked at when and how the ballots of a flat came.
         LookedAtCasts => (
             "looked.casts",
-            ["查看一户的投票时间和方式", "Looked at when and how a flat voted"]
+            ["查看一户的投票时间和方式", "Viewed when and how a flat voted"]
         ),
     }
 }

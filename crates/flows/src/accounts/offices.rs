@@ -218,7 +218,7 @@ pub fn assign_estate(
             return Err(fields::invalid_field(
                 "office",
                 "unknown",
-                ["彩排不归街道管", "A rehearsal belongs to no office"],
+                ["彩排不归街道管", "A rehearsal cannot be assigned to a subdistrict office"],
             ));
         }
         if office::by_id(ctx.conn, id)?.is_none_or(|row| row.kind != OfficeKind::Street) {
@@ -245,7 +245,7 @@ pub(crate) fn refuse_non_street() -> Error {
         "unknown",
         [
             "请选一个街道：小区归街道管，不直接归区",
-            "Choose a street office: estates belong to one, not to a district",
+            "Choose a subdistrict office. A community cannot belong directly to a district",
         ],
     )
 }

@@ -118,7 +118,7 @@ pub(crate) fn witnesses(names: &[String], max_count: usize) -> Result<Vec<String
         return Err(invalid_field(
             "witnesses",
             "too_short",
-            ["要有两位见证人，名字不能重复", "Two witnesses are needed, and no name twice"],
+            ["要有两位见证人，名字不能重复", "Enter two different witnesses"],
         ));
     }
     Ok(names)

@@ -92,13 +92,13 @@ refusals! {
         Forbidden => (
             403,
             "forbidden",
-            ["您的角色不能这样操作；请找负责人", "Your role may not do this; ask the chair"]
+            ["您的角色不能这样操作；请找负责人", "You do not have permission to do this. Ask the chair"]
         ),
         /// Somebody else changed the object since the caller read it.
         Stale => (
             412,
             "stale",
-            ["别人刚刚修改过，请重新读取后再改", "Somebody else has just changed it; read it again"]
+            ["别人刚刚修改过，请重新读取后再改", "Someone else has just changed this. Reload and try again"]
         ),
         /// A field's value is not accepted.
         Field {
@@ -106,28 +106,28 @@ refusals! {
             field: &'static str,
             /// What is wrong with the value.
             reason: FieldFault,
-        } => (422, "field_invalid", ["有的地方填得不对", "Not every field is right"]),
+        } => (422, "field_invalid", ["有的地方填得不对", "Some fields need correcting"]),
         /// The login or the password is wrong. The response does not say which of them.
         SignInFailed => (
             401,
             "sign_in_failed",
             [
                 "登录名或密码不对；忘了密码，请小区的负责人发一个重设密码的链接",
-                "Login or password is wrong; if you forgot it, ask the chair for a link to set a new password"
+                "The login or password is wrong. If you forgot your password, ask the chair for a reset link"
             ]
         ),
         /// There were too many attempts, so further attempts are blocked for a while.
         Locked {
             /// When the next attempt is possible.
             until: Millis,
-        } => (429, "locked", ["试的次数太多，请稍后再试", "Too many attempts; try again later"]),
+        } => (429, "locked", ["试的次数太多，请稍后再试", "Too many attempts. Try again later"]),
         /// The second factor is on, and the request has no code.
         CodeRequired => (
             403,
             "sign_in_code_required",
             [
                 "还要输入短信里的验证码；程序请改用程序令牌，在工作台的“我的账号”里生成",
-                "This also takes a code from an SMS; a program uses a token instead, which is made under My account at the desk"
+                "Enter the code sent to you by SMS. API clients should use an API token instead, which you can create under “My account”"
             ]
         ),
         /// A code is needed, and there is no number that can get one.
@@ -136,7 +136,7 @@ refusals! {
             "phone_required",
             [
                 "验证码要发到手机上，请先给自己的账号登记一个中国大陆的手机号",
-                "Codes go to a phone; first give your account a mobile number of mainland China"
+                "To receive codes, first add a mainland China mobile number to your account"
             ]
         ),
         /// A code was asked for while the second factor is off.
@@ -145,7 +145,7 @@ refusals! {
             "code_not_needed",
             [
                 "现在不用验证码了；请刷新页面，再试一次",
-                "No code is needed now; load the page again and retry"
+                "A code is no longer needed. Reload the page and try again"
             ]
         ),
         /// The settings allow no code for staff, or the provider did not take it.
@@ -154,7 +154,7 @@ refusals! {
             "staff_code_not_sent",
             [
                 "验证码短信现在发不出去。请系统管理员给您一个临时验证码，并到“系统”里查看原因",
-                "The SMS with the code cannot be sent now. The operator can give you a code, and finds the cause under System"
+                "We cannot text you a code right now. Ask the operator to give you a temporary code and to check the “System” page"
             ]
         ),
         /// A program signed in with a token that was revoked.
@@ -163,7 +163,7 @@ refusals! {
             "token_revoked",
             [
                 "这个程序令牌已经作废；请在工作台的“我的账号”里重新生成",
-                "This token was revoked; make another under My account at the desk"
+                "This API token was revoked. Create a new one under “My account”"
             ]
         ),
         TooManyTokens => (
@@ -172,7 +172,7 @@ refusals! {
             [
                 format!("一个账号最多有 {MAX_PROGRAM_TOKENS} 个程序令牌；请先作废不用的"),
                 format!(
-                    "An account has at most {MAX_PROGRAM_TOKENS} tokens; revoke one that is not used"
+                    "You can have up to {MAX_PROGRAM_TOKENS} API tokens. Revoke one that you no longer use"
                 )
             ]
         ),
@@ -180,7 +180,7 @@ refusals! {
         SessionEnded => (
             401,
             "session_ended",
-            ["登录已经失效，请重新登录", "The session has ended; sign in again"]
+            ["登录已经失效，请重新登录", "The session has ended. Sign in again"]
         ),
         /// The invitation link is already used, withdrawn or expired, or it never existed.
         InvitationWorthless => (
@@ -188,7 +188,7 @@ refusals! {
             "invitation_worthless",
             [
                 "这个链接已经用过、撤回或者过期；请对方重新发一个",
-                "This link was used, withdrawn or is too old; ask for another"
+                "This link has expired, been withdrawn or already been used. Ask for a new one"
             ]
         ),
         /// The invitation is for a new account but the caller already has one, or vice versa.
@@ -197,14 +197,14 @@ refusals! {
             "invitation_of_other_kind",
             [
                 "这个链接不是这个用途：新人的链接用来建账号，其他链接用您原来的账号打开",
-                "This link is for something else: one for newcomers makes an account, the others are used with the account that you have"
+                "This link cannot be used that way. Invitations for new staff create an account. For any other link, use your existing account"
             ]
         ),
         /// Another account has this login.
         LoginTaken => (
             409,
             "login_taken",
-            ["这个登录名已经有人用，请换一个", "Somebody else has this login; choose another"]
+            ["这个登录名已经有人用，请换一个", "This login is already taken. Choose another"]
         ),
         /// The account already has this role.
         RoleHeld => (
@@ -212,7 +212,7 @@ refusals! {
             "role_held",
             [
                 "已经有这个角色，不用再给",
-                "The account has this role already; nothing needs to be done"
+                "This account already has that role"
             ]
         ),
         /// The caller's roles do not allow granting or removing this role.
@@ -221,7 +221,7 @@ refusals! {
             "not_superior",
             [
                 "您不能给予或收回这个角色；请找负责人或系统管理员",
-                "You may not give or take this role; ask the chair or the operator"
+                "You cannot grant or remove this role. Ask the chair or the operator"
             ]
         ),
         /// The person works for the property company and must not handle ballots or slips.
@@ -230,7 +230,7 @@ refusals! {
             "conflict_of_interest",
             [
                 "物业公司或投标单位的人不能做计票人或三长；请指定别人",
-                "Staff of the property company or of a bidder may not be teller or canvasser; name somebody else"
+                "Employees of the property company or a bidder cannot be tellers or canvassers. Choose someone else"
             ]
         ),
         /// A community's only chair cannot be removed.
@@ -239,7 +239,7 @@ refusals! {
             "last_chair",
             [
                 "要先有新的负责人：请先邀请一位，再收回这个角色",
-                "There has to be another chair first: invite one, then remove this role"
+                "Invite another chair before you remove this role"
             ]
         ),
         /// The estate has no committee.
@@ -248,7 +248,7 @@ refusals! {
             "no_term",
             [
                 "这个小区还没有登记业委会。请先在“小区事务”的“业委会”里登记",
-                "The estate has no committee yet. Enter it under “Committee” first"
+                "The community has no committee yet. Enter it under “Committee” first"
             ]
         ),
         /// The committee's term has ended.
@@ -257,7 +257,7 @@ refusals! {
             "term_ended",
             [
                 "本届业委会任期已满，不能再召集会议或作决定。换届选举请由换届小组、居委会或街道召集；其他事项要由街道/社区邀请的临时负责人办理。新一届已经选出的，由街道/社区或临时负责人登记；街道/社区还没有账号的，请找网站的运营方邀请",
-                "The committee's term has ended, so it can neither convene nor decide. The renewal group, the residents' committee or the street office convenes the next election; other matters need a caretaker, whom the supervisor invites. An election that was held elsewhere is entered by the supervisor or the caretaker; if there is no supervisor, ask the operator to invite one"
+                "The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one"
             ]
         ),
         /// A later committee exists.
@@ -266,7 +266,7 @@ refusals! {
             "term_replaced",
             [
                 "已经有新一届业委会了，往届的记录不能再改。请刷新页面",
-                "There is a later committee, and earlier terms cannot be changed. Reload the page"
+                "A new committee has taken office, so this term can no longer be changed. Reload the page"
             ]
         ),
         /// The person does not have the standing on the committee that the change needs.
@@ -275,7 +275,7 @@ refusals! {
             "not_sitting",
             [
                 "这位现在的身份不能办这件事：可能已经离任、已经递补，或者还是候补。请刷新页面再看",
-                "This is not possible for this person, who may have left, have a seat already, or still be an alternate. Reload the page"
+                "You cannot do that for this person. They may have left, already have a seat, or still be an alternate. Reload the page"
             ]
         ),
         /// The committee has no vacant seat.
@@ -284,7 +284,7 @@ refusals! {
             "no_vacancy",
             [
                 "业委会现在没有空缺的席位。请先登记离任，或者先撤销递补",
-                "The committee has no vacant seat. First record who has left, or take back who stepped in"
+                "The committee has no vacant seat. First record who has left, or undo an alternate's appointment"
             ]
         ),
         /// Another alternate ranks higher.
@@ -293,7 +293,7 @@ refusals! {
             "not_next_alternate",
             [
                 "候补委员要按顺序递补。排在前面的不愿递补的，请先登记这位辞职",
-                "Alternates step in by rank. If the first one declines, record their resignation first"
+                "Alternates fill seats in order of rank. If the first one declines, record their resignation first"
             ]
         ),
         /// A poll decided the event, or a later event depends on it.
@@ -302,7 +302,7 @@ refusals! {
             "event_stands",
             [
                 "这项变动不能撤销：它是表决的结果，或者这位委员之后还有别的变动（请先撤销后面的）",
-                "This change cannot be taken back: a poll decided it, or the member has a later change, which has to be taken back first"
+                "This change cannot be undone. Either the owners voted for it, or you need to undo a later change for this member first"
             ]
         ),
         /// Nobody could sign in as chair after the hand-over.
@@ -311,7 +311,7 @@ refusals! {
             "no_successor",
             [
                 "现在交接就没有人能管理小区了。请先邀请主任（任期已满的，邀请临时负责人），等对方设好账号再交接",
-                "Nobody could run the estate after the hand-over. First invite the director, or after the term a caretaker, and wait until they have an account"
+                "Handing over now would leave nobody in charge. Invite the director (or a caretaker, if the term has ended) and wait for them to join"
             ]
         ),
         /// Only the supervisor names a caretaker, and only for a committee that cannot act.
@@ -320,7 +320,7 @@ refusals! {
             "no_caretaker_needed",
             [
                 "只有街道/社区能指定临时负责人，而且要在业委会任期已满、正在换届、人数不足、无人负责或负责人正被提请罢免时",
-                "Only the supervisor names a caretaker, and only if the term has ended, the next committee is being elected, too few members are left, nobody is chair, or the chair's recall is being voted on"
+                "Only the supervisor can appoint a caretaker, and only if the term has ended, the next committee is being elected, too few members are left, there is no chair, or the chair's recall is being voted on"
             ]
         ),
         /// A link for this seat would take console access away from a functioning committee.
@@ -329,7 +329,7 @@ refusals! {
             "chair_invites",
             [
                 "业委会正常履职时，主任和已有账号的委员要由负责人邀请，负责人的席位只能由本人交给别的账号。负责人联系不上的，请找网站的运营方",
-                "While the committee works, its chair invites the director and members who have an account, and only a chair gives their own seat to another account. If the chair cannot be reached, ask the operator"
+                "While the committee is active, only the chair can invite the director or members who already have an account. A chair's own seat can only be transferred by that chair. If you cannot reach them, ask the operator"
             ]
         ),
         /// The caller made the proposal, or is not on the side that has to confirm it.
@@ -338,7 +338,7 @@ refusals! {
             "not_second_party",
             [
                 "这项变动要由另一方确认：负责人登记的由街道/社区确认，街道/社区登记的由负责人或网站的运营方确认。自己登记的不能自己确认",
-                "The other side has to confirm this change: the supervisor if a chair entered it, and the chair or the operator if a supervisor did. Nobody confirms their own entry"
+                "Someone else must confirm this change. The supervisor confirms a chair's changes, and the chair or operator confirms a supervisor's"
             ]
         ),
         /// The nominee of a by-election has a seat already.
@@ -347,7 +347,7 @@ refusals! {
             "sitting_member",
             [
                 "这位是在任委员，不能参加补选，否则席位还是空的。请选“不通过”并写明。只是同名的，请先在“业委会”里给那位委员填上房号",
-                "This is a sitting member, who cannot stand in a by-election: the seat would stay empty. Reject the nomination and say why. For a namesake, first enter that member's flat under “Committee”"
+                "A sitting member cannot stand in a by-election. Reject the nomination and give the reason. If this is a different person with the same name, first enter the sitting member's flat under “Committee”"
             ]
         ),
         /// The caller's own recall is being voted on.
@@ -356,7 +356,7 @@ refusals! {
             "own_recall",
             [
                 "罢免您的表决还没有结束，这件事您要回避。请交给其他委员或街道/社区办理；您的申辩可以交给他们作为附件",
-                "Your own recall is being voted on, so you have no part in this. Leave it to the other members or the supervisor, who can attach your defence"
+                "You cannot do this while your own recall is being voted on. Leave it to the other members or the supervisor, who can attach a statement in your defence"
             ]
         ),
         /// Such a recall or election is under way already.
@@ -365,14 +365,14 @@ refusals! {
             "term_poll_runs",
             [
                 "这样的表决已经有一个在进行了。请接着办那一个，或者先取消它",
-                "Such a vote is under way already. Go on with that one, or cancel it first"
+                "A vote of this kind is already under way. Continue with it, or cancel it first"
             ]
         ),
         /// Only canvassers can have assigned buildings.
         BuildingsForCanvassers => (
             422,
             "buildings_for_canvassers",
-            ["只有三长才分配楼栋", "Only canvassers have buildings"]
+            ["只有三长才分配楼栋", "Buildings can only be assigned to canvassers"]
         ),
         /// The file cannot be read as a roll.
         RollFile(fault: ImportRefusal) => describe_roll_file(fault),
@@ -380,7 +380,7 @@ refusals! {
         ImportEnded => (
             409,
             "import_ended",
-            ["这次导入已经结束，请重新上传", "This import has ended; upload the file again"]
+            ["这次导入已经结束，请重新上传", "This import has ended. Upload the file again"]
         ),
         /// The community has too many open imports.
         TooManyImports => (
@@ -388,14 +388,14 @@ refusals! {
             "too_many_imports",
             [
                 "没处理完的导入太多，请先处理或丢弃几个",
-                "Too many imports wait; take or discard some first"
+                "There are too many unfinished imports. Finish or discard some first"
             ]
         ),
         /// Some rows still need a decision.
         RowsWait => (
             409,
             "rows_wait",
-            ["还有行要人来处理，处理完才能收进名册", "Rows wait for a person; decide them first"]
+            ["还有行要人来处理，处理完才能收进名册", "Some rows still need review. Resolve them first"]
         ),
         /// The roll changed after the file was uploaded, and the import would undo those changes.
         RollMoved => (
@@ -403,7 +403,7 @@ refusals! {
             "roll_moved",
             [
                 "上传以后名册又改过（例如确认了业主登记），收进这份文件会把那些修改盖掉；请先看清最新版本",
-                "The roll was changed after this file was uploaded (by a confirmed claim, say), and the file would undo that; look at the newest version first"
+                "The roll has changed since this file was uploaded, perhaps through an owner registration. Importing the file would undo those changes, so check the latest version first"
             ]
         ),
         /// The import contains no accepted row.
@@ -412,7 +412,7 @@ refusals! {
             "roll_empty",
             [
                 "没有一行可以收进名册；请看每一行写着的问题，改好文件再上传",
-                "No row can be taken; look at what is wrong with each, mend the file and upload it again"
+                "None of the rows can be imported. Fix the problems shown, then upload the file again"
             ]
         ),
         /// The import would remove more units from the roll than the caller has allowed.
@@ -421,14 +421,14 @@ refusals! {
             "units_vanish",
             [
                 "名册上有些房屋，这份文件里没有，收进去以后就没有了；请先看清是哪些",
-                "The roll has units that this file lacks and that would be gone; look at them first"
+                "Some units on the roll are missing from this file and would be removed. Review them first"
             ]
         ),
         /// A newer roll was imported after the published one.
         NewerRoll => (
             409,
             "newer_roll",
-            ["公示以后又收进了另一份名册", "Another roll was taken after the published one"]
+            ["公示以后又收进了另一份名册", "A new roll has been imported since this one was published"]
         ),
         /// The workbook contains no answers for this import.
         Answers(fault: AnswersFault) => describe_answers(fault),
@@ -438,7 +438,7 @@ refusals! {
             "decides_nothing",
             [
                 "没有这一行，或者这一行没有可以这样处理的问题；请重新打开要处理的行",
-                "There is no such row, or nothing in it to be decided like this; open the rows that wait again"
+                "This row does not exist or cannot be resolved that way. Reload the rows that need review"
             ]
         ),
         /// The new roll would contradict itself: one ID number with two names, or a unit with two
@@ -448,7 +448,7 @@ refusals! {
             "roll_contradicts",
             [
                 "这样改，名册会前后不一致：同一证件号码有两个姓名，或同一户的面积、用途不一样",
-                "The roll would contradict itself: one ID number with two names, or one unit with two areas or uses"
+                "This change would give one ID number two names, or give one unit two areas or uses"
             ]
         ),
         /// The `Idempotency-Key` was used with another request before.
@@ -457,7 +457,7 @@ refusals! {
             "idempotency_key_reused",
             [
                 "这个 Idempotency-Key 已经用于别的请求；新的请求请换一个",
-                "This Idempotency-Key was used for another request; use a new one"
+                "This Idempotency-Key was used for another request. Use a new one"
             ]
         ),
         /// The accepted candidates differ from the published list.
@@ -500,7 +500,7 @@ refusals! {
         NominationUnknown => (
             404,
             "nomination_unknown",
-            ["没有这份报名，或者口令不对", "There is no such nomination, or its secret is wrong"]
+            ["没有这份报名，或者口令不对", "This nomination was not found, or its access code is wrong"]
         ),
         /// The poll's state does not allow making or changing nominations.
         NominationClosed => (
@@ -508,14 +508,14 @@ refusals! {
             "nomination_closed",
             [
                 "现在不能报名或修改报名；报名时间写在报名通知上",
-                "Nominations are neither made nor changed now; the call for candidates says when they are"
+                "Nominations are closed. See the call for candidates for the dates"
             ]
         ),
         /// The candidate was already removed from the ballot.
         StruckAlready => (
             409,
             "struck_already",
-            ["这位候选人已经登记为退出或除名", "This candidate was struck off already"]
+            ["这位候选人已经登记为退出或除名", "This candidate has already been struck off"]
         ),
         /// The count has begun, so a candidate can no longer be removed.
         CountedAlready => (
@@ -523,7 +523,7 @@ refusals! {
             "counted_already",
             [
                 "已经开始计票，不能再登记退出或除名；当选后不愿或不能任职的，向业主委员会书面辞职，由候补委员依次递补",
-                "The count has begun, so nobody is struck off any more; whoever is elected and cannot serve resigns to the committee in writing, and the alternates follow in their order"
+                "Candidates cannot be struck off once counting has started. A winner who cannot serve should resign to the committee in writing, and the next alternate will take the seat"
             ]
         ),
         /// This person is nominated already.
@@ -532,7 +532,7 @@ refusals! {
             "nominated_already",
             [
                 "这个人已经报过名；要改姓名或内容，请先撤回原来的报名，再重新报名",
-                "This person is nominated already; to correct the name or the form, withdraw that nomination first, then nominate again"
+                "This person has already been nominated. To correct the details, withdraw that nomination and submit a new one"
             ]
         ),
         NominationWithdrawn => (
@@ -540,7 +540,7 @@ refusals! {
             "nomination_withdrawn",
             [
                 "这份报名已经撤回；还要参选，请重新报名",
-                "This nomination was withdrawn; to stand all the same, nominate again"
+                "This nomination was withdrawn. If you still want to stand, submit a new one"
             ]
         ),
         /// The poll has too many unchecked nomination forms.
@@ -567,7 +567,7 @@ refusals! {
             "no_consent",
             [
                 "被推荐人还没有同意；请本人先同意，或者在纸质报名表上签名",
-                "The nominee has not agreed yet; they have to agree first, or to sign the paper form"
+                "The nominee must first accept the nomination or sign the paper form"
             ]
         ),
         /// The nominee's identity was proved neither by a code nor by two staff members.
@@ -576,7 +576,7 @@ refusals! {
             "not_identified",
             [
                 "还没有核对本人身份：要短信验证码，或者两名工作人员看过证件",
-                "Nobody has checked who it is: by a code, or two people of the staff with a document"
+                "The nominee's identity has not been checked. They need to enter an SMS code or show their ID to two staff members"
             ]
         ),
         /// The caller has checked this nominee's document already.
@@ -585,7 +585,7 @@ refusals! {
             "identified_already",
             [
                 "您已经看过这位参选人的证件；还要另一位工作人员看一次",
-                "You have looked at this nominee's document already; another member of the staff has to do so, too"
+                "You have already checked this nominee's ID. A second staff member must check it too"
             ]
         ),
         /// Only the nominee can do this.
@@ -594,7 +594,7 @@ refusals! {
             "nominee_only",
             [
                 "只有本人可以撤回；请本人来撤",
-                "Only the nominee can withdraw; they have to do it themselves"
+                "Only the nominee can withdraw this nomination"
             ]
         ),
         /// The nominee holds an office that disqualifies them as a candidate.
@@ -605,7 +605,7 @@ refusals! {
             "recommenders",
             [
                 "推荐人要在公示的名册上，每人一次",
-                "Recommenders have to be on the published roll, each once"
+                "Each recommender must be on the published roll and can only be listed once"
             ]
         ),
         /// The nomination rules do not allow this review.
@@ -617,7 +617,7 @@ refusals! {
             "order_in_doubt",
             [
                 "有的姓名按笔画分不出先后，请写明顺序和理由，或者抽签",
-                "The rule does not tell some names apart: say their order and why, or draw"
+                "Some names cannot be sorted by strokes. Give an order and a reason, or draw lots"
             ]
         ),
         /// The order omits or repeats candidates, or it moves a candidate whose position is fixed
@@ -627,7 +627,7 @@ refusals! {
             "order_wrong",
             [
                 "顺序里要每人一次，只有分不出先后的人可以调换",
-                "The order has to have everybody once, and moves only those in doubt"
+                "List every candidate once. You can only reorder names that cannot be sorted by strokes"
             ]
         ),
         /// This step needs a draw that includes all candidates and has a seed, or a draw that is
@@ -637,7 +637,7 @@ refusals! {
             "draw_missing",
             [
                 "还没有抽签，或者抽签以后多了候选人；请先公告抽签并填入种子",
-                "There is no lot yet, or there are more candidates since; announce a lot and enter its seed first"
+                "Lots have not been drawn for the current candidates. Announce a draw and enter its number first"
             ]
         ),
         /// The seed of the draw is not available yet.
@@ -646,7 +646,7 @@ refusals! {
             "draw_too_early",
             [
                 "种子公布的时间还没有到；请到公告的时间再填",
-                "The seed cannot be known yet; enter it at the time that was announced"
+                "The number for the draw is not available yet. Enter it at the announced time"
             ]
         ),
         /// A random draw with all candidates was already announced.
@@ -655,7 +655,7 @@ refusals! {
             "drawn_already",
             [
                 "这些候选人已经公告过抽签，不能重抽",
-                "A lot was announced for these candidates; it is not drawn again"
+                "A draw has already been announced for these candidates and cannot be repeated"
             ]
         ),
         /// Some names contain characters that would make the random draw impossible to reproduce.
@@ -664,7 +664,7 @@ refusals! {
             "draw_unusable",
             [
                 "有的姓名或种子里有不能照抄的字符；请改成普通的字和数字",
-                "A name or the seed has characters that cannot be typed again; use plain letters and digits"
+                "A name or the number for the draw contains unusual characters. Use ordinary letters and digits"
             ]
         ),
         NoPhone => (
@@ -672,7 +672,7 @@ refusals! {
             "no_phone",
             [
                 "测试短信只发给您自己，而您的账号没有登记手机号，所以发不了。这不影响给业主发短信",
-                "A test message goes only to yourself, and your account has no phone. Messages to owners do not depend on it"
+                "Test messages go to your own phone, but your account has no phone number. This does not affect messages to owners"
             ]
         ),
         /// The poll has not reached the state that the notice announces.
@@ -681,7 +681,7 @@ refusals! {
             "notice_too_early",
             [
                 "表决还没有走到这一步，这种公告还不能写；请先完成进度上的下一步",
-                "The poll has not come to what this notice would say; take the poll's next step first"
+                "It is too early to write this notice. Complete the next step under “Progress” first"
             ]
         ),
         /// The notice is frozen and cannot change.
@@ -690,7 +690,7 @@ refusals! {
             "notice_frozen",
             [
                 "公告已经定稿，不能再改；有错请发更正公告",
-                "The notice is frozen; mend a mistake by a correction"
+                "This notice is final and cannot be edited. To fix a mistake, issue a correction"
             ]
         ),
         /// A notice with the same text is frozen already.
@@ -699,14 +699,14 @@ refusals! {
             "notice_twice",
             [
                 "一字不差的公告已经定稿，不用再定一次",
-                "The very same notice is frozen already; there is no need for another"
+                "An identical notice has already been finalised"
             ]
         ),
         /// The notice is not frozen yet, so it cannot have been posted.
         NoticeNotFrozen => (
             409,
             "notice_not_frozen",
-            ["公告定稿以后才能张贴；请先定稿", "Only a frozen notice can hang; freeze it first"]
+            ["公告定稿以后才能张贴；请先定稿", "Finalise the notice before you post it"]
         ),
         /// The notice to be corrected is not a frozen notice of this poll.
         NoSuchNotice => (
@@ -714,14 +714,14 @@ refusals! {
             "no_such_notice",
             [
                 "要更正的公告不是这次表决的，或者还没有定稿；没有定稿的可以直接改",
-                "The notice to be corrected is none of this poll, or not frozen; one that is not frozen can be changed itself"
+                "You can only issue a correction for a final notice in this vote. If it is still a draft, edit it directly"
             ]
         ),
         /// No claim has this number and secret.
         ClaimUnknown => (
             404,
             "claim_unknown",
-            ["没有这个登记，或者口令不对", "There is no such registration, or its secret is wrong"]
+            ["没有这个登记，或者口令不对", "This registration was not found, or its access code is wrong"]
         ),
         /// The community has reached its daily limit of codes for manually entered numbers.
         ClaimCodesSpent => (
@@ -729,7 +729,7 @@ refusals! {
             "claim_codes_spent",
             [
                 "今天的验证码已经发完，这一条没有发出。要看结果，请明天再试；要登记，不用验证码也能提交",
-                "Today's codes are used up, and this one was not sent. To see an answer, try tomorrow; a registration can be sent without a code"
+                "No more codes can be sent today. You can still register without a code. To check an earlier registration, try again tomorrow"
             ]
         ),
         /// The pass came from a code to a co-owner's phone.
@@ -738,7 +738,7 @@ refusals! {
             "own_phone_needed",
             [
                 "报名要用您本人的手机验证，刚才的验证码发给了共有人。请先在小区页“换手机号”登记您的号码，或者带身份证找工作人员报名",
-                "A nomination takes a code to your own phone, and this one went to a co-owner. Register your number on the estate's page first, or take your ID card to the staff"
+                "To stand, you need a code sent to your own phone, but this one went to a co-owner. Register your number on the community's page first, or take your ID card to the staff"
             ]
         ),
         /// The nominee's number on the roll was changed lately, and is not the one that the
@@ -751,7 +751,7 @@ refusals! {
                     "名册上您的手机号刚改过。为防冒名，改号满 {NEW_NUMBER_WAIT_DAYS} 天才能用新号码修改或退出报名"
                 ),
                 format!(
-                    "Your number on the roll was changed lately. To keep others from acting for you, the new number can change or withdraw the nomination only after {NEW_NUMBER_WAIT_DAYS} days"
+                    "Your phone number was changed recently. For your security, you cannot use the new number to change or withdraw your nomination for {NEW_NUMBER_WAIT_DAYS} days after the change"
                 )
             ]
         ),
@@ -761,7 +761,7 @@ refusals! {
             "claim_decided",
             [
                 "这个登记已经处理或者撤回；还要改，请重新登记",
-                "This registration was decided or taken back; register again if something is still wrong"
+                "This registration has already been reviewed or withdrawn. If something is still wrong, register again"
             ]
         ),
         /// A claim to a flat with an unknown owner has no proof of ownership.
@@ -797,7 +797,7 @@ refusals! {
             "claims_full",
             [
                 "等待处理的登记太多，请直接联系工作人员",
-                "Too many registrations wait; turn to the staff"
+                "Too many registrations are waiting for review. Please contact the staff"
             ]
         ),
         /// The files attached to the community's undecided claims have used up the storage quota.
@@ -806,7 +806,7 @@ refusals! {
             "claim_files_full",
             [
                 "这个小区等待审核的材料太多，这一份没有保存。您的登记还在，请把材料直接交给工作人员",
-                "Too many files wait for review in this estate, and this one was not saved. Your registration stands; take the papers to the staff"
+                "Your registration was received, but this file was not saved because too many are waiting for review. Please take your documents to the staff"
             ]
         ),
         /// The file's type is not accepted here.
@@ -815,14 +815,14 @@ refusals! {
             "file_kind",
             [
                 "只收 JPG、PNG、WebP 照片；证明材料也可以用 PDF",
-                "Only photos (JPEG, PNG, WebP) are taken; papers may be PDF"
+                "Upload a JPEG, PNG or WebP photo. Supporting documents can also be PDFs"
             ]
         ),
         /// The image is corrupt, or its content does not match its magic bytes.
         FileUnreadable => (
             422,
             "file_unreadable",
-            ["这张照片打不开，请重新拍一张", "This picture cannot be read; take it again"]
+            ["这张照片打不开，请重新拍一张", "This picture cannot be read. Take it again"]
         ),
         /// The image has too many pixels.
         PictureTooLarge => (
@@ -831,7 +831,7 @@ refusals! {
             [
                 format!("这张照片太大，最多 {} 万像素；请缩小再上传", MAX_PICTURE_PIXELS / 10_000),
                 format!(
-                    "This picture is too large: at most {} million pixels; make it smaller",
+                    "This picture is too large. Reduce it to {} million pixels or fewer",
                     MAX_PICTURE_PIXELS / 1_000_000
                 )
             ]
@@ -840,7 +840,7 @@ refusals! {
         FilesFull => (
             409,
             "files_full",
-            ["文件已经够多，请先删掉一个", "There are enough files; remove one first"]
+            ["文件已经够多，请先删掉一个", "You cannot add any more files. Remove one first"]
         ),
         /// The estate has used up its quota of files.
         StorageQuota => (
@@ -848,7 +848,7 @@ refusals! {
             "storage_quota",
             [
                 "这个小区存的文件已经到了额度，这一份没有保存。请管理系统的人在“系统”页调高文件额度，再传一次；业主也可以把材料直接交给工作人员",
-                "This estate has used up its quota of files, and this one was not saved. Ask the operator to raise it under System, then send it again; owners can also take papers to the staff"
+                "The file was not saved because this community's storage is full. Ask the operator to raise the limit under “System”, then try again. Owners can also take documents to the staff"
             ]
         ),
         /// The room that is left on the disk is kept for voting. Its code is that of a full disk.
@@ -857,7 +857,7 @@ refusals! {
             "disk_full",
             [
                 "服务器的磁盘快满了，剩下的空间要留给投票，这份文件或签名没有保存。请告诉管理系统的人腾出空间，再传一次",
-                "The server's disk is nearly full, and what is left is kept for voting, so this file or signature was not saved. Tell the operator to make room, then send it again"
+                "This file or signature was not saved because the server's remaining disk space is reserved for voting. Ask the operator to free up space, then try again"
             ]
         ),
         /// An annex is a file of Word, WPS, Excel or a similar program.
@@ -866,7 +866,7 @@ refusals! {
             "annex_is_office_file",
             [
                 "这是 Word、WPS、Excel 一类的文件，请另存为 PDF 再上传：用 WPS 打开，点“文件”→“输出为 PDF”；用 Word 或 Excel 打开，点“文件”→“另存为”，保存类型选“PDF”。只改文件名不行",
-                "This is a file of Word, WPS, Excel or the like; save it as PDF and upload that. In WPS: File → Export to PDF. In Word or Excel: File → Save As, type PDF. Renaming it is not enough"
+                "This looks like a Word, WPS or Excel file. Save it as PDF and upload that. In WPS: File → Export to PDF. In Word or Excel: File → Save As, then choose PDF. Renaming it is not enough"
             ]
         ),
         /// An annex is a photo in the HEIC format.
@@ -884,7 +884,7 @@ refusals! {
             "annex_damaged",
             [
                 "这份 PDF 不完整，或者夹带了别的内容。请重新下载或导出；也可以用浏览器打开它，点“打印”→“另存为 PDF”，再上传新文件",
-                "This PDF is incomplete or has other data around it. Download or export it again; or open it in a browser, choose Print → Save as PDF, and upload the new file"
+                "This PDF is incomplete or contains extra data. Download or export it again, or open it in a browser, choose Print → Save as PDF, and upload the new file"
             ]
         ),
         /// An annex has no bytes.
@@ -893,7 +893,7 @@ refusals! {
             "annex_empty",
             [
                 "这个文件是空的，可能还没有下载完。请先在电脑上打开看一看，再上传",
-                "This file is empty; perhaps its download has not finished. Open it on your computer first, then upload it"
+                "This file is empty and may not have finished downloading. Check that it opens on your computer, then upload it again"
             ]
         ),
         /// An annex is neither a PDF nor a picture, and not of a kind that has its own advice.
@@ -902,7 +902,7 @@ refusals! {
             "annex_kind",
             [
                 "附件只能是 PDF 或照片（JPG、PNG、WebP）。压缩包请先解压；其他文件请打开后另存为 PDF",
-                "An annex is a PDF or a picture (JPEG, PNG, WebP). Unpack an archive first; open any other file and save it as PDF"
+                "Attachments must be PDFs or pictures (JPEG, PNG, WebP). Unzip any zip file first, and save other files as PDF"
             ]
         ),
         /// The community stores as many annexes as it may.
@@ -914,7 +914,7 @@ refusals! {
                     "这个小区已经存了 {MAX_ANNEXES} 份附件。请从不用的草稿里移除附件；没有表决用到的附件，上传 {UNUSED_ANNEX_DAYS} 天后自动删除"
                 ),
                 format!(
-                    "This estate stores {MAX_ANNEXES} annexes. Remove annexes from drafts that you do not need; a file that no poll names is deleted {UNUSED_ANNEX_DAYS} days after its upload"
+                    "This community has reached its limit of {MAX_ANNEXES} attachments. Remove some from drafts that you no longer need. Unused files are deleted {UNUSED_ANNEX_DAYS} days after upload"
                 )
             ]
         ),
@@ -925,7 +925,7 @@ refusals! {
             [
                 format!("公告栏 24 小时内已经发了 {MAX_BOARD_ENTRIES_PER_DAY} 份公告，请明天再发"),
                 format!(
-                    "The board got {MAX_BOARD_ENTRIES_PER_DAY} entries within 24 hours; post this one tomorrow"
+                    "You can post up to {MAX_BOARD_ENTRIES_PER_DAY} notices in 24 hours. Please post this one tomorrow"
                 )
             ]
         ),
@@ -936,7 +936,7 @@ refusals! {
             "result_stays",
             [
                 "这是系统自动发布的结果或通知，不能撤下，也不能更正。有话要说的，请另发一份公告；标题里有个人信息的，请找街道、社区或系统管理员",
-                "The service wrote this result or notice, so it can be neither taken down nor corrected. Post a notice of your own; if its title holds personal data, ask a supervisor or the operator"
+                "This was posted automatically and cannot be taken down or corrected. You can post a separate notice. If the title contains personal data, ask a supervisor or the operator"
             ]
         ),
         /// The caller may not undo this take-down.
@@ -948,7 +948,7 @@ refusals! {
                     "您不能恢复这项内容。负责人和成员撤下的，{UNDO_TAKE_DOWN_DAYS} 天内自己可以恢复，过后请找街道或社区；街道、社区或系统管理员撤下的，请找撤下的一方"
                 ),
                 format!(
-                    "You cannot put this back. The chair and members undo their own take-downs for {UNDO_TAKE_DOWN_DAYS} days, and after that a supervisor does; otherwise ask whoever took it down"
+                    "You cannot restore this. The chair and members have {UNDO_TAKE_DOWN_DAYS} days to restore what they took down, and must ask a supervisor after that. If someone else took it down, ask them"
                 )
             ]
         ),
@@ -958,7 +958,7 @@ refusals! {
             "take_down_stays",
             [
                 "这一次撤下不能单独恢复：内容后来改写过或者又撤下过，或者它是随调查、表决的标题一起撤下的。请刷新页面，从最近的一次撤下恢复起",
-                "This take-down cannot be undone alone: the text was rewritten or taken down again since, or it went with a list's title. Reload, and begin with the newest take-down"
+                "This cannot be restored on its own. It has since been edited or taken down again, or it was removed along with a consultation's title. Reload and undo the most recent removal first"
             ]
         ),
         /// The committee may not take this text down.
@@ -967,7 +967,7 @@ refusals! {
             "take_down_needs_supervisor",
             [
                 "这项内容只能由街道、社区或系统管理员撤下，本人不能同时是负责人或成员",
-                "Only a supervisor or the operator can take this down, and not one who is also chair or member"
+                "Only a supervisor or the operator can take this down, and they must not also be a chair or member"
             ]
         ),
         /// The poll's state machine does not allow this step.
@@ -978,14 +978,14 @@ refusals! {
             "nothing_to_elect",
             [
                 "表决事项里没有选举；要报名参选，先得有选举业委会的事项",
-                "No item elects anybody; there has to be an election among the items first"
+                "This vote does not include an election. Add one before taking nominations"
             ]
         ),
         /// There is no tie to decide.
         NoTie => (
             409,
             "no_tie",
-            ["没有因得票相同而待定的席位", "No equal votes leave a seat open"]
+            ["没有因得票相同而待定的席位", "There is no tie to resolve"]
         ),
         /// The rule set decides ties by lot, not by a re-vote.
         TieByLot => (
@@ -993,7 +993,7 @@ refusals! {
             "tie_by_lot",
             [
                 "按规则，得票相同由抽签决定，不再次表决",
-                "By the rules a lot decides equal votes, not another poll"
+                "Under the rules, ties are settled by drawing lots rather than by another vote"
             ]
         ),
         /// The rule set decides ties by a re-vote, not by lot.
@@ -1002,7 +1002,7 @@ refusals! {
             "tie_by_revote",
             [
                 "按规则，得票相同再次表决，不抽签",
-                "By the rules the owners vote again between equal votes; no lot is drawn"
+                "Under the rules, ties are settled by another vote rather than by drawing lots"
             ]
         ),
         /// The re-vote exists already.
@@ -1011,7 +1011,7 @@ refusals! {
             "revote_begun",
             [
                 "再次表决已经建立，请打开它继续",
-                "The poll that decides the equal votes was begun already; go on with it"
+                "A tie-break vote has already been created. Open it to continue"
             ]
         ),
         /// The question of a re-vote cannot be changed.
@@ -1020,7 +1020,7 @@ refusals! {
             "revote_fixed",
             [
                 "再次表决只能在得票相同的候选人中进行，席位不能改",
-                "A re-vote is among the tied for the open seats and asks nothing else"
+                "A tie-break vote can only cover the tied candidates and the unfilled seats"
             ]
         ),
         /// A choice has fewer than two options. That is allowed in a draft, but not in an
@@ -1030,7 +1030,7 @@ refusals! {
             "too_few_offers",
             [
                 "多选一的事项至少要有两个方案：请在表决事项里补上；只有一个方案的，请改成同意或反对的事项",
-                "A choice needs at least two offers: add them to the question, or ask for yes or no if there is only one"
+                "This question needs at least two options. Add another, or make it a yes-or-no question"
             ]
         ),
         /// No choice of this poll ended without a decision, or the poll is a run-off itself.
@@ -1039,14 +1039,14 @@ refusals! {
             "no_run_off",
             [
                 "这次表决没有第二轮：只有第一轮参与够了、又没有方案得到足够同意时才有。要再表决，请新建一次表决",
-                "This poll has no run-off: one follows only a first round in which enough took part and no offer had the majority. To vote again, create a new poll"
+                "A run-off is only possible if the first round had enough turnout and no option won a majority. To vote again, create a new vote"
             ]
         ),
         /// The run-off exists already.
         RunOffBegun => (
             409,
             "run_off_begun",
-            ["第二轮表决已经建立，请打开它继续", "The run-off was created already; go on with it"]
+            ["第二轮表决已经建立，请打开它继续", "The run-off has already been created. Open it to continue"]
         ),
         /// The offers and the extent of a run-off cannot be changed.
         RunOffFixed => (
@@ -1054,7 +1054,7 @@ refusals! {
             "run_off_fixed",
             [
                 "第二轮的方案和表决范围由第一轮决定，不能增减或修改；标题和说明可以改",
-                "The first round fixes the offers and the extent of a run-off; only titles and descriptions can be changed"
+                "A run-off's options and scope come from the first round. You can only change titles and descriptions"
             ]
         ),
         /// Only the tied candidates take part in a re-vote.
@@ -1063,13 +1063,13 @@ refusals! {
             "only_the_tied",
             [
                 "再次表决只在得票相同的候选人中进行，不再报名",
-                "A re-vote is among the tied; nobody else is nominated"
+                "Only the tied candidates can stand in a tie-break vote"
             ]
         ),
         NoRoll => (
             409,
             "no_roll",
-            ["还没有名册，请先导入", "There is no roll yet; import one first"]
+            ["还没有名册，请先导入", "There is no roll yet. Import one first"]
         ),
         /// The community already has a rehearsal, or it is a rehearsal itself.
         RehearsalRuns => (
@@ -1077,14 +1077,14 @@ refusals! {
             "rehearsal_runs",
             [
                 "这个小区正在彩排，请先结束那一次",
-                "This estate is being rehearsed; end that rehearsal first"
+                "This community already has a rehearsal in progress. End it first"
             ]
         ),
         /// The community is not a rehearsal, so it cannot be deleted.
         NoRehearsal => (
             409,
             "no_rehearsal",
-            ["这不是彩排，不能删除", "This is no rehearsal and cannot be deleted"]
+            ["这不是彩排，不能删除", "Only a rehearsal can be deleted"]
         ),
         /// The poll has no questions.
         NothingAsked => (
@@ -1092,7 +1092,7 @@ refusals! {
             "nothing_asked",
             [
                 "还没有事项；请先写要表决什么",
-                "There are no items yet; write first what is to be decided"
+                "There is nothing to vote on yet. Add a question first"
             ]
         ),
         /// The package to be announced contains something that cannot be printed or voted on.
@@ -1101,7 +1101,7 @@ refusals! {
             "package_unsound",
             [
                 "事项或候选人里有不能印上选票的内容；请检查文字后再公告",
-                "Something among items or candidates cannot be printed on a ballot; check the texts, then announce again"
+                "Some text in the questions or candidate details cannot be printed on a ballot. Check it, then announce the meeting again"
             ]
         ),
         /// The community is too large for a committee with so few seats.
@@ -1110,7 +1110,7 @@ refusals! {
             "not_small",
             [
                 "名册的户数超过了规则允许少设委员的上限；请增加席位",
-                "The roll has more households than the rules allow for so few seats; ask for more seats"
+                "The rules require a larger committee for this many households. Add more seats"
             ]
         ),
         /// This version of the roll does not count parking spaces in the way that the poll's rules
@@ -1120,7 +1120,7 @@ refusals! {
             "roll_counts_otherwise",
             [
                 "这一版名册的车位计算方式与本次表决的规则不同，请按规则重新导入",
-                "This version of the roll counts parking otherwise than the poll's rules; take it again by the rules"
+                "The roll and this vote's rules count parking spaces differently. Import the roll again using those rules"
             ]
         ),
         /// Some voters have right holders in common, and no decision has been made about them yet.
@@ -1129,7 +1129,7 @@ refusals! {
             "overlaps_undecided",
             [
                 "有的权利人部分重合，还没有人核对并写明理由；请先在名册里逐一核对",
-                "Some voters share right holders, and nobody recorded yet why they are two; do that in the roll first"
+                "Some flats have overlapping ownership. Review them on the roll first"
             ]
         ),
         /// A question about namesakes already has an answer.
@@ -1138,7 +1138,7 @@ refusals! {
             "namesakes_answered",
             [
                 "这组同名业主已经核对过；要改，请先撤销原来的回答",
-                "These namesakes were already checked. To change the answer, undo it first"
+                "These owners have already been checked. To change the answer, undo it first"
             ]
         ),
         /// A text in the poll still contains a template placeholder.
@@ -1147,7 +1147,7 @@ refusals! {
             "gaps_unfilled",
             [
                 "表决事项里还有标着“请填写”的地方；请先在“修改事项”里填好",
-                "The questions still have gaps in brackets; fill them in under “Change the questions”"
+                "The questions still have blanks in brackets. Fill them in under “Change the questions”"
             ]
         ),
         /// The person is a candidate and must not handle the poll's ballots or slips.
@@ -1156,7 +1156,7 @@ refusals! {
             "candidate_serves",
             [
                 "本次表决的候选人不能做计票人或三长；请指定别人",
-                "Whoever stands in this poll may not be its teller or canvasser; name somebody else"
+                "A candidate cannot be a teller or canvasser in the same vote. Choose someone else"
             ]
         ),
         /// The subject of the objection has not been published.
@@ -1165,7 +1165,7 @@ refusals! {
             "not_published",
             [
                 "这一项还没有公示；公示以后才能提异议",
-                "It is not published yet; objections are possible afterwards"
+                "You can only object once this has been published"
             ]
         ),
         /// The result is final, so objections are no longer possible.
@@ -1174,7 +1174,7 @@ refusals! {
             "objections_over",
             [
                 "异议期已过；请直接联系工作人员，或者向街道、社区反映",
-                "It is too late to object here; turn to the staff, or to the street office"
+                "The objection period has ended. Please contact the staff or the subdistrict office"
             ]
         ),
         TooManyObjections => (
@@ -1182,7 +1182,7 @@ refusals! {
             "too_many_objections",
             [
                 "待答复的异议太多，请直接联系工作人员",
-                "Too many objections wait for an answer; please see the staff"
+                "Too many objections are waiting for an answer. Please contact the staff"
             ]
         ),
         /// Too many issues wait to be taken up.
@@ -1191,7 +1191,7 @@ refusals! {
             "too_many_issues",
             [
                 "等待受理的问题太多，请直接联系业委会或居委会",
-                "Too many issues wait to be taken up; please see the committee or the residents' committee"
+                "Too many issues are waiting for review. Please contact the homeowners' committee or the residents' committee"
             ]
         ),
         /// The photos of the issues that wait take too much room.
@@ -1200,7 +1200,7 @@ refusals! {
             "issue_photos_full",
             [
                 "这个小区等待受理的照片太多，这一张没有保存。您提的问题还在，请把照片直接交给工作人员",
-                "Too many photos wait in this estate, and this one was not saved. Your issue stands; take the photo to the staff"
+                "Your issue was received, but this photo was not saved because too many are waiting for review. Please take it to the staff"
             ]
         ),
         /// The issue has no summary and no responsible party yet.
@@ -1209,7 +1209,7 @@ refusals! {
             "issue_not_assigned",
             [
                 "这个问题还没有受理；请先写摘要、定下由谁办理",
-                "This issue is not taken up yet; first write its summary and name who is responsible"
+                "This issue has not been assigned yet. Write a summary and choose who will handle it"
             ]
         ),
         IssueClosed => (
@@ -1217,7 +1217,7 @@ refusals! {
             "issue_closed",
             [
                 "这个问题已经办结；还有情况，请联系业委会重新办理",
-                "This issue is closed; ask the committee to open it again"
+                "This issue is closed. Ask the committee to reopen it"
             ]
         ),
         /// The raiser can no longer add to an issue or an objection, or withdraw it.
@@ -1226,7 +1226,7 @@ refusals! {
             "statement_closed",
             [
                 "这一条已经办完、撤回或写满，不能再改；还有情况，请另提一条",
-                "This one is closed, withdrawn or full, and cannot be changed; raise a new one"
+                "This cannot be changed because it has been closed or withdrawn, or has too many updates. Please submit a new one"
             ]
         ),
         /// The objection is about a ballot, or the owner's number is not the one with which it was
@@ -1236,7 +1236,7 @@ refusals! {
             "objection_stands",
             [
                 "提出以后换过手机号的异议，和说选票不是本人投的异议，不能在网上撤回；请点“补充”写明情况",
-                "An objection cannot be withdrawn here after a change of your number, or if it denies a ballot; add to it instead"
+                "You cannot withdraw an objection online if your phone number has changed, or if it is about a ballot you did not cast. Add a note to it instead"
             ]
         ),
         /// The issue has as many replies or links as it can take.
@@ -1245,7 +1245,7 @@ refusals! {
             "too_many_replies",
             [
                 "这个问题的记录已经写满；请办结它，没办完的另提一个",
-                "This issue can take no more entries; close it, and raise a new one for what is left"
+                "This issue has too many updates. Close it and raise a new one for anything unresolved"
             ]
         ),
         /// The roll's publication period is over.
@@ -1254,7 +1254,7 @@ refusals! {
             "roll_taken_down",
             [
                 "名册公示期已满，名册不再公开展示；要查自己家的一行，请联系工作人员",
-                "The publication of the roll is over; to see your own line, ask the staff"
+                "The roll is no longer on display. Ask the staff if you want to see your own entry"
             ]
         ),
         /// The list of participants is no longer public.
@@ -1263,7 +1263,7 @@ refusals! {
             "participants_taken_down",
             [
                 "结果公示期已满，参加名单不再公开展示；要查自己家的一行，请联系工作人员",
-                "The publication of the result is over, and the list is not shown any more; to see your own line, ask the staff"
+                "The list of who voted is no longer on display. Ask the staff if you want to see your own entry"
             ]
         ),
         /// The candidates' details are no longer public. Only their names are.
@@ -1272,7 +1272,7 @@ refusals! {
             "candidates_taken_down",
             [
                 "候选人资料的公开期已满，不再公开展示；姓名和得票见表决结果",
-                "The candidates' details are no longer public; their names and votes are in the result"
+                "The candidates' details are no longer public. Their names and votes are in the result"
             ]
         ),
         /// Only the estate's staff and owners with a verified identity may access the record.
@@ -1281,7 +1281,7 @@ refusals! {
             "record_not_public",
             [
                 "选举档案的公开期已满。业主可以在公开页的“文件下载”里验证身份后下载，或者向小区的工作人员索取；结果和结果证书仍然公开",
-                "The record is no longer public. Owners can download it under Files on the public page once they have proved who they are, or ask the estate's staff; result and certificate stay public"
+                "The record is no longer public, but the result and certificate still are. Owners can verify their identity under “Files” on the public page to download the record, or ask the staff"
             ]
         ),
         /// The record is still public, so no code is needed.
@@ -1290,7 +1290,7 @@ refusals! {
             "record_still_public",
             [
                 "现在不用验证码：投票结束后，选举档案可以直接下载",
-                "No code is needed yet: once the voting has ended, anybody can download the record"
+                "No code is needed yet: once voting has ended, anyone can download the record"
             ]
         ),
         /// The period of retention is over and the data are erased.
@@ -1299,7 +1299,7 @@ refusals! {
             "erased",
             [
                 "保存期限已满，这些资料已经删除；表决结果和结果证书仍然公开",
-                "The period of retention is over and these data are erased; results and certificates stay public"
+                "This data was erased at the end of its retention period. Results and certificates are still public"
             ]
         ),
         /// A supervisor placed the hold on erasure, and the caller is not a supervisor.
@@ -1308,7 +1308,7 @@ refusals! {
             "supervisors_hold",
             [
                 "这是街道、社区暂停的，只有街道、社区能修改或恢复",
-                "A supervisor placed this hold; only a supervisor can change or lift it"
+                "A supervisor placed this hold. Only a supervisor can change or lift it"
             ]
         ),
         /// The deletion of a rehearsal cannot be postponed by a hold, even during a dispute.
@@ -1317,7 +1317,7 @@ refusals! {
             "rehearsal_not_held",
             [
                 "彩排到期一律删除；要暂停删除，请回到正式的小区",
-                "A rehearsal is always deleted; put erasure on hold in the real estate"
+                "Rehearsal data is always deleted. You can only put erasure on hold for a real community"
             ]
         ),
         /// The last code was requested too recently, or too many codes were requested.
@@ -1329,7 +1329,7 @@ refusals! {
             "code_too_soon",
             [
                 "验证码刚刚发过，请稍等再要；收不到请联系工作人员",
-                "A code was sent a moment ago; wait, or ask the staff"
+                "A code has just been sent. If it does not arrive soon, ask the staff"
             ]
         ),
         /// This phone is shared by several people and has reached the carriers' limit on the number
@@ -1342,7 +1342,7 @@ refusals! {
             "phone_busy",
             [
                 "这部手机收到的验证码太多，短信公司暂时不再发；着急的话，请联系工作人员",
-                "This phone has got too many codes, and the carrier passes on no more for a while; if you are in a hurry, ask the staff"
+                "Too many codes have been sent to this phone. Try again later, or ask the staff if it is urgent"
             ]
         ),
         /// Today's share of the SMS budget is spent, for the estate or for the service.
@@ -1354,7 +1354,7 @@ refusals! {
             "sms_budget_spent",
             [
                 "今天的短信额度用完了，验证码没有发出。请联系工作人员，请管理系统的人调高额度；也可以明天再试",
-                "Today's SMS budget is spent, and no code was sent. Ask the staff to have the operator raise it, or try tomorrow"
+                "No code was sent because today's SMS limit has been reached. Ask the staff to have it raised, or try again tomorrow"
             ]
         ),
         /// The same for codes to typed numbers. Its code is that of [`Self::CodeTooSoon`], as it
@@ -1367,7 +1367,7 @@ refusals! {
             "code_too_soon",
             [
                 "今天联名的验证码已经发完，这一条没有发出。请明天再试，或者请发起人当面登记您的签名",
-                "Today's codes for petitions are used up, and this one was not sent. Try tomorrow, or let the initiator take your signature in person"
+                "No more petition codes can be sent today. Try again tomorrow, or sign in person with the initiator"
             ]
         ),
         /// This network address has reached its hourly limit of codes for manually entered numbers.
@@ -1379,7 +1379,7 @@ refusals! {
             "address_codes_spent",
             [
                 "这个网络一小时里要的验证码太多，这一条没有发出。请关掉 Wi-Fi，用手机流量再试，或者过一会儿再来",
-                "Too many codes were asked for from this network in an hour, and this one was not sent. Switch to mobile data, or come back later"
+                "No code was sent because this network has requested too many in the past hour. Switch to mobile data, or try again later"
             ]
         ),
         /// The estate has sent its test messages for this hour. Its code is that of the operator's
@@ -1392,7 +1392,7 @@ refusals! {
             "too_many_requests",
             [
                 "测试短信每小时最多发 5 条，请过一会儿再试",
-                "At most 5 test messages are sent in an hour; try again later"
+                "You can send up to 5 test messages an hour. Try again later"
             ]
         ),
         /// The code has already been resent once.
@@ -1401,22 +1401,22 @@ refusals! {
             "code_sent_twice",
             [
                 "验证码已经发过两次；收不到请联系工作人员",
-                "The code was sent twice; if none arrived, ask the staff"
+                "The code has already been sent twice. If it has not arrived, ask the staff"
             ]
         ),
         CodeWrong => (
             422,
             "code_wrong",
-            ["验证码不对，请看清楚再输一次", "That is not the code; look again"]
+            ["验证码不对，请看清楚再输一次", "That code is wrong. Check it and try again"]
         ),
         /// The code was used, has expired, was tried too often, has another purpose, or was never
         /// sent.
         CodeWorthless => (
             410,
             "code_worthless",
-            ["这个验证码已经失效，请重新获取", "The code is no longer good; ask for another"]
+            ["这个验证码已经失效，请重新获取", "This code is no longer valid. Request a new one"]
         ),
-        VotingEnded => (409, "voting_ended", ["投票已经截止", "The voting has ended"]),
+        VotingEnded => (409, "voting_ended", ["投票已经截止", "Voting has ended"]),
         PollCancelled => (409, "poll_cancelled", ["这次表决已经取消", "The poll was cancelled"]),
         /// The rule set requires that electronic votes are cast on the official platform.
         VotingElsewhere => (
@@ -1424,7 +1424,7 @@ refusals! {
             "voting_elsewhere",
             [
                 "本地规定电子投票在官方平台进行；这里可以要纸质选票",
-                "By the local rules electronic votes are cast on the official platform; paper can be had here"
+                "Local rules require online votes to be cast on the official platform. You can request a paper ballot here"
             ]
         ),
         /// The poll uses neither slips nor electronic ballots.
@@ -1440,20 +1440,20 @@ refusals! {
         VotedAlready => (
             409,
             "voted_already",
-            ["您已经投过票，按规则不能再投", "You have voted; the rules allow no more"]
+            ["您已经投过票，按规则不能再投", "You have already voted, and the rules do not allow you to vote again"]
         ),
         /// The same ballot is logged already.
         BallotLogged => (
             409,
             "ballot_logged",
-            ["这张选票已经收到过", "This very ballot was received before"]
+            ["这张选票已经收到过", "This ballot has already been received"]
         ),
         VotedOnPaper => (
             409,
             "voted_on_paper",
             [
                 "已经用纸质选票投过，不能再投电子票",
-                "There is a paper ballot already; no electronic one can be cast"
+                "You have already voted on paper, so you cannot vote online"
             ]
         ),
         /// The voter has voted electronically. Under the `first_valid` rule, the envelope is not
@@ -1463,7 +1463,7 @@ refusals! {
             "voted_electronically",
             [
                 "已经有有效的电子票，这个信封不拆封",
-                "There is an electronic ballot that counts; the envelope stays sealed"
+                "This voter has already voted online. Keep the envelope sealed"
             ]
         ),
         /// The ballot does not exist or is already void.
@@ -1472,20 +1472,20 @@ refusals! {
             "nothing_to_void",
             [
                 "没有这张选票，或者已经作废；请核对业主的序号",
-                "There is no such ballot, or it is void already; check the voter's number"
+                "This ballot does not exist or has already been voided. Check the voter's number"
             ]
         ),
         /// The opening (`opening.json`) does not allow this extension, or it is too late to extend.
         CannotExtend => (
             409,
             "cannot_extend",
-            ["不能这样延长投票", "The voting cannot be extended so"]
+            ["不能这样延长投票", "This extension is not allowed"]
         ),
         /// The voting has not ended yet.
         NotEndedYet => (
             409,
             "not_ended_yet",
-            ["投票还没有截止；请截止以后再做", "The voting has not ended yet; do it afterwards"]
+            ["投票还没有截止；请截止以后再做", "You can only do this after voting ends"]
         ),
         /// The log does not allow this entry at this point.
         LogOrder => (
@@ -1493,7 +1493,7 @@ refusals! {
             "log_order",
             [
                 "表决还没有进行到这一步，或者已经过了；请看进度上的下一步",
-                "The poll has not come to this yet, or is past it; look at its next step"
+                "This is not available at the current stage. See the next step under “Progress”"
             ]
         ),
         /// The log has no such entry, or fewer entries than requested.
@@ -1502,7 +1502,7 @@ refusals! {
             "not_in_log",
             [
                 "公开记录里没有这一条；请核对序号或查票码",
-                "The log has no such entry; check its number or your tracker"
+                "This entry is not in the public log. Check the entry number or your tracker"
             ]
         ),
         /// The poll's record would be too large with this many ballots.
@@ -1515,7 +1515,7 @@ refusals! {
                     with_commas(MAX_VOTERS)
                 ),
                 format!(
-                    "Too many voters for the record: a poll has at most {}, and fewer with very many items. Take fewer items, or hold several polls",
+                    "There are too many voters. The limit is {}, or lower if there are many questions. Remove some questions, or split this into several votes",
                     with_commas(MAX_VOTERS)
                 )
             ]
@@ -1527,7 +1527,7 @@ refusals! {
             "restored",
             [
                 "服务器出过故障，正在核对记录，暂时不能投票，也不能登记信封；请稍后再试。纸质选票可以先交给工作人员保管",
-                "The service had a failure, and its log is being checked: no vote and no envelope can be entered now; try again later. The staff can keep a paper ballot until then"
+                "Voting and envelope entry are paused while records are checked after a server failure. Try again later, or leave a paper ballot with the staff"
             ]
         ),
         /// The database is empty, and the backup folder has backups of another one.
@@ -1536,7 +1536,7 @@ refusals! {
             "database_empty",
             [
                 "数据库是空的，备份文件夹里却有另一个数据库的备份。请从备份恢复；确实要从头开始，请把这些备份移到别处",
-                "The database is empty, and the backup folder has backups of another one. Restore it, or move those backups away to begin anew"
+                "The database is empty, but the backup folder contains backups of another database. Restore one, or move them elsewhere to start afresh"
             ]
         ),
         /// The system clock differs too much from the latest recorded time and must be checked
@@ -1546,7 +1546,7 @@ refusals! {
             "clock_doubted",
             [
                 "系统的时间要先核对，这一步没有办成。请工作人员在工作台确认时间，然后再试一次",
-                "The service's clock has to be checked first. Ask staff to confirm the time in the staff console, then try again"
+                "The service's clock must be checked first. Ask staff to confirm the time in the staff console, then try again"
             ]
         ),
         NotOpenYet => (
@@ -1554,14 +1554,14 @@ refusals! {
             "not_open_yet",
             [
                 "投票还没有开始；开始时间写在会议公告上",
-                "The voting has not begun; the notice of the meeting says when it does"
+                "Voting has not started yet. See the meeting notice for the start time"
             ]
         ),
         /// The nonce has expired, was used, or was not issued by the service.
         ChallengeWorthless => (
             410,
             "challenge_worthless",
-            ["等的时间太长，请重试", "That took too long; try again"]
+            ["等的时间太长，请重试", "That took too long. Try again"]
         ),
         /// The proof that the caller holds the credential is invalid.
         NotProven => (
@@ -1569,7 +1569,7 @@ refusals! {
             "not_proven",
             [
                 "扫到的二维码不对；请重新扫描投票通知单上的二维码",
-                "The slip's credential does not fit; scan the slip's code again"
+                "This QR code is not valid. Scan the code on your slip again"
             ]
         ),
         /// No slip of this voter has this serial.
@@ -1578,7 +1578,7 @@ refusals! {
             "slip_unknown",
             [
                 "编号不对；请核对投票通知单上的编号",
-                "The slip's number does not fit; look at the slip again"
+                "This number is wrong. Check the number on your slip"
             ]
         ),
         /// The slip or paper belongs to a building where the caller does not work.
@@ -1587,7 +1587,7 @@ refusals! {
             "other_building",
             [
                 "这张票不在分给您的楼里；请交给负责那栋楼的人，或者请负责人把那栋楼分给您",
-                "This one belongs to a building that is not yours; give it to whoever visits that building, or ask the chair to assign it to you"
+                "This building is not assigned to you. Pass this to the person who covers it, or ask the chair to assign it to you"
             ]
         ),
         /// The slip was replaced or voided.
@@ -1596,7 +1596,7 @@ refusals! {
             "slip_void",
             [
                 "这张投票通知单已经换发，不能再用；请用新的通知单，没有收到请联系工作人员",
-                "This slip was replaced; use the new one, or ask the staff if none came"
+                "This slip was replaced. Use the new one, or ask the staff if you have not received it"
             ]
         ),
         /// No slip with this serial was sent by SMS.
@@ -1605,7 +1605,7 @@ refusals! {
             "slip_not_sent",
             [
                 "这个编号不能在这里用。拿到纸质通知单的，请用手机扫上面的二维码，不用输入编号；收到短信的，请核对最新一条里的编号",
-                "This number cannot be used here. With a slip on paper, scan its QR code and type nothing; with an SMS, check the number in the latest one"
+                "This number cannot be used here. If you have a printed slip, just scan its QR code. If you received an SMS, check the number in the latest message"
             ]
         ),
         /// None of the selected voters has a printable slip: their slips are void or were sent by
@@ -1615,7 +1615,7 @@ refusals! {
             "no_slips",
             [
                 "这里没有可以打印的通知单：已经作废，或者用短信发出；要打印，请先补发",
-                "There is no slip to print here: they are void, or were sent by SMS; to print one, issue another first"
+                "These slips are void or were sent by SMS. Issue replacements if you need to print them"
             ]
         ),
         /// The slip was sent by SMS and cannot be printed.
@@ -1624,7 +1624,7 @@ refusals! {
             "slip_sent",
             [
                 "这位业主的通知单已经用短信发出，不再打印；要纸质通知单，请先补发",
-                "This voter's slip was sent by SMS and is not printed; to print one, issue another first"
+                "This voter's slip was sent by SMS. Issue a replacement if you need to print it"
             ]
         ),
         /// The frozen voter list has no phone number for this voter.
@@ -1633,7 +1633,7 @@ refusals! {
             "slip_needs_phone",
             [
                 "名册锁定时没有这位业主的手机号，之后补的不能用来投票；请把通知单打印出来寄去，或者用纸质选票",
-                "The frozen list has no phone of this voter, and one that was added since opens no vote; print the slip and post it, or give a paper ballot"
+                "This voter had no phone number when the roll was locked, and numbers added later cannot be used. Send a printed slip by post, or give them a paper ballot"
             ]
         ),
         /// The frozen roll has no ID number for this voter.
@@ -1642,7 +1642,7 @@ refusals! {
             "slip_needs_id_number",
             [
                 "名册上没有这位业主的证件号码，不能用短信发通知单；请把通知单打印出来寄去，或者用纸质选票",
-                "The roll has no ID number of this voter, so no slip is sent by SMS; print it and post it, or give a paper ballot"
+                "The slip cannot be sent by SMS because this voter has no ID number on the roll. Send it by post, or give them a paper ballot"
             ]
         ),
         /// The SMS could not be sent until after the voting has ended.
@@ -1654,7 +1654,7 @@ refusals! {
                     "夜里不发短信，等到早上{MORNING_HOUR}点再发，投票已经截止；请把通知单打印出来，或者用纸质选票"
                 ),
                 format!(
-                    "No SMS goes out at night, and at {MORNING_HOUR:02}:00 the voting will have ended; print the slip, or give a paper ballot"
+                    "Messages are not sent at night, and voting ends by {MORNING_HOUR:02}:00. Print the slip, or give the voter a paper ballot"
                 )
             ]
         ),
@@ -1664,7 +1664,7 @@ refusals! {
             "sent_by_authority",
             [
                 "这次表决的投票资格码不在本系统里；请资格码制作方把通知单寄给外地业主",
-                "An authority makes the credentials of this poll and the service has none; the authority sends slips to owners far away itself"
+                "The credential authority issues the slips for this vote. Ask it to send them to owners who are away"
             ]
         ),
         /// The entered characters do not match the last four characters of the ID number.
@@ -1673,7 +1673,7 @@ refusals! {
             "last_four_wrong",
             [
                 "证件号码的最后四位不对，请看着证件再输一次",
-                "These are not the last four characters of the ID number; look at the document and type them again"
+                "That does not match the last four characters of your ID number. Check your ID and try again"
             ]
         ),
         VoterHasNoPhone => (
@@ -1681,7 +1681,7 @@ refusals! {
             "voter_has_no_phone",
             [
                 "本次表决的名册上没有您的手机号；请工作人员看证件确认",
-                "The roll of this poll has no phone of yours; a member of the staff can confirm you by your document"
+                "Your phone number is not on the roll for this vote. Show your ID to a staff member instead"
             ]
         ),
         /// The rule set does not accept this way of identifying voters.
@@ -1690,7 +1690,7 @@ refusals! {
             "level_not_allowed",
             [
                 "本次表决不能用这种方式确认身份；请用投票页面上列出的方式，或者请工作人员当面确认",
-                "This poll does not take that as a proof of who you are; use a way that the voting page offers, or ask the staff"
+                "This ID method is not accepted for this vote. Choose one on the voting page, or ask the staff"
             ]
         ),
         /// Only a witness can identify this voter, because the voter is a company, the developer,
@@ -1700,7 +1700,7 @@ refusals! {
             "witness_only",
             [
                 "这位业主（单位、建设单位，或者名册上没有证件号码）要由工作人员当面核对证件",
-                "For this owner (a company, the developer, or without an ID number on the roll) a member of the staff has to look at the documents"
+                "Companies, the developer and owners with no ID number on the roll must show their documents to a staff member"
             ]
         ),
         /// Nobody may vote for a flat whose owner is unknown.
@@ -1713,21 +1713,21 @@ refusals! {
             ]
         ),
         /// The voter has not passed the second identity check yet.
-        NotRecognised => (403, "not_recognised", ["请先确认身份", "Confirm who you are first"]),
+        NotRecognised => (403, "not_recognised", ["请先确认身份", "Please verify your identity first"]),
         /// The real-name service identified a different person.
         AnotherPerson => (
             403,
             "another_person",
             [
                 "刚才认证的姓名和证件，与名册上这张通知单的业主不一致；请业主本人认证，或者请工作人员当面确认",
-                "Name and document are not those of the owner on this slip; the owner has to do it, or a member of the staff confirms"
+                "The name and ID do not match the owner on this slip. The owner must verify their own identity, or show their ID to a staff member"
             ]
         ),
         /// The second factor is already verified.
         RecognisedAlready => (
             409,
             "recognised_already",
-            ["身份已经确认，不用再认证", "You are confirmed already"]
+            ["身份已经确认，不用再认证", "Your identity has already been verified"]
         ),
         /// The reference that identifies the real-name verification is no longer valid.
         ReferenceWorthless => (
@@ -1735,14 +1735,14 @@ refusals! {
             "reference_worthless",
             [
                 "这次认证已经过期，请回到投票页面重新开始",
-                "This confirmation is too old; go back to the voting page and begin again"
+                "This identity check has expired. Go back to the voting page and start again"
             ]
         ),
         /// The voting session has ended, or the token is invalid.
         CastSessionEnded => (
             401,
             "cast_session_ended",
-            ["等的时间太长，请重新扫描投票通知单", "The session has ended; scan the slip again"]
+            ["等的时间太长，请重新扫描投票通知单", "The session has ended. Scan the slip again"]
         ),
         /// The caller may not confirm this voter, because they printed slips, or issued or
         /// delivered a slip of this voter.
@@ -1751,7 +1751,7 @@ refusals! {
             "same_hand",
             [
                 "打印过通知单，或者发放、送过这位业主通知单的人不能确认其身份，请另一位工作人员来",
-                "Whoever printed slips, or issued or delivered one of this voter, may not confirm them; ask another member of the staff"
+                "You cannot check this voter's identity because you printed slips, or issued or delivered theirs. Ask a colleague"
             ]
         ),
         /// A password reset links the caller to someone who has handled the slip.
@@ -1814,7 +1814,7 @@ refusals! {
             "deliveries_full",
             [
                 "这位业主的送达记录太多，不能再加；请告诉负责人，改用纸质选票",
-                "There are too many records about this voter's slips; tell the chair, and give a paper ballot"
+                "No more deliveries can be recorded for this voter. Tell the chair, and give the voter a paper ballot"
             ]
         ),
         /// No household needs a public notice, because none is unreachable.
@@ -1823,7 +1823,7 @@ refusals! {
             "nobody_unreachable",
             [
                 "没有需要公告送达的住户；请先上门，记下“没人在家”或者“拒收”",
-                "No flat needs a public notice; visit first, and note where nobody is home or the slip is refused"
+                "No flats need delivery by public notice yet. Visit them first, and record any where nobody is home or the slip is refused"
             ]
         ),
         /// A reminder was already sent, or it would arrive after the voting ends.
@@ -1832,7 +1832,7 @@ refusals! {
             "reminder_too_late",
             [
                 "离截止太近，不能再发提醒短信；请尽快投票",
-                "The end is too near for a reminder; the vote should be cast now"
+                "Voting ends too soon to send a reminder. Please vote now"
             ]
         ),
         /// The voter has no phone number to send a reminder to.
@@ -1841,7 +1841,7 @@ refusals! {
             "reminder_without_phone",
             [
                 "名册上没有您能收短信的手机号，发不了提醒；请记下截止时间",
-                "The roll has no mobile number of yours, so no reminder can be sent; please note when the voting ends"
+                "We cannot send a reminder because your mobile number is not on the roll. Please make a note of when voting ends"
             ]
         ),
         /// The SMS provider sends nothing but one-time codes.
@@ -1850,7 +1850,7 @@ refusals! {
             "sms_codes_only",
             [
                 "本网站的短信只能发验证码，发不了通知单、提醒和其他通知；请改用打印、电话或上门",
-                "This site's SMS carry only codes, and no slips, reminders or other notices; print, call or visit instead"
+                "This site can only send verification codes by SMS. For slips, reminders and other notices, please print, call or visit instead"
             ]
         ),
         /// Paper ballots and new slips can be requested only after slips are issued and before the
@@ -1860,7 +1860,7 @@ refusals! {
             "requests_closed",
             [
                 "现在不能申请：通知单还没有做好，或者投票已经结束；有问题请联系工作人员",
-                "Nothing can be asked for now: the slips are not made yet, or the voting is over; ask the staff"
+                "Requests are closed because the slips are not ready yet or voting has ended. Ask the staff for help"
             ]
         ),
         /// No voter of the poll has a unit at this address.
@@ -1869,14 +1869,14 @@ refusals! {
             "home_unknown",
             [
                 "这次表决的名册上没有这个房号；请核对楼栋、单元和房号，没有填错就请联系工作人员",
-                "This vote's roll has no such room; check building, stair and room, and if they are right ask the staff"
+                "This flat is not on the roll for this vote. Check the building, stairwell and flat number. If they are correct, ask the staff"
             ]
         ),
         /// The owner token is expired or invalid.
         OwnerPassEnded => (
             401,
             "owner_pass_ended",
-            ["验证已经过期，请重新获取验证码", "Your proof has expired; ask for a new code"]
+            ["验证已经过期，请重新获取验证码", "Your verification has expired. Request a new code"]
         ),
         /// The token comes from a remembered browser, but this action requires a code entered
         /// within the last hour.
@@ -1885,7 +1885,7 @@ refusals! {
             "owner_code_needed",
             [
                 "这件事要再收一次验证码，确认是您本人",
-                "This takes a new code, to confirm that it is you"
+                "Please request a new code to confirm your identity"
             ]
         ),
         /// The newest roll no longer has this owner for the flat.
@@ -1894,7 +1894,7 @@ refusals! {
             "former_owner",
             [
                 "现在的名册上，这一户的业主不是您；如果不对，请办业主登记，或者找业委会",
-                "Today's roll does not have you for this flat; if that is wrong, register as an owner or ask the committee"
+                "You are not listed as an owner of this flat. If that is wrong, register as an owner or contact the committee"
             ]
         ),
         /// The petition code is wrong, used or expired. Saying which would reveal whether somebody
@@ -1904,7 +1904,7 @@ refusals! {
             "code_wrong_or_old",
             [
                 "验证码不对，或者已经失效；请看清楚再输一次，还不行就再发一次",
-                "The code is wrong or no longer valid; look again, or ask for another"
+                "This code is wrong or no longer valid. Check it, or request a new one"
             ]
         ),
         /// The petition was handed in, given up, or has lapsed.
@@ -1913,7 +1913,7 @@ refusals! {
             "petition_ended",
             [
                 "这份联名已经递交或结束，不能再签名、撤回或修改",
-                "This petition was handed in or has ended; it takes no more signatures, withdrawals or changes"
+                "This petition has been submitted or has ended. You can no longer sign it, change it or withdraw a signature"
             ]
         ),
         /// The petition has not reached its threshold.
@@ -1922,7 +1922,7 @@ refusals! {
             "petition_short",
             [
                 "签名还不够，不能递交；也许刚有人撤回，请刷新看看还差多少",
-                "Too few have signed to hand it in; somebody may just have withdrawn, so reload to see what is missing"
+                "There are not enough signatures to submit this petition. Someone may have just withdrawn. Reload to see how many are needed"
             ]
         ),
         /// A petition without a roll has as many lines as it may.
@@ -1931,7 +1931,7 @@ refusals! {
             "petition_full",
             [
                 "这份联名的记录已满，不能再加；请签在纸上，交给发起人",
-                "This petition can take no more lines; sign on paper and give it to the initiator"
+                "This petition cannot accept any more signatures online. Sign on paper and give it to the initiator"
             ]
         ),
         /// In a petition without a roll, the phone has signed for another flat.
@@ -1940,7 +1940,7 @@ refusals! {
             "phone_has_signed",
             [
                 "这个手机号已经为另一户签过名，您这一户还没有记上。请换一个手机号，或者签在纸上，交给发起人",
-                "This phone has signed for another flat, and yours is not recorded. Use another phone, or sign on paper and give it to the initiator"
+                "Your signature was not recorded because this phone was already used for another flat. Use another phone, or sign on paper and give it to the initiator"
             ]
         ),
         /// The initiator, or the community, has too many petitions.
@@ -1949,7 +1949,7 @@ refusals! {
             "too_many_petitions",
             [
                 "发起的联名太多了，暂时不能再发起；请用已有的联名，或者请另一位业主发起",
-                "Too many petitions were opened; use one that exists, or let another owner open it"
+                "Too many petitions have been started. Use an existing one, or ask another owner to start it"
             ]
         ),
         /// The petition's roll has no voter with this flat and name.
@@ -1958,7 +1958,7 @@ refusals! {
             "petitioner_unknown",
             [
                 "发起联名时的名册上，这个房号没有这位业主；请核对房号和姓名。没有填错的，请业主签在纸上，交给街道核对",
-                "The roll, as it was when the petition began, has no such owner in this flat; check both. If they are right, take the owner's signature on paper to the subdistrict office"
+                "This name and flat were not on the roll when the petition started. If both are correct, take the owner's signature on paper to the subdistrict office"
             ]
         ),
         /// The initiator has entered too many names today that are not on the roll.
@@ -1967,7 +1967,7 @@ refusals! {
             "too_many_unknown_names",
             [
                 "填错房号或姓名的次数太多了，要过一天才能接着登记；请业主先签在纸上，或者自己用手机签",
-                "Too many flats or names were wrong, so entering stops for up to a day; owners can sign on paper or by phone meanwhile"
+                "You entered too many wrong flats or names and must wait up to a day. Meanwhile, owners can sign on paper or by phone"
             ]
         ),
         /// A number that the staff changed before the petition has withdrawn this signature once,
@@ -1977,7 +1977,7 @@ refusals! {
             "signature_entered_again",
             [
                 "这个手机号在联名发起前不久改过，发起人已经按签字重新登记，不能再用它撤回；要撤回，请找发起人去掉，或者告诉街道",
-                "This number was changed shortly before the petition, and the initiator has entered the signature again; to withdraw it, ask the initiator or tell the subdistrict office"
+                "You cannot withdraw by phone, because this number changed shortly before the petition started and the initiator has re-entered the signature. Ask the initiator or the subdistrict office"
             ]
         ),
         /// The owner has withdrawn by phone, so the initiator cannot enter a signature for them.
@@ -1986,7 +1986,7 @@ refusals! {
             "signer_withdrew",
             [
                 "这位业主已经自己撤回，不能代为登记；想再签的，请业主自己用手机签",
-                "This owner has withdrawn; only they can sign again, by phone"
+                "This owner withdrew their signature. To sign again, they must use their own phone"
             ]
         ),
         /// A published list cannot be changed.
@@ -1995,14 +1995,14 @@ refusals! {
             "list_frozen",
             [
                 "已经发布，不能再改；要改内容，请取消后另起一份",
-                "It is published and cannot be changed; cancel it and write a new one"
+                "This has been published and cannot be changed. Cancel it and create a new one"
             ]
         ),
         /// The list is a draft, or its notice period still runs.
         ListNotOpen => (
             409,
             "list_not_open",
-            ["还没有开始，请到了开始时间再来", "It has not opened yet; come back when it has"]
+            ["还没有开始，请到了开始时间再来", "This has not opened yet. Please come back after the start time"]
         ),
         /// The list is closed or cancelled, or the line was signed after its last day.
         ListEnded => (
@@ -2010,7 +2010,7 @@ refusals! {
             "list_ended",
             [
                 "已经截止，截止以后的答复不能登记",
-                "It has ended, and answers from after the end cannot be entered"
+                "The deadline has passed, and late responses cannot be entered"
             ]
         ),
         /// Owners still have time to answer, and not all have.
@@ -2019,7 +2019,7 @@ refusals! {
             "list_still_runs",
             [
                 "还没到截止时间，还有业主没有答复，不能提前结束",
-                "Owners still have time and not all have answered, so it cannot be closed yet"
+                "You can only close this before the deadline if every owner has responded"
             ]
         ),
         /// Only a signed vote that runs or has passed has shares.
@@ -2028,7 +2028,7 @@ refusals! {
             "list_without_cost",
             [
                 "只有已经发布、正在进行或者已经通过的记名表决，才能分摊费用",
-                "Only a signed vote that is published and runs, or has passed, has a cost to share"
+                "Costs can only be shared for a recorded vote that is in progress or has passed"
             ]
         ),
         /// Only a closed list has a table.
@@ -2037,7 +2037,7 @@ refusals! {
             "list_not_closed",
             [
                 "结束以后才有汇总表和证据文件",
-                "There is a table, and an evidence file, only once the list is closed"
+                "The summary table and evidence file will be available once this closes"
             ]
         ),
         ListWithoutEvidence => (
@@ -2053,7 +2053,7 @@ refusals! {
             "petition_not_handed_in",
             [
                 "联名递交以后才有证据文件",
-                "A petition has an evidence file only once it is handed in"
+                "The evidence file will be available once the petition is submitted"
             ]
         ),
         /// The file would tell a petition's initiator too much of the roll.
@@ -2062,7 +2062,7 @@ refusals! {
             "evidence_withheld",
             [
                 "这份联名的证据文件里有业主名册的内容，请找街道、社区的监督人员下载",
-                "This petition’s evidence file has data of the roll; ask a supervisor to download it"
+                "This petition’s evidence file contains data from the roll. Ask a supervisor to download it"
             ]
         ),
         ReceiptUnknown => (
@@ -2070,7 +2070,7 @@ refusals! {
             "receipt_unknown",
             [
                 "这不是本小区签发的回执；请重新扫回执图片上的二维码",
-                "This is no receipt that this estate has signed; scan the code on its picture again"
+                "This receipt was not issued by this community. Scan its QR code again"
             ]
         ),
         /// The owner is no voter of the list's extent.
@@ -2079,7 +2079,7 @@ refusals! {
             "not_on_list",
             [
                 "您填的房屋不在这次的范围里。如果您在范围里另有房屋，请用那套房屋的房号重新验证",
-                "This flat is not among those that are asked. If you own one that is, prove who you are with that flat"
+                "This flat is not included in this consultation. If you own another flat that is, verify your identity using that flat"
             ]
         ),
         /// The roll no longer has the voter for whom a line is entered.
@@ -2088,7 +2088,7 @@ refusals! {
             "voter_gone",
             [
                 "名册更正过，这一户的业主变了；请刷新名单，核对后重新登记",
-                "The roll was corrected and this flat has other owners now; reload the list, check, and enter it again"
+                "This flat's owners have changed on the roll. Reload and check the list, then enter the response again"
             ]
         ),
         /// The community has too many lists that are drafts or running.
@@ -2100,7 +2100,7 @@ refusals! {
                     "没结束的意见征集和记名表决已经有 {MAX_UNFINISHED_LISTS} 份；请先结束或删掉不用的"
                 ),
                 format!(
-                    "{MAX_UNFINISHED_LISTS} lists are drafts or running; close or delete some first"
+                    "There are already {MAX_UNFINISHED_LISTS} unfinished consultations. Close or delete some first"
                 )
             ]
         ),
@@ -2111,7 +2111,7 @@ refusals! {
             [
                 format!("这一户已经登记了 {MAX_LINES_PER_VOTER} 次，不能再加；请联系工作人员"),
                 format!(
-                    "This home has {MAX_LINES_PER_VOTER} lines already and can have no more; ask the staff"
+                    "This home has reached the limit of {MAX_LINES_PER_VOTER} responses. Please contact the staff"
                 )
             ]
         ),
@@ -2121,7 +2121,7 @@ refusals! {
             "scans_full",
             [
                 format!("已经有 {MAX_LIST_SCANS} 份扫描件，不能再加；一份 PDF 可以有很多页"),
-                format!("There are {MAX_LIST_SCANS} scans already; one PDF can have many pages")
+                format!("You can upload up to {MAX_LIST_SCANS} scans. Combine several pages into one PDF")
             ]
         ),
         /// The address lies outside the poll's extent.
@@ -2130,7 +2130,7 @@ refusals! {
             "outside_extent",
             [
                 "这个房号不在这次的表决范围里，不用投票",
-                "This flat lies outside the part of the estate that votes this time"
+                "This flat is not included in this vote"
             ]
         ),
         /// The roll has no voter in a part of the poll's extent.
@@ -2139,7 +2139,7 @@ refusals! {
             "extent_empty",
             [
                 "表决范围里有的楼栋或单元，现在的名册上没有；请在表决事项里重新选择范围",
-                "The roll no longer has a building or stair of the extent; choose the extent again under the questions"
+                "A building or stairwell chosen for this vote is no longer on the roll. Edit the questions and choose again who can vote"
             ]
         ),
         /// The poll has no cost to split, or there is no roll to split it over.
@@ -2148,7 +2148,7 @@ refusals! {
             "no_shares",
             [
                 "没有分摊表：要先导入名册，并给维修资金或改建的事项填上金额；附了约定分摊表的不另计算",
-                "There are no shares: they need a roll and an amount for the fund or for rebuilding, and none are computed beside agreed ones"
+                "To calculate cost shares, import the roll and enter an amount for the repair or rebuilding. Shares are not calculated if an agreed split is attached"
             ]
         ),
         /// A final sum can be split only for a cost that a final result has carried.
@@ -2157,7 +2157,7 @@ refusals! {
             "cost_not_carried",
             [
                 "这一项没有通过，或者结果还没有生效，不能按结算金额分摊",
-                "This item was not carried, or the result is not final, so no final sum can be split"
+                "The final cost can only be shared once the item has passed and the result is final"
             ]
         ),
         /// A reminder was sent to this stair (单元) less than three days ago.
@@ -2166,7 +2166,7 @@ refusals! {
             "stair_reminded",
             [
                 "这个单元三天内已经提醒过；请过几天再发，或者张贴投票提醒",
-                "This stair was reminded within three days; wait, or put up a notice"
+                "This stairwell was reminded in the last three days. Wait, or put up a notice"
             ]
         ),
         /// The delivery record is already marked as wrong.
@@ -2175,7 +2175,7 @@ refusals! {
             "delivery_taken_back",
             [
                 "这条送达记录已经撤回过，不用再撤",
-                "This record was taken back already; nothing needs to be done"
+                "This delivery record has already been withdrawn"
             ]
         ),
         /// No voting session for this slip is waiting for a witness.
@@ -2184,7 +2184,7 @@ refusals! {
             "nobody_waits",
             [
                 "没有人在用这张通知单等待确认；请业主先扫描通知单",
-                "Nobody with this slip waits to be confirmed; the voter has to scan it first"
+                "Nobody is waiting for an ID check with this slip. Ask the voter to scan it first"
             ]
         ),
         /// The ballot is invalid: altered, or made for another election.
@@ -2193,7 +2193,7 @@ refusals! {
             "ballot_false",
             [
                 "选票没有通过核验，没有收下；请重新扫描投票通知单再投",
-                "The ballot did not pass its checks and was not taken; open the slip again"
+                "Your ballot could not be verified and was not accepted. Scan your slip and vote again"
             ]
         ),
         /// The ballot's credential does not match the session's.
@@ -2202,14 +2202,14 @@ refusals! {
             "ballot_of_another",
             [
                 "这张选票不是用您的投票通知单做的；请重新扫描自己的通知单再投",
-                "The ballot was not made with your slip; scan your own slip and vote again"
+                "This ballot does not match your slip. Scan your own slip and vote again"
             ]
         ),
         /// Another ballot of this voter is being processed.
         CastInFlight => (
             409,
             "cast_in_flight",
-            ["您的选票正在处理，请稍等", "Your ballot is being taken; wait a moment"]
+            ["您的选票正在处理，请稍等", "Your ballot is being processed. Please wait a moment"]
         ),
         /// The checkpoint does not belong to any log of this service, or its signature is invalid.
         CheckpointFalse => (
@@ -2217,7 +2217,7 @@ refusals! {
             "checkpoint_false",
             [
                 "不是本系统签名的检查点；请用本系统发布的原文件",
-                "Not a checkpoint that this service signed; give the very file that it published"
+                "This checkpoint was not signed by this service. Use the original published file"
             ]
         ),
         /// The restored database is older than the checkpoint.
@@ -2226,14 +2226,14 @@ refusals! {
             "copy_too_old",
             [
                 "备份比检查点旧，缺少已经确认的记录；请找更新的备份",
-                "The copy is older than the checkpoint and lacks entries; find a newer one"
+                "The backup is older than the checkpoint and is missing entries. Use a newer backup"
             ]
         ),
         /// The log in the restored database does not match the checkpoint.
         CopyForked => (
             409,
             "copy_forked",
-            ["备份里的记录与检查点不一致", "The copy's log is another one than the checkpoint's"]
+            ["备份里的记录与检查点不一致", "The log in the backup does not match the checkpoint"]
         ),
         /// The log already records a different set of lost entries for this restore.
         LossLogged => (
@@ -2241,7 +2241,7 @@ refusals! {
             "loss_logged",
             [
                 "公开记录已经写明这次恢复丢了哪些记录，不能再改；请保留这个检查点",
-                "The log says already what this restoration lost, and that stands; keep the checkpoint"
+                "The entries lost in this restore are already recorded in the log, which cannot be changed. Keep this checkpoint"
             ]
         ),
         /// The receipt was not signed with this poll's key.
@@ -2250,7 +2250,7 @@ refusals! {
             "receipt_false",
             [
                 "这不是本次表决的回执，或者不完整；请打开投票后保存的回执文件",
-                "This is no receipt of this poll, or not all of it; open the file that you saved after voting"
+                "This receipt is incomplete or belongs to another vote. Open the file that you saved after voting"
             ]
         ),
         /// The receipt's ballot is in the log, so it was not lost.
@@ -2259,7 +2259,7 @@ refusals! {
             "receipt_not_lost",
             [
                 "这张票没有丢，公开记录里有它；如果查票没有通过，请保留回执并提出异议",
-                "This ballot was not lost: the log has it. If its check fails, keep the receipt and file an objection"
+                "This ballot is in the public log and was not lost. If you cannot verify it, keep the receipt and file an objection"
             ]
         ),
         /// The opening is already prepared, so keys, voters and lists can no longer change.
@@ -2268,7 +2268,7 @@ refusals! {
             "opening_prepared",
             [
                 "开票前的材料已经锁定，不能再改；确实要改，只能取消这次表决重新开始",
-                "The opening is prepared, and what it binds stands; to change it, the poll has to be cancelled and begun anew"
+                "The voting setup is locked. To change it, you must cancel this vote and start again"
             ]
         ),
         /// The trustees have already submitted messages for the key ceremony.
@@ -2277,7 +2277,7 @@ refusals! {
             "trustees_began",
             [
                 "已经有保管人交了材料；要重新开始请写明",
-                "Trustees have begun; say so if they shall begin anew"
+                "Some trustees have already started. Confirm that you want them to start again"
             ]
         ),
         /// No trustees are appointed.
@@ -2286,7 +2286,7 @@ refusals! {
             "trustees_missing",
             [
                 "还没有指定钥匙保管人；请负责人先指定",
-                "No trustees are named yet; the chair names them first"
+                "The chair needs to appoint the trustees first"
             ]
         ),
         TrusteesMissing => (
@@ -2294,7 +2294,7 @@ refusals! {
             "trustees_missing",
             [
                 "钥匙保管人的钥匙还没有做齐；请提醒还没有交材料的保管人",
-                "The trustees have not made the key yet; remind those who have not handed in their part"
+                "The key is not ready yet. Remind the trustees who have not finished"
             ]
         ),
         /// The trustee's link was replaced or never existed.
@@ -2303,7 +2303,7 @@ refusals! {
             "trustee_link_worthless",
             [
                 "这个保管人链接已经失效；请负责人重新发一个",
-                "This trustee's link is not good; ask the chair for another"
+                "This trustee link is not valid. Ask the chair for a new one"
             ]
         ),
         /// Two people have the same name.
@@ -2312,7 +2312,7 @@ refusals! {
             "name_twice",
             [
                 "姓名不能重复；同名的请加上单位或楼号",
-                "A name stands twice; add an office or a building to tell them apart"
+                "The same name appears twice. Add an organisation or building to tell them apart"
             ]
         ),
         /// One account would fill two places on a poll's team.
@@ -2321,7 +2321,7 @@ refusals! {
             "team_member_twice",
             [
                 "这个账号已经是三人之一；三个人要各用自己的账号",
-                "This account is already on the team; each of the three needs their own"
+                "This account is already on the team. Each of the three needs their own"
             ]
         ),
         /// This combination of holder count and threshold is invalid for a joint key.
@@ -2330,7 +2330,7 @@ refusals! {
             "threshold",
             [
                 "开票人数要超过成员的一半、少于全部",
-                "More than half of the members have to be needed, and not all"
+                "The number of trustees needed to decrypt must be more than half, but not all of them"
             ]
         ),
         /// This step of the key ceremony does not exist or has not been reached yet.
@@ -2339,7 +2339,7 @@ refusals! {
             "step_too_early",
             [
                 "还没有到这一轮，先等其他保管人",
-                "This round has not come; others have to hand in first"
+                "This round has not started. Wait for the other trustees to finish"
             ]
         ),
         /// There is nothing for the trustees to check and sign yet.
@@ -2348,7 +2348,7 @@ refusals! {
             "record_not_ready",
             [
                 "计票材料还没有整理好，请稍后再来",
-                "What is to be checked and signed is not ready yet; come again later"
+                "The count is not ready to check and sign yet. Please come back later"
             ]
         ),
         /// Too few trustees have signed the closing statement.
@@ -2357,7 +2357,7 @@ refusals! {
             "too_few_signed",
             [
                 "签名的保管人还不够，现在不能开票；请等其他保管人签名",
-                "Too few trustees have signed; nothing is decrypted until others have"
+                "More trustees must sign before the totals can be decrypted"
             ]
         ),
         /// Enough trustees have submitted shares; no more are accepted.
@@ -2366,7 +2366,7 @@ refusals! {
             "shares_complete",
             [
                 "开票需要的材料已经齐了，不用再交",
-                "Enough trustees have done their part; nothing more is needed"
+                "Enough trustees have done their part. Nothing more is needed"
             ]
         ),
         /// There is no result yet.
@@ -2375,7 +2375,7 @@ refusals! {
             "not_counted",
             [
                 "还没有计票结果；请在投票截止、计票以后再来看",
-                "There is no result yet; come again after the count"
+                "There is no result yet. Come back after the count"
             ]
         ),
         /// The trustee has already submitted a different message for this step.
@@ -2384,20 +2384,20 @@ refusals! {
             "message_given",
             [
                 "这一轮已经交过另一份材料，不能再换；交错了，请负责人重新指定保管人",
-                "Another message of this round was handed in and stands; if it was wrong, ask the chair to name the trustees anew"
+                "You have already completed this round and cannot change it. If you made a mistake, ask the chair to appoint the trustees again"
             ]
         ),
         VotersFrozen => (
             409,
             "voters_frozen",
-            ["名册已经锁定，不用再锁定", "The voters are frozen already; nothing needs to be done"]
+            ["名册已经锁定，不用再锁定", "The voter list is already locked"]
         ),
         VotersNotFrozen => (
             409,
             "voters_not_frozen",
             [
                 "名册还没有为这次表决锁定；请负责人先锁定名册",
-                "The voters are not frozen yet; the chair has to do that first"
+                "The chair needs to lock the voter list first"
             ]
         ),
         /// This is not possible, because the service generates this poll's credentials.
@@ -2406,7 +2406,7 @@ refusals! {
             "made_by_service",
             [
                 "这次表决的投票资格码由本系统制作，不用导入",
-                "The service makes the credentials of this poll; none are imported"
+                "This service generates the credentials for this vote, so there is nothing to import"
             ]
         ),
         /// An authority generates this poll's credentials and prints the slips.
@@ -2415,7 +2415,7 @@ refusals! {
             "made_by_authority",
             [
                 "这次表决的通知单由资格码制作方打印",
-                "The authority that makes the credentials prints the slips"
+                "The credential authority prints the slips for this vote"
             ]
         ),
         /// Some voters have no credential yet.
@@ -2424,14 +2424,14 @@ refusals! {
             "points_missing",
             [
                 "还有业主没有投票资格码；请先导入资格码制作方交来的全部文件",
-                "Voters have no credentials yet; import all public credentials of the authority first"
+                "Some voters have no credentials yet. Import all the files from the credential authority first"
             ]
         ),
         /// Too many slips were issued to this voter.
         TooManySlips => (
             409,
             "too_many_slips",
-            ["补发次数太多，请改用纸质选票", "Too many slips were replaced; give a paper ballot"]
+            ["补发次数太多，请改用纸质选票", "This slip has been replaced too many times. Give the voter a paper ballot instead"]
         ),
         /// The service's public address is not an https address.
         NoWebOrigin => (
@@ -2439,14 +2439,14 @@ refusals! {
             "no_web_origin",
             [
                 "本系统没有 https 公开网址，不能这样做；请系统管理员设置公开网址",
-                "The service has no public https address; the operator has to set one"
+                "The service has no public https address. The operator must set one"
             ]
         ),
         /// The rule set does not allow this extension.
         ExtensionNotAllowed => (
             422,
             "extension_not_allowed",
-            ["规则不允许这样延期", "The rules allow no such extension"]
+            ["规则不允许这样延期", "The rules do not allow this extension"]
         ),
         /// The caller was not appointed for this poll.
         NotServing => (
@@ -2454,7 +2454,7 @@ refusals! {
             "not_serving",
             [
                 "您不是本次表决指定的人员。请负责人在“人员与设置 → 计票人和三长”里指定，您再刷新这一页",
-                "You were not named for this poll; ask the chair to name you under “Staff and settings → Tellers and canvassers”, then reload this page"
+                "You are not assigned to this vote. Ask the chair to add you under “Staff and settings → Tellers and canvassers”, then reload this page"
             ]
         ),
         /// No paper has this serial.
@@ -2463,7 +2463,7 @@ refusals! {
             "paper_unknown",
             [
                 "这次表决没有这个编号的纸质选票；请核对信封上的编号，看看是不是另一次表决的",
-                "No paper ballot of this vote has this number; look at the envelope again, it may belong to another vote"
+                "No paper ballot in this vote has that number. Check whether the envelope belongs to another vote"
             ]
         ),
         /// The voter already has a paper, or the paper belongs to another voter.
@@ -2472,7 +2472,7 @@ refusals! {
             "paper_issued",
             [
                 "已经发过纸质选票；要补发请写明，旧的作废",
-                "A paper ballot was given out already; say so if another is wanted, and the first is void"
+                "This voter already has a paper ballot. You can issue a replacement, which voids the first one"
             ]
         ),
         /// All selected voters already have papers.
@@ -2481,7 +2481,7 @@ refusals! {
             "papers_complete",
             [
                 "这里的业主都已经有纸质选票；要补发，请指明是哪一位业主",
-                "All voters there have papers already; to replace one, name the voter"
+                "All of these voters already have paper ballots. To replace one, select the voter"
             ]
         ),
         PaperNotIssued => (
@@ -2489,7 +2489,7 @@ refusals! {
             "paper_not_issued",
             [
                 "还没有登记把纸质选票发给哪位业主；请先登记",
-                "No voter is noted who was given this paper ballot; do that first"
+                "First record which voter this paper ballot was issued to"
             ]
         ),
         /// The paper was not recorded as handed over.
@@ -2498,7 +2498,7 @@ refusals! {
             "paper_not_handed_over",
             [
                 "没有人登记过把这张纸质选票交给业主。还没截止的，请送票的人先登记（在“收票台”选“交给业主的票”），再收票。已经截止的，不能补登，也不能计入：请在“下一个信封”选“别的问题”再登记一次，记为作废，不要拆，在开箱记录的说明里写明",
-                "Nobody noted that the voter got this paper; before the end, whoever brought it notes that first. After the end it cannot count: record it again with “another fault”, keep it sealed, and explain that in the record of the opening"
+                "There is no record that this ballot was handed to the voter. If voting is still open, ask the person who delivered it to record that first. If voting has ended, it cannot be counted. Enter it again as “another fault”, keep it sealed, and explain why when you record the opening of the boxes"
             ]
         ),
         /// This voter already has a mandate: a proxy, a guardian or assisted voting.
@@ -2507,7 +2507,7 @@ refusals! {
             "mandate_exists",
             [
                 "这一户已经登记过委托、监护或帮扶；要换，请先撤回原来的",
-                "This voter has a proxy, guardian or help already; withdraw that first"
+                "A proxy, guardian or assisted vote is already recorded for this voter. Withdraw it first"
             ]
         ),
         /// The mandate was used or withdrawn, or the count is over.
@@ -2516,7 +2516,7 @@ refusals! {
             "mandate_ended",
             [
                 "已经凭它投过票、已经撤回，或者计票已经结束，不能再撤回",
-                "It was used or withdrawn, or the count is over; it cannot be withdrawn now"
+                "This authorisation cannot be withdrawn because it has already been used or withdrawn, or the count is over"
             ]
         ),
         /// This voter has no active proxy or guardian.
@@ -2525,7 +2525,7 @@ refusals! {
             "mandate_missing",
             [
                 "这一户没有有效的委托或监护登记；请先在“委托与帮扶”登记，再收票",
-                "No proxy or guardian is in force for this voter; record one first"
+                "This voter has no valid proxy or guardian. Record one first"
             ]
         ),
         /// The scan of the signed mandate is not uploaded.
@@ -2534,7 +2534,7 @@ refusals! {
             "mandate_scan_missing",
             [
                 "这一户的委托书、监护证明或帮扶记录还没有上传；请先上传，再收票",
-                "The signed paper of this proxy, guardian or help is not uploaded; do that first"
+                "First upload the signed document for this proxy, guardian or assisted vote"
             ]
         ),
         /// The voter has a proxy or guardian, so the teller must say who signed the envelope.
@@ -2543,7 +2543,7 @@ refusals! {
             "signer_unknown",
             [
                 "这一户有代理人或监护人；请看信封是谁签的，选好以后再扫一次",
-                "This voter has a proxy or guardian; choose who signed the envelope and scan it again"
+                "This voter has a proxy or guardian. Choose who signed the envelope and scan it again"
             ]
         ),
         /// The rules do not allow staff of the property company to act as proxy or witness.
@@ -2552,7 +2552,7 @@ refusals! {
             "proxy_banned",
             [
                 "按本次规则，物业服务企业的人员不能受托，也不能做帮扶见证人；请业主另请一位",
-                "By the rules, staff of the property company may be neither proxy nor witness; ask somebody else"
+                "Under the rules, employees of the property company cannot be proxies or witnesses. Choose someone else"
             ]
         ),
         /// This person is already a proxy for the maximum number of owners that the rules allow.
@@ -2561,7 +2561,7 @@ refusals! {
             "proxy_cap_reached",
             [
                 "这个人代理的户数已经到了规则的上限；请先撤销他过期没用的委托，或者请业主另请一位、自己投票",
-                "This person is proxy for as many owners as the rules allow; withdraw those that expired unused, or the owner asks somebody else or votes in person"
+                "This person cannot be a proxy for any more owners. Withdraw any authorisations that expired unused, or ask the owner to choose someone else or vote in person"
             ]
         ),
         /// The signed form is not uploaded.
@@ -2570,7 +2570,7 @@ refusals! {
             "offline_form_missing",
             [
                 "请先上传两人签字的断网登记表，再补录",
-                "The signed form is not uploaded; do that before entering its lines"
+                "Upload the signed form before you enter its envelopes"
             ]
         ),
         /// The time for entering envelopes from the offline form is over.
@@ -2582,7 +2582,7 @@ refusals! {
                     "现在不能补录：补录从投票开始，到开箱为止，最晚截止后 {ENVELOPE_GRACE_HOURS} 小时；截止时没有等待收回的票，就不再补录"
                 ),
                 format!(
-                    "Nothing can be entered now; after the voting that is possible only while envelopes are waited for, until the opening of the boxes or for {ENVELOPE_GRACE_HOURS} hours"
+                    "Envelopes cannot be entered now. After voting ends, you can only enter outstanding envelopes, within {ENVELOPE_GRACE_HOURS} hours and before the boxes are opened"
                 )
             ]
         ),
@@ -2592,7 +2592,7 @@ refusals! {
             "entries_waiting",
             [
                 "还有信封只有一个人补录过，或者两人录的不一样；请先在“断网补录”处理完，再开箱",
-                "Some envelopes lack two equal entries; settle them before the boxes are opened"
+                "Some envelopes were entered by only one teller, or the two entries differ. Resolve them before opening the boxes"
             ]
         ),
         /// The voting has ended, so two tellers must record the envelope.
@@ -2601,7 +2601,7 @@ refusals! {
             "enter_by_two",
             [
                 "投票已经截止。票箱里的信封，请两人先确认封箱，再选好票箱扫码；断网时收的，请在“断网补录”录入",
-                "The voting has ended; two tellers have to confirm the box of this envelope, or enter it with the time at which it came"
+                "Voting has ended. Two tellers must confirm the box that this envelope came from, or enter the time it was received"
             ]
         ),
         /// Envelopes from sealed boxes cannot be recorded at this stage.
@@ -2613,7 +2613,7 @@ refusals! {
                     "现在不能按票箱登记。截止以前，信封直接登记；截止以后，只能在登记开箱以前、{ENVELOPE_GRACE_HOURS} 小时以内办"
                 ),
                 format!(
-                    "No box is waited for now. Before the end, record envelopes directly; after it, boxes count until their opening is recorded, for {ENVELOPE_GRACE_HOURS} hours at most"
+                    "You cannot record envelopes by box now. While voting is open, record them directly. Afterwards, record them by box within {ENVELOPE_GRACE_HOURS} hours and before the opening is recorded"
                 )
             ]
         ),
@@ -2623,7 +2623,7 @@ refusals! {
             "box_unconfirmed",
             [
                 "这个票箱还没有两位计票人确认封箱；请先确认，再扫信封",
-                "Two tellers have to confirm when this box was sealed; do that first"
+                "Two tellers must first confirm when this box was sealed"
             ]
         ),
         /// This box is already confirmed by two tellers.
@@ -2632,7 +2632,7 @@ refusals! {
             "box_confirmed",
             [
                 "这个票箱两人已经确认过，不能再改。信封数少了的，请换个名称（如“北门补”）再确认一次",
-                "Two tellers have confirmed this box, and that stands. If it held more envelopes, confirm those under another name"
+                "Two tellers have confirmed this box, so it cannot be changed. If it held more envelopes, confirm those under another box name"
             ]
         ),
         /// The number of valid envelopes recorded for this box has already reached the number that
@@ -2642,7 +2642,7 @@ refusals! {
             "box_empty",
             [
                 "这个票箱登记的信封已经到了两人确认的个数。请看是不是选错了票箱；数少了的，请两人换个名称再确认一次",
-                "As many envelopes count from this box as two tellers found in it. Check which box is chosen, or confirm the rest under another name"
+                "All the envelopes that the tellers counted in this box have been recorded. Check that you chose the right box, or confirm the extra ones under another box name"
             ]
         ),
         /// The paper was issued after its box was sealed.
@@ -2651,7 +2651,7 @@ refusals! {
             "paper_after_seal",
             [
                 "这张票是封箱以后才发出的，不会在这个票箱里；请看是不是选错了票箱",
-                "This paper was issued after the box was sealed; check which box is chosen"
+                "This ballot was issued after the box was sealed. Check that you chose the right box"
             ]
         ),
         /// The opening of the boxes is not recorded.
@@ -2660,7 +2660,7 @@ refusals! {
             "boxes_not_opened",
             [
                 "请先登记开箱，再计票",
-                "The opening of the boxes is not recorded; do that before counting"
+                "Record the opening of the ballot boxes before you count"
             ]
         ),
         /// These documents are kept as evidence and can no longer change.
@@ -2669,7 +2669,7 @@ refusals! {
             "documents_fixed",
             [
                 "这些材料已经作为依据，不能再改动",
-                "These documents are evidence now; they cannot be changed"
+                "These documents are now evidence and cannot be changed"
             ]
         ),
         /// The poll has the maximum number of memos of this kind.
@@ -2678,7 +2678,7 @@ refusals! {
             "memos_full",
             [
                 format!("这一类记录已经有 {MAX_MEMOS} 条，不能再加"),
-                format!("There are {MAX_MEMOS} such entries; no more can be added")
+                format!("You have reached the limit of {MAX_MEMOS} entries of this kind")
             ]
         ),
         /// The meeting's state does not allow this.
@@ -2687,7 +2687,7 @@ refusals! {
             "meeting_state",
             [
                 "这次会议现在不能做这一步；请刷新页面，看看它办到哪里了",
-                "This step is not possible for the meeting now; reload the page to see where it stands"
+                "This step is not available for this meeting. Reload the page to see its current status"
             ]
         ),
         /// An agenda cannot be posted after its meeting.
@@ -2696,7 +2696,7 @@ refusals! {
             "meeting_past",
             [
                 "开会的日子已经过了，不能再公告议程。请改日期；已经开过的会，请直接填写会议记录",
-                "The day of the meeting is past. Change the day, or enter the minutes if it was held"
+                "The meeting date has passed. Change the date, or enter the minutes if the meeting was held"
             ]
         ),
         /// Minutes cannot be entered before their meeting.
@@ -2705,7 +2705,7 @@ refusals! {
             "meeting_not_yet",
             [
                 "还没有到开会的日子，开完会再填写会议记录",
-                "The day of the meeting has not come; enter the minutes afterwards"
+                "You can enter the minutes once the meeting has taken place"
             ]
         ),
         /// The term has as many meetings as it can have.
@@ -2717,7 +2717,7 @@ refusals! {
                     "本届业委会的会议已经有 {MAX_MEETINGS_PER_TERM} 次，不能再加；请删除不用的草稿"
                 ),
                 format!(
-                    "This term has {MAX_MEETINGS_PER_TERM} meetings; delete drafts that are not needed"
+                    "This term has reached its limit of {MAX_MEETINGS_PER_TERM} meetings. Delete drafts that you no longer need"
                 )
             ]
         ),
@@ -2745,7 +2745,7 @@ refusals! {
             "duty_takes_no_tick",
             [
                 "这件事不用标记：在工作台里办完以后，它会自己消失",
-                "This needs no tick: it goes by itself once it is done at the desk"
+                "You do not need to mark this task as done. It disappears when you complete it in the staff console"
             ]
         ),
         PaperReturned => (
@@ -2753,7 +2753,7 @@ refusals! {
             "paper_returned",
             [
                 "这张纸质选票已经收回登记过，不用再登记",
-                "This paper ballot came back already; nothing needs to be done"
+                "This paper ballot has already been recorded as returned"
             ]
         ),
         /// This action requires two different people.
@@ -2762,7 +2762,7 @@ refusals! {
             "paper_same_hand",
             [
                 "这一步要另一个人做：交票给业主的人（没有登记的，算印票的人）不能收回这张票，上传计票单的人不能确认它",
-                "Another person has to do this: one hands out and another takes in, one scans and another confirms"
+                "A different person must do this step. You cannot collect a ballot that you handed out, or confirm a tally sheet that you uploaded"
             ]
         ),
         /// There are not enough printed papers in stock.
@@ -2771,7 +2771,7 @@ refusals! {
             "papers_out",
             [
                 "印好的纸质选票不够，请先加印",
-                "Not enough paper ballots were printed; print more first"
+                "Not enough paper ballots were printed. Print more first"
             ]
         ),
         /// No paper was returned.
@@ -2780,7 +2780,7 @@ refusals! {
             "no_papers",
             [
                 "没有收回纸质选票，不用清点",
-                "No paper ballot came back, so there are no papers to count"
+                "No paper ballots were returned, so there are none to count"
             ]
         ),
         /// The paper ballots are being counted or have been counted.
@@ -2789,7 +2789,7 @@ refusals! {
             "papers_counted",
             [
                 "纸质选票已经开始计票或者计完，不能再改",
-                "The paper ballots are being counted or are counted; nothing changes any more"
+                "This cannot be changed once the paper count has started"
             ]
         ),
         /// The caller is not one of the two tellers who counted the papers.
@@ -2798,7 +2798,7 @@ refusals! {
             "counted_by_others",
             [
                 "票是另外两名计票人点的，由他们确认；有人不能到场时，请写明原因重新计票",
-                "Two other tellers counted and have to confirm it; if one of them cannot, begin the count anew and say why"
+                "The two tellers who did the count must confirm it. If either is unavailable, restart the count and give a reason"
             ]
         ),
         /// The tellers have not agreed on the totals yet, or have not sealed the sheet yet.
@@ -2807,7 +2807,7 @@ refusals! {
             "papers_not_agreed",
             [
                 "纸质选票还没有计完：要两名计票人结果一致并确认签字的计票单",
-                "The paper ballots are not counted yet: two tellers have to agree and to confirm the signed sheet"
+                "The paper count is not finished. Two tellers must enter matching totals and confirm the signed tally sheet"
             ]
         ),
         /// The teller has already entered totals in this round.
@@ -2816,7 +2816,7 @@ refusals! {
             "tally_given",
             [
                 "您这一轮已经录过，请等另一名计票人",
-                "You have entered your count; another teller has to enter theirs"
+                "You have entered your count. Another teller must enter theirs"
             ]
         ),
         /// The scan of the signed sheet is missing.
@@ -2825,7 +2825,7 @@ refusals! {
             "scan_missing",
             [
                 "还没有上传签过字的计票单；请先拍照或扫描上传",
-                "The signed sheet was not scanned yet; take a picture of it and upload it first"
+                "Upload a photo or scan of the signed tally sheet first"
             ]
         ),
     }
@@ -2847,7 +2847,7 @@ fn describe_roll_file(fault: ImportRefusal) -> Description {
             "roll_file_password",
             [
                 "这个工作簿有密码；请打开它，去掉密码，再保存上传",
-                "The workbook is protected by a password; open it, remove the password and save it again"
+                "The workbook is protected by a password. Open it, remove the password and save it again"
             ]
         ).into(),
         ImportRefusal::OldWorkbook => (
@@ -2855,7 +2855,7 @@ fn describe_roll_file(fault: ImportRefusal) -> Description {
             "roll_file_xls",
             [
                 "这个 .xls 文件已损坏，或比 Excel 97 还旧；请打开它，另存为 .xlsx 再上传",
-                "This .xls is damaged or older than Excel 97; open it and save it as .xlsx"
+                "This .xls is damaged or older than Excel 97. Open it and save it as .xlsx"
             ]
         ).into(),
         ImportRefusal::OtherWorkbook => (
@@ -2863,7 +2863,7 @@ fn describe_roll_file(fault: ImportRefusal) -> Description {
             "roll_file_other_workbook",
             [
                 "不认识这种表格（.xlsb、.ods、XML 或复杂的网页）；请用 Excel 或 WPS 打开，另存为 .xlsx 再上传",
-                "A workbook of another format (.xlsb, .ods, XML or a complex web page); open it in Excel or WPS and save it as .xlsx"
+                "This file format is not supported (.xlsb, .ods, XML or a complex web page). Open it in Excel or WPS and save it as .xlsx"
             ]
         ).into(),
         ImportRefusal::Unknown => (
@@ -2871,7 +2871,7 @@ fn describe_roll_file(fault: ImportRefusal) -> Description {
             "roll_file_unknown",
             [
                 "这个文件里读不出表格；名册是 Word、PDF 或图片的，请复制或录入到 Excel、WPS 表格里，存为 .xlsx 再上传",
-                "No table can be read from this file; if the roll is a Word document, PDF or picture, copy or type it into Excel or WPS and save it as .xlsx"
+                "No table can be read from this file. If the roll is a Word document, PDF or picture, copy or type it into Excel or WPS and save it as .xlsx"
             ]
         ).into(),
         ImportRefusal::TooLarge(_) => (
@@ -2884,7 +2884,7 @@ fn describe_roll_file(fault: ImportRefusal) -> Description {
                     MAX_LINES / 10_000
                 ),
                 format!(
-                    "Too large for a roll (at most {} MiB, {MAX_SHEETS} sheets, {} lines in each); keep only the sheet with the roll",
+                    "This file is too large. The limits are {} MiB, {MAX_SHEETS} sheets and {} rows per sheet. Keep only the sheet with the roll",
                     MAX_FILE >> 20,
                     with_commas(MAX_LINES)
                 )
@@ -2895,7 +2895,7 @@ fn describe_roll_file(fault: ImportRefusal) -> Description {
             "roll_file_damaged",
             [
                 "文件损坏；请打开它，重新保存，再上传",
-                "The workbook is damaged; open it and save it again"
+                "The workbook is damaged. Open it and save it again"
             ]
         ).into(),
         ImportRefusal::NoColumns => (
@@ -2903,7 +2903,7 @@ fn describe_roll_file(fault: ImportRefusal) -> Description {
             "roll_file_no_columns",
             [
                 "找不到列名；至少要有房号、面积、权利人三列，可以用模板",
-                "No line with column names found: at least room, area and owner; the template has them"
+                "No column headings were found. The file needs columns for flat, area and owner, as in the template"
             ]
         ).into(),
     }
@@ -2917,7 +2917,7 @@ fn describe_answers(fault: AnswersFault) -> Description {
             "answers_unknown",
             [
                 "这不是从这里发出去补填的表；请选对方填好发回来的那一份",
-                "This is not the file that was sent out to be filled in; choose the one that came back"
+                "This is not the file that you sent out to be filled in. Choose the completed copy"
             ]
         ).into(),
         AnswersFault::OtherFile => (
@@ -2931,7 +2931,7 @@ fn describe_answers(fault: AnswersFault) -> Description {
         AnswersFault::Empty => (
             422,
             "answers_empty",
-            ["这份表里还没有人填过内容", "Nothing was filled in yet"]
+            ["这份表里还没有人填过内容", "Nothing has been filled in yet"]
         ).into(),
     }
 }
@@ -2953,7 +2953,7 @@ fn describe_step(refusal: CourseRefusal) -> Description {
     let title = match refusal {
         R::WrongPhase(_) => [
             "表决现在的阶段不能做这一步；请看“进度”上的下一步",
-            "This cannot be done at the present stage of the vote; see its next step under “Progress”",
+            "This cannot be done at the present stage of the vote. See its next step under “Progress”",
         ],
         _ => ["这一步现在还不能做", "This step cannot be taken now"],
     };
@@ -2991,47 +2991,47 @@ pub struct InvalidField {
 refusals! {
     /// Why a field's value is not accepted.
     pub enum FieldFault {
-        Empty => (422, "empty", ["还没有填", "This is empty; fill it in"]),
+        Empty => (422, "empty", ["还没有填", "Please fill this in"]),
         /// The value is too short.
         Short => (422, "too_short", ["太短了，请写长一点", "This is too short"]),
         /// The value is too long.
-        Long => (422, "too_long", ["太长了，请写短一点", "This is too long; shorten it"]),
+        Long => (422, "too_long", ["太长了，请写短一点", "This is too long. Shorten it"]),
         /// The number is too large.
         Large => (422, "too_large", ["数目太大，请改小", "This number is too large"]),
         /// The value contains characters that are not allowed.
         Characters => (
             422,
             "unusable_characters",
-            ["有不能用的字符，请改掉", "This has characters that are not allowed here"]
+            ["有不能用的字符，请改掉", "This contains characters that are not allowed"]
         ),
         /// The value is not a mobile number. For compatibility, it has the same code as
         /// [`Self::Characters`].
         NoMobile => (
             422,
             "unusable_characters",
-            ["请填 11 位的手机号", "Enter a mobile number of 11 digits"]
+            ["请填 11 位的手机号", "Enter an 11-digit mobile number"]
         ),
         /// The value is not one of the known values.
         Unknown => (
             422,
             "unknown",
-            ["这里不能填这个，请核对", "This is none of the values that are possible here"]
+            ["这里不能填这个，请核对", "This value is not allowed here"]
         ),
         /// Nothing was selected. For compatibility, it has the same code as [`Self::Unknown`].
-        NotChosen => (422, "unknown", ["还没有选，请选一个", "Nothing is chosen yet; choose one"]),
+        NotChosen => (422, "unknown", ["还没有选，请选一个", "Please choose one"]),
         /// The value is too easy to guess.
         Easy => (
             422,
             "too_easy",
-            ["太容易被猜到，请换一个", "This is too easy to guess; choose another"]
+            ["太容易被猜到，请换一个", "This is too easy to guess. Choose another"]
         ),
         /// The value is already in use.
-        Taken => (422, "taken", ["已经有了，请换一个", "This exists already; choose another"]),
+        Taken => (422, "taken", ["已经有了，请换一个", "This already exists. Choose another"]),
         /// The time is in the past.
         Past => (
             422,
             "past",
-            ["这个时间已经过了，请改晚一些", "This time has passed; choose a later one"]
+            ["这个时间已经过了，请改晚一些", "This time has passed. Choose a later one"]
         ),
     }
 }

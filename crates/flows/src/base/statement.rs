@@ -85,15 +85,15 @@ fn refuse_first_detail(field: &str, mut details: impl Iterator<Item = Detail>) -
         None => return Ok(()),
         Some(Detail::Name | Detail::Contact) => [
             "这里有提出人的姓名或电话。这段话会公开，请去掉，可以写“某业主”",
-            "This has the name or phone of whoever raised it. It will be published: write “an owner” instead",
+            "This text will be published. Remove the person's name or phone number and write “an owner” instead",
         ],
         Some(Detail::Flat) => [
             "这里有提出人的房号。这段话会公开，请去掉，可以写“某户”",
-            "This has the flat of whoever raised it. It will be published: write “a flat” instead",
+            "This text will be published. Remove the person's flat number and write “a flat” instead",
         ],
         Some(Detail::OtherNumber) => [
             "这里有电话或证件号码。这段话会公开，请去掉",
-            "This has a phone or ID number. It will be published: take the number out",
+            "This text will be published. Remove the phone or ID number",
         ],
     };
     Err(fields::invalid_field(field, "personal_data", messages))

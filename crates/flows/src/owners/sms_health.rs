@@ -78,15 +78,15 @@ impl Trouble {
         let [zh_advice, en_advice] = match self.kind {
             TroubleKind::Unanswered => [
                 "请检查服务器能不能上网，再看短信公司有没有故障公告。恢复以后短信会自动接着发；在“系统”页点“发送测试短信”，可以马上知道好了没有",
-                "Check the server's network and the provider's status. Messages then go on by themselves; a test message shows at once whether it works",
+                "Check the server's network and the provider's status. Sending resumes automatically. Send a test message to check that it works",
             ],
             TroubleKind::Refused => [
                 "请在短信公司的网站上查这个错误码，或者问他们的客服。办好以后，在“系统”页点“发送测试短信”；发出去了，这一项就恢复正常",
-                "Look up this error code on the provider's website, or ask its support. Then send a test message, which clears this finding",
+                "Look up this error code on the provider's website, or ask its support. Then send a test message, which clears this warning",
             ],
             TroubleKind::Undelivered => [
                 "请在短信公司的网站上看发送记录里的失败原因；常见的是签名在运营商的报备失效了。以后的短信送到了，这一项会自己恢复正常",
-                "Read the reasons in the provider's list of sent messages; often the signature's filing with the carriers has lapsed. This finding ends when later messages arrive",
+                "Check the provider's delivery log for the reason. Often the SMS signature's registration with the carriers has lapsed. This warning clears once messages are delivered again",
             ],
         };
 

@@ -48,7 +48,7 @@ pub fn explain(reason: HoldReason, detail: &str) -> Text<String> {
             ["短信服务没有开通、已经停用，或者应用编号不对", "请到短信公司的网站查看"],
             [
                 "the SMS service is not activated or is suspended, or the application id is wrong",
-                "Look at the provider's website",
+                "Check the provider's website",
             ],
         ],
         HoldReason::Keys => [
@@ -65,9 +65,10 @@ pub fn explain(reason: HoldReason, detail: &str) -> Text<String> {
             ["这对密钥或这台服务器没有权限", "请到短信公司的网站授权"],
             ["these keys or this server lack a permission", "Grant it on the provider's website"],
         ],
-        HoldReason::Clock => {
-            [["服务器的时间不准", "请校准时间"], ["the server's clock is wrong", "Set it"]]
-        }
+        HoldReason::Clock => [
+            ["服务器的时间不准", "请校准时间"],
+            ["the server's clock is wrong", "Set the correct time"],
+        ],
         HoldReason::DailyLimit => [
             ["已经达到账户的发送上限", "请到短信公司的网站调高上限"],
             ["the account's limit of messages is reached", "Raise it on the provider's website"],
@@ -139,8 +140,9 @@ pub fn describe(hold: &Hold) -> Text<String> {
     let zh = format!(
         "{zh}。办好以后，在“系统”页点“发送测试短信”，可以马上解除暂停；等着的短信会在半分钟内自动接着发"
     );
-    let en =
-        format!("{en}. Messages then go on by themselves; a test message ends the hold at once");
+    let en = format!(
+        "{en}. Sending then resumes automatically, or immediately if you send a test message"
+    );
 
     if hold.covers_all() {
         [format!("所有短信暂停发送：{zh}"), format!("all messages are held: {en}")]

@@ -63,12 +63,12 @@ pub fn explain(faults: &[CarrierFault]) -> Option<Text<String>> {
     let [zh_advice, en_advice] = if faults.iter().any(CarrierFault::needs_action) {
         [
             "请今天就到短信公司的网站，在“签名管理”里重新发起报备，要 5 到 10 个工作日。签名 6 个月没有发过短信，报备就会失效",
-            "File it again today on the provider's website, under 签名管理; that takes 5 to 10 working days. A filing lapses after six months without messages",
+            "Register it again today under 签名管理 on the provider's website. This takes 5 to 10 working days. Registration lapses after six months without messages",
         ]
     } else {
         [
             "一般要 5 到 10 个工作日；请告诉快要投票的小区",
-            "It takes 5 to 10 working days; tell the estates that vote soon",
+            "This takes 5 to 10 working days. Warn any communities that are about to vote",
         ]
     };
 

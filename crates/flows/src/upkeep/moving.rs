@@ -35,12 +35,14 @@ pub enum MoveFault {
         "this database was moved to another PostgreSQL database; use that one, or see \"If the new database is lost\" in docs/operate/postgresql.md"
     )]
     MovedElsewhere,
-    #[error("the PostgreSQL database has accounts or estates already; give a new, empty one")]
+    #[error(
+        "the PostgreSQL database already contains accounts or communities; use a new, empty one"
+    )]
     TargetInUse,
     #[error("the table {0} is not the same in both databases; nothing was moved")]
     TableDiffers(String),
     #[error(
-        "the log {0} does not lead to its head; nothing was moved. Keep the database and its backups, and run yepiao doctor"
+        "the log {0} does not match its checkpoint; nothing was moved. Keep the database and its backups, and run yepiao doctor"
     )]
     LogBroken(String),
     #[error(transparent)]

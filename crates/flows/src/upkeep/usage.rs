@@ -39,7 +39,7 @@ impl Month {
                 .and_then(|days| FIRST_DAY.checked_add(days))
                 .ok(),
         };
-        let messages = ["月份请写成 2027-03 的样子", "Write the month like 2027-03"];
+        let messages = ["月份请写成 2027-03 的样子", "Enter a month such as 2027-03"];
         day.map(|day| Self(day.first_of_month()))
             .ok_or_else(|| Error::field("/month", "unknown", messages))
     }
@@ -195,7 +195,7 @@ pub fn set_limit(
         if matches!(name, LimitName::SmsPerDay | LimitName::DatabaseMib) {
             let messages = [
                 "这是整个系统的额度，请不要填小区",
-                "This limit is the whole service's; leave the estate out",
+                "This limit applies to the whole service. Do not specify a community",
             ];
             return Err(Error::field("/community", "unknown", messages));
         }

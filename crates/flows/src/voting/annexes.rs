@@ -141,8 +141,10 @@ pub(crate) fn check_named(
     pointer: &str,
 ) -> Result<()> {
     if annexes.len() > MAX_NAMED {
-        let messages =
-            [format!("附件最多 {MAX_NAMED} 份"), format!("There are {MAX_NAMED} annexes at most")];
+        let messages = [
+            format!("附件最多 {MAX_NAMED} 份"),
+            format!("You can add up to {MAX_NAMED} attachments"),
+        ];
         return Err(Error::field(pointer, "too_long", messages));
     }
 
@@ -156,7 +158,7 @@ pub(crate) fn check_named(
     {
         let messages = [
             format!("请给附件起个名称：一行，最多 {MAX_TITLE_LEN} 个字"),
-            format!("Give the annex a title: one line of at most {MAX_TITLE_LEN} characters"),
+            format!("Give the attachment a title: one line of at most {MAX_TITLE_LEN} characters"),
         ];
         return Err(Error::field(format!("{pointer}/title"), "annex_title", messages));
     }
@@ -183,14 +185,14 @@ fn check_stored(
         let Some(file) = stored.iter().find(|file| file.digest == digest) else {
             let messages = [
                 "本小区没有这份文件，请移除它，重新上传",
-                "this estate has no such file; remove it and upload it again",
+                "this file was not found; remove it and upload it again",
             ];
             return Err(Error::field(format!("{pointer}/sha256"), "annex_unknown", messages));
         };
         if u64::try_from(file.bytes)? != annex.bytes {
             let messages = [
                 format!("这份文件有 {} 字节", file.bytes),
-                format!("this file has {} bytes", file.bytes),
+                format!("this file is {} bytes", file.bytes),
             ];
             return Err(Error::field(format!("{pointer}/bytes"), "annex_size", messages));
         }

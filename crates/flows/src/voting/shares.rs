@@ -189,7 +189,7 @@ pub fn split_final_sum(
                 "结算金额要大于 0，并且不超过表决通过的 {limit} 元；确实超出的，请在公告栏发结算，并注明超出了表决金额"
             ),
             format!(
-                "The final sum is above 0 and at most the {limit} yuan that were carried; post a higher one on the board, marked as above the vote"
+                "The final cost must be above 0 and no more than the approved {limit} yuan. If it was higher, post it on the notice board and mark it as over the approved amount"
             ),
         ];
         return Err(Error::field("/final_sum", "above_vote", messages));
@@ -210,7 +210,7 @@ pub(crate) fn split_any_final_sum(
     if !(1..=MAX_FIGURE).contains(&amount) {
         let messages = [
             "结算金额要大于 0，最多 100 亿元",
-            "The final sum is above 0, and at most 10 billion yuan",
+            "The final cost must be above 0 and no more than 10 billion yuan",
         ];
         return Err(Error::field("/final_sum", "out_of_range", messages));
     }

@@ -184,7 +184,7 @@ impl BoardPeriod {
                 Error::field(
                     pointer,
                     "not_a_day",
-                    ["请填完整的日期，如 2027-03-31", "Give a whole date, such as 2027-03-31"],
+                    ["请填完整的日期，如 2027-03-31", "Enter a full date, such as 2027-03-31"],
                 )
             })
         };

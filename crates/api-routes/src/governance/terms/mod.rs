@@ -211,7 +211,7 @@ impl From<NewRecall> for terms::Recall {
 }
 
 fn parse_day(field: &str, text: &str) -> Result<Date, Error> {
-    let messages = ["请填写日期，如 2027-05-31", "Give a date such as 2027-05-31"];
+    let messages = ["请填写日期，如 2027-05-31", "Enter a date such as 2027-05-31"];
     let day = text.parse::<Date>().ok().filter(|day| day.year() >= 1900);
     day.ok_or_else(|| Error::field(format!("/{field}"), "not_a_date", messages))
 }

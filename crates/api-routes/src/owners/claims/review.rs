@@ -185,18 +185,18 @@ const BASIS_LABELS: &[(&str, Text)] = &[
     ("contract", ["购房合同", "Contract of sale"]),
     ("judgment", ["法院判决或仲裁裁决", "Judgment or award"]),
     ("inheritance", ["继承", "Inheritance"]),
-    ("construction", ["合法建造", "Lawful building"]),
+    ("construction", ["合法建造", "Lawful construction"]),
     ("handover", ["已交房、还没办证", "Handed over, not yet registered"]),
 ];
 
 impl ListRow for claim::Claim {
     const NAME: &'static str = "claims";
-    const TITLE: Text = ["业主登记", "Claims"];
+    const TITLE: Text = ["业主登记", "Owner registrations"];
     const STATES: &'static [(&'static str, Text)] = &[
-        ("open", ["等待审核", "To be decided"]),
+        ("open", ["等待审核", "Awaiting review"]),
         ("confirmed", ["已经确认", "Confirmed"]),
         ("rejected", ["没有通过", "Rejected"]),
-        ("withdrawn", ["本人撤回", "Taken back"]),
+        ("withdrawn", ["本人撤回", "Withdrawn"]),
     ];
     const ORDERS: &'static [Order<Self>] = &[
         Order::Natural("oldest"),
@@ -205,11 +205,11 @@ impl ListRow for claim::Claim {
     ];
     const COLUMNS: &'static [Column<Self>] = &[
         Column(["楼栋", "Building"], |claim| Cell::text(&claim.building)),
-        Column(["单元", "Stair"], |claim| Cell::text(&claim.stair)),
-        Column(["房号", "Room"], |claim| Cell::text(&claim.room)),
+        Column(["单元", "Stairwell"], |claim| Cell::text(&claim.stair)),
+        Column(["房号", "Flat"], |claim| Cell::text(&claim.room)),
         Column(["登记时间", "Filed"], |claim| Cell::Time(claim.created_at)),
         Column(["凭什么", "Basis"], |claim| label_cell(BASIS_LABELS, claim.basis.as_str())),
-        Column(["情况", "State"], Self::state_cell),
+        Column(["情况", "Status"], Self::state_cell),
         Column(["处理时间", "Decided"], |claim| {
             Cell::from_option(claim.decided_at, Cell::Time)
         }),

@@ -82,8 +82,8 @@ impl ListRow for UnitSummary {
     ];
     const COLUMNS: &'static [Column<Self>] = &[
         Column(["楼栋", "Building"], |unit| Cell::text(&unit.unit.building)),
-        Column(["单元", "Stair"], |unit| Cell::text(&unit.unit.stair)),
-        Column(["房号", "Room"], |unit| Cell::text(&unit.unit.room)),
+        Column(["单元", "Stairwell"], |unit| Cell::text(&unit.unit.stair)),
+        Column(["房号", "Flat"], |unit| Cell::text(&unit.unit.room)),
         Column(["产权人", "Owners"], |unit| Cell::text(&unit.names)),
         Column(["面积（㎡）", "Area (m²)"], |unit| Cell::from_option(unit.area, Cell::Area)),
         Column(["用途", "Use"], Self::state_cell),

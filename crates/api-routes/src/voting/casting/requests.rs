@@ -126,23 +126,23 @@ impl From<PendingRequest> for VoterRequest {
 
 impl ListRow for PendingRequest {
     const NAME: &'static str = "voter-requests";
-    const TITLE: Text = ["业主的申请", "Requests of owners"];
+    const TITLE: Text = ["业主的申请", "Owners' requests"];
     const STATES: &'static [(&'static str, Text)] =
         &[("paper", ["纸质选票", "Paper ballot"]), ("slip", ["补领通知单", "New slip"])];
     const ORDERS: &'static [Order<Self>] =
         &[Order::Natural("oldest"), Order::Desc("newest", |request| request.id.clone())];
     const COLUMNS: &'static [Column<Self>] = &[
-        Column(["房号", "Room"], |request| Cell::Text(request.unit.to_string())),
+        Column(["房号", "Flat"], |request| Cell::Text(request.unit.to_string())),
         Column(["业主", "Owner"], |request| Cell::text(&request.name)),
-        Column(["要什么", "Asks for"], Self::state_cell),
-        Column(["怎么申请的", "How"], |request| {
+        Column(["要什么", "Request"], Self::state_cell),
+        Column(["怎么申请的", "Request method"], |request| {
             Cell::Label(match (request.ways.contains(&request.kind.into()), request.has_slip) {
-                (false, _) => ["人在外地，留了电话", "Away; left a phone number"],
+                (false, _) => ["人在外地，留了电话", "Away (left a phone number)"],
                 (true, true) => ["凭通知单", "With the slip"],
                 (true, false) => ["只填了房号", "By address only"],
             })
         }),
-        Column(["申请时间", "Since"], |request| Cell::Time(request.requested_at)),
+        Column(["申请时间", "Requested"], |request| Cell::Time(request.requested_at)),
     ];
 
     fn key(&self) -> Vec<String> {

@@ -69,11 +69,11 @@ impl ListRow for StairTurnout {
     const ORDERS: &'static [Order<Self>] = &[Order::Natural("address")];
     const COLUMNS: &'static [Column<Self>] = &[
         Column(["楼栋", "Building"], |row| Cell::text(&row.building)),
-        Column(["单元", "Stair"], |row| Cell::text(&row.stair)),
+        Column(["单元", "Stairwell"], |row| Cell::text(&row.stair)),
         Column(["三长", "Canvassers"], |row| Cell::Text(row.canvassers.join("、"))),
         Column(["应投人数", "Voters"], |row| count_to_cell(row.turnout.entitled.people)),
-        Column(["已投人数", "Have voted"], |row| count_to_cell(row.turnout.took_part.people)),
-        Column(["应投面积", "Area of voters"], |row| Cell::Area(row.turnout.entitled.area)),
+        Column(["已投人数", "Voted"], |row| count_to_cell(row.turnout.took_part.people)),
+        Column(["应投面积", "Eligible area"], |row| Cell::Area(row.turnout.entitled.area)),
         Column(["已投面积", "Area that has voted"], |row| {
             Cell::Area(row.turnout.took_part.area)
         }),

@@ -213,7 +213,7 @@ impl ListRow for NominationRow {
     const NAME: &'static str = "nominations";
     const TITLE: Text = ["报名", "Nominations"];
     const STATES: &'static [(&'static str, Text)] = &[
-        ("awaits_consent", ["等本人同意", "Nominee has to agree"]),
+        ("awaits_consent", ["等本人同意", "Awaiting nominee's consent"]),
         ("in_review", ["正在审查", "In review"]),
         ("accepted", ["通过审查", "Accepted"]),
         ("rejected", ["没有通过审查", "Not accepted"]),
@@ -225,11 +225,11 @@ impl ListRow for NominationRow {
     const FILTERS: &'static [&'static str] = &["names"];
     const COLUMNS: &'static [Column<Self>] = &[
         Column(["编号", "Number"], |item| Cell::text(&item.row.number)),
-        Column(["情况", "State"], Self::state_cell),
-        Column(["怎么报名的", "How"], |item| {
+        Column(["情况", "Status"], Self::state_cell),
+        Column(["怎么报名的", "Nomination type"], |item| {
             label_cell(ORIGIN_LABELS, item.row.origin.as_str())
         }),
-        Column(["报名时间", "Since"], |item| Cell::Time(item.row.created_at)),
+        Column(["报名时间", "Received"], |item| Cell::Time(item.row.created_at)),
     ];
 
     fn key(&self) -> Vec<String> {

@@ -75,7 +75,7 @@ impl ListRow for ListedForm {
     /// The `priority` order follows this list.
     const STATES: &'static [(&'static str, Text)] = &[
         ("ready", ["等待核对本人", "Waiting for an ID check"]),
-        ("bulk", ["同一网络交了很多份", "One of many from one network"]),
+        ("bulk", ["同一网络交了很多份", "One of many forms from the same network"]),
         ("unmatched", ["和名册对不上", "Does not match the roll"]),
         ("duplicate", ["这位业主已有报名", "Already nominated"]),
         ("dismissed", ["已退回", "Dismissed"]),
@@ -90,7 +90,7 @@ impl ListRow for ListedForm {
     ];
     const COLUMNS: &'static [Column<Self>] = &[
         Column(["编号", "Number"], |form| Cell::text(&form.row.number)),
-        Column(["情况", "State"], Self::state_cell),
+        Column(["情况", "Status"], Self::state_cell),
         Column(["报名时间", "Received"], |form| Cell::Time(form.row.created_at)),
     ];
 

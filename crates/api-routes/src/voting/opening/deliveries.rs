@@ -144,10 +144,10 @@ impl ListRow for SlipSummary {
     ];
     const COLUMNS: &'static [Column<Self>] = &[
         Column(["业主序号", "Voter"], |slip| Cell::Number(slip.number)),
-        Column(["房号", "Room"], |slip| Cell::Text(slip.unit.to_string())),
+        Column(["房号", "Flat"], |slip| Cell::Text(slip.unit.to_string())),
         Column(["业主", "Owner"], |slip| Cell::text(&slip.name)),
-        Column(["情况", "State"], Self::state_cell),
-        Column(["送达方式", "How"], |slip| {
+        Column(["情况", "Status"], Self::state_cell),
+        Column(["送达方式", "Delivery method"], |slip| {
             Cell::from_option(slip.delivery(), |record| {
                 label_cell(METHOD_LABELS, record.row.how.as_str())
             })

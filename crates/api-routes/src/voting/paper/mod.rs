@@ -204,10 +204,10 @@ impl ListRow for PaperSummary {
         Column(["业主序号", "Voter"], |paper| {
             Cell::from_option(paper.voter.as_ref(), |(number, _)| Cell::Number(*number))
         }),
-        Column(["房号", "Room"], |paper| {
+        Column(["房号", "Flat"], |paper| {
             Cell::from_option(paper.voter.as_ref(), |(_, unit)| Cell::Text(unit.to_string()))
         }),
-        Column(["情况", "State"], Self::state_cell),
+        Column(["情况", "Status"], Self::state_cell),
         Column(["原因", "Reason"], |paper| {
             Cell::from_option(paper.reason, |reason| {
                 label_cell(words::INVALID_REASON_LABELS, reason.as_str())

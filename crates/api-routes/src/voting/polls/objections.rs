@@ -338,9 +338,9 @@ impl ListRow for Objection {
         Column(["关于什么", "About"], |objection| {
             label_cell(SUBJECT_LABELS, objection.about.as_str())
         }),
-        Column(["提出人", "By"], |objection| Cell::text(&objection.masked_name)),
-        Column(["提出时间", "Made on"], |objection| Cell::Time(objection.at)),
-        Column(["情况", "State"], |objection| match objection.withdrawn_at() {
+        Column(["提出人", "Raised by"], |objection| Cell::text(&objection.masked_name)),
+        Column(["提出时间", "Submitted on"], |objection| Cell::Time(objection.at)),
+        Column(["情况", "Status"], |objection| match objection.withdrawn_at() {
             Some(_) => Cell::Label(["已撤回", "Withdrawn"]),
             None => objection.state_cell(),
         }),

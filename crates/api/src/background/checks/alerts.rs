@@ -15,7 +15,7 @@ const BY_WEBHOOK: Subject<'static> =
 
 const ADD_ROBOT: Text = [
     "请在企业微信、钉钉或飞书的群里添加机器人，再运行 sudo yepiao setup，填上它的网址",
-    "Add a robot to a group of WeCom, DingTalk or Feishu, and give its address to sudo yepiao setup (or --alert-url)",
+    "Add a bot to a WeCom, DingTalk or Feishu group, then enter its URL in sudo yepiao setup (or --alert-url)",
 ];
 
 pub(super) fn check(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
@@ -69,7 +69,7 @@ fn find_sms_obstacle(conn: &mut Connection, keyed: &KeyedSetup<'_>) -> Option<Te
         {
             [
                 "没有一位系统管理员的手机号可以用。请在工作台的“我的账号”里填上",
-                "no operator has a mobile number that can be used. Enter one at the desk, under your account",
+                "no operator has a mobile number that can be used. Add one under “My account” in the staff console",
             ]
         }
         Ok(Ok(())) => return None,

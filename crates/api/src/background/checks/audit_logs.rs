@@ -23,7 +23,7 @@ pub(super) fn check(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
         Ok(progress) => progress,
         Err(error) => {
             return vec![
-                Subject(Topic::AuditLog, ["操作日志", "audit log"])
+                Subject(Topic::AuditLog, ["操作记录", "audit log"])
                     .failed(&error, LOOK_AT_DATABASE),
             ];
         }
@@ -31,15 +31,15 @@ pub(super) fn check(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
     let unlisted = log_count.saturating_sub(chains.len());
     let state = [format!("{unlisted} 份完整"), format!("{unlisted} are intact")];
     let summary =
-        (unlisted > 0).then(|| Subject(Topic::AuditLog, ["操作日志", "audit logs"]).good(state));
+        (unlisted > 0).then(|| Subject(Topic::AuditLog, ["操作记录", "audit logs"]).good(state));
     summary.into_iter().chain(chains.iter().map(describe)).collect()
 }
 
 fn describe(chain: &ChainStatus) -> Finding {
     let zh = if chain.id == audit::SERVICE_CHAIN {
-        "系统的操作日志".into()
+        "系统的操作记录".into()
     } else {
-        format!("小区的操作日志 {}", chain.id)
+        format!("小区的操作记录 {}", chain.id)
     };
     let en = format!("audit log {}", chain.id);
     let subject = Subject(Topic::AuditLog, [&zh, &en]);

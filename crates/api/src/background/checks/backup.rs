@@ -17,7 +17,7 @@ const MAX_BACKUP_AGE_MS: Millis = 48 * HOUR_MS;
 
 const BACK_UP_NOW: Text = [
     "请运行 yepiao backup --rotate，不成功的话它会说明原因；再看看每晚的自动备份开着没有",
-    "run yepiao backup --rotate, which says why if it fails; then see that it is run every night",
+    "run yepiao backup --rotate and fix any error it reports, then make sure that it runs every night",
 ];
 
 pub(super) fn check(setup: &Setup<'_>) -> Finding {
@@ -30,7 +30,7 @@ pub(super) fn check(setup: &Setup<'_>) -> Finding {
             ],
             [
                 "请运行 sudo yepiao setup；或者设置 YEPIAO_BACKUP_DIR，每晚运行 yepiao backup --rotate",
-                "Run sudo yepiao setup; or set YEPIAO_BACKUP_DIR, and run yepiao backup --rotate every night",
+                "Run sudo yepiao setup, or set YEPIAO_BACKUP_DIR, and run yepiao backup --rotate every night",
             ],
         );
     };
@@ -56,7 +56,7 @@ pub(super) fn check(setup: &Setup<'_>) -> Finding {
                 ],
                 [
                     "请检查磁盘挂上没有、有没有空间，运行服务的用户能不能写入",
-                    "See that its disk is mounted and has room, and that the service's user may write there",
+                    "Check that the disk is mounted, has free space and is writable by the service's user",
                 ],
             );
         }
@@ -110,7 +110,7 @@ pub(super) fn check_origin(conn: &mut Connection, setup: &Setup<'_>) -> Option<F
             ],
             [
                 "原来的数据库丢了的话，请照使用说明从备份恢复；确实要从头开始，请把这些备份移到别处",
-                "If that one was lost, restore it as the manual says; to begin anew, move these backups away",
+                "If that database was lost, follow the manual to restore it. To start afresh, move these backups elsewhere",
             ],
         )
     })

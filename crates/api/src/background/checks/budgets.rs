@@ -25,12 +25,12 @@ const QUOTAS: Subject<'static> =
 const ROOM: Subject<'static> = Subject(Topic::Disk, ["存放文件的空间", "room for files"]);
 const RAISE_SMS: Text = [
     "用完以后验证码发不出去，通知要等到第二天。用量正常的话，请在“系统”页的“用量和额度”里调高每天的短信额度",
-    "when it is spent, codes are not sent and notices wait for the next day. If the use is genuine, raise the daily limit under System, Use and limits",
+    "once the limit is reached, codes are not sent and notices wait for the next day. If the usage is genuine, raise the daily limit under System, Use and limits",
 ];
 
 pub(super) fn check(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
     list_findings(conn, setup).unwrap_or_else(|error| {
-        vec![SMS.failed(&error, ["请检查数据库是否在运行", "see that the database runs"])]
+        vec![SMS.failed(&error, ["请检查数据库是否在运行", "check that the database is running"])]
     })
 }
 
@@ -45,7 +45,7 @@ fn list_findings(conn: &mut Connection, setup: &Setup<'_>) -> Result<Vec<Finding
         usage::list_storage_shortages(conn, setup.budgets)?.iter().map(describe_storage).collect();
     let raise_quota = [
         "用完以后这个小区不能再上传文件。请在“系统”页的“用量和额度”里调高它的文件额度",
-        "when it is spent, the estate can upload no more. Raise its quota under System, Use and limits",
+        "once the limit is reached, the community cannot upload files. Raise its quota under System, Use and limits",
     ];
     let findings = [
         summarize(VOTING_CODES, &voting, RAISE_SMS),
@@ -131,7 +131,7 @@ fn check_room(conn: &mut Connection, setup: &Setup<'_>) -> Result<Option<Finding
             "enlarge the database's disk, then raise the database's size under System, Use and limits",
         ]
     } else {
-        ["请腾出空间，或者加大数据库的磁盘", "make room on the database's disk, or enlarge it"]
+        ["请腾出空间，或者加大数据库的磁盘", "free up space on the database's disk, or enlarge it"]
     };
     let state = [
         format!(

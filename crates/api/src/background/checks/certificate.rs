@@ -27,7 +27,7 @@ const DAY_SECS: u64 = DAY_MS.unsigned_abs() / 1000;
 
 const RENEW: Text = [
     "自动申请的证书：请检查域名解析到本机、80 和 443 端口开着。自己的证书：请换上新的，再运行 sudo yepiao setup",
-    "If the proxy gets it, see that the domain leads here and ports 80 and 443 are open. If it is your own, install a new one",
+    "If the proxy manages the certificate, check that the domain points to this server and that ports 80 and 443 are open. If you manage it yourself, install a new one",
 ];
 
 pub(super) fn check(setup: &Setup<'_>) -> Finding {
@@ -60,7 +60,7 @@ pub(super) fn check(setup: &Setup<'_>) -> Finding {
                 "没有检查：没有正式的密钥时，不连接别的机器；",
                 "not checked: no other machine is asked without secrets for production; ",
             ],
-            ["正式使用请换成正式的密钥", "a real vote needs such secrets"],
+            ["正式使用请换成正式的密钥", "use production secrets for a real vote"],
         );
     }
 
@@ -178,7 +178,7 @@ fn describe_failure(url: &str, error: &io::Error) -> Finding {
             ],
             [
                 "请用手机打开这个网址。打不开的话，检查域名解析，以及安全组里的 80 和 443 端口",
-                "Open it on a phone. If that fails too, look at the domain's DNS entry and at ports 80 and 443 in the firewall",
+                "Open it on a phone. If that fails too, check the domain's DNS entry and ports 80 and 443 in the firewall",
             ],
         );
     };
@@ -211,7 +211,7 @@ fn describe_failure(url: &str, error: &io::Error) -> Finding {
             ["不受信任，浏览器会拦住业主；", "it is not trusted, so browsers stop the owners; "],
             [
                 "请用公认的机构签发的证书，证书文件里要带上中间证书",
-                "use one of a public authority, with its intermediate certificates in the file",
+                "use a certificate from a public authority, and include its intermediate certificates in the file",
             ],
         ),
         _ => SUBJECT.bad(

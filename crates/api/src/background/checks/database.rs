@@ -17,7 +17,7 @@ use crate::state::clock::describe_time;
 /// The advice for a query that failed.
 pub(super) const LOOK_AT_DATABASE: Text = [
     "请检查数据库是否在运行、磁盘有没有空间",
-    "see that the database runs and that its disk has room",
+    "check that the database is running and has free disk space",
 ];
 /// The advice for a database that somebody has changed by hand.
 pub(super) const REPORT_TAMPERING: Text = [
@@ -129,7 +129,7 @@ fn check_clock(conn: &mut Connection, setup: &Setup<'_>) -> Finding {
                         "时间不对就改正；对的话在工作台确认，或者运行 yepiao admin confirm-clock。上次是{local_seen}"
                     ),
                     format!(
-                        "Set it if it is wrong; if it is right, confirm it in the staff console or run yepiao admin confirm-clock. The last time was {seen}"
+                        "Correct the clock if it is wrong; if it is right, confirm it in the staff console or run yepiao admin confirm-clock. The service last ran at {seen}"
                     ),
                 ],
             )
@@ -148,7 +148,7 @@ fn check_writing(conn: &mut Connection) -> Finding {
                 "数据库是只读的，不能登录，也不能投票。",
                 "the database is read-only: nobody can sign in or vote. ",
             ],
-            ["请连接主库，或者解除只读", "Connect to the primary, or let it take changes again"],
+            ["请连接主库，或者解除只读", "Connect to the primary, or turn off read-only mode"],
         ),
         Err(error) => subject.failed(&error, LOOK_AT_DATABASE),
     }
@@ -183,7 +183,7 @@ fn check_identity(conn: &mut Connection, replication: Replication) -> Vec<Findin
                 "数据库不提供时间线，发现不了主备切换：",
                 "the server does not tell its timeline, so a failover goes unnoticed: ",
             ],
-            ["每次切换以后请运行 yepiao restore", "run yepiao restore after each"],
+            ["每次切换以后请运行 yepiao restore", "run yepiao restore after each failover"],
         ));
     }
 
@@ -230,7 +230,7 @@ fn check_restoration(conn: &mut Connection) -> Finding {
                 [
                     format!("这些表决停着，请照使用说明运行 yepiao admin resume：{polls}"),
                     format!(
-                        "these polls go on when their last signed checkpoint is given (yepiao admin resume FILE…): {polls}"
+                        "these polls are paused until you provide their last signed checkpoints (yepiao admin resume FILE…): {polls}"
                     ),
                 ],
             )
@@ -266,7 +266,7 @@ fn check_holidays(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
         ];
         let advice = [
             "国务院每年 11 月公布下一年的；公布以后，请在“系统”的“放假安排”里录入",
-            "The State Council announces each year in November before; then enter it under “System”, “Holidays”",
+            "The State Council announces next year's holidays in November. Enter them under “System”, “Holidays”",
         ];
         // Only a running service reports a failure, which alerts the operator. `doctor` reports a
         // note, because scripts depend on its exit code.
@@ -289,7 +289,7 @@ fn check_holidays(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
                 ],
                 [
                     "先录入这一年，再请负责人退回草案、重新公示名册",
-                    "Enter the year, then the chair goes back to the draft and publishes the roll again",
+                    "Enter that year's holidays, then ask the chair to go back to the draft and publish the roll again",
                 ],
             )
         } else {
@@ -300,7 +300,7 @@ fn check_holidays(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
                 ],
                 [
                     "到时不会自动进行，由负责人写明理由后办理，理由会公开",
-                    "nothing happens by itself then; the chair goes on with a reason that becomes public",
+                    "the poll will not advance automatically, so the chair must publish a reason to continue",
                 ],
             )
         });

@@ -16,7 +16,12 @@ pub(super) fn check(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
     match find_faults(conn, keyed.vault) {
         Ok(faults) => faults.iter().map(describe).collect(),
         Err(error) => {
-            vec![SUBJECT.failed(&error, ["请检查数据库是否在运行", "see that the database runs"])]
+            vec![
+                SUBJECT.failed(
+                    &error,
+                    ["请检查数据库是否在运行", "check that the database is running"],
+                ),
+            ]
         }
     }
 }
@@ -31,7 +36,7 @@ fn describe(fault: &KeyFault) -> Finding {
             ],
             [
                 "请照另外存着的密钥文件，把 [lookup] 这一节改回去，再重启服务",
-                "Take the section [lookup] from your copy of the secrets file, and restart the service",
+                "Restore the [lookup] section from your copy of the secrets file, and restart the service",
             ],
         );
     }
@@ -42,7 +47,7 @@ fn describe(fault: &KeyFault) -> Finding {
         ],
         [
             "请从另外存着的密钥文件里把这一行抄回去，再重启服务。旧密钥要等 yepiao admin reseal 做完才能删",
-            "Take that line from your copy of the secrets file, and restart the service. An old key may go only after yepiao admin reseal",
+            "Restore that line from your copy of the secrets file, and restart the service. Only remove an old key after running yepiao admin reseal",
         ],
     )
 }

@@ -137,7 +137,7 @@ fn check_proxies(setup: &Setup<'_>) -> Option<Finding> {
             ["--proxies 是 0。", "--proxies is 0. "],
             [
                 "前面的代理写 X-Forwarded-For 的话，请设为 1，否则全体业主共用一个访问限额",
-                "If the proxy in front adds to X-Forwarded-For, say --proxies 1, or all owners share one rate limit",
+                "If the reverse proxy adds to X-Forwarded-For, set --proxies 1, or all owners will share one rate limit",
             ],
         )
     })
@@ -161,6 +161,6 @@ fn check_disk(name: Text<&str>, disk: Option<DiskSpace>) -> Option<Finding> {
     Some(subject.finding(
         level,
         [format!("{free}；"), format!("{free_mib} MiB free; ")],
-        [format!("请腾出空间：{folder}"), format!("make room in {folder}")],
+        [format!("请腾出空间：{folder}"), format!("free up space in {folder}")],
     ))
 }

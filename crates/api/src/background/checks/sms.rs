@@ -80,7 +80,7 @@ pub(super) fn check(setup: &Setup<'_>, sender: &Result<&SmsSender, String>) -> V
             ],
             [
                 "请补报 yepiao admin sms-templates --sms-templates 4 多出来的模板，再改用第 4 套",
-                "Register what yepiao admin sms-templates --sms-templates 4 adds, and change to set 4",
+                "Register the extra templates listed by yepiao admin sms-templates --sms-templates 4, then switch to set 4",
             ],
         ));
     }
@@ -210,13 +210,16 @@ fn describe_queue((waiting, overdue): (i64, Millis), has_cause: bool) -> Finding
     ];
     let see_cause = [
         "请先处理短信的其他问题，它们就会接着发",
-        "see to the other findings on messages, and they go out",
+        "fix the other SMS problems and these messages will be sent",
     ];
     match (overdue >= OVERDUE_MS, has_cause) {
         (true, true) => QUEUE.bad(state, see_cause),
         (true, false) => QUEUE.bad(
             state,
-            ["请检查服务是否在运行，再发一条测试短信", "does the service run, and its gateway?"],
+            [
+                "请检查服务是否在运行，再发一条测试短信",
+                "check that the service and its SMS gateway are running",
+            ],
         ),
         (false, true) if waiting > 0 => {
             QUEUE.note([format!("{waiting} 条在等；"), format!("{waiting}; ")], see_cause)

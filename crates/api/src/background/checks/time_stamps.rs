@@ -55,7 +55,7 @@ fn describe_queue(conn: &mut Connection, now: Millis) -> store::Result<Finding> 
         ],
         [
             "表决和公告不受影响，系统会自己重试。请核对网址（--tsa-url）和在机构的余额",
-            "Nothing is held up, and they are asked for again. Check the address (--tsa-url) and your account there",
+            "Nothing is held up, and requests are retried automatically. Check the address (--tsa-url) and your account there",
         ],
     ))
 }

@@ -13,7 +13,7 @@ use crate::render::picture::PictureEncoder;
 use crate::state::uploads::{Upload, Uploader};
 
 /// What to do about a file that is too large, in Chinese and English.
-const SEND_A_SMALLER_FILE: Text = ["请换小一点的文件", "send a smaller one"];
+const SEND_A_SMALLER_FILE: Text = ["请换小一点的文件", "choose a smaller file"];
 
 /// The same for an annex, for which no other file will do.
 const SHRINK_THE_ANNEX: Text = [
@@ -58,7 +58,7 @@ impl Call {
                 let [zh, en] = advice;
                 let messages = [
                     format!("文件最大 {max_mib} MiB；{zh}"),
-                    format!("A file has at most {max_mib} MiB; {en}"),
+                    format!("Files can be at most {max_mib} MiB; {en}"),
                 ];
                 let explanation =
                     yepiao_flows::Explanation { messages, latest: None, fields: Vec::new() };

@@ -28,17 +28,19 @@ use crate::render::workbook::XLSX_MEDIA_TYPE;
 #[openapi(
     info(
         title = "Yepiao 业票",
-        description = "Verifiable voting for homeowners' assemblies.\n\n\
-                       A community is an estate (小区), and a poll is one vote of its owners.\n\n\
-                       To hold an election, register the owners, collect self-nominations, publish the candidates, give each \
-                       voter a QR ballot link, cast the ballots, and verify the signed tally. \
-                       [election.yaml](/api/election.yaml) has only the operations that one election needs, and \
-                       [openapi.yaml](/api/openapi.yaml) has all of them.\n\n\
-                       Times are RFC 3339 in UTC, IDs are opaque strings, and [errors](/problems) follow RFC 9457. Lists come in pages: send `next` \
-                       as `cursor` to get the next page. Send the ETag of an object in If-Match to change it.\n\n\
-                       Malformed HTTP is answered without a body, and the connection closes: 400 (a control character in a \
-                       header, an invalid request line), 408 (headers that are not complete within 15 seconds) or 431 (headers \
-                       above 128 KiB or 96 fields).",
+        description = "Verifiable voting for homeowners' assemblies.\n\nA community (小区) is a \
+                       residential development, and a poll is one vote of its owners.\n\nTo hold \
+                       an election, register the owners, collect self-nominations, publish the \
+                       candidates, give each voter a QR ballot link, cast the ballots, and \
+                       verify the signed tally. [election.yaml](/api/election.yaml) has only the \
+                       operations that one election needs, and [openapi.yaml](/api/openapi.yaml) \
+                       has all of them.\n\nTimes are RFC 3339 in UTC, IDs are opaque strings, \
+                       and [errors](/problems) follow RFC 9457. Lists come in pages: send `next` \
+                       as `cursor` to get the next page. Send the ETag of an object in If-Match \
+                       to change it.\n\nMalformed HTTP is answered without a body, and the \
+                       connection closes: 400 (a control character in a header, an invalid \
+                       request line), 408 (headers that are not complete within 15 seconds) or \
+                       431 (headers above 128 KiB or 96 fields).",
     ),
     components(schemas(ProblemBody, FieldProblem))
 )]

@@ -27,13 +27,13 @@ const GROUPS: [(&str, &[Tag]); 11] = [
             "Read and change your own account, and list the tasks that wait for you."
         ),
     ]),
-    ("Set up an estate", &[
+    ("Set up a community", &[
         (
             "communities",
             "Estates",
-            "Create an estate 小区 (a community, in paths), start a rehearsal, and see how long its data are kept."
+            "Create a community (小区), start a rehearsal, and see how long its data is kept."
         ),
-        ("staff", "Staff", "Invite the staff of an estate and give them roles."),
+        ("staff", "Staff", "Invite the staff of a community and give them roles."),
     ]),
     ("Register owners", &[
         (
@@ -44,7 +44,7 @@ const GROUPS: [(&str, &[Tag]); 11] = [
         (
             "claims",
             "Self-registration",
-            "Owners who are missing from the roll or recorded wrongly register 业主登记; staff confirm or reject each claim."
+            "Owners who are missing from the roll or recorded wrongly register 业主登记. Staff confirm or reject each registration."
         ),
         ("units", "Units", "Look up and correct the flats and other units of the newest roll."),
         (
@@ -62,15 +62,15 @@ const GROUPS: [(&str, &[Tag]); 11] = [
         (
             "nominations",
             "Nominations",
-            "Owners nominate themselves or others 自荐、推荐; staff review them and publish the candidates."
+            "Owners nominate themselves or others 自荐、推荐. Staff review them and publish the candidates."
         ),
         (
             "notices",
             "Notices",
-            "Write notices 公告, record where they were posted, and keep the estate's notice board."
+            "Write notices 公告, record where they were posted, and keep the community's notice board."
         ),
     ]),
-    ("Prepare the voting", &[
+    ("Prepare for voting", &[
         (
             "voters",
             "Voter list",
@@ -84,7 +84,7 @@ const GROUPS: [(&str, &[Tag]); 11] = [
         (
             "opening",
             "Opening",
-            "Sign the opening, which fixes everything decided before the voting, or extend the voting."
+            "Sign the opening, which fixes everything decided before voting, or extend voting."
         ),
         (
             "slips",
@@ -96,7 +96,7 @@ const GROUPS: [(&str, &[Tag]); 11] = [
         (
             "voting",
             "Online voting",
-            "Prove a slip, confirm the voter, cast an encrypted ballot and get its receipt; follow the turnout."
+            "Prove a slip, confirm the voter, cast an encrypted ballot and get its receipt. Follow the turnout."
         ),
         (
             "papers",
@@ -108,7 +108,7 @@ const GROUPS: [(&str, &[Tag]); 11] = [
         (
             "counting",
             "Count and result",
-            "Trustees sign and decrypt the totals 计票; anybody downloads the signed result and the record that proves it."
+            "Trustees sign and decrypt the totals (计票). Anyone can download the signed result and the record that proves it."
         ),
         ("log", "Public log", "Read the log of a poll, and get proofs that a ballot is in it."),
         (
@@ -119,21 +119,21 @@ const GROUPS: [(&str, &[Tag]); 11] = [
         (
             "filing",
             "Filing",
-            "Prepare the filing 备案 with the street office, and record its answer."
+            "Prepare the filing 备案 with the subdistrict office, and record its answer."
         ),
     ]),
     ("Follow as an owner", &[
         (
             "public",
             "Public pages",
-            "Read what estates and polls publish, raise an objection, or get an owner's pass. No account is needed."
+            "Read what communities and polls publish, raise an objection, or get an owner's pass. No account is needed."
         ),
     ]),
     ("Govern between votes", &[
         (
             "terms",
             "Committee terms",
-            "Record the terms 任期 of the owners' committee: members, changes and the hand-over."
+            "Record the terms 任期 of the owners' committee: members, changes and the handover."
         ),
         (
             "meetings",
@@ -142,23 +142,23 @@ const GROUPS: [(&str, &[Tag]); 11] = [
         ),
         (
             "lists",
-            "Surveys and signed votes",
-            "Collect named lists 签名册: surveys of opinions, comments on drafts, and signed votes."
+            "Surveys and recorded votes",
+            "Collect consultations 签名册: surveys of opinions, comments on drafts, and recorded votes."
         ),
         (
             "petitions",
             "Petitions",
             "Owners open, sign and hand in petitions 联名 without the committee."
         ),
-        ("issues", "Issues", "Owners raise issues 议事厅 or object to a named list; staff reply."),
+        ("issues", "Issues", "Owners raise issues 议事厅 or object to a consultation. Staff reply."),
     ]),
     ("Supervise", &[
         (
             "offices",
-            "Street offices",
-            "Manage street offices 街道 and districts 区, whose staff supervise many estates."
+            "Subdistrict offices",
+            "Manage subdistrict offices 街道 and districts 区, whose staff supervise many communities."
         ),
-        ("audit", "Audit log", "Read what the staff of an estate did."),
+        ("audit", "Audit log", "Read what the staff of a community did."),
     ]),
     ("Run the service", &[
         ("health", "Health", "Check that the service runs, and read its metrics."),

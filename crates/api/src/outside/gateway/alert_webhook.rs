@@ -101,7 +101,7 @@ fn describe_refusal(code: &str) -> Text<String> {
             "群机器人不收（{code}）。请核对它的网址；它的安全设置只选“自定义关键词”，填：{KEYWORD}"
         ),
         format!(
-            "the webhook refuses it ({code}). Check its address; a robot may ask for the keyword {KEYWORD}, but for no signature"
+            "the webhook refuses it ({code}). Check its URL. In the bot's security settings, use the keyword {KEYWORD} and turn off signing"
         ),
     ]
 }

@@ -49,7 +49,7 @@ impl SmsSender {
                     "现在用的这套短信模板里没有“{title}”。请运行 sudo yepiao setup --sms-templates 4，补上第 4 套多出来的模板"
                 ),
                 format!(
-                    "the set of templates in use has no {name}. Run sudo yepiao setup --sms-templates 4, and register what set 4 adds"
+                    "the set of templates in use has no {name}. Run sudo yepiao setup --sms-templates 4, and register the extra templates"
                 ),
             ))
         } else {

@@ -43,7 +43,7 @@ impl Site {
         if self.operator.is_none() || self.contact.is_none() {
             findings.push([
                 "没有填运营单位或联系方式。法律要求告诉业主是谁在处理个人信息；请用 sudo yepiao setup 填上（或者设置 YEPIAO_OPERATOR 和 YEPIAO_OPERATOR_CONTACT）",
-                "the operator's name or contact is not set. The law wants owners told who processes their data; run sudo yepiao setup (or set YEPIAO_OPERATOR and YEPIAO_OPERATOR_CONTACT)",
+                "the operator's name or contact is not set. The law requires you to tell owners who processes their data; run sudo yepiao setup (or set YEPIAO_OPERATOR and YEPIAO_OPERATOR_CONTACT)",
             ]);
         }
         match &self.icp {

@@ -59,7 +59,7 @@ pub fn describe_missing_columns(book: &Book) -> Option<Text<String>> {
             "{sheet_zh}第 {number} 行的列名里有{has_zh}，没有{lacks_zh}；请补上，或把列名改成这样，再导入"
         ),
         format!(
-            "line {number}{sheet_en} has {has_en}, but no {lacks_en}; add what is missing, or give its column this name"
+            "line {number}{sheet_en} has {has_en}, but no {lacks_en}; add the missing column, or rename it if it is already there"
         ),
     ])
 }

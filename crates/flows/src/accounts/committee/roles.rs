@@ -212,7 +212,7 @@ pub(crate) fn check_linkable(
     {
         let messages = [
             "请选一位负责人或成员，这个账号还不能属于别的委员",
-            "Choose a chair or a member whose account belongs to nobody else on the committee",
+            "Choose a chair or member whose account is not already linked to another committee member",
         ];
         return Err(Error::field("/account", "unknown", messages));
     }

@@ -56,20 +56,20 @@ fn explain_statute(base_rules: &str, key: &str) -> Text<String> {
     let (chinese, english) = match Latitude::new(key) {
         Latitude::Longer => (
             format!("法律规定至少 {number} 天，只能延长，不能缩短"),
-            format!("the statute asks for at least {number} days"),
+            format!("the law requires at least {number} days"),
         ),
         Latitude::Shorter => (
             format!("法律规定最多 {number} 天（自然天），只能缩短，不能延长"),
-            format!("the statute allows at most {number} calendar days"),
+            format!("the law allows at most {number} calendar days"),
         ),
         Latitude::FewerPrincipals => {
-            (format!("法律规定最多 {number} 户"), format!("the statute allows at most {number}"))
+            (format!("法律规定最多 {number} 户"), format!("the law allows at most {number}"))
         }
         Latitude::SeatsWithin | Latitude::FewerAlternates => {
-            ("只能在法律规定的范围里选".into(), "this is outside what the statute allows".into())
+            ("只能在法律规定的范围里选".into(), "this is outside what the law allows".into())
         }
         Latitude::OfficialPlatform | Latitude::SecondTally | Latitude::Fixed => {
-            ("法律已有规定，不能另选".into(), "the statute itself fixes this rule".into())
+            ("法律已有规定，不能另选".into(), "this rule is fixed by law".into())
         }
     };
     [format!("{chinese}。依据：{source}"), format!("{english}; see {source}")]

@@ -6,6 +6,7 @@
 
 use jiff::civil::{Date, Weekday};
 use serde::{Deserialize, Serialize};
+use yepiao_assembly::english::english_date;
 use yepiao_election::rules::{Calendar, Holiday, HolidayTable, RuleSet};
 use yepiao_store::accounts::holiday_year;
 use yepiao_store::{Connection, Millis};
@@ -183,7 +184,7 @@ pub fn enter_year(
     if read_calendar(&add_holiday_file(ctx.holidays, "national")?)?.years.contains(&year) {
         let messages = [
             format!("系统里已经有 {year} 年的，不用录入"),
-            format!("The service has {year} already"),
+            format!("The holidays for {year} are already included"),
         ];
         return Err(Error::field("/year", "known", messages));
     }
@@ -205,7 +206,7 @@ pub fn enter_year(
     if RuleSet::parse(load_region_rules(ctx.conn, ctx.holidays, "national")?.as_bytes()).is_err() {
         let messages = [
             "元旦前后有一天既放假又上班，请对照前后两年的安排",
-            "A day around New Year is both off and worked; compare it with the neighbouring year",
+            "A day around New Year is listed as both a holiday and a working day. Check the dates for both years",
         ];
         return Err(fields::invalid_field("working_weekends", "contradicts", messages));
     }
@@ -221,7 +222,7 @@ fn parse_day(year: i16, text: &str, pointer: String) -> Result<Date> {
     text.parse().ok().filter(is_in_year).ok_or_else(|| {
         let messages = [
             format!("请填 {year} 年的日期，例如 {year}-05-01"),
-            format!("Enter a day of {year}, such as {year}-05-01"),
+            format!("Enter a date in {year}, such as {year}-05-01"),
         ];
         Error::field(pointer, "outside_year", messages)
     })
@@ -232,7 +233,7 @@ fn check_holiday(year: i16, index: usize, input: &DaysOff) -> Result<Holiday> {
     let Ok(name) = fields::line("name", &input.name, MAX_NAME_LEN) else {
         let messages = [
             format!("请写节日的名称，最多 {MAX_NAME_LEN} 个字"),
-            format!("Name it in at most {MAX_NAME_LEN} characters"),
+            format!("Enter a name of up to {MAX_NAME_LEN} characters"),
         ];
         return Err(Error::field(pointer("name"), "unknown", messages));
     };
@@ -247,7 +248,7 @@ fn check_holiday(year: i16, index: usize, input: &DaysOff) -> Result<Holiday> {
                 "{name}的最后一天要在 {year} 年，不能早于第一天，假期最多 {MAX_HOLIDAY_DAYS} 天"
             ),
             format!(
-                "{name} ends in {year}, not before it begins, and lasts at most {MAX_HOLIDAY_DAYS} days"
+                "{name} must end in {year}, on or after its first day, and last no more than {MAX_HOLIDAY_DAYS} days"
             ),
         ];
         return Err(Error::field(pointer("to"), "period_order", messages));
@@ -261,7 +262,7 @@ fn check_days(year: i16, input: &YearDays) -> Result<YearDays> {
         let messages = [
             format!("一年最多 {MAX_HOLIDAYS} 个假期、{MAX_WORKING_WEEKENDS} 个上班的周末"),
             format!(
-                "A year has at most {MAX_HOLIDAYS} holidays and {MAX_WORKING_WEEKENDS} weekend days that are worked"
+                "A year can have at most {MAX_HOLIDAYS} holidays and {MAX_WORKING_WEEKENDS} working weekend days"
             ),
         ];
         return Err(Error::field("/holidays", "too_long", messages));
@@ -277,7 +278,7 @@ fn check_days(year: i16, input: &YearDays) -> Result<YearDays> {
         if !Date::new(year, month, day).is_ok_and(is_off) {
             let messages = [
                 format!("{chinese}的假期要包括 {month} 月 {day} 日，请核对"),
-                format!("{english} is missing among the days off"),
+                format!("The holidays must include {english}"),
             ];
             return Err(Error::field("/holidays", "incomplete", messages));
         }
@@ -290,7 +291,10 @@ fn check_days(year: i16, input: &YearDays) -> Result<YearDays> {
         if !matches!(day.weekday(), Weekday::Saturday | Weekday::Sunday) || is_off(day) {
             let messages = [
                 format!("{} 月 {} 日不是假期以外的星期六或星期日，请核对", day.month(), day.day()),
-                format!("{day} is not a Saturday or Sunday outside the holidays"),
+                format!(
+                    "{day} must be a Saturday or Sunday that is not a holiday",
+                    day = english_date(day)
+                ),
             ];
             return Err(Error::field(pointer, "no_weekend", messages));
         }

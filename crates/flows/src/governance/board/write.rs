@@ -109,7 +109,7 @@ pub fn post_entry(
         return Err(invalid_field(
             "period/until",
             "period_order",
-            ["截止日期不能早于开始日期", "The period ends before it begins"],
+            ["截止日期不能早于开始日期", "The end date cannot be before the start date"],
         ));
     }
 
@@ -234,7 +234,7 @@ fn check_correction(
     else {
         let messages = [
             "公告栏上没有这一类的这份公告；更正不能改变类别",
-            "The board has no such entry of this kind; a correction keeps the kind",
+            "The original notice was not found in this category. A correction must use the same category",
         ];
         return Err(invalid_field("corrects", "entry_unknown", messages));
     };
@@ -248,7 +248,7 @@ fn check_correction(
     if find_correction(ctx, id)?.is_some() {
         let messages = [
             "这份公告已经更正过，请更正最新的那一份",
-            "This entry is corrected already; correct the newest one",
+            "This notice has already been corrected. Correct the latest version instead",
         ];
         return Err(invalid_field("corrects", "corrected_already", messages));
     }
@@ -265,7 +265,7 @@ fn check_accounts(
     if entry.accounts.is_some() != (entry.kind == EntryKind::Accounts) {
         let messages = [
             "公共收益的账目要填四个数，别的公告不填",
-            "Accounts have the four figures, and no other entry has",
+            "Enter all four figures for accounts. Leave them out for other notices",
         ];
         return Err(invalid_field("accounts", "accounts_kind", messages));
     }
@@ -324,7 +324,7 @@ fn build_settlement(
     }) {
         let messages = [
             "这一项的结算已经公示过。要改，请更正那一份",
-            "This work's final sum is posted already. To change it, correct that entry",
+            "The final cost of this work has already been posted. To change it, correct that notice",
         ];
         return Err(invalid_field("final_sum", "settled_already", messages));
     }

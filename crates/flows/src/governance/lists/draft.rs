@@ -1,5 +1,6 @@
 //! Drafts of named lists. The staff can change or delete a list until it is published.
 
+use yepiao_assembly::english::english_part;
 use yepiao_assembly::list::{Content, Purpose, Question};
 use yepiao_assembly::pasted::clean_document;
 use yepiao_election::outcome::Subject;
@@ -137,7 +138,7 @@ fn validate_content(
         Purpose::Petition => {
             let messages = [
                 "联名由业主自己在小区页面上发起",
-                "Owners open a petition themselves, on the estate's page",
+                "Only owners can start a petition, from the community page",
             ];
             return Err(fields::invalid_field("purpose", "unknown", messages));
         }
@@ -174,10 +175,11 @@ pub(super) fn check_extent(extent: &[Part], electorate: &Electorate) -> Result<(
         return Ok(());
     };
     let label: String = part.label().chars().take(MAX_TITLE_LEN).collect();
+    let label_en: String = english_part(part).chars().take(MAX_TITLE_LEN).collect();
     let messages = [
         format!("名册上的“{label}”没有有表决权的房屋；请照名册上的写法选楼栋和单元"),
         format!(
-            "The roll has no unit with a vote in “{label}”; name building and stair as the roll spells them"
+            "No units in {label_en} can vote. Enter the building and stairwell as they appear on the roll"
         ),
     ];
     Err(Error::field(format!("/extent/{position}"), "no_unit", messages))
@@ -187,12 +189,12 @@ fn validate_subject(subject: Subject, extent: &[Part]) -> Result<Subject> {
     let messages = if subject == Subject::Committee {
         [
             "选举和罢免业委会成员不能记名，请发起一次不记名的表决",
-            "Members of the committee are elected and recalled in a secret poll",
+            "Committee members must be elected or recalled by secret ballot",
         ]
     } else if !extent.is_empty() && !may_have_extent(subject) {
         [
             "这件事要全体业主决定，不能只问部分楼栋或单元",
-            "All owners decide this, not a building or a stair alone",
+            "This must be decided by all owners, not just one building or stairwell",
         ]
     } else {
         return Ok(subject);
@@ -216,7 +218,7 @@ fn validate_questions(questions: &[Question]) -> Result<Vec<Question>> {
         if !(2..=MAX_OPTIONS).contains(&question.options.len()) {
             let messages = [
                 format!("每个问题要有 2 到 {MAX_OPTIONS} 个选项"),
-                format!("A question has 2 to {MAX_OPTIONS} options"),
+                format!("Each question needs 2 to {MAX_OPTIONS} options"),
             ];
             return Err(Error::field(format!("{pointer}/options"), "out_of_range", messages));
         }

@@ -169,7 +169,7 @@ pub fn enter_line(
     if is_early && list.row.purpose == Purpose::SignedVote && new_line.way != Way::Door {
         let messages = [
             "表决开始以前签的不能算，请业主重新签一份",
-            "This was signed before the vote began and cannot count; ask the owner to sign again",
+            "This was signed before the vote began and cannot count. Ask the owner to sign again",
         ];
         return Err(fields::invalid_field("at", "too_early", messages));
     }

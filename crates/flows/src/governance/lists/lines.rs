@@ -300,7 +300,7 @@ fn validate_response(
         if purpose == Purpose::Comments {
             let messages = [
                 "提过的意见不能撤回，可以再补充一条",
-                "A comment cannot be withdrawn; add another one",
+                "A comment cannot be withdrawn. Add another one",
             ];
             return Err(fields::invalid_field("withdraw", "unknown", messages));
         }
@@ -323,7 +323,7 @@ fn validate_response(
         let number = index.saturating_add(1);
         let messages = [
             format!("第 {number} 题只能选一项"),
-            format!("Question {number} takes only one option"),
+            format!("Choose only one option for question {number}"),
         ];
         return Err(Error::field(format!("/choices/{index}"), "out_of_range", messages));
     }
@@ -363,7 +363,7 @@ fn validate_response(
         return Err(fields::invalid_field(
             "answers",
             "empty",
-            ["还没有选，请选一项", "Nothing is chosen; choose an answer"],
+            ["还没有选，请选一项", "Please choose an answer"],
         ));
     }
 

@@ -8,6 +8,7 @@ use std::collections::{HashMap, HashSet};
 
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::agreed_shares::{FloorShare, Payer, group_by_floor, split, suggest_weight};
+use yepiao_assembly::english::english_flat;
 use yepiao_assembly::list::table::label_unit;
 use yepiao_assembly::list::{Answer, Purpose, State};
 use yepiao_assembly::spelling::floor::find_floors;
@@ -233,7 +234,7 @@ pub fn save_shares(
     if !(1..=MAX_AMOUNT).contains(&amount) {
         let messages = [
             "请填要分摊的金额，要大于 0，最多 100 亿元",
-            "Enter the amount to share: above 0, and at most 10 billion yuan",
+            "Enter an amount above 0 and no more than 10 billion yuan",
         ];
         return Err(fields::invalid_field("amount", "out_of_range", messages));
     }
@@ -271,11 +272,12 @@ fn check_payers(payers: &[Payer], electorate: &Electorate) -> Result<()> {
         electorate.voters.iter().flat_map(|voter| &voter.units).collect();
     for (index, Payer { unit, weight }) in payers.iter().enumerate() {
         let flat: String = label_unit(unit).chars().take(fields::MAX_NAME_LEN).collect();
+        let flat_en: String = english_flat(unit).chars().take(fields::MAX_NAME_LEN).collect();
         if !unclaimed_units.remove(unit) {
             let messages = [
                 format!("“{flat}”不在表决范围内，或者写了两次；请刷新以后重新勾选"),
                 format!(
-                    "“{flat}” is outside the extent or named twice; reload and tick the flats again"
+                    "{flat_en} is not included in this vote, or is listed twice. Reload and tick the flats again"
                 ),
             ];
             return Err(Error::field(format!("/payers/{index}/unit"), "unknown", messages));
@@ -283,7 +285,7 @@ fn check_payers(payers: &[Payer], electorate: &Electorate) -> Result<()> {
         if !(1..=MAX_WEIGHT).contains(weight) {
             let messages = [
                 format!("“{flat}”的份数要在 0.01 到 10000 之间"),
-                format!("“{flat}” needs from 0.01 to 10000 parts"),
+                format!("The weight for {flat_en} must be between 0.01 and 10000"),
             ];
             return Err(Error::field(format!("/payers/{index}/weight"), "out_of_range", messages));
         }

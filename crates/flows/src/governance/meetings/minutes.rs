@@ -53,7 +53,7 @@ fn check_resolution(
         }
         let messages = [
             "只有到会的委员可以表决，不能委托别人",
-            "Only members who came can vote; nobody can send a proxy",
+            "Only members who attended can vote. Proxies are not allowed",
         ];
         Err(Error::field(format!("/resolutions/{index}/{field}"), "not_present", messages))
     };
@@ -64,7 +64,7 @@ fn check_resolution(
     if opposed.iter().flatten().any(|id| agreed.contains(id)) {
         let messages = [
             "有委员既同意又反对，每人只能选一项",
-            "A member both agrees and opposes; choose one for each",
+            "A member is marked both for and against. Choose one for each member",
         ];
         return Err(Error::field(format!("/resolutions/{index}/opposed"), "voted_twice", messages));
     }
@@ -98,7 +98,7 @@ pub fn record_minutes(
     if input.present.iter().any(|id| members.iter().all(|member| member.id != *id)) {
         let messages = [
             "其中有人在开会那天不是委员，或者上任还没有公告；候补委员和其他人请写在列席里",
-            "Somebody had no seat on that day, or it was posted only later; name alternates and others as guests",
+            "Someone listed was not a member on that day, or their appointment had not been posted yet. List alternates and others as guests",
         ];
         return Err(invalid_field("present", "no_member", messages));
     }
@@ -110,7 +110,7 @@ pub fn record_minutes(
     if input.resolutions.len() > MAX_AGENDA_ITEMS {
         let messages = [
             format!("一次会议最多记 {MAX_AGENDA_ITEMS} 项决定"),
-            format!("A meeting has at most {MAX_AGENDA_ITEMS} resolutions"),
+            format!("A meeting can have at most {MAX_AGENDA_ITEMS} resolutions"),
         ];
         return Err(Error::field("/resolutions", "too_long", messages));
     }

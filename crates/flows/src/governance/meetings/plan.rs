@@ -1,6 +1,7 @@
 //! The steps before a meeting: drafting it, posting its agenda, and cancelling it.
 
 use jiff::civil::{Date, Time};
+use yepiao_assembly::english::english_date;
 use yepiao_assembly::meeting::{Plan, words};
 use yepiao_assembly::notice::draft::spoken;
 use yepiao_assembly::spelling::agenda::strip_numbering;
@@ -53,7 +54,7 @@ fn validate_plan(
         return Err(invalid_field(
             "day",
             "unknown",
-            ["请填写日期，例如 2027-03-01", "Enter a day such as 2027-03-01"],
+            ["请填写日期，例如 2027-03-01", "Enter a date such as 2027-03-01"],
         ));
     };
     let first_day = find_first_day(ctx, access, term)?;
@@ -65,8 +66,9 @@ fn validate_plan(
                 spoken(term.ends_on)
             ),
             format!(
-                "A meeting lies between the election and the end of the term, from {first_day} to {}",
-                term.ends_on
+                "The meeting must be held between the election ({}) and the end of the term ({})",
+                english_date(first_day),
+                english_date(term.ends_on)
             ),
         ];
         return Err(Error::field("/day", "outside_term", messages));
@@ -84,7 +86,7 @@ fn validate_plan(
     if !(1..=MAX_AGENDA_ITEMS).contains(&input.agenda.len()) {
         let messages = [
             format!("请写 1 到 {MAX_AGENDA_ITEMS} 项议程"),
-            format!("An agenda has 1 to {MAX_AGENDA_ITEMS} items"),
+            format!("Enter 1 to {MAX_AGENDA_ITEMS} agenda items"),
         ];
         return Err(Error::field(
             "/agenda",
@@ -121,7 +123,7 @@ fn parse_request_date(text: &str, first_day: Date, meeting_day: Date) -> Result<
     text.parse().ok().filter(|day| (first_day..=meeting_day).contains(day)).ok_or_else(|| {
         let messages = [
             "提议的日期要在本届任期内，不能晚于开会日期",
-            "The demand is made within the term, and not after the meeting",
+            "The request date must be within the term and no later than the meeting",
         ];
         invalid_field("demanded_on", "outside_term", messages)
     })

@@ -226,7 +226,7 @@ fn validate_declared_totals(declared_totals: Option<Weight>) -> Result<Weight> {
     if !DECLARED_OWNERS_RANGE.contains(&people) {
         let messages = [
             "请填全小区的业主人数，10 到 100000 之间",
-            "Enter the number of all owners, from 10 to 100,000",
+            "Enter the total number of owners, from 10 to 100,000",
         ];
         return Err(fields::invalid_field("entitled/people", "unknown", messages));
     }
@@ -234,7 +234,7 @@ fn validate_declared_totals(declared_totals: Option<Weight>) -> Result<Weight> {
     if area.checked_div(people).is_none_or(|mean| !DECLARED_MEAN_AREA_RANGE.contains(&mean)) {
         let messages = [
             "总面积和业主人数对不上；请填全小区各户面积的总和，单位是平方米",
-            "This area does not fit the number of owners; enter the sum of all flats in m²",
+            "This area looks wrong for the number of owners. Enter the total area of all flats in m²",
         ];
         return Err(fields::invalid_field("entitled/area", "unknown", messages));
     }

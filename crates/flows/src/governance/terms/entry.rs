@@ -3,6 +3,7 @@
 
 use jiff::civil::Date;
 use yepiao_assembly::duties::Law;
+use yepiao_assembly::english::english_flat;
 use yepiao_assembly::term::proposal::{Change, Details, Settings, Typist};
 use yepiao_assembly::term::{EventKind, Member, Office, Standing, Term, add_years, notices};
 use yepiao_election::roll::UnitAddress;
@@ -45,7 +46,7 @@ pub struct NewTerm {
 fn check_dates(law: &Law, today: Date, starts_on: Date, ends_on: Date) -> Result<()> {
     if add_years(today, 1).is_none_or(|limit| starts_on > limit) {
         let messages =
-            ["任期的第一天太远了，请核对年份", "The first day is too far ahead; check the year"];
+            ["任期的第一天太远了，请核对年份", "The first day is too far ahead. Check the year"];
         return Err(Error::field("/starts_on", "future", messages));
     }
 
@@ -58,7 +59,7 @@ fn check_dates(law: &Law, today: Date, starts_on: Date, ends_on: Date) -> Result
 
     let messages = [
         format!("任期的最后一天要晚于第一天，一届最长 {years} 年"),
-        format!("The last day has to be after the first, and a term lasts at most {years} years"),
+        format!("The last day must be after the first, and a term can last at most {years} years"),
     ];
     Err(Error::field("/ends_on", "term_length", messages))
 }
@@ -84,7 +85,7 @@ fn build_member(
         let messages = [
             format!("“{name}”写了两次。同名的两位，请在姓名后面加上楼栋，如“{name}（3栋）”"),
             format!(
-                "“{name}” appears twice. For namesakes, add the building in brackets after the name"
+                "“{name}” appears twice. If two people share a name, add the building in brackets after the name"
             ),
         ];
         return Err(Error::field(format!("{pointer}/name"), "namesake", messages));
@@ -101,7 +102,8 @@ fn build_member(
                     "名册上 {unit} 没有叫“{name_on_roll}”的业主。请核对姓名和房号，或者不填房号"
                 ),
                 format!(
-                    "The roll has no owner “{name_on_roll}” at {unit}. Check both, or leave the flat out"
+                    "The roll has no owner “{name_on_roll}” at {unit}. Check both, or leave the flat out",
+                    unit = english_flat(&unit)
                 ),
             ];
             let holding = sales::find_holding(ctx, community, number, &unit, name_on_roll)?;
@@ -139,7 +141,7 @@ fn check_member_counts(new_term: &NewTerm) -> Result<()> {
     {
         let messages = [
             format!("委员名额不能少于填写的委员人数，最多 {MAX_SEATS} 名"),
-            format!("There have to be at least as many seats as members, and at most {MAX_SEATS}"),
+            format!("There must be at least as many seats as members, and at most {MAX_SEATS}"),
         ];
         return Err(Error::field("/seats", "seats", messages));
     }
@@ -288,7 +290,7 @@ pub fn update_term(
     if stored_term.term.poll.is_some() && settings.starts_on != stored_term.term.starts_on {
         let messages = [
             "任期从选举结果生效的那天算起，不能改",
-            "The term begins on the day when the election became final",
+            "The term must start on the day the election result became final",
         ];
         return Err(Error::field("/starts_on", "fixed", messages));
     }
@@ -301,7 +303,7 @@ pub(super) fn set_settings(term: &mut Term, settings: &Settings) -> Result<()> {
     if term.set_dates(settings.starts_on, settings.ends_on).is_err() {
         let messages = [
             "已经登记的变动要在任期之内，请核对这两个日期",
-            "The recorded changes have to be within the term; check both days",
+            "The term must cover all the changes already recorded. Check both dates",
         ];
         return Err(Error::field("/ends_on", "outside_term", messages));
     }

@@ -19,7 +19,7 @@ pub(super) fn convert_fault(fault: TermFault) -> Error {
         TermFault::Day => {
             let messages = [
                 "日期要在任期之内，不能早于这位委员上任或席位空出的那天",
-                "The day has to be within the term, and not before the member took the seat or the seat became vacant",
+                "The date must be within the term, and not before the member took the seat or the seat became vacant",
             ];
             Error::field("/day", "outside_term", messages)
         }
@@ -99,7 +99,10 @@ pub(super) fn build_typed_event(
         return Err(Error::field(
             "/day",
             "future",
-            ["这一天还没有到；请到那天再登记", "This day has not come yet; record it then"],
+            [
+                "这一天还没有到；请到那天再登记",
+                "This date is in the future. Record the change once it has happened",
+            ],
         ));
     }
     if stored_term.term.has_ended(today) {

@@ -10,6 +10,7 @@ use std::ops::Range;
 
 use rand_core::Rng as _;
 use serde::{Deserialize, Serialize};
+use yepiao_assembly::english::english_flat;
 use yepiao_election::roll::{Counting, Roll, SALT_BYTES, UnitAddress, UnitUse};
 use yepiao_election::weight::Weight;
 use yepiao_store::owners::roll::RollOrigin;
@@ -151,7 +152,8 @@ const MAX_LISTED_UNITS: usize = 100;
 fn missing_units_error<'u>(units: impl ExactSizeIterator<Item = &'u UnitAddress>) -> Error {
     let count = units.len();
     let to_field_error = |unit: &UnitAddress| {
-        let messages = [format!("{unit}：文件里没有"), format!("{unit}: not in the file")];
+        let messages =
+            [format!("{unit}：文件里没有"), format!("{}: not in the file", english_flat(unit))];
         InvalidField { pointer: "/most_removed".into(), code: "unit_vanishes", messages }
     };
     let messages = [
@@ -159,7 +161,7 @@ fn missing_units_error<'u>(units: impl ExactSizeIterator<Item = &'u UnitAddress>
             "名册上有 {count} 套房屋在这份文件里没有，收进去以后这些业主就没有表决权了。文件只管一部分房屋的，选择保留其余房屋；确实要去掉的，请确认数目（most_removed: {count}）"
         ),
         format!(
-            "The file lacks {count} units of the roll, whose owners would have no vote. If it is about a part of the estate, keep the others; if they are to go, confirm their number (most_removed: {count})"
+            "{count} units on the roll are missing from this file, so their owners would lose their vote. If the file covers only part of the community, keep the other units. To remove them, confirm how many (most_removed: {count})"
         ),
     ];
     let fields = units.take(MAX_LISTED_UNITS).map(to_field_error).collect();

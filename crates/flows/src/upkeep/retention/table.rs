@@ -57,9 +57,9 @@ impl RetentionLimit {
     pub fn descriptions(self) -> Text<String> {
         match self {
             Self::RollPeriod => {
-                ["名册公示期满".into(), "the roll's period of publication ends".into()]
+                ["名册公示期满".into(), "the roll's display period ends".into()]
             }
-            Self::VotingEnd => ["投票截止".into(), "the voting ends".into()],
+            Self::VotingEnd => ["投票截止".into(), "voting ends".into()],
             Self::ResultFinal => {
                 ["结果生效或表决取消".into(), "the result is final or the poll cancelled".into()]
             }
@@ -84,20 +84,20 @@ impl RetentionLimit {
                         "结果生效或表决取消后 {DEFAULT_YEARS} 年；选举业委会的 {committee_years} 年。表决规则另有年限的，按表决规则"
                     ),
                     format!(
-                        "{DEFAULT_YEARS} years after the result is final or the poll cancelled, {committee_years} for a committee's election, unless the poll's rules say otherwise"
+                        "{DEFAULT_YEARS} years after the result is final or the poll cancelled ({committee_years} for a committee election), unless the poll's rules say otherwise"
                     ),
                 ]
             }
             Self::List => [
                 format!("结束后 {LIST_RETENTION_YEARS} 年"),
-                format!("{LIST_RETENTION_YEARS} years after the list has ended"),
+                format!("{LIST_RETENTION_YEARS} years after the consultation ends"),
             ],
             Self::Petition => [
                 format!(
                     "递交后 {LIST_RETENTION_YEARS} 年；没有递交的，放弃或到期后 {PETITION_RETENTION_DAYS} 天"
                 ),
                 format!(
-                    "{LIST_RETENTION_YEARS} years after it is handed in; otherwise {PETITION_RETENTION_DAYS} days after it is given up or lapses"
+                    "{LIST_RETENTION_YEARS} years after it is submitted, or {PETITION_RETENTION_DAYS} days after it is abandoned or expires"
                 ),
             ],
             Self::TakeDown => [
@@ -107,10 +107,10 @@ impl RetentionLimit {
             Self::OldRoll => [
                 format!("被新版替换满 {ROLL_RETENTION_YEARS} 年，并且用过它的表决都已到期"),
                 format!(
-                    "{ROLL_RETENTION_YEARS} years after it was replaced, and not before the polls that used it"
+                    "{ROLL_RETENTION_YEARS} years after it was replaced, or longer while the polls that used it are kept"
                 ),
             ],
-            Self::NextCommittee => ["下一届业委会产生".into(), "there is a next committee".into()],
+            Self::NextCommittee => ["下一届业委会产生".into(), "the next committee takes office".into()],
             Self::Import => [
                 format!("导入完成或放弃；没人处理的，最迟 {IMPORT_RETENTION_DAYS} 天"),
                 format!(
@@ -131,7 +131,7 @@ impl RetentionLimit {
             ],
             Self::WithinADay => [
                 "短信：发出或作废时，其中号码为查询是否送到最多再留一天；其余的：一天以后".into(),
-                "the message is sent or given up, its number up to a day longer for the delivery report; the others a day".into(),
+                "an SMS is sent or abandoned (its number is kept up to a day longer for the delivery report); everything else is kept for a day".into(),
             ],
             Self::SignIn => [
                 format!("{SIGN_IN_RETENTION_DAYS} 天以后"),
@@ -139,46 +139,46 @@ impl RetentionLimit {
             ],
             Self::CommunityDeleted => [
                 "小区不再使用，由运营方整个删除".into(),
-                "the estate leaves and the operator erases it".into(),
+                "the community leaves and the operator erases it".into(),
             ],
         }
     }
 }
 
 const AUDIENCE_PUBLIC: Text = ["所有人", "everybody"];
-const AUDIENCE_SERVICE: Text = ["只有系统自己", "the service alone"];
-const AUDIENCE_STAFF: Text = ["有职责的工作人员", "staff whose duty it is"];
+const AUDIENCE_SERVICE: Text = ["只有系统自己", "the system only"];
+const AUDIENCE_STAFF: Text = ["有职责的工作人员", "authorised staff"];
 const PURPOSE_EVIDENCE: Text = ["有争议时作证据", "evidence in a dispute"];
 
 /// All kinds of personal data, ordered from most to least public.
 pub const DATA_KINDS: &[DataKind] = &[
     DataKind {
-        description: ["名册公示：房号、面积、姓", "the published roll: room, area, surname"],
-        purpose: ["让业主核对", "owners check it"],
+        description: ["名册公示：房号、面积、姓", "the published roll: flat, area, surname"],
+        purpose: ["让业主核对", "lets owners check it"],
         audience: AUDIENCE_PUBLIC,
         until: RetentionLimit::RollPeriod,
     },
     DataKind {
         description: [
             "公示后更正的房屋：房号、更正前后的面积和姓",
-            "flats corrected since: room, and area and surname before and after",
+            "corrections to the roll: flat, old and new area and surname",
         ],
-        purpose: ["让业主核对更正", "owners check the correction"],
+        purpose: ["让业主核对更正", "lets owners check the correction"],
         audience: AUDIENCE_PUBLIC,
         until: RetentionLimit::VotingEnd,
     },
     DataKind {
-        description: ["参加名单：房号、面积、姓", "who took part: room, area, surname"],
-        purpose: ["发现冒名投票", "shows votes cast in another's name"],
+        description: ["参加名单：房号、面积、姓", "who took part: flat, area, surname"],
+        purpose: ["发现冒名投票", "reveals votes cast in someone else's name"],
         audience: AUDIENCE_PUBLIC,
         until: RetentionLimit::ResultFinal,
     },
     DataKind {
         description: [
             "选举档案：房号、面积、姓、加密的选票、见证人",
-            "the record: room, area, surname, encrypted ballots, witnesses",
+            "the record: flat, area, surname, encrypted ballots, witnesses",
         ],
-        purpose: ["人人可以核对结果", "anybody can check the result"],
+        purpose: ["人人可以核对结果", "lets anyone check the result"],
         audience: AUDIENCE_PUBLIC,
         until: RetentionLimit::PublicRecord,
     },
@@ -187,7 +187,7 @@ pub const DATA_KINDS: &[DataKind] = &[
         purpose: PURPOSE_EVIDENCE,
         audience: [
             "小区的工作人员、验证过身份的业主；每次下载都留下记录",
-            "the estate's staff, and owners who prove who they are; each download is logged",
+            "community staff and verified owners (each download is logged)",
         ],
         until: RetentionLimit::PollRetention,
     },
@@ -196,22 +196,22 @@ pub const DATA_KINDS: &[DataKind] = &[
             "候选人的照片、楼栋、年龄段、政治面貌、职业、简历、设想",
             "candidates' photo, building, age band, party, occupation, résumé and plans",
         ],
-        purpose: ["业主了解候选人", "owners know whom they elect"],
+        purpose: ["业主了解候选人", "tells owners about the candidates"],
         audience: AUDIENCE_PUBLIC,
         until: RetentionLimit::LongestTerm,
     },
     DataKind {
         description: [
             "业委会成员的姓名、职务、任期和变动",
-            "the committee's members: name, office, term and changes",
+            "committee members: name, position, term and changes",
         ],
-        purpose: ["业主知道谁代表自己", "owners know who acts for them"],
+        purpose: ["业主知道谁代表自己", "tells owners who represents them"],
         audience: AUDIENCE_PUBLIC,
         until: RetentionLimit::CommunityDeleted,
     },
     DataKind {
-        description: ["业委会成员住的楼栋", "the building of each member of the committee"],
-        purpose: ["业主知道找谁", "owners know whom to turn to"],
+        description: ["业委会成员住的楼栋", "each committee member's building"],
+        purpose: ["业主知道找谁", "tells owners who to contact"],
         audience: AUDIENCE_PUBLIC,
         until: RetentionLimit::NextCommittee,
     },
@@ -220,34 +220,34 @@ pub const DATA_KINDS: &[DataKind] = &[
             "公告、召集人的联系方式、异议人的姓",
             "notices, the convener's contact, objectors' surnames",
         ],
-        purpose: ["依法公告", "the law wants them published"],
+        purpose: ["依法公告", "publication is required by law"],
         audience: AUDIENCE_PUBLIC,
         until: RetentionLimit::PollRetention,
     },
     DataKind {
         description: [
             "会议公告的附件：合同、预算、照片",
-            "annexes of an announced poll: contracts, budgets, photos",
+            "attachments of an announced poll: contracts, budgets, photos",
         ],
-        purpose: ["业主知道表决的是什么", "owners know what they vote on"],
+        purpose: ["业主知道表决的是什么", "tells owners what they are voting on"],
         audience: AUDIENCE_PUBLIC,
         until: RetentionLimit::PollRetention,
     },
     DataKind {
         description: [
             "维修结算的分摊：房号、面积、金额",
-            "the final shares of a repair: room, area, amount",
+            "final cost shares for a repair: flat, area, amount",
         ],
-        purpose: ["各户核对自己的分摊", "each flat checks its share"],
+        purpose: ["各户核对自己的分摊", "lets owners check their share"],
         audience: AUDIENCE_PUBLIC,
         until: RetentionLimit::PollRetention,
     },
     DataKind {
         description: [
             "公告栏的公告和附件；误登个人信息的，可以要求随时撤下",
-            "entries of the estate's board and their files; personal data posted by mistake are taken down on request",
+            "notice board posts and attachments (personal data posted by mistake is removed on request)",
         ],
-        purpose: ["依法公开", "the law wants them published"],
+        purpose: ["依法公开", "publication is required by law"],
         audience: AUDIENCE_PUBLIC,
         until: RetentionLimit::CommunityDeleted,
     },
@@ -263,7 +263,7 @@ pub const DATA_KINDS: &[DataKind] = &[
     DataKind {
         description: [
             "一次表决的材料：投票人名单、送达记录和签名、照片、委托书、报名表、异议原文、扫描件、会议记录",
-            "a poll's papers: list of voters, deliveries and signatures, photos, proxies, nominations, objections, scans, minutes",
+            "a poll's documents: list of voters, deliveries and signatures, photos, proxies, nominations, objections, scans, minutes",
         ],
         purpose: PURPOSE_EVIDENCE,
         audience: AUDIENCE_STAFF,
@@ -272,39 +272,36 @@ pub const DATA_KINDS: &[DataKind] = &[
     DataKind {
         description: [
             "意见调查、草案意见、记名表决：房号、姓名、答复、意见原文、签名、扫描件、各户分摊",
-            "surveys, comments on drafts and signed votes: room, name, answers, comments as written, signatures, scans, shares",
+            "surveys, comments on drafts and recorded votes: flat, name, answers, comments as written, signatures, scans, shares",
         ],
-        purpose: [
-            "统计结果，有争议时作证据",
-            "the totals are made from them; evidence in a dispute",
-        ],
+        purpose: ["统计结果，有争议时作证据", "calculating totals, and evidence in a dispute"],
         audience: [
             "筹备组或业委会、街道和社区，每次查看都留下记录；汇总表可以交给主管部门",
-            "chair, members and supervisors, each reading is logged; the table may be handed to an office",
+            "the chair, members and supervisors (each access is logged); the summary table may be given to the authorities",
         ],
         until: RetentionLimit::List,
     },
     DataKind {
         description: [
             "业委会会议记录：谁出席、谁同意、列席的人、签字的扫描件",
-            "minutes of the committee: who came, who agreed, guests, signed scans",
+            "committee minutes: attendance, votes, guests, signed scans",
         ],
         purpose: ["证明业委会的决定", "proves what the committee resolved"],
         audience: [
             "有职责的工作人员；出席和缺席的委员名单随决定公告",
-            "staff whose duty it is; the notice names who came and who did not",
+            "authorised staff; attendance is published with the resolutions",
         ],
         until: RetentionLimit::CommunityDeleted,
     },
     DataKind {
         description: [
             "联名：房号、姓名、面积、签名，发起时另存的手机号",
-            "petitions: room, name, area, signature, and a copy of the phones when it began",
+            "petitions: flat, name, area, signature, and phone numbers held when the petition started",
         ],
-        purpose: ["证明有足够的业主提议", "shows that enough owners ask for it"],
+        purpose: ["证明有足够的业主提议", "shows that enough owners support it"],
         audience: [
             "发起人、街道和社区；手机号：只有系统自己",
-            "the initiator and supervisors; numbers: the service alone",
+            "the initiator and supervisors; only the system can read phone numbers",
         ],
         until: RetentionLimit::Petition,
     },
@@ -316,22 +313,22 @@ pub const DATA_KINDS: &[DataKind] = &[
         purpose: PURPOSE_EVIDENCE,
         audience: [
             "街道和社区，以及有权恢复它的人；每次查看都留下记录",
-            "supervisors, and whoever can put it back; each reading is logged",
+            "supervisors and anyone who can restore it (each access is logged)",
         ],
         until: RetentionLimit::TakeDown,
     },
     DataKind {
         description: [
             "人在外地的业主申请投票时留的电话",
-            "the number that an owner who is away leaves to be called back",
+            "the callback number of an owner who is away",
         ],
         purpose: [
             "回电话核对身份，告知办理结果",
-            "the staff call to check who asks, and tell the outcome",
+            "lets staff confirm the owner's identity and tell them the outcome",
         ],
         audience: [
             "送通知单的工作人员，每次查看都留下记录",
-            "the staff who deliver slips; each reading is logged",
+            "staff who deliver slips (each access is logged)",
         ],
         until: RetentionLimit::ResultFinal,
     },
@@ -340,26 +337,26 @@ pub const DATA_KINDS: &[DataKind] = &[
             "投票资格码、为一次表决另存的手机号",
             "voting credentials, and a poll's copy of phone numbers",
         ],
-        purpose: ["印通知单、发验证码", "slips are printed and codes sent"],
+        purpose: ["印通知单、发验证码", "printing slips and sending codes"],
         audience: [
             "资格码：小区的负责人；手机号：只有系统自己",
-            "credentials: the chair; numbers: the service alone",
+            "the chair can see credentials; only the system can read phone numbers",
         ],
         until: RetentionLimit::ResultFinal,
     },
     DataKind {
         description: [
             "最新的名册：姓名、房号、面积、手机号、证件号码的末四位和摘要",
-            "the newest roll: name, room, area, phone, last four characters and keyed hash of the ID number",
+            "the newest roll: name, flat, area, phone, last four characters and keyed hash of the ID number",
         ],
-        purpose: ["下一次表决要用", "the next poll needs it"],
+        purpose: ["下一次表决要用", "needed for the next vote"],
         audience: AUDIENCE_STAFF,
         until: RetentionLimit::CommunityDeleted,
     },
     DataKind {
         description: [
             "业委会成员的房号、证件号码的摘要、共有人的姓名",
-            "a committee member's room, keyed hash of the ID number, and co-owners' names",
+            "a committee member's flat, keyed hash of the ID number, and co-owners' names",
         ],
         purpose: ["发现委员不再是业主", "shows when a member is no longer an owner"],
         audience: AUDIENCE_STAFF,
@@ -377,14 +374,17 @@ pub const DATA_KINDS: &[DataKind] = &[
     DataKind {
         description: [
             "上传的名册文件，含完整的证件号码",
-            "an uploaded roll file, with whole ID numbers",
+            "an uploaded roll file, with full ID numbers",
         ],
-        purpose: ["导入名册", "the roll is made from it"],
+        purpose: ["导入名册", "importing the roll"],
         audience: AUDIENCE_STAFF,
         until: RetentionLimit::Import,
     },
     DataKind {
-        description: ["业主登记：姓名、手机号、证明材料", "an owner's claim: name, phone, papers"],
+        description: [
+            "业主登记：姓名、手机号、证明材料",
+            "owner registrations: name, phone, documents",
+        ],
         purpose: ["更正名册，有争议时作证据", "corrects the roll; evidence in a dispute"],
         audience: AUDIENCE_STAFF,
         until: RetentionLimit::Claim,
@@ -392,24 +392,24 @@ pub const DATA_KINDS: &[DataKind] = &[
     DataKind {
         description: [
             "当面核验：房号、姓名、核验人、时间",
-            "in-person checks: room, name, witness, time",
+            "in-person checks: flat, name, witness, time",
         ],
         purpose: ["不用短信也能投票，有争议时作证据", "voting without SMS; evidence in a dispute"],
-        audience: ["本人、有职责的工作人员", "the owner, and staff whose duty it is"],
+        audience: ["本人、有职责的工作人员", "the owner and authorised staff"],
         until: RetentionLimit::IdentityCheck,
     },
     DataKind {
         description: [
             "议事厅的问题、对记名表决等的异议：姓名、房号、联系方式、原文和补充、照片，以及供本人在“我家”找到它的摘要",
-            "an issue, or an objection to a named list: name, room, contact, text, additions, photos, a keyed hash for “My home”",
+            "an issue, or an objection to a consultation: name, flat, contact, text, additions, photos, a keyed hash for “My home”",
         ],
         purpose: [
             "办理和答复；只公开摘要和答复",
-            "it is handled and answered; only summary and replies are public",
+            "handling and answering it (only the summary and replies are public)",
         ],
         audience: [
             "有职责的工作人员；交给物业的问题，办结前物业能看到原文、照片和本人同意的几项",
-            "staff whose duty it is; while an issue is with the property company, it sees text, photos and the details agreed to",
+            "authorised staff; while the property company handles an issue, it can see the text, photos and any details you agreed to share",
         ],
         until: RetentionLimit::Issue,
     },
@@ -418,26 +418,26 @@ pub const DATA_KINDS: &[DataKind] = &[
             "短信的号码和内容、验证码、为防止重复提交而暂存的答复",
             "number and text of an SMS, codes, replies kept for repeated requests",
         ],
-        purpose: ["发短信、防止重复", "messages go out, and nothing is done twice"],
+        purpose: ["发短信、防止重复", "sending messages and preventing duplicates"],
         audience: AUDIENCE_SERVICE,
         until: RetentionLimit::WithinADay,
     },
     DataKind {
         description: [
             "工作人员的登录记录：时间、网络地址、浏览器",
-            "staff's sign-ins: time, network address, browser",
+            "staff sign-ins: time, network address, browser",
         ],
         purpose: [
             "发现冒用账号；依法留存网络日志",
-            "shows misuse of an account; the law wants network logs kept",
+            "detecting account misuse; the law requires network logs",
         ],
-        audience: ["本人、系统管理员", "the person, and operators"],
+        audience: ["本人、系统管理员", "the account holder and operators"],
         until: RetentionLimit::SignIn,
     },
     DataKind {
         description: [
             "工作人员的姓名、手机号、操作记录",
-            "staff's names and phones, and the audit log",
+            "staff names and phone numbers, and the audit log",
         ],
         purpose: ["查得到谁做了什么", "shows who did what"],
         audience: AUDIENCE_STAFF,

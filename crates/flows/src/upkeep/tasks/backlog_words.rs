@@ -16,15 +16,15 @@ const DELIVERERS: &[Role] = &[Role::Chair, Role::Member, Role::Teller, Role::Can
 pub(super) const UNDONE_BY_RESTORE: [Text; 6] = [
     [
         "撤下过的内容又公开了，里面可能有个人信息，请马上重新撤下。",
-        "What was taken down is public again, perhaps with personal data. Take it down again at once.",
+        "Content that was taken down is public again and may contain personal data. Take it down again now.",
     ],
     [
         "通知单：挂失的又能投票了，补发的不能用，请重新补发。",
-        "Slips: a lost one votes again, and its replacement does not. Replace it again.",
+        "Slips: lost slips work again, and their replacements do not. Replace them again.",
     ],
     [
         "人员：移除的人又有了权限，请重新移除；改过密码的，请再改一次。",
-        "Roles: whoever was removed is back. Remove them again, and change changed passwords again.",
+        "Roles: people you removed have access again. Remove them, and repeat any password changes.",
     ],
     [
         "异议：“我没投过”和其他异议不见了，请通知业主重新提出。",
@@ -32,11 +32,11 @@ pub(super) const UNDONE_BY_RESTORE: [Text; 6] = [
     ],
     [
         "信封、委托、作废的选票、业主登记、名册更正：请重新登记。",
-        "Envelopes, proxies, ballots taken out, claims, corrections of the roll: enter them again.",
+        "Enter envelopes, proxies, voided ballots, owner registrations and roll corrections again.",
     ],
     [
         "纸上的答复、议事厅的答复、公告、业委会的会议和变动：请重新录入、发布。新的编号会跳过一段。",
-        "Answers on paper, replies to issues, notices, the committee's meetings and changes: enter them again. New numbers skip ahead.",
+        "Enter paper responses, replies to issues, notices, committee meetings and committee changes again. There will be a gap in the numbering.",
     ],
 ];
 
@@ -60,7 +60,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             SUPERVISOR,
             Stakes::High,
             Wording {
-                title: ["还没有负责人：请发出邀请", "Nobody leads this estate yet: invite a chair"],
+                title: ["还没有负责人：请发出邀请", "Invite a chair for this community"],
                 hint: [
                     "负责人带着大家办完整个表决",
                     "The chair leads the group through the whole vote",
@@ -74,7 +74,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             CHAIR,
             Stakes::Usual,
             Wording {
-                title: ["还没有同事加入：请邀请同事", "No colleague has joined yet: invite one"],
+                title: ["还没有同事加入：请邀请同事", "Invite your first colleague"],
                 hint: ["每份报名要两个人审查", "Each nomination needs two reviews"],
                 button: ["去邀请", "Invite"],
                 screen: Screen::Estate("people"),
@@ -85,10 +85,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             GROUP,
             Stakes::Usual,
             Wording {
-                title: [
-                    "还没有业主名册：请导入 Excel",
-                    "There is no roll of owners yet: import the Excel file",
-                ],
+                title: ["还没有业主名册：请导入 Excel", "Import the owner roll from Excel"],
                 hint: [
                     "每套房一行：房号、面积和产权人",
                     "One row for each flat: number, area and owners",
@@ -102,10 +99,10 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             GROUP,
             Stakes::Usual,
             Wording {
-                title: ["{} 份名册导入到一半", "Roll imports not finished: {}"],
+                title: ["{} 份名册导入到一半", "Unfinished roll imports: {}"],
                 hint: [
                     "核对完、采用以后，名册才算数",
-                    "A roll counts once it is checked and taken",
+                    "A roll takes effect once you have checked and accepted it",
                 ],
                 button: ["去核对", "Continue"],
                 screen: Screen::Estate("roll/import"),
@@ -116,9 +113,12 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             GROUP,
             Stakes::Usual,
             Wording {
-                title: ["{} 份业主登记等待审核", "Claims of owners to decide: {}"],
-                hint: ["业主申请登记或更正名册", "Owners ask to be entered or corrected"],
-                button: ["去审核", "Decide"],
+                title: ["{} 份业主登记等待审核", "Owner registrations to review: {}"],
+                hint: [
+                    "业主申请登记或更正名册",
+                    "Owners have asked to join the roll or correct their details",
+                ],
+                button: ["去审核", "Review"],
                 screen: Screen::Estate("claims"),
             },
         ),
@@ -127,9 +127,9 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             OVERSEERS,
             Stakes::Usual,
             Wording {
-                title: ["{} 个问题等待受理", "Issues to take up: {}"],
-                hint: ["定下由谁办、哪天答复", "Say who answers, and by when"],
-                button: ["去受理", "Take up"],
+                title: ["{} 个问题等待受理", "Issues to assign: {}"],
+                hint: ["定下由谁办、哪天答复", "Choose who will answer, and by when"],
+                button: ["去受理", "Assign"],
                 screen: Screen::Estate("issues"),
             },
         ),
@@ -138,8 +138,8 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             OVERSEERS,
             Stakes::Usual,
             Wording {
-                title: ["{} 个问题正在办理", "Issues in hand: {}"],
-                hint: ["进展和答复都公开", "Progress and answer are public"],
+                title: ["{} 个问题正在办理", "Issues in progress: {}"],
+                hint: ["进展和答复都公开", "Updates and answers are public"],
                 button: ["去答复", "Answer"],
                 screen: Screen::Estate("issues"),
             },
@@ -149,12 +149,12 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             &[Role::Chair, Role::Supervisor],
             Stakes::High,
             Wording {
-                title: ["{} 项业委会的变动等您确认", "Changes of the committee to confirm: {}"],
+                title: ["{} 项业委会的变动等您确认", "Committee changes to confirm: {}"],
                 hint: [
                     "请核对是否属实；不属实的可以不同意",
-                    "Check that it is true; you can also turn it down",
+                    "Check each change, then confirm or reject it",
                 ],
-                button: ["去确认", "Decide"],
+                button: ["去确认", "Review"],
                 screen: Screen::Estate("term"),
             },
         ),
@@ -169,7 +169,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
                 ],
                 hint: [
                     "请问一问用途；7 天以后不再提醒",
-                    "Ask what for; this goes away after 7 days",
+                    "Ask them why. This reminder disappears after 7 days",
                 ],
                 button: ["去查看", "View"],
                 screen: Screen::Estate("people"),
@@ -182,11 +182,11 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             Wording {
                 title: [
                     "{} 个账号任期已满，仍然能查看业主的资料",
-                    "Accounts that outlived their term: {}",
+                    "Accounts still active after their term ended: {}",
                 ],
                 hint: [
                     "请办理交接，或者撤销他们的身份",
-                    "Hand the desk over, or have their roles removed",
+                    "Complete the handover, or have their roles removed",
                 ],
                 button: ["去查看", "View"],
                 screen: Screen::Estate("people"),
@@ -198,7 +198,10 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             Stakes::Usual,
             Wording {
                 title: ["{} 条草案意见等待答复", "Comments on a draft to answer: {}"],
-                hint: ["意见和答复会公开，不写姓名", "Both are published, without names"],
+                hint: [
+                    "意见和答复会公开，不写姓名",
+                    "Comments and answers are published without names",
+                ],
                 button: ["去答复", "Answer"],
                 screen: Screen::Estate("lists"),
             },
@@ -208,12 +211,12 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             CHAIR,
             Stakes::Usual,
             Wording {
-                title: ["还没有表决：请新建业主大会", "There is no vote yet: begin an assembly"],
+                title: ["还没有表决：请新建业主大会", "Set up your first vote"],
                 hint: [
                     "有现成的事项可用，公告以前都可以改",
-                    "Questions are suggested, and can be changed until the announcement",
+                    "Start from the suggested questions. You can change them until the meeting is announced",
                 ],
-                button: ["去新建", "Begin"],
+                button: ["去新建", "Start"],
                 screen: Screen::Estate("polls/new"),
             },
         ),
@@ -264,7 +267,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
                 ],
                 hint: [
                     "业主在手机上申请的。答应业主的时间，写在每个申请上",
-                    "They asked on their phones. Each request shows the time that was promised",
+                    "Owners sent these from their phones. Each one shows the promised delivery time",
                 ],
                 button: ["去安排", "Arrange"],
                 screen: Screen::Poll("requests"),
@@ -277,9 +280,9 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             Wording {
                 title: [
                     "{} 户要纸质选票或要人帮忙",
-                    "Homes that ask for a paper ballot or for help: {}",
+                    "Homes that asked for a paper ballot or help: {}",
                 ],
-                hint: ["业主在工作人员上门时提出的", "They asked at the door"],
+                hint: ["业主在工作人员上门时提出的", "They asked during a home visit"],
                 button: ["去安排", "Arrange"],
                 screen: Screen::Poll("deliveries"),
             },
@@ -291,9 +294,9 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             Wording {
                 title: [
                     "登记完票箱里的信封，再登记开箱",
-                    "Record the envelopes in the boxes, then the opening",
+                    "Record the envelopes in the ballot boxes, then record the box opening",
                 ],
-                hint: ["登记开箱以后才能计票", "The count waits for that"],
+                hint: ["登记开箱以后才能计票", "Counting cannot start until this is done"],
                 button: ["去登记", "Record"],
                 screen: Screen::Poll("envelopes"),
             },
@@ -303,7 +306,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             TELLER,
             Stakes::Vote,
             Wording {
-                title: ["纸质选票等您计票", "Paper ballots wait for your count"],
+                title: ["纸质选票等您计票", "Count the paper ballots"],
                 hint: ["两位计票人各数一遍", "Two tellers count separately"],
                 button: ["去清点", "Count"],
                 screen: Screen::Poll("count"),
@@ -314,7 +317,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             TELLER,
             Stakes::Vote,
             Wording {
-                title: ["计票单等您封存", "The count sheet waits to be sealed"],
+                title: ["计票单等您封存", "Seal the tally sheet"],
                 hint: ["两人的数字已经一致", "Both counts agree"],
                 button: ["去封存", "Seal"],
                 screen: Screen::Poll("count"),
@@ -326,7 +329,10 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             Stakes::Nothing,
             Wording {
                 title: ["{} 条短信没有送到", "Messages that failed: {}"],
-                hint: ["最近 7 天的，请看原因", "In the last 7 days; see why"],
+                hint: [
+                    "最近 7 天的，请看原因",
+                    "These failed in the last 7 days. Check the reasons",
+                ],
                 button: ["去查看", "View"],
                 screen: Screen::Estate("messages"),
             },
@@ -338,7 +344,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             Wording {
                 title: [
                     "系统的短信出了故障：业主可能收不到验证码",
-                    "The service's SMS are out: owners may get no codes",
+                    "SMS is not working, so owners may not receive codes",
                 ],
                 hint: [
                     "请马上告诉系统管理员。这段时间请安排工作人员当面确认，或者用纸质选票",
@@ -355,11 +361,11 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             Wording {
                 title: [
                     "短信签名的报备还没有办好：投票时业主可能收不到验证码",
-                    "The SMS signature is not filed: voters may get no codes",
+                    "The SMS sender name is not registered, so voters may not receive codes",
                 ],
                 hint: [
                     "请今天就告诉系统管理员，报备要 5 到 10 个工作日",
-                    "Tell the operator today: filing takes 5 to 10 working days",
+                    "Tell the operator today. Registration takes 5 to 10 working days",
                 ],
                 button: ["去查看", "View"],
                 screen: Screen::Estate("messages"),
@@ -372,9 +378,12 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             Wording {
                 title: [
                     "服务器从备份恢复过：有些事要重办",
-                    "The service came back from a backup: some things have to be done again",
+                    "The service was restored from a backup, so some work must be redone",
                 ],
-                hint: ["最后办的几件事可能没有保存下来", "What was done last may be undone"],
+                hint: [
+                    "最后办的几件事可能没有保存下来",
+                    "The most recent changes may have been lost",
+                ],
                 button: ["去核对", "Check"],
                 screen: Screen::Estate("people"),
             },
@@ -386,11 +395,11 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             Wording {
                 title: [
                     "服务器出过故障：现在不能投票，也不能登记信封",
-                    "After a failure of the server, no vote and no envelope can be entered",
+                    "Voting and envelope entry are paused after a server failure",
                 ],
                 hint: [
                     "请联系运营方，把最新的防改码或业主的回执交给他们核对。收到的信封先保管好，记下时间",
-                    "Give the operator the latest checkpoint or owners' receipts. Keep the envelopes that come, and note their time",
+                    "Give the operator the latest checkpoint or owners' receipts. Keep any envelopes you receive, and note when they arrived",
                 ],
                 button: ["去查看", "View"],
                 screen: Screen::Poll(""),
@@ -407,7 +416,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
                 ],
                 hint: [
                     "删除以后不能恢复；有诉讼或投诉的，请暂停删除",
-                    "This cannot be undone; put it on hold if there is a dispute",
+                    "This cannot be undone. Put it on hold if there is a dispute",
                 ],
                 button: ["去查看", "View"],
                 screen: Screen::Estate("retention"),
@@ -419,7 +428,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             Stakes::Nothing,
             Wording {
                 title: ["因为争议，到期的资料暂停删除", "Erasure is on hold because of a dispute"],
-                hint: ["争议结束以后请恢复", "Lift the hold when it is over"],
+                hint: ["争议结束以后请恢复", "Lift the hold when the dispute is over"],
                 button: ["去查看", "View"],
                 screen: Screen::Estate("retention"),
             },
@@ -431,13 +440,13 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             Wording {
                 title: [
                     "没有方案得到足够的同意：可以进行第二轮表决",
-                    "No offer has the majority: there can be a run-off",
+                    "No option won a majority, so you can hold a run-off",
                 ],
                 hint: [
                     "在得票领先的方案中再选一次",
-                    "Owners choose again among the leading offers",
+                    "Owners choose again among the leading options",
                 ],
-                button: ["去发起第二轮", "Begin the run-off"],
+                button: ["去发起第二轮", "Start the run-off"],
                 screen: Screen::Poll("result"),
             },
         ),

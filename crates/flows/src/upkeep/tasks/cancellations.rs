@@ -29,7 +29,7 @@ const POST_CANCELLATION: Template = Template {
         title: ["告诉业主：《{}》已经取消", "Tell the owners that {} is cancelled"],
         hint: [
             "通知已经写好；发布以后打印，贴在原来的公告旁边",
-            "The notice is drafted. Post it, and hang it beside the earlier ones",
+            "The notice has been drafted. Publish it, then post a copy beside the earlier notices",
         ],
         button: ["去发布", "Post"],
         screen: Screen::Estate("board/new?cancelled=ID"),
@@ -42,9 +42,9 @@ const BEGIN_AGAIN: Template = Template {
     roles: CHAIR,
     stakes: Stakes::Usual,
     wording: Wording {
-        title: ["上一次表决已经取消：请重新发起", "The last vote was cancelled: begin again"],
-        hint: ["原来的事项不用重写", "Its questions need not be written again"],
-        button: ["去重新发起", "Begin again"],
+        title: ["上一次表决已经取消：请重新发起", "Restart the cancelled vote"],
+        hint: ["原来的事项不用重写", "You can reuse its questions"],
+        button: ["去重新发起", "Start again"],
         screen: Screen::Poll(""),
     },
 };

@@ -12,7 +12,7 @@ pub(super) fn count_days(from: Date, to: Date) -> i64 {
 /// The year is named only if it is not this year.
 pub(super) fn name_day(day: Date, today: Date) -> Text<String> {
     let zh = format!("{}月{}日", day.month(), day.day());
-    let en = format!("{} {}", day.day(), day.strftime("%b"));
+    let en = format!("{} {}", day.day(), day.strftime("%B"));
     if day.year() == today.year() {
         [zh, en]
     } else {
@@ -33,7 +33,7 @@ pub(super) fn describe_holiday(
     period: Period,
 ) -> Option<Text<String>> {
     let name = &calendar.find_delaying_holiday(start, period)?.name;
-    Some([format!("（遇{name}放假，顺延）"), format!(" (later because of the holiday {name})")])
+    Some([format!("（遇{name}放假，顺延）"), format!(" (extended for the {name} holiday)")])
 }
 
 fn count_english_days(count: u64) -> String {

@@ -14,10 +14,10 @@ const POST_DELAY: Template = Template {
     roles: GROUP,
     stakes: Stakes::High,
     wording: Wording {
-        title: ["告诉业主：投票推迟开始", "Tell the owners that the voting begins later"],
+        title: ["告诉业主：投票推迟开始", "Tell the owners that voting will start late"],
         hint: [
             "通知已经写好；发布以后打印，贴在会议公告旁边",
-            "The notice is drafted. Post it, and hang it beside the meeting's notice",
+            "The notice has been drafted. Publish it, then post a copy beside the meeting notice",
         ],
         button: ["去发布", "Post"],
         screen: Screen::Estate("board/new?delayed=ID"),

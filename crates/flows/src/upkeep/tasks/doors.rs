@@ -68,7 +68,7 @@ pub(super) fn warn_of_shortfall(
     Ok(Some([
         format!("{so_far_zh}参与的业主离三分之二还差 {zh}。不够也要计票、公布，以后才能重新表决。"),
         format!(
-            "The turnout is {en} short of two thirds{so_far_en}. Count and publish all the same; you can then vote again."
+            "Turnout is {en} short of two thirds{so_far_en}. You must still count and publish the result before you can hold another vote."
         ),
     ]))
 }
@@ -116,13 +116,11 @@ pub(super) fn list_door_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> R
     };
 
     let mut task = if poll.phase() == Phase::Closed {
-        let title = [
-            format!("补登 {count} 户的送达记录"),
-            format!("Deliveries that are not on record: {count}"),
-        ];
+        let title =
+            [format!("补登 {count} 户的送达记录"), format!("Deliveries not yet recorded: {count}")];
         let hint = [
             "送到了的请在计票完成以前登记，以后不能再补",
-            "Record those that were made before the count is done",
+            "Record all deliveries before the count is finished",
         ];
         Task { title, hint: hint.map(str::to_owned), button: ["去登记", "Record"], ..task }
     } else if let Some(promised_at) =
@@ -130,7 +128,7 @@ pub(super) fn list_door_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> R
     {
         let hint = [
             "有补发的通知单，答应了业主送到的时间，请先送",
-            "A new slip was promised by a certain time: bring that first",
+            "Deliver replacement slips first, as they were promised by a set time",
         ];
         let promised_day = polls::local_day(poll, promised_at)?;
         Task {

@@ -12,7 +12,7 @@ const TERM: Screen = Screen::Estate("term");
 /// An election takes longer than the duty allows, so the duty ends once the poll is public.
 const ELECTION_HINT: Text = [
     "期限内要新建选举，并为它公布名册；投票另有日期",
-    "By then, set up the election and publish its roll; voting comes later",
+    "Set up the election and publish its roll by this date. Voting comes later",
 ];
 
 /// `{}` in a title stands for the duty's `about`, and `ID` in a screen for its subject.
@@ -25,10 +25,10 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
             screen: Screen::Poll(""),
         },
         Duty::FileResult => Wording {
-            title: ["到街道办理备案", "File with the street office"],
+            title: ["到街道办理备案", "File with the subdistrict office"],
             hint: [
                 "备齐材料交到街道，交了就回来记下",
-                "Hand the papers in, and record that you have",
+                "Submit the documents, then record the submission here",
             ],
             button: ["备材料", "Prepare"],
             screen: Screen::Poll("filing"),
@@ -36,9 +36,9 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
         Duty::ReportDecision => Wording {
             title: [
                 "把业主大会的决定报街道备案",
-                "Send the assembly's decision to the street office",
+                "Send the assembly's decision to the subdistrict office",
             ],
-            hint: ["材料可以在这里打印", "The papers can be printed here"],
+            hint: ["材料可以在这里打印", "You can print the documents here"],
             button: ["备材料", "Prepare"],
             screen: Screen::Poll("filing"),
         },
@@ -49,48 +49,51 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
             screen: TERM,
         },
         Duty::HandOver => Wording {
-            title: ["办理业委会交接", "Carry out the hand-over"],
+            title: ["办理业委会交接", "Complete the handover"],
             hint: [
                 "印章、资料和财物，由新一届接收",
-                "The new committee receives seals, papers and money",
+                "The new committee receives the seals, documents and funds",
             ],
             button: ["去交接", "Hand over"],
             screen: TERM,
         },
         Duty::ReturnPapers => Wording {
-            title: ["收回{}保管的资料", "Take back what {} kept"],
+            title: ["收回{}保管的资料", "Collect committee property from {}"],
             hint: ["印章、档案和其他财物", "Seals, files and whatever else belongs to the owners"],
             button: TICK,
             screen: TERM,
         },
         Duty::FillSeat => Wording {
-            title: ["补选委员", "Begin a by-election"],
+            title: ["补选委员", "Start a by-election"],
             hint: ELECTION_HINT,
-            button: ["发起补选", "Begin"],
+            button: ["发起补选", "Start"],
             screen: TERM,
         },
         Duty::FileChange => Wording {
-            title: ["把{}的变动报街道备案", "File the change of {} with the street office"],
-            hint: ["带上变动的公告", "Take the notice of the change along"],
+            title: [
+                "把{}的变动报街道备案",
+                "Report the committee change ({}) to the subdistrict office",
+            ],
+            hint: ["带上变动的公告", "Bring the notice announcing the change"],
             button: TICK,
             screen: TERM,
         },
         Duty::ElectAnew => Wording {
             title: [
                 "委员人数不足，重新选举业委会",
-                "Too few members are left: begin a new election",
+                "Start a new election, as too few members remain",
             ],
             hint: ELECTION_HINT,
-            button: ["发起选举", "Begin"],
+            button: ["发起选举", "Start"],
             screen: TERM,
         },
         Duty::BeginRenewal => Wording {
-            title: ["开始业委会换届", "Begin the election of the next committee"],
+            title: ["开始业委会换届", "Start the election of the next committee"],
             hint: [
                 "请报告街道，成立换届小组",
-                "Tell the street office, which forms the renewal group",
+                "Tell the subdistrict office, which forms the renewal group",
             ],
-            button: ["发起换届", "Begin"],
+            button: ["发起换届", "Start"],
             screen: TERM,
         },
         Duty::PostAgenda => Wording {
@@ -100,28 +103,31 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
             screen: Screen::Estate("meetings/ID"),
         },
         Duty::TellResidents => Wording {
-            title: ["把会议议程告知居委会", "Tell the residents' committee the agenda"],
+            title: ["把会议议程告知居委会", "Send the agenda to the residents' committee"],
             hint: [
                 "要在开会以前听取它的建议；会开过以后，这一条就不再列出",
-                "Hear what it suggests beforehand. This task ends with the meeting's day",
+                "Ask for its suggestions beforehand. This task disappears after the meeting date",
             ],
             button: TICK,
             screen: Screen::Estate("meetings/ID"),
         },
         Duty::PostResolutions => Wording {
             title: ["填好会议记录，公告会议结果", "Enter the minutes and post the outcome"],
-            hint: ["如果没有开成，请改期或取消", "If it was not held, move or cancel it"],
+            hint: [
+                "如果没有开成，请改期或取消",
+                "If the meeting was not held, reschedule or cancel it",
+            ],
             button: ["去填写", "Enter"],
             screen: Screen::Estate("meetings/ID"),
         },
         Duty::RegularMeeting => Wording {
             title: ["召开业委会定期会议", "Hold the committee's regular meeting"],
-            hint: ["先定下日期和议程", "First set its day and agenda"],
+            hint: ["先定下日期和议程", "First set the date and agenda"],
             button: ["去安排", "Arrange"],
             screen: Screen::Estate("meetings"),
         },
         Duty::DemandedMeeting => Wording {
-            title: ["召开委员提议的会议", "Hold the meeting that members demand"],
+            title: ["召开委员提议的会议", "Hold the meeting that members requested"],
             hint: ["开完以后填好会议记录", "Enter the minutes afterwards"],
             button: ["去查看", "View"],
             screen: Screen::Estate("meetings/ID"),
@@ -129,33 +135,36 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
         Duty::VoteOnContract => Wording {
             title: [
                 "请业主表决续聘或另选物业",
-                "Let the owners vote on keeping or changing the company",
+                "Hold a vote on keeping or replacing the property company",
             ],
-            hint: ["续聘、另选都要由业主决定", "Either is the owners' decision"],
-            button: ["发起表决", "Begin"],
+            hint: ["续聘、另选都要由业主决定", "The owners must decide either way"],
+            button: ["发起表决", "Start"],
             screen: Screen::Estate("polls/new"),
         },
         Duty::FormGroup => Wording {
-            title: ["按业主的联名组建筹备组", "Form the group that a petition asks for"],
-            hint: ["由街道组建", "The street office forms it"],
+            title: [
+                "按业主的联名组建筹备组",
+                "Form the preparatory group requested by the petition",
+            ],
+            hint: ["由街道组建", "The subdistrict office forms it"],
             button: ["去查看", "View"],
             screen: Screen::Estate("petitions"),
         },
         Duty::AnswerPetition => Wording {
-            title: ["按业主的联名召集业主大会", "Call the assembly that a petition asks for"],
-            hint: ["这一天是开始投票的期限", "That is the last day for the voting to begin"],
+            title: ["按业主的联名召集业主大会", "Call the assembly requested by the petition"],
+            hint: ["这一天是开始投票的期限", "Voting must start by this date"],
             button: ["去查看", "View"],
             screen: Screen::Estate("petitions"),
         },
         Duty::PostAccounts => Wording {
-            title: ["公布公共收益的账目", "Post the accounts of the common income"],
+            title: ["公布公共收益的账目", "Post the common income accounts"],
             hint: ["收入、支出和结余", "Income, spending and balance"],
             button: ["去公布", "Post"],
             screen: Screen::Estate("board/new?kind=accounts"),
         },
         Duty::AnswerIssue => Wording {
             title: ["答复业主提的事", "Answer an owner's issue"],
-            hint: ["进展和答复都公开", "Progress and answer are public"],
+            hint: ["进展和答复都公开", "Updates and answers are public"],
             button: ["去答复", "Answer"],
             screen: Screen::Estate("issues"),
         },
@@ -163,13 +172,13 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
             title: ["登记主任、副主任", "Enter the director and deputies"],
             hint: [
                 "把首次会议推选的人填进系统，业主就能看到；不用再开会",
-                "Enter whom the first meeting chose, so that owners see them. It need not meet again",
+                "Enter the people chosen at the first meeting so that owners can see them. You do not need another meeting",
             ],
             button: ["去登记", "Enter"],
             screen: TERM,
         },
         Duty::SignContract => Wording {
-            title: ["签订并公布物业服务合同", "Sign and post the company's contract"],
+            title: ["签订并公布物业服务合同", "Sign and post the property management contract"],
             hint: [
                 "按业主的决定签订，再发到公告栏",
                 "Sign it as the owners decided, then post it on the board",
@@ -178,47 +187,50 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
             screen: Screen::Estate("board/new?kind=service_contract"),
         },
         Duty::ChangeCompanyAccount => Wording {
-            title: ["更换物业的账号", "Change the company's account"],
+            title: ["更换物业的账号", "Change the property company's account"],
             hint: [
                 "移除原物业，邀请新物业；还是原来那家的，标为已办",
-                "Remove the earlier company and invite the new one. If it is the same, mark this as done",
+                "Remove the previous company and invite the new one. If the company has not changed, mark this as done",
             ],
             button: ["去更换", "Change"],
             screen: Screen::Estate("people"),
         },
         Duty::NotifyCompany => Wording {
-            title: ["把解聘的决定书面通知物业", "Give the company written notice"],
+            title: ["把解聘的决定书面通知物业", "Give the property company written notice"],
             hint: [
                 "要提前 60 天通知，合同另有约定的除外（民法典 946）",
-                "60 days ahead, unless the contract says otherwise (Civil Code 946)",
+                "Give 60 days' notice, unless the contract says otherwise (Civil Code, Article 946)",
             ],
             button: TICK,
             screen: Screen::Estate("board"),
         },
         Duty::ChooseCompany => Wording {
-            title: ["请业主表决选聘哪家物业", "Let the owners choose a company"],
-            hint: ["上一次表决还没有定下聘哪一家", "The last vote has not named one"],
-            button: ["发起表决", "Begin"],
+            title: ["请业主表决选聘哪家物业", "Hold a vote to choose a property company"],
+            hint: ["上一次表决还没有定下聘哪一家", "No company was chosen in the last vote"],
+            button: ["发起表决", "Start"],
             screen: Screen::Estate("polls/new"),
         },
         Duty::PostRules => Wording {
             title: ["公布通过的管理规约或议事规则", "Post the rules that were adopted"],
-            hint: ["把现行的全文发到公告栏", "Put the whole text in force on the board"],
+            hint: ["把现行的全文发到公告栏", "Post the full current text on the notice board"],
             button: ["去公布", "Post"],
             screen: Screen::Estate("board/new?kind=rules"),
         },
         Duty::FollowDecision => Wording {
-            title: ["落实业主关于物业的决定", "Carry out the owners' decision about the company"],
+            title: [
+                "落实业主关于物业的决定",
+                "Carry out the owners' decision about the property company",
+            ],
             hint: [
                 "定了哪一家的，签订并公布合同；解聘的，提前 60 天书面通知物业",
-                "If they named a company, sign and post its contract. If they dismissed it, give 60 days' written notice",
+                "If they chose a company, sign and post its contract. If they dismissed one, give 60 days' written notice",
             ],
             button: TICK,
             screen: Screen::Estate("board"),
         },
         Duty::PostSettlement => Wording {
             title: ["完工以后，公布维修资金的结算", "Post the final cost once the work is done"],
-            hint: ["实际花了多少，各户分摊多少", "What it cost, and each flat's share"],
+            hint: ["实际花了多少，各户分摊多少", "Include the total and each flat's share"],
             button: ["去公布", "Post"],
             screen: Screen::Estate("board/new?kind=fund"),
         },
@@ -263,12 +275,12 @@ pub const fn label_duty(duty: Duty) -> Text {
         Duty::PostResult => ["公布结果", "publish the result"],
         Duty::FileResult | Duty::ReportDecision => ["备案", "filing"],
         Duty::FirstMeeting => ["推选主任", "choose the director"],
-        Duty::HandOver => ["业委会交接", "hand-over"],
-        Duty::ReturnPapers => ["交回资料", "return papers"],
+        Duty::HandOver => ["业委会交接", "handover"],
+        Duty::ReturnPapers => ["交回资料", "return documents"],
         Duty::FillSeat => ["补足委员", "fill seats"],
         Duty::FileChange => ["变动备案", "file a change"],
-        Duty::ElectAnew => ["重新选举", "elect anew"],
-        Duty::BeginRenewal => ["启动换届", "begin the renewal"],
+        Duty::ElectAnew => ["重新选举", "hold a new election"],
+        Duty::BeginRenewal => ["启动换届", "start the next election"],
         Duty::PostAgenda
         | Duty::TellResidents
         | Duty::PostResolutions
@@ -280,8 +292,8 @@ pub const fn label_duty(duty: Duty) -> Text {
         Duty::PostAccounts => ["公布账目", "post accounts"],
         Duty::AnswerIssue => ["答复业主", "answer an owner"],
         Duty::EnterOffices => ["登记主任", "enter the director"],
-        Duty::SignContract => ["物业合同", "company's contract"],
-        Duty::ChangeCompanyAccount => ["物业账号", "company's account"],
+        Duty::SignContract => ["物业合同", "property contract"],
+        Duty::ChangeCompanyAccount => ["物业账号", "property company account"],
         Duty::NotifyCompany => ["通知物业", "give notice"],
         Duty::ChooseCompany => ["选聘物业", "choose a company"],
         Duty::PostRules => ["公布规约", "post the rules"],

@@ -25,10 +25,10 @@ const REHEARSE: Template = Template {
     roles: CHAIR,
     stakes: Stakes::Nothing,
     wording: Wording {
-        title: ["先彩排一次", "Rehearse once"],
+        title: ["先彩排一次", "Try a rehearsal"],
         hint: [
             "从头到尾练一遍，不作数，也不用等公示期",
-            "Go through it all: nothing counts, and no period is waited for",
+            "Practise every step. Nothing counts, and there are no waiting periods",
         ],
         button: ["去彩排", "Rehearse"],
         screen: Screen::Estate("rehearsal"),
@@ -123,7 +123,7 @@ fn describe_counted(
             let [zh, en] = days::name_day(day, communities::local_date(community, ctx.now)?);
             task.hint = [
                 format!("{zh} {time} 以后办的事可能没有保存下来，请逐项核对："),
-                format!("What was done after {en} {time} may be undone. Check each:"),
+                format!("Changes made after {en}, {time} may have been lost. Check the following:"),
             ];
             task.details = UNDONE_BY_RESTORE.iter().map(|text| text.map(str::to_owned)).collect();
         }
@@ -137,7 +137,7 @@ fn describe_counted(
             if task.due.is_some() {
                 task.hint = [
                     "有业主要换手机号，请在答应的期限内答复",
-                    "An owner has a new number: answer by the day that was promised",
+                    "An owner wants to change their phone number. Reply by the promised date",
                 ]
                 .map(str::to_owned);
             }

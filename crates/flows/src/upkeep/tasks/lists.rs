@@ -28,7 +28,7 @@ const REMIND_OWNERS: Template = Template {
     roles: GROUP,
     stakes: Stakes::Usual,
     wording: Wording {
-        title: ["《{}》快截止了", "It ends soon: {}"],
+        title: ["《{}》快截止了", "Closing soon: {}"],
         hint: [
             "看看填的人够不够；不够的，请提醒业主",
             "See whether enough have answered, and remind the owners if not",
@@ -47,7 +47,7 @@ const ENTER_LATE_LINES: Template = Template {
         title: ["《{}》已经截止，还可以补录", "Open for late entry: {}"],
         hint: [
             "截止后 48 小时内登记完纸上的签名，到时自动结束",
-            "Enter all signatures within 48 hours of the deadline; it then closes by itself",
+            "Enter all signatures within 48 hours of the deadline. It then closes automatically",
         ],
         button: ["去查看", "View"],
         screen: Screen::Estate("lists/ID"),
@@ -60,10 +60,10 @@ const SEE_RESULT: Template = Template {
     roles: GROUP,
     stakes: Stakes::Nothing,
     wording: Wording {
-        title: ["《{}》已经结束", "It has ended: {}"],
+        title: ["《{}》已经结束", "Closed: {}"],
         hint: [
             "结果已经发到公告栏，可以打印张贴",
-            "Its result is on the board, and can be printed and hung",
+            "The result is on the notice board, ready to print and post",
         ],
         button: ["看结果", "See the result"],
         screen: Screen::Estate("lists/ID"),

@@ -269,7 +269,7 @@ fn adapt_to_meeting(
     let time = meetings::parse_stored_plan(&row.plan)?.time;
     let hint = [
         format!("会议定在今天 {time}，开完会再填"),
-        format!("It meets today at {time}; enter them afterwards"),
+        format!("The meeting is today at {time}. Enter the minutes afterwards"),
     ];
     Ok(Task { hint, ..task })
 }
@@ -328,7 +328,7 @@ fn describe_duty(open_duty: &OpenDuty, poll: Option<&str>) -> Task {
     Task {
         hint: [
             "不用等结果生效；打印《当选名单》，开完会手填分工、签字，先只传这一份",
-            "Do not wait until the result is final. Print the list of the elected, write in the offices, sign it, and upload only that for now",
+            "You do not need to wait for the final result. Print the list of elected members, write in their positions, then sign and upload it",
         ]
         .map(str::to_owned),
         button: ["去打印、上传", "Print and upload"],

@@ -16,17 +16,19 @@ use crate::voting::polls::Poll;
 /// What waits for the answers while a poll is in this phase.
 const fn describe_hold(phase: Phase) -> Option<Text> {
     Some(match phase {
-        Phase::RollPublished => ["答复完，才能进入下一步", "The next step waits for the answers"],
+        Phase::RollPublished => {
+            ["答复完，才能进入下一步", "Answer them before you take the next step"]
+        }
         Phase::Nominating | Phase::CandidatesPublished => {
-            ["答复完，才能发布会议公告", "The announcement of the meeting waits for the answers"]
+            ["答复完，才能发布会议公告", "Answer them before you announce the meeting"]
         }
         Phase::Announced | Phase::Open | Phase::Closed => [
             "投票和计票照常进行；答复完，再公布结果",
-            "Voting and counting go on; publishing the result waits for the answers",
+            "Voting and counting can continue, but answer them before you publish the result",
         ],
-        Phase::Counted => ["答复完，再公布结果", "Publishing the result waits for the answers"],
+        Phase::Counted => ["答复完，再公布结果", "Answer them before you publish the result"],
         Phase::Published => {
-            ["答复完，结果才能生效", "The result cannot become final without the answers"]
+            ["答复完，结果才能生效", "The result cannot become final until they are answered"]
         }
         Phase::Draft | Phase::Final | Phase::Filed | Phase::Cancelled => return None,
     })

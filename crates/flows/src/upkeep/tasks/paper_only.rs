@@ -26,7 +26,7 @@ pub(super) fn adapt_task(task: Task, poll: &Poll) -> Task {
         }
         TaskKind::Errand(Errand::PrintPapers) => [
             "每户一张，还没有印。请计票人用自己的账号登录来印",
-            "Every home needs one, and none is printed yet. A teller has to sign in to print them",
+            "Every home needs one, and none have been printed yet. A teller must sign in to print them",
         ],
         TaskKind::Backlog(BacklogKind::VoterRequests) => {
             let count = task.count;
@@ -54,7 +54,7 @@ pub(super) fn adapt_delivery(task: Task, poll: &Poll, count: usize) -> Option<Ta
     ];
     let hint = [
         "计票人印好以后送上门，再到“收票台”登记交给了业主",
-        "Tellers print and deliver them, then record each hand-over at the envelope desk",
+        "Tellers print and deliver them, then record each handover at the envelope desk",
     ];
     (poll.phase() != Phase::Closed).then(|| Task { title, hint: hint.map(str::to_owned), ..task })
 }

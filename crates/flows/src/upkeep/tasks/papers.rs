@@ -2,6 +2,7 @@
 //! boxes.
 
 use yepiao_assembly::course::Phase;
+use yepiao_assembly::english::describe_deadline;
 use yepiao_store::Millis;
 use yepiao_store::voting::{opening, paper};
 
@@ -61,11 +62,11 @@ pub(super) fn find_sealing_task(
 /// The deadline for entering envelopes is not used as a due date. Staff should not wait for it,
 /// because the count is blocked in the meantime.
 pub(super) fn warn_of_envelopes(mut task: Task, poll: &Poll, until: Millis) -> Task {
-    if let Ok([zh, en]) = poll.rules.rules().calendar.value.end_in_words(until) {
+    if let Ok([zh, en]) = describe_deadline(&poll.rules.rules().calendar.value, until) {
         task.details.push([
             format!("票箱里还有信封没登记的，请现在就登记；到 {zh} 还没有登记的，不再计入。"),
             format!(
-                "Record any envelopes that are left in the boxes now. Those that are not by {en} do not count."
+                "Record any envelopes still in the ballot boxes now. Envelopes not recorded by {en} will not count."
             ),
         ]);
     }

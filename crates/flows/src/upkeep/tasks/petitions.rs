@@ -103,13 +103,13 @@ impl PetitionPlan {
             (task.due, task.law) = (Some(self.limit), None);
             origin = Some([
                 "逾期天数从联名的期限（{}）算起。",
-                "The delay counts from {}, the petition's limit.",
+                "Days overdue are counted from the petition deadline, {}.",
             ]);
         } else if leads_to_step && task.due.is_none_or(|due| self.step_day < due) {
             (task.due, task.law) = (Some(self.step_day), None);
             origin = Some([
                 "逾期天数从最晚该办这一步的{}算起。",
-                "The delay counts from {}, the last day for this step.",
+                "Days overdue are counted from this step's deadline, {}.",
             ]);
         }
 
@@ -130,7 +130,7 @@ impl PetitionPlan {
                     "要按期办理联名，最晚{limit_zh}要开始投票；在那以前，还要留足公示和公告的天数。"
                 ),
                 format!(
-                    "For the owners' petition, voting has to begin by {limit_en}, after all notices have hung for their time."
+                    "To meet the petition deadline, voting must start by {limit_en}. Allow time for all notice periods before then."
                 ),
             ];
         }
@@ -140,7 +140,7 @@ impl PetitionPlan {
                 "已经赶不上业主联名的期限（{limit_zh}开始投票）。现在办，留出贴公告的时间、遇周末和{rest}顺延，预计{voting_zh}开始投票。"
             ),
             format!(
-                "Voting can no longer begin by {limit_en}, the petition's limit. With time for posting, weekends and holidays, it will begin on about {voting_en}."
+                "Voting can no longer start by the petition deadline, {limit_en}. Allowing for notices, weekends and holidays, it will start around {voting_en}."
             ),
         ]
     }
@@ -151,17 +151,17 @@ impl PetitionPlan {
         let words = if self.voting_day <= self.limit {
             [
                 "；最晚{}要办下一步、贴好公告，才赶得上联名的期限",
-                "; for the petition, the next step and its notice are due by {}",
+                ". To meet the petition deadline, take the next step and post its notice by {}",
             ]
         } else if self.today <= self.step_day {
             [
                 "；已经赶不上联名的期限，{}就要办下一步",
-                "; the petition's limit cannot be kept, so the next step is due on {}",
+                ". The petition deadline can no longer be met, so take the next step on {}",
             ]
         } else {
             [
                 "；已经赶不上联名的期限，请尽早办下一步",
-                "; the petition's limit cannot be kept, so take the next step soon",
+                ". The petition deadline can no longer be met, so take the next step soon",
             ]
         };
         days::fill_day(words, self.step_day, self.today)
@@ -187,7 +187,7 @@ pub(super) fn explain_posting_day(
                 "网上{step_zh}已经公布，纸的公告请在随后 {POSTING_DAYS} 天内贴好，不要等到{last_zh}。"
             ),
             format!(
-                "It has been online since {step_en}. Hang the paper within {POSTING_DAYS} days of that; do not wait until {last_en}."
+                "It has been online since {step_en}. Post the printed notice within {POSTING_DAYS} days of that date. Do not wait until {last_en}."
             ),
         ]
     })
@@ -200,12 +200,12 @@ pub(super) fn recall_limit(poll: &Poll, history: &History, now: Millis) -> Optio
     let words = if poll.find_expected_start(now).is_some_and(|day| limit < day) {
         [
             "联名的期限（{}）因此赶不上了；不要取消，仍请等公告期满。",
-            "That misses the petition's limit ({}). Do not cancel: it is still better to wait.",
+            "This misses the petition deadline ({}), but it is still better to wait than to cancel.",
         ]
     } else {
         [
             "这是业主联名要求的表决，开始投票的期限是{}；即使取消，也必须重新发起。",
-            "A petition asks for this vote, to begin by {}. If it is cancelled, it has to be begun again.",
+            "A petition requires this vote to start by {}. If you cancel it, you must start a new one.",
         ]
     };
     Some(days::fill_day(words, limit, history.today))
@@ -250,12 +250,11 @@ fn describe_answered_petition(open_duty: &OpenDuty, poll_title: &str) -> Task {
             "小区已经新建《{poll_title}》；核对它就是联名要求的，督促业委会开始投票。开始以后，在这个小区的“今天”里点“详情”，标为已办"
         ),
         format!(
-            "The estate has begun “{poll_title}”. Check that the petition asks for this, and urge the committee to begin the voting. Then mark it as done in the estate’s Today, under Details"
+            "The community has set up “{poll_title}”. Check that it matches the petition, and urge the committee to start voting. Then open the community's “Today” page and mark this as done under “Details”"
         ),
     ];
-    let title =
-        ["核对小区按联名发起的表决", "Check the vote that the estate has begun on the petition"]
-            .map(str::to_owned);
+    let title = ["核对小区按联名发起的表决", "Check the vote set up in response to the petition"]
+        .map(str::to_owned);
     Task { title, hint, ..describe_duty(open_duty, None) }
 }
 
@@ -273,7 +272,7 @@ pub(super) fn describe_beginning(
     let hint = if plan.today <= plan.step_day {
         let words = [
             "最晚{}，要新建好表决，公布业主名册并贴出公示",
-            "By {} the vote has to be set up, and the roll published and posted",
+            "Set up the vote, then publish and post the roll by {}",
         ];
         days::fill_day(words, plan.step_day, plan.today)
     } else {
@@ -283,10 +282,10 @@ pub(super) fn describe_beginning(
 
     let task = Task {
         kind: TaskKind::Errand(Errand::BeginForPetition),
-        title: ["按业主的联名发起表决", "Begin the vote that a petition asks for"]
+        title: ["按业主的联名发起表决", "Start the vote requested by the petition"]
             .map(str::to_owned),
         hint,
-        button: ["去发起", "Begin"],
+        button: ["去发起", "Start"],
         roles: GROUP,
         ..task
     };

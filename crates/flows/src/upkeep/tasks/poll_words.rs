@@ -17,7 +17,7 @@ pub(super) const WRITE_NOTICE: Template = Template {
         title: ["写好《{}》", "Write the notice: {}"],
         hint: [
             "系统已经起草，核对以后定稿、张贴",
-            "A draft is made for you; make it final and hang it",
+            "A draft is ready for you to check, finalise and post",
         ],
         button: ["去写公告", "Write"],
         screen: Screen::Poll("notices/write/ID"),
@@ -30,9 +30,9 @@ pub(super) const POST_NOTICE: Template = Template {
     roles: &[Role::Chair, Role::Member, Role::Supervisor, Role::Canvasser],
     stakes: Stakes::High,
     wording: Wording {
-        title: ["张贴《{}》并拍照", "Hang and photograph the notice: {}"],
-        hint: ["每个位置都要有照片", "Each place needs its photo"],
-        button: ["去张贴", "Hang"],
+        title: ["张贴《{}》并拍照", "Post and photograph the notice: {}"],
+        hint: ["每个位置都要有照片", "Take a photo at each location"],
+        button: ["去张贴", "Post"],
         screen: Screen::Poll("notices/write/ID"),
     },
 };
@@ -44,7 +44,7 @@ pub(super) const FINISH_QUESTIONS: Template = Template {
     stakes: Stakes::Usual,
     wording: Wording {
         title: ["写好表决事项", "Finish the questions"],
-        hint: ["还有没有填的地方", "Something is not filled in"],
+        hint: ["还有没有填的地方", "Some details are missing"],
         button: ["去填写", "Fill in"],
         screen: Screen::Poll("items/edit"),
     },
@@ -59,7 +59,7 @@ pub(super) const IMPORT_AGAIN: Template = Template {
         title: ["重新导入业主名册", "Import the roll again"],
         hint: [
             "名册里车位面积的算法和这次表决的规则不同",
-            "The roll counts parking spaces otherwise than this vote's rules",
+            "The roll and this vote's rules count parking spaces differently",
         ],
         button: ["去导入", "Import"],
         screen: Screen::Estate("roll/import"),
@@ -73,8 +73,8 @@ pub(super) const DECIDE_OVERLAPS: Template = Template {
     stakes: Stakes::Usual,
     wording: Wording {
         title: ["定下 {} 组房屋怎么算票", "Decide how these flats vote: {}"],
-        hint: ["它们的业主有一部分相同", "Their owners are partly the same"],
-        button: ["去核对", "Decide"],
+        hint: ["它们的业主有一部分相同", "They have some owners in common"],
+        button: ["去核对", "Review"],
         screen: Screen::Estate("roll/overlaps"),
     },
 };
@@ -111,10 +111,10 @@ pub(super) const CORRECT_EXTENT: Template = Template {
     roles: GROUP,
     stakes: Stakes::Usual,
     wording: Wording {
-        title: ["重新选表决范围", "Choose again who votes"],
+        title: ["重新选表决范围", "Update who can vote"],
         hint: [
             "有的楼栋或单元在现在的名册上没有业主",
-            "A building or stair has no owner on the present roll",
+            "A building or stairwell has no owners on the current roll",
         ],
         button: ["去修改", "Change"],
         screen: Screen::Poll("items/edit"),
@@ -130,7 +130,7 @@ pub(super) const FIND_CANDIDATES: Template = Template {
         title: ["动员业主报名当候选人", "Find candidates"],
         hint: [
             "还没有合格的候选人；过了报名期也还能报，直到公布候选人",
-            "Nobody is accepted yet. Late nominations count until the candidates are published",
+            "No candidates have been approved yet. Late nominations are accepted until the list is published",
         ],
         button: ["看报名情况", "See the nominations"],
         screen: Screen::Poll("nominations"),
@@ -175,7 +175,7 @@ pub(super) const PUBLISH_CANDIDATES: Template = Template {
         title: ["公布候选人", "Publish the candidates"],
         hint: [
             "报名都已经审查完；名单一公布，就不再收报名",
-            "All nominations are reviewed. Once the list is published, no more are taken",
+            "All nominations have been reviewed. Publishing the list closes nominations",
         ],
         button: ["去公布名单", "Publish the list"],
         screen: Screen::Poll("nominations/list"),
@@ -189,7 +189,7 @@ pub(super) const ANNOUNCE: Template = Template {
     stakes: Stakes::High,
     wording: Wording {
         title: ["发布会议公告", "Announce the meeting"],
-        hint: ["定下业主投票的时间", "Set the days on which the owners vote"],
+        hint: ["定下业主投票的时间", "Set the voting dates"],
         button: ["去发布", "Announce"],
         screen: Screen::Poll(""),
     },
@@ -201,12 +201,12 @@ pub(super) const NAME_TRUSTEES: Template = Template {
     roles: CHAIR,
     stakes: Stakes::Vote,
     wording: Wording {
-        title: ["指定钥匙保管人", "Name the trustees"],
+        title: ["指定钥匙保管人", "Appoint the trustees"],
         hint: [
             "他们分开保管手机票的钥匙，不是点纸票的计票人；不指定，投票就开始不了",
-            "They share the key to the phones' ballots, and are not the tellers. Without them the voting cannot begin",
+            "Trustees hold the key to the online ballots, while tellers count the paper ones. Voting cannot start without trustees",
         ],
-        button: ["去指定", "Name them"],
+        button: ["去指定", "Appoint"],
         screen: Screen::Poll("opening"),
     },
 };
@@ -217,8 +217,8 @@ pub(super) const LOCK_VOTERS: Template = Template {
     roles: CHAIR,
     stakes: Stakes::Vote,
     wording: Wording {
-        title: ["锁定名册", "Lock the voters"],
-        hint: ["锁定以后才能印投票通知单", "Only then can the slips be printed"],
+        title: ["锁定名册", "Lock the voter list"],
+        hint: ["锁定以后才能印投票通知单", "You can then print the slips"],
         button: ["去锁定", "Lock"],
         screen: Screen::Poll("opening"),
     },
@@ -233,7 +233,7 @@ pub(super) const MAKE_KEYS: Template = Template {
         title: ["请钥匙保管人制作钥匙", "Have the trustees make their keys"],
         hint: [
             "每人用自己的手机或电脑来做；都做完了，才能开始投票",
-            "Each uses their own phone or computer. Until all have finished, the voting cannot begin",
+            "Each trustee uses their own phone or computer. Voting cannot start until they have all finished",
         ],
         button: ["发链接、看进度", "Send links, see progress"],
         screen: Screen::Poll("opening"),
@@ -246,8 +246,8 @@ pub(super) const MAKE_CREDENTIALS: Template = Template {
     roles: CHAIR,
     stakes: Stakes::Vote,
     wording: Wording {
-        title: ["导入制作方交回的文件", "Import the authority's file"],
-        hint: ["办好了，才能开始投票", "Without it the voting cannot begin"],
+        title: ["导入制作方交回的文件", "Import the credential authority's file"],
+        hint: ["办好了，才能开始投票", "Voting cannot start without it"],
         button: ["去导入", "Import"],
         screen: Screen::Poll("opening"),
     },
@@ -262,7 +262,7 @@ pub(super) const LOCK_OPENING: Template = Template {
         title: ["把保管人、名册和规则全部锁定", "Lock trustees, voters and rules"],
         hint: [
             "锁定以后谁也改不了；锁定了，才能开始投票",
-            "After that nobody can change them. Without it the voting cannot begin",
+            "Voting cannot start until they are locked. Nobody can change them afterwards",
         ],
         button: ["去锁定", "Lock"],
         screen: Screen::Poll("opening"),
@@ -278,7 +278,7 @@ pub(super) const CANCEL_LAPSED: Template = Template {
         title: ["取消没有开始投票的表决", "Cancel the vote that never began"],
         hint: [
             "投票时间已经过了。在“退回或取消”里取消，以后可以重新发起",
-            "Its days are over. Cancel it under “Go back or cancel”; it can be begun again",
+            "The voting dates have passed. Cancel it under “Go back or cancel”. You can restart it later",
         ],
         button: ["去取消", "Cancel it"],
         screen: Screen::Poll(""),
@@ -291,8 +291,8 @@ pub(super) const DECIDE_OPENING: Template = Template {
     roles: CHAIR,
     stakes: Stakes::Vote,
     wording: Wording {
-        title: ["决定投票是否照常开始", "Decide whether the voting begins"],
-        hint: ["投票不会自动开始", "It will not begin by itself"],
+        title: ["决定投票是否照常开始", "Decide whether to start voting"],
+        hint: ["投票不会自动开始", "Voting will not start automatically"],
         button: ["去决定", "Decide"],
         screen: Screen::Poll(""),
     },
@@ -301,12 +301,15 @@ pub(super) const DECIDE_OPENING: Template = Template {
 pub(super) const AWAIT_NOTICE: Template = Template {
     stakes: Stakes::Nothing,
     wording: Wording {
-        title: ["公告贴晚了：等到{}再开始投票", "The notice was late: begin the voting on {}"],
+        title: [
+            "公告贴晚了：等到{}再开始投票",
+            "The notice was posted late, so start voting on {}",
+        ],
         hint: [
             "到那天回来点“开始投票”，截止时间不变。不等的，须公开写明理由",
-            "Come back that day and begin it; its end does not move. Not to wait needs a public reason",
+            "Come back on that day to start voting. The end date stays the same. To start sooner, you must publish a reason",
         ],
-        button: ["看进度", "See the progress"],
+        button: ["看进度", "See progress"],
         screen: Screen::Poll(""),
     },
     ..DECIDE_OPENING
@@ -314,12 +317,12 @@ pub(super) const AWAIT_NOTICE: Template = Template {
 
 pub(super) const BEGIN_VOTING: Template = Template {
     wording: Wording {
-        title: ["公告期已满：请开始投票", "The notice period is over: begin the voting"],
+        title: ["公告期已满：请开始投票", "Start voting now that the notice period is over"],
         hint: [
             "公告贴晚了，所以不会自动开始；截止时间不变",
-            "The notice was late, so it does not begin by itself. Its end does not move",
+            "The notice was posted late, so voting will not start automatically. The end date stays the same",
         ],
-        button: ["去开始", "Begin"],
+        button: ["去开始", "Start"],
         screen: Screen::Poll(""),
     },
     ..DECIDE_OPENING
@@ -334,7 +337,7 @@ pub(super) const NAME_TELLERS: Template = Template {
         title: ["为这次表决选两位计票人", "Choose two tellers for this vote"],
         hint: [
             "他们清点纸质选票，和钥匙保管人不是一回事",
-            "They count the paper ballots; the key is with the trustees",
+            "Tellers count the paper ballots. This is a different job from the trustees'",
         ],
         button: ["去选计票人", "Choose the tellers"],
         screen: Screen::Poll("staff"),
@@ -350,7 +353,7 @@ pub(super) const PRINT_PAPERS: Template = Template {
         title: ["印好纸质选票", "Print the paper ballots"],
         hint: [
             "给不用手机的业主；还一张都没有印",
-            "For owners without a phone; none is printed yet",
+            "Owners without a phone need them, and none have been printed yet",
         ],
         button: ["去打印", "Print"],
         screen: Screen::Poll("papers"),
@@ -365,13 +368,13 @@ pub(super) const SEAL_BOXES: Template = Template {
     wording: Wording {
         title: [
             "核对交给业主的票，截止以前两人封箱",
-            "Check the hand-overs, and seal the boxes before the end",
+            "Check the ballots handed out, and seal the boxes before voting ends",
         ],
         hint: [
             "交出去了却显示“还没交给业主”的，请到“收票台”补登；截止以后不能补，票就不能计入",
-            "Record any missing hand-over at the envelope desk. After the end that paper cannot count",
+            "Record any missing handovers at the envelope desk before voting ends, or those ballots will not count",
         ],
-        button: ["看每一张票", "See the papers"],
+        button: ["看每一张票", "See the ballots"],
         screen: Screen::Poll("papers"),
     },
 };
@@ -384,7 +387,10 @@ pub(super) const ASK_FOR_PAPERS: Template = Template {
     stakes: Stakes::Nothing,
     wording: Wording {
         title: ["请计票人印好纸质选票", "Have the tellers print paper ballots"],
-        hint: ["只有计票人能印，请他们用自己的账号登录", "Only they can, with their own accounts"],
+        hint: [
+            "只有计票人能印，请他们用自己的账号登录",
+            "Only tellers can print them, using their own accounts",
+        ],
         button: ["看计票人是谁", "See who they are"],
         screen: Screen::Poll("staff"),
     },
@@ -396,10 +402,10 @@ pub(super) const REMIND_VOTERS: Template = Template {
     roles: CALLERS,
     stakes: Stakes::Vote,
     wording: Wording {
-        title: ["还差 {}，请安排上门提醒", "{} short: arrange visits"],
+        title: ["还差 {}，请安排上门提醒", "Turnout is {} short: arrange visits"],
         hint: [
             "到截止时不够三分之二，就不能形成有效决定",
-            "Without two thirds at the end, nothing is decided",
+            "The vote is only valid if turnout reaches two thirds",
         ],
         button: ["安排上门", "Arrange visits"],
         screen: Screen::Poll("deliveries"),
@@ -412,8 +418,8 @@ pub(super) const EXTEND_VOTING: Template = Template {
     roles: CHAIR,
     stakes: Stakes::High,
     wording: Wording {
-        title: ["来不及的话，请延长投票", "If time is short, extend the voting"],
-        hint: ["只能延长一次，要在截止以前办", "It can be extended once, and only before its end"],
+        title: ["来不及的话，请延长投票", "If time is short, extend voting"],
+        hint: ["只能延长一次，要在截止以前办", "You can extend voting once, before it ends"],
         button: ["去延长", "Extend"],
         screen: Screen::Poll("turnout?extend"),
     },
@@ -426,7 +432,7 @@ pub(super) const FINISH_COUNT: Template = Template {
     stakes: Stakes::Vote,
     wording: Wording {
         title: ["完成计票", "Finish the count"],
-        hint: ["投票已经截止", "The voting has ended"],
+        hint: ["投票已经截止", "Voting has ended"],
         button: ["看计票进展", "Follow the count"],
         screen: Screen::Poll(""),
     },
@@ -441,7 +447,7 @@ pub(super) const CALL_TELLERS: Template = Template {
         title: ["请计票人清点纸质选票", "Have the tellers count the paper ballots"],
         hint: [
             "公告过开箱时间的，按那个时间开箱；请他们用自己的账号登录",
-            "Open the boxes at the hour that was posted, if any. They sign in with their own accounts",
+            "Open the boxes at the announced time, if there is one. Tellers sign in with their own accounts",
         ],
         button: ["看计票进展", "Follow the count"],
         screen: Screen::Poll("count"),
@@ -457,9 +463,9 @@ pub(super) const CALL_TRUSTEES: Template = Template {
         title: ["请钥匙保管人签名、开票", "Have the trustees sign and decrypt the totals"],
         hint: [
             "保管人各用自己的钥匙来做，做完就有结果",
-            "Each uses their own key; then the result is there",
+            "The result appears once the trustees have used their keys",
         ],
-        button: ["看还在等谁", "See who is still to act"],
+        button: ["看还在等谁", "See who has not finished"],
         screen: Screen::Poll("result"),
     },
 };
@@ -484,7 +490,10 @@ pub(super) const MAKE_FINAL: Template = Template {
     stakes: Stakes::High,
     wording: Wording {
         title: ["让结果生效", "Make the result final"],
-        hint: ["公示期已满，异议都已答复", "The period is over, and all objections are answered"],
+        hint: [
+            "公示期已满，异议都已答复",
+            "The objection period is over, and all objections have been answered",
+        ],
         button: ["去办理", "Resolve"],
         screen: Screen::Poll(""),
     },
@@ -503,7 +512,7 @@ pub(super) const UPLOAD_OFFICERS: Template = Template {
             "上传写明主任、副主任的《当选名单》",
             "Upload the list that names the director and deputies",
         ],
-        hint: ["备案要用，签字以后拍照上传", "The filing needs it, with signatures"],
+        hint: ["备案要用，签字以后拍照上传", "A signed copy is required for filing"],
         button: ["去上传", "Upload"],
         screen: Screen::Poll(OFFICERS_SCREEN),
     },
@@ -515,8 +524,8 @@ pub(super) const PHOTOGRAPH_BOXES: Template = Template {
     roles: TELLER,
     stakes: Stakes::Usual,
     wording: Wording {
-        title: ["上传开箱照片", "Upload the photos of the opening of the boxes"],
-        hint: ["备案要用", "The filing needs them"],
+        title: ["上传开箱照片", "Upload photos of the ballot boxes being opened"],
+        hint: ["备案要用", "They are required for filing"],
         button: ["去上传", "Upload"],
         screen: Screen::Poll("count"),
     },
@@ -528,8 +537,11 @@ pub(super) const UPLOAD_BOX_PHOTOS: Template = Template {
     roles: GROUP,
     stakes: Stakes::Usual,
     wording: Wording {
-        title: ["上传开箱照片", "Upload the photos of the opening of the boxes"],
-        hint: ["备案要用；没有的，请向计票人要", "The filing needs them; ask the tellers"],
+        title: ["上传开箱照片", "Upload photos of the ballot boxes being opened"],
+        hint: [
+            "备案要用；没有的，请向计票人要",
+            "They are required for filing. Ask the tellers for them",
+        ],
         button: ["去上传", "Upload"],
         screen: Screen::Poll("filing"),
     },
@@ -543,9 +555,9 @@ pub(super) const RECORD_ANSWER: Template = Template {
     wording: Wording {
         title: [
             "备案材料已经递交，等街道答复",
-            "The filing is handed in, and waits for the office",
+            "The filing is waiting for the subdistrict office's reply",
         ],
-        hint: ["有了答复，请记下来", "Record its answer when it comes"],
+        hint: ["有了答复，请记下来", "Record the reply when it arrives"],
         button: ["去记下", "Record"],
         screen: Screen::Poll("filing"),
     },
@@ -556,12 +568,12 @@ pub(super) const REVIEW_FILING: Template = Template {
     roles: &[Role::Supervisor],
     stakes: Stakes::High,
     wording: Wording {
-        title: ["小区记下已经递交备案材料，请答复", "The estate says that it has filed: answer it"],
+        title: ["小区记下已经递交备案材料，请答复", "Reply to the community's filing"],
         hint: [
             "没有收到的，请告诉小区；您的答复由小区记下",
-            "Tell the estate if nothing came. It records your answer",
+            "Tell the community if you have not received it. Its staff will record your reply",
         ],
-        button: ["看材料", "See the papers"],
+        button: ["看材料", "See the ballots"],
         screen: Screen::Poll("filing"),
     },
     ..RECORD_ANSWER
@@ -573,8 +585,11 @@ pub(super) const CORRECT_FILING: Template = Template {
     roles: GROUP,
     stakes: Stakes::High,
     wording: Wording {
-        title: ["按街道的要求补正备案材料", "Correct the filing as the office asks"],
-        hint: ["补好再交，交了以后记下来", "Hand it in again, and record that"],
+        title: [
+            "按街道的要求补正备案材料",
+            "Make the corrections that the subdistrict office requested",
+        ],
+        hint: ["补好再交，交了以后记下来", "Resubmit the filing, then record that here"],
         button: ["备材料", "Prepare"],
         screen: Screen::Poll("filing"),
     },
@@ -587,7 +602,10 @@ pub(super) const RECORD_FILING: Template = Template {
     stakes: Stakes::High,
     wording: Wording {
         title: ["公开“已经备案”", "Make the filing public"],
-        hint: ["已经准予备案，还差最后一步", "The office has accepted; one step is left"],
+        hint: [
+            "已经准予备案，还差最后一步",
+            "The subdistrict office has accepted the filing. This is the last step",
+        ],
         button: ["去办理", "Resolve"],
         screen: Screen::Poll(""),
     },

@@ -40,12 +40,12 @@ const DELIVERIES_FIRST: Text = [
 
 const NOTICE_TOO_LATE: Text = [
     "该贴的时候已经过了；现在补上只是留档",
-    "Its time has passed; doing it now only completes the record",
+    "The posting date has passed. Doing this now only completes the record",
 ];
 
 const PERIOD_WAITS: Text = [
     "现在贴仍然有效。公示期按贴好的日子算，贴得越晚，下一步就越晚。",
-    "It is still valid if you hang it now. Its period follows the day of hanging, so the next step moves with it.",
+    "You can still post it now. The notice period runs from the day you post it, so the next step will be later too.",
 ];
 
 /// Whether [`list_poll_tasks`] lists the duty.
@@ -228,12 +228,12 @@ fn find_question_fault(poll: &Poll) -> Option<Text> {
     if poll.items.is_empty() {
         Some(["还没有要表决的事项", "There is nothing to vote on yet"])
     } else if polls::check_no_gaps(poll).is_err() {
-        Some(["还有标着“请填写”的地方", "Some marked gaps are not filled in"])
+        Some(["还有标着“请填写”的地方", "Some blanks still need filling in"])
     } else {
         poll.items
             .iter()
             .any(lacks_offers)
-            .then_some(["至少要有两个方案", "A choice needs at least two offers"])
+            .then_some(["至少要有两个方案", "The question needs at least two options"])
     }
 }
 
@@ -398,7 +398,7 @@ fn describe_reviews(
     let Some(task) = describe_backlog(BacklogKind::Nominations, waiting) else { return Ok(None) };
     let title = [
         format!("{waiting} 份报名等同事审查"),
-        format!("Nominations that wait for a colleague: {waiting}"),
+        format!("Nominations waiting for a colleague: {waiting}"),
     ];
 
     let community = facts.poll.row.community_id.as_str();
@@ -410,7 +410,7 @@ fn describe_reviews(
             title,
             hint: [
                 "要两个人审查，现在只有您一个账号；请邀请一位不参选的委员加入",
-                "It takes two, and yours is the only account. Invite a member who does not stand",
+                "Two reviewers are needed, but you have the only account. Invite a member who is not a candidate",
             ]
             .map(str::to_owned),
             button: ["去邀请", "Invite"],
@@ -423,8 +423,11 @@ fn describe_reviews(
     // After the deadline, the list of candidates waits for this.
     Ok(Some(Task {
         title,
-        hint: ["现在要另一位同事登录来办，请提醒他", "It is a colleague's turn; please remind one"]
-            .map(str::to_owned),
+        hint: [
+            "现在要另一位同事登录来办，请提醒他",
+            "Remind a colleague to sign in and review them",
+        ]
+        .map(str::to_owned),
         button: ["看报名情况", "See the nominations"],
         stakes: if facts.is_nomination_running() { Stakes::Nothing } else { task.stakes },
         ..task

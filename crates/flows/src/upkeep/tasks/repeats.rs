@@ -25,9 +25,9 @@ pub(super) const ELECT_AGAIN: Template = Template {
         title: ["这次选举没有成功：请重新选举", "The election has failed: hold it again"],
         hint: [
             "原来的事项和报名不用重填，各项公示要重走一遍",
-            "Its questions and nominations are kept, but every publication is repeated",
+            "The questions and nominations are kept, but all notice periods start again",
         ],
-        button: ["去重新选举", "Begin again"],
+        button: ["去重新选举", "Start again"],
         screen: Screen::Poll(""),
     },
 };
@@ -52,7 +52,7 @@ pub(super) fn find_repeat_task(
     if term.is_none() {
         let words = [
             "筹备组还能不能接着办、要不要延期，筹备组和街道要先商量。",
-            "The preparatory group and the street office should first agree whether the group goes on, and for how long.",
+            "The preparatory group and the subdistrict office should first agree whether the group will continue, and for how long.",
         ];
         return Ok(Some(Task { details: vec![words.map(str::to_owned)], ..task }));
     }

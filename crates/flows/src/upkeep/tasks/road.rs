@@ -4,6 +4,7 @@
 use jiff::civil::Date;
 use yepiao_assembly::course::{CourseRefusal, LegalPeriod, Phase};
 use yepiao_assembly::duties::Duty;
+use yepiao_assembly::english::describe_deadline;
 use yepiao_assembly::finding::Finding;
 use yepiao_assembly::plan::Planner;
 use yepiao_election::language::Text;
@@ -69,7 +70,7 @@ pub(super) fn describe_group_limit(facts: &PollFacts<'_>) -> Option<Text<String>
     (last_day > limit).then(|| {
         [
             format!("照现在的日程，{zh}，请先问街道能否延长。"),
-            format!("{en}. Ask the street office for more time."),
+            format!("{en}. Ask the subdistrict office for more time."),
         ]
     })
 }
@@ -176,7 +177,7 @@ fn find_nomination_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<
     if nominations::has_copied_nominations(ctx, facts.poll)? {
         let words = [
             "有的报名是从上一次带过来的，请先问问他们是不是还参选。",
-            "Some nominations were taken over. First ask whether they still stand.",
+            "Some nominations were carried over from the last vote. Check that those people still want to stand.",
         ];
         task.details.push(words.map(str::to_owned));
     }
@@ -208,14 +209,14 @@ pub(super) fn find_preparation_task(
     {
         let words = [
             "原定的开始时间已经过了。办完剩下的几步才能开始投票，截止时间不会因此推后。",
-            "The voting was to have begun. It can once the remaining steps are done, but its end does not move.",
+            "The planned start time has passed. Voting can start once the remaining steps are done, but the end date stays the same.",
         ];
         task.details.push(words.map(str::to_owned));
         task.details.extend(describe_last_start(poll, now));
     } else if templates.next().is_some() {
         let words = [
             "后面还有几步，都要在这一天以前办完，请早点开始。",
-            "More steps follow, and all have to be done by that day. Begin early.",
+            "More steps follow, and all must be done by that day. Start early.",
         ];
         task.details.push(words.map(str::to_owned));
     }
@@ -240,7 +241,7 @@ pub(super) fn describe_late_notice(poll: &Poll, now: Millis) -> Result<Option<Te
     if let Some(day) = poll.find_expected_start(now) {
         let words = [
             "公告贴晚了，投票要等到{}，由您手动开始。",
-            "The notice was late, so you begin the voting by hand, on {}.",
+            "The notice was posted late, so you will need to start voting yourself on {}.",
         ];
         return Ok(Some(days::fill_day(words, day, today)));
     }
@@ -257,9 +258,10 @@ pub(super) fn describe_late_notice(poll: &Poll, now: Millis) -> Result<Option<Te
              或者公开写明理由、提前开始。请在公告栏和业主群里告诉业主。"
         ),
         format!(
-            "The notice was late: from {since_en}, it has to hang until {last_en}{holiday_en}. \
-             The voting will not begin by itself, and its end does not move. Once all is locked, \
-             begin it after that day, or earlier with a public reason. Tell the owners."
+            "The notice was posted late, on {since_en}, and must stay up until \
+             {last_en}{holiday_en}. Voting will not start automatically, and the end date stays \
+             the same. Once everything is locked, start voting after that day, or publish a \
+             reason to start sooner. Let the owners know."
         ),
     ]))
 }
@@ -274,14 +276,14 @@ fn describe_last_start(poll: &Poll, now: Millis) -> Option<Text<String>> {
                 "剩下的时间不到规定的 {min} 天：仍要开始的，须公开写明理由；也可以取消，重新发起：到“进度”，在最上面选好这次表决，再点“退回或取消”。"
             ),
             format!(
-                "Less than the required {min} days are left. To begin needs a public reason; you can also choose this vote under Progress, cancel it and begin again."
+                "Fewer than the required {min} days are left. To start anyway, you must publish a reason. You can also select this vote under “Progress”, cancel it and start again."
             ),
         ]);
     }
-    rules.calendar.value.end_in_words(last_start).ok().map(|[zh, en]| {
+    describe_deadline(&rules.calendar.value, last_start).ok().map(|[zh, en]| {
         [
             format!("最晚 {zh} 开始，才够规定的 {min} 天。"),
-            format!("It has to begin by {en} to last the required {min} days."),
+            format!("Voting must start by {en} to last the required {min} days."),
         ]
     })
 }
@@ -337,7 +339,7 @@ fn find_opening_task(facts: &PollFacts<'_>, now: Millis) -> Result<Option<Task>>
     if poll.find_late_notice(now).is_some() {
         let words = [
             "会议公告没有按时贴好，等公告期满又不够投票的天数。可以公开写明理由、照常开始，或者取消后重新公告。",
-            "The notice was late, and waiting would leave too few days. Begin with a public reason, or cancel and announce again.",
+            "The notice was posted late, and waiting would leave too few days for voting. Publish a reason and start anyway, or cancel and announce the meeting again.",
         ];
         task.details.push(words.map(str::to_owned));
     }
@@ -361,7 +363,7 @@ fn find_teller_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Opti
     {
         task.hint = [
             "他们清点纸质选票。先邀请两位加入，再把他们选进这次表决",
-            "They count the paper ballots. First invite two, then choose them for this vote",
+            "Tellers count the paper ballots. Invite two people, then assign them to this vote",
         ]
         .map(str::to_owned);
     }
@@ -410,7 +412,7 @@ pub(super) fn find_publishing_task(poll: &Poll, duties: &[OpenDuty]) -> Option<T
     if poll.has_decided_nothing() {
         let words = [
             "没有形成决定，结果也要公布；公布以后可以重新表决。",
-            "Nothing is decided. Publish that too; you can then vote again.",
+            "No decision was reached. You must still publish the result before you can hold another vote.",
         ];
         task.details.push(words.map(str::to_owned));
     } else if poll.election().is_some_and(|election| election.scope == Scope::Whole)
@@ -418,7 +420,7 @@ pub(super) fn find_publishing_task(poll: &Poll, duties: &[OpenDuty]) -> Option<T
     {
         let words = [
             "公布以后，当选的委员还要开会推选主任；那个期限按计票的日子算，请早点公布。",
-            "The elected committee then has to meet and choose its director. That time runs from the count, so publish soon.",
+            "The elected committee then must meet and choose its director. The deadline for that runs from the count, so publish soon.",
         ];
         task.details.push(words.map(str::to_owned));
     }
@@ -445,7 +447,7 @@ pub(super) fn find_filing_task(poll: &Poll, duties: &[OpenDuty], today: Date) ->
 
     let hint = [
         "结果生效以后再交，可以先备材料",
-        "Hand it in once the result is final; the papers can be prepared now",
+        "You can prepare the documents now and submit them once the result is final",
     ];
     Some(Task { hint: hint.map(str::to_owned), stakes: Stakes::Nothing, ..task })
 }

@@ -1,6 +1,7 @@
 //! Tasks about a poll's roll after it has been published.
 
 use yepiao_assembly::course::Phase;
+use yepiao_assembly::english::english_flat;
 use yepiao_store::voting::late_owner::LateOwnerState;
 
 use crate::owners::claims;
@@ -22,8 +23,10 @@ pub(super) fn list_roll_tasks(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<
         }
         Phase::Announced | Phase::Open => {
             for (_, claim) in late_owners::list(ctx, &poll.row.id, LateOwnerState::Waiting)? {
-                let flat = claims::address(&claim).to_string();
-                let task = words::REVIEW_LATE_OWNER.build().with_words([flat.as_str(); 2]);
+                let flat = claims::address(&claim);
+                let task = words::REVIEW_LATE_OWNER
+                    .build()
+                    .with_words([flat.to_string().as_str(), english_flat(&flat).as_str()]);
                 tasks.push(task.with_subject(&claim.number));
             }
         }

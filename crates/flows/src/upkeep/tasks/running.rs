@@ -78,7 +78,7 @@ pub struct RunningMeeting {
 /// A phase's tag, its note if the day is known, and its note otherwise.
 const fn describe_phase(phase: Phase) -> [Text; 3] {
     const ON_DISPLAY: Text = ["公示到 {}", "On display until {}"];
-    const PERIOD_OVER: Text = ["可以进行下一步", "The next step comes now"];
+    const PERIOD_OVER: Text = ["可以进行下一步", "Ready for the next step"];
     const fn undated(tag: Text, note: Text) -> [Text; 3] {
         [tag, note, note]
     }
@@ -96,17 +96,13 @@ const fn describe_phase(phase: Phase) -> [Text; 3] {
         Phase::CandidatesPublished => {
             [["候选人公示", "candidates published"], ON_DISPLAY, PERIOD_OVER]
         }
-        Phase::Announced => {
-            undated(["公告中", "announced"], ["{}开始投票", "The voting begins on {}"])
-        }
+        Phase::Announced => undated(["公告中", "announced"], ["{}开始投票", "Voting begins on {}"]),
         Phase::Open => [
             ["投票中", "voting"],
             ["投票到 {}", "Voting until {}"],
-            ["投票即将截止", "The voting is about to end"],
+            ["投票即将截止", "Voting is about to end"],
         ],
-        Phase::Closed => {
-            undated(["计票阶段", "counting"], ["投票已经截止", "The voting has ended"])
-        }
+        Phase::Closed => undated(["计票阶段", "counting"], ["投票已经截止", "Voting has ended"]),
         Phase::Counted => {
             undated(["已计票", "counted"], ["结果还没有公布", "The result is not published yet"])
         }
@@ -165,35 +161,39 @@ pub(super) fn describe_poll(
                 .any(|notice| notice.phase == phase && !notice.is_posted());
     let has_lapsed = poll.has_lapsed(ctx.now);
     let note = match day {
-        _ if has_lapsed => {
-            ["投票时间已经过了，投票没有开始", "The days of voting have passed, and it never began"]
-                .map(str::to_owned)
-        }
+        _ if has_lapsed => [
+            "投票时间已经过了，投票没有开始",
+            "The voting dates have passed, but voting never started",
+        ]
+        .map(str::to_owned),
         // Nobody should rely on a day that will move.
         _ if awaits_notice => {
-            ["公告贴好以后才开始算公示期", "The period begins once the notice hangs"]
+            ["公告贴好以后才开始算公示期", "The display period starts once the notice is posted"]
                 .map(str::to_owned)
         }
         _ if phase == Phase::Final && poll.has_decided_nothing() => {
-            ["公示期已满", "The time to object is over"].map(str::to_owned)
+            ["公示期已满", "The objection period is over"].map(str::to_owned)
         }
         _ if phase == Phase::Final && repeats::has_failed(poll) => {
             ["通过的其他事项已经生效", "The other decisions are final"].map(str::to_owned)
         }
         Some(day) if expected_start.is_some() => fill_day(
-            ["公告贴晚了，预计{}开始投票", "The notice was late; the voting is expected on {}"],
+            [
+                "公告贴晚了，预计{}开始投票",
+                "The notice was posted late. Voting is expected to start on {}",
+            ],
             day,
             today,
         ),
         Some(day) if phase == Phase::Announced && day < today => fill_day(
-            ["原定{}开始投票，现在还没有开始", "The voting was to begin on {}, and has not"],
+            ["原定{}开始投票，现在还没有开始", "Voting was due to start on {} but has not started"],
             day,
             today,
         ),
         Some(day) if poll.find_late_notice(ctx.now).is_some() => fill_day(
             [
                 "原定{}开始投票；公告没有按时贴好，不会自动开始",
-                "Planned for {}; the notice was late, so it will not begin by itself",
+                "Planned for {}. The notice was posted late, so voting will not start automatically",
             ],
             day,
             today,

@@ -19,11 +19,11 @@ const ADD_SEATS: Template = Template {
     wording: Wording {
         title: [
             "又有空缺：请把应选人数改成 {} 人",
-            "More seats are vacant: let the by-election fill {}",
+            "More seats are vacant: change the by-election to fill {}",
         ],
         hint: [
             "发布会议公告以后就不能改了，剩下的空缺要再补选一次",
-            "After the announcement, the rest would need another by-election",
+            "Do this before you announce the meeting, or the other seats will need another by-election",
         ],
         button: ["去修改", "Change it"],
         screen: Screen::Poll("items/edit"),
@@ -38,11 +38,11 @@ const CORRECT_CALL: Template = Template {
     wording: Wording {
         title: [
             "名额改了：请更正《候选人报名通知》",
-            "The seats have changed: correct the call for candidates",
+            "The number of seats has changed: correct the call for candidates",
         ],
         hint: [
             "打开那份通知，写更正公告，贴在它旁边",
-            "Open that notice, write a correction, and hang it beside it",
+            "Open that notice, write a correction, and post it beside the original",
         ],
         button: ["去更正", "Correct it"],
         screen: Screen::Poll("notices/write/ID"),

@@ -23,7 +23,7 @@ const NAME_TEAM: Template = Template {
         title: ["定下由哪三个人来办", "Name the team of three"],
         hint: [
             "您和两位同事。定一次，后面各步都照这个分工",
-            "Choose two colleagues once, and every later step will use them",
+            "Choose two colleagues to work with you on all the later steps",
         ],
         button: ["去分工", "Name the team"],
         screen: Screen::Poll("team"),

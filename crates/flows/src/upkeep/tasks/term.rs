@@ -3,6 +3,7 @@
 
 use jiff::civil::Date;
 use yepiao_assembly::duties::Duty;
+use yepiao_assembly::english::english_flat;
 use yepiao_assembly::list::table::label_unit;
 use yepiao_assembly::term::{EventKind, Member, Office, Term};
 use yepiao_store::owners::roll;
@@ -177,7 +178,9 @@ fn find_sale_task(ctx: &mut Context<'_>, community: &str, seller: &Member) -> Re
     let segment =
         flat.replace('%', "%25").replace('/', "%2F").replace('#', "%23").replace('?', "%3F");
 
-    let task = words::RECORD_SALE.build().with_name(&label_unit(&holding.unit));
+    let task = words::RECORD_SALE
+        .build()
+        .with_words([label_unit(&holding.unit).as_str(), english_flat(&holding.unit).as_str()]);
     Ok(Some(Task {
         screen: task.screen.replace("ID", &segment),
         subject: Some(seller.id.clone()),

@@ -18,7 +18,7 @@ pub(super) const INVITE_DIRECTOR: Template = Template {
     stakes: Stakes::Usual,
     wording: Wording {
         title: ["邀请主任{}加入工作台", "Invite the director, {}"],
-        hint: ["主任设好账号才能交接", "The hand-over waits for the director's account"],
+        hint: ["主任设好账号才能交接", "The director needs an account before you can hand over"],
         button: ["邀请主任", "Invite"],
         screen: Screen::Estate("term"),
     },
@@ -27,7 +27,10 @@ pub(super) const INVITE_DIRECTOR: Template = Template {
 /// The same task, once a link has been made.
 pub(super) const REMIND_DIRECTOR: Template = Template {
     wording: Wording {
-        title: ["已经邀请主任{}，还没有加入", "The director, {}, is invited but has not joined"],
+        title: [
+            "已经邀请主任{}，还没有加入",
+            "The director, {}, has been invited but has not joined",
+        ],
         hint: [
             "请提醒主任打开链接；链接丢了或者过期了，再重发一个",
             "Remind them to open the link. If it is lost or has expired, send another",
@@ -47,7 +50,7 @@ pub(super) const INVITE_MEMBERS: Template = Template {
         title: ["还有 {} 位委员没有加入工作台", "Members without an account: {}"],
         hint: [
             "在各人的名字下面邀请；不用工作台的可以不邀请",
-            "Invite those who want one, each under their name",
+            "Use the button under each name to invite those who need an account",
         ],
         button: ["去邀请", "Invite"],
         screen: Screen::Estate("term"),
@@ -60,10 +63,10 @@ pub(super) const CHOOSE_DEPUTY: Template = Template {
     roles: CHAIR,
     stakes: Stakes::Usual,
     wording: Wording {
-        title: ["副主任空缺：请推选一位", "There is no deputy any more: choose one"],
+        title: ["副主任空缺：请推选一位", "Choose a new deputy director"],
         hint: [
             "由业委会开会推选，选好以后在这里记下",
-            "The committee chooses at a meeting; then record it here",
+            "Choose one at a committee meeting, then record it here",
         ],
         button: ["记下分工", "Record"],
         screen: Screen::Estate("term"),
@@ -76,9 +79,9 @@ pub(super) const STEP_IN: Template = Template {
     roles: CHAIR,
     stakes: Stakes::Usual,
     wording: Wording {
-        title: ["请{}递补为委员", "Let {} step in"],
-        hint: ["有候补的，按顺序递补", "Alternates step in by rank"],
-        button: ["去递补", "Seat"],
+        title: ["请{}递补为委员", "Appoint {} to the vacant seat"],
+        hint: ["有候补的，按顺序递补", "Alternates fill seats in order of rank"],
+        button: ["去递补", "Appoint"],
         screen: Screen::Estate("term"),
     },
 };
@@ -92,7 +95,7 @@ pub(super) const MEMBER_IN_DOUBT: Template = Template {
         title: ["核对{}是否卖了房", "Check whether {} has sold the flat"],
         hint: [
             "名册上找不到了：可能是卖了房，也可能只是改了写法",
-            "The roll no longer has the name; that may be a sale or another spelling",
+            "Their name is no longer on the roll. They may have sold the flat, or the spelling may have changed",
         ],
         button: ["去核对", "Check"],
         screen: Screen::Estate("term"),
@@ -118,10 +121,10 @@ pub(super) const SETTLE_TIE: Template = Template {
     roles: CHAIR,
     stakes: Stakes::High,
     wording: Wording {
-        title: ["得票相同：定下剩余的席位", "Settle the seats that a tie leaves open"],
+        title: ["得票相同：定下剩余的席位", "Resolve the tie for the remaining seats"],
         hint: [
             "再次表决或抽签以后，当选的人会自动加入",
-            "The winner of the re-vote or the lot joins by itself",
+            "The winner of the tie-break vote or draw is added automatically",
         ],
         button: ["看结果", "See the result"],
         screen: Screen::Poll("result"),
@@ -136,7 +139,7 @@ pub(super) const CORRECT_TERM: Template = Template {
     wording: Wording {
         title: [
             "核对任期：按今天登记的日期，本届已经到期",
-            "Check the dates: by those entered today, the term has ended",
+            "Check the dates entered today: they show that the term has ended",
         ],
         hint: [
             "如果是年份填错了，请今天更正；过了今天要找街道/社区",
@@ -154,7 +157,10 @@ pub(super) const TERM_ENDED: Template = Template {
     stakes: Stakes::High,
     wording: Wording {
         title: ["本届任期已满：邀请临时负责人", "The term has ended: invite a caretaker"],
-        hint: ["业委会不能再召集会议或作决定", "The committee can neither convene nor decide"],
+        hint: [
+            "业委会不能再召集会议或作决定",
+            "The committee can no longer call meetings or make decisions",
+        ],
         button: ["去邀请", "Invite"],
         screen: Screen::Estate("term"),
     },
@@ -169,7 +175,7 @@ pub(super) const HAND_OVER_TO_CARETAKER: Template = Template {
         title: ["向临时负责人交接", "Hand over to the caretaker"],
         hint: [
             "本届任期已满；交接以后，这一届的角色结束",
-            "The term has ended; this ends the roles of its members",
+            "The term has ended. Handing over removes the outgoing members' roles",
         ],
         button: ["去交接", "Hand over"],
         screen: Screen::Estate("term"),
@@ -185,7 +191,7 @@ pub(super) const INVITE_CARETAKER: Template = Template {
         title: ["邀请临时负责人", "Invite a caretaker"],
         hint: [
             "换届、人数不足、无人负责或负责人被提请罢免时，可以由业委会以外的人主持",
-            "Somebody else can take charge during a renewal or a recall, or if too few are left",
+            "Someone else can take charge during an election or a recall, or if too few members are left",
         ],
         button: ["去邀请", "Invite"],
         screen: Screen::Estate("term"),

@@ -47,7 +47,7 @@ pub(super) fn add(
     if callbacks.len() >= MAX_CALLBACKS {
         let messages = [
             "这一户已经留了好几个电话；请直接打电话给工作人员",
-            "Several numbers were left for this flat; call the staff",
+            "Several phone numbers have already been left for this flat. Please call the staff",
         ];
         return Err(fields::invalid_field("phone", "taken", messages));
     }

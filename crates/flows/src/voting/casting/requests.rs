@@ -224,7 +224,7 @@ fn save_request(
     if wish.way == Way::Sms && !find_offer(ctx, &locked_poll)?.has_slip_by_sms {
         let messages = [
             "这次表决不能用短信发通知单；请改用邮寄或委托",
-            "This vote sends no slip by SMS; choose post or a proxy",
+            "Slips cannot be sent by SMS for this vote. Choose postal delivery or a proxy",
         ];
         return Err(fields::invalid_field("way", "unknown", messages));
     }

@@ -139,7 +139,7 @@ impl Submission {
         let name = &self.trustee.name;
         let messages = [
             format!("第 {place} 位保管人{name}交来的材料不对：{chinese}"),
-            format!("what trustee {place}, {name}, handed in is not right: {english}"),
+            format!("the submission from trustee {place}, {name}, is invalid: {english}"),
         ];
         Error::field(pointer, code, messages)
     }
@@ -168,7 +168,7 @@ pub fn submit_signature(
         return Err(submission.submission_error(
             FIELD,
             "form",
-            ["不是程序写出的原样", "it is not as the program wrote it"],
+            ["不是程序写出的原样", "it has been altered or damaged"],
         ));
     };
     if signed.statement != submission.input.statement.to_string() {
@@ -189,7 +189,7 @@ pub fn submit_signature(
         return Err(submission.submission_error(
             FIELD,
             "signature",
-            ["签名不对", "the signature is false"],
+            ["签名不对", "the signature is invalid"],
         ));
     }
 
@@ -268,17 +268,15 @@ pub fn submit_shares(ctx: &mut Context<'_>, secret: &str, text: &str) -> Result<
 /// Returns the error code and the Chinese and English message for invalid decryption shares.
 const fn describe_fault(fault: &DecryptFault) -> (&'static str, Text) {
     match fault {
-        DecryptFault::Json(_) => {
-            ("form", ["不是程序写出的原样", "it is not as the program wrote it"])
-        }
+        DecryptFault::Json(_) => ("form", ["不是程序写出的原样", "it has been altered or damaged"]),
         DecryptFault::OtherStatement => {
             ("other_statement", ["是为另一份声明做的", "it was made for another statement"])
         }
         DecryptFault::Share(_) => {
-            ("share", ["开票数据或者它的证明不对", "a share or its proof is false"])
+            ("share", ["开票数据或者它的证明不对", "a partial decryption or its proof is invalid"])
         }
         DecryptFault::Strong(_) => {
-            ("strong", ["对两个合计的证明不对", "the proof over both sums is false"])
+            ("strong", ["对两个合计的证明不对", "the proof for the two totals is invalid"])
         }
         DecryptFault::Key(_)
         | DecryptFault::Lock(_)

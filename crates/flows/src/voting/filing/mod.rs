@@ -155,7 +155,7 @@ pub fn list_missing_steps(
     let is_opening_recorded = !paper::boxes::list(ctx, poll)?.is_empty();
     let has_photos = documents::has_files(ctx, &poll.row.id, documents::BALLOT_BOX_FOLDER)?;
     let box_words = if is_opening_recorded {
-        ["缺开箱照片", "The opening of the boxes has no photo"]
+        ["缺开箱照片", "There is no photo of the ballot boxes being opened"]
     } else {
         ["计票人还没有填开箱记录", "The tellers have not recorded the opening of the boxes"]
     };
@@ -169,12 +169,12 @@ pub fn list_missing_steps(
         (
             !is_result_posted,
             "result_not_posted",
-            ["结果公告还没有张贴照片", "The notice of the result has no photo yet"],
+            ["结果公告还没有张贴照片", "There is no photo of the posted result notice"],
         ),
         (
             polls::count_open_objections(ctx, poll)? > 0,
             "objections",
-            ["还有异议没有答复", "Objections are unanswered"],
+            ["还有异议没有答复", "Some objections have not been answered"],
         ),
         (has_envelopes && !(is_opening_recorded && has_photos), "boxes", box_words),
     ];

@@ -148,7 +148,7 @@ fn checked_agent_digest(
 ) -> Result<String> {
     let messages = [
         "证件号码不对，请照证件再输一遍",
-        "This is no valid ID number; type it again from the document",
+        "This ID number is not valid. Check the document and enter it again",
     ];
     let identity = typed::number(&fields::line("id_number", id_number, 40)?)
         .ok_or_else(|| fields::invalid_field("id_number", "unknown", messages))?;
@@ -156,7 +156,7 @@ fn checked_agent_digest(
     if is_only_holder(ctx, access.community(), voter, name, &identity)? {
         let messages = [
             "这是业主本人。本人投票不用登记；请别人代投的，请填那个人的姓名和证件号码",
-            "This is the owner, who needs no mandate to vote. Enter name and ID number of the person who votes instead",
+            "These are the owner's own details. Enter the name and ID number of the person who will vote for them",
         ];
         return Err(fields::invalid_field("id_number", "own_agent", messages));
     }
@@ -165,7 +165,7 @@ fn checked_agent_digest(
     if is_minor(&identity, today) {
         let messages = [
             "按证件号码，这个人不满 18 周岁，不能替别人投票；请核对号码，或者另请一位成年人",
-            "By this ID number the person is under 18 and cannot vote for somebody else; check it, or ask an adult",
+            "This ID number belongs to someone under 18, who cannot vote for an owner. Check the number, or choose an adult",
         ];
         return Err(fields::invalid_field("id_number", "minor", messages));
     }

@@ -25,7 +25,7 @@ use crate::{CommunityAccess, Context, FieldFault, Refusal, Result};
 
 const NOT_ON_ROLL_MESSAGES: Text = [
     "名册上这一户没有找到这个人。请核对姓名和房号；同一户有同名的，请填证件号码",
-    "The roll has no such person for this flat. Check name and address; for namesakes in one flat give the ID number",
+    "This person is not on the roll for this flat. Check the name and address. If two of its owners share a name, enter the ID number",
 ];
 
 /// A nomination submitted on paper.

@@ -161,7 +161,7 @@ impl CurrentNotice {
             return Some([
                 format!("《{chinese}》还没有定稿和张贴；改过以后要重新张贴。"),
                 format!(
-                    "No notice of this version is frozen and hung ({english}); after a change it hangs anew."
+                    "The current version of this notice has not been finalised and posted: {english}. It must be posted again after any change."
                 ),
             ]);
         };

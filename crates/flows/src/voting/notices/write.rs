@@ -311,17 +311,17 @@ fn validate(
         None => errors.push(InvalidField {
             pointer: String::new(),
             code: "too_early",
-            messages: ["表决还没有走到这一步".into(), "the poll has not come so far".into()],
+            messages: ["表决还没有走到这一步".into(), "the vote has not reached this stage".into()],
         }),
     }
 
     if kind.is_about_voting() && text.window != window {
         let messages =
-            ["与表决的投票时间不同".into(), "these are not the days of the voting".into()];
+            ["与表决的投票时间不同".into(), "these dates do not match the voting period".into()];
         errors.push(InvalidField { pointer: "/window".into(), code: "window_differs", messages });
     }
     if notice.places.is_empty() {
-        let messages = ["请写明张贴在哪里".into(), "where it has to hang is missing".into()];
+        let messages = ["请写明张贴在哪里".into(), "enter where the notice will be posted".into()];
         errors.push(InvalidField { pointer: "/places".into(), code: "empty", messages });
     }
 

@@ -299,7 +299,7 @@ fn extension_error(poll: &Poll, package: &Agenda) -> Error {
         None => Explanation {
             messages: [
                 "按规则，这次投票不能延期；请不要填写 extend_until。".to_owned(),
-                "By the rules this voting cannot be extended; leave extend_until out.".to_owned(),
+                "The rules do not allow voting to be extended. Omit extend_until.".to_owned(),
             ],
             latest: None,
             fields: Vec::new(),

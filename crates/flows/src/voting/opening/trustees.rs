@@ -371,11 +371,14 @@ fn check_individual_key(state: &CeremonyState, seat: &TrusteeRow, message: &str)
     if key.name.as_ref().is_some_and(|name| *name != seat.name) {
         return refuse(
             "name",
-            ["公钥上的姓名与负责人登记的不一样", "the key bears another name than the chair gave"],
+            [
+                "公钥上的姓名与负责人登记的不一样",
+                "the name on the key differs from the one the chair entered",
+            ],
         );
     }
     if !Trustees::parse(format!("[{message}]").as_bytes()).1.is_empty() {
-        return refuse("key", ["公钥或者它的证明不对", "the key or its proof is false"]);
+        return refuse("key", ["公钥或者它的证明不对", "the key or its proof is invalid"]);
     }
 
     let has_same_key = |other: &Message| {
@@ -401,39 +404,43 @@ fn internal_error(fault: CeremonyFault) -> Error {
 fn message_error(seat: &TrusteeRow, fault: CeremonyFault) -> Error {
     let CeremonyFault::Member { fault, .. } = &fault else { return internal_error(fault) };
     let (code, [chinese, english]) = match fault {
-        MessageFault::Json(_) => {
-            ("form", ["不是程序写出的原样", "it is not as the program wrote it"])
-        }
+        MessageFault::Json(_) => ("form", ["不是程序写出的原样", "it has been altered or damaged"]),
         MessageFault::Context => (
             "other_ceremony",
             ["是为另一次表决或另一位成员做的", "it was made for another poll or another member"],
         ),
         MessageFault::Key { .. } | MessageFault::KeyIdentity(_) | MessageFault::KeyTwice(_) => (
             "key",
-            ["里面的公钥不能用，或者是别人的", "a key in it is no key, or another member's"],
+            [
+                "里面的公钥不能用，或者是别人的",
+                "it contains a key that is invalid or belongs to another member",
+            ],
         ),
         MessageFault::CertificateSignature
         | MessageFault::CoefficientsSignature
         | MessageFault::CertificatesSignature
         | MessageFault::ShareSignature => (
             "signature",
-            ["签名不对，或者签的是另一批材料", "a signature is false, or over other messages"],
+            [
+                "签名不对，或者签的是另一批材料",
+                "a signature is invalid or covers different messages",
+            ],
         ),
         MessageFault::Degree { .. }
         | MessageFault::Coefficient { .. }
         | MessageFault::CoefficientIdentity(_) => {
-            ("polynomial", ["公开的系数不对", "the public coefficients are not right"])
+            ("polynomial", ["公开的系数不对", "the public coefficients are invalid"])
         }
         MessageFault::SecretCount { .. }
         | MessageFault::OwnPolynomial(_)
         | MessageFault::OwnPolynomialDiffers
         | MessageFault::Secret { .. }
         | MessageFault::SecretDiffers { .. } => {
-            ("secrets", ["密封的部分不对", "a sealed part is not right"])
+            ("secrets", ["密封的部分不对", "an encrypted share is invalid"])
         }
         MessageFault::Share(_) | MessageFault::ShareKey | MessageFault::ShareKnowledge => (
             "share",
-            ["得出的钥匙与公开的系数不符", "the key does not follow from the public coefficients"],
+            ["得出的钥匙与公开的系数不符", "the key does not match the public coefficients"],
         ),
     };
 
@@ -441,7 +448,7 @@ fn message_error(seat: &TrusteeRow, fault: CeremonyFault) -> Error {
     let name = &seat.name;
     let messages = [
         format!("第 {place} 位保管人{name}的材料不对：{chinese}"),
-        format!("the message of trustee {place}, {name}, is not right: {english}"),
+        format!("the submission from trustee {place}, {name}, is invalid: {english}"),
     ];
     Error::field("/message", code, messages)
 }

@@ -483,26 +483,30 @@ pub fn import(
 fn to_field_error(fault: PointsFault) -> Error {
     let (pointer, code, messages) = match fault {
         PointsFault::Format => {
-            ("/format".into(), "format", ["不是 points.json", "not points.json"])
+            ("/format".into(), "format", ["不是 points.json", "this is not a points.json file"])
         }
-        PointsFault::Uuid => ("/uuid".into(), "other_poll", ["是另一次表决的", "of another poll"]),
-        PointsFault::Count { .. } => {
-            ("/points".into(), "count", ["人数与名册不符", "not as many as there are voters"])
+        PointsFault::Uuid => {
+            ("/uuid".into(), "other_poll", ["是另一次表决的", "this file belongs to another poll"])
         }
+        PointsFault::Count { .. } => (
+            "/points".into(),
+            "count",
+            ["人数与名册不符", "the number of credentials does not match the number of voters"],
+        ),
         PointsFault::Voter(index) => (
             format!("/points/{index}/voter"),
             "voter",
-            ["名册里没有，或者重复", "not a voter, or a second time"],
+            ["名册里没有，或者重复", "this voter is unknown or listed twice"],
         ),
         PointsFault::Twice(index) => (
             format!("/points/{index}/point"),
             "twice",
-            ["与前面的重复", "the same as an earlier one"],
+            ["与前面的重复", "this duplicates an earlier credential"],
         ),
         PointsFault::Point(index) => (
             format!("/points/{index}/point"),
             "point",
-            ["不是资格码的公开部分", "not a credential"],
+            ["不是资格码的公开部分", "this is not a valid credential"],
         ),
     };
     Error::field(pointer, code, messages)

@@ -57,7 +57,7 @@ pub fn record(
     if new.opened_at > ctx.now || poll.course.ends().is_some_and(|ends| new.opened_at < ends) {
         let messages = [
             "开箱时间应在投票截止以后，现在以前",
-            "This must be after the end of the voting, and not in the future",
+            "Enter a time between the end of voting and now",
         ];
         return Err(fields::invalid_field("opened_at", "unknown", messages));
     }

@@ -206,8 +206,10 @@ pub(super) fn parse_totals(content: &str) -> Result<Vec<QuestionTotals>> {
 }
 
 fn count_mismatch_error(name: &'static str) -> InvalidField {
-    let messages =
-        ["清点的张数和登记的不一样，请再点一遍", "not as many as recorded; count them again"];
+    let messages = [
+        "清点的张数和登记的不一样，请再点一遍",
+        "the number of ballots does not match the number recorded; count them again",
+    ];
     InvalidField {
         pointer: format!("/pile/{name}"),
         code: "unbalanced",
@@ -276,7 +278,7 @@ fn to_field_error(fault: &PaperFault) -> InvalidField {
         PaperFault::NotAll { question } => {
             let messages = [
                 "有效、空白、无效三项加起来，应是全部纸质选票的人数和面积",
-                "valid, blank and invalid are not all papers together",
+                "valid, blank and invalid ballots must add up to the total",
             ];
             (format!("/questions/{question}"), "not_all", messages)
         }
@@ -284,24 +286,26 @@ fn to_field_error(fault: &PaperFault) -> InvalidField {
             let field = field.replace('[', "/").replace(']', "");
             let messages = [
                 "这么多人不可能是这个面积，请再加一遍",
-                "so many voters on paper cannot have this area; add up again",
+                "this area is not possible for this number of voters; add it up again",
             ];
             (format!("/questions/{question}/{field}"), "impossible", messages)
         }
         PaperFault::MoreThanValid { question, answer } => {
-            let messages = ["比有效票还多", "more than the valid papers"];
+            let messages = ["比有效票还多", "this is more than the total of valid ballots"];
             (format!("/questions/{question}/options/{answer}"), "more_than_valid", messages)
         }
         PaperFault::Choices { question, .. } => {
-            let messages =
-                ["各选项加起来和有效票对不上", "the answers together do not fit the valid papers"];
+            let messages = [
+                "各选项加起来和有效票对不上",
+                "the totals for the answers do not match the valid ballots",
+            ];
             (format!("/questions/{question}/options"), "choices", messages)
         }
         // The other errors apply only to sealed sheets and cannot occur here.
         _ => (
             "/questions".into(),
             "shape",
-            ["不是这次表决的问题和选项", "not the questions and answers of this poll"],
+            ["不是这次表决的问题和选项", "these questions and answers do not match this vote"],
         ),
     };
     InvalidField { pointer, code, messages: messages.map(str::to_owned) }
@@ -341,7 +345,7 @@ fn add_difference_hint(
             "{chinese}。应是 {papers} 张、{expected_area} ㎡，录的是 {people} 张、{entered_area} ㎡，面积相差 {difference} ㎡"
         ),
         format!(
-            "{english}. Expected {papers} papers with {expected_area} m², entered {people} with {entered_area} m²: {difference} m² apart"
+            "{english}. Expected {papers} ballots with {expected_area} m², but you entered {people} with {entered_area} m², a difference of {difference} m²"
         ),
     ];
     error
@@ -366,7 +370,7 @@ fn check_same_validity(items: &[AgendaItem], questions: &[QuestionTotals]) -> Ve
             if questions.get(index).is_some_and(differs) {
                 let messages = [
                     "每位候选人的有效、空白、无效票应当相同",
-                    "valid, blank and invalid are the same for all candidates",
+                    "the valid, blank and invalid totals must be the same for every candidate",
                 ];
                 let pointer = format!("/questions/{index}");
                 faults.push(InvalidField {
@@ -404,7 +408,7 @@ fn check_proxy_authority(
         let messages = [
             format!("有 {people} 张代投的票（共 {area} ㎡）没有这一项的授权，应计为空白"),
             format!(
-                "{people} papers of proxies ({area} m²) have no authority for this item and count as blank"
+                "{people} proxy ballots ({area} m²) are not authorised for this item and must be counted as blank"
             ),
         ];
         let fits = totals

@@ -240,11 +240,11 @@ fn select_voters(
                 let field_error = |field: &str, code, messages: Text<&str>| {
                     Error::field(format!("/voters/{index}/{field}"), code, messages)
                 };
-                let unknown = ["名册里没有这个序号", "the roll has no such voter"];
+                let unknown = ["名册里没有这个序号", "this voter is not on the roll"];
                 let row = voter::by_number(ctx.conn, poll, request.number)?
                     .ok_or_else(|| field_error("number", "unknown", unknown))?;
                 holders::check_owner_known(ctx, community, &row)?;
-                let duplicate_message = ["这个序号写了两次", "the same voter twice"];
+                let duplicate_message = ["这个序号写了两次", "this voter is listed twice"];
                 if selected_voters.iter().any(|(other, _): &(Voter, _)| other.number == row.number)
                 {
                     return Err(field_error("number", "twice", duplicate_message));
@@ -252,21 +252,22 @@ fn select_voters(
                 if !reissue && !paper::list_by_voter(ctx.conn, poll, row.number)?.is_empty() {
                     return Err(Refusal::PaperIssued.into());
                 }
-                let chosen =
-                    match &request.serial {
-                        None => None,
-                        Some(text) => {
-                            let not_printed_text =
-                                ["没有印过这个编号", "no paper was printed with this serial"];
-                            let serial = Serial::parse(text)
-                                .map_err(|_| field_error("serial", "unknown", not_printed_text))?;
-                            let digest = digest(ctx, poll, &serial);
-                            let stored = paper::by_digest(ctx.conn, poll, &digest)?;
-                            Some(stored.ok_or_else(|| {
+                let chosen = match &request.serial {
+                    None => None,
+                    Some(text) => {
+                        let not_printed_text =
+                            ["没有印过这个编号", "no ballot was printed with this serial number"];
+                        let serial = Serial::parse(text)
+                            .map_err(|_| field_error("serial", "unknown", not_printed_text))?;
+                        let digest = digest(ctx, poll, &serial);
+                        let stored = paper::by_digest(ctx.conn, poll, &digest)?;
+                        Some(
+                            stored.ok_or_else(|| {
                                 field_error("serial", "unknown", not_printed_text)
-                            })?)
-                        }
-                    };
+                            })?,
+                        )
+                    }
+                };
                 selected_voters.push((row, chosen));
             }
         }

@@ -122,7 +122,7 @@ pub fn enter_form_line(
     else {
         let messages = [
             "收到的时间应在投票开始、发出这张票以后，现在以前",
-            "This must be after the voting began and the paper was issued, and not in the future",
+            "This must be after voting began and the ballot was issued, and not in the future",
         ];
         return Err(fields::invalid_field("received_at", "unknown", messages));
     };

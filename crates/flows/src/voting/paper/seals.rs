@@ -161,13 +161,13 @@ pub fn confirm(
     if seal.sealed_at > end {
         let messages = [
             "封箱晚于投票截止，分不清哪些信封是按时投的，都不能计入。时间填错了，请照封条改正",
-            "Sealed after the voting ended: nobody can tell which envelopes came in time, so none \
-             counts. If the time is mistyped, correct it",
+            "This box was sealed after voting ended, so none of its envelopes can be counted. If \
+             you mistyped the time, correct it",
         ];
         return Err(fields::invalid_field("sealed_at", "late", messages));
     }
     if seal.sealed_at < minute(log::leaf(ctx, &poll.row.id, 0)?.time).cast_signed() {
-        let messages = ["封箱时间应在投票开始以后", "This must be after the voting began"];
+        let messages = ["封箱时间应在投票开始以后", "This must be after voting began"];
         return Err(fields::invalid_field("sealed_at", "unknown", messages));
     }
     if list(ctx, poll)?

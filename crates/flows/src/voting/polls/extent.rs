@@ -4,6 +4,7 @@
 use std::sync::Arc;
 
 use yepiao_assembly::course::Phase;
+use yepiao_assembly::english::english_part;
 use yepiao_assembly::extent::{FEW_VOTERS, add_to_title};
 use yepiao_election::package::{Part, extent_label};
 use yepiao_election::roll::{Roll, UnitAddress};
@@ -37,7 +38,7 @@ pub(super) fn check_new_extent(ctx: &mut Context<'_>, poll: &Poll) -> Result<()>
     if poll.phase() != Phase::Draft {
         let messages = [
             "名册已经公示，表决范围不能再改；要改，请先在“进度”里退回草稿，改好后重新公示名册",
-            "The roll is published, so the extent is fixed; to change it, go back to the draft and publish the roll again",
+            "You cannot change who votes once the roll is published. Go back to the draft, make the change and publish the roll again",
         ];
         return Err(Error::field("/extent", "extent_fixed", messages));
     }
@@ -49,7 +50,7 @@ pub(super) fn check_new_extent(ctx: &mut Context<'_>, poll: &Poll) -> Result<()>
     let Some(version) = rolls::latest(ctx, community)? else {
         let messages = [
             "请先导入业主名册，再选楼栋和单元",
-            "Import the roll first, then choose buildings and stairs",
+            "Import the roll first, then choose buildings and stairwells",
         ];
         return Err(Error::field("/extent", "no_roll", messages));
     };
@@ -57,10 +58,11 @@ pub(super) fn check_new_extent(ctx: &mut Context<'_>, poll: &Poll) -> Result<()>
     let roll = rolls::load_part(ctx, community, &version.id, &poll.extent)?;
     let Some(position) = find_empty_part(&poll.extent, &roll) else { return Ok(()) };
     let label = poll.extent.get(position).map(Part::label).unwrap_or_default();
+    let label_en = poll.extent.get(position).map(english_part).unwrap_or_default();
     let messages = [
         format!("名册上的“{label}”没有有表决权的房屋；请照名册上的写法选楼栋和单元"),
         format!(
-            "The roll has no unit with a vote in “{label}”; name building and stair as the roll spells them"
+            "No units in {label_en} can vote. Enter the building and stairwell as they appear on the roll"
         ),
     ];
     Err(Error::field(format!("/extent/{position}"), "no_unit", messages))
@@ -148,10 +150,11 @@ pub fn check_in_extent(ctx: &mut Context<'_>, poll: &Poll, typed: &UnitAddress) 
     }
 
     let label = extent_label(&poll.extent);
+    let label_en = poll.extent.iter().map(english_part).collect::<Vec<_>>().join(" and ");
     let messages = [
         format!("这次只由{label}的业主表决。您填的房号不在这个范围里，不用投票，不是名册漏登"),
         format!(
-            "Only the owners of “{label}” vote this time. This flat lies outside: it has no vote, and the roll is not wrong"
+            "Only owners in {label_en} can take part in this vote, so this flat is not included. This is not a mistake in the roll"
         ),
     ];
     Err(Error::Explained(

@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 
 use yepiao_assembly::course::{Act, CourseRefusal, LegalPeriod, Override, PeriodEvidence, Phase};
+use yepiao_assembly::english::{describe_deadline, english_date};
 use yepiao_election::outcome::Language;
 
 use crate::accounts::rehearsal::WAIVER_REASON;
@@ -75,9 +76,10 @@ pub(super) fn missing_reason_error(poll: &Poll, period: &Override) -> InvalidFie
         .due
         .and_then(|due| poll.rules.rules().calendar.value.date_at(due.saturating_sub(1)).ok());
     let [until_zh, until_en] = match last_day {
-        Some(day) if period.period != LegalPeriod::VoteWindow => {
-            [format!("（到 {day} 24:00）"), format!(" (to the end of {day})")]
-        }
+        Some(day) if period.period != LegalPeriod::VoteWindow => [
+            format!("（到 {day} 24:00）"),
+            format!(" (to the end of {day})", day = english_date(day)),
+        ],
         _ => Default::default(),
     };
 
@@ -87,7 +89,7 @@ pub(super) fn missing_reason_error(poll: &Poll, period: &Override) -> InvalidFie
         messages: [
             format!("{chinese}{until_zh}没有等够，要单独写明理由，理由会公开。"),
             format!(
-                "{english}{until_en} is cut short and needs a reason of its own, which becomes public."
+                "Give a separate reason for shortening {english}{until_en}. It will be published."
             ),
         ],
     }
@@ -110,7 +112,7 @@ pub fn explanation(poll: &Poll, refusal: CourseRefusal) -> Option<Explanation> {
             poll.rules.rules().extension.value.days(poll.course.candidates().is_some())?;
             [
                 "规则允许延期，但准备投票时没有填写最晚可以延到哪天（extend_until），现在不能再补。".to_owned(),
-                "The rules allow an extension, but extend_until was not given when the opening was prepared; it cannot be added now.".to_owned(),
+                "The rules allow an extension, but extend_until was not given when the opening was prepared. It cannot be added now.".to_owned(),
             ]
         }
         CourseRefusal::ExtensionTooLong => {
@@ -142,14 +144,14 @@ pub fn refused_period(poll: &Poll, refusal: CourseRefusal) -> Option<LegalPeriod
 /// voting.
 pub(crate) fn explain_latest_end(poll: &Poll, ends: i64, latest: i64) -> Explanation {
     let calendar = &poll.rules.rules().calendar.value;
-    let messages = match (calendar.end_in_words(ends), calendar.end_in_words(latest)) {
+    let messages = match (describe_deadline(calendar, ends), describe_deadline(calendar, latest)) {
         (Ok([ends, ends_en]), Ok([latest_zh, latest_en])) => [
             format!("新的截止时间要晚于 {ends}，最晚到 {latest_zh}。"),
             format!(
-                "The new end has to be after {ends_en} and no later than {latest_en}, local time."
+                "The new end time must be after {ends_en} and no later than {latest_en}, local time."
             ),
         ],
-        _ => ["新的截止时间不对。".to_owned(), "The new end is not allowed.".to_owned()],
+        _ => ["新的截止时间不对。".to_owned(), "This end time is not allowed.".to_owned()],
     };
     Explanation { messages, latest: Some(latest), fields: Vec::new() }
 }

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use yepiao_assembly::course::{LegalPeriod, Phase};
+use yepiao_assembly::english::english_flat;
 use yepiao_election::parameters::Question;
 use yepiao_election::record;
 use yepiao_election::roll::{Change, MaskedRoll};
@@ -164,15 +165,16 @@ fn newer_roll_error(new: &StoredRoll, old: &StoredRoll, published: &str) -> Erro
     let count = changes.len();
     let to_field_error = |change: &Change| {
         let unit = &change.address;
+        let flat = english_flat(unit);
         let messages = match (&change.before, &change.after) {
             (None, _) => {
-                [format!("{unit}：公示的名册上没有"), format!("{unit}: not on the published roll")]
+                [format!("{unit}：公示的名册上没有"), format!("{flat}: not on the published roll")]
             }
             (_, None) => [
                 format!("{unit}：只在公示的名册上有"),
-                format!("{unit}: on the published roll only"),
+                format!("{flat}: on the published roll only"),
             ],
-            _ => [format!("{unit}：业主或面积不同"), format!("{unit}: another owner or area")],
+            _ => [format!("{unit}：业主或面积不同"), format!("{flat}: different owner or area")],
         };
         InvalidField { pointer: "/keep_roll".into(), code: "unit_differs", messages }
     };
@@ -182,7 +184,7 @@ fn newer_roll_error(new: &StoredRoll, old: &StoredRoll, published: &str) -> Erro
             "公示以后又收进了另一份名册，有 {count} 套房屋不同。请退回名册公示，公示新的一版；确实要用公示的那一版，请确认（keep_roll: \"{published}\"），这些修改本次不算"
         ),
         format!(
-            "Another roll was taken after this one was published; {count} units differ. Go back and publish the new version; or confirm the published one (keep_roll: \"{published}\"), and these changes do not count this time"
+            "A new roll has been imported since this one was published, and {count} units differ. Go back and publish the new version, or keep the published one (keep_roll: \"{published}\") and ignore the changes for this vote"
         ),
     ];
     let fields = changes.iter().take(MAX_LISTED_UNITS).map(to_field_error).collect();

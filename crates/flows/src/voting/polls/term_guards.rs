@@ -40,7 +40,7 @@ pub(super) fn link_recalls(ctx: &mut Context<'_>, poll: &mut Poll) -> Result<()>
         let Some(member) = member else {
             let messages = [
                 "罢免要对一位在任委员单列一项，标题是“是否罢免某某的业主委员会委员职务”；已经离任的，请删去这一项。选举业委会要用选举事项",
-                "A recall is one matter for one sitting member, titled “是否罢免…的业主委员会委员职务”; remove it if the member has left. An election needs an item of its own",
+                "Each recall must be a separate item about one sitting member, titled “是否罢免…的业主委员会委员职务”. Remove it if the member has left. An election needs an item of its own",
             ];
             return Err(Error::field(format!("/items/{index}/subject"), problem.code(), messages));
         };

@@ -17,7 +17,7 @@ type Ballot = Schema<'ObjectedBallot'>;
 const T = {
   show: said('看这一户的票是怎么来的', 'See how this flat’s ballots were cast'),
   logged: said(
-    '只有监督人员能看，每次都记入操作日志。看不到选了什么。',
+    '只有监督人员能看，每次都记入操作记录。看不到选了什么。',
     'Only supervisors may see it, and each access is logged. The choices are not shown.',
   ),
   unknown: said(

@@ -13,7 +13,7 @@ const { owners = 1, isFirstNumber } = defineProps<{
   isFirstNumber?: boolean;
 }>();
 const MARKED = said(
-  '登记或更改业主的手机号，会记入操作日志；以后用新号码表决、报名的，会标明手机号改过。',
+  '登记或更改业主的手机号，会记入操作记录；以后用新号码表决、报名的，会标明手机号改过。',
   'Giving or changing an owner’s phone number is logged, and votes and nominations from the new number are marked. ',
 );
 const notice = computed(() => {

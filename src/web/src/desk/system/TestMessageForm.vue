@@ -41,7 +41,7 @@ const successMessage = computed(() => {
 const T = {
   heading: said('测试短信', 'Test message'),
   hint: said(
-    '马上发一条验证码，和业主投票时收到的一样。连发 5 条以后要等一会儿；操作日志里不记手机号。',
+    '马上发一条验证码，和业主投票时收到的一样。连发 5 条以后要等一会儿；操作记录里不记手机号。',
     'Sends a code at once, like the one that owners get. After five you have to wait a while; the audit log does not keep the number.',
   ),
   phone: said('接收的手机号', 'Recipient’s phone'),

@@ -312,7 +312,7 @@ pub(super) fn build_postings_report(
     source: &SheetContext<'_>,
 ) -> Result<Report, Error> {
     const STATE_LABELS: &[(&str, Text)] = &[
-        ("hangs", ["张贴着", "Hangs"]),
+        ("hangs", ["张贴着", "On display"]),
         ("gone", ["不见了", "Gone"]),
         ("taken_down", ["撤下", "Taken down"]),
     ];

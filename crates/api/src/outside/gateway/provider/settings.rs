@@ -87,7 +87,7 @@ impl Provider {
             ]),
             (Self::Tencent, false) => Some([
                 "腾讯云可能不批准带变量的通知。不批准就空着编号：只是这一种短信发不了",
-                "Tencent may allow no variables in notices. Then leave the id empty: only this message cannot be sent",
+                "Tencent may not allow variables in notices. In that case, leave the id empty. Other messages are not affected",
             ]),
             _ => None,
         }

@@ -21,7 +21,7 @@ const MAX_ANSWERS: usize = 200;
 
 const UNKNOWN_QUESTION: Text = [
     "名册上没有这组同名业主，或者重复回答了；请刷新后再试",
-    "The roll has no such question, or it is answered twice. Load the questions again",
+    "This group of owners was not found, or was answered twice. Reload and try again",
 ];
 const INVALID_GROUPS: Text = [
     "同一个人至少要选两套房，每套房只能选一次",
