@@ -500,7 +500,7 @@ refusals! {
         NominationUnknown => (
             404,
             "nomination_unknown",
-            ["没有这份报名，或者口令不对", "This nomination was not found, or its access code is wrong"]
+            ["没有这份报名，或者口令不对", "This nomination was not found, or its secret is wrong"]
         ),
         /// The poll's state does not allow making or changing nominations.
         NominationClosed => (
@@ -721,7 +721,7 @@ refusals! {
         ClaimUnknown => (
             404,
             "claim_unknown",
-            ["没有这个登记，或者口令不对", "This registration was not found, or its access code is wrong"]
+            ["没有这个登记，或者口令不对", "This registration was not found, or its secret is wrong"]
         ),
         /// The community has reached its daily limit of codes for manually entered numbers.
         ClaimCodesSpent => (
@@ -1281,7 +1281,7 @@ refusals! {
             "record_not_public",
             [
                 "选举档案的公开期已满。业主可以在公开页的“文件下载”里验证身份后下载，或者向小区的工作人员索取；结果和结果证书仍然公开",
-                "The record is no longer public, but the result and certificate still are. Owners can verify their identity under “Files” on the public page to download the record, or ask the staff"
+                "The record is no longer public, but the result and certificate still are. Owners can verify their identity under “Downloads” on the public page to download the record, or ask the staff"
             ]
         ),
         /// The record is still public, so no code is needed.
