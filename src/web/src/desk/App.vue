@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The desk: finds out who is signed in, and shows their work or the way in. */
+/** The root of the staff console. Restores the session, then shows the user's work or the sign-in screen. */
 import { defineAsyncComponent, shallowRef, watch } from 'vue';
 import { RouterLink, RouterView, useRoute, useRouter } from 'vue-router';
 import { said } from '../audit/said.ts';
@@ -26,13 +26,14 @@ import ClockAlert from './system/ClockAlert.vue';
 import { followPlace, isPlaceAwaited, loadWork, usePlace, work } from './work.ts';
 import { W } from './words.ts';
 
-// Most people see it once, so it is no part of every first load.
+// Most users see this screen only once, so it is loaded lazily.
 const JoinScreen = defineAsyncComponent(() => import('./entry/JoinScreen.vue'));
 
 const route = useRoute();
 const router = useRouter();
 const problem = shallowRef<Refused>();
-async function attempt(task: () => Promise<void>): Promise<void> {
+
+async function runAndShowError(task: () => Promise<void>): Promise<void> {
   problem.value = undefined;
   try {
     await task();
@@ -40,45 +41,52 @@ async function attempt(task: () => Promise<void>): Promise<void> {
     problem.value = asRefused(reason);
   }
 }
-const begin = (): Promise<void> =>
-  attempt(async () => {
+
+const initialise = (): Promise<void> =>
+  runAndShowError(async () => {
     // If somebody is signed in, the watcher below loads their work.
     if (session.state === 'unknown') await resume();
     else if (session.state === 'in') await Promise.all([loadWork(), work.value ?? openOverview()]);
   });
-/** An office's staff begin with its overview, unless they also have a part in some estate. */
+
+/** Local office staff start on the overview, unless they also have another role in a community. */
 async function openOverview(): Promise<void> {
   await router.isReady();
   if (route.path === '/' && session.me?.offices && session.me.roles.every(({ role }) => role === 'supervisor'))
     await router.replace('/overview');
 }
-const leave = (): Promise<void> => attempt(signOut);
+
+const leave = (): Promise<void> => runAndShowError(signOut);
 onSignIn(noticeWeakPassword);
-void begin();
+void initialise();
 watch(
   () => session.state,
-  (state) => state === 'in' && void begin(),
+  (state) => state === 'in' && void initialise(),
 );
 
 const { community } = usePlace();
-followPlace(() => attempt(loadWork));
-// An office's overview is about many estates.
+followPlace(() => runAndShowError(loadWork));
+// The overview covers many communities, so it does not use one committee's titles.
 followCommittee(() =>
   invitation.value
     ? isInvitedToCommittee.value
     : community.value?.has_committee === true && !route.path.startsWith('/overview'),
 );
-// After a hand-over, the screens of the estate would only refuse. 今天 says what has happened.
-watch(work, (now) => {
-  if (now?.communities.length === 0 && route.params['community'] && !session.me?.company_of) void router.replace('/');
+
+// After a handover the user has no access to the community's screens. The Today screen explains why.
+watch(work, (current) => {
+  if (current?.communities.length === 0 && route.params['community'] && !session.me?.company_of)
+    void router.replace('/');
 });
+
 watch(
   () => route.path,
   async () => {
-    // 今天 is read again each time; when the desk opens with it, the answer has just come.
-    if (route.path === '/' && session.state === 'in') await attempt(loadWork);
+    // Reload the tasks on each visit to Today. The first load is handled by `initialise`.
+    if (route.path === '/' && session.state === 'in') await runAndShowError(loadWork);
   },
 );
+
 watch(
   [() => route.meta['screen'], community, lang],
   () => {
@@ -88,15 +96,16 @@ watch(
   { immediate: true },
 );
 
-function invited(): void {
+function finishInvitation(): void {
   invitation.value = '';
   void router.replace(session.me?.offices && session.me.roles.length === 0 ? '/overview' : '/');
-  void begin();
+  void initialise();
 }
+
 const T = {
   weak: said(
     '您的密码太容易被猜到，别人可能用它看到业主的资料。',
-    'Your password is too easy to guess; others could open owners’ data with it.',
+    'Your password is too easy to guess, which puts owners’ data at risk.',
   ),
   toAccount: said('去换一个', 'Choose a better one'),
   again: said('请重新登录', 'Please sign in again'),
@@ -116,13 +125,13 @@ const T = {
     <p v-if="weakAccount && weakAccount === session.me?.id" class="panel warn" role="status">
       {{ say(T.weak) }} <RouterLink class="small-button" :to="linkTo('account')">{{ say(T.toAccount) }}</RouterLink>
     </p>
-    <ProblemNote v-if="problem" :problem="problem" @again="begin" />
+    <ProblemNote v-if="problem" :problem="problem" @again="initialise" />
     <RouterView v-if="!isPlaceAwaited" :key="route.path" />
     <WaitLine />
   </DeskFrame>
   <EntryFrame v-else @leave="leave">
-    <JoinScreen v-if="invitation && session.state !== 'unknown'" :secret="invitation" @done="invited" />
-    <ProblemNote v-else-if="problem" :problem="problem" @again="begin" />
+    <JoinScreen v-if="invitation && session.state !== 'unknown'" :secret="invitation" @done="finishInvitation" />
+    <ProblemNote v-else-if="problem" :problem="problem" @again="initialise" />
     <SignInScreen v-else-if="session.state === 'out'" />
     <p v-else role="status">{{ say(SHARED.waiting) }}</p>
   </EntryFrame>

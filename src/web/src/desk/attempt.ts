@@ -1,20 +1,20 @@
 /**
- * Names an attempt to renew the session until its answer has arrived. If the answer is lost, the browser still has the
- * cookie that the service has used up; by this name the service tells the repetition from a thief's. Every tab and
- * every later opening has to know it.
+ * Stores the id of a session renewal until its response arrives. If the response is lost, the browser still holds a
+ * cookie that the server has already consumed, and the id lets the server distinguish a retry from a stolen cookie. It
+ * is in local storage because other tabs and later visits need it too.
  */
 const KEY = 'yepiao.renewal';
 
 let attempt: string | undefined;
 
-/** The name of the attempt that has no answer yet, or a new one. */
+/** Returns the id of the pending attempt, or creates one. */
 export function beginAttempt(): string {
   attempt ??= crypto.getRandomValues(new Uint32Array(4)).join('-');
   try {
     attempt = localStorage.getItem(KEY) ?? attempt;
     localStorage.setItem(KEY, attempt);
   } catch {
-    // Without storage it lasts as long as the page.
+    // Storage is unavailable, so the id lasts only until the page is closed.
   }
   return attempt;
 }

@@ -1,7 +1,4 @@
-/**
- * Days and moments as the desk's screens write them: `5月23日`, with a year only if it is not this one. Notices always
- * have the year.
- */
+/** Formats dates and times for the staff console, omitting the current year. Notices always include the year. */
 import type { Said } from '../audit/said.ts';
 import * as figures from '../base/figures.ts';
 import { serviceNow } from '../base/service.ts';

@@ -1,7 +1,6 @@
 /**
- * The service's interface for the staff, typed by `openapi.yaml`. Whatever is no success is thrown as `Refused`, with
- * the service's words in the page's language. A request of a session that has ended waits until somebody has signed in
- * again.
+ * The staff API client, typed from `openapi.yaml`. Errors are thrown as `Refused`, with the server's message in the
+ * page's language. If the session has expired, a request waits until the user signs in again.
  */
 import createClient from 'openapi-fetch';
 import { ref } from 'vue';
@@ -10,29 +9,33 @@ import { offline, refused, type Refused } from '../base/api.ts';
 import { tag } from '../base/lang.ts';
 import { noticeClock } from '../base/service.ts';
 import { bearer, renew, signedInAgain } from './session.ts';
-import { counted } from './waiting.ts';
+import { trackRequest } from './waiting.ts';
 
-/** Whether the service has said that its time needs confirming. `ClockAlert` clears it. */
+/** Whether the server has reported that its clock needs confirming. `ClockAlert` resets this. */
 export const isClockDoubted = ref(false);
 
-async function once(request: Request): Promise<Response> {
-  const own = request.clone();
-  own.headers.set('Accept-Language', tag());
-  own.headers.set('Authorization', `Bearer ${bearer()}`);
-  const response = await fetch(own, { credentials: 'omit', redirect: 'error', cache: 'no-cache' }).catch(() =>
+async function sendOnce(request: Request): Promise<Response> {
+  const copy = request.clone();
+  copy.headers.set('Accept-Language', tag());
+  copy.headers.set('Authorization', `Bearer ${bearer()}`);
+
+  const response = await fetch(copy, { credentials: 'omit', redirect: 'error', cache: 'no-cache' }).catch(() =>
     Promise.reject(offline()),
   );
   noticeClock(response, true);
   return response;
 }
 
-/** A refused step or file has a general title. Its detail says what is wrong with it, unless its fields do. */
+/**
+ * Builds the error for a response. A 409 or 422 has a generic title, so its detail is used unless it has field errors.
+ */
 async function explainRefusal(response: Response): Promise<Refused> {
   const { detail } = (await response
     .clone()
     .json()
     .catch(() => ({}))) as { detail?: unknown };
   const refusal = await refused(response);
+
   if (refusal.code === 'clock_doubted') isClockDoubted.value = true;
   if (typeof detail === 'string' && [409, 422].includes(response.status) && refusal.fields.length === 0)
     refusal.message = detail;
@@ -40,39 +43,41 @@ async function explainRefusal(response: Response): Promise<Refused> {
 }
 
 async function send(request: Request): Promise<Response> {
-  const changes = request.method !== 'GET';
-  let response = await counted(changes, once(request));
-  // A wrong password is a 401 too, and sending it again would only lock the account.
+  const isWrite = request.method !== 'GET';
+  let response = await trackRequest(isWrite, sendOnce(request));
+
+  // A wrong password also returns 401, but retrying it would lock the account.
   while (response.status === 401 && (await refused(response.clone())).code !== 'sign_in_failed') {
     if (!(await renew())) await signedInAgain();
-    response = await counted(changes, once(request));
+    response = await trackRequest(isWrite, sendOnce(request));
   }
+
   if (!response.ok) throw await explainRefusal(response);
   return response;
 }
 
-/** Lists can also be asked for as spreadsheets: `saveSheet` does that. */
+/** The typed client. To download a list as a spreadsheet, use `saveSheet`. */
 export const api = createClient<paths, 'application/json' | 'text/html'>({ baseUrl: location.origin, fetch: send });
 
-/** The body of an answer: `await read(api.GET('/api/v1/work'))`. */
-export async function read<T>(asked: Promise<{ data?: T }>): Promise<T> {
-  const { data } = await asked;
+/** Returns the response body, as in `await read(api.GET('/api/v1/work'))`. */
+export async function read<T>(pending: Promise<{ data?: T }>): Promise<T> {
+  const { data } = await pending;
   return data as T;
 }
 
-/** Something with the version that has to be named to change it (`If-Match`). */
+/** A value and its version, which must be sent in `If-Match` to update it. */
 export interface Versioned<T> {
   readonly value: T;
   readonly version: string;
 }
 
-/** Like `read`, with the version. */
-export async function readVersion<T>(asked: Promise<{ data?: T; response: Response }>): Promise<Versioned<T>> {
-  const { data, response } = await asked;
+/** Like `read`, but also returns the version. */
+export async function readVersion<T>(pending: Promise<{ data?: T; response: Response }>): Promise<Versioned<T>> {
+  const { data, response } = await pending;
   return { value: data as T, version: response.headers.get('etag') ?? '' };
 }
 
-/** A file of the service. `path` begins with `/api/v1/`. */
+/** Downloads a file from the server. `path` begins with `/api/v1/`. */
 export async function download(path: string, media = '*/*'): Promise<Blob> {
   const response = await send(new Request(new URL(path, location.origin), { headers: { Accept: media } }));
   return response.blob().catch(() => Promise.reject(offline()));

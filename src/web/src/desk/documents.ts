@@ -1,13 +1,10 @@
-/** Scans and photos in the folders of a poll. */
+/** Uploads scans and photos to a poll's document folders. */
 import { api } from './client.ts';
 
-/** What the service takes, for a file field. */
+/** The file types that the server accepts, for a file input's `accept` attribute. */
 export const SCANS = 'image/jpeg,image/png,image/webp,application/pdf';
 
-/**
- * One after another, so that pages keep their order. The service keeps the same file once, so a second attempt doubles
- * nothing.
- */
+/** Uploads the files one at a time to preserve page order. The server ignores duplicates, so it is safe to retry. */
 export async function uploadDocuments(
   path: { community: string; poll: string; folder: string },
   files: readonly File[],

@@ -1,42 +1,43 @@
-/** What somebody typed and has not sent yet. Outlives a reload of the page, but not the tab, nor signing out. */
+/** Stores unsubmitted form input. A draft survives a reload, but is lost on sign-out or when the tab is closed. */
 import { nextTick, reactive, watch } from 'vue';
 import { forget, remember, remembered } from '../base/memory.ts';
 
 const PREFIX = 'yepiao.desk.draft.';
 
 export interface Draft<T> {
-  /** The fields as they were typed before a reload, else fresh ones. */
+  /** The restored field values, or the initial ones if there was no draft. */
   readonly fields: T;
-  /** Empties the fields, once the service has taken them. */
+  /** Resets the fields. Call this after a successful submission. */
   readonly clear: () => void;
 }
 
-/** `name` has to differ for each thing that is written, e.g. `objection/3`. */
-export function useDraft<T extends object>(name: string, fresh: T): Draft<T> {
+/** `name` must be unique to the item being edited, such as `objection/3`. */
+export function useDraft<T extends object>(name: string, initial: T): Draft<T> {
   const key = PREFIX + name;
-  // A copy, so that lists within the fields are empty again after `clear`.
-  const text = JSON.stringify(fresh);
-  const fields = reactive({ ...fresh, ...parsed(text), ...parsed(remembered(key)) }) as T;
-  watch(fields, (now) => remember(key, JSON.stringify(now)), { deep: true });
+  // Take a deep copy, so that `clear` also resets nested arrays.
+  const text = JSON.stringify(initial);
+  const fields = reactive({ ...initial, ...parseFields(text), ...parseFields(remembered(key)) }) as T;
+  watch(fields, (current) => remember(key, JSON.stringify(current)), { deep: true });
+
   return {
     fields,
     clear() {
-      Object.assign(fields, fresh, parsed(text));
-      // After the watcher, which would store the empty fields.
+      Object.assign(fields, initial, parseFields(text));
+      // Wait for the watcher, which would otherwise store the empty fields again.
       void nextTick(() => forget(key));
     },
   };
 }
 
-/** Leaves fields for a screen that is opened next, in place of what it had. */
+/** Prefills a form that is about to be opened, replacing its existing draft. */
 export function saveDraft(name: string, fields: object): void {
   remember(PREFIX + name, JSON.stringify(fields));
 }
 
-/** What `saveDraft` left, or nothing. */
-export const readDraft = (name: string): object => parsed(remembered(PREFIX + name));
+/** Returns the fields stored by `saveDraft`, or an empty object. */
+export const readDraft = (name: string): object => parseFields(remembered(PREFIX + name));
 
-function parsed(text: string | undefined): object {
+function parseFields(text: string | undefined): object {
   if (text === undefined) return {};
   try {
     return JSON.parse(text) as object;
@@ -45,11 +46,11 @@ function parsed(text: string | undefined): object {
   }
 }
 
-/** Forgets what anybody typed in this tab. */
+/** Deletes all drafts in this tab. */
 export function forgetDrafts(): void {
   try {
     for (const key of Object.keys(sessionStorage)) if (key.startsWith(PREFIX)) forget(key);
   } catch {
-    // The browser forbids storage, so there are none.
+    // Storage is unavailable, so there are no drafts.
   }
 }

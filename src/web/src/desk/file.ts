@@ -1,12 +1,12 @@
-/** Saves a file of the service on this computer: a list as a spreadsheet, or what somebody uploaded. */
+/** Saves exported spreadsheets and uploaded files to the user's computer. */
 import { saveBytes } from '../base/save.ts';
 import { download } from './client.ts';
 
-const SHEET = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';
+const XLSX_MEDIA_TYPE = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';
 
 export { saveBytes };
 
-/** Saves a list as .xlsx: all its rows that fit the filter. `path` is the list's address with its query. */
+/** Saves all matching rows of a list as .xlsx. `path` is the list's URL, including its query string. */
 export async function saveSheet(path: string, name: string): Promise<void> {
-  saveBytes(await download(path, SHEET), `${name}.xlsx`);
+  saveBytes(await download(path, XLSX_MEDIA_TYPE), `${name}.xlsx`);
 }

@@ -1,31 +1,33 @@
 /**
- * Keys for queues: J and K, Enter, U. They rest while somebody types, and with a dialog open. Show them on the buttons
- * (`KeyHint`).
+ * Keyboard shortcuts for review queues. They are disabled while a field has focus or a dialog is open. Use `KeyHint` to
+ * show them on buttons.
  */
 import { onBeforeUnmount, onMounted } from 'vue';
 
-const TYPING = 'input, textarea, select, [contenteditable]';
+const EDITABLE_SELECTOR = 'input, textarea, select, [contenteditable]';
 
-/** `actions` by the key in lower case, as the browser names it: `j`, `enter`. */
+/** `actions` is keyed by `KeyboardEvent.key` in lower case, such as `j` or `enter`. */
 export function useKeys(actions: Readonly<Record<string, () => unknown>>): void {
-  function press(event: KeyboardEvent): void {
+  function onKeyDown(event: KeyboardEvent): void {
     const target = event.target as HTMLElement | null;
     if (
       event.ctrlKey ||
       event.metaKey ||
       event.altKey ||
       event.isComposing ||
-      target?.closest(TYPING) ||
+      target?.closest(EDITABLE_SELECTOR) ||
       document.querySelector('dialog[open]')
     )
       return;
-    // Enter on a button or a link is that button's own.
+    // Let a focused button or link handle Enter itself.
     if (event.key === 'Enter' && target?.closest('button, a, summary')) return;
+
     const action = actions[event.key.toLowerCase()];
     if (!action) return;
     event.preventDefault();
     void action();
   }
-  onMounted(() => window.addEventListener('keydown', press));
-  onBeforeUnmount(() => window.removeEventListener('keydown', press));
+
+  onMounted(() => window.addEventListener('keydown', onKeyDown));
+  onBeforeUnmount(() => window.removeEventListener('keydown', onKeyDown));
 }

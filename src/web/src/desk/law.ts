@@ -1,18 +1,18 @@
-/** Words for a rule and for a last day that the service has named. */
+/** Formats the legal citations and deadlines that the server returns. */
 import { said, type Said } from '../audit/said.ts';
 import type { Schema } from '../base/asked.ts';
 import { dayNamed } from './calendar.ts';
 
-/** Basis `A` is a default of this program, not law. Its Chinese source text already says so. */
+/** Basis `A` marks a Yepiao default rather than a legal requirement. The Chinese source text already explains that. */
 export function citeLaw({ basis, source }: Schema<'Citation'>): Said {
-  if (basis === 'A') return said(source, 'A default of this program, not law');
+  if (basis === 'A') return said(source, 'A Yepiao default, not a legal requirement');
   return basis === 'S' ? said(`参考：${source}`, `See ${source}`) : said(`依据：${source}`, `Under ${source}`);
 }
 
-/** For a line that does not stand beside its date. Without a subject, “not law” would seem to be said of the duty. */
+/** Cites a deadline that is shown elsewhere. It mentions the date, so that the duty itself does not sound optional. */
 export function citeDeadline(citation: Schema<'Citation'>): Said {
   return citation.basis === 'A'
-    ? said(`上面的日期是${citation.source}`, 'The date is a default of this program, not law')
+    ? said(`上面的日期是${citation.source}`, 'This date is a Yepiao default, not a legal requirement')
     : citeLaw(citation);
 }
 

@@ -1,8 +1,8 @@
 /**
- * The address of a screen, or of something on it: of the service (`new`), of a community (`roll/import`), or of one of
- * its polls (`notices`; the empty path is the poll's 进度).
+ * Builds the route to a site-wide screen (`new`), a community's screen (`roll/import`) or a poll's screen (`notices`).
+ * An empty path leads to the poll's progress screen.
  */
 export function linkTo(path: string, community = '', poll = ''): string {
-  const before = `/${community && `c/${community}/`}${poll && `p/${poll}/`}`;
-  return (before + path).replace(/(.)\/$/, '$1');
+  const prefix = `/${community && `c/${community}/`}${poll && `p/${poll}/`}`;
+  return (prefix + path).replace(/(.)\/$/, '$1');
 }

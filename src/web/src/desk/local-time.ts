@@ -1,12 +1,12 @@
 /**
- * Times as people enter them: a day and a time of day in Beijing, where midnight at the end of a day is 24:00. The
- * interface has RFC 3339 in UTC.
+ * Converts between the API's RFC 3339 timestamps and the Beijing date and time that users enter. Midnight at the end of
+ * a day is shown as 24:00.
  */
 export const BEIJING = 8 * 3_600_000;
 export const DAY = 86_400_000;
 
 export interface LocalTime {
-  /** `2027-03-27`, as a date field has it; empty if there is none. */
+  /** The value of a date input, such as `2027-03-27`. May be empty. */
   readonly day: string;
   /** Minutes since the day's midnight, up to 1440. */
   readonly minutes: number;
@@ -14,20 +14,20 @@ export interface LocalTime {
 
 const dayOf = (millis: number): string => new Date(millis).toISOString().slice(0, 10);
 
-/** `ends`: midnight counts as 24:00 of the day before. */
-export function toLocal(time: string, ends = false): LocalTime {
+/** If `isEnd` is set, midnight becomes 24:00 on the previous day. */
+export function toLocal(time: string, isEnd = false): LocalTime {
   const millis = Date.parse(time) + BEIJING;
-  if (Number.isNaN(millis)) return { day: '', minutes: ends ? 1440 : 540 };
-  if (ends && millis % DAY === 0) return { day: dayOf(millis - DAY), minutes: 1440 };
+  if (Number.isNaN(millis)) return { day: '', minutes: isEnd ? 1440 : 540 };
+  if (isEnd && millis % DAY === 0) return { day: dayOf(millis - DAY), minutes: 1440 };
   return { day: dayOf(millis), minutes: Math.floor((millis % DAY) / 60_000) };
 }
 
-/** Empty if there is no day. */
+/** Returns an RFC 3339 timestamp, or an empty string if the date is missing. */
 export function fromLocal({ day, minutes }: LocalTime): string {
   const midnight = Date.parse(`${day}T00:00:00Z`);
   return Number.isNaN(midnight) ? '' : new Date(midnight + minutes * 60_000 - BEIJING).toISOString();
 }
 
-/** `09:30`, `24:00`. */
+/** Formats minutes since midnight, such as `09:30` or `24:00`. */
 export const clock = (minutes: number): string =>
   `${String(Math.floor(minutes / 60)).padStart(2, '0')}:${String(minutes % 60).padStart(2, '0')}`;

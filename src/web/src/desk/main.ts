@@ -1,6 +1,6 @@
-// First, because it takes the secret of a link out of the address.
+// This import comes first, because it removes an invitation's secret from the URL.
 import './entry/invitation.ts';
-// Before any screen loads the library of hashes.
+// This must run before any screen loads the hashing library.
 import '../crypto/old-browsers.ts';
 import { createApp, watchEffect } from 'vue';
 import { said } from '../audit/said.ts';
@@ -17,7 +17,7 @@ import App from './App.vue';
 import { router } from './router.ts';
 import { session } from './session.ts';
 
-// An operator is not told to ask the operator.
+// Error messages should not tell the operator to contact the operator.
 watchEffect(() =>
   helpedBy(
     session.me?.operator

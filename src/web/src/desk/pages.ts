@@ -1,9 +1,9 @@
-/** What `ListFrame` asks for. */
+/** The query parameters that `ListFrame` sends. */
 export interface ListQuery {
   readonly q?: string;
   readonly state?: string;
   readonly order?: string;
   readonly cursor?: string;
-  /** Asks for the number of all rows that fit. */
+  /** Requests the total number of matching rows. */
   readonly count?: boolean;
 }

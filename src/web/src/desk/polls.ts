@@ -1,7 +1,7 @@
 import type { RowOf } from '../base/asked.ts';
 import { api, read } from './client.ts';
 
-/** All polls of a community, oldest first; also those that have ended, which the menu leaves out. */
+/** Lists all of a community's polls, oldest first. Unlike the menu, this includes finished polls. */
 export async function listPolls(
   community: string,
   cursor?: string,

@@ -1,6 +1,6 @@
 /**
- * Addresses: `/desk#/c/COMMUNITY/roll/import`. Screen, filter and row stand behind `#`, so that the way back works, a
- * link can be sent to a colleague, and no log of a proxy shows which owner somebody looked at.
+ * Routes look like `/desk#/c/COMMUNITY/roll/import`. The screen, filter and row are in the URL fragment, so the Back
+ * button works, links can be shared, and proxy logs do not reveal which owner was viewed.
  */
 import { createRouter, createWebHashHistory, type Router, type RouteRecordRaw } from 'vue-router';
 import { trimStaffRoute } from '../base/link.ts';
@@ -9,7 +9,7 @@ import type { Screen } from './screen.ts';
 import { SCREENS } from './screens.ts';
 import { quiet } from './told.ts';
 
-/** The pattern of a screen's address. */
+/** Returns a screen's route pattern. */
 const pattern = ({ of, path }: Screen): string =>
   linkTo(path, of === 'service' ? '' : ':community', of === 'poll' ? ':poll' : '');
 
@@ -17,21 +17,22 @@ function routesOf(screen: Screen): RouteRecordRaw[] {
   const route = { path: pattern(screen), component: screen.load, props: true, meta: { screen } };
   const { more } = screen;
   if (!more) return [route];
-  // It stands in for the screens below until they are known, and then sends the visitor to the same address again.
-  const standIn: RouteRecordRaw = {
+
+  // This route loads the child screens on first use, registers them, and then repeats the navigation.
+  const placeholder: RouteRecordRaw = {
     name: route.path,
     path: `${route.path}/:rest+`,
     component: screen.load,
     async beforeEnter(to) {
-      for (const below of (await more()).SCREENS.flatMap(routesOf)) router.addRoute(below);
+      for (const child of (await more()).SCREENS.flatMap(routesOf)) router.addRoute(child);
       if (router.hasRoute(route.path)) router.removeRoute(route.path);
       return to.fullPath;
     },
   };
-  return [route, standIn];
+  return [route, placeholder];
 }
 
-// The router reads the address when it is created.
+// Clean up the URL first, because the router reads it on creation.
 const openedRoute = trimStaffRoute(location.hash);
 if (openedRoute !== location.hash) history.replaceState(null, '', openedRoute);
 
@@ -40,10 +41,10 @@ export const router: Router = createRouter({
   routes: [
     { path: '/', component: () => import('./today/TodayScreen.vue') },
     ...SCREENS.flatMap(routesOf),
-    // What an older link names may be gone.
+    // An old link may point to a screen that no longer exists.
     { path: '/:rest(.*)*', redirect: '/' },
   ],
-  scrollBehavior: (_, __, before) => before ?? { top: 0 },
+  scrollBehavior: (_, __, savedPosition) => savedPosition ?? { top: 0 },
 });
 
 // If a screen fails to load, the reload button should lead to it.
@@ -54,6 +55,6 @@ router.onError((_, to) => {
 router.afterEach((to, from) => {
   delete window.yepiaoFragment;
 
-  // A filter in the address is no other screen.
+  // Keep the status message if only the query string changed.
   if (to.path !== from.path) quiet();
 });

@@ -1,36 +1,30 @@
 /**
- * What a screen of the desk says about itself. Each folder lists its own in `screens.ts`; the router is made from the
- * lists, and `frame/menu.ts` names those that are tabs.
+ * Screen definitions. Each folder lists its screens in `screens.ts`. The router is built from those lists, and
+ * `frame/menu.ts` chooses which screens appear as tabs.
  */
 import type { Component } from 'vue';
 import type { Said } from '../audit/said.ts';
 
 export type Role = 'chair' | 'member' | 'supervisor' | 'teller' | 'canvasser' | 'auditor' | 'operator';
-/** What an invitation gives. The property company has no role, and so no screen in the menu. */
+/** The access that an invitation grants. The property company is not a role, so it has no screens in the menu. */
 export type Grant = Role | 'property_company';
 /**
- * Whom a screen is for. `office` is the staff of any street office or district, `estate_office` of the one that has
- * this estate.
+ * The users who see a screen. `office` means staff of any subdistrict or district office, and `estate_office` means
+ * staff of the office responsible for this community.
  */
 export type Audience = Role | 'office' | 'estate_office';
 
 export interface Screen {
-  /**
-   * Behind `/`, `/c/COMMUNITY/` or `/c/COMMUNITY/p/POLL/`: `roll/import`. The part of a path that begins with `:`
-   * becomes a property.
-   */
+  /** The path after `/`, `/c/COMMUNITY/` or `/c/COMMUNITY/p/POLL/`. Segments that start with `:` become props. */
   readonly path: string;
   readonly of: 'service' | 'community' | 'poll';
   readonly name: Said;
-  /** Whose menu it is in. The service decides what they may do there. */
+  /** The roles whose menu shows this screen. Permissions are enforced by the server. */
   readonly roles: readonly Audience[];
-  /** The path of the tab that it lies below, if its own path does not begin with that. */
+  /** The path of the parent tab, if it is not a prefix of `path`. */
   readonly below?: string;
-  /** Gets the properties `community` and `poll`, if they are in its address: their ids. */
+  /** Loads the component, which receives the `community` and `poll` ids from the URL as props. */
   readonly load: () => Promise<{ default: Component }>;
-  /**
-   * The screens whose paths begin with this one's. Their list is loaded when the first of them is opened, so it adds
-   * nothing to the first load.
-   */
+  /** Loads the definitions of the child screens on first use, which keeps them out of the initial bundle. */
   readonly more?: () => Promise<{ SCREENS: readonly Screen[] }>;
 }

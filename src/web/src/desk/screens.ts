@@ -1,5 +1,5 @@
 /// <reference types="vite/types/importMeta.d.ts" />
-/** All screens of the desk that the first load knows of: those in the `screens.ts` of each folder. */
+/** Collects the screen definitions from each folder's `screens.ts` into the initial bundle. */
 import type { Screen } from './screen.ts';
 
 export const SCREENS: readonly Screen[] = Object.values(
@@ -7,7 +7,7 @@ export const SCREENS: readonly Screen[] = Object.values(
 ).flat();
 
 /**
- * The tabs of 小区事务 for the years between polls. Each is a folder, the path of its first screen, and a section of
- * the manual's part `estate`.
+ * The tabs of the Community menu entry. Each name is also a source folder, the path of the tab's first screen, and a
+ * section of the manual's `estate` page.
  */
 export const ESTATE_TABS: readonly string[] = ['lists', 'petitions', 'issues', 'board', 'meetings', 'term'];

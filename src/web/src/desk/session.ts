@@ -1,7 +1,6 @@
 /**
- * Who is signed in. The access token stays in this page's memory; the cookie that renews it belongs to the browser, and
- * scripts cannot read it. If the session ends in the middle of the work, the page asks for the password and then goes
- * on where it was.
+ * The staff session. The access token is held in memory, and the refresh cookie is not readable by scripts. If the
+ * session expires during use, the page asks for the password and then resumes its pending requests.
  */
 import { reactive } from 'vue';
 import { offline, refused, type Refused } from '../base/api.ts';
@@ -12,10 +11,10 @@ import { beginAttempt, endAttempt } from './attempt.ts';
 import { forgetDrafts } from './draft.ts';
 
 interface SessionState {
-  /** Whether somebody is signed in; `unknown` until the service has answered. */
+  /** Whether a user is signed in. It is `unknown` until the server responds. */
   state: 'unknown' | 'out' | 'in';
   me: Schema<'Me'> | undefined;
-  /** Whether the session ended in the middle of the work, so that the page asks for the password. */
+  /** Whether the session expired during use, in which case the page asks for the password. */
   interrupted: boolean;
 }
 
@@ -25,17 +24,17 @@ export const session = reactive<SessionState>({
   interrupted: false,
 });
 
-/** The page that is loaded anew when its reader changes. */
-const home = (): string => (location.pathname.startsWith('/doors') ? '/doors' : '/desk');
+/** The page to reload when the user changes. */
+const homePath = (): string => (location.pathname.startsWith('/doors') ? '/doors' : '/desk');
 
 let token = '';
 let renewal: Promise<boolean> | undefined;
-const goOn: (() => void)[] = [];
+const pendingRequests: (() => void)[] = [];
 
 export const bearer = (): string => token;
 
-/** Milliseconds until a request is given up. With a weak signal it does not fail: it hangs. */
-const TIMEOUT = 30_000;
+/** Requests need a timeout, because on a weak signal they hang instead of failing. */
+const TIMEOUT_MS = 30_000;
 
 async function send(
   method: string,
@@ -44,19 +43,20 @@ async function send(
   body?: unknown,
 ): Promise<Response> {
   const type: Record<string, string> = body === undefined ? {} : { 'Content-Type': 'application/json' };
-  const limit = new AbortController();
-  const timer = setTimeout(() => limit.abort(), TIMEOUT);
+  const controller = new AbortController();
+  const timer = setTimeout(() => controller.abort(), TIMEOUT_MS);
+
   try {
     const response = await fetch(`/api/v1/${path}`, {
       method,
       headers: { 'Accept-Language': tag(), ...type, ...headers },
       body: body === undefined ? null : JSON.stringify(body),
-      // The cookie goes to these routes only.
+      // Only the requests in this module send the cookie.
       credentials: 'same-origin',
       redirect: 'error',
-      signal: limit.signal,
+      signal: controller.signal,
     });
-    // The body can hang as well.
+    // Read the body here, so that the timeout covers it too.
     await response.clone().arrayBuffer();
     noticeClock(response);
     return response;
@@ -67,25 +67,26 @@ async function send(
   }
 }
 
-/** Takes the token of an answer, and learns whose it is. */
-async function enter(response: Response): Promise<void> {
-  const { access_token: fresh, account } = (await response.json()) as Schema<'Session'>;
-  const before = session.me?.id;
-  if (before !== undefined && before !== account) {
-    // Somebody else sits down here: nothing of the one before may stay on the screen.
+/** Stores the access token from a response, and loads the account if necessary. */
+async function startSession(response: Response): Promise<void> {
+  const { access_token: newToken, account } = (await response.json()) as Schema<'Session'>;
+  const previousAccount = session.me?.id;
+  if (previousAccount !== undefined && previousAccount !== account) {
+    // A different user has signed in. Reload, so that none of the previous user's data stays on screen.
     forgetDrafts();
-    location.assign(home());
-    // Never goes on: a request that waits must not be sent in the new name.
+    location.assign(homePath());
+    // Never resolve, because pending requests must not be sent as the new user.
     return new Promise(() => undefined);
   }
-  token = fresh;
+
+  token = newToken;
   if (session.me === undefined) await learnWhoIAm();
   session.state = 'in';
   session.interrupted = false;
-  for (const waiting of goOn.splice(0)) waiting();
+  for (const retry of pendingRequests.splice(0)) retry();
 }
 
-/** Asks for the account and its roles once more, e.g. after an invitation. */
+/** Reloads the account and its roles, for example after accepting an invitation. */
 export async function learnWhoIAm(): Promise<void> {
   const response = await send('GET', 'me', { Authorization: `Bearer ${token}` });
   if (!response.ok) throw await refused(response);
@@ -97,17 +98,19 @@ async function refresh(): Promise<boolean> {
     'Yepiao-Session': 'refresh',
     'Yepiao-Attempt': beginAttempt(),
   });
-  // An error can be a proxy's, after the service has used up the cookie.
+
+  // Any other error may come from a proxy after the server consumed the cookie, so the attempt stays pending.
   if (response.ok || response.status === 401) endAttempt();
   if (response.status === 401) return false;
   if (!response.ok) throw await refused(response);
-  await enter(response);
+
+  await startSession(response);
   return true;
 }
 
 /**
- * Renews the access token. Returns whether somebody is still signed in. Tabs take turns: a cookie that is used twice
- * ends the session.
+ * Renews the access token and returns whether the user is still signed in. Tabs share a lock, because using a refresh
+ * cookie twice ends the session.
  */
 export function renew(): Promise<boolean> {
   const locks = (navigator as { locks?: LockManager }).locks;
@@ -117,14 +120,14 @@ export function renew(): Promise<boolean> {
   return renewal;
 }
 
-/** Finds out whether somebody is signed in since an earlier visit. */
+/** Restores the session from an earlier visit, if there is one. */
 export async function resume(): Promise<void> {
   if (!(await renew())) session.state = 'out';
 }
 
 let passwordListener: ((password: string) => unknown) | undefined;
 
-/** Has `listener` called with the password of each sign-in. */
+/** Registers a listener that receives the password after each successful sign-in. */
 export function onSignIn(listener: (password: string) => unknown): void {
   passwordListener = listener;
 }
@@ -136,11 +139,11 @@ export async function signIn(
 ): Promise<void> {
   const response = await send('POST', 'sessions', {}, { login, password, ...proof });
   if (!response.ok) throw await refused(response);
-  await enter(response);
+  await startSession(response);
   passwordListener?.(password);
 }
 
-/** What a sign-in with the right password still needs: a code, or first a phone to send one to. */
+/** The step that remains after a correct password: entering an SMS code, or first registering a phone number. */
 export type MissingProof = 'code' | 'phone';
 
 export function findMissingProof({ code }: Refused): MissingProof | undefined {
@@ -155,22 +158,23 @@ export async function requestSignInCode(body: Schema<'SignInCodeRequest'>): Prom
 }
 
 /**
- * Ends the session, then lets the page `forget` what it kept. Throws if that fails: on a shared computer nobody may
- * believe that they are signed out.
+ * Ends the session, then calls `forget` to clear local data. Throws on failure, so that a user on a shared computer
+ * never wrongly believes they have signed out.
  */
 export async function signOut(forget: () => void | Promise<void> = forgetDrafts): Promise<void> {
   const close = (): Promise<Response> => send('DELETE', 'sessions/current', { Authorization: `Bearer ${token}` });
   let response = await close();
-  // The access token lasts for minutes, the session for days.
+  // The access token may have expired while the session is still valid.
   if (response.status === 401 && (await renew())) response = await close();
   if (!response.ok && response.status !== 401) throw await refused(response);
+
   token = '';
   await forget();
-  location.assign(home());
+  location.assign(homePath());
 }
 
-/** Waits until somebody has signed in again. */
+/** Prompts for the password and resolves once the user has signed in again. */
 export function signedInAgain(): Promise<void> {
   session.interrupted = true;
-  return new Promise((resolve) => goOn.push(resolve));
+  return new Promise((resolve) => pendingRequests.push(resolve));
 }

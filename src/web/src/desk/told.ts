@@ -1,4 +1,4 @@
-/** The line that says what was just done, with the way to undo it. */
+/** The status message that confirms the last action, with an optional undo. */
 import { shallowRef } from 'vue';
 import type { Said } from '../audit/said.ts';
 
@@ -9,7 +9,7 @@ export interface Told {
 
 export const told = shallowRef<Told>();
 
-/** Says it until something else is said, or the screen changes. */
+/** Shows a status message until another replaces it or the screen changes. */
 export function tell(words: Said, undo?: () => Promise<unknown>): void {
   told.value = undo ? { words, undo } : { words };
 }

@@ -1,29 +1,31 @@
-/** Whether the service has been busy with a change for so long that the reader wonders: then the desk says so. */
+/** Tracks slow write requests, so that the console can show a "please wait" message. */
 import { ref } from 'vue';
 
-/** Shorter waits need no word. */
-const PATIENCE = 1000;
+/** Requests that finish sooner than this show no message. */
+const DELAY_MS = 1000;
 
 export const waiting = ref(false);
-let running = 0;
+let pendingCount = 0;
 let timer = 0;
 
 /**
- * Counts a request until it is answered. What is read after a change, to show it, belongs to the wait; reading alone
- * says so itself.
+ * Tracks a request until it completes. Only a write starts the timer, because screens show their own loading state for
+ * reads. Reads that follow a write extend the wait.
  */
-export async function counted<T>(changes: boolean, request: Promise<T>): Promise<T> {
-  if (changes && timer === 0) timer = window.setTimeout(() => (waiting.value = true), PATIENCE);
-  running += 1;
+export async function trackRequest<T>(isWrite: boolean, request: Promise<T>): Promise<T> {
+  if (isWrite && timer === 0) timer = window.setTimeout(() => (waiting.value = true), DELAY_MS);
+  pendingCount += 1;
+
   try {
     return await request;
   } finally {
-    running -= 1;
-    // The next request of the same change begins right after this answer.
+    pendingCount -= 1;
+    // Defer the check, because a follow-up request may start straight after this response.
     window.setTimeout(() => {
-      if (running > 0) return;
+      if (pendingCount > 0) return;
       window.clearTimeout(timer);
-      [timer, waiting.value] = [0, false];
+      timer = 0;
+      waiting.value = false;
     });
   }
 }

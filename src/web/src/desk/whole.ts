@@ -1,21 +1,18 @@
-/**
- * Lists that a screen needs to their end: a few hundred rows that are counted, grouped, or searched by what the service
- * does not search.
- */
+/** Loads complete lists of a few hundred rows, for screens that count, group or search them in the browser. */
 import type { Page } from '../base/asked.ts';
 
-/** Reads page after page. `seen` is told how many rows there are so far. */
+/** Fetches every page. `onProgress` receives the number of rows loaded so far. */
 export async function readWhole<Row>(
-  page: (cursor: string | undefined) => Promise<Page<Row>>,
-  seen?: (rows: number) => void,
+  loadPage: (cursor: string | undefined) => Promise<Page<Row>>,
+  onProgress?: (rows: number) => void,
 ): Promise<Row[]> {
   const rows: Row[] = [];
   let cursor: string | undefined;
   do {
-    const read = await page(cursor);
-    rows.push(...read.items);
-    cursor = read.next;
-    seen?.(rows.length);
+    const page = await loadPage(cursor);
+    rows.push(...page.items);
+    cursor = page.next;
+    onProgress?.(rows.length);
   } while (cursor !== undefined);
   return rows;
 }

@@ -1,4 +1,4 @@
-/** Words that several screens of the desk say. Each folder has its own beside them. */
+/** Strings shared across the staff console. Each folder also has its own. */
 import type { Phase } from '../api/enums.ts';
 import { at, said, type Said } from '../audit/said.ts';
 import { DECIDED_NOTHING } from '../base/undecided.ts';
@@ -7,34 +7,34 @@ import { withTitles } from '../base/titles.ts';
 import type { Grant } from './screen.ts';
 
 export const W = {
-  desk: said('工作台', 'Desk'),
+  desk: said('工作台', 'Staff console'),
   today: said('今天', 'Today'),
   save: said('保存', 'Save'),
   saveSheet: said('存为 Excel', 'Save as Excel'),
   cancel: said('取消', 'Cancel'),
   close: said('关闭', 'Close'),
   menu: said('菜单', 'Menu'),
-  help: said('使用说明', 'Help'),
+  help: said('使用说明', 'Help (in Chinese)'),
   refresh: said('刷新', 'Refresh'),
   done: said('已完成', 'done'),
   notDone: said('未完成', 'not yet'),
-  noticePreview: said('业主会看到的公告', 'The notice that owners will read'),
+  noticePreview: said('业主会看到的公告', 'Notice preview'),
   back: said('返回', 'Back'),
 } satisfies Record<string, Said>;
 
-/** Between a label and what stands in a markup of its own; `labelled` writes plain text. */
+/** Separates a label from a value that has its own markup. For plain text, use `labelled`. */
 export const COLON = said('：', ': ');
 
-/** In brackets, behind a text. */
+/** Wraps text in brackets, ready to append to other text. */
 export const bracketed = ({ zh, en }: Said): Said => said(`（${zh}）`, ` (${en})`);
 
-/** Names in a row. */
+/** Joins names into a comma-separated list. */
 export const listed = (all: readonly Said[]): Said =>
   said(all.map(({ zh }) => zh).join('、'), all.map(({ en }) => en).join(', '));
 
-/** `计票人：王小明`. */
-export const labelled = (label: Said, what: Said | string): Said =>
-  at(label.zh, label.en, typeof what === 'string' ? said(what, what) : what);
+/** Formats a label and a value, such as `Teller: 王小明`. */
+export const labelled = (label: Said, value: Said | string): Said =>
+  at(label.zh, label.en, typeof value === 'string' ? said(value, value) : value);
 
 export const ROLES: Readonly<Record<Grant, Said>> = {
   chair: withTitles(({ chair }) => chair),
@@ -47,7 +47,7 @@ export const ROLES: Readonly<Record<Grant, Said>> = {
   operator: said('系统管理员', 'operator'),
 };
 
-/** The states of a poll, as the staff say them. */
+/** The names of poll states in the staff console. */
 export const STATES: Readonly<Record<Phase, Said>> = {
   draft: said('准备中', 'in preparation'),
   roll_published: said('名册公示', 'roll published'),
@@ -71,14 +71,14 @@ export const nameState = ({
   decided_nothing?: boolean | undefined;
 }): Said => (isUndecided ? DECIDED_NOTHING : STATES[state]);
 
-/** `3栋2单元`. */
+/** Formats a building and stairwell, such as `3栋2单元`. */
 export function nameStair(place: { readonly building: string; readonly stair: string }): Said {
   const { zh, en } = nameBuilding(place.building);
   if (!place.stair) return said(zh, en);
   return place.building
-    ? said(`${zh}${place.stair}单元`, `${en}, stairwell ${place.stair}`)
-    : said(`${place.stair}单元`, `stairwell ${place.stair}`);
+    ? said(`${zh}${place.stair}单元`, `${en}, Stairwell ${place.stair}`)
+    : said(`${place.stair}单元`, `Stairwell ${place.stair}`);
 }
 
-/** The roll of a single tower may name no building. */
+/** The building name may be empty if the community is a single tower. */
 export const nameBuilding = (name: string): Said => (name ? building(name) : said('整栋楼', 'the whole building'));

@@ -1,6 +1,6 @@
 /**
- * What waits for whoever is signed in, in their first communities and in the one that is open. Menu and first screen
- * show it.
+ * Loads the user's communities and pending tasks for the menu and the Today screen. It covers the first page of
+ * communities plus the selected one.
  */
 import { computed, shallowRef, watch } from 'vue';
 import { useRoute } from 'vue-router';
@@ -16,7 +16,7 @@ export const work = shallowRef<Schema<'Work'>>();
 
 export type Task = Schema<'EstateTask'>;
 
-/** The service's list of tasks for each estate that was read, or why it could not be read. */
+/** The task list of each loaded community, or the error from loading it. */
 const taskLists = shallowRef<
   Readonly<Record<string, { readonly list?: Schema<'EstateTasks'>; readonly problem?: Refused }>>
 >({});
@@ -25,128 +25,133 @@ export const tasksOf = (estate: Schema<'CommunityWork'> | undefined): Schema<'Es
 export const problemOf = (estate: Schema<'CommunityWork'> | undefined): Refused | undefined =>
   estate && taskLists.value[estate.community]?.problem;
 
-/** Whether a poll's days of voting have passed without its opening. */
+/** Whether a poll's voting period has passed without the poll being opened. */
 export const hasLapsedIn = (estate: Schema<'CommunityWork'> | undefined, poll: string): boolean =>
   hasLapsed(tasksOf(estate)?.tasks ?? [], poll);
 
-/** Whether a task waits for the reader, and so counts in a badge. */
+/** Whether a task needs the user's attention, and so counts towards a badge. */
 export const isDue = ({ mine, urgency }: Task): boolean => mine && urgency !== 'optional';
 
-/** The newest request for each estate's tasks, so that a slow answer does not replace a later one. */
+/** The latest task request for each community, so that a slow response cannot overwrite a newer one. */
 const newestRequests = new Map<string, Promise<unknown>>();
 
-/** Never fails: the other screens work without the list, and 今天 says what went wrong. */
+/** Never throws. The Today screen shows the error, and the other screens work without the task list. */
 export async function loadTasks(community: string): Promise<void> {
   const request = read(api.GET('/api/v1/communities/{community}/tasks', { params: { path: { community } } })).then(
     (list) => ({ list }),
     (reason: unknown) => ({ problem: asRefused(reason) }),
   );
   newestRequests.set(community, request);
+
   const answer = await request;
   if (newestRequests.get(community) === request || !taskLists.value[community])
     taskLists.value = { ...taskLists.value, [community]: answer };
 }
 
-/** Whoever has more communities finds the others by name. */
+/** Users with more communities than this find the rest by searching. */
 const PAGE_SIZE = 20;
-/** The id of the community that the desk is to show, and of the one that `work` was read for. */
-const [wanted, readFor] = [shallowRef(''), shallowRef('')];
+/** The id of the community that the console should show. */
+const selectedId = shallowRef('');
+/** The id of the community that was selected when `work` was loaded. */
+const loadedId = shallowRef('');
 
-/** Asks again. Call it after whatever may have finished a task. */
+/** Reloads the communities and tasks. Call this after any action that may have completed a task. */
 export async function loadWork(): Promise<void> {
-  const first = await read(api.GET('/api/v1/work', { params: { query: { limit: PAGE_SIZE } } }));
-  const community = wanted.value;
-  const own =
-    first.next && community
+  const firstPage = await read(api.GET('/api/v1/work', { params: { query: { limit: PAGE_SIZE } } }));
+  const community = selectedId.value;
+  const selected =
+    firstPage.next && community
       ? (await read(api.GET('/api/v1/work', { params: { query: { community } } }))).communities
       : [];
   const communities = [
-    ...own,
-    ...first.communities.filter((one) => own.every((other) => other.community !== one.community)),
+    ...selected,
+    ...firstPage.communities.filter((entry) => selected.every((other) => other.community !== entry.community)),
   ];
+
   const open = findEstate(communities, community);
   if (open) await loadTasks(open.community);
-  // The reader has gone on to another community meanwhile.
-  if (community !== wanted.value) return loadWork();
-  work.value = { ...first, communities };
-  readFor.value = community;
+
+  // Start again if the user switched community during the requests.
+  if (community !== selectedId.value) return loadWork();
+  work.value = { ...firstPage, communities };
+  loadedId.value = community;
 }
 
-/** Whether the community that is open is still to be read. A screen would take another for it meanwhile. */
+/** Whether the selected community is still loading. Until then, screens would fall back to the wrong community. */
 export const isPlaceAwaited = computed(
   () =>
     work.value?.next !== undefined &&
-    readFor.value !== wanted.value &&
-    work.value.communities.every((one) => one.community !== wanted.value),
+    loadedId.value !== selectedId.value &&
+    work.value.communities.every((entry) => entry.community !== selectedId.value),
 );
 
-/**
- * Calls `reload` whenever the reader opens another community: its tasks have to be read, and the first page of the work
- * may not have it.
- */
+/** Calls `reload` when the user switches community. Its tasks must be loaded, and it may not be on the first page. */
 export function followPlace(reload: () => unknown): void {
   const route = useRoute();
   watch(
     () => String(route.params['community'] ?? chosen.value.community ?? ''),
     (id) => {
-      wanted.value = id;
+      selectedId.value = id;
       if (work.value) reload();
     },
     { immediate: true },
   );
 }
 
-const [COMMUNITY, POLL] = ['yepiao.desk.community', 'yepiao.desk.poll'];
-const chosen = shallowRef({ community: remembered(COMMUNITY), poll: remembered(POLL) });
+const COMMUNITY_KEY = 'yepiao.desk.community';
+const POLL_KEY = 'yepiao.desk.poll';
+const chosen = shallowRef({ community: remembered(COMMUNITY_KEY), poll: remembered(POLL_KEY) });
 
-/** Notes where somebody works, for the screens whose address names no community or no poll. */
+/** Remembers the current community and poll, for screens whose URL does not include them. */
 export function choosePlace(community: string, poll = chosen.value.poll ?? ''): void {
   chosen.value = { community, poll };
-  remember(COMMUNITY, community);
-  remember(POLL, poll);
+  remember(COMMUNITY_KEY, community);
+  remember(POLL_KEY, poll);
 }
 
-function findEstate(all: readonly Schema<'CommunityWork'>[], named: string): Schema<'CommunityWork'> | undefined {
-  const find = (id: string | undefined) => all.find((one) => one.community === id);
-  return find(named) ?? find(chosen.value.community) ?? all.find((one) => one.rehearsal_of === undefined) ?? all[0];
+function findEstate(all: readonly Schema<'CommunityWork'>[], preferredId: string): Schema<'CommunityWork'> | undefined {
+  const find = (id: string | undefined) => all.find((entry) => entry.community === id);
+  return (
+    find(preferredId) ?? find(chosen.value.community) ?? all.find((entry) => entry.rehearsal_of === undefined) ?? all[0]
+  );
 }
 
-/** A poll that decided nothing makes way for any other. */
+/** Leaves out polls that reached no decision. If there are no others, returns the latest of them. */
 function listCurrentPolls({ polls }: Schema<'CommunityWork'>): Schema<'PollWork'>[] {
   const others = polls.filter((poll) => !poll.decided_nothing);
   return others.length > 0 ? others : polls.slice(-1);
 }
 
 /**
- * The community and the poll in the address, or else those chosen last, or else the first. A poll that has ended is not
- * among them.
+ * Returns the community and poll from the URL, falling back to the last selected and then to the first. Finished polls
+ * are excluded.
  */
 export function usePlace() {
   const route = useRoute();
   const param = (name: string): string => String(route.params[name] ?? '');
   const community = computed(() => findEstate(work.value?.communities ?? [], param('community')));
   const poll = computed(() => {
-    if (param('poll')) return community.value?.polls.find((one) => one.poll === param('poll'));
+    if (param('poll')) return community.value?.polls.find((entry) => entry.poll === param('poll'));
     const current = community.value ? listCurrentPolls(community.value) : [];
-    return current.find((one) => one.poll === chosen.value.poll) ?? current[0];
+    return current.find((entry) => entry.poll === chosen.value.poll) ?? current[0];
   });
   return { community, poll };
 }
 
-/** The roles of whoever is signed in, in a community. */
+/** Returns the user's roles in a community. */
 export function rolesIn(community: Schema<'CommunityWork'> | undefined): readonly Role[] {
   return [...((community?.roles ?? []) as Role[]), ...(session.me?.operator ? (['operator'] as const) : [])];
 }
 
-/** Whether whoever is signed in has a community only as one of their office's. Its overview says what waits there. */
-export const isOnlySupervised = ({ office_staff: isOfOffice, roles }: Schema<'CommunityWork'>): boolean =>
-  isOfOffice === true && roles.every((role) => role === 'supervisor');
+/** Whether the user's only link to a community is through their office, whose overview already shows its tasks. */
+export const isOnlySupervised = ({ office_staff: isOfficeStaff, roles }: Schema<'CommunityWork'>): boolean =>
+  isOfficeStaff === true && roles.every((role) => role === 'supervisor');
 
-/** Whether whoever is signed in belongs to the preparatory group 筹备组 of a community: as its chair or as a member. */
+/** Whether the user is the chair or a member of the community's preparatory group (筹备组). */
 export const isInGroup = (community: Schema<'CommunityWork'> | undefined): boolean =>
   rolesIn(community).some((role) => role === 'chair' || role === 'member');
 
-/** Whether 今天 is the day of one poll: the estate has no other business yet, or the reader only helps with polls. */
+/** Whether the Today screen focuses on one poll, because nothing else is going on or the user only helps with polls. */
 export function isAboutOnePoll(estate: Schema<'CommunityWork'> | undefined): boolean {
   const list = tasksOf(estate);
   if (!estate || !list || estate.polls.length === 0) return false;

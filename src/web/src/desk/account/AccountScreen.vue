@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 我的账号: name, phone, password, sign-ins and tokens of whoever is signed in. */
+/** My account (我的账号): the user's name, phone number, password, sign-in history and API tokens. */
 import { ref } from 'vue';
 import { said } from '../../audit/said.ts';
 import { ask } from '../../base/asked.ts';
@@ -20,8 +20,8 @@ const account = ask(async () => {
   ]);
   return { profile, security };
 });
-const isMakingToken = ref(false);
-const madeCount = ref(0);
+const isCreatingToken = ref(false);
+const createdCount = ref(0);
 const T = {
   heading: said('我的账号', 'My account'),
   tokens: said('程序令牌', 'API tokens'),
@@ -30,7 +30,7 @@ const T = {
     '程序收不到短信，所以用令牌代替密码登录。改了密码，令牌照样能用；这里有您不认识的，请作废。',
     'API clients sign in with a token instead of a password and SMS code. Tokens stay valid when you change your password, so revoke any that you do not recognise.',
   ),
-  make: said('生成程序令牌', 'Make a token'),
+  make: said('生成程序令牌', 'Create a token'),
 };
 </script>
 
@@ -45,14 +45,14 @@ const T = {
     </SignInsCard>
     <FoldPart :title="say(T.tokens)" :hint="say(T.tokensHint)">
       <p>{{ say(T.tokensNote) }}</p>
-      <TokenList :key="madeCount" path="/api/v1/me/tokens" />
-      <button type="button" class="button" @click="isMakingToken = true">{{ say(T.make) }}</button>
+      <TokenList :key="createdCount" path="/api/v1/me/tokens" />
+      <button type="button" class="button" @click="isCreatingToken = true">{{ say(T.make) }}</button>
     </FoldPart>
     <TokenDialog
-      v-if="isMakingToken"
+      v-if="isCreatingToken"
       :needs-code="security.needs_code"
-      @made="madeCount += 1"
-      @close="isMakingToken = false"
+      @made="createdCount += 1"
+      @close="isCreatingToken = false"
     />
   </AskedPart>
 </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Changes one's own name and phone number. */
+/** The form for changing the user's own name and phone number. */
 import { computed, ref } from 'vue';
 import { said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
@@ -21,37 +21,45 @@ const { profile, needsCode, reload } = defineProps<{
 }>();
 const name = ref(profile.value.name);
 const phone = ref(profile.value.phone ?? '');
-const [oldCode, newCode] = [ref(''), ref('')];
+const oldCode = ref('');
+const newCode = ref('');
 const asksForCodes = computed(() => needsCode && ![profile.value.phone, ''].includes(phone.value.trim()));
+
 const { sending, problem, wrong, send } = useForm();
 const save = (): Promise<void> =>
   send(async () => {
     const number = phone.value.trim();
     const codes = asksForCodes.value ? { code: oldCode.value, new_phone_code: newCode.value } : {};
     const body = { name: name.value, ...(number && { phone: number }), ...codes };
-    // After a change in another window the next attempt has the new version.
+    // Reload on failure too, so that a retry after an edit conflict uses the latest version.
     const saved = await read(
       api.PUT('/api/v1/me/profile', { params: { header: { 'If-Match': profile.version } }, body }),
     ).finally(reload);
-    [name.value, phone.value, oldCode.value, newCode.value] = [saved.name, saved.phone ?? '', '', ''];
+
+    name.value = saved.name;
+    phone.value = saved.phone ?? '';
+    oldCode.value = '';
+    newCode.value = '';
+
     await learnWhoIAm();
     tell(T.saved);
   });
+
 const T = {
   heading: said('姓名和手机号', 'Name and phone'),
   login: said('登录名：', 'Login: '),
   name: said('姓名', 'Name'),
-  nameHint: said('同事看到的名字。修改会记入操作记录。', 'What your colleagues see. A change is logged.'),
+  nameHint: said('同事看到的名字。修改会记入操作记录。', 'The name your colleagues see. Changes are logged.'),
   phone: said('手机号（可以不填）', 'Mobile phone (optional)'),
   phoneHint: said('加密保存；同事查看会留下记录。', 'Stored encrypted. Each access is logged.'),
-  codePhone: said('手机号（用来收登录验证码）', 'Mobile phone (it gets your sign-in codes)'),
+  codePhone: said('手机号（用来收登录验证码）', 'Mobile phone (for sign-in codes)'),
   twoCodes: said(
     '换手机号，原来的号码和新号码各要一个验证码。原来的号码不用了，请找系统管理员。',
     'To change your number, enter the codes sent to both the old and new numbers. If you no longer have the old one, ask the operator.',
   ),
-  oldCode: said('原来的号码收到的验证码', 'Code to the old number'),
-  newCode: said('新号码收到的验证码', 'Code to the new number'),
-  saved: said('姓名和手机号已保存。', 'Name and phone are saved.'),
+  oldCode: said('原来的号码收到的验证码', 'Code sent to the old number'),
+  newCode: said('新号码收到的验证码', 'Code sent to the new number'),
+  saved: said('姓名和手机号已保存。', 'Your name and phone number have been saved.'),
 };
 </script>
 

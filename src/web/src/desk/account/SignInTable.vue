@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Entries of the log of sign-ins. */
+/** A table of sign-in events. */
 import { said, type Said } from '../../audit/said.ts';
 import type { RowOf } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
@@ -13,16 +13,22 @@ const EVENTS: Readonly<Record<Entry['event'], Said>> = {
   password: said('用密码登录', 'Signed in with the password'),
   code: said('用密码和验证码登录', 'Signed in with password and code'),
   known_browser: said('在验证过的浏览器上登录', 'Signed in on a known browser'),
-  token: said('程序用令牌登录', 'A program signed in with a token'),
-  code_asked: said('密码输对了，还要验证码', 'Right password; a code was asked for'),
+  token: said('程序用令牌登录', 'Signed in with an API token'),
+  code_asked: said('密码输对了，还要验证码', 'Correct password, code required'),
   wrong_password: said('密码不对', 'Wrong password'),
-  wrong_code: said('密码输对了，验证码不对', 'Right password, wrong code'),
-  revoked_token: said('程序用了作废的令牌', 'A program used a revoked token'),
-  locked: said('密码多次输错，暂停登录', 'Locked after wrong passwords'),
-  reset_link: said('有人生成了重设密码的链接', 'Somebody made a link to reset the password'),
+  wrong_code: said('密码输对了，验证码不对', 'Correct password, wrong code'),
+  revoked_token: said('程序用了作废的令牌', 'Attempt with a revoked API token'),
+  locked: said('密码多次输错，暂停登录', 'Locked after too many wrong passwords'),
+  reset_link: said('有人生成了重设密码的链接', 'Password reset link created'),
 };
-const ALARMING: readonly Entry['event'][] = ['wrong_password', 'wrong_code', 'revoked_token', 'locked', 'reset_link'];
-/** The first that fits counts: WeChat also calls itself Chrome, and Android also Linux. */
+const SUSPICIOUS_EVENTS: readonly Entry['event'][] = [
+  'wrong_password',
+  'wrong_code',
+  'revoked_token',
+  'locked',
+  'reset_link',
+];
+/** The first match wins, because WeChat's user agent also contains Chrome, and Android's contains Linux. */
 const APPS = [/MicroMessenger/, /Edg/, /Firefox/, /Chrome/, /Safari/];
 const DEVICES = [/HarmonyOS|OpenHarmony/, /Android/, /iPhone/, /iPad/, /Windows/, /Macintosh/, /Linux/];
 const NAMES: Readonly<Record<string, string>> = { Edg: 'Edge', Macintosh: 'Mac' };
@@ -33,6 +39,7 @@ function describeClient(client = ''): string {
     ? found.map((name) => (name === 'MicroMessenger' ? say(T.weChat) : (NAMES[name] ?? name))).join(' · ')
     : client.slice(0, 30);
 }
+
 const T = {
   weChat: said('微信', 'WeChat'),
   table: said('登录记录', 'Sign-ins'),
@@ -40,7 +47,7 @@ const T = {
   login: said('登录名', 'Login'),
   unknown: said('没有这个登录名', 'no such login'),
   event: said('经过', 'What happened'),
-  current: said('这一次', 'this one'),
+  current: said('这一次', 'this session'),
   origin: said('网络地址和设备', 'Network address and device'),
 };
 </script>
@@ -61,7 +68,9 @@ const T = {
           <td>{{ say(moment(entry.at)) }}</td>
           <td v-if="withLogin">{{ entry.login ?? say(T.unknown) }}</td>
           <td>
-            <span :class="{ 'tag warn': ALARMING.includes(entry.event) }">{{ say(EVENTS[entry.event]) }}</span>{{ ' ' }}
+            <span :class="{ 'tag warn': SUSPICIOUS_EVENTS.includes(entry.event) }">{{
+              say(EVENTS[entry.event])
+            }}</span>{{ ' ' }}
             <span v-if="entry.current" class="tag good">{{ say(T.current) }}</span>
           </td>
           <td>{{ entry.address }} <small>{{ describeClient(entry.client) }}</small></td>

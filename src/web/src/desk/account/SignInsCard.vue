@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Where one is signed in, above the slot, and the past sign-ins below it. */
+/** Shows the number of active sessions above the slot, and the sign-in history below it. */
 import { MonitorSmartphone } from 'lucide';
 import { computed } from 'vue';
 import { said } from '../../audit/said.ts';
@@ -16,17 +16,19 @@ import SignInTable from './SignInTable.vue';
 const { otherSessions, reload } = defineProps<{ otherSessions: number; reload: () => Promise<void> }>();
 const loadPage = (cursor: string | undefined) =>
   read(api.GET('/api/v1/me/sign-ins', { params: { query: { limit: 10, ...(cursor && { cursor }) } } }));
+
 const { sending, problem, send } = useForm();
-const endOthers = (): Promise<void> =>
+const endOtherSessions = (): Promise<void> =>
   send(async () => {
     await read(api.DELETE('/api/v1/me/other-sessions'));
     await reload();
     tell(T.ended);
   });
-const verdict = computed(() =>
+
+const sessionSummary = computed(() =>
   otherSessions > 0
-    ? said(`除了这里，还有 ${otherSessions} 处登录着`, `Signed in elsewhere too: ${otherSessions}`)
-    : said('现在只在这里登录着', 'You are signed in only here'),
+    ? said(`除了这里，还有 ${otherSessions} 处登录着`, `Other active sessions: ${otherSessions}`)
+    : said('现在只在这里登录着', 'You have no other active sessions'),
 );
 const T = {
   heading: said('登录记录', 'Sign-ins'),
@@ -41,8 +43,8 @@ const T = {
 </script>
 
 <template>
-  <VerdictCard :icon="MonitorSmartphone" :heading="say(verdict)">
-    <button v-if="otherSessions > 0" type="button" class="button" :disabled="sending" @click="endOthers">{{
+  <VerdictCard :icon="MonitorSmartphone" :heading="say(sessionSummary)">
+    <button v-if="otherSessions > 0" type="button" class="button" :disabled="sending" @click="endOtherSessions">{{
       say(T.end)
     }}</button>
   </VerdictCard>

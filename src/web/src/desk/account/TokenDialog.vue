@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Makes a token for a program, and shows it once. */
+/** Creates an API token and shows it once. */
 import { computed, ref } from 'vue';
 import { said } from '../../audit/said.ts';
 import { useForm } from '../../base/form.ts';
@@ -20,6 +20,7 @@ const name = ref('');
 const password = ref('');
 const code = ref('');
 const token = ref('');
+
 const { sending, problem, wrong, key, send } = useForm();
 const isPasswordWrong = computed(() => problem.value?.code === 'sign_in_failed');
 const create = (): Promise<void> =>
@@ -28,16 +29,17 @@ const create = (): Promise<void> =>
     token.value = (await read(api.POST('/api/v1/me/tokens', { params: { header: key(body.name) }, body }))).token;
     emit('made');
   });
+
 const T = {
   heading: said('生成程序令牌', 'Create an API token'),
   warning: said(
     '拿到令牌的人不用验证码就能以您的名义办事。别人向您要令牌，请不要给。',
     'Anyone with this token can act as you without a code. Never give it to someone who asks for it.',
   ),
-  name: said('给哪个程序用', 'Which program gets it'),
+  name: said('给哪个程序用', 'Application name'),
   password: said('您的密码', 'Your password'),
-  passwordWrong: said('密码不对，请再输一次。', 'This is not your password; type it again.'),
-  create: said('生成', 'Make it'),
+  passwordWrong: said('密码不对，请再输一次。', 'Incorrect password. Please try again.'),
+  create: said('生成', 'Create'),
   once: said(
     '令牌只显示这一次。请把它填在程序里原来填密码的地方，登录名不变。',
     'The token is shown only once. Use it in place of the password, with the same login.',

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The valid tokens of programs, one's own or everybody's, each with the button that revokes it. */
+/** Lists the active API tokens of the user or of all users, each with a revoke button. */
 import { ref } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import type { RowOf } from '../../base/asked.ts';
@@ -18,7 +18,7 @@ const { path } = defineProps<{ path: '/api/v1/me/tokens' | '/api/v1/system/token
 const loadPage = (cursor: string | undefined) => read(api.GET(path, { params: { query: cursor ? { cursor } : {} } }));
 const revokedCount = ref(0);
 /** The token whose button was pressed once. Revoking cannot be undone, so it takes a second press. */
-const chosen = ref('');
+const tokenToConfirm = ref('');
 const { sending, problem, send } = useForm();
 const revoke = ({ id }: Token): Promise<void> =>
   send(async () => {
@@ -28,13 +28,16 @@ const revoke = ({ id }: Token): Promise<void> =>
   });
 const describeUse = ({ used_at: usedAt }: Token): Said => (usedAt ? labelled(T.used, moment(usedAt)) : T.unused);
 const T = {
-  made: said('生成', 'Made'),
+  made: said('生成', 'Created'),
   used: said('最近使用', 'Last used'),
   unused: said('还没有用过', 'Not used yet'),
   revoke: said('作废', 'Revoke'),
-  sure: said('确定作废，不能恢复', 'Revoke it for good'),
-  revoked: said('程序令牌已作废，用它的程序不能再登录。', 'The token is revoked; its program can no longer sign in.'),
-  none: said('现在没有程序令牌。', 'There is no token now.'),
+  sure: said('确定作废，不能恢复', 'Revoke permanently'),
+  revoked: said(
+    '程序令牌已作废，用它的程序不能再登录。',
+    'The token has been revoked and can no longer be used to sign in.',
+  ),
+  none: said('现在没有程序令牌。', 'There are no API tokens.'),
 };
 </script>
 
@@ -52,9 +55,9 @@ const T = {
             type="button"
             class="small-button"
             :disabled="sending"
-            @click="chosen === token.id ? revoke(token) : (chosen = token.id)"
+            @click="tokenToConfirm === token.id ? revoke(token) : (tokenToConfirm = token.id)"
             >{{
-              say(chosen === token.id ? T.sure : T.revoke)
+              say(tokenToConfirm === token.id ? T.sure : T.revoke)
             }}</button
           >
         </li>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The annexes of a poll, a question or an offer in a form: attach, name, look at, take away. */
+/** A form field for uploading, renaming, downloading and removing attachments. */
 import { ref, useId, useTemplateRef, watchPostEffect } from 'vue';
 import { said } from '../../audit/said.ts';
 import type { Annex } from '../../base/annex.ts';
@@ -17,75 +17,82 @@ const {
   warning = '',
   wrong,
 } = defineProps<{
-  /** Whose annexes they are; 附件 if it is left out. */
+  /** Defaults to "Attachments". */
   label?: string;
-  /** What belongs here. */
+  /** Describes which files to attach. */
   hint?: string;
-  /** When the files become public, if not with the announcement of a meeting. */
+  /** Replaces the default warning that the files become public when the meeting is announced. */
   warning?: string;
-  /** What the service found wrong, by the pointer below the owner of the list: `annexes`, `annexes/0/title`. */
+  /** Returns the server's error for a relative field pointer, such as `annexes` or `annexes/0/title`. */
   wrong: (field: string) => string | undefined;
 }>();
 const annexes = defineModel<readonly Annex[] | undefined>({ required: true });
+
 const T = {
   annexes: said('附件', 'Attachments'),
   add: said('添加附件', 'Attach a file'),
   kinds: said(
     'PDF 或照片，每份最大 10 MB。Word、WPS、Excel 文件请先另存为 PDF。',
-    'PDF or pictures of at most 10 MB each. Save Word, WPS and Excel files as PDF first.',
+    'PDFs or images, up to 10 MB each. Save Word, WPS and Excel files as PDF first.',
   ),
   title: said('附件名称', 'Attachment title'),
   look: said('下载查看', 'Download to view'),
   remove: said('移除', 'Remove'),
-  sending: said('附件正在上传，请稍候。', 'The attachment is being uploaded; please wait.'),
-  twice: said('这份文件已经添加过了。', 'This file is attached already.'),
+  sending: said('附件正在上传，请稍候。', 'Uploading the attachment. Please wait.'),
+  twice: said('这份文件已经添加过了。', 'This file is already attached.'),
   published: said(
     '会议公告发布后，任何人都能打开附件，不能再更换或撤下。PDF 按原样公开，包括批注和作者信息；请先下载查看，确认没有身份证号、手机号等个人信息。',
-    'Once the meeting is announced, anybody can open the attachments, and they cannot be changed or withdrawn. A PDF is published as it is, with its comments and author: download it first, and see that it has no ID numbers, phone numbers or other personal data.',
+    'Once the meeting is announced, the attachments are public and cannot be changed or withdrawn. PDFs keep their comments and author details, so download each one and check that it contains no ID numbers, phone numbers or other personal data.',
   ),
 };
+
 const id = useId();
 const { community } = usePlace();
-const estate = (): string => community.value?.community ?? '';
+const communityId = (): string => community.value?.community ?? '';
 const sending = ref(false);
-/** A line for each file that failed, so that one bad file among several is not overlooked. */
-const complaints = ref<string[]>([]);
+/** One message per failed file, so that a single failure in a batch is not overlooked. */
+const errors = ref<string[]>([]);
 
-// A form that was saved meanwhile would lack the annex.
+// Block submission during an upload, or the form would be saved without the attachment.
 const picker = useTemplateRef<HTMLInputElement>('picker');
 watchPostEffect(() => picker.value?.setCustomValidity(sending.value ? say(T.sending) : ''));
 
 async function attach(input: HTMLInputElement): Promise<void> {
   const files = [...(input.files ?? [])];
   input.value = '';
-  [sending.value, complaints.value] = [true, []];
+  sending.value = true;
+  errors.value = [];
+
   for (const file of files) {
     try {
-      const annex = await uploadAnnex(estate(), file);
+      const annex = await uploadAnnex(communityId(), file);
       const others = annexes.value ?? [];
-      if (others.some(({ sha256 }) => sha256 === annex.sha256)) complaints.value.push(`${file.name}: ${say(T.twice)}`);
+      if (others.some(({ sha256 }) => sha256 === annex.sha256)) errors.value.push(`${file.name}: ${say(T.twice)}`);
       else annexes.value = [...others, annex];
     } catch (reason) {
-      complaints.value.push(`${file.name}: ${asRefused(reason).message}`);
+      errors.value.push(`${file.name}: ${asRefused(reason).message}`);
     }
   }
   sending.value = false;
 }
 
-async function look(annex: Annex): Promise<void> {
-  complaints.value = [];
-  await saveAnnex(estate(), annex).catch((reason: unknown) =>
-    complaints.value.push(`${annex.title}: ${asRefused(reason).message}`),
+async function downloadAttachment(annex: Annex): Promise<void> {
+  errors.value = [];
+  await saveAnnex(communityId(), annex).catch((reason: unknown) =>
+    errors.value.push(`${annex.title}: ${asRefused(reason).message}`),
   );
 }
+
 function rename(annex: Annex, title: string): void {
   annexes.value = annexes.value?.map((other) => (other.sha256 === annex.sha256 ? { ...other, title } : other));
 }
+
 function remove(annex: Annex): void {
   annexes.value = annexes.value?.filter(({ sha256 }) => sha256 !== annex.sha256);
   picker.value?.focus();
 }
-const faultOf = (index: number): string | undefined =>
+
+const findError = (index: number): string | undefined =>
   ['/title', '/sha256', '/bytes', ''].map((field) => wrong(`annexes/${index}${field}`)).find(Boolean);
 </script>
 
@@ -98,11 +105,11 @@ const faultOf = (index: number): string | undefined =>
         :model-value="annex.title"
         :label="`${say(T.title)} ${index + 1}`"
         :most="MAX_TITLE"
-        :wrong="faultOf(index)"
+        :wrong="findError(index)"
         @update:model-value="rename(annex, $event)"
       />
       <p>
-        <button type="button" class="small-button" @click="look(annex)"
+        <button type="button" class="small-button" @click="downloadAttachment(annex)"
           >{{ say(T.look) }} · {{ size(annex.bytes) }}</button
         >
         <button
@@ -118,7 +125,7 @@ const faultOf = (index: number): string | undefined =>
     </div>
     <p v-if="annexes?.length" class="panel warn small">{{ warning || say(T.published) }}</p>
     <p>
-      <!-- No `accept`: a Word file that the dialog hides cannot get its advice. -->
+      <!-- There is no `accept` filter, so that users who pick a Word file are told how to convert it. -->
       <label class="small-button file"
         >+ {{ say(T.add)
         }}<input
@@ -132,6 +139,6 @@ const faultOf = (index: number): string | undefined =>
       <small class="soft" role="status">{{ ' ' }}{{ say(sending ? T.sending : T.kinds) }}</small>
     </p>
     <p v-if="wrong('annexes')" class="complaint">✗ {{ wrong('annexes') }}</p>
-    <p v-for="complaint in complaints" :key="complaint" class="complaint" role="alert">✗ {{ complaint }}</p>
+    <p v-for="error in errors" :key="error" class="complaint" role="alert">✗ {{ error }}</p>
   </div>
 </template>

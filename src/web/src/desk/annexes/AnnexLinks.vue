@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Annexes as the staff open them, also before the announcement. */
+/** Download buttons for attachments. Staff can use them before the attachments are public. */
 import { Paperclip } from 'lucide';
 import type { Annex } from '../../base/annex.ts';
 import { size } from '../../base/figures.ts';

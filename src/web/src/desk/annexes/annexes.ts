@@ -1,4 +1,4 @@
-/** The files of annexes. They belong to the estate, so that any of its polls can name them. */
+/** Uploads and downloads attachments. They belong to the community, so any of its polls can refer to them. */
 import { said, type Said } from '../../audit/said.ts';
 import type { Annex } from '../../base/annex.ts';
 import { Refused } from '../../base/api.ts';
@@ -11,7 +11,7 @@ import { saveBytes } from '../file.ts';
 const MAX_BYTES = 10 * 1024 * 1024;
 /** The longer side of a picture as the service stores it, in pixels. */
 const PICTURE_SIDE = 2400;
-/** Characters of a title. */
+/** The maximum length of a title, in characters. */
 export const MAX_TITLE = 200;
 
 const tooLarge = (bytes: number): Refused =>
@@ -25,16 +25,17 @@ const tooLarge = (bytes: number): Refused =>
     ),
   );
 
-/** A file's name without its endings (`合同.docx.pdf`) and without the number that a second download gets. */
+/** Strips a file name's extensions (`合同.docx.pdf`) and the " (1)" that browsers add to repeated downloads. */
 function titleOf(name: string): string {
-  const bare = name.replace(/(?:\.(?:pdf|jpe?g|png|webp|gif|bmp|heic|docx?|wps|xlsx?|pptx?)| \(\d\))+$/i, '');
-  return [...(bare.trim() || name)].slice(0, MAX_TITLE).join('');
+  const stem = name.replace(/(?:\.(?:pdf|jpe?g|png|webp|gif|bmp|heic|docx?|wps|xlsx?|pptx?)| \(\d\))+$/i, '');
+  return [...(stem.trim() || name)].slice(0, MAX_TITLE).join('');
 }
 
 export async function uploadAnnex(community: string, file: File): Promise<Annex> {
   const content = await prepared(file, PICTURE_SIDE);
-  // A browser that is still sending does not hear the service's refusal, and would say that the network is down.
+  // Check the size here. If the server rejects an upload midway, the browser reports only a network error.
   if (content.size > MAX_BYTES) throw tooLarge(content.size);
+
   const headers = { 'Content-Type': 'application/octet-stream' };
   const { sha256, bytes } = await read(
     api.POST('/api/v1/communities/{community}/annexes', {
@@ -47,13 +48,13 @@ export async function uploadAnnex(community: string, file: File): Promise<Annex>
   return { title: titleOf(file.name), sha256, bytes };
 }
 
-/** Saves the file as owners will get it. */
+/** Downloads the same version of the file that owners will get. */
 export async function saveAnnex(community: string, { title, sha256 }: Annex): Promise<void> {
   const file = await download(`/api/v1/communities/${community}/annexes/${sha256}`);
   saveBytes(file, `${title}.${file.type === 'application/pdf' ? 'pdf' : 'jpg'}`);
 }
 
-/** What the staff have to do so that the sentence on paper ballots is true. */
+/** Reminds staff to provide the printed copies that paper ballots refer to. */
 export const printedCopiesSaid = (place: string | undefined): Said =>
   place === undefined
     ? said(

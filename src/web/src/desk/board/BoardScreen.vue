@@ -2,7 +2,7 @@
 /** The notice board (公告栏): the QR poster for the stairwells, and all posted entries. */
 import { QrCode } from 'lucide';
 import { computed } from 'vue';
-import { said } from '../../audit/said.ts';
+import { chineseOnly } from '../../audit/said.ts';
 import type { Page } from '../../base/asked.ts';
 import {
   ABOVE_VOTE,
@@ -36,13 +36,8 @@ const place = usePlace();
 const isRehearsal = computed(() => place.community.value?.rehearsal_of !== undefined);
 const tasks = computed(() => listTasks(place.community.value, ({ area }) => area === 'board'));
 const estatePost = {
-  title: said('小区主页', 'The community page').zh,
-  lines: [
-    said(
-      '看公告、参加表决、报修、提问题，都在这里。不用注册，不用下载。',
-      'Notices, votes and issues, without an account or an app.',
-    ).zh,
-  ],
+  title: chineseOnly('小区主页'),
+  lines: [chineseOnly('看公告、参加表决、报修、提问题，都在这里。不用注册，不用下载。')],
   path: `/e/${community}`,
 };
 const loadPage = (cursor: string | undefined): Promise<Page<BoardItem>> =>
@@ -75,23 +70,25 @@ const loadPage = (cursor: string | undefined): Promise<Page<BoardItem>> =>
     <MoreRows :page="loadPage">
       <template #default="{ rows }">
         <ul class="list">
-          <li v-for="line in rows" :key="line.digest">
+          <li v-for="entry in rows" :key="entry.digest">
             <div class="grow">
-              <RouterLink v-if="line.id" :to="linkTo(`board/${line.id}`, community)">{{
-                line.title || say(TAKEN_DOWN)
+              <RouterLink v-if="entry.id" :to="linkTo(`board/${entry.id}`, community)">{{
+                entry.title || say(TAKEN_DOWN)
               }}</RouterLink>
-              <a v-else :href="pollNoticeUrl(line)" target="_blank" rel="noopener" lang="zh-CN">{{ nameItem(line) }}</a>
+              <a v-else :href="pollNoticeUrl(entry)" target="_blank" rel="noopener" lang="zh-CN">{{
+                nameItem(entry)
+              }}</a>
               <small class="apart">{{
-                say(line.id ? KINDS[line.kind] : line.poll_result ? KINDS.decision : T.pollNotice)
+                say(entry.id ? KINDS[entry.kind] : entry.poll_result ? KINDS.decision : T.pollNotice)
               }}</small>
-              <span v-if="line.origin === 'result'" class="tag good apart">{{ say(tagResult(line)) }}</span>
-              <span v-if="line.relayed_by" class="apart"><RelayedTag :by="line.relayed_by" /></span>
-              <span v-if="line.state === 'taken_down' && line.title" class="tag apart">{{ say(TAKEN_DOWN) }}</span>
-              <span v-if="line.state === 'files_taken_down'" class="tag apart">{{ say(T.filesTakenDown) }}</span>
-              <span v-if="line.above_vote" class="tag warn apart">{{ say(ABOVE_VOTE) }}</span>
-              <span v-if="line.corrected" class="tag warn apart">{{ say(CORRECTED) }}</span>
+              <span v-if="entry.origin === 'result'" class="tag good apart">{{ say(tagResult(entry)) }}</span>
+              <span v-if="entry.relayed_by" class="apart"><RelayedTag :by="entry.relayed_by" /></span>
+              <span v-if="entry.state === 'taken_down' && entry.title" class="tag apart">{{ say(TAKEN_DOWN) }}</span>
+              <span v-if="entry.state === 'files_taken_down'" class="tag apart">{{ say(T.filesTakenDown) }}</span>
+              <span v-if="entry.above_vote" class="tag warn apart">{{ say(ABOVE_VOTE) }}</span>
+              <span v-if="entry.corrected" class="tag warn apart">{{ say(CORRECTED) }}</span>
             </div>
-            <small class="apart keep">{{ say(day(line.posted_at)) }}</small>
+            <small class="apart keep">{{ say(day(entry.posted_at)) }}</small>
           </li>
         </ul>
       </template>

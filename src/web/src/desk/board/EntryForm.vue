@@ -49,7 +49,7 @@ import {
 } from './fields.ts';
 import { toNoticeParts, toSignature } from './paper.ts';
 import { completeNews, draftPollNews, findLinkedNews, type PollNews } from './poll-news.ts';
-import { CONTRACT_WORDS, KIND_HINTS, T } from './words.ts';
+import { CONTRACT_WORDS, DRAFTS, KIND_HINTS, T } from './words.ts';
 
 const { community, defaults, entryToCorrect } = defineProps<{
   community: string;
@@ -58,14 +58,16 @@ const { community, defaults, entryToCorrect } = defineProps<{
 }>();
 const router = useRouter();
 const id = useId();
-// A task's link says what is to be posted.
+
+// A task's link specifies what to post.
 const { query } = useRoute();
 const { kind: linkedKind, company } = query;
 const linkedNews = findLinkedNews(query);
 const newsPoll = linkedNews?.poll;
-// Each piece of news has a draft of its own, so that no other half-written notice stands in its place.
+// Each poll announcement has its own draft, so that an unrelated half-written notice does not appear instead.
 const draftName = entryToCorrect?.id ?? `${query['delayed'] ? 'delayed/' : ''}${newsPoll ?? ''}`;
 const { fields, clear } = useDraft(`board/${community}/${draftName}`, initialFields(defaults, entryToCorrect));
+
 const isAccounts = computed(() => fields.kind === 'accounts');
 const repair = computed(() =>
   defaults.works.find((candidate) => fields.kind === 'fund' && toRepairKey(candidate) === fields.work),
@@ -78,11 +80,12 @@ const mayBeContract = computed(
   () =>
     !entryToCorrect &&
     fields.kind !== 'service_contract' &&
-    CONTRACT_WORDS.every(({ zh }) => fields.title.includes(zh)),
+    CONTRACT_WORDS.every((word) => fields.title.includes(word)),
 );
 const relayedBy = computed(() => defaults.relayed.find(({ signer }) => signer === fields.signer)?.by);
+
 const PERIOD_ENDS = ['from', 'until'] as const;
-const TYPED_FIGURES = ACCOUNT_FIGURES.flatMap(([figure, name]) => (figure === 'closing' ? [] : [{ figure, name }]));
+const EDITABLE_FIGURES = ACCOUNT_FIGURES.flatMap(([figure, name]) => (figure === 'closing' ? [] : [{ figure, name }]));
 const KINDS_WITH_PERIOD: readonly EntryKind[] = ['accounts', 'service_contract', 'contract', 'expenses'];
 const wantsPeriod = ref(fields.from !== '' || fields.until !== '');
 const showsPeriod = computed(
@@ -102,10 +105,10 @@ watch(isAccounts, () => {
   else for (const end of PERIOD_ENDS) if (fields[end] === defaultAccounts[end]) fields[end] = '';
 });
 
-const accountsTitle = computed(
-  () => T.accountsTitle(fields.from && fields.until ? namePeriod(fields.from, fields.until) : '').zh,
+const accountsTitle = computed(() =>
+  DRAFTS.accountsTitle(fields.from && fields.until ? namePeriod(fields.from, fields.until) : ''),
 );
-// A title that nobody has changed follows the period, so that it never names another one.
+// Unless the user has edited the title, keep it in step with the period.
 watch(accountsTitle, (title, earlier) => {
   if (fields.title === earlier) fields.title = title;
 });
@@ -113,20 +116,26 @@ watch(accountsTitle, (title, earlier) => {
 const taskKind = (Object.keys(KINDS) as EntryKind[]).find((kind) => kind === linkedKind);
 if (taskKind && !entryToCorrect) {
   fields.kind = taskKind;
-  if (taskKind === 'service_contract') fields.title ||= T.contractTitle(typeof company === 'string' ? company : '').zh;
+  if (taskKind === 'service_contract')
+    fields.title ||= DRAFTS.contractTitle(typeof company === 'string' ? company : '');
   if (taskKind === 'accounts') {
     prefillAccountFields();
     fields.title ||= accountsTitle.value;
   }
 }
+
 const news = ref<PollNews>();
 async function prefillNews(poll: string): Promise<void> {
   news.value = draftPollNews(await readProgress(community, poll));
-  if (news.value && !fields.title && !fields.text)
-    [fields.kind, fields.title, fields.text] = ['notice', news.value.title, news.value.text];
+  if (!news.value || fields.title || fields.text) return;
+
+  fields.kind = 'notice';
+  fields.title = news.value.title;
+  fields.text = news.value.text;
 }
-// Without the poll, the form stays empty and can still be written.
+// If the poll fails to load, the user can still fill in the empty form.
 if (newsPoll && !entryToCorrect) prefillNews(newsPoll).catch(() => undefined);
+
 const adoptedRules = entryToCorrect ? undefined : defaults.adopted_rules;
 watch(
   () => fields.kind,
@@ -178,6 +187,7 @@ const preview = (): Promise<void> =>
     );
     const fieldErrors = errors.map(([field, message]) => ({ pointer: `/${field}`, detail: say(message) }));
     if (fieldErrors.length > 0) throw new Refused('fields', say(FORM.fix), 422, 0, '', fieldErrors);
+
     if (news.value) fields.text = completeNews(news.value, fields.title, fields.text);
     const words = { text: `${fields.title}\n${fields.text}` };
     const found = await read(
@@ -186,6 +196,7 @@ const preview = (): Promise<void> =>
     personalNumbers.value = found.numbers;
     showsPreview.value = true;
   });
+
 const post = (): Promise<void> =>
   send(async () => {
     const request = api.POST('/api/v1/communities/{community}/board', {
@@ -194,6 +205,7 @@ const post = (): Promise<void> =>
       body: body.value,
     });
     const entry = await read(request).finally(() => (showsPreview.value = false));
+
     clear();
     await router.push(linkTo(`board/${entry.id}`, community));
     tell(entry.relayed_by ? T.relayedPosted : T.entryPosted);
@@ -239,7 +251,7 @@ const post = (): Promise<void> =>
       </div>
       <template v-if="isAccounts">
         <AmountField
-          v-for="{ figure, name } in TYPED_FIGURES"
+          v-for="{ figure, name } in EDITABLE_FIGURES"
           :key="figure"
           v-model="fields[figure]"
           :label="say(name)"

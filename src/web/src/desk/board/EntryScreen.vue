@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One entry: print it, correct it, or take it down. */
+/** Shows one board entry, with buttons to print it, correct it or take it down. */
 import { Megaphone } from 'lucide';
 import { computed } from 'vue';
 import type { Said } from '../../audit/said.ts';
@@ -23,17 +23,19 @@ import { isInGroup, usePlace } from '../work.ts';
 import './board.css';
 import { toMatter, toNoticeParts } from './paper.ts';
 import PrintButton from './PrintButton.vue';
-import { T } from './words.ts';
+import { DRAFTS, T } from './words.ts';
 
 const { community, id } = defineProps<{ community: string; id: string }>();
 const place = usePlace();
 const canEdit = computed(() => isInGroup(place.community.value));
-/** The service wrote such an entry, and it names nobody. */
+
+/** These entries cannot be changed, because the server generated them and they contain no names. */
 const isPermanent = ({ origin }: BoardEntry): boolean => origin === 'result' || origin === 'setting';
 function describeState({ number, content, corrected_by: correction }: BoardEntry): Said {
   if (correction) return T.entryIsCorrected(number);
   return content ? T.entryIsPublic(number) : T.entryIsDown(number);
 }
+
 function writePost({
   content,
   kind,
@@ -43,11 +45,12 @@ function writePost({
 }: BoardEntry): Post | undefined {
   if (!content || correction) return undefined;
   return {
-    title: (corrects ? T.correctionPrefix.zh : '') + content.title,
+    title: (corrects ? DRAFTS.correctionPrefix : '') + content.title,
     lines: [`${KINDS[kind].zh} · ${day(postedAt).zh}`],
     path: `/e/${community}#/board/${id}`,
   };
 }
+
 const readEntry = (entry: string) =>
   read(api.GET('/api/v1/communities/{community}/board/{entry}', { params: { path: { community, entry } } }));
 const entryQuery = ask(async () => {

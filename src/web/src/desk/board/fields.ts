@@ -1,5 +1,5 @@
 /** The form for a board entry: its initial values, its validation and its request body. */
-import { said, type Said } from '../../audit/said.ts';
+import { chineseOnly, type Said } from '../../audit/said.ts';
 import type { Annex } from '../../base/annex.ts';
 import type { Schema } from '../../base/asked.ts';
 import type { Accounts, BoardEntry, EntryKind } from '../../base/board.ts';
@@ -36,6 +36,7 @@ export function initialFields({ signer, street_signature: street }: Defaults, en
   const hasSigned = (convener: Convener): boolean =>
     signature.endsWith(withRelay(CONVENERS[convener], entryToCorrect?.relayed_by).zh) ||
     (convener === 'street_office' && signature.startsWith(street));
+
   return {
     kind: entryToCorrect?.kind ?? 'notice',
     title,
@@ -54,14 +55,14 @@ export function initialFields({ signer, street_signature: street }: Defaults, en
 
 /** Names a period of days (`YYYY-MM-DD`) by its months, for a title. Titles are in Chinese. */
 export function namePeriod(from: string, until: string): string {
-  const nameMonth = (day: string): Said =>
-    said(`${day.slice(0, 4)}年${Number(day.slice(5, 7))}月`, `${day.slice(5, 7)}/${day.slice(0, 4)}`);
-  const [first, last] = [nameMonth(from), nameMonth(until)];
-  if (first.zh === last.zh) return first.zh;
-  return said(
-    `${first.zh}至${from.slice(0, 4) === until.slice(0, 4) ? last.zh.slice(5) : last.zh}`,
-    `${first.en} to ${last.en}`,
-  ).zh;
+  const nameYear = (day: string): string => chineseOnly(`${day.slice(0, 4)}年`);
+  const nameMonth = (day: string): string => chineseOnly(`${Number(day.slice(5, 7))}月`);
+
+  const first = nameYear(from) + nameMonth(from);
+  const last = nameYear(until) + nameMonth(until);
+  if (first === last) return first;
+
+  return chineseOnly(`${first}至${nameYear(from) === nameYear(until) ? nameMonth(until) : last}`);
 }
 
 /**
@@ -98,8 +99,8 @@ function validateAccounts(fields: Fields, lastAccounts: Defaults['last_accounts'
 }
 
 /**
- * Runs those checks of the service that the page can do itself. Errors are keyed by field. `lastAccounts` is the
- * previous period's accounts.
+ * Runs the server's checks that are possible in the browser. Errors are keyed by field. `lastAccounts` is the previous
+ * period's accounts.
  */
 export const validateEntry = (
   fields: Fields,

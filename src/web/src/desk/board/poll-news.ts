@@ -1,5 +1,5 @@
 /**
- * The drafted notices that tell the owners of a change in a poll. A task's link asks for one: `?cancelled=ID` or
+ * Drafts the notice that a poll is cancelled or delayed. A task's link requests one with `?cancelled=ID` or
  * `?delayed=ID`.
  */
 import type { LocationQuery } from 'vue-router';
@@ -7,14 +7,14 @@ import type { Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 import { dayNamed, deadline, moment } from '../../base/figures.ts';
 import type { Progress } from '../road/progress.ts';
-import { T } from './words.ts';
+import { DRAFTS, T } from './words.ts';
 
 export interface PollNews {
   readonly title: string;
   readonly text: string;
-  /** What owners need to find in the notice: the poll's title, and a word for the change. */
+  /** The phrases that the notice must contain: the poll's title, and the word for the change. */
   readonly marks: readonly string[];
-  /** A sentence that has the marks. */
+  /** A sentence that contains all the required phrases. */
   readonly gist: string;
   readonly note: Said;
 }
@@ -29,29 +29,31 @@ export function findLinkedNews({ cancelled, delayed }: LocationQuery): Schema<'N
 export function draftPollNews({ poll, road }: Progress): PollNews | undefined {
   const name = `《${poll.title}》`;
   if (poll.cancelled !== undefined) {
-    const [title, text, gist] = [
-      T.cancelledTitle(poll.title).zh,
-      T.cancelledText(poll.title, poll.cancelled).zh,
-      T.isCancelled(poll.title).zh,
-    ];
-    return { title, text, marks: [name, T.cancelledWord.zh], gist, note: T.cancelledNote };
+    return {
+      title: DRAFTS.cancelledTitle(poll.title),
+      text: DRAFTS.cancelledText(poll.title, poll.cancelled),
+      marks: [name, DRAFTS.cancelledWord],
+      gist: DRAFTS.isCancelled(poll.title),
+      note: T.cancelledNote,
+    };
   }
+
   if (!road.expected_start || !poll.meeting) return undefined;
-  const text = T.delayedText(
+  const text = DRAFTS.delayedText(
     poll.title,
     moment(poll.meeting.opens).zh,
     dayNamed(road.expected_start).zh,
     deadline(poll.meeting.closes).zh,
-  ).zh;
+  );
   return {
-    title: T.delayedTitle(poll.title).zh,
+    title: DRAFTS.delayedTitle(poll.title),
     text,
-    marks: [name, T.delayedWord.zh],
-    gist: T.isDelayed(poll.title).zh,
+    marks: [name, DRAFTS.delayedWord],
+    gist: DRAFTS.isDelayed(poll.title),
     note: T.delayedNote,
   };
 }
 
-/** The text, with the gist added if the writer's own words leave it out. */
+/** Appends the summary sentence if the user's text leaves out a required phrase. */
 export const completeNews = ({ marks, gist }: PollNews, title: string, text: string): string =>
   marks.every((mark) => `${title}\n${text}`.includes(mark)) ? text : `${text.trimEnd()}\n${gist}`;

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 核验记录: who has checked which owner in advance. The chair can revoke checks here. */
+/** ID checks (核验记录): lists the advance identity checks and who performed them. The chair can revoke checks here. */
 import { ref, shallowRef } from 'vue';
 import type { Page, RowOf } from '../../base/asked.ts';
 import { room } from '../../base/figures.ts';

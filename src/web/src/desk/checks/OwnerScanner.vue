@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The witness's side of a check in advance. The camera reopens after each owner, so a check takes one tap. */
+/** The staff screen for advance identity checks. The camera reopens after each owner, so a check takes one tap. */
 import { IdCard, Info, ScanLine, Smartphone, UserRound } from 'lucide';
 import { nextTick, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import type { Said } from '../../audit/said.ts';
@@ -29,8 +29,8 @@ const loadDecoder = (): Promise<typeof import('../../doors/decoder.ts')> => impo
 
 const isScanning = ref(false);
 const cameraProblem = shallowRef<Said>();
-const typed = ref('');
-const found = shallowRef<Schema<'OwnerToCheck'> & { serial: string }>();
+const enteredSerial = ref('');
+const pendingOwner = shallowRef<Schema<'OwnerToCheck'> & { serial: string }>();
 const heading = useTemplateRef<HTMLElement>('heading');
 const { sending, problem, clear, key, send } = useForm();
 /** The previous owner's phone may still be in front of the camera. */
@@ -40,7 +40,7 @@ async function lookUp(serial: string): Promise<void> {
   quiet();
   cameraProblem.value = undefined;
   const owner = await read(api.POST(`${ROUTE}/look`, { params: { path: { community, poll } }, body: { serial } }));
-  found.value = { ...owner, serial };
+  pendingOwner.value = { ...owner, serial };
 
   await nextTick();
   heading.value?.focus();
@@ -60,11 +60,11 @@ function readFrame(code: string | undefined): void {
   void send(() => lookUp(code));
 }
 
-function readTyped(): void {
-  const serial = typed.value.normalize('NFKC').replace(/\D/g, '');
+function lookUpEnteredSerial(): void {
+  const serial = enteredSerial.value.normalize('NFKC').replace(/\D/g, '');
   if (SERIAL.test(serial)) void send(() => lookUp(serial));
 }
-watch(typed, readTyped);
+watch(enteredSerial, lookUpEnteredSerial);
 
 function toggleCamera(): void {
   isScanning.value = !isScanning.value;
@@ -78,8 +78,8 @@ function reportNoCamera(): void {
 }
 
 function startOver(): void {
-  found.value = undefined;
-  typed.value = '';
+  pendingOwner.value = undefined;
+  enteredSerial.value = '';
   clear();
 }
 
@@ -93,13 +93,13 @@ const decide = (decision: 'confirm' | 'decline', serial: string): Promise<void> 
 </script>
 
 <template>
-  <section v-if="found" class="card owner-scanner">
+  <section v-if="pendingOwner" class="card owner-scanner">
     <h2 ref="heading" tabindex="-1">{{ say(T.isOwner) }}</h2>
     <p class="panel good centre owner-on-roll">
       <span>{{ say(T.onRoll) }}</span>
-      <b>{{ say(room(found.unit)) }}</b>
-      <strong lang="zh-CN">{{ found.name }}</strong>
-      <span>{{ groupSerial(found.serial) }}</span>
+      <b>{{ say(room(pendingOwner.unit)) }}</b>
+      <strong lang="zh-CN">{{ pendingOwner.name }}</strong>
+      <span>{{ groupSerial(pendingOwner.serial) }}</span>
     </p>
     <p class="row"><AppIcon :icon="IdCard" />{{ say(T.sameName) }}</p>
     <p class="row"><AppIcon :icon="UserRound" />{{ say(T.sameFace) }}</p>
@@ -107,10 +107,10 @@ const decide = (decision: 'confirm' | 'decline', serial: string): Promise<void> 
     <p class="note"><AppIcon :icon="Info" />{{ say(T.doNotDeliver) }}</p>
     <FormProblem :problem="problem" />
     <div class="decisions">
-      <button type="button" class="button" :disabled="sending" @click="decide('decline', found.serial)">{{
+      <button type="button" class="button" :disabled="sending" @click="decide('decline', pendingOwner.serial)">{{
         say(T.decline)
       }}</button>
-      <button type="button" class="button main" :disabled="sending" @click="decide('confirm', found.serial)">{{
+      <button type="button" class="button main" :disabled="sending" @click="decide('confirm', pendingOwner.serial)">{{
         say(T.confirm)
       }}</button>
     </div>
@@ -125,8 +125,8 @@ const decide = (decision: 'confirm' | 'decline', serial: string): Promise<void> 
       <button type="button" class="button" :class="{ main: !isScanning }" @click="toggleCamera"
         ><AppIcon :icon="ScanLine" />{{ say(isScanning ? T.stopScanning : T.scan) }}</button
       >
-      <form @submit.prevent="readTyped">
-        <TextField v-model="typed" :label="say(T.serial)" :most="16" inputmode="numeric" />
+      <form @submit.prevent="lookUpEnteredSerial">
+        <TextField v-model="enteredSerial" :label="say(T.serial)" :most="16" inputmode="numeric" />
       </form>
       <details>
         <summary>{{ say(T.ownersEntry) }}</summary>

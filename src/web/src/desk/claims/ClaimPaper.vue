@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A photo or document of a claim. */
+/** Shows a photo or document attached to an owner registration. */
 import { computed, onBeforeUnmount, ref } from 'vue';
 import { ask, type Schema } from '../../base/asked.ts';
 import { size } from '../../base/figures.ts';
@@ -14,19 +14,22 @@ import { T } from './words.ts';
 const { community, claim, file, name } = defineProps<{
   community: string;
   claim: string;
-  file: Schema<'KeptFile'> /** `照片 1`. */;
+  file: Schema<'KeptFile'>;
+  /** The display name, such as "Photo 1". */
   name: string;
 }>();
+
 const path = `/api/v1/communities/${community}/claims/${claim}/files/${file.id}`;
 const isPhoto = file.media.startsWith('image/');
-let address = '';
-/** Photos are shown at once; a document is fetched by a click. */
-const photo = ask(async () => (isPhoto ? (address = URL.createObjectURL(await download(path))) : ''));
-onBeforeUnmount(() => URL.revokeObjectURL(address));
+let objectUrl = '';
+/** Photos load immediately, while other documents are downloaded on request. */
+const photo = ask(async () => (isPhoto ? (objectUrl = URL.createObjectURL(await download(path))) : ''));
+onBeforeUnmount(() => URL.revokeObjectURL(objectUrl));
 
-const open = ref(false);
-const turns = ref(0);
-const turned = computed(() => [`turn-${turns.value % 4}`, { turned: turns.value % 2 === 1 }]);
+const isEnlarged = ref(false);
+const quarterTurns = ref(0);
+const rotationClasses = computed(() => [`turn-${quarterTurns.value % 4}`, { turned: quarterTurns.value % 2 === 1 }]);
+
 const { sending: saving, problem, send } = useForm();
 const save = (): Promise<void> => send(async () => saveBytes(await download(path), `${name}.pdf`));
 </script>
@@ -39,12 +42,14 @@ const save = (): Promise<void> => send(async () => saveBytes(await download(path
     <p v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</p>
   </template>
   <AskedPart v-else v-slot="{ value }" :asked="photo">
-    <button type="button" class="photo" :aria-label="`${name}: ${say(T.enlarge)}`" @click="open = true"
+    <button type="button" class="photo" :aria-label="`${name}: ${say(T.enlarge)}`" @click="isEnlarged = true"
       ><img :src="value" alt="" /></button
     >
-    <DialogFrame v-if="open" class="large" :heading="name" @close="open = false">
-      <img :src="value" :alt="name" :class="turned" />
-      <div class="actions"><button type="button" class="button" @click="turns += 1">{{ say(T.turn) }}</button></div>
+    <DialogFrame v-if="isEnlarged" class="large" :heading="name" @close="isEnlarged = false">
+      <img :src="value" :alt="name" :class="rotationClasses" />
+      <div class="actions"
+        ><button type="button" class="button" @click="quarterTurns += 1">{{ say(T.turn) }}</button></div
+      >
     </DialogFrame>
   </AskedPart>
 </template>

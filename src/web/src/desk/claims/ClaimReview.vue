@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One claim beside what the roll says, its papers, and the decision. */
+/** Compares an owner registration with the roll, and shows its documents and the decision. */
 import { computed, onMounted, ref, useTemplateRef } from 'vue';
 import { ask } from '../../base/asked.ts';
 import { area, dayNamed, groupedSerial, room } from '../../base/figures.ts';
@@ -19,23 +19,25 @@ import './claims.css';
 const { community, claim, decides } = defineProps<{
   community: string;
   claim: Claim;
-  /** Whether the reader may decide it. */
+  /** Whether the user may approve or reject the registration. */
   decides: boolean;
 }>();
 defineEmits<{ decided: [] }>();
-const asked = ask(() =>
+
+const claimQuery = ask(() =>
   readVersion(
     api.POST('/api/v1/communities/{community}/claims/{claim}/look', {
       params: { path: { community, claim: claim.id } },
     }),
   ),
 );
-const changed = ref(false);
-async function stale(): Promise<void> {
-  await asked.again();
-  changed.value = true;
+
+const wasChangedElsewhere = ref(false);
+async function reloadAfterConflict(): Promise<void> {
+  await claimQuery.again();
+  wasChangedElsewhere.value = true;
 }
-const known = computed(() => asked.value?.value.is_name_on_roll ?? false);
+const isNameOnRoll = computed(() => claimQuery.value?.value.is_name_on_roll ?? false);
 
 const heading = useTemplateRef<HTMLElement>('heading');
 onMounted(() => heading.value?.focus());
@@ -52,7 +54,7 @@ onMounted(() => heading.value?.focus());
       >{{ say(T.promised) }}{{ say(dayNamed(claim.due_on)) }} · <strong>{{ say(T.checkPapers) }}</strong></template
     >
   </p>
-  <AskedPart v-slot="{ value: { value: looked, version } }" :asked="asked">
+  <AskedPart v-slot="{ value: { value: details, version } }" :asked="claimQuery">
     <div class="review">
       <section class="card">
         <table class="list">
@@ -67,32 +69,32 @@ onMounted(() => heading.value?.focus());
             <tr>
               <th scope="row">{{ say(T.name) }}</th>
               <td>
-                <template v-if="looked.claimant">
-                  <strong lang="zh-CN">{{ looked.claimant.name }}</strong><br />
-                  <small v-if="looked.on_roll">{{ known ? `✓ ${say(T.sameName)}` : say(T.otherName) }}</small>
+                <template v-if="details.claimant">
+                  <strong lang="zh-CN">{{ details.claimant.name }}</strong><br />
+                  <small v-if="details.on_roll">{{ isNameOnRoll ? `✓ ${say(T.sameName)}` : say(T.otherName) }}</small>
                 </template>
                 <template v-else>{{ say(T.erased) }}</template>
               </td>
-              <td v-if="looked.is_owner_unknown">{{ say(T.ownerUnknown) }}</td>
+              <td v-if="details.is_owner_unknown">{{ say(T.ownerUnknown) }}</td>
               <td v-else>
-                <p v-for="holder in looked.on_roll" :key="holder.name">
+                <p v-for="holder in details.on_roll" :key="holder.name">
                   <strong lang="zh-CN">{{ holder.name }}</strong>
                   <small v-if="holder.last_four"> · {{ say(T.lastFour) }} {{ holder.last_four }}</small>
                   <small v-if="holder.share"> · {{ say(T.share) }} {{ holder.share }}</small>
                   <small v-if="holder.certificate"> · {{ say(T.certificate) }} {{ holder.certificate }}</small>
                 </p>
-                <template v-if="!looked.on_roll">{{ say(T.notOnRoll) }}</template>
+                <template v-if="!details.on_roll">{{ say(T.notOnRoll) }}</template>
               </td>
             </tr>
-            <tr v-if="looked.claimant">
+            <tr v-if="details.claimant">
               <th scope="row">{{ say(T.phone) }}</th>
               <td>
-                <a :href="`tel:${looked.claimant.phone}`">{{ looked.claimant.phone }}</a><br />
-                <small v-if="looked.is_phone_proven">✓ {{ say(T.phoneProven) }}</small>
+                <a :href="`tel:${details.claimant.phone}`">{{ details.claimant.phone }}</a><br />
+                <small v-if="details.is_phone_proven">✓ {{ say(T.phoneProven) }}</small>
                 <small v-else-if="claim.is_phone_change">{{ say(T.phoneUnproven) }}</small>
               </td>
               <td
-                ><RouterLink v-if="looked.on_roll" :to="linkToFlat(community, flatOf(claim))">{{
+                ><RouterLink v-if="details.on_roll" :to="linkToFlat(community, flatOf(claim))">{{
                   say(T.flat)
                 }}</RouterLink></td
               >
@@ -101,23 +103,23 @@ onMounted(() => heading.value?.focus());
               <th scope="row">{{ say(T.basis) }}</th>
               <td>{{ say(BASES[claim.basis] ?? T.basis) }}</td>
               <td
-                ><template v-if="looked.area_centi_m2 !== undefined"
-                  >{{ say(T.area) }} {{ say(area(looked.area_centi_m2)) }}</template
+                ><template v-if="details.area_centi_m2 !== undefined"
+                  >{{ say(T.area) }} {{ say(area(details.area_centi_m2)) }}</template
                 ></td
               >
             </tr>
-            <tr v-if="looked.claimant?.note">
+            <tr v-if="details.claimant?.note">
               <th scope="row">{{ say(T.note) }}</th>
-              <td colspan="2" class="text" lang="zh-CN">{{ looked.claimant.note }}</td>
+              <td colspan="2" class="text" lang="zh-CN">{{ details.claimant.note }}</td>
             </tr>
           </tbody>
         </table>
       </section>
       <section class="card papers">
         <h2>{{ say(T.files) }}</h2>
-        <p v-if="looked.files.length === 0">{{ say(T.noFiles) }}</p>
+        <p v-if="details.files.length === 0">{{ say(T.noFiles) }}</p>
         <ClaimPaper
-          v-for="(file, index) in looked.files"
+          v-for="(file, index) in details.files"
           :key="file.id"
           :community="community"
           :claim="claim.id"
@@ -126,32 +128,34 @@ onMounted(() => heading.value?.focus());
         />
       </section>
       <section class="card">
-        <p v-if="changed && looked.claim.state === 'open'" class="panel warn" role="alert">{{ say(T.changed) }}</p>
+        <p v-if="wasChangedElsewhere && details.claim.state === 'open'" class="panel warn" role="alert">{{
+          say(T.changed)
+        }}</p>
         <DecisionForm
-          v-if="decides && looked.claim.state === 'open'"
+          v-if="decides && details.claim.state === 'open'"
           :community="community"
-          :looked="looked"
+          :looked="details"
           :version="version"
-          :known="known"
+          :known="isNameOnRoll"
           @decided="$emit('decided')"
-          @stale="stale"
+          @stale="reloadAfterConflict"
         />
         <template v-else>
           <p>
-            <strong>{{ say(STATES[looked.claim.state]) }}</strong>
-            <template v-if="looked.claim.reason"> · {{ say(REASONS[looked.claim.reason] ?? T.state) }}</template>
-            <small v-if="looked.claim.decided_at">{{ ' ' }}{{ say(moment(looked.claim.decided_at)) }}</small>
+            <strong>{{ say(STATES[details.claim.state]) }}</strong>
+            <template v-if="details.claim.reason"> · {{ say(REASONS[details.claim.reason] ?? T.state) }}</template>
+            <small v-if="details.claim.decided_at">{{ ' ' }}{{ say(moment(details.claim.decided_at)) }}</small>
           </p>
-          <p v-if="looked.claimant?.answer"
-            >{{ say(T.answered) }} <span class="text" lang="zh-CN">{{ looked.claimant.answer }}</span></p
+          <p v-if="details.claimant?.answer"
+            >{{ say(T.answered) }} <span class="text" lang="zh-CN">{{ details.claimant.answer }}</span></p
           >
           <SecondReview
-            v-if="looked.second_review"
+            v-if="details.second_review"
             :community="community"
             :claim="claim.id"
-            :review="looked.second_review"
+            :review="details.second_review"
             :may-decide="decides"
-            @reviewed="asked.again()"
+            @reviewed="claimQuery.again()"
           />
         </template>
       </section>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 登记与更正: owners' claims as a list, and as a queue in which the next one comes by itself. */
+/** Owner registrations (登记与更正): a list, and a review queue that advances after each decision. */
 import { computed, ref, watch } from 'vue';
 import { useRoute, useRouter } from 'vue-router';
 import { said } from '../../audit/said.ts';
@@ -15,14 +15,15 @@ import ListFrame from '../parts/ListFrame.vue';
 import PageActions from '../parts/PageActions.vue';
 import { isInGroup, loadWork, usePlace } from '../work.ts';
 import ClaimReview from './ClaimReview.vue';
-import { claimNumbered, claimsPage, flatOf, linkToClaim, openClaims, type Claim } from './claims.ts';
+import { findClaim, claimsPage, flatOf, linkToClaim, openClaims, type Claim } from './claims.ts';
 import { STATES, T } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
-const [route, router] = [useRoute(), useRouter()];
+const route = useRoute();
+const router = useRouter();
 const place = usePlace();
-const decides = isInGroup(place.community.value);
-/** The public page has the form from the publication of the roll until the meeting is announced. */
+const mayDecide = isInGroup(place.community.value);
+/** The public form is available from the publication of the roll until the meeting is announced. */
 const formLink = computed(() => {
   const poll = place.community.value?.polls.find(({ state }) =>
     ['roll_published', 'nominating', 'candidates_published'].includes(state),
@@ -30,81 +31,90 @@ const formLink = computed(() => {
   return poll && `/p/${poll.poll}#/claims`;
 });
 
-const asked = ask(() => openClaims(community));
-const open = computed(() => asked.value ?? []);
-/** The number of the claim in the address. */
-const wanted = computed(() => String(route.query['claim'] ?? ''));
-const at = computed(() => open.value.findIndex(({ number }) => number === wanted.value));
-/** One that is decided already is not in the queue. */
-const other = ask(async () => ({ claim: wanted.value ? await claimNumbered(community, wanted.value) : undefined }));
-watch(wanted, () => at.value < 0 && void other.again());
+const queueQuery = ask(() => openClaims(community));
+const queue = computed(() => queueQuery.value ?? []);
+/** The registration number in the URL. */
+const selectedNumber = computed(() => String(route.query['claim'] ?? ''));
+const queueIndex = computed(() => queue.value.findIndex(({ number }) => number === selectedNumber.value));
+/** A registration that has been decided is not in the queue, so it is fetched separately. */
+const linkedClaimQuery = ask(async () => ({
+  claim: selectedNumber.value ? await findClaim(community, selectedNumber.value) : undefined,
+}));
+watch(selectedNumber, () => queueIndex.value < 0 && void linkedClaimQuery.again());
 const claim = computed(
-  () => open.value[at.value] ?? (other.value?.claim?.number === wanted.value ? other.value.claim : undefined),
+  () =>
+    queue.value[queueIndex.value] ??
+    (linkedClaimQuery.value?.claim?.number === selectedNumber.value ? linkedClaimQuery.value.claim : undefined),
 );
-/** Whether the reader has said, since the page was loaded, that they want to see personal data. */
-const looking = ref(false);
+/** Whether the user has agreed to view personal data since this screen was opened. */
+const isReviewing = ref(false);
 
-const show = (own: Claim | undefined): unknown => own && router.replace(linkToClaim(community, own));
-const begin = (): unknown => {
-  looking.value = true;
-  return open.value[0] && router.push(linkToClaim(community, open.value[0]));
+const show = (entry: Claim | undefined): unknown => entry && router.replace(linkToClaim(community, entry));
+const startReview = (): unknown => {
+  isReviewing.value = true;
+  return queue.value[0] && router.push(linkToClaim(community, queue.value[0]));
 };
-const step = (by: number): unknown => (at.value < 0 ? undefined : show(open.value[at.value + by]));
+const step = (offset: number): unknown =>
+  queueIndex.value < 0 ? undefined : show(queue.value[queueIndex.value + offset]);
 useKeys({ j: () => step(1), k: () => step(-1) });
 
-async function decided(): Promise<void> {
-  const before = at.value;
-  // Colleagues decide too: only what is still open comes next.
-  await asked.again();
-  const next = open.value[before] ?? open.value[0];
+async function showNext(): Promise<void> {
+  const previousIndex = queueIndex.value;
+  // Reload the queue, because colleagues may have decided other registrations.
+  await queueQuery.again();
+  const next = queue.value[previousIndex] ?? queue.value[0];
   await (next ? show(next) : router.replace({ query: {} }));
   await loadWork();
 }
+
 const position = computed(() =>
-  said(`第 ${at.value + 1} 份，共 ${open.value.length} 份`, `${at.value + 1} of ${open.value.length}`),
+  said(
+    `第 ${queueIndex.value + 1} 份，共 ${queue.value.length} 份`,
+    `${queueIndex.value + 1} of ${queue.value.length}`,
+  ),
 );
 </script>
 
 <template>
-  <AskedPart :asked="asked">
+  <AskedPart :asked="queueQuery">
     <template v-if="claim">
       <p class="filters">
         <RouterLink :to="{ query: {} }">← {{ say(T.list) }}</RouterLink>
-        <template v-if="at >= 0">
+        <template v-if="queueIndex >= 0">
           <span>{{ say(position) }}</span>
-          <button type="button" class="small-button" :disabled="at === 0" @click="step(-1)"
+          <button type="button" class="small-button" :disabled="queueIndex === 0" @click="step(-1)"
             >{{ say(T.previous) }}<KeyHint name="K" /></button
           >
-          <button type="button" class="small-button" :disabled="at === open.length - 1" @click="step(1)"
+          <button type="button" class="small-button" :disabled="queueIndex === queue.length - 1" @click="step(1)"
             >{{ say(T.next) }}<KeyHint name="J" /></button
           >
         </template>
       </p>
       <ClaimReview
-        v-if="looking"
+        v-if="isReviewing"
         :key="claim.id"
         :community="community"
         :claim="claim"
-        :decides="decides"
-        @decided="decided"
+        :decides="mayDecide"
+        @decided="showNext"
       />
       <template v-else>
         <h1>{{ say(room(flatOf(claim))) }}</h1>
         <p class="panel">{{ say(T.logged) }}</p>
-        <button type="button" class="button main" @click="looking = true">{{ say(T.openIt) }}</button>
+        <button type="button" class="button main" @click="isReviewing = true">{{ say(T.openIt) }}</button>
       </template>
     </template>
 
-    <AskedPart v-else-if="wanted" :asked="other"><p class="empty">{{ say(T.none) }}</p></AskedPart>
+    <AskedPart v-else-if="selectedNumber" :asked="linkedClaimQuery"><p class="empty">{{ say(T.none) }}</p></AskedPart>
     <template v-else>
       <h1 class="unseen">{{ say(T.heading) }}</h1>
       <PageActions
-        ><button v-if="decides && open.length > 0" type="button" class="button main" @click="begin"
-          >{{ say(T.start) }} ({{ open.length }})</button
+        ><button v-if="mayDecide && queue.length > 0" type="button" class="button main" @click="startReview"
+          >{{ say(T.start) }} ({{ queue.length }})</button
         ></PageActions
       >
       <p class="soft">{{ say(T.logged) }}</p>
-      <p v-if="decides && formLink">
+      <p v-if="mayDecide && formLink">
         <a class="button" :href="formLink" target="_blank" rel="noopener">{{ say(T.enterForOwner) }}</a>
       </p>
       <ListFrame
@@ -129,27 +139,27 @@ const position = computed(() =>
                 </tr>
               </thead>
               <tbody>
-                <tr v-for="own in rows" :key="own.id">
+                <tr v-for="entry in rows" :key="entry.id">
                   <td
-                    ><RouterLink :to="linkToClaim(community, own)" @click="looking = true">{{
-                      say(room(flatOf(own)))
+                    ><RouterLink :to="linkToClaim(community, entry)" @click="isReviewing = true">{{
+                      say(room(flatOf(entry)))
                     }}</RouterLink></td
                   >
-                  <td>{{ say(moment(own.created_at)) }}</td>
-                  <td>{{ say(own.is_phone_change ? T.phoneChange : (BASES[own.basis] ?? T.basis)) }}</td>
+                  <td>{{ say(moment(entry.created_at)) }}</td>
+                  <td>{{ say(entry.is_phone_change ? T.phoneChange : (BASES[entry.basis] ?? T.basis)) }}</td>
                   <td
-                    ><span class="tag" :class="{ warn: own.state === 'open', good: own.state === 'confirmed' }">{{
-                      say(STATES[own.state])
+                    ><span class="tag" :class="{ warn: entry.state === 'open', good: entry.state === 'confirmed' }">{{
+                      say(STATES[entry.state])
                     }}</span></td
                   >
-                  <td>{{ groupedSerial(own.number) }}</td>
+                  <td>{{ groupedSerial(entry.number) }}</td>
                 </tr>
               </tbody>
             </table>
           </div>
         </template>
         <template #none>
-          <p v-if="(route.query['state'] ?? 'open') === 'open' && open.length === 0" class="empty">{{
+          <p v-if="(route.query['state'] ?? 'open') === 'open' && queue.length === 0" class="empty">{{
             say(T.allDone)
           }}</p>
           <p v-else class="empty">{{ say(T.none) }}</p>

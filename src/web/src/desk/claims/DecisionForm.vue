@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Decides a claim: one key for what happens, one for the next claim. The answer to the owner is written already, and
- * can be changed.
+ * The form for approving or rejecting a registration. A digit key picks the decision and Enter submits it. The reply to
+ * the owner is prefilled and can be edited.
  */
 import { computed, nextTick, onMounted, ref, useTemplateRef } from 'vue';
 import { Refused } from '../../base/api.ts';
@@ -24,7 +24,7 @@ import { usePlace } from '../work.ts';
 import { flatOf } from './claims.ts';
 import { CONFIRMATIONS, isRejection, REJECTIONS, type Decision } from './decisions.ts';
 import OwnerFields from './OwnerFields.vue';
-import { confirmation, FRESH } from './owner.ts';
+import { confirmation, EMPTY_OWNER } from './owner.ts';
 import { D, STATES } from './words.ts';
 
 const { community, looked, version, known } = defineProps<{
@@ -32,19 +32,19 @@ const { community, looked, version, known } = defineProps<{
   looked: Schema<'LookedAt'>;
   /** The claim's version, for `If-Match`. */
   version: string;
-  /** Whether somebody of the claimant's name is on the roll for this flat. */
+  /** Whether the roll lists the applicant's name for this flat. */
   known: boolean;
 }>();
 const emit = defineEmits<{ decided: []; stale: [] }>();
 
-const { fields, clear } = useDraft(`claim/${looked.claim.id}`, { ...FRESH, value: '', answer: '' });
-/** Never kept in the browser. */
+const { fields, clear } = useDraft(`claim/${looked.claim.id}`, { ...EMPTY_OWNER, value: '', answer: '' });
+/** The ID number is left out of the draft, so that it is never stored in the browser. */
 const idNumber = ref('');
 const chosen = computed(() => [...CONFIRMATIONS, ...REJECTIONS].find(({ value }) => value === fields.value));
-const rejects = computed(() => isRejection(fields.value));
+const isRejecting = computed(() => isRejection(fields.value));
 
 /** A flat that is on the roll cannot be added, and one that is not has no owners to change. */
-function possible({ value }: Decision): boolean {
+function isApplicable({ value }: Decision): boolean {
   if (isRejection(value)) return true;
   if (!looked.base) return false;
   if (value === 'identifies') return looked.is_owner_unknown;
@@ -54,51 +54,65 @@ function possible({ value }: Decision): boolean {
 }
 
 const form = useTemplateRef<HTMLFormElement>('form');
-/** What is to be filled in is next, otherwise the button: Enter then sends. */
-async function lead(): Promise<void> {
+/** Focuses the first detail field, or else the submit button so that Enter submits the form. */
+async function focusNextControl(): Promise<void> {
   await nextTick();
   (
     form.value?.querySelector<HTMLElement>('.details input, .details select') ??
     form.value?.querySelector<HTMLElement>('[type=submit]')
   )?.focus();
 }
+
 function choose(decision: Decision): void {
-  if (!possible(decision)) return;
+  if (!isApplicable(decision)) return;
   if (fields.answer === '' || fields.answer === chosen.value?.answer.zh) fields.answer = decision.answer.zh;
   fields.value = decision.value;
-  void lead();
+  void focusNextControl();
 }
+
 const DECISIONS = [...CONFIRMATIONS, ...REJECTIONS];
 function chooseByKey(pressed: string): void {
-  const decision = DECISIONS.find((own) => own.key === pressed && possible(own));
+  const decision = DECISIONS.find((option) => option.key === pressed && isApplicable(option));
   if (decision) choose(decision);
 }
-useKeys(Object.fromEntries(DECISIONS.map((own) => [own.key, () => chooseByKey(own.key)])));
-onMounted(() => fields.value && lead());
-// An owner on the roll who asks only for another number takes one button. It gets no focus, so that a second Enter
-// confirms nothing unseen.
+useKeys(Object.fromEntries(DECISIONS.map((option) => [option.key, () => chooseByKey(option.key)])));
+onMounted(() => fields.value && focusNextControl());
+
+// Preselect the decision if a listed owner only wants to change their phone number. The button is not focused, so
+// pressing Enter twice cannot approve an unread request.
 const [PHONE_ONLY] = CONFIRMATIONS;
 onMounted(() => {
-  if (fields.value || !looked.claim.is_phone_change || !PHONE_ONLY || !possible(PHONE_ONLY)) return;
+  if (fields.value || !looked.claim.is_phone_change || !PHONE_ONLY || !isApplicable(PHONE_ONLY)) return;
   Object.assign(fields, { value: PHONE_ONLY.value, answer: PHONE_ONLY.answer.zh });
 });
+
 const isPhoneChange = computed(() => looked.claim.is_phone_change && fields.value === 'contact');
 const sendLabel = computed(() => {
-  if (rejects.value) return D.sendReject;
+  if (isRejecting.value) return D.sendReject;
   return isPhoneChange.value ? D.sendPhoneChange : D.sendConfirm;
 });
 
 const place = usePlace();
 const consequences = computed(() => {
-  if (rejects.value) return [D.final];
+  if (isRejecting.value) return [D.final];
   if (fields.value === 'contact') return hasSms() ? [D.phoneUse] : [];
+
   const states = place.community.value?.polls.map(({ state }) => state) ?? [];
-  const hangs = states.some((state) => ['roll_published', 'nominating', 'candidates_published'].includes(state));
-  const frozen = states.some((state) => ['announced', 'open', 'closed', 'counted', 'published'].includes(state));
+  const isRollOnDisplay = states.some((state) =>
+    ['roll_published', 'nominating', 'candidates_published'].includes(state),
+  );
+  const isRollFrozen = states.some((state) => ['announced', 'open', 'closed', 'counted', 'published'].includes(state));
   const canStillVote = fields.value === 'identifies' && states.some((state) => ['announced', 'open'].includes(state));
+
   const afterFreeze = canStillVote ? D.secondReview : D.frozen;
-  const lapses = fields.value === 'replaces' ? [D.answersLapse] : [];
-  return [D.newRoll, ...lapses, ...(hangs ? [D.shownAsCorrected] : []), ...(frozen ? [afterFreeze] : []), D.final];
+  const lapseWarnings = fields.value === 'replaces' ? [D.answersLapse] : [];
+  return [
+    D.newRoll,
+    ...lapseWarnings,
+    ...(isRollOnDisplay ? [D.shownAsCorrected] : []),
+    ...(isRollFrozen ? [afterFreeze] : []),
+    D.final,
+  ];
 });
 
 const { sending, problem, wrong, key, send } = useForm();
@@ -106,8 +120,9 @@ const decide = (): Promise<void> =>
   send(async () => {
     const { answer, value } = fields;
     const path = { community, claim: looked.claim.id };
+
     try {
-      if (rejects.value) {
+      if (isRejecting.value) {
         const body = { reason: value, answer };
         await read(
           api.POST('/api/v1/communities/{community}/claims/{claim}/reject', {
@@ -125,12 +140,14 @@ const decide = (): Promise<void> =>
         );
       }
     } catch (reason) {
-      // A colleague was faster: what is there now is shown, and what was written stays.
+      // A colleague changed the registration or the roll first. Show the latest version and keep the user's input.
       if (reason instanceof Refused && ['stale', 'claim_decided'].includes(reason.code)) return emit('stale');
       throw reason;
     }
-    const [flat, what] = [room(flatOf(looked.claim)), STATES[rejects.value ? 'rejected' : 'confirmed']];
-    tell(said(`${flat.zh} ${what.zh}`, `${flat.en}: ${what.en}`));
+
+    const flat = room(flatOf(looked.claim));
+    const outcome = STATES[isRejecting.value ? 'rejected' : 'confirmed'];
+    tell(said(`${flat.zh} ${outcome.zh}`, `${flat.en}: ${outcome.en}`));
     clear();
     emit('decided');
   });
@@ -151,24 +168,24 @@ const decide = (): Promise<void> =>
     >
       <p>{{ say(group.name) }}</p>
       <button
-        v-for="own in group.all.filter(possible)"
-        :key="own.value"
+        v-for="option in group.all.filter(isApplicable)"
+        :key="option.value"
         type="button"
         class="small-button"
-        :aria-pressed="fields.value === own.value"
-        @click="choose(own)"
+        :aria-pressed="fields.value === option.value"
+        @click="choose(option)"
       >
-        {{ say(own.name) }}<KeyHint :name="own.key" />
+        {{ say(option.name) }}<KeyHint :name="option.key" />
       </button>
       <small v-if="group.all === CONFIRMATIONS && looked.on_roll"
         >{{ ' '
         }}<RouterLink :to="linkToFlat(community, flatOf(looked.claim))">{{ say(D.areaElsewhere) }}</RouterLink></small
       >
     </div>
-    <!-- An element of its own, because the sticky bar stays within it and so never covers the choices above. -->
+    <!-- This wrapper confines the sticky bar, so that it never covers the choices above. -->
     <div v-if="chosen">
       <OwnerFields
-        v-if="!rejects && fields.value !== 'contact'"
+        v-if="!isRejecting && fields.value !== 'contact'"
         v-model:id-number="idNumber"
         :fields="fields"
         :becomes="fields.value"
@@ -178,14 +195,14 @@ const decide = (): Promise<void> =>
       />
       <TextField v-model="fields.answer" :label="say(D.answer)" :lines="2" :most="500" :wrong="wrong['answer']" />
       <p v-if="!isPhoneChange" class="panel warn">{{ consequences.map(say).join(' ') }}</p>
-      <PhoneChangeNote v-if="!rejects" :is-first-number="looked.is_owner_unknown || !looked.on_roll" />
+      <PhoneChangeNote v-if="!isRejecting" :is-first-number="looked.is_owner_unknown || !looked.on_roll" />
       <div class="kept">
         <FormProblem :problem="problem" />
         <div class="decide">
-          <button type="submit" class="button" :class="rejects ? 'danger' : 'main'" :disabled="sending">{{
+          <button type="submit" class="button" :class="isRejecting ? 'danger' : 'main'" :disabled="sending">{{
             say(sendLabel)
           }}</button>
-          <!-- The button is ready from the start, so its warning has to be in sight with it. -->
+          <!-- The decision is preselected, so the warning must be visible next to the button. -->
           <p v-if="isPhoneChange" class="panel warn">{{ consequences.map(say).join(' ') }}</p>
         </div>
       </div>

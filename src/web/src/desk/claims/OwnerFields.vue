@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What stands on the new owner's papers, and the flat if the roll misses it. */
+/** Fields for the new owner's details, and for the flat if it is missing from the roll. */
 import { useId } from 'vue';
 import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
@@ -8,11 +8,11 @@ import type { OwnerInput } from './owner.ts';
 import { AREA_BASES, D } from './words.ts';
 
 defineProps<{
-  /** Filled in here. */
+  /** The parent form's fields, which this component edits in place. */
   fields: OwnerInput;
   becomes: string;
   needsCertificate: boolean;
-  /** Names on the roll. */
+  /** The names of the flat's current owners. */
   holders: readonly string[];
   wrong: Readonly<Record<string, string>>;
 }>();
@@ -34,7 +34,7 @@ const id = useId();
       <p class="field">
         <label :for="`${id}-basis`">{{ say(D.areaBasis) }}</label>
         <select :id="`${id}-basis`" v-model="fields.areaBasis">
-          <option v-for="own in AREA_BASES" :key="own.value" :value="own.value">{{ say(own.name) }}</option>
+          <option v-for="basis in AREA_BASES" :key="basis.value" :value="basis.value">{{ say(basis.name) }}</option>
         </select>
       </p>
     </template>

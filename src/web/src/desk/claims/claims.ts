@@ -1,4 +1,4 @@
-/** Owners' claims. */
+/** Requests and links for owner registrations, which the API calls claims. */
 import type { Schema } from '../../base/asked.ts';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
@@ -14,20 +14,20 @@ export const claimsPage = (community: string, query: ListQuery) =>
     }),
   );
 
-/** The queue: what nobody has decided, oldest first. */
+/** Loads all undecided registrations, oldest first. */
 export const openClaims = (community: string): Promise<readonly Claim[]> =>
   readWhole((cursor) => claimsPage(community, { state: 'open', ...(cursor !== undefined && { cursor }) }));
 
-/** The claim with this number. */
-export const claimNumbered = async (community: string, number: string): Promise<Claim | undefined> =>
-  (await claimsPage(community, { q: number })).items.find((own) => own.number === number);
+/** Finds a registration by its reference number. */
+export const findClaim = async (community: string, number: string): Promise<Claim | undefined> =>
+  (await claimsPage(community, { q: number })).items.find((claim) => claim.number === number);
 
 export const linkToClaim = (community: string, claim: Claim) => ({
   path: linkTo('claims', community),
   query: { claim: claim.number },
 });
 
-/** Where the flat is that somebody claims. */
+/** Returns the address of the flat that a registration is for. */
 export const flatOf = ({ unit: { building = '', stair = '', room } }: Claim): Schema<'Address'> => ({
   building,
   stair,

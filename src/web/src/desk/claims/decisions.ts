@@ -1,12 +1,12 @@
-/** The ways to decide a claim, each with its key and the words that most owners can be answered with. */
+/** The possible decisions on a registration, each with a keyboard shortcut and a default reply. */
 import { said, type Said } from '../../audit/said.ts';
 
 export interface Decision {
-  /** `becomes` of a confirmation, or `reason` of a rejection. */
+  /** Sent as `becomes` in a confirmation, or as `reason` in a rejection. */
   readonly value: string;
   readonly key: string;
   readonly name: Said;
-  /** What the owner reads, unless somebody writes it differently. */
+  /** The default reply to the owner. */
   readonly answer: Said;
 }
 
@@ -15,32 +15,32 @@ export const CONFIRMATIONS: readonly Decision[] = [
     value: 'contact',
     key: '1',
     name: said('人没变，只换电话', 'Same owner, new phone'),
-    answer: said('已经核对，您的手机号登记好了。', 'Checked: your phone number is registered.'),
+    answer: said('已经核对，您的手机号登记好了。', 'Your phone number has been verified and registered.'),
   },
   {
     value: 'joins',
     key: '2',
-    name: said('加一位共有人', 'One more co-owner'),
-    answer: said('已经核对，您已经登记为这套房的共有人。', 'Checked: you are registered as a co-owner.'),
+    name: said('加一位共有人', 'Add a co-owner'),
+    answer: said('已经核对，您已经登记为这套房的共有人。', 'You are now registered as a co-owner.'),
   },
   {
     value: 'replaces',
     key: '3',
-    name: said('房子换了业主', 'A new owner'),
-    answer: said('已经核对，这套房已经登记在您名下。', 'Checked: the flat is registered as yours.'),
+    name: said('房子换了业主', 'Change of owner'),
+    answer: said('已经核对，这套房已经登记在您名下。', 'The flat is now registered in your name.'),
   },
   {
     // It shares its key with `replaces`, because the two are never offered together.
     value: 'identifies',
     key: '3',
     name: said('查明了业主，补上姓名', 'This is the unknown owner'),
-    answer: said('已经核对，这套房已经登记在您名下。', 'Checked: the flat is registered as yours.'),
+    answer: said('已经核对，这套房已经登记在您名下。', 'The flat is now registered in your name.'),
   },
   {
     value: 'new_unit',
     key: '4',
     name: said('名册漏了这户，补上', 'Add the missing flat'),
-    answer: said('已经核对，这套房补进了名册，登记在您名下。', 'Checked: the flat was added to the roll as yours.'),
+    answer: said('已经核对，这套房补进了名册，登记在您名下。', 'The flat has been added to the roll in your name.'),
   },
 ];
 
@@ -48,7 +48,7 @@ export const REJECTIONS: readonly Decision[] = [
   {
     value: 'not_proven',
     key: '5',
-    name: said('证明不够', 'Not proven'),
+    name: said('证明不够', 'Not enough proof'),
     answer: said(
       '材料看不出房子是您的。请拍不动产权证或者购房合同，重新登记一次。',
       'The documents do not show that the flat is yours. Register again with the title deed or the contract.',
@@ -84,19 +84,19 @@ export const REJECTIONS: readonly Decision[] = [
   {
     value: 'repeated',
     key: '9',
-    name: said('已经登记过', 'Registered before'),
+    name: said('已经登记过', 'Already registered'),
     answer: said(
       '您已经登记过，请看前一份的结果。',
       'You have already registered. See the answer to your earlier request.',
     ),
   },
   {
-    // Tells whoever filed the claim that the name is on the roll.
+    // This reply reveals to the applicant that the name is on the roll.
     value: 'nothing_to_change',
     key: '0',
-    name: said('名册已经是对的（先确认是本人）', 'The roll is right (make sure it is the owner)'),
+    name: said('名册已经是对的（先确认是本人）', 'The roll is already correct (check their identity first)'),
     answer: said('名册上已经是对的，不用改。', 'The roll is already correct.'),
   },
 ];
 
-export const isRejection = (value: string): boolean => REJECTIONS.some((own) => own.value === value);
+export const isRejection = (value: string): boolean => REJECTIONS.some((rejection) => rejection.value === value);

@@ -1,19 +1,19 @@
-/** What a confirmation says about the new owner and, if it is missing from the roll, about the flat. */
+/** The details sent when a registration is approved: the new owner and, if it is missing from the roll, the flat. */
 import type { Schema } from '../../base/asked.ts';
 
 export interface OwnerInput {
   share: string;
   certificate: string;
   guardian: string;
-  /** Who is replaced; empty for all. */
+  /** The name of the owner to replace, or empty to replace all owners. */
   insteadOf: string;
   use: string;
-  /** In m², as typed. */
+  /** The area in m², as entered. */
   area: string;
   areaBasis: string;
 }
 
-export const FRESH: OwnerInput = {
+export const EMPTY_OWNER: OwnerInput = {
   share: '',
   certificate: '',
   guardian: '',
@@ -25,25 +25,25 @@ export const FRESH: OwnerInput = {
 
 type Details = Pick<Schema<'Confirmation'>, 'id_number' | 'share' | 'certificate' | 'guardian' | 'instead_of' | 'unit'>;
 
-/** The fields that belong to the decision `value`, without the empty ones. */
-export function confirmation({ value, ...own }: OwnerInput & { value: string }, idNumber: string): Details {
+/** Returns the non-empty fields that apply to the decision `value`. */
+export function confirmation({ value, ...input }: OwnerInput & { value: string }, idNumber: string): Details {
   if (value === 'contact') return {};
-  const [id, share, certificate, guardian, name] = [
-    idNumber,
-    own.share,
-    own.certificate,
-    own.guardian,
-    own.insteadOf,
-  ].map((text) => text.trim());
+
+  const id = idNumber.trim();
+  const share = input.share.trim();
+  const certificate = input.certificate.trim();
+  const guardian = input.guardian.trim();
+  const name = input.insteadOf.trim();
+
   return {
     ...(id && { id_number: id }),
     ...(share && { share }),
     ...(certificate && { certificate }),
     ...(guardian && { guardian }),
     ...(value === 'replaces' && name && { instead_of: name }),
-    // What is no number becomes 0, which the service refuses at this field.
+    // An invalid area is sent as 0, so that the server reports an error for this field.
     ...(value === 'new_unit' && {
-      unit: { use: own.use, area_centi_m2: Math.round(Number(own.area) * 100) || 0, area_basis: own.areaBasis },
+      unit: { use: input.use, area_centi_m2: Math.round(Number(input.area) * 100) || 0, area_basis: input.areaBasis },
     }),
   };
 }

@@ -2,16 +2,16 @@ import type { ClaimState } from '../../api/enums.ts';
 import { said, type Said } from '../../audit/said.ts';
 
 export const STATES: Readonly<Record<ClaimState, Said>> = {
-  open: said('等待审核', 'To decide'),
+  open: said('等待审核', 'Awaiting review'),
   confirmed: said('已经确认', 'Confirmed'),
   rejected: said('没有通过', 'Rejected'),
-  withdrawn: said('本人撤回', 'Taken back'),
+  withdrawn: said('本人撤回', 'Withdrawn'),
 };
 
 export const T = {
   heading: said('业主登记与更正', 'Owner registrations'),
   enterForOwner: said('替业主填登记表', 'Fill in the form for an owner'),
-  start: said('开始审核', 'Begin'),
+  start: said('开始审核', 'Start reviewing'),
   logged: said(
     '打开登记能看到姓名、电话和证件照片。谁打开过，都会记下来。',
     'A request contains names, phone numbers and documents. Opening it is logged.',
@@ -22,8 +22,8 @@ export const T = {
   none: said('没有这样的登记。', 'No matching requests.'),
   allDone: said('都审完了。', 'All requests have been reviewed.'),
   unit: said('房号', 'Address'),
-  filed: said('登记时间', 'Filed'),
-  state: said('情况', 'State'),
+  filed: said('登记时间', 'Submitted'),
+  state: said('情况', 'Status'),
   number: said('登记号', 'Number'),
   phoneChange: said('换手机号', 'New number'),
   promised: said('答应业主的答复期限：', 'Answer promised by '),
@@ -33,16 +33,16 @@ export const T = {
     'Anyone can submit this. Check the documents to confirm that it is the owner.',
   ),
   phoneUnproven: said('这个号码没有验证过，请打一下', 'not verified; call to check'),
-  list: said('全部登记', 'All claims'),
+  list: said('全部登记', 'All registrations'),
   next: said('下一份', 'Next'),
   previous: said('上一份', 'Previous'),
-  claimed: said('业主登记的', 'The claim'),
-  onRoll: said('名册上现在的', 'The roll'),
+  claimed: said('业主登记的', 'Submitted details'),
+  onRoll: said('名册上现在的', 'Current roll'),
   name: said('姓名', 'Name'),
   phone: said('电话', 'Phone'),
-  basis: said('产权依据', 'Basis'),
+  basis: said('产权依据', 'Proof of ownership'),
   area: said('面积', 'Area'),
-  note: said('业主留言', 'Remark'),
+  note: said('业主留言', 'Owner’s note'),
   lastFour: said('证件尾号', 'ID ends in'),
   certificate: said('权证号', 'certificate'),
   share: said('份额', 'share'),
@@ -52,18 +52,18 @@ export const T = {
   ),
   ownerUnknown: said('业主不详', 'Owner unknown'),
   sameName: said('和名册上同名', 'same name as on the roll'),
-  otherName: said('名册上没有这个名字', 'not a name on the roll'),
+  otherName: said('名册上没有这个名字', 'this name is not on the roll'),
   flat: said('原来的电话在这里看', 'See the old number here'),
   erased: said('登记人的资料已经按期删除。', 'The applicant’s data was erased after the retention period.'),
-  answered: said('给业主的答复', 'Answer to the owner'),
-  files: said('证明材料', 'Papers'),
+  answered: said('给业主的答复', 'Reply to the owner'),
+  files: said('证明材料', 'Documents'),
   noFiles: said(
     '没有传照片。可以打电话请业主补，或者选“证明不够”。',
-    'There are no photos. Call and ask for them, or reject it as not proven.',
+    'No photos were uploaded. Call the applicant to ask for them, or choose “Not enough proof”.',
   ),
   photo: said('照片', 'Photo'),
   enlarge: said('放大', 'Enlarge'),
-  turn: said('转一下', 'Turn'),
+  turn: said('转一下', 'Rotate'),
   savePaper: said('下载 PDF 文件', 'Download the PDF'),
   changed: said(
     '名册或者这份登记刚刚在别处改过。上面已经换成现在的内容，请再看一眼，再按一次。您填的都还在。',
@@ -71,12 +71,12 @@ export const T = {
   ),
 } satisfies Record<string, Said>;
 
-/** Of the form in which a claim is decided. */
+/** Strings for the decision form. */
 export const D = {
   heading: said('您的决定', 'Your decision'),
   confirm: said('属实，名册这样改：', 'Approve and update the roll:'),
-  reject: said('不通过，因为：', 'Reject it, because:'),
-  areaElsewhere: said('面积写错了？到这一户更正', 'A wrong area? Correct the flat'),
+  reject: said('不通过，因为：', 'Reject because:'),
+  areaElsewhere: said('面积写错了？到这一户更正', 'Wrong area? Edit the flat'),
   idNumber: said('证件号码', 'ID number'),
   idHint: said(
     '可以不填。号码相同的几套房自动合成一票。号码本身不保存，只留尾号和比对用的加密值。',
@@ -94,25 +94,25 @@ export const D = {
   everybody: said('原来的产权人全部换掉', 'All former owners'),
   use: said('用途', 'Use'),
   area: said('面积（平方米）', 'Area (m²)'),
-  areaWrong: said('请填数字，例如 89.56', 'Write a number, such as 89.56'),
+  areaWrong: said('请填数字，例如 89.56', 'Enter a number, such as 89.56'),
   areaBasis: said('面积从哪里来？', 'Where does the area come from?'),
-  answer: said('给业主的答复', 'Answer to the owner (in Chinese)'),
+  answer: said('给业主的答复', 'Reply to the owner (in Chinese)'),
   sendConfirm: said('确认，看下一份', 'Confirm and continue'),
   sendPhoneChange: said('换成新号码，看下一份', 'Change the number and continue'),
   sendReject: said('不通过，看下一份', 'Reject and continue'),
   final: said('按了以后不能撤回。', 'This cannot be undone.'),
   phoneUse: said(
     '以后的验证码都发到这个新号码；已经锁定名册的表决除外。请先确认是本人：看证件，或者打原来的电话问。',
-    'Codes will go to the new number, except in a vote whose roll is frozen. Make sure that it is the owner: see an ID, or call the old number.',
+    'Codes will be sent to the new number, except in votes whose roll is already frozen. First confirm the owner’s identity by checking their ID or calling the old number.',
   ),
   answersLapse: said(
     '原业主在还没截止的记名表决、调查里作过的答复，会随之失效，请新业主重新填写。',
     'The former owner’s responses to open recorded votes and surveys will no longer count. Ask the new owner to respond.',
   ),
-  newRoll: said('名册会出新的一版。', 'This makes a new version of the roll.'),
+  newRoll: said('名册会出新的一版。', 'This creates a new version of the roll.'),
   shownAsCorrected: said(
     '公开页上马上标明这处更正，不用重新公示。',
-    'The public page marks the correction at once; the roll is not published again.',
+    'The correction appears on the public page immediately. You do not need to republish the roll.',
   ),
   secondReview: said(
     '会议已经公告。您确认以后，还要另一位同事复核，这位业主才能参加这次投票。',
@@ -120,7 +120,7 @@ export const D = {
   ),
   frozen: said(
     '会议已经公告，这次投票用的名册不再改。系统会替这位业主记一条异议，写明涉及 1 人和多少平方米。',
-    'The meeting is announced, so the roll of this vote stays as it is. An objection is recorded for the owner, with 1 person and the area.',
+    'The meeting has been announced, so the roll for this vote cannot change. An objection will be recorded for this owner and their floor area.',
   ),
 } satisfies Record<string, Said>;
 

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The field for a code by SMS, with the button that has one sent. */
+/** A field for an SMS code, with a button to request one. */
 import { computed, onMounted, shallowRef } from 'vue';
 import { said } from '../../audit/said.ts';
 import { nextStep } from '../../base/api.ts';
@@ -10,35 +10,37 @@ import TextField from '../../base/parts/TextField.vue';
 
 const { request, atOnce = false } = defineProps<{
   label: string;
-  /** Has the code sent. */
+  /** Asks the server to send a code. */
   request: () => Promise<Schema<'StaffCodeSent'>>;
-  /** Whether the first code is sent without a press. */
+  /** Requests the first code automatically. */
   atOnce?: boolean;
   wrong?: string | undefined;
 }>();
 const code = defineModel<string>({ required: true });
+
 const sent = shallowRef<Schema<'StaffCodeSent'>>();
 const { sending, problem, send } = useForm();
-const ask = (): Promise<void> =>
+const requestCode = (): Promise<void> =>
   send(async () => {
     sent.value = await request();
   });
-onMounted(() => atOnce && void ask());
+onMounted(() => atOnce && void requestCode());
 
 const sentTo = computed(() => {
-  const end = sent.value?.phone_end;
-  return end
+  const lastDigits = sent.value?.phone_end;
+  return lastDigits
     ? said(
-        `验证码已发到尾号 ${end} 的手机，10 分钟内有效。`,
-        `A code went to the phone ending in ${end}. It is good for 10 minutes.`,
+        `验证码已发到尾号 ${lastDigits} 的手机，10 分钟内有效。`,
+        `We sent a code to the number ending in ${lastDigits}. It is valid for 10 minutes.`,
       )
     : undefined;
 });
+
 const T = {
   first: said('获取验证码', 'Send me a code'),
   tooSoon: said(
     '这次没有发新的验证码，因为要得太频繁；用过的验证码不能再用。',
-    'No new code was sent, because it is too soon; a code that was used does not work again.',
+    'It is too soon to send another code. Each code works only once.',
   ),
   again: said('没收到，再发一次', 'Send another'),
 };
@@ -53,7 +55,7 @@ const T = {
     <template v-if="problem.status === 429">{{ say(nextStep(problem)) }}</template>
   </p>
   <p
-    ><button type="button" class="button" :disabled="sending" @click="ask">{{
+    ><button type="button" class="button" :disabled="sending" @click="requestCode">{{
       say(sent ? T.again : T.first)
     }}</button></p
   >

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What surrounds the screens of somebody who is not at work yet: signing in, and invitations. */
+/** The layout of the sign-in and invitation screens. */
 import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import BrandMark from '../../base/parts/BrandMark.vue';
@@ -8,7 +8,7 @@ import { session } from '../session.ts';
 import { W } from '../words.ts';
 
 defineEmits<{ leave: [] }>();
-const OUT = said('退出', 'Sign out');
+const SIGN_OUT = said('退出', 'Sign out');
 </script>
 
 <template>
@@ -17,7 +17,9 @@ const OUT = said('退出', 'Sign out');
       <BrandMark :subtitle="say(W.desk)" />
       <div class="tools">
         <ReadingSwitches />
-        <button v-if="session.state === 'in'" type="button" class="tool" @click="$emit('leave')">{{ say(OUT) }}</button>
+        <button v-if="session.state === 'in'" type="button" class="tool" @click="$emit('leave')">{{
+          say(SIGN_OUT)
+        }}</button>
       </div>
     </div>
     <slot />

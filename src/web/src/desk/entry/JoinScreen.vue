@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Opens an invitation or a link for a new password: says what it is for, and what it needs. */
+/** The screen for accepting an invitation or following a password reset link. */
 import { computed, ref, shallowRef, watch } from 'vue';
 import type { LinkState } from '../../api/enums.ts';
 import { said, type Said } from '../../audit/said.ts';
@@ -27,7 +27,7 @@ const emit = defineEmits<{ done: [] }>();
 const name = ref('');
 const link = shallowRef<Schema<'LinkLookedAt'>>();
 const problem = shallowRef<Refused>();
-async function look(): Promise<void> {
+async function loadLink(): Promise<void> {
   problem.value = undefined;
   try {
     link.value = await read(api.POST('/api/v1/invitations/look', { body: { secret } }));
@@ -37,31 +37,33 @@ async function look(): Promise<void> {
     problem.value = asRefused(reason);
   }
 }
-void look();
+void loadLink();
 
 const { sending, problem: refused, wrong, send } = useForm();
 const login = ref('');
 const phone = ref('');
 const password = ref('');
-/** The login of an account that was made, or got its new password, and whose owner could not be signed in at once. */
-const made = ref('');
-/** That sign-in, if it lacks only a code. */
-const begun = shallowRef<{ password: string; missing: MissingProof }>();
+
+/** Set if the account was created or reset, but the automatic sign-in did not complete. */
+const savedLogin = ref('');
+/** Set if the automatic sign-in only needs an SMS code to complete. */
+const pendingSignIn = shallowRef<{ password: string; missing: MissingProof }>();
 watch(
   () => session.state,
-  (state) => made.value && state === 'in' && emit('done'),
+  (state) => savedLogin.value && state === 'in' && emit('done'),
 );
-const resets = computed(() => link.value !== undefined && link.value.role === undefined);
+const isPasswordReset = computed(() => link.value !== undefined && link.value.role === undefined);
 
-async function use(own: string): Promise<void> {
-  if (resets.value) await read(api.POST('/api/v1/invitations/reset', { body: { secret, password: password.value } }));
+async function redeemLink(accountLogin: string): Promise<void> {
+  if (isPasswordReset.value)
+    await read(api.POST('/api/v1/invitations/reset', { body: { secret, password: password.value } }));
   else {
     const number = phone.value.trim();
     await read(
       api.POST('/api/v1/invitations/accept', {
         body: {
           secret,
-          login: own,
+          login: accountLogin,
           name: name.value.trim(),
           ...(number && { phone: number }),
           password: password.value,
@@ -71,24 +73,27 @@ async function use(own: string): Promise<void> {
     service.needsFirstAccount = false;
   }
 }
+
 const accept = (): Promise<void> =>
   send(async () => {
-    const own = link.value?.login ?? login.value.trim();
-    await refuseWeak(password.value, { login: own, name: name.value.trim(), phone: phone.value });
+    const accountLogin = link.value?.login ?? login.value.trim();
+    await refuseWeak(password.value, { login: accountLogin, name: name.value.trim(), phone: phone.value });
+
     try {
-      await use(own);
+      await redeemLink(accountLogin);
     } catch (reason) {
-      // After a lost answer the link is used up, and the page has to say so.
-      if (asRefused(reason).code === 'invitation_worthless') await look();
+      // If an earlier response was lost, the link is already used. Reload it to show that.
+      if (asRefused(reason).code === 'invitation_worthless') await loadLink();
       throw reason;
     }
+
     forgetUsedInvitation();
     try {
-      await signIn(own, password.value);
+      await signIn(accountLogin, password.value);
     } catch (reason) {
       const missing = findMissingProof(asRefused(reason));
-      begun.value = missing && { password: password.value, missing };
-      made.value = own;
+      pendingSignIn.value = missing && { password: password.value, missing };
+      savedLogin.value = accountLogin;
       return;
     }
     emit('done');
@@ -101,8 +106,8 @@ const join = (): Promise<void> =>
     emit('done');
   });
 
-const ENDED: Readonly<Record<Exclude<LinkState, 'good'>, Said>> = {
-  used: said('这个链接已经用过了。', 'This link was used already.'),
+const INVALID_LINK_MESSAGES: Readonly<Record<Exclude<LinkState, 'good'>, Said>> = {
+  used: said('这个链接已经用过了。', 'This link has already been used.'),
   withdrawn: said('这个链接被撤回了。', 'This link was withdrawn.'),
   expired: said('这个链接过期了。', 'This link has expired.'),
 };
@@ -110,42 +115,47 @@ const T = {
   invited: said('邀请您加入', 'You are invited'),
   reset: said('设新密码', 'Set a new password'),
   dead: said('链接不能用了', 'This link is no longer valid'),
-  opened: said('已经设过登录名的，请直接登录。', 'If you have set your login already, just sign in.'),
+  opened: said('已经设过登录名的，请直接登录。', 'If you have already created your account, just sign in.'),
   madeHead: said('账号设好了', 'Your account is ready'),
-  madeNote: said('刚才没有登录成功，请再登录一次。', 'Signing in did not work just now. Please sign in.'),
+  madeNote: said('刚才没有登录成功，请再登录一次。', 'We could not sign you in automatically. Please sign in.'),
   toSignIn: said('去登录', 'Sign in'),
   login: said('登录名', 'Login'),
   loginHint: said(
     '3 到 40 个汉字、字母或数字，例如 wang.li；以后用它登录。',
-    '3 to 40 letters or digits, such as wang.li; you sign in with it.',
+    'Use 3 to 40 letters or digits, such as wang.li. You will sign in with this.',
   ),
   name: said('姓名', 'Name'),
-  nameHint: said('同事看到的名字。', 'What your colleagues see.'),
+  nameHint: said('同事看到的名字。', 'The name your colleagues will see.'),
   phone: said('手机号（可以不填）', 'Mobile phone (optional)'),
   phoneHint: said('加密保存；同事查看会留下记录。', 'Stored encrypted. Each access is logged.'),
   password: said('密码', 'Password'),
   passwordHint: said(
     '至少 10 个字，里面不要有登录名；一句好记的话最好。',
-    'At least 10 characters, without your login; a sentence you remember is best.',
+    'Use at least 10 characters, and do not include your login. A memorable sentence works best.',
   ),
   create: said('加入', 'Join'),
   change: said('保存新密码', 'Save the new password'),
-  mine: said('用现在的账号加入', 'Join with the account signed in now'),
-  other: said('我还没有账号，新建一个', 'I have no account yet: make one'),
-  leave: said('先不用这个链接', 'Leave this link for now'),
+  mine: said('用现在的账号加入', 'Join with this account'),
+  other: said('我还没有账号，新建一个', 'Create a new account'),
+  leave: said('先不用这个链接', 'Not now'),
   known: said('我在别的小区已经有账号', 'I have an account from another community'),
 };
-const asNewcomer = ref(false);
-/** Somebody who works for several estates signs in first, then joins with the same account. */
-const isKnown = ref(false);
+
+const wantsNewAccount = ref(false);
+/** A user who already has an account in another community signs in first, then joins with that account. */
+const hasAccount = ref(false);
 // A colleague may open their invitation on the computer where its sender is signed in.
 const isSenderSignedIn = computed(() => {
   const { made_by: sender, name: invited } = link.value ?? {};
   return sender === session.me?.name && invited !== undefined && invited !== sender;
 });
-const SELF = computed(() => {
-  const { login: own = '', name: called = '' } = session.me ?? {};
-  return said(`您现在以 ${called}（${own}）登录。`, `You are signed in as ${called} (${own}).`);
+
+const signedInNote = computed(() => {
+  const { login: accountLogin = '', name: displayName = '' } = session.me ?? {};
+  return said(
+    `您现在以 ${displayName}（${accountLogin}）登录。`,
+    `You are signed in as ${displayName} (${accountLogin}).`,
+  );
 });
 const invitation = computed(() => {
   const { community_name: estate, office_name: place = estate, role = '' } = link.value ?? {};
@@ -154,42 +164,44 @@ const invitation = computed(() => {
     ? said(`${place}：${office.zh}`, `${place}: ${office.en}`)
     : office && said(`您将成为${office.zh}`, `You will be the ${office.en}`);
 });
-const whoElse = computed(() => {
-  const by = link.value?.made_by;
-  return by
-    ? said(`请 ${by} 重新发一个。`, `Ask ${by} for another.`)
+const newLinkAdvice = computed(() => {
+  const creator = link.value?.made_by;
+  return creator
+    ? said(`请 ${creator} 重新发一个。`, `Ask ${creator} for another.`)
     : said('请系统管理员重新发一个。', 'Ask the operator of this service for another.');
 });
 </script>
 
 <template>
   <section class="card">
-    <ProblemNote v-if="problem" :problem="problem" @again="look" />
+    <ProblemNote v-if="problem" :problem="problem" @again="loadLink" />
     <p v-else-if="!link" role="status">{{ say(SHARED.waiting) }}</p>
     <template v-else-if="link.state !== 'good'">
       <h1>{{ say(T.dead) }}</h1>
-      <p class="panel bad" role="alert">{{ say(ENDED[link.state] ?? T.dead) }} {{ say(whoElse) }}</p>
+      <p class="panel bad" role="alert"
+        >{{ say(INVALID_LINK_MESSAGES[link.state] ?? T.dead) }} {{ say(newLinkAdvice) }}</p
+      >
       <p>{{ say(T.opened) }}</p>
       <button type="button" class="button main" @click="$emit('done')">{{ say(T.toSignIn) }}</button>
     </template>
-    <template v-else-if="made">
+    <template v-else-if="savedLogin">
       <h1>✓ {{ say(T.madeHead) }}</h1>
-      <p v-if="!begun">{{ say(T.madeNote) }}</p>
-      <SignInForm :known="made" :begun="begun" />
+      <p v-if="!pendingSignIn">{{ say(T.madeNote) }}</p>
+      <SignInForm :known="savedLogin" :begun="pendingSignIn" />
     </template>
     <template v-else>
-      <h1>{{ say(resets ? T.reset : T.invited) }}</h1>
-      <p v-if="!resets" class="panel good">{{ say(invitation) }}</p>
-      <template v-if="!resets && session.state === 'in' && !asNewcomer && !isSenderSignedIn">
-        <p>{{ say(SELF) }}</p>
+      <h1>{{ say(isPasswordReset ? T.reset : T.invited) }}</h1>
+      <p v-if="!isPasswordReset" class="panel good">{{ say(invitation) }}</p>
+      <template v-if="!isPasswordReset && session.state === 'in' && !wantsNewAccount && !isSenderSignedIn">
+        <p>{{ say(signedInNote) }}</p>
         <FormProblem :problem="refused" />
         <button type="button" class="button main" :disabled="sending" @click="join">{{ say(T.mine) }}</button>
-        <button type="button" class="quiet" @click="asNewcomer = true">{{ say(T.other) }}</button>
+        <button type="button" class="quiet" @click="wantsNewAccount = true">{{ say(T.other) }}</button>
       </template>
-      <SignInForm v-else-if="isKnown && session.state !== 'in'" />
+      <SignInForm v-else-if="hasAccount && session.state !== 'in'" />
       <form v-else @submit.prevent="accept">
         <FormProblem :problem="refused" />
-        <p v-if="resets">{{ say(T.login) }} <strong>{{ link.login }}</strong></p>
+        <p v-if="isPasswordReset">{{ say(T.login) }} <strong>{{ link.login }}</strong></p>
         <template v-else>
           <TextField
             v-model="name"
@@ -207,7 +219,7 @@ const whoElse = computed(() => {
             :wrong="wrong['login']"
             autocomplete="username"
           />
-          <!-- Where codes are needed the next step asks for the number, so that a mistyped one locks nobody out. -->
+          <!-- If SMS codes are required, the next step verifies the number, so a typo cannot lock the user out. -->
           <TextField
             v-if="!link.needs_code"
             v-model="phone"
@@ -228,14 +240,22 @@ const whoElse = computed(() => {
           :wrong="wrong['password']"
           autocomplete="new-password"
         />
-        <button type="submit" class="button main" :disabled="sending">{{ say(resets ? T.change : T.create) }}</button>
-        <button v-if="!resets && session.state !== 'in'" type="button" class="quiet" @click="isKnown = true">{{
-          say(T.known)
+        <button type="submit" class="button main" :disabled="sending">{{
+          say(isPasswordReset ? T.change : T.create)
         }}</button>
+        <button
+          v-if="!isPasswordReset && session.state !== 'in'"
+          type="button"
+          class="quiet"
+          @click="hasAccount = true"
+          >{{
+            say(T.known)
+          }}</button
+        >
       </form>
     </template>
   </section>
-  <p v-if="problem || (link?.state === 'good' && !made)"
+  <p v-if="problem || (link?.state === 'good' && !savedLogin)"
     ><button type="button" class="quiet" @click="$emit('done')">{{ say(T.leave) }}</button></p
   >
 </template>

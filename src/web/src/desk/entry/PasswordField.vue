@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A password, which can be shown: people who type slowly make fewer mistakes when they see it. */
+/** A password field with an option to show the text, which helps slow typists avoid mistakes. */
 import { ref, useId } from 'vue';
 import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';

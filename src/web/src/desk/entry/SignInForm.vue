@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Login and password, and then a code by SMS if the service asks for one. */
+/** The sign-in form. It asks for a login and password, and then for an SMS code if the server requires one. */
 import { nextTick, onMounted, ref, useTemplateRef } from 'vue';
 import { said } from '../../audit/said.ts';
 import { asRefused } from '../../base/asked.ts';
@@ -11,76 +11,87 @@ import CodeField from './CodeField.vue';
 import PasswordField from './PasswordField.vue';
 
 const { known = '', begun } = defineProps<{
-  /** The login of whoever was signed in. */
+  /** The login to prefill. */
   known?: string;
-  /** A sign-in whose password was right already. */
+  /** A sign-in to continue, whose password has already been accepted. */
   begun?: { readonly password: string; readonly missing: MissingProof } | undefined;
 }>();
+
 const login = ref(known);
 const password = ref(begun?.password ?? '');
 const missing = ref(begun?.missing);
 const phone = ref('');
 const code = ref('');
-const remembers = ref(true);
+const trustsBrowser = ref(true);
 const { sending, problem, wrong, send } = useForm();
 const form = useTemplateRef<HTMLFormElement>('form');
 
 async function focus(): Promise<void> {
-  // A dialog around the form opens after it, and takes the keyboard to its first field.
+  // Wait for any enclosing dialog to open, because opening moves the focus to its first field.
   await nextTick();
   form.value?.querySelector<HTMLInputElement>(known && !missing.value ? 'input[type=password]' : 'input')?.focus();
 }
 onMounted(focus);
 
-const typedPhone = (): { phone?: string } =>
+const enteredPhone = (): { phone?: string } =>
   missing.value === 'phone' && phone.value.trim() ? { phone: phone.value.trim() } : {};
-const requestCode = () => requestSignInCode({ login: login.value.trim(), password: password.value, ...typedPhone() });
+const requestCode = () => requestSignInCode({ login: login.value.trim(), password: password.value, ...enteredPhone() });
+
+function resetFields(): void {
+  password.value = '';
+  code.value = '';
+  missing.value = undefined;
+}
+
 function startOver(): void {
-  [password.value, code.value, missing.value, problem.value] = ['', '', undefined, undefined];
+  resetFields();
+  problem.value = undefined;
   void focus();
 }
+
 const submit = (): Promise<void> =>
   send(async () => {
     try {
       await signIn(
         login.value.trim(),
         password.value,
-        missing.value ? { code: code.value, remember: remembers.value, ...typedPhone() } : {},
+        missing.value ? { code: code.value, remember: trustsBrowser.value, ...enteredPhone() } : {},
       );
-      [password.value, code.value, missing.value] = ['', '', undefined];
+      resetFields();
     } catch (reason) {
-      const asked = findMissingProof(asRefused(reason));
-      if (!asked || missing.value) throw reason;
-      missing.value = asked;
+      const requiredProof = findMissingProof(asRefused(reason));
+      if (!requiredProof || missing.value) throw reason;
+      missing.value = requiredProof;
       await focus();
     }
   });
+
 const T = {
   login: said('登录名', 'Login'),
   password: said('密码', 'Password'),
   in: said('登录', 'Sign in'),
   forgot: said(
     '忘记密码：请小区的负责人在“人员与设置”里给您一个新链接；负责人自己忘记了，请系统管理员给。',
-    'Forgot your password? Ask the chair for a reset link from “People”. If you are the chair, ask the operator.',
+    'Forgot your password? Ask the chair for a reset link from “Staff and settings”. If you are the chair, ask the operator.',
   ),
   needsCode: said('还差一步：请输入短信里的验证码。', 'One more step: enter the code from the SMS.'),
   needsPhone: said(
     '还差一步：请登记您自己的手机号。以后在新的电脑或手机上登录，验证码就发到这个号码。',
-    'One more step: give your own mobile number. Codes go there whenever you sign in on a new computer or phone.',
+    'One more step: enter your mobile number. We will send a code to it whenever you sign in on a new device.',
   ),
   phone: said('手机号', 'Mobile phone'),
-  code: said('短信验证码', 'Code from the SMS'),
+  code: said('短信验证码', 'SMS code'),
   remember: said(
     '30 天内在这里登录不再要验证码（公用的电脑请不要选）',
-    'Ask for no code here for 30 days (not on a shared computer)',
+    'Trust this device for 30 days (do not tick on a shared computer)',
   ),
   noCode: said(
     '收不到短信，或者换了手机号：请找系统管理员要一个临时验证码。验证码不要告诉任何人，包括小区的负责人。',
-    'No SMS, or a new number? The operator can give you a code. Tell nobody your code, not even the chair.',
+    'If the SMS does not arrive or your number has changed, ask the operator for a code. Never share your code, even with the chair.',
   ),
   operatorCode: said(
     '您就是系统管理员：在服务器上运行 sudo yepiaoctl admin sign-in-code 登录名，把它显示的验证码填在这里。短信欠费时也能用。',
-    'If you are the operator, run sudo yepiaoctl admin sign-in-code LOGIN on the server and enter its code here. It works while SMS are out.',
+    'If you are the operator, run sudo yepiaoctl admin sign-in-code LOGIN on the server and enter the code here. This works even when SMS is unavailable.',
   ),
   back: said('返回，重新输入登录名和密码', 'Back to login and password'),
 };
@@ -109,7 +120,7 @@ const T = {
         :wrong="wrong['code']"
       />
       <div class="field"
-        ><label class="tick"><input v-model="remembers" type="checkbox" />{{ say(T.remember) }}</label></div
+        ><label class="tick"><input v-model="trustsBrowser" type="checkbox" />{{ say(T.remember) }}</label></div
       >
     </template>
     <template v-else>

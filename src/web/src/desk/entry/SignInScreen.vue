@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The first screen for whoever is not signed in. */
+/** The screen shown to users who are not signed in. */
 import { said } from '../../audit/said.ts';
 import FirstAccountNote from '../../base/FirstAccountNote.vue';
 import { say } from '../../base/lang.ts';
@@ -7,15 +7,15 @@ import { service } from '../../base/service.ts';
 import SignInForm from './SignInForm.vue';
 
 const HEADING = said('登录工作台', 'Sign in to the staff console');
-const WHO = said('给小区、街道和社区的工作人员用。', 'For the staff of communities and local offices.');
-const FIRST = said(
+const AUDIENCE_NOTE = said('给小区、街道和社区的工作人员用。', 'For the staff of communities and local offices.');
+const FIRST_VISIT_NOTE = said(
   '第一次来？请打开别人发给您的邀请链接，在那里设登录名和密码。',
-  'Here for the first time? Open the invitation link you were given; you choose login and password there.',
+  'First time here? Open your invitation link to choose a login and password.',
 );
 const OWNER = said('我是业主，要投票或查看公告', 'I am an owner and want to vote or read notices');
 const DEMO = said(
   '这是演示，不用密码：点右上角的“换角色”，选一个身份就能进来。',
-  'This is a demo, so you need no password: choose somebody under “Roles” at the top right.',
+  'This is a demo, so you do not need a password. Choose a user under “Roles” at the top right.',
 );
 </script>
 
@@ -24,9 +24,9 @@ const DEMO = said(
   <FirstAccountNote />
   <section class="card">
     <h1>{{ say(HEADING) }}</h1>
-    <p class="soft">{{ say(WHO) }}</p>
+    <p class="soft">{{ say(AUDIENCE_NOTE) }}</p>
     <SignInForm />
   </section>
-  <p class="soft">{{ say(FIRST) }}</p>
+  <p class="soft">{{ say(FIRST_VISIT_NOTE) }}</p>
   <p><a href="/">{{ say(OWNER) }}</a></p>
 </template>

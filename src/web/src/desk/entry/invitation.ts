@@ -1,7 +1,7 @@
 /**
- * The secret of the one-time link that was opened: it stands behind `#` of `/invite`. It leaves the address bar before
- * anything else runs, so that nobody copies it from there and the router does not take it for a screen. The tab keeps
- * it, so that a reload shows the same link.
+ * Reads a one-time link's secret from the fragment of `/invite`. The secret is removed from the address bar before
+ * anything else runs, so that it cannot be copied or mistaken for a route. It is stored for the tab to survive a
+ * reload.
  */
 import { ref, watch } from 'vue';
 import { takeFragment } from '../../base/link.ts';
@@ -9,9 +9,9 @@ import { forget, remember, remembered } from '../../base/memory.ts';
 
 const KEY = 'yepiao.desk.invitation';
 const isInvitation = /^\/invite\/?$/.test(location.pathname);
-/** Empty if no link was opened, or once it is done with. */
+/** The secret, or empty if no link was opened or the user has finished with it. */
 export const invitation = ref(isInvitation ? takeFragment() : (remembered(KEY) ?? ''));
-/** Whether that link leads to the desk of a committee. */
+/** Whether the invitation is to a community that has a committee. */
 export const isInvitedToCommittee = ref(false);
 
 watch(invitation, (secret) => (secret ? remember(KEY, secret) : forget(KEY)), { immediate: true, flush: 'sync' });

@@ -1,21 +1,21 @@
 /**
- * Whether a password is easy to guess, by zxcvbn with its list of leaked passwords, and by the habits of people in
- * China. The list is large, so only `weak-password.ts` loads this module, when there is a password to judge.
+ * Estimates password strength with zxcvbn, its list of leaked passwords, and patterns common in China. The list is
+ * large, so `weak-password.ts` loads this module on demand.
  */
 import { ZxcvbnFactory } from '@zxcvbn-ts/core';
 import { adjacencyGraphs, dictionary } from '@zxcvbn-ts/language-common';
 
-/** What others know of the person. */
+/** Personal details that an attacker is likely to know. */
 export interface Known {
   readonly login: string;
   readonly name: string;
   readonly phone: string;
 }
 
-/** Ten characters without any pattern count as ten times this. */
+/** For comparison, zxcvbn rates ten random characters at 1e10 guesses. */
 const MIN_GUESSES = 1e9;
-/** The work grows quickly with the length, and so many characters decide. */
-const MAX_JUDGED = 40;
+/** Only this many characters are checked. That is enough to judge, and zxcvbn is slow on long input. */
+const MAX_CHECKED_LENGTH = 40;
 /** Numbers that sound like words, and words that the library's list lacks or ranks low. */
 const CHINESE_WORDS = [
   '5201314 1314520 7758521 7758258 5211314 1314 520 521 168 518 888 666 147258369 159357 woaini aini iloveyou mima nihao',
@@ -27,7 +27,7 @@ const SYLLABLE =
   '(?:[zcs]h|[bpmfdtnlgkhjqxrzcsyw])?(?:[iu]?(?:ang|eng|ong|ai|ao|an|ei|en|er|ou|a|e|o)|ing|in|un|ui|iu|ve|i|u|v)';
 /** A name in pinyin, such as `wangxiaoming`. */
 const PINYIN_NAME = new RegExp(`^(?:${SYLLABLE}){1,3}$`);
-/** A mobile number or an ID number: long, but no secret. */
+/** Matches a mobile number or an ID number. Both are long, but neither is secret. */
 const PERSONAL_NUMBER = /\d{17}[\dx]|1[3-9]\d{9}/g;
 
 const zxcvbn = new ZxcvbnFactory({
@@ -36,16 +36,18 @@ const zxcvbn = new ZxcvbnFactory({
 });
 
 export function isWeak(typed: string, { login, name, phone }: Known): boolean {
-  // Input methods write full-width letters and digits.
-  const password = typed.normalize('NFKC').slice(0, MAX_JUDGED);
+  // Chinese input methods can produce full-width letters and digits.
+  const password = typed.normalize('NFKC').slice(0, MAX_CHECKED_LENGTH);
   const lower = password.toLowerCase();
+
   const phoneEnd = phone.replace(/\D/g, '').slice(-8);
   if (/^[\d\s.-]+$/.test(lower) || (phoneEnd.length === 8 && lower.replace(/[\s-]/g, '').includes(phoneEnd)))
     return true;
+
   const words = lower.match(/[a-z]+/g) ?? [];
-  // Several words make a sentence, not a name.
+  // More than two words are treated as a passphrase rather than a name.
   const names = words.length <= 2 ? words.filter((word) => PINYIN_NAME.test(word)) : [];
-  const guessed = [
+  const personalWords = [
     login,
     name,
     phoneEnd.slice(-6),
@@ -53,5 +55,5 @@ export function isWeak(typed: string, { login, name, phone }: Known): boolean {
     ...names,
     ...(lower.match(PERSONAL_NUMBER) ?? []),
   ];
-  return zxcvbn.check(password, guessed.filter(Boolean)).guesses < MIN_GUESSES;
+  return zxcvbn.check(password, personalWords.filter(Boolean)).guesses < MIN_GUESSES;
 }

@@ -1,6 +1,6 @@
 /**
- * Refuses a new password that is easy to guess, and notices such a one at a sign-in. The service takes them, for
- * programs' sake.
+ * Rejects weak new passwords, and detects weak ones at sign-in. The server accepts them so that API clients keep
+ * working.
  */
 import { ref } from 'vue';
 import { said } from '../../audit/said.ts';
@@ -11,7 +11,7 @@ import { api, read } from '../client.ts';
 import { session } from '../session.ts';
 import type { Known } from './strength.ts';
 
-/** The service refuses a shorter one, and says why. */
+/** Shorter passwords are left to the server, which rejects them with its own message. */
 const MIN_LENGTH = 10;
 const KEY = 'yepiao.desk.weak-password';
 const WEAK = said('这个密码太容易被猜到', 'This password is too easy to guess');
@@ -28,7 +28,7 @@ async function isWeak(password: string, known: Known): Promise<boolean> {
   return strength.isWeak(password, known);
 }
 
-/** Throws as the service does for a field that it refuses. */
+/** Throws a field error in the server's format if the password is weak. */
 export async function refuseWeak(password: string, known: Known): Promise<void> {
   if ([...password].length >= MIN_LENGTH && (await isWeak(password, known))) {
     throw new Refused('weak_password', say(WEAK), 422, 0, '', [{ pointer: '/password', detail: say(ADVICE) }]);
@@ -40,17 +40,19 @@ export function forgetWeakPassword(): void {
   forget(KEY);
 }
 
-/** Judges the password with which somebody has just signed in. */
+/** Checks the strength of the password that the user just signed in with. */
 export async function noticeWeakPassword(password: string): Promise<void> {
   forgetWeakPassword();
+
   const { id = '', login = '' } = session.me ?? {};
   try {
     const { name, phone = '' } = await read(api.GET('/api/v1/me/profile'));
     if (!(await isWeak(password, { login, name, phone }))) return;
   } catch {
-    // The work goes on, and the next sign-in judges it.
+    // Do not interrupt the user. The check runs again at the next sign-in.
     return;
   }
+
   weakAccount.value = id;
   remember(KEY, id);
 }

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Prints the table of shares or saves it for Excel: of the amounts on the ballot, or of an item's final sum. */
+/** Prints or exports each flat's share of the cost, based on the amounts on the ballot or on an item's final cost. */
 import { shallowRef } from 'vue';
 import { query } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Each flat's share of what a poll would spend, and after the work of what it has cost. */
+/** Shows each flat's share of a poll's estimated costs and, once the work is done, of the final cost. */
 import { computed, reactive, shallowRef } from 'vue';
 import type { Schema } from '../../base/asked.ts';
 import { area, room } from '../../base/figures.ts';
@@ -14,15 +14,17 @@ import { T } from './words.ts';
 
 const { poll } = defineProps<{ poll: Schema<'Poll'> }>();
 const path = { community: poll.community, poll: poll.id };
-const head = shallowRef<Schema<'Shares'>>();
+
+const lastPage = shallowRef<Schema<'Shares'>>();
 async function loadPage(cursor: string | undefined): Promise<Schema<'Shares'>> {
-  head.value = await read(
+  lastPage.value = await read(
     api.GET('/api/v1/communities/{community}/polls/{poll}/shares', {
       params: { path, query: cursor ? { cursor } : {} },
     }),
   );
-  return head.value;
+  return lastPage.value;
 }
+
 const isFinal = computed(() => ['final', 'filed'].includes(poll.state));
 const finalSums = reactive<Record<number, number | null>>({});
 </script>
@@ -31,9 +33,9 @@ const finalSums = reactive<Record<number, number | null>>({});
   <section class="card">
     <h2>{{ say(T.shares) }}</h2>
     <MoreRows v-slot="{ rows }" :page="loadPage">
-      <template v-if="head">
+      <template v-if="lastPage">
         <p class="soft"
-          >{{ say(T.rule(head.unit_count, head.area_centi_m2)) }} {{ poll.meeting ? '' : say(T.agreedHint) }}</p
+          >{{ say(T.rule(lastPage.unit_count, lastPage.area_centi_m2)) }} {{ poll.meeting ? '' : say(T.agreedHint) }}</p
         >
         <ShareButtons v-bind="path" />
         <div class="share-table" tabindex="0" role="region" :aria-label="say(T.table)">
@@ -42,7 +44,7 @@ const finalSums = reactive<Record<number, number | null>>({});
               <tr>
                 <th scope="col">{{ say(T.flat) }}</th>
                 <th scope="col">{{ say(T.area) }}</th>
-                <th v-for="(cost, column) in head.costs" :key="column" scope="col"
+                <th v-for="(cost, column) in lastPage.costs" :key="column" scope="col"
                   ><span lang="zh-CN">{{ cost.name }}</span><br />{{ say(money(cost.amount)) }}</th
                 >
               </tr>

@@ -1,20 +1,20 @@
-/** Choosing the extent of a poll among the stairs of the roll. */
+/** Helpers for selecting a poll's scope from the stairwells on the roll. */
 import type { Schema } from '../../base/asked.ts';
 import { covers, type Part } from '../../base/extent.ts';
 import { findBuildingKeys, toBuildingKey } from '../../base/spelling.ts';
 
 export type Stair = Schema<'RollStair'>;
 
-/** Who owns flats in several of these stairs is one person. */
+/** Totals the owners and area. An owner with flats in several of the stairwells is counted once. */
 export const weigh = (stairs: readonly Stair[]): { people: number; area: number } => ({
   people: new Set(stairs.flatMap(({ voters }) => voters)).size,
   area: stairs.reduce((sum, stair) => sum + stair.area_centi_m2, 0),
 });
 
-/** Unlike a poll's, an empty choice has nothing in it. */
+/** Here an empty scope selects nothing, whereas in a poll it means the whole community. */
 export const isChosen = (extent: readonly Part[], stair: Stair): boolean => extent.length > 0 && covers(extent, stair);
 
-/** The stairs by building. One without a name cannot be named in an extent. */
+/** Groups stairwells by building. Unnamed buildings are skipped, because a scope cannot refer to them. */
 export function groupByBuilding(stairs: readonly Stair[]): [string, Stair[]][] {
   const buildings = new Map<string, Stair[]>();
   for (const stair of stairs)
@@ -22,33 +22,33 @@ export function groupByBuilding(stairs: readonly Stair[]): [string, Stair[]][] {
   return [...buildings];
 }
 
-/** Whether a part of the estate could decide alone. Without a roll that is not known, and so assumed. */
+/** Whether the community can be divided into smaller scopes. This is assumed while there is no roll. */
 export const hasParts = (stairs: readonly Stair[]): boolean =>
   stairs.length === 0 || (stairs.length > 1 && groupByBuilding(stairs).length > 0);
 
 /**
- * Takes `changed` in or out. The extent is in the order of the roll, and names a building with all its stairs as a
- * whole.
+ * Adds or removes the `changed` stairwells. The result is in roll order, and lists a fully selected building as one
+ * entry.
  */
 export function choose(
   stairs: readonly Stair[],
   extent: readonly Part[],
   changed: readonly Stair[],
-  isIn: boolean,
+  isSelected: boolean,
 ): Part[] {
   return groupByBuilding(stairs).flatMap(([building, all]): Part[] => {
-    const chosen = all.filter((stair) => (changed.includes(stair) ? isIn : isChosen(extent, stair)));
+    const chosen = all.filter((stair) => (changed.includes(stair) ? isSelected : isChosen(extent, stair)));
     return chosen.length === all.length
       ? [{ building }]
       : chosen.filter(({ stair }) => stair).map(({ stair }) => ({ building, stair }));
   });
 }
 
-/** These bind every owner, so no part decides them alone. */
+/** These subjects bind every owner, so the whole community must vote on them. */
 export const needsWholeEstate = (subject: string): boolean =>
   ['committee', 'recall', 'property_company', 'rules_of_procedure', 'management_rules'].includes(subject);
 
-/** The buildings of the roll that a text names, however it writes them: 3栋, 三号楼, 3#. */
+/** Finds the buildings that a text mentions, in any spelling, such as 3栋, 三号楼 or 3#. */
 export function findNamedBuildings(stairs: readonly Stair[], text: string): Part[] {
   const numbers = findBuildingKeys(text);
   return groupByBuilding(stairs).flatMap(([building]) => {

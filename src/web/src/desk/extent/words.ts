@@ -7,11 +7,11 @@ export const T = {
   whole: said('全小区', 'The whole community'),
   part: said(
     '只由部分楼栋或单元表决（例如修一栋楼的屋顶）',
-    'Only some buildings or stairwells, as for the roof of one building',
+    'Only some buildings or stairwells (for example, to repair one roof)',
   ),
   hint: said(
     '人数和面积只算范围内的房屋。公布名册以后，范围不能再改。',
-    'Only the flats inside count, by people and by area. The scope is fixed once the roll is published.',
+    'Only the owners and floor area of the selected flats count. The scope cannot change once the roll is published.',
   ),
   noRoll: said(
     '还没有业主名册。请先导入名册，再选楼栋和单元。',
@@ -24,7 +24,7 @@ export const T = {
   none: said('请勾选楼栋或单元。', 'Tick buildings or stairwells.'),
   wholeOnly: said(
     '业主委员会、物业公司、议事规则和管理规约，要由全小区表决。请改选“全小区”，或者把这些事项放到另一次表决。',
-    'Committee, property company and both sets of rules are for the whole community. Choose it, or ask these in another vote.',
+    'The whole community must vote on the committee, the property company, the rules of procedure and the management rules. Choose “The whole community”, or move these items to another vote.',
   ),
   allPay: said(
     '范围是全小区：所有业主都要投票，费用也由所有业主分摊。只修一栋楼或一个单元的，请把表决范围改成那一栋或那个单元。',
@@ -33,18 +33,18 @@ export const T = {
   onlyNamed: (named: readonly Part[]): Said =>
     said(
       `事项里写的是${extentSaid(named).zh}，表决范围却是全小区。`,
-      `The question names ${extentSaid(named).en}, but is put to the whole community.`,
+      `The item mentions ${extentSaid(named).en}, but the whole community will vote on it.`,
     ),
   apart: said(
     '这次还有要由全小区表决的事项，请把维修的事放到另一次表决。',
-    'Other questions here are for the whole community: ask about the work in another vote.',
+    'Other items in this vote need the whole community. Move the repair to a separate vote.',
   ),
   narrow: (named: readonly Part[]): Said =>
     said(`改为只由${extentSaid(named).zh}表决`, `Let only ${extentSaid(named).en} decide`),
   few: (limit: number): Said =>
     said(
       `范围内不到 ${limit} 位业主：从公布的面积合计，可能推算出谁投了什么。请事先告诉业主，不要承诺保密。`,
-      `Fewer than ${limit} owners: the published totals of area can show who chose what. Tell the owners beforehand, and do not promise secrecy.`,
+      `With fewer than ${limit} owners, the published area totals may reveal how people voted. Tell the owners beforehand, and do not promise secrecy.`,
     ),
   onlyStair: (stair: Said): Said => said(`整栋只有${stair.zh}`, `its only stairwell is ${stair.en}`),
   weight: (own: { people: number; area: number }): Said =>
@@ -55,11 +55,11 @@ export const T = {
     said(`（限${extentSaid(extent).zh}业主）`, ` (only ${extentSaid(extent).en})`),
 
   shares: said('各户预计分摊', 'Each flat’s estimated share'),
-  table: said('分摊表', 'table of shares'),
+  table: said('分摊表', 'Cost shares'),
   rule: (units: number, centi: number): Said =>
     said(
       `由 ${count(units)} 套房屋（含车位），共 ${area(centi).zh}，按面积分摊到分。这是估算，实际扣款以维修资金管理部门的账目为准。`,
-      `Split to the fen by area over ${count(units)} units with parking, ${area(centi).en} in all. It is an estimate: the fund’s office debits by its own books.`,
+      `The cost is split by floor area across ${count(units)} units, including parking spaces (${area(centi).en} in total). This is an estimate. The maintenance fund office determines the actual charges.`,
     ),
   agreedHint: said(
     '业主另有约定的，请修改这一项，选“按业主的约定”，再附上约定的表。',
@@ -67,12 +67,12 @@ export const T = {
   ),
   flat: said('房号', 'Flat'),
   area: said('面积', 'Area'),
-  print: said('打印分摊表', 'Print the shares'),
-  save: said('导出分摊表（Excel）', 'Save the shares for Excel'),
-  settle: said('完工后按结算金额分摊', 'After the work: split the final sum'),
-  finalSum: said('结算金额（元）', 'Final sum in yuan'),
+  print: said('打印分摊表', 'Print cost shares (in Chinese)'),
+  save: said('导出分摊表（Excel）', 'Export cost shares to Excel'),
+  settle: said('完工后按结算金额分摊', 'Split the final cost after the work'),
+  finalSum: said('结算金额（元）', 'Final cost (yuan)'),
   finalHint: said(
     '不能超过表决通过的金额；超出的，要重新表决。',
-    'At most the amount that was carried; more needs a new vote.',
+    'This cannot exceed the approved amount. A higher cost needs a new vote.',
   ),
 };

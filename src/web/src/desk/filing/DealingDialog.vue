@@ -1,81 +1,79 @@
 <script setup lang="ts">
-/** Records that the papers were handed in, or what the office answered. */
+/** Records the submission of a filing, or the office's response. */
 import { computed, ref, useId } from 'vue';
-import { useForm } from '../../base/form.ts';
+import type { Form } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
-import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { serviceNow } from '../../base/service.ts';
 import { api } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { fromLocal, toLocal } from '../local-time.ts';
-import DialogFrame from '../parts/DialogFrame.vue';
-import { W } from '../words.ts';
+import FormDialog from '../parts/FormDialog.vue';
 import { EVENTS, T, type OfficeEvent } from './words.ts';
 
 const { community, poll, events, knownOffice, countedAt } = defineProps<{
   community: string;
   poll: string;
   heading: string;
-  /** A single one is not asked for. */
+  /** The events to choose from. If there is only one, it is preselected. */
   events: readonly OfficeEvent[];
   knownOffice: string;
   countedAt: string | undefined;
 }>();
-const emit = defineEmits<{ close: []; done: [] }>();
+defineEmits<{ close: []; done: [] }>();
+
 const id = useId();
 const { fields, clear } = useDraft<{ event: OfficeEvent | ''; text: string }>(`dealing/${poll}/${events.join()}`, {
   event: events.length === 1 ? (events[0] ?? '') : '',
   text: '',
 });
-const [office, date] = [ref(knownOffice), ref(toLocal(new Date(serviceNow()).toISOString()).day)];
-/** Only a request for a paper can come before the count. */
+const office = ref(knownOffice);
+const date = ref(toLocal(new Date(serviceNow()).toISOString()).day);
+/** Only a request for a document can be dated before the count. */
 const firstDay = computed(() => (countedAt && fields.event !== 'asked' ? toLocal(countedAt).day : undefined));
 const choices = computed(() => events.map((value) => ({ value, name: say(EVENTS[value].name) })));
 
-const { sending, problem, wrong, key, send } = useForm();
-const record = (): Promise<void> =>
-  send(async () => {
-    const body = { ...fields, office: office.value, at: fromLocal({ day: date.value, minutes: 0 }) };
-    await api.POST('/api/v1/communities/{community}/polls/{poll}/filing/dealings', {
-      params: { path: { community, poll }, header: key(body) },
-      body,
-    });
-    clear();
-    emit('done');
+async function record(key: Form['key']): Promise<void> {
+  const body = { ...fields, office: office.value, at: fromLocal({ day: date.value, minutes: 0 }) };
+  await api.POST('/api/v1/communities/{community}/polls/{poll}/filing/dealings', {
+    params: { path: { community, poll }, header: key(body) },
+    body,
   });
+  clear();
+}
 </script>
 
 <template>
-  <DialogFrame :heading="heading" @close="$emit('close')">
-    <form @submit.prevent="record">
-      <ChoiceField
-        v-if="events.length > 1"
-        v-model="fields.event"
-        class="inline"
-        :label="say(T.event)"
-        :choices="choices"
-      />
-      <TextField
-        v-if="fields.event"
-        v-model="fields.text"
-        :label="say(EVENTS[fields.event].text)"
-        :most="fields.event === 'asked' ? 60 : 1000"
-        :optional="['handed_in', 'accepted'].includes(fields.event)"
-        :wrong="wrong['text']"
-      />
-      <TextField v-model="office" :label="say(T.which)" :most="100" :wrong="wrong['office']" />
-      <div class="field moment" :class="{ wrong: wrong['at'] }">
-        <label :for="id">{{ say(T.day) }}</label>
-        <input :id="id" v-model="date" type="date" :min="firstDay" required />
-        <p v-if="wrong['at']" class="complaint">✗ {{ wrong['at'] }}</p>
-      </div>
-      <FormProblem :problem="problem" />
-      <div class="actions">
-        <button type="submit" class="button main" :disabled="sending">{{ say(T.record) }}</button>
-        <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
-      </div>
-    </form>
-  </DialogFrame>
+  <FormDialog
+    v-slot="{ wrong }"
+    :heading="heading"
+    :button="say(T.record)"
+    :submit="record"
+    problem-below
+    @done="$emit('done')"
+    @close="$emit('close')"
+  >
+    <ChoiceField
+      v-if="events.length > 1"
+      v-model="fields.event"
+      class="inline"
+      :label="say(T.event)"
+      :choices="choices"
+    />
+    <TextField
+      v-if="fields.event"
+      v-model="fields.text"
+      :label="say(EVENTS[fields.event].text)"
+      :most="fields.event === 'asked' ? 60 : 1000"
+      :optional="['handed_in', 'accepted'].includes(fields.event)"
+      :wrong="wrong['text']"
+    />
+    <TextField v-model="office" :label="say(T.which)" :most="100" :wrong="wrong['office']" />
+    <div class="field moment" :class="{ wrong: wrong['at'] }">
+      <label :for="id">{{ say(T.day) }}</label>
+      <input :id="id" v-model="date" type="date" :min="firstDay" required />
+      <p v-if="wrong['at']" class="complaint">✗ {{ wrong['at'] }}</p>
+    </div>
+  </FormDialog>
 </template>

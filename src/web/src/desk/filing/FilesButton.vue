@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A folder in the room of one button: it takes the first files, and then opens them. */
+/** A button that uploads files to an empty folder, or opens the folder once it has files. */
 import { Paperclip, Upload } from 'lucide';
 import { ref } from 'vue';
 import { useForm } from '../../base/form.ts';
@@ -14,7 +14,7 @@ const { community, poll, folder } = defineProps<{
   community: string;
   poll: string;
   folder: string;
-  /** What is in it. */
+  /** The folder's display name. */
   name: string;
   files: number;
   mayAdd: boolean;

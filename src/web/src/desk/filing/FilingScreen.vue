@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** 备案: print, sign, upload, take one file to the office, and note its answer. */
+/**
+ * Filing (备案): staff print, sign and upload the documents, download them as a bundle, and record the office's
+ * response.
+ */
 import { Download, Files, FolderCheck, Printer, Scale, TriangleAlert } from 'lucide';
 import { computed, ref, shallowRef } from 'vue';
 import { ask } from '../../base/asked.ts';
@@ -36,68 +39,73 @@ import { ATTACHED, T } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const path = { community, poll };
-/** The screen on which each gap is closed. */
+/** The screen where each missing requirement can be resolved. */
 const REMEDIES: Readonly<Record<string, string>> = { result_not_posted: 'notices', objections: 'objections' };
 const place = usePlace();
-const asked = ask(async () => {
-  const [own, filing] = await Promise.all([
+
+const filingQuery = ask(async () => {
+  const [details, filing] = await Promise.all([
     read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } })),
     read(api.GET('/api/v1/communities/{community}/polls/{poll}/filing', { params: { path } })),
     loadWork(),
   ]);
+
   const tasks = tasksOf(place.community.value)?.tasks ?? [];
   const due = findFilingDay(poll, tasks);
-  const papers = listPapers(filing, own.items.some(hasShares));
+  const papers = listPapers(filing, details.items.some(hasShares));
+
   return {
-    own,
+    details,
     filing,
     papers,
     due,
     law: tasks.find((task) => due && findFilingDay(poll, [task]) === due)?.law,
-    verdict: judgeFiling(own.state, filing, due, own.decided_nothing),
+    verdict: judgeFiling(details.state, filing, due, details.decided_nothing),
     ready: papers.filter(({ files }) => files > 0).length,
-    counted: isCounted(own.state),
-    isClosed: own.state === 'filed' || own.state === 'cancelled',
-    // The list of the elected has its row.
+    counted: isCounted(details.state),
+    isClosed: details.state === 'filed' || details.state === 'cancelled',
+    // The list of elected members already has its own row in the table.
     warnings: filing.warnings.filter(({ key }) => key !== 'officers_missing'),
   };
 });
-const acts = computed(() => isInGroup(place.community.value));
-const refresh = (): Promise<void> => asked.again();
+const mayEdit = computed(() => isInGroup(place.community.value));
+const refresh = (): Promise<void> => filingQuery.again();
 
 const { sending, problem, send } = useForm();
 const save = (): Promise<void> =>
   send(async () =>
     saveBytes(await download(`/api/v1/communities/${community}/polls/${poll}/filing/bundle`), say(T.fileName)),
   );
-const shown = shallowRef<{ html: string; name: string }>();
+
+const printout = shallowRef<{ html: string; name: string }>();
 const print = (sheets: readonly Sheet[], name: string): Promise<void> =>
-  send(async () => void (shown.value = { html: await fetchSheets(path, sheets), name }));
+  send(async () => void (printout.value = { html: await fetchSheets(path, sheets), name }));
 function printAll(): Promise<void> {
-  const papers = asked.value?.papers ?? [];
-  // Printed before the papers are signed and uploaded, the cover would call them all missing.
+  const papers = filingQuery.value?.papers ?? [];
+  // Leave out the cover checklist until everything is uploaded, or it would list the documents as missing.
   const cover: Sheet[] = papers.every(({ files }) => files > 0) ? ['checklist'] : [];
   return print([...cover, ...papers.flatMap(({ sheet }) => sheet ?? []), 'details', 'whereabouts'], say(T.allSheets));
 }
 
-/** Why the minutes are being written. They are asked for before they would be printed with blanks. */
-const writing = ref<'alone' | 'to_print'>();
+/** Why the minutes dialog is open. It opens before printing if the minutes would otherwise have blanks. */
+const minutesPurpose = ref<'alone' | 'to_print'>();
 async function beginPrinting(): Promise<void> {
-  if (acts.value && !asked.value?.filing.minutes.host) writing.value = 'to_print';
+  if (mayEdit.value && !filingQuery.value?.filing.minutes.host) minutesPurpose.value = 'to_print';
   else await printAll();
 }
-async function showMinutes(): Promise<void> {
-  const prints = writing.value === 'to_print';
-  await asked.again();
-  if (prints) await printAll();
+
+async function onMinutesSaved(): Promise<void> {
+  const shouldPrint = minutesPurpose.value === 'to_print';
+  await filingQuery.again();
+  if (shouldPrint) await printAll();
 }
 </script>
 
 <template>
   <h1 class="unseen">{{ say(T.heading) }}</h1>
   <AskedPart
-    v-slot="{ value: { own, filing, papers, due, law, verdict, ready, counted, isClosed, warnings } }"
-    :asked="asked"
+    v-slot="{ value: { details, filing, papers, due, law, verdict, ready, counted, isClosed, warnings } }"
+    :asked="filingQuery"
   >
     <PageActions v-if="counted">
       <button
@@ -123,7 +131,7 @@ async function showMinutes(): Promise<void> {
       <div class="grow" role="status">
         <h2>{{ say(verdict.heading) }}</h2>
         <p
-          >{{ say(acts || isClosed ? verdict.advice : T.keptByEstate) }}
+          >{{ say(mayEdit || isClosed ? verdict.advice : T.keptByEstate) }}
           <b v-if="due && verdict.isDue">{{ say(describeDaysLeft(due, serviceNow())) }}</b></p
         >
       </div>
@@ -134,7 +142,7 @@ async function showMinutes(): Promise<void> {
       </div>
     </section>
     <ul
-      v-if="counted && own.state !== 'filed' && !own.decided_nothing && filing.gaps.length > 0"
+      v-if="counted && details.state !== 'filed' && !details.decided_nothing && filing.gaps.length > 0"
       class="panel warn filing-gaps"
     >
       <li v-for="gap in filing.gaps" :key="gap.key">
@@ -148,29 +156,29 @@ async function showMinutes(): Promise<void> {
           folder="boxes"
           :name="say(T.boxPhotos)"
           :files="0"
-          :may-add="acts"
+          :may-add="mayEdit"
           @changed="refresh"
         />
       </li>
     </ul>
-    <template v-if="own.state !== 'cancelled' && (!own.decided_nothing || filing.dealings.length > 0)">
+    <template v-if="details.state !== 'cancelled' && (!details.decided_nothing || filing.dealings.length > 0)">
       <div class="grid filing-main">
         <PapersTable
           v-bind="path"
           :papers="papers"
-          :acts="acts"
+          :acts="mayEdit"
           :is-counted="counted"
           :has-minutes="filing.minutes.host !== ''"
           @print="(sheet, name) => print([sheet], name)"
-          @write="writing = 'alone'"
+          @write="minutesPurpose = 'alone'"
           @changed="refresh"
         />
         <OfficePart
           v-bind="path"
-          :state="own.state"
-          :counted-at="own.periods.find(({ period }) => period === 'filing')?.began"
+          :state="details.state"
+          :counted-at="details.periods.find(({ period }) => period === 'filing')?.began"
           :filing="filing"
-          :acts="acts"
+          :acts="mayEdit"
           @changed="refresh"
         />
       </div>
@@ -178,7 +186,7 @@ async function showMinutes(): Promise<void> {
         <FoldPart :icon="Files" :title="say(T.attached)" :hint="say(T.attachedHint)">
           <p>{{ say(T.attachedHow) }}</p>
           <SheetButton v-for="(name, sheet) in ATTACHED" :key="sheet" v-bind="path" :sheet="sheet" :name="say(name)" />
-          <ShareButtons v-if="own.items.some(hasShares)" v-bind="path" />
+          <ShareButtons v-if="details.items.some(hasShares)" v-bind="path" />
         </FoldPart>
         <FoldPart
           v-if="warnings.length > 0"
@@ -191,7 +199,7 @@ async function showMinutes(): Promise<void> {
             <li v-for="warning in warnings" :key="warning.en">
               {{ say(warning) }}
               <RouterLink
-                v-if="WARNING_PLACES[warning.key] && own.state !== 'filed'"
+                v-if="WARNING_PLACES[warning.key] && details.state !== 'filed'"
                 :to="linkTo(WARNING_PLACES[warning.key] ?? '', community, poll)"
                 >{{
                   say(T.remedy)
@@ -207,12 +215,12 @@ async function showMinutes(): Promise<void> {
       </div>
     </template>
     <MinutesDialog
-      v-if="writing"
+      v-if="minutesPurpose"
       v-bind="path"
       :minutes="filing.minutes"
-      @close="writing = undefined"
-      @changed="showMinutes"
+      @close="minutesPurpose = undefined"
+      @changed="onMinutesSaved"
     />
   </AskedPart>
-  <SheetView v-if="shown" :html="shown.html" :name="shown.name" @close="shown = undefined" />
+  <SheetView v-if="printout" :html="printout.html" :name="printout.name" @close="printout = undefined" />
 </template>

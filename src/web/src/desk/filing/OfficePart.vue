@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What was handed to the office, what it answered, and what is still to come. */
+/** A timeline of submissions to the office, its responses, and the remaining steps. */
 import { X } from 'lucide';
 import { computed, ref, shallowRef } from 'vue';
 import type { Said } from '../../audit/said.ts';
@@ -25,13 +25,14 @@ const { community, poll, state, filing } = defineProps<{
 }>();
 const emit = defineEmits<{ changed: [] }>();
 const path = { community, poll };
-const last = computed(() => findLastStep(filing.dealings));
-const awaitsPapers = computed(
-  () => state !== 'filed' && last.value?.event !== 'handed_in' && last.value?.event !== 'accepted',
+
+const lastStep = computed(() => findLastStep(filing.dealings));
+const awaitsSubmission = computed(
+  () => state !== 'filed' && lastStep.value?.event !== 'handed_in' && lastStep.value?.event !== 'accepted',
 );
-const toCome = computed(() => [
-  ...(awaitsPapers.value ? [last.value ? T.handInAgain : T.handIn] : []),
-  ...(state === 'filed' ? [] : [last.value?.event === 'accepted' ? T.tellOwners : T.acceptAndTell]),
+const remainingSteps = computed(() => [
+  ...(awaitsSubmission.value ? [lastStep.value ? T.handInAgain : T.handIn] : []),
+  ...(state === 'filed' ? [] : [lastStep.value?.event === 'accepted' ? T.tellOwners : T.acceptAndTell]),
 ]);
 const isSetback = ({ event }: Schema<'DealingShown'>): boolean => event === 'returned' || event === 'refused';
 
@@ -42,21 +43,22 @@ interface Recording {
 const buttons = computed((): Recording[] => {
   if (!isCounted(state)) return [{ heading: T.recordAsked, events: ['asked'] }];
   const answer: Recording = { heading: T.recordAnswer, events: ['accepted', 'returned', 'asked', 'refused'] };
-  if (state === 'filed' || last.value?.event === 'accepted') return [answer];
-  return [{ heading: last.value ? T.recordHandedInAgain : T.recordHandedIn, events: ['handed_in'] }, answer];
+  if (state === 'filed' || lastStep.value?.event === 'accepted') return [answer];
+  return [{ heading: lastStep.value ? T.recordHandedInAgain : T.recordHandedIn, events: ['handed_in'] }, answer];
 });
+
 const recording = shallowRef<Recording>();
 function showRecorded(): void {
   recording.value = undefined;
   emit('changed');
 }
 
-const removing = ref('');
+const idToRemove = ref('');
 async function remove(): Promise<void> {
   await api.DELETE('/api/v1/communities/{community}/polls/{poll}/filing/dealings/{dealing}', {
-    params: { path: { ...path, dealing: removing.value } },
+    params: { path: { ...path, dealing: idToRemove.value } },
   });
-  removing.value = '';
+  idToRemove.value = '';
   emit('changed');
 }
 </script>
@@ -65,27 +67,31 @@ async function remove(): Promise<void> {
   <section class="card filing-office">
     <h2>{{ say(T.office) }}</h2>
     <ol class="filing-trail">
-      <li v-for="own in filing.dealings" :key="own.id" :class="own === last && isSetback(own) ? 'now' : 'done'">
+      <li
+        v-for="entry in filing.dealings"
+        :key="entry.id"
+        :class="entry === lastStep && isSetback(entry) ? 'now' : 'done'"
+      >
         <p class="row">
-          <b class="grow" :class="{ 'is-warn': isSetback(own) }">{{ say(EVENTS[own.event].name) }}</b>
-          <small>{{ say(day(own.at)) }}</small>
+          <b class="grow" :class="{ 'is-warn': isSetback(entry) }">{{ say(EVENTS[entry.event].name) }}</b>
+          <small>{{ say(day(entry.at)) }}</small>
           <button
             v-if="acts && state !== 'filed'"
             type="button"
             class="quiet"
             :aria-label="say(T.remove)"
             :title="say(T.remove)"
-            @click="removing = own.id"
+            @click="idToRemove = entry.id"
             ><AppIcon :icon="X" /></button
           >
         </p>
-        <p v-if="own.before_count && state !== 'filed'" class="note warn">{{ say(T.beforeCount) }}</p>
-        <p class="soft small" lang="zh-CN">{{ own.office }}</p>
-        <p v-if="own.text" class="text" :class="{ 'note warn': isSetback(own) }" lang="zh-CN">{{ own.text }}</p>
+        <p v-if="entry.before_count && state !== 'filed'" class="note warn">{{ say(T.beforeCount) }}</p>
+        <p class="soft small" lang="zh-CN">{{ entry.office }}</p>
+        <p v-if="entry.text" class="text" :class="{ 'note warn': isSetback(entry) }" lang="zh-CN">{{ entry.text }}</p>
       </li>
-      <li v-for="step in toCome" :key="step.en"><p class="soft">{{ say(step) }}</p></li>
+      <li v-for="step in remainingSteps" :key="step.en"><p class="soft">{{ say(step) }}</p></li>
     </ol>
-    <div v-if="filing.answer_files > 0 || (acts && last)" class="row">
+    <div v-if="filing.answer_files > 0 || (acts && lastStep)" class="row">
       <span class="grow small">{{ say(T.answer) }}</span>
       <FilesButton
         v-bind="path"
@@ -97,11 +103,18 @@ async function remove(): Promise<void> {
       />
     </div>
     <footer v-if="acts">
-      <button v-for="own in buttons" :key="own.heading.en" type="button" class="button" @click="recording = own">{{
-        say(own.heading)
-      }}</button>
+      <button
+        v-for="action in buttons"
+        :key="action.heading.en"
+        type="button"
+        class="button"
+        @click="recording = action"
+        >{{
+          say(action.heading)
+        }}</button
+      >
     </footer>
-    <Teleport v-if="recording || removing" to="#content">
+    <Teleport v-if="recording || idToRemove" to="#content">
       <DealingDialog
         v-if="recording"
         v-bind="path"
@@ -119,7 +132,7 @@ async function remove(): Promise<void> {
         :reasons="[{ value: 'mistake', name: T.remove }]"
         :name="T.remove"
         :act="remove"
-        @close="removing = ''"
+        @close="idToRemove = ''"
       />
     </Teleport>
   </section>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One row for each paper: print it, upload it signed, and see whether it is ready. */
+/** Lists the filing documents, each with its status and buttons to print it and upload the signed copy. */
 import { Check, CircleAlert, LockKeyhole, Pencil, Printer } from 'lucide';
 import { useRoute } from 'vue-router';
 import { say } from '../../base/lang.ts';
@@ -12,14 +12,14 @@ defineProps<{
   community: string;
   poll: string;
   papers: readonly Paper[];
-  /** Whether the reader prepares the filing. */
+  /** Whether the user may edit the filing. */
   acts: boolean;
   isCounted: boolean;
   hasMinutes: boolean;
 }>();
 defineEmits<{ print: [sheet: Sheet, name: string]; write: []; changed: [] }>();
-/** The paper that a task's link asks for. */
-const wanted = useRoute().query['paper'];
+/** The document to highlight, if the user followed a task's link. */
+const highlightedKey = useRoute().query['paper'];
 </script>
 
 <template>
@@ -29,7 +29,7 @@ const wanted = useRoute().query['paper'];
         <tr>
           <td class="minor"></td>
           <th scope="col">{{ say(T.paper) }}</th>
-          <th scope="col">{{ say(T.print) }}</th>
+          <th scope="col">{{ say(T.printColumn) }}</th>
           <th scope="col">{{ say(T.uploadSigned) }}</th>
           <th scope="col" class="number minor">{{ say(T.state) }}</th>
         </tr>
@@ -38,12 +38,12 @@ const wanted = useRoute().query['paper'];
         <tr
           v-for="({ key, name, note, sheet, source, files }, index) in papers"
           :key="key"
-          :class="{ lacking: isCounted && files === 0, wanted: key === wanted && files === 0 }"
+          :class="{ lacking: isCounted && files === 0, wanted: key === highlightedKey && files === 0 }"
         >
           <td class="soft minor">{{ index + 1 }}</td>
           <th scope="row">
             <strong>{{ say(name) }}</strong>{{ ' '
-            }}<span v-if="key === wanted && files === 0" class="tag lamp">{{ say(T.wanted) }}</span>
+            }}<span v-if="key === highlightedKey && files === 0" class="tag lamp">{{ say(T.wanted) }}</span>
             <small v-if="note">{{ say(note) }}</small>
           </th>
           <td>

@@ -1,4 +1,4 @@
-/** The papers of a filing: what each is called, who signs it, and where it comes from. */
+/** The documents in a filing, with their names, signatories and sources. */
 import type { operations } from '../../api/types.ts';
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
@@ -8,21 +8,23 @@ import { api, read } from '../client.ts';
 export type Sheet = operations['filing_print_sheet']['parameters']['path']['sheet'] | 'shares';
 
 export interface Paper {
-  /** Its folder. */
+  /** The name of the document's upload folder. */
   readonly key: string;
   readonly name: Said;
   readonly note?: Said;
-  /** Missing if the service cannot print it. */
+  /** The printout to request, if the server can generate this document. */
   readonly sheet?: Sheet;
-  /** Where to get it instead. */
+  /** Where to get the document if it cannot be printed here. */
   readonly source?: Said;
   readonly files: number;
 }
 
 const FROM_COMPANIES = said('向各家要', 'from the companies');
 
-/** The service's names are written for the printed checklist; a row has less room. */
-const KNOWN: Readonly<Record<string, Partial<Paper>>> = {
+/**
+ * Display details for known documents. The server's names suit the printed checklist, but are too long for a table row.
+ */
+const KNOWN_DOCUMENTS: Readonly<Record<string, Partial<Paper>>> = {
   application: { name: said('备案申请表', 'Application'), source: said('用街道的表', 'the office’s own form') },
   minutes: {
     name: said('会议记录和决定', 'Minutes and decisions'),
@@ -38,38 +40,38 @@ const KNOWN: Readonly<Record<string, Partial<Paper>>> = {
   covenant: { sheet: 'covenant' },
   members: {
     name: said('当选名单', 'Elected members'),
-    note: said('分工空着的请手填；主任签字', 'write in missing offices; the head signs'),
+    note: said('分工空着的请手填；主任签字', 'fill in any missing positions; signed by the director'),
     sheet: 'members',
   },
   pledges: { note: said('每位委员签名', 'signed by each member'), sheet: 'pledge_form' },
   bids: { source: FROM_COMPANIES },
   fund_plan: {
-    name: said('维修资金使用方案', 'Plan for the fund'),
+    name: said('维修资金使用方案', 'Maintenance fund spending plan'),
     note: said(
       '项目、范围、预算、由谁分摊、怎样选施工单位、验收办法、工期',
-      'work, extent, budget, who pays, choice of contractor, acceptance, dates',
+      'work, scope, budget, who pays, choice of contractor, inspection and schedule',
     ),
   },
   fund_offers: { source: FROM_COMPANIES },
   fund_shares: { name: said('各户分摊表', 'Each flat’s share'), note: said('盖章', 'stamped') },
 };
-const ASKED = said('街道：请另交这一份', 'The office asks for this too');
+const REQUESTED_NOTE = said('街道：请另交这一份', 'Requested by the office');
 
 export function listPapers({ checklist, dealings }: Schema<'Filing'>, hasShares: boolean): Paper[] {
   return checklist.map(({ key, zh, en, files }) => ({
     key,
     name: said(zh, en),
     files,
-    ...KNOWN[key],
+    ...KNOWN_DOCUMENTS[key],
     ...(key === 'fund_shares' && hasShares && { sheet: 'shares' as const }),
-    ...(dealings.some(({ id }) => id === key) && { note: ASKED }),
+    ...(dealings.some(({ id }) => id === key) && { note: REQUESTED_NOTE }),
   }));
 }
 
 const STYLE = /<style>[^]*?<\/style>/g;
 const BODY = /<body[^>]*>([^]*)<\/body>/;
 
-/** Fetches sheets as one document. Each style has a class of its own, so they can share it. */
+/** Combines several printouts into one document. Their styles use distinct classes, so they do not conflict. */
 export async function fetchSheets(
   path: { community: string; poll: string },
   sheets: readonly Sheet[],
@@ -88,6 +90,7 @@ export async function fetchSheets(
           ),
     ),
   );
+
   const styles = new Set(pages.flatMap((page) => page.match(STYLE) ?? []));
   return `${[...styles].join('')}<body>${pages.map((page) => BODY.exec(page)?.[1] ?? '').join('')}</body>`;
 }

@@ -1,4 +1,4 @@
-/** Where a filing stands, in one sentence, and the one thing to do next. */
+/** Summarises the status of a filing and its next step. */
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 import { dayNamed } from '../calendar.ts';
@@ -13,78 +13,78 @@ export interface Verdict {
   readonly isDue: boolean;
 }
 
-/**
- * The last submission or decision. A request for another paper changes neither, nor does a record with an impossible
- * day.
- */
+/** Returns the latest submission or decision, ignoring document requests and entries dated before the count. */
 export const findLastStep = (dealings: readonly Schema<'DealingShown'>[]): Schema<'DealingShown'> | undefined =>
   dealings.filter(({ event, before_count: isMisdated }) => event !== 'asked' && !isMisdated).pop();
 
 const SIGN = said('打印，签字，拍照上传。', 'Print, sign and upload them.');
 const HAND_IN = said('下载备案包，交上去以后在这里记下。', 'Download the bundle, hand it in, and record that here.');
 
-/** `due` is the last day, `2027-06-22`. */
+/** `due` is the filing deadline, such as `2027-06-22`. */
 export function judgeFiling(
   state: string,
   { checklist, gaps, dealings }: Schema<'Filing'>,
   due: string | undefined,
   isUndecided = false,
 ): Verdict {
-  const settled = (heading: Said, advice: Said): Verdict => ({ heading, advice, isDue: false });
+  const withoutDeadline = (heading: Said, advice: Said): Verdict => ({ heading, advice, isDue: false });
+
   if (state === 'filed')
-    return settled(
+    return withoutDeadline(
       said('已经备案', 'Filed'),
       said('材料还可以打印、下载。', 'The documents can still be printed and downloaded.'),
     );
   if (state === 'cancelled')
-    return settled(
+    return withoutDeadline(
       said('表决已取消，不用备案', 'The vote is cancelled'),
       said('没有要交的材料。', 'There is nothing to file.'),
     );
   if (isUndecided)
-    return settled(
-      said('没有形成决定，不用备案', 'Nothing is decided, so nothing is filed'),
+    return withoutDeadline(
+      said('没有形成决定，不用备案', 'No decision was reached, so there is nothing to file'),
       said(
         '请把结果告诉街道。要留底的，可以下载或打印全部材料。',
         'Tell the office the result. You can download or print all documents to keep.',
       ),
     );
   if (!isCounted(state))
-    return settled(
-      said('计票完成以后才能备案', 'Filing comes after the count'),
+    return withoutDeadline(
+      said('计票完成以后才能备案', 'You can file once the votes are counted'),
       said('申请表这些材料，现在就可以准备。', 'You can prepare the application now.'),
     );
 
-  const [event, missing] = [findLastStep(dealings)?.event, checklist.filter((line) => line.missing).length];
+  const event = findLastStep(dealings)?.event;
+  const missing = checklist.filter((line) => line.missing).length;
   if (event === 'accepted') {
     const heading = said('街道已经准予备案', 'The office has accepted the filing');
     if (state !== 'final')
-      return settled(
+      return withoutDeadline(
         heading,
         said('结果生效以后，回到这一页告诉业主。', 'Come back to tell the owners once the result is final.'),
       );
     return {
-      ...settled(heading, said('还差最后一步：告诉业主。', 'One step is left: tell the owners.')),
+      ...withoutDeadline(heading, said('还差最后一步：告诉业主。', 'One step is left: tell the owners.')),
       next: 'finish',
     };
   }
   if (event === 'refused')
-    return settled(
+    return withoutDeadline(
       said('街道不予备案', 'The office has refused the filing'),
       said('请问清理由和补救的办法。', 'Ask why, and what can be done.'),
     );
-  const owesPaper = missing > 0 && dealings[dealings.length - 1]?.event === 'asked';
-  if (event === 'handed_in' && !owesPaper) {
+
+  const hasOpenRequest = missing > 0 && dealings[dealings.length - 1]?.event === 'asked';
+  if (event === 'handed_in' && !hasOpenRequest) {
     const upload = said(
       `还有 ${missing} 份没有上传留底；没有交给街道的，请补交。`,
-      `Documents without a copy here: ${missing}. Hand in any that the office lacks.`,
+      `Documents not uploaded yet: ${missing}. Submit any that the office has not received.`,
     );
-    const advice = missing > 0 ? upload : said('有了答复，请在这里记下。', 'Record its answer here.');
-    return settled(said('已经递交，等街道答复', 'Handed in: waiting for the office'), advice);
+    const advice = missing > 0 ? upload : said('有了答复，请在这里记下。', 'Record the office’s response here.');
+    return withoutDeadline(said('已经递交，等街道答复', 'Submitted and awaiting the office’s response'), advice);
   }
   if (event === 'returned')
     return {
-      heading: said('退回补正，改好再交', 'Returned: correct it and hand it in again'),
+      heading: said('退回补正，改好再交', 'Returned for correction. Please resubmit'),
       advice: SIGN,
       next: 'print',
       isDue: true,
@@ -99,11 +99,12 @@ export function judgeFiling(
     );
     return { heading, advice: SIGN, next: 'print', isDue: true };
   }
+
   const heading = said(`材料齐了${until.zh}`, `All documents are ready${until.en}`);
   if (gaps.length > 0)
     return {
       heading,
-      advice: said('交以前，请看下面还缺什么。', 'First see below what else is missing.'),
+      advice: said('交以前，请看下面还缺什么。', 'Before you submit, check the outstanding items below.'),
       isDue: true,
     };
   return { heading, advice: HAND_IN, next: 'download', isDue: true };

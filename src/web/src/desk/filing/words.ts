@@ -1,24 +1,24 @@
 import { said, type Said } from '../../audit/said.ts';
 import { withTitles } from '../../base/titles.ts';
 
-/** The sheets that the service adds to the bundle by itself. */
+/** The printouts that the server adds to the bundle automatically. */
 export const ATTACHED = {
   checklist: said('材料清单', 'checklist'),
-  details: said('明细表', 'who took part'),
+  details: said('明细表', 'list of participants'),
   whereabouts: said('“选票在哪里”', '“Where are the ballots?”'),
 };
 
-/** What can happen at the office, and what is written down with it. */
+/** The events in a filing, each with the label of its text field. */
 export const EVENTS = {
   asked: {
     name: said('要求另交材料', 'Requested another document'),
     text: said('材料名称（会加进清单）', 'Document name (added to the checklist)'),
   },
   handed_in: {
-    name: said('已递交', 'Handed in'),
+    name: said('已递交', 'Submitted'),
     text: said('收件回执的编号（可以不填）', 'Receipt number (optional)'),
   },
-  returned: { name: said('退回补正', 'Returned for correction'), text: said('要补正什么', 'What is to be completed') },
+  returned: { name: said('退回补正', 'Returned for correction'), text: said('要补正什么', 'Required corrections') },
   accepted: {
     name: said('准予备案', 'Accepted'),
     text: said('备案编号（可以不填）', 'Filing number (optional)'),
@@ -30,32 +30,33 @@ export type OfficeEvent = keyof typeof EVENTS;
 export const T = {
   beforeCount: said(
     '这个日期在计票以前，不算数。请删去这一条，按实际的日期重记。',
-    'This day is before the count, so it does not count. Remove the record and enter the real day.',
+    'This entry is dated before the count, so it is ignored. Delete it and enter the correct date.',
   ),
   heading: said('备案', 'Filing'),
   download: said('下载备案包', 'Download the bundle'),
   fileName: said('备案包.zip', 'filing.zip'),
-  printAll: said('全部打印', 'Print all'),
+  printAll: said('全部打印', 'Print all (in Chinese)'),
   allSheets: said('备案材料', 'Filing documents'),
   remedy: said('去处理', 'Resolve'),
-  boxPhotos: said('开箱照片', 'Photos of the opening'),
+  boxPhotos: said('开箱照片', 'Photos of the ballot box opening'),
 
-  paper: said('材料', 'Paper'),
+  paper: said('材料', 'Document'),
   print: said('打印', 'Print'),
-  printOne: ({ zh, en }: Said) => said(`打印${zh}`, `Print: ${en}`),
+  printColumn: said('打印', 'Print (in Chinese)'),
+  printOne: ({ zh, en }: Said) => said(`打印${zh}`, `Print (in Chinese): ${en}`),
   afterCount: said('计票以后', 'after the count'),
-  ownPaper: said('自己准备', 'your own'),
-  uploadSigned: said('签字后上传', 'Upload it signed'),
+  ownPaper: said('自己准备', 'provide your own'),
+  uploadSigned: said('签字后上传', 'Signed copy'),
   upload: said('上传', 'Upload'),
   wanted: said('先传这一份', 'this one first'),
   files: (count: number) => said(`${count} 个文件`, `${count} ${count === 1 ? 'file' : 'files'}`),
-  state: said('状态', 'State'),
+  state: said('状态', 'Status'),
   ready: said('已备好', 'Ready'),
   readyOf: (ready: number, all: number) => said(`${ready} / ${all} 份`, `${ready} of ${all}`),
   lacking: said('还没有', 'Missing'),
   personal: said(
     '备案包有个人信息，只交街道，不要发到群里。',
-    'The bundle has personal data: give it to the office only.',
+    'The bundle contains personal data. Give it only to the subdistrict office.',
   ),
   askOffice: said(
     '清单上是常见的材料。请先问街道还要什么。',
@@ -69,38 +70,38 @@ export const T = {
     'Dates, figures and decisions are filled in for you.',
   ),
   host: said('主持人', 'Chaired by'),
-  recorder: said('记录人', 'Written by'),
+  recorder: said('记录人', 'Minutes taken by'),
   guests: said('列席的单位和人员（可以不填）', 'Also present (optional)'),
   remarks: said('其他要记的事（可以不填）', 'Anything else (optional)'),
-  saved: said('会议记录已保存。', 'The minutes are saved.'),
+  saved: said('会议记录已保存。', 'Minutes saved.'),
 
-  attached: said('系统附上的材料', 'Added for you'),
+  attached: said('系统附上的材料', 'Included automatically'),
   attachedHint: said('不用上传', 'no upload needed'),
   attachedHow: said(
     '明细表、公告、张贴照片和送达登记表都在备案包里。街道要纸的：解压备案包，打开里面的“全部打印.html”。',
-    'The bundle also has who took part, the notices, their photos and the register of deliveries. To print all of it, unpack it and open the combined HTML file.',
+    'The bundle also includes the list of participants, the notices, photos of them on display, and the delivery register. To print everything, unzip it and open the combined HTML file.',
   ),
   warnings: (count: number) => said(`${count} 条提醒`, `${count} ${count === 1 ? 'warning' : 'warnings'}`),
   warningsHint: said('会写在材料清单上', 'printed on the checklist'),
   basis: said('期限的依据', 'Source of the deadline'),
 
-  office: said('街道怎么说', 'What the office said'),
-  handIn: said('递交', 'Hand it in'),
-  handInAgain: said('再次递交', 'Hand it in again'),
+  office: said('街道怎么说', 'The office’s response'),
+  handIn: said('递交', 'Submit'),
+  handInAgain: said('再次递交', 'Resubmit'),
   acceptAndTell: said('准予备案，告诉业主', 'Once accepted, tell the owners'),
   tellOwners: said('告诉业主', 'Tell the owners'),
   recordHandedIn: said('记下已递交', 'Record the submission'),
   recordHandedInAgain: said('记下再次递交', 'Record another submission'),
   recordAnswer: said('记下街道的答复', 'Record the office’s answer'),
   recordAsked: said('记下街道另外要的材料', 'Add a document that the office wants'),
-  event: said('街道的答复', 'The answer'),
+  event: said('街道的答复', 'Response'),
   which: said('受理单位', 'Office'),
-  day: said('哪一天', 'Day'),
-  record: said('记下来', 'Record it'),
-  remove: said('记错了，删除', 'A mistake: delete'),
+  day: said('哪一天', 'Date'),
+  record: said('记下来', 'Save'),
+  remove: said('记错了，删除', 'Delete this entry'),
   removeNote: said(
     '这一条和附在它上面的文件会删除，不能恢复。别的材料不受影响。',
-    'This entry and the files attached to it are deleted for good. Other documents stay.',
+    'This entry and its files will be permanently deleted. Other documents are not affected.',
   ),
   answer: said('收件回执和书面答复', 'Receipts and written answers'),
   finish: said('最后一步：公开“已经备案”', 'Last step: make the filing public'),
@@ -112,10 +113,10 @@ export const T = {
   newPoll: said('新建表决', 'New vote'),
   keptByEstate: said(
     '这一页由小区的工作人员填写。街道的答复请直接告诉他们。',
-    'The community’s staff keep this page. The office gives its answer to them.',
+    'The community’s staff maintain this page. Please give them the office’s response directly.',
   ),
-  toProgress: said('看进度', 'See the progress'),
-  toCancelled: said('查看或重新开始', 'See it, or begin again'),
+  toProgress: said('看进度', 'View progress'),
+  toCancelled: said('查看或重新开始', 'View or start again'),
   noneFiled: said(
     '还没有哪次业主大会表决办完。结果生效以后，它的结果和材料会留在这里。记名表决在“意见与签名”里。',
     'No vote has a final result yet. Recorded votes are under Asking owners.',

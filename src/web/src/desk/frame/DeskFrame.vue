@@ -1,8 +1,5 @@
 <script setup lang="ts">
-/**
- * What surrounds every screen: the side with the menu, the top bar, and the head with the tabs of the entry that is
- * open.
- */
+/** The console's layout: the sidebar, the top bar, and the page header with the active menu entry's tabs. */
 import { CircleQuestionMark, ExternalLink, Menu } from 'lucide';
 import { computed, nextTick, provide, ref, useTemplateRef, watch } from 'vue';
 import { RouterLink, useRoute } from 'vue-router';
@@ -27,41 +24,46 @@ import SideMenu from './SideMenu.vue';
 import TaskBadge from './TaskBadge.vue';
 
 defineEmits<{ leave: [] }>();
+
 const route = useRoute();
 const screen = computed(() => route.meta['screen'] as Screen | undefined);
-/** An office's screens are about all its estates, so the frame shows none of them. */
+/** An office's screens cover all its communities, so the layout shows the office instead of one community. */
 const offices = computed(() => (screen.value?.path.startsWith('overview') ? session.me?.offices : undefined));
 const { community: place } = usePlace();
 const shownPoll = useShownPoll();
 const community = computed(() => (offices.value ? undefined : place.value));
 watch(community, (shown) => (service.community = shown?.community ?? ''), { immediate: true });
+
 const poll = computed(() => (offices.value ? undefined : shownPoll.value));
 const hasOtherPoll = computed(() => community.value?.polls.some((other) => other.poll !== poll.value?.id));
 provide(
   DIALOG_SUBJECT,
   computed(() => (screen.value?.of === 'poll' && hasOtherPoll.value ? poll.value?.title : undefined)),
 );
-/** On the screens that are about the whole estate, the top bar names its committee instead of one poll. */
+
+/** On community-wide screens, the top bar shows the committee instead of a poll. */
 const committee = computed(() => {
-  const isOfEstate = screen.value
+  const isCommunityWide = screen.value
     ? ESTATE_TABS.includes(screen.value.path.split('/')[0] ?? '')
     : !isAboutOnePoll(community.value);
-  return isOfEstate ? tasksOf(community.value)?.committee : undefined;
+  return isCommunityWide ? tasksOf(community.value)?.committee : undefined;
 });
 const publicPage = computed(() => {
   if (committee.value) return `/e/${community.value?.community}`;
   return poll.value && poll.value.state !== 'draft' ? `/p/${poll.value.id}` : undefined;
 });
+
 const roles = computed(() => rolesIn(community.value));
 const hasOtherWork = computed(() => {
-  const { operator, company_of: company, roles: own = [] } = session.me ?? {};
+  const { operator, company_of: company, roles: grants = [] } = session.me ?? {};
   return (
     Boolean(operator) ||
     company !== undefined ||
-    own.some(({ role }) => role !== 'supervisor') ||
+    grants.some(({ role }) => role !== 'supervisor') ||
     !work.value?.communities.every(isOnlySupervised)
   );
 });
+
 const entries = computed(() =>
   buildMenu({
     roles: [
@@ -87,34 +89,38 @@ watch(
   { immediate: true },
 );
 
-/** On a phone the side is out of sight until it is asked for. */
-const isSideOpen = ref(false);
+/** On a phone, the sidebar is hidden until the user opens it. */
+const isSidebarOpen = ref(false);
 const content = useTemplateRef<HTMLElement>('content');
 let chosenEntry: MenuEntry | undefined;
 function chooseEntry(chosen: MenuEntry): void {
-  isSideOpen.value = false;
+  isSidebarOpen.value = false;
   chosenEntry = chosen;
 }
-/** The screens of two polls look alike, so a switch that the menu has made is said aloud. */
+
+/** Tells the user when a menu link has switched poll, because the screens of different polls look alike. */
 function announceSwitch(): void {
   const title = community.value?.polls.find(
     ({ poll: id }) => id === chosenEntry?.otherPoll && id === route.params['poll'],
   )?.title;
-  if (title) tell(said(`已切换到《${title}》：待办在这次表决里`, `Switched to “${title}”, where the task is`));
+  if (title) tell(said(`已切换到《${title}》：待办在这次表决里`, `Switched to “${title}”, which has the pending task`));
   chosenEntry = undefined;
 }
+
 watch([() => route.path, () => community.value?.community], async () => {
-  isSideOpen.value = false;
+  isSidebarOpen.value = false;
   announceSwitch();
   await nextTick();
-  // Keyboard and screen reader begin at the top of the new screen.
+  // Move keyboard and screen reader focus to the top of the new screen.
   content.value?.focus({ preventScroll: true });
 });
-async function openSide(): Promise<void> {
-  isSideOpen.value = true;
+
+async function openSidebar(): Promise<void> {
+  isSidebarOpen.value = true;
   await nextTick();
   document.querySelector<HTMLElement>('.menu a')?.focus();
 }
+
 const T = {
   skip: said('跳到内容', 'Skip to the content'),
   bar: said('表决和账号', 'Vote and account'),
@@ -124,18 +130,18 @@ const T = {
 </script>
 
 <template>
-  <div class="frame" :class="{ 'side-open': isSideOpen }" @keydown.esc="isSideOpen = false">
+  <div class="frame" :class="{ 'side-open': isSidebarOpen }" @keydown.esc="isSidebarOpen = false">
     <a class="skip" href="#content" @click.prevent="content?.focus()">{{ say(T.skip) }}</a>
     <SideMenu :community="community" :offices="offices" :entries="entries" @chosen="chooseEntry" />
-    <div v-if="isSideOpen" class="veil" @click="isSideOpen = false"></div>
+    <div v-if="isSidebarOpen" class="veil" @click="isSidebarOpen = false"></div>
     <div class="grow">
       <section class="topbar" :aria-label="say(T.bar)">
         <button
           type="button"
           class="tool menu-button"
-          :aria-expanded="isSideOpen"
+          :aria-expanded="isSidebarOpen"
           aria-controls="menu"
-          @click="openSide"
+          @click="openSidebar"
           ><AppIcon :icon="Menu" />{{ say(W.menu) }}</button
         >
         <div v-if="committee" class="poll-switch"

@@ -1,31 +1,31 @@
 <script setup lang="ts">
-/**
- * A few choices under a button. It closes after a choice, with Esc, and when the mouse or the keyboard goes elsewhere.
- */
+/** A dropdown menu. It closes on selection, on Esc, and when a click or the focus lands outside it. */
 import { onBeforeUnmount, onMounted, ref, useId, useTemplateRef } from 'vue';
 
-const open = ref(false);
+const isOpen = ref(false);
 const id = useId();
-const whole = useTemplateRef<HTMLElement>('whole');
+const root = useTemplateRef<HTMLElement>('root');
 const button = useTemplateRef<HTMLElement>('button');
 
 function closeIfOutside({ target }: Event): void {
-  if (!whole.value?.contains(target as Node)) open.value = false;
+  if (!root.value?.contains(target as Node)) isOpen.value = false;
 }
+
 function close(): void {
-  open.value = false;
+  isOpen.value = false;
   button.value?.focus();
 }
-const LEAVING = ['mousedown', 'focusin'];
-onMounted(() => LEAVING.forEach((name) => document.addEventListener(name, closeIfOutside)));
-onBeforeUnmount(() => LEAVING.forEach((name) => document.removeEventListener(name, closeIfOutside)));
+
+const DISMISS_EVENTS = ['mousedown', 'focusin'];
+onMounted(() => DISMISS_EVENTS.forEach((name) => document.addEventListener(name, closeIfOutside)));
+onBeforeUnmount(() => DISMISS_EVENTS.forEach((name) => document.removeEventListener(name, closeIfOutside)));
 </script>
 
 <template>
-  <div ref="whole" class="drop-menu" @keydown.esc="close">
-    <button ref="button" type="button" :aria-expanded="open" :aria-controls="id" @click="open = !open"
+  <div ref="root" class="drop-menu" @keydown.esc="close">
+    <button ref="button" type="button" :aria-expanded="isOpen" :aria-controls="id" @click="isOpen = !isOpen"
       ><slot name="button" /></button
     >
-    <div v-if="open" :id="id" class="choices" @click="close"><slot /></div>
+    <div v-if="isOpen" :id="id" class="choices" @click="close"><slot /></div>
   </div>
 </template>

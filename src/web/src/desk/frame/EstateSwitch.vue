@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The estate that the desk shows, and the way to the others, each with what waits there. */
+/** The community switcher. Shows the current community, and lists the others with their task counts. */
 import { Check, ChevronsUpDown, Plus, Search } from 'lucide';
 import { computed } from 'vue';
 import { RouterLink, useRouter } from 'vue-router';
@@ -17,13 +17,14 @@ import TaskBadge from './TaskBadge.vue';
 const { community } = defineProps<{ community: Schema<'CommunityWork'> }>();
 const size = useEstateSize(() => community);
 const router = useRouter();
+
 const estates = computed(() =>
   (work.value?.communities ?? []).map((estate) => ({
     ...estate,
     waiting: tasksOf(estate)?.tasks.filter(isDue).length ?? 0,
   })),
 );
-const elsewhere = computed(() => {
+const othersSummary = computed(() => {
   if (work.value?.next) return said('还有很多小区', 'and many more');
   const others = estates.value.filter((estate) => estate.community !== community.community);
   const waiting = others.reduce((sum, estate) => sum + estate.waiting, 0);
@@ -32,10 +33,11 @@ const elsewhere = computed(() => {
 });
 
 async function choose(id: string): Promise<void> {
-  // First away from an address that names the old estate.
+  // Navigate away first, because the URL may contain the previous community's id.
   await router.push('/');
   choosePlace(id);
 }
+
 const SWITCH = said('切换小区：', 'Switch community: ');
 const REHEARSAL = said('彩排', 'rehearsal');
 const FIND = said('找别的小区', 'Find another community');
@@ -49,7 +51,7 @@ const NEW = said('新建小区', 'New community');
       <span class="grow">
         <b lang="zh-CN">{{ community.name }}</b>
         <small v-if="size">{{ say(size) }}</small>
-        <small v-if="elsewhere">{{ say(elsewhere) }}</small>
+        <small v-if="othersSummary">{{ say(othersSummary) }}</small>
       </span>
       <AppIcon :icon="ChevronsUpDown" />
     </template>

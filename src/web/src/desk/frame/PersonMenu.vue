@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Who is signed in, in which roles, their account, and the way out. */
+/** The user menu, with the user's name and roles, a link to their account, and the sign-out button. */
 import { ChevronDown, LogOut, UserRound } from 'lucide';
 import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
@@ -15,16 +15,18 @@ import DropMenu from './DropMenu.vue';
 
 const { roles } = defineProps<{ roles: readonly Role[] }>();
 defineEmits<{ leave: [] }>();
+
 const name = computed(() => session.me?.name ?? '');
 const { community } = usePlace();
 function nameRole(role: Role): Said {
   const seat = community.value?.seat;
   return role === 'member' && seat ? OFFICES[seat] : ROLES[role];
 }
-const offices = computed(() => listed(roles.map(nameRole)));
+const roleNames = computed(() => listed(roles.map(nameRole)));
+
 const ACCOUNT = said('账号：', 'Account: ');
-const MINE = said('我的账号', 'My account');
-const OUT = said('退出', 'Sign out');
+const MY_ACCOUNT = said('我的账号', 'My account');
+const SIGN_OUT = said('退出', 'Sign out');
 </script>
 
 <template>
@@ -37,8 +39,8 @@ const OUT = said('退出', 'Sign out');
       >
       <AppIcon :icon="ChevronDown" />
     </template>
-    <p><b lang="zh-CN">{{ name }}</b><br /><small>{{ say(offices) }}</small></p>
-    <RouterLink :to="linkTo('account')"><AppIcon :icon="UserRound" />{{ say(MINE) }}</RouterLink>
-    <button type="button" @click="$emit('leave')"><AppIcon :icon="LogOut" />{{ say(OUT) }}</button>
+    <p><b lang="zh-CN">{{ name }}</b><br /><small>{{ say(roleNames) }}</small></p>
+    <RouterLink :to="linkTo('account')"><AppIcon :icon="UserRound" />{{ say(MY_ACCOUNT) }}</RouterLink>
+    <button type="button" @click="$emit('leave')"><AppIcon :icon="LogOut" />{{ say(SIGN_OUT) }}</button>
   </DropMenu>
 </template>

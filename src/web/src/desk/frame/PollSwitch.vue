@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The poll that the desk shows with its state, and the way to the estate's other polls. */
+/** The poll switcher. Shows the current poll and its state, and lists the community's other polls. */
 import { Check, ChevronDown, Plus } from 'lucide';
 import { computed } from 'vue';
 import { RouterLink, useRoute, useRouter } from 'vue-router';
@@ -18,6 +18,7 @@ import TaskBadge from './TaskBadge.vue';
 const { community, poll } = defineProps<{ community: Schema<'CommunityWork'>; poll: ShownPoll }>();
 const route = useRoute();
 const router = useRouter();
+
 const state = computed(() => (hasLapsedIn(community, poll.id) ? NEVER_BEGAN : nameState(poll)));
 const hasChoice = computed(() => isInGroup(community) || community.polls.some((other) => other.poll !== poll.id));
 const pollTasks = computed(
@@ -26,12 +27,14 @@ const pollTasks = computed(
 const waitingElsewhere = computed(() => pollTasks.value.filter((task) => task.poll !== poll.id).length);
 
 async function choose(id: string): Promise<void> {
-  // First away from an address that names the old poll. The estate's list would look the same for either.
+  // Navigate away first, because the URL may contain the previous poll's id. The community-wide Today screen looks the
+  // same for every poll, so open the poll's own screen instead.
   if (route.params['poll'] || route.path === '/')
     await router.push(isAboutOnePoll(community) ? '/' : linkTo('', community.community, id));
   choosePlace(community.community, id);
 }
-const SWITCH = said('切换表决：', 'Switch the vote: ');
+
+const SWITCH = said('切换表决：', 'Switch vote: ');
 const ELSEWHERE = said('别的表决里的待办', 'To do in other votes');
 const NEW = said('新建表决', 'New vote');
 </script>

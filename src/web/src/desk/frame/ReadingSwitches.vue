@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 大字 and the other language. */
+/** The large text and language toggles. */
 import { said } from '../../audit/said.ts';
 import { lang, say, switchLanguage } from '../../base/lang.ts';
 import { large, switchSize } from '../../base/size.ts';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The side of the desk: logo, estate and menu. */
+/** The sidebar, with the logo, the community switcher and the menu. */
 import { RouterLink } from 'vue-router';
 import { said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
@@ -18,7 +18,10 @@ defineProps<{
   entries: readonly MenuEntry[];
 }>();
 defineEmits<{ chosen: [entry: MenuEntry] }>();
-const REHEARSAL = said('彩排，不作数。自动删除时间：', 'A rehearsal; nothing counts. It is deleted on ');
+const REHEARSAL = said(
+  '彩排，不作数。自动删除时间：',
+  'This is a rehearsal and does not count. It will be deleted on ',
+);
 </script>
 
 <template>

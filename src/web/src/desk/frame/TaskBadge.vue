@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** How many tasks wait behind a link; nothing if none does. */
+/** A badge with the number of pending tasks. It is hidden when there are none. */
 import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 

@@ -1,6 +1,4 @@
-/**
- * The menu: eight entries, and one more each for an office and the operator, each with the screens that are its tabs.
- */
+/** Defines the menu entries and their tabs, and builds the menu for the current user. */
 import {
   Building2,
   ChartColumn,
@@ -26,17 +24,17 @@ interface Entry {
   readonly name: Said;
   readonly icon: IconNode;
   readonly group?: Said;
-  /** Paths of screens. The entry opens the first that is there. */
+  /** The paths of the entry's screens. The entry opens the first one that is available. */
   readonly tabs: readonly string[];
-  /** In these states of the poll it opens this tab instead. */
+  /** A different tab to open while the poll is in one of these states. */
   readonly opens?: { readonly tab: string; readonly states: readonly string[] };
 }
 
-const BEFORE = said('会前准备', 'Preparing');
-const DURING = said('投票和计票', 'Voting and counting');
-const ALWAYS = said('平时', 'At any time');
+const PREPARATION_GROUP = said('会前准备', 'Preparation');
+const VOTING_GROUP = said('投票和计票', 'Voting and counting');
+const GENERAL_GROUP = said('平时', 'General');
 
-/** 今天 is no screen of a folder: it has the address `/`. */
+/** The path of the Today screen, which is not listed in `SCREENS`. */
 const TODAY = '/';
 
 export const ENTRIES: readonly Entry[] = [
@@ -45,50 +43,50 @@ export const ENTRIES: readonly Entry[] = [
   {
     name: said('业主名册', 'Owners'),
     icon: Users,
-    group: BEFORE,
+    group: PREPARATION_GROUP,
     tabs: ['roll', 'roll/voters', 'roll/import', 'claims'],
   },
   {
     name: said('事项与候选人', 'Ballot'),
     icon: ClipboardList,
-    group: BEFORE,
+    group: PREPARATION_GROUP,
     tabs: ['items', 'nominations', 'polls/new'],
   },
-  { name: said('公告与异议', 'Notices'), icon: Megaphone, group: BEFORE, tabs: ['notices', 'objections'] },
+  { name: said('公告与异议', 'Notices'), icon: Megaphone, group: PREPARATION_GROUP, tabs: ['notices', 'objections'] },
   {
     name: said('投票', 'Voting'),
     icon: Vote,
-    group: DURING,
+    group: VOTING_GROUP,
     tabs: ['turnout', 'deliveries', 'requests', 'papers', 'envelopes', 'offline', 'witness', 'mandates', 'opening'],
     opens: { tab: 'opening', states: BEFORE_VOTING },
   },
   {
     name: said('计票与结果', 'Count and result'),
     icon: ChartColumn,
-    group: DURING,
+    group: VOTING_GROUP,
     tabs: ['count', 'result', 'filing'],
     opens: { tab: 'result', states: ['counted', 'published', 'final', 'filed'] },
   },
-  { name: said('小区事务', 'Community'), icon: Building2, group: ALWAYS, tabs: [...ESTATE_TABS, 'filed'] },
+  { name: said('小区事务', 'Community'), icon: Building2, group: GENERAL_GROUP, tabs: [...ESTATE_TABS, 'filed'] },
   {
     name: said('人员与设置', 'Staff and settings'),
     icon: Settings,
-    group: ALWAYS,
+    group: GENERAL_GROUP,
     tabs: ['people', 'team', 'staff', 'settings', 'messages', 'rehearsal', 'log', 'retention', 'retention/taken-down'],
   },
-  { name: said('系统', 'System'), icon: Server, group: ALWAYS, tabs: ['system', 'security', 'offices'] },
+  { name: said('系统', 'System'), icon: Server, group: GENERAL_GROUP, tabs: ['system', 'security', 'offices'] },
 ];
 
-/** Who looks at the menu, and from where. */
+/** The user and location that the menu is built for. */
 export interface Viewpoint extends Situation {
   readonly roles: readonly Audience[];
-  /** Empty if there is none. */
+  /** The id of the current community, or empty if there is none. */
   readonly community: string;
-  /** What waits for this person in this community, in all its polls. */
+  /** The user's pending tasks across all of the community's polls. */
   readonly tasks: readonly Task[];
-  /** On an office's screens, for somebody with no other work: 今天 would open just any of its estates. */
+  /** Set on office screens for users with no other role, for whom Today would show an arbitrary community. */
   readonly hidesToday?: boolean;
-  /** The screen that is open; none for 今天. */
+  /** The current screen, or undefined on Today. */
   readonly screen: Screen | undefined;
 }
 
@@ -96,7 +94,7 @@ export interface MenuLink {
   readonly name: Said;
   readonly to: string;
   readonly lit: boolean;
-  /** How many tasks wait there. */
+  /** The number of pending tasks behind this link. */
   readonly tasks: number;
 }
 
@@ -104,14 +102,14 @@ export interface MenuEntry extends MenuLink {
   readonly icon: IconNode;
   readonly group: Said | undefined;
   readonly tabs: readonly MenuLink[];
-  /** The id of the poll that it leads to, if that is not the one shown. */
+  /** The id of the poll that the entry links to, if it is not the current poll. */
   readonly otherPoll: string | undefined;
 }
 
 const ALL_TABS = ENTRIES.flatMap(({ tabs }) => tabs);
 const pathOf = (screen: Screen | undefined): string => (screen ? (screen.below ?? screen.path) : TODAY);
 
-/** Of these tabs the one that a path is, or lies closest below. */
+/** Returns the tab whose path is the longest prefix of `path`. */
 function tabOf(path: string, tabs: readonly string[]): string | undefined {
   return tabs
     .filter((tab) => path === tab || (tab !== '' && path.startsWith(`${tab}/`)))
@@ -123,7 +121,7 @@ function findTabOfTask(task: Task): string {
   return tabOf(SCREENS.find((screen) => screen.path === path)?.below ?? path, ALL_TABS) ?? TODAY;
 }
 
-/** A tab without a use is still shown while it is open or has a task. */
+/** A tab that is normally hidden is still shown while it is open or has a task. */
 function isShown(path: string, view: Viewpoint): boolean {
   const isOpen = tabOf(pathOf(view.screen), ALL_TABS) === path;
   return isOpen || isUseful(path, view) || view.tasks.some((task) => findTabOfTask(task) === path);
@@ -132,9 +130,11 @@ function isShown(path: string, view: Viewpoint): boolean {
 function findTab(path: string, view: Viewpoint): { path: string; name: Said; to: string } | undefined {
   const { roles, community, poll, hidesToday } = view;
   if (path === TODAY) return hidesToday ? undefined : { path, name: W.today, to: TODAY };
+
   const screen = SCREENS.find((one) => one.path === path);
   if (!screen || (screen.of !== 'service' && !community) || (screen.of === 'poll' && !poll)) return undefined;
   if (!screen.roles.some((role) => roles.includes(role)) || !isShown(path, view)) return undefined;
+
   return {
     path,
     name: path === 'deliveries' && poll?.isPaperOnly ? said('选票送达', 'Deliver ballots') : screen.name,
@@ -142,40 +142,49 @@ function findTab(path: string, view: Viewpoint): { path: string; name: Said; to:
   };
 }
 
-/** The entries that have a tab for this person. At most one entry is lit, and at most one tab. */
+/** Returns the entries that have a tab for this user. At most one entry and one tab are highlighted. */
 export function buildMenu(view: Viewpoint): MenuEntry[] {
   const openTab = tabOf(pathOf(view.screen), ALL_TABS);
-  const isHere = ({ of_poll: isOfPoll, poll }: Task): boolean => !isOfPoll || poll === view.poll?.id;
+  const isInCurrentPoll = ({ of_poll: isOfPoll, poll }: Task): boolean => !isOfPoll || poll === view.poll?.id;
+
   return ENTRIES.flatMap(({ name, icon, group, tabs: paths, opens }) => {
-    const found = paths.flatMap((path) => findTab(path, view) ?? []);
-    const foundPaths = found.map(({ path }) => path);
+    const visibleTabs = paths.flatMap((path) => findTab(path, view) ?? []);
+    const visiblePaths = visibleTabs.map(({ path }) => path);
     const lit = openTab !== undefined && paths.includes(openTab);
-    const litTab = lit ? tabOf(pathOf(view.screen), foundPaths) : undefined;
-    // Within a poll, the switch above counts what waits in the others. Elsewhere an entry counts for the whole estate.
-    const waiting = view.tasks.filter(
-      (task) => foundPaths.includes(findTabOfTask(task)) && (view.screen?.of !== 'poll' || isHere(task)),
+    const activeTab = lit ? tabOf(pathOf(view.screen), visiblePaths) : undefined;
+
+    // On a poll's screens, count only that poll's tasks, because the poll switcher counts the rest. Elsewhere, count
+    // the whole community's tasks.
+    const pendingTasks = view.tasks.filter(
+      (task) => visiblePaths.includes(findTabOfTask(task)) && (view.screen?.of !== 'poll' || isInCurrentPoll(task)),
     );
-    const tabs = found.map((tab) => ({
+    const tabs = visibleTabs.map((tab) => ({
       ...tab,
-      lit: tab.path === litTab,
-      tasks: tab.path === TODAY ? 0 : waiting.filter((task) => isHere(task) && findTabOfTask(task) === tab.path).length,
+      lit: tab.path === activeTab,
+      tasks:
+        tab.path === TODAY
+          ? 0
+          : pendingTasks.filter((task) => isInCurrentPoll(task) && findTabOfTask(task) === tab.path).length,
     }));
-    const first =
+
+    const defaultTab =
       tabs.find(({ path }) => path === opens?.tab && opens.states.includes(view.poll?.state ?? '')) ?? tabs[0];
-    if (!first) return [];
-    // A badge must not lead into a poll where nothing waits.
-    const [other] = first.path !== TODAY && !waiting.some(isHere) ? waiting : [];
-    const to = other ? linkTo(findTabOfTask(other), view.community, other.poll) : first.to;
-    const shown = paths.includes('nominations') && view.poll?.elects === false ? said('表决事项', 'Ballot') : name;
-    // 今天 lists the tasks of all entries, so a count of only its own would contradict its list.
+    if (!defaultTab) return [];
+
+    // If all of the entry's tasks are in other polls, link to one of those polls.
+    const [other] = defaultTab.path !== TODAY && !pendingTasks.some(isInCurrentPoll) ? pendingTasks : [];
+    const to = other ? linkTo(findTabOfTask(other), view.community, other.poll) : defaultTab.to;
+    const label = paths.includes('nominations') && view.poll?.elects === false ? said('表决事项', 'Ballot') : name;
+
+    // Today lists every entry's tasks, so it gets no badge. Counting only its own would contradict that list.
     return [
       {
-        name: shown,
+        name: label,
         icon,
         group,
         to,
         lit,
-        tasks: first.path === TODAY ? 0 : waiting.length,
+        tasks: defaultTab.path === TODAY ? 0 : pendingTasks.length,
         tabs,
         otherPoll: other?.poll,
       },

@@ -1,4 +1,4 @@
-/** The poll that the frame shows: also one that has ended, which the list of work leaves out. */
+/** The poll shown in the top bar and the menu. It may be a finished poll, which `work` does not include. */
 import { computed, shallowRef, watch, type ComputedRef } from 'vue';
 import { useRoute } from 'vue-router';
 import type { Phase } from '../../api/enums.ts';
@@ -11,7 +11,7 @@ export interface ShownPoll {
   readonly title: string;
   readonly state: Phase;
   readonly decided_nothing: boolean | undefined;
-  /** Whether it has an election; undefined until the service has said so. */
+  /** Whether the poll includes an election. Undefined until its details have loaded. */
   readonly elects: boolean | undefined;
   readonly isPaperOnly: boolean | undefined;
 }
@@ -20,33 +20,36 @@ export function useShownPoll(): ComputedRef<ShownPoll | undefined> {
   const route = useRoute();
   const place = usePlace();
   const id = computed(() => String(route.params['poll'] ?? place.poll.value?.poll ?? ''));
+
   const details = shallowRef<Schema<'Poll'>>();
   watch(
     [id, work],
     async ([poll]) => {
       const community = place.community.value;
       if (!poll || !community?.roles.length) return;
-      // The menu does without it, and the screen itself says what went wrong.
-      const answer = await read(
+
+      // Ignore errors. The menu works without the details, and the screen reports its own errors.
+      const response = await read(
         api.GET('/api/v1/communities/{community}/polls/{poll}', {
           params: { path: { community: community.community, poll } },
         }),
       ).catch(() => undefined);
-      if (answer?.id === id.value) details.value = answer;
+      if (response?.id === id.value) details.value = response;
     },
     { immediate: true },
   );
+
   return computed(() => {
-    const known = details.value?.id === id.value ? details.value : undefined;
-    const poll = place.poll.value ?? known;
+    const loaded = details.value?.id === id.value ? details.value : undefined;
+    const poll = place.poll.value ?? loaded;
     return (
       poll && {
         id: id.value,
         title: poll.title,
         state: poll.state,
         decided_nothing: poll.decided_nothing,
-        isPaperOnly: known?.paper_only,
-        elects: known?.items.some(({ type }) => type === 'committee'),
+        isPaperOnly: loaded?.paper_only,
+        elects: loaded?.items.some(({ type }) => type === 'committee'),
       }
     );
   });

@@ -1,9 +1,9 @@
-/** Which tabs have a use in a community's present situation. */
+/** Decides which tabs are relevant to a community at the moment. */
 
 interface MenuPoll {
   readonly id: string;
   readonly state: string;
-  /** Undefined until the service has answered. */
+  /** Whether the poll includes an election. Undefined until its details have loaded. */
   readonly elects?: boolean | undefined;
   readonly isPaperOnly?: boolean | undefined;
 }
@@ -19,7 +19,7 @@ export interface Situation {
 export const BEFORE_VOTING = ['draft', 'roll_published', 'nominating', 'candidates_published', 'announced'];
 const STATES = [...BEFORE_VOTING, 'open', 'closed', 'counted'];
 
-/** The state of a first election from which each tab is shown. */
+/** During a community's first election, each tab is hidden until the poll reaches the given state. */
 const SHOWN_FROM: Readonly<Record<string, string>> = {
   nominations: 'roll_published',
   objections: 'roll_published',

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * 核对名册: from what a messy file gives to the accepted roll. First the columns, then one question at a time, then
- * what it changes.
+ * Check the roll (核对名册): the user confirms an uploaded file's columns, answers questions about its rows, and then
+ * reviews and applies the changes.
  */
 import { FileSpreadsheet } from 'lucide';
 import { computed, shallowRef, useTemplateRef, watch } from 'vue';
@@ -36,33 +36,38 @@ const { community, import: id } = defineProps<{ community: string; import: strin
 const draft = useDraftImport({ community, import: id });
 const { asked } = draft;
 const place = usePlace();
-const decides = computed(() => isInGroup(place.community.value));
-const unknown = computed(() => asked.value?.causes?.causes.some((cause) => !isAboutRows(cause)) ?? false);
-const isAsking = computed(() => decides.value && !unknown.value && (asked.value?.causes?.waiting ?? 0) > 0);
+const mayDecide = computed(() => isInGroup(place.community.value));
+const hasUnknownColumns = computed(() => asked.value?.causes?.causes.some((cause) => !isAboutRows(cause)) ?? false);
+const isAsking = computed(() => mayDecide.value && !hasUnknownColumns.value && (asked.value?.causes?.waiting ?? 0) > 0);
+
 const queue = useQueue(draft);
 const { current } = queue;
 const decisions = useTemplateRef<{ show: () => Promise<void> }>('decisions');
 const fileName = fileNames.get(id);
 
-const taken = shallowRef<Schema<'RollVersion'>>();
-/** Pairs of voters with partly the same owners. The preview is gone once the file is taken. */
+const appliedVersion = shallowRef<Schema<'RollVersion'>>();
+/**
+ * The number of voter pairs with overlapping ownership. It is copied because applying the import removes the preview.
+ */
 const overlaps = shallowRef(0);
 watch(
-  () => asked.value?.own.preview?.overlaps,
+  () => asked.value?.upload.preview?.overlaps,
   (pairs) => (overlaps.value = pairs ?? overlaps.value),
   { immediate: true },
 );
-const namesakes = ask(async () => (taken.value ? loadQuestions(community) : undefined));
+
+const namesakes = ask(async () => (appliedVersion.value ? loadQuestions(community) : undefined));
 const hasNamesakes = computed(() => namesakes.value?.items.some((question) => !question.is_answered) ?? false);
-function done(version: Schema<'RollVersion'>): void {
-  taken.value = version;
+
+function onApplied(version: Schema<'RollVersion'>): void {
+  appliedVersion.value = version;
   void namesakes.again();
   // The last answer can no longer be undone.
   quiet();
   void loadWork();
 }
-/** The vote for which the roll can be published next. */
-const prepared = computed(() => place.community.value?.polls.find((own) => own.state === 'draft')?.poll);
+/** The draft poll that the roll can be published for next. */
+const draftPoll = computed(() => place.community.value?.polls.find((poll) => poll.state === 'draft')?.poll);
 
 const KINDS = [
   ['residential', T.flats],
@@ -70,41 +75,43 @@ const KINDS = [
   ['parking', T.parking],
   ['storage', T.storage],
 ] as const;
-const units = ({ units: found }: Schema<'ImportPreview'>): string =>
+const describeUnits = ({ units: found }: Schema<'ImportPreview'>): string =>
   KINDS.filter(([kind]) => found[kind])
     .map(([kind, name]) => `${count(found[kind] ?? 0)} ${say(name)}`)
     .join(say(said('，', ', ')));
-const counted = (own: Schema<'ImportPreview'> | Schema<'RollVersion'>): Schema<'Weights'> =>
-  own.parking_counts ? own.with_parking : own.without_parking;
+const votingTotals = (roll: Schema<'ImportPreview'> | Schema<'RollVersion'>): Schema<'Weights'> =>
+  roll.parking_counts ? roll.with_parking : roll.without_parking;
+
 const rowCount = computed(() => {
   const { taken: rows = 0, waiting = 0, held = 0 } = asked.value?.causes ?? {};
-  return rows + waiting + held + (asked.value?.own.preview?.left_out ?? 0);
+  return rows + waiting + held + (asked.value?.upload.preview?.left_out ?? 0);
 });
-const WAITING = (rows: number) =>
+
+const describeWaiting = (rows: number) =>
   said(
-    `还有 ${count(rows)} 行要问${decides.value ? '您' : '清楚'}，答完就能导入`,
-    `${count(rows)} row${rows === 1 ? '' : 's'} to ask about before the roll can be used`,
+    `还有 ${count(rows)} 行要问${mayDecide.value ? '您' : '清楚'}，答完就能导入`,
+    `${count(rows)} row${rows === 1 ? '' : 's'} to review before the roll can be used`,
   );
-const PROGRESS = (rows: number) =>
-  said(`${count(rowCount.value)} 行已收 ${count(rows)} 行`, `${count(rows)} of ${count(rowCount.value)} rows are in`);
-const LEFT_OUT = (rows: number) => said(`不收 ${count(rows)} 行`, `${count(rows)} left out`);
-const OVERLAPS = (pairs: number) =>
+const describeProgress = (rows: number) =>
+  said(`${count(rowCount.value)} 行已收 ${count(rows)} 行`, `${count(rows)} of ${count(rowCount.value)} rows accepted`);
+const describeLeftOut = (rows: number) => said(`不收 ${count(rows)} 行`, `${count(rows)} left out`);
+const describeOverlaps = (pairs: number) =>
   said(
     `有 ${count(pairs)} 对业主的产权人部分相同。采用以后要逐对确认算两票，才能公布名册。`,
-    `Pairs of voters with overlapping ownership: ${count(pairs)}. Once the roll is in use, each is confirmed as two votes before it can be published.`,
+    `Pairs of voters with overlapping ownership: ${count(pairs)}. Before publishing the roll, you must confirm that each pair has two votes.`,
   );
-const NUMBER = (version: Schema<'RollVersion'>) =>
+const describeVersion = (version: Schema<'RollVersion'>) =>
   said(
-    `业主名册第 ${version.number} 版，${count(counted(version).people)} ${T.voters.zh}`,
-    `Version ${version.number} of the roll, ${count(counted(version).people)} ${T.voters.en}`,
+    `业主名册第 ${version.number} 版，${count(votingTotals(version).people)} ${T.voters.zh}`,
+    `Version ${version.number} of the roll, ${count(votingTotals(version).people)} ${T.voters.en}`,
   );
 </script>
 
 <template>
   <h1 class="unseen">{{ say(T.check) }}</h1>
-  <AskedPart v-slot="{ value: { own, causes } }" :asked="asked">
-    <template v-if="own.preview && causes">
-      <PageActions v-if="decides">
+  <AskedPart v-slot="{ value: { upload, causes } }" :asked="asked">
+    <template v-if="upload.preview && causes">
+      <PageActions v-if="mayDecide">
         <span v-if="fileName" class="soft import-file" lang="zh-CN"
           ><AppIcon :icon="FileSpreadsheet" /> {{ fileName }}</span
         >
@@ -112,18 +119,20 @@ const NUMBER = (version: Schema<'RollVersion'>) =>
       </PageActions>
       <section v-if="causes.waiting > 0" class="card import-verdict" aria-labelledby="verdict">
         <div class="grow">
-          <h2 id="verdict">{{ say(unknown ? T.columnsFirst : WAITING(causes.waiting)) }}</h2>
-          <p>{{ say(decides ? T.answersKept : T.groupAnswers) }}</p>
+          <h2 id="verdict">{{ say(hasUnknownColumns ? T.columnsFirst : describeWaiting(causes.waiting)) }}</h2>
+          <p>{{ say(mayDecide ? T.answersKept : T.groupAnswers) }}</p>
         </div>
-        <div v-if="!unknown" class="progress">
+        <div v-if="!hasUnknownColumns" class="progress">
           <p class="row small">
-            <b>{{ say(PROGRESS(causes.taken)) }}</b>
-            <span v-if="own.preview.left_out > 0" class="end">{{ say(LEFT_OUT(own.preview.left_out)) }}</span>
+            <b>{{ say(describeProgress(causes.taken)) }}</b>
+            <span v-if="upload.preview.left_out > 0" class="end">{{
+              say(describeLeftOut(upload.preview.left_out))
+            }}</span>
           </p>
-          <ShareMeter :part="causes.taken + own.preview.left_out" :whole="rowCount" />
+          <ShareMeter :part="causes.taken + upload.preview.left_out" :whole="rowCount" />
         </div>
       </section>
-      <p v-for="note in own.preview.notes.filter(({ check }) => check)" :key="note.zh" class="panel warn">
+      <p v-for="note in upload.preview.notes.filter(({ check }) => check)" :key="note.zh" class="panel warn">
         <strong>{{ say(T.toCheck) }}</strong> {{ say(note) }}
       </p>
       <div v-if="isAsking" class="grid import-ask">
@@ -134,27 +143,32 @@ const NUMBER = (version: Schema<'RollVersion'>) =>
       <section v-else class="card" aria-labelledby="gives">
         <h2 id="gives">{{ say(T.gives) }}</h2>
         <p class="gives">
-          <strong>{{ units(own.preview) || '0' }}</strong>
-          <span>{{ count(counted(own.preview).people) }} {{ say(T.voters) }}</span>
-          <span>{{ say(area(counted(own.preview).area_centi_m2)) }}</span>
+          <strong>{{ describeUnits(upload.preview) || '0' }}</strong>
+          <span>{{ count(votingTotals(upload.preview).people) }} {{ say(T.voters) }}</span>
+          <span>{{ say(area(votingTotals(upload.preview).area_centi_m2)) }}</span>
         </p>
         <p v-if="causes.waiting > 0" class="soft">{{ say(T.notCounted) }}</p>
-        <p v-if="own.preview.overlaps > 0" class="panel">{{ say(OVERLAPS(own.preview.overlaps)) }}</p>
-        <NotesPart :draft="draft" :preview="own.preview" :decides="decides" />
+        <p v-if="upload.preview.overlaps > 0" class="panel">{{ say(describeOverlaps(upload.preview.overlaps)) }}</p>
+        <NotesPart :draft="draft" :preview="upload.preview" :decides="mayDecide" />
       </section>
-      <TakePart v-if="decides && causes.waiting === 0" :key="own.preview.left_out" :draft="draft" :done="done" />
+      <TakePart
+        v-if="mayDecide && causes.waiting === 0"
+        :key="upload.preview.left_out"
+        :draft="draft"
+        :done="onApplied"
+      />
       <div class="grid import-folds">
-        <CorrectionsPart v-if="own.preview.corrected > 0" :path="draft.path" :corrected="own.preview.corrected" />
-        <ColumnsPart :draft="draft" :unknown="unknown" :decides="decides">
-          <NotesPart v-if="isAsking" :draft="draft" :preview="own.preview" :decides="decides" />
+        <CorrectionsPart v-if="upload.preview.corrected > 0" :path="draft.path" :corrected="upload.preview.corrected" />
+        <ColumnsPart :draft="draft" :unknown="hasUnknownColumns" :decides="mayDecide">
+          <NotesPart v-if="isAsking" :draft="draft" :preview="upload.preview" :decides="mayDecide" />
         </ColumnsPart>
         <KeysPart v-if="isAsking" />
-        <DecisionsPart ref="decisions" :draft="draft" :decides="decides" />
+        <DecisionsPart ref="decisions" :draft="draft" :decides="mayDecide" />
       </div>
     </template>
     <section v-else class="card">
-      <h2>{{ own.state === 'taken' ? '✓ ' : '' }}{{ say(own.state === 'taken' ? T.taken : T.gone) }}</h2>
-      <p v-if="taken">{{ say(NUMBER(taken)) }}</p>
+      <h2>{{ upload.state === 'taken' ? '✓ ' : '' }}{{ say(upload.state === 'taken' ? T.taken : T.gone) }}</h2>
+      <p v-if="appliedVersion">{{ say(describeVersion(appliedVersion)) }}</p>
       <h3>{{ say(T.where) }}</h3>
       <ul class="lines">
         <li v-if="hasNamesakes"
@@ -162,22 +176,22 @@ const NUMBER = (version: Schema<'RollVersion'>) =>
             say(T.toNamesakes)
           }}</RouterLink></li
         >
-        <li v-else-if="taken && overlaps > 0"
+        <li v-else-if="appliedVersion && overlaps > 0"
           ><RouterLink class="button main" :to="linkTo('roll/overlaps', community)">{{
             say(T.toOverlaps)
           }}</RouterLink></li
         >
-        <li v-if="own.state === 'taken' && prepared"
+        <li v-if="upload.state === 'taken' && draftPoll"
           ><RouterLink
             class="button"
             :class="{ main: overlaps === 0 && !hasNamesakes }"
-            :to="linkTo('', community, prepared)"
+            :to="linkTo('', community, draftPoll)"
             >{{
               say(T.toRoad)
             }}</RouterLink
           ></li
         >
-        <li v-if="own.state === 'taken'"
+        <li v-if="upload.state === 'taken'"
           ><RouterLink :to="linkTo('roll', community)">{{ say(T.seeRoll) }}</RouterLink></li
         >
         <li><RouterLink to="/">{{ say(T.toToday) }}</RouterLink></li>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What each column of the file is, with samples of its cells. Open by itself while a column is not understood. */
+/** Maps the file's columns to roll fields, with sample cells. It opens automatically if a column is not recognised. */
 import { Columns3 } from 'lucide';
 import { computed, reactive, ref, watch } from 'vue';
 import { said } from '../../audit/said.ts';
@@ -15,10 +15,12 @@ import type { DraftImport } from './draft-import.ts';
 import { COLUMNS, T } from './words.ts';
 
 const { draft, unknown, decides } = defineProps<{
-  draft: DraftImport /** Whether a column is not understood. */;
+  draft: DraftImport;
+  /** Whether the file has an unrecognised column. */
   unknown: boolean;
   decides: boolean;
 }>();
+
 const { path } = draft;
 const open = ref(unknown);
 const sheets = ask(
@@ -27,18 +29,20 @@ const sheets = ask(
 );
 
 type Column = Schema<'SampledColumn'>;
-/** By heading, which the next file has as well; a column without one by its letter. */
+/** Identifies a column by its heading, so that the mapping also fits the next file. Falls back to its letter. */
 const nameOf = (column: Column): string => column.heading || column.letter;
-const chosen = reactive<Record<string, string>>({});
+const mapping = reactive<Record<string, string>>({});
 watch(
   () => sheets.value,
-  (now) => {
-    for (const column of now?.flatMap((sheet) => sheet.columns) ?? []) chosen[nameOf(column)] = column.field ?? '';
+  (loaded) => {
+    for (const column of loaded?.flatMap((sheet) => sheet.columns) ?? []) mapping[nameOf(column)] = column.field ?? '';
   },
 );
-const shown = (columns: readonly Column[]): readonly Column[] => columns.filter((column) => column.samples.length > 0);
-const missing = computed(
-  () => sheets.value?.some((sheet) => shown(sheet.columns).some((column) => !chosen[nameOf(column)])) ?? false,
+
+const nonEmpty = (columns: readonly Column[]): readonly Column[] =>
+  columns.filter((column) => column.samples.length > 0);
+const hasUnmappedColumns = computed(
+  () => sheets.value?.some((sheet) => nonEmpty(sheet.columns).some((column) => !mapping[nameOf(column)])) ?? false,
 );
 
 const used = computed(() => {
@@ -49,12 +53,13 @@ const used = computed(() => {
 const { sending, problem, send } = useForm();
 const save = (): Promise<void> =>
   send(async () => {
-    const before = draft.asked.value?.own.preview?.columns ?? {};
-    const columns: Record<string, string> = { ...before };
-    for (const column of sheets.value?.flatMap((sheet) => shown(sheet.columns)) ?? []) {
-      const field = chosen[nameOf(column)] || 'ignored';
+    const savedMapping = draft.asked.value?.upload.preview?.columns ?? {};
+    const columns: Record<string, string> = { ...savedMapping };
+    for (const column of sheets.value?.flatMap((sheet) => nonEmpty(sheet.columns)) ?? []) {
+      const field = mapping[nameOf(column)] || 'ignored';
       if (field !== column.field) columns[nameOf(column)] = field;
     }
+
     await draft.change((header) =>
       readVersion(
         api.PUT('/api/v1/communities/{community}/roll/imports/{import}/columns', {
@@ -63,6 +68,7 @@ const save = (): Promise<void> =>
         }),
       ),
     );
+
     await sheets.again();
     open.value = false;
     tell(T.columnsSaved);
@@ -99,13 +105,13 @@ const toggle = (event: Event): void => void (open.value = (event.target as HTMLD
               </tr>
             </thead>
             <tbody>
-              <tr v-for="column in shown(sheet.columns)" :key="column.letter" :class="{ chosen: !column.field }">
+              <tr v-for="column in nonEmpty(sheet.columns)" :key="column.letter" :class="{ chosen: !column.field }">
                 <th scope="row"><small>{{ column.letter }}</small> <span lang="zh-CN">{{ column.heading }}</span></th>
                 <td lang="zh-CN">{{ column.samples.join('，') }}</td>
                 <td>
                   <select
                     v-if="decides"
-                    v-model="chosen[nameOf(column)]"
+                    v-model="mapping[nameOf(column)]"
                     :aria-label="say(labelled(T.meaning, nameOf(column)))"
                   >
                     <option v-if="!column.field" value="">{{ say(T.pick) }}</option>
@@ -119,7 +125,7 @@ const toggle = (event: Event): void => void (open.value = (event.target as HTMLD
         </div>
         <div v-if="decides" class="actions">
           <button type="submit" class="button" :class="{ main: unknown }" :disabled="sending">{{
-            say(missing ? T.noneNeeded : T.readSo)
+            say(hasUnmappedColumns ? T.noneNeeded : T.readSo)
           }}</button>
           <small>{{ say(T.columnsNote) }}</small>
         </div>

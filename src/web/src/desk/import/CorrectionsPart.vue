@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What the program put right by itself: shown, because nothing is changed behind anybody's back. */
+/** Lists the automatic corrections, so that no data is changed without the user knowing. */
 import { WandSparkles } from 'lucide';
 import { ref } from 'vue';
 import { said } from '../../audit/said.ts';
@@ -13,20 +13,20 @@ import { COLUMNS, REPAIRS, T } from './words.ts';
 
 const { path, corrected } = defineProps<{ path: ImportPath; corrected: number }>();
 const open = ref(false);
-const page = (cursor: string | undefined) =>
+const loadPage = (cursor: string | undefined) =>
   read(
     api.GET('/api/v1/communities/{community}/roll/imports/{import}/corrections', {
       params: { path, query: { names: true, ...(cursor !== undefined && { cursor }) } },
     }),
   );
 const toggle = (event: Event): void => void (open.value = (event.target as HTMLDetailsElement).open);
-const HOW_MANY = (): string =>
+const describeCount = (): string =>
   say(said(`${count(corrected)} 处写法`, `${count(corrected)} cell${corrected === 1 ? '' : 's'}`));
 </script>
 
 <template>
-  <FoldPart :title="say(T.corrected)" :hint="HOW_MANY()" :icon="WandSparkles" @toggle="toggle">
-    <MoreRows v-if="open" v-slot="{ rows }" :page="page">
+  <FoldPart :title="say(T.corrected)" :hint="describeCount()" :icon="WandSparkles" @toggle="toggle">
+    <MoreRows v-if="open" v-slot="{ rows }" :page="loadPage">
       <div class="scroll" tabindex="0" role="region" :aria-label="say(T.corrected)">
         <table class="list">
           <thead>
@@ -39,12 +39,12 @@ const HOW_MANY = (): string =>
             </tr>
           </thead>
           <tbody>
-            <tr v-for="(own, index) in rows" :key="index">
-              <td>{{ own.line }}</td>
-              <td>{{ say(COLUMNS[own.column] ?? T.column) }}</td>
-              <td lang="zh-CN">{{ own.from || say(T.empty) }}</td>
-              <td lang="zh-CN">{{ own.to }}</td>
-              <td>{{ say(REPAIRS[own.code] ?? T.why) }}</td>
+            <tr v-for="(correction, index) in rows" :key="index">
+              <td>{{ correction.line }}</td>
+              <td>{{ say(COLUMNS[correction.column] ?? T.column) }}</td>
+              <td lang="zh-CN">{{ correction.from || say(T.empty) }}</td>
+              <td lang="zh-CN">{{ correction.to }}</td>
+              <td>{{ say(REPAIRS[correction.code] ?? T.why) }}</td>
             </tr>
           </tbody>
         </table>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What was decided about the file so far, the newest first. Each decision can be undone, whole or for a single row. */
+/** Lists the decisions made about the file, newest first. Each can be undone entirely or for a single row. */
 import { ListChecks } from 'lucide';
 import { nextTick, ref } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
@@ -20,7 +20,7 @@ type Decision = RowOf<'/api/v1/communities/{community}/roll/imports/{import}/dec
 const { draft, decides } = defineProps<{ draft: DraftImport; decides: boolean }>();
 const { path } = draft;
 const open = ref(false);
-const unfolded = ref('');
+const expandedId = ref('');
 const { sending, problem, send } = useForm();
 
 const page = (of?: string) => (cursor: string | undefined) =>
@@ -38,25 +38,27 @@ const undo = (decision: string): Promise<void> =>
     quiet();
   });
 
-function wordsOf({ action, column, code }: Schema<'ActionMade'>): Said {
+function describeAction({ action, column, code }: Schema<'ActionMade'>): Said {
   if (action === 'leave_out') return T.leftOut;
   if (action === 'fix') {
     const name = COLUMNS[column ?? ''] ?? T.written;
     return said(`改了${name.zh}`, `${name.en} changed`);
   }
-  // This code stands for a word in the place of a name, and for a row that is marked as no longer true.
+  // This code covers both a placeholder name and a row marked as out of date.
   if (code === 'owner_placeholder') return T.ownerKept;
   const { name } = questionOf({ code: code ?? '' });
-  return said(`${name.zh}，照样收`, `${name.en}: taken as it is`);
+  return said(`${name.zh}，照样收`, `${name.en}: accepted as written`);
 }
-function what({ actions, reason, names, rows }: Decision): string {
-  // The reason repeats the answer; the actions that carry it out may sound like its opposite.
-  const done =
+
+function describeDecision({ actions, reason, names, rows }: Decision): string {
+  // The reason already describes the answer, and the underlying actions could appear to contradict it.
+  const descriptions =
     reason && !actions.some(({ action }) => action === 'leave_out')
       ? []
-      : actions.map((action) => say(wordsOf(action)));
-  return [rows === 1 ? names.join('、') : '', ...done, reason].filter(Boolean).join(say(said('，', '; ')));
+      : actions.map((action) => say(describeAction(action)));
+  return [rows === 1 ? names.join('、') : '', ...descriptions, reason].filter(Boolean).join(say(said('，', '; ')));
 }
+
 const toggle = (event: Event): void => void (open.value = (event.target as HTMLDetailsElement).open);
 async function show(): Promise<void> {
   open.value = true;
@@ -71,32 +73,32 @@ defineExpose({ show });
     <p v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</p>
     <MoreRows v-if="open" :key="JSON.stringify(draft.asked.value?.causes)" v-slot="{ rows }" :page="page()">
       <ul class="lines">
-        <li v-for="own in rows" :key="own.id">
-          <strong>{{ say(nameDecided(own)) }}</strong> {{ what(own) }}
-          <small>{{ say(moment(own.decided_at)) }}</small>
-          <button v-if="decides" type="button" class="small-button apart" :disabled="sending" @click="undo(own.id)">{{
+        <li v-for="entry in rows" :key="entry.id">
+          <strong>{{ say(nameDecided(entry)) }}</strong> {{ describeDecision(entry) }}
+          <small>{{ say(moment(entry.decided_at)) }}</small>
+          <button v-if="decides" type="button" class="small-button apart" :disabled="sending" @click="undo(entry.id)">{{
             say(T.undo)
           }}</button>
           <button
-            v-if="own.rows > 1"
+            v-if="entry.rows > 1"
             type="button"
             class="small-button apart"
-            :aria-expanded="unfolded === own.id"
-            @click="unfolded = unfolded === own.id ? '' : own.id"
+            :aria-expanded="expandedId === entry.id"
+            @click="expandedId = expandedId === entry.id ? '' : entry.id"
             >{{
               say(T.rowsOf)
             }}</button
           >
-          <MoreRows v-if="unfolded === own.id" v-slot="{ rows: each }" :page="page(own.id)">
+          <MoreRows v-if="expandedId === entry.id" v-slot="{ rows: decidedRows }" :page="page(entry.id)">
             <ul>
-              <li v-for="one in each" :key="one.id">
-                {{ say(nameDecided(one)) }} <span lang="zh-CN">{{ one.names.join('、') }}</span>
+              <li v-for="row in decidedRows" :key="row.id">
+                {{ say(nameDecided(row)) }} <span lang="zh-CN">{{ row.names.join('、') }}</span>
                 <button
                   v-if="decides"
                   type="button"
                   class="small-button apart"
                   :disabled="sending"
-                  @click="undo(one.id)"
+                  @click="undo(row.id)"
                   >{{
                     say(T.undo)
                   }}</button

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Before an import is thrown away: its file and all decisions go with it. */
+/** Asks for confirmation before deleting an import, along with its file and all its decisions. */
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Asks why rows do not belong onto the roll: the reason is kept with the decision. */
+/** Asks why rows should be left off the roll. The reason is stored with the decision. */
 import { nextTick, onMounted, ref, useTemplateRef } from 'vue';
 import { say } from '../../base/lang.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
@@ -7,10 +7,10 @@ import DialogFrame from '../parts/DialogFrame.vue';
 import { W } from '../words.ts';
 import { REASONS, T } from './words.ts';
 
-const { name, sending } = defineProps<{ /** The rows in words. */ name: string; sending: boolean }>();
+const { name, sending } = defineProps<{ /** Describes the rows. */ name: string; sending: boolean }>();
 defineEmits<{ close: []; leave: [reason: string] }>();
 const reason = ref('');
-const choices = REASONS.map((own) => ({ value: own.zh, name: say(own) }));
+const choices = REASONS.map((label) => ({ value: label.zh, name: say(label) }));
 const form = useTemplateRef<HTMLFormElement>('form');
 onMounted(async () => {
   await nextTick();

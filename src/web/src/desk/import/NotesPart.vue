@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** How the file was read: what was assumed or left out, and the answers about earlier files that hold for this one. */
+/** Explains how the file was read: assumptions, skipped rows, and answers reused from earlier imports. */
 import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { ask, type Schema } from '../../base/asked.ts';
@@ -18,34 +18,34 @@ const { draft, preview, decides } = defineProps<{
   decides: boolean;
 }>();
 const { community } = draft.path;
-// Warnings stand at the top of the screen, and remembered words below, with their button. The basis of an area changes
-// no count.
-const others = computed(() =>
+// Warnings and remembered answers are shown separately. The source of an area affects no totals, so it is omitted.
+const generalNotes = computed(() =>
   preview.notes.filter((note) => !note.check && !['word_explained', 'basis_assumed'].includes(note.code)),
 );
 const USE_ASSUMED = said(
   '没有写用途的，都算住宅；名称里有“车位”“商铺”“储藏”的，按名称算。',
-  'Rows that name no use are homes, unless their name says parking, shop or storage.',
+  'Rows with no stated use are treated as homes, unless their name mentions parking, a shop or storage.',
 );
-const SKIPPED = (lines: number) => said(`${count(lines)} ${T.skippedNote.zh}`, `${count(lines)} ${T.skippedNote.en}`);
-const LEFT_OUT = (rows: number) =>
-  said(`${count(rows)} 行您决定不收`, `${count(rows)} row${rows === 1 ? ' is' : 's are'} left out by decision`);
-const HELD = (rows: number) =>
+const describeSkipped = (lines: number) =>
+  said(`${count(lines)} ${T.skippedNote.zh}`, `${count(lines)} ${T.skippedNote.en}`);
+const describeLeftOut = (rows: number) =>
+  said(`${count(rows)} 行您决定不收`, `You left out ${count(rows)} row${rows === 1 ? '' : 's'}`);
+const describeHeld = (rows: number) =>
   said(
     `${count(rows)} 行本身没问题，在等同一套房的另一行`,
-    `${count(rows)} row${rows === 1 ? ' waits' : 's wait'} only for another row of the same flat`,
+    `${count(rows)} valid row${rows === 1 ? ' is' : 's are'} on hold until another row for the same flat is reviewed`,
   );
 
 const words = ask(async () => {
   const known = await read(api.GET('/api/v1/communities/{community}/roll/words', { params: { path: { community } } }));
-  return known.words.filter((own) => own.import !== draft.path.import);
+  return known.words.filter((entry) => entry.import !== draft.path.import);
 });
 const meaningOf = ({ word, meaning }: Schema<'RollWord'>): Said =>
   word === HIDDEN_NUMBER
     ? T.hiddenTaken
     : said(
         `先前定过：“${word}”当作“${meaning || '已售'}”。`,
-        `Decided before: “${word}” means “${meaning || 'sold'}”.`,
+        `Earlier answer: “${word}” means “${meaning || 'sold'}”.`,
       );
 
 const { sending, problem, send } = useForm();
@@ -60,16 +60,16 @@ const forget = (word: string): Promise<void> =>
 
 <template>
   <ul class="facts">
-    <li v-if="preview.skipped > 0">{{ say(SKIPPED(preview.skipped)) }}</li>
-    <li v-if="preview.left_out > 0">{{ say(LEFT_OUT(preview.left_out)) }}</li>
-    <li v-if="preview.held > 0">{{ say(HELD(preview.held)) }}</li>
-    <li v-for="note in others" :key="note.zh">{{ say(note.code === 'use_assumed' ? USE_ASSUMED : note) }}</li>
+    <li v-if="preview.skipped > 0">{{ say(describeSkipped(preview.skipped)) }}</li>
+    <li v-if="preview.left_out > 0">{{ say(describeLeftOut(preview.left_out)) }}</li>
+    <li v-if="preview.held > 0">{{ say(describeHeld(preview.held)) }}</li>
+    <li v-for="note in generalNotes" :key="note.zh">{{ say(note.code === 'use_assumed' ? USE_ASSUMED : note) }}</li>
   </ul>
   <AskedPart v-slot="{ value }" :asked="words">
     <ul v-if="value.length > 0" class="facts">
-      <li v-for="own in value" :key="own.id">
-        {{ say(meaningOf(own)) }}
-        <button v-if="decides" type="button" class="small-button" :disabled="sending" @click="forget(own.id)">{{
+      <li v-for="entry in value" :key="entry.id">
+        {{ say(meaningOf(entry)) }}
+        <button v-if="decides" type="button" class="small-button" :disabled="sending" @click="forget(entry.id)">{{
           say(T.askAgain)
         }}</button>
       </li>

@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** One question, beside the file's rows. No answer is chosen beforehand, unless typing is the only one. */
+/**
+ * Shows one question with the rows it concerns. No answer is preselected, unless entering a value is the only option.
+ */
 import { computed, nextTick, reactive, ref, shallowRef, useId, useTemplateRef, watch } from 'vue';
 import { said } from '../../audit/said.ts';
 import { asRefused, type Schema } from '../../base/asked.ts';
@@ -24,40 +26,47 @@ const words = computed(() => questionOf(asked.cause));
 const row = computed(() =>
   asked.question.rows.find(({ table, line }) => table === asked.question.table && line === asked.question.line),
 );
+
 const options = computed(() => listOptions(asked.cause, asked.question));
 const showsRare = ref(false);
-const shown = computed(() => options.value.filter(({ isRare }) => showsRare.value || !isRare));
+const visibleOptions = computed(() => options.value.filter(({ isRare }) => showsRare.value || !isRare));
 const chosenKey = ref('');
 const chosen = computed(() => options.value.find(({ key }) => key === chosenKey.value));
 const isTicked = ref(false);
 const isForAll = computed(() => isTicked.value && (chosen.value?.alike ?? 0) > 0);
 const texts = reactive<Record<string, string>>({});
-/** A typed number whose check digit does not fit. */
+/** The entered ID number, if its check digit is wrong. */
 const mistyped = ref('');
-const isLeaving = ref(false);
+const isLeavingOut = ref(false);
 const cells = shallowRef<Schema<'WholeCell'>[]>();
 
 function choose(option: Option | undefined): void {
   chosenKey.value = option?.key ?? '';
   isTicked.value = false;
   problem.value = undefined;
+
   const unit = option?.typing?.row.unit;
   const known: Record<string, string | undefined> = { building: unit?.building, stair: unit?.stair };
   for (const { column } of option?.typing?.blanks ?? []) texts[column] = known[column] ?? '';
 }
-async function focusBlank(): Promise<void> {
+
+async function focusFirstField(): Promise<void> {
   await nextTick();
   form.value?.querySelector<HTMLInputElement>('input[type=text]')?.focus();
 }
+
 watch(
   () => `${asked.cause.id} ${asked.question.table} ${asked.question.line}`,
-  (now, before) => {
-    // Whoever types row after row finds the cursor in the next one.
-    const goesOnTyping = chosenKey.value.startsWith('typed') && before?.split(' ')[0] === now.split(' ')[0];
-    [showsRare.value, mistyped.value, cells.value] = [false, '', undefined];
-    const typing = shown.value.find((option) => option.typing);
-    choose(goesOnTyping || shown.value.length === 1 ? typing : undefined);
-    if (goesOnTyping) void focusBlank();
+  (current, previous) => {
+    // If the user is entering values row after row, keep the focus in the text field.
+    const continuesTyping = chosenKey.value.startsWith('typed') && previous?.split(' ')[0] === current.split(' ')[0];
+    showsRare.value = false;
+    mistyped.value = '';
+    cells.value = undefined;
+
+    const typing = visibleOptions.value.find((option) => option.typing);
+    choose(continuesTyping || visibleOptions.value.length === 1 ? typing : undefined);
+    if (continuesTyping) void focusFirstField();
   },
   { immediate: true },
 );
@@ -69,15 +78,17 @@ async function submit(): Promise<void> {
     return;
   }
   if (option.answer?.kind === 'leave_out') {
-    isLeaving.value = true;
+    isLeavingOut.value = true;
     return;
   }
+
   const blanks = option.typing?.blanks ?? [];
   const number = blanks.some(({ column }) => column === 'id_number') ? (texts['id_number'] ?? '') : '';
   mistyped.value = isMistyped(number) ? number : '';
   if (!mistyped.value) await queue.answer({ option, isForAll: isForAll.value, actions: typed(blanks, texts) });
 }
-async function insist(): Promise<void> {
+
+async function confirmInvalidNumber(): Promise<void> {
   const option = chosen.value;
   if (!option?.typing) return;
   await queue.answer({
@@ -86,11 +97,13 @@ async function insist(): Promise<void> {
     actions: [...typed(option.typing.blanks, texts), { action: 'confirm', code: 'id_check_digit' }],
   });
 }
+
 async function leaveOut(reason: string): Promise<void> {
   if (chosen.value) await queue.answer({ option: chosen.value, isForAll: isForAll.value, reason });
-  isLeaving.value = false;
+  isLeavingOut.value = false;
 }
-async function look(): Promise<void> {
+
+async function loadWholeRow(): Promise<void> {
   const { question } = asked;
   try {
     const body = { table: question.table, line: question.line };
@@ -108,31 +121,34 @@ function chooseByKey(option: Option | undefined): void {
   if (!option) return;
   showsRare.value ||= option.isRare;
   choose(option);
-  if (option.typing) void focusBlank();
+  if (option.typing) void focusFirstField();
 }
+
 useKeys({
   ...Object.fromEntries(
-    [1, 2, 3, 4, 5, 6, 7, 8, 9].map((digit) => [digit, () => chooseByKey(shown.value[digit - 1])] as const),
+    [1, 2, 3, 4, 5, 6, 7, 8, 9].map((digit) => [digit, () => chooseByKey(visibleOptions.value[digit - 1])] as const),
   ),
-  enter: () => (chosen.value?.typing ? focusBlank() : submit()),
+  enter: () => (chosen.value?.typing ? focusFirstField() : submit()),
   a: () => (isTicked.value = !isTicked.value),
   x: () => chooseByKey(options.value.find(({ answer }) => answer?.kind === 'leave_out')),
   j: () => queue.move(1),
   k: () => queue.move(-1),
-  l: look,
+  l: loadWholeRow,
   u: queue.undo,
 });
 
 const isAboutFlats = computed(() => asked.cause.code === 'unit_twice');
 const subtitle = computed(() => {
   const { skipped, count: all } = asked.question;
-  const [at, of] = [count(skipped + 1), count(all)];
-  const among = isAboutFlats.value
-    ? said(`第 ${at} 套，共 ${of} 套`, `${at} of ${of}`)
-    : said(`第 ${at} 个，共 ${of} 个`, `${at} of ${of}`);
-  const place = all > 1 ? among : undefined;
+  const position = count(skipped + 1);
+  const questionCount = count(all);
+  const progress = isAboutFlats.value
+    ? said(`第 ${position} 套，共 ${questionCount} 套`, `${position} of ${questionCount}`)
+    : said(`第 ${position} 个，共 ${questionCount} 个`, `${position} of ${questionCount}`);
+  const place = all > 1 ? progress : undefined;
   return [words.value.name, place, words.value.means].flatMap((part) => (part ? [say(part)] : [])).join(' · ');
 });
+
 const alikeLines = computed(() => {
   const { alike_lines: lines = [], alike = 0 } = chosen.value?.answer ?? {};
   const more = alike > lines.length;
@@ -141,10 +157,10 @@ const alikeLines = computed(() => {
     : said(`第 ${lines.join('、')} 行${more ? '等' : ''}`, `line ${lines.join(', ')}${more ? ', …' : ''}`);
 });
 const total = computed(() => count((chosen.value?.alike ?? 0) + 1));
-const SAVE_ALL = computed(() =>
+const saveAllLabel = computed(() =>
   said(`记下这 ${total.value} ${isAboutFlats.value ? '套' : '行'}`, `Save all ${total.value}`),
 );
-const ALL_ROWS = computed(() => said(`${total.value} 行`, `${total.value} rows`));
+const allRowsLabel = computed(() => said(`${total.value} 行`, `${total.value} rows`));
 </script>
 
 <template>
@@ -163,7 +179,12 @@ const ALL_ROWS = computed(() => said(`${total.value} 行`, `${total.value} rows`
       :aria-labelledby="id"
       :class="{ many: asked.question.rows.length + asked.question.following.length > 2 }"
     >
-      <label v-for="option in shown" :key="option.key" class="import-option" :class="{ chosen: option === chosen }">
+      <label
+        v-for="option in visibleOptions"
+        :key="option.key"
+        class="import-option"
+        :class="{ chosen: option === chosen }"
+      >
         <input type="radio" :name="id" :checked="option === chosen" @change="choose(option)" />
         <b>{{ say(option.name) }}</b>
         <span class="soft grow">{{ option.effect && say(option.effect) }}</span>
@@ -185,7 +206,7 @@ const ALL_ROWS = computed(() => said(`${total.value} 行`, `${total.value} rows`
     </div>
     <p v-if="chosen?.typing && mistyped && mistyped === texts['id_number']" class="complaint" role="alert">
       ✗ {{ say(T.wrongNumber) }}
-      <button type="button" class="small-button" @click="insist">{{ say(T.documentSaysSo) }}</button>
+      <button type="button" class="small-button" @click="confirmInvalidNumber">{{ say(T.documentSaysSo) }}</button>
     </p>
     <p v-else-if="problem" class="complaint" role="alert">
       ✗ {{ say(problem) }}
@@ -194,10 +215,10 @@ const ALL_ROWS = computed(() => said(`${total.value} 行`, `${total.value} rows`
       }}</template>
     </p>
     <p class="aside small">
-      <button v-if="shown.length < options.length" type="button" class="quiet" @click="showsRare = true">{{
+      <button v-if="visibleOptions.length < options.length" type="button" class="quiet" @click="showsRare = true">{{
         say(T.otherAnswers)
       }}</button>
-      <button type="button" class="quiet" @click="look">{{ say(T.look) }}</button>
+      <button type="button" class="quiet" @click="loadWholeRow">{{ say(T.look) }}</button>
       <span class="soft">{{ say(T.namesLogged) }}</span>
     </p>
     <footer>
@@ -208,16 +229,16 @@ const ALL_ROWS = computed(() => said(`${total.value} 行`, `${total.value} rows`
       <span class="end">
         <button type="button" class="button" @click="queue.move(1)">{{ say(T.skip) }}</button>
         <button type="submit" class="button main" :disabled="isBusy">{{
-          say(isForAll ? SAVE_ALL : T.saveAndNext)
+          say(isForAll ? saveAllLabel : T.saveAndNext)
         }}</button>
       </span>
     </footer>
   </form>
   <LeaveOutDialog
-    v-if="isLeaving"
-    :name="say(isForAll ? ALL_ROWS : nameOf(row ?? asked.question))"
+    v-if="isLeavingOut"
+    :name="say(isForAll ? allRowsLabel : nameOf(row ?? asked.question))"
     :sending="isBusy"
-    @close="isLeaving = false"
+    @close="isLeavingOut = false"
     @leave="leaveOut"
   />
 </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Sends the open rows to the people who have the data, as a workbook, and takes their answers. */
+/** Exports the unresolved rows as a workbook for someone else to fill in, and imports their answers. */
 import { Download } from 'lucide';
 import { ref, useId } from 'vue';
 import { said } from '../../audit/said.ts';
@@ -28,21 +28,22 @@ const save = (): Promise<void> =>
     isSaved.value = true;
   });
 
-async function take(event: Event): Promise<void> {
+async function uploadAnswers(event: Event): Promise<void> {
   const input = event.target as HTMLInputElement;
   const file = input.files?.[0];
   input.value = '';
   if (!file) return;
+
   await send(async () => {
     const { id: decision, rows, waiting } = await draft.change((header) => sendAnswers(path, file, header));
-    const open =
+    const remainingNote =
       waiting > 0
         ? said(`，其中 ${count(waiting)} 行还要核对`, `; ${count(waiting)} of them still need review`)
         : said('', '');
     tell(
       said(
-        `按发回来的表补好了 ${count(rows)} 行${open.zh}`,
-        `${count(rows)} row${rows === 1 ? '' : 's'} filled in from the file${open.en}`,
+        `按发回来的表补好了 ${count(rows)} 行${remainingNote.zh}`,
+        `${count(rows)} row${rows === 1 ? '' : 's'} filled in from the file${remainingNote.en}`,
       ),
       () => draft.undo(decision),
     );
@@ -58,7 +59,7 @@ async function take(event: Event): Promise<void> {
       ><AppIcon :icon="Download" />{{ say(T.save) }}</button
     >
     <p v-if="isSaved" class="hint">{{ say(T.sendNote) }} {{ say(T.sendPrivacy) }}</p>
-    <input :id="id" class="unseen" type="file" :accept="SHEETS" :disabled="sending" @change="take" />
+    <input :id="id" class="unseen" type="file" :accept="SHEETS" :disabled="sending" @change="uploadAnswers" />
     <label :for="id" class="quiet small">{{ say(T.back) }}</label>
     <p v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</p>
   </div>

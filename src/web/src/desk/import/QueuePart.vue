@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The causes to ask about, in order: which are settled, and which one is asked now. */
+/** Lists the kinds of problem in the file, marking the current one and those already resolved. */
 import { Check } from 'lucide';
 import { said } from '../../audit/said.ts';
 import { count } from '../../base/figures.ts';
@@ -12,7 +12,7 @@ import { T } from './words.ts';
 const { queue } = defineProps<{ queue: Queue }>();
 defineEmits<{ revise: [] }>();
 const { causes, current } = queue;
-const HOW_MANY = (rows: number) => said(`${count(rows)} 行`, `${count(rows)} row${rows === 1 ? '' : 's'}`);
+const describeRowCount = (rows: number) => said(`${count(rows)} 行`, `${count(rows)} row${rows === 1 ? '' : 's'}`);
 </script>
 
 <template>
@@ -28,7 +28,7 @@ const HOW_MANY = (rows: number) => said(`${count(rows)} 行`, `${count(rows)} ro
         >
           <span class="step" aria-hidden="true">{{ index + 1 }}</span>
           <span class="grow">{{ say(questionOf(cause).name) }}</span>
-          <span class="small keep">{{ say(HOW_MANY(cause.rows)) }}</span>
+          <span class="small keep">{{ say(describeRowCount(cause.rows)) }}</span>
         </button>
         <button v-else type="button" class="settled" @click="$emit('revise')">
           <span class="step"><AppIcon :icon="Check" /></span>

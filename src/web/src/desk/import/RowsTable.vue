@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The rows of a question as the file has them, with its own remarks. The next questions' rows follow in grey. */
+/** Shows the file's rows for a question, including their remarks. The rows for the next questions follow in grey. */
 import { computed } from 'vue';
 import type { Schema } from '../../base/asked.ts';
 import { area, room } from '../../base/figures.ts';
@@ -9,7 +9,8 @@ import { T } from './words.ts';
 type Row = Schema<'QuestionRow'>;
 
 const { question, column } = defineProps<{
-  question: Schema<'ImportQuestion'> /** The column in question. */;
+  question: Schema<'ImportQuestion'>;
+  /** The column that the question is about. */
   column: string | null | undefined;
 }>();
 const rows = computed(() => [...question.rows, ...question.following]);

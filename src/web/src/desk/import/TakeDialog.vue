@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Before a file becomes the roll: what is lost, and what has to be published again. */
+/** Asks for confirmation before applying an import, and warns about removed flats and republishing. */
 import { computed } from 'vue';
 import { said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
@@ -11,26 +11,26 @@ import { W } from '../words.ts';
 import { T } from './words.ts';
 
 const { lost, published } = defineProps<{
-  /** Flats that the roll loses. */
+  /** The number of flats that will be removed from the roll. */
   lost: number;
-  /** Whether a roll hangs that this one would replace. */
+  /** Whether the roll being replaced is on public display. */
   published: boolean;
   effects: Schema<'RollEffects'> | undefined;
   sending: boolean;
 }>();
 defineEmits<{ close: []; take: [] }>();
-const LOST = computed(() =>
+const removalWarning = computed(() =>
   said(
     `${count(lost)} 套房会从名册去掉，它们的业主不能再投票。`,
-    `${count(lost)} flat${lost === 1 ? '' : 's'} will leave the roll, and their owners can no longer vote.`,
+    `${count(lost)} flat${lost === 1 ? '' : 's'} will be removed from the roll, and the owners will no longer be able to vote.`,
   ),
 );
-const DROP = computed(() => said(`去掉 ${count(lost)} 套，采用`, `Remove ${count(lost)} and use it`));
+const removeLabel = computed(() => said(`去掉 ${count(lost)} 套，采用`, `Remove ${count(lost)} and use this roll`));
 </script>
 
 <template>
   <DialogFrame :heading="say(T.take)" @close="$emit('close')">
-    <p v-if="lost > 0" class="panel bad"><strong>{{ say(LOST) }}</strong></p>
+    <p v-if="lost > 0" class="panel bad"><strong>{{ say(removalWarning) }}</strong></p>
     <EffectsNote v-if="effects" :effects="effects" />
     <p v-if="published" class="panel warn">{{ say(T.published) }}</p>
     <p>{{ say(T.takeNote) }}</p>
@@ -42,7 +42,7 @@ const DROP = computed(() => said(`去掉 ${count(lost)} 套，采用`, `Remove $
         :disabled="sending"
         @click="$emit('take')"
         >{{
-          say(lost > 0 ? DROP : T.take)
+          say(lost > 0 ? removeLabel : T.take)
         }}</button
       >
       <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>

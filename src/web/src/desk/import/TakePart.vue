@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What the checked file changes in the roll, and the question what becomes of flats that it lacks. */
+/** Shows how the file would change the roll, and asks what to do with flats that are not in the file. */
 import { computed, ref } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { ask, type Schema } from '../../base/asked.ts';
@@ -23,9 +23,12 @@ type Kind = 'removed' | 'changed' | 'added';
 
 const { draft, done } = defineProps<{
   draft: DraftImport;
-  /** Told of the new version. No event, because this part is gone by then. */
+  /**
+   * Receives the new roll version. This is a callback rather than an event, because the component is unmounted by then.
+   */
   done: (version: Schema<'RollVersion'>) => void;
 }>();
+
 const { path } = draft;
 const page = (kind?: Kind) => (cursor?: string) =>
   read(
@@ -34,9 +37,10 @@ const page = (kind?: Kind) => (cursor?: string) =>
     }),
   );
 const changes = ask(() => page()());
-/** Decisions that may have cost a flat its only row. */
-const missing = ask(async () => {
-  if (!draft.asked.value?.own.preview?.left_out) return [];
+
+/** The decisions that may have removed a flat's only row. */
+const exclusions = ask(async () => {
+  if (!draft.asked.value?.upload.preview?.left_out) return [];
   const decisions = await readWhole((cursor) =>
     read(
       api.GET('/api/v1/communities/{community}/roll/imports/{import}/decisions', {
@@ -48,20 +52,24 @@ const missing = ask(async () => {
     ({ actions, reason = '' }) => actions.some(({ action }) => action === 'leave_out') && !reason.endsWith(FLAT_STAYS),
   );
 });
-const others = ref<'keep' | 'drop' | ''>('');
+
+const missingFlatsChoice = ref<'keep' | 'drop' | ''>('');
 const effects = computed(() =>
-  others.value === 'keep' && changes.value?.removed ? changes.value.effects_keeping_others : changes.value?.effects,
+  missingFlatsChoice.value === 'keep' && changes.value?.removed
+    ? changes.value.effects_keeping_others
+    : changes.value?.effects,
 );
 const choices = computed(() => [
   { value: 'keep' as const, name: say(T.keepOthers) },
   { value: 'drop' as const, name: say(T.dropOthers) },
 ]);
+
 const KINDS: readonly (readonly [Kind, Said])[] = [
   ['removed', T.removed],
   ['changed', T.changed],
   ['added', T.added],
 ];
-const unfolded = ref<Kind | ''>('');
+const expandedKind = ref<Kind | ''>('');
 const place = usePlace();
 const published = computed(
   () =>
@@ -71,72 +79,75 @@ const published = computed(
 );
 
 const { sending, problem, wrong, send } = useForm();
-const asks = ref(false);
-/** Whether somebody has to answer first. */
+const isConfirming = ref(false);
+/** Whether the user tried to continue without choosing what happens to the missing flats. */
 const unanswered = ref(false);
-function begin(): void {
-  unanswered.value = (changes.value?.removed ?? 0) > 0 && others.value === '';
-  asks.value = !unanswered.value;
+function askToConfirm(): void {
+  unanswered.value = (changes.value?.removed ?? 0) > 0 && missingFlatsChoice.value === '';
+  isConfirming.value = !unanswered.value;
 }
-const take = (): Promise<void> =>
+
+const applyImport = (): Promise<void> =>
   send(async () => {
     const { base, removed = 0 } = changes.value ?? {};
     const body = {
       ...(base !== undefined && { over: base }),
-      keep_others: others.value === 'keep',
-      most_removed: others.value === 'drop' ? removed : 0,
+      keep_others: missingFlatsChoice.value === 'keep',
+      most_removed: missingFlatsChoice.value === 'drop' ? removed : 0,
     };
+
     try {
-      const made = await draft.change((header) =>
+      const result = await draft.change((header) =>
         readVersion(
           api.POST('/api/v1/communities/{community}/roll/imports/{import}/take', { params: { path, header }, body }),
         ),
       );
-      done(made.version);
+      done(result.version);
     } catch (reason) {
-      // The roll has moved on: the numbers that were agreed to are no longer those.
+      // The roll may have changed since the user confirmed, so reload the figures.
       await changes.again();
       throw reason;
     } finally {
-      asks.value = false;
+      isConfirming.value = false;
     }
   });
-const SHRINKS = (own: Schema<'ImportChanges'>) =>
+
+const describeRemoved = (diff: Schema<'ImportChanges'>) =>
   said(
-    `现在的名册有 ${count(own.units_before)} 套，其中 ${count(own.removed)} 套这份文件里没有。`,
-    `The roll has ${count(own.units_before)} flats; ${count(own.removed)} of them are not in this file.`,
+    `现在的名册有 ${count(diff.units_before)} 套，其中 ${count(diff.removed)} 套这份文件里没有。`,
+    `The roll has ${count(diff.units_before)} flats; ${count(diff.removed)} of them are not in this file.`,
   );
 </script>
 
 <template>
   <section class="card" aria-labelledby="take">
     <h2 id="take">✓ {{ say(T.ready) }}</h2>
-    <div v-if="missing.value?.length" class="panel warn">
+    <div v-if="exclusions.value?.length" class="panel warn">
       <p><strong>{{ say(T.missing) }}</strong></p>
       <ul>
-        <li v-for="own in missing.value" :key="own.id"
-          >{{ say(nameDecided(own)) }} <span lang="zh-CN">{{ own.reason }}</span></li
+        <li v-for="decision in exclusions.value" :key="decision.id"
+          >{{ say(nameDecided(decision)) }} <span lang="zh-CN">{{ decision.reason }}</span></li
         >
       </ul>
     </div>
-    <AskedPart v-slot="{ value: own }" :asked="changes">
-      <p v-if="!own.base">{{ say(T.first) }}</p>
-      <p v-else-if="own.items.length === 0">{{ say(effects?.changed_phones ? T.sameFlats : T.same) }}</p>
+    <AskedPart v-slot="{ value: diff }" :asked="changes">
+      <p v-if="!diff.base">{{ say(T.first) }}</p>
+      <p v-else-if="diff.items.length === 0">{{ say(effects?.changed_phones ? T.sameFlats : T.same) }}</p>
       <template v-else>
         <h3>{{ say(T.changes) }}</h3>
         <div class="causes">
           <template v-for="[ kind, name ] in KINDS" :key="kind">
             <button
-              v-if="own[kind] > 0"
+              v-if="diff[kind] > 0"
               type="button"
               class="small-button"
-              :aria-expanded="unfolded === kind"
-              @click="unfolded = unfolded === kind ? '' : kind"
-              >{{ say(name) }} <strong>{{ count(own[kind]) }}</strong></button
+              :aria-expanded="expandedKind === kind"
+              @click="expandedKind = expandedKind === kind ? '' : kind"
+              >{{ say(name) }} <strong>{{ count(diff[kind]) }}</strong></button
             >
           </template>
         </div>
-        <MoreRows v-if="unfolded" :key="unfolded" v-slot="{ rows }" :page="page(unfolded)">
+        <MoreRows v-if="expandedKind" :key="expandedKind" v-slot="{ rows }" :page="page(expandedKind)">
           <ul class="changes">
             <li v-for="row in rows" :key="`${row.building}-${row.stair}-${row.room}`" lang="zh-CN">
               <strong>{{ say(room(row)) }}</strong>
@@ -150,13 +161,13 @@ const SHRINKS = (own: Schema<'ImportChanges'>) =>
             </li>
           </ul>
         </MoreRows>
-        <div v-if="own.removed > 0" class="panel warn">
-          <p><strong>{{ say(SHRINKS(own)) }}</strong></p>
+        <div v-if="diff.removed > 0" class="panel warn">
+          <p><strong>{{ say(describeRemoved(diff)) }}</strong></p>
           <ChoiceField
-            v-model="others"
+            v-model="missingFlatsChoice"
             :label="say(T.others)"
             :choices="choices"
-            :wrong="unanswered && !others ? say(T.othersFirst) : ''"
+            :wrong="unanswered && !missingFlatsChoice ? say(T.othersFirst) : ''"
           />
         </div>
       </template>
@@ -164,15 +175,15 @@ const SHRINKS = (own: Schema<'ImportChanges'>) =>
       <p v-if="problem" class="panel bad" role="alert" tabindex="-1"
         >✗ {{ problem.message }} {{ wrong['most_removed'] }}</p
       >
-      <button type="button" class="button main" :disabled="sending" @click="begin">{{ say(T.take) }}</button>
+      <button type="button" class="button main" :disabled="sending" @click="askToConfirm">{{ say(T.take) }}</button>
       <TakeDialog
-        v-if="asks"
-        :lost="others === 'drop' ? own.removed : 0"
-        :published="published && own.items.length > 0"
+        v-if="isConfirming"
+        :lost="missingFlatsChoice === 'drop' ? diff.removed : 0"
+        :published="published && diff.items.length > 0"
         :effects="effects"
         :sending="sending"
-        @close="asks = false"
-        @take="take"
+        @close="isConfirming = false"
+        @take="applyImport"
       />
     </AskedPart>
   </section>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 导入名册: takes the file, and lists the imports that are not finished. Nothing changes the roll yet. */
+/** Import the roll (导入名册): uploads a file and lists unfinished imports. This does not change the roll yet. */
 import { computed, ref } from 'vue';
 import { useRouter } from 'vue-router';
 import { ask, type RowOf } from '../../base/asked.ts';
@@ -21,7 +21,7 @@ import { T } from './words.ts';
 const { community } = defineProps<{ community: string }>();
 const router = useRouter();
 const place = usePlace();
-const decides = computed(() => isInGroup(place.community.value));
+const mayDecide = computed(() => isInGroup(place.community.value));
 
 const imports = ask(() =>
   readWhole((cursor) =>
@@ -32,7 +32,7 @@ const imports = ask(() =>
     ),
   ),
 );
-const open = computed(() => imports.value?.filter((own) => own.state === 'open').reverse() ?? []);
+const unfinishedImports = computed(() => imports.value?.filter((entry) => entry.state === 'open').reverse() ?? []);
 
 const { sending, problem, key, send } = useForm();
 const name = ref('');
@@ -44,19 +44,20 @@ const upload = (file: File): Promise<void> =>
     void loadWork();
     await router.push(linkTo(`roll/import/${value.id}`, community));
   });
+
 const template = useForm();
 const saveTemplate = (): Promise<void> => template.send(() => saveSheet('/api/v1/roll-template', say(T.templateName)));
 
-const discarded = ref<RowOf<'/api/v1/communities/{community}/roll/imports'>>();
-async function gone(): Promise<void> {
-  discarded.value = undefined;
+const importToDiscard = ref<RowOf<'/api/v1/communities/{community}/roll/imports'>>();
+async function onDiscarded(): Promise<void> {
+  importToDiscard.value = undefined;
   await Promise.all([imports.again(), loadWork()]);
 }
 </script>
 
 <template>
   <h1 class="unseen">{{ say(T.upload) }}</h1>
-  <section v-if="decides" class="card">
+  <section v-if="mayDecide" class="card">
     <header
       ><h2>{{ say(T.uploadFile) }}</h2><p>{{ say(T.uploadNote) }}</p></header
     >
@@ -77,24 +78,24 @@ async function gone(): Promise<void> {
     <p v-if="template.problem.value" class="complaint" role="alert">✗ {{ template.problem.value.message }}</p>
   </section>
   <AskedPart :asked="imports">
-    <section v-if="open.length > 0" class="card">
+    <section v-if="unfinishedImports.length > 0" class="card">
       <h2>{{ say(T.unfinished) }}</h2>
       <ul class="lines">
-        <li v-for="own in open" :key="own.id">
-          <RouterLink :to="linkTo(`roll/import/${own.id}`, community)">{{ say(T.goOn) }}</RouterLink>
-          <small>{{ say(moment(own.begun_at)) }} {{ say(T.begun) }}</small>
-          <button v-if="decides" type="button" class="small-button apart" @click="discarded = own">{{
+        <li v-for="entry in unfinishedImports" :key="entry.id">
+          <RouterLink :to="linkTo(`roll/import/${entry.id}`, community)">{{ say(T.goOn) }}</RouterLink>
+          <small>{{ say(moment(entry.begun_at)) }} {{ say(T.begun) }}</small>
+          <button v-if="mayDecide" type="button" class="small-button apart" @click="importToDiscard = entry">{{
             say(T.discard)
           }}</button>
         </li>
       </ul>
     </section>
-    <p v-else-if="!decides" class="empty">{{ say(T.noneOpen) }}</p>
+    <p v-else-if="!mayDecide" class="empty">{{ say(T.noneOpen) }}</p>
   </AskedPart>
   <DiscardDialog
-    v-if="discarded"
-    :path="{ community, import: discarded.id }"
-    @close="discarded = undefined"
-    @done="gone"
+    v-if="importToDiscard"
+    :path="{ community, import: importToDiscard.id }"
+    @close="importToDiscard = undefined"
+    @done="onDiscarded"
   />
 </template>

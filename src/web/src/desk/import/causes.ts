@@ -1,4 +1,4 @@
-/** Why rows wait, in the words of people who never saw a database; and what can be typed about each. */
+/** Plain-language questions for each reason that a row needs review, and the fields for answering them. */
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 import { count, room } from '../../base/figures.ts';
@@ -8,22 +8,22 @@ import { hasSms } from '../../base/service.ts';
 export type Cause = Pick<Schema<'ImportCause'>, 'code' | 'topic' | 'column' | 'word'>;
 type Row = Schema<'QuestionRow'>;
 
-/** Something to type about a row. */
+/** A field that the user fills in to correct a row. */
 export interface Blank {
   readonly column: string;
   readonly name: Said;
   readonly optional?: true;
-  /** How it has to be written. Said once something was refused. */
+  /** The expected format, shown after a value is rejected. */
   readonly form?: Said;
 }
 
-/** The answer that is typed. */
-interface Typing {
+/** An answer that the user types in. */
+interface ManualAnswer {
   readonly name: Said;
   readonly blanks: readonly Blank[];
-  /** Whether it may be right for all rows. */
+  /** Whether the same value can be applied to all rows with this problem. */
   readonly alike?: true;
-  /** Whether it is seldom needed, and offered only to those who find no other answer. */
+  /** Hides the answer until the user asks for more options. */
   readonly rare?: true;
 }
 
@@ -31,28 +31,30 @@ export interface Question {
   readonly name: Said;
   /** The question about one row. */
   readonly ask: (row: Row) => Said;
-  /** What it means for the owner. */
+  /** An explanation shown with the question. */
   readonly means?: Said;
-  readonly typing?: Typing;
+  readonly typing?: ManualAnswer;
 }
 
 const fix = (column: string, text: string): Schema<'RowAction'> => ({ action: 'fix', column, text });
 
-/** A row as people name it: its flat, or its line. */
+/** Labels a row by its flat, or by its line number if it has no flat. */
 export const nameOf = ({ unit, line }: { readonly unit?: Row['unit'] | null; readonly line: number }): Said =>
   unit?.room ? room(unit) : said(`第 ${line} 行`, `line ${line}`);
 
-/** The rows of a decision. A row that was left out may lack its building, so its line is named too. */
-export function nameDecided(own: Parameters<typeof nameOf>[0] & { readonly rows: number }): Said {
-  const flat = nameOf(own);
-  const first = own.unit?.room ? said(`${flat.zh}（第 ${own.line} 行）`, `${flat.en} (line ${own.line})`) : flat;
-  return own.rows === 1
+/** Labels a decision's rows. The line number is included, because an excluded row may have no building. */
+export function nameDecided(decision: Parameters<typeof nameOf>[0] & { readonly rows: number }): Said {
+  const flat = nameOf(decision);
+  const first = decision.unit?.room
+    ? said(`${flat.zh}（第 ${decision.line} 行）`, `${flat.en} (line ${decision.line})`)
+    : flat;
+  return decision.rows === 1
     ? first
-    : said(`${first.zh}等 ${count(own.rows)} 行`, `${count(own.rows)} rows, from ${first.en}`);
+    : said(`${first.zh}等 ${count(decision.rows)} 行`, `${count(decision.rows)} rows, from ${first.en}`);
 }
 
-/** `{flat}`, `{line}`, `{names}` and `{found}` stand for those of the row. */
-function asking({ zh, en }: Said): Question['ask'] {
+/** Builds a question from a template with the placeholders `{flat}`, `{line}`, `{names}` and `{found}`. */
+function questionTemplate({ zh, en }: Said): Question['ask'] {
   return (row) => {
     const fill = (text: string, flat: string): string => {
       const values: Record<string, string> = { flat, line: String(row.line), names: row.names, found: row.found };
@@ -62,169 +64,172 @@ function asking({ zh, en }: Said): Question['ask'] {
   };
 }
 
-const NUMBER: Blank = {
+const ID_NUMBER_FIELD: Blank = {
   column: 'id_number',
   name: said('证件号码', 'ID number'),
   form: said(
     '身份证号码和公司的信用代码都是 18 位。',
-    'The number of an identity card or of a company has 18 characters.',
+    'ID card numbers and company registration codes have 18 characters.',
   ),
 };
-const OWNER: readonly Blank[] = [
+const OWNER_FIELDS: readonly Blank[] = [
   { column: 'name', name: said('业主姓名', "Owner's name") },
-  { ...NUMBER, name: said('证件号码（没有就空着）', 'ID number (empty if not known)'), optional: true },
+  { ...ID_NUMBER_FIELD, name: said('证件号码（没有就空着）', 'ID number (empty if not known)'), optional: true },
 ];
-const PLACE: readonly Blank[] = [
+const ADDRESS_FIELDS: readonly Blank[] = [
   { column: 'building', name: said('楼栋', 'Building'), optional: true },
   { column: 'stair', name: said('单元（没有就空着）', 'Stairwell (empty if there is none)'), optional: true },
-  { column: 'room', name: said('房号', 'Room') },
+  { column: 'room', name: said('房号', 'Flat number') },
 ];
-const AREA: Blank = {
+const AREA_FIELD: Blank = {
   column: 'area',
   name: said('专有面积（㎡）', 'Area (m²)'),
   form: said('面积只写数字，例如 89.56。', 'Write the area as a number, such as 89.56.'),
 };
-const TYPE_NUMBER: Typing = { name: said('照证件填号码', 'Type it from the document'), blanks: [NUMBER] };
-const TYPE_AREA: Typing = {
-  name: said('照房产证或合同填面积', 'Type the area from the title or the contract'),
-  blanks: [AREA],
+const ENTER_NUMBER: ManualAnswer = {
+  name: said('照证件填号码', 'Enter it from the document'),
+  blanks: [ID_NUMBER_FIELD],
 };
-const TYPE_OWNER: Typing = { name: said('填现在的业主', 'Type the present owner'), blanks: OWNER };
-const TYPE_PLACE: Typing = { name: said('填房号', 'Type the flat'), blanks: PLACE };
+const ENTER_AREA: ManualAnswer = {
+  name: said('照房产证或合同填面积', 'Enter the area from the title or the contract'),
+  blanks: [AREA_FIELD],
+};
+const ENTER_OWNER: ManualAnswer = { name: said('填现在的业主', 'Enter the current owner'), blanks: OWNER_FIELDS };
+const ENTER_ADDRESS: ManualAnswer = { name: said('填房号', 'Enter the flat number'), blanks: ADDRESS_FIELDS };
 const WITHOUT_NUMBER = saidIf(
   hasSms,
   said(
     '没有号码也能投票：开通了短信的，凭名册上的手机号收验证码，否则当面看证件；同名的业主，导入后会请您核对是不是同一个人',
-    'Without a number an owner can vote with a code by SMS, where that is set up, or else by showing a document. You will be asked whether owners who share a name are one person',
+    'Owners without an ID number can vote using an SMS code, if available, or by showing their ID. You will be asked whether owners who share a name are one person',
   ),
   said(
     '没有号码也能投票；同名的业主，导入后会请您核对是不是同一个人',
     'Owners can vote without a number. You will be asked whether owners who share a name are one person',
   ),
 );
-const ASK_NUMBER = asking(said('{flat} 的证件号是多少？', 'What is the ID number for {flat}?'));
-const ASK_AREA = asking(said('{flat} 的面积是多少？', 'What is the area of {flat}?'));
-const ASK_OWNER = asking(said('{flat} 现在是谁的？', 'Who owns {flat} now?'));
+const ASK_NUMBER = questionTemplate(said('{flat} 的证件号是多少？', 'What is the ID number for {flat}?'));
+const ASK_AREA = questionTemplate(said('{flat} 的面积是多少？', 'What is the area of {flat}?'));
+const ASK_OWNER = questionTemplate(said('{flat} 现在是谁的？', 'Who owns {flat} now?'));
 
 /**
- * By topic or code, in the order in which they are asked: first what may take a row out, so that nothing is asked in
- * vain.
+ * The questions by topic or code, in the order they are asked. Those that may remove a row come first, so that the user
+ * does not correct rows that are then removed.
  */
 const QUESTIONS: Readonly<Record<string, Question>> = {
   odd_place: {
-    name: said('房号不像房号', 'Flats with odd names'),
-    ask: asking(said('第 {line} 行的房号真是这样的吗？', 'Is the flat name in line {line} correct?')),
+    name: said('房号不像房号', 'Unusual flat numbers'),
+    ask: questionTemplate(said('第 {line} 行的房号真是这样的吗？', 'Is the flat name in line {line} correct?')),
     means: said(
       '多半是读错了列：请先看下面的“每一列是什么”',
-      'Probably the wrong column was read: look at “What each column is” below first',
+      'The wrong column may have been read. Check “Columns” below first',
     ),
-    typing: TYPE_PLACE,
+    typing: ENTER_ADDRESS,
   },
   unit_missing: {
     name: said('看不出是哪套房', 'Which flat is it?'),
-    ask: asking(said('第 {line} 行是哪套房？', 'Which flat is line {line} about?')),
-    means: said('房号没有写，或者被 Excel 变成了日期', 'The room is missing, or Excel turned it into a date'),
-    typing: TYPE_PLACE,
+    ask: questionTemplate(said('第 {line} 行是哪套房？', 'Which flat is line {line} about?')),
+    means: said('房号没有写，或者被 Excel 变成了日期', 'The flat number is missing, or Excel turned it into a date'),
+    typing: ENTER_ADDRESS,
   },
   outdated: {
     name: said('标着已经不算数', 'Marked as out of date'),
     ask: ASK_OWNER,
-    typing: { ...TYPE_OWNER, name: said('换了业主，填现在的', 'Enter the new owner') },
+    typing: { ...ENTER_OWNER, name: said('换了业主，填现在的', 'Enter the new owner') },
   },
   number_twice: {
     name: said('一个证件号，两个姓名', 'One ID number, two names'),
-    ask: asking(said('这个证件号是谁的？', 'Whose ID number is this?')),
-    typing: { name: said('号码抄错了', 'The number is mistyped'), blanks: [NUMBER], rare: true },
+    ask: questionTemplate(said('这个证件号是谁的？', 'Whose ID number is this?')),
+    typing: { name: said('号码抄错了', 'The number is mistyped'), blanks: [ID_NUMBER_FIELD], rare: true },
   },
   unit_twice: {
     name: said('一套房写了两行', 'Several rows for one flat'),
     ask: ASK_OWNER,
-    typing: { name: said('房号写错了', 'The flat is mistyped'), blanks: PLACE, rare: true },
+    typing: { name: said('房号写错了', 'The flat is mistyped'), blanks: ADDRESS_FIELDS, rare: true },
   },
   one_number: {
     name: said('两个人，一个证件号', 'Two people, one ID number'),
-    ask: asking(said('第 {line} 行的证件号是谁的？', 'Whose is the ID number in line {line}?')),
+    ask: questionTemplate(said('第 {line} 行的证件号是谁的？', 'Whose ID number is on line {line}?')),
     means: said('不论是谁的，几位都收进名册', 'All of them are added to the roll either way'),
     typing: {
-      name: said('每位的号码都有：按顺序填，用顿号分开', 'Type all numbers, in order, with 、 between them'),
-      blanks: [NUMBER],
+      name: said('每位的号码都有：按顺序填，用顿号分开', 'Enter all numbers, in order, with 、 between them'),
+      blanks: [ID_NUMBER_FIELD],
       rare: true,
     },
   },
-  area_missing: { name: said('没有面积', 'No area'), ask: ASK_AREA, typing: { ...TYPE_AREA, alike: true } },
+  area_missing: { name: said('没有面积', 'No area'), ask: ASK_AREA, typing: { ...ENTER_AREA, alike: true } },
   area_not_positive: {
     name: said('面积是零或负数', 'Areas of zero or less'),
     ask: ASK_AREA,
-    typing: { ...TYPE_AREA, alike: true },
+    typing: { ...ENTER_AREA, alike: true },
   },
   area_implausible: {
     name: said('面积不像真的', 'Areas that look wrong'),
     ask: ASK_AREA,
     means: said('可能是小数点错了', 'Perhaps the decimal point is wrong'),
-    typing: TYPE_AREA,
+    typing: ENTER_AREA,
   },
   owner_placeholder: {
     name: said('没有写业主的姓名', 'Placeholder instead of a name'),
     ask: ASK_OWNER,
     means: said('开发商没卖出去的房，填公司全称和信用代码', 'For an unsold flat, type the company and its number'),
-    typing: { ...TYPE_OWNER, alike: true },
+    typing: { ...ENTER_OWNER, alike: true },
   },
-  owner_missing: { name: said('没有业主姓名', 'No owner'), ask: ASK_OWNER, typing: { ...TYPE_OWNER, alike: true } },
-  owner_deceased: { name: said('业主已经去世', 'Owners who have died'), ask: ASK_OWNER, typing: TYPE_OWNER },
+  owner_missing: { name: said('没有业主姓名', 'No owner'), ask: ASK_OWNER, typing: { ...ENTER_OWNER, alike: true } },
+  owner_deceased: { name: said('业主已经去世', 'Owners who have died'), ask: ASK_OWNER, typing: ENTER_OWNER },
   id_lost_digits: {
-    name: said('证件号码少了几位', 'ID numbers lost digits'),
+    name: said('证件号码少了几位', 'Truncated ID numbers'),
     ask: ASK_NUMBER,
-    means: said('Excel 把号码存成了数字，后几位丢了', 'Excel kept the number without its last digits'),
-    typing: TYPE_NUMBER,
+    means: said('Excel 把号码存成了数字，后几位丢了', 'Excel stored this as a number and dropped the last digits'),
+    typing: ENTER_NUMBER,
   },
   id_check_digit: {
     name: said('证件号码不对', 'Invalid ID numbers'),
     ask: ASK_NUMBER,
     means: said(
       '这样的号码不存在：可能抄错了，也可能少了或多了几位',
-      'No such number exists: digits may be wrong, missing or too many',
+      'This number is invalid. It may have wrong, missing or extra digits',
     ),
-    typing: TYPE_NUMBER,
+    typing: ENTER_NUMBER,
   },
   id_missing: {
     name: said('没有证件号码', 'No ID number'),
     ask: ASK_NUMBER,
     means: WITHOUT_NUMBER,
-    typing: TYPE_NUMBER,
+    typing: ENTER_NUMBER,
   },
   two_owners_unclear: {
     name: said('看不出有几位业主', 'How many owners?'),
-    ask: asking(said('{flat} 有哪几位业主？', 'Who are the owners of {flat}?')),
+    ask: questionTemplate(said('{flat} 有哪几位业主？', 'Who are the owners of {flat}?')),
     typing: {
       name: said(
         '重新填：姓名和号码按同样的顺序，用顿号分开',
-        'Type names and numbers in the same order, with 、 between them',
+        'Enter names and numbers in the same order, with 、 between them',
       ),
-      blanks: OWNER,
+      blanks: OWNER_FIELDS,
     },
   },
   minor_without_guardian: {
     name: said('业主不满 18 岁', 'Owners under 18'),
-    ask: asking(said('{names}的监护人是谁？', 'Who is the guardian of {names}?')),
+    ask: questionTemplate(said('{names}的监护人是谁？', 'Who is the guardian of {names}?')),
     means: said('未成年人由监护人投票', 'The guardian votes for a minor'),
     typing: {
-      name: said('填监护人', 'Type the guardian'),
+      name: said('填监护人', 'Enter the guardian'),
       blanks: [{ column: 'guardian', name: said('监护人姓名', "Guardian's name") }],
     },
   },
   column_unknown: {
     name: said('不认识的词', 'Unrecognised word'),
-    ask: asking(said('“{found}”是什么意思？', 'What does “{found}” mean?')),
+    ask: questionTemplate(said('“{found}”是什么意思？', 'What does “{found}” mean?')),
     means: said('对所有行一起答的，下次导入不再问', 'An answer for all rows applies to the next file too'),
   },
 };
 
 const SHARES: Question = {
   name: said('份额不是一整套', 'Shares that do not total 100%'),
-  ask: asking(said('{flat} 的份额“{found}”对吗？', 'Is the share “{found}” of {flat} right?')),
+  ask: questionTemplate(said('{flat} 的份额“{found}”对吗？', 'Is the share “{found}” of {flat} right?')),
   means: said('可能少写了一位共有人', 'Perhaps a co-owner is missing'),
   typing: {
-    name: said('填份额', 'Type the share'),
+    name: said('填份额', 'Enter the share'),
     blanks: [
       {
         column: 'share',
@@ -236,10 +241,10 @@ const SHARES: Question = {
 };
 const OTHER: Question = {
   name: said('要核对的行', 'Rows to check'),
-  ask: asking(said('第 {line} 行对吗？', 'Is line {line} right?')),
+  ask: questionTemplate(said('第 {line} 行对吗？', 'Is line {line} right?')),
 };
 
-/** The word of the cause whose rows have stars in their ID numbers. */
+/** The `word` of the cause for ID numbers that are masked with asterisks. */
 export const HIDDEN_NUMBER = '****';
 
 export const kindOf = ({ code, topic }: Cause): string => topic ?? code;
@@ -250,10 +255,10 @@ function nameWithWord(cause: Cause, word: string): Said {
   if (cause.topic === 'outdated') return said(`标着“${word}”`, `Marked “${word}”`);
   if (cause.column === 'use') return said(`用途写的是“${word}”`, `Use: “${word}”`);
   if (cause.column === 'developer') return said(`卖没卖出写的是“${word}”`, `Sold or not: “${word}”`);
-  return said(`业主写的是“${word}”`, `“${word}” in the place of an owner`);
+  return said(`业主写的是“${word}”`, `Owner listed as “${word}”`);
 }
 
-/** The question that a cause puts to people. */
+/** Returns the question to ask for a cause. */
 export function questionOf(cause: Cause): Question {
   if (kindOf(cause) === 'two_owners_unclear' && cause.column === 'share') return SHARES;
   const question = QUESTIONS[kindOf(cause)] ?? OTHER;
@@ -261,8 +266,8 @@ export function questionOf(cause: Cause): Question {
 }
 
 /**
- * What was typed, as actions. A new owner's number is not read by the kind of the old one's document, and may be
- * missing.
+ * Converts the entered values to row actions. For a new owner, the previous owner's document type is cleared and the ID
+ * number is optional.
  */
 export function typed(blanks: readonly Blank[], texts: Readonly<Record<string, string>>): Schema<'RowAction'>[] {
   const textOf = (column: string): string => (texts[column] ?? '').trim();

@@ -1,4 +1,4 @@
-/** One import: what the service makes of its file now, and changes to the version that was read last. */
+/** Loads the state of one import, and sends changes against the last loaded version. */
 import { Refused } from '../../base/api.ts';
 import { ask, type Asked, type Schema } from '../../base/asked.ts';
 import { api, read, readVersion, type Versioned } from '../client.ts';
@@ -8,22 +8,22 @@ export interface ImportPath {
   readonly import: string;
 }
 
-interface ImportSeen {
-  readonly own: Schema<'RollImport'>;
-  /** Why rows wait; `undefined` once the import has ended. */
+interface ImportState {
+  readonly upload: Schema<'RollImport'>;
+  /** The reasons that rows need review, or `undefined` once the import has ended. */
   readonly causes: Schema<'ImportCauses'> | undefined;
 }
 
 export interface DraftImport {
   readonly path: ImportPath;
-  readonly asked: Asked<ImportSeen>;
-  /** Sends a change, then reads again what the file gives. `send` gets the header with the version. */
+  readonly asked: Asked<ImportState>;
+  /** Sends a change and then reloads the import. `send` receives the `If-Match` header. */
   readonly change: <T>(send: (header: { 'If-Match': string }) => Promise<Versioned<T>>) => Promise<T>;
-  /** Takes a decision back: all of it, or what it says about a single row. */
+  /** Undoes a decision, either entirely or for a single row. */
   readonly undo: (decision: string) => Promise<unknown>;
 }
 
-async function causesOf(path: ImportPath): Promise<Schema<'ImportCauses'> | undefined> {
+async function loadCauses(path: ImportPath): Promise<Schema<'ImportCauses'> | undefined> {
   try {
     return await read(
       api.GET('/api/v1/communities/{community}/roll/imports/{import}/causes', {
@@ -39,24 +39,26 @@ async function causesOf(path: ImportPath): Promise<Schema<'ImportCauses'> | unde
 export function useDraftImport(path: ImportPath): DraftImport {
   let version = '';
   const asked = ask(async () => {
-    const [own, causes] = await Promise.all([
+    const [upload, causes] = await Promise.all([
       readVersion(api.GET('/api/v1/communities/{community}/roll/imports/{import}', { params: { path } })),
-      causesOf(path),
+      loadCauses(path),
     ]);
-    ({ version } = own);
-    return { own: own.value, causes };
+    ({ version } = upload);
+    return { upload: upload.value, causes };
   });
+
   const change: DraftImport['change'] = async (send) => {
     try {
       const { value } = await send({ 'If-Match': version });
       await asked.again();
       return value;
     } catch (reason) {
-      // A colleague decides about the same file: what is there now takes the place, and what was typed stays.
+      // A colleague changed the same import. Load the latest version and keep the user's input.
       if (reason instanceof Refused && reason.code === 'stale') await asked.again();
       throw reason;
     }
   };
+
   return {
     path,
     asked,

@@ -1,15 +1,15 @@
-/** Files that people choose or drop. */
+/** Uploads roll files and completed question workbooks. */
 import { api, readVersion, type Versioned } from '../client.ts';
 import type { Schema } from '../../base/asked.ts';
 import type { ImportPath } from './draft-import.ts';
 
-/** The files that a roll can be read from. The service looks at the content, not at the name. */
+/** The file extensions offered in the picker. The server detects the format from the content. */
 export const SHEETS = '.xlsx,.xls,.et,.csv,.txt,.docx,.htm,.html';
 
-/** The names of the files that were uploaded in this tab, by import. The service is not told them. */
+/** The names of files uploaded in this tab, keyed by import id. They are not sent to the server. */
 export const fileNames = new Map<string, string>();
 
-const AS_IT_IS = { 'Content-Type': 'application/octet-stream' };
+const BINARY_HEADERS = { 'Content-Type': 'application/octet-stream' };
 
 /** Starts an import. */
 export const sendRoll = (
@@ -20,14 +20,14 @@ export const sendRoll = (
   readVersion(
     api.POST('/api/v1/communities/{community}/roll/imports', {
       params: { path: { community }, header },
-      headers: AS_IT_IS,
-      // The types know a file only as a text.
+      headers: BINARY_HEADERS,
+      // The generated types describe a binary body as a string.
       body: '',
       bodySerializer: () => file,
     }),
   );
 
-/** Sends the workbook with questions after it was filled in. */
+/** Uploads the completed question workbook. */
 export const sendAnswers = (
   path: ImportPath,
   file: File,
@@ -36,7 +36,7 @@ export const sendAnswers = (
   readVersion(
     api.POST('/api/v1/communities/{community}/roll/imports/{import}/answers', {
       params: { path, header },
-      headers: AS_IT_IS,
+      headers: BINARY_HEADERS,
       body: '',
       bodySerializer: () => file,
     }),

@@ -1,9 +1,10 @@
-/** Whether 18 characters are no number of an identity card: the last one is computed from the others (GB 11643). */
+/** Whether an 18-character ID card number has the wrong check digit (GB 11643). */
 export function isMistyped(text: string): boolean {
   const number = text.replace(/\s/g, '').toUpperCase();
-  // Passports and companies have numbers of their own kind; the service knows them.
+  // Passport and company numbers have other formats, which are left to the server.
   if (!/^\d{17}[\dX]$/.test(number)) return false;
-  let rest = 0;
-  for (const digit of number.slice(0, 17)) rest = ((rest + Number(digit)) * 2) % 11;
-  return number.slice(17) !== '10X98765432'[rest];
+
+  let remainder = 0;
+  for (const digit of number.slice(0, 17)) remainder = ((remainder + Number(digit)) * 2) % 11;
+  return number.slice(17) !== '10X98765432'[remainder];
 }

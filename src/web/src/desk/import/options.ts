@@ -1,4 +1,4 @@
-/** The answers to one question, in words: those that the service offers, and those that are typed. */
+/** Builds the labelled answers to a question, both those that the server offers and those that the user types in. */
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 import { area, count } from '../../base/figures.ts';
@@ -10,11 +10,13 @@ type Answer = Schema<'OfferedAnswer'>;
 export interface Option {
   readonly key: string;
   readonly name: Said;
-  /** What follows from it. */
+  /** Describes the consequence of choosing this answer. */
   readonly effect?: Said | undefined;
-  /** Whether it is shown only to those who find no other answer. */
+  /** Hides the answer until the user asks for more options. */
   readonly isRare: boolean;
-  /** How many other questions it can answer too, and the words for doing so. */
+  /**
+   * The number of other questions that this answer also fits. `alikeName` labels the checkbox that applies it to them.
+   */
   readonly alike: number;
   readonly alikeName: Said;
   readonly answer?: Answer;
@@ -39,53 +41,55 @@ const WORDS: Readonly<Record<string, Said>> = {
   已售: said('已经卖出，交了房', 'Sold and handed over'),
 };
 const CONFIRMED: Readonly<Record<string, Said>> = {
-  odd_place: said('房号就是这样的', 'That is its name'),
-  id_check_digit: said('证件上就是这样', 'The document says so'),
+  odd_place: said('房号就是这样的', 'The flat number is correct'),
+  id_check_digit: said('证件上就是这样', 'It matches the document'),
   area_implausible: said('面积没有错', 'The area is right'),
   owner_deceased: said('还没过户，先这样收', 'No new owner yet: keep it'),
-  minor_without_guardian: said('先收进名册，监护人以后再补', 'Take it, add the guardian later'),
+  minor_without_guardian: said('先收进名册，监护人以后再补', 'Accept it and add the guardian later'),
 };
-const RIGHT = said('没有错，就是这样', 'It is right as it is');
+const CORRECT_AS_WRITTEN = said('没有错，就是这样', 'It is correct as written');
 
 const ordinalOf = ({ position }: Answer): Said => ORDINALS[position ?? 0] ?? said('', '');
 
 function nameKeptRow(question: Question, answer: Answer): Said {
   const names = answer.names.join('、');
   const row = question.rows[answer.position ?? 0];
-  const isOneOwner = question.rows.every((own) => own.names === row?.names);
-  if (row && (isOneOwner || !names)) return said(`按第 ${row.line} 行收`, `Take line ${row.line}`);
-  // A file does not always list the former owner first, so the first row's answer claims no more than who owns the
-  // flat.
+  const isOneOwner = question.rows.every((other) => other.names === row?.names);
+  if (row && (isOneOwner || !names)) return said(`按第 ${row.line} 行收`, `Use line ${row.line}`);
+
+  // Files do not always list the former owner first, so the label for the first row does not mention a sale.
   if (answer.matches_remark || answer.position !== 0)
     return said(`已经过户，是${names}的`, `Sold: it belongs to ${names}`);
   return said(`还是${names}的`, `It belongs to ${names}`);
 }
 
 function nameAnswer(cause: Cause, question: Question, answer: Answer): Said {
-  const [kind, names] = [kindOf(cause), answer.names.join('、')];
+  const kind = kindOf(cause);
+  const names = answer.names.join('、');
+
   switch (answer.kind) {
     case 'confirm':
-      if (kind === 'outdated') return said(`还是${names}的，照样收`, `It still belongs to ${names}: take it`);
+      if (kind === 'outdated') return said(`还是${names}的，照样收`, `It still belongs to ${names}`);
       if (kind === 'two_owners_unclear' && cause.column === 'name')
         return said(`业主就写“${names}”`, `The owner is “${names}”`);
-      return CONFIRMED[kind] ?? RIGHT;
+      return CONFIRMED[kind] ?? CORRECT_AS_WRITTEN;
     case 'no_number':
       return cause.topic
-        ? said('不清楚，先不写号码', 'Not known: no number for now')
-        : said('先不写号码，收进名册', 'Take it without a number for now');
+        ? said('不清楚，先不写号码', 'Not sure. Leave the number blank for now')
+        : said('先不写号码，收进名册', 'Accept it without a number for now');
     case 'number_of':
       if (kind !== 'one_number') return said(`是${names}的`, `It belongs to ${names}`);
       return said(`是第${ordinalOf(answer).zh}位${names}的`, `The ${ordinalOf(answer).en} owner’s, ${names}`);
     case 'same_person':
       return said(`是同一个人，叫${names}`, `One person, called ${names}`);
     case 'names':
-      return said(`是 ${answer.names.length} 位：${names}`, `${answer.names.length} in all: ${names}`);
+      return said(`是 ${answer.names.length} 位：${names}`, `${answer.names.length} in total: ${names}`);
     case 'owner_unknown':
       return kind === 'outdated'
         ? said('换了业主，还不知道是谁', 'It has a new owner, who is not known yet')
         : said('业主暂时不详，先收进名册', 'Owner unknown for now: keep the flat');
     case 'word':
-      return WORDS[answer.word ?? ''] ?? RIGHT;
+      return WORDS[answer.word ?? ''] ?? CORRECT_AS_WRITTEN;
     case 'keep_row':
       return nameKeptRow(question, answer);
     case 'together':
@@ -117,23 +121,23 @@ function describeEffect(
       'It counts in the totals; its owner can vote after registering',
     );
   if (kind === 'number_of' && cause.topic === 'number_twice')
-    return said('别人先不写号码', 'The others get no number for now');
+    return said('别人先不写号码', 'The other owners’ numbers stay blank for now');
   if (kind === 'confirm' && cause.code === 'owner_deceased')
     return said('继承人投票时带上证明', 'The heirs bring proof when they vote');
   if (kind !== 'together') return undefined;
-  if (size) return said(`算一票，面积 ${area(size).zh}`, `One vote, of ${area(size).en}`);
+  if (size) return said(`算一票，面积 ${area(size).zh}`, `One vote, with an area of ${area(size).en}`);
   return said(
     `${question.rows.length === 2 ? '两' : '几'}行合成一户，算一票`,
     'The rows become one flat, with one vote',
   );
 }
 
-/** Ends the reason of an answer that leaves out some rows of a flat and keeps another. */
+/** The suffix of the stored reason when some of a flat's rows are left out but the flat is kept. */
 export const FLAT_STAYS = '这套房没有去掉';
 
 /**
- * The answer as it is kept with the decision, where the actions alone would mislead. Without names, which not every
- * reader may see.
+ * Returns the reason to store with a decision whose actions alone would be misleading. It contains no names, because
+ * not all users may see them.
  */
 export function recordAnswer(cause: Cause, question: Question, answer: Answer): string {
   if (answer.kind === 'number_of' && kindOf(cause) === 'one_number') return `证件号码是第${ordinalOf(answer).zh}位的`;
@@ -143,32 +147,31 @@ export function recordAnswer(cause: Cause, question: Question, answer: Answer): 
   return `按第 ${question.rows[answer.position ?? 0]?.line ?? question.line} 行收，${FLAT_STAYS}`;
 }
 
-function nameAlike(cause: Cause, answer: Answer): Said {
+function labelApplyToAll(cause: Cause, answer: Answer): Said {
   const others = count(answer.alike);
   if (answer.kind === 'keep_row')
     return said(
       `备注写明新业主的另 ${others} 套，也只收新业主`,
-      `Also take only the new owner where a remark names one (${others})`,
+      `Also use the new owner wherever a remark names one (${others})`,
     );
   if (answer.kind === 'number_of') {
     return said(
       `另外 ${others} 行也算第${ordinalOf(answer).zh}位的`,
-      `Also the ${ordinalOf(answer).en} owner’s in the other rows (${others})`,
+      `Also assign it to the ${ordinalOf(answer).en} owner in the other rows (${others})`,
     );
   }
-  return said(
-    `另外 ${others} ${cause.code === 'unit_twice' ? '套' : '行'}也这样`,
-    `The same for the others (${others})`,
-  );
+  return said(`另外 ${others} ${cause.code === 'unit_twice' ? '套' : '行'}也这样`, `Apply to the others (${others})`);
 }
 
-function listTyped(cause: Cause, question: Question): Option[] {
+function listManualOptions(cause: Cause, question: Question): Option[] {
   const { typing } = questionOf(cause);
   if (!typing) return [];
+
   // Where rows contradict each other, any of them may be the mistyped one.
   const isAboutAll = cause.code === 'unit_twice' || cause.topic === 'number_twice';
   const hasOtherRow = cause.topic === 'outdated' && question.rows.length > 1;
   const alike = typing.alike ? question.count - 1 : 0;
+
   return question.rows.slice(0, isAboutAll ? undefined : 1).map((row) => ({
     key: `typed:${row.table}:${row.line}`,
     name: isAboutAll
@@ -176,12 +179,12 @@ function listTyped(cause: Cause, question: Question): Option[] {
       : typing.name,
     isRare: typing.rare ?? hasOtherRow,
     alike,
-    alikeName: said(`另外 ${count(alike)} 行也这样填`, `The same for the other rows (${count(alike)})`),
+    alikeName: said(`另外 ${count(alike)} 行也这样填`, `Apply to the other rows (${count(alike)})`),
     typing: { row, blanks: typing.blanks },
   }));
 }
 
-/** All answers to a question, the rare ones last. */
+/** Lists all answers to a question, with the rare ones last. */
 export function listOptions(cause: Cause, question: Question): Option[] {
   const offered = question.answers.map(
     (answer): Option => ({
@@ -190,10 +193,11 @@ export function listOptions(cause: Cause, question: Question): Option[] {
       effect: describeEffect(cause, question, answer),
       isRare: answer.kind === 'leave_out' && cause.topic !== 'outdated',
       alike: answer.alike,
-      alikeName: nameAlike(cause, answer),
+      alikeName: labelApplyToAll(cause, answer),
       answer,
     }),
   );
-  const all = [...listTyped(cause, question), ...offered];
+
+  const all = [...listManualOptions(cause, question), ...offered];
   return [...all.filter(({ isRare }) => !isRare), ...all.filter(({ isRare }) => isRare)];
 }

@@ -1,4 +1,4 @@
-/** The open questions, cause by cause: which one is asked now, its answer, and the way back. */
+/** The queue of open questions, grouped by cause. Tracks the current question, and sends or undoes answers. */
 import { computed, ref, shallowRef, watch, type ComputedRef, type Ref, type ShallowRef } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { asRefused, type Schema } from '../../base/asked.ts';
@@ -19,97 +19,108 @@ export interface AskedQuestion {
 
 export interface Reply {
   readonly option: Option;
-  /** Whether it also answers the other questions that it fits. */
+  /** Whether to apply the answer to all similar questions. */
   readonly isForAll: boolean;
-  /** What was typed. */
+  /** The corrections that the user entered. */
   readonly actions?: Schema<'RowAction'>[];
   readonly reason?: string;
 }
 
 export interface Queue {
-  /** All causes since the screen was opened; settled ones have no rows. */
+  /** Every cause seen since the screen was opened. Resolved causes have no rows. */
   readonly causes: ComputedRef<readonly Cause[]>;
   readonly current: ShallowRef<AskedQuestion | undefined>;
-  /** While an answer is sent or the next question is fetched. */
+  /** Whether an answer is being sent or the next question is loading. */
   readonly isBusy: ComputedRef<boolean>;
   readonly problem: Ref<Said | undefined>;
   readonly choose: (cause: string) => void;
-  /** To the next question (1) or the one before (-1); behind the last of a cause comes the next cause. */
+  /** Moves to the next (1) or previous (-1) question, continuing into the adjacent cause. */
   readonly move: (by: number) => void;
-  /** Returns whether the service took it. */
+  /** Sends an answer and returns whether the server accepted it. */
   readonly answer: (reply: Reply) => Promise<boolean>;
   readonly undo: () => Promise<unknown>;
 }
 
-/** Columns that nobody understood are asked about elsewhere. */
+/** Excludes unrecognised columns, which `ColumnsPart` handles. */
 export const isAboutRows = (cause: Cause): boolean => cause.code !== 'column_unknown' || cause.column !== undefined;
 
 const byRank = (first: Cause, second: Cause): number => rankOf(first) - rankOf(second);
 
 export function useQueue({ path, asked, change, undo }: DraftImport): Queue {
-  const open = computed(() => (asked.value?.causes?.causes.filter(isAboutRows) ?? []).sort(byRank));
+  const openCauses = computed(() => (asked.value?.causes?.causes.filter(isAboutRows) ?? []).sort(byRank));
   const seen = shallowRef<ReadonlyMap<string, Cause>>(new Map());
-  watch(open, (now) => (seen.value = new Map([...seen.value, ...now.map((own) => [own.id, own] as const)])), {
-    immediate: true,
-  });
+  watch(
+    openCauses,
+    (latest) => (seen.value = new Map([...seen.value, ...latest.map((cause) => [cause.id, cause] as const)])),
+    {
+      immediate: true,
+    },
+  );
   const causes = computed(() =>
     [...seen.value.values()]
-      .map((own) => open.value.find(({ id }) => id === own.id) ?? { ...own, rows: 0 })
+      .map((cause) => openCauses.value.find(({ id }) => id === cause.id) ?? { ...cause, rows: 0 })
       .sort(byRank),
   );
 
-  const place = shallowRef({ cause: '', skip: 0 });
+  const position = shallowRef({ cause: '', skip: 0 });
   const current = shallowRef<AskedQuestion>();
-  const [isSending, isLoading] = [ref(false), ref(false)];
+  const isSending = ref(false);
+  const isLoading = ref(false);
   const problem = shallowRef<Said>();
   let lastDecision: string | undefined;
 
-  function complain(reason: unknown): void {
+  function showError(reason: unknown): void {
     const { code, message } = asRefused(reason);
     problem.value = code === 'stale' ? T.staleRow : code === 'decides_nothing' ? T.stillWrong : said(message, message);
   }
 
-  let turn = 0;
+  let latestRequestId = 0;
   async function load(): Promise<void> {
-    turn += 1;
-    const own = turn;
-    // When a cause is settled, the next one follows, and those that were passed over come last.
+    latestRequestId += 1;
+    const requestId = latestRequestId;
+
+    // Once a cause is resolved, continue with the next one. Skipped causes come last.
     const later = causes.value.slice(
       Math.max(
         0,
-        causes.value.findIndex(({ id }) => id === place.value.cause),
+        causes.value.findIndex(({ id }) => id === position.value.cause),
       ),
     );
-    const cause = later.find(({ rows }) => rows > 0) ?? open.value[0];
+    const cause = later.find(({ rows }) => rows > 0) ?? openCauses.value[0];
     isLoading.value = cause !== undefined;
     if (!cause) {
       current.value = undefined;
       return;
     }
-    const query = { names: true, cause: cause.id, skip: cause.id === place.value.cause ? place.value.skip : 0 };
+
+    const query = { names: true, cause: cause.id, skip: cause.id === position.value.cause ? position.value.skip : 0 };
     try {
       const question = await read(
         api.GET('/api/v1/communities/{community}/roll/imports/{import}/causes/question', { params: { path, query } }),
       );
-      if (own === turn) current.value = { cause, question };
+      if (requestId === latestRequestId) current.value = { cause, question };
     } catch (reason) {
-      if (own === turn) complain(reason);
+      if (requestId === latestRequestId) showError(reason);
     } finally {
-      if (own === turn) isLoading.value = false;
+      if (requestId === latestRequestId) isLoading.value = false;
     }
   }
-  watch([open, place], load, { immediate: true });
+  watch([openCauses, position], load, { immediate: true });
 
   function goTo(cause: string, skip: number): void {
     problem.value = undefined;
-    place.value = { cause, skip };
+    position.value = { cause, skip };
   }
+
   function move(by: number): void {
     if (!current.value) return;
     const { cause, question } = current.value;
     const skip = question.skipped + by;
     const other =
-      open.value[(open.value.findIndex(({ id }) => id === cause.id) + by + open.value.length) % open.value.length];
+      openCauses.value[
+        (openCauses.value.findIndex(({ id }) => id === cause.id) + by + openCauses.value.length) %
+          openCauses.value.length
+      ];
     if (skip >= 0 && skip < question.count) goTo(cause.id, skip);
     else if (other) goTo(other.id, by > 0 ? 0 : other.rows);
   }
@@ -137,6 +148,7 @@ export function useQueue({ path, asked, change, undo }: DraftImport): Queue {
         ),
       );
     }
+
     const body = { cause: cause.id, actions, reason, ...(!isForAll && { rows: [{ table, line }] }) };
     return change((header) =>
       readVersion(
@@ -148,28 +160,31 @@ export function useQueue({ path, asked, change, undo }: DraftImport): Queue {
     );
   }
 
-  /** One at a time: each answer needs the version that the one before has made. */
+  /** Answers are sent one at a time, because each needs the version that the previous one created. */
   async function answer(reply: Reply): Promise<boolean> {
-    const now = current.value;
-    if (!now || isSending.value || isLoading.value) return false;
+    const answered = current.value;
+    if (!answered || isSending.value || isLoading.value) return false;
+
     isSending.value = true;
     problem.value = undefined;
     try {
-      const { id, rows } = await send(now, reply);
+      const { id, rows } = await send(answered, reply);
       lastDecision = id;
-      const about = reply.isForAll
+
+      const subject = reply.isForAll
         ? said(`${count(rows)} 行`, `${count(rows)} rows`)
-        : nameOf(now.question.rows[0] ?? now.question);
-      const what = reply.isForAll || reply.option.typing ? T.saved : reply.option.name;
-      tell(said(`${about.zh}：${what.zh}`, `${about.en}: ${what.en}`), undoLast);
+        : nameOf(answered.question.rows[0] ?? answered.question);
+      const outcome = reply.isForAll || reply.option.typing ? T.saved : reply.option.name;
+      tell(said(`${subject.zh}：${outcome.zh}`, `${subject.en}: ${outcome.en}`), undoLast);
       return true;
     } catch (reason) {
-      complain(reason);
+      showError(reason);
       return false;
     } finally {
       isSending.value = false;
     }
   }
+
   async function undoLast(): Promise<void> {
     if (lastDecision === undefined) return;
     await undo(lastDecision);
@@ -184,6 +199,6 @@ export function useQueue({ path, asked, change, undo }: DraftImport): Queue {
     choose: (cause) => goTo(cause, 0),
     move,
     answer,
-    undo: () => undoLast().then(quiet, complain),
+    undo: () => undoLast().then(quiet, showError),
   };
 }

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The property company's only screen: the issues assigned to it, for each estate that it serves. */
+/** The property company's only screen. It lists the issues assigned to the company in each community that it serves. */
 import { say } from '../../base/lang.ts';
 import { session } from '../session.ts';
 import IssueQueue from './IssueQueue.vue';

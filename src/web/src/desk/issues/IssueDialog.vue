@@ -34,6 +34,7 @@ import { describeHidden, T } from './words.ts';
 type Issue = Schema<'HandledIssue'>;
 const { community, issue, isCompany } = defineProps<{ community: string; issue: Issue; isCompany: boolean }>();
 const emit = defineEmits<{ close: [isChanged: boolean]; done: [Issue] }>();
+
 const path = { community, issue: issue.number };
 const isChairOrMember = !isCompany && isInGroup(usePlace().community.value);
 /** The property company loses access once the issue is closed. */
@@ -85,6 +86,7 @@ function describeSharedDetails({ shares }: Schema<'IssueDetails'>): string {
       (hiddenDetails.includes('contact') ? say(T.askCommittee) : '')
     );
   }
+
   if (issue.list) return '';
   const names = listed(shares.map((detail) => PERSONAL_DETAILS[detail]));
   const suffix =
@@ -95,21 +97,21 @@ function describeSharedDetails({ shares }: Schema<'IssueDetails'>): string {
 }
 
 function describeDisclosure(due: Schema<'DueDay'>): string {
-  const [deadline, law] = [byDay(due.day), citeLaw(due.citation)];
+  const deadline = byDay(due.day);
+  const law = citeLaw(due.citation);
   return say(
     said(
       `如果是对公示内容的异议，${deadline.zh}要答复（${law.zh}）。`,
-      `An objection to what was disclosed is answered ${deadline.en} (${law.en}).`,
+      `If this is an objection to published information, you must reply ${deadline.en} (${law.en}).`,
     ),
   );
 }
 
 async function saveAssignment(): Promise<void> {
-  const [{ summary, party, due, version }, body] = [
-    currentIssue.value,
-    { summary: fields.summary.trim(), party: fields.party, due: fields.due },
-  ];
+  const { summary, party, due, version } = currentIssue.value;
+  const body = { summary: fields.summary.trim(), party: fields.party, due: fields.due };
   if (body.summary === summary && body.party === party && body.due === due) return;
+
   try {
     currentIssue.value = await read(
       api.PUT('/api/v1/communities/{community}/issues/{issue}/assignment', {
@@ -126,19 +128,22 @@ async function saveAssignment(): Promise<void> {
 
 const publish = (): Promise<void> =>
   send(async () => {
-    // Nobody answers what they have not read.
+    // The user cannot reply until the issue's text has loaded.
     if (!details.value) return;
+
     // A reply is required to close or reopen an issue, and for an objection that has no reply yet.
     const sendsReply =
       isCompany ||
       fields.text.trim() !== '' ||
       fields.closes !== (issue.state === 'closed') ||
       (issue.list !== undefined && currentIssue.value.replies.length === 0);
+
     const texts = { ...(!isCompany && { summary: fields.summary }), ...(sendsReply && { text: fields.text }) };
     const fieldErrors = findEmptyTexts(texts);
     if (!fields.party) fieldErrors.push({ pointer: '/party', detail: say(OBJECTION.choose) });
     if (!fields.due) fieldErrors.push({ pointer: '/due', detail: say(OBJECTION.missing) });
     if (fieldErrors.length > 0) throw new Refused('fields', say(FORM.fix), 422, 0, '', fieldErrors);
+
     if (!isCompany) await saveAssignment();
     if (sendsReply) {
       const body = { text: fields.text.trim(), closes: fields.closes, ...(!isCompany && { party: fields.speaker }) };
@@ -149,11 +154,12 @@ const publish = (): Promise<void> =>
         }),
       );
     }
+
     clear();
     emit('done', issue);
   });
 
-/** The buttons stand below both columns, outside the form. */
+/** Links the submit button to the form, because the buttons sit outside it, below both columns. */
 const formId = useId();
 const replyField = useTemplateRef<ComponentPublicInstance>('replyField');
 function quoteResolution(resolution: string): void {

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Lists the issues that the user handles, or the objections to one list. Each opens in a dialog. */
+/** Lists the issues that the user handles, or the objections to one consultation. Each opens in a dialog. */
 import { ref, shallowRef } from 'vue';
 import { said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
@@ -54,7 +54,7 @@ async function showDone({ number }: Issue): Promise<void> {
   await close(true);
 }
 
-/** Whether the raiser has added something that no reply has followed yet. */
+/** Whether the reporter has added information since the last reply. */
 const hasNewAddition = ({ added_at: addedAt, replies, state }: Issue): boolean =>
   addedAt !== undefined && state !== 'closed' && replies.every(({ at }) => Date.parse(at) <= Date.parse(addedAt));
 

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The objections to a named list. They are shown separately from its result. */
+/** The objections to a consultation. They are shown separately from its result. */
 import { computed, ref, shallowRef } from 'vue';
 import type { Schema } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';

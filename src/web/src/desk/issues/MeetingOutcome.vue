@@ -3,7 +3,7 @@
  * Shows the resolutions of the meeting that discussed an issue. The meeting may have had other items, so the staff
  * choose which resolution to quote.
  */
-import { said } from '../../audit/said.ts';
+import { chineseOnly, said } from '../../audit/said.ts';
 import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
@@ -13,13 +13,10 @@ import { describeVerdict, T } from '../meetings/words.ts';
 
 const { community, id } = defineProps<{ community: string; id: string }>();
 const emit = defineEmits<{ quote: [string] }>();
-const QUOTE_LABEL = said('写进答复', 'Put it in the answer');
+const QUOTE_LABEL = said('写进答复', 'Quote in the reply');
 /** The quotation is always in Chinese, like all replies. */
 const quote = (title: string, { text, verdict, owners_matter: isOwnersMatter }: Meeting['resolutions'][number]): void =>
-  emit(
-    'quote',
-    said(`${title}表决（${describeVerdict(verdict, isOwnersMatter).name.zh}）：${text}`, 'a resolution').zh,
-  );
+  emit('quote', chineseOnly(`${title}表决（${describeVerdict(verdict, isOwnersMatter).name.zh}）：${text}`));
 const meetingQuery = ask(() => readMeeting(community, id));
 </script>
 

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Name, address and rules of an estate, and the day from which its preparatory group counts. */
+/** Fields for a community's name, address and jurisdiction, and the date its preparatory group was formed. */
 import { computed, useId } from 'vue';
 import { say } from '../../base/lang.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
@@ -11,7 +11,7 @@ import { T } from './words.ts';
 defineProps<{ wrong: Readonly<Record<string, string>> }>();
 const fields = defineModel<EstateFields>({ required: true });
 const id = useId();
-const texts = computed(() => describeTexts(fields.value.rules));
+const legalSources = computed(() => describeTexts(fields.value.rules));
 </script>
 
 <template>
@@ -25,7 +25,7 @@ const texts = computed(() => describeTexts(fields.value.rules));
     :wrong="wrong['rules']"
   />
   <div role="status">
-    <p v-if="texts" class="small soft">{{ say(texts) }}</p>
+    <p v-if="legalSources" class="small soft">{{ say(legalSources) }}</p>
     <p v-for="note in listNotes(fields.rules, fields.address)" :key="note.zh" class="panel warn">{{ say(note) }}</p>
   </div>
   <div class="field" :class="{ wrong: wrong['group_formed_on'] }">

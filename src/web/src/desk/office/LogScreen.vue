@@ -25,7 +25,7 @@ function describePurpose({ details }: RowOf<'/api/v1/communities/{community}/aud
   return purpose ? say(purpose.name) : '';
 }
 
-/** Returns the flats that an answer about namesakes concerns. */
+/** Returns the flats affected by a decision about owners with the same name. */
 function listFlats({ details }: RowOf<'/api/v1/communities/{community}/audit'>): string {
   const flats = (details as Readonly<Record<string, unknown>>)['flats'];
   return typeof flats === 'string' ? flats : '';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 短信: whether messages arrive. Nobody sees to whom they went. */
+/** Messages (短信): shows the delivery status of SMS messages without revealing their recipients. */
 import { Send } from 'lucide';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
@@ -20,12 +20,12 @@ import { FAILURES, MESSAGES, SENT, T } from './words.ts';
 const { community } = defineProps<{ community: string }>();
 const path = { community };
 const roles = rolesIn(usePlace().community.value);
-const tries = roles.includes('chair') || roles.includes('operator');
-const page = (query: ListQuery) =>
+const maySendTest = roles.includes('chair') || roles.includes('operator');
+const loadPage = (query: ListQuery) =>
   read(api.GET('/api/v1/communities/{community}/messages', { params: { path, query: { limit: 100, ...query } } }));
 
 const { sending, problem, key, send } = useForm();
-const tryOut = (): Promise<void> =>
+const sendTestMessage = (): Promise<void> =>
   send(async () => {
     await read(api.POST('/api/v1/communities/{community}/messages/trial', { params: { path, header: key('trial') } }));
     tell(T.trialTold);
@@ -35,7 +35,12 @@ const tryOut = (): Promise<void> =>
 <template>
   <h1 class="unseen">{{ say(T.messages) }}</h1>
   <PageActions
-    ><button v-if="tries && sendsNotices()" type="button" class="button" :disabled="sending" @click="tryOut"
+    ><button
+      v-if="maySendTest && sendsNotices()"
+      type="button"
+      class="button"
+      :disabled="sending"
+      @click="sendTestMessage"
       ><AppIcon :icon="Send" />{{ say(T.trial) }}</button
     ></PageActions
   >
@@ -48,7 +53,7 @@ const tryOut = (): Promise<void> =>
   <p v-if="problem?.code === 'no_phone'" class="panel warn" role="alert">{{ problem.message }}</p>
   <FormProblem v-else :problem="problem" />
   <ListFrame
-    :page="page"
+    :page="loadPage"
     :search="say(T.find)"
     :states="[
       { value: 'failed', name: say(SENT.failed) },
@@ -72,14 +77,14 @@ const tryOut = (): Promise<void> =>
             </tr>
           </thead>
           <tbody>
-            <tr v-for="own in rows" :key="own.id">
-              <td>{{ say(moment(own.created_at)) }}</td>
-              <td>{{ say(MESSAGES[own.template]) }}</td>
+            <tr v-for="message in rows" :key="message.id">
+              <td>{{ say(moment(message.created_at)) }}</td>
+              <td>{{ say(MESSAGES[message.template]) }}</td>
               <td>
-                <span class="tag" :class="{ bad: own.state === 'failed', good: own.state === 'delivered' }">{{
-                  say(SENT[own.state])
+                <span class="tag" :class="{ bad: message.state === 'failed', good: message.state === 'delivered' }">{{
+                  say(SENT[message.state])
                 }}</span>
-                <small v-if="own.because" class="apart">{{ say(FAILURES[own.because]) }}</small>
+                <small v-if="message.because" class="apart">{{ say(FAILURES[message.because]) }}</small>
               </td>
             </tr>
           </tbody>

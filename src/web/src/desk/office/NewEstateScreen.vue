@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 新建小区: for the operator or an office's staff, who invite its chair next. */
+/** New community (新建小区): the operator or office staff create a community, and then invite its chair. */
 import { ref, shallowRef, watch } from 'vue';
 import { useRoute, useRouter } from 'vue-router';
 import { ask } from '../../base/asked.ts';
@@ -25,18 +25,18 @@ const router = useRouter();
 const draft = useDraft<EstateFields>('estate/new', { name: '', address: '', rules: '', formed: '' });
 const isOperator = session.me?.operator === true;
 const route = useRoute();
-const suggested = route.query['office'];
+const suggestedOffice = route.query['office'];
 const office = ref('');
-const streets = ask(async () => {
+const subdistrictOffices = ask(async () => {
   const all = (await readOffices()).filter(({ kind }) => kind === 'street');
-  office.value = (all.find(({ id }) => id === suggested) ?? (isOperator ? undefined : all[0]))?.id ?? '';
+  office.value = (all.find(({ id }) => id === suggestedOffice) ?? (isOperator ? undefined : all[0]))?.id ?? '';
   return all;
 });
 
-/** A street office lies in one place, so its other estates say which rules apply. What somebody has chosen stays. */
+/** An office's communities share a jurisdiction, so their rules are suggested unless the user has already chosen. */
 let suggestedRules = '';
 watch(office, async (id) => {
-  // Without an answer the reader chooses.
+  // If the request fails, the user chooses the rules without a suggestion.
   const others = id ? await findEstates('', undefined, id).catch(() => undefined) : undefined;
   if (id !== office.value || !['', suggestedRules].includes(draft.fields.rules)) return;
   suggestedRules = others?.items.pop()?.rules ?? '';
@@ -48,7 +48,7 @@ async function cancel(): Promise<void> {
   await router.push(route.path === linkTo('new') ? '/' : { path: linkTo('overview'), query: route.query });
 }
 
-/** The estate that has the name already. Two can have one name, so a second click goes on. */
+/** An existing community with the same name. Duplicates are allowed, so submitting again creates the new one anyway. */
 const namesake = shallowRef<{ id: string; name: string; address: string }>();
 watch(
   () => draft.fields.name,
@@ -60,17 +60,19 @@ const create = (): Promise<void> =>
   send(async () => {
     const body = bodyOf(draft.fields);
     if (!namesake.value) {
-      // Without an answer the estate is created, or the service says what is wrong with its name.
+      // If the search fails, continue. The server reports any problem with the name on creation.
       const found = await findEstates(body.name.trim(), undefined, office.value).catch(() => undefined);
       namesake.value = found?.items.find(({ name }) => name === body.name.trim());
       if (namesake.value) return;
     }
+
     const header = key([office.value, body]);
     const { id } = await read(
       office.value
         ? api.POST('/api/v1/offices/{office}/communities', { params: { path: { office: office.value }, header }, body })
         : api.POST('/api/v1/communities', { params: { header }, body }),
     );
+
     draft.clear();
     await loadWork();
     await router.replace(linkTo('people', id));
@@ -82,7 +84,7 @@ const create = (): Promise<void> =>
   <h1>{{ say(T.newEstate) }}</h1>
   <form class="card" novalidate @submit.prevent="create">
     <FormProblem :problem="problem" />
-    <AskedPart v-slot="{ value }" :asked="streets">
+    <AskedPart v-slot="{ value }" :asked="subdistrictOffices">
       <OfficeSelect
         v-if="value.length > 0"
         v-model="office"

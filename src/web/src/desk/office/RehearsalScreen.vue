@@ -1,7 +1,5 @@
 <script setup lang="ts">
-/**
- * Rehearsal (彩排): starts a rehearsal of the estate. If the current estate is itself a rehearsal, it offers to end it.
- */
+/** Rehearsal (彩排): starts a practice copy of the community, or ends it if the current community is that copy. */
 import { computed } from 'vue';
 import { useRouter } from 'vue-router';
 import { useForm } from '../../base/form.ts';
@@ -30,6 +28,7 @@ const startRehearsal = (): Promise<void> =>
     await router.push(linkTo('polls/new', id));
     tell(T.rehearsalStarted);
   });
+
 const endRehearsal = (): Promise<void> =>
   send(async () => {
     await read(api.DELETE('/api/v1/communities/{community}/rehearsal', { params: { path } }));

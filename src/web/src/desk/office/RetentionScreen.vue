@@ -33,7 +33,7 @@ const W = {
   nothing: said('30 天以内没有要删除的资料。', 'Nothing will be erased in the next 30 days.'),
   permanentWarning: said(
     '删除以后不能恢复。要留底，请先下载备案材料，选举档案也在里面。表决结果、结果证书和最新的名册不会删除。',
-    'Erasure cannot be undone. To keep a copy, download the filing, which has the record too. Results, certificates and the newest roll stay.',
+    'Erasure cannot be undone. To keep a copy, download the filing bundle, which includes the election record. Results, certificates and the latest roll are not erased.',
   ),
   filing: said('去备案页下载', 'Go to the filing'),
   toPetitions: said('去查看', 'View'),
@@ -45,11 +45,11 @@ const W = {
     ),
   ),
   askForHold: said('请找他们在这一页暂停。', 'Ask one of them to do so on this page.'),
-  reason: said('是什么争议', 'What is disputed'),
+  reason: said('是什么争议', 'What is the dispute about?'),
   reasonHint: withTitles(({ chair, member }) =>
     said(
       `${chair.zh}和${member.zh}也能看到，请不要提没有递交的联名。`,
-      `The ${chair.en} and the members read this, so mention no petition that is not handed in.`,
+      `The ${chair.en} and members can read this, so do not mention any petition that has not been submitted.`,
     ),
   ),
   hold: said('暂停删除', 'Put erasure on hold'),
@@ -63,22 +63,22 @@ const W = {
       `The ${chair.en} placed this hold, and can lift it at any time.`,
     ),
   ),
-  takeOver: said('改由街道、社区暂停', 'Take the hold over'),
+  takeOver: said('改由街道、社区暂停', 'Take over the hold'),
   held: said('删除已暂停', 'Erasure is on hold'),
   heldHint: said(
     '所有资料都留着，选举档案和备案材料照常在“计票与结果”里下载。',
-    'Everything is kept. Record and filing can be downloaded as usual, under Count and result.',
+    'Nothing will be erased. You can still download the election record and the filing under “Count and result”.',
   ),
   lifted: said(
     '已恢复到期删除。删除以前 30 天，“今天”会提醒您。',
-    'The hold is lifted. Today will tell you 30 days before anything is erased.',
+    'The hold has been lifted. The Today page will remind you 30 days before anything is erased.',
   ),
   liftHint: said(
     '争议结束以后请恢复。已经到期的资料，恢复 30 天以后删除。',
-    'Lift the hold when the dispute is over. What is overdue is erased 30 days later.',
+    'Lift the hold when the dispute is over. Data past its retention period will be erased 30 days later.',
   ),
   lift: said('争议已结束，恢复到期删除', 'The dispute is over: lift the hold'),
-  kinds: said('各种资料保存多久', 'How long each kind is kept'),
+  kinds: said('各种资料保存多久', 'Retention periods'),
   why: said('为什么：', 'Why: '),
   who: said('给谁看：', 'Who sees it: '),
   until: said('到什么时候：', 'Until: '),
@@ -90,13 +90,13 @@ function describeErasure({ kind, title = '', count, of_petitions }: Schema<'Upco
       `${count} 份联名的名单（业委会看不到这一条）`,
       `Signers of petitions (the committee does not see this line): ${count}`,
     );
-  if (kind === 'poll') return said(`“${title}”的选举档案和材料`, `The record and papers of “${title}”`);
+  if (kind === 'poll') return said(`“${title}”的选举档案和材料`, `The election record and documents for “${title}”`);
   if (kind === 'list')
     return said(`${count} 份意见征集、记名表决里的姓名和签名`, `Names and signatures in consultations: ${count}`);
   if (kind === 'roll') return said(`${count} 份旧版名册`, `Older versions of the roll: ${count}`);
-  if (kind === 'import') return said(`${count} 份没有导入完的名册文件`, `Roll files that nobody finished: ${count}`);
+  if (kind === 'import') return said(`${count} 份没有导入完的名册文件`, `Unfinished roll imports: ${count}`);
   if (kind === 'issue') return said(`议事厅 ${count} 个问题的原文和照片`, `Texts and photos of issues: ${count}`);
-  return said(`${count} 份处理过的业主登记`, `Decided registrations: ${count}`);
+  return said(`${count} 份处理过的业主登记`, `Processed registrations: ${count}`);
 }
 
 const reason = ref('');

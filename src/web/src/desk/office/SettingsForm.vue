@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Changes the data of an estate. */
+/** The form for editing a community's details. */
 import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
@@ -17,22 +17,23 @@ import { T } from './words.ts';
 
 const { community, own } = defineProps<{ community: string; own: Versioned<Schema<'Community'>> }>();
 const params = { path: { community } };
-const versioned = ({ value, version }: Versioned<Schema<'Community'>>): Versioned<EstateFields> => ({
+const toVersionedFields = ({ value, version }: Versioned<Schema<'Community'>>): Versioned<EstateFields> => ({
   value: fieldsOf(value),
   version,
 });
-const fresh = fieldsOf(own.value);
-const draft = useDraft(`estate/${community}`, { ...fresh, from: sourceOf(fresh) });
-const { theirs, save, take } = useEdition(versioned(own), draft.fields, async () =>
-  versioned(await readVersion(api.GET('/api/v1/communities/{community}', { params }))),
+
+const initialFields = fieldsOf(own.value);
+const draft = useDraft(`estate/${community}`, { ...initialFields, from: sourceOf(initialFields) });
+const { theirs, save, take } = useEdition(toVersionedFields(own), draft.fields, async () =>
+  toVersionedFields(await readVersion(api.GET('/api/v1/communities/{community}', { params }))),
 );
 const { sending, problem, wrong, send } = useForm();
 
-const change = (): Promise<void> =>
+const submit = (): Promise<void> =>
   send(async () => {
     const body = bodyOf(draft.fields, own.value.time_zone);
     await save(async (version) =>
-      versioned(
+      toVersionedFields(
         await readVersion(
           api.PUT('/api/v1/communities/{community}', { params: { ...params, header: { 'If-Match': version } }, body }),
         ),
@@ -44,7 +45,7 @@ const change = (): Promise<void> =>
 </script>
 
 <template>
-  <form class="card" novalidate @submit.prevent="change">
+  <form class="card" novalidate @submit.prevent="submit">
     <StaleNote v-if="theirs" @take="take"
       ><p lang="zh-CN">{{ theirs.name }} {{ theirs.address }} {{ theirs.formed }}</p></StaleNote
     >

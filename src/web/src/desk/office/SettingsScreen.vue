@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 小区资料: name, address, rules, and how long the preparatory group has. */
+/** Community details (小区资料): the name, address and rules, and the preparatory group's deadline. */
 import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';

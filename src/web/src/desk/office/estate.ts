@@ -1,13 +1,13 @@
-/** The fields of an estate, as a form has them. */
+/** Converts between a community and its form fields. */
 import type { Schema } from '../../base/asked.ts';
 import { ruleSetFor } from './places.ts';
 
 export interface EstateFields {
   name: string;
   address: string;
-  /** The place; empty until somebody chooses. */
+  /** The jurisdiction, or empty until the user chooses one. */
   rules: string;
-  /** The day on which the preparatory group was formed, `2026-06-01`; empty if nobody knows. */
+  /** The date the preparatory group was formed, such as `2026-06-01`, or empty if unknown. */
   formed: string;
 }
 

@@ -1,11 +1,12 @@
-/** The day on which the preparatory group was formed, from which the service counts the group's time limit. */
+/** Saves the date the preparatory group was formed, which determines the group's deadline. */
 import { api, readVersion } from '../client.ts';
 
-/** Stores `day` if the estate's day is still `expected`, so that one which somebody else has entered stays. */
+/** Saves `day` only if the stored date is still `expected`, so that someone else's change is not overwritten. */
 export async function saveFormationDay(community: string, day: string, expected: string | undefined): Promise<void> {
   const path = { community };
   const { value, version } = await readVersion(api.GET('/api/v1/communities/{community}', { params: { path } }));
   if (value.group_formed_on !== expected) return;
+
   const body = {
     name: value.name,
     address: value.address,

@@ -40,7 +40,7 @@ export const SCREENS: readonly Screen[] = [
   {
     path: 'settings',
     of: 'community',
-    name: said('小区资料', 'The community'),
+    name: said('小区资料', 'Community details'),
     roles: ['chair', 'operator', 'estate_office'],
     load: () => import('./SettingsScreen.vue'),
   },

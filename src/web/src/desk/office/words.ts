@@ -8,7 +8,7 @@ import { withTitles } from '../../base/titles.ts';
 export const MESSAGES: Readonly<Record<MessageTopic, Said>> = {
   code: said('验证码', 'Code'),
   trial: said('测试短信', 'Test message'),
-  slip_sent: said('通知单编号', 'Serial of a slip'),
+  slip_sent: said('通知单编号', 'Slip serial number'),
   slip_voided: said('通知单作废', 'Slip voided'),
   ballot_received: said('收到选票', 'Ballot received'),
   ballot_voided: said('选票作废', 'Ballot voided'),
@@ -18,7 +18,7 @@ export const MESSAGES: Readonly<Record<MessageTopic, Said>> = {
   claim_rejected: said('业主登记没有通过', 'Registration rejected'),
   nomination_accepted: said('报名通过审查', 'Nomination accepted'),
   nomination_rejected: said('报名没有通过审查', 'Nomination rejected'),
-  line_entered: said('已代业主登记', 'Line entered for an owner'),
+  line_entered: said('已代业主登记', 'Response entered for an owner'),
   objection_answered: said('异议已答复', 'Objection answered'),
   issue_answered: said('问题已答复', 'Issue answered'),
   request_answered: said('申请已答复', 'Request answered'),
@@ -28,7 +28,7 @@ export const MESSAGES: Readonly<Record<MessageTopic, Said>> = {
 export const SENT: Readonly<Record<MessageState, Said>> = {
   waiting: said('等着发', 'Waiting'),
   sending: said('正在发', 'Being sent'),
-  accepted: said('已经交给短信公司', 'With the carrier'),
+  accepted: said('已经交给短信公司', 'Sent to the provider'),
   delivered: said('送到了', 'Delivered'),
   failed: said('没有送到', 'Failed'),
 };
@@ -37,32 +37,35 @@ export const SENT: Readonly<Record<MessageState, Said>> = {
 export const FAILURES: Readonly<Record<MessageFailure, Said>> = {
   refused: said(
     '短信公司不接受。服务器上的短信设置可能有误，系统管理员可以检查。',
-    'The carrier refused it. The server’s settings for SMS may be wrong; the operator can check them.',
+    'The provider rejected the message. Ask the operator to check the SMS settings.',
   ),
   undeliverable: said(
     '这个号码送不到：可能停机、换号，或者是固定电话。请联系业主，更正电话。',
-    'The number cannot be reached: switched off, given up, or a landline. Ask the owner for the right one.',
+    'The number cannot be reached. It may be disconnected or a landline. Ask the owner for their current number.',
   ),
   attempts: said(
     '试了几次都没有发出去。服务器上的短信设置可能有误，系统管理员可以检查。',
-    'Several attempts failed. The server’s settings for SMS may be wrong; the operator can check them.',
+    'Sending failed after several attempts. Ask the operator to check the SMS settings.',
   ),
-  expired: said('过了时间，不再发。业主需要时会再要一条。', 'It was too late to send it. Owners can ask for another.'),
+  expired: said(
+    '过了时间，不再发。业主需要时会再要一条。',
+    'The message expired before it was sent. The owner can request another.',
+  ),
 };
 
 export const T = {
   messages: said('短信', 'Messages'),
   smsOut: said(
     '请马上告诉系统管理员，“系统”页写着原因。这段时间，投票的业主可以由工作人员当面确认，或者用纸质选票；签名可以上门或在纸上签。修好以后，没有过期的短信会自动接着发。',
-    'Tell the operator now; the page “System” has the cause. Meanwhile the staff can confirm voters in person, and owners can vote and sign on paper. Once it is fixed, messages that have not expired go out.',
+    'Tell the operator now. The System page shows the cause. In the meantime, staff can confirm voters in person, and owners can vote and sign on paper. Once it is fixed, messages that have not expired will be sent.',
   ),
   signatureUnfiled: said(
     '短信签名在有的运营商那里还没有报备好。请告诉系统管理员；报备要 5 到 10 个工作日，赶不上投票的话，请多安排当面确认和纸质选票。',
-    'The signature is not filed with all carriers. Tell the operator. Filing takes 5 to 10 working days; if that is too late, plan for confirming in person and for paper.',
+    'The SMS sender name is not registered with all carriers. Tell the operator. Registration takes 5 to 10 working days. If that is too late, plan for in-person checks and paper ballots.',
   ),
   noPhoneNotices: said(
     '工作人员更改业主的手机号时，本网站不会发短信通知原来的号码；答复问题和申请，也不发短信。要通知，请系统管理员申请第 4 套短信模板。',
-    'When the staff change an owner’s phone number, this site does not tell the old number, nor does it tell of a reply to an issue or a request. For that the operator has to register the fourth set of SMS templates.',
+    'This site sends no SMS when staff change an owner’s phone number or reply to an issue or request. To enable these messages, the operator must register SMS template set 4.',
   ),
   noNumbers: said(
     '这里只看得到发没发到，看不到号码和内容。验证码不列在这里，免得看出谁在投票。',
@@ -70,37 +73,37 @@ export const T = {
   ),
   lostMessages: said(
     '通知单、投票提醒，以及登记、报名和异议的结果，都不发短信。业主也收不到“已收到您的选票”，有人冒名投票时不容易发现：请提醒业主到公开页核对参加名单。要发这些短信，请运营方改用单位的短信账号。',
-    'No slip, no reminder and no decision on a registration, nomination or objection is sent. Nor are owners told that a ballot was received, so a vote in their name is harder to notice: ask them to check who took part on the public page. To send these, the operator needs an organisation’s SMS account.',
+    'No messages are sent about slips, reminders, registrations, nominations or objections. Owners also get no confirmation of their ballot, so impersonation is harder to spot. Ask them to check the list of participants on the public page. To send these messages, the operator needs a business SMS account.',
   ),
   trial: said('给我自己发一条测试短信', 'Send a test message to my phone'),
   trialTold: said(
     '测试短信已经发出。晚上 9 点到早上 8 点会等到早上。',
     'The test message is on its way. Between 21:00 and 08:00 it waits until the morning.',
   ),
-  find: said('用途，例如“验证码”', 'What it is about, such as “code”'),
+  find: said('用途，例如“验证码”', 'Topic, such as “code”'),
   everything: said('全部', 'All'),
   newest: said('新的在前', 'Newest first'),
   oldest: said('旧的在前', 'Oldest first'),
   time: said('时间', 'Time'),
-  about: said('内容', 'About'),
-  state: said('情况', 'State'),
-  noMessage: said('没有这样的短信。', 'There is no such message.'),
+  about: said('内容', 'Topic'),
+  state: said('情况', 'Status'),
+  noMessage: said('没有这样的短信。', 'No matching messages.'),
 
   log: said('操作记录', 'Audit log'),
   logNote: said(
     '谁、什么时候、做了什么，都在这里，不能删改。有业主问“谁看过我的资料”，查他的房号。',
-    'Who did what, and when; nobody can change it. If an owner asks who saw their data, search for the flat.',
+    'This log shows who did what and when, and cannot be edited. If an owner asks who has seen their data, search for their flat.',
   ),
-  findLog: said('房号、姓名或做了什么', 'Flat, name, or what was done'),
+  findLog: said('房号、姓名或做了什么', 'Flat, name or action'),
   all: said('全部操作', 'Everything'),
-  looks: said('看过个人信息的', 'Looks at personal data'),
+  looks: said('看过个人信息的', 'Access to personal data'),
   changes: said('其他操作', 'Other actions'),
   who: said('谁', 'Who'),
   service: said('系统', 'the service'),
-  what: said('做了什么', 'What'),
-  flat: said('涉及谁', 'Whom it concerns'),
-  why: said('原因', 'Why'),
-  noEntry: said('没有这样的记录。', 'There is no such entry.'),
+  what: said('做了什么', 'Action'),
+  flat: said('涉及谁', 'Subject'),
+  why: said('原因', 'Reason:'),
+  noEntry: said('没有这样的记录。', 'No matching entries.'),
 
   rehearsal: said('彩排', 'Rehearsal'),
   noSms: said(
@@ -123,15 +126,15 @@ export const T = {
       'Every page and printout says that it does not count. After a week everything is deleted.',
     ),
   ),
-  startRehearsal: said('开始彩排', 'Begin a rehearsal'),
-  rehearsalStarted: said('彩排开始了。下一步：新建表决。', 'The rehearsal has begun. Next, begin a vote.'),
-  rehearsalRunning: said('彩排正在进行。', 'A rehearsal is going on.'),
+  startRehearsal: said('开始彩排', 'Start a rehearsal'),
+  rehearsalStarted: said('彩排开始了。下一步：新建表决。', 'The rehearsal has started. Next, create a vote.'),
+  rehearsalRunning: said('彩排正在进行。', 'A rehearsal is in progress.'),
   openRehearsal: said('去彩排的小区', 'Go to the rehearsal'),
   inRehearsal: said('这里是彩排。做错了也没关系。', 'This is a rehearsal. Mistakes do no harm.'),
   endRehearsal: said('结束彩排，全部删除', 'End the rehearsal and delete it'),
-  rehearsalEnded: said('彩排结束了，里面的东西已经全部删除', 'The rehearsal is over and deleted'),
+  rehearsalEnded: said('彩排结束了，里面的东西已经全部删除', 'The rehearsal has ended and its data has been deleted'),
 
-  settings: said('小区资料', 'The community'),
+  settings: said('小区资料', 'Community details'),
   newEstate: said('新建小区', 'New community'),
   name: said('小区名称', 'Community name'),
   address: said('地址', 'Address'),
@@ -146,7 +149,7 @@ export const T = {
   create: said('新建', 'Create'),
   namesake: said(
     '已经有一个同名的小区。确实是另一个小区的，请再点一次“新建”。',
-    'A community has this name already. If yours is another one, press the button again.',
+    'A community with this name already exists. If yours is a different one, press “Create” again.',
   ),
   created: withTitles(({ chair }) =>
     said(`小区建好了。下一步：邀请${chair.zh}。`, `The community has been created. Next, invite its ${chair.en}.`),

@@ -1,11 +1,11 @@
 <script setup lang="ts">
-/** Says what is lost where the SMS provider sends only codes. `instead`: what the staff can do at this place. */
+/** Warns that the SMS provider sends only verification codes. `instead` tells staff what they can do about it. */
 import { said, type Said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import { service } from '../../base/service.ts';
 
 defineProps<{ instead: Said }>();
-const CODES_ONLY = said('本网站的短信只能发验证码。', 'This site’s SMS carry only codes. ');
+const CODES_ONLY = said('本网站的短信只能发验证码。', 'This site can only send verification codes by SMS. ');
 </script>
 
 <template>

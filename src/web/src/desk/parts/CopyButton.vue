@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Copies a text, to be pasted into WeChat or a message. */
+/** A button that copies text to the clipboard. */
 import { ref, watch } from 'vue';
 import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
@@ -12,12 +12,13 @@ watch(
   () => (state.value = ''),
 );
 
-/** For addresses without https, where the browser keeps its clipboard from scripts: copies what is marked. */
-function copyMarked(): boolean {
+/** Copies by selecting the text. This is the fallback for plain HTTP, where the Clipboard API is unavailable. */
+function copyBySelection(): boolean {
   const area = document.createElement('textarea');
   area.value = text;
-  // What lies outside of an open dialog cannot be marked.
+  // Text outside an open modal dialog cannot be selected.
   (document.querySelector('dialog[open]') ?? document.body).append(area);
+
   area.select();
   const copied = document.execCommand('copy');
   area.remove();
@@ -29,9 +30,10 @@ async function copy(): Promise<void> {
     await navigator.clipboard.writeText(text);
     state.value = 'copied';
   } catch {
-    state.value = copyMarked() ? 'copied' : 'failed';
+    state.value = copyBySelection() ? 'copied' : 'failed';
   }
 }
+
 const COPIED = said('已复制', 'Copied');
 const FAILED = said(
   '这个浏览器不让复制，请用鼠标选中文字再复制。',

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A dialog over the page. Its head stays in sight, and so does its foot: the `.actions` at the end of its content. */
+/** A modal dialog. Its header and the `.actions` element at the end of its content stay visible while it scrolls. */
 import { X, type IconNode } from 'lucide';
 import { inject, onBeforeUnmount, onMounted, useId, useTemplateRef } from 'vue';
 import { say } from '../../base/lang.ts';
@@ -14,9 +14,9 @@ const { heading, stays = false } = defineProps<{
   /** A line under the heading. */
   hint?: string | undefined;
   icon?: IconNode | undefined;
-  /** Whether it can only be answered, not closed. */
+  /** Prevents the user from dismissing the dialog. */
   stays?: boolean;
-  /** For two columns. */
+  /** Makes the dialog wide enough for two columns. */
   wide?: boolean;
 }>();
 const emit = defineEmits<{ close: [] }>();
@@ -29,7 +29,7 @@ onMounted(() => (close = dialog.value ? openModal(dialog.value) : undefined));
 onBeforeUnmount(() => close?.());
 
 function cancel(event: Event): void {
-  // A field for a file sends `cancel` too, when its picker is closed.
+  // A file input also fires `cancel` when its picker is closed.
   if (event.target !== dialog.value) return;
   event.preventDefault();
   if (!stays) emit('close');

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Before the roll changes: how many answers would stop counting, and how many phone numbers would change. */
+/** Warns how many responses a roll change would invalidate, and how many phone numbers it would change. */
 import { said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 import { count } from '../../base/figures.ts';
@@ -7,25 +7,25 @@ import { say } from '../../base/lang.ts';
 import PhoneChangeNote from './PhoneChangeNote.vue';
 
 defineProps<{ effects: Schema<'RollEffects'> }>();
-const sayLapsing = (lines: number) =>
+const describeLapsedResponses = (lines: number) =>
   said(
     `正在进行的记名表决和意见调查里，有 ${count(lines)} 户已经交的回答会不再计入，因为签名的人不再是那套房的业主。`,
-    `Answers in running recorded votes and surveys that will stop counting, because their signer no longer owns the flat: ${count(lines)}.`,
+    `Responses to open recorded votes and surveys that will no longer count because the flat has changed hands: ${count(lines)}.`,
   );
-const sayChanged = (owners: number) =>
+const describeChangedPhones = (owners: number) =>
   said(
     `有 ${count(owners)} 位业主的手机号会新登记、更改或删除。`,
-    `Owners whose phone number will be given, changed or removed: ${count(owners)}.`,
+    `Owners whose phone number will be added, changed or removed: ${count(owners)}.`,
   );
 </script>
 
 <template>
   <div v-if="effects.lapsing_lines > 0 || effects.changed_phones > 0">
     <p v-if="effects.lapsing_lines > 0" class="panel warn"
-      ><strong>{{ say(sayLapsing(effects.lapsing_lines)) }}</strong></p
+      ><strong>{{ say(describeLapsedResponses(effects.lapsing_lines)) }}</strong></p
     >
     <template v-if="effects.changed_phones > 0">
-      <p><strong>{{ say(sayChanged(effects.changed_phones)) }}</strong></p>
+      <p><strong>{{ say(describeChangedPhones(effects.changed_phones)) }}</strong></p>
       <PhoneChangeNote :owners="effects.changed_phones" />
     </template>
   </div>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The scans in one folder of a poll: look at them, add and delete as far as the service allows. */
+/** Lists the scans in one of a poll's folders. Users can download them, and add or delete them if permitted. */
 import { said } from '../../audit/said.ts';
 import { ask, type Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
@@ -13,27 +13,30 @@ import { tell } from '../told.ts';
 const { community, poll, folder, name } = defineProps<{
   community: string;
   poll: string;
-  folder: string /** What is in it. */;
+  folder: string;
+  /** The folder's display name. */
   name: string;
 }>();
 const emit = defineEmits<{ changed: [] }>();
+
 const path = { community, poll, folder };
-const asked = ask(() =>
+const folderQuery = ask(() =>
   read(api.GET('/api/v1/communities/{community}/polls/{poll}/documents/{folder}', { params: { path } })),
 );
 const { sending, problem, send } = useForm();
+
 const T = {
   upload: said('上传', 'Upload'),
   file: said('文件', 'File'),
   remove: said('删除', 'Delete'),
-  removed: said('文件已删除。', 'The file is deleted.'),
+  removed: said('文件已删除。', 'File deleted.'),
   none: said('还没有上传', 'nothing uploaded'),
 };
 
-const refresh = (): Promise<void> => asked.again().then(() => emit('changed'));
+const refresh = (): Promise<void> => folderQuery.again().then(() => emit('changed'));
 const fetchFile = (id: string): Promise<Blob> =>
   download(`/api/v1/communities/${community}/polls/${poll}/documents/${folder}/${id}`);
-const look = ({ id, media }: Schema<'PollDocument'>): Promise<void> =>
+const saveDocument = ({ id, media }: Schema<'PollDocument'>): Promise<void> =>
   send(async () => saveBytes(await fetchFile(id), `${name}.${media.split('/')[1]}`));
 
 async function upload(event: Event): Promise<void> {
@@ -41,20 +44,21 @@ async function upload(event: Event): Promise<void> {
   await send(() => uploadDocuments(path, [...(input.files ?? [])]).finally(refresh));
   input.value = '';
 }
+
 const remove = (file: string): Promise<void> =>
   send(async () => {
-    // It may be the only copy.
-    const kept = new File([await fetchFile(file)], name);
+    // Download the file first so that the deletion can be undone. It may be the only copy.
+    const backup = new File([await fetchFile(file)], name);
     await api.DELETE('/api/v1/communities/{community}/polls/{poll}/documents/{folder}/{file}', {
       params: { path: { ...path, file } },
     });
-    tell(T.removed, () => uploadDocuments(path, [kept]).then(refresh));
+    tell(T.removed, () => uploadDocuments(path, [backup]).then(refresh));
     await refresh();
   });
 </script>
 
 <template>
-  <AskedPart v-slot="{ value }" :asked="asked">
+  <AskedPart v-slot="{ value }" :asked="folderQuery">
     <div class="folder" role="group" :aria-label="name">
       <label v-if="value.may_add" class="small-button file"
         >{{ say(T.upload)
@@ -68,8 +72,8 @@ const remove = (file: string): Promise<void> =>
         /></label
       >
       <span v-if="value.documents.length === 0" class="soft">{{ say(T.none) }}</span>
-      <span v-for="(own, index) in value.documents" :key="own.id">
-        <button type="button" class="small-button" :disabled="sending" @click="look(own)"
+      <span v-for="(scan, index) in value.documents" :key="scan.id">
+        <button type="button" class="small-button" :disabled="sending" @click="saveDocument(scan)"
           >✓ {{ say(T.file) }} {{ index + 1 }}</button
         >
         <button
@@ -78,7 +82,7 @@ const remove = (file: string): Promise<void> =>
           class="small-button apart"
           :aria-label="`${say(T.remove)} ${index + 1}`"
           :disabled="sending"
-          @click="remove(own.id)"
+          @click="remove(scan.id)"
           >{{
             say(T.remove)
           }}</button

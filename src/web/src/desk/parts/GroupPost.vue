@@ -1,7 +1,7 @@
 <script setup lang="ts">
-/** A text and a picture with a QR code, for the estate's WeChat group. The slot takes further buttons. */
+/** A message and a QR code image to share in the community's WeChat group. The slot adds extra buttons. */
 import { computed, ref } from 'vue';
-import { said } from '../../audit/said.ts';
+import { chineseOnly, said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import { pictureOf } from '../../base/picture.ts';
 import { hasPublicAddress } from '../../base/service.ts';
@@ -11,36 +11,33 @@ import type { Post } from './group-post.ts';
 
 const { post } = defineProps<{ post: Post; isNextStep?: boolean | undefined }>();
 
+const SCAN_HINT = chineseOnly('长按识别二维码，或者用微信扫一扫');
+const SEE_BOARD = chineseOnly('详情请看公告栏。');
 const T = {
-  message: said('发到业主群的话', 'The message for the owners’ group'),
+  message: said('发到业主群的话', 'Message for the owners’ group (in Chinese)'),
   copyMessage: said('复制，发到微信群', 'Copy for WeChat'),
   picture: said('发到业主群的图片，带二维码', 'The picture for the owners’ group, with a QR code'),
   savePicture: said('保存图片', 'Save the picture'),
   copyPicture: said('复制图片', 'Copy the picture'),
-  copied: said('图片已复制，到微信群里粘贴。', 'The picture is copied; paste it into the group.'),
-  notCopied: said(
-    '这个浏览器不让复制图片，请点“保存图片”。',
-    'This browser does not let the page copy a picture; save it instead.',
-  ),
-  scan: said('长按识别二维码，或者用微信扫一扫', 'Hold or scan the code'),
-  seeBoard: said('详情请看公告栏。', 'See the notice board for details.'),
+  copied: said('图片已复制，到微信群里粘贴。', 'Picture copied. Paste it into the group.'),
+  notCopied: said('这个浏览器不让复制图片，请点“保存图片”。', 'This browser cannot copy pictures. Save it instead.'),
   openPage: said('打开业主的页面', 'Open the owners’ page'),
 };
 
 const { community } = usePlace();
-const estate = computed(() => community.value?.name ?? '');
+const communityName = computed(() => community.value?.name ?? '');
 const link = computed(() => location.origin + post.path);
 const message = computed(() =>
-  [`【${estate.value}】${post.title}`, ...post.lines, hasPublicAddress() ? link.value : T.seeBoard.zh].join('\n'),
+  [`【${communityName.value}】${post.title}`, ...post.lines, hasPublicAddress() ? link.value : SEE_BOARD].join('\n'),
 );
 const picture = computed(() =>
-  hasPublicAddress() ? pictureOf([post.title, estate.value, ...post.lines], link.value, T.scan.zh) : undefined,
+  hasPublicAddress() ? pictureOf([post.title, communityName.value, ...post.lines], link.value, SCAN_HINT) : undefined,
 );
 
 const isCopied = ref<boolean>();
 async function copyPicture(): Promise<void> {
-  // The page's policy forbids fetching a `data:` address.
-  const bytes = Uint8Array.from(atob(picture.value?.split(',')[1] ?? ''), (sign) => sign.charCodeAt(0));
+  // Decode the image here, because the content security policy forbids fetching a `data:` URL.
+  const bytes = Uint8Array.from(atob(picture.value?.split(',')[1] ?? ''), (character) => character.charCodeAt(0));
   try {
     await navigator.clipboard.write([new ClipboardItem({ 'image/png': new Blob([bytes], { type: 'image/png' }) })]);
     isCopied.value = true;

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Opens a post for the estate's WeChat group. A rehearsal has nothing to tell the owners. */
+/** Opens a message to share in the community's WeChat group. The button is hidden in rehearsals. */
 import { ref } from 'vue';
 import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
@@ -14,7 +14,7 @@ defineProps<{ post: Post | undefined }>();
 const { community } = usePlace();
 const isOpen = ref(false);
 
-const NAME = said('发到业主群', 'Tell the WeChat group');
+const NAME = said('发到业主群', 'Share on WeChat');
 const HINT = saidIf(
   hasPublicAddress,
   said(

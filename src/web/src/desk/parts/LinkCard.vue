@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * A one-time link, shown once: the words to send with it, and a code for a phone that is at hand. It ends a dialog; the
- * slot replaces its last button.
+ * Shows a one-time link as a message to send and as a QR code. It includes a dialog's footer, whose last button the
+ * slot can replace.
  */
 import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
@@ -17,11 +17,11 @@ const {
   until = '',
 } = defineProps<{
   link: string;
-  /** What to send: the link belongs to it. */
+  /** The message to send, including the link. */
   words: Said;
-  /** When the link ends. */
+  /** When the link expires. */
   until?: string;
-  /** Whether more links are still being made. */
+  /** Whether more links are still being created. */
   busy?: boolean;
 }>();
 defineEmits<{ done: [] }>();
@@ -29,16 +29,16 @@ const lines = computed(() => say(words).split('\n').length + 2);
 const T = {
   once: said(
     '链接只显示这一次，只能用一次。请只发给本人，不要发到群里。',
-    'The link is shown this once and works once. Send it to that person alone, not to a group.',
+    'This link is shown only once and can be used only once. Send it privately, not to a group.',
   ),
   onlyHere: said(
     '这个链接只能在这台电脑上打开。请复制链接，退出您的账号，再请本人在这里打开。',
     'This link opens only on this computer. Copy it, sign out, and let the person open it here.',
   ),
   until: said('有效到', 'Valid until'),
-  message: said('要发的话', 'What to send'),
+  message: said('要发的话', 'Message to send'),
   copy: said('复制要发的话', 'Copy the message'),
-  onlyLink: said('只复制链接', 'Copy the link alone'),
+  onlyLink: said('只复制链接', 'Copy only the link'),
   done: said('发好了', 'Done'),
   scan: said('本人就在旁边？可以直接用微信扫这个码。', 'Is the person next to you? They can scan this with WeChat.'),
   code: said('邀请链接的二维码', 'QR code for the link'),

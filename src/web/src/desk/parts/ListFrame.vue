@@ -1,14 +1,14 @@
 <script setup lang="ts" generic="Row">
 /**
- * A list with its search, filter, number of rows and way into a spreadsheet. What is chosen stands in the address, so
- * that it is still there after a look at one row, and can be sent to a colleague.
+ * A list with search, filters, a row count and a spreadsheet export. The filters are stored in the URL, so they survive
+ * opening a row and can be shared with a colleague.
  */
 import { Download } from 'lucide';
 import { computed, ref } from 'vue';
 import { useRoute, useRouter } from 'vue-router';
 import { said } from '../../audit/said.ts';
 import { query, type Page } from '../../base/asked.ts';
-import { count as written } from '../../base/figures.ts';
+import { count as formatCount } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
@@ -32,94 +32,101 @@ const {
   sheet,
 } = defineProps<{
   page: (query: ListQuery) => Promise<Page<Row> & { readonly count?: number }>;
-  /** What can be searched for, e.g. `房号或姓名`; empty if nothing can. */
+  /** The placeholder of the search field. Leave it empty to hide the field. */
   search?: string;
-  /** Filters; the first one holds unless another is chosen. */
+  /** The status filters. The first one is the default. */
   states?: readonly Choice[];
   orders?: readonly Choice[];
-  /** The list's address, to save it as .xlsx, and the file's name. */
+  /** The URL and file name for the .xlsx export. */
   sheet?: {
     readonly path: string;
-    readonly name: string /** Further filters. */;
+    readonly name: string;
+    /** Additional filters. */
     readonly query?: Readonly<Record<string, string>>;
   };
 }>();
 defineSlots<{
   default(given: { rows: readonly Row[] }): unknown;
-  none?(): unknown /** Behind the filters. */;
+  none?(): unknown;
+  /** Extra controls after the filters. */
   more?(): unknown;
 }>();
 
 const route = useRoute();
 const router = useRouter();
-const param = (name: string, usual = ''): string => String(route.query[name] ?? usual);
-const typed = ref(param('q'));
-const chosen = computed(() => {
-  const [q, state, order] = [param('q'), param('state', states[0]?.value), param('order', orders[0]?.value)];
+const param = (name: string, fallback = ''): string => String(route.query[name] ?? fallback);
+const searchText = ref(param('q'));
+const filters = computed(() => {
+  const q = param('q');
+  const state = param('state', states[0]?.value);
+  const order = param('order', orders[0]?.value);
   return { ...(q && { q }), ...(state && { state }), ...(order && { order }) };
 });
-const change = (name: string, value: string): Promise<unknown> =>
+const setFilter = (name: string, value: string): Promise<unknown> =>
   router.replace({ query: { ...route.query, [name]: value || undefined } });
 
 const total = ref<number>();
 async function load(cursor: string | undefined): Promise<Page<Row>> {
-  const read = await page({ ...chosen.value, ...(cursor ? { cursor } : { count: true }) });
-  if (read.count !== undefined) total.value = read.count;
-  return read;
+  const response = await page({ ...filters.value, ...(cursor ? { cursor } : { count: true }) });
+  if (response.count !== undefined) total.value = response.count;
+  return response;
 }
 
 const { sending: saving, problem, send } = useForm();
 const save = (): Promise<void> =>
   send(async () => {
-    if (sheet) await saveSheet(sheet.path + query({ ...sheet.query, ...chosen.value }), sheet.name);
+    if (sheet) await saveSheet(sheet.path + query({ ...sheet.query, ...filters.value }), sheet.name);
   });
+
 const T = {
   find: said('查找', 'Find'),
   show: said('显示', 'Show'),
-  order: said('排序', 'Order'),
-  none: said('没有符合的内容。', 'Nothing fits.'),
+  order: said('排序', 'Sort by'),
+  none: said('没有符合的内容。', 'No results.'),
 };
-const ALL = computed(() => said(`共 ${written(total.value ?? 0)} 条`, `${written(total.value ?? 0)} in all`));
+const totalLabel = computed(() =>
+  said(`共 ${formatCount(total.value ?? 0)} 条`, `${formatCount(total.value ?? 0)} in total`),
+);
 </script>
 
 <template>
   <div class="card listing">
-    <form class="filters" role="search" @submit.prevent="change('q', typed.trim())">
+    <form class="filters" role="search" @submit.prevent="setFilter('q', searchText.trim())">
       <template v-if="search">
         <input
-          v-model="typed"
+          v-model="searchText"
           type="search"
           :placeholder="search"
           :aria-label="search"
           maxlength="60"
-          @search="change('q', typed.trim())"
+          @search="setFilter('q', searchText.trim())"
         />
         <button type="submit" class="small-button">{{ say(T.find) }}</button>
       </template>
       <select
         v-if="states.length > 1"
-        :value="chosen.state"
+        :value="filters.state"
         :aria-label="say(T.show)"
-        @change="change('state', ($event.target as HTMLSelectElement).value)"
+        @change="setFilter('state', ($event.target as HTMLSelectElement).value)"
       >
-        <option v-for="own in states" :key="own.value" :value="own.value">{{ own.name }}</option>
+        <option v-for="choice in states" :key="choice.value" :value="choice.value">{{ choice.name }}</option>
       </select>
       <select
         v-if="orders.length > 1"
-        :value="chosen.order"
+        :value="filters.order"
         :aria-label="say(T.order)"
-        @change="change('order', ($event.target as HTMLSelectElement).value)"
+        @change="setFilter('order', ($event.target as HTMLSelectElement).value)"
       >
-        <option v-for="own in orders" :key="own.value" :value="own.value">{{ own.name }}</option>
+        <option v-for="choice in orders" :key="choice.value" :value="choice.value">{{ choice.name }}</option>
       </select>
       <slot name="more" />
-      <span v-if="total !== undefined" class="soft small" role="status">{{ say(ALL) }}</span>
+      <span v-if="total !== undefined" class="soft small" role="status">{{ say(totalLabel) }}</span>
       <button v-if="sheet" type="button" class="small-button save" :disabled="saving" @click="save"
         ><AppIcon :icon="Download" />{{ say(W.saveSheet) }}</button
       >
     </form>
     <p v-if="problem" class="panel bad" role="alert">{{ problem.message }}</p>
-    <MoreRows :key="JSON.stringify(chosen)" :page="load">
+    <MoreRows :key="JSON.stringify(filters)" :page="load">
       <template #default="{ rows }"><slot :rows="rows" /></template>
       <template #none
         ><slot name="none"><p class="empty">{{ say(T.none) }}</p></slot></template

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A notice as owners read it on the board. */
+/** Shows a notice as it will appear on the notice board. */
 import { computed } from 'vue';
 import { findPart, listLines, type NoticePart } from '../../base/notice.ts';
 import { withRelay, type Enterer } from '../../base/relay.ts';
@@ -13,16 +13,16 @@ const signature = computed(() => {
   const body = findPart(parts, 'signature');
   return withRelay({ zh: body, en: body }, relayedBy).zh;
 });
-/** What people have to fill in before it is frozen. */
+/** Matches the placeholders that must be filled in before the notice is finalised. */
 const GAP = /(【请填写[^】]*】)/;
 </script>
 
 <template>
   <article class="paper" lang="zh-CN" tabindex="0">
     <p class="issuer">{{ signature }}</p>
-    <!-- No headings: the paper is quoted, and its titles are none of this page. -->
+    <!-- The notice's titles are not headings, because they are not part of this page's outline. -->
     <p class="title">{{ findPart(parts, 'title') }}</p>
-    <p v-for="(line, at) in listLines(kind, parts)" :key="at" :class="`as-${line.role}`">
+    <p v-for="(line, lineIndex) in listLines(kind, parts)" :key="lineIndex" :class="`as-${line.role}`">
       <template v-for="(piece, index) in line.text.split(GAP)" :key="index"
         ><mark v-if="GAP.test(piece)">{{ piece }}</mark><template v-else>{{ piece }}</template></template
       >

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Puts a screen's buttons into the head of the page, beside the tabs. */
+/** Moves a screen's buttons into the page header, next to the tabs. */
 </script>
 
 <template>

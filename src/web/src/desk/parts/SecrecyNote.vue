@@ -1,8 +1,5 @@
 <script setup lang="ts">
-/**
- * What the totals will show of choices, as far as that is known by now. It informs and holds nothing up: the law wants
- * the totals.
- */
+/** Warns when the totals may reveal individual choices. It blocks nothing, because the law requires publishing them. */
 import { Info, TriangleAlert } from 'lucide';
 import { computed, watch } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
@@ -18,29 +15,30 @@ const { community, poll, stage, isPaperOnly } = defineProps<{
   stage: 'before' | 'voting' | 'counted';
   isPaperOnly?: boolean;
 }>();
-const emit = defineEmits<{ /** It is shown, and moves nothing below it any more. */ ready: [] }>();
-const asked = ask(() =>
+const emit = defineEmits<{ /** The note has loaded and will not shift the layout again. */ ready: [] }>();
+
+const secrecyQuery = ask(() =>
   read(api.GET('/api/v1/communities/{community}/polls/{poll}/secrecy', { params: { path: { community, poll } } })),
 );
 watch(
-  () => asked.waiting,
+  () => secrecyQuery.waiting,
   () => emit('ready'),
 );
 
 const SMALL_ESTATE = said(
   '业主人数少，依法公布的合计可能显示出部分住户的选择。',
-  "With so few owners, the totals that the law requires may well show some homes' choices.",
+  'With so few owners, the legally required totals may reveal how some households voted.',
 );
-const MAY_SHOW = said('从合计可能推算出个别住户的选择。', "The totals may show some homes' choices.");
+const MAY_SHOW = said('从合计可能推算出个别住户的选择。', 'The totals may reveal how some households voted.');
 const ADVICE = {
   before: said('请不要向业主保证“绝对保密”。', 'Do not promise owners complete secrecy.'),
   voting: said(
     '请不要对外说哪一户用纸质选票、哪一户用手机。',
-    'Tell nobody whether a home voted on paper or by phone.',
+    'Do not tell anyone whether a household voted on paper or by phone.',
   ),
   counted: said(
     '不影响结果；请不要去推算、议论哪一户选了什么，也不要说哪一户用的是纸票。',
-    'The result stands. Do not work out or discuss a home’s choice, nor tell who voted on paper.',
+    'The result is not affected. Do not try to work out or discuss how a household voted, or reveal who voted on paper.',
   ),
 };
 const PAPER_ONLY_ADVICE = {
@@ -48,7 +46,7 @@ const PAPER_ONLY_ADVICE = {
   voting: ADVICE.before,
   counted: said(
     '不影响结果；请不要去推算、议论哪一户选了什么。',
-    'The result stands. Do not work out or discuss a home’s choice.',
+    'The result is not affected. Do not try to work out or discuss how a household voted.',
   ),
 };
 
@@ -57,23 +55,25 @@ function describe(secrecy: Answer<'/api/v1/communities/{community}/polls/{poll}/
     const { entitled, unique_areas: unique } = secrecy;
     const areas = said(
       `${entitled.voters} 位业主中，${unique} 位的面积与别人都不同。`,
-      `${unique} of ${entitled.voters} owners have an area unlike all others.`,
+      `${unique} of ${entitled.voters} owners have a unique floor area.`,
     );
     return [entitled.few ? SMALL_ESTATE : TOTALS_MAY_SHOW, ...(unique > 0 ? [areas] : [])];
   }
+
   const exposed = (secrecy.electronic.exposed ?? 0) + (secrecy.paper.exposed ?? 0);
   if (exposed > 0)
     return [
       said(
         `至少 ${exposed} 人的某项选择可以从合计推算出来（比如有一项大家选得都一样）。`,
-        `The totals reveal a choice of at least ${exposed} of the voters, as when all choose alike.`,
+        `The totals reveal how at least ${exposed} of the voters voted on an item, for example because it was unanimous.`,
       ),
     ];
   return describeChannels(secrecy).length > 0 ? [MAY_SHOW] : [];
 }
+
 const sentences = computed((): Said[] => {
-  if (asked.value) return describe(asked.value);
-  return asked.problem && stage !== 'voting' ? [stage === 'before' ? TOTALS_MAY_SHOW : MAY_SHOW] : [];
+  if (secrecyQuery.value) return describe(secrecyQuery.value);
+  return secrecyQuery.problem && stage !== 'voting' ? [stage === 'before' ? TOTALS_MAY_SHOW : MAY_SHOW] : [];
 });
 const text = computed(() => {
   const all = [...sentences.value, isPaperOnly ? PAPER_ONLY_ADVICE[stage] : ADVICE[stage]];

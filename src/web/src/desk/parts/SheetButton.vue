@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Fetches one of a poll's sheets and shows it for printing. */
+/** Fetches one of a poll's printouts and opens the print preview. */
 import { nextTick, shallowRef, useTemplateRef } from 'vue';
 import type { operations } from '../../api/types.ts';
 import { said } from '../../audit/said.ts';
@@ -13,10 +13,11 @@ const { community, poll, sheet, name, before } = defineProps<{
   poll: string;
   sheet: operations['filing_print_sheet']['parameters']['path']['sheet'];
   name: string;
-  /** Has to succeed first. */
+  /** Runs first. If it fails, the printout is not fetched. */
   before?: () => Promise<unknown>;
 }>();
 const emit = defineEmits<{ closed: [] }>();
+
 const button = useTemplateRef<HTMLElement>('button');
 const html = shallowRef<string>();
 const { sending, problem, send } = useForm();
@@ -30,14 +31,16 @@ const show = (): Promise<void> =>
       }),
     );
   });
+
 async function close(): Promise<void> {
   html.value = undefined;
-  // Nothing can take the focus while the sheet hides the page.
+  // Wait for the preview to close, because a hidden button cannot receive focus.
   await nextTick();
   button.value?.focus();
   emit('closed');
 }
-const PRINT = said('打印', 'Print: ');
+
+const PRINT = said('打印', 'Print (in Chinese): ');
 </script>
 
 <template>

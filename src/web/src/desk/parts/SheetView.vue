@@ -1,8 +1,7 @@
 <script setup lang="ts">
 /**
- * A sheet of the service as it will be printed, in the place of the page, so that a person sees it first. The sheet
- * brings its own style. The pages' policy refuses a `<style>`, but not a style sheet that a script adopts; a shadow
- * root keeps it and the desk's style apart.
+ * A full-page print preview of a server-rendered printout. The content security policy forbids `<style>` elements, so
+ * the printout's CSS is applied as an adopted style sheet. A shadow root isolates it from the console's CSS.
  */
 import { onBeforeUnmount, onMounted, ref, useTemplateRef } from 'vue';
 import { said } from '../../audit/said.ts';
@@ -11,61 +10,69 @@ import './sheet.css';
 
 const { html, name } = defineProps<{
   html: string;
-  /** What is printed; also the name of a PDF made from it. */
+  /** The printout's title, which is also the default file name when it is saved as a PDF. */
   name: string;
 }>();
 const emit = defineEmits<{ close: []; printed: [] }>();
 
 const STYLE = /<style>([^]*?)<\/style>/g;
-/** On the screen the pages lie on a table, one below another. */
+/** On screen, the pages are stacked vertically like sheets of paper. */
 const ON_SCREEN =
   '@media screen{body{background:none!important;color:#000}.bar{display:none!important}.page{margin:0 auto 6mm!important;background:#fff;box-shadow:0 1px 6px rgba(0,0,0,.3)}' +
-  // A sheet that flows has no pages of its own: its body is the paper.
+  // A printout without fixed pages uses its body as the paper.
   'body.flows{box-sizing:border-box;width:210mm;min-height:297mm;margin:0 auto!important;padding:18mm!important;background:#fff!important;box-shadow:0 1px 6px rgba(0,0,0,.3)}}';
+
 const host = useTemplateRef<HTMLElement>('host');
 const bar = useTemplateRef<HTMLElement>('bar');
-const able = ref(true);
+const isSupported = ref(true);
 const app = document.getElementById('app');
-const [title, top] = [document.title, window.scrollY];
-let paper: CSSStyleSheet | undefined;
+const previousTitle = document.title;
+const previousScrollY = window.scrollY;
+let pageRules: CSSStyleSheet | undefined;
 
 onMounted(() => {
   if (app) app.hidden = true;
   document.title = name;
   bar.value?.focus();
-  able.value = 'adoptedStyleSheets' in document;
-  if (!able.value || !host.value) return;
-  // Taken out first: the policy complains of a `<style>` even where it is only read.
+
+  isSupported.value = 'adoptedStyleSheets' in document;
+  if (!isSupported.value || !host.value) return;
+
+  // Strip the `<style>` elements first, because even parsing one triggers a policy violation.
   const sheet = new DOMParser().parseFromString(html.replace(STYLE, ''), 'text/html');
   sheet.body.classList.toggle('flows', !sheet.querySelector('.page'));
   const style = new CSSStyleSheet();
-  style.replaceSync([...html.matchAll(STYLE)].map(([, own]) => own).join('') + ON_SCREEN);
-  // Size and margins of the paper count only in the document's own style.
-  paper = new CSSStyleSheet();
-  paper.replaceSync(
+  style.replaceSync([...html.matchAll(STYLE)].map(([, css]) => css).join('') + ON_SCREEN);
+
+  // `@page` rules have no effect inside a shadow root, so copy them to the document.
+  pageRules = new CSSStyleSheet();
+  pageRules.replaceSync(
     [...style.cssRules]
       .filter((rule) => rule instanceof CSSPageRule)
       .map((rule) => rule.cssText)
       .join(''),
   );
-  document.adoptedStyleSheets = [...document.adoptedStyleSheets, paper];
+  document.adoptedStyleSheets = [...document.adoptedStyleSheets, pageRules];
+
   const root = host.value.attachShadow({ mode: 'open' });
   root.adoptedStyleSheets = [style];
   root.append(document.importNode(sheet.body, true));
 });
+
 onBeforeUnmount(() => {
   if (app) app.hidden = false;
-  document.title = title;
-  if (paper) document.adoptedStyleSheets = document.adoptedStyleSheets.filter((own) => own !== paper);
-  window.scrollTo(0, top);
+  document.title = previousTitle;
+  if (pageRules) document.adoptedStyleSheets = document.adoptedStyleSheets.filter((adopted) => adopted !== pageRules);
+  window.scrollTo(0, previousScrollY);
 });
 
 function print(): void {
   window.print();
   emit('printed');
 }
+
 const T = {
-  look: said('请先看一遍，再打印。打印时选 A4，缩放选 100%。', 'Look at it first, then print: A4, at 100 %.'),
+  look: said('请先看一遍，再打印。打印时选 A4，缩放选 100%。', 'Check the preview, then print on A4 at 100% scale.'),
   print: said('打印', 'Print'),
   close: said('关闭', 'Close'),
   old: said(
@@ -81,11 +88,11 @@ const T = {
       <div ref="bar" class="sheet-bar" tabindex="-1">
         <div class="grow">
           <h1>{{ name }}</h1>
-          <p v-if="able">{{ say(T.look) }}</p>
+          <p v-if="isSupported">{{ say(T.look) }}</p>
           <p v-else class="panel bad" role="alert">{{ say(T.old) }}</p>
           <slot />
         </div>
-        <button v-if="able" type="button" class="button main" @click="print">{{ say(T.print) }}</button>
+        <button v-if="isSupported" type="button" class="button main" @click="print">{{ say(T.print) }}</button>
         <button type="button" class="button" @click="$emit('close')">{{ say(T.close) }}</button>
       </div>
       <div ref="host" class="sheet-paper" lang="zh-CN"></div>

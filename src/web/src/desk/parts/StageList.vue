@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Stages that come one after another, each with whether it is done. */
+/** Lists a sequence of stages with the status of each. */
 import { Check, Ellipsis } from 'lucide';
 import type { Said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
@@ -9,7 +9,8 @@ import { W } from '../words.ts';
 defineProps<{
   stages: readonly {
     readonly name: Said;
-    readonly isDone: boolean /** Says more than done or not. */;
+    readonly isDone: boolean;
+    /** Replaces the default status label. */
     readonly word?: Said;
   }[];
 }>();

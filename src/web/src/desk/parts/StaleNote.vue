@@ -1,31 +1,30 @@
 <script setup lang="ts">
-/**
- * Says that what one is editing was changed elsewhere, by a colleague or in another tab, and shows the difference
- * (`edition.ts`).
- */
+/** Reports an edit conflict with a colleague or another tab, and shows the differences. See `edition.ts`. */
 import { computed } from 'vue';
 import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 
 const { theirs = [], mine = [] } = defineProps<{
-  /** Both versions as lines; those that differ are shown. A short form shows the other version in the slot instead. */
+  /** The lines of each version. Only differing lines are shown. Short forms use the slot instead. */
   theirs?: readonly string[];
   mine?: readonly string[];
 }>();
-defineEmits<{ /** The reader prefers the other version. */ take: [] }>();
+defineEmits<{ /** The user chose the other version. */ take: [] }>();
+
 const subtract = (lines: readonly string[], others: readonly string[]): string => {
   const known = new Set(others);
   return lines.filter((line) => !known.has(line)).join('\n');
 };
 const onlyTheirs = computed(() => subtract(theirs, mine));
 const onlyMine = computed(() => subtract(mine, theirs));
+
 const T = {
   changed: said(
     '这里刚刚在别处改过：可能是同事，也可能是您开的另一个窗口。您写的还没有保存，都还在下面。',
     'This was just changed elsewhere, by a colleague or in another window of yours. What you wrote is not saved yet, and is still below.',
   ),
-  theirs: said('那边保存的是：', 'Saved there:'),
-  mine: said('只有您这边写着：', 'Only here:'),
+  theirs: said('那边保存的是：', 'The saved version:'),
+  mine: said('只有您这边写着：', 'Your version:'),
   choose: said('再按一次保存，就换成您写的。', 'Save again to replace it with yours.'),
   take: said('用那边的，不要我写的', 'Discard mine and use that version'),
 };

@@ -1,7 +1,5 @@
 <script setup lang="ts">
-/**
- * A page without any secret that shows whether the printer keeps size and margins, and whether its codes can be read.
- */
+/** A printer test page that checks scale, margins and QR code quality. It contains no secrets. */
 import { shallowRef, useTemplateRef } from 'vue';
 import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
@@ -14,17 +12,19 @@ import SheetView from './SheetView.vue';
 
 const { poll } = defineProps<{ poll: string }>();
 const { community } = usePlace();
-/** As long as the link of a slip, so that its code is as fine. */
+/** The link is padded to the length of a voting link, so that its QR code is equally dense. */
 const link = `${hasPublicAddress() ? location.origin : 'yepiao-printer-test'}/p/${poll}?${'test-page'.padEnd(34, '-')}`;
-/** The frame is where the print of slips comes nearest to the paper's edge. */
+/** The frame marks how close to the edge of the paper voting slips are printed. */
 const STYLE =
   '@page{size:A4;margin:0}body{margin:0;color:#000;font:14pt/1.6 sans-serif}.page{box-sizing:border-box;width:210mm;padding:5mm 8mm 0}' +
   '.frame{box-sizing:border-box;height:287mm;padding:15mm;border:1px solid}.ruler{box-sizing:border-box;width:100mm;height:5mm;border:2px solid;border-top:0}svg{width:34mm}';
+
 const source = useTemplateRef<HTMLElement>('source');
 const html = shallowRef<string>();
 function show(): void {
   html.value = `<style>${STYLE}${letterheadStyle}</style>${source.value?.innerHTML ?? ''}`;
 }
+
 const T = {
   name: said('打印机测试页', 'Printer test page'),
   frame: said(
@@ -34,7 +34,7 @@ const T = {
   ruler: said('2. 下面这条线是 10 厘米吗？不是：缩放选 100%。', '2. Is this line 10 cm long? If not, print at 100 %.'),
   code: said(
     '3. 手机扫得出这个码吗？扫不出：关掉省墨模式，或者换墨。',
-    '3. Does a phone read this code? If not, switch toner saving off or change the toner.',
+    '3. Can a phone scan this code? If not, turn off toner saving or replace the toner.',
   ),
   side: said('4. 通知单和选票请单面打印。', '4. Print slips and ballots on one side only.'),
 };

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A moment in Beijing time, as a day and a time of day. */
+/** A date and time field with half-hour steps, in Beijing time. */
 import { computed, useId } from 'vue';
 import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
@@ -11,25 +11,27 @@ const {
   wrong = '',
 } = defineProps<{
   label: string;
-  /** Whether it ends something: midnight is then 24:00 of the day before. */
+  /** Whether this is an end time, in which case midnight is shown as 24:00 on the previous day. */
   ends?: boolean;
   wrong?: string | undefined;
 }>();
-/** RFC 3339; empty without a day. */
+/** An RFC 3339 timestamp, or empty if no date is set. */
 const time = defineModel<string>({ required: true });
 const id = useId();
+
 const local = computed(() => toLocal(time.value, ends));
 const day = computed({
   get: () => local.value.day,
-  set: (own) => (time.value = fromLocal({ day: own, minutes: local.value.minutes })),
+  set: (value) => (time.value = fromLocal({ day: value, minutes: local.value.minutes })),
 });
 const minutes = computed({
   get: () => local.value.minutes,
-  set: (own) => (time.value = fromLocal({ day: local.value.day, minutes: own })),
+  set: (value) => (time.value = fromLocal({ day: local.value.day, minutes: value })),
 });
-/** Each half hour, and what is there already. */
+
+/** Every half hour, plus the current value. */
 const choices = computed(() => {
-  const all = Array.from({ length: 49 }, (_, index) => index * 30).filter((own) => (ends ? own > 0 : own < 1440));
+  const all = Array.from({ length: 49 }, (_, index) => index * 30).filter((value) => (ends ? value > 0 : value < 1440));
   return all.includes(minutes.value) ? all : [...all, minutes.value].sort((one, other) => one - other);
 });
 const TIME = said('时刻（北京时间）', 'time (Beijing)');
@@ -40,7 +42,7 @@ const TIME = said('时刻（北京时间）', 'time (Beijing)');
     <legend>{{ label }}</legend>
     <input v-model="day" type="date" required :aria-label="label" :aria-invalid="wrong ? true : undefined" />
     <select v-model="minutes" :aria-label="`${label} ${say(TIME)}`">
-      <option v-for="own in choices" :key="own" :value="own">{{ clock(own) }}</option>
+      <option v-for="value in choices" :key="value" :value="value">{{ clock(value) }}</option>
     </select>
     <p v-if="wrong" :id="`${id}-wrong`" class="complaint"><span aria-hidden="true">✗ </span>{{ wrong }}</p>
   </fieldset>

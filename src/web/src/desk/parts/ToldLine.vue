@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Says what was just done, and undoes it. */
+/** Shows the status message for the last action, with its Undo button. */
 import { watch } from 'vue';
 import { said } from '../../audit/said.ts';
 import { useForm } from '../../base/form.ts';
@@ -7,13 +7,14 @@ import { say } from '../../base/lang.ts';
 import { quiet, tell, told } from '../told.ts';
 
 const { sending, problem, send } = useForm();
-// Why something could not be undone belongs to that line alone.
+// An undo error applies only to the message that it was shown with.
 watch(told, () => (problem.value = undefined));
 const undo = (): Promise<void> =>
   send(async () => {
     await told.value?.undo?.();
     tell(UNDONE);
   });
+
 const UNDO = said('撤销', 'Undo');
 const UNDONE = said('已撤销', 'Undone');
 const CLOSE = said('知道了', 'Dismiss');

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Says that a change takes its time. In a dialog too: what lies behind it is not read. */
+/** Shows "please wait" during a slow write. Dialogs have their own copy, because they hide the page behind them. */
 import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import { waiting } from '../waiting.ts';

@@ -1,45 +1,44 @@
 /**
- * Editing something that a colleague, or another tab, may change meanwhile. The service refuses a change that was made
- * from an older version. Then the colleague's words are shown beside one's own, and neither replaces the other unseen.
+ * Handles edit conflicts. The server rejects changes based on an outdated version. The user then sees both versions, so
+ * neither is overwritten silently.
  */
 import { shallowRef, type ShallowRef } from 'vue';
 import { Refused } from '../../base/api.ts';
 import type { Versioned } from '../client.ts';
 
 export interface Edition<T> {
-  /** What a colleague has saved since the fields were filled. */
+  /** The version that someone else saved after this form was loaded. */
   readonly theirs: ShallowRef<T | undefined>;
-  /**
-   * Sends a change with the version that the reader knows. `send` returns what is there afterwards, if the form stays
-   * open.
-   */
+  /** Saves a change against the last version the user saw. If the form stays open, `send` returns the new version. */
   readonly save: (send: (version: string) => Promise<Versioned<T> | undefined>) => Promise<void>;
-  /** Puts the colleague's words into the fields. */
+  /** Replaces the user's input with the other version. */
   readonly take: () => void;
 }
 
-/** What a form was filled from, as a text that can be compared and kept in a draft. */
+/** Serialises a form's original data, so that it can be compared and stored in a draft. */
 export const sourceOf = (value: unknown): string => JSON.stringify(value) ?? '';
 
-/** `fields.from` says what the fields were filled from (`sourceOf`); `read` gets what is there now. */
+/** `fields.from` holds the form's original data (see `sourceOf`), and `read` fetches the latest version. */
 export function useEdition<T extends object>(
-  seen: Versioned<T>,
+  initial: Versioned<T>,
   fields: { from: string },
   read: () => Promise<Versioned<T>>,
 ): Edition<T> {
-  let { version } = seen;
+  let { version } = initial;
   const theirs = shallowRef<T>();
 
-  /** Returns whether it is something else than what the fields were filled from. */
-  function compare(now: T): boolean {
-    const source = sourceOf(now);
+  /** Records a conflict if `latest` differs from the form's original data, and returns whether it does. */
+  function detectConflict(latest: T): boolean {
+    const source = sourceOf(latest);
     if (source === fields.from) return false;
+
     fields.from = source;
-    theirs.value = now;
+    theirs.value = latest;
     return true;
   }
-  // The fields may be of an earlier day.
-  compare(seen.value);
+
+  // The fields may have been restored from an old draft.
+  detectConflict(initial.value);
 
   return {
     theirs,
@@ -50,20 +49,21 @@ export function useEdition<T extends object>(
     async save(send) {
       for (;;) {
         try {
-          const after = await send(version);
-          if (after) {
-            version = after.version;
-            fields.from = sourceOf(after.value);
+          const saved = await send(version);
+          if (saved) {
+            version = saved.version;
+            fields.from = sourceOf(saved.value);
           }
           theirs.value = undefined;
           return;
         } catch (reason) {
           if (!(reason instanceof Refused) || reason.code !== 'stale') throw reason;
-          const now = await read();
-          if (now.version === version) throw reason;
-          version = now.version;
-          // The same version also counts changes of other parts: those are no reason to ask.
-          if (compare(now.value)) throw reason;
+
+          const latest = await read();
+          if (latest.version === version) throw reason;
+          version = latest.version;
+          // The version also changes when unrelated data is edited. In that case, retry without asking.
+          if (detectConflict(latest.value)) throw reason;
         }
       }
     },

@@ -1,10 +1,7 @@
-/**
- * Something that concerns all owners, to be pasted into the estate's WeChat group. It is always in Chinese, like the
- * notices.
- */
+/** An announcement to paste into the community's WeChat group. Like notices, it is always in Chinese. */
 export interface Post {
   readonly title: string;
   readonly lines: readonly string[];
-  /** Where on this site the owners read more, such as `/e/ID#/board/ID`. */
+  /** The path of the page with the details, such as `/e/ID#/board/ID`. */
   readonly path: string;
 }

@@ -1,7 +1,4 @@
-/**
- * Whether the reader steers the desk by keyboard. Only then do hints about keys help; everybody else would have to read
- * past them.
- */
+/** Detects keyboard navigation, so that shortcut hints are shown only to users who benefit from them. */
 import { ref } from 'vue';
 
 export const usesKeyboard = ref(false);

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The duties that were last marked as done, each with the way to take the mark back. */
+/** Lists the duties recently marked as done, each with an undo button. */
 import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What the staff can begin at any time. Each is left out until it can be used. */
+/** Shortcuts for common actions. Each is hidden until it is available. */
 import { Megaphone, MessagesSquare, Users, Vote } from 'lucide';
 import { computed } from 'vue';
 import { said } from '../../audit/said.ts';
@@ -10,14 +10,25 @@ import { linkTo } from '../link.ts';
 
 const { list } = defineProps<{ community: string; list: Schema<'EstateTasks'> }>();
 const actions = computed(() => {
-  const lacks = (kind: string): boolean => list.tasks.some((task) => task.kind === kind);
-  // The first poll has a task of its own, and is filed before another begins.
-  const mayVote = !lacks('roll_missing') && !lacks('poll_missing') && list.polls.every((poll) => !poll.is_first);
+  const hasTask = (kind: string): boolean => list.tasks.some((task) => task.kind === kind);
+  // The first poll is started from its own task, and must be filed before another can start.
+  const mayStartPoll =
+    !hasTask('roll_missing') && !hasTask('poll_missing') && list.polls.every((poll) => !poll.is_first);
   return [
     { path: 'board/new', icon: Megaphone, name: said('发公告', 'Post a notice'), isUsable: true },
-    { path: 'lists', icon: MessagesSquare, name: said('问问业主', 'Ask the owners'), isUsable: !lacks('roll_missing') },
-    { path: 'meetings/new', icon: Users, name: said('开会', 'Meet'), isUsable: list.committee?.in_office === true },
-    { path: 'polls/new', icon: Vote, name: said('发起表决', 'Begin a vote'), isUsable: mayVote },
+    {
+      path: 'lists',
+      icon: MessagesSquare,
+      name: said('问问业主', 'Ask the owners'),
+      isUsable: !hasTask('roll_missing'),
+    },
+    {
+      path: 'meetings/new',
+      icon: Users,
+      name: said('开会', 'Hold a meeting'),
+      isUsable: list.committee?.in_office === true,
+    },
+    { path: 'polls/new', icon: Vote, name: said('发起表决', 'Start a vote'), isUsable: mayStartPoll },
   ].filter(({ isUsable }) => isUsable);
 });
 </script>

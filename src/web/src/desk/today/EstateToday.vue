@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The day of an estate: one list of all that is due, and below it what is under way. */
+/** The community-wide Today screen: all pending tasks, followed by everything in progress. */
 import { computed, defineAsyncComponent } from 'vue';
 import type { Schema } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';

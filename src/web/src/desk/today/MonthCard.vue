@@ -14,15 +14,19 @@ import { T, WEEKDAYS } from './words.ts';
 
 const { dates, today } = defineProps<{
   dates: Dates;
-  today: number /** The link to the screen with all dates. */;
+  today: number;
+  /** The link to the screen with all dates. */
   to: string;
 }>();
+
 const DAYS_SHOWN = 28;
 const firstDay = computed(() => today - weekdayOf(today) - 7);
 const range = computed(() => {
-  const [from, until] = [short(nameDay(firstDay.value)), short(nameDay(firstDay.value + DAYS_SHOWN - 1))];
+  const from = short(nameDay(firstDay.value));
+  const until = short(nameDay(firstDay.value + DAYS_SHOWN - 1));
   return said(`${from.zh}至${until.zh}`, `${from.en} to ${until.en}`);
 });
+
 const cells = computed(() =>
   Array.from({ length: DAYS_SHOWN }, (_, index) => {
     const day = firstDay.value + index;
@@ -41,6 +45,7 @@ const cells = computed(() =>
     };
   }),
 );
+
 const upcoming = computed(() => dates.milestones.filter(({ day }) => day >= today));
 const firstLaterMilestone = computed(() => upcoming.value.find(({ day }) => day >= firstDay.value + DAYS_SHOWN));
 const nameDayOf = ({ day, plan }: Milestone): Said => (plan ? aboutDay(nameDay(day)) : nameDay(day));
@@ -79,7 +84,7 @@ const KINDS = [
       >
     </p>
     <ul class="unseen">
-      <li v-for="one in upcoming" :key="one.name.en">{{ say(nameDayOf(one)) }} {{ say(one.name) }}</li>
+      <li v-for="entry in upcoming" :key="entry.name.en">{{ say(nameDayOf(entry)) }} {{ say(entry.name) }}</li>
     </ul>
   </section>
 </template>

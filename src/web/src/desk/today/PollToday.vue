@@ -1,8 +1,5 @@
 <script setup lang="ts">
-/**
- * The day of an estate whose only business is one poll: the road, the next step, the figures, the tasks and the
- * calendar.
- */
+/** The Today screen for a community with a single poll: its timeline, next step, figures, tasks and calendar. */
 import { computed } from 'vue';
 import { ask, type Schema } from '../../base/asked.ts';
 import { people } from '../../base/figures.ts';
@@ -28,49 +25,52 @@ import { listTasks } from './tasks.ts';
 import { goFirst, T } from './words.ts';
 
 const { estate, poll } = defineProps<{ estate: Schema<'CommunityWork'>; poll: Schema<'PollWork'> }>();
-const asked = ask(async () => {
+const pollQuery = ask(async () => {
   const progress = await readProgress(estate.community, poll.poll);
   const { voting, state } = progress.road;
   const stairs = voting && mayOpen('turnout', rolesIn(estate)) ? await readTurnout(estate.community, poll.poll) : [];
   return { progress, stairs, counted: isCounted(state) ? await readResult(poll.poll) : undefined };
 });
-const refresh = (): Promise<unknown> => Promise.all([asked.again(), loadWork()]);
+const refresh = (): Promise<unknown> => Promise.all([pollQuery.again(), loadWork()]);
 
 const tasks = computed(() => listTasks(estate));
-const first = computed(() => tasks.value.find(({ task }) => isDue(task)));
+const nextTask = computed(() => tasks.value.find(({ task }) => isDue(task)));
 
-const MOST_STAIRS = 6;
-/** Where to go first while the two thirds are not reached. */
-const firstStairs = computed(() => {
-  const voting = asked.value?.progress.road.voting;
+const MAX_STAIRWELLS = 6;
+/** The stairwells to visit first while turnout is below two thirds. */
+const priorityStairwells = computed(() => {
+  const voting = pollQuery.value?.progress.road.voting;
   const gap = voting && subtract(voting.needed, voting.took_part);
-  if (!gap || gap.people + gap.area === 0 || (first.value && first.value.task.kind !== 'remind_voters')) return [];
-  const { ranked, enough } = rankStairs(asked.value?.stairs ?? [], gap);
-  return ranked.filter(({ open }) => open.people > 0).slice(0, Math.min(enough || MOST_STAIRS, MOST_STAIRS));
+  if (!gap || gap.people + gap.area === 0 || (nextTask.value && nextTask.value.task.kind !== 'remind_voters'))
+    return [];
+
+  const { ranked, enough } = rankStairs(pollQuery.value?.stairs ?? [], gap);
+  return ranked.filter(({ open }) => open.people > 0).slice(0, Math.min(enough || MAX_STAIRWELLS, MAX_STAIRWELLS));
 });
-const waitingThere = computed(() => firstStairs.value.reduce((sum, { open }) => sum + open.people, 0));
+const outstandingVoters = computed(() => priorityStairwells.value.reduce((sum, { open }) => sum + open.people, 0));
+
 const verdict = computed(() => {
-  const counted = asked.value?.counted;
+  const counted = pollQuery.value?.counted;
   return counted && verdictOf(counted.result.certified.items.map((item) => outcomeOf(item, counted.lot)));
 });
 </script>
 
 <template>
-  <AskedPart v-slot="{ value: { progress, counted } }" :asked="asked">
+  <AskedPart v-slot="{ value: { progress, counted } }" :asked="pollQuery">
     <div class="card road-card minor"><RoadStrip :progress="progress" brief /></div>
     <div class="grid dashboard">
-      <NextCard :progress="progress" :line="first" @done="refresh">
-        <p v-if="firstStairs.length > 0">{{ say(goFirst(firstStairs.length, waitingThere)) }}</p>
+      <NextCard :progress="progress" :line="nextTask" @done="refresh">
+        <p v-if="priorityStairwells.length > 0">{{ say(goFirst(priorityStairwells.length, outstandingVoters)) }}</p>
         <p v-if="verdict"><b>{{ say(verdict.headline) }}</b></p>
         <template #beside>
-          <table v-if="firstStairs.length > 0" class="first-stairs minor">
+          <table v-if="priorityStairwells.length > 0" class="first-stairs minor">
             <thead
               ><tr
                 ><th scope="col">{{ say(T.goHere) }}</th><th scope="col">{{ say(T.notVoted) }}</th></tr
               ></thead
             >
             <tbody>
-              <tr v-for="stair in firstStairs" :key="nameStair(stair).zh"
+              <tr v-for="stair in priorityStairwells" :key="nameStair(stair).zh"
                 ><th scope="row">{{ say(nameStair(stair)) }}</th><td>{{ say(people(stair.open.people)) }}</td></tr
               >
             </tbody>
@@ -78,7 +78,7 @@ const verdict = computed(() => {
         </template>
       </NextCard>
       <StateCard :progress="progress" :turnout="progress.road.voting ?? counted?.result.certified.participation" />
-      <TaskCard :estate="estate" :tasks="tasks.filter((line) => line !== first)" :poll="poll.poll" />
+      <TaskCard :estate="estate" :tasks="tasks.filter((line) => line !== nextTask)" :poll="poll.poll" />
       <MonthCard
         :dates="
           listDates(

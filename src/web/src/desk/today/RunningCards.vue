@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 正在进行: a small card for each poll, list and meeting of the committee that is under way. */
+/** Shows a card for each poll, consultation and committee meeting in progress. */
 import { said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
@@ -19,7 +19,7 @@ const { polls, lists, meetings } = defineProps<{
 const summarize = () =>
   listed([
     ...(polls.length > 0 ? [said(`${polls.length} 次表决`, `votes: ${polls.length}`)] : []),
-    ...(lists.length > 0 ? [said(`${lists.length} 项征集`, `lists: ${lists.length}`)] : []),
+    ...(lists.length > 0 ? [said(`${lists.length} 项征集`, `consultations: ${lists.length}`)] : []),
     ...(meetings.length > 0 ? [said(`${meetings.length} 次业委会会议`, `meetings: ${meetings.length}`)] : []),
   ]);
 </script>

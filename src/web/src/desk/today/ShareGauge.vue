@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** People or area as a half circle, with the mark at two thirds. */
+/** A semicircular gauge of turnout by owners or by area, with a mark at two thirds. */
 import { computed } from 'vue';
 import { say } from '../../base/lang.ts';
 import type { Side } from '../../public/turnout/quorum.ts';

@@ -1,7 +1,5 @@
 <script setup lang="ts">
-/**
- * The figures beside the next step: participation, or how far the count is, or before the voting what will be asked.
- */
+/** The card beside the next step. Depending on the stage, it shows the agenda, the turnout or the count's progress. */
 import { computed } from 'vue';
 import { said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
@@ -17,15 +15,16 @@ const { progress } = defineProps<{ progress: Progress; turnout: Schema<'Turnout'
 const stages = computed(() => {
   const { counting } = progress.road;
   if (!counting) return undefined;
+
   const needed = counting.trustees_needed;
-  const ofTrustees = (done: number) => ({
+  const trusteeProgress = (done: number) => ({
     isDone: done >= needed,
     word: said(`已有 ${done} 位，要 ${needed} 位`, `${done} of ${needed}`),
   });
   return [
     { name: T.papers, isDone: !counting.papers_open, ...(!counting.papers_open && { word: T.noPapersLeft }) },
-    { name: T.signatures, ...ofTrustees(counting.signed) },
-    { name: T.shares, ...ofTrustees(counting.shared) },
+    { name: T.signatures, ...trusteeProgress(counting.signed) },
+    { name: T.shares, ...trusteeProgress(counting.shared) },
   ];
 });
 </script>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * A task's one button: to its screen, or 标为已办 if it is done outside the service. Somebody else's task says whose it
- * is.
+ * Links to a task's screen, or offers "Mark as done" for work done outside Yepiao. For a colleague's task, it shows who
+ * is responsible.
  */
 import { computed } from 'vue';
 import { useRoute } from 'vue-router';

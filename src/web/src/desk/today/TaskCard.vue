@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 待办: the reader's tasks. Those of colleagues, and those that were marked as done, are folded. */
+/** The user's to-do list. Colleagues' tasks and completed tasks are collapsed. */
 import { ChevronDown, CircleCheck } from 'lucide';
 import { computed, ref } from 'vue';
 import type { Schema } from '../../base/asked.ts';
@@ -14,12 +14,12 @@ import { countOthers, countTasks, T } from './words.ts';
 const { estate, tasks } = defineProps<{
   estate: Schema<'CommunityWork'>;
   tasks: readonly TaskLine[];
-  /** Set if the screen is about this poll and has its own filled card. */
+  /** Set when the screen focuses on this poll and already highlights its next step. */
   poll?: string;
 }>();
-const own = computed(() => tasks.filter(({ task }) => task.mine));
-const others = computed(() => tasks.filter(({ task }) => !task.mine && task.urgency !== 'optional'));
-const dueCount = computed(() => own.value.filter(({ task }) => isDue(task)).length);
+const ownTasks = computed(() => tasks.filter(({ task }) => task.mine));
+const colleagueTasks = computed(() => tasks.filter(({ task }) => !task.mine && task.urgency !== 'optional'));
+const dueCount = computed(() => ownTasks.value.filter(({ task }) => isDue(task)).length);
 const done = computed(() => tasksOf(estate)?.done ?? []);
 const showsDone = ref(false);
 </script>
@@ -28,7 +28,7 @@ const showsDone = ref(false);
   <section class="card task-card">
     <header>
       <h2>{{ say(T.tasks) }}</h2>
-      <p v-if="own.length > 1">{{ say(countTasks(dueCount, own.length - dueCount, poll !== undefined)) }}</p>
+      <p v-if="ownTasks.length > 1">{{ say(countTasks(dueCount, ownTasks.length - dueCount, poll !== undefined)) }}</p>
       <button
         v-if="done.length > 0"
         type="button"
@@ -39,11 +39,11 @@ const showsDone = ref(false);
       >
     </header>
     <DoneTasks v-if="showsDone && done.length > 0" :community="estate.community" :done="done" />
-    <TaskLines v-if="own.length > 0" :tasks="own" :is-first-large="!poll && dueCount > 0" :poll="poll" />
+    <TaskLines v-if="ownTasks.length > 0" :tasks="ownTasks" :is-first-large="!poll && dueCount > 0" :poll="poll" />
     <p v-else class="empty"><AppIcon :icon="CircleCheck" />{{ say(poll ? T.nothingElse : T.nothing) }}</p>
-    <details v-if="others.length > 0" class="others-tasks" :open="own.length === 0">
-      <summary>{{ say(countOthers(others.length)) }}</summary>
-      <TaskLines :tasks="others" :poll="poll" />
+    <details v-if="colleagueTasks.length > 0" class="others-tasks" :open="ownTasks.length === 0">
+      <summary>{{ say(countOthers(colleagueTasks.length)) }}</summary>
+      <TaskLines :tasks="colleagueTasks" :poll="poll" />
     </details>
   </section>
 </template>

@@ -1,14 +1,14 @@
 <script setup lang="ts">
-/** Tasks as rows of one line, each with its date and its button. */
+/** A list of tasks, each with its date and button. */
 import TaskRow from './TaskRow.vue';
 import type { TaskLine } from './tasks.ts';
 import './today.css';
 
 defineProps<{
   tasks: readonly TaskLine[];
-  /** The first row is the page's filled card. */
+  /** Highlights the first row as the page's main action. */
   isFirstLarge?: boolean | undefined;
-  /** The poll that the screen is about, so that its rows need not name it. */
+  /** The poll that the screen is about. Its title is omitted from the rows. */
   poll?: string | undefined;
 }>();
 defineSlots<{

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One task: what, one date, one button. The article behind the date is folded. */
+/** One task, with its title, date and button. The legal basis for the date is collapsed. */
 import { ChevronDown } from 'lucide';
 import { computed, ref } from 'vue';
 import { say } from '../../base/lang.ts';
@@ -13,20 +13,23 @@ import TickButton from './TickButton.vue';
 import { T } from './words.ts';
 
 const { line, poll } = defineProps<{ line: TaskLine; isLarge: boolean; poll: string | undefined }>();
-defineSlots<{ /** In place of the usual button. */ default?(): unknown }>();
+defineSlots<{ /** Replaces the default button. */ default?(): unknown }>();
 const task = computed(() => line.task);
 const place = usePlace();
-/** Without the name of the estate that is open, with which most titles begin. */
-const about = computed(() => {
-  const [{ about: title, poll: own }, estate] = [task.value, place.community.value];
-  if (poll !== undefined && own === poll) return undefined;
+/** The title of the task's subject, without the current community's name, which most titles start with. */
+const subjectTitle = computed(() => {
+  const { about: title, poll: taskPoll } = task.value;
+  const estate = place.community.value;
+  if (poll !== undefined && taskPoll === poll) return undefined;
   return (
     (estate?.community === line.community && title?.startsWith(estate.name) && title.slice(estate.name.length)) || title
   );
 });
 /** The task has a screen, but may also have been done outside the service. */
-const hasSecondWay = computed(() => task.value.mine && task.value.tickable_duty !== undefined && !task.value.only_tick);
-const isUnfolded = ref(false);
+const canMarkAsDone = computed(
+  () => task.value.mine && task.value.tickable_duty !== undefined && !task.value.only_tick,
+);
+const isExpanded = ref(false);
 </script>
 
 <template>
@@ -35,25 +38,25 @@ const isUnfolded = ref(false);
     <div class="grow">
       <component :is="isLarge ? 'h3' : 'b'" class="task-title">{{ say(task.title) }}</component>{{ ' ' }}
       <span class="task-hint"
-        ><template v-if="about"><span lang="zh-CN">{{ about }}</span>{{ say(COLON) }}</template>{{
+        ><template v-if="subjectTitle"><span lang="zh-CN">{{ subjectTitle }}</span>{{ say(COLON) }}</template>{{
           say(task.hint)
         }}</span
       >
       <button
-        v-if="task.law || hasSecondWay"
+        v-if="task.law || canMarkAsDone"
         type="button"
         class="task-more"
-        :aria-expanded="isUnfolded"
+        :aria-expanded="isExpanded"
         :aria-label="say(labelled(T.more, task.title))"
-        @click="isUnfolded = !isUnfolded"
+        @click="isExpanded = !isExpanded"
         >{{ say(T.more) }}<AppIcon :icon="ChevronDown" /></button
       >
       <p v-for="detail in task.details" :key="detail.en">{{ say(detail) }}</p>
-      <template v-if="isUnfolded">
+      <template v-if="isExpanded">
         <p v-if="task.law"
           ><template v-if="task.due">{{ say(byDay(task.due)) }} · </template>{{ say(citeLaw(task.law)) }}</p
         >
-        <p v-if="hasSecondWay">{{ say(T.doneElsewhere) }} <TickButton :line="line" /></p>
+        <p v-if="canMarkAsDone">{{ say(T.doneElsewhere) }} <TickButton :line="line" /></p>
       </template>
     </div>
     <span v-if="task.when" class="tag" :class="isLarge && line.tone !== 'bad' ? 'lamp' : line.tone">{{

@@ -18,11 +18,14 @@ const ROUTE = '/api/v1/communities/{community}/duties/{duty}/{subject}/tick';
 const T = {
   tick: said('标为已办', 'Mark as done'),
   ticked: said('已标为已办', 'Marked as done'),
-  confirm: said('确实办完了', 'It is done'),
-  note: said('标为已办只是不再提醒，不能代替办理。', 'The mark only ends the reminder; it does not do the work.'),
+  confirm: said('确实办完了', 'Yes, it is done'),
+  note: said(
+    '标为已办只是不再提醒，不能代替办理。',
+    'Marking this as done only stops the reminder. The work itself must still be done.',
+  ),
   petitionNote: said(
     '发出了业主大会的会议通知，才算办完。标为已办只是不再提醒，业主仍然看得到这份联名和期限。',
-    'It is done once the assembly is called. The mark only ends the reminder: owners still see the petition and its period.',
+    'This is done once the meeting notice has been issued. Marking it only stops the reminder, and owners will still see the petition and its deadline.',
   ),
 };
 const note = computed(() => (line.task.tickable_duty === 'answer_petition' ? T.petitionNote : T.note));
@@ -32,6 +35,7 @@ async function markAsDone(): Promise<void> {
   const { tickable_duty: duty = '', subject = '', title } = line.task;
   const params = { path: { community: line.community, duty, subject } };
   await api.PUT(ROUTE, { params });
+
   showsConfirmation.value = false;
   tell(labelled(T.ticked, title), () => api.DELETE(ROUTE, { params }).then(loadWork));
   await loadWork();
@@ -46,7 +50,7 @@ async function markAsDone(): Promise<void> {
     @click="showsConfirmation = true"
     ><AppIcon :icon="Check" />{{ say(T.tick) }}</button
   >
-  <!-- Outside of the filled row, whose styles it would take. -->
+  <!-- Rendered outside the highlighted row, so that it does not inherit the row's styles. -->
   <Teleport v-if="showsConfirmation" to="#content">
     <ReasonDialog
       :heading="line.task.title"

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 今天: what is due in the chosen estate, and below it what waits in the reader's other estates. */
+/** Today (今天): the tasks in the current community, followed by those in the user's other communities. */
 import { computed, defineAsyncComponent, watch } from 'vue';
 import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
@@ -39,13 +39,15 @@ const problem = computed(() => problemOf(estate.value));
 const onlyPoll = computed(() => (isAboutOnePoll(estate.value) ? poll.value : undefined));
 const date = computed(() => {
   const today = dayAt(serviceNow());
-  const [name, weekday = said('', '')] = [nameDay(today), WEEKDAYS[weekdayOf(today)]];
+  const name = nameDay(today);
+  const weekday = WEEKDAYS[weekdayOf(today)] ?? said('', '');
   return said(`${name.zh} 星期${weekday.zh}`, `${weekday.en} ${name.en}`);
 });
 
-const ONLY_SOME = said('小区很多，这里只列了一部分。', 'There are many communities; these are only some of them.');
+const ONLY_SOME = said('小区很多，这里只列了一部分。', 'Only some of your communities are shown here.');
 /**
- * Each costs a request. An office has its overview, and the operator is asked only into estates where something waits.
+ * The other communities to load tasks for. Each costs a request, so this skips those covered by an office's overview,
+ * and those where the operator has nothing to do.
  */
 const otherEstates = computed(() =>
   (work.value?.communities ?? []).filter(

@@ -1,6 +1,5 @@
 /**
- * The service's tasks as rows. Their words, dates, urgency and order are the service's; the pages choose only icon and
- * colour.
+ * Turns tasks into rows. The server supplies their text, dates, urgency and order, and this adds an icon and colour.
  */
 import {
   CircleAlert,
@@ -30,7 +29,7 @@ export interface TaskLine {
   readonly community: string;
   readonly icon: IconNode;
   readonly tone: 'bad' | 'warn' | undefined;
-  /** The address of the screen where it is done. */
+  /** The route of the screen where the task is done. */
   readonly to: string;
 }
 
@@ -77,7 +76,7 @@ function chooseTone({ urgency, days_left: daysLeft = 0 }: Task): TaskLine['tone'
 
 export function toLine(task: Task, community: string): TaskLine {
   const icon = KIND_ICONS.find(([, kinds]) => kinds.includes(task.kind))?.[0] ?? AREA_ICONS[task.area] ?? ClipboardList;
-  // 业委会 opens the dialog of the task that its address names.
+  // The committee screen opens the dialog for the task named in its URL.
   const path = task.screen === 'term' ? `term?task=${encodeURIComponent(task.key)}` : task.screen;
   return { task, community, icon, tone: chooseTone(task), to: linkTo(path, community, task.of_poll ? task.poll : '') };
 }

@@ -4,7 +4,7 @@ import { toLine, type TaskLine } from './task-line.ts';
 
 export type { TaskLine };
 
-/** A part of an estate's tasks, in the service's order. Empty until they are read. */
+/** Returns a community's matching tasks in the server's order. The list is empty until they have loaded. */
 export const listTasks = (
   estate: Schema<'CommunityWork'> | undefined,
   isWanted: (task: Task) => boolean = () => true,

@@ -8,16 +8,16 @@ export const T = {
   nothing: said('现在没有等您办的事。', 'Nothing needs your attention now.'),
   nothingElse: said('没有别的事等您处理。', 'Nothing else needs your attention.'),
   elsewhere: said('其他小区的待办', 'In other communities'),
-  noHurry: said('不急', 'no hurry'),
+  noHurry: said('不急', 'not urgent'),
   more: said('详情', 'Details'),
   doneElsewhere: said('在系统外面办完了？', 'Done outside this service?'),
   done: said('已办的', 'Marked as done'),
   markedOn: said('标记的日期', 'marked on'),
   notDone: said('改回待办', 'Not done yet'),
-  running: said('正在进行', 'Under way'),
+  running: said('正在进行', 'In progress'),
 
   goHere: said('先去这里', 'Go here first'),
-  notVoted: said('未投', 'left'),
+  notVoted: said('未投', 'Not voted'),
   turnout: said('参与表决', 'Participation'),
   bothNeeded: said('两项都到三分之二才有效', 'both must reach two thirds'),
   twoThirds: said('三分之二', '2/3'),
@@ -32,11 +32,11 @@ export const T = {
   postedDays: said('公示、公告期', 'on display'),
   expectedDays: said('贴好后公示（预计）', 'on display once posted'),
 
-  noPoll: said('这个小区现在没有进行中的业主大会表决。', 'No vote of the assembly is under way in this community.'),
+  noPoll: said('这个小区现在没有进行中的业主大会表决。', 'This community has no owners’ assembly vote in progress.'),
   toFiled: said('看以往的表决', 'See past votes'),
   onlyOperator: said(
     '这个小区由它的负责人办理。您是系统管理员，看不到其中的表决。设置街道，请到“系统”。',
-    'This community is in the hands of its chair. As the operator you do not see its votes. Subdistrict offices are under System.',
+    'This community is managed by its chair. As the operator, you cannot see its votes. To set up subdistrict offices, go to System.',
   ),
   newCommunity: said('新建小区', 'New community'),
   noRole: said(
@@ -46,11 +46,11 @@ export const T = {
   noEstate: said('还没有小区，请先新建一个', 'Create the first community'),
   noEstateHint: said(
     '然后邀请负责人，由负责人导入业主名册、发起表决。',
-    'Then invite its chair, who imports the roll and begins the vote.',
+    'Then invite its chair, who will import the roll and start the vote.',
   ),
 } satisfies Record<string, Said>;
 
-/** From Monday on. */
+/** Weekday names, starting with Monday. */
 export const WEEKDAYS = [
   said('一', 'Mon'),
   said('二', 'Tue'),
@@ -64,22 +64,21 @@ export const WEEKDAYS = [
 export const goFirst = (stairs: number, people: number): Said =>
   said(
     `先去最要紧的 ${stairs} 个单元，那里还有 ${people} 人没有投。`,
-    `Stairwells to visit first: ${stairs}. Not voted there: ${people}.`,
+    `Stairwells to visit first: ${stairs}. Owners there who have not voted: ${people}.`,
   );
 export const groupUntil = (day: Said): Said =>
   said(
     `筹备期限是 ${day.zh}，投票最好在这天以前截止`,
-    `The preparatory group has until ${day.en}: aim to close voting by then`,
+    `The preparatory group’s deadline is ${day.en}. Aim to close voting by then`,
   );
 /**
- * Badges count only the tasks that are due, so the others are named apart. `isRest` says that the first task has a card
- * of its own.
+ * Counts non-urgent tasks separately, because badges exclude them. `isRest` means that the first task has its own card.
  */
-export function countTasks(due: number, unhurried: number, isRest: boolean): Said {
-  if (due === 0) return said(`${unhurried} 件，都不急`, `${unhurried}, none urgent`);
+export function countTasks(due: number, nonUrgent: number, isRest: boolean): Said {
+  if (due === 0) return said(`${nonUrgent} 件，都不急`, `${nonUrgent}, none urgent`);
   const { zh, en } = isRest ? said(`还有 ${due} 件`, `${due} more`) : said(`${due} 件`, String(due));
-  if (unhurried === 0) return said(`${zh}，急的在前`, `${en}, most urgent first`);
-  return said(`${zh}，急的在前；另有 ${unhurried} 件不急`, `${en}, most urgent first; and ${unhurried} not urgent`);
+  if (nonUrgent === 0) return said(`${zh}，急的在前`, `${en}, most urgent first`);
+  return said(`${zh}，急的在前；另有 ${nonUrgent} 件不急`, `${en}, most urgent first, plus ${nonUrgent} not urgent`);
 }
 export const countOthers = (tasks: number): Said => said(`等别人办的 ${tasks} 件`, `Waiting for others: ${tasks}`);
 
