@@ -141,7 +141,7 @@ it('an unnamed single building gets a label, and its candidates show no building
     nameBuilding('').zh,
     nameStair({ building: '', stair: '' }).zh,
     nameStair({ building: '', stair: '2' }).en,
-  ]).toEqual(['整栋楼', '整栋楼', 'stairwell 2']);
+  ]).toEqual(['整栋楼', '整栋楼', 'Stairwell 2']);
   expect(['本小区', '101室', '3栋'].map((building) => buildingOf({ building }))).toEqual(['', '101室', '3栋']);
 });
 
