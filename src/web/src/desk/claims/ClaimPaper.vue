@@ -37,7 +37,7 @@ const save = (): Promise<void> => send(async () => saveBytes(await download(path
 <template>
   <template v-if="!isPhoto">
     <button type="button" class="button" :disabled="saving" @click="save"
-      >{{ say(T.savePaper) }} ({{ size(file.bytes) }})</button
+      >{{ say(T.downloadPdf) }} ({{ size(file.bytes) }})</button
     >
     <p v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</p>
   </template>
@@ -48,7 +48,7 @@ const save = (): Promise<void> => send(async () => saveBytes(await download(path
     <DialogFrame v-if="isEnlarged" class="large" :heading="name" @close="isEnlarged = false">
       <img :src="value" :alt="name" :class="rotationClasses" />
       <div class="actions"
-        ><button type="button" class="button" @click="quarterTurns += 1">{{ say(T.turn) }}</button></div
+        ><button type="button" class="button" @click="quarterTurns += 1">{{ say(T.rotate) }}</button></div
       >
     </DialogFrame>
   </AskedPart>

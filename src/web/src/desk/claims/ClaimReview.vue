@@ -16,11 +16,11 @@ import SecondReview from './SecondReview.vue';
 import { STATES, T } from './words.ts';
 import './claims.css';
 
-const { community, claim, decides } = defineProps<{
+const { community, claim, mayDecide } = defineProps<{
   community: string;
   claim: Claim;
   /** Whether the user may approve or reject the registration. */
-  decides: boolean;
+  mayDecide: boolean;
 }>();
 defineEmits<{ decided: [] }>();
 
@@ -132,11 +132,11 @@ onMounted(() => heading.value?.focus());
           say(T.changed)
         }}</p>
         <DecisionForm
-          v-if="decides && details.claim.state === 'open'"
+          v-if="mayDecide && details.claim.state === 'open'"
           :community="community"
-          :looked="details"
+          :details="details"
           :version="version"
-          :known="isNameOnRoll"
+          :is-name-on-roll="isNameOnRoll"
           @decided="$emit('decided')"
           @stale="reloadAfterConflict"
         />
@@ -154,7 +154,7 @@ onMounted(() => heading.value?.focus());
             :community="community"
             :claim="claim.id"
             :review="details.second_review"
-            :may-decide="decides"
+            :may-decide="mayDecide"
             @reviewed="claimQuery.again()"
           />
         </template>

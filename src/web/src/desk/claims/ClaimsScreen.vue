@@ -95,7 +95,7 @@ const position = computed(() =>
         :key="claim.id"
         :community="community"
         :claim="claim"
-        :decides="mayDecide"
+        :may-decide="mayDecide"
         @decided="showNext"
       />
       <template v-else>

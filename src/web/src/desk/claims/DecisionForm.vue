@@ -27,17 +27,17 @@ import OwnerFields from './OwnerFields.vue';
 import { confirmation, EMPTY_OWNER } from './owner.ts';
 import { D, STATES } from './words.ts';
 
-const { community, looked, version, known } = defineProps<{
+const { community, details, version, isNameOnRoll } = defineProps<{
   community: string;
-  looked: Schema<'LookedAt'>;
+  details: Schema<'LookedAt'>;
   /** The claim's version, for `If-Match`. */
   version: string;
   /** Whether the roll lists the applicant's name for this flat. */
-  known: boolean;
+  isNameOnRoll: boolean;
 }>();
 const emit = defineEmits<{ decided: []; stale: [] }>();
 
-const { fields, clear } = useDraft(`claim/${looked.claim.id}`, { ...EMPTY_OWNER, value: '', answer: '' });
+const { fields, clear } = useDraft(`claim/${details.claim.id}`, { ...EMPTY_OWNER, value: '', answer: '' });
 /** The ID number is left out of the draft, so that it is never stored in the browser. */
 const idNumber = ref('');
 const chosen = computed(() => [...CONFIRMATIONS, ...REJECTIONS].find(({ value }) => value === fields.value));
@@ -46,11 +46,11 @@ const isRejecting = computed(() => isRejection(fields.value));
 /** A flat that is on the roll cannot be added, and one that is not has no owners to change. */
 function isApplicable({ value }: Decision): boolean {
   if (isRejection(value)) return true;
-  if (!looked.base) return false;
-  if (value === 'identifies') return looked.is_owner_unknown;
-  if (looked.is_owner_unknown) return false;
-  if (value === 'new_unit') return !looked.on_roll;
-  return looked.on_roll !== undefined && (value !== 'contact' || known);
+  if (!details.base) return false;
+  if (value === 'identifies') return details.is_owner_unknown;
+  if (details.is_owner_unknown) return false;
+  if (value === 'new_unit') return !details.on_roll;
+  return details.on_roll !== undefined && (value !== 'contact' || isNameOnRoll);
 }
 
 const form = useTemplateRef<HTMLFormElement>('form');
@@ -82,11 +82,11 @@ onMounted(() => fields.value && focusNextControl());
 // pressing Enter twice cannot approve an unread request.
 const [PHONE_ONLY] = CONFIRMATIONS;
 onMounted(() => {
-  if (fields.value || !looked.claim.is_phone_change || !PHONE_ONLY || !isApplicable(PHONE_ONLY)) return;
+  if (fields.value || !details.claim.is_phone_change || !PHONE_ONLY || !isApplicable(PHONE_ONLY)) return;
   Object.assign(fields, { value: PHONE_ONLY.value, answer: PHONE_ONLY.answer.zh });
 });
 
-const isPhoneChange = computed(() => looked.claim.is_phone_change && fields.value === 'contact');
+const isPhoneChange = computed(() => details.claim.is_phone_change && fields.value === 'contact');
 const sendLabel = computed(() => {
   if (isRejecting.value) return D.sendReject;
   return isPhoneChange.value ? D.sendPhoneChange : D.sendConfirm;
@@ -119,7 +119,7 @@ const { sending, problem, wrong, key, send } = useForm();
 const decide = (): Promise<void> =>
   send(async () => {
     const { answer, value } = fields;
-    const path = { community, claim: looked.claim.id };
+    const path = { community, claim: details.claim.id };
 
     try {
       if (isRejecting.value) {
@@ -131,7 +131,7 @@ const decide = (): Promise<void> =>
           }),
         );
       } else {
-        const body = { base: looked.base ?? '', becomes: value, answer, ...confirmation(fields, idNumber.value) };
+        const body = { base: details.base ?? '', becomes: value, answer, ...confirmation(fields, idNumber.value) };
         await read(
           api.POST('/api/v1/communities/{community}/claims/{claim}/confirm', {
             params: { path, header: { 'If-Match': version, ...key(body) } },
@@ -145,7 +145,7 @@ const decide = (): Promise<void> =>
       throw reason;
     }
 
-    const flat = room(flatOf(looked.claim));
+    const flat = room(flatOf(details.claim));
     const outcome = STATES[isRejecting.value ? 'rejected' : 'confirmed'];
     tell(said(`${flat.zh} ${outcome.zh}`, `${flat.en}: ${outcome.en}`));
     clear();
@@ -177,9 +177,9 @@ const decide = (): Promise<void> =>
       >
         {{ say(option.name) }}<KeyHint :name="option.key" />
       </button>
-      <small v-if="group.all === CONFIRMATIONS && looked.on_roll"
+      <small v-if="group.all === CONFIRMATIONS && details.on_roll"
         >{{ ' '
-        }}<RouterLink :to="linkToFlat(community, flatOf(looked.claim))">{{ say(D.areaElsewhere) }}</RouterLink></small
+        }}<RouterLink :to="linkToFlat(community, flatOf(details.claim))">{{ say(D.areaElsewhere) }}</RouterLink></small
       >
     </div>
     <!-- This wrapper confines the sticky bar, so that it never covers the choices above. -->
@@ -189,13 +189,13 @@ const decide = (): Promise<void> =>
         v-model:id-number="idNumber"
         :fields="fields"
         :becomes="fields.value"
-        :needs-certificate="looked.is_owner_unknown && looked.files.length === 0"
-        :holders="looked.on_roll?.map(({ name }) => name) ?? []"
+        :needs-certificate="details.is_owner_unknown && details.files.length === 0"
+        :holders="details.on_roll?.map(({ name }) => name) ?? []"
         :wrong="wrong"
       />
       <TextField v-model="fields.answer" :label="say(D.answer)" :lines="2" :most="500" :wrong="wrong['answer']" />
       <p v-if="!isPhoneChange" class="panel warn">{{ consequences.map(say).join(' ') }}</p>
-      <PhoneChangeNote v-if="!isRejecting" :is-first-number="looked.is_owner_unknown || !looked.on_roll" />
+      <PhoneChangeNote v-if="!isRejecting" :is-first-number="details.is_owner_unknown || !details.on_roll" />
       <div class="kept">
         <FormProblem :problem="problem" />
         <div class="decide">

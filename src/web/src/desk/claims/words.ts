@@ -63,8 +63,8 @@ export const T = {
   ),
   photo: said('照片', 'Photo'),
   enlarge: said('放大', 'Enlarge'),
-  turn: said('转一下', 'Rotate'),
-  savePaper: said('下载 PDF 文件', 'Download the PDF'),
+  rotate: said('转一下', 'Rotate'),
+  downloadPdf: said('下载 PDF 文件', 'Download the PDF'),
   changed: said(
     '名册或者这份登记刚刚在别处改过。上面已经换成现在的内容，请再看一眼，再按一次。您填的都还在。',
     'The roll or this request was just changed elsewhere. Check the latest version above and submit again. What you wrote is still here.',

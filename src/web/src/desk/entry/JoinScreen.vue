@@ -114,10 +114,10 @@ const INVALID_LINK_MESSAGES: Readonly<Record<Exclude<LinkState, 'good'>, Said>> 
 const T = {
   invited: said('邀请您加入', 'You are invited'),
   reset: said('设新密码', 'Set a new password'),
-  dead: said('链接不能用了', 'This link is no longer valid'),
-  opened: said('已经设过登录名的，请直接登录。', 'If you have already created your account, just sign in.'),
-  madeHead: said('账号设好了', 'Your account is ready'),
-  madeNote: said('刚才没有登录成功，请再登录一次。', 'We could not sign you in automatically. Please sign in.'),
+  invalidLink: said('链接不能用了', 'This link is no longer valid'),
+  signInInstead: said('已经设过登录名的，请直接登录。', 'If you have already created your account, just sign in.'),
+  accountReady: said('账号设好了', 'Your account is ready'),
+  signInAgain: said('刚才没有登录成功，请再登录一次。', 'We could not sign you in automatically. Please sign in.'),
   toSignIn: said('去登录', 'Sign in'),
   login: said('登录名', 'Login'),
   loginHint: said(
@@ -135,10 +135,10 @@ const T = {
   ),
   create: said('加入', 'Join'),
   change: said('保存新密码', 'Save the new password'),
-  mine: said('用现在的账号加入', 'Join with this account'),
-  other: said('我还没有账号，新建一个', 'Create a new account'),
+  useCurrentAccount: said('用现在的账号加入', 'Join with this account'),
+  createAccount: said('我还没有账号，新建一个', 'Create a new account'),
   leave: said('先不用这个链接', 'Not now'),
-  known: said('我在别的小区已经有账号', 'I have an account from another community'),
+  haveAccount: said('我在别的小区已经有账号', 'I have an account from another community'),
 };
 
 const wantsNewAccount = ref(false);
@@ -177,17 +177,17 @@ const newLinkAdvice = computed(() => {
     <ProblemNote v-if="problem" :problem="problem" @again="loadLink" />
     <p v-else-if="!link" role="status">{{ say(SHARED.waiting) }}</p>
     <template v-else-if="link.state !== 'good'">
-      <h1>{{ say(T.dead) }}</h1>
+      <h1>{{ say(T.invalidLink) }}</h1>
       <p class="panel bad" role="alert"
-        >{{ say(INVALID_LINK_MESSAGES[link.state] ?? T.dead) }} {{ say(newLinkAdvice) }}</p
+        >{{ say(INVALID_LINK_MESSAGES[link.state] ?? T.invalidLink) }} {{ say(newLinkAdvice) }}</p
       >
-      <p>{{ say(T.opened) }}</p>
+      <p>{{ say(T.signInInstead) }}</p>
       <button type="button" class="button main" @click="$emit('done')">{{ say(T.toSignIn) }}</button>
     </template>
     <template v-else-if="savedLogin">
-      <h1>✓ {{ say(T.madeHead) }}</h1>
-      <p v-if="!pendingSignIn">{{ say(T.madeNote) }}</p>
-      <SignInForm :known="savedLogin" :begun="pendingSignIn" />
+      <h1>✓ {{ say(T.accountReady) }}</h1>
+      <p v-if="!pendingSignIn">{{ say(T.signInAgain) }}</p>
+      <SignInForm :known="savedLogin" :pending-sign-in="pendingSignIn" />
     </template>
     <template v-else>
       <h1>{{ say(isPasswordReset ? T.reset : T.invited) }}</h1>
@@ -195,8 +195,10 @@ const newLinkAdvice = computed(() => {
       <template v-if="!isPasswordReset && session.state === 'in' && !wantsNewAccount && !isSenderSignedIn">
         <p>{{ say(signedInNote) }}</p>
         <FormProblem :problem="refused" />
-        <button type="button" class="button main" :disabled="sending" @click="join">{{ say(T.mine) }}</button>
-        <button type="button" class="quiet" @click="wantsNewAccount = true">{{ say(T.other) }}</button>
+        <button type="button" class="button main" :disabled="sending" @click="join">{{
+          say(T.useCurrentAccount)
+        }}</button>
+        <button type="button" class="quiet" @click="wantsNewAccount = true">{{ say(T.createAccount) }}</button>
       </template>
       <SignInForm v-else-if="hasAccount && session.state !== 'in'" />
       <form v-else @submit.prevent="accept">
@@ -249,7 +251,7 @@ const newLinkAdvice = computed(() => {
           class="quiet"
           @click="hasAccount = true"
           >{{
-            say(T.known)
+            say(T.haveAccount)
           }}</button
         >
       </form>

@@ -10,16 +10,16 @@ import { findMissingProof, requestSignInCode, signIn, type MissingProof } from '
 import CodeField from './CodeField.vue';
 import PasswordField from './PasswordField.vue';
 
-const { known = '', begun } = defineProps<{
+const { known = '', pendingSignIn } = defineProps<{
   /** The login to prefill. */
   known?: string;
   /** A sign-in to continue, whose password has already been accepted. */
-  begun?: { readonly password: string; readonly missing: MissingProof } | undefined;
+  pendingSignIn?: { readonly password: string; readonly missing: MissingProof } | undefined;
 }>();
 
 const login = ref(known);
-const password = ref(begun?.password ?? '');
-const missing = ref(begun?.missing);
+const password = ref(pendingSignIn?.password ?? '');
+const missing = ref(pendingSignIn?.missing);
 const phone = ref('');
 const code = ref('');
 const trustsBrowser = ref(true);

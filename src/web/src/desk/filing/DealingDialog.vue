@@ -69,7 +69,7 @@ async function record(key: Form['key']): Promise<void> {
       :optional="['handed_in', 'accepted'].includes(fields.event)"
       :wrong="wrong['text']"
     />
-    <TextField v-model="office" :label="say(T.which)" :most="100" :wrong="wrong['office']" />
+    <TextField v-model="office" :label="say(T.officeName)" :most="100" :wrong="wrong['office']" />
     <div class="field moment" :class="{ wrong: wrong['at'] }">
       <label :for="id">{{ say(T.day) }}</label>
       <input :id="id" v-model="date" type="date" :min="firstDay" required />

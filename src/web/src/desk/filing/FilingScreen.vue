@@ -131,7 +131,7 @@ async function onMinutesSaved(): Promise<void> {
       <div class="grow" role="status">
         <h2>{{ say(verdict.heading) }}</h2>
         <p
-          >{{ say(mayEdit || isClosed ? verdict.advice : T.keptByEstate) }}
+          >{{ say(mayEdit || isClosed ? verdict.advice : T.readOnlyNote) }}
           <b v-if="due && verdict.isDue">{{ say(describeDaysLeft(due, serviceNow())) }}</b></p
         >
       </div>
@@ -166,7 +166,7 @@ async function onMinutesSaved(): Promise<void> {
         <PapersTable
           v-bind="path"
           :papers="papers"
-          :acts="mayEdit"
+          :may-edit="mayEdit"
           :is-counted="counted"
           :has-minutes="filing.minutes.host !== ''"
           @print="(sheet, name) => print([sheet], name)"
@@ -178,13 +178,13 @@ async function onMinutesSaved(): Promise<void> {
           :state="details.state"
           :counted-at="details.periods.find(({ period }) => period === 'filing')?.began"
           :filing="filing"
-          :acts="mayEdit"
+          :may-edit="mayEdit"
           @changed="refresh"
         />
       </div>
       <div v-if="counted" class="grid filing-folds">
         <FoldPart :icon="Files" :title="say(T.attached)" :hint="say(T.attachedHint)">
-          <p>{{ say(T.attachedHow) }}</p>
+          <p>{{ say(T.bundleContents) }}</p>
           <SheetButton v-for="(name, sheet) in ATTACHED" :key="sheet" v-bind="path" :sheet="sheet" :name="say(name)" />
           <ShareButtons v-if="details.items.some(hasShares)" v-bind="path" />
         </FoldPart>

@@ -21,7 +21,7 @@ const { community, poll, state, filing } = defineProps<{
   state: string;
   countedAt: string | undefined;
   filing: Schema<'Filing'>;
-  acts: boolean;
+  mayEdit: boolean;
 }>();
 const emit = defineEmits<{ changed: [] }>();
 const path = { community, poll };
@@ -76,7 +76,7 @@ async function remove(): Promise<void> {
           <b class="grow" :class="{ 'is-warn': isSetback(entry) }">{{ say(EVENTS[entry.event].name) }}</b>
           <small>{{ say(day(entry.at)) }}</small>
           <button
-            v-if="acts && state !== 'filed'"
+            v-if="mayEdit && state !== 'filed'"
             type="button"
             class="quiet"
             :aria-label="say(T.remove)"
@@ -91,18 +91,18 @@ async function remove(): Promise<void> {
       </li>
       <li v-for="step in remainingSteps" :key="step.en"><p class="soft">{{ say(step) }}</p></li>
     </ol>
-    <div v-if="filing.answer_files > 0 || (acts && lastStep)" class="row">
+    <div v-if="filing.answer_files > 0 || (mayEdit && lastStep)" class="row">
       <span class="grow small">{{ say(T.answer) }}</span>
       <FilesButton
         v-bind="path"
         folder="answer"
         :name="say(T.answer)"
         :files="filing.answer_files"
-        :may-add="acts"
+        :may-add="mayEdit"
         @changed="$emit('changed')"
       />
     </div>
-    <footer v-if="acts">
+    <footer v-if="mayEdit">
       <button
         v-for="action in buttons"
         :key="action.heading.en"

@@ -13,7 +13,7 @@ defineProps<{
   poll: string;
   papers: readonly Paper[];
   /** Whether the user may edit the filing. */
-  acts: boolean;
+  mayEdit: boolean;
   isCounted: boolean;
   hasMinutes: boolean;
 }>();
@@ -43,12 +43,12 @@ const highlightedKey = useRoute().query['paper'];
           <td class="soft minor">{{ index + 1 }}</td>
           <th scope="row">
             <strong>{{ say(name) }}</strong>{{ ' '
-            }}<span v-if="key === highlightedKey && files === 0" class="tag lamp">{{ say(T.wanted) }}</span>
+            }}<span v-if="key === highlightedKey && files === 0" class="tag lamp">{{ say(T.uploadFirst) }}</span>
             <small v-if="note">{{ say(note) }}</small>
           </th>
           <td>
             <button
-              v-if="sheet && isCounted && (key !== 'minutes' || hasMinutes || !acts)"
+              v-if="sheet && isCounted && (key !== 'minutes' || hasMinutes || !mayEdit)"
               type="button"
               class="quiet filing-link"
               :aria-label="say(T.printOne(name))"
@@ -57,7 +57,7 @@ const highlightedKey = useRoute().query['paper'];
             >
             <small v-else-if="!sheet || !isCounted">{{ say(sheet ? T.afterCount : (source ?? T.ownPaper)) }}</small>
             <button
-              v-if="key === 'minutes' && acts && isCounted"
+              v-if="key === 'minutes' && mayEdit && isCounted"
               type="button"
               class="quiet filing-link"
               @click="$emit('write')"
@@ -71,18 +71,18 @@ const highlightedKey = useRoute().query['paper'];
               :folder="key"
               :name="say(name)"
               :files="files"
-              :may-add="acts"
+              :may-add="mayEdit"
               @changed="$emit('changed')"
             /></td
           >
           <td class="number minor">
             <span class="tag" :class="files > 0 ? 'good' : 'warn'"
-              ><AppIcon :icon="files > 0 ? Check : CircleAlert" />{{ say(files > 0 ? T.ready : T.lacking) }}</span
+              ><AppIcon :icon="files > 0 ? Check : CircleAlert" />{{ say(files > 0 ? T.ready : T.missing) }}</span
             >
           </td>
         </tr>
       </tbody>
     </table>
-    <p class="soft small"><AppIcon :icon="LockKeyhole" /> {{ say(isCounted ? T.personal : T.askOffice) }}</p>
+    <p class="soft small"><AppIcon :icon="LockKeyhole" /> {{ say(isCounted ? T.privacyWarning : T.askOffice) }}</p>
   </section>
 </template>

@@ -48,13 +48,13 @@ export const T = {
   ownPaper: said('自己准备', 'provide your own'),
   uploadSigned: said('签字后上传', 'Signed copy'),
   upload: said('上传', 'Upload'),
-  wanted: said('先传这一份', 'this one first'),
+  uploadFirst: said('先传这一份', 'this one first'),
   files: (count: number) => said(`${count} 个文件`, `${count} ${count === 1 ? 'file' : 'files'}`),
   state: said('状态', 'Status'),
   ready: said('已备好', 'Ready'),
   readyOf: (ready: number, all: number) => said(`${ready} / ${all} 份`, `${ready} of ${all}`),
-  lacking: said('还没有', 'Missing'),
-  personal: said(
+  missing: said('还没有', 'Missing'),
+  privacyWarning: said(
     '备案包有个人信息，只交街道，不要发到群里。',
     'The bundle contains personal data. Give it only to the subdistrict office.',
   ),
@@ -77,7 +77,7 @@ export const T = {
 
   attached: said('系统附上的材料', 'Included automatically'),
   attachedHint: said('不用上传', 'no upload needed'),
-  attachedHow: said(
+  bundleContents: said(
     '明细表、公告、张贴照片和送达登记表都在备案包里。街道要纸的：解压备案包，打开里面的“全部打印.html”。',
     'The bundle also includes the list of participants, the notices, photos of them on display, and the delivery register. To print everything, unzip it and open the combined HTML file.',
   ),
@@ -95,7 +95,7 @@ export const T = {
   recordAnswer: said('记下街道的答复', 'Record the office’s answer'),
   recordAsked: said('记下街道另外要的材料', 'Add a document that the office wants'),
   event: said('街道的答复', 'Response'),
-  which: said('受理单位', 'Office'),
+  officeName: said('受理单位', 'Office'),
   day: said('哪一天', 'Date'),
   record: said('记下来', 'Save'),
   remove: said('记错了，删除', 'Delete this entry'),
@@ -111,7 +111,7 @@ export const T = {
 
   filed: said('以往的表决', 'Past votes'),
   newPoll: said('新建表决', 'New vote'),
-  keptByEstate: said(
+  readOnlyNote: said(
     '这一页由小区的工作人员填写。街道的答复请直接告诉他们。',
     'The community’s staff maintain this page. Please give them the office’s response directly.',
   ),

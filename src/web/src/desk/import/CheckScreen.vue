@@ -120,7 +120,7 @@ const describeVersion = (version: Schema<'RollVersion'>) =>
       <section v-if="causes.waiting > 0" class="card import-verdict" aria-labelledby="verdict">
         <div class="grow">
           <h2 id="verdict">{{ say(hasUnknownColumns ? T.columnsFirst : describeWaiting(causes.waiting)) }}</h2>
-          <p>{{ say(mayDecide ? T.answersKept : T.groupAnswers) }}</p>
+          <p>{{ say(mayDecide ? T.answersSaved : T.groupAnswers) }}</p>
         </div>
         <div v-if="!hasUnknownColumns" class="progress">
           <p class="row small">
@@ -141,7 +141,7 @@ const describeVersion = (version: Schema<'RollVersion'>) =>
         <p v-else class="card" role="status">{{ say(queue.problem.value ?? T.reading) }}</p>
       </div>
       <section v-else class="card" aria-labelledby="gives">
-        <h2 id="gives">{{ say(T.gives) }}</h2>
+        <h2 id="gives">{{ say(T.previewHeading) }}</h2>
         <p class="gives">
           <strong>{{ describeUnits(upload.preview) || '0' }}</strong>
           <span>{{ count(votingTotals(upload.preview).people) }} {{ say(T.voters) }}</span>
@@ -149,7 +149,7 @@ const describeVersion = (version: Schema<'RollVersion'>) =>
         </p>
         <p v-if="causes.waiting > 0" class="soft">{{ say(T.notCounted) }}</p>
         <p v-if="upload.preview.overlaps > 0" class="panel">{{ say(describeOverlaps(upload.preview.overlaps)) }}</p>
-        <NotesPart :draft="draft" :preview="upload.preview" :decides="mayDecide" />
+        <NotesPart :draft="draft" :preview="upload.preview" :may-decide="mayDecide" />
       </section>
       <TakePart
         v-if="mayDecide && causes.waiting === 0"
@@ -159,17 +159,17 @@ const describeVersion = (version: Schema<'RollVersion'>) =>
       />
       <div class="grid import-folds">
         <CorrectionsPart v-if="upload.preview.corrected > 0" :path="draft.path" :corrected="upload.preview.corrected" />
-        <ColumnsPart :draft="draft" :unknown="hasUnknownColumns" :decides="mayDecide">
-          <NotesPart v-if="isAsking" :draft="draft" :preview="upload.preview" :decides="mayDecide" />
+        <ColumnsPart :draft="draft" :unknown="hasUnknownColumns" :may-decide="mayDecide">
+          <NotesPart v-if="isAsking" :draft="draft" :preview="upload.preview" :may-decide="mayDecide" />
         </ColumnsPart>
         <KeysPart v-if="isAsking" />
-        <DecisionsPart ref="decisions" :draft="draft" :decides="mayDecide" />
+        <DecisionsPart ref="decisions" :draft="draft" :may-decide="mayDecide" />
       </div>
     </template>
     <section v-else class="card">
-      <h2>{{ upload.state === 'taken' ? '✓ ' : '' }}{{ say(upload.state === 'taken' ? T.taken : T.gone) }}</h2>
+      <h2>{{ upload.state === 'taken' ? '✓ ' : '' }}{{ say(upload.state === 'taken' ? T.rollInUse : T.discarded) }}</h2>
       <p v-if="appliedVersion">{{ say(describeVersion(appliedVersion)) }}</p>
-      <h3>{{ say(T.where) }}</h3>
+      <h3>{{ say(T.nextSteps) }}</h3>
       <ul class="lines">
         <li v-if="hasNamesakes"
           ><RouterLink class="button main" :to="linkTo('roll/namesakes', community)">{{
@@ -187,7 +187,7 @@ const describeVersion = (version: Schema<'RollVersion'>) =>
             :class="{ main: overlaps === 0 && !hasNamesakes }"
             :to="linkTo('', community, draftPoll)"
             >{{
-              say(T.toRoad)
+              say(T.backToPoll)
             }}</RouterLink
           ></li
         >
@@ -195,7 +195,7 @@ const describeVersion = (version: Schema<'RollVersion'>) =>
           ><RouterLink :to="linkTo('roll', community)">{{ say(T.seeRoll) }}</RouterLink></li
         >
         <li><RouterLink to="/">{{ say(T.toToday) }}</RouterLink></li>
-        <li><RouterLink :to="linkTo('roll/import', community)">{{ say(T.again) }}</RouterLink></li>
+        <li><RouterLink :to="linkTo('roll/import', community)">{{ say(T.uploadAnother) }}</RouterLink></li>
       </ul>
     </section>
   </AskedPart>

@@ -14,11 +14,11 @@ import { labelled } from '../words.ts';
 import type { DraftImport } from './draft-import.ts';
 import { COLUMNS, T } from './words.ts';
 
-const { draft, unknown, decides } = defineProps<{
+const { draft, unknown, mayDecide } = defineProps<{
   draft: DraftImport;
   /** Whether the file has an unrecognised column. */
   unknown: boolean;
-  decides: boolean;
+  mayDecide: boolean;
 }>();
 
 const { path } = draft;
@@ -110,7 +110,7 @@ const toggle = (event: Event): void => void (open.value = (event.target as HTMLD
                 <td lang="zh-CN">{{ column.samples.join('，') }}</td>
                 <td>
                   <select
-                    v-if="decides"
+                    v-if="mayDecide"
                     v-model="mapping[nameOf(column)]"
                     :aria-label="say(labelled(T.meaning, nameOf(column)))"
                   >
@@ -123,9 +123,9 @@ const toggle = (event: Event): void => void (open.value = (event.target as HTMLD
             </tbody>
           </table>
         </div>
-        <div v-if="decides" class="actions">
+        <div v-if="mayDecide" class="actions">
           <button type="submit" class="button" :class="{ main: unknown }" :disabled="sending">{{
-            say(hasUnmappedColumns ? T.noneNeeded : T.readSo)
+            say(hasUnmappedColumns ? T.ignoreOtherColumns : T.useColumns)
           }}</button>
           <small>{{ say(T.columnsNote) }}</small>
         </div>

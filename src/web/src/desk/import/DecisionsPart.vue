@@ -17,7 +17,7 @@ import { COLUMNS, T } from './words.ts';
 
 type Decision = RowOf<'/api/v1/communities/{community}/roll/imports/{import}/decisions'>;
 
-const { draft, decides } = defineProps<{ draft: DraftImport; decides: boolean }>();
+const { draft, mayDecide } = defineProps<{ draft: DraftImport; mayDecide: boolean }>();
 const { path } = draft;
 const open = ref(false);
 const expandedId = ref('');
@@ -76,9 +76,16 @@ defineExpose({ show });
         <li v-for="entry in rows" :key="entry.id">
           <strong>{{ say(nameDecided(entry)) }}</strong> {{ describeDecision(entry) }}
           <small>{{ say(moment(entry.decided_at)) }}</small>
-          <button v-if="decides" type="button" class="small-button apart" :disabled="sending" @click="undo(entry.id)">{{
-            say(T.undo)
-          }}</button>
+          <button
+            v-if="mayDecide"
+            type="button"
+            class="small-button apart"
+            :disabled="sending"
+            @click="undo(entry.id)"
+            >{{
+              say(T.undo)
+            }}</button
+          >
           <button
             v-if="entry.rows > 1"
             type="button"
@@ -86,7 +93,7 @@ defineExpose({ show });
             :aria-expanded="expandedId === entry.id"
             @click="expandedId = expandedId === entry.id ? '' : entry.id"
             >{{
-              say(T.rowsOf)
+              say(T.showRows)
             }}</button
           >
           <MoreRows v-if="expandedId === entry.id" v-slot="{ rows: decidedRows }" :page="page(entry.id)">
@@ -94,7 +101,7 @@ defineExpose({ show });
               <li v-for="row in decidedRows" :key="row.id">
                 {{ say(nameDecided(row)) }} <span lang="zh-CN">{{ row.names.join('、') }}</span>
                 <button
-                  v-if="decides"
+                  v-if="mayDecide"
                   type="button"
                   class="small-button apart"
                   :disabled="sending"

@@ -7,10 +7,10 @@ import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import { SHEETS } from './files.ts';
 
-const { label, waits = false } = defineProps<{
+const { label, isUploading = false } = defineProps<{
   label: string;
   /** Disables the picker during an upload. */
-  waits?: boolean;
+  isUploading?: boolean;
 }>();
 const emit = defineEmits<{ pick: [file: File] }>();
 const id = useId();
@@ -18,7 +18,7 @@ const isDraggingOver = ref(false);
 
 function pickFirst(files: FileList | null | undefined): void {
   const file = files?.[0];
-  if (file && !waits) emit('pick', file);
+  if (file && !isUploading) emit('pick', file);
 }
 
 function choose(event: Event): void {
@@ -45,7 +45,7 @@ const DROP = said('或者把文件拖到这里', 'or drop the file here');
     @drop.prevent="drop"
   >
     <span class="tile good"><AppIcon :icon="FileSpreadsheet" /></span>
-    <input :id="id" class="unseen" type="file" :accept="SHEETS" :disabled="waits" @change="choose" />
+    <input :id="id" class="unseen" type="file" :accept="SHEETS" :disabled="isUploading" @change="choose" />
     <label :for="id" class="button main">{{ label }}</label>
     <span class="soft">{{ say(DROP) }}</span>
     <slot />

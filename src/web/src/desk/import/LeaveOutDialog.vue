@@ -19,13 +19,13 @@ onMounted(async () => {
 </script>
 
 <template>
-  <DialogFrame :heading="say(T.leaveWhy)" @close="$emit('close')">
+  <DialogFrame :heading="say(T.leaveOutHeading)" @close="$emit('close')">
     <form ref="form" @submit.prevent="$emit('leave', reason)">
       <p><strong>{{ name }}</strong></p>
       <p class="panel warn">{{ say(T.leaveNote) }}</p>
       <ChoiceField v-model="reason" :label="say(T.reason)" :choices="choices" />
       <div class="actions">
-        <button type="submit" class="button main" :disabled="sending">{{ say(T.leaveOutSure) }}</button>
+        <button type="submit" class="button main" :disabled="sending">{{ say(T.confirmLeaveOut) }}</button>
         <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
       </div>
     </form>

@@ -12,10 +12,10 @@ import { HIDDEN_NUMBER } from './causes.ts';
 import type { DraftImport } from './draft-import.ts';
 import { T } from './words.ts';
 
-const { draft, preview, decides } = defineProps<{
+const { draft, preview, mayDecide } = defineProps<{
   draft: DraftImport;
   preview: Schema<'ImportPreview'>;
-  decides: boolean;
+  mayDecide: boolean;
 }>();
 const { community } = draft.path;
 // Warnings and remembered answers are shown separately. The source of an area affects no totals, so it is omitted.
@@ -42,7 +42,7 @@ const words = ask(async () => {
 });
 const meaningOf = ({ word, meaning }: Schema<'RollWord'>): Said =>
   word === HIDDEN_NUMBER
-    ? T.hiddenTaken
+    ? T.maskedNumbersAccepted
     : said(
         `先前定过：“${word}”当作“${meaning || '已售'}”。`,
         `Earlier answer: “${word}” means “${meaning || 'sold'}”.`,
@@ -69,7 +69,7 @@ const forget = (word: string): Promise<void> =>
     <ul v-if="value.length > 0" class="facts">
       <li v-for="entry in value" :key="entry.id">
         {{ say(meaningOf(entry)) }}
-        <button v-if="decides" type="button" class="small-button" :disabled="sending" @click="forget(entry.id)">{{
+        <button v-if="mayDecide" type="button" class="small-button" :disabled="sending" @click="forget(entry.id)">{{
           say(T.askAgain)
         }}</button>
       </li>

@@ -206,7 +206,7 @@ const allRowsLabel = computed(() => said(`${total.value} 行`, `${total.value} r
     </div>
     <p v-if="chosen?.typing && mistyped && mistyped === texts['id_number']" class="complaint" role="alert">
       ✗ {{ say(T.wrongNumber) }}
-      <button type="button" class="small-button" @click="confirmInvalidNumber">{{ say(T.documentSaysSo) }}</button>
+      <button type="button" class="small-button" @click="confirmInvalidNumber">{{ say(T.matchesDocument) }}</button>
     </p>
     <p v-else-if="problem" class="complaint" role="alert">
       ✗ {{ say(problem) }}
@@ -218,7 +218,7 @@ const allRowsLabel = computed(() => said(`${total.value} 行`, `${total.value} r
       <button v-if="visibleOptions.length < options.length" type="button" class="quiet" @click="showsRare = true">{{
         say(T.otherAnswers)
       }}</button>
-      <button type="button" class="quiet" @click="loadWholeRow">{{ say(T.look) }}</button>
+      <button type="button" class="quiet" @click="loadWholeRow">{{ say(T.showWholeRow) }}</button>
       <span class="soft">{{ say(T.namesLogged) }}</span>
     </p>
     <footer>

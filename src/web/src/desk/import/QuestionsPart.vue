@@ -54,13 +54,13 @@ async function uploadAnswers(event: Event): Promise<void> {
 
 <template>
   <div class="import-others">
-    <h3>{{ say(T.send) }}</h3>
+    <h3>{{ say(T.askOthers) }}</h3>
     <button type="button" class="button" :disabled="sending" @click="save"
       ><AppIcon :icon="Download" />{{ say(T.save) }}</button
     >
     <p v-if="isSaved" class="hint">{{ say(T.sendNote) }} {{ say(T.sendPrivacy) }}</p>
     <input :id="id" class="unseen" type="file" :accept="SHEETS" :disabled="sending" @change="uploadAnswers" />
-    <label :for="id" class="quiet small">{{ say(T.back) }}</label>
+    <label :for="id" class="quiet small">{{ say(T.uploadAnswers) }}</label>
     <p v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</p>
   </div>
 </template>

@@ -17,7 +17,7 @@ const describeRowCount = (rows: number) => said(`${count(rows)} 行`, `${count(r
 
 <template>
   <section class="card import-queue" aria-labelledby="to-ask">
-    <h2 id="to-ask">{{ say(T.toAsk) }}</h2>
+    <h2 id="to-ask">{{ say(T.questions) }}</h2>
     <ol>
       <li v-for="(cause, index) in causes" :key="cause.id">
         <button

@@ -29,11 +29,11 @@ const removeLabel = computed(() => said(`去掉 ${count(lost)} 套，采用`, `R
 </script>
 
 <template>
-  <DialogFrame :heading="say(T.take)" @close="$emit('close')">
+  <DialogFrame :heading="say(T.useRoll)" @close="$emit('close')">
     <p v-if="lost > 0" class="panel bad"><strong>{{ say(removalWarning) }}</strong></p>
     <EffectsNote v-if="effects" :effects="effects" />
     <p v-if="published" class="panel warn">{{ say(T.published) }}</p>
-    <p>{{ say(T.takeNote) }}</p>
+    <p>{{ say(T.useRollNote) }}</p>
     <div class="actions">
       <button
         type="button"
@@ -42,7 +42,7 @@ const removeLabel = computed(() => said(`去掉 ${count(lost)} 套，采用`, `R
         :disabled="sending"
         @click="$emit('take')"
         >{{
-          say(lost > 0 ? removeLabel : T.take)
+          say(lost > 0 ? removeLabel : T.useRoll)
         }}</button
       >
       <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>

@@ -131,8 +131,8 @@ const describeRemoved = (diff: Schema<'ImportChanges'>) =>
       </ul>
     </div>
     <AskedPart v-slot="{ value: diff }" :asked="changes">
-      <p v-if="!diff.base">{{ say(T.first) }}</p>
-      <p v-else-if="diff.items.length === 0">{{ say(effects?.changed_phones ? T.sameFlats : T.same) }}</p>
+      <p v-if="!diff.base">{{ say(T.firstRoll) }}</p>
+      <p v-else-if="diff.items.length === 0">{{ say(effects?.changed_phones ? T.sameFlats : T.noChanges) }}</p>
       <template v-else>
         <h3>{{ say(T.changes) }}</h3>
         <div class="causes">
@@ -165,9 +165,9 @@ const describeRemoved = (diff: Schema<'ImportChanges'>) =>
           <p><strong>{{ say(describeRemoved(diff)) }}</strong></p>
           <ChoiceField
             v-model="missingFlatsChoice"
-            :label="say(T.others)"
+            :label="say(T.missingFlats)"
             :choices="choices"
-            :wrong="unanswered && !missingFlatsChoice ? say(T.othersFirst) : ''"
+            :wrong="unanswered && !missingFlatsChoice ? say(T.chooseForMissingFlats) : ''"
           />
         </div>
       </template>
@@ -175,7 +175,7 @@ const describeRemoved = (diff: Schema<'ImportChanges'>) =>
       <p v-if="problem" class="panel bad" role="alert" tabindex="-1"
         >✗ {{ problem.message }} {{ wrong['most_removed'] }}</p
       >
-      <button type="button" class="button main" :disabled="sending" @click="askToConfirm">{{ say(T.take) }}</button>
+      <button type="button" class="button main" :disabled="sending" @click="askToConfirm">{{ say(T.useRoll) }}</button>
       <TakeDialog
         v-if="isConfirming"
         :lost="missingFlatsChoice === 'drop' ? diff.removed : 0"

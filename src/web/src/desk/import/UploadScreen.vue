@@ -61,7 +61,7 @@ async function onDiscarded(): Promise<void> {
     <header
       ><h2>{{ say(T.uploadFile) }}</h2><p>{{ say(T.uploadNote) }}</p></header
     >
-    <FilePicker :label="say(T.choose)" :waits="sending" @pick="upload">
+    <FilePicker :label="say(T.choose)" :is-uploading="sending" @pick="upload">
       <p class="hint">{{ say(T.formats) }}</p>
       <p v-if="sending" role="status">{{ say(T.reading) }} <span lang="zh-CN">{{ name }}</span></p>
     </FilePicker>
@@ -82,8 +82,8 @@ async function onDiscarded(): Promise<void> {
       <h2>{{ say(T.unfinished) }}</h2>
       <ul class="lines">
         <li v-for="entry in unfinishedImports" :key="entry.id">
-          <RouterLink :to="linkTo(`roll/import/${entry.id}`, community)">{{ say(T.goOn) }}</RouterLink>
-          <small>{{ say(moment(entry.begun_at)) }} {{ say(T.begun) }}</small>
+          <RouterLink :to="linkTo(`roll/import/${entry.id}`, community)">{{ say(T.continueReview) }}</RouterLink>
+          <small>{{ say(moment(entry.begun_at)) }} {{ say(T.uploaded) }}</small>
           <button v-if="mayDecide" type="button" class="small-button apart" @click="importToDiscard = entry">{{
             say(T.discard)
           }}</button>

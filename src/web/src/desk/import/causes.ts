@@ -9,7 +9,7 @@ export type Cause = Pick<Schema<'ImportCause'>, 'code' | 'topic' | 'column' | 'w
 type Row = Schema<'QuestionRow'>;
 
 /** A field that the user fills in to correct a row. */
-export interface Blank {
+export interface InputField {
   readonly column: string;
   readonly name: Said;
   readonly optional?: true;
@@ -20,7 +20,7 @@ export interface Blank {
 /** An answer that the user types in. */
 interface ManualAnswer {
   readonly name: Said;
-  readonly blanks: readonly Blank[];
+  readonly blanks: readonly InputField[];
   /** Whether the same value can be applied to all rows with this problem. */
   readonly alike?: true;
   /** Hides the answer until the user asks for more options. */
@@ -64,7 +64,7 @@ function questionTemplate({ zh, en }: Said): Question['ask'] {
   };
 }
 
-const ID_NUMBER_FIELD: Blank = {
+const ID_NUMBER_FIELD: InputField = {
   column: 'id_number',
   name: said('证件号码', 'ID number'),
   form: said(
@@ -72,16 +72,16 @@ const ID_NUMBER_FIELD: Blank = {
     'ID card numbers and company registration codes have 18 characters.',
   ),
 };
-const OWNER_FIELDS: readonly Blank[] = [
+const OWNER_FIELDS: readonly InputField[] = [
   { column: 'name', name: said('业主姓名', "Owner's name") },
   { ...ID_NUMBER_FIELD, name: said('证件号码（没有就空着）', 'ID number (empty if not known)'), optional: true },
 ];
-const ADDRESS_FIELDS: readonly Blank[] = [
+const ADDRESS_FIELDS: readonly InputField[] = [
   { column: 'building', name: said('楼栋', 'Building'), optional: true },
   { column: 'stair', name: said('单元（没有就空着）', 'Stairwell (empty if there is none)'), optional: true },
   { column: 'room', name: said('房号', 'Flat number') },
 ];
-const AREA_FIELD: Blank = {
+const AREA_FIELD: InputField = {
   column: 'area',
   name: said('专有面积（㎡）', 'Area (m²)'),
   form: said('面积只写数字，例如 89.56。', 'Write the area as a number, such as 89.56.'),
@@ -269,7 +269,7 @@ export function questionOf(cause: Cause): Question {
  * Converts the entered values to row actions. For a new owner, the previous owner's document type is cleared and the ID
  * number is optional.
  */
-export function typed(blanks: readonly Blank[], texts: Readonly<Record<string, string>>): Schema<'RowAction'>[] {
+export function typed(blanks: readonly InputField[], texts: Readonly<Record<string, string>>): Schema<'RowAction'>[] {
   const textOf = (column: string): string => (texts[column] ?? '').trim();
   const actions = blanks.map(({ column }) => fix(column, textOf(column)));
   if (!blanks.some(({ column }) => column === 'name')) return actions;

@@ -2,7 +2,7 @@
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 import { area, count } from '../../base/figures.ts';
-import { kindOf, questionOf, type Blank, type Cause } from './causes.ts';
+import { kindOf, questionOf, type InputField, type Cause } from './causes.ts';
 
 type Question = Schema<'ImportQuestion'>;
 type Answer = Schema<'OfferedAnswer'>;
@@ -20,7 +20,7 @@ export interface Option {
   readonly alike: number;
   readonly alikeName: Said;
   readonly answer?: Answer;
-  readonly typing?: { readonly row: Schema<'QuestionRow'>; readonly blanks: readonly Blank[] };
+  readonly typing?: { readonly row: Schema<'QuestionRow'>; readonly blanks: readonly InputField[] };
 }
 
 const ORDINALS = [

@@ -61,8 +61,8 @@ export const T = {
   template: said('下载空白表', 'Download the template (in Chinese)'),
   templateName: said('业主名册空白表', 'roll'),
   unfinished: said('没做完的', 'Unfinished imports'),
-  goOn: said('接着核对', 'Continue checking'),
-  begun: said('上传', 'uploaded'),
+  continueReview: said('接着核对', 'Continue checking'),
+  uploaded: said('上传', 'uploaded'),
   discard: said('丢弃', 'Discard'),
   discardTitle: said('丢弃这份文件？', 'Discard this file?'),
   discardNote: said(
@@ -72,7 +72,7 @@ export const T = {
   noneOpen: said('现在没有要核对的名册。', 'There are no imports to review.'),
   // Preview.
   check: said('核对名册', 'Check the roll'),
-  gives: said('按这份文件，名册是这样', 'Preview of the roll'),
+  previewHeading: said('按这份文件，名册是这样', 'Preview of the roll'),
   flats: said('套住宅', 'homes'),
   shops: said('间商铺', 'shops'),
   parking: said('个车位', 'parking spaces'),
@@ -82,7 +82,7 @@ export const T = {
   corrected: said('已自动改好', 'Corrected automatically'),
   skippedNote: said('行没有收：小计、标题、说明等', 'lines were skipped, such as subtotals, headings and notes'),
   toCheck: said('请核对：', 'Please check:'),
-  hiddenTaken: said(
+  maskedNumbersAccepted: said(
     '先前定过：号码被遮住的，不写号码收进名册。',
     'Earlier answer: owners with masked ID numbers are imported without a number.',
   ),
@@ -104,20 +104,20 @@ export const T = {
   samples: said('里面写的', 'Sample values'),
   meaning: said('是什么', 'Meaning'),
   pick: said('请选择…', 'Choose…'),
-  readSo: said('就按这样读', 'Use these columns'),
-  noneNeeded: said('没选的都不用', 'Ignore the remaining columns'),
+  useColumns: said('就按这样读', 'Use these columns'),
+  ignoreOtherColumns: said('没选的都不用', 'Ignore the remaining columns'),
   columnsSaved: said('列已改好', 'Columns saved'),
   // Questions.
   otherFile: said('换一个文件', 'Choose another file'),
   columnsFirst: said('先定几列算不算，再看每一行', 'Confirm the columns before reviewing the rows'),
-  answersKept: said(
+  answersSaved: said(
     '答过的都留在下面“已经决定的”里，随时可以走开。',
     'Your answers are saved below, so you can leave at any time.',
   ),
   groupAnswers: withTitles(({ chair, member }) =>
     said(`这些问题由${chair.zh}或${member.zh}来答。`, `The ${chair.en} or a member answers these questions.`),
   ),
-  toAsk: said('要问的', 'Questions'),
+  questions: said('要问的', 'Questions'),
   revise: said('改', 'Change'),
   fileRows: said('文件里的行', 'Rows in the file'),
   flat: said('房号', 'Flat'),
@@ -129,15 +129,15 @@ export const T = {
   empty: said('（空）', '(empty)'),
   matchesRemark: said('和备注相符', 'Matches the remark'),
   otherAnswers: said('都不对？', 'None of these?'),
-  look: said('看整行', 'Whole row'),
+  showWholeRow: said('看整行', 'Whole row'),
   namesLogged: said('系统会记下是谁看了业主信息。', 'Access to owners’ data is logged.'),
   skip: said('先跳过', 'Skip for now'),
   saveAndNext: said('记下，问下一个', 'Save and continue'),
   saved: said('已记下', 'saved'),
   chooseFirst: said('请先选一个答案。', 'Choose an answer first.'),
-  documentSaysSo: said('证件上就是这样', 'It matches the document'),
+  matchesDocument: said('证件上就是这样', 'It matches the document'),
   leftOut: said('不收', 'Left out'),
-  leaveOutSure: said('确定不收', 'Leave out'),
+  confirmLeaveOut: said('确定不收', 'Leave out'),
   ownerKept: said('业主照写的收', 'Owner accepted as written'),
   undo: said('撤销', 'Undo'),
   stillWrong: said('这样填还是不对，请再核对。', 'That is still not right; please check again.'),
@@ -146,14 +146,14 @@ export const T = {
     '刚刚在别处也改过，已经换成最新的。您填的还在，请再按一次。',
     'This import was just changed elsewhere. Your input is still here, so please submit it again.',
   ),
-  leaveWhy: said('为什么不收？', 'Why leave it out?'),
+  leaveOutHeading: said('为什么不收？', 'Why leave it out?'),
   leaveNote: said(
     '不收的行不进名册。这套房没有别的行，就整套不在名册里，也没有票。只是换了业主的，请不要去掉，回去填现在的业主。',
     'These rows will not be added to the roll. A flat with no other row will be left off and have no vote. If the flat was sold, go back and enter its new owner instead.',
   ),
   reason: said('原因', 'Reason'),
   // Asking someone else.
-  send: said('自己不清楚？', 'Not sure?'),
+  askOthers: said('自己不清楚？', 'Not sure?'),
   sendNote: said(
     '请发给知道情况的人，填好黄色的格子再传回来。',
     'Send it to someone who knows the answers, and upload it when they have filled in the yellow cells.',
@@ -164,18 +164,18 @@ export const T = {
   ),
   save: said('存成表格，请别人填', 'Save it for someone else to fill in'),
   questionsName: said('名册补填', 'questions'),
-  back: said('传回填好的表', 'Upload the filled-in file'),
+  uploadAnswers: said('传回填好的表', 'Upload the filled-in file'),
   // Decisions.
   decided: said('已经决定的', 'Decisions'),
-  rowsOf: said('看每一行', 'Row by row'),
+  showRows: said('看每一行', 'Row by row'),
   // Applying the import.
   ready: said('都核对好了', 'Everything is checked'),
   missing: said(
     '下面这些行您决定不收。文件里没有别的行，这套房就不在名册里，也没有票。不该去掉的，请在“已经决定的”里撤销。',
     'You left these rows out. A flat with no other row in the file will not be on the roll and will have no vote. You can undo this under “Decisions”.',
   ),
-  first: said('这会是第一份业主名册。', 'This will be the first roll.'),
-  same: said('和现在的名册一样，没有要改的。', 'The file matches the current roll.'),
+  firstRoll: said('这会是第一份业主名册。', 'This will be the first roll.'),
+  noChanges: said('和现在的名册一样，没有要改的。', 'The file matches the current roll.'),
   sameFlats: said(
     '房屋和业主和现在的名册一样，只有手机号不同。',
     'The flats and owners match the current roll. Only phone numbers differ.',
@@ -184,8 +184,8 @@ export const T = {
   added: said('新增', 'New'),
   removed: said('不见了', 'Missing'),
   changed: said('有变化', 'Changed'),
-  take: said('采用这份名册', 'Use this roll'),
-  takeNote: said(
+  useRoll: said('采用这份名册', 'Use this roll'),
+  useRollNote: said(
     '采用以后，您改好的内容都在名册里，以后还能更正。为保护业主信息，系统不留上传的副本；您电脑上的文件不受影响。',
     'Your corrections will become part of the roll, and you can make more later. For privacy, the uploaded copy will be deleted. Your own file is not affected.',
   ),
@@ -193,20 +193,20 @@ export const T = {
     '名册正在公示。采用以后名册变了，要重新公示满规定的天数。',
     'The roll is currently on display. If you change it, it must be displayed again for the full period.',
   ),
-  others: said('这些房屋怎么办？', 'What about these flats?'),
+  missingFlats: said('这些房屋怎么办？', 'What about these flats?'),
   keepOthers: said('保留不变：这份文件只写了一部分房屋', 'Keep them: the file covers only part of the community'),
   dropOthers: said('从名册去掉：它们的业主不能再投票', 'Remove them: their owners can no longer vote'),
-  othersFirst: said('请先选这些房屋怎么办。', 'Choose what happens to these flats first.'),
+  chooseForMissingFlats: said('请先选这些房屋怎么办。', 'Choose what happens to these flats first.'),
   // After the import.
-  taken: said('这份名册已经采用', 'This roll is in use'),
-  gone: said('这份文件已经丢弃', 'This file was discarded'),
-  where: said('接下来', 'Next steps'),
+  rollInUse: said('这份名册已经采用', 'This roll is in use'),
+  discarded: said('这份文件已经丢弃', 'This file was discarded'),
+  nextSteps: said('接下来', 'Next steps'),
   seeRoll: said('看名册', 'See the roll'),
   toNamesakes: said('下一步：核对同名业主', 'Next: check owners with the same name'),
   toOverlaps: said('下一步：核对产权人部分相同的业主', 'Next: check overlapping ownership'),
-  toRoad: said('回到表决：公布名册', 'Back to the vote: publish the roll'),
+  backToPoll: said('回到表决：公布名册', 'Back to the vote: publish the roll'),
   toToday: said('看今天还要做什么', 'See today’s tasks'),
-  again: said('再传一份', 'Upload another file'),
+  uploadAnother: said('再传一份', 'Upload another file'),
 } satisfies Record<string, Said>;
 
 /** The reasons for leaving rows out. A sale is not one of them, because the flat still has an owner. */

@@ -40,7 +40,7 @@ function listFlats({ details }: RowOf<'/api/v1/communities/{community}/audit'>):
     :search="say(T.findLog)"
     :states="[
       { value: 'all', name: say(T.all) },
-      { value: 'look', name: say(T.looks) },
+      { value: 'look', name: say(T.dataAccess) },
       { value: 'change', name: say(T.changes) },
     ]"
     :orders="[

@@ -28,7 +28,7 @@ const { sending, problem, key, send } = useForm();
 const sendTestMessage = (): Promise<void> =>
   send(async () => {
     await read(api.POST('/api/v1/communities/{community}/messages/trial', { params: { path, header: key('trial') } }));
-    tell(T.trialTold);
+    tell(T.testSent);
   });
 </script>
 
@@ -41,10 +41,12 @@ const sendTestMessage = (): Promise<void> =>
       class="button"
       :disabled="sending"
       @click="sendTestMessage"
-      ><AppIcon :icon="Send" />{{ say(T.trial) }}</button
+      ><AppIcon :icon="Send" />{{ say(T.sendTest) }}</button
     ></PageActions
   >
-  <OutageNote :when="['voting_codes_out', 'nomination_codes_out', 'estate_codes_out']">{{ say(T.smsOut) }}</OutageNote>
+  <OutageNote :when="['voting_codes_out', 'nomination_codes_out', 'estate_codes_out']">{{
+    say(T.smsOutage)
+  }}</OutageNote>
   <OutageNote :when="['signature_unfiled']">{{ say(T.signatureUnfiled) }}</OutageNote>
   <p v-if="!hasSms()" class="panel">{{ say(T.noSms) }}</p>
   <CodesOnlyNote :instead="T.lostMessages" />

@@ -55,7 +55,7 @@ export const FAILURES: Readonly<Record<MessageFailure, Said>> = {
 
 export const T = {
   messages: said('短信', 'Messages'),
-  smsOut: said(
+  smsOutage: said(
     '请马上告诉系统管理员，“系统”页写着原因。这段时间，投票的业主可以由工作人员当面确认，或者用纸质选票；签名可以上门或在纸上签。修好以后，没有过期的短信会自动接着发。',
     'Tell the operator now. The System page shows the cause. In the meantime, staff can confirm voters in person, and owners can vote and sign on paper. Once it is fixed, messages that have not expired will be sent.',
   ),
@@ -75,8 +75,8 @@ export const T = {
     '通知单、投票提醒，以及登记、报名和异议的结果，都不发短信。业主也收不到“已收到您的选票”，有人冒名投票时不容易发现：请提醒业主到公开页核对参加名单。要发这些短信，请运营方改用单位的短信账号。',
     'No messages are sent about slips, reminders, registrations, nominations or objections. Owners also get no confirmation of their ballot, so impersonation is harder to spot. Ask them to check the list of participants on the public page. To send these messages, the operator needs a business SMS account.',
   ),
-  trial: said('给我自己发一条测试短信', 'Send a test message to my phone'),
-  trialTold: said(
+  sendTest: said('给我自己发一条测试短信', 'Send a test message to my phone'),
+  testSent: said(
     '测试短信已经发出。晚上 9 点到早上 8 点会等到早上。',
     'The test message is on its way. Between 21:00 and 08:00 it waits until the morning.',
   ),
@@ -96,7 +96,7 @@ export const T = {
   ),
   findLog: said('房号、姓名或做了什么', 'Flat, name or action'),
   all: said('全部操作', 'Everything'),
-  looks: said('看过个人信息的', 'Access to personal data'),
+  dataAccess: said('看过个人信息的', 'Access to personal data'),
   changes: said('其他操作', 'Other actions'),
   who: said('谁', 'Who'),
   service: said('系统', 'the service'),
