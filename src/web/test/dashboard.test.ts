@@ -92,8 +92,8 @@ describe('the next step', () => {
       needed: { people: 6, area: 60_000 },
       took_part: { people: 7, area: 50_000 },
     };
-    const { heading, ways } = withoutTask(at({ state: 'open', voting }), 'canvasser');
-    expect([heading.zh, ways[0]]).toMatchObject(['还差 100.00 ㎡，请上门提醒', { href: '/doors' }]);
+    const { heading, links } = withoutTask(at({ state: 'open', voting }), 'canvasser');
+    expect([heading.zh, links[0]]).toMatchObject(['还差 100.00 ㎡，请上门提醒', { href: '/doors' }]);
   });
 
   it('names the papers and the seals in the last days of the voting', () => {

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 投票准备: the steps between the announcement and the voting as a list, with one next button. */
+/** A checklist of the steps between announcing a poll and opening it, with the next step highlighted. */
 import { Check } from 'lucide';
 import { computed, ref, useTemplateRef, watch } from 'vue';
 import { useRouter } from 'vue-router';
@@ -27,60 +27,67 @@ import './opening.css';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const router = useRouter();
-const asked = ask(() => readPreparation(community, poll));
-const steps = computed(() => (asked.value ? stepsOf(asked.value) : []));
+const preparation = ask(() => readPreparation(community, poll));
+const steps = computed(() => (preparation.value ? stepsOf(preparation.value) : []));
 const place = usePlace();
-const leads = computed(() => rolesIn(place.community.value).includes('chair'));
-/** Before the voting everything can still be done; afterwards only slips are printed. */
-const before = computed(() =>
+const isChair = computed(() => rolesIn(place.community.value).includes('chair'));
+
+/** Once voting has begun, the only remaining action is printing slips. */
+const isBeforeVoting = computed(() =>
   ['draft', 'roll_published', 'nominating', 'candidates_published', 'announced'].includes(
-    asked.value?.poll.state ?? '',
+    preparation.value?.poll.state ?? '',
   ),
 );
 const hasLapsed = computed(() => hasLapsedIn(place.community.value, poll));
 const tellers = ask(async () => (await readServing(community, poll)).filter(({ role }) => role === 'teller'));
-const lacksTellers = computed(() => tellers.value !== undefined && tellers.value.length < 2);
+const needsTellers = computed(() => tellers.value !== undefined && tellers.value.length < 2);
 
-const open = ref<StepName>();
-function act(step: StepName): void {
+const openDialog = ref<StepName>();
+
+function startStep(step: StepName): void {
   if (step === 'slips') void router.push(linkTo('opening/slips', community, poll));
-  else open.value = step;
-}
-async function again(): Promise<void> {
-  await Promise.all([asked.again(), loadWork()]);
-}
-async function done(step: StepName): Promise<void> {
-  open.value = undefined;
-  tell(said(`已完成：${STEPS[step].name.zh}`, `Done: ${STEPS[step].name.en}`));
-  await again();
-}
-function named(links: readonly Schema<'TrusteeLink'>[]): void {
-  keepLinks(poll, links);
-  void done('trustees');
+  else openDialog.value = step;
 }
 
-const STANDINGS = { done: T.done, now: T.next, waits: T.waits, later: T.later };
-/** Until a trustee has handed in something, the links may not have been sent. */
-const needsLinks = computed(() => leads.value && asked.value?.trustees?.messages.length === 0);
+async function reload(): Promise<void> {
+  await Promise.all([preparation.again(), loadWork()]);
+}
+
+async function finishStep(step: StepName): Promise<void> {
+  openDialog.value = undefined;
+  tell(said(`已完成：${STEPS[step].name.zh}`, `Done: ${STEPS[step].name.en}`));
+  await reload();
+}
+
+function saveTrusteeLinks(links: readonly Schema<'TrusteeLink'>[]): void {
+  keepLinks(poll, links);
+  void finishStep('trustees');
+}
+
+const STATUS_LABELS = { done: T.done, now: T.next, waits: T.waits, later: T.later };
+/** Until a trustee has submitted something, assume that the links still need to be sent. */
+const needsLinks = computed(() => isChair.value && preparation.value?.trustees?.messages.length === 0);
 const next = computed(
   () =>
     steps.value.find(
-      ({ name, standing }) => standing === 'now' || (name === 'keys' && standing === 'waits' && needsLinks.value),
+      ({ name, status }) => status === 'now' || (name === 'keys' && status === 'waits' && needsLinks.value),
     )?.name,
 );
+
 const list = useTemplateRef<HTMLOListElement>('list');
-// The steps that are done can push the next one's button out of the window.
-watch(list, (shown) => shown?.querySelector('.current > .main')?.scrollIntoView({ block: 'nearest' }), {
+// Completed steps can push the next step's button out of view.
+watch(list, (element) => element?.querySelector('.current > .main')?.scrollIntoView({ block: 'nearest' }), {
   flush: 'post',
 });
-const sum = (stairs: readonly Schema<'SlipsOfStair'>[], of: (stair: Schema<'SlipsOfStair'>) => number): number =>
-  stairs.reduce((all, stair) => all + of(stair), 0);
+
+const sum = (stairs: readonly Schema<'SlipsOfStair'>[], getCount: (stair: Schema<'SlipsOfStair'>) => number): number =>
+  stairs.reduce((all, stair) => all + getCount(stair), 0);
 </script>
 
 <template>
   <h1 class="unseen">{{ say(T.heading) }}</h1>
-  <AskedPart v-slot="{ value }" :asked="asked">
-    <p v-if="!before" class="panel">{{ say(value.poll.paper_only ? PAPER_ONLY.past : T.past) }}</p>
+  <AskedPart v-slot="{ value }" :asked="preparation">
+    <p v-if="!isBeforeVoting" class="panel">{{ say(value.poll.paper_only ? PAPER_ONLY.past : T.past) }}</p>
     <p v-else-if="hasLapsed" class="panel warn"
       >{{ say(T.lapsed) }} <RouterLink :to="linkTo('', community, poll)">{{ say(T.road) }}</RouterLink></p
     >
@@ -98,34 +105,34 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], of: (stair: Schema<'Slip
       <div v-else class="panel warn">
         <p>{{ say(T.blocked) }}</p>
         <ul class="lines"
-          ><li v-for="own in value.blockers" :key="own.code">{{ say(own.words) }}</li></ul
+          ><li v-for="blocker in value.blockers" :key="blocker.code">{{ say(blocker.words) }}</li></ul
         >
         <RouterLink :to="linkTo('', community, poll)">{{ say(T.road) }}</RouterLink>
       </div>
     </template>
-    <p v-if="before && !leads && !hasLapsed" class="soft">{{ say(T.chairActs) }}</p>
+    <p v-if="isBeforeVoting && !isChair && !hasLapsed" class="soft">{{ say(T.chairActs) }}</p>
 
     <ol v-if="!hasLapsed" ref="list" class="card steps">
       <li
-        v-for="({ name, standing }, index) in steps"
+        v-for="({ name, status }, index) in steps"
         :key="name"
-        :class="[standing, { current: name === next }]"
+        :class="[status, { current: name === next }]"
         :aria-current="name === next ? 'step' : undefined"
       >
         <h2>
           <span class="sign" aria-hidden="true"
-            ><AppIcon v-if="standing === 'done'" :icon="Check" /><template v-else>{{ index + 1 }}</template></span
+            ><AppIcon v-if="status === 'done'" :icon="Check" /><template v-else>{{ index + 1 }}</template></span
           >{{ say(STEPS[name].name) }}
           <span
-            v-if="standing !== 'now' || name === next"
+            v-if="status !== 'now' || name === next"
             class="tag"
-            :class="{ good: standing === 'done', lamp: name === next }"
+            :class="{ good: status === 'done', lamp: name === next }"
             >{{
-              say(name === 'keys' && standing === 'waits' && needsLinks ? T.needsLinks : STANDINGS[standing])
+              say(name === 'keys' && status === 'waits' && needsLinks ? T.needsLinks : STATUS_LABELS[status])
             }}</span
           >
         </h2>
-        <p v-if="standing === 'now' || standing === 'waits'">{{
+        <p v-if="status === 'now' || status === 'waits'">{{
           say((value.poll.paper_only ? PAPER_ONLY_REASONS[name] : undefined) ?? STEPS[name].why)
         }}</p>
 
@@ -140,12 +147,12 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], of: (stair: Schema<'Slip
           >
         </template>
         <PointsPart
-          v-else-if="name === 'points' && value.voters && leads"
+          v-else-if="name === 'points' && value.voters && isChair"
           :community="community"
           :poll="poll"
           :voters="value.voters"
-          :fixed="!before || !!value.opening"
-          @changed="again"
+          :is-locked="!isBeforeVoting || !!value.opening"
+          @changed="reload"
         />
         <TrusteesPart
           v-else-if="name === 'keys' && value.trustees"
@@ -153,9 +160,9 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], of: (stair: Schema<'Slip
           :poll="poll"
           :title="value.poll.title"
           :table="value.trustees"
-          :leads="leads && before && !value.opening"
+          :may-manage="isChair && isBeforeVoting && !value.opening"
           :needs-links="needsLinks"
-          @changed="again"
+          @changed="reload"
         />
         <template v-else-if="name === 'slips' && value.stairs.length > 0">
           <p v-if="value.voters?.made_by === 'authority'">{{ say(T.authorityPrints) }}</p>
@@ -169,31 +176,31 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], of: (stair: Schema<'Slip
           }}</p>
         </template>
 
-        <template v-if="leads">
+        <template v-if="isChair">
           <button
-            v-if="standing === 'now' && name !== 'points' && (before || name === 'slips')"
+            v-if="status === 'now' && name !== 'points' && (isBeforeVoting || name === 'slips')"
             type="button"
             class="button"
             :class="{ main: name === next }"
-            @click="act(name)"
+            @click="startStep(name)"
             >{{
               say(STEPS[name].act)
             }}</button
           >
           <button
-            v-else-if="name === 'trustees' && before && !value.opening"
+            v-else-if="name === 'trustees' && isBeforeVoting && !value.opening"
             type="button"
             class="small-button"
-            @click="act(name)"
+            @click="startStep(name)"
             >{{
               say(T.anew)
             }}</button
           >
           <button
-            v-else-if="name === 'slips' && standing === 'done' && value.voters?.made_by === 'service'"
+            v-else-if="name === 'slips' && status === 'done' && value.voters?.made_by === 'service'"
             type="button"
             class="small-button"
-            @click="act(name)"
+            @click="startStep(name)"
             >{{
               say(STEPS[name].act)
             }}</button
@@ -201,34 +208,34 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], of: (stair: Schema<'Slip
         </template>
       </li>
     </ol>
-    <p v-if="lacksTellers && !hasLapsed && ['announced', 'open'].includes(value.poll.state)" class="panel warn"
+    <p v-if="needsTellers && !hasLapsed && ['announced', 'open'].includes(value.poll.state)" class="panel warn"
       >{{ say(T.fewTellers) }} <RouterLink :to="linkTo('staff', community, poll)">{{ say(T.toTellers) }}</RouterLink></p
     >
 
     <TrusteesDialog
-      v-if="open === 'trustees'"
+      v-if="openDialog === 'trustees'"
       :community="community"
       :poll="poll"
       :began-from="value.poll.began_from"
-      :present="value.trustees?.trustees.map(({ name }) => name) ?? []"
-      :began="(value.trustees?.messages.length ?? 0) > 0"
-      @close="open = undefined"
-      @done="named"
+      :current-names="value.trustees?.trustees.map(({ name }) => name) ?? []"
+      :has-submissions="(value.trustees?.messages.length ?? 0) > 0"
+      @close="openDialog = undefined"
+      @done="saveTrusteeLinks"
     />
     <VotersDialog
-      v-else-if="open === 'voters'"
+      v-else-if="openDialog === 'voters'"
       :is-paper-only="value.poll.paper_only === true"
       :community="community"
       :poll="poll"
-      @close="open = undefined"
-      @done="done('voters')"
+      @close="openDialog = undefined"
+      @done="finishStep('voters')"
     />
     <OpeningDialog
-      v-else-if="open === 'opening'"
+      v-else-if="openDialog === 'opening'"
       :community="community"
       :poll="value.poll"
-      @close="open = undefined"
-      @done="done('opening')"
+      @close="openDialog = undefined"
+      @done="finishStep('opening')"
     />
   </AskedPart>
 </template>

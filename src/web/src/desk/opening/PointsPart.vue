@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The two files that go between the service and the authority that makes the credentials. */
+/** Exports the voter list for the credential authority and uploads the public credentials that it returns. */
 import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
@@ -14,28 +14,30 @@ const { community, poll, voters } = defineProps<{
   community: string;
   poll: string;
   voters: Schema<'VotersShown'>;
-  /** Whether the credentials can no longer change. The list is still needed for replaced slips. */
-  fixed: boolean;
+  /** Whether the credentials are locked. The voter list can still be exported for replacement slips. */
+  isLocked: boolean;
 }>();
 const emit = defineEmits<{ changed: [] }>();
 const { sending, problem, wrong, send } = useForm();
 const params = { path: { community, poll } };
 
-const save = (): Promise<void> =>
+const exportVoters = (): Promise<void> =>
   send(async () => {
-    // Byte for byte: the authority's program takes only its canonical form.
+    // Save the response unchanged, because the authority's tool accepts only canonical JSON.
     const text = await read(
       api.POST('/api/v1/communities/{community}/polls/{poll}/voters/export', { params, parseAs: 'text' }),
     );
     saveBytes(new Blob([text], { type: 'application/json' }), 'voters.json');
   });
-const take = (input: HTMLInputElement): Promise<void> =>
+
+const uploadPoints = (input: HTMLInputElement): Promise<void> =>
   send(async () => {
     const [file] = input.files ?? [];
     input.value = '';
     if (!file) return;
+
     const headers = { 'Content-Type': 'application/octet-stream' };
-    // The type of a binary body is a text; the file goes as it is.
+    // The generated types declare binary bodies as strings, so the file is passed through the serializer.
     await read(
       api.POST('/api/v1/communities/{community}/polls/{poll}/voters/points', {
         params,
@@ -44,6 +46,7 @@ const take = (input: HTMLInputElement): Promise<void> =>
         headers,
       }),
     );
+
     tell(T.imported);
     emit('changed');
   });
@@ -52,23 +55,30 @@ const take = (input: HTMLInputElement): Promise<void> =>
 <template>
   <FormProblem :problem="problem" />
   <ul v-if="Object.keys(wrong).length > 0" class="complaint">
-    <li v-for="(own, place) in wrong" :key="place">{{ own }} <code>{{ place }}</code></li>
+    <li v-for="(message, pointer) in wrong" :key="pointer">{{ message }} <code>{{ pointer }}</code></li>
   </ul>
-  <p v-if="fixed"
-    ><button type="button" class="small-button" :disabled="sending" @click="save">{{ say(T.export) }}</button></p
+  <p v-if="isLocked"
+    ><button type="button" class="small-button" :disabled="sending" @click="exportVoters">{{
+      say(T.export)
+    }}</button></p
   >
   <ol v-else>
     <li
       >{{ say(T.export1) }}
-      <button type="button" class="small-button" :disabled="sending" @click="save">{{ say(T.export) }}</button></li
+      <button type="button" class="small-button" :disabled="sending" @click="exportVoters">{{
+        say(T.export)
+      }}</button></li
     >
     <li>{{ say(T.export2) }} <OfflinePage name="yepiao-credentials.html" /></li>
     <li
       >{{ say(T.export3) }}
       <label class="small-button file"
-        ><input type="file" accept=".json" :disabled="sending" @change="take($event.target as HTMLInputElement)" />{{
-          say(T.import)
-        }}</label
+        ><input
+          type="file"
+          accept=".json"
+          :disabled="sending"
+          @change="uploadPoints($event.target as HTMLInputElement)"
+        />{{ say(T.import) }}</label
       ></li
     >
   </ol>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Picks the slips of a torn page. */
+/** Lets the chair select misprinted slips to print again. */
 import { ref } from 'vue';
 import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
@@ -15,7 +15,7 @@ const { community, poll, place } = defineProps<{
   place: { building: string; stair: string };
 }>();
 defineEmits<{ close: []; picked: [numbers: number[]] }>();
-const asked = ask(async () => {
+const undeliveredDoors = ask(async () => {
   const { doors } = await read(
     api.GET('/api/v1/communities/{community}/polls/{poll}/doors', { params: { path: { community, poll } } }),
   );
@@ -29,7 +29,7 @@ const numbers = ref<number[]>([]);
 <template>
   <DialogFrame :heading="say(labelled(S.reprint, nameStair(place)))" @close="$emit('close')">
     <p>{{ say(S.reprintHow) }}</p>
-    <AskedPart v-slot="{ value }" :asked="asked">
+    <AskedPart v-slot="{ value }" :asked="undeliveredDoors">
       <label v-for="door in value" :key="door.number" class="choice"
         ><input v-model="numbers" type="checkbox" :value="door.number" /><span lang="zh-CN"
           >{{ door.room }} {{ door.name }}</span

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Prints the slips by stair, after a trial of one, and those of a torn page again. */
+/** Prints a test slip, the slips for each stairwell, and reprints of damaged slips. */
 import { ref, shallowRef } from 'vue';
 import { ask, type Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
@@ -19,20 +19,21 @@ import { S } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const params = { path: { community, poll } };
-const asked = ask(async () => {
-  const [own, stairs] = await Promise.all([
+const slipsQuery = ask(async () => {
+  const [details, stairs] = await Promise.all([
     read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params })),
     readStairs(community, poll),
   ]);
-  return { contact: own.contact, stairs: stairs.filter((stair) => onPaper(stair) > 0) };
+  return { contact: details.contact, stairs: stairs.filter((stair) => onPaper(stair) > 0) };
 });
 
-/** The stairs that were printed from this tab: the service keeps no list of them. */
-const KEY = `yepiao.desk.printed.${poll}`;
-const printed = ref(new Set((remembered(KEY) ?? '').split('\n').filter(Boolean)));
-function notePrinted(names: readonly string[]): void {
+/** The service does not track which stairwells have been printed, so the browser tab remembers them. */
+const STORAGE_KEY = `yepiao.desk.printed.${poll}`;
+const printed = ref(new Set((remembered(STORAGE_KEY) ?? '').split('\n').filter(Boolean)));
+
+function markPrinted(names: readonly string[]): void {
   printed.value = new Set([...printed.value, ...names]);
-  remember(KEY, [...printed.value].join('\n'));
+  remember(STORAGE_KEY, [...printed.value].join('\n'));
 }
 
 interface Sheet {
@@ -40,35 +41,36 @@ interface Sheet {
   readonly name: string;
   readonly stairs: readonly string[];
 }
+
 const savesPaper = ref(false);
 const sheet = shallowRef<Sheet>();
 const { sending, problem, send } = useForm();
 const nameOf = (stair: Schema<'SlipsOfStair'>): string => nameStair(stair).zh;
 
-const show = (which: Schema<'SheetAsked'>, name: string, stairs: readonly string[]): Promise<void> =>
+const showSheet = (selection: Schema<'SheetAsked'>, name: string, stairs: readonly string[]): Promise<void> =>
   send(async () => {
     const html = await read(
       api.POST('/api/v1/communities/{community}/polls/{poll}/slips/sheet', {
         params,
-        body: { ...which, size: savesPaper.value ? 'quarter' : 'whole' },
+        body: { ...selection, size: savesPaper.value ? 'quarter' : 'whole' },
         parseAs: 'text',
       }),
     );
     sheet.value = { html, name, stairs };
   });
 
-/** The stair with a torn page, while its dialog is open. */
-const torn = shallowRef<Schema<'SlipsOfStair'>>();
+/** The stairwell whose reprint dialog is open. */
+const stairToReprint = shallowRef<Schema<'SlipsOfStair'>>();
 function reprint(numbers: number[]): Promise<void> {
-  torn.value = undefined;
-  return show({ numbers }, say(S.reprint), []);
+  stairToReprint.value = undefined;
+  return showSheet({ numbers }, say(S.reprint), []);
 }
 </script>
 
 <template>
   <p class="back"><RouterLink :to="linkTo('opening', community, poll)">← {{ say(S.back) }}</RouterLink></p>
   <h1>{{ say(S.heading) }}</h1>
-  <AskedPart v-slot="{ value: { contact, stairs } }" :asked="asked">
+  <AskedPart v-slot="{ value: { contact, stairs } }" :asked="slipsQuery">
     <p v-if="stairs.length === 0" class="empty">{{ say(S.none) }}</p>
     <p v-else-if="!hasPublicAddress()" class="panel warn">{{ say(S.noAddress) }}</p>
     <template v-else>
@@ -89,7 +91,7 @@ function reprint(numbers: number[]): Promise<void> {
             class="button"
             :class="{ main: printed.size === 0 }"
             :disabled="sending"
-            @click="show({ number: 1 }, say(S.trial), [])"
+            @click="showSheet({ number: 1 }, say(S.trial), [])"
             >{{
               say(S.trial)
             }}</button
@@ -115,7 +117,7 @@ function reprint(numbers: number[]): Promise<void> {
                     class="small-button"
                     :disabled="sending"
                     :aria-label="`${say(S.print)} ${say(nameStair(stair))}`"
-                    @click="show({ building: stair.building, stair: stair.stair }, nameOf(stair), [nameOf(stair)])"
+                    @click="showSheet({ building: stair.building, stair: stair.stair }, nameOf(stair), [nameOf(stair)])"
                     >{{
                       say(S.print)
                     }}</button
@@ -126,7 +128,7 @@ function reprint(numbers: number[]): Promise<void> {
                     type="button"
                     class="small-button"
                     :aria-label="`${say(S.reprint)} ${say(nameStair(stair))}`"
-                    @click="torn = stair"
+                    @click="stairToReprint = stair"
                     >{{
                       say(S.reprint)
                     }}</button
@@ -138,18 +140,24 @@ function reprint(numbers: number[]): Promise<void> {
           </table>
         </div>
         <p class="actions"
-          ><button type="button" class="button" :disabled="sending" @click="show({}, say(S.all), stairs.map(nameOf))">{{
-            say(S.all)
-          }}</button></p
+          ><button
+            type="button"
+            class="button"
+            :disabled="sending"
+            @click="showSheet({}, say(S.all), stairs.map(nameOf))"
+            >{{
+              say(S.all)
+            }}</button
+          ></p
         >
       </section>
     </template>
     <ReprintDialog
-      v-if="torn"
+      v-if="stairToReprint"
       :community="community"
       :poll="poll"
-      :place="torn"
-      @close="torn = undefined"
+      :place="stairToReprint"
+      @close="stairToReprint = undefined"
       @picked="reprint"
     />
     <SheetView
@@ -157,7 +165,7 @@ function reprint(numbers: number[]): Promise<void> {
       :html="sheet.html"
       :name="sheet.name"
       @close="sheet = undefined"
-      @printed="notePrinted(sheet.stairs)"
+      @printed="markPrinted(sheet.stairs)"
     />
   </AskedPart>
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * The trustees, in the key ceremony and in the count: who has done what, whom to remind and with which words, and files
- * for those without a network.
+ * Shows each trustee's progress in the key ceremony or the count. The chair can copy reminders and exchange files
+ * with trustees who work offline.
  */
 import { computed, ref, watch } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
@@ -27,15 +27,15 @@ import { askTrustee, type Task } from './trustee-words.ts';
 import { T } from './words.ts';
 import './opening.css';
 
-const { community, poll, title, table, count, leads, needsLinks } = defineProps<{
+const { community, poll, title, table, count, mayManage, needsLinks } = defineProps<{
   community: string;
   poll: string;
   title: string;
   table: Trustees;
-  /** Once the voting has ended. */
+  /** The progress of the count, available once voting has ended. */
   count?: Schema<'CountShown'>;
-  /** Whether the reader can act for the trustees. */
-  leads: boolean;
+  /** Whether the user may manage the trustees' links and upload their files. */
+  mayManage: boolean;
   /** Whether the trustees may not have been sent their links yet. */
   needsLinks?: boolean;
 }>();
@@ -53,65 +53,73 @@ watch(
 const boardFor = (place: number) => boardOf({ poll, title, place, table }, count);
 const board = computed(() => boardFor(0));
 
-function taskOf(own: Colleague): Task | undefined {
-  if (count?.stage === 'signing') return own.signature ? undefined : count.stage;
-  if (count?.stage === 'decrypting') return own.shared ? undefined : count.stage;
-  return ([1, 2, 3] as const)[owedRound(board.value, own) - 1];
+function taskOf(trustee: Colleague): Task | undefined {
+  if (count?.stage === 'signing') return trustee.signature ? undefined : count.stage;
+  if (count?.stage === 'decrypting') return trustee.shared ? undefined : count.stage;
+  return ([1, 2, 3] as const)[owedRound(board.value, trustee) - 1];
 }
+
 const rows = computed(() =>
-  board.value.trustees.map((own) => {
-    const task = taskOf(own);
-    const did = own.shared
+  board.value.trustees.map((trustee) => {
+    const task = taskOf(trustee);
+    const completedLabel = trustee.shared
       ? STANDINGS.shared
-      : own.signature
+      : trustee.signature
         ? STANDINGS.signed
         : count
           ? STANDINGS.signing
           : STANDINGS.given;
-    const link = linkOf(poll, own.place);
+
+    const link = linkOf(poll, trustee.place);
     return {
-      ...own,
+      ...trustee,
       task,
       hasLink: Boolean(link),
-      says: task ? STANDINGS[task] : did,
-      words: task ? say(askTrustee(own.name, title, task, link, Boolean(own.member))) : '',
+      status: task ? STANDINGS[task] : completedLabel,
+      words: task ? say(askTrustee(trustee.name, title, task, link, Boolean(trustee.member))) : '',
     };
   }),
 );
-const missing = computed(() => rows.value.filter(({ task }) => task).map(({ name }) => name));
+
+const pendingNames = computed(() => rows.value.filter(({ task }) => task).map(({ name }) => name));
 const reminder = computed(() => {
   if (isTeam.value) return TEAM.askToSignIn;
   return needsLinks ? T.sendLinks : T.call;
 });
-const needed = computed(() => {
-  const [all, least] = [rows.value.length, board.value.threshold + rows.value.filter(({ member }) => !member).length];
-  return said(`一共 ${all} 位，开票要 ${least} 位到场。`, `Trustees: ${all}. Needed at the count: ${least}.`);
+const thresholdSummary = computed(() => {
+  const total = rows.value.length;
+  const required = board.value.threshold + rows.value.filter(({ member }) => !member).length;
+  return said(`一共 ${total} 位，开票要 ${required} 位到场。`, `Trustees: ${total}. Needed at the count: ${required}.`);
 });
 
-// The trustees work elsewhere, while the chair has them on the telephone.
+// Poll for updates, because the trustees work on their own devices while the chair watches.
 useRepeat(
   () => Boolean(count) || !table.list,
   () => emit('changed'),
 );
 
-/** Whose message is shown, by place. */
-const shown = ref(0);
+/** The position of the trustee whose reminder is expanded, or 0 for none. */
+const expandedPlace = ref(0);
 const { sending, problem, wrong, send } = useForm();
-const take = (own: Colleague, input: HTMLInputElement): Promise<void> =>
+const uploadFile = (trustee: Colleague, input: HTMLInputElement): Promise<void> =>
   send(async () => {
-    const [[file], task] = [input.files ?? [], taskOf(own)];
+    const [file] = input.files ?? [];
+    const task = taskOf(trustee);
     // The same file can be chosen again after a mistake.
     input.value = '';
     if (!file || !task) return;
-    await handIn(community, poll, own.place, task, file);
-    tell(said(`收下了${own.name}的文件`, `Received ${own.name}’s file`));
+
+    await handIn(community, poll, trustee.place, task, file);
+    tell(said(`收下了${trustee.name}的文件`, `Received ${trustee.name}’s file`));
     emit('changed');
   });
-const relink = ({ place }: Colleague): Promise<void> => send(async () => void (await makeLink(community, poll, place)));
+
+const renewLink = ({ place }: Colleague): Promise<void> =>
+  send(async () => void (await makeLink(community, poll, place)));
 
 /**
- * Saves all that the offline page needs to know. The name counts what was handed in, so that the newest file can be
- * told.
+ * Downloads the state that the offline trustee page needs. The number in the file name increases with each
+ * submission, so that the latest file is easy to identify.
  */
 function saveBoard({ place, name }: Colleague): void {
   const number = 1 + table.messages.length + (count ? 1 : 0) + rows.value.filter(({ signature }) => signature).length;
@@ -119,68 +127,71 @@ function saveBoard({ place, name }: Colleague): void {
   saveBytes(new Blob([JSON.stringify({ format: BOARD_FORMAT, ...boardFor(place) })]), say(file));
 }
 
-/** The last round whose messages are all there; 0 before. */
-const done = computed(
+/** The last round that all trustees have completed, or 0 if there is none. */
+const completedRound = computed(
   () =>
-    [0, 1, 2].filter((at) => table.threshold && rows.value.every(({ member, messages }) => !member || messages[at]))
-      .length,
+    [0, 1, 2].filter(
+      (round) => table.threshold && rows.value.every(({ member, messages }) => !member || messages[round]),
+    ).length,
 );
-/** Saves them under the names that the trustees' program reads. */
+
+/** Downloads the completed round's messages with the file names that the command-line tool expects. */
 function saveRound(): void {
   for (const { member, messages } of rows.value)
-    if (member) saveBytes(new Blob([messages[done.value - 1] ?? '']), fileOf(done.value, member));
+    if (member) saveBytes(new Blob([messages[completedRound.value - 1] ?? '']), fileOf(completedRound.value, member));
 }
-const SAVE = computed(() =>
+
+const saveRoundLabel = computed(() =>
   said(
-    `给用命令行程序的保管人：存下第 ${done.value} 轮的文件`,
-    `For command-line trustees: save the files for round ${done.value}`,
+    `给用命令行程序的保管人：存下第 ${completedRound.value} 轮的文件`,
+    `For command-line trustees: save the files for round ${completedRound.value}`,
   ),
 );
 </script>
 
 <template>
-  <p>{{ say(needed) }}</p>
-  <p v-if="missing.length > 0" class="panel warn"
-    >{{ say(reminder) }}<strong lang="zh-CN">{{ missing.join('、') }}</strong></p
+  <p>{{ say(thresholdSummary) }}</p>
+  <p v-if="pendingNames.length > 0" class="panel warn"
+    >{{ say(reminder) }}<strong lang="zh-CN">{{ pendingNames.join('、') }}</strong></p
   >
   <p v-else-if="table.list && !count" class="is-good">✓ {{ say(T.allDid) }}</p>
   <FormProblem :problem="problem" />
-  <p v-for="(own, field) in wrong" :key="field" class="complaint">✗ {{ own }}</p>
+  <p v-for="(message, field) in wrong" :key="field" class="complaint">✗ {{ message }}</p>
   <ul class="lines trustees">
-    <li v-for="own in rows" :key="own.place">
-      <strong lang="zh-CN">{{ own.name }}</strong>
-      <span :class="own.task ? 'tag' : 'is-good'">{{ say(own.says) }}</span>
+    <li v-for="trustee in rows" :key="trustee.place">
+      <strong lang="zh-CN">{{ trustee.name }}</strong>
+      <span :class="trustee.task ? 'tag' : 'is-good'">{{ say(trustee.status) }}</span>
       <RouterLink
-        v-if="own.task && own.place === ownPlace"
+        v-if="trustee.task && trustee.place === ownPlace"
         class="small-button"
         :to="linkTo('team/key', community, poll)"
         >{{
           say(TEAM.myKey)
         }}</RouterLink
       >
-      <template v-if="leads && own.task && !isTeam">
+      <template v-if="mayManage && trustee.task && !isTeam">
         <button
           type="button"
           class="small-button"
-          :aria-expanded="shown === own.place"
-          @click="shown = shown === own.place ? 0 : own.place"
+          :aria-expanded="expandedPlace === trustee.place"
+          @click="expandedPlace = expandedPlace === trustee.place ? 0 : trustee.place"
           >{{
-            say(shown === own.place ? T.hide : T.words)
+            say(expandedPlace === trustee.place ? T.hide : T.words)
           }}</button
         >
-        <div v-if="shown === own.place" class="panel">
-          <p v-if="!own.hasLink" class="panel warn">{{ say(T.linkMissing) }}</p>
-          <p class="words">{{ own.words }}</p>
-          <CopyButton class="button" :class="{ main: own.hasLink || own.task !== 1 }" :text="own.words">{{
+        <div v-if="expandedPlace === trustee.place" class="panel">
+          <p v-if="!trustee.hasLink" class="panel warn">{{ say(T.linkMissing) }}</p>
+          <p class="words">{{ trustee.words }}</p>
+          <CopyButton class="button" :class="{ main: trustee.hasLink || trustee.task !== 1 }" :text="trustee.words">{{
             say(T.copy)
           }}</CopyButton>
           <button
-            v-if="!own.hasLink"
+            v-if="!trustee.hasLink"
             type="button"
             class="button"
-            :class="{ main: own.task === 1 }"
+            :class="{ main: trustee.task === 1 }"
             :disabled="sending"
-            @click="relink(own)"
+            @click="renewLink(trustee)"
             >{{
               say(T.noLink)
             }}</button
@@ -189,37 +200,44 @@ const SAVE = computed(() =>
       </template>
     </li>
   </ul>
-  <template v-if="leads">
+  <template v-if="mayManage">
     <FoldPart :title="say(T.byFiles)">
-      <p>{{ say(T.byFilesHow) }} <template v-if="done > 0 && !count">{{ say(T.lastRound) }}</template></p>
+      <p>{{ say(T.byFilesHow) }} <template v-if="completedRound > 0 && !count">{{ say(T.lastRound) }}</template></p>
       <OfflinePage name="yepiao-trustee.html" />
       <p v-if="count"
         ><a :href="`/api/v1/public/polls/${poll}/record`" download="record.zip">{{ say(T.sendRecord) }}</a></p
       >
       <ul class="lines trustees files">
-        <li v-for="own in rows" :key="own.place">
-          <strong lang="zh-CN">{{ own.name }}</strong>
-          <button type="button" class="small-button" @click="saveBoard(own)">{{ say(T.saveBoard) }}</button>
-          <label v-if="own.task" class="small-button file"
-            ><input type="file" :disabled="sending" @change="take(own, $event.target as HTMLInputElement)" />{{
-              say(T.takeFile)
-            }}</label
+        <li v-for="trustee in rows" :key="trustee.place">
+          <strong lang="zh-CN">{{ trustee.name }}</strong>
+          <button type="button" class="small-button" @click="saveBoard(trustee)">{{ say(T.saveBoard) }}</button>
+          <label v-if="trustee.task" class="small-button file"
+            ><input
+              type="file"
+              :disabled="sending"
+              @change="uploadFile(trustee, $event.target as HTMLInputElement)"
+            />{{ say(T.takeFile) }}</label
           >
         </li>
       </ul>
-      <p v-if="done > 0 && !count"
-        ><button type="button" class="small-button" @click="saveRound">{{ say(SAVE) }}</button></p
+      <p v-if="completedRound > 0 && !count"
+        ><button type="button" class="small-button" @click="saveRound">{{ say(saveRoundLabel) }}</button></p
       >
     </FoldPart>
     <FoldPart :title="say(T.link)">
       <p>{{ say(T.linkNote) }}</p>
       <ul class="lines trustees">
-        <li v-for="own in rows" :key="own.place">
-          <strong lang="zh-CN">{{ own.name }}</strong>
-          <CopyButton v-if="linkOf(poll, own.place)" class="small-button" :text="linkOf(poll, own.place) ?? ''">{{
-            say(T.copyLink)
-          }}</CopyButton>
-          <button type="button" class="small-button" :disabled="sending" @click="relink(own)">{{
+        <li v-for="trustee in rows" :key="trustee.place">
+          <strong lang="zh-CN">{{ trustee.name }}</strong>
+          <CopyButton
+            v-if="linkOf(poll, trustee.place)"
+            class="small-button"
+            :text="linkOf(poll, trustee.place) ?? ''"
+            >{{
+              say(T.copyLink)
+            }}</CopyButton
+          >
+          <button type="button" class="small-button" :disabled="sending" @click="renewLink(trustee)">{{
             say(T.makeLink)
           }}</button>
         </li>

@@ -1,26 +1,26 @@
-/** The steps between the announcement and the voting, and which of them can be taken now. */
+/** Works out the status of each step between announcing a poll and opening it. */
 import { Refused } from '../../base/api.ts';
 import type { Schema } from '../../base/asked.ts';
 import { api, read } from '../client.ts';
 
 export type Trustees = Schema<'TrusteeTable'>;
 
-/** What the service knows about a poll's preparation. What is missing is not there yet. */
+/** The state of a poll's preparation. A field is `undefined` until its step has been completed. */
 export interface Preparation {
   readonly poll: Schema<'Poll'>;
   readonly trustees: Trustees | undefined;
   readonly voters: Schema<'VotersShown'> | undefined;
   readonly opening: Schema<'OpeningShown'> | undefined;
-  /** The states of the slips by stair; none before the voters are frozen. */
+  /** Slip counts by stairwell. Empty until the voters are locked. */
   readonly stairs: readonly Schema<'SlipsOfStair'>[];
-  /** What keeps the voting from beginning at its time. */
+  /** Problems that would stop voting from opening on time. */
   readonly blockers: readonly Schema<'Blocker'>[];
   readonly isDelayed: boolean;
 }
 
-/** The answer, or nothing where there is none yet. */
-const unlessMissing = <T>(asked: Promise<T>): Promise<T | undefined> =>
-  asked.catch((reason: unknown) =>
+/** Turns a 404 response into `undefined`. */
+const unlessMissing = <T>(request: Promise<T>): Promise<T | undefined> =>
+  request.catch((reason: unknown) =>
     reason instanceof Refused && reason.status === 404 ? undefined : Promise.reject(reason as Error),
   );
 
@@ -33,11 +33,13 @@ export async function readPreparation(community: string, id: string): Promise<Pr
     unlessMissing(read(api.GET('/api/v1/communities/{community}/polls/{poll}/opening', { params }))),
     read(api.GET('/api/v1/communities/{community}/polls/{poll}/road', { params })),
   ]);
+
   const opens = poll.meeting?.opens ?? '';
-  // Time passes by itself; what ends before the voting begins does not keep it.
-  const stays = ({ code, until }: Schema<'Blocker'>): boolean =>
+  // Ignore blockers that will expire before voting is due to open.
+  const blocksOpening = ({ code, until }: Schema<'Blocker'>): boolean =>
     code !== 'too_early' && (until === undefined || Date.parse(until) > Date.parse(opens));
-  const blockers = road.next?.action === 'open' ? road.next.blockers.filter(stays) : [];
+  const blockers = road.next?.action === 'open' ? road.next.blockers.filter(blocksOpening) : [];
+
   return {
     poll,
     trustees,
@@ -49,49 +51,56 @@ export async function readPreparation(community: string, id: string): Promise<Pr
   };
 }
 
-/** The stairs by building, as people count them. Auditors see none. */
+/** Loads slip counts in natural order of building and stairwell. Returns an empty list if access is denied. */
 export async function readStairs(community: string, poll: string): Promise<readonly Schema<'SlipsOfStair'>[]> {
-  const asked = read(
+  const request = read(
     api.GET('/api/v1/communities/{community}/polls/{poll}/slips/deliveries', { params: { path: { community, poll } } }),
   );
-  const { stairs } = await asked.catch((reason: unknown) =>
+  const { stairs } = await request.catch((reason: unknown) =>
     reason instanceof Refused && reason.status === 403 ? { stairs: [] } : Promise.reject(reason as Error),
   );
+
   const collator = new Intl.Collator('zh-CN', { numeric: true });
   return [...stairs].sort(
     (one, other) => collator.compare(one.building, other.building) || collator.compare(one.stair, other.stair),
   );
 }
 
-/** Slips on paper: those that went out as a message are not printed. */
+/** Counts the slips that need printing, which excludes those sent by SMS. */
 export const onPaper = (stair: Schema<'SlipsOfStair'>): number =>
   stair.in_person + stair.household + stair.letterbox + stair.post + stair.waiting;
 
 export type StepName = 'trustees' | 'voters' | 'points' | 'keys' | 'opening' | 'slips';
-/** `now`: the chair can take it. `waits`: others have to do something. `later`: an earlier step is missing. */
-export type Standing = 'done' | 'now' | 'waits' | 'later';
+/** `now` is ready for the chair, `waits` depends on other people, and `later` depends on an earlier step. */
+export type StepStatus = 'done' | 'now' | 'waits' | 'later';
 
 export interface Step {
   readonly name: StepName;
-  readonly standing: Standing;
+  readonly status: StepStatus;
 }
 
 export function stepsOf({ poll, trustees, voters, opening, stairs }: Preparation): readonly Step[] {
   const announced = poll.state === 'announced';
-  const own: Step[] = [
-    { name: 'trustees', standing: trustees ? 'done' : 'now' },
-    { name: 'voters', standing: voters ? 'done' : announced ? 'now' : 'later' },
+  const steps: Step[] = [
+    { name: 'trustees', status: trustees ? 'done' : 'now' },
+    { name: 'voters', status: voters ? 'done' : announced ? 'now' : 'later' },
   ];
-  if (voters?.made_by === 'authority') own.push({ name: 'points', standing: voters.waiting === 0 ? 'done' : 'now' });
-  const [made, whole] = [trustees?.list !== undefined, voters?.waiting === 0];
-  own.push({ name: 'keys', standing: made ? 'done' : trustees ? 'waits' : 'later' });
-  own.push({ name: 'opening', standing: opening ? 'done' : made && whole && announced ? 'now' : 'later' });
-  if (poll.paper_only) return own;
+  if (voters?.made_by === 'authority') steps.push({ name: 'points', status: voters.waiting === 0 ? 'done' : 'now' });
+
+  const hasKey = trustees?.list !== undefined;
+  const hasAllCredentials = voters?.waiting === 0;
+  steps.push({ name: 'keys', status: hasKey ? 'done' : trustees ? 'waits' : 'later' });
+  steps.push({
+    name: 'opening',
+    status: opening ? 'done' : hasKey && hasAllCredentials && announced ? 'now' : 'later',
+  });
+  if (poll.paper_only) return steps;
 
   const handedOut = stairs.length > 0 && stairs.every((stair) => stair.waiting === 0);
-  own.push({
+  steps.push({
     name: 'slips',
-    standing: !voters || !whole ? 'later' : handedOut ? 'done' : voters.made_by === 'authority' ? 'waits' : 'now',
+    status:
+      !voters || !hasAllCredentials ? 'later' : handedOut ? 'done' : voters.made_by === 'authority' ? 'waits' : 'now',
   });
-  return own;
+  return steps;
 }

@@ -1,10 +1,10 @@
-import { said, type Said } from '../../audit/said.ts';
-import { saidIf } from '../../base/said-if.ts';
+import { chineseOnly, said, type Said } from '../../audit/said.ts';
+import { chineseOnly, saidIf } from '../../base/said-if.ts';
 import { hasSms } from '../../base/service.ts';
 import { withTitles } from '../../base/titles.ts';
 import type { StepName } from './steps.ts';
 
-/** Each step: what it is called, what it is good for, and its button. */
+/** The name, explanation and button label of each step. */
 export const STEPS: Readonly<Record<StepName, { readonly name: Said; readonly why: Said; readonly act: Said }>> = {
   trustees: {
     name: said('指定钥匙保管人', 'Name the trustees'),
@@ -16,11 +16,11 @@ export const STEPS: Readonly<Record<StepName, { readonly name: Said; readonly wh
   },
   voters: {
     name: said('锁定名册', 'Lock the voters'),
-    why: said('定下谁能投票，每户得到一张投票通知单。', 'This fixes who can vote and gives each voter a slip.'),
+    why: said('定下谁能投票，每户得到一张投票通知单。', 'This finalises who can vote and gives each voter a slip.'),
     act: said('锁定名册', 'Lock the voters'),
   },
   points: {
-    name: said('制作投票资格码', 'The authority makes the credentials'),
+    name: said('制作投票资格码', 'Generate the credentials'),
     why: said(
       '把业主名单交给资格码制作方，再把他们做好的文件放进来。',
       'Give the authority the list of voters, then upload the file they return.',
@@ -28,17 +28,17 @@ export const STEPS: Readonly<Record<StepName, { readonly name: Said; readonly wh
     act: said('交接文件', 'Exchange the files'),
   },
   keys: {
-    name: said('保管人做钥匙', 'The trustees make the key'),
+    name: said('保管人做钥匙', 'The trustees create their keys'),
     why: said('请大家聚在一起，各用自己的手机或电脑来做。', 'Meet in one room, each with your own phone or computer.'),
     act: said('看谁还没做', 'See who is missing'),
   },
   opening: {
-    name: said('全部锁定', 'Lock it all'),
+    name: said('全部锁定', 'Lock the setup'),
     why: said(
       '把保管人、名册、通知单和规则锁在一起。锁定了，才能开始投票。',
-      'Binds trustees, voters, slips and rules together. Only then can the voting begin.',
+      'Locks the trustees, voters, slips and rules. Voting cannot begin until this is done.',
     ),
-    act: said('全部锁定', 'Lock it all'),
+    act: said('全部锁定', 'Lock the setup'),
   },
   slips: {
     name: said('打印通知单', 'Print the slips'),
@@ -48,22 +48,23 @@ export const STEPS: Readonly<Record<StepName, { readonly name: Said; readonly wh
 };
 
 /**
- * Why the service may make the credentials. The Chinese is published, so none claims a meeting or the owners' consent.
+ * Reasons for letting the service generate the credentials. The Chinese text is published, so it must not claim that
+ * a meeting was held or that the owners agreed.
  */
 export const REASONS = {
   nobody: said('小区没有合适的独立制作方', 'The community has no suitable independent authority'),
   time: said('时间紧，来不及另请制作方', 'There is no time to find an authority'),
-  simple: said('为了省事，通知单由工作人员统一打印、补发', 'It is simpler: the staff print and replace all slips'),
+  simple: said('为了省事，通知单由工作人员统一打印、补发', 'It is simpler for staff to print and replace all slips'),
 };
 
-/** What differs in a paper-only poll. */
+/** Alternative text for paper-only polls. */
 export const PAPER_ONLY = {
-  reason: said('只用纸质选票，不发投票通知单', 'The poll is on paper only, and has no slips'),
+  reason: chineseOnly('只用纸质选票，不发投票通知单'),
   votersFix: said(
     '谁能投票，以现在的名册为准，以后不能再改。',
     'The current roll decides who can vote. This cannot be changed later.',
   ),
-  past: said('投票已经开始，保管人和名册不能再改。', 'Voting has begun, so the trustees and voters are fixed.'),
+  past: said('投票已经开始，保管人和名册不能再改。', 'Voting has begun, so the trustees and voters are locked.'),
 };
 
 export const PAPER_ONLY_REASONS: Readonly<Partial<Record<StepName, Said>>> = {
@@ -71,7 +72,7 @@ export const PAPER_ONLY_REASONS: Readonly<Partial<Record<StepName, Said>>> = {
     '只用纸质选票，一位就够。出结果时要用他的钥匙。',
     'One is enough for a paper-only poll. Their key is needed for the result.',
   ),
-  voters: said('定下谁能投票，每户一张纸质选票。', 'Fixes who votes. Each home gets one paper ballot.'),
+  voters: said('定下谁能投票，每户一张纸质选票。', 'This finalises who can vote. Each home gets one paper ballot.'),
   keys: said(
     '请收好钥匙文件和口令，丢了就出不了结果。',
     'Keep the key file and its passphrase safe. There is no result without them.',
@@ -87,13 +88,13 @@ export const T = {
   begins: said('投票开始：', 'Voting begins: '),
   delayed: said(
     '公告没有按时贴好，投票不会自动开始。请先做完下面各步，再照“今天”的提示办。',
-    'The notice was late, so it will not begin automatically. Finish the steps below, then follow “Today”.',
+    'The notice was posted late, so voting will not open automatically. Finish the steps below, then check “Today”.',
   ),
-  planned: said('原定开始：', 'It was to begin: '),
+  planned: said('原定开始：', 'Planned start: '),
   before: said('下面各步都要在那以前做完。', 'Everything below has to be done by then.'),
   lapsed: said(
     '投票的时间已经过了，这次表决只能取消，再重新发起。',
-    'The days of voting are over. This vote can only be cancelled and begun again.',
+    'The voting period has passed. Cancel this poll and start a new one.',
   ),
   late: said(
     '这个时间已经过了；做完下面各步，才能开始投票。',
@@ -101,12 +102,12 @@ export const T = {
   ),
   notYet: said(
     '会议公告发布以后才能做完。保管人可以现在就指定，他们需要时间。',
-    'This is finished after the meeting is announced. Name the trustees now: they need time.',
+    'You can finish these steps once the meeting is announced. Name the trustees now to give them time to prepare.',
   ),
   fewTellers: withTitles(({ chair }) =>
     said(
       `收纸质选票还要两位计票人。光有账号不够，要由${chair.zh}选进这次表决。`,
-      `Paper ballots also need two tellers. An account is not enough: the ${chair.en} names them for each poll.`,
+      `Paper ballots also need two tellers. The ${chair.en} must appoint them for each poll, even if they already have accounts.`,
     ),
   ),
   toTellers: said('去选计票人', 'Choose the tellers'),
@@ -115,7 +116,7 @@ export const T = {
   road: said('去“进度”看看', 'See “Progress”'),
   past: said(
     '投票已经开始。保管人和名册不能再改；通知单还可以补印。',
-    'Voting has begun. Trustees and voters are fixed; slips can still be printed.',
+    'Voting has begun, so the trustees and voters are locked. You can still print slips.',
   ),
   chairActs: withTitles(({ chair }) => said(`这些由${chair.zh}来做。`, `The ${chair.en} does this.`)),
   next: said('下一步', 'Next step'),
@@ -130,43 +131,43 @@ export const T = {
   ),
   trustee: said('保管人', 'Trustee'),
   names: said('保管人的姓名或单位（会公开）', 'Names of people or offices (published)'),
-  more: said('再加一位', 'One more'),
+  more: said('再加一位', 'Add another'),
   drop: said('去掉', 'Remove'),
-  threshold: said('开票那天至少要几位到场？', 'How many have to come to the count?'),
+  threshold: said('开票那天至少要几位到场？', 'How many must attend the count?'),
   thresholdHint: said(
     '少一些，有人来不了也能开票；多一些，更难串通。',
-    'With fewer, the count does not fail when somebody is ill; with more, it is harder to collude.',
+    'A lower number lets the count go ahead if someone is absent. A higher number makes collusion harder.',
   ),
-  advised: said('推荐', 'advised'),
+  advised: said('推荐', 'recommended'),
   allHint: said('有一位来不了，就永远开不了票', 'if one cannot come, the result can never be decrypted'),
   twoNote: said(
     '只有两位时，一位来不了或者丢了钥匙，手机票就无法计票。建议指定三位。',
-    'With two trustees, no phone ballot can be counted if one stays away or loses the key. We recommend three.',
+    'With two trustees, online ballots cannot be counted if either is absent or loses their key. We recommend three.',
   ),
   oneNote: said(
     '只有一位很不安全：他一个人就能打开每一张手机票；他丢了钥匙，手机票就无法计票。建议指定三位。',
-    'A single trustee is unsafe: they could open every phone ballot alone, and if the key is lost none can be counted. We recommend three.',
+    'A single trustee is unsafe. They could decrypt every online ballot alone, and if they lose the key, those ballots cannot be counted. We recommend three.',
   ),
-  anew: said('重新指定', 'Name others'),
+  anew: said('重新指定', 'Change the trustees'),
   anewNote: said(
     '已经交来的钥匙材料全部作废，所有人从头再做。',
-    'What the trustees have handed in is lost, and everybody begins again.',
+    'Everything the trustees have submitted will be discarded, and they will have to start again.',
   ),
-  name: said('指定这些人', 'Name them'),
+  name: said('指定这些人', 'Confirm trustees'),
 
   sendLinks: said('请点名字后面的“通知、提醒他”，把链接发给：', 'Choose “Invite or remind” to send the link to: '),
-  call: said('过一会儿还没好，请打电话给：', 'If nothing happens soon, ring: '),
+  call: said('过一会儿还没好，请打电话给：', 'If there is no progress soon, call: '),
   allDid: said('钥匙做好了。', 'The key is ready.'),
   lastRound: said(
     '钥匙做好以后，请把最新的文件再发给他一次，直到他那边也说做好了。',
-    'Once the key is made, send them the newest file once more, until their side too says that it is finished.',
+    'Once the key is ready, send them the latest file again so that their page also shows it as finished.',
   ),
   words: said('通知、提醒他', 'Invite or remind'),
   linkMissing: said(
     '链接只留在生成它的那个窗口里，所以这段话里没有。还没有发给他的，请先生成一个新的。',
-    'A link stays only in the window that made it, so this message has none. If they never got one, make a new one first.',
+    'This message has no link, because links are only available in the tab that created them. If the trustee never received theirs, create a new one first.',
   ),
-  noLink: said('他没有链接：生成一个新的', 'They have no link: make a new one'),
+  noLink: said('他没有链接：生成一个新的', 'Create a new link for them'),
   byFiles: said('有人不联网，用文件来回传', 'Exchange files with an offline trustee'),
   byFilesHow: said(
     '把下面的网页和“给他的文件”发给他，再放进他发回的文件。每一轮都重新存一份发给他。',
@@ -175,58 +176,61 @@ export const T = {
   saveBoard: said('存下给他的文件', 'Save the file for them'),
   sendRecord: said(
     '下载选举档案（文件名是 record.zip，不用解压），一并发给保管人',
-    'Save the record (the file record.zip; do not unpack it) and send it too',
+    'Download record.zip and send it too, without unzipping it',
   ),
   hide: said('收起', 'Hide'),
-  copy: said('复制，发给他', 'Copy it, and send it'),
+  copy: said('复制，发给他', 'Copy the message'),
   takeFile: said('放进他发来的文件', 'Upload their file'),
-  link: said('专用链接', 'Own link'),
+  link: said('专用链接', 'Personal links'),
   linkNote: said(
     '链接只发给本人，不要发到群里。生成新链接，旧的就不能用了；钥匙不受影响。',
     'Send each link only to its trustee, never to a group. A new link replaces the old one and does not affect the key.',
   ),
-  makeLink: said('生成新链接', 'Make a new link'),
+  makeLink: said('生成新链接', 'Create a new link'),
   copyLink: said('复制链接', 'Copy the link'),
 
   publishes: said('会公开什么', 'What becomes public'),
   fixes: said('做了以后', 'What cannot be undone'),
-  votersPublish: said('公开页会写明二维码由谁制作、为什么。', 'The public page says who makes the QR codes, and why.'),
+  votersPublish: said(
+    '公开页会写明二维码由谁制作、为什么。',
+    'The public page will show who generates the QR codes and why.',
+  ),
   votersFix: saidIf(
     hasSms,
     said(
       '这次投票用的名册就此锁定：谁能投票、投票用哪个手机号，都以现在为准。由谁做二维码也不能再改。',
-      'The roll is fixed: who votes, and with which phone number. Who makes the QR codes is fixed too.',
+      'You will no longer be able to change the voters, their phone numbers or who generates the QR codes.',
     ),
     said(
       '这次投票用的名册就此锁定：谁能投票，以现在为准。由谁做二维码也不能再改。',
-      'The roll is fixed, and so is who makes the QR codes.',
+      'You will no longer be able to change the voters or who generates the QR codes.',
     ),
   ),
-  maker: said('通知单上的二维码由谁制作？', 'Who makes the QR codes on the slips?'),
+  maker: said('通知单上的二维码由谁制作？', 'Who generates the QR codes on the slips?'),
   makerHint: said(
     '制作的一方在技术上能替没投票的业主投票，所以要告诉业主是谁做的。',
-    'Whoever makes them could vote for owners who do not, so owners are told who did.',
+    'Whoever generates them could vote in place of owners who do not take part, so your choice is made public.',
   ),
   service: said('本系统', 'This service'),
-  serviceAdvised: said('没有约好制作方，就选这个', 'advised, unless an authority has agreed'),
+  serviceAdvised: said('没有约好制作方，就选这个', 'recommended unless you have arranged an authority'),
   serviceWhy: said(
     '最省事：通知单从这里打印。要选一个理由，理由会向业主公开。',
-    'Simplest: slips are printed here. You pick a reason, which owners can read.',
+    'This is the simplest option. You print the slips here and give a reason, which owners can read.',
   ),
   authority: said('独立的制作方', 'An independent authority'),
   authorityWhy: said(
     '更让人放心：例如居委会或公证处，用自己的电脑制作并打印通知单，系统里没有这些二维码。要来回交两个文件。',
-    'More trustworthy: the residents’ committee or a notary, say, makes them and prints the slips on a computer of their own. Two files go back and forth.',
+    'This is more trustworthy. A third party, such as the residents’ committee or a notary, generates and prints the slips on its own computer. You exchange two files with it.',
   ),
-  because: said('为什么由本系统制作？会公开。', 'Why does this service make them? It is published.'),
+  because: said('为什么由本系统制作？会公开。', 'Why are you using this service? (published)'),
   otherReason: said('别的理由，自己写', 'Another reason, in my own words'),
   ownReason: said('理由', 'Reason'),
   becauseHint: said(
     '请照实写是谁定的、为什么。没有开过会、没有问过业主的，不要写成开过、问过。',
-    'Say who decided it and why. Mention a meeting, or the owners’ consent, only if there was one.',
+    'Say who decided this and why. Do not mention a meeting or the owners’ consent unless that is true.',
   ),
-  byService: said('二维码由本系统制作', 'The service makes the QR codes'),
-  byAuthority: said('资格码由独立机构制作', 'An authority makes the credentials'),
+  byService: said('二维码由本系统制作', 'The service generates the QR codes'),
+  byAuthority: said('资格码由独立机构制作', 'An authority generates the credentials'),
 
   export1: said(
     '存下业主名单 voters.json，交给资格码制作方。里面有房号和隐去名字的姓名；每次导出都有记录。',
@@ -235,17 +239,17 @@ export const T = {
   export: said('导出 voters.json', 'Save voters.json'),
   export2: said(
     '把下面这个网页也交给他们。他们在自己的电脑上双击打开，照着做，不用联网。',
-    'Give them the page below as well. They open it on a computer of their own and follow it, without a network.',
+    'Give them the page below as well. They open it on their own computer and follow the instructions. It works offline.',
   ),
   export3: said(
     '资格码制作方只把 points.json 发回来。credentials.age 他们自己留着，用来打印通知单，不能给任何人。',
-    'The authority sends back points.json alone. It keeps credentials.age to print the slips, and gives it to nobody.',
+    'The authority returns only points.json. It keeps credentials.age for printing the slips and must never share it.',
   ),
   import: said('放进 points.json', 'Upload points.json'),
   imported: said('资格码收齐了', 'All credentials received'),
   again: said(
     '通知单补发过以后，重新导出名单交给机构，请他们用“补印一张”。',
-    'After a slip was replaced, export the list again; with it the authority prints that one slip.',
+    'After replacing a slip, export the list again so that the authority can print the new one.',
   ),
 
   openingPublish: said(
@@ -256,7 +260,7 @@ export const T = {
     '保管人、名册、规则，一样都不能再换。错了只能取消这次表决，重新开始。',
     'The trustees, voters and rules cannot be changed. To fix a mistake, you must cancel the vote and start again.',
   ),
-  extend: said('参加的人不够时，可以延长投票吗？', 'May the voting be extended if too few take part?'),
+  extend: said('参加的人不够时，可以延长投票吗？', 'Allow voting to be extended if turnout is too low?'),
   extendHint: said(
     '现在只是留着这个可能，到截止以前再决定。现在不留，以后就不能延长。',
     'This keeps the option open until voting closes. If you do not allow it now, you cannot extend later.',
@@ -270,25 +274,25 @@ export const T = {
   ),
 } satisfies Record<string, Said>;
 
-/** With numbers in them. */
+/** Text that includes a count. */
 export const N = {
   voters: (count: number) => said(`${count} 位业主可以投票`, `${count} voters`),
   lacking: (count: number) => said(`${count} 位业主还没有资格码`, `Voters without a credential: ${count}`),
   slips: (count: number, delivered: number) =>
-    said(`${count} 张纸质通知单，已送到 ${delivered} 张`, `${count} slips on paper, ${delivered} delivered`),
+    said(`${count} 张纸质通知单，已送到 ${delivered} 张`, `${count} paper slips, ${delivered} delivered`),
 } satisfies Record<string, (count: number, other: number) => Said>;
 
-/** For the page with the slips. */
+/** Text for the slip printing screen. */
 export const S = {
   heading: said('打印通知单', 'Print the slips'),
   secret: said(
     '通知单上的二维码是用来投票的，落到别人手里可能被冒用。打印时请守在打印机旁，不要拍照、不要存成文件。每次打开都有记录。',
-    'The QR code on a slip is used to vote, so someone else could misuse it. Stay at the printer, take no photos, save no file. Each access is logged.',
+    'The QR code on a slip is used to vote, so someone else could misuse it. Stay by the printer, and do not photograph or save the slips. Each access is logged.',
   ),
   trial: said('先试印一张', 'Print a test slip'),
   trialHint: said(
     '看看边距和二维码清不清楚，用手机扫一下。',
-    'See whether margins and code are right, and scan it with a phone.',
+    'Check the margins and try scanning the QR code with a phone.',
   ),
   all: said('全部打印', 'Print all'),
   place: said('楼栋单元', 'Stairwell'),
@@ -299,9 +303,9 @@ export const S = {
   back: said('返回准备清单', 'Back to the steps'),
   contact: said(
     '通知单上还没有联系人。请先填好：业主不会用手机时，要有人可找。',
-    'The slips name no contact yet. Enter one first: owners who do not vote by phone need it.',
+    'Add a contact person to the slips first, so that owners who cannot vote by phone know who to ask.',
   ),
-  fill: said('去填写', 'Enter it'),
+  fill: said('去填写', 'Add a contact'),
   noAddress: said(
     '本系统没有公开网址，业主的手机扫不开通知单。请改发纸质选票，或者先请系统管理员设置网址。',
     'This service has no public address, so phones could not open the slips. Issue paper ballots, or ask the operator to set an address first.',
@@ -309,16 +313,16 @@ export const S = {
   none: said('名册锁定以后才有通知单。', 'Slips are available once the voters are locked.'),
   wholePages: said(
     '每户一张 A4 纸，大字，有图示。下面的存根，送到时签字撕下。',
-    'A sheet of A4 for each home, in large type and with pictures. The stub below is signed and torn off at the door.',
+    'Each home gets one illustrated A4 page in large print, in Chinese. The stub at the bottom is signed and torn off on delivery.',
   ),
-  savesPaper: said('省纸：每张纸印四户', 'Save paper: four homes on a sheet'),
+  savesPaper: said('省纸：每张纸印四户', 'Save paper (four slips per page)'),
   pages: said(
     '每张 A4 纸四张通知单，沿横的虚线剪开。右边的存根，送到时签字撕下。',
-    'Four slips on a sheet of A4; cut them apart. The stub on the right is signed and torn off at the door.',
+    'Each A4 page has four slips, in Chinese. Cut them apart. The stub on the right is signed and torn off on delivery.',
   ),
-  reprint: said('补印几张', 'Some again'),
+  reprint: said('补印几张', 'Reprint'),
   reprintHow: said(
     '勾出印坏的那几户。印坏的请销毁：上面的码还能用。通知单丢了的，请到那一户的页面补发。',
-    'Tick the spoiled slips, and destroy them: their codes still work. A lost slip is replaced on the flat’s page.',
+    'Select the misprinted slips. Destroy the originals, because their codes still work. To replace a lost slip, go to the flat’s page.',
   ),
 } satisfies Record<string, Said>;

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Where every paper is, as three sums. */
+/** Reconciles the numbers of printed, issued and returned paper ballots. */
 import type { Schema } from '../../base/asked.ts';
 import { count } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
@@ -11,15 +11,15 @@ const SUMS = [
   ['issued', 'returned', 'outstanding'],
   ['returned', 'valid', 'void', 'duplicate'],
 ] as const;
-const term = (kind: keyof typeof BALANCE): string => `${say(BALANCE[kind])} ${count(balance[kind])}`;
+const describeCount = (kind: keyof typeof BALANCE): string => `${say(BALANCE[kind])} ${count(balance[kind])}`;
 </script>
 
 <template>
   <section v-if="balance.printed > 0" class="card balance-card">
     <h2>{{ say(T.balance) }}</h2>
     <ul class="balance">
-      <li v-for="[ whole, ...parts ] in SUMS" :key="whole">
-        <strong>{{ term(whole) }}</strong> = {{ parts.map(term).join(' + ') }}
+      <li v-for="[ total, ...parts ] in SUMS" :key="total">
+        <strong>{{ describeCount(total) }}</strong> = {{ parts.map(describeCount).join(' + ') }}
       </li>
     </ul>
     <details><summary>{{ say(T.explain) }}</summary>{{ say(T.countsSerials) }}</details>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 开箱: when, where and before whom the boxes were opened, with photos. */
+/** Records when and where the ballot boxes were opened, with witnesses and photos. */
 import { computed, ref } from 'vue';
 import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
@@ -18,39 +18,38 @@ import MinuteField from '../parts/MinuteField.vue';
 import SheetButton from '../parts/SheetButton.vue';
 import { BOXES as T, describeSeal, SEALS } from './words.ts';
 
-const { own, boxes, returned, acts } = defineProps<{
-  own: Schema<'Poll'>;
+const { poll, boxes, returned, isTeller } = defineProps<{
+  poll: Schema<'Poll'>;
   boxes: Schema<'Boxes'>;
-  /** How many envelopes are recorded, from the boxes or not. */
+  /** The total number of recorded envelopes, including those that did not come from a box. */
   returned: number;
-  /** Whether a teller is looking. */
-  acts: boolean;
+  isTeller: boolean;
 }>();
 const emit = defineEmits<{ done: []; uploaded: [] }>();
-const path = { community: own.community, poll: own.id };
-const { fields, clear } = useDraft(`boxes/${own.id}`, {
-  place: own.contact?.place ?? '',
-  boxes: own.contact?.boxes?.join('、') ?? '',
+
+const path = { community: poll.community, poll: poll.id };
+const { fields, clear } = useDraft(`boxes/${poll.id}`, {
+  place: poll.contact?.place ?? '',
+  boxes: poll.contact?.boxes?.join('、') ?? '',
   witnesses: '',
   seals: '',
   remark: '',
 });
-const [opened, further, entered] = [
-  ref(new Date(Math.floor(serviceNow() / 60_000) * 60_000).toISOString()),
-  ref(false),
-  ref(false),
-];
+const openedAt = ref(new Date(Math.floor(serviceNow() / 60_000) * 60_000).toISOString());
+const isAddingAnother = ref(false);
+const areAllEntered = ref(false);
 const seals = computed(() => [
   { value: 'intact', name: say(T.intact) },
   { value: 'broken', name: say(T.broken) },
 ]);
+
 /** Whether two tellers have confirmed every announced box. */
 const isConfirmed = computed(
   () =>
-    boxes.seals.length >= Math.max(1, own.contact?.boxes?.length ?? 0) &&
+    boxes.seals.length >= Math.max(1, poll.contact?.boxes?.length ?? 0) &&
     boxes.seals.every(({ tellers }) => tellers.length > 1),
 );
-/** A box may also hold envelopes that were recorded before the end, so fewer are no cause for a warning. */
+/** Whether all envelopes in the boxes were accepted. This can stay false if some were recorded during voting. */
 const isEmptied = computed(() => isConfirmed.value && boxes.seals.every(({ valid, envelopes }) => valid >= envelopes));
 const unrecorded = computed(() => boxes.seals.reduce((sum, { envelopes }) => sum + envelopes, 0) - returned);
 
@@ -59,19 +58,21 @@ const record = (): Promise<void> =>
   send(async () => {
     const witnesses = fields.witnesses.split(/[\n,;，；、]/).filter((name) => name.trim());
     const body = {
-      opened_at: opened.value,
+      opened_at: openedAt.value,
       place: fields.place,
       boxes: fields.boxes,
       witnesses,
       seals_intact: fields.seals === 'intact',
       remark: fields.remark,
     };
+
     await api.POST('/api/v1/communities/{community}/polls/{poll}/papers/boxes', {
       params: { path, header: key(body) },
       body,
     });
+
     clear();
-    further.value = false;
+    isAddingAnother.value = false;
     emit('done');
   });
 </script>
@@ -79,37 +80,37 @@ const record = (): Promise<void> =>
 <template>
   <section class="card">
     <h2>{{ say(T.heading) }}</h2>
-    <p v-for="(one, index) in boxes.openings" :key="index">
-      {{ say(moment(one.opened_at)) }} · {{ say(one.seals_intact ? T.intact : T.broken) }} ·
-      <span lang="zh-CN">{{ one.place }} · {{ one.witnesses.join('、') }} {{ one.remark }}</span>
+    <p v-for="(opening, index) in boxes.openings" :key="index">
+      {{ say(moment(opening.opened_at)) }} · {{ say(opening.seals_intact ? T.intact : T.broken) }} ·
+      <span lang="zh-CN">{{ opening.place }} · {{ opening.witnesses.join('、') }} {{ opening.remark }}</span>
     </p>
     <p v-for="seal in boxes.seals" :key="seal.box"
       ><strong lang="zh-CN">{{ seal.box }}</strong> {{ say(describeSeal(seal)) }}</p
     >
     <div
-      v-if="acts && boxes.takes_entries && !isEmptied"
+      v-if="isTeller && boxes.takes_entries && !isEmptied"
       class="panel"
       :class="{ warn: !isConfirmed || unrecorded > 0 }"
     >
       <p v-if="unrecorded > 0">{{ say(SEALS.unrecorded(unrecorded)) }}</p>
       <p v-else>{{ say(isConfirmed ? SEALS.rest : SEALS.first) }}</p>
-      <RouterLink class="button" :to="linkTo('envelopes', own.community, own.id)">{{ say(SEALS.toDesk) }}</RouterLink>
+      <RouterLink class="button" :to="linkTo('envelopes', poll.community, poll.id)">{{ say(SEALS.toDesk) }}</RouterLink>
     </div>
     <div
-      v-if="acts || boxes.openings.length > 0"
+      v-if="isTeller || boxes.openings.length > 0"
       class="box-photos"
       :class="{ 'panel warn': boxes.photos === 0 && boxes.openings.length > 0 }"
     >
       <h3>{{ say(T.photos) }}</h3>
       <FolderPart v-bind="path" folder="boxes" :name="say(T.photos)" @changed="$emit('uploaded')" />
-      <span v-if="boxes.photos === 0 && own.state !== 'filed'" class="small">{{
+      <span v-if="boxes.photos === 0 && poll.state !== 'filed'" class="small">{{
         say(boxes.openings.length > 0 ? T.photosNeeded : T.takePhotos)
       }}</span>
     </div>
-    <form v-if="acts && (further || boxes.openings.length === 0)" @submit.prevent="record">
+    <form v-if="isTeller && (isAddingAnother || boxes.openings.length === 0)" @submit.prevent="record">
       <p class="hint">{{ say(T.asFound) }}</p>
       <div class="grid halves">
-        <MinuteField v-model="opened" :label="say(T.time)" :wrong="wrong['opened_at']" />
+        <MinuteField v-model="openedAt" :label="say(T.time)" :wrong="wrong['opened_at']" />
         <TextField v-model="fields.place" :label="say(T.place)" :most="100" :wrong="wrong['place']" />
         <TextField v-model="fields.boxes" :label="say(T.which)" :wrong="wrong['boxes']" />
         <TextField
@@ -128,14 +129,14 @@ const record = (): Promise<void> =>
           :wrong="wrong['remark']"
         />
       </div>
-      <TickField v-if="boxes.takes_entries" v-model="entered">{{ say(T.allEntered) }}</TickField>
+      <TickField v-if="boxes.takes_entries" v-model="areAllEntered">{{ say(T.allEntered) }}</TickField>
       <FormProblem :problem="problem" />
       <button type="submit" class="button main" :disabled="sending">{{ say(T.record) }}</button>
     </form>
     <p v-else-if="boxes.openings.length === 0">{{ say(T.none) }}</p>
     <p v-else>
       <SheetButton v-bind="path" sheet="boxes" :name="say(T.heading)" />
-      <button v-if="acts && own.state !== 'filed'" type="button" class="quiet" @click="further = true">{{
+      <button v-if="isTeller && poll.state !== 'filed'" type="button" class="quiet" @click="isAddingAnother = true">{{
         say(T.further)
       }}</button>
     </p>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** For those who do not count: who does, what they have done, and what can be done meanwhile. */
+/** Shows other staff who the tellers are, how far the count has got, and what they can do while they wait. */
 import { RefreshCw } from 'lucide';
 import { computed } from 'vue';
 import { say } from '../../base/lang.ts';
@@ -13,7 +13,8 @@ import { PROGRESS as T } from './words.ts';
 
 const { isOpened, isAgreed } = defineProps<{
   community: string;
-  poll: string /** The boxes. */;
+  poll: string;
+  /** Whether the ballot boxes have been opened. */
   isOpened: boolean;
   isAgreed: boolean;
 }>();
@@ -24,7 +25,7 @@ const stages = computed(() => [
   { name: T.count, isDone: isAgreed },
   { name: T.seal, isDone: false },
 ]);
-const MEANWHILE = [
+const OTHER_TASKS = [
   ['objections', T.answer],
   ['notices', T.post],
   ['staff', T.replace],
@@ -47,7 +48,7 @@ const MEANWHILE = [
       <header><h2>{{ say(T.meanwhile) }}</h2></header>
       <ul class="lines">
         <li>{{ say(T.trustees) }}</li>
-        <li v-for="[ path, name ] in MEANWHILE" :key="path"
+        <li v-for="[ path, name ] in OTHER_TASKS" :key="path"
           ><RouterLink :to="linkTo(path, community, poll)">{{ say(name) }}</RouterLink></li
         >
       </ul>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 计票: two tellers count apart from each other, and learn only where they differ. */
+/** The paper count. Two tellers count independently and are told only which totals differ. */
 import { onBeforeUnmount, watch } from 'vue';
 import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
@@ -20,9 +20,10 @@ import { T } from './words.ts';
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const { params, asked, isTeller } = usePapers(community, poll);
 const boxes = ask(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers/boxes', { params })));
-const ENDED = ['closed', 'counted', 'published', 'final', 'filed'];
+const ENDED_STATES = ['closed', 'counted', 'published', 'final', 'filed'];
+
 const draft = useCountDraft(poll);
-// An area beside its choices can show whose paper it is, so the papers go as soon as they are not needed.
+// A ballot's area can identify the voter, so erase the entered ballots as soon as the counts agree.
 watch(
   () => asked.value?.papers.agreed,
   (agreed) => agreed && draft.clear(),
@@ -34,9 +35,9 @@ function askBeforeLeaving(event: Event): void {
 window.addEventListener('beforeunload', askBeforeLeaving);
 onBeforeUnmount(() => window.removeEventListener('beforeunload', askBeforeLeaving));
 
-// Whoever only watches sees the tellers get on.
+// Refresh automatically for staff who are watching the tellers' progress.
 useRepeat(
-  () => !isTeller.value && asked.value?.own.state === 'closed',
+  () => !isTeller.value && asked.value?.details.state === 'closed',
   () => Promise.all([asked.again(), boxes.again()]),
 );
 
@@ -48,9 +49,9 @@ async function refresh(): Promise<void> {
 
 <template>
   <h1 class="unseen">{{ say(T.count) }}</h1>
-  <AskedPart v-slot="{ value: { own, papers } }" :asked="asked">
+  <AskedPart v-slot="{ value: { details, papers } }" :asked="asked">
     <CountProgress
-      v-if="!isTeller && own.state === 'closed' && papers.balance.returned > 0 && !papers.sealed_at"
+      v-if="!isTeller && details.state === 'closed' && papers.balance.returned > 0 && !papers.sealed_at"
       :community="community"
       :poll="poll"
       :is-opened="Boolean(boxes.value?.openings.length)"
@@ -62,22 +63,22 @@ async function refresh(): Promise<void> {
       :community="community"
       :poll="poll"
       :papers="papers"
-      :acts="isTeller"
-      :lacks-photos="boxes.value?.photos === 0"
+      :is-teller="isTeller"
+      :needs-photos="boxes.value?.photos === 0"
       @done="refresh"
     />
-    <AskedPart v-if="ENDED.includes(own.state)" v-slot="{ value }" :asked="boxes">
+    <AskedPart v-if="ENDED_STATES.includes(details.state)" v-slot="{ value }" :asked="boxes">
       <BoxesPart
         v-if="papers.balance.issued > 0 || value.takes_entries"
-        :own="own"
+        :poll="details"
         :boxes="value"
         :returned="papers.balance.returned"
-        :acts="isTeller"
+        :is-teller="isTeller"
         @done="refresh"
         @uploaded="boxes.again()"
       />
     </AskedPart>
-    <p v-if="!ENDED.includes(own.state)" class="empty">{{ say(T.countWhen) }}</p>
+    <p v-if="!ENDED_STATES.includes(details.state)" class="empty">{{ say(T.countWhen) }}</p>
     <template v-else-if="papers.balance.returned === 0 && !papers.agreed">
       <p v-if="boxes.value?.takes_entries === false" class="panel"
         >{{ say(T.noPapers) }}
@@ -93,7 +94,7 @@ async function refresh(): Promise<void> {
         v-if="isTeller && boxes.value?.openings.length && draft.fields.round !== papers.round"
         :community="community"
         :poll="poll"
-        :items="own.items"
+        :items="details.items"
         :papers="papers"
         :draft="draft"
         @done="refresh"

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Prints the form for a failure of the network, and urges tellers to do so while they can. */
+/** Prompts tellers to print a paper log in advance, for use if the network fails. */
 import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
@@ -10,18 +10,21 @@ import { OFFLINE as T } from './words.ts';
 
 const { community, poll, ended } = defineProps<{
   community: string;
-  poll: string /** Whether the voting has ended. */;
+  poll: string;
+  /** Whether voting has ended. */
   ended: boolean;
 }>();
 defineEmits<{ closed: [] }>();
 const params = { path: { community, poll } };
-const asked = ask(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers/offline', { params })));
+const offlineStatus = ask(() =>
+  read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers/offline', { params })),
+);
 const prepare = (): Promise<void> =>
-  api.PUT('/api/v1/communities/{community}/polls/{poll}/papers/offline', { params }).then(() => asked.again());
+  api.PUT('/api/v1/communities/{community}/polls/{poll}/papers/offline', { params }).then(() => offlineStatus.again());
 </script>
 
 <template>
-  <AskedPart v-slot="{ value: { prepared, until } }" :asked="asked">
+  <AskedPart v-slot="{ value: { prepared, until } }" :asked="offlineStatus">
     <p v-if="ended" class="panel warn">{{ until ? say(T.until) + say(deadline(until)) : say(T.late) }}</p>
     <div v-else>
       <p v-if="!prepared" class="hint">{{ say(T.prepare) }}</p>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 断网补录: two tellers enter each line of the form that they kept by hand, apart from each other. */
+/** Lets two tellers independently enter the envelopes that they logged on paper during a network failure. */
 import { ref, shallowRef, useId, useTemplateRef } from 'vue';
 import { ask, type Schema } from '../../base/asked.ts';
 import { room } from '../../base/figures.ts';
@@ -25,40 +25,46 @@ const refresh = (): Promise<unknown> => Promise.all([asked.again(), entries.agai
 
 const id = useId();
 const input = useTemplateRef<HTMLInputElement>('input');
-const [serial, received, envelope] = [ref(''), ref(''), ref<Schema<'EnvelopeSeen'>>('sound')];
-const last = shallowRef<Verdict & { serial: string }>();
+const serial = ref('');
+const received = ref('');
+const envelope = ref<Schema<'EnvelopeSeen'>>('sound');
+const lastVerdict = shallowRef<Verdict & { serial: string }>();
 const { sending, problem, wrong, key, send } = useForm();
 
-function judge(entered: Schema<'EnvelopeEntered'>): Verdict {
+function toVerdict(entered: Schema<'EnvelopeEntered'>): Verdict {
   if (entered.state !== 'decided') return { good: entered.state === 'waiting', word: OFFLINE[entered.state] };
   const { fate, address, said: advice } = entered.received;
   return { good: fate === 'valid', word: STATES[fate], flat: room(address), advice };
 }
+
 async function enter(): Promise<void> {
   await send(async () => {
-    last.value = undefined;
+    lastVerdict.value = undefined;
     const body = { serial: serial.value, envelope: envelope.value, received_at: received.value };
-    last.value = {
-      serial: body.serial,
-      ...judge(
-        await read(
-          api.POST('/api/v1/communities/{community}/polls/{poll}/papers/offline/entries', {
-            params: { ...params, header: key(body) },
-            body,
-          }),
-        ),
-      ),
-    };
-    [serial.value, envelope.value] = ['', 'sound'];
+    const entry = await read(
+      api.POST('/api/v1/communities/{community}/polls/{poll}/papers/offline/entries', {
+        params: { ...params, header: key(body) },
+        body,
+      }),
+    );
+    lastVerdict.value = { serial: body.serial, ...toVerdict(entry) };
+
+    serial.value = '';
+    envelope.value = 'sound';
     input.value?.focus();
   });
-  playVerdict(last.value?.good ?? false);
+
+  playVerdict(lastVerdict.value?.good ?? false);
   await refresh();
 }
-const discard = (own: string): Promise<void> =>
+
+const discard = (wrongSerial: string): Promise<void> =>
   send(() =>
     api
-      .POST('/api/v1/communities/{community}/polls/{poll}/papers/offline/discard', { params, body: { serial: own } })
+      .POST('/api/v1/communities/{community}/polls/{poll}/papers/offline/discard', {
+        params,
+        body: { serial: wrongSerial },
+      })
       .then(() => entries.again()),
   );
 </script>
@@ -66,15 +72,15 @@ const discard = (own: string): Promise<void> =>
 <template>
   <h1 class="unseen">{{ say(OFFLINE.heading) }}</h1>
   <p v-if="!isTeller" class="empty">{{ say(T.forTellers) }}</p>
-  <AskedPart v-else v-slot="{ value: { own, papers } }" :asked="asked">
+  <AskedPart v-else v-slot="{ value: { details, papers } }" :asked="asked">
     <OfflineForm
-      v-if="['announced', 'open', 'closed'].includes(own.state)"
+      v-if="['announced', 'open', 'closed'].includes(details.state)"
       v-bind="params.path"
-      :ended="own.state === 'closed'"
+      :ended="details.state === 'closed'"
     />
     <p v-else class="empty">{{ say(T.deskWhen) }}</p>
     <AskedPart v-slot="{ value: { until, waiting } }" :asked="entries">
-      <section v-if="own.state === 'open' || until" class="card">
+      <section v-if="details.state === 'open' || until" class="card">
         <h2>{{ say(OFFLINE.upload) }}</h2>
         <FolderPart v-bind="params.path" folder="offline" :name="say(OFFLINE.form)" />
         <h2>{{ say(OFFLINE.enter) }}</h2>
@@ -105,7 +111,7 @@ const discard = (own: string): Promise<void> =>
           <FormProblem :problem="problem" />
           <button type="submit" class="button main" :disabled="sending">{{ say(T.record) }}</button>
         </form>
-        <VerdictLine :verdict="last" />
+        <VerdictLine :verdict="lastVerdict" />
       </section>
       <section v-if="waiting.length > 0" class="card">
         <h2
@@ -113,10 +119,10 @@ const discard = (own: string): Promise<void> =>
           <button type="button" class="small-button" @click="refresh">{{ say(T.look) }}</button></h2
         >
         <ul class="lines">
-          <li v-for="one in waiting" :key="one.serial">
-            {{ one.serial }} · {{ say(one.tellers.length > 1 ? OFFLINE.differing : OFFLINE.waiting) }}
-            <small lang="zh-CN">{{ one.tellers.join('、') }}</small>
-            <button type="button" class="small-button apart" :disabled="sending" @click="discard(one.serial)">{{
+          <li v-for="pending in waiting" :key="pending.serial">
+            {{ pending.serial }} · {{ say(pending.tellers.length > 1 ? OFFLINE.differing : OFFLINE.waiting) }}
+            <small lang="zh-CN">{{ pending.tellers.join('、') }}</small>
+            <button type="button" class="small-button apart" :disabled="sending" @click="discard(pending.serial)">{{
               say(OFFLINE.discard)
             }}</button>
           </li>

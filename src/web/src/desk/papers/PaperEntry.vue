@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Takes one paper after another from the number keys alone: its area, then its marks. */
+/** Lets a teller enter the area and marks of each paper ballot using only the numeric keypad. */
 import { computed, nextTick, ref, useTemplateRef } from 'vue';
 import type { Said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
@@ -12,23 +12,26 @@ import { findAreaFault, listQuestions, readArea, readMarks, type Item, type Pape
 import { allEntered, answersHint, candidatesHint, paperNumber, T } from './words.ts';
 
 const { items, areas } = defineProps<{
-  items: readonly Item[] /** Those of the valid papers, in 0.01 m². */;
+  items: readonly Item[];
+  /** The areas of the valid ballots, in units of 0.01 m². */
   areas: readonly number[];
 }>();
-const expected = computed(() => areas.length);
+
+const expectedCount = computed(() => areas.length);
 const papers = defineModel<readonly Paper[]>({ required: true });
 const form = useTemplateRef<HTMLFormElement>('form');
-const typed = ref<string[]>([]);
-const fault = ref<{ field: number; words: Said }>();
-/** The paper that is being corrected. */
-const changed = ref<number>();
-const position = computed(() => changed.value ?? papers.value.length);
-const listed = ref(false);
+const inputs = ref<string[]>([]);
+const fieldError = ref<{ field: number; message: Said }>();
+/** The index of the ballot being corrected. */
+const editedIndex = ref<number>();
+const position = computed(() => editedIndex.value ?? papers.value.length);
+const isListOpen = ref(false);
 
 function hintOf(item: Item): Said {
   if (item.type === 'choice') return answersHint(listQuestions(item)[0]?.names ?? []);
   return item.type === 'matter' ? T.threeAnswers : item.vote === 'each' ? T.eachCandidate : candidatesHint(item.seats);
 }
+
 const fields = computed(() => [
   { label: say(T.area), hint: '' },
   ...items.map((item) => ({ label: item.title, hint: say(hintOf(item)) })),
@@ -37,6 +40,7 @@ const fields = computed(() => [
 function checkArea(text: string): Said | undefined {
   const area = readArea(text);
   if (!area) return T.badArea;
+
   const found = findAreaFault(
     area,
     areas,
@@ -45,9 +49,11 @@ function checkArea(text: string): Said | undefined {
   return found && (found === 'unknown' ? T.unknownArea : T.areaUsed);
 }
 
-function findFault(field: number): Said | undefined {
-  const [item, text] = [items[field - 1], typed.value[field] ?? ''];
+function validateField(field: number): Said | undefined {
+  const item = items[field - 1];
+  const text = inputs.value[field] ?? '';
   if (!item) return checkArea(text);
+
   const marks = readMarks(item, text);
   if (marks === 'too_many') return item.type === 'choice' ? T.onlyOne : T.tooMany;
   return marks === 'unreadable' ? T.badMarks : undefined;
@@ -59,62 +65,69 @@ function focus(field: number): void {
   input?.select();
 }
 
-/** Checks the fields up to this one and goes on: to the next field, or to the next paper. */
-function goOn(from: number): void {
+/** Validates all fields up to `from`, then moves to the next field or saves the ballot. */
+function advance(from: number): void {
   for (let field = 0; field <= from; field += 1) {
-    const words = findFault(field);
-    fault.value = words && { field, words };
-    if (words) {
+    const message = validateField(field);
+    fieldError.value = message && { field, message };
+    if (message) {
       playVerdict(false);
       return focus(field);
     }
   }
+
   if (from < items.length) return focus(from + 1);
-  papers.value = [...papers.value.slice(0, position.value), typed.value, ...papers.value.slice(position.value + 1)];
-  [typed.value, changed.value] = [[], undefined];
+
+  papers.value = [...papers.value.slice(0, position.value), inputs.value, ...papers.value.slice(position.value + 1)];
+  inputs.value = [];
+  editedIndex.value = undefined;
   playVerdict(true);
   focus(0);
 }
 
-async function change(index: number): Promise<void> {
-  [typed.value, changed.value, fault.value] = [[...(papers.value[index] ?? [])], index, undefined];
+async function editPaper(index: number): Promise<void> {
+  inputs.value = [...(papers.value[index] ?? [])];
+  editedIndex.value = index;
+  fieldError.value = undefined;
   await nextTick();
   focus(0);
 }
-const remove = (index: number): void => void (papers.value = papers.value.filter((_, own) => own !== index));
+
+const remove = (index: number): void =>
+  void (papers.value = papers.value.filter((_, otherIndex) => otherIndex !== index));
 </script>
 
 <template>
-  <form v-if="position < expected" ref="form" class="panel" novalidate @submit.prevent="goOn(items.length)">
-    <h3 aria-live="polite">{{ say(paperNumber(position + 1, expected)) }}</h3>
+  <form v-if="position < expectedCount" ref="form" class="panel" novalidate @submit.prevent="advance(items.length)">
+    <h3 aria-live="polite">{{ say(paperNumber(position + 1, expectedCount)) }}</h3>
     <p v-if="$route.params['poll'] === service.tourPoll" class="panel warn">{{ say(NEXT.demoCounts) }}</p>
     <p class="hint">{{ say(T.keys) }}</p>
     <TextField
       v-for="({ label, hint }, field) in fields"
       :key="field"
-      :model-value="typed[field] ?? ''"
+      :model-value="inputs[field] ?? ''"
       :label="label"
       :hint="hint"
-      :wrong="fault?.field === field ? say(fault.words) : ''"
-      @update:model-value="typed[field] = $event"
-      @keydown.enter.prevent="goOn(field)"
+      :wrong="fieldError?.field === field ? say(fieldError.message) : ''"
+      @update:model-value="inputs[field] = $event"
+      @keydown.enter.prevent="advance(field)"
     />
     <button type="submit" class="button">{{ say(T.add) }}</button>
   </form>
-  <p v-else class="panel good" role="status">✓ {{ say(allEntered(expected)) }}</p>
+  <p v-else class="panel good" role="status">✓ {{ say(allEntered(expectedCount)) }}</p>
   <FoldPart
     v-if="papers.length > 0"
     :title="say(T.entered)"
-    @toggle="listed = ($event.target as HTMLDetailsElement).open"
+    @toggle="isListOpen = ($event.target as HTMLDetailsElement).open"
   >
-    <ol v-if="listed" class="lines">
+    <ol v-if="isListOpen" class="lines">
       <li v-for="(paper, index) in papers" :key="index">
         <strong>{{ index + 1 }}.</strong> {{ paper.join(' | ') }}
         <button
           type="button"
           class="small-button"
           :aria-label="`${say(T.change)} ${index + 1}`"
-          @click="change(index)"
+          @click="editPaper(index)"
           >{{
             say(T.change)
           }}</button
@@ -122,7 +135,7 @@ const remove = (index: number): void => void (papers.value = papers.value.filter
         <button
           type="button"
           class="small-button"
-          :disabled="changed !== undefined"
+          :disabled="editedIndex !== undefined"
           :aria-label="`${say(T.remove)} ${index + 1}`"
           @click="remove(index)"
           >{{

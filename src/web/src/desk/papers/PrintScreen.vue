@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 印发纸质选票: gives each voter of a stair a paper and prints them; prints a torn one again. */
+/** Issues and prints paper ballots by stairwell, and reprints damaged ones. */
 import { shallowRef } from 'vue';
 import { ask, asRefused, type Schema } from '../../base/asked.ts';
 import { room } from '../../base/figures.ts';
@@ -29,24 +29,24 @@ const stairs = ask(async () => {
   // A flat whose owner is unknown gets no ballot, so it must not add a serial to the stock.
   const { doors } = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/doors', { params }));
   const unknown = doors.filter((door) => door.is_owner_unknown);
-  return slips.map((own) => {
-    const skipped = unknown.filter((door) => door.building === own.building && door.stair === own.stair);
-    return { ...own, voters: onPaper(own) + own.sent + own.not_sent + own.without - skipped.length };
+  return slips.map((stair) => {
+    const skipped = unknown.filter((door) => door.building === stair.building && door.stair === stair.stair);
+    return { ...stair, voters: onPaper(stair) + stair.sent + stair.not_sent + stair.without - skipped.length };
   });
 });
 const sheet = shallowRef<string>();
 const { sending, problem, send } = useForm();
 
-/** The service makes so many serials at once. */
-const AT_ONCE = 500;
-const SPARE = 20;
+/** The maximum number of serials that the service creates per request. */
+const MAX_BATCH_SIZE = 500;
+const SPARE_COUNT = 20;
 
 async function addStock(count: number): Promise<void> {
-  for (let left = count; left > 0; left -= AT_ONCE) {
+  for (let remaining = count; remaining > 0; remaining -= MAX_BATCH_SIZE) {
     await read(
       api.POST('/api/v1/communities/{community}/polls/{poll}/papers', {
         params,
-        body: { count: Math.min(left, AT_ONCE) },
+        body: { count: Math.min(remaining, MAX_BATCH_SIZE) },
       }),
     );
   }
@@ -65,7 +65,7 @@ async function issue(body: Schema<'NewIssue'>): Promise<boolean> {
   return true;
 }
 
-async function show(body: Schema<'VotersAsked'>): Promise<void> {
+async function showBallots(body: Schema<'VotersAsked'>): Promise<void> {
   sheet.value = await read(
     api.POST('/api/v1/communities/{community}/polls/{poll}/papers/forms', { params, body, parseAs: 'text' }),
   );
@@ -77,9 +77,10 @@ const printStair = ({ building, stair, voters }: Schema<'SlipsOfStair'> & { vote
     // Another teller may use the new stock first.
     while (!(await issue({ building, stair, boxes: true })))
       await addStock(Math.max(1, voters - (asked.value?.papers.balance.unused ?? 0)));
-    await show({ building, stair });
+    await showBallots({ building, stair });
   });
-const page = ({ q, cursor }: ListQuery) =>
+
+const loadPage = ({ q, cursor }: ListQuery) =>
   read(
     api.GET('/api/v1/communities/{community}/polls/{poll}/papers/list', {
       params: { ...params, query: { ...(q && { q }), ...(cursor && { cursor }), count: true } },
@@ -90,10 +91,10 @@ const page = ({ q, cursor }: ListQuery) =>
 <template>
   <h1 class="unseen">{{ say(T.print) }}</h1>
   <p v-if="!isTeller" class="empty">{{ say(T.forTellers) }}</p>
-  <AskedPart v-else v-slot="{ value: { own, papers } }" :asked="asked">
+  <AskedPart v-else v-slot="{ value: { details, papers } }" :asked="asked">
     <FormProblem :problem="problem" />
     <AskedPart v-slot="{ value }" :asked="stairs">
-      <p v-if="value.length === 0 || !['announced', 'open'].includes(own.state)" class="empty">{{
+      <p v-if="value.length === 0 || !['announced', 'open'].includes(details.state)" class="empty">{{
         say(T.printWhen)
       }}</p>
       <section v-else class="card">
@@ -126,7 +127,7 @@ const page = ({ q, cursor }: ListQuery) =>
           </tbody>
         </table>
         <p class="actions"
-          ><button type="button" class="button" :disabled="sending" @click="send(() => addStock(SPARE))">{{
+          ><button type="button" class="button" :disabled="sending" @click="send(() => addStock(SPARE_COUNT))">{{
             say(T.spare)
           }}</button></p
         >
@@ -138,7 +139,7 @@ const page = ({ q, cursor }: ListQuery) =>
       <ListFrame
         :key="JSON.stringify(papers.balance)"
         v-slot="{ rows }"
-        :page="page"
+        :page="loadPage"
         :search="say(T.search)"
         :sheet="{ path: `/api/v1/communities/${community}/polls/${poll}/papers/list`, name: say(T.ballots) }"
       >
@@ -161,7 +162,7 @@ const page = ({ q, cursor }: ListQuery) =>
                     type="button"
                     class="small-button"
                     :disabled="sending"
-                    @click="send(() => show({ number }))"
+                    @click="send(() => showBallots({ number }))"
                     >{{
                       say(T.again)
                     }}</button

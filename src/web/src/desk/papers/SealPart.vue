@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** From two entries that agree to the sealed sheet: print, sign, upload, and the other teller's look at it. */
+/** Once both counts agree, the tellers print, sign and upload the count sheet, then review and seal it. */
 import { ref, shallowRef } from 'vue';
 import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
@@ -15,38 +15,39 @@ import { linkTo } from '../link.ts';
 import SheetView from '../parts/SheetView.vue';
 import { T } from './words.ts';
 
-const { community, poll, papers, acts } = defineProps<{
+const { community, poll, papers, isTeller } = defineProps<{
   community: string;
   poll: string;
-  papers: Schema<'Papers'> /** Whether a teller is looking. */;
-  acts: boolean;
-  /** Whether the opening of the boxes has no photo yet. */
-  lacksPhotos: boolean;
+  papers: Schema<'Papers'>;
+  isTeller: boolean;
+  /** Whether photos of the box opening are still missing. */
+  needsPhotos: boolean;
 }>();
 const emit = defineEmits<{ done: [] }>();
+
 const params = { path: { community, poll } };
 const { sending, problem, wrong, send } = useForm();
 const sheet = shallowRef<string>();
-/** The digest of the upload that was looked at: only that one can be sealed. */
-const seen = ref<string>();
+/** The digest of the upload that the user reviewed. Only that upload can be sealed. */
+const reviewedDigest = ref<string>();
 const reason = ref('');
 const sealsWithoutPhotos = ref(false);
 
-const change = (request: () => Promise<unknown>): Promise<void> => send(() => request().then(() => emit('done')));
+const sendChange = (request: () => Promise<unknown>): Promise<void> => send(() => request().then(() => emit('done')));
+
 const print = (): Promise<void> =>
-  send(
-    async () =>
-      void (sheet.value = await read(
-        api.GET('/api/v1/communities/{community}/polls/{poll}/papers/sheet', { params, parseAs: 'text' }),
-      )),
-  );
+  send(async () => {
+    sheet.value = await read(
+      api.GET('/api/v1/communities/{community}/polls/{poll}/papers/sheet', { params, parseAs: 'text' }),
+    );
+  });
 
 async function upload(event: Event): Promise<void> {
   const input = event.target as HTMLInputElement;
   const file = input.files?.[0];
   const headers = { 'Content-Type': 'application/octet-stream' };
   if (file)
-    await change(() =>
+    await sendChange(() =>
       api.PUT('/api/v1/communities/{community}/polls/{poll}/papers/scan', {
         params,
         headers,
@@ -56,17 +57,20 @@ async function upload(event: Event): Promise<void> {
     );
   input.value = '';
 }
-const look = (): Promise<void> =>
+
+const downloadScan = (): Promise<void> =>
   send(async () => {
     const { scan } = papers;
     const file = await download(`/api/v1/communities/${community}/polls/${poll}/papers/scan`);
     saveBytes(file, `${say(T.sheet)}.${file.type.split('/')[1]}`);
-    seen.value = scan;
+    reviewedDigest.value = scan;
   });
+
 const seal = (scan: string): Promise<void> =>
-  change(() => api.POST('/api/v1/communities/{community}/polls/{poll}/papers/seal', { params, body: { scan } }));
-const beginAnew = (): Promise<void> =>
-  change(() =>
+  sendChange(() => api.POST('/api/v1/communities/{community}/polls/{poll}/papers/seal', { params, body: { scan } }));
+
+const restartCount = (): Promise<void> =>
+  sendChange(() =>
     api.POST('/api/v1/communities/{community}/polls/{poll}/papers/begin-anew', {
       params,
       body: { reason: reason.value },
@@ -79,12 +83,12 @@ const beginAnew = (): Promise<void> =>
     >✓ {{ papers.sealed_at ? say(T.sealed) + say(moment(papers.sealed_at)) : say(T.agreed) }}</p
   >
   <FormProblem :problem="problem" />
-  <p v-if="papers.sealed_at || !acts" class="actions">
+  <p v-if="papers.sealed_at || !isTeller" class="actions">
     <RouterLink v-if="papers.sealed_at" class="button main" :to="linkTo('result', community, poll)">{{
       say(T.toResult)
     }}</RouterLink>
     <button type="button" class="button" :disabled="sending" @click="print">{{ say(T.printSheet) }}</button>
-    <button v-if="papers.scan" type="button" class="button" :disabled="sending" @click="look">{{
+    <button v-if="papers.scan" type="button" class="button" :disabled="sending" @click="downloadScan">{{
       say(T.lookAtScan)
     }}</button>
   </p>
@@ -110,27 +114,27 @@ const beginAnew = (): Promise<void> =>
       </li>
       <li>
         <p>{{ say(T.sealHow) }}</p>
-        <div v-if="lacksPhotos && papers.scan" class="panel warn">
+        <div v-if="needsPhotos && papers.scan" class="panel warn">
           <p>{{ say(T.photosFirst) }}</p>
           <TickField v-model="sealsWithoutPhotos">{{ say(T.withoutPhotos) }}</TickField>
         </div>
-        <p v-if="papers.scan && seen === papers.scan">{{ say(T.scanSaved) }}</p>
+        <p v-if="papers.scan && reviewedDigest === papers.scan">{{ say(T.scanSaved) }}</p>
         <p v-if="papers.scan" class="actions">
           <button
             type="button"
             class="button"
-            :class="{ main: seen !== papers.scan }"
+            :class="{ main: reviewedDigest !== papers.scan }"
             :disabled="sending"
-            @click="look"
+            @click="downloadScan"
             >{{
               say(T.lookAtScan)
             }}</button
           >
           <button
-            v-if="seen === papers.scan"
+            v-if="reviewedDigest === papers.scan"
             type="button"
             class="button main"
-            :disabled="sending || (lacksPhotos && !sealsWithoutPhotos)"
+            :disabled="sending || (needsPhotos && !sealsWithoutPhotos)"
             @click="seal(papers.scan)"
             >{{
               say(T.seal)
@@ -141,7 +145,7 @@ const beginAnew = (): Promise<void> =>
       </li>
     </ol>
     <FoldPart :title="say(T.anew)">
-      <form @submit.prevent="beginAnew">
+      <form @submit.prevent="restartCount">
         <TextField v-model="reason" :label="say(T.why)" :wrong="wrong['reason']" />
         <button type="submit" class="button danger" :disabled="sending">{{ say(T.beginAnew) }}</button>
       </form>

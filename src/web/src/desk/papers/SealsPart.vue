@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 封箱: two tellers confirm when each box was sealed and how many envelopes it held. */
+/** Lets two tellers confirm when each ballot box was sealed and how many envelopes it held. */
 import { computed, reactive } from 'vue';
 import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
@@ -18,12 +18,12 @@ const path = { community: poll.community, poll: poll.id };
 
 const nextName = (known: readonly string[]): string => poll.contact?.boxes?.find((name) => !known.includes(name)) ?? '';
 const names = computed(() => seals.map(({ box }) => box));
-/** Once a box is confirmed, scanning its envelopes is the main work. */
-const isFirst = computed(() => seals.every(({ tellers }) => tellers.length < 2));
+/** These buttons are highlighted until a box is confirmed. After that, scanning is the primary action. */
+const isFirstBox = computed(() => seals.every(({ tellers }) => tellers.length < 2));
 const fields = reactive({ box: nextName(names.value), sealed: closeOf(poll) ?? '', envelopes: '', isShown: false });
 
-/** What this teller has said here, and so cannot confirm. */
-const stated = reactive(new Set<string>());
+/** The entries that this teller submitted, which the other teller must confirm. */
+const ownEntries = reactive(new Set<string>());
 const keyOf = ({ box, sealed_at, envelopes }: Schema<'NewBoxSeal'>): string =>
   JSON.stringify([box.trim(), Date.parse(sealed_at), envelopes]);
 
@@ -34,11 +34,13 @@ const confirm = ({ box, sealed_at, envelopes }: Schema<'NewBoxSeal'>): Promise<v
       params: { path },
       body: { box, sealed_at, envelopes },
     });
-    stated.add(keyOf({ box, sealed_at, envelopes }));
+
+    ownEntries.add(keyOf({ box, sealed_at, envelopes }));
     Object.assign(fields, { box: nextName([...names.value, box]), envelopes: '', isShown: false });
     emit('changed');
   });
-const describe = (): Promise<void> =>
+
+const submitEntry = (): Promise<void> =>
   confirm({ box: fields.box, sealed_at: fields.sealed, envelopes: readCount(fields.envelopes) ?? 0 });
 </script>
 
@@ -52,10 +54,10 @@ const describe = (): Promise<void> =>
         <small lang="zh-CN">{{ seal.tellers.join('、') }}</small>
         <template v-if="seal.tellers.length < 2">
           <button
-            v-if="!stated.has(keyOf(seal))"
+            v-if="!ownEntries.has(keyOf(seal))"
             type="button"
             class="button apart"
-            :class="{ main: isFirst && !fields.isShown }"
+            :class="{ main: isFirstBox && !fields.isShown }"
             :disabled="sending"
             @click="confirm(seal)"
             >{{
@@ -74,7 +76,7 @@ const describe = (): Promise<void> =>
       </li>
     </ul>
     <FormProblem :problem="problem" />
-    <form v-if="fields.isShown || seals.length === 0" @submit.prevent="describe">
+    <form v-if="fields.isShown || seals.length === 0" @submit.prevent="submitEntry">
       <div class="grid halves">
         <TextField v-model="fields.box" :label="say(SEALS.box)" :most="64" :wrong="wrong['box']" />
         <TextField
@@ -87,7 +89,7 @@ const describe = (): Promise<void> =>
       </div>
       <p class="hint">{{ say(SEALS.sealedHint) }}</p>
       <p class="actions">
-        <button type="submit" class="button" :class="{ main: isFirst }" :disabled="sending">{{
+        <button type="submit" class="button" :class="{ main: isFirstBox }" :disabled="sending">{{
           say(SEALS.describe)
         }}</button>
         <button type="button" class="button" @click="$emit('changed')">{{ say(SEALS.look) }}</button>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One teller's count: the piles, the votes, and the totals that are handed in. */
+/** The form in which one teller counts the envelopes, enters the votes and submits the totals. */
 import { computed } from 'vue';
 import { ask, type Schema } from '../../base/asked.ts';
 import { area } from '../../base/figures.ts';
@@ -25,14 +25,16 @@ const { community, poll, items, papers, draft } = defineProps<{
   draft: Draft<CountFields>;
 }>();
 const emit = defineEmits<{ done: [] }>();
+
 const { fields } = draft;
 const paperAreas = ask(() =>
   read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers/areas', { params: { path: { community, poll } } })),
 );
+
 const PILES = ['valid', 'void', 'duplicate', 'unused'] as const;
 type Pile = (typeof PILES)[number];
-const SIDES = ['people', 'area'] as const;
-const ways = computed(
+const MEASURES = ['people', 'area'] as const;
+const entryMethods = computed(
   () =>
     [
       { value: 'papers', name: say(T.byPaper) },
@@ -46,7 +48,8 @@ const counted = computed(() =>
     : readTotals(items, fields.totals),
 );
 const questions = computed(() => listLines(items, counted.value.totals));
-const differs = (pointer: string): boolean => papers.differences.some((own) => `${own}/`.startsWith(`${pointer}/`));
+const differs = (pointer: string): boolean =>
+  papers.differences.some((difference) => `${difference}/`.startsWith(`${pointer}/`));
 const differing = computed(() =>
   questions.value.flatMap(({ title, lines }) =>
     lines.filter(({ pointer }) => differs(pointer)).map((line) => ({ title, ...line })),
@@ -54,17 +57,20 @@ const differing = computed(() =>
 );
 
 const { sending, problem, wrong, key, send } = useForm();
-const faultOf = (pointer: string): string | undefined =>
+const findLineError = (pointer: string): string | undefined =>
   counted.value.unreadable.includes(pointer) ? say(T.badNumber) : wrong[`questions${pointer}`];
-// The desk prints no paper for a spare serial, so a teller has none to count.
+
+// Spare serials are never printed, so the teller cannot count them and the number is prefilled.
 const pileText = (kind: Pile): string => fields.piles[kind] ?? (kind === 'unused' ? String(papers.balance.unused) : '');
-// A pile that cannot be read counts as 0, and the service says so if there is one.
+// Unreadable input is sent as 0. The service reports an error if it expects a different number.
 const pile = (kind: Pile): number => readCount(pileText(kind)) ?? 0;
-function faultOfPile(kind: Pile): string | undefined {
+
+function findPileError(kind: Pile): string | undefined {
   if (kind !== 'unused') return wrong[`pile/${kind}`];
   return pile(kind) === papers.balance.unused ? undefined : say(askForUnused(papers.balance.unused));
 }
-const handIn = (): Promise<void> =>
+
+const submitCount = (): Promise<void> =>
   send(async () => {
     const body = {
       pile: { valid: pile('valid'), void: pile('void'), duplicate: pile('duplicate'), unused: pile('unused') },
@@ -76,6 +82,7 @@ const handIn = (): Promise<void> =>
         body,
       }),
     );
+
     fields.round = papers.round;
     emit('done');
   });
@@ -101,7 +108,7 @@ const handIn = (): Promise<void> =>
         :label="say(BALANCE[kind])"
         inputmode="numeric"
         optional
-        :wrong="faultOfPile(kind)"
+        :wrong="findPileError(kind)"
         @update:model-value="fields.piles[kind] = $event"
       />
     </div>
@@ -109,7 +116,7 @@ const handIn = (): Promise<void> =>
   </section>
   <section class="card">
     <h2>{{ say(T.votes) }}</h2>
-    <ChoiceField v-model="fields.how" class="inline" :label="say(T.how)" :choices="ways" />
+    <ChoiceField v-model="fields.how" class="inline" :label="say(T.how)" :choices="entryMethods" />
     <template v-if="fields.how === 'papers'">
       <p class="hint">{{ say(T.staysHere) }}</p>
       <AskedPart v-slot="{ value: { areas } }" :asked="paperAreas">
@@ -124,40 +131,48 @@ const handIn = (): Promise<void> =>
         <caption lang="zh-CN">{{ title }}</caption>
         <thead>
           <tr
-            ><td></td><th v-for="side in SIDES" :key="side" scope="col" class="number">{{ say(T[side]) }}</th></tr
+            ><td></td
+            ><th v-for="measure in MEASURES" :key="measure" scope="col" class="number">{{ say(T[measure]) }}</th></tr
           >
         </thead>
         <tbody>
           <tr v-for="{ pointer, name, weight } in lines" :key="pointer" :class="{ chosen: differs(pointer) }">
             <th scope="row"
-              >{{ say(name) }} <span v-if="faultOf(pointer)" class="complaint">✗ {{ faultOf(pointer) }}</span></th
+              >{{ say(name) }}
+              <span v-if="findLineError(pointer)" class="complaint">✗ {{ findLineError(pointer) }}</span></th
             >
-            <td v-for="side in SIDES" :key="side" class="number">
+            <td v-for="measure in MEASURES" :key="measure" class="number">
               <input
                 v-if="fields.how === 'totals'"
-                v-model="fields.totals[`${pointer}/${side}`]"
+                v-model="fields.totals[`${pointer}/${measure}`]"
                 type="text"
                 inputmode="decimal"
                 placeholder="0"
-                :aria-label="`${title} ${say(name)} ${say(T[side])}`"
+                :aria-label="`${title} ${say(name)} ${say(T[measure])}`"
               />
-              <template v-else>{{ side === 'area' ? say(area(weight.area)) : weight.people }}</template>
+              <template v-else>{{ measure === 'area' ? say(area(weight.area)) : weight.people }}</template>
             </td>
           </tr>
         </tbody>
       </table>
       <p
-        v-for="own in [faultOf(`/${index}`), faultOf(`/${index}/options`)].filter(Boolean)"
-        :key="own!"
+        v-for="message in [findLineError(`/${index}`), findLineError(`/${index}/options`)].filter(Boolean)"
+        :key="message!"
         class="complaint"
-        >✗ {{ own }}</p
+        >✗ {{ message }}</p
       >
     </div>
     <FormProblem :problem="problem" />
     <p class="actions"
-      ><button type="button" class="button main" :disabled="sending || counted.unreadable.length > 0" @click="handIn">{{
-        say(T.handIn)
-      }}</button></p
+      ><button
+        type="button"
+        class="button main"
+        :disabled="sending || counted.unreadable.length > 0"
+        @click="submitCount"
+        >{{
+          say(T.handIn)
+        }}</button
+      ></p
     >
   </section>
 </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Who counts the paper ballots of a poll, and whether they are enough. */
+/** Lists a poll's tellers and warns if there are fewer than two. */
 import { said } from '../../audit/said.ts';
 import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';

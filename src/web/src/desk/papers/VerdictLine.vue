@@ -1,12 +1,12 @@
 <script setup lang="ts">
-/** What became of the last envelope, large enough to be read from the scanner. */
+/** Shows the result of the last scan in text large enough to read from a distance. */
 import { useTemplateRef, watch } from 'vue';
 import { say } from '../../base/lang.ts';
 import type { Verdict } from './scans.ts';
 
 const { verdict } = defineProps<{ verdict: (Verdict & { readonly serial: string }) | undefined }>();
 const line = useTemplateRef<HTMLElement>('line');
-// The teller has to see each verdict: one that lies below the window could lose its envelope.
+// Scroll each result into view, or the teller could miss a rejected envelope.
 watch(
   () => verdict,
   (shown) => {

@@ -1,6 +1,4 @@
-/**
- * What a teller has counted so far. It stays after handing in, so that a difference is corrected and not typed anew.
- */
+/** A teller's count in progress. It is kept after submission so that a mismatch can be fixed without retyping. */
 import { useDraft, type Draft } from '../draft.ts';
 import { session } from '../session.ts';
 import type { Paper } from './tally.ts';
@@ -9,9 +7,9 @@ export interface CountFields {
   piles: Record<string, string>;
   how: 'papers' | 'totals' | '';
   papers: readonly Paper[];
-  /** By JSON pointer. */
+  /** Manually entered totals, keyed by JSON pointer. */
   totals: Record<string, string>;
-  /** The round in which it was handed in last. */
+  /** The round in which the count was last submitted. */
   round: number;
 }
 

@@ -1,4 +1,4 @@
-/** A poll with the state of its paper ballots. */
+/** Loads a poll and the state of its paper ballots. */
 import { computed } from 'vue';
 import { ask } from '../../base/asked.ts';
 import { api, read } from '../client.ts';
@@ -8,12 +8,13 @@ import './papers.css';
 export function usePapers(community: string, poll: string) {
   const params = { path: { community, poll } };
   const asked = ask(async () => {
-    const [own, papers] = await Promise.all([
+    const [details, papers] = await Promise.all([
       read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params })),
       read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers', { params })),
     ]);
-    return { own, papers };
+    return { details, papers };
   });
+
   const place = usePlace();
   return { params, asked, isTeller: computed(() => rolesIn(place.community.value).includes('teller')) };
 }

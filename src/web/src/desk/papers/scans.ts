@@ -1,7 +1,4 @@
-/**
- * Sends scanned serials one after another. A scanner is faster than the network, and no scan may be lost or sent as
- * two.
- */
+/** Queues scanned serials and sends each exactly once, because a scanner is faster than the network. */
 import { computed, ref, shallowRef, watch } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { asRefused, type Schema } from '../../base/asked.ts';
@@ -15,11 +12,11 @@ import { STATES, T } from './words.ts';
 
 interface Scan {
   readonly serial: string;
-  /** Missing for a paper that is handed to its owner. */
+  /** The condition of a returned envelope. Omitted when a ballot is being handed to its owner. */
   readonly envelope?: Schema<'EnvelopeSeen'>;
-  /** After the voting: the sealed box in which the envelope lay. */
+  /** The sealed box that held the envelope. Set only after voting has ended. */
   readonly box?: string;
-  /** Stays the same when a scan is sent again after a lost answer. */
+  /** The idempotency key, which is reused when the scan is retried. */
   readonly key: string;
 }
 
@@ -31,21 +28,21 @@ export interface Verdict {
   readonly advice?: Said;
 }
 
-/** Verdicts that stay on the screen. */
-const SHOWN = 50;
+/** How many earlier scan results stay on the screen. */
+const MAX_HISTORY = 50;
 
-/** `findOnlyBox` reads the boxes anew, and names the confirmed one if there is just one. */
+/** `findOnlyBox` reloads the ballot boxes and returns a name if exactly one box has been confirmed. */
 export function useScans(
   path: { community: string; poll: string },
-  recorded: () => Promise<void>,
+  onRecorded: () => Promise<void>,
   findOnlyBox?: () => Promise<string | undefined>,
 ) {
   const { fields } = useDraft<{ waiting: Scan[] }>(`scans/${path.poll}/${session.me?.id}`, { waiting: [] });
   const verdicts = shallowRef<readonly (Scan & Verdict)[]>([]);
   const sending = ref(false);
 
-  /** `undefined` if the service did not decide. */
-  async function judge({ serial, envelope, box, key }: Scan): Promise<Verdict | undefined> {
+  /** Submits a scan. Returns `undefined` after a temporary failure, so that the scan can be retried. */
+  async function submitScan({ serial, envelope, box, key }: Scan): Promise<Verdict | undefined> {
     const params = { path, header: { 'Idempotency-Key': key } };
     try {
       if (!envelope) {
@@ -54,6 +51,7 @@ export function useScans(
         );
         return { good: true, word: STATES.handed_over, flat: room(address) };
       }
+
       const {
         fate,
         address,
@@ -64,7 +62,8 @@ export function useScans(
           body: { serial, envelope, ...(box && { box }) },
         }),
       );
-      // The service offers a new paper for these faults, but a box is only emptied after voting has ended.
+
+      // The service's message offers a replacement ballot, but boxes are emptied only after voting has ended.
       if (box && fate === 'void' && ['unsigned', 'torn', 'spoiled'].includes(envelope))
         return { good: false, word: STATES[fate], flat: room(address), advice: T.voidAfterClose };
 
@@ -72,13 +71,16 @@ export function useScans(
     } catch (reason) {
       const { code, status, message } = asRefused(reason);
       if (code === 'offline' || status === 429 || status >= 500) return undefined;
+
       // The second teller may have confirmed the box since this page read it.
       const onlyBox = code === 'enter_by_two' && !box && envelope ? await findOnlyBox?.() : undefined;
-      if (onlyBox && envelope) return judge({ serial, envelope, box: onlyBox, key: `${key}-box` });
-      // The service's words cover the count sheet too, and whoever printed the papers often means to hand this one out.
+      if (onlyBox && envelope) return submitScan({ serial, envelope, box: onlyBox, key: `${key}-box` });
+
+      // Replace the service's generic message. The teller who printed the ballot often meant to record a hand-over.
       if (code === 'paper_same_hand' && envelope) return { good: false, word: T.refused, advice: T.sameHand };
+
       const wasRecorded = code === 'paper_returned';
-      // A box also holds the envelopes that were recorded before they went in.
+      // It is normal for a box to contain envelopes that were recorded before they were put in.
       return {
         good: wasRecorded && Boolean(box),
         word: wasRecorded ? T.recordedBefore : T.refused,
@@ -89,16 +91,19 @@ export function useScans(
 
   async function sendWaiting(): Promise<void> {
     if (sending.value) return;
+
     sending.value = true;
     for (let scan = fields.waiting[0]; scan; scan = fields.waiting[0]) {
-      const verdict = await judge(scan);
+      const verdict = await submitScan(scan);
       playVerdict(verdict?.good ?? false);
       if (!verdict) break;
+
       fields.waiting.shift();
-      verdicts.value = [{ ...scan, ...verdict }, ...verdicts.value.slice(0, SHOWN)];
+      verdicts.value = [{ ...scan, ...verdict }, ...verdicts.value.slice(0, MAX_HISTORY)];
     }
     sending.value = false;
-    if (fields.waiting.length === 0) await recorded();
+
+    if (fields.waiting.length === 0) await onRecorded();
   }
 
   watch(isClockDoubted, (isDoubted) => isDoubted || sendWaiting());
@@ -106,7 +111,7 @@ export function useScans(
   return {
     verdicts,
     /** Serials that could not be sent. */
-    stuck: computed(() => (sending.value ? [] : fields.waiting.map(({ serial }) => serial))),
+    unsent: computed(() => (sending.value ? [] : fields.waiting.map(({ serial }) => serial))),
     sendWaiting,
     add: (scan: Omit<Scan, 'key'>): void => {
       fields.waiting.push({ ...scan, key: randomKey() });

@@ -19,7 +19,7 @@ export const SCREENS: readonly Screen[] = [
   {
     path: 'offline',
     of: 'poll',
-    name: said('断网补录', 'Enter afterwards'),
+    name: said('断网补录', 'Offline entries'),
     roles: ['teller'],
     load: () => import('./OfflineScreen.vue'),
   },

@@ -1,15 +1,18 @@
-/** A teller looks at the envelopes, not at the screen: one high tone says go on, two low ones say stop. */
+/** Plays one high tone for success and two low tones for an error, so that tellers need not watch the screen. */
 let audio: AudioContext | undefined;
 
-export function playVerdict(good: boolean): void {
+export function playVerdict(isSuccess: boolean): void {
   if (!('AudioContext' in window)) return;
+
   audio ??= new AudioContext();
-  for (const start of good ? [0] : [0, 0.3]) {
-    const [tone, volume] = [audio.createOscillator(), audio.createGain()];
-    tone.frequency.value = good ? 880 : 330;
+  for (const start of isSuccess ? [0] : [0, 0.3]) {
+    const tone = audio.createOscillator();
+    const volume = audio.createGain();
+    tone.frequency.value = isSuccess ? 880 : 330;
     volume.gain.value = 0.3;
+
     tone.connect(volume).connect(audio.destination);
     tone.start(audio.currentTime + start);
-    tone.stop(audio.currentTime + start + (good ? 0.1 : 0.2));
+    tone.stop(audio.currentTime + start + (isSuccess ? 0.1 : 0.2));
   }
 }

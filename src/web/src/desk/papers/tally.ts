@@ -6,13 +6,13 @@ export type Item = Schema<'PollItem'>;
 export type Weight = Schema<'PaperWeight'>;
 export type Counted = Schema<'PaperCounted'>;
 
-/** A paper as typed: its area, then the marks of each item. */
+/** The text entered for one ballot: its area, followed by the marks for each agenda item. */
 export type Paper = readonly string[];
 
-/** The chosen answers to each question of an item, from 0. */
+/** The zero-based indexes of the chosen answers, for each question of an agenda item. */
 type Marks = readonly (readonly number[])[] | 'blank' | 'invalid';
 
-/** One question of the election. A committee whose candidates are voted on singly has one for each. */
+/** One question on the ballot. If candidates are voted on individually, each has their own question. */
 export interface Question {
   readonly title: string;
   /** The numbered candidates or answers of a choice; `undefined` where the answers are for, against and abstain. */
@@ -25,26 +25,27 @@ export function listQuestions(item: Item): Question[] {
   if (item.type === 'matter') return [{ title: item.title, names: undefined }];
   if (item.type === 'choice')
     return [{ title: item.title, names: numbered([...item.offers.map(({ name }) => name), ...NONE_ABSTAIN]) }];
+
   const names = numbered(item.candidates.map(({ name }) => name));
   return item.vote === 'each'
     ? names.map((name) => ({ title: `${item.title} ${name}`, names: undefined }))
     : [{ title: item.title, names }];
 }
 
-/** Chinese keyboards type full-width digits, and 。 for a point. */
-const plain = (text: string): string => text.normalize('NFKC').replace(/。/g, '.').trim();
+/** Converts the full-width digits and full stops produced by Chinese input methods to ASCII. */
+const normalizeInput = (text: string): string => text.normalize('NFKC').replace(/。/g, '.').trim();
 
 export const readCount = (text: string): number | undefined =>
-  /^\d{1,6}$/.test(plain(text)) ? Number(plain(text)) : undefined;
+  /^\d{1,6}$/.test(normalizeInput(text)) ? Number(normalizeInput(text)) : undefined;
 
 export function readArea(text: string): number | undefined {
-  const [, whole, fraction = ''] = /^(\d{1,9})(?:\.(\d{0,2}))?$/.exec(plain(text)) ?? [];
+  const [, whole, fraction = ''] = /^(\d{1,9})(?:\.(\d{0,2}))?$/.exec(normalizeInput(text)) ?? [];
   return whole === undefined ? undefined : Number(whole + fraction.padEnd(2, '0'));
 }
 
 /**
- * Why a paper with this area cannot be one of the valid papers, whose areas are `areas`, beside the `others` that are
- * entered.
+ * Checks an entered area against the `areas` of the valid ballots. Returns `unknown` if no ballot has that area, and
+ * `used` if all such ballots are already among the `others` entered.
  */
 export function findAreaFault(
   area: number,
@@ -56,38 +57,42 @@ export function findAreaFault(
   return others.filter(([typed = '']) => readArea(typed) === area).length >= expected ? 'used' : undefined;
 }
 
-/**
- * Reads what a teller typed for one item. Too many ticks are not made invalid here: they may be a slip of the finger.
- */
+/** Parses the marks entered for one item. An overvote may be a typo, so it is reported instead of marked invalid. */
 export function readMarks(item: Item, typed: string): Marks | 'too_many' | 'unreadable' {
-  const text = plain(typed);
+  const text = normalizeInput(typed);
   if (text === '0') return 'blank';
   if (text === '-') return 'invalid';
   if (!/^\d[\d ,.、]*$/.test(text)) return 'unreadable';
+
   const questions = listQuestions(item);
   const answers = questions[0]?.names?.length ?? 3;
-  // With fewer than ten answers the digits need nothing between them.
+  // With fewer than ten options, the digits need no separators.
   const chosen = (text.match(answers < 10 ? /\d/g : /\d+/g) ?? []).map((digits) => Number(digits) - 1);
   if (chosen.some((answer) => answer < 0 || answer >= answers)) return 'unreadable';
+
   if (item.type === 'matter' || (item.type === 'committee' && item.vote === 'each'))
     return chosen.length === questions.length ? chosen.map((answer) => [answer]) : 'unreadable';
+
   if (new Set(chosen).size < chosen.length) return 'unreadable';
   return chosen.length > (item.type === 'choice' ? 1 : item.seats) ? 'too_many' : [chosen];
 }
 
-/** The totals of each question. Throws if a paper cannot be read: the form takes no such paper. */
+/** Totals the ballots for each question. Throws on an unreadable ballot, which the form never accepts. */
 export function addPapers(items: readonly Item[], papers: readonly Paper[]): Counted[] {
   return items.flatMap((item, index) => {
-    const read = papers.map((paper) => {
-      const [area, marks] = [readArea(paper[0] ?? ''), readMarks(item, paper[index + 1] ?? '')];
+    const parsed = papers.map((paper) => {
+      const area = readArea(paper[0] ?? '');
+      const marks = readMarks(item, paper[index + 1] ?? '');
       if (area === undefined || marks === 'too_many' || marks === 'unreadable')
         throw new Error('a paper that cannot be read');
       return { area, marks };
     });
-    const sum = (has: (marks: Marks) => boolean): Weight => {
-      const own = read.filter(({ marks }) => has(marks));
-      return { people: own.length, area: own.reduce((all, { area }) => all + area, 0) };
+
+    const sum = (predicate: (marks: Marks) => boolean): Weight => {
+      const matching = parsed.filter(({ marks }) => predicate(marks));
+      return { people: matching.length, area: matching.reduce((all, { area }) => all + area, 0) };
     };
+
     return listQuestions(item).map(({ names }, question) => ({
       options: Array.from({ length: names?.length ?? 3 }, (_, answer) =>
         sum((marks) => typeof marks !== 'string' && (marks[question] ?? []).includes(answer)),
@@ -100,8 +105,8 @@ export function addPapers(items: readonly Item[], papers: readonly Paper[]): Cou
 }
 
 /**
- * Totals that a teller typed, by their JSON pointers (`/0/options/1/area`). Empty fields are 0; `unreadable` names the
- * wrong ones.
+ * Parses manually entered totals, keyed by JSON pointer (`/0/options/1/area`). Empty fields count as 0, and
+ * `unreadable` lists the lines that could not be parsed.
  */
 export function readTotals(
   items: readonly Item[],
@@ -109,10 +114,12 @@ export function readTotals(
 ): { totals: Counted[]; unreadable: string[] } {
   const unreadable: string[] = [];
   const weight = (line: string): Weight => {
-    const [people, area] = [readCount(typed[`${line}/people`] || '0'), readArea(typed[`${line}/area`] || '0')];
+    const people = readCount(typed[`${line}/people`] || '0');
+    const area = readArea(typed[`${line}/area`] || '0');
     if (people === undefined || area === undefined) unreadable.push(line);
     return { people: people ?? 0, area: area ?? 0 };
   };
+
   const totals = addPapers(items, []).map(({ options }, question) => ({
     options: options.map((_, answer) => weight(`/${question}/options/${answer}`)),
     valid: weight(`/${question}/valid`),

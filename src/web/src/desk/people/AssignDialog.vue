@@ -1,12 +1,10 @@
 <script setup lang="ts">
-/** The buildings of a canvasser. */
+/** Assigns buildings to a canvasser. */
 import { ref } from 'vue';
 import { Refused } from '../../base/api.ts';
 import type { Schema } from '../../base/asked.ts';
-import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
-import FormProblem from '../../base/parts/FormProblem.vue';
-import DialogFrame from '../parts/DialogFrame.vue';
+import FormDialog from '../parts/FormDialog.vue';
 import { tell } from '../told.ts';
 import { labelled, W } from '../words.ts';
 import BuildingTicks from './BuildingTicks.vue';
@@ -19,53 +17,58 @@ const { community, colleague, buildings, others } = defineProps<{
   buildings: readonly Schema<'Building'>[];
   others: readonly Colleague[];
 }>();
-const emit = defineEmits<{ close: []; done: [] /** Somebody else changed it, or it was undone. */; changed: [] }>();
+const emit = defineEmits<{
+  close: [];
+  done: [];
+  /** Emitted after an undo, or when someone else has changed the assignment. */
+  changed: [];
+}>();
 
-const before = colleague.buildings;
-const ticked = ref<readonly string[]>(
-  buildings.filter(({ name }) => before.some((own) => isSame(own, name))).map(({ name }) => name),
+const originalBuildings = colleague.buildings;
+const selectedBuildings = ref<readonly string[]>(
+  buildings.filter(({ name }) => originalBuildings.some((assigned) => isSame(assigned, name))).map(({ name }) => name),
 );
 let { version } = colleague;
-/** What a colleague assigned meanwhile. */
-const newer = ref<readonly string[]>();
-const { sending, problem, send } = useForm();
+/** The assignment that someone else saved while this dialog was open. */
+const conflictingBuildings = ref<readonly string[]>();
 
-const save = (): Promise<void> =>
-  send(async () => {
-    try {
-      const changed = await assign(community, colleague.account, ticked.value, version);
-      tell(T.saved, async () => {
-        await assign(community, colleague.account, before, changed);
-        emit('changed');
-      });
-      emit('done');
-    } catch (reason) {
-      const now =
-        reason instanceof Refused &&
-        reason.code === 'stale' &&
-        (await readStaff(community)).find((own) => own.account === colleague.account && own.role === 'canvasser');
-      if (!now) throw reason;
-      version = now.version;
-      newer.value = now.buildings;
+async function save(): Promise<void> {
+  try {
+    const savedVersion = await assign(community, colleague.account, selectedBuildings.value, version);
+    tell(T.saved, async () => {
+      await assign(community, colleague.account, originalBuildings, savedVersion);
       emit('changed');
-    }
-  });
+    });
+    emit('done');
+  } catch (reason) {
+    const current =
+      reason instanceof Refused &&
+      reason.code === 'stale' &&
+      (await readStaff(community)).find(
+        (person) => person.account === colleague.account && person.role === 'canvasser',
+      );
+    if (!current) throw reason;
+
+    version = current.version;
+    conflictingBuildings.value = current.buildings;
+    emit('changed');
+  }
+}
 </script>
 
 <template>
-  <DialogFrame :heading="say(labelled(T.assign, colleague.name))" @close="$emit('close')">
-    <form @submit.prevent="save">
-      <FormProblem :problem="problem" />
-      <p v-if="newer" class="panel warn" role="alert"
-        >{{ say(T.stale) }} {{ say(T.now) }}{{ newer.length > 0 ? say(buildingsInWords(newer)) : say(T.alone) }}</p
-      >
-      <BuildingTicks v-model="ticked" :label="say(T.where)" :buildings="buildings" :others="others" />
-      <div class="actions">
-        <button type="submit" class="button main" :disabled="sending || buildings.length === 0">{{
-          say(W.save)
-        }}</button>
-        <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
-      </div>
-    </form>
-  </DialogFrame>
+  <FormDialog
+    :heading="say(labelled(T.assign, colleague.name))"
+    :button="say(W.save)"
+    :disabled="buildings.length === 0"
+    :submit="save"
+    @close="$emit('close')"
+  >
+    <p v-if="conflictingBuildings" class="panel warn" role="alert"
+      >{{ say(T.stale) }} {{ say(T.now) }}{{
+        conflictingBuildings.length > 0 ? say(buildingsInWords(conflictingBuildings)) : say(T.alone)
+      }}</p
+    >
+    <BuildingTicks v-model="selectedBuildings" :label="say(T.where)" :buildings="buildings" :others="others" />
+  </FormDialog>
 </template>

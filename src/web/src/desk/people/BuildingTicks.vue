@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The buildings of a canvasser, to be ticked. Says at once which ones nobody has. */
+/** Checkboxes for a canvasser's buildings, with a live list of the buildings that are still unassigned. */
 import { computed, useId } from 'vue';
 import type { Schema } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
@@ -15,22 +15,26 @@ const {
 } = defineProps<{
   label: string;
   buildings: readonly Schema<'Building'>[];
-  /** Everybody else: who has a building already stands beside it. */
+  /** The other staff, whose names appear next to the buildings assigned to them. */
   others: readonly Colleague[];
   hint?: string;
 }>();
-/** Names as on the roll. */
+/** The selected buildings, spelled as on the roll. */
 const ticked = defineModel<readonly string[]>({ required: true });
 const id = useId();
-const left = computed(() =>
-  unassigned(buildings, others).filter(({ name }) => !ticked.value.some((own) => isSame(own, name))),
+
+const unassignedBuildings = computed(() =>
+  unassigned(buildings, others).filter(({ name }) => !ticked.value.some((selected) => isSame(selected, name))),
 );
-const has = (name: string): boolean => ticked.value.some((own) => isSame(own, name));
+
+const isSelected = (name: string): boolean => ticked.value.some((selected) => isSame(selected, name));
 const toggle = (name: string): unknown =>
-  (ticked.value = has(name) ? ticked.value.filter((own) => !isSame(own, name)) : [...ticked.value, name]);
-const names = (name: string): string =>
+  (ticked.value = isSelected(name)
+    ? ticked.value.filter((selected) => !isSame(selected, name))
+    : [...ticked.value, name]);
+const listCanvassers = (name: string): string =>
   canvassersOf(name, others)
-    .map((own) => own.name)
+    .map((canvasser) => canvasser.name)
     .join(' ');
 </script>
 
@@ -40,14 +44,22 @@ const names = (name: string): string =>
     <p v-if="hint" class="hint">{{ hint }}</p>
     <p v-if="buildings.length === 0" class="panel">{{ say(T.noRoll) }}</p>
     <div v-else class="buildings">
-      <label v-for="own in buildings" :key="own.name" class="tick">
-        <input type="checkbox" :checked="has(own.name)" @change="toggle(own.name)" />
-        <span>{{ say(nameBuilding(own.name)) }} <small lang="zh-CN">{{ names(own.name) }}</small></span>
+      <label v-for="building in buildings" :key="building.name" class="tick">
+        <input type="checkbox" :checked="isSelected(building.name)" @change="toggle(building.name)" />
+        <span
+          >{{ say(nameBuilding(building.name)) }} <small lang="zh-CN">{{ listCanvassers(building.name) }}</small></span
+        >
       </label>
     </div>
-    <p v-if="buildings.length > 0" :id="`${id}-left`" role="status" :class="{ 'is-good': left.length === 0 }">
-      <template v-if="left.length > 0"
-        >{{ say(T.unassigned) }}<strong>{{ say(buildingsInWords(left.map((own) => own.name))) }}</strong></template
+    <p
+      v-if="buildings.length > 0"
+      :id="`${id}-left`"
+      role="status"
+      :class="{ 'is-good': unassignedBuildings.length === 0 }"
+    >
+      <template v-if="unassignedBuildings.length > 0"
+        >{{ say(T.unassigned)
+        }}<strong>{{ say(buildingsInWords(unassignedBuildings.map((building) => building.name))) }}</strong></template
       >
       <template v-else>✓ {{ say(T.allAssigned) }}</template>
     </p>

@@ -1,8 +1,5 @@
 <script setup lang="ts">
-/**
- * Invites one person or several: what they will do, for a canvasser where, then each link and the words to send with
- * it.
- */
+/** Invites one or more people to a role, then shows each person's link with a message to send. */
 import { UserPlus } from 'lucide';
 import { computed, ref, shallowRef } from 'vue';
 import { said } from '../../audit/said.ts';
@@ -23,68 +20,77 @@ import { invitationWords } from './invitation-words.ts';
 import type { Colleague } from './staff.ts';
 import { JOBS, T } from './words.ts';
 
-const { community, place, roles, buildings, staff } = defineProps<{
+const { community, communityName, roles, buildings, staff } = defineProps<{
   community: string;
-  /** The estate's name. */
-  place: string;
-  /** What the person who invites can give. */
+  /** The community's name. */
+  communityName: string;
+  /** The roles that the user may grant. */
   roles: readonly Grant[];
   buildings: readonly Schema<'Building'>[];
   staff: readonly Colleague[];
 }>();
 const emit = defineEmits<{ close: []; made: [] }>();
+
 const role = ref<Grant | ''>(roles.length === 1 ? (roles[0] ?? '') : '');
-/** Nobody needs these two before a committee is in office. */
+/** These roles are hidden by default until the community has a committee. */
 const LATER_ROLES: readonly Grant[] = ['auditor', 'property_company'];
 const showsAllRoles = ref(usePlace().community.value?.has_committee === true);
-const shownRoles = computed(() => roles.filter((own) => showsAllRoles.value || !LATER_ROLES.includes(own)));
-const ticked = ref<readonly string[]>([]);
-const property = ref(false);
-const typed = ref('');
+const shownRoles = computed(() => roles.filter((grant) => showsAllRoles.value || !LATER_ROLES.includes(grant)));
+
+const selectedBuildings = ref<readonly string[]>([]);
+const isPropertyStaff = ref(false);
+const namesText = ref('');
 const names = computed(() =>
-  typed.value
+  namesText.value
     .split(/[\n、，,；;]/)
     .map((name) => name.trim())
     .filter(Boolean),
 );
+
 const links = shallowRef<readonly { name: string; link: Schema<'Link'> }[]>([]);
-const at = ref(0);
-const shown = computed(() => links.value[at.value]);
+const linkIndex = ref(0);
+const currentLink = computed(() => links.value[linkIndex.value]);
 const { sending, problem, wrong, key, send } = useForm();
 
-/** Those whose link is still to be made. After a failure they can be tried again; the links that were made stay. */
-const left = shallowRef<readonly string[]>([]);
-const makeLeft = (): Promise<void> =>
+/** The people who still need a link. After a failure, only these are retried. */
+const pendingNames = shallowRef<readonly string[]>([]);
+const createPendingLinks = (): Promise<void> =>
   send(async () => {
-    for (const name of left.value) {
+    for (const name of pendingNames.value) {
       if (!role.value) return;
-      const places = role.value === 'canvasser' && { buildings: names.value.length > 1 ? [] : [...ticked.value] };
-      const body = { role: role.value, property_staff: property.value, ...(name && { name }), ...places };
-      // Two people may have one name, so the key also says which invitation it is.
+      const assignment = role.value === 'canvasser' && {
+        buildings: names.value.length > 1 ? [] : [...selectedBuildings.value],
+      };
+      const body = { role: role.value, property_staff: isPropertyStaff.value, ...(name && { name }), ...assignment };
+
+      // Two people can have the same name, so the idempotency key includes the invitation's position.
       const header = key([links.value.length, body]);
       const link = await read(
         api.POST('/api/v1/communities/{community}/invitations', { params: { path: { community }, header }, body }),
       );
+
       links.value = [...links.value, { name, link }];
-      left.value = left.value.slice(1);
+      pendingNames.value = pendingNames.value.slice(1);
     }
   }).then(() => emit('made'));
-function make(): Promise<void> {
-  left.value = names.value.length > 0 ? names.value : [''];
-  return makeLeft();
+
+function invite(): Promise<void> {
+  pendingNames.value = names.value.length > 0 ? names.value : [''];
+  return createPendingLinks();
 }
-const lacking = computed(() =>
-  said(`还没有链接：${left.value.join('、')}`, `No link yet for: ${left.value.join(', ')}`),
+
+const pendingMessage = computed(() =>
+  said(`还没有链接：${pendingNames.value.join('、')}`, `No link yet for: ${pendingNames.value.join(', ')}`),
 );
-const job = (own: Grant): string => (own === 'operator' ? '' : say(JOBS[own]));
+const describeRole = (grant: Grant): string => (grant === 'operator' ? '' : say(JOBS[grant]));
 </script>
 
 <template>
-  <DialogFrame :heading="say(shown ? T.linkReady : T.invite)" :icon="UserPlus" @close="$emit('close')">
-    <template v-if="shown && role">
+  <DialogFrame :heading="say(currentLink ? T.linkReady : T.invite)" :icon="UserPlus" @close="$emit('close')">
+    <template v-if="currentLink && role">
       <p v-if="problem" class="panel bad" role="alert">
-        {{ say(lacking) }}<br />{{ wrong['name'] ?? problem.message }}
-        <button type="button" class="small-button" :disabled="sending" @click="makeLeft">{{
+        {{ say(pendingMessage) }}<br />{{ wrong['name'] ?? problem.message }}
+        <button type="button" class="small-button" :disabled="sending" @click="createPendingLinks">{{
           say(SHARED.again)
         }}</button>
       </p>
@@ -95,31 +101,33 @@ const job = (own: Grant): string => (own === 'operator' ? '' : say(JOBS[own]));
           type="button"
           class="small-button"
           lang="zh-CN"
-          :aria-pressed="index === at"
-          @click="at = index"
+          :aria-pressed="index === linkIndex"
+          @click="linkIndex = index"
           >{{
             name
           }}</button
         >
       </p>
       <LinkCard
-        :link="shown.link.link"
-        :words="invitationWords(place, role, shown.link.link, shown.name)"
-        :until="shown.link.expires_at"
+        :link="currentLink.link.link"
+        :words="invitationWords(communityName, role, currentLink.link.link, currentLink.name)"
+        :until="currentLink.link.expires_at"
         :busy="sending"
         @done="$emit('close')"
       >
-        <button v-if="at + 1 < links.length" type="button" class="button" @click="at += 1">{{ say(T.next) }}</button>
+        <button v-if="linkIndex + 1 < links.length" type="button" class="button" @click="linkIndex += 1">{{
+          say(T.next)
+        }}</button>
       </LinkCard>
     </template>
-    <form v-else @submit.prevent="make">
+    <form v-else @submit.prevent="invite">
       <FormProblem :problem="problem" />
       <fieldset class="field">
         <legend>{{ say(T.role) }}</legend>
         <div>
-          <label v-for="own in shownRoles" :key="own" class="choice">
-            <input v-model="role" type="radio" name="role" :value="own" required /><span
-              ><strong>{{ say(ROLES[own]) }}</strong> <small>{{ job(own) }}</small></span
+          <label v-for="grant in shownRoles" :key="grant" class="choice">
+            <input v-model="role" type="radio" name="role" :value="grant" required /><span
+              ><strong>{{ say(ROLES[grant]) }}</strong> <small>{{ describeRole(grant) }}</small></span
             >
           </label>
         </div>
@@ -135,7 +143,7 @@ const job = (own: Grant): string => (own === 'operator' ? '' : say(JOBS[own]));
       </fieldset>
       <p v-if="role === 'chair'" class="hint">{{ say(T.secretary) }}</p>
       <TextField
-        v-model="typed"
+        v-model="namesText"
         :label="say(T.names)"
         :hint="say(T.namesHint)"
         :lines="3"
@@ -146,14 +154,14 @@ const job = (own: Grant): string => (own === 'operator' ? '' : say(JOBS[own]));
       <p v-if="role === 'canvasser' && names.length > 1" class="hint">{{ say(T.whereLater) }}</p>
       <BuildingTicks
         v-else-if="role === 'canvasser' && buildings.length > 0"
-        v-model="ticked"
+        v-model="selectedBuildings"
         :label="say(T.where)"
         :hint="say(T.whereHint)"
         :buildings="buildings"
         :others="staff"
       />
       <label v-if="role !== 'property_company'" class="tick"
-        ><input v-model="property" type="checkbox" />{{ say(T.isProperty) }}</label
+        ><input v-model="isPropertyStaff" type="checkbox" />{{ say(T.isProperty) }}</label
       >
       <div class="actions">
         <button type="submit" class="button main" :disabled="sending">{{ say(T.make) }}</button>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 人员与分工: who does what, the buildings that no canvasser has, and the invitations on their way. */
+/** Lists staff by role, buildings without a canvasser, and pending invitations. */
 import { UserPlus, Users } from 'lucide';
 import { computed, shallowRef } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
@@ -39,48 +39,55 @@ import './people.css';
 
 const { community } = defineProps<{ community: string }>();
 const place = usePlace();
-const own = computed(() => rolesIn(place.community.value));
-const has = (...roles: readonly Role[]): boolean => roles.some((role) => own.value.includes(role));
-const mayGrant = computed(() => grantable(own.value));
-/** An office's staff invite chairs, but take no role away. */
-const mayInvite = computed(() =>
-  place.community.value?.office_staff ? [...new Set(['chair' as const, ...mayGrant.value])] : mayGrant.value,
+const ownRoles = computed(() => rolesIn(place.community.value));
+const hasRole = (...roles: readonly Role[]): boolean => roles.some((role) => ownRoles.value.includes(role));
+const grantableRoles = computed(() => grantable(ownRoles.value));
+/** Subdistrict office staff can invite chairs but cannot revoke roles. */
+const invitableRoles = computed(() =>
+  place.community.value?.office_staff
+    ? [...new Set(['chair' as const, ...grantableRoles.value])]
+    : grantableRoles.value,
 );
 
-const asked = ask(async () => {
+const staffQuery = ask(async () => {
   const [staff, company, invitations, buildings, { offices }] = await Promise.all([
     readStaff(community),
     readCompany(community),
-    mayInvite.value.length > 0 ? readInvitations(community) : [],
-    // Operators and auditors see no units.
-    has('chair', 'member', 'supervisor', 'teller')
+    invitableRoles.value.length > 0 ? readInvitations(community) : [],
+    // Operators and auditors cannot view the roll's buildings.
+    hasRole('chair', 'member', 'supervisor', 'teller')
       ? read(api.GET('/api/v1/communities/{community}/roll/buildings', { params: { path: { community } } }))
       : { items: [] },
     read(api.GET('/api/v1/communities/{community}/office', { params: { path: { community } } })),
   ]);
+
   return {
     staff: [...staff, ...company],
-    open: invitations.filter((one) => one.state === 'open'),
+    open: invitations.filter((invitation) => invitation.state === 'open'),
     buildings: buildings.items,
     offices,
   };
 });
-const left = computed(() =>
-  asked.value?.staff.some(({ role }) => role === 'canvasser')
-    ? unassigned(asked.value.buildings, asked.value.staff)
+const unassignedBuildings = computed(() =>
+  staffQuery.value?.staff.some(({ role }) => role === 'canvasser')
+    ? unassigned(staffQuery.value.buildings, staffQuery.value.staff)
     : [],
 );
 
-const ORDER = Object.keys(JOBS) as (keyof typeof JOBS)[];
+const ROLE_ORDER = Object.keys(JOBS) as (keyof typeof JOBS)[];
 const groups = computed(() =>
-  ORDER.map((role) => ({ role, people: (asked.value?.staff ?? []).filter((one) => one.role === role) })).filter(
-    ({ role, people }) => people.length > 0 || (role === 'supervisor' && Boolean(asked.value?.offices.length)),
+  ROLE_ORDER.map((role) => ({
+    role,
+    people: (staffQuery.value?.staff ?? []).filter((person) => person.role === role),
+  })).filter(
+    ({ role, people }) => people.length > 0 || (role === 'supervisor' && Boolean(staffQuery.value?.offices.length)),
   ),
 );
+
 /** The roles that a vote needs. */
 const NEEDED_ROLES = ['chair', 'member', 'supervisor', 'teller', 'canvasser'] as const;
-const verdict = computed(() => {
-  const count = new Set(asked.value?.staff.map(({ account }) => account)).size;
+const summary = computed(() => {
+  const count = new Set(staffQuery.value?.staff.map(({ account }) => account)).size;
   const missing = NEEDED_ROLES.filter((needed) => groups.value.every(({ role }) => role !== needed));
   return {
     heading:
@@ -96,38 +103,46 @@ function officeStaff(offices: readonly Schema<'SupervisingOffice'>[]): Said {
   return said(`${names.join('、')}的全体工作人员`, `All staff of ${names.join(' and ')}`);
 }
 
-const inviting = shallowRef(false);
-const assigning = shallowRef<Colleague>();
-const managed = shallowRef<readonly Colleague[]>();
-async function done(): Promise<void> {
-  [assigning.value, managed.value] = [undefined, undefined];
-  await Promise.all([asked.again(), loadWork()]);
+const isInviting = shallowRef(false);
+const canvasserToAssign = shallowRef<Colleague>();
+const managedPerson = shallowRef<readonly Colleague[]>();
+
+async function closeAndReload(): Promise<void> {
+  canvasserToAssign.value = undefined;
+  managedPerson.value = undefined;
+  await Promise.all([staffQuery.again(), loadWork()]);
 }
-function invited(): Promise<void> {
-  // The line that named inviting as the next step is out of date.
+
+function onInvited(): Promise<void> {
+  // Dismiss the message that suggested inviting someone.
   quiet();
-  return done();
+  return closeAndReload();
 }
-// A dialog keeps the version of the staff that it was opened with.
+
+// Do not refresh while a dialog is open, because it edits the version it was opened with.
 useRepeat(
-  () => Boolean(asked.value?.open.length) && !assigning.value && !managed.value,
-  () => asked.again(),
+  () => Boolean(staffQuery.value?.open.length) && !canvasserToAssign.value && !managedPerson.value,
+  () => staffQuery.again(),
 );
-const manage = (one: Colleague, staff: readonly Colleague[]): unknown =>
-  (managed.value = staff.filter((other) => other.account === one.account));
+
+const manage = (person: Colleague, staff: readonly Colleague[]): unknown =>
+  (managedPerson.value = staff.filter((other) => other.account === person.account));
 const canAssign = (buildings: readonly Schema<'Building'>[]): boolean =>
-  mayGrant.value.includes('canvasser') && buildings.length > 0;
-const mayStepDown = computed(() => (asked.value?.staff ?? []).filter((one) => one.role === 'chair').length > 1);
-const manageable = computed(() => has('chair', 'member', 'supervisor', 'operator'));
+  grantableRoles.value.includes('canvasser') && buildings.length > 0;
+const mayStepDown = computed(
+  () => (staffQuery.value?.staff ?? []).filter((person) => person.role === 'chair').length > 1,
+);
+const mayManage = computed(() => hasRole('chair', 'member', 'supervisor', 'operator'));
 
 const { sending, problem, key, send } = useForm();
 const takeChair = (): Promise<void> =>
   send(async () => {
     await becomeChair(community, key('chair'));
     await loadWork();
-    await asked.again();
+    await staffQuery.again();
     tell(T.nowChair);
   });
+
 const withdraw = ({ id }: Invitation): Promise<void> =>
   send(async () => {
     await read(
@@ -136,46 +151,48 @@ const withdraw = ({ id }: Invitation): Promise<void> =>
       }),
     );
     tell(T.withdrawn);
-    await asked.again();
+    await staffQuery.again();
   });
 </script>
 
 <template>
   <h1 class="unseen">{{ say(T.heading) }}</h1>
-  <AskedPart v-slot="{ value: { staff, open, buildings, offices } }" :asked="asked">
-    <VerdictCard :icon="Users" :heading="say(verdict.heading)" :note="say(verdict.note)">
-      <button v-if="mayInvite.length > 0" type="button" class="button main" @click="inviting = true"
+  <AskedPart v-slot="{ value: { staff, open, buildings, offices } }" :asked="staffQuery">
+    <VerdictCard :icon="Users" :heading="say(summary.heading)" :note="say(summary.note)">
+      <button v-if="invitableRoles.length > 0" type="button" class="button main" @click="isInviting = true"
         ><AppIcon :icon="UserPlus" />{{ say(T.invite) }}</button
       >
     </VerdictCard>
     <FormProblem :problem="problem" />
-    <AccountWarnings v-if="has('supervisor')" :community="community" />
-    <div v-if="has('operator') && !staff.some(({ role }) => role === 'chair')" class="panel warn">
+    <AccountWarnings v-if="hasRole('supervisor')" :community="community" />
+    <div v-if="hasRole('operator') && !staff.some(({ role }) => role === 'chair')" class="panel warn">
       <p>{{ say(T.noChair) }}</p>
       <button type="button" class="button" :disabled="sending" @click="takeChair">{{ say(T.iAmChair) }}</button>
     </div>
-    <p v-if="left.length > 0" class="panel warn"
-      >{{ say(T.unassigned) }}<strong>{{ say(buildingsInWords(left.map((one) => one.name))) }}</strong></p
+    <p v-if="unassignedBuildings.length > 0" class="panel warn"
+      >{{ say(T.unassigned)
+      }}<strong>{{ say(buildingsInWords(unassignedBuildings.map((building) => building.name))) }}</strong></p
     >
 
     <section v-if="open.length > 0" class="card job">
       <h2>{{ say(T.invitations) }}</h2>
       <ul class="list">
-        <li v-for="one in open" :key="one.id">
+        <li v-for="invitation in open" :key="invitation.id">
           <div class="grow">
-            <strong v-if="one.name" lang="zh-CN">{{ one.name }}</strong>
+            <strong v-if="invitation.name" lang="zh-CN">{{ invitation.name }}</strong>
             <span v-else class="soft">{{ say(T.unnamed) }}</span>
             <p
-              >{{ say(ROLES[one.role as Role]) }} {{ say(buildingsInWords(one.buildings)) }} · {{ say(T.until) }}
-              {{ say(moment(one.expires_at)) }}</p
+              >{{ say(ROLES[invitation.role as Role]) }} {{ say(buildingsInWords(invitation.buildings)) }} ·
+              {{ say(T.until) }}
+              {{ say(moment(invitation.expires_at)) }}</p
             >
           </div>
           <button
-            v-if="mayGrant.length > 0 || one.role === 'chair'"
+            v-if="grantableRoles.length > 0 || invitation.role === 'chair'"
             type="button"
             class="small-button"
             :disabled="sending"
-            @click="withdraw(one)"
+            @click="withdraw(invitation)"
             >{{
               say(T.withdraw)
             }}</button
@@ -191,13 +208,13 @@ const withdraw = ({ id }: Invitation): Promise<void> =>
         >
         <p v-if="role === 'supervisor' && offices.length > 0">{{ say(officeStaff(offices)) }}</p>
         <ul v-if="people.length > 0" class="list">
-          <li v-for="one in people" :key="one.account">
-            <span class="tile good minor" lang="zh-CN" aria-hidden="true">{{ [...one.name][0] }}</span>
+          <li v-for="person in people" :key="person.account">
+            <span class="tile good minor" lang="zh-CN" aria-hidden="true">{{ [...person.name][0] }}</span>
             <div class="grow">
-              <strong lang="zh-CN">{{ one.name }}</strong> <small>{{ one.login }}</small>
-              <p v-if="one.property_staff">{{ say(T.property) }}</p>
+              <strong lang="zh-CN">{{ person.name }}</strong> <small>{{ person.login }}</small>
+              <p v-if="person.property_staff">{{ say(T.property) }}</p>
               <template v-if="role === 'canvasser'">
-                <p v-if="one.buildings.length > 0">{{ say(buildingsInWords(one.buildings)) }}</p>
+                <p v-if="person.buildings.length > 0">{{ say(buildingsInWords(person.buildings)) }}</p>
                 <div v-else class="complaint">{{ say(T.noBuildings) }}</div>
               </template>
             </div>
@@ -205,25 +222,25 @@ const withdraw = ({ id }: Invitation): Promise<void> =>
               v-if="role === 'canvasser' && canAssign(buildings)"
               type="button"
               class="small-button"
-              @click="assigning = one"
+              @click="canvasserToAssign = person"
               >{{
                 say(T.assign)
               }}</button
             >
             <button
-              v-if="manageable && one.account !== session.me?.id"
+              v-if="mayManage && person.account !== session.me?.id"
               type="button"
               class="small-button"
-              @click="manage(one, staff)"
+              @click="manage(person, staff)"
               >{{
                 say(T.manage)
               }}</button
             >
             <button
-              v-else-if="role === 'chair' && mayStepDown && one.account === session.me?.id"
+              v-else-if="role === 'chair' && mayStepDown && person.account === session.me?.id"
               type="button"
               class="small-button"
-              @click="manage(one, staff)"
+              @click="manage(person, staff)"
               >{{
                 say(T.stepDown)
               }}</button
@@ -238,34 +255,34 @@ const withdraw = ({ id }: Invitation): Promise<void> =>
     </FoldPart>
 
     <InviteDialog
-      v-if="inviting"
+      v-if="isInviting"
       :community="community"
-      :place="place.community.value?.name ?? ''"
-      :roles="mayInvite"
+      :community-name="place.community.value?.name ?? ''"
+      :roles="invitableRoles"
       :buildings="buildings"
       :staff="staff"
-      @close="inviting = false"
-      @made="invited"
+      @close="isInviting = false"
+      @made="onInvited"
     />
     <AssignDialog
-      v-if="assigning"
+      v-if="canvasserToAssign"
       :community="community"
-      :colleague="assigning"
+      :colleague="canvasserToAssign"
       :buildings="buildings"
-      :others="staff.filter((one) => one.account !== assigning?.account)"
-      @close="assigning = undefined"
-      @done="done"
-      @changed="asked.again()"
+      :others="staff.filter((person) => person.account !== canvasserToAssign?.account)"
+      @close="canvasserToAssign = undefined"
+      @done="closeAndReload"
+      @changed="staffQuery.again()"
     />
     <PersonDialog
-      v-if="managed"
+      v-if="managedPerson"
       :community="community"
-      :held="managed"
-      :contact="has('chair', 'member', 'supervisor')"
-      :may-take="mayGrant"
+      :assignments="managedPerson"
+      :may-view-phone="hasRole('chair', 'member', 'supervisor')"
+      :revocable-roles="grantableRoles"
       :may-step-down="mayStepDown"
-      @close="managed = undefined"
-      @done="done"
+      @close="managedPerson = undefined"
+      @done="closeAndReload"
     />
   </AskedPart>
 </template>

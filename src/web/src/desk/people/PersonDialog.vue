@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Somebody of the staff: how to reach them, a new password, and what they no longer do. */
+/** Manages one staff member: shows their phone number, resets their password or removes a role. */
 import { computed, ref, shallowRef } from 'vue';
 import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
@@ -17,27 +17,30 @@ import type { Colleague } from './staff.ts';
 import { T } from './words.ts';
 import { said } from '../../audit/said.ts';
 
-const { community, held, contact, mayTake, mayStepDown } = defineProps<{
+const { community, assignments, mayViewPhone, revocableRoles, mayStepDown } = defineProps<{
   community: string;
-  /** All roles of this person here. */
-  held: readonly Colleague[];
-  /** Whether the phone number may be seen. */
-  contact: boolean;
-  /** The roles that can be taken away. */
-  mayTake: readonly Grant[];
+  /** One entry for each role that this person has in the community. */
+  assignments: readonly Colleague[];
+  /** Whether the user may view the phone number. */
+  mayViewPhone: boolean;
+  /** The roles that the user may revoke. */
+  revocableRoles: readonly Grant[];
   /** Whether another chair would remain. */
   mayStepDown: boolean;
 }>();
 const emit = defineEmits<{ close: []; done: [] }>();
-const person = held[0];
+
+const person = assignments[0];
 const isSelf = person?.account === session.me?.id;
-const takeable = computed(() =>
-  held.filter((own) => mayTake.includes(own.role) || (isSelf && mayStepDown && own.role === 'chair')),
+const removable = computed(() =>
+  assignments.filter(
+    (assignment) => revocableRoles.includes(assignment.role) || (isSelf && mayStepDown && assignment.role === 'chair'),
+  ),
 );
 const { sending, problem, key, send } = useForm();
 
 const phone = ref<string | null>();
-const look = (): Promise<void> =>
+const revealPhone = (): Promise<void> =>
   send(async () => {
     if (!person) return;
     const body = { purpose: 'call' };
@@ -47,7 +50,7 @@ const look = (): Promise<void> =>
   });
 
 const link = shallowRef<Schema<'Link'>>();
-const reset = (): Promise<void> =>
+const createResetLink = (): Promise<void> =>
   send(async () => {
     if (!person) return;
     const params = { path: { community, account: person.account }, header: key('reset') };
@@ -69,10 +72,12 @@ const remove = ({ account, name, role, version }: Colleague): Promise<void> =>
           params: { path: { community, account, role }, header },
         }),
       );
-    // The desk may have nothing of this estate left to show.
-    if (isSelf && !mayTake.includes(role)) return location.assign('/desk');
-    const office = ROLES[role];
-    tell(said(`${name}不再是${office.zh}`, `${name} is no longer ${office.en}`));
+
+    // The user may have just lost access to this community.
+    if (isSelf && !revocableRoles.includes(role)) return location.assign('/desk');
+
+    const roleName = ROLES[role];
+    tell(said(`${name}不再是${roleName.zh}`, `${name} is no longer ${roleName.en}`));
     emit('done');
   });
 </script>
@@ -89,29 +94,29 @@ const remove = ({ account, name, role, version }: Colleague): Promise<void> =>
     />
     <template v-else>
       <p>{{ say(labelled(T.login, person.login)) }}</p>
-      <template v-if="contact && !isSelf && person.role !== 'property_company'">
+      <template v-if="mayViewPhone && !isSelf && person.role !== 'property_company'">
         <h3>{{ say(T.phone) }}</h3>
         <p v-if="phone === null">{{ say(T.noPhone) }}</p>
         <p v-else-if="phone"><a :href="`tel:${phone}`">{{ phone }}</a></p>
-        <button v-else type="button" class="button" :disabled="sending" @click="look">{{ say(T.look) }}</button>
+        <button v-else type="button" class="button" :disabled="sending" @click="revealPhone">{{ say(T.look) }}</button>
       </template>
-      <template v-if="!isSelf && held.every((own) => mayTake.includes(own.role))">
+      <template v-if="!isSelf && assignments.every((assignment) => revocableRoles.includes(assignment.role))">
         <h3>{{ say(T.forgot) }}</h3>
         <p class="hint">{{ say(T.resetHint) }}</p>
-        <button type="button" class="button" :disabled="sending" @click="reset">{{ say(T.reset) }}</button>
+        <button type="button" class="button" :disabled="sending" @click="createResetLink">{{ say(T.reset) }}</button>
       </template>
-      <template v-if="takeable.length > 0">
+      <template v-if="removable.length > 0">
         <h3>{{ say(T.remove) }}</h3>
         <p class="hint">{{ say(isSelf ? T.stepDownHint : T.removeHint) }}</p>
         <button
-          v-for="own in takeable"
-          :key="own.role"
+          v-for="assignment in removable"
+          :key="assignment.role"
           type="button"
           class="button danger"
           :disabled="sending"
-          @click="remove(own)"
+          @click="remove(assignment)"
           >{{
-            say(labelled(T.remove, ROLES[own.role]))
+            say(labelled(T.remove, ROLES[assignment.role]))
           }}</button
         >
       </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Who serves in this poll as teller or canvasser. Whoever has an interest in the outcome is refused, and the reason
- * stands beside the name.
+ * Appoints the tellers and canvassers for a poll. Anyone with a conflict of interest is rejected, and the reason
+ * appears next to their name.
  */
 import { UserCheck } from 'lucide';
 import { computed, reactive, ref } from 'vue';
@@ -22,104 +22,111 @@ import './people.css';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const place = usePlace();
-const asked = ask(async () => {
+const staffQuery = ask(async () => {
   const [staff, serving] = await Promise.all([readStaff(community), readServing(community, poll)]);
-  const barred = new Set(staff.filter((one) => one.property_staff).map((one) => one.account));
-  const named = new Set(serving.map((one) => `${one.account} ${one.role}`));
-  return { staff, barred, named };
+  const barred = new Set(staff.filter((person) => person.property_staff).map((person) => person.account));
+  const appointed = new Set(serving.map((person) => `${person.account} ${person.role}`));
+  return { staff, barred, appointed };
 });
-const nameOf = ({ account, role }: Colleague): string => `${account} ${role}`;
+const keyOf = ({ account, role }: Colleague): string => `${account} ${role}`;
 
-interface Office {
+interface RoleGroup {
   readonly role: 'teller' | 'canvasser';
   readonly people: readonly Colleague[];
-  /** Who could be named and is not. */
-  readonly left: readonly Colleague[];
+  /** Eligible people who have not been appointed. */
+  readonly available: readonly Colleague[];
 }
-const offices = computed((): readonly Office[] => {
-  const { staff = [], barred, named } = asked.value ?? {};
+
+const roleGroups = computed((): readonly RoleGroup[] => {
+  const { staff = [], barred, appointed } = staffQuery.value ?? {};
   return (['teller', 'canvasser'] as const).map((role) => {
-    const people = staff.filter((one) => one.role === role);
-    return { role, people, left: people.filter((one) => !named?.has(nameOf(one)) && !barred?.has(one.account)) };
+    const people = staff.filter((person) => person.role === role);
+    return {
+      role,
+      people,
+      available: people.filter((person) => !appointed?.has(keyOf(person)) && !barred?.has(person.account)),
+    };
   });
 });
 
 const COUNTED = ['counted', 'published', 'final', 'filed', 'cancelled'];
-const ended = computed(() => COUNTED.includes(place.poll.value?.state ?? ''));
-const names = computed(() => rolesIn(place.community.value).includes('chair') && !ended.value);
-/** Why somebody was refused, by account and office. */
-const refusals = reactive(new Map<string, string>());
+const hasEnded = computed(() => COUNTED.includes(place.poll.value?.state ?? ''));
+const mayAppoint = computed(() => rolesIn(place.community.value).includes('chair') && !hasEnded.value);
+/** The error message for each failed change, keyed by account and role. */
+const errors = reactive(new Map<string, string>());
 const busy = ref(false);
 
-async function change(one: Colleague, serves: boolean): Promise<void> {
-  const params = { path: { community, poll, account: one.account, role: one.role } };
+async function setAppointed(person: Colleague, serves: boolean): Promise<void> {
+  const params = { path: { community, poll, account: person.account, role: person.role } };
   if (serves)
     await read(api.PUT('/api/v1/communities/{community}/polls/{poll}/staff/{account}/roles/{role}', { params }));
   else await read(api.DELETE('/api/v1/communities/{community}/polls/{poll}/staff/{account}/roles/{role}', { params }));
 }
 
-/** Names or dismisses people one after another. One who is refused does not keep the others from it. */
+/** Appoints or removes people one at a time, continuing after any failure. */
 async function changeAll(people: readonly Colleague[], serve: boolean): Promise<void> {
   if (busy.value) return;
   busy.value = true;
+
   const changed: Colleague[] = [];
-  for (const one of people) {
-    refusals.delete(nameOf(one));
+  for (const person of people) {
+    errors.delete(keyOf(person));
     try {
-      await change(one, serve);
-      changed.push(one);
+      await setAppointed(person, serve);
+      changed.push(person);
     } catch (reason) {
-      refusals.set(nameOf(one), asRefused(reason).message);
+      errors.set(keyOf(person), asRefused(reason).message);
     }
   }
-  await Promise.all([asked.again(), loadWork()]);
+
+  await Promise.all([staffQuery.again(), loadWork()]);
   busy.value = false;
   if (changed.length === 0) return;
-  const who = changed.map((one) => one.name).join(' ');
-  tell(
-    serve ? said(`已指定：${who}`, `Named: ${who}`) : said(`不再指定：${who}`, `No longer named: ${who}`),
-    async () => {
-      for (const one of changed) await change(one, !serve);
-      await asked.again();
-    },
-  );
+
+  const who = changed.map((person) => person.name).join(' ');
+  tell(serve ? said(`已指定：${who}`, `Appointed: ${who}`) : said(`不再指定：${who}`, `Removed: ${who}`), async () => {
+    for (const person of changed) await setAppointed(person, !serve);
+    await staffQuery.again();
+  });
 }
-const unnamed = computed(() => offices.value.flatMap(({ left }) => left));
-const verdict = computed(() => {
-  const [tellers = 0, canvassers = 0] = offices.value.map(
-    ({ people }) => people.filter((one) => asked.value?.named.has(nameOf(one))).length,
+
+const unappointed = computed(() => roleGroups.value.flatMap(({ available }) => available));
+const summary = computed(() => {
+  const [tellers = 0, canvassers = 0] = roleGroups.value.map(
+    ({ people }) => people.filter((person) => staffQuery.value?.appointed.has(keyOf(person))).length,
   );
   const heading = said(
     `本次有 ${tellers} 位计票人、${canvassers} 位三长`,
-    `Tellers in this vote: ${tellers}; canvassers: ${canvassers}`,
+    `Tellers: ${tellers} · Canvassers: ${canvassers}`,
   );
-  if (ended.value) return { heading, note: T.counted, isWarning: false };
-  if (!names.value) return { heading, note: T.chairNames, isWarning: false };
+
+  if (hasEnded.value) return { heading, note: T.counted, isWarning: false };
+  if (!mayAppoint.value) return { heading, note: T.chairNames, isWarning: false };
   return { heading, note: tellers < 2 ? T.few : T.servingHint, isWarning: tellers < 2 };
 });
 </script>
 
 <template>
   <h1 class="unseen">{{ say(T.serving) }}</h1>
-  <AskedPart v-slot="{ value: { barred, named } }" :asked="asked">
+  <AskedPart v-slot="{ value: { barred, appointed } }" :asked="staffQuery">
     <VerdictCard
       :icon="UserCheck"
-      :heading="say(verdict.heading)"
-      :note="say(verdict.note)"
-      :is-warning="verdict.isWarning"
+      :heading="say(summary.heading)"
+      :note="say(summary.note)"
+      :is-warning="summary.isWarning"
     >
       <button
-        v-if="names && unnamed.length > 0"
+        v-if="mayAppoint && unappointed.length > 0"
         type="button"
         class="button main"
         :disabled="busy"
-        @click="changeAll(unnamed, true)"
+        @click="changeAll(unappointed, true)"
         >{{
           say(T.all)
         }}</button
       >
     </VerdictCard>
-    <section v-for="{ role, people } in offices" :key="role" class="card job">
+    <section v-for="{ role, people } in roleGroups" :key="role" class="card job">
       <header
         ><h2>{{ say(ROLES[role]) }}</h2><p>{{ say(JOBS[role]) }}</p></header
       >
@@ -127,20 +134,20 @@ const verdict = computed(() => {
         >{{ say(T.none) }} <RouterLink :to="linkTo('people', community)">{{ say(T.toPeople) }}</RouterLink></p
       >
       <ul class="list">
-        <li v-for="one in people" :key="one.account">
+        <li v-for="person in people" :key="person.account">
           <label class="tick">
             <input
               type="checkbox"
-              :checked="named.has(nameOf(one))"
-              :disabled="!names || busy || (barred.has(one.account) && !named.has(nameOf(one)))"
-              @change="changeAll([one], !named.has(nameOf(one)))"
+              :checked="appointed.has(keyOf(person))"
+              :disabled="!mayAppoint || busy || (barred.has(person.account) && !appointed.has(keyOf(person)))"
+              @change="changeAll([person], !appointed.has(keyOf(person)))"
             />
-            <span><strong lang="zh-CN">{{ one.name }}</strong> <small>{{ one.login }}</small></span>
+            <span><strong lang="zh-CN">{{ person.name }}</strong> <small>{{ person.login }}</small></span>
           </label>
-          <span v-if="role === 'canvasser'" class="soft apart">{{ say(buildingsInWords(one.buildings)) }}</span>
-          <span v-if="barred.has(one.account)" class="complaint apart">{{ say(T.property) }}</span>
-          <span v-if="refusals.has(nameOf(one))" class="complaint apart" role="alert"
-            >✗ {{ refusals.get(nameOf(one)) }}</span
+          <span v-if="role === 'canvasser'" class="soft apart">{{ say(buildingsInWords(person.buildings)) }}</span>
+          <span v-if="barred.has(person.account)" class="complaint apart">{{ say(T.property) }}</span>
+          <span v-if="errors.has(keyOf(person))" class="complaint apart" role="alert"
+            >✗ {{ errors.get(keyOf(person)) }}</span
           >
         </li>
       </ul>

@@ -1,4 +1,4 @@
-/** Who does what in an estate, and the buildings of its canvassers. */
+/** Loads a community's staff and manages their roles and building assignments. */
 import type { Said } from '../../audit/said.ts';
 import type { RowOf, Schema } from '../../base/asked.ts';
 import { toBuildingKey } from '../../base/spelling.ts';
@@ -8,7 +8,7 @@ import { learnWhoIAm } from '../session.ts';
 import { readWhole } from '../whole.ts';
 import { listed, nameBuilding } from '../words.ts';
 
-/** A role of somebody. Whoever has several is there several times. */
+/** A staff member in one role. Someone with several roles has an entry for each. */
 export type Colleague = Omit<RowOf<'/api/v1/communities/{community}/staff'>, 'role'> & {
   readonly role: Exclude<Grant, 'operator'>;
 };
@@ -23,7 +23,7 @@ export const readStaff = (community: string): Promise<Colleague[]> =>
     ),
   );
 
-/** The property company's accounts, shaped like the staff. */
+/** Loads the property company's accounts in the same format as staff. */
 export async function readCompany(community: string): Promise<Colleague[]> {
   const accounts = await readWhole((cursor) =>
     read(
@@ -50,7 +50,7 @@ export const readInvitations = (community: string): Promise<Invitation[]> =>
     ),
   );
 
-/** Makes the operator who is signed in the chair: by an invitation that is used at once. */
+/** Makes the signed-in operator the chair by creating an invitation and accepting it immediately. */
 export async function becomeChair(community: string, header: Readonly<Record<string, string>>): Promise<void> {
   const { link } = await read(
     api.POST('/api/v1/communities/{community}/invitations', {
@@ -63,22 +63,22 @@ export async function becomeChair(community: string, header: Readonly<Record<str
 }
 
 /**
- * The roles that somebody can give and take away. Operators appoint those who answer for the estate, the chair appoints
- * everybody else.
+ * Returns the roles that the user can grant and revoke. Operators appoint chairs and supervisors, and chairs appoint
+ * everyone else.
  */
-export function grantable(own: readonly Role[]): readonly Grant[] {
-  const byOperator = own.includes('operator') ? (['chair', 'supervisor'] as const) : [];
-  return own.includes('chair')
+export function grantable(roles: readonly Role[]): readonly Grant[] {
+  const byOperator = roles.includes('operator') ? (['chair', 'supervisor'] as const) : [];
+  return roles.includes('chair')
     ? [...byOperator, 'member', 'teller', 'canvasser', 'auditor', 'property_company']
     : byOperator;
 }
 
-/** Whether two names are one building's, where people also write `3号楼`. */
+/** Whether two names refer to the same building, such as `3` and `3号楼`. */
 export const isSame = (one: string, other: string): boolean => toBuildingKey(one) === toBuildingKey(other);
 
 /** The canvassers of a building. */
 export const canvassersOf = (name: string, staff: readonly Colleague[]): readonly Colleague[] =>
-  staff.filter((own) => own.role === 'canvasser' && own.buildings.some((assigned) => isSame(assigned, name)));
+  staff.filter((person) => person.role === 'canvasser' && person.buildings.some((assigned) => isSame(assigned, name)));
 
 /** The buildings without a canvasser. */
 export const unassigned = (
@@ -86,13 +86,13 @@ export const unassigned = (
   staff: readonly Colleague[],
 ): readonly Schema<'Building'>[] => buildings.filter(({ name }) => canvassersOf(name, staff).length === 0);
 
-/** A numbered building by its number; any other as it is written. */
+/** Shortens a numbered building's name to its number, and leaves other names unchanged. */
 const toShortName = (name: string): string =>
   /^[0-9a-z]+$/.test(toBuildingKey(name)) ? toBuildingKey(name).toUpperCase() : name.trim();
 export const buildingsInWords = (names: readonly string[]): Said =>
   listed(names.map((name) => nameBuilding(toShortName(name))));
 
-/** Assigns buildings to a canvasser. Returns the version that this made. */
+/** Assigns buildings to a canvasser and returns the assignment's new version. */
 export async function assign(
   community: string,
   account: string,
@@ -100,16 +100,16 @@ export async function assign(
   version: number,
 ): Promise<number> {
   const params = { path: { community, account, role: 'canvasser' }, header: { 'If-Match': `"${version}"` } };
-  const { version: made } = await readVersion(
+  const { version: etag } = await readVersion(
     api.PUT('/api/v1/communities/{community}/staff/{account}/roles/{role}/buildings', {
       params,
       body: { buildings: [...buildings] },
     }),
   );
-  return Number(made.replace(/"/g, ''));
+  return Number(etag.replace(/"/g, ''));
 }
 
-/** The tellers and canvassers who are named for a poll. */
+/** Loads the tellers and canvassers appointed for a poll. */
 export const readServing = (community: string, poll: string) =>
   readWhole((cursor) =>
     read(

@@ -2,12 +2,12 @@ import { said, type Said } from '../../audit/said.ts';
 import { withTitles } from '../../base/titles.ts';
 import type { Grant } from '../screen.ts';
 
-/** What each role does, in a sentence. */
+/** A short description of each role. */
 export const JOBS: Readonly<Record<Exclude<Grant, 'operator'>, Said>> = {
-  chair: said('主持表决，公布每一步，安排人员。', 'Leads the vote, takes each step, and appoints the others.'),
+  chair: said('主持表决，公布每一步，安排人员。', 'Runs the poll, publishes each stage and appoints the other staff.'),
   member: said(
     '一起准备：核对名册、审查报名、答复异议。',
-    'Helps to prepare: checks the roll, reviews nominations, answers objections.',
+    'Checks the roll, reviews nominations and answers objections.',
   ),
   supervisor: said(
     '街道或社区的人，看着每一步是否合规。',
@@ -19,12 +19,12 @@ export const JOBS: Readonly<Record<Exclude<Grant, 'operator'>, Said>> = {
   ),
   canvasser: said(
     '网格长、楼栋长或单元长。上门送投票通知单，只看得到自己的楼栋。',
-    'Brings slips to the doors, and sees only their own buildings.',
+    'Delivers slips door to door and sees only their own buildings.',
   ),
-  auditor: said('事后检查，看不到个人信息。', 'Checks afterwards, and sees no personal data.'),
+  auditor: said('事后检查，看不到个人信息。', 'Audits the poll afterwards, without access to personal data.'),
   property_company: said(
     '只看得到议事厅里交给物业的问题，并且答复；看不到名册。',
-    'Sees and answers only the issues assigned to it; sees no roll.',
+    'Sees and answers only the issues assigned to it. Cannot see the roll.',
   ),
 };
 
@@ -35,35 +35,35 @@ export const T = {
   allAssigned: said('每栋楼都有三长负责。', 'Each building has a canvasser.'),
   property: said(
     '物业公司或投标单位的人，不能做计票人和三长',
-    'of the property company or a bidder: cannot be teller or canvasser',
+    'Works for the property company or a bidder, so cannot be a teller or canvasser',
   ),
   manage: said('电话、密码…', 'Phone, password…'),
   assign: said('分配楼栋', 'Assign buildings'),
-  noBuildings: said('还没有分配楼栋，什么也看不到', 'no buildings yet, so they see nothing'),
-  barred: said('谁不能做计票人和三长？', 'Who may not be teller or canvasser?'),
+  noBuildings: said('还没有分配楼栋，什么也看不到', 'No access until buildings are assigned'),
+  barred: said('谁不能做计票人和三长？', 'Who cannot be a teller or canvasser?'),
   barredWhy: withTitles(({ chair, member }) =>
     said(
       `候选人、物业公司和投标单位的人：结果和他们有关，经手选票会让大家不信。系统会拦住。${chair.zh}和${member.zh}要参选，先请${chair.zh}撤销身份。`,
-      `Candidates and people of the property company or of a bidder: the outcome concerns them, and nobody would trust ballots that went through their hands. The service refuses them. A ${chair.en} or member who wants to stand gives up that role first.`,
+      `Candidates and anyone who works for the property company or a bidder cannot be appointed, because they have a stake in the result. A ${chair.en} or member who wants to stand must give up that role first.`,
     ),
   ),
 
-  invitations: said('发出去、还没有人用的邀请', 'Invitations that nobody has used yet'),
-  until: said('有效到', 'good until'),
+  invitations: said('发出去、还没有人用的邀请', 'Pending invitations'),
+  until: said('有效到', 'expires'),
   withdraw: said('撤回', 'Withdraw'),
-  withdrawn: said('邀请已经撤回，那个链接不能用了', 'The invitation is withdrawn; its link no longer works'),
+  withdrawn: said('邀请已经撤回，那个链接不能用了', 'Invitation withdrawn. The link no longer works'),
 
   unnamed: said('没有写姓名', 'no name given'),
   noChair: withTitles(({ chair }) =>
     said(
       `这个小区还没有${chair.zh}。请邀请一位；如果就是您自己，不用发邀请。`,
-      `This community has no ${chair.en} yet. Invite one; if it is you, no invitation is needed.`,
+      `This community has no ${chair.en} yet. Invite one, or take the role yourself.`,
     ),
   ),
   secretary: withTitles(({ chair }) =>
     said(
       `替${chair.zh}办每一步的秘书、经办人，也选这个身份。`,
-      `A secretary who takes each step for the ${chair.en} gets this role too.`,
+      `Also choose this role for a secretary who acts for the ${chair.en}.`,
     ),
   ),
   iAmChair: withTitles(({ chair }) => said(`我就是${chair.zh}`, `I am the ${chair.en}`)),
@@ -71,43 +71,43 @@ export const T = {
     said(`您现在是这个小区的${chair.zh}`, `You are now the ${chair.en} of this community`),
   ),
 
-  names: said('邀请谁？', 'Whom?'),
+  names: said('邀请谁？', 'Who are you inviting?'),
   namesHint: said(
     '写姓名，一行一位，每人得到一个链接。可以不写。',
-    'One name on each line; each person gets a link of their own. May be left empty.',
+    'Optional. Enter one name per line. Each person gets their own link.',
   ),
-  whereLater: said('楼栋等他们加入以后，再逐个分配。', 'Assign the buildings to each of them once they have joined.'),
+  whereLater: said('楼栋等他们加入以后，再逐个分配。', 'You can assign buildings once they have joined.'),
   next: said('下一位', 'Next person'),
   role: said('邀请来做什么？', 'What will they do?'),
   where: said('负责哪几栋？', 'Which buildings?'),
   whereHint: said('以后可以改。', 'You can change this later.'),
   isProperty: said('是物业公司或投标单位的人', 'They work for the property company or a bidder'),
-  make: said('生成邀请链接', 'Make the link'),
-  linkReady: said('邀请链接', 'The invitation'),
+  make: said('生成邀请链接', 'Create link'),
+  linkReady: said('邀请链接', 'Invitation link'),
 
-  alone: said('没有人', 'nobody'),
+  alone: said('没有人', 'none'),
   noRoll: said('名册导入以后才能分配楼栋。', 'Buildings can be assigned once the roll is imported.'),
-  saved: said('楼栋分配好了', 'The buildings are assigned'),
+  saved: said('楼栋分配好了', 'Buildings assigned'),
   stale: said(
     '这个人的楼栋刚刚在别处改过。下面标出了现在的分配，您勾选的还在；再保存一次，就以您的为准。',
-    'These buildings were just changed elsewhere. Your ticks are still here; save again to keep yours.',
+    'Someone else just changed this assignment. Save again to replace it with your selection.',
   ),
-  now: said('现在是：', 'They now are: '),
+  now: said('现在是：', 'Currently assigned: '),
 
   login: said('登录名', 'Login'),
   phone: said('手机号', 'Mobile phone'),
   look: said('看手机号（会留下记录）', 'Show the phone number (this is logged)'),
-  noPhone: said('没有登记手机号。', 'They gave no phone number.'),
-  forgot: said('忘记密码了？', 'Password forgotten?'),
-  reset: said('生成设新密码的链接', 'Make a link for a new password'),
+  noPhone: said('没有登记手机号。', 'No phone number on record.'),
+  forgot: said('忘记密码了？', 'Forgotten password?'),
+  reset: said('生成设新密码的链接', 'Create a password reset link'),
   resetHint: said(
     '旧密码在新密码设好以前还能用。通知单是您印的话，他用了这个链接就不能再当面核验业主；要核验的人，请找系统管理员重设。',
-    'The old password works until the new one is set. If you print the slips, using this link bars them from checking owners’ IDs, so ask the operator to reset a witness’s password.',
+    'The old password works until the new one is set. If you print the slips, anyone who uses your reset link can no longer check owners’ IDs. For staff who check IDs, ask the operator to reset the password instead.',
   ),
   remove: said('撤销身份', 'Remove a role'),
   removeHint: said(
     '马上生效：这个人看不到这个小区的内容了。做过的事都留在记录里。要恢复，请重新邀请。',
-    'This takes effect immediately: they no longer see this community. What they did stays in the log. To bring them back, invite them again.',
+    'They will lose access to this community immediately. Their past actions stay in the log. To restore access, invite them again.',
   ),
   stepDown: withTitles(({ chair }) => said(`不再当${chair.zh}`, 'Step down')),
   stepDownHint: said(
@@ -120,22 +120,22 @@ export const T = {
     '每次表决单独指定。没有指定的人，这次不能发放、收回、清点选票，也不能送纸质选票；指定过任何人以后，也不能确认业主身份。指定过三长以后，没有指定的三长也不能再送通知单；计票人也一样。',
     'They are appointed for each vote. Only those appointed can issue, receive or count paper ballots. Once anyone is appointed, only they can confirm owners’ identities. Once a canvasser is appointed, other canvassers cannot deliver slips. The same applies to tellers.',
   ),
-  all: said('全部指定', 'Name them all'),
+  all: said('全部指定', 'Appoint all'),
   few: said(
     '计票要两个人分别录入，请至少指定两名计票人。',
-    'Two people enter the count independently: name two tellers at least.',
+    'Appoint at least two tellers, because two people must count independently.',
   ),
-  none: said('这个小区还没有这样的人。请先邀请。', 'The community has nobody for this yet. Invite them first.'),
+  none: said('这个小区还没有这样的人。请先邀请。', 'Nobody has this role yet.'),
   toPeople: said('去邀请人员', 'Invite somebody first'),
-  counted: said('已经计票，人员不能再改。', 'The vote is counted: nobody can be named any more.'),
-  chairNames: withTitles(({ chair }) => said(`由${chair.zh}指定。`, `The ${chair.en} names them.`)),
+  counted: said('已经计票，人员不能再改。', 'Staff cannot be changed after the count.'),
+  chairNames: withTitles(({ chair }) => said(`由${chair.zh}指定。`, `The ${chair.en} appoints them.`)),
   otherRoles: said('其他身份…', 'Other roles…'),
   servingRule: said('没有指定的人，这次不能做什么？', 'Which tasks need an appointment?'),
   servingHint: said(
     '光有账号不够，要在这里选进这次表决。上一次表决的人可能已经带过来，请核对。',
-    'An account is not enough: choose them for this vote here. Those of the last vote may have been taken over, so check them.',
+    'Select the people for this poll, even if they already have accounts. Some may have been carried over from the last poll, so check the list.',
   ),
   nobodyJoined: said('还没有人加入', 'Nobody has joined yet'),
   missingRoles: said('还没有工作台账号的', 'Roles still to fill'),
-  allRoles: said('办表决要用的身份都有人了。', 'Each role that a vote needs is filled.'),
+  allRoles: said('办表决要用的身份都有人了。', 'All roles needed for a poll are filled.'),
 } satisfies Record<string, Said>;

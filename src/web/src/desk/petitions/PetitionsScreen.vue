@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Petitions (联名) that were handed in. A supervisor also sees the other petitions. */
+/** Lists submitted petitions. Supervisors also see those that have not been submitted. */
 import { PenLine } from 'lucide';
 import { computed } from 'vue';
 import { useRouter } from 'vue-router';
@@ -18,7 +18,7 @@ import VerdictCard from '../term/VerdictCard.vue';
 import { isInGroup, tasksOf, usePlace, type Task } from '../work.ts';
 import './petitions.css';
 import SignatureTable from './SignatureTable.vue';
-import { citePetition, T } from './words.ts';
+import { citePetition, POLL_TITLE, T } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 const place = usePlace();
@@ -30,18 +30,18 @@ const handedInCount = computed(
   () => petitionsQuery.value?.items.filter((petition) => petition.handed_in_at).length ?? 0,
 );
 
-/** The id of the running poll that answers a petition. */
+/** Returns the id of the active poll that was started in response to a petition. */
 const findPoll = ({ id }: Petition): string | undefined =>
   tasksOf(place.community.value)?.polls.find(({ petition }) => petition === id)?.id;
 
-/** The committee has to begin weeks before the petition's limit. */
+/** Finds the tasks that remind the committee to start a poll, which is due weeks before the petition's deadline. */
 const findTasks = ({ id }: Petition): Task[] =>
   tasksOf(place.community.value)?.tasks.filter(
     ({ kind, subject }) => kind === 'begin_for_petition' && subject === id,
   ) ?? [];
 
 function callAssembly(petition: Petition): void {
-  startPollWithText(T.extraordinaryAssembly.zh, citePetition(petition), petition);
+  startPollWithText(POLL_TITLE, citePetition(petition), petition);
   void router.push(linkTo('polls/new', community));
 }
 </script>

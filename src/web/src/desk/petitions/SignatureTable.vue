@@ -28,12 +28,14 @@ async function load(): Promise<void> {
     api.GET('/api/v1/communities/{community}/petitions/{petition}', { params: { path: { community, petition } } }),
   );
 }
+
 async function saveEvidence(): Promise<void> {
   saveBytes(
     await download(`/api/v1/communities/${community}/petitions/${petition}/evidence.zip`),
     `${EVIDENCE.name.zh}.zip`,
   );
 }
+
 const saveCsv = (csv: string): void => saveBytes(new Blob([csv], { type: 'text/csv' }), `${TABLE_TITLE.zh}.csv`);
 </script>
 

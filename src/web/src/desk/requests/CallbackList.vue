@@ -1,8 +1,5 @@
 <script setup lang="ts">
-/**
- * The numbers that an owner who is away has left, each with what the staff have to do. Showing them writes an audit
- * entry.
- */
+/** Shows the callback numbers left by an owner who is away, with instructions for staff. Viewing them is logged. */
 import { shallowRef } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
@@ -21,7 +18,7 @@ const T = {
   check: withTitles(({ chair }) =>
     said(
       `电话谁都能填，要由${chair.zh}先核对：打名册上的号码；打不通，再打留下的电话，用视频看身份证和房产证。其他人请等${chair.zh}核对好再办。`,
-      `Anybody can leave a number, so the ${chair.en} checks first: on the roll’s number, or else on the one that was left, seeing ID card and title deed by video. Others wait for that.`,
+      `Anyone can leave a number, so wait for the ${chair.en} to verify the request. They should call the number on the roll. If that fails, they should call this number and check the ID card and title deed by video.`,
     ),
   ),
 };
@@ -29,12 +26,12 @@ const STEPS: Readonly<Partial<Record<Callback['way'], Said>>> = {
   sms: withTitles(({ chair }) =>
     said(
       `问清名册上原来的号码还在用，再由${chair.zh}用短信发通知单；新换的号码收不到。`,
-      `If the number that was on the roll still works, the ${chair.en} sends the slip by SMS. A new number does not get it.`,
+      `If the number on the roll still works, the ${chair.en} can send the slip by SMS. It cannot be sent to a new number.`,
     ),
   ),
   post: said(
     '问清地址。计票人发一张纸质选票，连信封寄出；寄回来照常收票。',
-    'Ask for the address. A teller issues a paper ballot and posts it with its envelope; it is received like any other.',
+    'Ask for the address. A teller then mails a paper ballot with its envelope, and records it as usual when it comes back.',
   ),
   proxy: said(
     '把空白委托书发给业主。代理人带来原件，登记委托以后发纸质选票。',

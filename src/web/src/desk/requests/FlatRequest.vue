@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** An owner's request on the page of their flat: what was promised, and who has to do what. */
+/** Shows an owner's request on their flat's page, with its deadline and the steps that staff need to take. */
 import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { ask } from '../../base/asked.ts';
@@ -24,25 +24,25 @@ const T = {
   asked: said('业主申请：', 'The owner '),
   slip: said(
     '补好、打印以后，交给这一栋的楼栋长送上门。',
-    'Once the new slip is printed, give it to the building’s canvasser, who brings it.',
+    'Print the new slip and give it to the building’s canvasser to deliver.',
   ),
   issue: said(
     '不用补通知单。纸质选票在下面发，一户一张；点了就记为已交给业主，请马上送去或寄出。',
-    'No new slip is needed. Give one paper ballot below. It is recorded as handed over, so bring or post it at once.',
+    'No new slip is needed. Issue one paper ballot below. It will be recorded as handed over, so deliver or mail it straight away.',
   ),
   onlyTellers: said(
     '不用补通知单。纸质选票只有计票人能发：请计票人登录，在“业主申请”里点这一户的“去办理”。',
-    'No new slip is needed. Only tellers give out paper ballots: ask one to sign in and open this flat from the owners’ requests.',
+    'No new slip is needed. Only tellers can issue paper ballots, so ask one to sign in and open this flat under “Owners’ requests”.',
   ),
   deliverSlip: said(
     '还差一步：新的通知单印好以后，交给这一栋的楼栋长送上门。',
-    'One step is left: once the new slip is printed, give it to the building’s canvasser.',
+    'One step remains. Print the new slip and give it to the building’s canvasser.',
   ),
   deliverPaper: said(
     '选票还在您手里的话，请马上送去或寄出。',
-    'If you still have the ballot, bring or post it at once.',
+    'If you still have the ballot, deliver or mail it straight away.',
   ),
-  done: said('这个申请办好了。', 'This request is done.'),
+  done: said('这个申请办好了。', 'This request is complete.'),
   tellers: (names: readonly string[]): Said => said(`计票人：${names.join('、')}`, `Tellers: ${names.join(', ')}`),
   address: said(
     '邮寄地址在电话里问清，直接写在信封上，不用存进系统。',

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 业主申请: owners who asked for a paper ballot or a new slip. Both are given out on the page of their flat. */
+/** Lists owners' requests for a paper ballot or a new slip. Staff fulfil them on the flat's page. */
 import { Mail, QrCode } from 'lucide';
 import { computed, ref } from 'vue';
 import { RouterLink } from 'vue-router';
@@ -23,27 +23,28 @@ import { describeDue, UNPROVEN, WAYS, type VoterRequest } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const path = { community, poll };
-const page = (query: ListQuery) =>
+const loadPage = (query: ListQuery) =>
   read(api.GET('/api/v1/communities/{community}/polls/{poll}/voter-requests', { params: { path, query } }));
 
 const place = usePlace();
-const takesRequests = computed(() => ['announced', 'open'].includes(place.poll.value?.state ?? ''));
+const acceptsRequests = computed(() => ['announced', 'open'].includes(place.poll.value?.state ?? ''));
 
-/** Counts the changes, so that the list is read again after each. */
-const changes = ref(0);
+/** Incremented to reload the list. */
+const reloadCount = ref(0);
 /** The request that is about to be closed, which cannot be undone. */
 const closingId = ref<string>();
 function toggleClosing({ id }: VoterRequest): void {
   closingId.value = closingId.value === id ? undefined : id;
 }
+
 const { sending, problem, send } = useForm();
-const finish = (request: VoterRequest): Promise<void> =>
+const closeRequest = (request: VoterRequest): Promise<void> =>
   send(async () => {
     await api.POST('/api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/done', {
       params: { path: { ...path, request: request.id } },
     });
     tell(labelled(T.finished, room(request)));
-    changes.value += 1;
+    reloadCount.value += 1;
     await loadWork();
   });
 
@@ -52,7 +53,7 @@ const T = {
   intro: withTitles(({ chair }) =>
     said(
       `业主申请的纸质选票由计票人发，投票通知单由${chair.zh}补，都在那一户的页面上办。办完以后，申请自动从这里消失；补好的通知单还要打印，交给楼栋长送上门。`,
-      `Tellers give out paper ballots and the ${chair.en} replaces slips, both on the page of the flat. The request then leaves this list automatically; a new slip has still to be printed and brought.`,
+      `Open the flat to handle a request. Tellers issue paper ballots and the ${chair.en} replaces slips. The request then leaves this list, but a new slip still needs to be printed and delivered.`,
     ),
   ),
   when: said(
@@ -61,26 +62,26 @@ const T = {
   ),
   find: said('房号', 'Flat'),
   open: said('去办理', 'Open the flat'),
-  finish: said('不用再办', 'Nothing more to do'),
+  finish: said('不用再办', 'No action needed'),
   finishWarning: said(
     '结束以后不能恢复，也不会发出通知单或选票。请先和业主说好。',
-    'This cannot be undone, and gives out no slip or ballot. Agree it with the owner first.',
+    'This cannot be undone, and no slip or ballot will be issued. Check with the owner first.',
   ),
   finishSure: said('确定结束', 'Close the request'),
-  keep: said('不结束', 'Keep it'),
-  finished: said('申请已结束', 'The request is closed'),
+  keep: said('不结束', 'Keep it open'),
+  finished: said('申请已结束', 'Request closed'),
   none: said('没有等着办的申请。', 'There are no open requests.'),
 };
 </script>
 
 <template>
   <h1 class="unseen">{{ say(T.heading) }}</h1>
-  <p :class="takesRequests ? 'soft' : 'empty'">{{ say(takesRequests ? T.intro : T.when) }}</p>
+  <p :class="acceptsRequests ? 'soft' : 'empty'">{{ say(acceptsRequests ? T.intro : T.when) }}</p>
   <FormProblem :problem="problem" />
   <ListFrame
-    v-if="takesRequests"
-    :key="changes"
-    :page="page"
+    v-if="acceptsRequests"
+    :key="reloadCount"
+    :page="loadPage"
     :search="say(T.find)"
     :sheet="{ path: `/api/v1/communities/${community}/polls/${poll}/voter-requests`, name: say(T.heading) }"
   >
@@ -101,7 +102,7 @@ const T = {
             <strong v-if="!request.with_slip" class="is-warn small">{{ say(UNPROVEN) }}</strong>
             <div v-if="closingId === request.id" class="panel warn" role="alert">
               <p>{{ say(T.finishWarning) }}</p>
-              <button type="button" class="small-button" :disabled="sending" @click="finish(request)">{{
+              <button type="button" class="small-button" :disabled="sending" @click="closeRequest(request)">{{
                 say(T.finishSure)
               }}</button>
             </div>

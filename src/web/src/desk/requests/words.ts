@@ -4,16 +4,16 @@ import type { RowOf } from '../../base/asked.ts';
 export type VoterRequest = RowOf<'/api/v1/communities/{community}/polls/{poll}/voter-requests'>;
 
 export const WAYS: Readonly<Record<VoterRequest['ways'][number], Said>> = {
-  slip: said('要补一张通知单', 'asks for a new slip'),
-  paper: said('要纸质选票', 'asks for a paper ballot'),
-  sms: said('人在外地，要短信通知单', 'is away, and asks for a slip by SMS'),
-  post: said('人在外地，要邮寄纸质选票', 'is away, and asks for a paper ballot by post'),
-  proxy: said('人在外地，要委托别人', 'is away, and wants to name a proxy'),
+  slip: said('要补一张通知单', 'requested a new slip'),
+  paper: said('要纸质选票', 'requested a paper ballot'),
+  sms: said('人在外地，要短信通知单', 'is away and requested a slip by SMS'),
+  post: said('人在外地，要邮寄纸质选票', 'is away and requested a postal ballot'),
+  proxy: said('人在外地，要委托别人', 'is away and wants to appoint a proxy'),
 };
 
 export const UNPROVEN = said(
   '这种申请谁都能填，不一定是本人。请先向业主核实。',
-  'Anybody can make such a request. Ask the owner first.',
+  'Anyone can submit this kind of request. Check with the owner first.',
 );
 
-export const describeDue = ({ zh, en }: Said): Said => said(`已告诉业主：${zh} 前办`, `The owner was told: by ${en}`);
+export const describeDue = ({ zh, en }: Said): Said => said(`已告诉业主：${zh} 前办`, `Promised to the owner by ${en}`);

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Whom the count waits for, and the chair's words to remind them. */
+/** Shows which trustees still have to sign or decrypt, with reminders that the chair can send. */
 import { computed } from 'vue';
 import { ask, type Schema } from '../../base/asked.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
@@ -10,8 +10,8 @@ import { rolesIn, usePlace } from '../work.ts';
 const { community, count } = defineProps<{ community: string; count: Schema<'CountShown'> }>();
 defineEmits<{ changed: [] }>();
 const place = usePlace();
-const leads = computed(() => rolesIn(place.community.value).includes('chair'));
-const asked = ask(() =>
+const isChair = computed(() => rolesIn(place.community.value).includes('chair'));
+const trustees = ask(() =>
   read(
     api.GET('/api/v1/communities/{community}/polls/{poll}/trustees', {
       params: { path: { community, poll: count.poll } },
@@ -21,14 +21,14 @@ const asked = ask(() =>
 </script>
 
 <template>
-  <AskedPart v-slot="{ value }" :asked="asked">
+  <AskedPart v-slot="{ value }" :asked="trustees">
     <TrusteesPart
       :community="community"
       :poll="count.poll"
       :title="count.title"
       :table="value"
       :count="count"
-      :leads="leads"
+      :may-manage="isChair"
       @changed="$emit('changed')"
     />
   </AskedPart>

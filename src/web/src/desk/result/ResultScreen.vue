@@ -1,7 +1,5 @@
 <script setup lang="ts">
-/**
- * 结果: whom the count waits for; then the result, with the summary to print, the record to keep, and the next step.
- */
+/** Shows the progress of the count, and then the result with its printouts, record and next step. */
 import { Download, RefreshCw } from 'lucide';
 import { computed } from 'vue';
 import { ask } from '../../base/asked.ts';
@@ -35,7 +33,7 @@ import TiePart from './TiePart.vue';
 import { T } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
-const asked = ask(async () => {
+const resultQuery = ask(async () => {
   const progress = await readProgress(community, poll);
   const { state } = progress.road;
   const count =
@@ -44,26 +42,29 @@ const asked = ask(async () => {
       : undefined;
   return { progress, count, counted: isCounted(state) ? await readResult(poll) : undefined };
 });
+
 const place = usePlace();
 const roles = computed(() => rolesIn(place.community.value));
-const tied = computed(() => asked.value?.counted && tiedElection(asked.value.counted.result));
+const tiedItem = computed(() => resultQuery.value?.counted && tiedElection(resultQuery.value.counted.result));
+
 const resultLines = computed(() => {
-  const counted = asked.value?.counted;
+  const counted = resultQuery.value?.counted;
   return counted?.result.certified.items.map((item) => {
     const elected = item.type === 'committee' ? electedOf(item, counted.lot) : [];
     const names = elected.length > 0 ? `（${elected.join('、')}）` : '';
     return `${item.title}：${tagOf(outcomeOf(item, counted.lot)).word.zh}${names}`;
   });
 });
+
 const mayPublish = computed(() => {
-  const next = asked.value?.progress.road.next;
+  const next = resultQuery.value?.progress.road.next;
   return (
     roles.value.includes('chair') &&
     next?.action === 'publish_result' &&
     next.blockers.every((blocker) => blocker.can_be_set_aside)
   );
 });
-const refresh = (): Promise<unknown> => Promise.all([asked.again(), loadWork()]);
+const refresh = (): Promise<unknown> => Promise.all([resultQuery.again(), loadWork()]);
 
 // Once a record is no longer public it needs the session, which a plain link does not send.
 const hasEnded = (state: string): boolean => state === 'final' || state === 'filed';
@@ -78,7 +79,7 @@ const saveRecord = (): Promise<void> =>
 
 <template>
   <h1 class="unseen">{{ say(T.result) }}</h1>
-  <AskedPart v-slot="{ value: { progress, count, counted } }" :asked="asked">
+  <AskedPart v-slot="{ value: { progress, count, counted } }" :asked="resultQuery">
     <template v-if="counted">
       <PageActions>
         <SheetButton :community="community" :poll="poll" sheet="summary" :name="say(T.sheet)" />
@@ -112,10 +113,10 @@ const saveRecord = (): Promise<void> =>
           <RoundLink :poll="progress.poll" />
           <RunOffPart :poll="progress.poll" :result="counted.result" />
           <TiePart
-            v-if="tied"
+            v-if="tiedItem"
             :community="community"
             :poll="poll"
-            :item="tied"
+            :item="tiedItem"
             :lot="counted.lot"
             :published="progress.road.state !== 'counted'"
             @changed="refresh"

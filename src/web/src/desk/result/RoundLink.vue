@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** From a first round to its run-off, and back. */
+/** Links a first round to its run-off, and a run-off to its first round. */
 import type { Schema } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import { linkTo } from '../link.ts';

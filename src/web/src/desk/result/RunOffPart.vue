@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 第二轮表决 after a choice without a decision: the chair begins it here, and everybody finds it again. */
+/** Offers a run-off when no option has won. Only the chair can start it. */
 import { computed, ref } from 'vue';
 import { useRouter } from 'vue-router';
 import type { Schema } from '../../base/asked.ts';
@@ -17,17 +17,18 @@ const undecided = computed(() =>
   result.certified.items.flatMap((item) => (item.type === 'choice' && item.run_off.length > 0 ? [item] : [])),
 );
 const place = usePlace();
-const mayBegin = computed(() => poll.state !== 'counted' && rolesIn(place.community.value).includes('chair'));
+const mayStart = computed(() => poll.state !== 'counted' && rolesIn(place.community.value).includes('chair'));
 const isOpen = ref(false);
 
 const router = useRouter();
-async function begin(_: string, header: Readonly<Record<string, string>>): Promise<void> {
+async function startRunOff(_: string, header: Readonly<Record<string, string>>): Promise<void> {
   const { community } = poll;
   const { id } = await read(
     api.POST('/api/v1/communities/{community}/polls/{poll}/run-off', {
       params: { path: { community, poll: poll.id }, header },
     }),
   );
+
   await loadWork();
   await router.push(linkTo('', community, id));
   tell(T.begun);
@@ -41,7 +42,7 @@ async function begin(_: string, header: Readonly<Record<string, string>>): Promi
       <span v-if="undecided.length > 1" lang="zh-CN">{{ item.title }} · </span>{{ say(T.among)
       }}<strong lang="zh-CN">{{ item.run_off.map(({ name }) => name).join('、') }}</strong>
     </p>
-    <button v-if="mayBegin" type="button" class="button main" @click="isOpen = true">{{ say(T.begin) }}</button>
+    <button v-if="mayStart" type="button" class="button main" @click="isOpen = true">{{ say(T.begin) }}</button>
     <p v-else class="soft">{{ say(poll.state === 'counted' ? T.afterPublishing : T.chairOnly) }}</p>
     <ReasonDialog
       v-if="isOpen"
@@ -49,7 +50,7 @@ async function begin(_: string, header: Readonly<Record<string, string>>): Promi
       :note="T.note"
       :reasons="[{ value: 'no_decision', name: T.heading }]"
       :name="T.begin"
-      :act="begin"
+      :act="startRunOff"
       @close="isOpen = false"
     />
   </section>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 得票相同: the lot or the further vote that the rules provide for. */
+/** Resolves a tie by drawing lots or holding a revote, as the poll's rules require. */
 import { computed, ref } from 'vue';
 import { useRouter } from 'vue-router';
 import { ask, type Schema } from '../../base/asked.ts';
@@ -25,33 +25,40 @@ const { community, poll, item, published } = defineProps<{
   published: boolean;
 }>();
 const emit = defineEmits<{ changed: [] }>();
+
 const params = { path: { community, poll } };
-const asked = ask(async () => {
+const tieBreak = ask(async () => {
   const [{ rules }, polls] = await Promise.all([
     read(api.GET('/api/v1/communities/{community}/polls/{poll}/rules', { params })),
     listPolls(community),
   ]);
-  // The list does not say what a poll is a re-vote of.
-  const later = polls.slice(polls.findIndex(({ id }) => id === poll) + 1).filter(({ state }) => state !== 'cancelled');
-  const whole = await Promise.all(
-    later.map(({ id }) =>
+
+  // The poll list omits `revote_of`, so load the details of each later poll.
+  const laterPolls = polls
+    .slice(polls.findIndex(({ id }) => id === poll) + 1)
+    .filter(({ state }) => state !== 'cancelled');
+  const laterDetails = await Promise.all(
+    laterPolls.map(({ id }) =>
       read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path: { community, poll: id } } })),
     ),
   );
+
   return {
     byLot: rules.some(({ key, value }) => key === 'tie' && value === 'lot'),
-    revote: whole.find((own) => own.revote_of === poll),
+    revote: laterDetails.find((details) => details.revote_of === poll),
   };
 });
+
 const { ties } = item.readings.by_rule;
 const place = usePlace();
-const leads = computed(() => rolesIn(place.community.value).includes('chair'));
-const open = ref<'announce' | 'seed' | 'revote'>();
+const isChair = computed(() => rolesIn(place.community.value).includes('chair'));
+const openDialog = ref<'announce' | 'seed' | 'revote'>();
 
 function showLot(): void {
-  open.value = undefined;
+  openDialog.value = undefined;
   emit('changed');
 }
+
 const router = useRouter();
 async function beginRevote(_: string, header: Readonly<Record<string, string>>): Promise<void> {
   const { id } = await read(
@@ -66,18 +73,18 @@ async function beginRevote(_: string, header: Readonly<Record<string, string>>):
   <section class="card">
     <h2>{{ say(T.heading) }}</h2>
     <p v-for="(tie, index) in ties" :key="index"
-      ><strong lang="zh-CN">{{ tie.candidates.map((at) => item.options[at]?.name).join('、') }}</strong>
+      ><strong lang="zh-CN">{{ tie.candidates.map((position) => item.options[position]?.name).join('、') }}</strong>
       {{ say(T.contest(tie)) }}</p
     >
-    <AskedPart v-slot="{ value: { byLot, revote } }" :asked="asked">
+    <AskedPart v-slot="{ value: { byLot, revote } }" :asked="tieBreak">
       <template v-if="lot">
         <TieLotView :lot="lot" :item="item" />
         <template v-if="!lot.seed">
           <button
-            v-if="leads && Date.parse(lot.seed_from) <= serviceNow()"
+            v-if="isChair && Date.parse(lot.seed_from) <= serviceNow()"
             type="button"
             class="button main"
-            @click="open = 'seed'"
+            @click="openDialog = 'seed'"
             >{{
               say(LOT.enter)
             }}</button
@@ -92,10 +99,10 @@ async function beginRevote(_: string, header: Readonly<Record<string, string>>):
       <template v-else>
         <p>{{ say(byLot ? T.byLot : T.byRevote) }}</p>
         <button
-          v-if="leads && published"
+          v-if="isChair && published"
           type="button"
           class="button main"
-          @click="open = byLot ? 'announce' : 'revote'"
+          @click="openDialog = byLot ? 'announce' : 'revote'"
           >{{
             say(byLot ? LOT.announce : T.revote)
           }}</button
@@ -103,14 +110,21 @@ async function beginRevote(_: string, header: Readonly<Record<string, string>>):
       </template>
     </AskedPart>
     <ReasonDialog
-      v-if="open === 'revote'"
+      v-if="openDialog === 'revote'"
       :heading="T.revote"
       :note="T.revoteNote"
       :reasons="[{ value: 'tie', name: T.heading }]"
       :name="T.revote"
       :act="beginRevote"
-      @close="open = undefined"
+      @close="openDialog = undefined"
     />
-    <LotDialog v-else-if="open" v-bind="params.path" :act="open" tie @close="open = undefined" @done="showLot" />
+    <LotDialog
+      v-else-if="openDialog"
+      v-bind="params.path"
+      :act="openDialog"
+      tie
+      @close="openDialog = undefined"
+      @done="showLot"
+    />
   </section>
 </template>

@@ -2,7 +2,7 @@ import { orNone, type Schema } from '../../base/asked.ts';
 import type { Result } from '../../public/result/shape.ts';
 import { api, read } from '../client.ts';
 
-/** A counted poll's result, and the lot of its tie if one is announced. */
+/** Loads a poll's result, along with the tie-breaking draw if one has been announced. */
 export async function readResult(poll: string): Promise<{ result: Result; lot: Schema<'TieLot'> | null }> {
   const params = { path: { poll } };
   const result = await read(api.GET('/api/v1/public/polls/{poll}/result', { params }));

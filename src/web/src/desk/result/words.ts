@@ -3,8 +3,8 @@ import { withTitles } from '../../base/titles.ts';
 
 export const T = {
   result: said('结果', 'Result'),
-  when: said('投票截止、计票完成以后，结果在这里。', 'The result appears here when voting has ended and is counted.'),
-  papers: said('纸质选票还没有计完、封存。', 'The paper ballots are not counted and sealed yet.'),
+  when: said('投票截止、计票完成以后，结果在这里。', 'The result will appear here once the votes have been counted.'),
+  papers: said('纸质选票还没有计完、封存。', 'The paper ballots have not been counted and sealed yet.'),
   toCount: said('看计票进展', 'Follow the count'),
   trustees: said('等保管人签名、开票', 'The trustees sign and decrypt the totals'),
   poster: said('结果海报', 'result poster'),
@@ -12,17 +12,17 @@ export const T = {
   record: said('下载选举档案', 'Download the record'),
   recordIs: said(
     '选举档案正在下载，文件名是 record.zip。里面是全部加密的选票和计票的证明，凭它可以重新核对结果。请原样保存，不用解压。',
-    'The record is being saved as record.zip. It has all encrypted ballots and the proofs of the count, so that the result can be checked again. Keep it as it is, without unpacking it.',
+    'Downloading record.zip. It contains all the encrypted ballots and the proofs needed to verify the result. Keep it without unzipping it.',
   ),
   next: said('看下一步', 'See the next step'),
 };
 
 export const TIE = {
-  heading: said('得票相同', 'A tie'),
+  heading: said('得票相同', 'Tied vote'),
   contest: ({ seats, alternates }: { seats: number; alternates: number }) =>
     said(
       `待定：委员 ${seats} 名，候补 ${alternates} 名。`,
-      `Open seats: ${seats}; open places as alternate: ${alternates}.`,
+      `Undecided seats: ${seats}. Undecided alternates: ${alternates}.`,
     ),
   byLot: withTitles(({ chair }) =>
     said(
@@ -33,36 +33,36 @@ export const TIE = {
   byRevote: withTitles(({ chair }) =>
     said(
       `按本次规则，在这几位之间再次表决。公布结果以后，由${chair.zh}发起。`,
-      `The rules require another vote between them. The ${chair.en} begins that once the result is published.`,
+      `The rules require a revote between these candidates. The ${chair.en} starts it once the result is published.`,
     ),
   ),
-  onlyAlternates: said('只关系到候补，不用再次表决。', 'This concerns only alternates, so there is no further vote.'),
-  revote: said('发起再次表决', 'Begin the further vote'),
+  onlyAlternates: said('只关系到候补，不用再次表决。', 'The tie affects only alternates, so no revote is needed.'),
+  revote: said('发起再次表决', 'Start the revote'),
   revoteNote: said(
     '会新建一次表决，候选人只有这几位。名册、候选人和会议公告都要重新公示。',
-    'This makes a new vote with only these candidates. Roll, candidates and meeting are published again.',
+    'This creates a new poll with only these candidates. You will need to publish the roll, candidates and meeting notice again.',
   ),
-  toRevote: said('去再次表决', 'Open the further vote'),
+  toRevote: said('去再次表决', 'Go to the revote'),
 };
 
 export const RUN_OFF = {
-  heading: said('没有选出，可以进行第二轮表决', 'No offer is chosen: there can be a run-off'),
+  heading: said('没有选出，可以进行第二轮表决', 'No option won. You can hold a run-off'),
   among: said('进入第二轮的：', 'In the run-off: '),
   afterPublishing: withTitles(({ chair }) =>
-    said(`先公布这一轮的结果，再由${chair.zh}发起。`, `The ${chair.en} begins it once this result is published.`),
+    said(`先公布这一轮的结果，再由${chair.zh}发起。`, `The ${chair.en} can start it once this result is published.`),
   ),
-  chairOnly: withTitles(({ chair }) => said(`由${chair.zh}发起。`, `The ${chair.en} begins it.`)),
-  begin: said('发起第二轮表决', 'Begin the run-off'),
+  chairOnly: withTitles(({ chair }) => said(`由${chair.zh}发起。`, `The ${chair.en} can start it.`)),
+  begin: said('发起第二轮表决', 'Start the run-off'),
   note: said(
     '会新建一次表决，只有领先的方案，内容不能修改。名册和会议公告要重新公示，通知单要重新发，仍要三分之二以上参加。第二轮是最后一轮。',
-    'This makes a new vote with only the leading offers, which cannot be changed. Roll and meeting are published again, there are new slips, and two thirds have to take part again. It is the last round.',
+    'This creates a final round with only the leading options, which cannot be edited. You will need to publish the roll and meeting notice again and issue new slips. Two-thirds turnout is still required.',
   ),
   begun: said('第二轮表决已经建好。', 'The run-off has been created.'),
   exists: said('第二轮表决已经发起。', 'The run-off has been started.'),
   toRunOff: said('去第二轮表决', 'See the run-off'),
   isRunOff: said(
     '这是第二轮表决，只在第一轮领先的方案中选。',
-    'This is a run-off among the offers that led the first round.',
+    'This is a run-off between the leading options from the first round.',
   ),
   toFirst: said('看第一轮的结果', 'See the result of the first round'),
 };

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Where the clock can be set, in a demo or a test: jumps over a legal period instead of waiting for weeks. */
+/** Advances the clock in a demo or test, so that nobody has to wait weeks for a legal period to end. */
 import { computed } from 'vue';
 import { said } from '../../audit/said.ts';
 import { askDemo, signInAs } from '../../base/demo.ts';
@@ -11,36 +11,45 @@ import { moment } from '../calendar.ts';
 import { session } from '../session.ts';
 
 const { until } = defineProps<{
-  /** Where there is something to do next: the end of a period, or of the voting. */
+  /** The time of the next event, such as the end of a display period or of voting. */
   until: string | undefined;
 }>();
 const emit = defineEmits<{ jumped: [] }>();
 const { sending, problem, send } = useForm();
-const ahead = computed(() => Math.ceil((Date.parse(until ?? '') - serviceNow()) / 1000) + 1);
+const secondsUntilNext = computed(() => Math.ceil((Date.parse(until ?? '') - serviceNow()) / 1000) + 1);
 
 const jump = (seconds: number): Promise<void> =>
   send(async () => {
-    // The service takes 49 days at once.
-    for (let left = seconds; left > 0; left -= 4_000_000)
-      await askDemo('test-clock', { seconds: Math.min(left, 4_000_000) });
-    // Sessions end after some days. In the demo, anybody can sign in as anybody.
+    // The service can advance its clock by at most 49 days per request.
+    for (let remaining = seconds; remaining > 0; remaining -= 4_000_000)
+      await askDemo('test-clock', { seconds: Math.min(remaining, 4_000_000) });
+
+    // The jump may have expired the session. The demo allows signing in again without a password.
     if (service.demo && session.me) await signInAs(session.me.login);
     emit('jumped');
   });
+
 const T = {
   heading: said('演示：不用真的等', 'You can skip the wait in this demo'),
   day: said('过一天', 'Skip one day'),
 };
-const TO = computed(() => said(`直接到 ${moment(until ?? '').zh}`, `Go to ${moment(until ?? '').en}`));
+const jumpLabel = computed(() => said(`直接到 ${moment(until ?? '').zh}`, `Go to ${moment(until ?? '').en}`));
 </script>
 
 <template>
   <section v-if="service.clock" class="panel warn">
     <p><strong>{{ say(T.heading) }}</strong></p>
     <FormProblem :problem="problem" />
-    <button v-if="ahead > 1" type="button" class="button" :disabled="sending" @click="jump(ahead)">{{
-      say(TO)
-    }}</button>
+    <button
+      v-if="secondsUntilNext > 1"
+      type="button"
+      class="button"
+      :disabled="sending"
+      @click="jump(secondsUntilNext)"
+      >{{
+        say(jumpLabel)
+      }}</button
+    >
     <button type="button" class="button" :disabled="sending" @click="jump(86_400)">{{ say(T.day) }}</button>
   </section>
 </template>

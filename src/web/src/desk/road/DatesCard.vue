@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 全部日程: the days that are fixed, and those that are proposed. */
+/** Lists all of a poll's confirmed and estimated dates. */
 import { computed } from 'vue';
 import { say } from '../../base/lang.ts';
 import { serviceNow } from '../../base/service.ts';

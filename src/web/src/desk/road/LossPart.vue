@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** After votes were lost with a restored backup: what owners are told, and the ways on for the staff. */
+/** Reports votes that were lost when a backup was restored, and explains what staff can do. */
 import { said, type Said } from '../../audit/said.ts';
 import { fetchJson } from '../../base/api.ts';
 import { ask } from '../../base/asked.ts';
@@ -7,7 +7,7 @@ import { say } from '../../base/lang.ts';
 import LossNote from '../../base/parts/LossNote.vue';
 
 const { poll } = defineProps<{ poll: string }>();
-const asked = ask(() => fetchJson(`polls/${poll}`, { fresh: true }));
+const publicPoll = ask(() => fetchJson(`polls/${poll}`, { fresh: true }));
 
 const TITLE = said('有选票丢失', 'Votes were lost');
 const WHILE_OPEN = said(
@@ -16,19 +16,19 @@ const WHILE_OPEN = said(
 );
 const AFTERWARDS = said(
   '可以照常计票：档案会写明丢了多少。也可以在计票前取消，再重新发起，名册、候选人和事项都会带过去。丢的票足以改变结果时，应当重新表决。',
-  'You can count as usual: the record says how much was lost. Or cancel before the count and begin again, with the same roll, candidates and agenda. If the lost votes could change the result, hold a new poll.',
+  'You can count as usual, and the record will state how many votes were lost. Or you can cancel before the count and start again with the same roll, candidates and agenda. If the lost votes could change the result, hold a new poll.',
 );
-const sayReceipts = (count: number): Said =>
-  said(`业主已交回 ${count} 份回执。`, `Receipts that owners handed in: ${count}.`);
+const describeReceipts = (count: number): Said =>
+  said(`业主已交回 ${count} 份回执。`, `Receipts submitted by owners: ${count}.`);
 </script>
 
 <template>
-  <section v-if="asked.value?.losses?.length || asked.value?.lost_receipts" class="card">
+  <section v-if="publicPoll.value?.losses?.length || publicPoll.value?.lost_receipts" class="card">
     <h2>{{ say(TITLE) }}</h2>
-    <LossNote :poll="asked.value" />
+    <LossNote :poll="publicPoll.value" />
     <p
-      >{{ say(sayReceipts(asked.value.lost_receipts ?? 0)) }}
-      {{ say(asked.value.state === 'open' ? WHILE_OPEN : AFTERWARDS) }}</p
+      >{{ say(describeReceipts(publicPoll.value.lost_receipts ?? 0)) }}
+      {{ say(publicPoll.value.state === 'open' ? WHILE_OPEN : AFTERWARDS) }}</p
     >
   </section>
 </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The filled card of a poll: the reader's first task with its button, or else what the poll waits for. */
+/** The next-step card of a poll. It shows the user's most urgent task, or what the poll is waiting for. */
 import { computed } from 'vue';
 import { say } from '../../base/lang.ts';
 import { deadline } from '../calendar.ts';
@@ -25,32 +25,36 @@ const { progress, line } = defineProps<{
   offersEarlyStep?: boolean;
 }>();
 defineEmits<{ done: [] }>();
-defineSlots<{ /** Further lines. */ default?(): unknown; buttons?(): unknown; beside?(): unknown }>();
+defineSlots<{ /** Additional text. */ default?(): unknown; buttons?(): unknown; beside?(): unknown }>();
+
 const place = usePlace();
 const roles = computed(() => rolesIn(place.community.value));
-const list = computed(() => tasksOf(place.community.value));
+const communityTasks = computed(() => tasksOf(place.community.value));
 const next = computed(() =>
   findNextStep(
     progress,
     roles.value,
     line?.task,
-    list.value?.tasks.filter(({ poll }) => poll === progress.poll.id) ?? [],
+    communityTasks.value?.tasks.filter(({ poll }) => poll === progress.poll.id) ?? [],
   ),
 );
+
 const when = computed(() => {
   const closes = progress.road.state === 'open' ? closeOf(progress.poll) : undefined;
-  // A task has only a day, but the voting ends at an hour.
+  // Tasks have only a due date, but the exact closing time matters for voting.
   if (closes && (!line || line.task.kind === 'remind_voters')) return votingEnds(deadline(closes));
-  return line ? line.task.when : list.value?.polls.find(({ id }) => id === progress.poll.id)?.note;
+  return line ? line.task.when : communityTasks.value?.polls.find(({ id }) => id === progress.poll.id)?.note;
 });
-/** A helper may serve in several polls, so a task that is not this poll's says what it is about. */
+
+/** Staff can work on several polls, so a task from elsewhere is labelled with its subject. */
 const about = computed(() => (line?.task.poll === progress.poll.id ? undefined : line?.task.about));
 const isAboutTellers = computed(() => {
   const { papers_open: hasPapers, entries_until: entriesUntil } = progress.road.counting ?? {};
   return (hasPapers === true || entriesUntil !== undefined) && (!line || line.task.kind === 'finish_count');
 });
-const ways = computed(() => next.value.ways.filter((way) => 'href' in way || mayOpen(way.path, roles.value)));
-const classOf = (index: number): string =>
+
+const links = computed(() => next.value.links.filter((link) => 'href' in link || mayOpen(link.path, roles.value)));
+const buttonClass = (index: number): string =>
   index === 0 && !line && next.value.step !== 'main' && !next.value.isWait ? 'button main' : 'button';
 </script>
 
@@ -69,14 +73,14 @@ const classOf = (index: number): string =>
       <StepButton v-if="next.step === 'main'" :progress="progress" main @done="$emit('done')" />
       <TaskButton v-else-if="line" :line="line" is-main />
       <TickButton v-if="line?.task.tickable_duty && !line.task.only_tick" :line="line" />
-      <template v-for="(way, index) in ways" :key="way.name.en">
-        <a v-if="'href' in way" :class="classOf(index)" :href="way.href">{{ say(way.name) }}</a>
+      <template v-for="(link, index) in links" :key="link.name.en">
+        <a v-if="'href' in link" :class="buttonClass(index)" :href="link.href">{{ say(link.name) }}</a>
         <RouterLink
           v-else
-          :class="classOf(index)"
-          :to="linkTo(way.path, progress.poll.community, way.of === 'community' ? '' : progress.poll.id)"
+          :class="buttonClass(index)"
+          :to="linkTo(link.path, progress.poll.community, link.of === 'community' ? '' : progress.poll.id)"
           >{{
-            say(way.name)
+            say(link.name)
           }}</RouterLink
         >
       </template>

@@ -1,12 +1,13 @@
 <script setup lang="ts">
-/** The one filled card of a page: what to do next. */
+/** The highlighted card that tells the user what to do next. */
 import { say } from '../../base/lang.ts';
 import './road.css';
 import { T } from './words.ts';
 
 defineProps<{
   heading: string;
-  when?: string | undefined /** The reader has only to wait. */;
+  when?: string | undefined;
+  /** Whether the user has nothing to do but wait. */
   isWait?: boolean | undefined;
 }>();
 defineSlots<{ default(): unknown; buttons(): unknown; beside?(): unknown }>();

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 进度: where the poll is, the next step with one button, all that blocks it, and all days that are known. */
+/** Shows a poll's timeline, its next step, anything that blocks that step, and all known dates. */
 import { CircleAlert, Clock, Undo2 } from 'lucide';
 import { computed, ref } from 'vue';
 import { useRouter } from 'vue-router';
@@ -41,52 +41,63 @@ import StepButton from './StepButton.vue';
 import { T } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
-const asked = ask(async () => (await Promise.all([readProgress(community, poll), loadTasks(community)]))[0]);
+const progressQuery = ask(async () => (await Promise.all([readProgress(community, poll), loadTasks(community)]))[0]);
 const place = usePlace();
 const roles = computed(() => rolesIn(place.community.value));
-const leads = computed(() => roles.value.includes('chair'));
-const state = computed(() => asked.value?.road.state ?? '');
+const isChair = computed(() => roles.value.includes('chair'));
+const state = computed(() => progressQuery.value?.road.state ?? '');
 
 const tasks = computed(() => listTasks(place.community.value, (task) => task.poll === poll));
-const first = computed(() => tasks.value.find(({ task }) => isDue(task)));
-const further = computed(() => tasks.value.filter((line) => line !== first.value));
+const topTask = computed(() => tasks.value.find(({ task }) => isDue(task)));
+const otherTasks = computed(() => tasks.value.filter((line) => line !== topTask.value));
 const hasLapsed = computed(() => hasLapsedIn(place.community.value, poll));
-const awaitsNotice = computed(() => first.value?.task.kind === 'post_cancellation');
-/** Without those that a task on this screen is about. */
+const awaitsNotice = computed(() => topTask.value?.task.kind === 'post_cancellation');
+
+/** The next step's blockers, except those already covered by a task on this screen. */
 const blockers = computed(() => {
-  const road = asked.value?.road;
-  if (!road?.next || hasLapsed.value || (asked.value?.poll.decided_nothing && road.state !== 'counted')) return [];
+  const road = progressQuery.value?.road;
+  if (!road?.next || hasLapsed.value || (progressQuery.value?.poll.decided_nothing && road.state !== 'counted'))
+    return [];
   // The new election does not wait for this result to be final.
-  if (first.value?.task.kind === 'elect_again') return [];
-  const shown = tasks.value.map(({ task }) => findRemovedBlocker(task, road.state));
-  return road.next.blockers.filter(({ code }) => !shown.includes(code));
+  if (topTask.value?.task.kind === 'elect_again') return [];
+
+  const coveredByTasks = tasks.value.map(({ task }) => findRemovedBlocker(task, road.state));
+  return road.next.blockers.filter(({ code }) => !coveredByTasks.includes(code));
 });
+
 /**
- * Until the photos are in, the service counts a period from the publication online, but nobody should rely on that day.
+ * Until photos of the posted notice are uploaded, the period is counted from online publication, so its end date is
+ * unreliable.
  */
 const awaitsPhotos = (period: string | undefined): boolean =>
-  asked.value?.poll.periods.some((own) => own.period === period && own.lacks_photos) ?? false;
+  progressQuery.value?.poll.periods.some((entry) => entry.period === period && entry.lacks_photos) ?? false;
 
 function describeBlocker({ code, period, words }: Schema<'NextStep'>['blockers'][number]): Said {
-  if (code === 'too_early' && asked.value?.road.next?.action === 'open') return T.notOpenYet;
+  if (code === 'too_early' && progressQuery.value?.road.next?.action === 'open') return T.notOpenYet;
   return code === 'period_runs' && awaitsPhotos(period) ? T.periodAwaitsNotice : withShortDays(words);
 }
-/** The card of a task that is no part of the poll's road leaves the early step to the card of the blockers. */
+
+/** If the top task is unrelated to the poll's timeline, the button to proceed early moves to the blockers card. */
 const earlyStep = computed(() => {
-  if (!asked.value || !first.value || first.value.task.area === 'poll' || blockers.value.length === 0) return undefined;
-  const own = tasks.value.map(({ task }) => task);
-  const next = findNextStep(asked.value, roles.value, first.value.task, own);
+  if (!progressQuery.value || !topTask.value || topTask.value.task.area === 'poll' || blockers.value.length === 0)
+    return undefined;
+  const pollTasks = tasks.value.map(({ task }) => task);
+  const next = findNextStep(progressQuery.value, roles.value, topTask.value.task, pollTasks);
   return next.step === 'aside' ? next : undefined;
 });
+
 const milestones = computed(() => {
-  const own = tasks.value.map(({ task }) => task);
-  return asked.value
-    ? listDates(asked.value.poll, asked.value.road, own, place.community.value?.group_until).milestones
+  const pollTasks = tasks.value.map(({ task }) => task);
+  return progressQuery.value
+    ? listDates(progressQuery.value.poll, progressQuery.value.road, pollTasks, place.community.value?.group_until)
+        .milestones
     : [];
 });
 
-/** The proposed days may be too late for the petition that the poll answers. */
-const petitionWarning = computed(() => asked.value?.road.warnings.find(({ code }) => code === 'petition_limit'));
+/** Warns if the planned dates would miss the deadline of the petition that requested this poll. */
+const petitionWarning = computed(() =>
+  progressQuery.value?.road.warnings.find(({ code }) => code === 'petition_limit'),
+);
 
 const answersPetition = computed(
   () => tasksOf(place.community.value)?.polls.find(({ id }) => id === poll)?.petition !== undefined,
@@ -94,61 +105,71 @@ const answersPetition = computed(
 
 const EARLIER = ['draft', 'roll_published', 'nominating'] as const;
 const earlier = computed(() => {
-  const stops: string[] = asked.value?.road.stops.map((stop) => stop.state) ?? [];
-  const here = stops.indexOf(state.value);
+  const stops: string[] = progressQuery.value?.road.stops.map((stop) => stop.state) ?? [];
+  const currentIndex = stops.indexOf(state.value);
   const announced = stops.indexOf('announced');
-  return here >= announced ? [] : EARLIER.filter((own) => stops.includes(own) && stops.indexOf(own) < here);
+  return currentIndex >= announced
+    ? []
+    : EARLIER.filter((stage) => stops.includes(stage) && stops.indexOf(stage) < currentIndex);
 });
 const cancellable = computed(() => isCancellable(state.value));
-/** Said early: missing offers block no step before the announcement. */
+
+/** Warns about missing options in advance, because they do not become a blocker until the announcement. */
 const needsOffers = computed(() => {
-  const { poll: own, road } = asked.value ?? {};
+  const { poll: details, road } = progressQuery.value ?? {};
   return (
-    own !== undefined &&
+    details !== undefined &&
     road?.next?.blockers.every(({ code }) => code !== 'too_few_offers') === true &&
-    lacksOffers(own)
+    lacksOffers(details)
   );
 });
 
-function remedy(code: string): string | undefined {
-  const own = REMEDIES[code];
-  return own && mayOpen(own.path, roles.value) ? linkTo(own.path, community, own.of === 'poll' ? poll : '') : undefined;
+function findRemedyLink(code: string): string | undefined {
+  const screen = REMEDIES[code];
+  return screen && mayOpen(screen.path, roles.value)
+    ? linkTo(screen.path, community, screen.of === 'poll' ? poll : '')
+    : undefined;
 }
 
-/** When time alone changes something: the nominations close, the voting begins or ends. */
-const soon = computed(() => {
-  const own = asked.value?.poll;
+/** The time of the next scheduled event: nominations closing, or voting opening or closing. */
+const nextEventAt = computed(() => {
+  const details = progressQuery.value?.poll;
   if (state.value === 'nominating') return place.poll.value?.until;
-  return state.value === 'announced' ? own?.meeting?.opens : own && state.value === 'open' ? closeOf(own) : undefined;
+  return state.value === 'announced'
+    ? details?.meeting?.opens
+    : details && state.value === 'open'
+      ? closeOf(details)
+      : undefined;
 });
-const refresh = (): Promise<unknown> => Promise.all([asked.again(), loadWork()]);
+const refresh = (): Promise<unknown> => Promise.all([progressQuery.again(), loadWork()]);
 
 const { sending, problem, key, send } = useForm();
 const router = useRouter();
-/** A new poll with what this one had, if it was cancelled, or with what it left undecided. */
+/** Creates a new poll from a cancelled one, or from the items that this poll left undecided. */
 const beginAgain = (): Promise<void> =>
   send(async () => {
-    const made = await read(
+    const created = await read(
       api.POST('/api/v1/communities/{community}/polls/{poll}/begin-again', {
         params: { path: { community, poll }, query: { new_title: true }, header: key('') },
       }),
     );
-    const news = state.value === 'cancelled' ? T.begunAgain : T.repeatBegun;
+
+    const message = state.value === 'cancelled' ? T.begunAgain : T.repeatBegun;
     await loadWork();
-    await router.push(`/c/${community}/p/${made.id}/items`);
-    tell(news);
+    await router.push(`/c/${community}/p/${created.id}/items`);
+    tell(message);
   });
 
-const open = ref<'back' | 'cancel'>();
-async function done(): Promise<void> {
-  tell(labelled(T.done, open.value === 'back' ? T.back : T.cancel));
-  open.value = undefined;
+const openDialog = ref<'back' | 'cancel'>();
+async function finishDialog(): Promise<void> {
+  tell(labelled(T.done, openDialog.value === 'back' ? T.back : T.cancel));
+  openDialog.value = undefined;
   await refresh();
 }
 </script>
 
 <template>
-  <AskedPart v-slot="{ value: progress }" :asked="asked">
+  <AskedPart v-slot="{ value: progress }" :asked="progressQuery">
     <h1 class="unseen" lang="zh-CN">{{ progress.poll.title }}</h1>
     <PageActions
       ><GroupPostButton
@@ -161,10 +182,10 @@ async function done(): Promise<void> {
     <FormProblem :problem="problem" />
     <div class="grid dashboard uneven">
       <div>
-        <NextCard :progress="progress" :line="first" :offers-early-step="!earlyStep" @done="refresh">
+        <NextCard :progress="progress" :line="topTask" :offers-early-step="!earlyStep" @done="refresh">
           <template #buttons>
             <button
-              v-if="leads && state === 'cancelled'"
+              v-if="isChair && state === 'cancelled'"
               type="button"
               class="button"
               :class="{ main: !awaitsNotice }"
@@ -175,15 +196,17 @@ async function done(): Promise<void> {
               }}</button
             >
             <button
-              v-else-if="leads && progress.road.can_repeat && further.every(({ task }) => task.kind !== 'elect_again')"
+              v-else-if="
+                isChair && progress.road.can_repeat && otherTasks.every(({ task }) => task.kind !== 'elect_again')
+              "
               type="button"
               class="button"
-              :class="{ main: first?.task.kind === 'elect_again' }"
+              :class="{ main: topTask?.task.kind === 'elect_again' }"
               :disabled="sending"
               @click="beginAgain"
               >{{
                 say(
-                  first?.task.kind === 'elect_again'
+                  topTask?.task.kind === 'elect_again'
                     ? T.electAgain
                     : progress.poll.decided_nothing
                       ? T.repeat
@@ -213,9 +236,14 @@ async function done(): Promise<void> {
                 }}<p v-if="blocker.can_be_set_aside && !blocker.until">{{ say(T.asideFirst) }}</p
                 ><p v-else-if="blocker.code === 'trustees_missing'">{{ say(T.whoTrusteesAre) }}</p></div
               >
-              <RouterLink v-if="remedy(blocker.code)" :to="remedy(blocker.code)!" class="small-button">{{
-                say(T.handle)
-              }}</RouterLink>
+              <RouterLink
+                v-if="findRemedyLink(blocker.code)"
+                :to="findRemedyLink(blocker.code)!"
+                class="small-button"
+                >{{
+                  say(T.handle)
+                }}</RouterLink
+              >
             </li>
             <li v-if="needsOffers">
               <span class="tile warn"><AppIcon :icon="CircleAlert" /></span>
@@ -232,9 +260,9 @@ async function done(): Promise<void> {
           </ul>
           <StepButton v-if="earlyStep" :progress="progress" :main="false" :label="earlyStep.stepName" @done="refresh" />
         </section>
-        <section v-if="further.length > 0" class="card">
+        <section v-if="otherTasks.length > 0" class="card">
           <header><h2>{{ say(T.beside) }}</h2></header>
-          <TaskLines :tasks="further" :poll="poll">
+          <TaskLines :tasks="otherTasks" :poll="poll">
             <template #button="{ line }">
               <StepButton v-if="line.task.mine && line.task.step" :progress="progress" :main="false" @done="refresh" />
               <button
@@ -253,33 +281,36 @@ async function done(): Promise<void> {
         <LossPart v-if="['open', 'closed', 'counted', 'published'].includes(state)" :key="state" :poll="poll" />
       </div>
       <div>
-        <ClockPart :until="state === 'nominating' ? soon : (progress.road.next?.earliest ?? soon)" @jumped="refresh" />
+        <ClockPart
+          :until="state === 'nominating' ? nextEventAt : (progress.road.next?.earliest ?? nextEventAt)"
+          @jumped="refresh"
+        />
         <p v-if="petitionWarning" class="panel warn">{{ say(withShortDays(petitionWarning.words)) }}</p>
         <DatesCard v-if="milestones.length > 0 || state === 'draft'" :milestones="milestones" />
         <FoldPart
-          v-if="leads && (earlier.length > 0 || cancellable)"
+          v-if="isChair && (earlier.length > 0 || cancellable)"
           :icon="Undo2"
           :title="say(T.otherSteps)"
           :open="hasLapsed || undefined"
         >
-          <button v-if="earlier.length > 0" type="button" class="button" @click="open = 'back'">{{
+          <button v-if="earlier.length > 0" type="button" class="button" @click="openDialog = 'back'">{{
             say(T.back)
           }}</button>
-          <button v-if="cancellable" type="button" class="button danger" @click="open = 'cancel'">{{
+          <button v-if="cancellable" type="button" class="button danger" @click="openDialog = 'cancel'">{{
             say(T.cancel)
           }}</button>
         </FoldPart>
       </div>
     </div>
     <ReturnDialog
-      v-if="open"
+      v-if="openDialog"
       :community="community"
       :poll="poll"
       :version="progress.version"
-      :earlier="open === 'back' ? earlier : []"
+      :earlier="openDialog === 'back' ? earlier : []"
       :answers-petition="answersPetition"
-      @close="open = undefined"
-      @done="done"
+      @close="openDialog = undefined"
+      @done="finishDialog"
     />
   </AskedPart>
 </template>

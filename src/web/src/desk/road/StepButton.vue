@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The button that takes a poll's next step, with the dialog that asks first. */
+/** A button that advances a poll to its next stage after confirmation. */
 import { computed, ref } from 'vue';
 import type { Said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
@@ -15,7 +15,8 @@ import { findStepWords, T } from './words.ts';
 
 const { progress } = defineProps<{
   progress: Progress;
-  main: boolean /** Instead of the step's own name. */;
+  main: boolean;
+  /** Overrides the step's name as the button label. */
   label?: Said | undefined;
 }>();
 const emit = defineEmits<{ done: [] }>();
@@ -24,17 +25,20 @@ const name = computed(() => (next.value && findStepWords(next.value)?.name) ?? T
 const icon = computed(() => STEP_ICONS[next.value?.action ?? '']);
 const isOpen = ref(false);
 const place = usePlace();
+
 /**
- * Without the day on which the group was formed, the service cannot warn of its limit, so the check must not read as
- * passed.
+ * The service cannot check the preparatory group's deadline without its formation date. In that case, show a reminder
+ * instead of saying that all checks passed.
  */
 const reminder = computed(() => {
   const isUnchecked =
     progress.poll.convener === 'preparatory_group' && place.community.value?.group_until === undefined;
-  const all = [describeModels(progress.poll.items), isUnchecked ? T.groupLimitUnchecked : undefined].flatMap(
+  const reminders = [describeModels(progress.poll.items), isUnchecked ? T.groupLimitUnchecked : undefined].flatMap(
     (words) => words ?? [],
   );
-  return all.length > 0 ? { zh: all.map(({ zh }) => zh).join(''), en: all.map(({ en }) => en).join(' ') } : undefined;
+  return reminders.length > 0
+    ? { zh: reminders.map(({ zh }) => zh).join(''), en: reminders.map(({ en }) => en).join(' ') }
+    : undefined;
 });
 
 function finish(): void {
@@ -48,9 +52,9 @@ function finish(): void {
   <button type="button" class="button" :class="{ main }" @click="isOpen = true"
     ><AppIcon v-if="icon" :icon="icon" />{{ say(label ?? name) }}</button
   >
-  <!-- Outside of the filled card and the page's head, whose styles it would take. -->
+  <!-- Teleported so that the dialog does not inherit styles from the card or page header. -->
   <Teleport v-if="isOpen && next" to="#content">
-    <!-- Made anew if the step has changed meanwhile: its times and its reason would be those of before. -->
+    <!-- The key resets the dialog when the step changes, which discards outdated dates and reasons. -->
     <StepDialog
       :key="JSON.stringify(next)"
       :community="progress.poll.community"

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** In a step's dialog: what the check before it found. */
+/** Lists the results of the checks that run before a step is confirmed. */
 import { CircleCheck, Info, TriangleAlert } from 'lucide';
 import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
@@ -17,18 +17,18 @@ const {
   shortened = [],
 } = defineProps<{
   warnings: readonly Warning[];
-  /** Those that speak against this step. */
+  /** The warnings that apply to this step. */
   against: readonly Warning[];
-  /** Worth knowing before this step, but nothing to confirm. */
+  /** A note that needs no confirmation. */
   reminder?: Said | undefined;
-  /** Why the step would be refused. */
+  /** The error from the step's dry run. */
   refusal?: string | undefined;
-  /** Whether it was refused, which the form says itself. */
+  /** Whether submitting the step failed. The form displays that error itself. */
   isRefused?: boolean;
-  /** The periods that the step would not keep. */
+  /** The legal periods that the step would cut short. */
   shortened?: readonly Said[];
 }>();
-const others = computed(() => warnings.filter((one) => !against.includes(one)));
+const otherWarnings = computed(() => warnings.filter((warning) => !against.includes(warning)));
 </script>
 
 <template>
@@ -49,7 +49,7 @@ const others = computed(() => warnings.filter((one) => !against.includes(one)));
       <li v-else-if="against.length === 0 && !refusal && !isRefused && shortened.length === 0" class="passed"
         ><AppIcon :icon="CircleCheck" />{{ say(T.nothingFound) }}</li
       >
-      <li v-for="{ code, words } in others" :key="words.en" class="soft"
+      <li v-for="{ code, words } in otherWarnings" :key="words.en" class="soft"
         ><AppIcon :icon="Info" />{{ say(describeWarning({ code, words })) }}{{ say(T.notNow) }}</li
       >
     </ul>

@@ -1,8 +1,5 @@
 <script setup lang="ts">
-/**
- * Before a step that cannot be taken back: what becomes public, what can no longer be changed, and the reason in one's
- * own words.
- */
+/** Confirms an irreversible step. It explains what will be published and locked, and collects any required reasons. */
 import { TriangleAlert } from 'lucide';
 import { computed, onBeforeUnmount, reactive, ref, watch } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
@@ -46,26 +43,28 @@ const { community, poll, version, next, road, isPaperOnly } = defineProps<{
 const emit = defineEmits<{ close: []; done: [] }>();
 
 const words = computed(() => findStepWords(next));
-const PREFIX = '/override_reasons/';
-const runningPeriods = next.blockers.flatMap(({ can_be_set_aside: possible, period }) =>
-  possible && period ? [period] : [],
+const REASON_POINTER_PREFIX = '/override_reasons/';
+const runningPeriods = next.blockers.flatMap(({ can_be_set_aside: canOverride, period }) =>
+  canOverride && period ? [period] : [],
 );
-/** The periods that the service names when the step is tried with the chosen days. */
+/** The periods that the service reported as too short for the chosen dates. */
 const foundPeriods = ref<string[]>([]);
 /** All periods that are cut short. */
-const named = computed(() => [...new Set([...runningPeriods, ...foundPeriods.value])]);
+const shortenedPeriods = computed(() => [...new Set([...runningPeriods, ...foundPeriods.value])]);
 const namePeriod = (name: string): Said => PERIODS[name] ?? said(name, name);
 const reasons = reactive<Record<string, string>>({});
-/** A result can be published before all objections are answered. */
-const unanswered = computed(
-  () => next.action === 'publish_result' && next.blockers.some((own) => own.can_be_set_aside),
+
+/** Whether objections are still unanswered, in which case publishing the result requires a reason. */
+const hasOpenObjections = computed(
+  () => next.action === 'publish_result' && next.blockers.some((blocker) => blocker.can_be_set_aside),
 );
 const reason = ref('');
+
 const opens = ref(road.proposed_voting?.opens ?? next.opens ?? '');
 const closes = ref(road.proposed_voting?.closes ?? next.closes ?? '');
 const proposed = { opens: opens.value, closes: closes.value };
 const isEndChosen = ref(false);
-// The end moves with the first day until it is chosen too. Otherwise a later start would shorten the voting unnoticed.
+// Move the end date along with the start until the user edits it, so that voting is not shortened by accident.
 watch(
   opens,
   (start) => {
@@ -75,89 +74,109 @@ watch(
   },
   { flush: 'sync' },
 );
+
 const { sending, problem, wrong, clear, send } = useForm();
 
-const given = computed(() =>
-  Object.fromEntries(named.value.flatMap((name) => (reasons[name]?.trim() ? [[name, reasons[name].trim()]] : []))),
+const enteredReasons = computed(() =>
+  Object.fromEntries(
+    shortenedPeriods.value.flatMap((name) => (reasons[name]?.trim() ? [[name, reasons[name].trim()]] : [])),
+  ),
 );
 const input = computed(() => ({
   community,
   poll,
   version,
   next,
-  reasons: given.value,
+  reasons: enteredReasons.value,
   reason: reason.value.trim(),
   opens: opens.value,
   closes: closes.value,
 }));
-/** A step that needs a reason can be tried once there is one. */
-const explained = computed(
-  () => named.value.every((name) => given.value[name]) && (!unanswered.value || input.value.reason !== ''),
+/** The step can be previewed only once all required reasons have been entered. */
+const hasAllReasons = computed(
+  () =>
+    shortenedPeriods.value.every((name) => enteredReasons.value[name]) &&
+    (!hasOpenObjections.value || input.value.reason !== ''),
 );
-const complete = computed(
-  () => explained.value && (next.action !== 'announce' || (opens.value !== '' && closes.value !== '')),
+const isComplete = computed(
+  () => hasAllReasons.value && (next.action !== 'announce' || (opens.value !== '' && closes.value !== '')),
 );
-const preview = ask(async () => (complete.value ? previewStep(input.value) : undefined));
-/** Not that of earlier input, if the newest attempt has failed. */
-const tried = computed(() => (preview.problem ? undefined : preview.value));
-/** Stands among the checks, until the step itself is refused and says it at its field. */
-const refusal = computed(() =>
+
+const preview = ask(async () => (isComplete.value ? previewStep(input.value) : undefined));
+/** Hides the previous preview if the latest request failed. */
+const currentPreview = computed(() => (preview.problem ? undefined : preview.value));
+/** The preview's error is listed with the checks, unless a failed submission already shows it on a field. */
+const previewError = computed(() =>
   problem.value ? undefined : (preview.problem?.fields[0]?.detail ?? preview.problem?.message),
 );
 
-function notePeriods(refused: Refused | undefined): void {
-  const pointers = refused?.fields.map(({ pointer }) => pointer).filter((pointer) => pointer.startsWith(PREFIX)) ?? [];
-  foundPeriods.value = [...foundPeriods.value, ...pointers.map((pointer) => pointer.slice(PREFIX.length))];
+function collectShortenedPeriods(refused: Refused | undefined): void {
+  const pointers =
+    refused?.fields.map(({ pointer }) => pointer).filter((pointer) => pointer.startsWith(REASON_POINTER_PREFIX)) ?? [];
+  foundPeriods.value = [
+    ...foundPeriods.value,
+    ...pointers.map((pointer) => pointer.slice(REASON_POINTER_PREFIX.length)),
+  ];
 }
-watch(problem, notePeriods);
-watch(() => preview.problem, notePeriods);
-// Other days may cut nothing short, and then no reason is to be published.
+
+watch(problem, collectShortenedPeriods);
+watch(() => preview.problem, collectShortenedPeriods);
+// New dates may not shorten any period, in which case no reason should be published.
 watch([opens, closes], () => (foundPeriods.value = []), { flush: 'sync' });
 
-// The preview follows the typing. If it waited until the field is left, a press on the button would only fetch it.
+// Refresh the preview while the user types. Refreshing on blur would swallow their click on the submit button.
 const TYPING_PAUSE_MS = 500;
 const isStale = ref(false);
 let timer: ReturnType<typeof setTimeout> | undefined;
+
 function refresh(): void {
   clearTimeout(timer);
   if (isStale.value) void preview.again();
   isStale.value = false;
 }
+
 function refreshSoon(): void {
   clear();
   clearTimeout(timer);
   isStale.value = hasNotice(next.action);
   timer = setTimeout(refresh, TYPING_PAUSE_MS);
 }
-watch(() => JSON.stringify([given.value, input.value.reason, opens.value, closes.value]), refreshSoon, {
+
+watch(() => JSON.stringify([enteredReasons.value, input.value.reason, opens.value, closes.value]), refreshSoon, {
   flush: 'sync',
 });
 onBeforeUnmount(() => clearTimeout(timer));
 
-const notice = computed(() => tried.value?.notice);
+const notice = computed(() => currentPreview.value?.notice);
 
-// The road's warning about a petition is about the planned days, not about those in the announcement's fields.
-// What to tell the office about deliveries comes too late for the step that follows its answer.
-const OUTDATED: Readonly<Record<string, string>> = { announce: 'petition_limit', file: 'unreached' };
+// Warnings to hide for each step. `petition_limit` is based on the planned dates, not the ones entered here, and
+// `unreached` is no longer useful once the office has responded to the filing.
+const HIDDEN_WARNINGS: Readonly<Record<string, string>> = { announce: 'petition_limit', file: 'unreached' };
 const warnings = computed(
-  () => tried.value?.warnings ?? road.warnings.filter(({ code }) => code !== OUTDATED[next.action]),
+  () => currentPreview.value?.warnings ?? road.warnings.filter(({ code }) => code !== HIDDEN_WARNINGS[next.action]),
 );
-const against = computed(() => warnings.value.filter((one) => speaksAgainst(one, next.action)));
-/** The API only warns, for the sake of older clients. Here the questions cannot be skipped with a tick. */
+const stepWarnings = computed(() => warnings.value.filter((warning) => speaksAgainst(warning, next.action)));
+/**
+ * The API only warns, for compatibility with older clients. The staff console does not let the user skip this check.
+ */
 const mustCheckNamesakes = computed(
-  () => next.action === 'publish_roll' && against.value.some(({ code }) => code === 'namesakes_unanswered'),
+  () => next.action === 'publish_roll' && stepWarnings.value.some(({ code }) => code === 'namesakes_unanswered'),
 );
-/** Publishing the roll fixes the voting method. */
+
+/** Publishing the roll locks the voting method, so the dialog explains it. */
 const methodLines = computed(() => (next.action === 'publish_roll' ? explainMethod(isPaperOnly) : []));
 const mustChoosePaper = computed(() => next.action === 'publish_roll' && !isPaperOnly && !hasPublicAddress());
-const isSettled = ref(false);
+
+const areWarningsAccepted = ref(false);
 const isNoteShown = ref(false);
 const awaitsNote = computed(() => next.action === 'publish_result' && !isNoteShown.value);
 const lastDayToPost = computed(() =>
-  next.action === 'announce' ? tried.value?.plan.find(({ state }) => state === 'announced')?.post_by : undefined,
+  next.action === 'announce'
+    ? currentPreview.value?.plan.find(({ state }) => state === 'announced')?.post_by
+    : undefined,
 );
 
-const take = (): Promise<void> =>
+const submit = (): Promise<void> =>
   send(async () => {
     await takeStep(input.value);
     emit('done');
@@ -173,16 +192,16 @@ const take = (): Promise<void> =>
     :wide="hasNotice(next.action)"
     @close="$emit('close')"
   >
-    <form @submit.prevent="take" @change="refresh">
+    <form @submit.prevent="submit" @change="refresh">
       <div :class="{ 'step-columns': hasNotice(next.action) }">
         <div>
           <FormProblem :problem="problem" />
           <StepChecks
             :warnings="warnings"
-            :against="against"
+            :against="stepWarnings"
             :reminder="reminder"
-            :refusal="refusal"
-            :shortened="named.map(namePeriod)"
+            :refusal="previewError"
+            :shortened="shortenedPeriods.map(namePeriod)"
             :is-refused="problem !== undefined"
           />
           <SecrecyNote
@@ -203,20 +222,20 @@ const take = (): Promise<void> =>
                 @update:model-value="isEndChosen = true"
               />
             </div>
-            <VotingDays :plan="tried?.plan ?? []" />
+            <VotingDays :plan="currentPreview?.plan ?? []" />
           </template>
           <TextField
-            v-for="name in named"
+            v-for="name in shortenedPeriods"
             :key="name"
             :model-value="reasons[name] ?? ''"
             :label="say(labelled(namePeriod(name), T.why))"
             :lines="3"
             :most="1000"
-            :wrong="wrong[PREFIX.slice(1) + name] ?? ''"
+            :wrong="wrong[REASON_POINTER_PREFIX.slice(1) + name] ?? ''"
             @update:model-value="reasons[name] = $event"
           />
           <TextField
-            v-if="unanswered"
+            v-if="hasOpenObjections"
             v-model="reason"
             :label="say(T.whyUnanswered)"
             :lines="3"
@@ -242,8 +261,13 @@ const take = (): Promise<void> =>
         <section v-if="hasNotice(next.action)" class="step-preview">
           <h3>{{ say(W.noticePreview) }}</h3>
           <p v-if="hasOffers && next.action === 'announce'" class="panel warn">{{ say(T.offersDrawn) }}</p>
-          <NoticeText v-if="notice" :kind="tried?.kind ?? ''" :parts="notice" :relayed-by="tried?.relayed_by" />
-          <p v-else-if="!preview.waiting" class="empty">{{ say(refusal ? T.noticeRefused : T.noticeWhen) }}</p>
+          <NoticeText
+            v-if="notice"
+            :kind="currentPreview?.kind ?? ''"
+            :parts="notice"
+            :relayed-by="currentPreview?.relayed_by"
+          />
+          <p v-else-if="!preview.waiting" class="empty">{{ say(previewError ? T.noticeRefused : T.noticeWhen) }}</p>
         </section>
       </div>
       <div v-if="mustCheckNamesakes" class="actions">
@@ -259,17 +283,17 @@ const take = (): Promise<void> =>
         <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
       </div>
       <div v-else class="actions">
-        <!-- Nobody takes the step before they can read the notice, and no button moves away under the pointer. -->
+        <!-- Disabled until the preview has loaded, so that the user can read the notice and the layout is stable. -->
         <button
           type="submit"
           class="button main"
-          :disabled="sending || isStale || preview.waiting || awaitsNote || !isSettled"
+          :disabled="sending || isStale || preview.waiting || awaitsNote || !areWarningsAccepted"
           >{{
             say(words.name)
           }}</button
         >
         <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
-        <WarningsTick :against="against" @settled="isSettled = $event" />
+        <WarningsTick :against="stepWarnings" @settled="areWarningsAccepted = $event" />
       </div>
     </form>
   </DialogFrame>

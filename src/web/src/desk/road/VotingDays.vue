@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What the chosen days of a voting mean: days for posting, the notice period, and the voting itself. */
+/** Shows how the chosen dates divide into time for posting the notice, the notice period and the voting period. */
 import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
@@ -12,36 +12,41 @@ import { T } from './words.ts';
 const { plan } = defineProps<{ plan: readonly Schema<'PlanStage'>[] }>();
 
 const countDays = (days: number): string => `${days} ${days === 1 ? 'day' : 'days'}`;
-const lasting = (name: Said, days: number): Said => said(`${name.zh} ${days} 天`, `${name.en}: ${countDays(days)}`);
+const describeDuration = (name: Said, days: number): Said =>
+  said(`${name.zh} ${days} 天`, `${name.en}: ${countDays(days)}`);
 const postWithin = (days: number): Said => said(`留给张贴 ${days} 天`, `${countDays(days)} for posting`);
 
-function part(
+function createSegment(
   kind: string,
   nameFor: (days: number) => Said,
   first: number,
   last: number,
 ): { kind: string; name: Said; range: Said }[] {
-  const [days, from, until] = [last - first + 1, short(nameDay(first)), short(nameDay(last))];
+  const days = last - first + 1;
+  const from = short(nameDay(first));
+  const until = short(nameDay(last));
   const range = days === 1 ? from : said(`${from.zh}至${until.zh}`, `${from.en} to ${until.en}`);
   return days > 0 ? [{ kind, name: nameFor(days), range }] : [];
 }
 
 const stages = computed(() => plan.filter(({ state }) => state === 'announced' || state === 'open'));
-const parts = computed(() => {
+const segments = computed(() => {
   const [notice, voting] = stages.value;
   if (!notice?.post_by || !voting?.until) return [];
-  const [postBy, opens] = [dayFrom(notice.post_by), dayFrom(voting.from)];
+
+  const postBy = dayFrom(notice.post_by);
+  const opens = dayFrom(voting.from);
   return [
-    ...part('posting', postWithin, dayFrom(notice.from), postBy),
-    ...part('notice', (days) => lasting(T.noticeDays, days), postBy + 1, opens - 1),
-    ...part('voting', (days) => lasting(T.voting, days), opens, dayFrom(voting.until)),
+    ...createSegment('posting', postWithin, dayFrom(notice.from), postBy),
+    ...createSegment('notice', (days) => describeDuration(T.noticeDays, days), postBy + 1, opens - 1),
+    ...createSegment('voting', (days) => describeDuration(T.voting, days), opens, dayFrom(voting.until)),
   ];
 });
 </script>
 
 <template>
-  <ol v-if="parts.length > 0" class="voting-days">
-    <li v-for="{ kind, name, range } in parts" :key="kind" :class="kind"><b>{{ say(name) }}</b>{{ say(range) }}</li>
+  <ol v-if="segments.length > 0" class="voting-days">
+    <li v-for="{ kind, name, range } in segments" :key="kind" :class="kind"><b>{{ say(name) }}</b>{{ say(range) }}</li>
   </ol>
   <p v-if="stages.some(({ provisional }) => provisional)" class="hint">{{ say(T.provisionalWhy) }}</p>
 </template>

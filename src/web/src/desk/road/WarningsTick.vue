@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** In the foot of a step's dialog: the tick with which people go on in spite of warnings. New warnings take it away. */
+/** A checkbox for acknowledging a step's warnings. It resets whenever the warnings change. */
 import { computed, ref, watch } from 'vue';
 import { say } from '../../base/lang.ts';
 import './road.css';
@@ -7,12 +7,14 @@ import type { Warning } from './warnings.ts';
 import { T } from './words.ts';
 
 const { against } = defineProps<{ against: readonly Warning[] }>();
-const emit = defineEmits<{ /** Whether nothing is left to confirm. */ settled: [boolean] }>();
+const emit = defineEmits<{ /** Whether all warnings have been acknowledged. */ settled: [boolean] }>();
+
 const isTicked = ref(false);
 watch(
   () => against.map(({ words }) => words.zh).join(),
   () => (isTicked.value = false),
 );
+
 const isSettled = computed(() => against.length === 0 || isTicked.value);
 watch(isSettled, (value) => emit('settled', value), { immediate: true });
 </script>

@@ -1,4 +1,4 @@
-/** The days of a poll: its legal periods, its voting and its deadlines, and what the service proposes for the rest. */
+/** Builds a poll's calendar from its legal periods, voting dates, deadlines and planned stages. */
 import type { Phase } from '../../api/enums.ts';
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
@@ -6,19 +6,19 @@ import { dayNamed } from '../calendar.ts';
 import { BEIJING, DAY } from '../local-time.ts';
 import { hasLapsed } from './lapse.ts';
 
-/** Days are counted from 1 January 1970, in Beijing. */
+/** Converts a time to a day number, counted from 1 January 1970 in Beijing time. */
 export const dayAt = (time: string | number): number =>
   Math.floor(((typeof time === 'number' ? time : Date.parse(time)) + BEIJING) / DAY);
-/** Of a local day, `2026-06-20`. */
+/** Converts a local date such as `2026-06-20` to a day number. */
 export const dayFrom = (date: string): number => Date.parse(`${date}T00:00:00Z`) / DAY;
-/** The day that ends with a deadline, or in which it lies. */
+/** Returns the day of a deadline, treating midnight as the end of the previous day. */
 export const lastDayBefore = (end: string): number => dayAt(Date.parse(end) - 1);
 export const dayOfMonth = (day: number): number => new Date(day * DAY).getUTCDate();
-/** Monday is 0. */
+/** Returns the day of the week, with Monday as 0. */
 export const weekdayOf = (day: number): number => (day + 3) % 7;
 export const nameDay = (day: number): Said => dayNamed(new Date(day * DAY).toISOString().slice(0, 10));
 
-/** The service writes days as `2026-06-20`; a screen has one way to write them. */
+/** Rewrites the ISO dates in a message from the service in the web app's date format. */
 export function withShortDays({ zh, en }: Said): Said {
   const DATE = /\d{4}-\d\d-\d\d/g;
   return said(
@@ -27,12 +27,12 @@ export function withShortDays({ zh, en }: Said): Said {
   );
 }
 
-/** The end of the voting, also after an extension. */
+/** Returns when voting closes, including any extension. */
 export const closeOf = ({ periods, meeting }: Schema<'Poll'>): string | undefined =>
   periods.find(({ period }) => period === 'vote_window')?.ends ?? meeting?.closes;
 
 export interface Span {
-  /** `expected` is a period whose notice does not hang yet. */
+  /** `expected` is a period whose notice has not been posted yet. */
   readonly kind: 'voting' | 'posted' | 'expected';
   readonly first: number;
   readonly last: number;
@@ -41,19 +41,19 @@ export interface Span {
 export interface Milestone {
   readonly day: number;
   readonly name: Said;
-  /** Fits into a calendar's cell. */
+  /** A label short enough for a calendar cell. */
   readonly brief: Said;
-  /** Missing for a day that is fixed. */
+  /** Omitted if the date is confirmed. */
   readonly plan?: 'proposed' | 'provisional' | undefined;
 }
 
 export interface Dates {
   readonly spans: readonly Span[];
-  /** By day. */
+  /** Sorted by day. */
   readonly milestones: readonly Milestone[];
 }
 
-const POSTED: Readonly<Record<string, readonly [begins: Said, ends: Said]>> = {
+const PERIOD_LABELS: Readonly<Record<string, readonly [begins: Said, ends: Said]>> = {
   roll: [said('名册公示', 'Roll published'), said('名册公示期满', 'Roll display period ends')],
   candidates: [said('候选人公示', 'Candidates published'), said('候选人公示期满', 'Candidate display period ends')],
   notice: [said('会议公告', 'Meeting announced'), said('会议公告期满', 'Meeting notice period ends')],
@@ -67,7 +67,7 @@ const PERIOD_OF: Partial<Record<Phase, string>> = {
   published: 'result_comment',
 };
 
-/** When the period of a stage began. That is later than the step if its notice was hung later. */
+/** Returns when a stage's legal period began, which is after the stage itself if the notice was posted late. */
 export const findPeriodStart = ({ periods }: Schema<'Poll'>, state: Phase): string | undefined =>
   periods.find(({ period }) => period === PERIOD_OF[state])?.began;
 
@@ -77,77 +77,92 @@ const NOTICE_OF: Readonly<Record<string, string>> = {
   notice: 'meeting',
   result_comment: 'result',
 };
-const FILE = said('备案期限', 'file');
-const HANG = said('贴好', 'post');
-/** The kinds of tasks whose date the calendar does not have anyway, with what its cell says. */
+const FILE_LABEL = said('备案期限', 'file');
+const POST_LABEL = said('贴好', 'post');
+/** Calendar labels for the task deadlines that no other milestone covers. */
 const DEADLINES: Readonly<Record<string, Said>> = {
-  write_notice: HANG,
-  post_notice: HANG,
+  write_notice: POST_LABEL,
+  post_notice: POST_LABEL,
   post_result: said('公布期限', 'publish'),
   first_meeting: said('首次会议', 'meet'),
-  file_result: FILE,
-  report_decision: FILE,
-  record_filing: FILE,
+  file_result: FILE_LABEL,
+  report_decision: FILE_LABEL,
+  record_filing: FILE_LABEL,
 };
 
 /** The last day for a poll's filing, once the service has a task for it. */
 export const findFilingDay = (poll: string, tasks: readonly Schema<'EstateTask'>[]): string | undefined =>
-  tasks.find((task) => task.poll === poll && DEADLINES[task.kind] === FILE)?.due;
+  tasks.find((task) => task.poll === poll && DEADLINES[task.kind] === FILE_LABEL)?.due;
 
-type Names = readonly [name: Said, brief: Said];
-/** What the first and the last day of each stage are called in a plan. */
-const PLANNED: Readonly<Record<string, { from?: Names; until?: Names; span?: Span['kind'] }>> = {
-  roll_published: { from: [said('公布业主名册', 'Publish the roll'), said('名册', 'roll')], span: 'expected' },
-  nominating: {
-    from: [said('开始审查报名', 'Reviews begin'), said('审查', 'review')],
-    until: [said('报名截止', 'Nominations close'), said('报名止', 'ends')],
-  },
-  candidates_published: {
-    from: [said('公布候选人', 'Publish the candidates'), said('候选人', 'list')],
-    span: 'expected',
-  },
-  announced: { from: [said('发布会议公告', 'Announce the meeting'), said('公告', 'notice')] },
-  open: {
-    from: [said('投票开始', 'Voting begins'), said('投票', 'opens')],
-    until: [said('投票截止', 'Voting ends'), said('截止', 'closes')],
-    span: 'voting',
-  },
-  published: { from: [said('公布结果', 'Publish the result'), said('结果', 'result')], span: 'expected' },
-  final: { from: [said('结果生效', 'The result is final'), said('生效', 'final')] },
-  filed: { until: [said('最晚这天备案', 'Last day to file'), FILE] },
+interface MilestoneLabels {
+  readonly name: Said;
+  readonly brief: Said;
+}
+
+/** Labels for the first and last day of each planned stage. */
+const STAGE_LABELS: Readonly<Record<string, { from?: MilestoneLabels; until?: MilestoneLabels; span?: Span['kind'] }>> =
+  {
+    roll_published: {
+      from: { name: said('公布业主名册', 'Publish the roll'), brief: said('名册', 'roll') },
+      span: 'expected',
+    },
+    nominating: {
+      from: { name: said('开始审查报名', 'Reviews begin'), brief: said('审查', 'review') },
+      until: { name: said('报名截止', 'Nominations close'), brief: said('报名止', 'ends') },
+    },
+    candidates_published: {
+      from: { name: said('公布候选人', 'Publish the candidates'), brief: said('候选人', 'list') },
+      span: 'expected',
+    },
+    announced: { from: { name: said('发布会议公告', 'Announce the meeting'), brief: said('公告', 'notice') } },
+    open: {
+      from: { name: said('投票开始', 'Voting begins'), brief: said('投票', 'opens') },
+      until: { name: said('投票截止', 'Voting ends'), brief: said('截止', 'closes') },
+      span: 'voting',
+    },
+    published: {
+      from: { name: said('公布结果', 'Publish the result'), brief: said('结果', 'result') },
+      span: 'expected',
+    },
+    final: { from: { name: said('结果生效', 'The result is final'), brief: said('生效', 'final') } },
+    filed: { until: { name: said('最晚这天备案', 'Last day to file'), brief: FILE_LABEL } },
+  };
+
+const FILE_BEFORE_FINAL: MilestoneLabels = {
+  name: said('最晚这天备案，不用等结果生效', 'Last day to file, even if the result is not final'),
+  brief: FILE_LABEL,
 };
 
-const FILE_BEFORE_FINAL: Names = [
-  said('最晚这天备案，不用等结果生效', 'Last day to file, even if the result is not final'),
-  FILE,
-];
-
-/** The days of a plan that the poll's own periods do not tell. Without a road, no stage is reached. */
+/** Lists the planned dates that the poll's actual periods do not cover. Without `road`, all stages are upcoming. */
 export function listPlanned(plan: readonly Schema<'PlanStage'>[], road?: Schema<'PollRoad'>): Dates {
-  const [spans, milestones]: [Span[], Milestone[]] = [[], []];
+  const spans: Span[] = [];
+  const milestones: Milestone[] = [];
   const reachedWith: Partial<Record<Phase, Phase>> = { open: 'announced', filed: 'counted' };
   const isReached = (state: string): boolean =>
     road?.stops.some((stop) => stop.state === state && stop.reached_at !== undefined) ?? false;
+
   for (const { state, from, post_by: postBy, until, provisional } of plan) {
-    const add = (date: string | undefined, names: Names | undefined, isFixed = false): void => {
+    const add = (date: string | undefined, names: MilestoneLabels | undefined, isFixed = false): void => {
       if (date && names)
         milestones.push({
           day: dayFrom(date),
-          name: names[0],
-          brief: names[1],
+          ...names,
           plan: provisional ? 'provisional' : isFixed ? undefined : 'proposed',
         });
     };
-    const names = PLANNED[state] ?? {};
+
+    const names = STAGE_LABELS[state] ?? {};
     if (isReached(state)) {
-      if (state === 'nominating') add(from, names.from, true);
-      if (state === 'nominating') add(until, names.until, true);
+      if (state === 'nominating') {
+        add(from, names.from, true);
+        add(until, names.until, true);
+      }
     } else if (!isReached(reachedWith[state] ?? state)) {
       add(from, names.from);
       const isBeforeFinal =
         state === 'filed' && until !== undefined && plan.some((stage) => stage.state === 'final' && stage.from > until);
       add(until, isBeforeFinal ? FILE_BEFORE_FINAL : names.until);
-      // The days for hanging a notice are no part of its period.
+      // The days allowed for posting a notice do not count towards its period.
       if (names.span && until) spans.push({ kind: names.span, first: dayFrom(postBy ?? from), last: dayFrom(until) });
     }
   }
@@ -164,22 +179,25 @@ export function listDates(
   groupUntil?: string,
 ): Dates {
   if (hasLapsed(tasks, poll.id) || road.state === 'cancelled') return { spans: [], milestones: [] };
+
   const planned = listPlanned(
     road.plan.filter(({ state }) => !poll.decided_nothing || state !== 'final'),
     road,
   );
-  const [spans, milestones]: [Span[], Milestone[]] = [[...planned.spans], []];
+  const spans: Span[] = [...planned.spans];
+  const milestones: Milestone[] = [];
+
   const closes = closeOf(poll);
   if (poll.meeting && closes) {
-    const [first, last] = [
-      dayAt(poll.periods.find(({ period }) => period === 'vote_window')?.began ?? poll.meeting.opens),
-      lastDayBefore(closes),
-    ];
+    const first = dayAt(poll.periods.find(({ period }) => period === 'vote_window')?.began ?? poll.meeting.opens);
+    const last = lastDayBefore(closes);
     if (!road.start_delayed) spans.push({ kind: 'voting', first, last });
-    const [name, brief] =
-      road.start_delayed && !road.expected_start
-        ? [said('原定开始投票，开始时间待定', 'Planned start of voting (not confirmed)'), said('原定', 'was due')]
-        : [said('投票开始', 'Voting begins'), said('投票', 'opens')];
+
+    const isUnconfirmed = road.start_delayed && !road.expected_start;
+    const name = isUnconfirmed
+      ? said('原定开始投票，开始时间待定', 'Planned start of voting (not confirmed)')
+      : said('投票开始', 'Voting begins');
+    const brief = isUnconfirmed ? said('原定', 'was due') : said('投票', 'opens');
     milestones.push(
       road.expected_start
         ? { day: dayFrom(road.expected_start), name, brief, plan: 'proposed' }
@@ -187,15 +205,18 @@ export function listDates(
     );
     milestones.push({ day: last, name: said('投票截止', 'Voting ends'), brief: said('截止', 'closes') });
   }
+
   for (const { period, began, last_day: lastDay } of poll.periods) {
-    const [posted, last] = [POSTED[period], lastDay === undefined ? undefined : dayFrom(lastDay)];
+    const posted = PERIOD_LABELS[period];
+    const last = lastDay === undefined ? undefined : dayFrom(lastDay);
     if (posted)
       milestones.push({
         day: dayAt(began),
         name: posted[0],
         brief: period === 'notice' ? said('公告', 'notice') : said('公示', 'posted'),
       });
-    // The service counts from the publication until there are photos, but nobody should rely on that day.
+
+    // Skip the end date until photos of the notice are uploaded, because it may still change.
     if (
       last === undefined ||
       road.warnings.some(({ code, notice }) => notice === NOTICE_OF[period] && code.startsWith('notice_'))
@@ -206,18 +227,21 @@ export function listDates(
       milestones.push({ day: last, name: posted[1], brief: said('期满', 'ends') });
     }
   }
+
   for (const { kind, poll: id, title, due } of tasks) {
     const brief = DEADLINES[kind];
-    // Writing is only the first part of what has to be done by that day.
-    const what =
+    // The deadline covers posting the notice as well as writing it.
+    const action =
       kind === 'write_notice' ? said(`${title.zh}，贴好并拍照`, `${title.en}; post it and take photos`) : title;
     if (brief && due && id === poll.id)
-      milestones.push({ day: dayFrom(due), name: said(`最晚这天：${what.zh}`, `Last day: ${what.en}`), brief });
+      milestones.push({ day: dayFrom(due), name: said(`最晚这天：${action.zh}`, `Last day: ${action.en}`), brief });
   }
+
   if (groupUntil && !poll.meeting && poll.convener === 'preparatory_group') {
     const name = said('筹备期限：投票最好在这天以前截止', 'Preparation deadline: aim to close voting by then');
     milestones.push({ day: dayFrom(groupUntil), name, brief: said('筹备期限', 'limit') });
   }
-  // On one day, what is planned follows what is fixed: the result follows the end of the voting.
+
+  // Within a day, confirmed events come before planned ones, so that voting ends before the result is published.
   return { spans, milestones: [...milestones, ...planned.milestones].sort((one, other) => one.day - other.day) };
 }

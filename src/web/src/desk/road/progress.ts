@@ -1,10 +1,10 @@
-/** Where a poll stands, as 今天 and 进度 read it. */
+/** Loads a poll and its timeline for the Today and Progress screens. */
 import type { Schema } from '../../base/asked.ts';
 import { api, read, readVersion } from '../client.ts';
 
 export interface Progress {
   readonly poll: Schema<'Poll'>;
-  /** For `If-Match`. */
+  /** The poll's ETag, to send in `If-Match`. */
   readonly version: string;
   readonly road: Schema<'PollRoad'>;
 }

@@ -5,7 +5,7 @@ import type { Task } from '../work.ts';
 interface Remedy {
   readonly of: 'community' | 'poll';
   readonly path: string;
-  /** What to do there. */
+  /** Tells the user what to do on that screen. */
   readonly name: Said;
 }
 
@@ -23,7 +23,7 @@ const NOMINATIONS: Remedy = {
 };
 const OPENING: Remedy = { of: 'poll', path: 'opening', name: said('做好投票前的准备', 'Prepare for voting') };
 
-/** Where a blocker is removed: the path of a screen, and whether it belongs to the poll. */
+/** Maps each blocker code to the screen where it can be resolved. */
 export const REMEDIES: Readonly<Record<string, Remedy>> = {
   no_roll: IMPORT,
   rows_waiting: { ...IMPORT, name: said('先核对完导入的名册', 'First finish checking the roll') },
@@ -36,7 +36,7 @@ export const REMEDIES: Readonly<Record<string, Remedy>> = {
   roll_not_frozen: VERSIONS,
   roll_differs: VERSIONS,
   package_unsound: ITEMS,
-  too_few_offers: { ...ITEMS, name: said('先把方案写上', 'First enter the offers') },
+  too_few_offers: { ...ITEMS, name: said('先把方案写上', 'First enter the options') },
   not_small: ITEMS,
   extent_empty: ITEMS,
   gaps_unfilled: {
@@ -64,7 +64,7 @@ export const REMEDIES: Readonly<Record<string, Remedy>> = {
   sheet_missing: { of: 'poll', path: 'count', name: said('先清点纸质选票', 'First count the paper ballots') },
 };
 
-/** The blocker that a task of the preparation removes, by the task's kind. */
+/** Maps each kind of preparation task to the blocker that it resolves. */
 const REMOVED_BLOCKERS: Readonly<Record<string, string>> = {
   name_trustees: 'trustees_missing',
   make_keys: 'trustees_missing',
@@ -73,7 +73,7 @@ const REMOVED_BLOCKERS: Readonly<Record<string, string>> = {
   lock_opening: 'no_opening',
 };
 
-/** The kind of notice that has to hang before a poll leaves each state. */
+/** The kind of notice that must be posted before a poll can leave each state. */
 const AWAITED_NOTICES: Partial<Record<Phase, string>> = {
   roll_published: 'roll',
   candidates_published: 'candidates',
@@ -81,7 +81,7 @@ const AWAITED_NOTICES: Partial<Record<Phase, string>> = {
   published: 'result',
 };
 
-/** The code of the blocker that a task removes, in a poll with this state. */
+/** Returns the code of the blocker that a task resolves while the poll is in `state`. */
 export function findRemovedBlocker({ kind, subject }: Task, state: Phase): string | undefined {
   const isAboutNotice = kind === 'write_notice' || kind === 'post_notice';
   return isAboutNotice && subject === AWAITED_NOTICES[state] ? 'notice_not_posted' : REMOVED_BLOCKERS[kind];

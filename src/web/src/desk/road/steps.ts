@@ -1,4 +1,4 @@
-/** The steps that a chair takes, as requests. */
+/** API requests that advance a poll to its next stage. */
 import { Archive, BadgeCheck, Megaphone, UserRoundPlus, Users, Vote, type IconNode } from 'lucide';
 import type { Schema } from '../../base/asked.ts';
 import { api, read } from '../client.ts';
@@ -13,7 +13,7 @@ export const STEP_ICONS: Readonly<Record<string, IconNode>> = {
   file: Archive,
 };
 
-/** Whether a notice follows from the step. */
+/** Whether the step produces a notice. */
 export const hasNotice = (action: string): boolean => ['publish_roll', 'announce', 'publish_result'].includes(action);
 
 export interface StepInput {
@@ -22,15 +22,15 @@ export interface StepInput {
   /** The poll's version that was on the screen. */
   readonly version: string;
   readonly next: Schema<'NextStep'>;
-  /** Why not to wait for the end of each period, by its name; empty if nobody has to say. */
+  /** The reason for cutting each period short, keyed by period name. Empty if none is needed. */
   readonly reasons: Readonly<Record<string, string>>;
-  /** Why to publish a result before all objections are answered; likewise. */
+  /** The reason for publishing a result while objections are unanswered. Empty if none is needed. */
   readonly reason: string;
   readonly opens: string;
   readonly closes: string;
 }
 
-const reasonsOf = (reasons: StepInput['reasons']): { override_reasons?: Readonly<Record<string, string>> } =>
+const toOverrides = (reasons: StepInput['reasons']): { override_reasons?: Readonly<Record<string, string>> } =>
   Object.keys(reasons).length > 0 ? { override_reasons: reasons } : {};
 
 /** Takes the step. Candidates are published on their own screen, because their order is decided there. */
@@ -45,7 +45,8 @@ export function takeStep({
   closes,
 }: StepInput): Promise<unknown> {
   const params = { path: { community, poll }, header: { 'If-Match': version } };
-  const why = reasonsOf(reasons);
+  const overrides = toOverrides(reasons);
+
   switch (next.action) {
     case 'publish_roll':
       return read(
@@ -55,13 +56,18 @@ export function takeStep({
         }),
       );
     case 'open_nomination':
-      return read(api.POST('/api/v1/communities/{community}/polls/{poll}/open-nomination', { params, body: why }));
+      return read(
+        api.POST('/api/v1/communities/{community}/polls/{poll}/open-nomination', { params, body: overrides }),
+      );
     case 'announce':
       return read(
-        api.POST('/api/v1/communities/{community}/polls/{poll}/announce', { params, body: { opens, closes, ...why } }),
+        api.POST('/api/v1/communities/{community}/polls/{poll}/announce', {
+          params,
+          body: { opens, closes, ...overrides },
+        }),
       );
     case 'open':
-      return read(api.POST('/api/v1/communities/{community}/polls/{poll}/open', { params, body: why }));
+      return read(api.POST('/api/v1/communities/{community}/polls/{poll}/open', { params, body: overrides }));
     case 'publish_result':
       if (reason)
         return read(
@@ -72,7 +78,7 @@ export function takeStep({
         );
       return read(api.POST('/api/v1/communities/{community}/polls/{poll}/publish-result', { params }));
     case 'make_final':
-      return read(api.POST('/api/v1/communities/{community}/polls/{poll}/make-final', { params, body: why }));
+      return read(api.POST('/api/v1/communities/{community}/polls/{poll}/make-final', { params, body: overrides }));
     case 'file':
       return read(api.POST('/api/v1/communities/{community}/polls/{poll}/file', { params }));
     default:
@@ -81,8 +87,8 @@ export function takeStep({
 }
 
 /**
- * What the step would lead to, without taking it: the notice that would hang then. Refused for the same reasons as the
- * step. Undefined for steps without a notice of their own.
+ * Runs the step as a dry run to preview its notice, failing with the same errors as the real step. Returns
+ * `undefined` for steps that have no notice.
  */
 export async function previewStep({
   community,
@@ -94,14 +100,15 @@ export async function previewStep({
   opens,
   closes,
 }: StepInput): Promise<Schema<'StepPreview'> | undefined> {
-  const why = reasonsOf(reasons);
+  const overrides = toOverrides(reasons);
   const bodies: Readonly<Record<string, Schema<'StepToTry'>>> = {
     publish_roll: { step: 'publish_roll', roll_version: next.roll_version ?? '' },
-    announce: { step: 'announce', opens, closes, ...why },
+    announce: { step: 'announce', opens, closes, ...overrides },
     publish_result: { step: 'publish_result', ...(reason && { reason }) },
   };
   const body = bodies[next.action];
   if (!body) return undefined;
+
   const params = { path: { community, poll }, header: { 'If-Match': version } };
   return read(api.POST('/api/v1/communities/{community}/polls/{poll}/preview', { params, body }));
 }

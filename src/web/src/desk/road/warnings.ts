@@ -1,11 +1,11 @@
-/** What speaks against a step, as its dialog shows it. */
+/** Helpers for the warnings shown before a step. */
 import type { Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 import { withShortDays } from './dates.ts';
 
 export type Warning = Schema<'StepWarning'>;
 
-/** The screen on which each is made good. */
+/** Maps each warning code to the screen where it can be resolved. */
 export const WARNING_PLACES: Readonly<Record<string, string>> = {
   text_missing: 'items',
   text_unadapted: 'items',
@@ -27,5 +27,5 @@ export const describeWarning = ({ code, words }: Pick<Warning, 'code' | 'words'>
   DEADLINE_WARNINGS.includes(code) ? withShortDays(words) : words;
 
 export const isUnposted = ({ code }: Warning): boolean => code === 'notice_unwritten' || code === 'notice_unposted';
-/** Whether somebody has to confirm it before this step. */
+/** Whether the user must acknowledge the warning before taking this step. */
 export const speaksAgainst = ({ step }: Warning, action: string): boolean => step === undefined || step === action;

@@ -4,13 +4,13 @@ import type { Schema } from '../../base/asked.ts';
 import { saidIf } from '../../base/said-if.ts';
 import { hasPublicAddress } from '../../base/service.ts';
 
-/** What a step does that cannot be taken back, by its action. */
+/** The text of a step's confirmation dialog. */
 export interface StepWords {
-  /** On the button. */
+  /** The button label. */
   readonly name: Said;
-  /** What everybody can see afterwards. */
+  /** Describes what the step makes public. */
   readonly publishes: Said;
-  /** What can no longer be changed. */
+  /** Describes what the step locks. */
   readonly fixes: Said;
 }
 
@@ -26,7 +26,7 @@ const BEGIN_AFTER_WAIT: StepWords = {
   ),
 };
 
-/** 照常 alone would sound like the lawful way. */
+/** Says "without waiting" explicitly, because 照常 ("as usual") alone would suggest that this follows the rules. */
 const BEGIN_EARLY = said('不等期满，照常开始投票', 'Open voting without waiting');
 
 export function findStepWords({ action, blockers }: Schema<'NextStep'>): StepWords | undefined {
@@ -89,12 +89,12 @@ export const STEP_WORDS: Readonly<Partial<Record<StepAction, StepWords>>> = {
   publish_result: {
     name: said('公布结果', 'Publish the result'),
     publishes: said('结果、参加名单和选举档案会公开。', 'The result, participant list and record become public.'),
-    fixes: said('结果不能再改；业主可以提异议。', 'The result cannot be changed; owners can object.'),
+    fixes: said('结果不能再改；业主可以提异议。', 'The result cannot be changed, but owners can object.'),
   },
   make_final: {
     name: said('让结果生效', 'Make the result final'),
     publishes: said('公开页会写明结果已经生效。', 'The public page will show that the result is final.'),
-    fixes: said('之后不能再提异议。', 'Nobody can object any more.'),
+    fixes: said('之后不能再提异议。', 'No further objections can be made.'),
   },
   file: {
     name: said('公开“已经备案”', 'Make the filing public'),
@@ -119,26 +119,23 @@ export const T = {
   notOpenYet: said('还没有到投票开始的时间。', 'It is not yet time for voting to begin.'),
   periodAwaitsNotice: said(
     '公告还没有贴齐。贴好并传上照片以后，才知道公示期哪天满。',
-    'The notice is not up everywhere. The end of its period is known once all photos are in.',
+    'The notice has not been posted everywhere yet. The end date will be known once all photos are uploaded.',
   ),
   missing: said('还差这些', 'Still missing'),
-  handle: said('去处理', 'Go there'),
+  handle: said('去处理', 'Resolve'),
   beside: said('还有这些要做', 'Other tasks'),
   byItself: said('现在没有要您做的一步，到时间会自动进行。', 'You have nothing to do now. The next step is automatic.'),
   chairOnly: said('这一步由负责人来做。', 'The chair takes this step.'),
   fixes: said('请注意', 'Please note'),
   why: said('为什么不等满？原因会公开。', 'why not wait until it ends? The reason is published.'),
-  noticeRefused: said(
-    '请先改好检查里指出的问题，这里才会显示公告。',
-    'The notice is shown once you have corrected what the check found.',
-  ),
+  noticeRefused: said('请先改好检查里指出的问题，这里才会显示公告。', 'Fix the problems listed to see the notice.'),
   whyUnanswered: said(
     '还有异议没有答复，为什么现在公布？原因会公开。',
     'Some objections are unanswered. Why publish the result now? The reason is published.',
   ),
   offersDrawn: said(
     '发布时抽签排定方案的顺序，可能和预览不同。',
-    'The order of the offers is drawn now, and may differ from the preview.',
+    'The order of the options is drawn at random when you publish, so it may differ from the preview.',
   ),
   beginAgain: said('用这些内容重新开始', 'Start again from a copy'),
   repeat: said('用这些内容重新表决', 'Vote again from a copy'),
@@ -180,7 +177,7 @@ export const T = {
   cancelWhy: said('为什么取消？原因会公开。', 'Why cancel it? The reason is published.'),
   cancelNote: said(
     '取消以后不能恢复，要重新开始。已经有人投票的，投的票都不作数。',
-    'A cancelled vote cannot be resumed; a new one begins from the start. Any votes that were cast do not count.',
+    'A cancelled poll cannot be resumed, and any votes already cast will not count. You would have to start again.',
   ),
   cancelPetitionNote: said(
     '这次表决是按业主的联名发起的。取消以后还要重新发起，联名的期限不会重算；重新发起以前，业主在联名的页面上看得到取消了。',
@@ -200,7 +197,7 @@ export const T = {
     ),
   ),
   noticeLater: said('做完这一步，还要到“公告与异议”', 'After this step, under “Notices”'),
-  noticeFinal: said('核对公告全文，定稿、打印。', 'Read the whole notice, make it final and print it.'),
+  noticeFinal: said('核对公告全文，定稿、打印。', 'Review, finalise and print the notice.'),
   noticeHang: said('在每个位置贴好，拍照上传。', 'Post it at each location and take a photo.'),
   noticeWhen: said('各项都填好以后，这里显示公告。', 'The notice appears here once everything is filled in.'),
   noticeGaps: said('补上标着【请填写】的地方。', 'Fill in the marked blanks.'),
@@ -208,7 +205,7 @@ export const T = {
   plannedDates: said('预计的日子会随实际进度变动', 'estimated dates may change'),
   howDaysCount: said(
     '公示期从贴好的第二天算起；它的最后一天是休息日的，顺延到下一个工作日（调休上班的周末也算工作日）。',
-    'The day of posting is not counted, and a period that would end on a rest day ends on the next working day.',
+    'Periods start the day after posting. If the last day is a weekend or holiday, the period runs to the next working day.',
   ),
   proposed: said('预计', 'expected'),
   provisional: said('暂定', 'provisional'),
@@ -218,18 +215,18 @@ export const T = {
   ),
   earlyPosting: said(
     '公告期从贴好的第二天算起。早贴好就早期满；投票仍按上面选的日期开始。',
-    'The notice period begins the day after posting. If you post sooner it ends sooner; voting still begins on the day chosen above.',
+    'The notice period starts the day after posting. Posting early does not change the voting dates above.',
   ),
   noticeDays: said('公告期', 'Notice'),
   voting: said('投票', 'Voting'),
-  checks: said('做这一步以前的检查', 'Checked before this step'),
+  checks: said('做这一步以前的检查', 'Checks for this step'),
   readWarnings: said('我看过上面的提醒，仍要继续', 'I have read the warnings above and want to continue'),
   nothingFound: said('没有发现影响这一步的问题', 'All checks passed'),
   notNow: said('（不影响这一步）', ' (does not affect this step)'),
   noDates: said('公布业主名册以后，这里会有日期。', 'Dates appear once the roll is published.'),
 } satisfies Record<string, Said>;
 
-/** For a day that is only proposed. */
+/** Marks a date as an estimate. */
 export const aboutDay = ({ zh, en }: Said): Said => said(`约${zh}`, `c. ${en}`);
 export const votingEnds = (time: Said): Said => said(`投票 ${time.zh} 截止`, `Voting ends ${time.en}`);
 export const postBy = (day: Said): Said =>
@@ -238,7 +235,7 @@ export const postBy = (day: Said): Said =>
     `Post and photograph the notice at every location by the end of ${day.en}, or voting will not open on time.`,
   );
 
-/** The stages of the road, by the states of a poll. */
+/** The timeline label for each poll state. */
 export const STOPS: Readonly<Record<Phase, Said>> = {
   draft: said('准备', 'Draft'),
   roll_published: said('名册公示', 'Roll'),
@@ -254,7 +251,7 @@ export const STOPS: Readonly<Record<Phase, Said>> = {
   cancelled: said('取消', 'Cancelled'),
 };
 
-/** The next step of a poll, by the actions of `…/road`. */
+/** The name of each action that the timeline API can return as the next step. */
 export const STEPS: Readonly<Partial<Record<StepAction, Said>>> = {
   publish_roll: said('公布业主名册', 'Publish the roll'),
   open_nomination: said('开始审查报名', 'Start reviewing nominations'),
@@ -266,21 +263,21 @@ export const STEPS: Readonly<Partial<Record<StepAction, Said>>> = {
   file: said('报街道备案', 'File the result'),
 };
 
-/** What the card of the next step says. */
+/** Text for the next-step card. */
 export const NEXT = {
   handle: said('去办理', 'Resolve'),
-  waitsForNominations: said('等报名截止，再公布候选人', 'After the deadline: publish the candidates'),
+  waitsForNominations: said('等报名截止，再公布候选人', 'Wait for nominations to close'),
   mayStand: said(
     '报名期间，业主可以自荐或推荐；收到的报名请及时审查。',
-    'Meanwhile owners can stand or recommend. Review nominations as they come.',
+    'Owners can nominate themselves or others. Review nominations as they arrive.',
   ),
   toNominations: said('看报名情况', 'See the nominations'),
   toList: said('去公布名单', 'Publish the list'),
-  waitsForFinal: said('等公示期满，结果就生效', 'The result is final after the period'),
-  mayObject: said('公示期间，业主可以提异议。', 'Meanwhile owners can object.'),
+  waitsForFinal: said('等公示期满，结果就生效', 'The result becomes final when the display period ends'),
+  mayObject: said('公示期间，业主可以提异议。', 'Owners can object during this period.'),
   early: said('要提前，须写明原因，原因会公开。', 'To proceed early, you must publish a reason.'),
   despite: said('也可以不等，但要写明原因，原因会公开。', 'You can also proceed now by publishing a reason.'),
-  groupOnly: said('这一步由负责人和同事来做。', 'The chair and members see to this.'),
+  groupOnly: said('这一步由负责人和同事来做。', 'The chair and members handle this step.'),
   deliver: said('上门送达，每一户都要送到', 'Deliver to every home'),
   waitsForVoting: said('等投票开始', 'Waiting for voting to begin'),
   isFinal: said('结果已经生效', 'The result is final'),
@@ -308,11 +305,11 @@ export const NEXT = {
   ),
   papersOut: said(
     '发出去的纸质选票，登记收回以后才算进来；请提醒业主在截止以前交回。',
-    'Paper ballots count here once their envelopes are recorded. Remind owners to return them before the end.',
+    'Paper ballots are included once their envelopes are recorded. Remind owners to return them before voting closes.',
   ),
   sealBoxes: said(
     '有票箱的，最晚到截止时，要由两人贴上封条、写上时间。',
-    'By the end, two people have to seal each ballot box and write the time on the seal.',
+    'Before voting closes, two people must seal each ballot box and write the time on the seal.',
   ),
   toTurnout: said('看投票情况', 'See the turnout'),
   counting: said('等计票完成', 'Waiting for the count'),
@@ -320,12 +317,12 @@ export const NEXT = {
     '两位计票人在“收票台”确认每个票箱，逐个扫信封；扫完以后，到“计票”登记开箱。',
     'Two tellers confirm each box and scan its envelopes. Then they record the opening under “Count paper ballots”.',
   ),
-  toOpening: said('扫完了，去登记开箱', 'All scanned: record the opening'),
+  toOpening: said('扫完了，去登记开箱', 'Record the box opening'),
   papersHow: said(
     '两位计票人各数一遍，数字一致以后封存。',
     'Two tellers count separately, and seal the sheet once they agree.',
   ),
-  waitsForTellers: said('等计票人清点纸质选票', 'The tellers count the paper ballots'),
+  waitsForTellers: said('等计票人清点纸质选票', 'Waiting for the tellers to count the paper ballots'),
   demoCounts: said(
     '演示里没有真的纸质选票：点页面最上面的“请大家开票计票”。',
     'The demo has no real paper ballots: press “Count the votes” at the top of the page.',
@@ -336,7 +333,7 @@ export const NEXT = {
     '保管人在各自的电脑上做，做完就有结果。',
     'Each trustee uses their own computer. The result appears when they finish.',
   ),
-  toTrustees: said('看还在等谁', 'See who is still to act'),
+  toTrustees: said('看还在等谁', 'See who has not finished'),
   toVerify: said('核对结果', 'Check the result'),
   filed: said('这次表决已经办完', 'This vote is finished'),
   cancelled: said('这次表决已经取消', 'This vote was cancelled'),

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What changed on the roll between two of its versions, flat by flat. */
+/** Lists the flats that changed between two versions of the roll. */
 import { computed } from 'vue';
 import { useRoute, useRouter } from 'vue-router';
 import { ask, type Schema } from '../../base/asked.ts';
@@ -16,27 +16,31 @@ import RollTabs from './RollTabs.vue';
 import { FACETS, T, USES, versionName } from './words.ts';
 
 const { community, version } = defineProps<{ community: string; version: string }>();
-const [route, router] = [useRoute(), useRouter()];
-const asked = ask(async () => {
-  const list = (cursor: string | undefined) =>
+const route = useRoute();
+const router = useRouter();
+
+const versionsQuery = ask(async () => {
+  const loadVersions = (cursor: string | undefined) =>
     read(
       api.GET('/api/v1/communities/{community}/roll/versions', {
         params: { path: { community }, query: { limit: 200, ...(cursor && { cursor }) } },
       }),
     );
-  const [own, all] = await Promise.all([
+  const [current, all] = await Promise.all([
     read(
       api.GET('/api/v1/communities/{community}/roll/versions/{version}', { params: { path: { community, version } } }),
     ),
-    readWhole(list),
+    readWhole(loadVersions),
   ]);
-  return { own, older: all.filter(({ number }) => number < own.number) };
+
+  return { current, older: all.filter(({ number }) => number < current.number) };
 });
+
 const since = computed(() => String(route.query['since'] ?? ''));
-const choose = (event: Event): Promise<unknown> =>
+const chooseBaseVersion = (event: Event): Promise<unknown> =>
   router.replace({ query: { since: (event.target as HTMLSelectElement).value } });
 
-const page = ({ cursor }: ListQuery) =>
+const loadPage = ({ cursor }: ListQuery) =>
   read(
     api.GET('/api/v1/communities/{community}/roll/versions/{version}/changes', {
       params: {
@@ -45,26 +49,30 @@ const page = ({ cursor }: ListQuery) =>
       },
     }),
   );
-const shown = (unit: Schema<'UnitShown'>): string =>
+
+const describeUnit = (unit: Schema<'UnitShown'>): string =>
   [unit.name, say(area(unit.area_centi_m2)), say(USES[unit.use])].join(' · ');
 </script>
 
 <template>
   <RollTabs :community="community" />
-  <AskedPart v-slot="{ value: { own, older } }" :asked="asked">
-    <h1>{{ say(T.heading) }} · {{ say(versionName(own.number)) }}</h1>
-    <p>{{ say(moment(own.made_at)) }}<template v-if="own.reason"> · {{ say(T.why) }} {{ own.reason }}</template></p>
+  <AskedPart v-slot="{ value: { current, older } }" :asked="versionsQuery">
+    <h1>{{ say(T.heading) }} · {{ say(versionName(current.number)) }}</h1>
+    <p
+      >{{ say(moment(current.made_at))
+      }}<template v-if="current.reason"> · {{ say(T.why) }} {{ current.reason }}</template></p
+    >
     <p v-if="older.length === 0" class="empty">{{ say(T.first) }}</p>
     <template v-else>
       <p v-if="older.length > 1" class="filters">
         <label for="since">{{ say(T.compare) }}</label>
-        <select id="since" :value="since || older[0]?.id" @change="choose">
-          <option v-for="one in older" :key="one.id" :value="one.id"
-            >{{ say(versionName(one.number)) }} · {{ say(moment(one.made_at)) }}</option
+        <select id="since" :value="since || older[0]?.id" @change="chooseBaseVersion">
+          <option v-for="earlier in older" :key="earlier.id" :value="earlier.id"
+            >{{ say(versionName(earlier.number)) }} · {{ say(moment(earlier.made_at)) }}</option
           >
         </select>
       </p>
-      <ListFrame :key="since" :page="page">
+      <ListFrame :key="since" :page="loadPage">
         <template #default="{ rows }">
           <div class="scroll">
             <table class="list">
@@ -91,8 +99,8 @@ const shown = (unit: Schema<'UnitShown'>): string =>
                         ? say(T.removed)
                         : change.facets.map((facet) => say(FACETS[facet])).join(' · ')
                   }}</td>
-                  <td>{{ change.before ? shown(change.before) : '–' }}</td>
-                  <td>{{ change.after ? shown(change.after) : '–' }}</td>
+                  <td>{{ change.before ? describeUnit(change.before) : '–' }}</td>
+                  <td>{{ change.after ? describeUnit(change.after) : '–' }}</td>
                 </tr>
               </tbody>
             </table>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What people claimed about a flat. */
+/** Lists the owner registrations submitted for a flat. */
 import { groupedSerial } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import { day } from '../calendar.ts';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 更正: one flat of the roll, without a file. */
+/** A form for correcting one flat on the roll without importing a file. */
 import { computed, ref, shallowRef } from 'vue';
 import { said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
@@ -22,11 +22,12 @@ const { community, unit } = defineProps<{
   unit: string;
 }>();
 const emit = defineEmits<{ done: [] }>();
+
 const T = {
   heading: said('更正名册上的这一户', 'Correct this flat on the roll'),
   hint: said(
     '面积或业主不改的，那一栏空着。名册已经公示的，公开页上马上标明更正，不用重新公示。已经发出会议公告的表决，业主和面积不变；不记名表决锁定名册以后，还用原来的手机号。',
-    'Leave the area or the owners empty if they do not change. A published roll shows the correction at once, and is not published again. Votes whose meeting was announced keep their roll, and a secret ballot whose roll is frozen keeps its phone numbers.',
+    'Leave the area or owners blank to keep them. A published roll shows the correction immediately and does not need to be published again. Polls that have been announced keep their roll, and secret ballots with a locked roll keep their phone numbers.',
   ),
   area: said('专有面积（平方米）', 'Area (m²)'),
   owners: said('业主，一行一位', 'Owners, one per line'),
@@ -34,66 +35,78 @@ const T = {
     '要写全这一户的每一位业主，没写的会从这一户去掉。姓名，证件号码，手机号，用逗号隔开；名册上已有的人，只写姓名就行。系统会和现在的业主核对，记作您看过一次。',
     'List every owner. Anyone left out is removed from the flat. Enter the name, ID number and phone, separated by commas. For people already on the roll, the name is enough. Comparing with the current owners is logged as an access.',
   ),
-  leaveOut: said('这一户不该在名册上，去掉', 'It does not belong on the roll: take it off'),
+  leaveOut: said('这一户不该在名册上，去掉', 'Remove this flat from the roll'),
   reason: said('依据', 'Supporting document'),
   save: said('更正', 'Correct'),
-  saved: said('已保存更正。', 'The correction is saved.'),
+  saved: said('已保存更正。', 'Correction saved.'),
   saveAnyway: said('仍然更正', 'Correct it anyway'),
-  badArea: said('请写数字，最多两位小数，例如 89.56', 'A number with at most two decimals, for instance 89.56'),
+  badArea: said('请写数字，最多两位小数，例如 89.56', 'Enter a number with up to two decimal places, such as 89.56'),
 };
-const [area, owners, reason, leaveOut, badArea] = [ref(''), ref(''), ref(''), ref(false), ref(false)];
+
+const area = ref('');
+const owners = ref('');
+const reason = ref('');
+const leaveOut = ref(false);
+const badArea = ref(false);
 const { sending, problem, wrong, key, send } = useForm();
 
-/** `89.56` in hundredths, without rounding. */
-function hundredths(text: string): number | undefined {
+/** Parses an area such as `89.56` into hundredths of a square metre, without rounding. */
+function parseArea(text: string): number | undefined {
   const [, whole = '', part = ''] = /^([0-9]{1,6})(?:[.．]([0-9]{1,2}))?$/.exec(text.trim()) ?? [];
   return whole === '' ? undefined : Number(whole) * 100 + Number(part.padEnd(2, '0'));
 }
 
-/** One owner a line. */
-const listed = (text: string): { name: string; id_number?: string; phone?: string }[] =>
+/** Parses one owner per line. */
+const parseOwners = (text: string): { name: string; id_number?: string; phone?: string }[] =>
   text
     .split('\n')
     .map((line) => line.split(/[,，、\t]/).map((part) => part.trim()))
     .filter(([name]) => name)
-    // No ID number has the form of a mobile number, so its place may be left out.
+    // An ID number never looks like a mobile number, so the user can omit the ID column.
     .map(([name = '', ...rest]) =>
       rest.length === 1 && readMobile(rest.join('')) !== undefined ? [name, '', ...rest] : [name, ...rest],
     )
     .map(([name = '', id = '', phone = '']) => ({ name, ...(id && { id_number: id }), ...(phone && { phone }) }));
 
-const givesPhone = computed(() => listed(owners.value).some(({ phone }) => phone));
-/** Set while the reader is asked, because owners would be taken off or answers would stop counting. */
+const includesPhone = computed(() => parseOwners(owners.value).some(({ phone }) => phone));
+/** Set while the user confirms a correction that would remove owners or invalidate their responses. */
 const warning = shallowRef<{ effects: Schema<'RollEffects'>; removed: string[] }>();
-const REMOVES = (names: readonly string[]) =>
+const describeRemoved = (names: readonly string[]) =>
   said(
     `${names.join('、')}会从这一户去掉，不再是这一户的业主。还是业主的，请点“${W.cancel.zh}”，把姓名也写上。`,
-    `No longer owners of this flat: ${names.join(', ')}. If they still are, cancel and list them too.`,
+    `These owners will be removed: ${names.join(', ')}. If they still own the flat, cancel and add them.`,
   );
 
-/** The present owners whom a new list lacks. */
+/** Returns the current owners who are missing from the new list. */
 async function findRemoved(people: readonly { name: string }[]): Promise<string[]> {
   if (leaveOut.value) return [];
-  const plain = (name: string): string => name.normalize('NFKC').replace(/\s/g, '');
+
+  const normalizeName = (name: string): string => name.normalize('NFKC').replace(/\s/g, '');
   const params = { path: { community, unit } };
-  const now = await read(
+  const current = await read(
     api.POST('/api/v1/communities/{community}/roll/units/{unit}/look', { params, body: { purpose: 'identity' } }),
   );
-  return now.owners.map(({ name }) => name).filter((name) => !people.some((own) => plain(own.name) === plain(name)));
+
+  return current.owners
+    .map(({ name }) => name)
+    .filter((name) => !people.some((person) => normalizeName(person.name) === normalizeName(name)));
 }
 
 function correct(): Promise<void> | undefined {
   const isConfirmed = warning.value !== undefined;
   warning.value = undefined;
-  const centi = hundredths(area.value);
-  badArea.value = !leaveOut.value && area.value.trim() !== '' && centi === undefined;
+
+  const parsedArea = parseArea(area.value);
+  badArea.value = !leaveOut.value && area.value.trim() !== '' && parsedArea === undefined;
   if (badArea.value) return undefined;
-  const people = listed(owners.value);
+
+  const people = parseOwners(owners.value);
   const changes = {
-    ...(centi !== undefined && { area_centi_m2: centi }),
+    ...(parsedArea !== undefined && { area_centi_m2: parsedArea }),
     ...(people.length > 0 && { owners: people }),
   };
   const body = { reason: reason.value, leave_out: leaveOut.value, ...(leaveOut.value ? {} : changes) };
+
   return send(async () => {
     const params = { path: { community, unit } };
     if (!isConfirmed && (leaveOut.value || people.length > 0)) {
@@ -106,6 +119,7 @@ function correct(): Promise<void> | undefined {
         return;
       }
     }
+
     await read(
       api.POST('/api/v1/communities/{community}/roll/units/{unit}/correct', {
         params,
@@ -113,7 +127,10 @@ function correct(): Promise<void> | undefined {
         headers: key({ unit, body }),
       }),
     );
-    [area.value, owners.value, reason.value] = ['', '', ''];
+
+    area.value = '';
+    owners.value = '';
+    reason.value = '';
     tell(T.saved);
     emit('done');
   });
@@ -142,7 +159,7 @@ function correct(): Promise<void> | undefined {
           :wrong="wrong['owners'] ?? wrong['owners/name'] ?? wrong['owners/id_number'] ?? wrong['phone']"
           optional
         />
-        <PhoneChangeNote v-if="givesPhone" />
+        <PhoneChangeNote v-if="includesPhone" />
       </template>
       <label class="choice"><input v-model="leaveOut" type="checkbox" /><span>{{ say(T.leaveOut) }}</span></label>
       <TextField v-model="reason" :label="say(T.reason)" :most="1000" :wrong="wrong['reason']" />
@@ -151,7 +168,9 @@ function correct(): Promise<void> | undefined {
       }}</button>
     </form>
     <DialogFrame v-if="warning" :heading="say(T.heading)" @close="warning = undefined">
-      <p v-if="warning.removed.length > 0" class="panel warn"><strong>{{ say(REMOVES(warning.removed)) }}</strong></p>
+      <p v-if="warning.removed.length > 0" class="panel warn"
+        ><strong>{{ say(describeRemoved(warning.removed)) }}</strong></p
+      >
       <EffectsNote :effects="warning.effects" />
       <div class="actions">
         <button type="button" class="button danger" :disabled="sending" @click="correct">{{

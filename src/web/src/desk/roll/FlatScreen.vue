@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 一户: everything about one flat and its owner, and what can be done for them at the desk. */
+/** Shows the details of one flat and its owners, with the actions that staff can take for them. */
 import { computed, ref } from 'vue';
 import { Refused } from '../../base/api.ts';
 import { ask } from '../../base/asked.ts';
@@ -18,8 +18,13 @@ import VotePart from './VotePart.vue';
 import { F, USES } from './words.ts';
 import './roll.css';
 
-const { community, unit } = defineProps<{ community: string /** Its address: `3-2-501`. */; unit: string }>();
-const asked = ask(async () => {
+const { community, unit } = defineProps<{
+  community: string;
+  /** The flat's address, such as `3-2-501`. */
+  unit: string;
+}>();
+
+const flatQuery = ask(async () => {
   const card = read(
     api.GET('/api/v1/communities/{community}/roll/card', { params: { path: { community }, query: { unit } } }),
   );
@@ -29,19 +34,22 @@ const asked = ask(async () => {
     }),
   };
 });
-const refresh = (): Promise<unknown> => Promise.all([asked.again(), loadWork()]);
+
+const refresh = (): Promise<unknown> => Promise.all([flatQuery.again(), loadWork()]);
 const revision = ref(0);
+
 async function showCorrection(): Promise<void> {
   await refresh();
   revision.value += 1;
 }
+
 const place = usePlace();
 const roles = computed(() => rolesIn(place.community.value));
-const has = (...some: readonly Role[]): boolean => some.some((role) => roles.value.includes(role));
+const hasRole = (...wanted: readonly Role[]): boolean => wanted.some((role) => roles.value.includes(role));
 </script>
 
 <template>
-  <AskedPart v-slot="{ value: { card } }" :asked="asked">
+  <AskedPart v-slot="{ value: { card } }" :asked="flatQuery">
     <p class="back"
       ><RouterLink :to="{ path: linkTo('roll', community), query: card ? { building: card.unit.building } : {} }"
         >← {{ say(F.back)
@@ -69,19 +77,23 @@ const has = (...some: readonly Role[]): boolean => some.some((role) => roles.val
       />
       <div class="grid halves">
         <OwnersPart
-          v-if="has('chair', 'member', 'supervisor', 'canvasser')"
+          v-if="hasRole('chair', 'member', 'supervisor', 'canvasser')"
           :community="community"
           :unit="card.unit.id"
-          :phones="has('chair', 'member', 'supervisor')"
-          :may-correct="has('chair', 'member')"
+          :shows-phones="hasRole('chair', 'member', 'supervisor')"
+          :may-correct="hasRole('chair', 'member')"
           :revision="revision"
           @corrected="showCorrection"
         />
-        <VotePart v-if="has('chair', 'member', 'supervisor', 'teller')" :community="community" :voter="card.voter" />
+        <VotePart
+          v-if="hasRole('chair', 'member', 'supervisor', 'teller')"
+          :community="community"
+          :voter="card.voter"
+        />
         <ClaimsPart v-if="card.claims" :community="community" :claims="card.claims" />
       </div>
       <CorrectPart
-        v-if="has('chair', 'member')"
+        v-if="hasRole('chair', 'member')"
         :key="card.unit.id"
         :community="community"
         :unit="card.unit.id"

@@ -1,9 +1,9 @@
 <script setup lang="ts">
-/** 名册: the flats of the newest version, by building. Each leads to everything about it. */
+/** Lists the flats on the current roll by building, with links to their details. */
 import { computed } from 'vue';
 import { useRoute, useRouter } from 'vue-router';
 import { ask, type Schema } from '../../base/asked.ts';
-import { area, building as called, count, room } from '../../base/figures.ts';
+import { area, building as nameBuilding, count, room } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import { api, read } from '../client.ts';
 import type { ListQuery } from '../pages.ts';
@@ -14,20 +14,23 @@ import RollTabs from './RollTabs.vue';
 import { T, USES } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
-const [route, router] = [useRoute(), useRouter()];
+const route = useRoute();
+const router = useRouter();
+
 const path = { community };
 const buildings = ask(() => read(api.GET('/api/v1/communities/{community}/roll/buildings', { params: { path } })));
 const building = computed(() => String(route.query['building'] ?? ''));
-const choose = (event: Event): Promise<unknown> =>
+const chooseBuilding = (event: Event): Promise<unknown> =>
   router.replace({ query: { ...route.query, building: (event.target as HTMLSelectElement).value || undefined } });
 
-const only = computed(() => (building.value ? { building: building.value } : {}));
-const page = (asked: ListQuery) =>
+const buildingFilter = computed(() => (building.value ? { building: building.value } : {}));
+const loadPage = (listQuery: ListQuery) =>
   read(
     api.GET('/api/v1/communities/{community}/roll/units', {
-      params: { path, query: { limit: 100, ...only.value, ...asked } },
+      params: { path, query: { limit: 100, ...buildingFilter.value, ...listQuery } },
     }),
   );
+
 const uses = computed(() => [
   { value: 'all', name: say(T.anyUse) },
   ...Object.entries(USES).map(([value, name]) => ({ value, name: say(name) })),
@@ -36,7 +39,7 @@ const orders = computed(() => [
   { value: 'address', name: say(T.byRoom) },
   { value: 'largest', name: say(T.byArea) },
 ]);
-/** Canvassers are not told the areas. */
+/** The API omits areas for canvassers. */
 const hasAreas = (rows: readonly Schema<'RollUnit'>[]): boolean =>
   rows.some((flat) => typeof flat.area_centi_m2 === 'number');
 </script>
@@ -46,22 +49,22 @@ const hasAreas = (rows: readonly Schema<'RollUnit'>[]): boolean =>
   <RollTabs :community="community" />
   <ListFrame
     :key="building"
-    :page="page"
+    :page="loadPage"
     :search="say(T.find)"
     :states="uses"
     :orders="orders"
-    :sheet="{ path: `/api/v1/communities/${community}/roll/units`, query: only, name: say(T.heading) }"
+    :sheet="{ path: `/api/v1/communities/${community}/roll/units`, query: buildingFilter, name: say(T.heading) }"
   >
     <template #more>
       <select
         v-if="(buildings.value?.items.length ?? 0) > 1"
         :value="building"
         :aria-label="say(T.building)"
-        @change="choose"
+        @change="chooseBuilding"
       >
         <option value="">{{ say(T.everywhere) }}</option>
-        <option v-for="own in buildings.value?.items" :key="own.name" :value="own.name"
-          >{{ say(called(own.name)) }} · {{ count(own.units) }}</option
+        <option v-for="option in buildings.value?.items" :key="option.name" :value="option.name"
+          >{{ say(nameBuilding(option.name)) }} · {{ count(option.units) }}</option
         >
       </select>
     </template>

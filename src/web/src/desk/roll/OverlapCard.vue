@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Two voters who share some right holders, and why they are two votes. */
+/** Shows two voters who share some owners, and records why they count separately. */
 import { computed, ref, shallowRef } from 'vue';
 import type { Schema } from '../../base/asked.ts';
 import { room } from '../../base/figures.ts';
@@ -15,29 +15,31 @@ import type { Names } from './staff.ts';
 import { flatsOf } from './voters.ts';
 import { T, USUAL_REASONS, weight } from './words.ts';
 
-const { community, version, overlap, names, decides } = defineProps<{
+const { community, version, overlap, names, mayDecide } = defineProps<{
   community: string;
   version: string;
   overlap: Schema<'Overlap'>;
   names: Names | undefined;
-  /** Whether the reader may write the reason down. */
-  decides: boolean;
+  /** Whether the user may record the reason. */
+  mayDecide: boolean;
 }>();
+
 const decision = shallowRef(overlap.decision ?? undefined);
-const writing = ref(decides && !overlap.decision);
+const isEditing = ref(mayDecide && !overlap.decision);
 const reason = ref('');
 const { sending, problem, wrong, key, send } = useForm();
-const by = computed(() => names?.get(decision.value?.by ?? '') ?? '');
+const decidedBy = computed(() => names?.get(decision.value?.by ?? '') ?? '');
 
 const record = (): Promise<void> =>
   send(async () => {
     const body = { reason: reason.value };
     const params = { path: { community, version, pair: overlap.pair }, header: key(body) };
-    const kept = await read(
+    const saved = await read(
       api.POST('/api/v1/communities/{community}/roll/versions/{version}/overlaps/{pair}', { params, body }),
     );
-    decision.value = kept.decision ?? undefined;
-    writing.value = false;
+
+    decision.value = saved.decision ?? undefined;
+    isEditing.value = false;
   });
 </script>
 
@@ -56,28 +58,28 @@ const record = (): Promise<void> =>
     <p>{{ say(T.inBoth) }} <strong lang="zh-CN">{{ overlap.shared.join('、') }}</strong></p>
     <p v-if="decision">
       ✓ <span lang="zh-CN">{{ decision.reason }}</span>{{ ' '
-      }}<small lang="zh-CN">{{ by }} {{ say(moment(decision.at)) }}</small>{{ ' '
-      }}<button v-if="decides && !writing" type="button" class="small-button" @click="writing = true">{{
+      }}<small lang="zh-CN">{{ decidedBy }} {{ say(moment(decision.at)) }}</small>{{ ' '
+      }}<button v-if="mayDecide && !isEditing" type="button" class="small-button" @click="isEditing = true">{{
         say(T.again)
       }}</button>
     </p>
-    <form v-if="writing" @submit.prevent="record">
+    <form v-if="isEditing" @submit.prevent="record">
       <FormProblem :problem="problem" />
       <TextField v-model="reason" :label="say(T.whyTwo)" :most="500" :wrong="wrong['reason']" />
       <p class="usual">
         <button
-          v-for="usual in USUAL_REASONS"
-          :key="usual.zh"
+          v-for="suggestion in USUAL_REASONS"
+          :key="suggestion.zh"
           type="button"
           class="small-button"
-          @click="reason = say(usual)"
+          @click="reason = say(suggestion)"
           >{{
-            say(usual)
+            say(suggestion)
           }}</button
         >
       </p>
       <button type="submit" class="button main" :disabled="sending">{{ say(T.keepTwo) }}</button>
-      <button v-if="decision" type="button" class="button" @click="writing = false">{{ say(W.cancel) }}</button>
+      <button v-if="decision" type="button" class="button" @click="isEditing = false">{{ say(W.cancel) }}</button>
     </form>
   </article>
 </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 产权人部分相同: pairs of voters who share some right holders, each with the reason why they stay two votes. */
+/** Lists pairs of voters who share some owners, with the reason why each pair counts as two votes. */
 import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
@@ -16,9 +16,9 @@ import { T } from './words.ts';
 const { community } = defineProps<{ community: string }>();
 const newest = ask(async () => ({ version: await newestVersion(community) }));
 const names = ask(() => staffNames(community));
-const decides = isInGroup(usePlace().community.value);
+const mayDecide = isInGroup(usePlace().community.value);
 
-const page = (version: string, cursor: string | undefined) =>
+const loadPage = (version: string, cursor: string | undefined) =>
   read(
     api.GET('/api/v1/communities/{community}/roll/versions/{version}/overlaps', {
       params: { path: { community, version }, query: { ...(cursor && { cursor }) } },
@@ -31,17 +31,17 @@ const page = (version: string, cursor: string | undefined) =>
   <RollTabs :community="community" />
   <AskedPart v-slot="{ value: { version } }" :asked="newest">
     <NoRoll v-if="!version" :community="community" />
-    <MoreRows v-else :page="(cursor) => page(version!.id, cursor)">
+    <MoreRows v-else :page="(cursor) => loadPage(version!.id, cursor)">
       <template #default="{ rows }">
         <p class="soft">{{ say(T.overlapsNote) }}</p>
         <OverlapCard
-          v-for="own in rows"
-          :key="own.pair"
+          v-for="overlap in rows"
+          :key="overlap.pair"
           :community="community"
           :version="version.id"
-          :overlap="own"
+          :overlap="overlap"
           :names="names.value"
-          :decides="decides"
+          :may-decide="mayDecide"
         />
       </template>
       <template #none><p class="empty">{{ say(T.noOverlap) }}</p></template>

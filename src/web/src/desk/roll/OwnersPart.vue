@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Names and phones of a flat's owners, after a click that says why. */
+/** Reveals the names and phone numbers of a flat's owners once the user has chosen a reason. */
 import { computed, shallowRef, watch } from 'vue';
 import { said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
@@ -13,98 +13,106 @@ import { bracketed } from '../words.ts';
 import PhoneDialog from './PhoneDialog.vue';
 import { F, PURPOSES } from './words.ts';
 
-const { community, unit, phones, mayCorrect, revision } = defineProps<{
+const { community, unit, showsPhones, mayCorrect, revision } = defineProps<{
   community: string;
   /** The unit's id. */
   unit: string;
-  /** Whether the reader gets more than the names. */
-  phones: boolean;
+  /** Whether the user may see phone numbers as well as names. */
+  showsPhones: boolean;
   mayCorrect: boolean;
-  /** Grows with each correction of the unit. A new number does not change its id. */
+  /** Incremented after each correction to trigger a reload, because changing a phone number keeps the unit's id. */
   revision: number;
 }>();
 const emit = defineEmits<{ corrected: [] }>();
+
 const CHANGE_PHONE = said('改手机号', 'Change the number');
-const TO_CHANGE = said('要改手机号，请点“核对身份”。', 'To change a phone number, choose “To check who they are”.');
-const shown = shallowRef<Schema<'UnitOwners'>>();
+const CHANGE_PHONE_HINT = said(
+  '要改手机号，请点“核对身份”。',
+  'To change a phone number, choose “To verify their identity”.',
+);
+
+const details = shallowRef<Schema<'UnitOwners'>>();
 const { sending, problem, send } = useForm();
 let lastPurpose = '';
-const look = (purpose: string): Promise<void> =>
+
+const revealOwners = (purpose: string): Promise<void> =>
   send(async () => {
     lastPurpose = purpose;
-    shown.value = await read(
+    details.value = await read(
       api.POST('/api/v1/communities/{community}/roll/units/{unit}/look', {
         params: { path: { community, unit } },
         body: { purpose },
       }),
     );
   });
+
 watch(
   () => revision,
   async () => {
-    if (shown.value) await look(lastPurpose);
+    if (details.value) await revealOwners(lastPurpose);
   },
 );
 
-const names = computed(() => shown.value?.owners.map(({ name }) => name) ?? []);
+const names = computed(() => details.value?.owners.map(({ name }) => name) ?? []);
 /** A correction finds owners by name, so it cannot tell namesakes apart. */
 const mayChangePhones = computed(() => mayCorrect && new Set(names.value).size === names.value.length);
-const edited = shallowRef<Schema<'UnitOwner'>>();
+const editedOwner = shallowRef<Schema<'UnitOwner'>>();
+
 function finishEditing(): void {
-  edited.value = undefined;
+  editedOwner.value = undefined;
   emit('corrected');
 }
 </script>
 
 <template>
   <section class="card">
-    <h2>{{ say(phones ? F.people : F.names) }}</h2>
+    <h2>{{ say(showsPhones ? F.people : F.names) }}</h2>
     <FormProblem :problem="problem" />
-    <template v-if="shown">
-      <p v-for="owner in shown.owners" :key="owner.name">
+    <template v-if="details">
+      <p v-for="owner in details.owners" :key="owner.name">
         <strong lang="zh-CN">{{ owner.name }}</strong>
         <template v-if="owner.kind === 'organisation'">{{ say(bracketed(F.organisation)) }}</template>
         <template v-for="phone in owner.phones" :key="phone"> · <a :href="`tel:${phone}`">{{ phone }}</a></template>
-        <small v-if="phones && owner.phones.length === 0"> · {{ say(F.noPhone) }}</small>
+        <small v-if="showsPhones && owner.phones.length === 0"> · {{ say(F.noPhone) }}</small>
         <small v-if="owner.phone_changed_at"> · {{ say(F.phoneChanged) }} {{ say(day(owner.phone_changed_at)) }}</small>
         <small v-if="owner.last_four"> · {{ say(F.lastFour) }} {{ owner.last_four }}</small>
         <small v-if="owner.guardian" lang="zh-CN"> · {{ say(F.guardian) }} {{ owner.guardian }}</small>
         <template v-if="mayChangePhones"
           >{{ ' '
-          }}<button type="button" class="small-button" @click="edited = owner">{{
+          }}<button type="button" class="small-button" @click="editedOwner = owner">{{
             say(CHANGE_PHONE)
           }}</button></template
         >
       </p>
-      <p v-if="shown.representative"
-        >{{ say(F.representative) }} <span lang="zh-CN">{{ shown.representative }}</span></p
+      <p v-if="details.representative"
+        >{{ say(F.representative) }} <span lang="zh-CN">{{ details.representative }}</span></p
       >
     </template>
     <template v-else>
       <p>{{ say(F.purpose) }}</p>
-      <p v-if="mayCorrect" class="soft">{{ say(TO_CHANGE) }}</p>
+      <p v-if="mayCorrect" class="soft">{{ say(CHANGE_PHONE_HINT) }}</p>
       <p>
         <button
-          v-for="own in PURPOSES"
-          :key="own.value"
+          v-for="purpose in PURPOSES"
+          :key="purpose.value"
           type="button"
           class="button"
           :disabled="sending"
-          @click="look(own.value)"
+          @click="revealOwners(purpose.value)"
           >{{
-            say(own.name)
+            say(purpose.name)
           }}</button
         >
       </p>
     </template>
     <PhoneDialog
-      v-if="edited"
+      v-if="editedOwner"
       :community="community"
       :unit="unit"
       :names="names"
-      :name="edited.name"
-      :mobiles="edited.phones.filter((phone) => readMobile(phone) === phone || phone.startsWith('00'))"
-      @close="edited = undefined"
+      :name="editedOwner.name"
+      :mobiles="editedOwner.phones.filter((phone) => readMobile(phone) === phone || phone.startsWith('00'))"
+      @close="editedOwner = undefined"
       @done="finishEditing"
     />
   </section>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The paper ballots of a voter, for tellers of the poll. */
+/** Lets a teller view, issue and replace a voter's paper ballots. */
 import { computed, ref } from 'vue';
 import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
@@ -20,16 +20,17 @@ const emit = defineEmits<{ changed: [] }>();
 const path = { community, poll };
 
 const T = {
-  replace: said('选票丢了或没寄到，补发一张', 'Lost or not arrived: give another'),
+  replace: said('选票丢了或没寄到，补发一张', 'Replace a lost ballot'),
   replaceWarning: said(
     '补发以后，原来那张再交回来也作废。请先向业主核实。',
-    'The earlier one will be void if it comes back. Ask the owner first.',
+    'The previous ballot will be void if it is returned. Check with the owner first.',
   ),
-  replaced: said('已经补发，这一张交回来也作废', 'Replaced: void if it comes back'),
-  confirmReplace: said('确定补发', 'Give another'),
+  replaced: said('已经补发，这一张交回来也作废', 'Replaced (void if returned)'),
+  confirmReplace: said('确定补发', 'Replace the ballot'),
 };
+
 const isOutstanding = ({ state }: Schema<'PaperListed'>): boolean => state === 'issued' || state === 'handed_over';
-/** Only the newest paper counts, which is the last one. */
+/** Only the most recently issued ballot counts. It is the last one in the list. */
 const isReplaced = (paper: Schema<'PaperListed'>): boolean =>
   isOutstanding(paper) && paper !== papers[papers.length - 1];
 const mayReplace = computed(() => papers.slice(-1).some(isOutstanding));
@@ -45,16 +46,18 @@ const issue = (): Promise<void> =>
         body,
       }),
     );
+
     const serial = issued.papers[0]?.serial ?? '';
     isReplacing.value = false;
     tell(
       said(
         `请把编号 ${serial} 的信封和选票交给或寄给业主`,
-        `Give or post the owner the envelope ${serial} and a ballot`,
+        `Give or mail envelope ${serial} and a ballot to the owner`,
       ),
     );
     emit('changed');
   });
+
 const handOver = ({ serial }: Schema<'PaperListed'>): Promise<void> =>
   send(async () => {
     await read(
@@ -75,15 +78,15 @@ const handOver = ({ serial }: Schema<'PaperListed'>): Promise<void> =>
     <button type="button" class="button main" :disabled="sending" @click="issue">{{ say(F.issue) }}</button>
   </template>
   <ul v-else class="lines">
-    <li v-for="own in papers" :key="own.serial">
-      {{ say(isReplaced(own) ? T.replaced : (PAPERS[own.state] ?? F.paper)) }}
-      <small>{{ say(F.serial) }} {{ own.serial }}</small>
+    <li v-for="paper in papers" :key="paper.serial">
+      {{ say(isReplaced(paper) ? T.replaced : (PAPERS[paper.state] ?? F.paper)) }}
+      <small>{{ say(F.serial) }} {{ paper.serial }}</small>
       <button
-        v-if="own.state === 'issued' && !isReplaced(own)"
+        v-if="paper.state === 'issued' && !isReplaced(paper)"
         type="button"
         class="small-button"
         :disabled="sending"
-        @click="handOver(own)"
+        @click="handOver(paper)"
         >{{
           say(F.handOver)
         }}</button

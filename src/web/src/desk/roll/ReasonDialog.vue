@@ -1,55 +1,44 @@
 <script setup lang="ts" generic="T extends string">
-/** Asks why, and then does something that cannot be taken back. */
+/** Asks for confirmation, and optionally a reason, before an action that cannot be undone. */
 import { ref } from 'vue';
 import type { Said } from '../../audit/said.ts';
-import { useForm } from '../../base/form.ts';
+import type { Form } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
-import FormProblem from '../../base/parts/FormProblem.vue';
-import DialogFrame from '../parts/DialogFrame.vue';
-import { W } from '../words.ts';
+import FormDialog from '../parts/FormDialog.vue';
 
 const { heading, note, why, reasons, name, act } = defineProps<{
   heading: Said;
-  /** What happens, and what can no longer be changed. */
+  /** Explains the consequences of the action. */
   note: Said;
-  /** The question for the reason; without it the first one counts. */
+  /** The label of the reason field. If it is omitted, the field is hidden and the first reason is used. */
   why?: Said;
   reasons: readonly { readonly value: T; readonly name: Said }[];
-  /** On the button. */
+  /** The label of the submit button. */
   name: Said;
-  /** `headers` let the service recognise the same attempt after a lost answer. */
+  /** Performs the action. `headers` holds the idempotency key, which makes retries safe. */
   act: (reason: T, headers: Readonly<Record<string, string>>) => Promise<void>;
 }>();
 const emit = defineEmits<{ close: []; done: [] }>();
-const chosen = ref('');
-const { sending, problem, wrong, key, send } = useForm();
+const chosenReason = ref('');
 
-const go = (): Promise<void> =>
-  send(async () => {
-    const reason = reasons.find(({ value }) => value === chosen.value) ?? reasons[0];
-    if (!reason) return;
-    await act(reason.value, key(reason.value));
-    emit('done');
-  });
+async function submit(key: Form['key']): Promise<void> {
+  const reason = reasons.find(({ value }) => value === chosenReason.value) ?? reasons[0];
+  if (!reason) return;
+  await act(reason.value, key(reason.value));
+  emit('done');
+}
 </script>
 
 <template>
-  <DialogFrame :heading="say(heading)" @close="$emit('close')">
-    <form @submit.prevent="go">
-      <FormProblem :problem="problem" />
-      <p class="panel warn">{{ say(note) }}</p>
-      <ChoiceField
-        v-if="why"
-        v-model="chosen"
-        :label="say(why)"
-        :choices="reasons.map((own) => ({ value: own.value, name: say(own.name) }))"
-        :wrong="wrong['because']"
-      />
-      <div class="actions">
-        <button type="submit" class="button main" :disabled="sending">{{ say(name) }}</button>
-        <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
-      </div>
-    </form>
-  </DialogFrame>
+  <FormDialog v-slot="{ wrong }" :heading="say(heading)" :button="say(name)" :submit="submit" @close="$emit('close')">
+    <p class="panel warn">{{ say(note) }}</p>
+    <ChoiceField
+      v-if="why"
+      v-model="chosenReason"
+      :label="say(why)"
+      :choices="reasons.map((reason) => ({ value: reason.value, name: say(reason.name) }))"
+      :wrong="wrong['because']"
+    />
+  </FormDialog>
 </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Heading of the roll's screens, and the way from one to another, as far as somebody's role leads. */
+/** Tabs for the roll screens that the user's roles give access to. */
 import { computed } from 'vue';
 import { say } from '../../base/lang.ts';
 import { linkTo } from '../link.ts';
@@ -10,18 +10,20 @@ import './roll.css';
 
 const { community } = defineProps<{ community: string }>();
 const place = usePlace();
+
 const TABS = [
-  { path: '', name: T.flats, not: ['auditor'] },
-  { path: '/voters', name: T.voters, not: ['canvasser'] },
-  { path: '/versions', name: T.versions, not: ['canvasser'] },
-  { path: '/namesakes', name: T.namesakes, not: ['canvasser', 'auditor', 'teller'] },
-  { path: '/overlaps', name: T.overlaps, not: ['canvasser', 'auditor', 'teller'] },
-  { path: '/checks', name: T.checks, not: ['canvasser', 'auditor', 'teller'] },
+  { path: '', name: T.flats, hiddenFrom: ['auditor'] },
+  { path: '/voters', name: T.voters, hiddenFrom: ['canvasser'] },
+  { path: '/versions', name: T.versions, hiddenFrom: ['canvasser'] },
+  { path: '/namesakes', name: T.namesakes, hiddenFrom: ['canvasser', 'auditor', 'teller'] },
+  { path: '/overlaps', name: T.overlaps, hiddenFrom: ['canvasser', 'auditor', 'teller'] },
+  { path: '/checks', name: T.checks, hiddenFrom: ['canvasser', 'auditor', 'teller'] },
 ] as const;
+
 const tabs = computed(() => {
   const roles = rolesIn(place.community.value);
-  return TABS.filter(({ not }) =>
-    roles.some((role) => role !== 'operator' && !(not as readonly Role[]).includes(role)),
+  return TABS.filter(({ hiddenFrom }) =>
+    roles.some((role) => role !== 'operator' && !(hiddenFrom as readonly Role[]).includes(role)),
   );
 });
 </script>

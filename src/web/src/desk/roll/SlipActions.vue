@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What the chair can do with a slip. An owner at the desk who lost it gets a new one: why, print, handed over. */
+/** Lets the chair replace, send or void a slip. A replacement can be printed and handed over on the spot. */
 import { computed, ref, shallowRef } from 'vue';
 import type { Refused } from '../../base/api.ts';
 import { asRefused, type Schema } from '../../base/asked.ts';
@@ -21,25 +21,25 @@ const { community, poll, slip } = defineProps<{
   community: string;
   poll: Schema<'VoterInPoll'>;
   slip: Slip;
-  /** The owner has asked for paper, so a new slip is not the main thing to do. */
+  /** Whether the owner has asked for a paper ballot, in which case replacing the slip is a secondary action. */
   wantsPaper?: boolean;
 }>();
-/** Whether somebody else makes the credentials, and so prints the slips. */
+/** Whether an independent authority generates the credentials and prints the slips. */
 const byAuthority = poll.made_by === 'authority';
 const emit = defineEmits<{ changed: [] }>();
 const path = { community, poll: poll.poll };
-type Because = Schema<'WhyReplaced'>;
+type ReplacementReason = Schema<'WhyReplaced'>;
 type Headers = Readonly<Record<string, string>>;
 const voter = { ...path, number: slip.number };
 
-const ACTS = {
+const ACTIONS = {
   replace: {
     heading: F.replace,
     note: byAuthority ? F.replaceByAuthority : F.replaceNote,
     why: F.whyReplace,
     reasons: LOSSES,
     name: F.replaceDo,
-    act: async (because: Because, header: Headers): Promise<void> => {
+    act: async (because: ReplacementReason, header: Headers): Promise<void> => {
       await read(
         api.POST('/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip', {
           params: { path: voter, header },
@@ -57,7 +57,7 @@ const ACTS = {
     },
     reasons: LOSSES,
     name: F.send,
-    act: async (_: Because, header: Headers): Promise<void> => {
+    act: async (_: ReplacementReason, header: Headers): Promise<void> => {
       await read(
         api.POST('/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/send', {
           params: { path: voter, header },
@@ -73,7 +73,7 @@ const ACTS = {
     why: F.whyVoid,
     reasons: LOSSES,
     name: F.void,
-    act: async (because: Because, header: Headers): Promise<void> => {
+    act: async (because: ReplacementReason, header: Headers): Promise<void> => {
       await read(
         api.POST('/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/void', {
           params: { path: voter, header },
@@ -85,31 +85,34 @@ const ACTS = {
     },
   },
 };
-const open = ref<keyof typeof ACTS>();
-const act = computed(() => open.value && ACTS[open.value]);
-function done(): void {
-  open.value = undefined;
+
+const openAction = ref<keyof typeof ACTIONS>();
+const act = computed(() => openAction.value && ACTIONS[openAction.value]);
+
+function finishAction(): void {
+  openAction.value = undefined;
   emit('changed');
 }
 
-/** The slip that was just made. */
+/** The replacement slip that was just issued. */
 const sheet = shallowRef<PrintedSlip>();
-const shown = ref(false);
-const printed = ref(false);
+const isSheetOpen = ref(false);
+const isPrinted = ref(false);
 const problem = shallowRef<Refused>();
+
 async function print(): Promise<void> {
   problem.value = undefined;
   try {
     sheet.value ??= await printSlip(community, poll.poll, slip.number);
-    printed.value = false;
-    shown.value = true;
+    isPrinted.value = false;
+    isSheetOpen.value = true;
   } catch (reason) {
     problem.value = asRefused(reason);
   }
 }
 
-const { sending, problem: notRecorded, key, send } = useForm();
-const hand = (serial: string): Promise<void> =>
+const { sending, problem: handOverProblem, key, send } = useForm();
+const recordHandOver = (serial: string): Promise<void> =>
   send(async () => {
     const body = { serial, how: 'in_person' as const };
     const { id } = await read(
@@ -118,7 +121,8 @@ const hand = (serial: string): Promise<void> =>
         body,
       }),
     );
-    shown.value = false;
+
+    isSheetOpen.value = false;
     sheet.value = undefined;
     tell(F.handedTold, async () => {
       await takeBack(path, id, 'other');
@@ -132,38 +136,38 @@ const hand = (serial: string): Promise<void> =>
   <ProblemNote v-if="problem" :problem="problem" @again="print" />
   <div class="actions">
     <button v-if="sheet" type="button" class="button main" @click="print">{{ say(F.print) }}</button>
-    <button type="button" class="button" :class="{ main: !sheet && !wantsPaper }" @click="open = 'replace'">{{
+    <button type="button" class="button" :class="{ main: !sheet && !wantsPaper }" @click="openAction = 'replace'">{{
       say(F.replace)
     }}</button>
-    <button v-if="!byAuthority && sendsNotices()" type="button" class="button" @click="open = 'send'">{{
+    <button v-if="!byAuthority && sendsNotices()" type="button" class="button" @click="openAction = 'send'">{{
       say(F.send)
     }}</button>
     <button
       v-if="poll.state === 'open' && slip.state !== 'void'"
       type="button"
       class="button danger"
-      @click="open = 'void'"
+      @click="openAction = 'void'"
       >{{
         say(F.void)
       }}</button
     >
   </div>
   <CodesOnlyNote v-if="!byAuthority" :instead="F.postInstead" />
-  <ReasonDialog v-if="act" v-bind="act" @close="open = undefined" @done="done" />
+  <ReasonDialog v-if="act" v-bind="act" @close="openAction = undefined" @done="finishAction" />
   <SheetView
-    v-if="shown && sheet"
+    v-if="isSheetOpen && sheet"
     :html="sheet.html"
     :name="`${say(F.slip)} ${say(room(slip.address))}`"
-    @close="shown = false"
-    @printed="printed = true"
+    @close="isSheetOpen = false"
+    @printed="isPrinted = true"
   >
-    <FormProblem :problem="notRecorded" />
+    <FormProblem :problem="handOverProblem" />
     <button
-      v-if="printed && sheet.serial"
+      v-if="isPrinted && sheet.serial"
       type="button"
       class="button main"
       :disabled="sending"
-      @click="hand(sheet.serial)"
+      @click="recordHandOver(sheet.serial)"
       >{{
         say(F.handed)
       }}</button

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The slip of a flat's owner in one poll: where it is, and who brought it. */
+/** Shows the status and delivery history of an owner's slip in one poll. */
 import { computed, shallowRef, watch } from 'vue';
 import { useRoute } from 'vue-router';
 import { said } from '../../audit/said.ts';
@@ -26,13 +26,14 @@ const { community, poll, flat, roles } = defineProps<{
 }>();
 defineEmits<{ changed: [] }>();
 /** Canvassers see only the slips of their buildings. */
-const seesAll = roles.some((role) => role !== 'canvasser' && role !== 'operator');
+const seesAllBuildings = roles.some((role) => role !== 'canvasser' && role !== 'operator');
 
-// Only for those who come from 业主申请, which not every role may read.
-const isAsked = useRoute().query['asked'] === poll.poll;
+// Not every role may read owners' requests, so load them only when the user came from the requests screen.
+const cameFromRequests = useRoute().query['asked'] === poll.poll;
 const requestsQuery = ask(async () => {
   const { slip } = poll;
-  if (!isAsked || !slip) return [];
+
+  if (!cameFromRequests || !slip) return [];
   const params = { path: { community, poll: poll.poll }, query: { q: slip.room, limit: 200 } };
   const { items } = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/voter-requests', { params }));
   return items.filter(({ number }) => number === slip.number);
@@ -41,7 +42,8 @@ watch(
   () => poll,
   () => requestsQuery.again(),
 );
-/** Also those that were ended on this page, because the slip or the ballot has still to be brought. */
+
+/** Includes requests completed on this page, because the slip or ballot still has to be delivered. */
 const requests = shallowRef<readonly VoterRequest[]>([]);
 const isOpen = ({ id }: VoterRequest): boolean => requestsQuery.value?.some((request) => request.id === id) ?? true;
 watch(
@@ -57,7 +59,8 @@ const T = {
   oldSlip: said('原来的通知单', 'The earlier slip'),
   slip: said('现在的通知单', 'The current slip'),
 };
-/** Under a request, the state alone would read as its answer. */
+
+/** Says which slip the status refers to, so that it is not mistaken for the status of the request above it. */
 const slipName = computed(() =>
   requests.value.some((request) => request.wants === 'slip' && isOpen(request)) ? T.oldSlip : T.slip,
 );
@@ -69,7 +72,7 @@ const wantsOnlyPaper = computed(
 <template>
   <section class="card">
     <h2>{{ say(poll.paper_only ? T.paper : F.slipInFull) }} <small lang="zh-CN">{{ poll.title }}</small></h2>
-    <p v-if="!poll.slip">{{ say(seesAll ? F.noVote : F.elsewhere) }}</p>
+    <p v-if="!poll.slip">{{ say(seesAllBuildings ? F.noVote : F.elsewhere) }}</p>
     <template v-else>
       <FlatRequest
         v-for="request in requests"
@@ -80,7 +83,7 @@ const wantsOnlyPaper = computed(
         :is-open="isOpen(request)"
         :needs-delivery="!['handed_over', 'sent'].includes(poll.slip.state)"
         :is-teller="poll.papers !== undefined"
-        :sees-staff="seesAll"
+        :sees-staff="seesAllBuildings"
       />
       <p v-if="poll.paper_only">{{ say(T.paperOnly) }}</p>
       <p v-else>
@@ -107,7 +110,7 @@ const wantsOnlyPaper = computed(
         :community="community"
         :poll="poll.poll"
         :deliveries="poll.slip.deliveries"
-        :leads="roles.includes('chair')"
+        :is-chair="roles.includes('chair')"
         @changed="$emit('changed')"
       />
       <PaperPart

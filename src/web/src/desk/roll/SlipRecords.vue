@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Who brought a slip, when and how; and the way to mark a record as wrong. */
+/** Lists the deliveries of a slip and lets staff mark a record as wrong. */
 import { ref } from 'vue';
 import { ask, type Schema } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
@@ -11,21 +11,21 @@ import { takeBack } from './slips.ts';
 import { staffNames } from './staff.ts';
 import { F, HANDED, MISTAKES } from './words.ts';
 
-const { community, poll, deliveries, leads } = defineProps<{
+const { community, poll, deliveries, isChair } = defineProps<{
   community: string;
   poll: string;
   deliveries: readonly Schema<'DeliveryListed'>[];
-  /** Whether the reader may correct others' records too. */
-  leads: boolean;
+  /** The chair may also correct other people's records. */
+  isChair: boolean;
 }>();
 const emit = defineEmits<{ changed: [] }>();
 const names = ask(() => staffNames(community));
-const correctable = ({ handed_by, recorded_by }: Schema<'DeliveryListed'>): boolean =>
-  leads || [handed_by, recorded_by].includes(session.me?.id ?? '');
+const mayCorrect = ({ handed_by, recorded_by }: Schema<'DeliveryListed'>): boolean =>
+  isChair || [handed_by, recorded_by].includes(session.me?.id ?? '');
 
-const wrong = ref('');
-function done(): void {
-  wrong.value = '';
+const deliveryToCorrect = ref('');
+function finishCorrection(): void {
+  deliveryToCorrect.value = '';
   tell(F.wrongTold);
   emit('changed');
 }
@@ -34,25 +34,31 @@ function done(): void {
 <template>
   <h3>{{ say(F.deliveries) }}</h3>
   <ul class="lines">
-    <li v-for="own in deliveries" :key="own.id">
-      {{ say(moment(own.handed_at)) }} <span lang="zh-CN">{{ names.value?.get(own.handed_by) }}</span>
-      {{ say(HANDED[own.how]) }}
-      <small v-if="own.taken_back">{{ say(F.wasWrong) }}</small>
-      <small v-else-if="!own.current">{{ say(F.oldSlip) }}</small>
-      <button v-else-if="correctable(own)" type="button" class="small-button" @click="wrong = own.id">{{
-        say(F.wrongRecord)
-      }}</button>
+    <li v-for="delivery in deliveries" :key="delivery.id">
+      {{ say(moment(delivery.handed_at)) }} <span lang="zh-CN">{{ names.value?.get(delivery.handed_by) }}</span>
+      {{ say(HANDED[delivery.how]) }}
+      <small v-if="delivery.taken_back">{{ say(F.wasWrong) }}</small>
+      <small v-else-if="!delivery.current">{{ say(F.oldSlip) }}</small>
+      <button
+        v-else-if="mayCorrect(delivery)"
+        type="button"
+        class="small-button"
+        @click="deliveryToCorrect = delivery.id"
+        >{{
+          say(F.wrongRecord)
+        }}</button
+      >
     </li>
   </ul>
   <ReasonDialog
-    v-if="wrong"
+    v-if="deliveryToCorrect"
     :heading="F.wrongRecord"
     :note="F.wrongNote"
     :why="F.wrongWhy"
     :reasons="MISTAKES"
     :name="F.wrongRecord"
-    :act="(why, headers) => takeBack({ community, poll }, wrong, why, headers)"
-    @close="wrong = ''"
-    @done="done"
+    :act="(why, headers) => takeBack({ community, poll }, deliveryToCorrect, why, headers)"
+    @close="deliveryToCorrect = ''"
+    @done="finishCorrection"
   />
 </template>

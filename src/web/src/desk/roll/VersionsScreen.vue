@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 版本和改动: when the roll changed, by whom, and how many people and how much area it has since. */
+/** Lists the versions of the roll with their date, author, number of voters and total area. */
 import { computed, ref, shallowRef } from 'vue';
 import { said } from '../../audit/said.ts';
 import { area, people } from '../../base/figures.ts';
@@ -19,32 +19,36 @@ import { ORIGINS, T, versionName } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 const names = ask(() => staffNames(community));
-const newest = ref('');
-async function page({ cursor }: ListQuery) {
+const newestId = ref('');
+
+async function loadPage({ cursor }: ListQuery) {
   const rows = await read(
     api.GET('/api/v1/communities/{community}/roll/versions', {
       params: { path: { community }, query: { ...(cursor && { cursor }) } },
     }),
   );
-  if (!cursor) newest.value = rows.items[0]?.id ?? '';
+  if (!cursor) newestId.value = rows.items[0]?.id ?? '';
   return rows;
 }
+
 const place = usePlace();
-const restores = computed(() => isInGroup(place.community.value));
-const chosen = shallowRef<Schema<'RollVersion'>>();
-/** Grows when the list has to be read again. */
-const restored = ref(0);
-function done(): void {
-  chosen.value = undefined;
-  restored.value += 1;
+const mayRestore = computed(() => isInGroup(place.community.value));
+const versionToRestore = shallowRef<Schema<'RollVersion'>>();
+/** Incremented to reload the list. */
+const reloadCount = ref(0);
+
+function finishRestore(): void {
+  versionToRestore.value = undefined;
+  reloadCount.value += 1;
 }
+
 const RESTORE = said('恢复这一版', 'Restore');
 </script>
 
 <template>
   <h1 class="unseen">{{ say(T.heading) }}</h1>
   <RollTabs :community="community" />
-  <ListFrame :key="restored" :page="page">
+  <ListFrame :key="reloadCount" :page="loadPage">
     <template #default="{ rows }">
       <div class="scroll">
         <table class="list">
@@ -59,22 +63,28 @@ const RESTORE = said('恢复这一版', 'Restore');
             </tr>
           </thead>
           <tbody>
-            <tr v-for="own in rows" :key="own.id">
-              <td>{{ say(versionName(own.number)) }}</td>
-              <td>{{ say(moment(own.made_at)) }}</td>
-              <td>{{ say(ORIGINS[own.origin]) }}</td>
-              <td lang="zh-CN">{{ names.value?.get(own.made_by) }}</td>
+            <tr v-for="version in rows" :key="version.id">
+              <td>{{ say(versionName(version.number)) }}</td>
+              <td>{{ say(moment(version.made_at)) }}</td>
+              <td>{{ say(ORIGINS[version.origin]) }}</td>
+              <td lang="zh-CN">{{ names.value?.get(version.made_by) }}</td>
               <td>
-                {{ say(people((own.parking_counts ? own.with_parking : own.without_parking).people)) }} ·
-                {{ say(area((own.parking_counts ? own.with_parking : own.without_parking).area_centi_m2)) }}
+                {{ say(people((version.parking_counts ? version.with_parking : version.without_parking).people)) }} ·
+                {{ say(area((version.parking_counts ? version.with_parking : version.without_parking).area_centi_m2)) }}
               </td>
               <td>
-                <RouterLink v-if="own.number > 1" :to="linkTo(`roll/versions/${own.id}`, community)">{{
+                <RouterLink v-if="version.number > 1" :to="linkTo(`roll/versions/${version.id}`, community)">{{
                   say(T.changes)
                 }}</RouterLink>
-                <button v-if="restores && own.id !== newest" type="button" class="small-button" @click="chosen = own">{{
-                  say(RESTORE)
-                }}</button>
+                <button
+                  v-if="mayRestore && version.id !== newestId"
+                  type="button"
+                  class="small-button"
+                  @click="versionToRestore = version"
+                  >{{
+                    say(RESTORE)
+                  }}</button
+                >
               </td>
             </tr>
           </tbody>
@@ -84,12 +94,12 @@ const RESTORE = said('恢复这一版', 'Restore');
     <template #none><NoRoll :community="community" /></template>
   </ListFrame>
   <RestoreDialog
-    v-if="chosen"
+    v-if="versionToRestore"
     :community="community"
-    :version="chosen.id"
-    :number="chosen.number"
-    :base="newest"
-    @close="chosen = undefined"
-    @done="done"
+    :version="versionToRestore.id"
+    :number="versionToRestore.number"
+    :base="newestId"
+    @close="versionToRestore = undefined"
+    @done="finishRestore"
   />
 </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What a flat counts: alone, or together with the other flats of the same owners. */
+/** Shows a flat's voting weight, combined with any other flats that have the same owners. */
 import { area, room } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import { bracketed } from '../words.ts';

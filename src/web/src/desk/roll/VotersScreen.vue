@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 谁算一票: each voter with all their flats, so that everybody sees why fifteen of them are one vote. */
+/** Lists each voter with all their flats, to show which flats are combined into one vote. */
 import { ask } from '../../base/asked.ts';
 import { area, people, room } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
@@ -18,10 +18,10 @@ import { RULE, T, versionName, weight } from './words.ts';
 const { community } = defineProps<{ community: string }>();
 const newest = ask(async () => ({ version: await newestVersion(community) }));
 const place = usePlace();
-const seesFlats = rolesIn(place.community.value).some((role) => role !== 'auditor' && role !== 'operator');
+const mayViewFlats = rolesIn(place.community.value).some((role) => role !== 'auditor' && role !== 'operator');
 
 const path = (version: string): string => `/api/v1/communities/${community}/roll/versions/${version}/voters`;
-const page = (version: string, query: ListQuery) =>
+const loadPage = (version: string, query: ListQuery) =>
   read(
     api.GET('/api/v1/communities/{community}/roll/versions/{version}/voters', {
       params: { path: { community, version }, query: { limit: 100, ...query } },
@@ -44,7 +44,7 @@ const totals = ({ parking_counts, with_parking, without_parking }: Version) =>
       >
       <ListFrame
         v-slot="{ rows }"
-        :page="(query) => page(version!.id, query)"
+        :page="(query) => loadPage(version!.id, query)"
         :search="say(T.findVoter)"
         :states="[
           { value: 'several', name: say(T.several) },
@@ -75,8 +75,8 @@ const totals = ({ parking_counts, with_parking, without_parking }: Version) =>
                   <ul class="flats">
                     <li v-for="unit in voter.units" :key="unit.building + unit.stair + unit.room">
                       <component
-                        :is="seesFlats ? 'RouterLink' : 'span'"
-                        :to="seesFlats ? linkToFlat(community, unit) : undefined"
+                        :is="mayViewFlats ? 'RouterLink' : 'span'"
+                        :to="mayViewFlats ? linkToFlat(community, unit) : undefined"
                         >{{
                           say(room(unit))
                         }}</component

@@ -10,7 +10,7 @@ export const SCREENS: readonly Screen[] = [
     load: () => import('./FlatsScreen.vue'),
   },
   {
-    // Auditors see no flats, so their way into the roll is the list of votes. The others reach it from the flats.
+    // Auditors cannot view flats, so their menu links to the voter list. Other roles reach it from the flat list.
     path: 'roll/voters',
     of: 'community',
     name: said('名册：谁算一票', 'Roll: who has a vote'),
@@ -27,14 +27,14 @@ export const SCREENS: readonly Screen[] = [
   {
     path: 'roll/versions',
     of: 'community',
-    name: said('名册的版本', 'Versions of the roll'),
+    name: said('名册的版本', 'Roll versions'),
     roles: ['chair', 'member', 'supervisor', 'teller', 'auditor'],
     load: () => import('./VersionsScreen.vue'),
   },
   {
     path: 'roll/versions/:version',
     of: 'community',
-    name: said('名册改了什么', 'What changed on the roll'),
+    name: said('名册改了什么', 'Roll changes'),
     roles: ['chair', 'member', 'supervisor', 'teller', 'auditor'],
     load: () => import('./ChangesScreen.vue'),
   },
@@ -55,7 +55,7 @@ export const SCREENS: readonly Screen[] = [
   {
     path: 'roll/:unit',
     of: 'community',
-    name: said('一户', 'One flat'),
+    name: said('一户', 'Flat details'),
     roles: ['chair', 'member', 'supervisor', 'teller', 'canvasser'],
     load: () => import('./FlatScreen.vue'),
   },

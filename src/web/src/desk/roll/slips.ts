@@ -1,4 +1,4 @@
-/** The slip of a flat's owner in a poll: printing it, and correcting the record of its delivery. */
+/** Prints an owner's slip and corrects its delivery records. */
 import type { Schema } from '../../base/asked.ts';
 import { api, read } from '../client.ts';
 
@@ -7,7 +7,7 @@ export type Slip = Schema<'SlipListed'>;
 export interface PrintedSlip {
   /** A page to print. */
   readonly html: string;
-  /** Names the slip when its delivery is recorded. */
+  /** Identifies the slip when its delivery is recorded. */
   readonly serial: string;
 }
 
@@ -19,7 +19,8 @@ export async function printSlip(community: string, poll: string, number: number)
       parseAs: 'text',
     }),
   );
-  // Asking for the serial alone would stand in the log as a second look at the owner's credential.
+
+  // Requesting the serial separately would log a second access to the owner's credential.
   const serial = /class="serial">([^<]+)</.exec(html)?.[1] ?? '';
   return { html, serial };
 }

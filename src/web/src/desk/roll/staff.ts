@@ -1,9 +1,9 @@
-/** Names of colleagues, where the service gives only the account. */
+/** Looks up staff names for API responses that contain only account ids. */
 import { readStaff } from '../people/staff.ts';
 
 export type Names = ReadonlyMap<string, string>;
 
-/** By account. Empty for those who may not see the staff; somebody who has left is not among them. */
+/** Maps the account ids of current staff to their names. The map is empty if the user may not list the staff. */
 export async function staffNames(community: string): Promise<Names> {
   const staff = await readStaff(community).catch(() => []);
   return new Map(staff.map(({ account, name }) => [account, name]));

@@ -1,11 +1,11 @@
-/** Who has a vote by a version of the roll. */
+/** Helpers for roll versions and their voters. */
 import type { Schema } from '../../base/asked.ts';
 import { api, read } from '../client.ts';
 
 export type Voter = Schema<'RollVoter'>;
 export type Version = Schema<'RollVersion'>;
 
-/** The newest version; none before the first import. */
+/** Returns the newest version, or `undefined` if no roll has been imported. */
 export async function newestVersion(community: string): Promise<Version | undefined> {
   const { items } = await read(
     api.GET('/api/v1/communities/{community}/roll/versions', { params: { path: { community }, query: { limit: 1 } } }),
@@ -13,5 +13,5 @@ export async function newestVersion(community: string): Promise<Version | undefi
   return items[0];
 }
 
-/** How many flats are one vote together. A parking space that counts for nothing is none of them. */
+/** Counts the flats that make up a voter's weight, leaving out parking spaces that do not count. */
 export const flatsOf = ({ units }: Voter): number => units.filter(({ counts }) => counts).length;

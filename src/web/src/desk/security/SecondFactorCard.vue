@@ -1,11 +1,10 @@
 <script setup lang="ts">
-/** Says whether staff need a code to sign in, and turns that on or off with a code to the operator's own phone. */
+/** Turns two-factor sign-in on or off. The operator confirms the change with a code sent to their phone. */
 import { ShieldAlert, ShieldCheck } from 'lucide';
 import { ref } from 'vue';
 import { RouterLink } from 'vue-router';
 import { said, type Said } from '../../audit/said.ts';
 import { ask } from '../../base/asked.ts';
-import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
@@ -14,10 +13,9 @@ import { CODE_LABEL, requestOwnCode } from '../account/codes.ts';
 import { api, read } from '../client.ts';
 import CodeField from '../entry/CodeField.vue';
 import { linkTo } from '../link.ts';
-import DialogFrame from '../parts/DialogFrame.vue';
+import FormDialog from '../parts/FormDialog.vue';
 import VerdictCard from '../term/VerdictCard.vue';
 import { tell } from '../told.ts';
-import { W } from '../words.ts';
 
 const state = ask(async () => {
   const [factor, { phone }] = await Promise.all([
@@ -26,38 +24,44 @@ const state = ask(async () => {
   ]);
   return { ...factor, hasPhone: phone !== undefined };
 });
+
 const isSwitching = ref(false);
 const code = ref('');
-const { sending, problem, wrong, send } = useForm();
-const turn = (on: boolean): Promise<void> =>
-  send(async () => {
-    await read(api.PUT('/api/v1/system/second-factor', { body: { is_on: on, code: code.value } }));
-    [isSwitching.value, code.value] = [false, ''];
-    await state.again();
-    tell(on ? T.turnedOn : T.turnedOff);
-  });
+
+async function setEnabled(on: boolean): Promise<void> {
+  await read(api.PUT('/api/v1/system/second-factor', { body: { is_on: on, code: code.value } }));
+  isSwitching.value = false;
+  code.value = '';
+  await state.again();
+  tell(on ? T.turnedOn : T.turnedOff);
+}
 
 const describePhones = (count: number): Said =>
   said(
     `有 ${count} 个账号没有手机号。开启期间，他们下次登录时自己登记。`,
-    `Accounts without a phone: ${count}. While codes are on, each names one at its next sign-in.`,
+    `Accounts without a phone number: ${count}. While codes are on, they will be asked to add one when they next sign in.`,
   );
-const describePrograms = (logins: readonly string[]): Said =>
+
+const describeApiClients = (logins: readonly string[]): Said =>
   said(
     `最近 30 天，有程序（多半是安装或对接用的）用这些账号的密码登录过：${logins.join('、')}。程序还要用的，请主人在“我的账号”里生成程序令牌（给程序专用的密码），否则开启期间它登录不了；主人不知道这回事的，请主人换密码。`,
-    `In the last 30 days these accounts signed in without a browser, probably from a script: ${logins.join(', ')}. While codes are on, a program needs a token, which the holder makes under My account. A holder who knows of no program should change the password.`,
+    `In the last 30 days these accounts signed in without a browser, probably from a script: ${logins.join(', ')}. While codes are on, scripts need an API token, which can be created under My account. Anyone who does not recognise this activity should change their password.`,
   );
+
 const T = {
   on: said('登录验证码已开启', 'Sign-in codes are on'),
   off: said('登录验证码没有开启', 'Sign-in codes are off'),
-  onNote: said('在新的电脑或手机上登录，还要输入短信里的验证码。', 'A new computer or phone also needs a code by SMS.'),
-  offNote: said('只凭密码就能看到业主的姓名和手机号。', 'A password alone opens owners’ names and phones.'),
+  onNote: said('在新的电脑或手机上登录，还要输入短信里的验证码。', 'Signing in on a new device requires an SMS code.'),
+  offNote: said(
+    '只凭密码就能看到业主的姓名和手机号。',
+    'A password is all it takes to see owners’ names and phone numbers.',
+  ),
   details: said('验证码怎么用，收不到怎么办', 'How the codes work, and what to do if none arrives'),
   what: said(
     '开启期间，工作人员在新的电脑或手机上登录，还要输入短信里的验证码，之后 30 天不用再输。正在工作的人不会被退出。',
-    'While they are on, staff also enter a code by SMS on a new computer or phone, and then not for 30 days. Nobody at work is signed out.',
+    'Staff enter an SMS code when they sign in on a new device, which is then remembered for 30 days. Turning codes on does not sign anyone out.',
   ),
-  obstacle: said('现在发不出登录验证码。', 'No sign-in code can be sent now: '),
+  obstacle: said('现在发不出登录验证码。', 'Sign-in codes cannot be sent right now: '),
   noPhone: said(
     '开启或关闭，都要先往您自己的手机发一个验证码，而您的账号还没有手机号。',
     'Changing this requires an SMS code, but your account has no phone number.',
@@ -67,22 +71,22 @@ const T = {
   turnOff: said('关闭登录验证码', 'Turn sign-in codes off'),
   proof: said(
     '请输入发到您手机上的验证码。这样可以确定是您本人，短信也能送到。',
-    'Enter the code that goes to your phone. It shows that it is you, and that SMS arrive.',
+    'Enter the code sent to your phone. This confirms your identity and that SMS delivery works.',
   ),
   risk: said(
     '开启以后，每台电脑和手机第一次登录都要验证码，现在这台也一样：请马上退出，再登录一次。短信欠费或者出故障时，没有这样登录过的就进不来。那时要请管服务器的人运行 sudo yepiaoctl admin sign-in-code，后面写上登录名，得到临时验证码。找不到这个人的，请先不要开启。',
-    'The next sign-in on each computer or phone then takes a code, on this one too: sign out and in again at once. While SMS are out, the others cannot get in. Whoever looks after the server then runs sudo yepiaoctl admin sign-in-code with the login, for a code. If there is no such person, leave it off.',
+    'Every device will need a code at its next sign-in, so sign out and back in here straight away. If SMS stops working, unverified devices are locked out until a server administrator runs sudo yepiaoctl admin sign-in-code LOGIN. If nobody can do that, leave codes off.',
   ),
   confirmOn: said('确定开启', 'Turn on'),
   confirmOff: said('确定关闭', 'Turn off'),
   turnedOn: said(
     '已开启。请告诉各小区：下次登录要用到手机。',
-    'They are on. Tell the communities that the next sign-in needs their phone.',
+    'Codes are on. Tell staff that they will need their phone the next time they sign in.',
   ),
-  turnedOff: said('已关闭。工作人员只凭密码就能登录。', 'They are off. A password alone signs staff in.'),
+  turnedOff: said('已关闭。工作人员只凭密码就能登录。', 'Codes are off. Staff can sign in with just a password.'),
   help: said(
     '有人收不到短信：在服务器上运行 sudo yepiaoctl admin sign-in-code 登录名。丢了手机：把 sign-in-code 换成 set-phone。大家都收不到：运行 sudo yepiaoctl admin second-factor off。',
-    'If no SMS reaches somebody, run sudo yepiaoctl admin sign-in-code LOGIN on the server; for a lost phone, set-phone. If none reaches anybody: sudo yepiaoctl admin second-factor off.',
+    'If someone cannot receive a code, run sudo yepiaoctl admin sign-in-code LOGIN on the server. For a lost phone, use set-phone instead of sign-in-code. If nobody can receive codes, run sudo yepiaoctl admin second-factor off.',
   ),
 };
 </script>
@@ -112,31 +116,31 @@ const T = {
     <p v-else-if="!value.hasPhone" class="panel warn">
       {{ say(T.noPhone) }} <RouterLink class="small-button" :to="linkTo('account')">{{ say(T.toAccount) }}</RouterLink>
     </p>
-    <p v-if="value.programs.length > 0" class="panel warn">{{ say(describePrograms(value.programs)) }}</p>
+    <p v-if="value.programs.length > 0" class="panel warn">{{ say(describeApiClients(value.programs)) }}</p>
     <FoldPart :title="say(T.details)">
       <p>{{ say(T.what) }}</p>
       <p v-if="value.accounts_without_phone > 0">{{ say(describePhones(value.accounts_without_phone)) }}</p>
       <p>{{ say(T.help) }}</p>
     </FoldPart>
-    <DialogFrame v-if="isSwitching" :heading="say(value.is_on ? T.turnOff : T.turnOn)" @close="isSwitching = false">
-      <form @submit.prevent="turn(!value.is_on)">
-        <p v-if="!value.is_on" class="panel warn">{{ say(T.risk) }}</p>
-        <p>{{ say(T.proof) }}</p>
-        <FormProblem v-if="!wrong['code']" :problem="problem" />
-        <CodeField
-          v-model="code"
-          :label="say(CODE_LABEL)"
-          :request="() => requestOwnCode()"
-          at-once
-          :wrong="wrong['code']"
-        />
-        <div class="actions">
-          <button type="submit" class="button main" :disabled="sending">{{
-            say(value.is_on ? T.confirmOff : T.confirmOn)
-          }}</button>
-          <button type="button" class="button" @click="isSwitching = false">{{ say(W.cancel) }}</button>
-        </div>
-      </form>
-    </DialogFrame>
+    <FormDialog
+      v-if="isSwitching"
+      v-slot="{ wrong, problem }"
+      :heading="say(value.is_on ? T.turnOff : T.turnOn)"
+      :button="say(value.is_on ? T.confirmOff : T.confirmOn)"
+      custom-problem
+      :submit="() => setEnabled(!value.is_on)"
+      @close="isSwitching = false"
+    >
+      <p v-if="!value.is_on" class="panel warn">{{ say(T.risk) }}</p>
+      <p>{{ say(T.proof) }}</p>
+      <FormProblem v-if="!wrong['code']" :problem="problem" />
+      <CodeField
+        v-model="code"
+        :label="say(CODE_LABEL)"
+        :request="() => requestOwnCode()"
+        at-once
+        :wrong="wrong['code']"
+      />
+    </FormDialog>
   </AskedPart>
 </template>

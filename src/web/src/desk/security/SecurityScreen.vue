@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 登录安全: the switch of the second factor, and everybody's tokens and sign-ins. */
+/** Lets the operator configure two-factor sign-in and review all API tokens and sign-ins. */
 import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
@@ -17,9 +17,9 @@ const T = {
   tokens: said('程序令牌', 'API tokens'),
   tokensHint: said(
     '各人在“我的账号”里生成。用它登录不要验证码；不认识的请作废。',
-    'People make them under My account. They need no code, so revoke any that you do not know.',
+    'Staff create tokens under My account. Tokens bypass sign-in codes, so revoke any that you do not recognise.',
   ),
-  log: said('所有账号的登录记录', 'Sign-ins of all accounts'),
+  log: said('所有账号的登录记录', 'Sign-in history'),
   logHint: said('保存 6 个月', 'Kept for six months'),
   search: said('完整的登录名', 'Full login name'),
 };

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The phone number of an estate's chair. It is read on a click, because the service logs each look. */
+/** Shows a chair's phone number. It is loaded only on request, because each access is logged. */
 import { ref } from 'vue';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
@@ -8,10 +8,15 @@ import { api, read } from '../client.ts';
 import { labelled } from '../words.ts';
 import { T } from './words.ts';
 
-const { community, account } = defineProps<{ community: string /** The estate's. */; name: string; account: string }>();
+const { community, account } = defineProps<{
+  community: string;
+  /** The community's name. */
+  name: string;
+  account: string;
+}>();
 const { sending, problem, send } = useForm();
 const phone = ref<string | null>();
-const look = (): Promise<void> =>
+const revealPhone = (): Promise<void> =>
   send(async () => {
     const request = { params: { path: { community, account } }, body: { purpose: 'call' } };
     phone.value =
@@ -30,7 +35,7 @@ const look = (): Promise<void> =>
       :title="say(T.lookIsLogged)"
       :aria-label="say(labelled(T.chairPhone, name))"
       :disabled="sending"
-      @click="look"
+      @click="revealPhone"
       >{{
         say(T.chairPhone)
       }}</button

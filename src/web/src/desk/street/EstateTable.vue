@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The overview's table, with one row for each estate. */
+/** The overview table, with one row per community. */
 import { computed } from 'vue';
 import { count, shortPercent } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
@@ -17,7 +17,8 @@ import { describeStatus, type EstateRow } from './status.ts';
 import { countFurther, T } from './words.ts';
 
 const { rows } = defineProps<{ rows: readonly EstateRow[]; withStreet: boolean }>();
-/** The service puts the newest poll first, which may be a draft that no owner knows of. */
+
+/** Prefers a public poll. The service lists the newest poll first, even if it is only a draft. */
 function leadWithPublicPoll(row: EstateRow): EstateRow {
   const { poll, other_polls: others } = row;
   const lead = others.find(({ state }) => state !== 'draft');
@@ -25,11 +26,12 @@ function leadWithPublicPoll(row: EstateRow): EstateRow {
     ? { ...row, poll: lead, other_polls: [poll, ...others.filter((other) => other !== lead)] }
     : row;
 }
+
 const rowsWithStatus = computed(() => rows.map((row) => ({ ...leadWithPublicPoll(row), status: describeStatus(row) })));
 const MEASURES = ['people', 'area'] as const;
-/** Removes the estate's name from the start of a poll's title, because it would fill the narrow cell. */
-const shortTitle = (title: string, estate: string): string =>
-  (title.startsWith(estate) && title.slice(estate.length)) || title;
+/** Removes the community's name from the start of a poll's title, because it would fill the narrow cell. */
+const shortTitle = (title: string, communityName: string): string =>
+  (title.startsWith(communityName) && title.slice(communityName.length)) || title;
 </script>
 
 <template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Find an estate (找小区): lists all of a user's estates when there are too many for the menu's switcher. */
+/** A searchable list of the user's communities, for when there are too many to fit in the menu. */
 import { ref } from 'vue';
 import { say } from '../../base/lang.ts';
 import MoreRows from '../../base/parts/MoreRows.vue';

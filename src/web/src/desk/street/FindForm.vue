@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A search field for estates. Its model updates on submit or when cleared, not on every keystroke. */
+/** A search field for communities. Its model updates on submit or when cleared, not on every keystroke. */
 import { ref } from 'vue';
 import { say } from '../../base/lang.ts';
 import { T } from './words.ts';

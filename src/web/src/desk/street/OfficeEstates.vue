@@ -1,8 +1,5 @@
 <script setup lang="ts">
-/**
- * Lists a street office's estates. The search covers all estates of the service, so that they can be assigned to this
- * office.
- */
+/** Lists a subdistrict office's communities. The search covers all communities, so that any can be assigned to it. */
 import { reactive, ref } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
@@ -17,47 +14,53 @@ import { T } from './words.ts';
 const { office, offices } = defineProps<{ office: string; offices: readonly Office[] }>();
 const searchText = ref('');
 const loadPage = (cursor: string | undefined) => findEstates(searchText.value, cursor, searchText.value ? '' : office);
+
 /**
- * The new office of each estate moved on this screen. It lets a row update without a reload, which would lose the
+ * The new office of each community moved on this screen. This updates the row without a reload, which would lose the
  * scroll position.
  */
-const newOfficeByEstate = reactive(new Map<string, string>());
-const findOfficeId = (estate: Schema<'Community'>): string | undefined =>
-  newOfficeByEstate.get(estate.id) ?? estate.office;
+const newOfficeByCommunity = reactive(new Map<string, string>());
+const findOfficeId = (community: Schema<'Community'>): string | undefined =>
+  newOfficeByCommunity.get(community.id) ?? community.office;
 
 const findOfficeName = (id: string | undefined): string | undefined => offices.find((other) => other.id === id)?.name;
-const moveButtonLabel = (estate: Schema<'Community'>): Said =>
-  findOfficeId(estate) === office ? T.unassignEstate : T.assignEstate;
-/** The estate whose move has to be confirmed. */
-const estateToMove = ref<Schema<'Community'>>();
+const moveButtonLabel = (community: Schema<'Community'>): Said =>
+  findOfficeId(community) === office ? T.unassignEstate : T.assignEstate;
+/** The community whose move is awaiting confirmation. */
+const communityToMove = ref<Schema<'Community'>>();
 
-function describeMove(estate: Schema<'Community'>): Said {
-  const [from, to] = [findOfficeName(findOfficeId(estate)), findOfficeName(office) ?? ''];
-  if (findOfficeId(estate) === office)
+function describeMove(community: Schema<'Community'>): Said {
+  const from = findOfficeName(findOfficeId(community));
+  const to = findOfficeName(office) ?? '';
+
+  if (findOfficeId(community) === office)
     return said(
       `划出以后，它不属于任何街道，${to}的人马上就看不到它了。`,
-      `It then belongs to no office, and the staff of ${to} lose it at once.`,
+      `The community will have no office, and staff at ${to} will lose access immediately.`,
     );
   if (!from)
     return said(
       `${to}的人以后能看到它的业主资料和联名。`,
-      `The staff of ${to} can then read its owners’ data and petitions.`,
+      `Staff at ${to} will be able to see its owners’ data and petitions.`,
     );
   return said(
     `从${from}划到${to}。${from}的人马上就看不到它了。`,
-    `It moves from ${from} to ${to}. The staff of ${from} lose it at once.`,
+    `The community will move from ${from} to ${to}. Staff at ${from} will lose access immediately.`,
   );
 }
 
-async function moveEstate(): Promise<void> {
-  const estate = estateToMove.value;
-  if (!estate) return;
-  const [params, isInThisOffice] = [{ path: { community: estate.id } }, findOfficeId(estate) === office];
+async function moveCommunity(): Promise<void> {
+  const community = communityToMove.value;
+  if (!community) return;
+
+  const params = { path: { community: community.id } };
+  const isInThisOffice = findOfficeId(community) === office;
   await (isInThisOffice
     ? api.DELETE('/api/v1/communities/{community}/office', { params })
     : api.PUT('/api/v1/communities/{community}/office', { params, body: { office } }));
-  newOfficeByEstate.set(estate.id, isInThisOffice ? '' : office);
-  estateToMove.value = undefined;
+
+  newOfficeByCommunity.set(community.id, isInThisOffice ? '' : office);
+  communityToMove.value = undefined;
 }
 </script>
 
@@ -70,17 +73,17 @@ async function moveEstate(): Promise<void> {
     <MoreRows :key="searchText" :page="loadPage">
       <template #default="{ rows }">
         <ul class="list">
-          <li v-for="estate in rows.filter((row) => !row.rehearsal_of)" :key="estate.id">
-            <div class="grow" lang="zh-CN"><strong>{{ estate.name }}</strong><p>{{ estate.address }}</p></div>
-            <span v-if="findOfficeId(estate) === office" class="tag good" role="status">{{
+          <li v-for="community in rows.filter((row) => !row.rehearsal_of)" :key="community.id">
+            <div class="grow" lang="zh-CN"><strong>{{ community.name }}</strong><p>{{ community.address }}</p></div>
+            <span v-if="findOfficeId(community) === office" class="tag good" role="status">{{
               say(T.estateAssigned)
             }}</span>
-            <span v-else-if="findOfficeId(estate)" class="tag" lang="zh-CN">{{
-              findOfficeName(findOfficeId(estate))
+            <span v-else-if="findOfficeId(community)" class="tag" lang="zh-CN">{{
+              findOfficeName(findOfficeId(community))
             }}</span>
             <span v-else class="tag">{{ say(T.noStreet) }}</span>
-            <button type="button" class="small-button" @click="estateToMove = estate">{{
-              say(moveButtonLabel(estate))
+            <button type="button" class="small-button" @click="communityToMove = community">{{
+              say(moveButtonLabel(community))
             }}</button>
           </li>
         </ul>
@@ -88,13 +91,13 @@ async function moveEstate(): Promise<void> {
       <template #none><p class="empty">{{ say(searchText ? T.noMatch : T.noEstate) }}</p></template>
     </MoreRows>
     <ReasonDialog
-      v-if="estateToMove"
-      :heading="said(estateToMove.name, estateToMove.name)"
-      :note="describeMove(estateToMove)"
-      :reasons="[{ value: 'move', name: moveButtonLabel(estateToMove) }]"
-      :name="moveButtonLabel(estateToMove)"
-      :act="moveEstate"
-      @close="estateToMove = undefined"
+      v-if="communityToMove"
+      :heading="said(communityToMove.name, communityToMove.name)"
+      :note="describeMove(communityToMove)"
+      :reasons="[{ value: 'move', name: moveButtonLabel(communityToMove) }]"
+      :name="moveButtonLabel(communityToMove)"
+      :act="moveCommunity"
+      @close="communityToMove = undefined"
     />
   </section>
 </template>

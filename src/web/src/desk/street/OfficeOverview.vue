@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One office's overview: the most urgent task, four totals, and the estates with filter and search. */
+/** Shows an office's most urgent task, four totals and a searchable list of its communities. */
 import { Building2, CircleAlert, Clock, Download, Vote } from 'lucide';
 import { computed, ref, shallowRef } from 'vue';
 import { useRoute, useRouter } from 'vue-router';
@@ -25,7 +25,8 @@ import { T } from './words.ts';
 
 const { office } = defineProps<{ office: Office }>();
 const path = { office: office.id };
-const [route, router] = [useRoute(), useRouter()];
+const route = useRoute();
+const router = useRouter();
 const readQueryParam = (name: string): string => String(route.query[name] ?? '');
 const linkWithQueryParam = (name: string, value: string) => ({ query: { ...route.query, [name]: value || undefined } });
 
@@ -34,24 +35,25 @@ const summary = ask(() =>
   read(api.GET('/api/v1/offices/{office}/summary', { params: { path, query: { complete: wantsFullSummary.value } } })),
 );
 const figures = computed(() => summary.value?.figures);
+
 function loadFullSummary(): Promise<void> {
   wantsFullSummary.value = true;
   return summary.again();
 }
 
-/**
- * Sorting by urgency makes the service read every estate, so it is requested only if the summary has already read them
- * all.
- */
+/** Sorting by urgency loads every community, so it is requested only when the summary has already done so. */
 const filters = computed(() => {
-  const [q, state] = [readQueryParam('q'), readQueryParam('state')];
+  const q = readQueryParam('q');
+  const state = readQueryParam('state');
   return { ...(q && { q }), ...(state && { state }), ...(figures.value && { order: 'urgency' }) };
 });
+
 const mostUrgent = shallowRef<EstateRow>();
 const nextStep = computed(() => {
   const status = mostUrgent.value && describeStatus(mostUrgent.value);
   return status?.tone === 'good' ? undefined : status?.line;
 });
+
 async function loadPage(cursor: string | undefined) {
   const { q, state, order } = filters.value;
   const response = await read(
@@ -66,7 +68,7 @@ async function loadPage(cursor: string | undefined) {
 const tiles = computed(() => {
   if (!summary.value || !figures.value) return [];
   const { owners, polls, voting, waiting, overdue } = figures.value;
-  const estatesCaption = said('个小区', 'of the communities');
+  const communitiesCaption = said('个小区', 'of the communities');
   return [
     {
       state: '',
@@ -82,7 +84,7 @@ const tiles = computed(() => {
       icon: Vote,
       tone: 'good',
       total: polls,
-      caption: said(`场，${voting} 个小区正在投票`, `with voting in ${voting} of the communities`),
+      caption: said(`场，${voting} 个小区正在投票`, `(communities voting: ${voting})`),
     },
     {
       state: 'waiting',
@@ -90,7 +92,7 @@ const tiles = computed(() => {
       icon: Clock,
       tone: waiting > 0 ? 'warn' : '',
       total: waiting,
-      caption: estatesCaption,
+      caption: communitiesCaption,
     },
     {
       state: 'overdue',
@@ -98,16 +100,17 @@ const tiles = computed(() => {
       icon: CircleAlert,
       tone: overdue > 0 ? 'bad' : '',
       total: overdue,
-      caption: estatesCaption,
+      caption: communitiesCaption,
     },
   ];
 });
+
 /** The filters `waiting` and `overdue` get a tab only while they are selected. */
 const tabs = computed(() => [
-  { state: '', name: T.allEstates, estateCount: summary.value?.estates },
+  { state: '', name: T.allEstates, communityCount: summary.value?.estates },
   ...(['attention', 'voting', 'waiting', 'overdue'] as const)
     .filter((state) => ['attention', 'voting', readQueryParam('state')].includes(state))
-    .map((state) => ({ state, name: T[state], estateCount: figures.value?.[state] })),
+    .map((state) => ({ state, name: T[state], communityCount: figures.value?.[state] })),
 ]);
 
 const { sending, problem, send } = useForm();
@@ -169,12 +172,12 @@ const saveSpreadsheet = (): Promise<void> =>
         <h2>{{ say(T.estates) }}</h2>
         <nav class="tabs" :aria-label="say(T.estates)">
           <RouterLink
-            v-for="{ state, name, estateCount } in tabs"
+            v-for="{ state, name, communityCount } in tabs"
             :key="state"
             :to="linkWithQueryParam('state', state)"
             replace
             :aria-current="state === readQueryParam('state') ? 'page' : undefined"
-            >{{ say(name) }} {{ estateCount }}</RouterLink
+            >{{ say(name) }} {{ communityCount }}</RouterLink
           >
         </nav>
         <FindForm

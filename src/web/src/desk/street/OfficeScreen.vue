@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One office, for the operator: its staff, its name and district, and its estates. */
+/** Lets the operator edit an office's details, staff and communities. */
 import { reactive } from 'vue';
 import { said } from '../../audit/said.ts';
 import { ask } from '../../base/asked.ts';
@@ -18,7 +18,10 @@ import OfficeStaff from './OfficeStaff.vue';
 import { T } from './words.ts';
 
 const ADDRESS = said('办公地址', 'Address');
-const ADDRESS_HINT = said('联名的发起人按这个地址送签名册。', 'The initiator of a petition takes its table there.');
+const ADDRESS_HINT = said(
+  '联名的发起人按这个地址送签名册。',
+  'Petition initiators deliver their signatures to this address.',
+);
 
 const { office } = defineProps<{ office: string }>();
 const path = { office };

@@ -28,6 +28,7 @@ const path = { office: office.id };
 const toPageOptions = (cursor: string | undefined) => ({
   params: { path, query: { limit: 200, ...(cursor && { cursor }) } },
 });
+
 const staffQuery = ask(async () => {
   const [staff, invitations] = await Promise.all([
     readWhole((cursor) => read(api.GET('/api/v1/offices/{office}/staff', toPageOptions(cursor)))),
@@ -44,6 +45,7 @@ const invitee = ref('');
 const shownLink = shallowRef<{ link: Schema<'Link'>; words: Said; resetFor?: string }>();
 const colleagueToRemove = shallowRef<Colleague>();
 const { sending, problem, wrong, key, send } = useForm();
+
 const sendAndReload = (request: () => Promise<unknown>): Promise<void> =>
   send(async () => {
     await request();
@@ -51,6 +53,7 @@ const sendAndReload = (request: () => Promise<unknown>): Promise<void> =>
     quiet();
     await staffQuery.again();
   });
+
 const invite = (): Promise<void> =>
   sendAndReload(async () => {
     const body = { name: invitee.value.trim() };
@@ -60,6 +63,7 @@ const invite = (): Promise<void> =>
     shownLink.value = { link, words: invitationWords(office.name, 'supervisor', link.link, body.name) };
     invitee.value = '';
   });
+
 const resetPassword = ({ account, login, name }: Colleague): Promise<void> =>
   send(async () => {
     const link = await read(
@@ -69,10 +73,12 @@ const resetPassword = ({ account, login, name }: Colleague): Promise<void> =>
     );
     shownLink.value = { link, words: resetWords(login, link.link), resetFor: name };
   });
+
 const withdrawInvitation = (invitation: string): Promise<void> =>
   sendAndReload(() =>
     api.DELETE('/api/v1/offices/{office}/invitations/{invitation}', { params: { path: { ...path, invitation } } }),
   );
+
 function removeColleague({ account }: Colleague): Promise<void> {
   colleagueToRemove.value = undefined;
   return sendAndReload(() =>

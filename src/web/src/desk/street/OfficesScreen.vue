@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 街道和区: the operator's list of offices, and the form for a new one. */
+/** Lets the operator list and create subdistrict and district offices. */
 import { reactive } from 'vue';
 import { useRouter } from 'vue-router';
 import { ask } from '../../base/asked.ts';

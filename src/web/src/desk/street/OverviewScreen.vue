@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The overview (总览) of the estates under the user's office. District staff can narrow it to one street office. */
+/** An overview of the communities that the user's office supervises. District staff can filter by subdistrict. */
 import { Plus } from 'lucide';
 import { computed } from 'vue';
 import { useRoute, useRouter } from 'vue-router';
@@ -14,10 +14,12 @@ import { readOffices } from './offices.ts';
 import { T } from './words.ts';
 import './street.css';
 
-const [route, router] = [useRoute(), useRouter()];
+const route = useRoute();
+const router = useRouter();
 const myOffices = session.me?.offices ?? [];
 const isMyOffice = (id: string | undefined): boolean => myOffices.some((office) => office.id === id);
-// The service lists all offices to an operator, who may only open the overview of their own.
+
+// Operators can list all offices, but can open the overview only for those they belong to.
 const officesQuery = ask(async () =>
   (await readOffices()).filter(({ id, district }) => isMyOffice(id) || isMyOffice(district)),
 );

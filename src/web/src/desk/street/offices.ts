@@ -1,4 +1,4 @@
-/** The street offices and districts that the reader may see, and their estates. */
+/** Loads the offices that the user may see, and their communities. */
 import type { Schema } from '../../base/asked.ts';
 import { api, read } from '../client.ts';
 import { readWhole } from '../whole.ts';
@@ -10,10 +10,7 @@ export const readOffices = (): Promise<Office[]> =>
     read(api.GET('/api/v1/offices', { params: { query: { limit: 200, ...(cursor && { cursor }) } } })),
   );
 
-/**
- * Loads one page of the estates whose name or address contains the search words. `office` limits it to one street
- * office.
- */
+/** Loads one page of communities whose name or address matches `q`, optionally limited to one office. */
 export const findEstates = (q: string, cursor: string | undefined, office = '') =>
   read(
     api.GET('/api/v1/communities', {

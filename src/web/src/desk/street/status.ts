@@ -1,4 +1,4 @@
-/** An estate's status in the overview, from the tasks that the service lists for it. */
+/** Derives a community's status in the overview from its tasks. */
 import { Check, CircleAlert, Clock, type IconNode } from 'lucide';
 import { said, type Said } from '../../audit/said.ts';
 import { NEVER_BEGAN } from '../../base/lapse.ts';
@@ -12,7 +12,7 @@ export interface Status {
   readonly tone: 'bad' | 'warn' | 'good';
   readonly icon: IconNode;
   readonly tag: Said;
-  /** The task that the status is about; in an estate that is on course, its first. */
+  /** The task that determines the status, or the first task if the community is on track. */
   readonly line: TaskLine | undefined;
 }
 
@@ -25,32 +25,36 @@ function hasQuorum({ took_part: part, entitled }: NonNullable<EstateRow['poll']>
   );
 }
 
-/** These make the service count an estate among those that need attention, also when nothing is overdue. */
-const WORRIES: Readonly<Record<string, Said>> = {
+/** Task kinds that flag a community as needing attention even when nothing is overdue. */
+const ATTENTION_LABELS: Readonly<Record<string, Said>> = {
   chair_missing: said('已邀请负责人，还没加入', 'chair invited, not joined'),
-  objections: said('有异议待答复', 'objections wait'),
+  objections: said('有异议待答复', 'objections pending'),
   roll_missing: said('还没有名册', 'no roll yet'),
 };
 
 export function describeStatus({ community, tasks, poll, chair_invited: isChairInvited }: EstateRow): Status {
   const lines = tasks.map((task) => toLine(task, community));
   const urgent = lines.filter(({ tone }) => tone === 'bad');
-  // As on 今天, the office's own task comes first.
+  // As on the Today screen, the office's own tasks take priority.
   const late = urgent.find(({ task }) => task.mine) ?? urgent[0];
   if (late) return { tone: 'bad', icon: CircleAlert, tag: late.task.when ?? said('已逾期', 'overdue'), line: late };
+
   const lapsed = lines.find(({ task }) => task.kind === 'cancel_lapsed');
   if (lapsed) return { tone: 'bad', icon: CircleAlert, tag: NEVER_BEGAN, line: lapsed };
-  const own = lines.find(({ task }) => task.mine && !(task.kind === 'chair_missing' && isChairInvited));
-  if (own) return { tone: 'warn', icon: Clock, tag: said('等您办理', 'waiting for you'), line: own };
+
+  const ownTask = lines.find(({ task }) => task.mine && !(task.kind === 'chair_missing' && isChairInvited));
+  if (ownTask) return { tone: 'warn', icon: Clock, tag: said('等您办理', 'waiting for you'), line: ownTask };
+
   for (const line of lines) {
-    const tag = WORRIES[line.task.kind];
+    const tag = ATTENTION_LABELS[line.task.kind];
     if (tag) return { tone: 'warn', icon: Clock, tag, line };
   }
+
   const isQuorate = poll?.state === 'open' && hasQuorum(poll);
   return {
     tone: 'good',
     icon: Check,
-    tag: isQuorate ? said('已到三分之二', 'two thirds reached') : said('正常', 'on course'),
+    tag: isQuorate ? said('已到三分之二', 'two thirds reached') : said('正常', 'on track'),
     line: lines[0],
   };
 }

@@ -14,7 +14,7 @@ import { tell } from '../told.ts';
 import { loadWork } from '../work.ts';
 import { loadReport, reportRevision } from './findings.ts';
 
-/** The service doubts its clock after an hour, so shorter pauses need no request. */
+/** The service asks for confirmation only after a gap of an hour, so shorter pauses need no check. */
 const LONG_PAUSE_MS = 50 * 60_000;
 
 const T = {

@@ -39,9 +39,9 @@ const ICONS: Readonly<Record<Finding['topic'], IconNode>> = {
   alerts: Bell,
 };
 const LEVELS = {
-  good: { tone: 'good', name: said('正常', 'good') },
-  note: { tone: 'warn', name: said('注意', 'note') },
-  bad: { tone: 'bad', name: said('不好', 'bad') },
+  good: { tone: 'good', name: said('正常', 'OK') },
+  note: { tone: 'warn', name: said('注意', 'warning') },
+  bad: { tone: 'bad', name: said('不好', 'failed') },
 };
 const WHAT_TO_DO = said('怎么办：', 'What to do: ');
 </script>

@@ -1,7 +1,5 @@
 <script setup lang="ts">
-/**
- * The form for one year's days off and the weekend days that are worked, in the order of the State Council's notice.
- */
+/** A form for one year's holidays and make-up working days, in the order of the State Council's notice. */
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
@@ -34,25 +32,26 @@ const T = {
   until: said('至', 'to'),
   together: said(
     '中秋节和国庆节连在一起放假的，两行填一样的日期。',
-    'If the Mid-Autumn Festival and National Day are one holiday, give both rows its days.',
+    'If the Mid-Autumn Festival and National Day are combined, enter the same dates in both rows.',
   ),
-  worked: said('调休上班的周六、周日', 'Saturdays and Sundays that are worked'),
+  worked: said('调休上班的周六、周日', 'Working Saturdays and Sundays'),
   addDay: said('再加一天', 'Add a day'),
   effect: said(
     '名册还没有公示的表决会用上；已经公示的表决，期限不变。',
-    'It applies to polls whose roll is not published yet. The others keep their deadlines.',
+    'This applies to polls whose roll has not been published yet. Other polls keep their deadlines.',
   ),
   save: said('保存放假安排', 'Save the holidays'),
 };
 const nameOf = (name: string): Said => FESTIVALS.find(({ zh }) => zh === name) ?? said(name, name);
-/** Most years have five to seven. */
+/** Most years have five to seven make-up working days. */
 const USUAL_WORKED_DAYS = 6;
 
 const { fields, clear } = useDraft(`holidays/${year}`, {
   holidays: entered?.holidays ?? FESTIVALS.map(({ zh }) => ({ name: zh, from: '', to: '' })),
   worked: entered?.working_weekends ?? Array.from({ length: USUAL_WORKED_DAYS }, () => ''),
 });
-const [earliest, latest] = [`${year - 1}-12-24`, `${year}-12-31`];
+const earliest = `${year - 1}-12-24`;
+const latest = `${year}-12-31`;
 
 const { sending, problem, wrong, key, send } = useForm();
 const findHolidayError = (index: number): string | undefined =>

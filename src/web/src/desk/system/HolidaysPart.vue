@@ -1,8 +1,5 @@
 <script setup lang="ts">
-/**
- * The years of holidays (放假安排). The form for the next year stands open once it is time to enter it; otherwise all
- * is folded.
- */
+/** Manages public holidays by year. The section is collapsed unless the next year's holidays are due. */
 import { CalendarDays } from 'lucide';
 import { computed, ref } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
@@ -23,15 +20,16 @@ const T = {
   heading: said('放假安排', 'Holidays'),
   why: said(
     '期限的最后一天遇到节假日要顺延。国务院办公厅每年 11 月在中国政府网公布下一年的安排，请照着录入。',
-    'A period that ends on a holiday is extended. The State Council announces each year in the November before, at gov.cn; copy it from there.',
+    'Deadlines that fall on a holiday are extended. Copy the dates from the State Council’s notice, published each November at gov.cn (in Chinese).',
   ),
 };
-const nameForm = (year: number): Said => said(`录入 ${year} 年的放假安排`, `Enter the holidays of ${year}`);
-const nameCorrection = (year: number): Said => said(`更正 ${year} 年的放假安排`, `Correct the holidays of ${year}`);
-const describeReach = (missing: number): Said => said(`已有到 ${missing - 1} 年的`, `known up to ${missing - 1}`);
+const nameForm = (year: number): Said => said(`录入 ${year} 年的放假安排`, `Enter holidays for ${year}`);
+const nameCorrection = (year: number): Said => said(`更正 ${year} 年的放假安排`, `Edit holidays for ${year}`);
+const describeCoverage = (missing: number): Said =>
+  said(`已有到 ${missing - 1} 年的`, `available through ${missing - 1}`);
 
 async function finish(year: number): Promise<void> {
-  tell(said(`${year} 年的放假安排已保存。`, `The holidays of ${year} are saved.`));
+  tell(said(`${year} 年的放假安排已保存。`, `Holidays for ${year} saved.`));
   await years.again();
   chosenYear.value = undefined;
   emit('changed');
@@ -55,7 +53,7 @@ async function finish(year: number): Promise<void> {
     <FoldPart
       v-if="chosenYear === undefined && (!years.value.is_due || years.value.entered.length > 0)"
       :title="say(T.heading)"
-      :hint="say(describeReach(years.value.missing_year))"
+      :hint="say(describeCoverage(years.value.missing_year))"
       :icon="CalendarDays"
     >
       <p>{{ say(T.why) }}</p>

@@ -19,10 +19,12 @@ import TestMessageForm from './TestMessageForm.vue';
 
 const report = ask(() => loadReport(true));
 const revision = ref(0);
+
 async function refresh(): Promise<void> {
   revision.value += 1;
   await report.again();
 }
+
 const groups = computed(() => {
   const all = report.value?.findings ?? [];
   return {
@@ -31,19 +33,21 @@ const groups = computed(() => {
     good: filterByLevel(all, 'good'),
   };
 });
-/** The form then stands first, where whoever follows the alert sees it. */
-const lacksHolidays = computed(() => groups.value.bad.some(({ topic }) => topic === 'holidays'));
-const verdict = computed(() => {
-  const [bad, notes] = [groups.value.bad.length, groups.value.notes.length];
+/** If holidays are missing, their form moves to the top so that it is the first thing the operator sees. */
+const areHolidaysMissing = computed(() => groups.value.bad.some(({ topic }) => topic === 'holidays'));
+const summary = computed(() => {
+  const bad = groups.value.bad.length;
+  const notes = groups.value.notes.length;
   if (bad > 0)
     return said(
       `有 ${bad} 项不好，请尽快处理`,
       `${bad} ${bad === 1 ? 'check needs' : 'checks need'} your attention soon`,
     );
   return notes > 0
-    ? said(`运行正常，有 ${notes} 项请注意`, `The service works. Notes: ${notes}`)
+    ? said(`运行正常，有 ${notes} 项请注意`, `The service is running. Warnings: ${notes}`)
     : said('各项检查都正常', 'All checks passed');
 });
+
 const T = {
   heading: said('系统检查', 'System checks'),
   checkAgain: said('重新检查', 'Check again'),
@@ -52,7 +56,7 @@ const T = {
   version: said('业票版本：', 'Yepiao version: '),
   commands: said(
     '命令要登录服务器运行。用安装包或 yepiao setup 装的：除了 sudo yepiao setup，其他命令请把 yepiao 换成 sudo yepiaoctl。',
-    'Commands are run on the server. If you used the package or yepiao setup, write sudo yepiaoctl for yepiao, except in sudo yepiao setup.',
+    'Run these commands on the server. If you installed with the package or yepiao setup, replace yepiao with sudo yepiaoctl, except in sudo yepiao setup.',
   ),
   goodFindings: said('正常的项目', 'Passed checks'),
 };
@@ -66,11 +70,11 @@ const T = {
     >
   </PageActions>
   <AskedPart v-slot="{ value }" :asked="report">
-    <HolidaysPart v-if="lacksHolidays" @changed="refresh" />
+    <HolidaysPart v-if="areHolidaysMissing" @changed="refresh" />
     <div class="grid system-cards">
       <section class="card">
         <header>
-          <h2 aria-live="polite">{{ say(verdict) }}</h2>
+          <h2 aria-live="polite">{{ say(summary) }}</h2>
           <p>{{ say(T.checkedAt) }}{{ say(moment(value.checked_at)) }}</p>
         </header>
         <template v-if="groups.bad.length + groups.notes.length > 0">
@@ -81,7 +85,7 @@ const T = {
       </section>
       <TestMessageForm v-if="hasSms()" @sent="refresh" />
     </div>
-    <HolidaysPart v-if="!lacksHolidays" @changed="refresh" />
+    <HolidaysPart v-if="!areHolidaysMissing" @changed="refresh" />
     <UsagePart :revision="revision" @changed="refresh" />
     <FoldPart :title="say(T.goodFindings)"><FindingLines :findings="groups.good" /></FoldPart>
   </AskedPart>

@@ -16,10 +16,11 @@ const phone = ref('');
 const profile = ask(() => read(api.GET('/api/v1/me/profile')));
 watch(
   () => profile.value?.phone,
-  (own) => {
-    if (own && !phone.value) phone.value = own;
+  (ownPhone) => {
+    if (ownPhone && !phone.value) phone.value = ownPhone;
   },
 );
+
 const result = shallowRef<Schema<'TestMessageResult'>>();
 const { sending, problem, wrong, key, send } = useForm();
 const submit = (): Promise<void> =>
@@ -29,28 +30,30 @@ const submit = (): Promise<void> =>
     result.value = await read(api.POST('/api/v1/system/test-messages', { params: { header: key(body) }, body }));
     emit('sent');
   });
+
 const successMessage = computed(() => {
   const code = result.value?.code;
   return code
     ? said(
         `已交给短信公司。手机应当收到验证码 ${code}。`,
-        `The provider has taken it. The phone should get the code ${code}.`,
+        `The provider accepted the message. You should receive the code ${code}.`,
       )
     : undefined;
 });
+
 const T = {
   heading: said('测试短信', 'Test message'),
   hint: said(
     '马上发一条验证码，和业主投票时收到的一样。连发 5 条以后要等一会儿；操作记录里不记手机号。',
-    'Sends a code at once, like the one that owners get. After five you have to wait a while; the audit log does not keep the number.',
+    'Sends a code like the ones owners receive. You can send five in a row before you have to wait. The phone number is not logged.',
   ),
   phone: said('接收的手机号', 'Recipient’s phone'),
   sendTestMessage: said('发送测试短信', 'Send a test message'),
   notReceivedHint: said(
     '几分钟还没收到的话，请到短信公司的控制台查发送记录。',
-    'If nothing comes within minutes, look at the provider’s own list of sent messages.',
+    'If nothing arrives within a few minutes, check the provider’s delivery log.',
   ),
-  notSentPrefix: said('没有发出去。', 'It was not sent. '),
+  notSentPrefix: said('没有发出去。', 'The message was not sent. '),
 };
 </script>
 

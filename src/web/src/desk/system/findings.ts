@@ -7,7 +7,7 @@ import { api, read } from '../client.ts';
 
 export type Finding = Schema<'SystemFinding'>;
 
-/** Without `fresh`, the answer can be some minutes old. */
+/** Unless `fresh` is set, the service may return a cached report that is a few minutes old. */
 export const loadReport = (fresh: boolean): Promise<Schema<'SystemReport'>> =>
   read(api.GET('/api/v1/system/checks', { params: { query: { fresh } } }));
 

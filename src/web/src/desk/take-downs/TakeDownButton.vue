@@ -1,18 +1,17 @@
 <script setup lang="ts">
 /**
- * A button and its dialog that take a public text down. It shows only to those who may, and while something is left to
- * take. Beside it stand the buttons that undo it and that show a supervisor the original.
+ * Buttons to take down public content, restore it or view the original. Each appears only when it applies and the
+ * user has permission.
  */
 import { computed, reactive, ref } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
-import { useForm } from '../../base/form.ts';
+import type { Form } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
-import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { GROUNDS, type Ground, type TakeDownMark } from '../../base/take-down.ts';
 import { api, read } from '../client.ts';
-import DialogFrame from '../parts/DialogFrame.vue';
+import FormDialog from '../parts/FormDialog.vue';
 import { tell } from '../told.ts';
 import { listed, W } from '../words.ts';
 import { isInGroup, rolesIn, usePlace } from '../work.ts';
@@ -36,22 +35,23 @@ const {
   /** The number of the comment or reply. */
   number?: number;
   hasFiles?: boolean;
-  /** Whether the committee may not take this text down. It never may a petition's. */
+  /** Whether the committee is barred from taking this down. Petitions are always treated this way. */
   needsSupervisor?: boolean;
   mark?: TakeDownMark | undefined;
   /** The title, or the text itself. */
   name?: string | undefined;
-  /** What stays public of this one, if that is more exact than for its subject. */
+  /** Overrides the default explanation of what stays public. */
   remains?: Said | undefined;
 }>();
 const emit = defineEmits<{ done: [] }>();
 const { community } = usePlace();
 
-const standingScope = computed(() => (mark && !mark.undone ? mark.scope : undefined));
+const activeScope = computed(() => (mark && !mark.undone ? mark.scope : undefined));
 const mayReadOriginal = computed(
-  () => standingScope.value !== undefined && mark?.by !== 'staff' && rolesIn(community.value).includes('supervisor'),
+  () => activeScope.value !== undefined && mark?.by !== 'staff' && rolesIn(community.value).includes('supervisor'),
 );
 const showsOriginal = ref(false);
+
 const MAX_NAME_LENGTH = 60;
 const shortName = computed(() =>
   name && name.length > MAX_NAME_LENGTH ? `${[...name].slice(0, MAX_NAME_LENGTH).join('')}…` : name,
@@ -62,12 +62,13 @@ const scopes = computed((): Scope[] => {
     !isInGroup(community.value) &&
     rolesIn(community.value).some((role) => role === 'supervisor' || role === 'operator');
   if (!isIndependent && (needsSupervisor || subject === 'petition' || !isInGroup(community.value))) return [];
-  const isLeft: Record<Scope, boolean> = {
+
+  const isStillPublic: Record<Scope, boolean> = {
     files: hasFiles,
-    text: standingScope.value !== 'text' && standingScope.value !== 'everything',
-    everything: subject === 'list' && isIndependent && standingScope.value !== 'everything',
+    text: activeScope.value !== 'text' && activeScope.value !== 'everything',
+    everything: subject === 'list' && isIndependent && activeScope.value !== 'everything',
   };
-  return (Object.keys(SCOPES) as Scope[]).filter((scope) => isLeft[scope]);
+  return (Object.keys(SCOPES) as Scope[]).filter((scope) => isStillPublic[scope]);
 });
 const scopeChoices = computed(() => scopes.value.map((value) => ({ value, name: say(SCOPES[value]) })));
 const groundChoices = computed(() =>
@@ -81,24 +82,27 @@ const fields = reactive<{ scope: Scope | ''; ground: Ground | ''; reason: string
   ground: '',
   reason: '',
 });
-const { sending, problem, wrong, key, send } = useForm();
-const takeDown = (): Promise<void> =>
-  send(async () => {
-    const [scope, { ground, reason }] = [asksScope.value ? fields.scope : 'text', fields] as const;
-    if (scope === '' || ground === '' || !community.value) return;
-    const [path, body] = [{ community: community.value.community }, { subject, id, number, scope, ground, reason }];
-    const done = await read(
-      api.POST('/api/v1/communities/{community}/take-downs', { params: { path }, headers: key(body), body }),
-    );
-    isOpen.value = false;
-    fields.scope = '';
-    tell(
-      done.still_named.length > 0
-        ? T.stillNamed(listed(done.still_named.map(({ title }) => said(title, title))))
-        : T.done,
-    );
-    emit('done');
-  });
+
+async function takeDown(key: Form['key']): Promise<void> {
+  const scope: Scope | '' = asksScope.value ? fields.scope : 'text';
+  const { ground, reason } = fields;
+  if (scope === '' || ground === '' || !community.value) return;
+
+  const path = { community: community.value.community };
+  const body = { subject, id, number, scope, ground, reason };
+  const result = await read(
+    api.POST('/api/v1/communities/{community}/take-downs', { params: { path }, headers: key(body), body }),
+  );
+
+  isOpen.value = false;
+  fields.scope = '';
+  tell(
+    result.still_named.length > 0
+      ? T.stillNamed(listed(result.still_named.map(({ title }) => said(title, title))))
+      : T.done,
+  );
+  emit('done');
+}
 </script>
 
 <template>
@@ -128,31 +132,34 @@ const takeDown = (): Promise<void> =>
     :mark="mark"
     @close="showsOriginal = false"
   />
-  <DialogFrame v-if="isOpen" :heading="say(T.takeDown)" :hint="shortName" @close="isOpen = false">
-    <form @submit.prevent.stop="takeDown">
-      <p class="panel warn">{{ say(isInGroup(community) ? T.warning : T.supervisorWarning) }}</p>
-      <p>{{ say(remains ?? REMAINS[subject]) }}</p>
-      <ChoiceField
-        v-if="asksScope"
-        v-model="fields.scope"
-        :label="say(T.scope)"
-        :choices="scopeChoices"
-        :wrong="wrong['scope']"
-      />
-      <ChoiceField v-model="fields.ground" :label="say(T.ground)" :choices="groundChoices" />
-      <TextField
-        v-model="fields.reason"
-        :label="say(T.reason)"
-        :lines="2"
-        :most="500"
-        :optional="fields.ground !== 'other'"
-        :wrong="wrong['reason']"
-      />
-      <FormProblem :problem="problem" />
-      <div class="actions">
-        <button class="button danger" :disabled="sending">{{ say(T.confirm) }}</button>
-        <button type="button" class="button" @click="isOpen = false">{{ say(W.cancel) }}</button>
-      </div>
-    </form>
-  </DialogFrame>
+  <FormDialog
+    v-if="isOpen"
+    v-slot="{ wrong }"
+    :heading="say(T.takeDown)"
+    :hint="shortName"
+    :button="say(T.confirm)"
+    problem-below
+    danger
+    :submit="takeDown"
+    @close="isOpen = false"
+  >
+    <p class="panel warn">{{ say(isInGroup(community) ? T.warning : T.supervisorWarning) }}</p>
+    <p>{{ say(remains ?? REMAINS[subject]) }}</p>
+    <ChoiceField
+      v-if="asksScope"
+      v-model="fields.scope"
+      :label="say(T.scope)"
+      :choices="scopeChoices"
+      :wrong="wrong['scope']"
+    />
+    <ChoiceField v-model="fields.ground" :label="say(T.ground)" :choices="groundChoices" />
+    <TextField
+      v-model="fields.reason"
+      :label="say(T.reason)"
+      :lines="2"
+      :most="500"
+      :optional="fields.ground !== 'other'"
+      :wrong="wrong['reason']"
+    />
+  </FormDialog>
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Lists what was taken down, for supervisors. The operator, who has no screens for the estate's affairs, takes a text
- * down here by its address.
+ * Lists take-downs for supervisors. Operators cannot browse a community's content in the staff console, so they take
+ * it down here by pasting its URL.
  */
 import { computed, ref, shallowRef } from 'vue';
 import type { Page } from '../../base/asked.ts';
@@ -33,18 +33,20 @@ const selected = shallowRef<TakeDownItem>();
 const SUBJECT_BY_TAB: Readonly<Record<string, Subject>> = { petitions: 'petition', board: 'entry', lists: 'list' };
 const address = ref('');
 const target = computed(() => {
-  const [, estate, tab = '', id = ''] = /\/e\/([\w-]+)[^#]*#\/(\w+)\/([\w-]+)/.exec(address.value) ?? [];
+  const [, linkedCommunity, tab = '', id = ''] = /\/e\/([\w-]+)[^#]*#\/(\w+)\/([\w-]+)/.exec(address.value) ?? [];
   const subject = SUBJECT_BY_TAB[tab];
-  return estate === community && subject ? { subject, id } : undefined;
+  return linkedCommunity === community && subject ? { subject, id } : undefined;
 });
-/** The screen of what was taken down. Petitions and issues have none of their own. */
+
+/** Returns the path of the content's screen. Petitions and issues have no individual screens. */
 const findScreen = ({ subject, subject_id: id }: TakeDownItem): string | undefined =>
   ({ entry: `board/${id}`, list: `lists/${id}`, comment: `lists/${id}`, petition: undefined, issue: undefined })[
     subject
   ];
+
 /** Used as a `key`: incrementing it reloads the list. */
 const reloadCount = ref(0);
-function showDone(): void {
+function resetAndReload(): void {
   address.value = '';
   reloadCount.value += 1;
 }
@@ -73,7 +75,7 @@ function showDone(): void {
             <button v-if="item.erase_at" type="button" class="small-button" @click="selected = item">{{
               say(T.readOriginal)
             }}</button>
-            <UndoButton :mark="item.mark" @done="showDone" />
+            <UndoButton :mark="item.mark" @done="resetAndReload" />
           </li>
         </ul>
       </template>
@@ -93,7 +95,7 @@ function showDone(): void {
       :id="target.id"
       :subject="target.subject"
       :has-files="target.subject !== 'petition'"
-      @done="showDone"
+      @done="resetAndReload"
     />
   </FoldPart>
   <OriginalDialog

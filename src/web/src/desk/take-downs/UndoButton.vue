@@ -1,18 +1,12 @@
 <script setup lang="ts">
-/**
- * A button and its question that put back what was taken down. It shows only while the service says that the user's
- * role can.
- */
+/** Restores content that was taken down, after confirmation. Shown only if the user's role may restore it. */
 import { computed, ref } from 'vue';
-import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
-import FormProblem from '../../base/parts/FormProblem.vue';
 import { describeTakeDown, type TakeDownMark } from '../../base/take-down.ts';
 import { moment } from '../calendar.ts';
 import { api } from '../client.ts';
-import DialogFrame from '../parts/DialogFrame.vue';
+import FormDialog from '../parts/FormDialog.vue';
 import { tell } from '../told.ts';
-import { W } from '../words.ts';
 import { rolesIn, usePlace } from '../work.ts';
 import ReturningText from './ReturningText.vue';
 import { T } from './words.ts';
@@ -21,7 +15,7 @@ const { mark, large = false } = defineProps<{ mark: TakeDownMark; large?: boolea
 const emit = defineEmits<{ done: [] }>();
 const { community } = usePlace();
 
-/** Somebody with several roles acts in the first of these. */
+/** In order of precedence, for users who have several roles. */
 const ROLES = ['chair', 'member', 'supervisor', 'operator'] as const;
 const role = computed(() => ROLES.find((candidate) => rolesIn(community.value).includes(candidate)));
 const mayUndo = computed(() => role.value !== undefined && mark.undoable_by.includes(role.value));
@@ -32,16 +26,15 @@ const timeLimit = computed(() =>
 );
 
 const isOpen = ref(false);
-const { sending, problem, send } = useForm();
-const undo = (): Promise<void> =>
-  send(async () => {
-    if (!community.value) return;
-    const path = { community: community.value.community, take_down: mark.id };
-    await api.POST('/api/v1/communities/{community}/take-downs/{take_down}/undo', { params: { path } });
-    isOpen.value = false;
-    tell(T.undone);
-    emit('done');
-  });
+
+async function undo(): Promise<void> {
+  if (!community.value) return;
+  const path = { community: community.value.community, take_down: mark.id };
+  await api.POST('/api/v1/communities/{community}/take-downs/{take_down}/undo', { params: { path } });
+  isOpen.value = false;
+  tell(T.undone);
+  emit('done');
+}
 </script>
 
 <template>
@@ -50,14 +43,17 @@ const undo = (): Promise<void> =>
   }}</button>
   <small v-else-if="needsSupervisor && large">{{ say(T.supervisorUndoes) }}</small>
   <small v-if="timeLimit && large">{{ say(timeLimit) }}</small>
-  <DialogFrame v-if="isOpen" :heading="say(T.undo)" :hint="say(describeTakeDown(mark))" @close="isOpen = false">
+  <FormDialog
+    v-if="isOpen"
+    :heading="say(T.undo)"
+    :hint="say(describeTakeDown(mark))"
+    :button="say(T.confirmUndo)"
+    problem-below
+    :submit="undo"
+    @close="isOpen = false"
+  >
     <p>{{ say(T.undoWarning) }}</p>
     <p v-if="timeLimit">{{ say(timeLimit) }}</p>
     <ReturningText v-if="community" :community="community.community" :mark="mark" />
-    <FormProblem :problem="problem" />
-    <div class="actions">
-      <button type="button" class="button main" :disabled="sending" @click="undo">{{ say(T.confirmUndo) }}</button>
-      <button type="button" class="button" @click="isOpen = false">{{ say(W.cancel) }}</button>
-    </div>
-  </DialogFrame>
+  </FormDialog>
 </template>

@@ -15,7 +15,7 @@ export const SUBJECTS: Readonly<Record<Subject, Said>> = {
   issue: said('议事厅的摘要或答复', 'An issue’s summary or reply'),
 };
 
-/** Names a row by what is still public of its text. */
+/** Labels a take-down using only the information that is still public. */
 export function nameTakeDown({ subject, title, number = 0, kind = 'notice', part }: TakeDownItem): Said {
   const name = {
     entry: said(`第 ${number} 号公告（${KINDS[kind].zh}）`, `Entry no. ${number} (${KINDS[kind].en})`),
@@ -30,28 +30,28 @@ export function nameTakeDown({ subject, title, number = 0, kind = 'notice', part
   return title ? labelled(name, title) : name;
 }
 
-/** What stays public, and what to do next. */
+/** Explains, for each kind of content, what stays public after a take-down. */
 export const REMAINS: Readonly<Record<Subject, Said>> = {
   entry: said(
     '公告的编号和日期仍然公开。只是写错了的，请发更正。更正前后的几份公告要分别撤下，贴出去的纸请自己收回。',
-    'Its number and its day stay public. If it is only wrong, post a correction. Take each version down separately, and the paper off the wall.',
+    'Its number and date stay public. If it just contains a mistake, post a correction instead. Take down each version separately, and remove any printed copies.',
   ),
   list: said(
     '撤下的是说明的正文和附件。人数、面积和结果仍然公开，还没结束的照常进行。标题和问题只有街道、社区或系统管理员能撤下。',
-    'The text and the files go. Totals and result stay public, and a running list goes on. Only a supervisor or the operator can take down its title and questions.',
+    'The text and attachments are removed. Totals and results stay public, and an open consultation continues. Only a supervisor or the operator can take down its title and questions.',
   ),
   comment: said(
     '意见和答复的理由都撤下；是否采纳仍然公开。',
-    'The comment and the answer’s reason go. Whether it was adopted stays public.',
+    'The comment and the explanation in the reply are removed. Whether it was adopted stays public.',
   ),
   petition: said(
     '只撤下发起人写的话。联名的种类和签名不变，业主可以接着签。这一步不写进操作记录。',
-    'Only the initiator’s words go. The petition’s kind and signatures stay, and owners can go on signing. This is not written to the audit log.',
+    'Only the initiator’s text is removed. The petition keeps its type and signatures, and owners can still sign. This is not written to the audit log.',
   ),
-  issue: said('答复的日期和答复方仍然公开。', 'The reply’s day and party stay public.'),
+  issue: said('答复的日期和答复方仍然公开。', 'The date of the reply and who replied stay public.'),
 };
 
-/** Like an entry's {@link REMAINS}, with the figures that stay too. */
+/** Extends the {@link REMAINS} text of a notice board entry with the figures that also stay public. */
 export function describeEntryRemains({ origin, content }: BoardEntry): Said {
   const figures = [
     content?.accounts && said('账目的四个数仍然公开。', 'The four figures stay public. '),
@@ -63,71 +63,71 @@ export function describeEntryRemains({ origin, content }: BoardEntry): Said {
 }
 
 export const SCOPES: Readonly<Record<Scope, Said>> = {
-  files: said('只撤下附件', 'Only the files'),
-  text: said('撤下正文和附件', 'The text and the files'),
-  everything: said('连标题和问题一起撤下', 'The title and the questions too'),
+  files: said('只撤下附件', 'Attachments only'),
+  text: said('撤下正文和附件', 'Text and attachments'),
+  everything: said('连标题和问题一起撤下', 'Everything, including the title and questions'),
 };
 
 export const T = {
   takeDown: said('撤下', 'Take down'),
   warning: said(
     '业主会看到是什么身份的人、哪天、为什么撤下的。街道和社区三年内可以查看原文。撤错了，7 天内可以点“恢复”。',
-    'Owners see in which role, when and why it was taken down. Supervisors can read the original for three years. You can undo it for 7 days.',
+    'Owners will see your role, the date and the reason. Supervisors can read the original for three years. You have 7 days to undo this.',
   ),
   supervisorWarning: said(
     '业主会看到是什么身份的人、哪天、为什么撤下的。街道和社区三年内可以查看原文。业委会不能恢复您撤下的内容。',
-    'Owners see in which role, when and why it was taken down. Supervisors can read the original for three years. The committee cannot undo it.',
+    'Owners will see your role, the date and the reason. Supervisors can read the original for three years. The committee cannot undo this.',
   ),
-  undo: said('恢复', 'Put back'),
+  undo: said('恢复', 'Restore'),
   undoWarning: said(
     '恢复以后，所有人又能看到下面的内容，里面有个人信息的请不要恢复。业主会看到它撤下过、哪天恢复的。您这次查看会留下记录。',
-    'Everybody can read the text below again, so leave it down if it holds personal data. Owners see that it was down, and when it came back. Your reading is logged.',
+    'The text below will be public again, so do not restore it if it contains personal data. Owners will see that it was taken down and when it was restored. Viewing it here is logged.',
   ),
-  supervisorUndoes: said('要恢复，请找街道或社区。', 'To put it back, ask a supervisor.'),
+  supervisorUndoes: said('要恢复，请找街道或社区。', 'Ask a supervisor to restore it.'),
   undoUntil: ({ zh, en }: Said): Said =>
     said(
       `您在 ${zh} 以前可以恢复，以后要找街道或社区。`,
-      `You can put it back until ${en}. After that, ask a supervisor.`,
+      `You can restore it until ${en}. After that, ask a supervisor.`,
     ),
-  annex: said('附件', 'File'),
+  annex: said('附件', 'Attachment'),
   annexesClosed: said(
     '附件在这里打不开，恢复以后却人人能看。请先核对您手里的原件；没有原件的，街道和社区可以在“看原文”里打开。',
-    'Files do not open here, but everybody can open them once they are back. Check your own copies first. Supervisors can open them under “Read the original”.',
+    'You cannot open attachments here, but they will be public once restored. Check your own copies first. Supervisors can open them under “Read the original”.',
   ),
-  confirmUndo: said('确定恢复', 'Put it back'),
+  confirmUndo: said('确定恢复', 'Restore it'),
   undone: said('已经恢复。', 'Restored.'),
-  scope: said('撤下哪些', 'What goes'),
+  scope: said('撤下哪些', 'What to take down'),
   ground: said('理由（会公开）', 'Reason (published)'),
   reason: said('具体说明（只给街道和社区看）', 'Details (for supervisors only)'),
   confirm: said('确定撤下', 'Take it down'),
-  done: said('已经撤下。', 'It is taken down.'),
+  done: said('已经撤下。', 'Taken down.'),
   stillNamed: ({ zh, en }: Said): Said =>
     said(
       `已经撤下。但是附件“${zh}”还用在别的公告、调查或表决里，在那里仍然能打开。`,
-      `It is taken down. But another entry, list or poll has “${en}” too, and it can still be opened there.`,
+      `Taken down. However, “${en}” is also attached to another notice, consultation or poll, where it can still be opened.`,
     ),
 
   heading: said('撤下的内容', 'Taken down'),
   intro: said(
     '原文保存三年，暂停删除期间一直保存。只有街道、社区和有权恢复它的人能看，每次查看都留下记录。',
-    'Originals are kept for three years, and during a hold. Only supervisors and those who can put one back read them, and each reading is logged.',
+    'Originals are kept for three years, or longer while deletion is on hold. Only supervisors and people who can restore them have access, and each view is logged.',
   ),
-  nothing: said('还没有撤下过内容。', 'Nothing was taken down.'),
+  nothing: said('还没有撤下过内容。', 'Nothing has been taken down.'),
   readOriginal: said('看原文', 'Read the original'),
-  noCopy: said('原文已经删除', 'The original is erased'),
+  noCopy: said('原文已经删除', 'The original has been deleted'),
   keptUntil: ({ zh, en }: Said): Said => said(`保存到${zh}`, `kept until ${en}`),
-  takenBy: said('经办人', 'Done by'),
+  takenBy: said('经办人', 'Taken down by'),
   givenReason: said('具体说明', 'Details'),
   noReason: said('没有写', 'None given'),
   readers: said('看过的人', 'Read by'),
-  byLink: said('按网址撤下', 'Take down by address'),
+  byLink: said('按网址撤下', 'Take down by link'),
   byLinkHint: said(
     '收到投诉的，把业主看到的那一页的网址粘贴在这里。可以是本小区的联名、公告、调查或记名表决。',
-    'After a complaint, paste the address of the page that owners see: a petition, an entry or a list of this community.',
+    'If you receive a complaint, paste the public link to the petition, notice or consultation.',
   ),
-  address: said('网址', 'Address'),
+  address: said('网址', 'Link'),
   unknownAddress: said(
     '这不是本小区的联名、公告、调查或记名表决的网址。',
-    'This is not the address of a petition, an entry or a list of this community.',
+    'This is not a link to a petition, notice or consultation in this community.',
   ),
 };

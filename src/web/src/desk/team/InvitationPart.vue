@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A colleague's invitation: a QR code for their phone, or a link where the service runs on a single computer. */
+/** Shows a colleague's invitation as a QR code, or as a link if the service has no public address. */
 import { say } from '../../base/lang.ts';
 import QrCode from '../../base/QrCode.vue';
 import { hasPublicAddress } from '../../base/service.ts';

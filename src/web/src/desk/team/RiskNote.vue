@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Says what two members of the team could do together. */
+/** Warns about what team members could do if they colluded. */
 import { TriangleAlert } from 'lucide';
 import { computed } from 'vue';
 import type { Said } from '../../audit/said.ts';
@@ -11,7 +11,7 @@ import { T } from './words.ts';
 
 const { keyHolders, poll } = defineProps<{ keyHolders: KeyHolders; poll: Schema<'Poll'> }>();
 
-const words = computed((): { risk: Said; advice?: Said } => {
+const warning = computed((): { risk: Said; advice?: Said } => {
   if (keyHolders === 'others') return { risk: T.votingRisk, advice: T.othersAdvice };
   if (keyHolders === 'chair')
     return poll.paper_only ? { risk: T.votingRisk, advice: T.chairAdvice } : { risk: T.soleKeyRisk };
@@ -22,7 +22,7 @@ const words = computed((): { risk: Said; advice?: Said } => {
 <template>
   <div class="note warn team-risk">
     <AppIcon :icon="TriangleAlert" />
-    <p><b>{{ say(words.risk) }}</b><template v-if="words.advice">{{ say(words.advice) }}</template></p>
+    <p><b>{{ say(warning.risk) }}</b><template v-if="warning.advice">{{ say(warning.advice) }}</template></p>
     <slot />
   </div>
 </template>

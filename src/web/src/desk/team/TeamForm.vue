@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Asks the chair for two colleagues, and for who keeps the keys. */
+/** Lets the chair choose two colleagues and decide who holds the keys. */
 import { computed, reactive, ref, useId } from 'vue';
 import type { Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
@@ -35,7 +35,7 @@ const id = useId();
 const { sending, problem, wrong, key, send } = useForm();
 
 const accounts = listAccounts(facts.staff, session.me?.id);
-// The meeting notice prints the chair's side, so it has no default.
+// The meeting notice states whom the chair represents, so the chair must choose this explicitly.
 const chair = reactive<{ name: string; side: Side | undefined }>({
   name: session.me?.name ?? '',
   side: facts.members[0]?.side,

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Names the team of three, and then shows who has joined. */
+/** Lets the chair appoint the team of three, then shows who has joined. */
 import { computed, reactive, ref } from 'vue';
 import { ask, type Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
@@ -23,19 +23,21 @@ import './team.css';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const place = usePlace();
-const asked = ask(() => readTeamFacts(community, poll));
+const teamQuery = ask(() => readTeamFacts(community, poll));
 const { sending, problem, send } = useForm();
 
-const members = computed(() => asked.value?.members ?? []);
+const members = computed(() => teamQuery.value?.members ?? []);
 const keyHolders = computed(() => findKeyHolders(members.value));
 const isChair = computed(() => rolesIn(place.community.value).includes('chair'));
-const mayChange = computed(() => isChair.value && !asked.value?.opening && asked.value?.poll.state !== 'cancelled');
+const mayChange = computed(
+  () => isChair.value && !teamQuery.value?.opening && teamQuery.value?.poll.state !== 'cancelled',
+);
 const isChanging = ref(false);
-/** Invitation links by place. The service shows each only once. */
+/** Invitation links by team position. The service returns each link only once. */
 const links = reactive(new Map<number, string>());
 
 const roleOf = (member: Member): 'chair' | 'member' => (member.place === 1 ? 'chair' : 'member');
-const refresh = (): Promise<unknown> => Promise.all([asked.again(), loadWork()]);
+const refresh = (): Promise<unknown> => Promise.all([teamQuery.again(), loadWork()]);
 useRepeat(() => members.value.some(({ state }) => state === 'invited'), refresh);
 
 async function showInvitations(invitations: readonly Schema<'TeamInvitation'>[]): Promise<void> {
@@ -56,7 +58,7 @@ const renewInvitation = (member: Member): Promise<void> =>
 
 <template>
   <h1 class="unseen">{{ say(T.heading) }}</h1>
-  <AskedPart v-slot="{ value: facts }" :asked="asked">
+  <AskedPart v-slot="{ value: facts }" :asked="teamQuery">
     <TeamForm
       v-if="mayChange && (isChanging || members.length === 0)"
       :facts="facts"

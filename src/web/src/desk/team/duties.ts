@@ -1,4 +1,4 @@
-/** What each member of the team does. */
+/** The duties of each team member. */
 import { ClipboardCheck, IdCard, KeyRound, Megaphone, Printer, Send, Vote, type IconNode } from 'lucide';
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Asks why the roll no longer has a member, and leads to the dialog for that answer. */
+/** Asks why a member is no longer on the roll, then opens the matching dialog. */
 import { say } from '../../base/lang.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import type { Action, Member } from './term.ts';

@@ -24,14 +24,15 @@ const fields = reactive({
   vacant: '0',
 });
 
-const { community: estate } = usePlace();
+const { community: currentCommunity } = usePlace();
 
 /** A director who enters their own committee needs no invitation. */
 async function linkOwnSeat(term: Term): Promise<void> {
   const director = listSittingMembers(term).find(
     ({ office, name }) => office === 'director' && name === session.me?.name,
   );
-  if (!director || !session.me || replaces || !isInGroup(estate.value)) return;
+  if (!director || !session.me || replaces || !isInGroup(currentCommunity.value)) return;
+
   const params = { path: { community, term: term.id, member: director.id } };
   await api.PUT('/api/v1/communities/{community}/terms/{term}/members/{member}', {
     params,
@@ -46,11 +47,11 @@ async function submit(key: Form['key']): Promise<void> {
   const alternates = splitNames(fields.alternates).map((name) => ({ name }));
   const seats = members.length + (Number.parseInt(fields.vacant, 10) || 0);
   const body = { starts_on: fields.starts_on, ends_on: fields.ends_on, seats, members, alternates };
-  await linkOwnSeat(
-    await read(
-      api.POST('/api/v1/communities/{community}/terms', { params: { path: { community }, header: key(body) }, body }),
-    ),
+
+  const term = await read(
+    api.POST('/api/v1/communities/{community}/terms', { params: { path: { community }, header: key(body) }, body }),
   );
+  await linkOwnSeat(term);
 }
 
 /**

@@ -1,8 +1,5 @@
 <script setup lang="ts">
-/**
- * The hand-over: the sheet to sign, the papers of the filing, and who loses the desk. Whoever is among them is told so
- * first.
- */
+/** Confirms a hand-over. It offers the documents to pass on, and warns about who will lose access. */
 import { computed, shallowRef } from 'vue';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
@@ -18,21 +15,23 @@ import { listNames, T } from './words.ts';
 
 const { community, term, outlook } = defineProps<{ community: string; term: Term; outlook: Outlook }>();
 defineEmits<{ close: []; done: [] }>();
-const { community: estate } = usePlace();
-/** The election of this committee, while it is not filed. */
-const unfiledPoll = computed(() => estate.value?.polls.find(({ poll }) => poll === term.poll)?.poll);
+const { community: currentCommunity } = usePlace();
+/** The poll that elected this committee, if it has not been filed yet. */
+const unfiledPoll = computed(() => currentCommunity.value?.polls.find(({ poll }) => poll === term.poll)?.poll);
 
 const { sending, problem, send } = useForm();
-/** The sheet takes the dialog's place: behind an open dialog nothing can be clicked. */
+/** The printout replaces the dialog, because an open modal would block clicks on it. */
 const sheet = shallowRef<string>();
 const showSheet = (): Promise<void> =>
   send(async () => {
     sheet.value = await (await download(`/api/v1/communities/${community}/terms/${term.id}/hand-over/print`)).text();
   });
+
 const saveBundle = (poll: string): Promise<void> =>
   send(async () =>
     saveBytes(await download(`/api/v1/communities/${community}/polls/${poll}/filing/bundle`), say(T.bundleName)),
   );
+
 const handOver = (): Promise<unknown> =>
   api.POST('/api/v1/communities/{community}/terms/{term}/hand-over', {
     params: { path: { community, term: term.id } },

@@ -10,14 +10,14 @@ import { api, read } from '../client.ts';
 import VerdictCard from './VerdictCard.vue';
 
 const handOvers = ask(async () => (await read(api.GET('/api/v1/me/hand-overs'))).hand_overs);
-const THANKS = said('交接完成了，谢谢您', 'The hand-over is done. Thank you');
-const ESTATE_PAGE = said('看小区主页', 'The community page');
+const THANKS = said('交接完成了，谢谢您', 'The hand-over is complete. Thank you');
+const COMMUNITY_PAGE = said('看小区主页', 'The community page');
 
-function describe({ community_name: estate, day, taken_by: taker }: Schema<'OwnHandOver'>): Said {
+function describe({ community_name: communityName, day, taken_by: successor }: Schema<'OwnHandOver'>): Said {
   const { zh, en } = dayNamed(day);
   return said(
-    `${estate}的工作已于${zh}交给${taker}。以后要查资料，请找${taker}；公告和表决结果在小区主页上随时能看。`,
-    `${taker} took over the work for ${estate} on ${en}, and is the one to ask for papers. Notices and results stay on the community page.`,
+    `${communityName}的工作已于${zh}交给${successor}。以后要查资料，请找${successor}；公告和表决结果在小区主页上随时能看。`,
+    `${successor} took over at ${communityName} on ${en}. Contact them if you need any documents. Notices and results remain on the community page.`,
   );
 }
 </script>
@@ -31,7 +31,7 @@ function describe({ community_name: estate, day, taken_by: taker }: Schema<'OwnH
       :heading="say(THANKS)"
       :note="say(describe(handOver))"
     >
-      <a class="button" :href="`/e/${handOver.community}`">{{ say(ESTATE_PAGE) }}</a>
+      <a class="button" :href="`/e/${handOver.community}`">{{ say(COMMUNITY_PAGE) }}</a>
     </VerdictCard>
     <slot v-if="value.length === 0" />
   </AskedPart>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Invites a committee member to the desk, or a caretaker if `member` is not given. A member who already has an account
- * is only linked to it.
+ * Invites a committee member to the staff console, or a caretaker if `member` is omitted. If the member already has
+ * an account, it is linked instead.
  */
 import { computed, ref, shallowRef, watch } from 'vue';
 import { ask, type Schema } from '../../base/asked.ts';
@@ -20,14 +20,14 @@ import { describeInvitation, T } from './words.ts';
 
 const {
   community,
-  estateName,
+  communityName,
   term,
   member = undefined,
-} = defineProps<{ community: string; estateName: string; term: Term; member?: Member | undefined }>();
+} = defineProps<{ community: string; communityName: string; term: Term; member?: Member | undefined }>();
 const emit = defineEmits<{ close: []; done: [] }>();
 const { sending, problem, key, send } = useForm();
 const invitation = shallowRef<Schema<'TermInvitation'>>();
-// The link's page names the role of the account, which a deputy shares with the other members.
+// Match the invitation page, which shows the account's role. Deputies have the same role as other members.
 const title = member ? OFFICES[member.office === 'deputy' ? 'member' : member.office] : T.caretaker;
 
 const staff = ask(() => readStaff(community));
@@ -38,7 +38,7 @@ const colleagues = computed(() => {
   );
 });
 const account = ref('');
-// Somebody of that name is at the desk already, often the reader.
+// Preselect an existing account with the member's name, which is often the user's own.
 watch(colleagues, (people) => (account.value = people.find(({ name }) => name === member?.name)?.account ?? ''));
 
 const invite = (): Promise<void> =>
@@ -67,7 +67,7 @@ const linkAccount = ({ id, name, unit, in_doubt }: Member): Promise<void> =>
     <LinkCard
       v-if="invitation"
       :link="invitation.link"
-      :words="invitationWords(estateName, title, invitation.link, member?.name ?? '')"
+      :words="invitationWords(communityName, title, invitation.link, member?.name ?? '')"
       :until="invitation.expires_at"
       @done="$emit('close')"
     />

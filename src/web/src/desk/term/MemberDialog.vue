@@ -29,6 +29,7 @@ function submit(key: Form['key']): Promise<unknown> {
     const path = { community, term, member: member.id };
     return api.PUT('/api/v1/communities/{community}/terms/{term}/members/{member}', { params: { path }, body: person });
   }
+
   const body = { ...person, day: day.value };
   return api.POST('/api/v1/communities/{community}/terms/{term}/members', {
     params: { path: { community, term }, header: key(body) },

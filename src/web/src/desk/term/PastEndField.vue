@@ -1,7 +1,5 @@
 <script setup lang="ts">
-/**
- * Asks before a term is saved that has ended already, because that is usually a wrong year. Shows nothing otherwise.
- */
+/** Asks for confirmation if a term's end date is in the past, which usually means that the year was mistyped. */
 import { computed } from 'vue';
 import { say } from '../../base/lang.ts';
 import { serviceNow } from '../../base/service.ts';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The changes of the committee that wait for a second party, each with what the reader can do about it. */
+/** Lists committee changes that need a second approver, with buttons to confirm or reject them. */
 import { shallowRef } from 'vue';
 import type { Said } from '../../audit/said.ts';
 import type { Form } from '../../base/form.ts';

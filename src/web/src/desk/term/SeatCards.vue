@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One card for each seat of the current term: who holds it, or why it is empty and how it is filled. */
+/** Shows a card for each seat with its holder, or with the reason for the vacancy and how to fill it. */
 import { Check, CircleAlert, UserRoundPlus } from 'lucide';
 import { computed } from 'vue';
 import type { Said } from '../../audit/said.ts';
@@ -20,20 +20,22 @@ import {
 } from './term.ts';
 import { describeDeparture, describeStepIn, T } from './words.ts';
 
-/** So many cards fit into one row of a laptop. */
+/** The number of cards that fit in one row on a laptop. */
 const SEATS_IN_ROW = 7;
 
 const { term, outlook } = defineProps<{ community: string; term: Term; outlook: Outlook; isAllowed: IsAllowed }>();
 defineEmits<{ act: [Action] }>();
+
 const members = computed(() => listSittingMembers(term));
 const tiedCount = computed(() => Math.max(0, term.seats - members.value.length - outlook.vacancies));
 const election = computed(() => outlook.polls.find(({ purpose }) => purpose !== 'recall'));
-/** A by-election is for the seats that were left first, which stand last. */
-const isElected = (index: number): boolean =>
+/** A by-election fills the oldest vacancies, which are at the end of the list. */
+const isUpForElection = (index: number): boolean =>
   election.value !== undefined &&
   (election.value.purpose === 'renewal' || index >= outlook.vacancies - (election.value.seats ?? 0));
 const nextAlternate = computed(() => findMember(term, outlook.next_alternate));
-/** The seats that were left last are the ones still empty. A seat that nobody won has no cause. */
+
+/** Explains each vacancy with one of the most recent departures. Seats that were never filled have no explanation. */
 const vacancies = computed(() => {
   const causes = [...term.events].reverse().flatMap(({ kind, member: id, day }) => {
     const member = findMember(term, id);
@@ -81,8 +83,8 @@ function findWarning(member: Member): Said | undefined {
       <span class="face"><AppIcon :icon="UserRoundPlus" /></span>
       <h2>{{ say(T.vacant) }}</h2>
       <p v-if="cause" class="soft">{{ say(cause) }}</p>
-      <span class="tag">{{ say(isElected(index) ? T.electing : T.unfilled) }}</span>
-      <footer v-if="election && isElected(index)"
+      <span class="tag">{{ say(isUpForElection(index) ? T.electing : T.unfilled) }}</span>
+      <footer v-if="election && isUpForElection(index)"
         ><RouterLink :to="linkTo('', community, election.id)">{{ say(T.seeElection) }}</RouterLink></footer
       >
       <footer v-else-if="nextAlternate && index === 0 && isAllowed('step_in')">

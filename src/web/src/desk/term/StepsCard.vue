@@ -1,8 +1,5 @@
 <script setup lang="ts">
-/**
- * The committee's part of the estate's tasks. A task that is done on this screen opens its dialog, also when a link
- * names it as `?task=KEY`.
- */
+/** Lists the committee's tasks. Those handled on this screen open a dialog when clicked or linked as `?task=KEY`. */
 import { computed, ref, watch } from 'vue';
 import { useRoute, useRouter } from 'vue-router';
 import type { Schema } from '../../base/asked.ts';
@@ -13,11 +10,13 @@ import { usePlace } from '../work.ts';
 import { findTaskAction, isTermTask, type Action, type IsAllowed, type Term } from './term.ts';
 import { describeMoreSteps, T } from './words.ts';
 
-const SHOWN_AT_FIRST = 3;
+const INITIAL_TASK_COUNT = 3;
 
 const { term, isAllowed } = defineProps<{ term: Term; isAllowed: IsAllowed }>();
 const emit = defineEmits<{ act: [Action] }>();
-const [place, route, router] = [usePlace(), useRoute(), useRouter()];
+const place = usePlace();
+const route = useRoute();
+const router = useRouter();
 const lines = computed(() => listTasks(place.community.value, (task) => isTermTask(task, term)));
 const showsAll = ref(false);
 
@@ -25,15 +24,17 @@ function findAction(task: Schema<'EstateTask'>): Action | undefined {
   const action = task.mine && task.screen === 'term' ? findTaskAction(task, term) : undefined;
   return action && isAllowed(action.kind) ? action : undefined;
 }
-function act(task: Schema<'EstateTask'>): void {
+
+function openTask(task: Schema<'EstateTask'>): void {
   const action = findAction(task);
   if (action) emit('act', action);
 }
+
 watch(
   () => lines.value.find(({ task }) => task.key === route.query['task'])?.task,
   (task) => {
     if (!task) return;
-    act(task);
+    openTask(task);
     void router.replace({ query: {} });
   },
   { immediate: true },
@@ -43,21 +44,21 @@ watch(
 <template>
   <section class="card task-card">
     <header><h2>{{ say(T.nextSteps) }}</h2></header>
-    <TaskLines v-if="lines.length > 0" :tasks="showsAll ? lines : lines.slice(0, SHOWN_AT_FIRST)">
+    <TaskLines v-if="lines.length > 0" :tasks="showsAll ? lines : lines.slice(0, INITIAL_TASK_COUNT)">
       <template #button="{ line: { task } }">
-        <button v-if="findAction(task)" type="button" class="small-button" @click="act(task)">{{
+        <button v-if="findAction(task)" type="button" class="small-button" @click="openTask(task)">{{
           say(task.button)
         }}</button>
       </template>
     </TaskLines>
     <p v-else class="soft">{{ say(T.nothingToDo) }}</p>
     <button
-      v-if="!showsAll && lines.length > SHOWN_AT_FIRST"
+      v-if="!showsAll && lines.length > INITIAL_TASK_COUNT"
       type="button"
       class="small-button"
       @click="showsAll = true"
       >{{
-        say(describeMoreSteps(lines.length - SHOWN_AT_FIRST))
+        say(describeMoreSteps(lines.length - INITIAL_TASK_COUNT))
       }}</button
     >
   </section>

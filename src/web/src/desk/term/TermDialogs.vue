@@ -20,7 +20,7 @@ import { EVENTS, T } from './words.ts';
 const { community, term, createPoll } = defineProps<{
   community: string;
   /** Used in the text of an invitation. */
-  estateName: string;
+  communityName: string;
   term: Term;
   outlook: Outlook;
   action: Action;
@@ -46,11 +46,16 @@ const withdraw = (event: string) => (): Promise<unknown> =>
   <InviteDialog
     v-else-if="action.kind === 'invite'"
     :community="community"
-    :estate-name="estateName"
+    :community-name="communityName"
     :term="term"
     :member="action.member"
   />
-  <InviteDialog v-else-if="action.kind === 'caretaker'" :community="community" :estate-name="estateName" :term="term" />
+  <InviteDialog
+    v-else-if="action.kind === 'caretaker'"
+    :community="community"
+    :community-name="communityName"
+    :term="term"
+  />
   <MemberDialog
     v-else-if="action.kind === 'edit'"
     :community="community"

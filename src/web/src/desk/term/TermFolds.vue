@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What is rarely needed of the committee: its alternates, its history, the law, and the earlier terms. */
+/** Collapsible sections for the committee's alternates, membership changes, rules and past terms. */
 import { History, Scale, UserRoundPlus } from 'lucide';
 import { computed } from 'vue';
 import { describeAlternate, describeTerm } from '../../base/committee.ts';

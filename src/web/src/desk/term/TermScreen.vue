@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The owners' committee (业委会): how it stands, its seats and its tasks. History and law are folded. */
+/** Shows the committee's status, seats and tasks, with its history and rules in collapsed sections. */
 import { computed, shallowRef } from 'vue';
 import { useRouter } from 'vue-router';
 import { ask, type Schema } from '../../base/asked.ts';
@@ -27,14 +27,16 @@ import TermVerdict from './TermVerdict.vue';
 import { T } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
-const [place, router] = [usePlace(), useRouter()];
-/** An operator without a role here comes only to confirm a change, and may not read the term. */
+const place = usePlace();
+const router = useRouter();
+/** An operator with no role in the community can confirm changes but cannot view the term. */
 const isOnlyOperator = computed(
   () =>
     session.me?.operator === true &&
     !isInGroup(place.community.value) &&
     !rolesIn(place.community.value).includes('supervisor'),
 );
+
 const termsQuery = ask(async () =>
   isOnlyOperator.value
     ? []
@@ -45,6 +47,7 @@ const proposalsQuery = ask(
     (await read(api.GET('/api/v1/communities/{community}/term-proposals', { params: { path: { community } } })))
       .proposals,
 );
+
 const currentTerm = computed(() => termsQuery.value?.[0]);
 const action = shallowRef<Action>();
 /** The id of the notice that the last dialog posted. */
@@ -58,11 +61,13 @@ const listNotices = (): (string | undefined)[] => [
 function isAllowed(kind: Action['kind']): boolean {
   const hasRole = (...roles: string[]): boolean => rolesIn(place.community.value).some((role) => roles.includes(role));
   if (kind === 'caretaker') return hasRole('supervisor');
+
   if (kind === 'recall' || kind === 'by_election' || kind === 'renewal') {
     const isAlreadyStarted =
       kind !== 'recall' && currentTerm.value?.outlook?.polls.some(({ purpose }) => purpose === kind);
     return hasRole('chair', 'member') && !isAlreadyStarted && (kind === 'renewal' || !currentTerm.value?.has_ended);
   }
+
   if (currentTerm.value?.has_ended && kind !== 'hand_over') {
     if (currentTerm.value.outlook?.may_correct && (kind === 'offices' || kind === 'enter')) return true;
     // A chair who is not on the committee may be the caretaker. Only the service knows, so offer the action.
@@ -70,6 +75,7 @@ function isAllowed(kind: Action['kind']): boolean {
     if (kind === 'enter' && hasRole('chair') && isOutsider) return true;
     return (kind === 'offices' || kind === 'enter') && hasRole('supervisor');
   }
+
   return hasRole('chair', 'supervisor');
 }
 
@@ -82,29 +88,33 @@ async function createPoll(body: Schema<'NewTermPoll'>, idempotencyHeader: Form['
 
 const openDialog = (chosenAction: Action): void => void (action.value = chosenAction);
 
-/** Goes to 今天 if the user may no longer read the term, for example after leaving the committee or handing over. */
+/** Redirects to the Today screen if the user has lost access, for example after resigning or handing over. */
 async function closeAndReload(): Promise<void> {
   action.value = undefined;
   await loadWork();
-  const estate = place.community.value;
+
+  const current = place.community.value;
   const mayStay =
-    estate?.community === community &&
-    (isInGroup(estate) || rolesIn(estate).some((role) => role === 'supervisor' || role === 'operator'));
+    current?.community === community &&
+    (isInGroup(current) || rolesIn(current).some((role) => role === 'supervisor' || role === 'operator'));
   if (mayStay) await Promise.all([termsQuery.again(), proposalsQuery.again()]);
   else await router.push(linkTo(''));
 }
 
 async function showPostedNotice(): Promise<void> {
-  const [earlierNotices, kind] = [listNotices(), action.value?.kind];
+  const earlierNotices = listNotices();
+  const kind = action.value?.kind;
   const earlierProposals = (proposalsQuery.value ?? []).map(({ id }) => id);
   await closeAndReload();
+
   const isWaiting = (proposalsQuery.value ?? []).some(
     ({ id, until }) => until !== undefined && !earlierProposals.includes(id),
   );
   postedNotice.value = listNotices().find((notice) => notice && !earlierNotices.includes(notice));
+
   if (isWaiting) tell(PROPOSALS.submitted);
   else if (kind === 'withdraw') tell(T.eventWithdrawn);
-  // Without any estate, 今天 itself thanks the reader.
+  // If the user has no community left, the Today screen shows its own thank-you message.
   else if (kind === 'hand_over' && place.community.value) tell(T.handedOver);
   if (postedNotice.value || isWaiting || kind === 'withdraw') window.scrollTo(0, 0);
 }
@@ -175,7 +185,7 @@ async function showPostedNotice(): Promise<void> {
   <TermDialogs
     v-else-if="action && currentTerm?.outlook"
     :community="community"
-    :estate-name="place.community.value?.name ?? ''"
+    :community-name="place.community.value?.name ?? ''"
     :term="currentTerm"
     :outlook="currentTerm.outlook"
     :action="action"

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** How the committee stands, how far its term has run, and the menu of what is rarely done. */
+/** Shows the committee's status, the progress of its term and a menu of less common actions. */
 import { ChevronDown, Users } from 'lucide';
 import { computed } from 'vue';
 import type { Said } from '../../audit/said.ts';
@@ -26,15 +26,20 @@ const note = computed((): Said => {
   if (term.has_ended) return VERDICTS.ended;
   if (outlook.has_too_few) return VERDICTS.tooFew;
   if (outlook.polls.some(({ purpose }) => purpose === 'renewal')) return VERDICTS.renewing;
+
   const byElection = outlook.polls.find(({ purpose }) => purpose === 'by_election');
   if (byElection) return (byElection.seats ?? 0) < outlook.vacancies ? VERDICTS.fillingSome : VERDICTS.filling;
   if (outlook.tied_poll) return VERDICTS.tied;
   return outlook.vacancies > 0 ? VERDICTS.vacant : VERDICTS.complete;
 });
+
 const elapsed = computed(() => {
-  const [start = 0, today = 0, end = 0] = [term.starts_on, outlook.today, term.ends_on].map((day) => Date.parse(day));
+  const start = Date.parse(term.starts_on);
+  const today = Date.parse(outlook.today);
+  const end = Date.parse(term.ends_on);
   return `${Math.min(100, Math.max(0, (100 * (today - start)) / Math.max(1, end - start)))}%`;
 });
+
 const choices = computed(() =>
   (
     [

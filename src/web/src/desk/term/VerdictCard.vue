@@ -1,7 +1,5 @@
 <script setup lang="ts">
-/**
- * The first card of a screen: how things stand, in a heading and a line. The slot takes figures and the main button.
- */
+/** The status summary at the top of a screen. The slot holds key figures and the primary button. */
 import type { IconNode } from 'lucide';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import './verdict.css';

@@ -30,7 +30,7 @@ export const listAlternates = (term: Term): Member[] =>
 export const findMember = (term: Term, id: string | undefined): Member | undefined =>
   term.members.find((member) => member.id === id);
 
-/** The dialog in which a task of the service is done, if it has one on this screen. */
+/** Returns the dialog that handles a task, if the committee screen has one. */
 export function findTaskAction({ kind, member: id }: Schema<'EstateTask'>, term: Term): Action | undefined {
   const member = findMember(term, id);
   if (kind === 'first_meeting' || kind === 'enter_offices' || kind === 'choose_deputy' || kind === 'correct_term')
@@ -61,11 +61,11 @@ export function splitNames(text: string): string[] {
 }
 
 /**
- * Whether a task belongs among the committee's next steps. The tasks of an election or a recall take the place of the
- * duty to begin it.
+ * Whether a task belongs in the committee's next steps. Once an election or recall has started, its tasks replace the
+ * task of starting it.
  */
 export function isTermTask({ area, kind, poll }: Schema<'EstateTask'>, { outlook }: Term): boolean {
-  // Changes that wait for confirmation have their own card, and members are invited at their seats.
+  // Pending changes have their own card, and members are invited from their seat cards.
   if (area === 'term') return kind !== 'term_proposals' && kind !== 'invite_members';
   return kind === 'elect_again' || (outlook?.polls.some(({ id }) => id === poll) ?? false);
 }

@@ -3,51 +3,51 @@ import { withTitles } from '../../base/titles.ts';
 import type { TermEvent } from './term.ts';
 
 export const T = {
-  noCommittee: said('还没有业委会的记录', 'No committee is recorded'),
+  noCommittee: said('还没有业委会的记录', 'No committee on record'),
   noCommitteeHint: said(
     '在这里选出了委员的，结果生效时会自动建好，不用登记。已经在别处选出的，请把名单登记进来。',
-    'An election held here creates it when the result becomes final. If it was elected elsewhere, enter its members.',
+    'If you hold the election here, the committee is added when the result becomes final. If it was elected elsewhere, enter its members.',
   ),
   enterCommittee: said('登记业委会', 'Enter a committee'),
-  enterNextCommittee: said('登记别处选出的新一届', 'Enter a next committee elected elsewhere'),
+  enterNextCommittee: said('登记别处选出的新一届', 'Enter a new committee elected elsewhere'),
   enterHint: said(
     '名单会马上发布到小区主页，请先核对姓名。',
-    'The names go on the community page at once, so check them first.',
+    'The names will appear on the community page immediately, so check them first.',
   ),
   enterNextHint: withTitles(({ chair }) =>
     said(
       `${chair.zh}登记的，要街道/社区确认才生效；街道/社区登记的，业委会还在履职时要${chair.zh}确认。不用确认的马上发布到小区主页，请先核对姓名。`,
-      `A ${chair.en}’s entry waits for a supervisor; a supervisor’s waits for the ${chair.en} while the committee works. Otherwise it is posted at once, so check the names first.`,
+      `A supervisor must confirm the ${chair.en}’s entries. While the committee is active, the ${chair.en} must confirm a supervisor’s. Other entries are published immediately, so check the names first.`,
     ),
   ),
   replaceWarning: said(
     '生效以后，现在这一届就成为往届，不能再改。小区还没有街道/社区账号的，马上生效，并注明“未经街道确认”。',
-    'Once it takes effect, the present committee is an earlier one and cannot be changed. Without any supervisor it does so at once, marked as not confirmed.',
+    'Once this takes effect, the current committee is archived and cannot be edited. If the community has no supervisor, it takes effect immediately and is marked as unconfirmed.',
   ),
   enter: said('登记', 'Enter'),
   hasReallyEnded: said('年份没有错，这一届确实已经到期', 'The year is right: this term has ended'),
   officesMayWait: withTitles(({ chair }) =>
     said(
       `延长任期，要街道/社区确认才生效。街道/社区改任期或换主任，业委会还在履职时要${chair.zh}确认。`,
-      `A longer term waits for a supervisor. While the committee works, a supervisor’s change of dates or director waits for the ${chair.en}.`,
+      `A supervisor must confirm any extension of the term. While the committee is active, the ${chair.en} must confirm a supervisor’s changes to the dates or director.`,
     ),
   ),
   enterAndPost: said('登记并公告', 'Enter and post'),
   startsOn: said('任期的第一天', 'First day of the term'),
   endsOn: said('任期的最后一天', 'Last day of the term'),
-  endsHint: said('以本小区的议事规则为准。', 'As the community’s rules of procedure say.'),
+  endsHint: said('以本小区的议事规则为准。', 'Check your community’s rules of procedure.'),
   endsProposed: said(
     '已按在这里通过的议事规则填好；没有写明或不合本地规定的，按法定的年限。请核对。',
-    'Filled in from the rules of procedure adopted here, or else from the law. Please check it.',
+    'This date is based on the rules of procedure adopted here, or on the statutory term. Please check it.',
   ),
   director: said('主任', 'Director'),
   deputies: said('副主任', 'Deputies'),
   otherMembers: said('其他委员', 'Other members'),
   alternates: said('候补委员（按递补顺序）', 'Alternates, by rank'),
-  namesHint: said('一行一个姓名，或用顿号隔开。', 'One name on each line, or with commas.'),
-  emptySeats: said('另有几个席位空着', 'How many more seats are vacant'),
-  nextSteps: said('下一步', 'What comes next'),
-  nothingToDo: said('任期和委员方面，现在没有要办的事。', 'Nothing is to be done about the term or the members now.'),
+  namesHint: said('一行一个姓名，或用顿号隔开。', 'Enter one name per line, or separate names with commas.'),
+  emptySeats: said('另有几个席位空着', 'Number of vacant seats'),
+  nextSteps: said('下一步', 'Next steps'),
+  nothingToDo: said('任期和委员方面，现在没有要办的事。', 'There are no term or membership tasks right now.'),
   name: said('姓名', 'Name'),
   flat: said('房号', 'Flat'),
   notOnRoll: said('名册上没对上', 'not found on the roll'),
@@ -55,37 +55,37 @@ export const T = {
   inviteAgain: said('重新邀请', 'Invite again'),
   inviteHint: said(
     '把链接单独发给本人。以前发给这位的链接会作废。',
-    'Send the link to this person alone. An earlier link for them stops working.',
+    'Send the link only to this person. Any previous link for them will stop working.',
   ),
-  makeLink: said('生成链接', 'Make the link'),
+  makeLink: said('生成链接', 'Create link'),
   existingAccountHint: said(
     '本人已经能登录这个工作台？选出账号，就不用再邀请：',
-    'If this person works at this staff console already, choose their account instead:',
+    'If this person already has a staff account, select it instead:',
   ),
-  linkAccount: said('就是这个账号', 'This is the account'),
+  linkAccount: said('就是这个账号', 'Link this account'),
   inviteCaretaker: said('邀请临时负责人', 'Invite a caretaker'),
   caretakerHint: said(
     '通常是换届小组或居委会的人，可以召集表决、查看名册。',
-    'Usually somebody of the renewal group or the residents’ committee. They can convene votes and see the roll.',
+    'This is usually someone from the re-election group or the residents’ committee. They can start polls and see the roll.',
   ),
   editMember: said('更正', 'Correct'),
   editHint: withTitles(({ chair }) =>
     said(
       `姓名要和名册上的一样。改了姓名会重新公告名单；改成另一个人的，本小区有街道/社区的账号时，要${chair.zh}和他们都同意才生效。`,
-      `The name has to be the roll’s. A new name is posted with the list of members; another person’s needs both the ${chair.en} and a supervisor, if the community has one.`,
+      `The name must match the roll. Changing it republishes the member list. Changing it to a different person needs approval from the ${chair.en} and a supervisor, if there is one.`,
     ),
   ),
   building: said('楼栋', 'Building'),
   stair: said('单元', 'Stairwell'),
   flatHint: said(
     '房号可以不填，系统会按姓名在名册里找。名册上对不上的，卖房不会自动发现。',
-    'Without a flat, the name is looked up on the roll. If it is not found, a sale goes unnoticed.',
+    'If you leave the flat blank, the name is looked up on the roll. Without a match, a sale of the flat cannot be detected.',
   ),
   save: said('保存', 'Save'),
   addMember: said('登记别处补选的委员', 'Enter the winner of a by-election held elsewhere'),
   recordDeparture: said('登记离任', 'Departure'),
-  cause: said('原因', 'Cause'),
-  day: said('从哪天起', 'From which day'),
+  cause: said('原因', 'Reason'),
+  day: said('从哪天起', 'Effective date'),
   leaveBackdated: said(
     '从那天到昨天开过的业委会会议，仍把这位委员算在内，公告会写明。少了这一票就通不过的决定，建议下次开会重新表决。',
     'Meetings from that day until yesterday still count this member, and the notice says so. Vote again on any resolution that needed their vote.',
@@ -93,60 +93,60 @@ export const T = {
   leaveEffect: withTitles(({ chair }) =>
     said(
       `变动会马上发布到小区主页，不影响今天以前开过的会。别人替${chair.zh}登记离任的，要等${chair.zh}本人确认；街道、社区登记以后委员不够数的，也要等${chair.zh}确认。`,
-      `The change is posted at once, and counts for meetings from then on. A ${chair.en}’s departure entered by somebody else, or a supervisor’s entry that leaves too few, waits for the ${chair.en}.`,
+      `The change is published immediately and does not affect past meetings. The ${chair.en} must confirm it first if someone else records their departure, or if a supervisor’s entry would leave too few members.`,
     ),
   ),
   leaveLinked: said(
     '这位在工作台上的权限随即取消。登记错了可以撤销。',
-    'The person’s role at the staff console ends with it. A mistake can be undone.',
+    'This also removes their role in the staff console. You can undo it if you make a mistake.',
   ),
   saleHint: said(
     '这里只结束委员资格，不改业主名册。登记以后，请把名册上这一户改成新业主。',
-    'This ends the seat and leaves the roll as it is. Put the buyer on the roll afterwards.',
+    'This removes them from the committee but does not change the roll. Update the flat’s owner afterwards.',
   ),
   leaveUnlinked: said(
     '系统不知道这位的账号。如果本人能登录工作台，请另外到“人员与设置”里取消角色。登记错了可以撤销。',
-    'This person’s account is not known. If they can sign in at the staff console, remove their role among the staff as well. A mistake can be undone.',
+    'This member has no linked account. If they can sign in to the staff console, remove their role under People too. You can undo this if you make a mistake.',
   ),
   leaveSelf: said(
     '这是您本人：登记以后您就不能再进入这个小区的工作台，也不能自己撤销。',
-    'This is you: afterwards you can neither open this community’s staff console nor take it back.',
+    'You are recording your own departure. You will lose access to this community’s staff console and cannot undo this yourself.',
   ),
-  stillOwner: said('还是业主，更正资料', 'Still an owner: correct'),
-  hasSold: said('已经卖房', 'Has sold'),
+  stillOwner: said('还是业主，更正资料', 'Still an owner (edit details)'),
+  hasSold: said('已经卖房', 'Sold their flat'),
   stepInEffect: said(
     '请先由业委会开会决定。登记以后，递补的公告马上发布到小区主页。',
-    'The committee decides this at a meeting first. The notice goes on the community page at once.',
+    'The committee must approve this at a meeting first. The notice will appear on the community page immediately.',
   ),
-  stepIn: said('递补并公告', 'Seat and post'),
-  setOffices: said('登记分工和任期', 'Set offices and dates'),
+  stepIn: said('递补并公告', 'Appoint and post'),
+  setOffices: said('登记分工和任期', 'Set officers and dates'),
   officesHint: said(
     '分工由业委会开会推选。保存以后名单发布到小区主页，委员在工作台上的权限跟着分工走。',
-    'The committee chooses its offices at a meeting. Saving posts the list, and the members’ rights at the staff console follow their offices.',
+    'The committee elects its officers at a meeting. Saving publishes the list and updates members’ permissions to match.',
   ),
   saveAndPost: said('保存并公告', 'Save and post'),
   handOver: said('完成交接', 'Hand over'),
   handOverEffect: said(
     '计票人、三长和街道社区的人不受影响。交出权限的是：',
-    'Tellers, canvassers and supervisors keep their roles. These people give up theirs: ',
+    'Tellers, canvassers and supervisors keep their roles. These people will lose theirs: ',
   ),
-  handOverNobody: said('没有人需要退出。', 'Nobody has to leave.'),
+  handOverNobody: said('没有人需要退出。', 'Nobody will lose access.'),
   handOverCheck: said(
     '请先当面交清印章、账目和资料。交接不能撤销。',
-    'First hand over seals, accounts and papers in person. This cannot be undone.',
+    'First hand over the official seals, accounts and documents in person. This cannot be undone.',
   ),
-  beginRecall: said('发起罢免', 'Begin a recall'),
+  beginRecall: said('发起罢免', 'Start a recall'),
   recallHint: withTitles(({ chair }) =>
     said(
       `罢免要由业主大会表决，每位委员单独一项。被提请罢免的委员不能参与办理。请在 30 天内公示名册，过期本人就可以取消草稿；罢免${chair.zh}的，请街道/社区邀请临时负责人来办。`,
-      `The assembly decides a recall, one matter for each member. That member has no part in running it. Publish the roll within 30 days, or they can cancel the draft. For a ${chair.en}’s recall, the supervisor invites a caretaker to do that.`,
+      `The assembly votes on each member’s recall separately, and that member cannot help run the poll. Publish the roll within 30 days, or they can cancel the draft. To recall the ${chair.en}, ask a supervisor to invite a caretaker.`,
     ),
   ),
-  recallWhom: said('提请罢免谁', 'Whose recall'),
+  recallWhom: said('提请罢免谁', 'Members to recall'),
   grounds: said('罢免的理由', 'Grounds'),
   groundsHint: said(
     '会向全体业主公开；也可以在草稿里再写。',
-    'They are published to all owners, and can be written in the draft.',
+    'All owners will see this. You can also add it to the draft later.',
   ),
   defence: said('本人的申辩', 'The member’s defence'),
   defenceHint: said(
@@ -154,63 +154,63 @@ export const T = {
     'Tell the member first. The defence is published with the grounds, and can be added until the announcement.',
   ),
   makeDraft: said('建好草稿', 'Create the draft'),
-  byElection: said('发起补选', 'Begin a by-election'),
-  beginRenewal: said('发起换届', 'Begin the renewal'),
+  byElection: said('发起补选', 'Start a by-election'),
+  beginRenewal: said('发起换届', 'Elect the next committee'),
   byElectionHint: said(
     '补选要由全体业主投票，和选举业委会一样，要公示名册、报名、公告、投票，通常要两个多月。当选的人任期到本届结束。',
-    'All owners vote in a by-election. Like the committee’s election it has a roll, nominations, a notice and voting, and usually takes over two months. The winner serves for the rest of the term.',
+    'All owners vote in a by-election. It follows the same steps as a full election and usually takes over two months. The winner serves for the rest of the term.',
   ),
   renewalHint: said(
     '换届是由全体业主重新选举全部委员，通常要两个多月。请先报告街道，成立换届小组。',
-    'The owners elect a whole new committee, which usually takes over two months. First tell the subdistrict office, which forms the renewal group.',
+    'The owners elect a whole new committee, which usually takes over two months. First tell the subdistrict office, which forms the re-election group.',
   ),
   onlyDraft: said(
     '现在只是建好一次表决的草稿，公示名册以前业主看不到。',
-    'This only creates the draft of a vote. Owners see nothing until its roll is published.',
+    'This only creates a draft poll. Owners cannot see it until its roll is published.',
   ),
   changes: said('委员的离任和补入', 'Membership changes'),
-  viewNotice: said('查看、打印公告', 'See and print the notice'),
-  printNotice: said('打印公告', 'Print the notice'),
+  viewNotice: said('查看、打印公告', 'View the notice (in Chinese)'),
+  printNotice: said('打印公告', 'Print the notice (in Chinese)'),
   eventWithdrawn: said(
     '已经公告更正。请到“公告栏”里打印出来张贴。',
     'The correction is published. Print it from the board and post it.',
   ),
-  listNotice: said('任期和分工的公告', 'Notice of dates and offices'),
-  withdrawEvent: said('撤销', 'Take back'),
+  listNotice: said('任期和分工的公告', 'Notice of term and officers (in Chinese)'),
+  withdrawEvent: said('撤销', 'Undo'),
   withdrawHeading: said('撤销这项变动', 'Undo this change'),
   withdrawEffect: said(
     '只用于登记错了的。小区主页上会发布更正，席位和角色恢复原样。',
-    'Only for a mistake. A correction is posted, and seat and role are as before.',
+    'Use this only to fix a mistake. It posts a correction and restores the seat and role.',
   ),
   withdrawAndPost: said('撤销并公告更正', 'Undo and post a correction'),
-  earlierTerms: said('往届', 'Earlier committees'),
+  earlierTerms: said('往届', 'Past committees'),
   printNotices: said(
     '公告已经发布到小区主页，请再打印出来，贴到小区的公告栏。',
-    'Each notice is on the community page. Print it and post it on the community’s boards too.',
+    'The notice is now on the community page. Print it and post it on the notice boards too.',
   ),
   caretaker: said('临时负责人', 'caretaker'),
   handOverSelf: said(
     '交接以后，您就看不到名册、表决和备案材料了。还有要办的，请先办完。',
-    'Afterwards you no longer see the roll, the votes or the filing. First finish what is left to do.',
+    'You will lose access to the roll, polls and filing documents. Finish any remaining work first.',
   ),
   notFiled: said(
     '这次选举的备案还没有办完。可以先交接，剩下的由接手的人接着办。',
-    'The election’s filing is not finished. You can hand over now: the rest falls to those who take over.',
+    'The election has not been filed yet. If you hand over now, your successors will need to finish the filing.',
   ),
   keepBundle: said(
     '备案包可以现在下载，随资料一起移交。',
-    'The filing’s bundle can be saved now and handed over with the papers.',
+    'You can download the filing bundle now and hand it over with the other documents.',
   ),
   toFiling: said('先去备案', 'File it first'),
   saveBundle: said('下载备案包', 'Download the bundle'),
   bundleName: said('备案包.zip', 'filing.zip'),
   signSheet: said('照着交接单逐项核对，双方签字。', 'Go through the sheet together, and both sign it.'),
-  printFirstHandOver: said('打印本届上任时的交接单', 'Print the hand-over sheet of this term’s beginning'),
-  printHandOver: said('打印交接单', 'Print the hand-over sheet'),
-  handedOver: said('交接完成了，谢谢您。', 'The hand-over is done. Thank you.'),
+  printFirstHandOver: said('打印本届上任时的交接单', 'Print this term’s original hand-over sheet (in Chinese)'),
+  printHandOver: said('打印交接单', 'Print the hand-over sheet (in Chinese)'),
+  handedOver: said('交接完成了，谢谢您。', 'The hand-over is complete. Thank you.'),
   doubtHint: said(
     '可能是卖了房，也可能只是名册改了写法。请问过本人再选。',
-    'That may be a sale, or only another spelling. Ask the member before you choose.',
+    'They may have sold their flat, or their name may be spelled differently. Ask them before you choose.',
   ),
   seats: said('席位', 'Seats'),
   sitting: said('在任', 'In office'),
@@ -218,65 +218,66 @@ export const T = {
   underRecall: said('在任，被提请罢免', 'In office, facing a recall'),
   seeRecall: said('看罢免', 'See the recall'),
   vacant: said('空缺', 'Vacant'),
-  tied: said('得票相同', 'A tie'),
+  tied: said('得票相同', 'Tied'),
   unfilled: said('还没有补上', 'Not filled yet'),
-  electing: said('正在选举', 'Being elected'),
+  electing: said('正在选举', 'Election under way'),
   seeElection: said('看选举', 'See the election'),
   undecided: said('还没有定', 'Undecided'),
   seeResult: said('看结果', 'See the result'),
-  menu: said('分工、罢免、换届', 'Offices, recall, renewal'),
+  menu: said('分工、罢免、换届', 'Manage committee'),
   rules: said('任期和补选的规定', 'Rules on the term and by-elections'),
   alternateList: said('候补委员', 'Alternates'),
   handOverSheet: said('交接单', 'Hand-over sheet'),
 } satisfies Record<string, Said>;
 
-/** The line below the count of seats. */
+/** Status messages shown below the seat count. */
 export const VERDICTS = {
-  complete: said('委员齐全。', 'The committee is complete.'),
+  complete: said('委员齐全。', 'All seats are filled.'),
   vacant: said('空缺还没有补上。', 'A vacancy is still to be filled.'),
   fillingSome: said('正在补选，但名额比空缺少。', 'A by-election is under way, but not for every vacant seat.'),
   filling: said('空缺正在补选。', 'A by-election is under way.'),
-  tied: said('得票相同，还有席位没有定下来。', 'A tie leaves seats open.'),
+  tied: said('得票相同，还有席位没有定下来。', 'Some seats are undecided because of a tie.'),
   renewing: said('正在换届。', 'The next committee is being elected.'),
   tooFew: said('在任委员人数不足，要重新选举。', 'Too few members are left: a new committee has to be elected.'),
   ended: said(
     '除了办换届，不能再召集会议或作决定；请街道或社区邀请临时负责人。',
-    'Apart from the renewal it can neither convene nor decide; the supervisor invites a caretaker.',
+    'The committee can no longer call meetings or make decisions, except to elect its successor. Ask a supervisor to invite a caretaker.',
   ),
 } satisfies Record<string, Said>;
 
 export const RULES = {
   vacancy: said(
     '有了空缺，候补按顺序递补，或者由业主大会补选，任期到本届结束。',
-    'A vacancy goes to the next alternate or to a by-election, for the rest of the term.',
+    'A vacancy is filled for the rest of the term by the next alternate or through a by-election.',
   ),
   seat_ends: said(
     '不再是业主、辞职或不能履职的，委员资格终止。',
-    'A seat ends with a sale, a resignation or incapacity.',
+    'Members lose their seat if they stop being an owner, resign or become unable to serve.',
   ),
   recall: said('只有业主大会能罢免委员。', 'Only the assembly can recall a member.'),
-  after_term: said('任期满了，业委会不能再作决定。', 'After its term the committee decides nothing.'),
+  after_term: said('任期满了，业委会不能再作决定。', 'The committee cannot make decisions after its term ends.'),
 } satisfies Record<string, Said>;
 
 export const EVENTS: Readonly<Record<TermEvent['kind'], Said>> = {
   resigned: said('辞职', 'Resigned'),
   sold_flat: said('卖房，不再是业主', 'Sold the flat and is no longer an owner'),
-  incapacity: said('去世或丧失履职能力', 'Died, or can no longer act'),
+  incapacity: said('去世或丧失履职能力', 'Died or became unable to serve'),
   recalled: said('被业主大会罢免', 'Recalled by the assembly'),
   stepped_in: said('递补为委员', 'Stepped in'),
   elected: said('当选委员', 'Elected'),
 };
 
 const CHANGES: Readonly<Record<TermEvent['kind'], Said>> = {
-  resigned: said('辞职，资格终止', 'has resigned and has no seat'),
-  sold_flat: said('不再是本小区业主，资格终止', 'is no longer an owner and has no seat'),
-  incapacity: said('因故不能继续履职，资格终止', 'can no longer act and has no seat'),
-  recalled: said('经业主大会表决罢免，资格终止', 'is recalled by the assembly and has no seat'),
+  resigned: said('辞职，资格终止', 'has resigned from the committee'),
+  sold_flat: said('不再是本小区业主，资格终止', 'is no longer an owner and leaves the committee'),
+  incapacity: said('因故不能继续履职，资格终止', 'is unable to serve and leaves the committee'),
+  recalled: said('经业主大会表决罢免，资格终止', 'is recalled by the assembly and leaves the committee'),
   stepped_in: said('按候补顺序递补为委员', 'steps in as the next alternate'),
   elected: said('经业主大会表决当选委员', 'is elected by the assembly'),
 };
 
 export const listNames = (names: readonly string[]): Said => said(names.join('、'), names.join(', '));
+
 /** The first sentence of a change's notice, as `crates/assembly/src/term/notices.rs` writes it. */
 export function previewChangeNotice(name: string, kind: TermEvent['kind'], day: Said): Said {
   const { zh, en } = CHANGES[kind];
@@ -285,19 +286,20 @@ export function previewChangeNotice(name: string, kind: TermEvent['kind'], day: 
     `The notice will say, in Chinese, that from ${day.en} ${name} ${en}. It then lists the members.`,
   );
 }
+
 export const warnOfPastEnd = (day: Said): Said =>
   said(
     `${day.zh}已经过去了，请核对年份。照这样登记，业委会就不能再开会或召集表决。`,
-    `${day.en} is past, so check the year. With this date the committee can neither meet nor convene a vote.`,
+    `${day.en} is in the past, so check the year. With this date, the committee cannot meet or start a poll.`,
   );
 export const describeMissingFromRoll = (name: string): Said =>
-  said(`名册上找不到${name}了`, `The roll no longer has ${name}`);
-export const describeStepIn = (name: string): Said => said(`请${name}递补`, `Let ${name} step in`);
+  said(`名册上找不到${name}了`, `${name} is no longer on the roll`);
+export const describeStepIn = (name: string): Said => said(`请${name}递补`, `Appoint ${name}`);
 export const describeInvitation = (name: string): Said => said(`邀请${name}`, `Invite ${name}`);
 export const describeMoreSteps = (count: number): Said => said(`还有 ${count} 件`, `${count} more`);
 export const describeEnd = (day: Said): Said => said(`任期到 ${day.zh}`, `Term until ${day.en}`);
 export const describeChanges = (count: number, day: Said): Said =>
-  said(`${count} 条，最近是 ${day.zh}`, `${count}, the last on ${day.en}`);
+  said(`${count} 条，最近是 ${day.zh}`, `${count}, most recently on ${day.en}`);
 
 export function describeSitting(seats: number, sitting: number, hasEnded: boolean): Said {
   return hasEnded
@@ -312,13 +314,16 @@ export function describeDeparture(name: string, day: Said, kind: TermEvent['kind
 
 /** Whole years and months from one day to another, both written as `2027-05-31`. */
 export function describeTimeLeft(today: string, end: string): Said {
-  const [from, until] = [new Date(today), new Date(end)];
+  const from = new Date(today);
+  const until = new Date(end);
   const allMonths =
     12 * (until.getUTCFullYear() - from.getUTCFullYear()) +
     until.getUTCMonth() -
     from.getUTCMonth() -
     Number(until.getUTCDate() < from.getUTCDate());
-  const [years, months] = [Math.floor(allMonths / 12), allMonths % 12];
+  const years = Math.floor(allMonths / 12);
+  const months = allMonths % 12;
+
   if (allMonths < 1) return said('不到一个月', 'less than a month left');
   if (years === 0) return said(`还有 ${months} 个月`, `${months} mo left`);
   return months === 0

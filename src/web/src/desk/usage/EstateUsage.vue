@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The messages of a month and the files of each estate, a page at a time. */
+/** A paginated table of each community's monthly SMS usage and file storage. */
 import { Download } from 'lucide';
 import { computed, ref, watch } from 'vue';
 import { ask, query, type RowOf } from '../../base/asked.ts';
@@ -19,20 +19,24 @@ type Row = RowOf<'/api/v1/system/usage/communities'>;
 
 const MONTH_COUNT = 24;
 const { currentMonth, revision } = defineProps<{
-  /** Such as `2027-03`. */
+  /** The current month, such as `2027-03`. */
   currentMonth: string;
-  /** The list is read again when this changes. */
+  /** Changing this reloads the list. */
   revision: number;
 }>();
 const emit = defineEmits<{ change: [limit: Limit] }>();
+
 const months = computed(() =>
-  Array.from({ length: MONTH_COUNT }, (_, back) => {
+  Array.from({ length: MONTH_COUNT }, (_, monthsAgo) => {
     const date = new Date(`${currentMonth}-01T00:00:00Z`);
-    date.setUTCMonth(date.getUTCMonth() - back);
+    date.setUTCMonth(date.getUTCMonth() - monthsAgo);
     return date.toISOString().slice(0, 7);
   }),
 );
-const [month, order, search] = [ref(currentMonth), ref('oldest'), ref('')];
+
+const month = ref(currentMonth);
+const order = ref('oldest');
+const search = ref('');
 const filters = computed(() => ({ month: month.value, order: order.value, ...(search.value && { q: search.value }) }));
 const total = ask(() => read(api.GET('/api/v1/system/usage', { params: { query: { month: month.value } } })));
 watch([month, () => revision], () => total.again());
@@ -44,7 +48,7 @@ const loadPage = (cursor: string | undefined) =>
     }),
   );
 
-function change(row: Row, name: 'sms_per_estate' | 'estate_mib'): void {
+function editLimit(row: Row, name: 'sms_per_estate' | 'estate_mib'): void {
   const amount = name === 'estate_mib' ? Math.ceil(row.quota_bytes / MIB) : row.sms_per_day;
   emit('change', { name, amount, isOwn: row.own_limits.includes(name), estate: row });
 }
@@ -93,7 +97,7 @@ const saveSpreadsheet = (): Promise<void> =>
                     type="button"
                     class="small-button"
                     :aria-label="say(T.changeMessages(row.name))"
-                    @click="change(row, 'sms_per_estate')"
+                    @click="editLimit(row, 'sms_per_estate')"
                     >{{
                       say(T.change)
                     }}</button
@@ -105,7 +109,7 @@ const saveSpreadsheet = (): Promise<void> =>
                     type="button"
                     class="small-button"
                     :aria-label="say(T.changeFiles(row.name))"
-                    @click="change(row, 'estate_mib')"
+                    @click="editLimit(row, 'estate_mib')"
                     >{{
                       say(T.change)
                     }}</button

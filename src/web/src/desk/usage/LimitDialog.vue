@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Sets one limit, for the service or for one estate. */
+/** Sets one limit for the whole service or for one community. */
 import { computed, ref } from 'vue';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
@@ -12,21 +12,23 @@ import { LIMITS, T, type Limit } from './words.ts';
 
 const { limit } = defineProps<{ limit: Limit }>();
 const emit = defineEmits<{ close: []; saved: [] }>();
+
 const MIB_PER_GIB = 1024;
 const isSize = limit.name.endsWith('_mib');
-// A size is typed in the unit that the tables show it in.
+// Sizes are entered in the same unit that the tables use.
 const isInGigabytes = isSize && (limit.amount ?? MIB_PER_GIB) >= MIB_PER_GIB;
 const unit = isInGigabytes ? MIB_PER_GIB : 1;
-const typed = ref(limit.amount === undefined ? '' : String(Number((limit.amount / unit).toFixed(3))));
+
+const amountText = ref(limit.amount === undefined ? '' : String(Number((limit.amount / unit).toFixed(3))));
 const isMistyped = ref(false);
-const words = computed(() => LIMITS[limit.name]);
+const labels = computed(() => LIMITS[limit.name]);
 const heading = computed(() => {
-  if (!limit.estate) return words.value.name;
+  if (!limit.estate) return labels.value.name;
   return limit.name === 'estate_mib' ? T.changeFiles(limit.estate.name) : T.changeMessages(limit.estate.name);
 });
 const { sending, problem, wrong, key, send } = useForm();
 
-/** Without an amount, the default applies again. */
+/** Omitting the amount resets the limit to its default. */
 const save = (amount?: number): Promise<void> =>
   send(async () => {
     const body = {
@@ -39,7 +41,7 @@ const save = (amount?: number): Promise<void> =>
   });
 
 async function submit(): Promise<void> {
-  const digits = typed.value.normalize('NFKC').replace(/[\s,]/g, '');
+  const digits = amountText.value.normalize('NFKC').replace(/[\s,]/g, '');
   isMistyped.value = !(isInGigabytes ? /^\d+(?:\.\d+)?$/ : /^\d+$/).test(digits);
   if (!isMistyped.value) await save(Math.round(Number(digits) * unit));
 }
@@ -50,9 +52,9 @@ async function submit(): Promise<void> {
     <form novalidate @submit.prevent="submit">
       <FormProblem :problem="problem" />
       <TextField
-        v-model="typed"
-        :label="say(isSize && !isInGigabytes ? T.megabytes : words.label)"
-        :hint="say(words.hint)"
+        v-model="amountText"
+        :label="say(isSize && !isInGigabytes ? T.megabytes : labels.label)"
+        :hint="say(labels.hint)"
         :most="12"
         :inputmode="isInGigabytes ? 'text' : 'numeric'"
         :wrong="isMistyped ? say(isInGigabytes ? T.notASize : T.notANumber) : wrong['amount']"

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Use and limits (用量和额度) on the System screen: today's messages, the service's limits, and each estate. */
+/** Shows today's SMS usage, the service's limits and the usage of each community. */
 import { computed, shallowRef, watch } from 'vue';
 import { ask } from '../../base/asked.ts';
 import { count } from '../../base/figures.ts';
@@ -13,7 +13,7 @@ import { describeBytes, LIMITS, MIB, SHARES, T, type Limit, type LimitName } fro
 const NAMES: readonly LimitName[] = ['sms_per_day', 'sms_per_estate', 'estate_mib', 'database_mib'];
 
 const { revision } = defineProps<{
-  /** The figures are read again when this changes. */
+  /** Changing this reloads the figures. */
   revision: number;
 }>();
 const emit = defineEmits<{ changed: [] }>();
@@ -22,7 +22,7 @@ const limits = computed((): Limit[] => {
   const { value } = usage;
   return value ? NAMES.map((name) => ({ name, amount: value[name], isOwn: value.own_limits.includes(name) })) : [];
 });
-const edited = shallowRef<Limit>();
+const editedLimit = shallowRef<Limit>();
 watch(
   () => revision,
   () => usage.again(),
@@ -34,7 +34,7 @@ function describeAmount({ name, amount }: Limit): string {
 }
 
 function reload(): void {
-  edited.value = undefined;
+  editedLimit.value = undefined;
   emit('changed');
 }
 </script>
@@ -58,7 +58,7 @@ function reload(): void {
               type="button"
               class="small-button"
               :aria-label="`${say(T.change)} ${say(LIMITS[limit.name].name)}`"
-              @click="edited = limit"
+              @click="editedLimit = limit"
               >{{
                 say(T.change)
               }}</button
@@ -86,7 +86,7 @@ function reload(): void {
         </table>
       </section>
     </div>
-    <EstateUsage :current-month="value.month" :revision="revision" @change="edited = $event" />
+    <EstateUsage :current-month="value.month" :revision="revision" @change="editedLimit = $event" />
   </AskedPart>
-  <LimitDialog v-if="edited" :limit="edited" @close="edited = undefined" @saved="reload" />
+  <LimitDialog v-if="editedLimit" :limit="editedLimit" @close="editedLimit = undefined" @saved="reload" />
 </template>

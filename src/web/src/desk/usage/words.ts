@@ -1,4 +1,4 @@
-/** The words of the System screen's part on use and limits. */
+/** Text for the usage and limits section of the System screen. */
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 import { count, size } from '../../base/figures.ts';
@@ -12,7 +12,7 @@ export interface Limit {
   readonly amount: number | undefined;
   /** Whether the operator has set it, so that it can be reset. */
   readonly isOwn: boolean;
-  /** Missing if it is for the service or for all estates. */
+  /** Omitted if the limit applies to the whole service or to every community. */
   readonly estate?: { readonly id: string; readonly name: string };
 }
 
@@ -25,17 +25,20 @@ export const SHARES: Readonly<Record<Usage['today'][number]['share'], Said>> = {
   warnings: said('收到选票等告知', 'Receipts and warnings'),
   notices: said('通知单、提醒和其他通知', 'Slips, reminders and other notices'),
   owner_codes: said('业主的其他验证码', 'Owners’ other codes'),
-  petitions: said('联名的短信', 'Messages of petitions'),
-  typed_codes: said('发给自填手机号的验证码（联名时自填的也在内）', 'Codes to typed numbers, also for petitions'),
+  petitions: said('联名的短信', 'Petition messages'),
+  typed_codes: said(
+    '发给自填手机号的验证码（联名时自填的也在内）',
+    'Codes to self-entered numbers (including petitions)',
+  ),
   sign_in: said('工作人员的验证码', 'Codes for staff'),
   operator: said('报警、测试和系统管理员的验证码', 'Alerts, tests and operators’ codes'),
 };
 
 const SHARES_HINT = said(
   '额度按用途分开，其中三成只给投票验证码。一次表决，每户一天最多要 7 条。',
-  'The limit is divided by use, and 30% is reserved for voting codes. A poll needs up to 7 messages a day for each flat.',
+  'The limit is split by purpose, with 30% reserved for voting codes. A poll needs up to 7 messages per flat per day.',
 );
-const MESSAGES = said('每天最多发几条', 'Messages a day');
+const MESSAGES = said('每天最多发几条', 'Messages per day');
 const GIGABYTES = said('最多多少 GB', 'Size in GB');
 
 export const LIMITS: Readonly<Record<LimitName, { readonly name: Said; readonly label: Said; readonly hint: Said }>> = {
@@ -50,24 +53,27 @@ export const LIMITS: Readonly<Record<LimitName, { readonly name: Said; readonly 
     hint: SHARES_HINT,
   },
   estate_mib: {
-    name: said('每个小区的文件', 'A community’s files'),
+    name: said('每个小区的文件', 'Storage per community'),
     label: GIGABYTES,
-    hint: said('1 GB 是 1024 MB。调低额度不会删掉已有的文件。', '1 GB is 1024 MB. A lower quota deletes no file.'),
+    hint: said(
+      '1 GB 是 1024 MB。调低额度不会删掉已有的文件。',
+      '1 GB is 1024 MB. Lowering the quota does not delete any files.',
+    ),
   },
   database_mib: {
     name: said('数据库的容量', 'Size of the database'),
     label: GIGABYTES,
     hint: said(
       '量不到数据库的磁盘时才要填。请填那块磁盘的八成左右；1 GB 是 1024 MB。',
-      'Needed only if the database’s disk cannot be measured. Enter about four fifths of that disk; 1 GB is 1024 MB.',
+      'Needed only if the database’s disk cannot be measured. Enter about 80% of the disk’s size. 1 GB is 1024 MB.',
     ),
   },
 };
 
 export const T = {
-  heading: said('用量和额度', 'Use and limits'),
+  heading: said('用量和额度', 'Usage and limits'),
   today: said('今天的短信', 'Today’s messages'),
-  purpose: said('用途', 'Use'),
+  purpose: said('用途', 'Purpose'),
   sent: said('已发', 'Sent'),
   limit: said('额度', 'Limit'),
   noLimit: said('不限', 'none'),
@@ -80,31 +86,33 @@ export const T = {
   room: (free: string, reserved: string): Said =>
     said(
       `数据库还有 ${free} 空间，其中 ${reserved} 留给投票，文件不能占用。`,
-      `The database has ${free} left, of which ${reserved} are kept for voting.`,
+      `The database has ${free} free, of which ${reserved} is reserved for voting.`,
     ),
   roomUnknown: said(
     '量不到数据库的磁盘，没法给投票留出空间。请填上数据库的容量。',
-    'The database’s disk cannot be measured, so no room is kept for voting. Enter the size of the database.',
+    'The database’s disk cannot be measured, so no space is reserved for voting. Enter the size of the database.',
   ),
-  estates: said('各小区的用量', 'Use by estate'),
+  estates: said('各小区的用量', 'Usage by community'),
   month: said('月份', 'Month'),
-  order: said('排序', 'Order'),
+  order: said('排序', 'Sort by'),
   total: (sent: number): Said =>
     said(
       `这个月整个系统共发 ${count(sent)} 条。联名、登录和报警的短信只算在这个总数里。`,
-      `The service sent ${count(sent)} in this month. Messages of petitions, sign-ins and alerts are only in this total.`,
+      `Total messages this month: ${count(sent)}. Petition, sign-in and alert messages are counted only in this total.`,
     ),
   estate: said('小区', 'Community'),
-  sentInMonth: said('这个月的短信', 'Messages in the month'),
+  sentInMonth: said('这个月的短信', 'Messages this month'),
   sentToday: said('今天的短信 / 额度', 'Today / limit'),
   files: said('文件 / 额度', 'Files / quota'),
-  changeMessages: (estate: string): Said => said(`调整${estate}的短信额度`, `Change the SMS limit for ${estate}`),
-  changeFiles: (estate: string): Said => said(`调整${estate}的文件额度`, `Change the file quota for ${estate}`),
-  noEstate: said('没有找到小区。', 'No community was found.'),
+  changeMessages: (community: string): Said =>
+    said(`调整${community}的短信额度`, `Change the SMS limit for ${community}`),
+  changeFiles: (community: string): Said =>
+    said(`调整${community}的文件额度`, `Change the file quota for ${community}`),
+  noEstate: said('没有找到小区。', 'No communities found.'),
 };
 
 export const ORDERS = {
   oldest: said('先建的在前', 'Oldest first'),
   messages: said('短信多的在前', 'Most messages first'),
-  storage: said('文件多的在前', 'Most files first'),
+  storage: said('文件多的在前', 'Most storage first'),
 };

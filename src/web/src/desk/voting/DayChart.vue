@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** How many had voted at the end of each day, below the line of two thirds. A table says the same to screen readers. */
+/** Charts cumulative daily turnout against the two-thirds quorum, with an equivalent table for screen readers. */
 import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { count, people, short } from '../../base/figures.ts';
@@ -9,43 +9,51 @@ import { twoThirds } from '../../public/turnout/quorum.ts';
 import { dayOfMonth, nameDay } from '../road/dates.ts';
 import { labelled, W } from '../words.ts';
 import { forecastTotals, PACE_DAYS, type Day } from './days.ts';
-import { CHART as T, forecastSaid, neededEachDay } from './words.ts';
+import { CHART as T, describeForecast, neededEachDay } from './words.ts';
 
 const { days, entitled, today } = defineProps<{
   days: readonly Day[];
-  entitled: number /** While the voting runs. */;
+  entitled: number;
+  /** Set only while voting is open. */
   today: number | undefined;
 }>();
+
 const needed = computed(() => twoThirds(entitled));
-const begun = computed(() =>
+const daysSoFar = computed(() =>
   days.flatMap(({ day, total, added }) => (total === undefined || added === undefined ? [] : [{ day, total, added }])),
 );
-const missing = computed(() => needed.value - (begun.value[begun.value.length - 1]?.total ?? 0));
-/** Only while it helps to decide something. */
+const missing = computed(() => needed.value - (daysSoFar.value[daysSoFar.value.length - 1]?.total ?? 0));
+
+/** The forecast is shown only until the quorum is reached. */
 const forecast = computed(() => (missing.value > 0 ? forecastTotals(days, entitled) : []));
-const forecastAt = (index: number): number | undefined => forecast.value[index - begun.value.length];
-const atEnd = computed(() => forecastAt(days.length - 1));
-const top = computed(() => Math.max(1, needed.value, ...forecast.value, ...begun.value.map(({ total }) => total)));
-const height = (value: number): string => `${(100 * value) / top.value}%`;
-const signed = (added: number): string => (added < 0 ? `−${count(-added)}` : `+${count(added)}`);
+const forecastAt = (index: number): number | undefined => forecast.value[index - daysSoFar.value.length];
+const finalForecast = computed(() => forecastAt(days.length - 1));
+
+const axisMax = computed(() =>
+  Math.max(1, needed.value, ...forecast.value, ...daysSoFar.value.map(({ total }) => total)),
+);
+const height = (value: number): string => `${(100 * value) / axisMax.value}%`;
+const formatChange = (added: number): string => (added < 0 ? `−${count(-added)}` : `+${count(added)}`);
 
 const pace = computed(() => {
-  const daysLeft = days.length - begun.value.length + 1;
+  const daysLeft = days.length - daysSoFar.value.length + 1;
   return today !== undefined && missing.value > 0
     ? neededEachDay(daysLeft, Math.ceil(missing.value / daysLeft))
     : undefined;
 });
 
-/** So many days have room for their figures on a laptop, and a third of them on a phone. */
-const LABELS = 18;
+/** The number of day labels that fit on a laptop screen. A phone fits a third as many. */
+const MAX_LABELS = 18;
 const WIDE_COLUMNS = 16;
+
 function labelClass(index: number): string {
-  const step = Math.ceil(days.length / LABELS);
-  // Counted from the latest day, so that it always has its figures.
-  const distance = Math.abs(begun.value.length - 1 - index);
+  const step = Math.ceil(days.length / MAX_LABELS);
+  // Count from the latest day, so that it is always labelled.
+  const distance = Math.abs(daysSoFar.value.length - 1 - index);
   if (distance % step !== 0) return 'unlabelled';
-  return days.length > LABELS / 3 && distance % (3 * step) !== 0 ? 'wide-only' : '';
+  return days.length > MAX_LABELS / 3 && distance % (3 * step) !== 0 ? 'wide-only' : '';
 }
+
 function labelOf(day: number, index: number): Said {
   if (day === today) return W.today;
   if (index === days.length - 1) return T.closes;
@@ -63,7 +71,7 @@ function labelOf(day: number, index: number): Said {
       <p class="end" aria-hidden="true">
         <span class="legend"><b class="added" />{{ say(T.added) }}</span>
         <span class="legend"><b class="before" />{{ say(T.before) }}</span>
-        <span v-if="atEnd !== undefined" class="legend"><b class="forecast" />{{ say(T.forecast) }}</span>
+        <span v-if="finalForecast !== undefined" class="legend"><b class="forecast" />{{ say(T.forecast) }}</span>
       </p>
     </header>
     <p class="row small">
@@ -76,23 +84,27 @@ function labelOf(day: number, index: number): Said {
         <div
           v-if="total === undefined || added === undefined"
           class="column"
-          :class="{ 'to-come': atEnd === undefined }"
+          :class="{ 'to-come': finalForecast === undefined }"
         >
-          <template v-if="atEnd !== undefined">
+          <template v-if="finalForecast !== undefined">
             <span class="total">{{ count(forecastAt(index) ?? 0) }}</span>
             <b class="forecast" :style="{ height: height(forecastAt(index) ?? 0) }" />
           </template>
         </div>
         <div v-else class="column">
-          <span class="total" :class="{ 'on-dark': added > 0 && total - added < top / 12 }">{{ count(total) }}</span>
+          <span class="total" :class="{ 'on-dark': added > 0 && total - added < axisMax / 12 }">{{
+            count(total)
+          }}</span>
           <b class="added" :style="{ height: height(Math.max(0, added)) }" />
           <b class="before" :style="{ height: height(total - Math.max(0, added)) }" />
         </div>
         <span :class="{ strong: day === today }">{{ say(labelOf(day, index)) }}</span>
-        <span v-if="added !== undefined">{{ signed(added) }}</span>
+        <span v-if="added !== undefined">{{ formatChange(added) }}</span>
       </div>
     </div>
-    <p v-if="atEnd !== undefined" class="soft small">{{ say(forecastSaid(PACE_DAYS, atEnd, needed - atEnd)) }}</p>
+    <p v-if="finalForecast !== undefined" class="soft small">{{
+      say(describeForecast(PACE_DAYS, finalForecast, needed - finalForecast))
+    }}</p>
     <div class="unseen">
       <table>
         <caption>{{ say(T.heading) }}</caption>
@@ -103,8 +115,9 @@ function labelOf(day: number, index: number): Said {
           ></thead
         >
         <tbody>
-          <tr v-for="{ day, total, added } in begun" :key="day"
-            ><th scope="row">{{ say(nameDay(day)) }}</th><td>{{ signed(added) }}</td><td>{{ count(total) }}</td></tr
+          <tr v-for="{ day, total, added } in daysSoFar" :key="day"
+            ><th scope="row">{{ say(nameDay(day)) }}</th><td>{{ formatChange(added) }}</td
+            ><td>{{ count(total) }}</td></tr
           >
         </tbody>
       </table>

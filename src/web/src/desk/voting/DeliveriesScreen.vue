@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 通知单送达: which slips are still to be delivered, and noting one that was. */
+/** Lists undelivered slips and records deliveries. */
 import { computed, reactive, ref, useTemplateRef } from 'vue';
 import { ask, asRefused, type RowOf, type Schema } from '../../base/asked.ts';
 import { room } from '../../base/figures.ts';
@@ -31,43 +31,48 @@ const isPaperOnly = computed(() => details.value?.paper_only === true);
 const stairs = ask(() => readSlips(community, poll));
 const slips = computed(() => (stairs.value ?? []).reduce((sum, stair) => sum + onPaper(stair), 0));
 const delivered = computed(() => (stairs.value ?? []).reduce((sum, { waiting }) => sum - waiting, slips.value));
+
 const place = usePlace();
 const hasEnded = computed(() => !['announced', 'open', 'closed'].includes(place.poll.value?.state ?? ''));
-const delivers = computed(
+const mayDeliver = computed(
   () =>
     !hasEnded.value &&
     !isPaperOnly.value &&
     rolesIn(place.community.value).some((role) => ['chair', 'member', 'teller', 'canvasser'].includes(role)),
 );
-const prints = computed(
+const mayPrint = computed(
   () =>
     ['announced', 'open'].includes(place.poll.value?.state ?? '') && rolesIn(place.community.value).includes('chair'),
 );
-const reminds = computed(() => place.poll.value?.state === 'open' && isInGroup(place.community.value));
+const mayRemind = computed(() => place.poll.value?.state === 'open' && isInGroup(place.community.value));
 
-const page = (query: ListQuery) =>
+const loadPage = (query: ListQuery) =>
   read(api.GET('/api/v1/communities/{community}/polls/{poll}/slips/deliveries/list', { params: { path, query } }));
-/** As 今天 counts them: a paper ballot or a public notice takes a slip's place. */
-const undelivered = ask(async () => (await page({ state: 'open', count: true })).count ?? 0);
+/** As on the Today screen, a home also counts as reached by a paper ballot or a public notice. */
+const undelivered = ask(async () => (await loadPage({ state: 'open', count: true })).count ?? 0);
 const states = computed(() => [
   { value: 'open', name: say(T.undelivered) },
   ...(isPaperOnly.value ? [] : [{ value: 'all', name: say(T.all) }]),
 ]);
 const stateOf = ({ state }: RowOf<'/api/v1/communities/{community}/polls/{poll}/slips/deliveries/list'>): string =>
   say(SLIPS[state]);
-/** Counts the changes, so that the list is read again after each. */
-const changes = ref(0);
+
+/** Incremented to reload the list. */
+const reloadCount = ref(0);
 const doors = useTemplateRef<{ reload(): Promise<void>; shows(flat: string): boolean }>('doors');
+
 async function refresh(): Promise<void> {
-  changes.value += 1;
+  reloadCount.value += 1;
   await Promise.all([stairs.again(), undelivered.again(), loadWork()]);
 }
 
-const [serial, how] = [ref(''), ref<Schema<'HandedHow'> | ''>('in_person')];
-const ways = computed(() =>
+const serial = ref('');
+const how = ref<Schema<'HandedHow'> | ''>('in_person');
+const deliveryMethods = computed(() =>
   (['in_person', 'household', 'letterbox', 'post'] as const).map((value) => ({ value, name: say(HANDED[value]) })),
 );
-async function takeBack(delivery: string): Promise<void> {
+
+async function undoDelivery(delivery: string): Promise<void> {
   await api.POST('/api/v1/communities/{community}/polls/{poll}/slips/deliveries/{delivery}/take-back', {
     params: { path: { ...path, delivery } },
     body: { because: 'other' },
@@ -75,26 +80,29 @@ async function takeBack(delivery: string): Promise<void> {
   await Promise.all([refresh(), doors.value?.reload()]);
 }
 
-/** Why each serial was refused, until it is recorded. */
-const missed = reactive(new Map<string, string>());
+/** The error message for each rejected serial. It is removed once the serial has been recorded. */
+const errorsBySerial = reactive(new Map<string, string>());
+
 async function send(body: { serial: string; how: Schema<'HandedHow'> }): Promise<void> {
   try {
     const params = { path, header: { 'Idempotency-Key': randomKey() } };
     const { id, address, name } = await read(
       api.POST('/api/v1/communities/{community}/polls/{poll}/slips/deliveries', { params, body }),
     );
-    missed.delete(body.serial);
-    tell(labelled(T.handed, `${say(room(address))} ${name}`), () => takeBack(id));
+
+    errorsBySerial.delete(body.serial);
+    tell(labelled(T.handed, `${say(room(address))} ${name}`), () => undoDelivery(id));
     void refresh();
-    // The doors are those of the whole estate, too many to read again for each slip of a stack.
+    // The door list covers the whole community, so reload it only if this flat is on screen.
     if (doors.value?.shows(room(address).zh)) void doors.value.reload();
   } catch (reason) {
     const { fields, message } = asRefused(reason);
     quiet();
-    missed.set(body.serial, fields[0]?.detail ?? message);
+    errorsBySerial.set(body.serial, fields[0]?.detail ?? message);
   }
 }
-/** A scanner is faster than the network, so the field is free at once, and the serials wait their turn. */
+
+/** A scanner is faster than the network, so the field is cleared immediately and the serials are queued. */
 let queue = Promise.resolve();
 function record(): void {
   const body = { serial: serial.value.trim(), how: how.value || 'in_person' } as const;
@@ -123,31 +131,35 @@ function record(): void {
         }}</p>
         <p v-if="hasEnded">{{ say(T.deliveriesEnded) }}</p>
         <p v-else-if="delivered < slips" class="hint">{{ say(T.notWhoVoted) }}</p>
-        <p v-if="reminds"
+        <p v-if="mayRemind"
           >{{ say(T.remindHow) }}
           <RouterLink :to="linkTo('turnout', community, poll)">{{ say(T.toStairs) }}</RouterLink></p
         >
-        <PrintLink v-if="prints" :community="community" :poll="poll" />
+        <PrintLink v-if="mayPrint" :community="community" :poll="poll" />
       </section>
-      <div class="grid" :class="{ halves: delivers }">
+      <div class="grid" :class="{ halves: mayDeliver }">
         <DoorsPart ref="doors" :community="community" :poll="poll" :has-ended="hasEnded" @changed="refresh" />
-        <form v-if="delivers" class="card" @submit.prevent="record">
+        <form v-if="mayDeliver" class="card" @submit.prevent="record">
           <h2>{{ say(T.byHand) }}</h2>
           <p>{{ say(T.endsCheck) }}</p>
           <TextField v-model="serial" :label="say(T.serial)" :hint="say(T.neverScan)" :most="16" />
-          <ChoiceField v-model="how" class="inline" :label="say(T.how)" :choices="ways" />
-          <div v-if="missed.size > 0" class="panel bad" role="alert">
+          <ChoiceField v-model="how" class="inline" :label="say(T.how)" :choices="deliveryMethods" />
+          <div v-if="errorsBySerial.size > 0" class="panel bad" role="alert">
             <p>✗ {{ say(T.missed) }}</p>
-            <p v-for="[ typed, why ] in missed" :key="typed"><strong>{{ typed }}</strong> {{ why }}</p>
-            <button type="button" class="small-button" @click="missed.clear()">{{ say(T.forgetMissed) }}</button>
+            <p v-for="[ rejectedSerial, error ] in errorsBySerial" :key="rejectedSerial"
+              ><strong>{{ rejectedSerial }}</strong> {{ error }}</p
+            >
+            <button type="button" class="small-button" @click="errorsBySerial.clear()">{{
+              say(T.forgetMissed)
+            }}</button>
           </div>
           <button type="submit" class="button main">{{ say(T.noteDelivery) }}</button>
         </form>
       </div>
       <ListFrame
-        :key="changes"
+        :key="reloadCount"
         v-slot="{ rows }"
-        :page="page"
+        :page="loadPage"
         :search="say(T.room)"
         :states="states"
         :sheet="{

@@ -1,8 +1,5 @@
 <script setup lang="ts">
-/**
- * The work at doors, seen from the desk: the way to the phone's page, sheets to print, and the doors that need
- * somebody.
- */
+/** Manages door-to-door visits: links to the canvassers' page, prints lists, and shows homes that need follow-up. */
 import { computed, ref, shallowRef } from 'vue';
 import { useRouter } from 'vue-router';
 import type { Said } from '../../audit/said.ts';
@@ -29,44 +26,49 @@ import { D, PHOTO_RULES, T, unreached } from './words.ts';
 
 const { community, poll } = defineProps<{
   community: string;
-  poll: string /** Whether only the records are left to look at. */;
+  poll: string;
+  /** Whether deliveries have ended, which makes the records read-only. */
   hasEnded: boolean;
 }>();
 const emit = defineEmits<{ changed: [] }>();
+
 const path = { community, poll };
-const asked = ask(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}/doors', { params: { path } })));
-const [place, router] = [usePlace(), useRouter()];
+const doorsQuery = ask(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}/doors', { params: { path } })));
+const place = usePlace();
+const router = useRouter();
 const roles = computed(() => rolesIn(place.community.value));
-const seesOwners = computed(() =>
+const mayViewOwners = computed(() =>
   roles.value.some((role) => ['chair', 'member', 'supervisor', 'canvasser'].includes(role)),
 );
 const address = `${location.origin}/doors`;
 
-/** The number of the chosen stair's first voter; 0 for all stairs. */
-const chosen = ref(0);
-const stairs = computed(() => groupByStair(asked.value?.doors ?? []));
-const stair = computed(() => stairs.value.find(([first]) => first.number === chosen.value));
+/** Identifies the selected stairwell by the number of its first voter. 0 selects all stairwells. */
+const selectedStair = ref(0);
+const stairs = computed(() => groupByStair(doorsQuery.value?.doors ?? []));
+const stair = computed(() => stairs.value.find(([first]) => first.number === selectedStair.value));
 const rows = computed(
-  () => stair.value?.filter(({ visits }) => visits.length > 0) ?? asked.value?.doors.filter(needsCare) ?? [],
+  () => stair.value?.filter(({ visits }) => visits.length > 0) ?? doorsQuery.value?.doors.filter(needsCare) ?? [],
 );
 defineExpose({
-  reload: () => asked.again(),
+  reload: () => doorsQuery.again(),
   shows: (flat: string): boolean => rows.value.some((door) => room(door).zh === flat),
 });
 
 const sheet = shallowRef<{ html: string; name: Said }>();
 const { sending, problem, send } = useForm();
-const show = (which: 'lists' | 'register'): Promise<void> =>
+
+const showSheet = (kind: 'lists' | 'register'): Promise<void> =>
   send(async () => {
     const query = stair.value ? { building: stair.value[0].building, stair: stair.value[0].stair } : {};
     const html = await read(
-      api.GET(`/api/v1/communities/{community}/polls/{poll}/doors/${which}`, {
+      api.GET(`/api/v1/communities/{community}/polls/{poll}/doors/${kind}`, {
         params: { path, query },
         parseAs: 'text',
       }),
     );
-    sheet.value = { html, name: D[which] };
+    sheet.value = { html, name: D[kind] };
   });
+
 const draftNotice = (): Promise<void> =>
   send(async () => {
     const { notice } = await read(
@@ -74,21 +76,24 @@ const draftNotice = (): Promise<void> =>
     );
     await router.push(linkTo(`notices/${notice}`, community, poll));
   });
-const setRule = (event: Event): Promise<void> =>
+
+const setPhotoRule = (event: Event): Promise<void> =>
   send(async () => {
     const body = { photo_rule: (event.target as HTMLSelectElement).value as Schema<'PhotoRule'> };
     await api.POST('/api/v1/communities/{community}/polls/{poll}/doors/photo-rule', { params: { path }, body });
-    await asked.again();
+    await doorsQuery.again();
     tell(D.ruleSet);
   });
+
 const withdraw = (visit: string): Promise<void> =>
   send(async () => {
     await api.POST('/api/v1/communities/{community}/polls/{poll}/visits/{visit}/take-back', {
       params: { path: { ...path, visit } },
     });
-    await asked.again();
+    await doorsQuery.again();
     emit('changed');
   });
+
 const savePhoto = (door: Door, visit: string): Promise<void> =>
   send(async () =>
     saveBytes(
@@ -99,7 +104,7 @@ const savePhoto = (door: Door, visit: string): Promise<void> =>
 </script>
 
 <template>
-  <AskedPart v-slot="{ value: { photo_rule: rule, unreachable } }" :asked="asked">
+  <AskedPart v-slot="{ value: { photo_rule: rule, unreachable } }" :asked="doorsQuery">
     <section class="card at-doors">
       <QrCode v-if="!hasEnded && hasPublicAddress()" :text="address" :label="address" />
       <h2>{{ say(D.heading) }}</h2>
@@ -107,13 +112,13 @@ const savePhoto = (door: Door, visit: string): Promise<void> =>
       <div v-if="!hasEnded && roles.includes('chair')" class="field">
         <label for="photo-rule">{{ say(D.rule) }}</label>
         <p class="hint">{{ say(D.ruleHint) }}</p>
-        <select id="photo-rule" :value="rule" @change="setRule">
+        <select id="photo-rule" :value="rule" @change="setPhotoRule">
           <option v-for="(name, value) in PHOTO_RULES" :key="value" :value="value">{{ say(name) }}</option>
         </select>
       </div>
       <div class="field">
         <label for="doors-stair">{{ say(D.which) }}</label>
-        <select id="doors-stair" v-model="chosen">
+        <select id="doors-stair" v-model="selectedStair">
           <option :value="0">{{ say(T.all) }}</option>
           <option v-for="[ first ] in stairs" :key="first.number" :value="first.number">{{
             say(nameStair(first))
@@ -121,8 +126,8 @@ const savePhoto = (door: Door, visit: string): Promise<void> =>
         </select>
       </div>
       <p class="actions">
-        <button type="button" class="button" :disabled="sending" @click="show('lists')">{{ say(D.lists) }}</button>
-        <button v-if="seesOwners" type="button" class="button" :disabled="sending" @click="show('register')">{{
+        <button type="button" class="button" :disabled="sending" @click="showSheet('lists')">{{ say(D.lists) }}</button>
+        <button v-if="mayViewOwners" type="button" class="button" :disabled="sending" @click="showSheet('register')">{{
           say(D.register)
         }}</button>
       </p>
@@ -144,7 +149,7 @@ const savePhoto = (door: Door, visit: string): Promise<void> =>
               <p v-for="visit in door.visits" :key="visit.id">
                 <VisitText :visit="visit" />
                 <button
-                  v-if="visit.has_photo && seesOwners"
+                  v-if="visit.has_photo && mayViewOwners"
                   type="button"
                   class="small-button"
                   :disabled="sending"

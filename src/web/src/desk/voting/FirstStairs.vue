@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Where to go first: the stairs whose missing votes help most. */
+/** Lists the stairwells to visit first, because their outstanding votes would raise turnout the most. */
 import { computed } from 'vue';
 import { area, count } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
@@ -8,22 +8,26 @@ import { sumOf, type OpenStair } from './gap.ts';
 import { enoughStairs, otherStairs, T } from './words.ts';
 
 const { ranked, enough } = defineProps<{
-  ranked: readonly OpenStair[] /** How many of them close the gap; 0 if there is none, or all do not. */;
+  ranked: readonly OpenStair[];
+  /** How many stairwells are needed to close the turnout gap. 0 if there is no gap or it cannot be closed. */
   enough: number;
 }>();
-const MOST_ROWS = 6;
-const stairs = computed(() => ranked.filter(({ open }) => open.people > 0).slice(0, enough || MOST_ROWS));
-/** One row sums up those for which there is no room. */
-const shown = computed(() => (stairs.value.length > MOST_ROWS ? stairs.value.slice(0, MOST_ROWS - 1) : stairs.value));
-const sums = computed(() => {
-  const others = stairs.value.slice(shown.value.length);
-  const sum = (some: readonly OpenStair[]) => sumOf(some.map(({ open }) => open));
+
+const MAX_ROWS = 6;
+const stairs = computed(() => ranked.filter(({ open }) => open.people > 0).slice(0, enough || MAX_ROWS));
+/** Stairwells that do not fit are combined into one summary row. */
+const visibleStairs = computed(() =>
+  stairs.value.length > MAX_ROWS ? stairs.value.slice(0, MAX_ROWS - 1) : stairs.value,
+);
+const summaryRows = computed(() => {
+  const others = stairs.value.slice(visibleStairs.value.length);
+  const sum = (group: readonly OpenStair[]) => sumOf(group.map(({ open }) => open));
   return [
     ...(others.length > 0 ? [{ name: otherStairs(others.length), ...sum(others) }] : []),
     { name: T.sum, ...sum(stairs.value) },
   ];
 });
-const hasCanvassers = computed(() => shown.value.some(({ canvassers }) => canvassers.length > 0));
+const hasCanvassers = computed(() => visibleStairs.value.some(({ canvassers }) => canvassers.length > 0));
 </script>
 
 <template>
@@ -40,13 +44,13 @@ const hasCanvassers = computed(() => shown.value.some(({ canvassers }) => canvas
         </tr>
       </thead>
       <tbody>
-        <tr v-for="stair in shown" :key="nameStair(stair).zh">
+        <tr v-for="stair in visibleStairs" :key="nameStair(stair).zh">
           <th scope="row">{{ say(nameStair(stair)) }}</th>
           <td v-if="hasCanvassers" class="minor soft" lang="zh-CN">{{ stair.canvassers.join('、') }}</td>
           <td class="number">{{ count(stair.open.people) }}</td>
           <td class="number">{{ say(area(stair.open.area)) }}</td>
         </tr>
-        <tr v-for="sum in sums" :key="sum.name.en" :class="{ sum: sum.name === T.sum }">
+        <tr v-for="sum in summaryRows" :key="sum.name.en" :class="{ sum: sum.name === T.sum }">
           <th scope="row">{{ say(sum.name) }}</th>
           <td v-if="hasCanvassers" class="minor" />
           <td class="number">{{ count(sum.people) }}</td>

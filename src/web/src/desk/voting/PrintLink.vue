@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** For the chair, where deliveries are noted: the way to print the slips, or who else prints them. */
+/** Links to the slip printing screen, or explains that the credential authority prints the slips. */
 import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import { api, read } from '../client.ts';
@@ -7,7 +7,7 @@ import { linkTo } from '../link.ts';
 import { S, T } from '../opening/words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
-const maker = ask(async () => {
+const issuer = ask(async () => {
   const voters = await read(
     api.GET('/api/v1/communities/{community}/polls/{poll}/voters', { params: { path: { community, poll } } }),
   );
@@ -16,7 +16,7 @@ const maker = ask(async () => {
 </script>
 
 <template>
-  <p v-if="maker.value === 'authority'">{{ say(T.authorityPrints) }}</p>
+  <p v-if="issuer.value === 'authority'">{{ say(T.authorityPrints) }}</p>
   <p v-else
     ><RouterLink class="button" :to="linkTo('opening/slips', community, poll)">{{ say(S.heading) }}</RouterLink></p
   >

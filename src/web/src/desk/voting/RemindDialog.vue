@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Reminds the owners of one stair who have not voted. */
+/** Sends an SMS reminder to the owners in one stairwell who have not voted. */
 import { MessageSquareText } from 'lucide';
 import { ref } from 'vue';
 import { people } from '../../base/figures.ts';
@@ -22,13 +22,14 @@ const { community, poll, stairs, suggested } = defineProps<{
   suggested: OpenStair;
 }>();
 const emit = defineEmits<{ close: []; done: [] }>();
-const chosen = ref(
+const selectedIndex = ref(
   stairs.findIndex(({ building, stair }) => building === suggested.building && stair === suggested.stair),
 );
+
 const { sending, problem, send } = useForm();
 const remind = (): Promise<void> =>
   send(async () => {
-    const { building, stair } = stairs[chosen.value] ?? suggested;
+    const { building, stair } = stairs[selectedIndex.value] ?? suggested;
     await api.POST('/api/v1/communities/{community}/polls/{poll}/reminders', {
       params: { path: { community, poll } },
       body: { building, stair },
@@ -44,7 +45,7 @@ const remind = (): Promise<void> =>
     <form v-if="sendsNotices()" @submit.prevent="remind">
       <div class="field">
         <label for="remind-stair">{{ say(T.whichStair) }}</label>
-        <select id="remind-stair" v-model="chosen">
+        <select id="remind-stair" v-model="selectedIndex">
           <option v-for="(stair, index) in stairs" :key="index" :value="index">{{
             say(labelled(nameStair(stair), T.notVoted(people(stair.open.people))))
           }}</option>

@@ -1,24 +1,24 @@
 <script setup lang="ts">
-/**
- * A roof for each building and a cell for each stair, which says how many have not voted. The table of all stairs says
- * the same.
- */
+/** A heat map of outstanding votes, with one cell per stairwell. Screen readers use the stairwell table instead. */
 import { computed } from 'vue';
 import { people } from '../../base/figures.ts';
 import { langOf, say } from '../../base/lang.ts';
 import { labelled, nameBuilding, nameStair } from '../words.ts';
 import type { OpenStair } from './gap.ts';
 import { listLevels } from './heat.ts';
-import { MAP as T, mapSummary, peopleFromTo, stairNamed } from './words.ts';
+import { MAP as T, mapSummary, describeRange, stairNamed } from './words.ts';
 
 const { stairs, first } = defineProps<{
-  /** In the order in which people walk. */ stairs: readonly OpenStair[];
+  /** Sorted by building and stairwell. */
+  stairs: readonly OpenStair[];
+  /** The stairwells to visit first. */
   first: readonly OpenStair[];
 }>();
+
 const levels = computed(() => listLevels(stairs.reduce((most, { open }) => Math.max(most, open.people), 0)));
-const heatOf = ({ open }: OpenStair): string =>
+const heatClass = ({ open }: OpenStair): string =>
   `heat-${levels.value.find(({ most }) => open.people <= most)?.heat ?? 0}`;
-const isFirst = (stair: OpenStair): boolean =>
+const isPriority = (stair: OpenStair): boolean =>
   first.some((one) => one.building === stair.building && one.stair === stair.stair);
 
 const buildings = computed(() => {
@@ -26,11 +26,12 @@ const buildings = computed(() => {
   for (const stair of stairs) byName.set(stair.building, [...(byName.get(stair.building) ?? []), stair]);
   return [...byName].map(([name, cells]) => ({ name: nameBuilding(name), cells }));
 });
-/** Up to so many stairs are drawn large, each with its name. */
-const FEW = 12;
-/** From so many on they are drawn small. */
-const MANY = 120;
-const cellsInColumn = computed(() => (stairs.length < MANY ? 3 : 4));
+
+/** With up to this many stairwells, the cells are large and labelled. */
+const MAX_LARGE_CELLS = 12;
+/** With at least this many stairwells, the cells are small. */
+const MIN_SMALL_CELLS = 120;
+const cellsInColumn = computed(() => (stairs.length < MIN_SMALL_CELLS ? 3 : 4));
 const span = (cells: number): string => `span ${Math.min(3, Math.ceil(cells / cellsInColumn.value))}`;
 </script>
 
@@ -40,23 +41,27 @@ const span = (cells: number): string => `span ${Math.min(3, Math.ceil(cells / ce
       <h2>{{ say(T.heading) }}</h2>
       <p v-if="stairs.length > 1" class="end" aria-hidden="true">
         <span v-for="{ heat, least, most } in levels" :key="heat" class="legend"
-          ><b :class="`heat-${heat}`" />{{ say(peopleFromTo(least, most)) }}</span
+          ><b :class="`heat-${heat}`" />{{ say(describeRange(least, most)) }}</span
         >
         <span v-if="first.length > 0" class="legend"><b class="picked" />{{ say(T.first) }}</span>
       </p>
     </header>
-    <div class="stair-map" :class="{ few: stairs.length <= FEW, many: stairs.length >= MANY }" aria-hidden="true">
+    <div
+      class="stair-map"
+      :class="{ few: stairs.length <= MAX_LARGE_CELLS, many: stairs.length >= MIN_SMALL_CELLS }"
+      aria-hidden="true"
+    >
       <div v-for="{ name, cells } in buildings" :key="name.zh" :style="{ gridColumn: span(cells.length) }">
         <p class="roof" :lang="langOf(name)">{{ say(T.roof(name)) }}</p>
         <div class="stairs">
           <span
             v-for="cell in cells"
             :key="cell.stair"
-            :class="[heatOf(cell), { picked: isFirst(cell) }]"
+            :class="[heatClass(cell), { picked: isPriority(cell) }]"
             :title="say(labelled(nameStair(cell), people(cell.open.people)))"
           >
             {{ cell.open.people
-            }}<small v-if="stairs.length <= FEW && cell.stair">{{ say(stairNamed(cell.stair)) }}</small>
+            }}<small v-if="stairs.length <= MAX_LARGE_CELLS && cell.stair">{{ say(stairNamed(cell.stair)) }}</small>
           </span>
         </div>
       </div>

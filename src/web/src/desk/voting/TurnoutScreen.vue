@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 投票情况: turnout by day, what is missing in people and area, where to go tonight, reminders, and the extension. */
+/** Shows daily turnout, the shortfall and the stairwells to visit. The chair can send reminders or extend voting. */
 import { CalendarPlus, DoorOpen, Download, MessageSquareText, RefreshCw, Table2 } from 'lucide';
 import { computed, ref, shallowRef } from 'vue';
 import { useRoute } from 'vue-router';
@@ -38,13 +38,15 @@ import { endsAt, requestedReminders, T } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const params = { path: { community, poll } };
-const asked = ask(async () => {
+const turnoutQuery = ask(async () => {
   const [progress, stairs] = await Promise.all([readProgress(community, poll), readTurnout(community, poll)]);
   if (stairs.length === 0) return null;
+
   const [reminders, byDay] = await Promise.all([
     read(api.GET('/api/v1/communities/{community}/polls/{poll}/reminders', { params })),
     read(api.GET('/api/v1/communities/{community}/polls/{poll}/turnout/days', { params })),
   ]);
+
   const { voting } = progress.road;
   const gap = voting ? subtract(voting.needed, voting.took_part) : { people: 0, area: 0 };
   const closes = closeOf(progress.poll);
@@ -53,6 +55,7 @@ const asked = ask(async () => {
     entitled: byDay.entitled,
     took_part: byDay.days[byDay.days.length - 1]?.took_part ?? { people: 0, area: 0 },
   };
+
   return {
     progress,
     turnout,
@@ -64,12 +67,13 @@ const asked = ask(async () => {
     ...rankStairs(stairs, gap),
   };
 });
+
 const place = usePlace();
 const roles = computed(() => rolesIn(place.community.value));
-const isOpen = computed(() => asked.value?.progress.road.state === 'open');
-const leads = computed(() => roles.value.includes('chair'));
-/** A canvasser is told only about their own buildings. */
-const seesPart = computed(
+const isOpen = computed(() => turnoutQuery.value?.progress.road.state === 'open');
+const isChair = computed(() => roles.value.includes('chair'));
+/** Canvassers see figures only for their own buildings. */
+const seesOnlyOwnBuildings = computed(
   () => !roles.value.some((role) => ['chair', 'member', 'supervisor', 'teller'].includes(role)),
 );
 
@@ -77,33 +81,38 @@ const { sending, problem, send } = useForm();
 const save = (): Promise<void> =>
   send(() => saveSheet(`/api/v1/communities/${community}/polls/${poll}/turnout`, say(T.turnout)));
 
-// A task's link opens the dialog.
-const extending = ref('extend' in useRoute().query);
-/** The stair to be reminded, while its dialog is open. */
-const toRemind = shallowRef<OpenStair>();
-const firstOpen = computed(() => asked.value?.ranked.find(({ open }) => open.people > 0));
+// A task can link here with `?extend` to open the dialog.
+const isExtending = ref('extend' in useRoute().query);
+/** The stairwell whose reminder dialog is open. */
+const stairToRemind = shallowRef<OpenStair>();
+const topPriorityStair = computed(() => turnoutQuery.value?.ranked.find(({ open }) => open.people > 0));
+
 function lastReminder({ building, stair }: OpenStair): string {
-  const last = asked.value?.reminders.stairs.filter((own) => own.building === building && own.stair === stair).pop();
+  const last = turnoutQuery.value?.reminders.stairs
+    .filter((reminder) => reminder.building === building && reminder.stair === stair)
+    .pop();
   return last ? say(moment(last.at)) : '';
 }
+
 async function refresh(): Promise<void> {
-  [extending.value, toRemind.value] = [false, undefined];
-  await Promise.all([asked.again(), loadWork()]);
+  isExtending.value = false;
+  stairToRemind.value = undefined;
+  await Promise.all([turnoutQuery.again(), loadWork()]);
 }
 </script>
 
 <template>
   <h1 class="unseen">{{ say(T.turnout) }}</h1>
-  <AskedPart v-slot="{ value }" :asked="asked">
+  <AskedPart v-slot="{ value }" :asked="turnoutQuery">
     <p v-if="!value" class="empty">{{ say(T.when) }}</p>
     <template v-else>
       <PageActions>
         <GroupPostButton v-if="isOpen" :post="writePollPost(value.progress)" />
         <button
-          v-if="leads && value.progress.road.voting?.extend_until"
+          v-if="isChair && value.progress.road.voting?.extend_until"
           type="button"
           class="button"
-          @click="extending = true"
+          @click="isExtending = true"
           ><AppIcon :icon="CalendarPlus" />{{ say(T.extend) }}</button
         >
         <button v-if="isOpen" type="button" class="button" @click="refresh"
@@ -114,7 +123,7 @@ async function refresh(): Promise<void> {
         >
       </PageActions>
       <FormProblem :problem="problem" />
-      <p v-if="seesPart" class="panel">{{ say(isOpen ? T.ownBuildingsButGap : T.ownBuildings) }}</p>
+      <p v-if="seesOnlyOwnBuildings" class="panel">{{ say(isOpen ? T.ownBuildingsButGap : T.ownBuildings) }}</p>
       <div class="grid turnout">
         <DayChart
           :days="value.days"
@@ -130,18 +139,18 @@ async function refresh(): Promise<void> {
         </section>
         <StairMap :stairs="value.stairs" :first="value.ranked.slice(0, value.enough)" />
         <FirstStairs :ranked="value.ranked" :enough="value.enough">
-          <template v-if="isOpen && firstOpen">
+          <template v-if="isOpen && topPriorityStair">
             <RouterLink class="button main" :to="linkTo('deliveries', community, poll)"
               ><AppIcon :icon="DoorOpen" />{{ say(T.visit) }}</RouterLink
             >
-            <button v-if="leads && hasSms()" type="button" class="button" @click="toRemind = firstOpen"
+            <button v-if="isChair && hasSms()" type="button" class="button" @click="stairToRemind = topPriorityStair"
               ><AppIcon :icon="MessageSquareText" />{{ say(T.remind) }}</button
             >
           </template>
         </FirstStairs>
       </div>
       <SecrecyNote
-        v-if="isOpen && !seesPart"
+        v-if="isOpen && !seesOnlyOwnBuildings"
         :key="value.turnout.took_part.people"
         :community="community"
         :poll="poll"
@@ -177,10 +186,10 @@ async function refresh(): Promise<void> {
                 <td v-if="!value.progress.poll.paper_only" class="number minor">{{ stair.handed_over }}</td>
                 <td>
                   <button
-                    v-if="leads && hasSms() && isOpen && stair.open.people > 0"
+                    v-if="isChair && hasSms() && isOpen && stair.open.people > 0"
                     type="button"
                     class="small-button"
-                    @click="toRemind = stair"
+                    @click="stairToRemind = stair"
                     >{{
                       say(T.remind)
                     }}</button
@@ -191,21 +200,21 @@ async function refresh(): Promise<void> {
             </tbody>
           </table>
         </div>
-        <p v-if="leads"><RouterLink :to="linkTo('messages', community)">{{ say(T.messages) }}</RouterLink></p>
+        <p v-if="isChair"><RouterLink :to="linkTo('messages', community)">{{ say(T.messages) }}</RouterLink></p>
       </FoldPart>
       <ExtendDialog
-        v-if="extending && leads && value.progress.road.voting?.extend_until"
+        v-if="isExtending && isChair && value.progress.road.voting?.extend_until"
         :progress="value.progress"
-        @close="extending = false"
+        @close="isExtending = false"
         @done="refresh"
       />
       <RemindDialog
-        v-if="toRemind"
+        v-if="stairToRemind"
         :community="community"
         :poll="poll"
         :stairs="value.ranked.filter(({ open }) => open.people > 0)"
-        :suggested="toRemind"
-        @close="toRemind = undefined"
+        :suggested="stairToRemind"
+        @close="stairToRemind = undefined"
         @done="refresh"
       />
     </template>

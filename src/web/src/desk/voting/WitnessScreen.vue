@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 当面核验: a teller or canvasser compares an owner's document with the name on the roll. */
+/** Lets a teller or canvasser check an owner's ID document against the name on the roll. */
 import { computed, nextTick, ref, shallowRef, useTemplateRef } from 'vue';
 import type { Schema } from '../../base/asked.ts';
 import { room } from '../../base/figures.ts';
@@ -21,7 +21,7 @@ const serial = ref('');
 const pairing = ref('');
 const entered = computed(() => ({ serial: serial.value, pairing: pairing.value.normalize('NFKC').trim() }));
 
-/** The voter on the screen, with the numbers that found them. */
+/** The voter being checked, with the serial and pairing code used to look them up. */
 const found = shallowRef<{ voter: Schema<'ExpectedVoter'>; body: Schema<'Attestation'> }>();
 const heading = useTemplateRef<HTMLElement>('heading');
 const { sending, problem, wrong, clear, key, send } = useForm();
@@ -36,7 +36,7 @@ const lookUp = (): Promise<void> =>
     );
     found.value = { voter, body };
 
-    // The button gets no focus, so that a second Enter confirms nobody unseen.
+    // Focus the heading instead of the button, so that pressing Enter twice cannot confirm a voter unchecked.
     await nextTick();
     heading.value?.focus();
   });

@@ -1,7 +1,4 @@
-/**
- * The colours of the map of stairs. They follow the estate's own numbers, because a stair may have ten flats or two
- * hundred.
- */
+/** The heat map's colour scale. It is relative to the community, because a stairwell can have 10 flats or 200. */
 
 export interface Level {
   /** From 0, the coolest, to 3. */
@@ -10,11 +7,11 @@ export interface Level {
   readonly most: number;
 }
 
-const TENTHS = [3, 5, 7, 10];
+const UPPER_BOUNDS_IN_TENTHS = [3, 5, 7, 10];
 
-/** Up to four ranges from nobody to the greatest number of people who have not voted in one stair. */
+/** Splits the range from 0 to `greatest` outstanding votes into at most four colour levels. */
 export function listLevels(greatest: number): Level[] {
-  const bounds = TENTHS.map((tenths) => Math.floor((greatest * tenths) / 10));
+  const bounds = UPPER_BOUNDS_IN_TENTHS.map((tenths) => Math.floor((greatest * tenths) / 10));
   return bounds
     .map((most, heat) => ({ heat, least: (bounds[heat - 1] ?? -1) + 1, most }))
     .filter(({ least, most }) => least <= most);

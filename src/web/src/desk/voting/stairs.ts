@@ -1,9 +1,9 @@
-/** Turnout and slips by stair. */
+/** Loads turnout and slip counts by stairwell. */
 import { asRefused, type Schema } from '../../base/asked.ts';
 import { api, read } from '../client.ts';
 import { readStairs } from '../opening/steps.ts';
 
-/** In the order in which people walk; none before the voting. */
+/** Loads turnout sorted by building and stairwell. Returns an empty list before voting opens. */
 export async function readTurnout(community: string, poll: string): Promise<Schema<'OfStair'>[]> {
   try {
     const { stairs } = await read(
@@ -18,7 +18,7 @@ export async function readTurnout(community: string, poll: string): Promise<Sche
   }
 }
 
-/** The slips of each stair, which are there before the voting begins; none before the voters are frozen. */
+/** Loads the slip counts of each stairwell. Returns an empty list until the voters are locked. */
 export async function readSlips(community: string, poll: string): Promise<readonly Schema<'SlipsOfStair'>[]> {
   try {
     return await readStairs(community, poll);

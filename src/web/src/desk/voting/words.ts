@@ -11,18 +11,18 @@ export const T = {
   ),
   deliveriesWhen: said(
     '投票通知单做好以后，在这里登记送达。',
-    'Once the slips are made, their delivery is noted here.',
+    'You can record deliveries here once the slips are ready.',
   ),
   endsCheck: said(
     '您当面核验过的业主，请让别人去送。您送了，他就要重新核验。',
-    'Let a colleague deliver to owners whom you checked, or they will need a new check.',
+    'If you checked an owner’s ID, ask a colleague to deliver their slip. Otherwise the ID check must be repeated.',
   ),
   neverScan: said(
     '填 8 位编号，或者用扫码枪扫存根上的小码。不要扫大码：那是业主投票用的。',
     'Type the 8 characters, or scan the small code on the stub. Never scan the large code: the owner votes with it.',
   ),
-  byHand: said('在这里登记一张投票通知单', 'Record a slip'),
-  how: said('怎么送到的', 'How'),
+  byHand: said('在这里登记一张投票通知单', 'Record a delivery'),
+  how: said('怎么送到的', 'Delivery method'),
   noteDelivery: said('记下已送达', 'Record the delivery'),
   undelivered: said('没有送达记录的', 'no delivery on record'),
   reachedOtherwise: said(
@@ -35,20 +35,20 @@ export const T = {
   ),
   deliveriesEnded: said(
     '计票已经完成，送达不能再补登。有签收存根的请留好，备案时向街道说明。',
-    'The count is done, and no delivery can be added. Keep the signed stubs, and explain it to the office.',
+    'Deliveries cannot be added after the count. Keep any signed stubs and tell the subdistrict office when you file.',
   ),
   all: said('全部', 'all'),
-  room: said('房号', 'Room'),
+  room: said('房号', 'Flat'),
   owner: said('业主', 'Owner'),
-  state: said('情况', 'State'),
+  state: said('情况', 'Status'),
 
   turnout: said('投票情况', 'Turnout'),
   when: said(
     '投票开始以后，这里显示还差多少、该去哪个单元。',
-    'Once voting has begun, this shows what is missing and which stairwells to visit.',
+    'Once voting begins, this page shows how many more votes you need and which stairwells to visit.',
   ),
   byStair: said('全部单元的数字', 'Figures for all stairwells'),
-  gap: said('离三分之二还差多少', 'How far from two thirds'),
+  gap: said('离三分之二还差多少', 'Progress towards two thirds'),
   tookPart: said('参与表决', 'Turnout'),
   ownBuildings: said('这里只有您负责的楼栋。', 'Only your own buildings are shown.'),
   ownBuildingsButGap: said(
@@ -60,10 +60,10 @@ export const T = {
   canvasser: said('谁上门', 'Canvasser'),
   open: said('未投', 'Left'),
   area: said('面积', 'Area'),
-  sum: said('合计', 'In all'),
+  sum: said('合计', 'Total'),
   remindHow: said(
     '上门提醒投票：系统不显示哪一户没投，请到没投的人多的单元挨户提醒。要纸质选票的，请计票人印给他。',
-    'To remind owners: no screen shows which home has not voted, so visit every door of the stairwells where most are missing. Tellers print paper ballots.',
+    'You cannot see which homes have voted, so visit every home in the stairwells with the most outstanding votes. Tellers can print paper ballots on request.',
   ),
   toStairs: said('看哪些单元人多', 'See those stairwells'),
   forgetMissed: said('知道了', 'Dismiss'),
@@ -72,23 +72,23 @@ export const T = {
     'These were not recorded. Check each serial and enter it again:',
   ),
   visit: said('安排上门', 'Arrange visits'),
-  whichStair: said('提醒哪个单元', 'Which stairwell'),
+  whichStair: said('提醒哪个单元', 'Stairwell to remind'),
   notVoted: (who: Said) => said(`${who.zh}未投`, `${who.en} left`),
   stair: said('单元', 'Stairwell'),
   voted: said('已投', 'Voted'),
   openPeople: said('未投人数', 'People left'),
   openArea: said('未投面积', 'Area left'),
   handed: said('通知单已送达', 'Slips delivered'),
-  first: said('先去', 'go first'),
+  first: said('先去', 'visit first'),
   reminder: said('催票', 'Reminder'),
   remind: said('短信提醒', 'Remind by SMS'),
   remindNote: said(
     '只发给这个单元还没有投、留了手机号的业主，您看不到是谁。三天最多一次；晚上 9 点以后的，早上 8 点发。',
-    'It goes to the owners of this stairwell who have a mobile number and have not voted; you do not see who. At most every three days, and not between 21:00 and 08:00.',
+    'The reminder goes to owners in this stairwell who have a mobile number and have not voted. You cannot see who they are. You can send one every three days. Messages are held between 21:00 and 08:00.',
   ),
   remindInstead: said(
     '发不了提醒；请张贴投票提醒，或请人上门。',
-    'No reminder can be sent; put up a notice, or ask the canvassers to visit.',
+    'Reminders cannot be sent. Post a notice or ask the canvassers to visit.',
   ),
   remindNow: said('发送', 'Send'),
   reminded: said('提醒已经安排发送。', 'The reminders are queued.'),
@@ -98,8 +98,8 @@ export const T = {
     '只能延长一次，不能撤回，所有人都看得到。延长以后请贴出公告。',
     'You can extend only once. This is public and cannot be undone. Post a notice afterwards.',
   ),
-  newEnd: said('新的截止时间', 'New end'),
-  extended: said('已经延长。', 'Voting is extended.'),
+  newEnd: said('新的截止时间', 'New closing time'),
+  extended: said('已经延长。', 'Voting has been extended.'),
 
   witness: said('当面核验', 'Confirm a voter'),
   onlyThisVote: said('业主的手机上是两个号码？', 'Does the phone show two numbers instead?'),
@@ -116,11 +116,11 @@ export const T = {
   representative: said('表决代表', 'Voting representative'),
   notTheOwner: said('不是本人，返回', 'Not the owner: go back'),
   serial: said('通知单编号', 'Slip number'),
-  pairing: said('确认码', 'Four digits'),
-  confirm: said('证件看过了，确认是本人', 'I saw the document: confirm'),
+  pairing: said('确认码', 'Four-digit code'),
+  confirm: said('证件看过了，确认是本人', 'Confirm that I checked their ID'),
   confirmed: said(
     '已确认，业主的手机会自动继续。请不要看业主怎么选。',
-    'Confirmed; the owner’s phone continues automatically. Please do not watch them choose.',
+    'Confirmed. The owner’s phone will continue automatically. Please do not watch them vote.',
   ),
 };
 
@@ -136,35 +136,35 @@ export const CHART = {
 };
 export const neededEachDay = (days: number, people: number): Said =>
   days === 1
-    ? said(`最后一天，还要 ${people} 人`, `The last day: ${people} more are needed`)
+    ? said(`最后一天，还要 ${people} 人`, `Last day: ${people} more needed`)
     : said(
         `连今天还有 ${days} 天，平均每天要 ${people} 人`,
         `${days} days left, including today: ${people} needed per day`,
       );
 
-export function forecastSaid(days: number, people: number, missing: number): Said {
+export function describeForecast(days: number, people: number, missing: number): Said {
   const gap = missing > 0 ? said(`，仍少 ${missing} 人`, `, still ${missing} short`) : said('', '');
   return said(
     `照前 ${days} 天的速度，到截止时约 ${people} 人${gap.zh}。这只是推算，也没有算面积。`,
-    `At the pace of the last ${days} days: about ${people} at the end${gap.en}. This is only an estimate, and leaves out the area.`,
+    `At the pace of the last ${days} days, about ${people} will vote${gap.en}. This is only an estimate and does not consider area.`,
   );
 }
 
 export const MAP = {
-  heading: said('各单元还有几人没投', 'Not voted, by stairwell'),
+  heading: said('各单元还有几人没投', 'Outstanding votes by stairwell'),
   first: T.first,
-  /** A roof has no room for the English word. */
+  /** Drops the English word "building", which does not fit in the map's labels. */
   roof: ({ zh, en }: Said): Said => said(zh, en.replace(/^building /, '')),
 };
-export const peopleFromTo = (least: number, most: number): Said => {
-  const range = least === most ? `${least}` : `${least}–${most}`;
+export const describeRange = (min: number, max: number): Said => {
+  const range = min === max ? `${min}` : `${min}–${max}`;
   return said(`${range} 人`, `${range} left`);
 };
 export const stairNamed = (stair: string): Said => said(`${stair}单元`, `stairwell ${stair}`);
 export const mapSummary = (stairs: number, people: number): Said =>
   said(
     `一格是一个单元。${stairs} 个单元共 ${people} 人未投；不显示是哪一户。`,
-    `Each cell is one stairwell. Stairwells: ${stairs}; not voted: ${people}. Who they are is not shown.`,
+    `Each cell is one stairwell (${stairs} in total). Outstanding votes: ${people}. Individual homes are not shown.`,
   );
 
 export const endsAt = (end: Said): Said => said(`${end.zh} 截止`, `ends ${end.en}`);
@@ -176,20 +176,20 @@ export const otherStairs = (stairs: number): Said => said(`另 ${stairs} 个单�
 export const requestedReminders = (people: number): Said =>
   said(
     `${people} 位业主要了提醒，截止前自动发。`,
-    `Owners who asked for a reminder (${people}) get it before the end.`,
+    `Owners who asked for a reminder (${people}) will get one before voting closes.`,
   );
 
 export const D = {
-  heading: said('上门', 'At the doors'),
+  heading: said('上门', 'Door-to-door visits'),
   how: saidIf(
     hasPublicAddress,
     said(
       '上门的人用手机记，楼道里没有信号也行。出门前先在有网的地方打开一次。',
-      'Canvassers note visits on their phones, even without a signal. Open the page once before leaving.',
+      'Canvassers record visits on their phones, even without a signal. Open the page once before setting out.',
     ),
     said(
       '上门时记在纸上，回来在这台电脑上录入。',
-      'Take notes on paper at the doors, and enter them on this computer afterwards.',
+      'Take notes on paper during your visits, and enter them on this computer afterwards.',
     ),
   ),
   open: said('打开“我的楼栋”', 'Open “My stairwells”'),
@@ -197,27 +197,27 @@ export const D = {
   ruleHint: said('议事规则或街道有要求的才改。', 'Change this only if your rules or the office ask for them.'),
   ruleSet: said('已保存。手机下次联网后生效。', 'Saved. Phones update when they next connect.'),
   which: said('查看和打印哪个单元', 'Stairwell to show and print'),
-  lists: said('上门名单', 'Lists by stairwell'),
-  register: said('送达登记表', 'Register of deliveries'),
+  lists: said('上门名单', 'Visit lists (in Chinese)'),
+  register: said('送达登记表', 'Delivery register (in Chinese)'),
   notice: said('起草送达公告', 'Draft the public notice'),
   care: said('要处理的', 'To follow up'),
   paperWay: said(
     '要纸质选票的：由计票人在“印发纸质选票”里印好，送到业主手里，再在“收票台”登记为“交给业主的票”。',
-    'For a paper ballot, a teller prints it under “Print paper ballots”, has it brought to the owner, and records that at the envelope desk.',
+    'If an owner wants a paper ballot, a teller prints it under “Print paper ballots”, has it delivered, and records the hand-over at the envelope desk.',
   ),
   visits: said('上门记录', 'Visits'),
   photo: said('照片', 'Photo'),
-  wrong: said('这条记错了', 'This one is wrong'),
+  wrong: said('这条记错了', 'Mark as wrong'),
 };
 export const PHOTO_RULES = {
-  never: said('不要求', 'No'),
-  unsigned: said('没有人签字时要拍', 'Where nobody signs'),
-  always: said('每一户都要拍', 'At every door'),
+  never: said('不要求', 'Not required'),
+  unsigned: said('没有人签字时要拍', 'Required if nobody signs'),
+  always: said('每一户都要拍', 'Always required'),
 };
 export const unreached = (doors: number): Said =>
   said(
     `有 ${doors} 户没能送到。再去还是送不到的，要在小区里公告。`,
-    `Not reached: ${doors}. If another visit fails too, a public notice has to name them.`,
+    `Homes not reached: ${doors}. If another visit fails, list them in a public notice.`,
   );
 
 export const describeUndelivered = (homes: number): Said =>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The owners with one name, and the question whether they are the same person. */
+/** Shows the owners who share a name and asks whether they are the same person. */
 import { computed } from 'vue';
 import type { Schema } from '../../../base/asked.ts';
 import { room } from '../../../base/figures.ts';

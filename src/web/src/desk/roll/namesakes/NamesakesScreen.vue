@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 同名业主: asks whether owners with the same name and no ID number are one person. */
+/** Asks whether owners with the same name and no ID number are the same person. */
 import { computed, reactive, ref } from 'vue';
 import type { Said } from '../../../audit/said.ts';
 import { ask, orNone } from '../../../base/asked.ts';
@@ -24,7 +24,7 @@ import {
 import { chooseRest, T } from './words.ts';
 
 const PAGE_SIZE = 20;
-/** With fewer questions, each one deserves its own answer. */
+/** The button that answers all remaining questions appears only when at least this many are left. */
 const MIN_FOR_SHORTCUT = 10;
 
 const { community } = defineProps<{ community: string }>();
@@ -34,8 +34,8 @@ const hasFrozenPoll = computed(() =>
   place.community.value?.polls.some(({ state }) => state === 'announced' || state === 'open'),
 );
 
-const asked = ask(async () => ({ roll: await orNone(loadQuestions(community)) }));
-const questions = computed(() => asked.value?.roll?.items ?? []);
+const rollQuery = ask(async () => ({ roll: await orNone(loadQuestions(community)) }));
+const questions = computed(() => rollQuery.value?.roll?.items ?? []);
 const unanswered = computed(() => questions.value.filter((question) => !question.is_answered));
 const shownCount = ref(PAGE_SIZE);
 
@@ -43,17 +43,19 @@ const choices = reactive(new Map<string, Choice>());
 const answers = computed(() =>
   [...choices].filter(([, choice]) => isComplete(choice)).map(([id, choice]) => toAnswer(id, choice)),
 );
-const rest = computed(() => unanswered.value.filter((question) => !sharesPhone(question) && !choices.has(question.id)));
+const remainingQuestions = computed(() =>
+  unanswered.value.filter((question) => !sharesPhone(question) && !choices.has(question.id)),
+);
 
 function chooseDifferentForRest(): void {
-  for (const question of rest.value) choices.set(question.id, createChoice(question, 'different'));
+  for (const question of remainingQuestions.value) choices.set(question.id, createChoice(question, 'different'));
 }
 
-/** Keeps the choices whose question is still exactly the same. */
+/** Reloads the questions and discards the unsaved answers to any that have changed. */
 async function reload(): Promise<void> {
   const serialize = () => new Map(questions.value.map((question) => [question.id, JSON.stringify(question)]));
   const before = serialize();
-  await asked.again();
+  await rollQuery.again();
 
   const after = serialize();
   for (const id of choices.keys()) {
@@ -65,7 +67,7 @@ const { sending, problem, send } = useForm();
 const save = (all: readonly Answer[], message: Said): Promise<void> =>
   send(async () => {
     try {
-      await saveAnswers(community, asked.value?.roll?.base ?? '', all);
+      await saveAnswers(community, rollQuery.value?.roll?.base ?? '', all);
     } finally {
       // Even after an error, a colleague or an earlier batch may have changed the roll.
       await reload();
@@ -78,7 +80,7 @@ const save = (all: readonly Answer[], message: Said): Promise<void> =>
 <template>
   <h1 class="unseen">{{ say(T.heading) }}</h1>
   <RollTabs :community="community" />
-  <AskedPart v-slot="{ value: { roll } }" :asked="asked">
+  <AskedPart v-slot="{ value: { roll } }" :asked="rollQuery">
     <NoRoll v-if="!roll" :community="community" />
     <p v-else-if="questions.length === 0" class="empty">{{ say(T.none) }}</p>
     <template v-else>
@@ -111,9 +113,15 @@ const save = (all: readonly Answer[], message: Said): Promise<void> =>
             say(T.save)
           }}</button
         >
-        <button v-if="rest.length >= MIN_FOR_SHORTCUT" type="button" class="button" @click="chooseDifferentForRest">{{
-          say(chooseRest(rest.length))
-        }}</button>
+        <button
+          v-if="remainingQuestions.length >= MIN_FOR_SHORTCUT"
+          type="button"
+          class="button"
+          @click="chooseDifferentForRest"
+          >{{
+            say(chooseRest(remainingQuestions.length))
+          }}</button
+        >
       </p>
     </template>
   </AskedPart>

@@ -18,7 +18,7 @@ export const loadQuestions = (community: string): Promise<Schema<'NamesakeQuesti
 
 export const sharesPhone = ({ owners }: Question): boolean => owners.some((owner) => owner.phone_group !== undefined);
 
-/** Starts with the owners who share a phone number in one group. */
+/** Creates an answer in which owners who share a phone number are already grouped together. */
 export const createChoice = ({ owners }: Question, verdict: Choice['verdict']): Choice => ({
   verdict,
   groupNumbers: owners.map((owner) => owner.phone_group ?? 0),
