@@ -350,7 +350,7 @@ impl Finding {
             }
             Self::CandidateTrustees(_) => [
                 "是同一个人的，请重新指定：候选人不应保管开票的钥匙。全部锁定以后不能再换",
-                "If it is the same person, choose someone else, because a candidate should not hold a key. Trustees cannot be changed after “Lock it all”",
+                "If it is the same person, choose someone else, because a candidate should not hold a key. Trustees cannot be changed after “Lock the setup”",
             ],
             Self::GroupLimit(_) => {
                 ["请先问街道能否延长筹备期限", "Ask the subdistrict office for more time first"]
@@ -389,7 +389,7 @@ impl Finding {
             ],
             Self::SingleTrustee | Self::NoSpareTrustee => [
                 "建议重新指定三位，其中两位到场就能开票；全部锁定以后不能再换",
-                "Name three trustees, any two of whom can open the count. They cannot be changed after “Lock it all”",
+                "Name three trustees, any two of whom can open the count. They cannot be changed after “Lock the setup”",
             ],
             // The first meeting has its own task, which gives its date.
             Self::OfficersMissing => [

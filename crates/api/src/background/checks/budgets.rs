@@ -25,7 +25,7 @@ const QUOTAS: Subject<'static> =
 const ROOM: Subject<'static> = Subject(Topic::Disk, ["存放文件的空间", "room for files"]);
 const RAISE_SMS: Text = [
     "用完以后验证码发不出去，通知要等到第二天。用量正常的话，请在“系统”页的“用量和额度”里调高每天的短信额度",
-    "once the limit is reached, codes are not sent and notices wait for the next day. If the usage is genuine, raise the daily limit under System, Use and limits",
+    "once the limit is reached, codes are not sent and notices wait for the next day. If the usage is genuine, raise the daily limit under System, Usage and limits",
 ];
 
 pub(super) fn check(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
@@ -45,7 +45,7 @@ fn list_findings(conn: &mut Connection, setup: &Setup<'_>) -> Result<Vec<Finding
         usage::list_storage_shortages(conn, setup.budgets)?.iter().map(describe_storage).collect();
     let raise_quota = [
         "用完以后这个小区不能再上传文件。请在“系统”页的“用量和额度”里调高它的文件额度",
-        "once the limit is reached, the community cannot upload files. Raise its quota under System, Use and limits",
+        "once the limit is reached, the community cannot upload files. Raise its quota under System, Usage and limits",
     ];
     let findings = [
         summarize(VOTING_CODES, &voting, RAISE_SMS),
@@ -118,7 +118,7 @@ fn check_room(conn: &mut Connection, setup: &Setup<'_>) -> Result<Option<Finding
             ],
             [
                 "请在“系统”页的“用量和额度”里填上数据库的容量",
-                "enter the database's size under System, Use and limits, or with --database-mib",
+                "enter the database's size under System, Usage and limits, or with --database-mib",
             ],
         )));
     };
@@ -128,7 +128,7 @@ fn check_room(conn: &mut Connection, setup: &Setup<'_>) -> Result<Option<Finding
     let advice = if database_mib.is_some() {
         [
             "请加大数据库的磁盘，再在“系统”页的“用量和额度”里调高数据库的容量",
-            "enlarge the database's disk, then raise the database's size under System, Use and limits",
+            "enlarge the database's disk, then raise the database's size under System, Usage and limits",
         ]
     } else {
         ["请腾出空间，或者加大数据库的磁盘", "free up space on the database's disk, or enlarge it"]
