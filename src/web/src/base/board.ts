@@ -1,4 +1,4 @@
-/** Types and labels for the notice board, shared by the desk and the estate's page. */
+/** Types and labels for the notice board, shared by the staff console and the community page. */
 import { said, type Said } from '../audit/said.ts';
 import type { RowOf, Schema } from './asked.ts';
 import { dayNamed } from './figures.ts';
@@ -33,17 +33,18 @@ export const ACCOUNT_FIGURES: readonly (readonly [keyof Accounts, Said])[] = [
 export const TAKEN_DOWN = said('已撤下的公告', 'Removed entry');
 /** The tag of a result. A survey or a consultation has totals, but no votes. */
 export const tagResult = ({ kind }: BoardItem): Said =>
-  kind === 'decision' ? said('系统计票', 'Counted by the service') : said('系统汇总', 'Summed up by the service');
+  kind === 'decision' ? said('系统计票', 'Counted by the service') : said('系统汇总', 'Totalled by the service');
 export const TYPED_RESULT = said('工作人员填写', 'Entered by staff');
 export const CORRECTED = said('已有更正', 'Corrected');
-export const ABOVE_VOTE = said('超出表决金额', 'Above the voted sum');
+export const ABOVE_VOTE = said('超出表决金额', 'Over the approved amount');
 
-/** The notices of different polls often have the same title, so the poll's follows it. */
+/** Appends the poll's title, because notices from different polls often have the same title. */
 export const nameItem = ({ title, poll_title: poll }: BoardItem): string =>
   poll && !title.includes(poll) ? `${title}\uff1a${poll}` : title;
 
 export function describePeriod({ from, until }: Schema<'BoardPeriod'>): Said {
-  const [first, last] = [dayNamed(from), dayNamed(until)];
+  const first = dayNamed(from);
+  const last = dayNamed(until);
   return said(`${first.zh}至${last.zh}`, `${first.en} to ${last.en}`);
 }
 

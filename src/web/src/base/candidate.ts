@@ -1,8 +1,8 @@
-import { said } from '../audit/said.ts';
+import { chineseOnly } from '../audit/said.ts';
 
-/** What a package, which needs a building for each candidate, has where the roll names none. */
-const NO_BUILDING = said('本小区', 'this community').zh;
+/** The placeholder used when the roll has no building, because an election package needs one for each candidate. */
+const NO_BUILDING = chineseOnly('本小区');
 
-/** A candidate's building, with the flat if that tells namesakes apart; empty if the roll names none. */
+/** Returns a candidate's building (with the flat, to distinguish namesakes), or an empty string if there is none. */
 export const buildingOf = ({ building }: { readonly building: string }): string =>
   building === NO_BUILDING ? '' : building;

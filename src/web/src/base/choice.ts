@@ -1,14 +1,14 @@
-/** What it takes for one of several offers to be chosen, in the same words on the ballot and on the public page. */
+/** Explains the majority that an offer needs to win. The ballot and the public page share this text. */
 import { said, type Said } from '../audit/said.ts';
 
 /** A run-off is the last round. */
 export function choiceRuleSaid(majority: string, isRunOff: boolean): Said {
   const needs = majority === 'special' ? said('都达到四分之三', 'three quarters') : said('都过半', 'more than half');
   const otherwise = isRunOff
-    ? said('这是第二轮，没有第三轮。', 'this is the run-off, and there is no third round.')
-    : said('没有选出，可能对领先的再投一轮。', 'if none has that, a run-off among the leaders may follow.');
+    ? said('这是第二轮，没有第三轮。', 'This is the run-off, and there is no third round.')
+    : said('没有选出，可能对领先的再投一轮。', 'If none wins, there may be a run-off between the leaders.');
   return said(
     `一个方案的得票，要在参加表决的人数和面积中${needs.zh}才算选中；${otherwise.zh}`,
-    `An offer is chosen with ${needs.en} of those who take part, by people and by area; ${otherwise.en}`,
+    `An offer needs ${needs.en} of those who take part, by people and by area. ${otherwise.en}`,
   );
 }

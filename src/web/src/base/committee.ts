@@ -1,4 +1,4 @@
-/** Words for the committee that the desk and the estate's page share. */
+/** Committee labels shared by the staff console and the community page. */
 import { said, type Said } from '../audit/said.ts';
 import type { Schema } from './asked.ts';
 import { dayNamed } from './figures.ts';
@@ -16,7 +16,8 @@ export const TERM_ENDED = said('任期已满', 'Term ended');
 export const describeAlternate = (rank: number): Said => said(`第 ${rank} 候补`, `Alternate ${rank}`);
 
 export function describeTerm({ starts_on, ends_on }: { readonly starts_on: string; readonly ends_on: string }): Said {
-  const [from, until] = [dayNamed(starts_on), dayNamed(ends_on)];
+  const from = dayNamed(starts_on);
+  const until = dayNamed(ends_on);
   return said(`任期 ${from.zh}至${until.zh}`, `Term from ${from.en} to ${until.en}`);
 }
 

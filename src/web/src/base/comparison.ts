@@ -1,4 +1,4 @@
-/** Offers compared point by point, and whether a point has room to stand side by side. */
+/** Builds the table that compares offers, and decides whether its values fit side by side. */
 import { said, type Said } from '../audit/said.ts';
 import type { Annex } from './annex.ts';
 import { money } from './money.ts';
@@ -7,15 +7,15 @@ export interface Offer {
   readonly name: string;
   /** One text for each column. */
   readonly cells: readonly string[];
-  /** In fen. */
+  /** The price in fen. */
   readonly amount?: number | undefined;
   readonly annexes?: readonly Annex[] | undefined;
 }
 
-/** One thing by which offers are compared. */
+/** A criterion by which offers are compared. */
 export interface Point {
   readonly name: Said;
-  /** One for each offer. */
+  /** One value for each offer. */
   readonly values: readonly Said[];
   readonly isMoney: boolean;
 }
@@ -29,8 +29,8 @@ export const ESTIMATE = said(
 const NOT_GIVEN = said('未写明', 'not stated');
 
 /**
- * Money first, then the columns. A point that no offer says anything about is left out. `shares` are the reader's, by
- * offer.
+ * Lists the costs, then the other criteria, omitting any that no offer fills in. `shares` holds the user's share of
+ * each offer's cost.
  */
 export function listPoints(
   columns: readonly string[],
@@ -39,6 +39,7 @@ export function listPoints(
 ): Point[] {
   const inMoney = (fen: number | undefined): Said | undefined => (fen === undefined ? undefined : money(fen));
   const asWritten = (text = ''): Said | undefined => (text.trim() === '' ? undefined : said(text, text));
+
   return [
     { name: AMOUNT, isMoney: true, values: offers.map(({ amount }) => inMoney(amount)) },
     { name: OWN_SHARE, isMoney: true, values: offers.map((_, index) => inMoney(shares[index])) },
@@ -52,13 +53,15 @@ export function listPoints(
     .map((point) => ({ ...point, values: point.values.map((value) => value ?? NOT_GIVEN) }));
 }
 
-/** Widths are in em: a Chinese character is one wide. */
-const [MIN_WIDTH, PADDING, NARROW_SIGN] = [4, 0.45, 0.55];
+/** Widths are in em. A Chinese character is 1 em wide. */
+const MIN_WIDTH = 4;
+const PADDING = 0.45;
+const ASCII_WIDTH = 0.55;
 const MAX_LINES = 6;
-/** Figures and Latin words, within which a line must not break. */
+/** Matches numbers and Latin words, which must not be split across lines. */
 const UNBROKEN = /[!-.0-~]+/g;
 
-const measure = (text: string): number => text.length - (text.match(/[ -~]/g)?.length ?? 0) * (1 - NARROW_SIGN);
+const measure = (text: string): number => text.length - (text.match(/[ -~]/g)?.length ?? 0) * (1 - ASCII_WIDTH);
 
 /** Whether these texts can be read in equal columns that are `width` em wide together. */
 export function fitAbreast(texts: readonly string[], width: number): boolean {
@@ -66,5 +69,6 @@ export function fitAbreast(texts: readonly string[], width: number): boolean {
   const countLines = (text: string): number =>
     text.split('\n').reduce((lines, line) => lines + Math.max(1, Math.ceil(measure(line) / Math.floor(column))), 0);
   const breaksFigure = (text: string): boolean => (text.match(UNBROKEN) ?? []).some((run) => measure(run) > column);
+
   return column >= MIN_WIDTH && texts.every((text) => countLines(text) <= MAX_LINES && !breaksFigure(text));
 }

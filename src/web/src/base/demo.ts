@@ -1,8 +1,8 @@
-/** The routes that only a demo or a test has, outside of `/api/v1`: signing in as anybody, and setting the clock. */
+/** Calls the demo and test routes outside `/api/v1`, which sign in as any user and set the clock. */
 import { offline, refused } from './api.ts';
 import { tag } from './lang.ts';
 
-/** With a body it is a POST. */
+/** Sends a POST request if there is a body, and a GET request otherwise. */
 export async function askDemo(path: string, body?: unknown): Promise<Response> {
   const headers = { 'Accept-Language': tag() };
   const post = {
@@ -10,6 +10,7 @@ export async function askDemo(path: string, body?: unknown): Promise<Response> {
     headers: { ...headers, 'Content-Type': 'application/json' },
     body: JSON.stringify(body),
   };
+
   const response = await fetch(`/api/${path}`, body === undefined ? { headers } : post).catch(() =>
     Promise.reject(offline()),
   );
@@ -17,5 +18,5 @@ export async function askDemo(path: string, body?: unknown): Promise<Response> {
   return response;
 }
 
-/** Signs in without a password. The cookie of the answer is all that the desk needs. */
+/** Signs in without a password. The response sets the staff console's session cookie. */
 export const signInAs = (login: string): Promise<unknown> => askDemo('demo/sessions', { login });

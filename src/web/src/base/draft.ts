@@ -1,47 +1,46 @@
 /**
- * What is being written in a form, kept in the tab: a phone may throw the page away while its owner reads a code or
- * takes a photo. It goes with the tab, after a day, or when the form was sent.
+ * Saves form drafts in session storage, because a phone may unload the page while the user reads an SMS or takes a
+ * photo. A draft lasts until the tab is closed or the form is submitted, and at most one day.
  */
 import { watch } from 'vue';
 import { forget, remember, remembered } from './memory.ts';
 
-const KEPT_FOR = 24 * 3_600_000;
+const MAX_AGE_MS = 24 * 3_600_000;
 
 type Fields = { [name: string]: unknown };
-const isObject = (own: unknown): own is Fields => typeof own === 'object' && own !== null;
+const isObject = (value: unknown): value is Fields => typeof value === 'object' && value !== null;
 
-/** Takes over what is of the same kind as before: an older page may have written it. */
-function fill(fields: Fields, told: Fields): void {
+/** Restores only values of the expected type, because an older version of the page may have saved the draft. */
+function fill(fields: Fields, saved: Fields): void {
   for (const [name, value] of Object.entries(fields)) {
-    const own = told[name];
-    if (isObject(value) && isObject(own)) fill(value, own);
-    else if (typeof own === typeof value) fields[name] = own;
+    const savedValue = saved[name];
+    if (isObject(value) && isObject(savedValue)) fill(value, savedValue);
+    else if (typeof savedValue === typeof value) fields[name] = savedValue;
   }
 }
 
 const toKey = (name: string, page = location.pathname): string => `yepiao.draft.${page}.${name}`;
 
-/** Fills in a form on another page in advance, unless this tab has already begun it. */
+/** Prefills a form on another page, unless this tab already has a draft for it. */
 export function suggestDraft(page: string, name: string, fields: object): void {
   const key = toKey(name, page);
   if (remembered(key) === undefined) remember(key, JSON.stringify({ at: Date.now(), fields }));
 }
 
-/** Forgets the draft of a form that is not shown. */
+/** Deletes the draft of a form that is not on screen. */
 export const forgetDraft = (name: string): void => forget(toKey(name));
 
-/**
- * Fills a reactive object with what this tab holds under a name, and keeps each change of it. Returns what forgets it.
- */
+/** Restores a draft into a reactive object and saves every change. Returns a function that deletes the draft. */
 export function keepDraft(name: string, fields: object): () => void {
   const key = toKey(name);
   try {
-    const kept = JSON.parse(remembered(key) ?? '{}') as { at?: number; fields?: Fields };
-    const age = Date.now() - (kept.at ?? 0);
-    if (age >= 0 && age < KEPT_FOR && isObject(kept.fields)) fill(fields as Fields, kept.fields);
+    const draft = JSON.parse(remembered(key) ?? '{}') as { at?: number; fields?: Fields };
+    const age = Date.now() - (draft.at ?? 0);
+    if (age >= 0 && age < MAX_AGE_MS && isObject(draft.fields)) fill(fields as Fields, draft.fields);
   } catch {
-    // Not ours.
+    // Ignore a malformed draft.
   }
+
   const stop = watch(fields, () => remember(key, JSON.stringify({ at: Date.now(), fields })), { deep: true });
   return () => {
     stop();

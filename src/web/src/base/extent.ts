@@ -1,4 +1,4 @@
-/** The extent of a poll: the buildings and stairs whose owners decide alone. An empty one is the whole estate. */
+/** A poll's scope: the buildings and stairwells whose owners may vote. An empty list means the whole community. */
 import { said, type Said } from '../audit/said.ts';
 
 export interface Part {
@@ -7,25 +7,25 @@ export interface Part {
   readonly stair?: string;
 }
 
-/** A roll may have `3` or `3栋`; only the first needs the word. */
+/** Whether a name needs a label such as "Building". A roll may contain either `3` or `3栋`. */
 const isBare = (name: string): boolean => /[0-9a-z]$/i.test(name);
 export const buildingSaid = (name: string): Said =>
-  isBare(name) ? said(`${name}栋`, `building ${name}`) : said(name, name);
+  isBare(name) ? said(`${name}栋`, `Building ${name}`) : said(name, name);
 export const stairSaid = (name: string): Said =>
-  isBare(name) ? said(`${name}单元`, `stairwell ${name}`) : said(name, name);
+  isBare(name) ? said(`${name}单元`, `Stairwell ${name}`) : said(name, name);
 
-function partSaid({ building, stair }: Part): Said {
+function describePart({ building, stair }: Part): Said {
   const names = [buildingSaid(building), ...(stair ? [stairSaid(stair)] : [])];
-  return said(names.map(({ zh }) => zh).join(''), names.map(({ en }) => en).join(' '));
+  return said(names.map(({ zh }) => zh).join(''), names.map(({ en }) => en).join(', '));
 }
 
-/** As notices and certificates name it: `3栋、5栋2单元`. */
+/** Formats a scope as it appears in notices and certificates, such as `3栋、5栋2单元`. */
 export function extentSaid(extent: readonly Part[]): Said {
-  const parts = extent.map(partSaid);
-  return said(parts.map(({ zh }) => zh).join('、'), parts.map(({ en }) => en).join(', '));
+  const parts = extent.map(describePart);
+  return said(parts.map(({ zh }) => zh).join('、'), parts.map(({ en }) => en).join('; '));
 }
 
-/** Whether two extents have a stair in common. */
+/** Whether two scopes have a stairwell in common. */
 export const overlap = (one: readonly Part[], other: readonly Part[]): boolean =>
   one.length === 0 ||
   other.length === 0 ||

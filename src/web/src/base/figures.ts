@@ -62,7 +62,7 @@ export function deadline(time: string): Said {
 }
 
 /** A day or moment without its year, where the year is plain: `short(deadline(time))` is 5月23日 17:00. */
-export const short = ({ zh, en }: Said): Said => said(zh.replace(/^\d{4}\p{Script=Han}/u, ''), en.replace(/ (\w{3})\w* \d{4}/, ' $1'));
+export const short = ({ zh, en }: Said): Said => said(zh.replace(/^\d{4}\p{Script=Han}/u, ''), en.replace(/ \d{4}/, ''));
 
 /** How much time is left, in two units: “5 days” alone would hide nearly a day. */
 export function left(until: string, now: number): Said {
@@ -82,12 +82,12 @@ export const groupedSerial = (serial: string): string => serial.replace(/-/g, ''
 export const size = (bytes: number): string => (bytes < 1024 * 1024 ? `${Math.ceil(bytes / 1024)} kB` : `${(bytes / 1024 / 1024).toFixed(1)} MB`);
 
 /** A building as people say it: `3栋`. Some have names instead. */
-export const building = (name: string): Said => (/[0-9A-Za-z]$/.test(name) ? said(`${name}栋`, `building ${name}`) : said(name, name));
+export const building = (name: string): Said => (/[0-9A-Za-z]$/.test(name) ? said(`${name}栋`, `Building ${name}`) : said(name, name));
 
 /** A flat as people say it, and as the service prints it (`label_unit` in `crates/election/src/evidence/table.rs`). */
 export function room(unit: { readonly building: string; readonly stair?: string; readonly room: string }): Said {
   const { stair = '', room: number } = unit;
   const own = building(unit.building);
-  const inStair = /[0-9A-Za-z]$/.test(stair) ? said(`${stair}单元`, `stairwell ${stair}`) : said(stair, stair);
-  return said(own.zh + inStair.zh + number, [own.en, inStair.en, number].filter(Boolean).join(', '));
+  const inStair = /[0-9A-Za-z]$/.test(stair) ? said(`${stair}单元`, `Stairwell ${stair}`) : said(stair, stair);
+  return said(own.zh + inStair.zh + number, [own.en, inStair.en, /^[\w-]+$/.test(number) ? `Flat ${number}` : number].filter(Boolean).join(', '));
 }

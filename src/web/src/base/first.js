@@ -1,13 +1,11 @@
 /*
- * What even a browser understands that is too old for the pages: kept to ECMAScript 5, loaded before all else, and
- * waiting for nothing. It does three things that cannot wait for the page's own script, which comes late over a bad line
- * and never in an old browser.
+ * This script runs first and uses only ECMAScript 5, so it works even in unsupported browsers. It does three things
+ * that cannot wait for the main script, which loads late on a slow connection and never runs in an old browser.
  *
- * 1. Behind `#` of a slip's link stands the key of a ballot: it is taken out of the address bar and of the history, and
- *    handed on. WeChat on iPhones shares and copies the address that was loaded, whatever became of it in the bar. So
- *    there the page is loaded once more without the secret, under an address that differs; the tab's storage hands it
- *    on. The links of registrations and nominations likewise.
- * 2. Where the page's own script cannot run, the words that say what to do are shown at once.
+ * 1. It removes the ballot key in a slip link's fragment from the address bar and history, and passes it to the main
+ * script. WeChat on iOS shares and copies the URL as first loaded, so there the page is reloaded at a different URL and
+ * the key is passed through session storage. Registration and nomination links are reloaded in the same way.
+ * 2. If the main script cannot run, it immediately shows the user what to do.
  * 3. If a script or style fails to load, now or later, it offers to reload the page. Nothing else helps: browsers
  *    remember a failed import, and an upgrade removes the old files.
  */
@@ -16,6 +14,7 @@
   var slip = /^\/v\//.test(place.pathname);
   var part = slip ? '' : (/^#\/(?:claims|nominate)(?=\/.)/.exec(place.hash) || [])[0];
   var opened = null;
+
   try {
     opened = page.sessionStorage.getItem(KEY);
     page.sessionStorage.removeItem(KEY);
@@ -25,14 +24,16 @@
       place.replace(place.pathname + '?w' + part);
     }
   } catch (forbidden) {
-    // Without storage the page has to do with the address bar.
+    // Without storage, fall back to clearing the address bar.
   }
+
   if (page.yepiaoLeaves) return;
   if (opened) page.yepiaoFragment = opened;
   else if (slip && place.hash.length > 1 && page.history.replaceState) {
     page.yepiaoFragment = place.hash;
     page.history.replaceState(null, '', place.pathname);
   }
+
   function tooOld() {
     page.document.documentElement.className += ' old';
   }
@@ -68,8 +69,7 @@
   // Vite sends this for every dynamic import that fails.
   page.addEventListener('vite:preloadError', offerReload);
 
-  // A script that this browser cannot read, or that did not come; whatever fails once the page stands is the page's own
-  // matter.
+  // Handle scripts that fail to load or parse. Once the page is mounted, it handles its own errors.
   page.addEventListener(
     'error',
     function (event) {

@@ -1,8 +1,8 @@
-/** Where the rules of a vote come from, in words: the notes in a rule set are terse, and half in English. */
+/** Readable descriptions of each rule's source. The notes in rule sets are too terse to show, and mix languages. */
 import type { components } from '../api/types.ts';
 import { said, type Said } from '../audit/said.ts';
 
-/** What is known of rules that differ by place. */
+/** Descriptions of the rules that vary by jurisdiction. */
 export const KNOWN: Readonly<Record<string, Said>> = {
   chair_body: said('各地规定不同。', 'Local rules differ.'),
   prep_limit_days: said(
@@ -11,33 +11,36 @@ export const KNOWN: Readonly<Record<string, Said>> = {
   ),
   roll_publish_days: said(
     '各地规定 5 个工作日到 15 天，7 天最常见。',
-    'Local rules ask for 5 working days to 15 days; 7 is the usual.',
+    'Local rules range from 5 working days to 15 days, usually 7.',
   ),
   candidate_publish_days: said(
     '郑州 7 天，宁波 10 天，杭州、清远 15 天。名单改了要重新公示。',
-    '7 days in Zhengzhou, 10 in Ningbo, 15 in Hangzhou and Qingyuan. A changed list begins again.',
+    '7 days in Zhengzhou, 10 in Ningbo, 15 in Hangzhou and Qingyuan. Changing the list restarts the period.',
   ),
-  vote_window_days: said('国家法律没有规定；杭州是 5 到 60 天。', 'National law is silent; Hangzhou has 5 to 60 days.'),
-  extension: said('没有查到明文规定。', 'No text was found.'),
-  result_publish_days: said('北京、上海要求 3 天内。', 'Beijing and Shanghai ask for 3 days.'),
+  vote_window_days: said(
+    '国家法律没有规定；杭州是 5 到 60 天。',
+    'There is no national rule. Hangzhou allows 5 to 60 days.',
+  ),
+  extension: said('没有查到明文规定。', 'No rule was found.'),
+  result_publish_days: said('北京、上海要求 3 天内。', 'Beijing and Shanghai allow 3 days.'),
   result_comment_days: said(
     '没有查到本地规定；清远至少 15 天。',
-    'No local text was found; Qingyuan asks for 15 days.',
+    'No local rule was found. Qingyuan requires 15 days.',
   ),
   seats: said('指导规则第三十一条：5 到 11 人，单数。', 'Guiding rules, article 31: 5 to 11, an odd number.'),
   alternates: said(
     '没有查到本地规定；湖州最多是委员人数的一半。',
-    'No local text was found; Huzhou has half of the seats at most.',
+    'No local rule was found. Huzhou allows up to half the number of seats.',
   ),
-  candidate_vote: said('国家法律没有规定选票的样子。', 'National law fixes no form of the ballot.'),
+  candidate_vote: said('国家法律没有规定选票的样子。', 'There is no national rule on ballot design.'),
   ranking: said(
     '国家法律只要求两个过半数，没有规定怎么排序。',
-    'National law asks for both majorities and fixes no order.',
+    'National law requires both majorities but does not define a ranking.',
   ),
-  tie: said('没有查到本地规定；吉林省是抽签。', 'No local text was found; Jilin draws lots.'),
+  tie: said('没有查到本地规定；吉林省是抽签。', 'No local rule was found. Jilin draws lots.'),
   blank_or_invalid: said(
     '没有查到明文规定；两种算法的结果都会公布。',
-    'No text was found; the result is published both ways.',
+    'No rule was found. The result is published both ways.',
   ),
   parking_as_area: said(
     '指导规则第二十五条：由议事规则决定。两种算法的结果都会公布。',
@@ -45,34 +48,35 @@ export const KNOWN: Readonly<Record<string, Said>> = {
   ),
   channel: said(
     '国家法律没有规定投票方式；北京、潍坊、清远另有规定。',
-    'National law leaves the form open; Beijing, Weifang and Qingyuan have rules of their own.',
+    'There is no national rule. Beijing, Weifang and Qingyuan have their own.',
   ),
-  conflict: said('没有查到明文规定。', 'No text was found.'),
-  revote: said('没有查到本地规定；武汉可以改一次。', 'No local text was found; Wuhan allows it once.'),
-  proxy_cap: said('国家法律没有规定；潍坊最多 3 户。', 'National law is silent; Weifang has 3.'),
+  conflict: said('没有查到明文规定。', 'No rule was found.'),
+  revote: said('没有查到本地规定；武汉可以改一次。', 'No local rule was found. Wuhan allows one change.'),
+  proxy_cap: said('国家法律没有规定；潍坊最多 3 户。', 'There is no national rule. Weifang allows 3.'),
   proxy_ban: said('舟山有这样的规定。', 'Zhoushan has this rule.'),
   identity_level: said(
     '没有查到明文规定。广州有人只用证件号和手机号冒名投票。',
-    'No text was found. In Guangzhou an ID number and a phone number alone were abused.',
+    'No rule was found. In Guangzhou, owners were impersonated with just an ID number and a phone number.',
   ),
   live_turnout: said(
     '广州这样做。没有地方允许在投票期间公布各选项的票数。',
-    'Guangzhou does this. Nowhere may the votes for an answer be shown while people vote.',
+    'Guangzhou does this. No jurisdiction allows live results.',
   ),
-  retention_years: said('按业主可以起诉的期限定的。', 'By the time within which owners can sue.'),
+  retention_years: said('按业主可以起诉的期限定的。', 'Based on the time limit for owners to sue.'),
   calendar: said('国务院办公厅每年发布节假日安排。', 'The State Council publishes the holidays of each year.'),
 };
 
-/** Sources in the rule sets that are lists of places, and no sentence. */
-const isPlaces = (source: string): boolean => /^(舟山|上海、山东、宁波 90; 北京、青岛 60)$/.test(source);
+/** Whether a source is just a list of place names rather than a sentence. */
+const isPlaceList = (source: string): boolean => /^(舟山|上海、山东、宁波 90; 北京、青岛 60)$/.test(source);
 
-/** The source of a rule. What somebody chose for one vote is quoted as it was written. */
+/** Describes a rule's source. A source that staff entered for a single poll is quoted verbatim. */
 export function sourceSaid({ key, basis, source }: components['schemas']['Rule']): Said {
   const isNote = (text: string): boolean => /[a-z]{3}/.test(text);
   const known = KNOWN[key];
-  if (basis !== 'L' && (isNote(source) || isPlaces(source)) && known) return known;
+  if (basis !== 'L' && (isNote(source) || isPlaceList(source)) && known) return known;
   if (basis !== 'L') return said(source, source);
-  // The article itself, without what the rule set remarks on it.
+
+  // Cite only the article, without the rule set's notes.
   const parts = source.split(/[:;] /).filter((part) => !isNote(part));
   const cited = parts.map((part) => part.replace(/^(.+) (\d+)$/, '$1第 $2 条')).join('；') || source;
   return said(cited, cited);

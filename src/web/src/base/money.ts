@@ -1,25 +1,25 @@
-/** Money as people read it. Amounts are whole numbers of fen. */
+/** Formats money. Amounts are whole numbers of fen. */
 import { said, type Said } from '../audit/said.ts';
 import { grouped } from './figures.ts';
 
-/** `2,620.07 元`, always with the fen. */
+/** Formats an amount with two decimals, such as `2,620.07 元`. */
 export function money(fen: number): Said {
   const digits = String(Math.abs(fen)).padStart(3, '0');
   const text = `${fen < 0 ? '-' : ''}${grouped(digits.slice(0, -2))}.${digits.slice(-2)}`;
   return said(`${text} 元`, `${text} yuan`);
 }
 
-interface Costed {
+interface ItemWithCost {
   readonly type: string;
   readonly amount?: number | null;
   readonly effective_meaning?: { readonly share_basis?: string };
   readonly offers?: readonly { readonly amount?: number | null }[];
 }
 
-/** Whether the owners of the extent pay for such a matter themselves or from their fund. */
+/** Whether the affected owners pay for this kind of proposal, either directly or from their repair fund. */
 export const isShared = (subject: string | undefined): boolean =>
   ['use_of_fund', 'raising_of_fund', 'rebuilding'].includes(subject ?? '');
 
 /** Whether the service splits a cost of this item over the units. */
-export const hasShares = (item: Costed): boolean =>
+export const hasShares = (item: ItemWithCost): boolean =>
   item.effective_meaning?.share_basis === 'area' && [item, ...(item.offers ?? [])].some(({ amount }) => !!amount);

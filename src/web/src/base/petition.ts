@@ -1,4 +1,4 @@
-/** Types and labels for petitions, shared by the estate's page and the desk. */
+/** Types and labels for petitions, shared by the community page and the staff console. */
 import { said, type Said } from '../audit/said.ts';
 import type { Schema } from './asked.ts';
 import { area, dayNamed, people } from './figures.ts';
@@ -15,7 +15,7 @@ export const TITLES: Readonly<Record<Petition['kind'], Said>> = {
 export const STATES: Readonly<Record<Petition['state'], Said>> = {
   open: said('正在签名', 'Open'),
   handed_in: said('已递交', 'Handed in'),
-  abandoned: said('发起人已放弃', 'Given up'),
+  abandoned: said('发起人已放弃', 'Abandoned'),
   lapsed: said('已过期', 'Lapsed'),
 };
 
@@ -23,48 +23,50 @@ export const CHANNEL_LABELS: Readonly<Record<PetitionDetails['signatures'][numbe
   phone: said('手机验证', 'by phone'),
   door: said('上门签字', 'at the door'),
   paper: said('纸质表', 'on paper'),
-  mandate: said('委托他人', 'by mandate'),
+  mandate: said('委托他人', 'by proxy'),
 };
 
 export const UNCHECKED = said('未核对', 'Not checked');
-export const TABLE_TITLE = said('联名签名册', 'Table of signatures');
+export const TABLE_TITLE = said('联名签名册', 'Signature list');
 export const EVIDENCE = {
-  name: said('联名证据文件', 'Evidence of the petition'),
+  name: said('联名证据文件', 'Petition evidence'),
   save: said('保存证据文件', 'Save the evidence file'),
-  open: said('打开核验页', 'Open the verifier’s page'),
+  open: said('打开核验页', 'Open the verification page'),
   note: said(
     '证据文件里有姓名，不要公开。在核验页打开它，可以重算签名、打印核验报告。',
-    'The evidence file has names; do not publish it. The verifier’s page counts it again and prints a report.',
+    'The evidence file contains names, so do not publish it. Open it on the verification page to recount and print a report.',
   ),
 };
-export const DIGEST_LABEL = said('签名册校验码', 'Digest of the list');
+export const DIGEST_LABEL = said('签名册校验码', 'Signature list checksum');
 export const ENTERED_AGAIN = said('撤回后重新登记', 'Entered again after a withdrawal');
 
-/** Whether a statute sets the threshold. Any other is only advice. */
+/** Whether the threshold is set by law. Other thresholds are only recommendations. */
 export const isBinding = ({ citation }: Petition['threshold']): boolean => citation.basis === 'L';
 export const canHandIn = ({ reached, threshold }: Petition): boolean => reached === true || !isBinding(threshold);
 
-/** Says how many owners must sign: as numbers if the estate's totals are known, otherwise as a percentage. */
+/** Describes how many owners must sign: as numbers if the community's totals are known, otherwise as a percentage. */
 export function describeThreshold(threshold: Petition['threshold']): Said {
   if (threshold.percent === undefined && threshold.people === 1)
     return said('法律没有人数要求，签名的人越多越好', 'There is no legal minimum, but more is better');
+
   const share = said(`${threshold.percent}%`, `${threshold.percent}%`);
   const peopleText = threshold.people === undefined ? share : people(threshold.people);
   if (!isBinding(threshold))
     return said(
       `没有查到法定的人数。建议有 ${peopleText.zh} 签名；不够也可以递交，由街道决定`,
-      `No legal number is known. We suggest ${peopleText.en}; with fewer it can still be handed in, and the subdistrict office decides`,
+      `We know of no legal minimum and suggest ${peopleText.en}. You can submit with fewer, and the subdistrict office will decide`,
     );
+
   const areaText = threshold.area === undefined ? share : area(threshold.area);
   return {
-    people: said(`签名的业主要达到 ${peopleText.zh}`, `It takes ${peopleText.en} of the owners`),
+    people: said(`签名的业主要达到 ${peopleText.zh}`, `Signatures required: ${peopleText.en}`),
     both: said(
       `人数要达到 ${peopleText.zh}，面积也要达到 ${areaText.zh}`,
-      `It takes ${peopleText.en} of the owners and ${areaText.en} of the area`,
+      `Signatures required: ${peopleText.en} by headcount and ${areaText.en} by area`,
     ),
     either: said(
       `人数达到 ${peopleText.zh}，或者面积达到 ${areaText.zh}，就够了`,
-      `It takes ${peopleText.en} of the owners or ${areaText.en} of the area`,
+      `Signatures required: ${peopleText.en} by headcount or ${areaText.en} by area`,
     ),
   }[threshold.of];
 }
@@ -76,33 +78,38 @@ export function describeDue({ kind, answering_poll: poll }: Petition, day: strin
   return kind === 'first_meeting'
     ? said(
         `请街道在 ${zh}以前（含当天）组建筹备组。`,
-        `The subdistrict office is to form a preparatory group by ${en}.`,
+        `The subdistrict office should form a preparatory group by ${en}.`,
       )
     : said(
         `请业委会在 ${zh}以前（含当天）组织召开业主大会。到期不办的，业主可以找街道。`,
-        `The committee is to call the assembly by ${en}. If it does not, owners can turn to the subdistrict office.`,
+        `The committee should call the assembly by ${en}. If it does not, owners can contact the subdistrict office.`,
       );
 }
 
-/** Says how the answer stands to the petition's day, if there is anything to say. */
+/**
+ * Describes whether the response to a petition meets its deadline. Returns `undefined` if there is nothing to report.
+ */
 export function describeLateness({
   voting_day: votingDay,
   days_late: days,
   answering_poll: poll,
 }: Petition): Said | undefined {
   const late = days === 1 ? said('1 天', '1 day') : days && said(`${days} 天`, `${days} days`);
-  // A delayed poll is known to be late before the day has come. Without a poll, `describeDue` has said whom owners can
-  // turn to.
+
+  // A delayed poll can be known to be late before the deadline. If there is no poll, `describeDue` already tells owners
+  // whom to contact.
   if (!votingDay && poll && late)
     return said(
       `投票还没有开始，预计至少晚 ${late.zh}。业主可以找街道。`,
-      `Voting has not begun; expect it at least ${late.en} late. Owners can turn to the subdistrict office.`,
+      `Voting is expected to start at least ${late.en} late. Owners can contact the subdistrict office.`,
     );
-  if (!votingDay) return late ? said(`这个日子已经过了 ${late.zh}。`, `That day passed ${late.en} ago.`) : undefined;
+  if (!votingDay)
+    return late ? said(`这个日子已经过了 ${late.zh}。`, `The deadline passed ${late.en} ago.`) : undefined;
+
   const { zh, en } = dayNamed(votingDay);
   return late
-    ? said(`投票定在 ${zh}开始，晚了 ${late.zh}。`, `It was announced for ${en}, ${late.en} late.`)
-    : said(`投票定在 ${zh}开始。`, `It was announced for ${en}.`);
+    ? said(`投票定在 ${zh}开始，晚了 ${late.zh}。`, `Voting was scheduled for ${en}, ${late.en} late.`)
+    : said(`投票定在 ${zh}开始。`, `Voting was scheduled for ${en}.`);
 }
 
 /**
@@ -124,11 +131,12 @@ export function describeRollCheck(
   { signed, reached }: NonNullable<PetitionDetails['check']>,
   { threshold }: Petition,
 ): Said {
-  const [peopleText, areaText] = [people(signed.people), area(signed.area)];
+  const peopleText = people(signed.people);
+  const areaText = area(signed.area);
   const verdict = reached ? said('，达到要求', ', which is enough') : said('，没有达到要求', ', which is not enough');
   const { zh, en } = isBinding(threshold) ? verdict : said('', '');
   return said(
     `按现在的业主名册核对：相符的有 ${peopleText.zh}、${areaText.zh}${zh}。`,
-    `By today’s roll, ${peopleText.en} with ${areaText.en} have signed${en}.`,
+    `According to the current roll, ${peopleText.en} owning ${areaText.en} have signed${en}.`,
   );
 }

@@ -1,12 +1,12 @@
-/** A poll's title, which often begins with the estate's name. */
+/** A poll's title, which often begins with the community's name. */
 interface Titled {
   readonly title: string;
   readonly community_name: string;
 }
 
-/** Without the estate's name, which stands in the page's head. */
-export const titleOf = ({ title, community_name: estate }: Titled): string =>
-  (title.startsWith(estate) && title.slice(estate.length).trim()) || title;
+/** Returns the title without the community's name, which the page header already shows. */
+export const titleOf = ({ title, community_name: community }: Titled): string =>
+  (title.startsWith(community) && title.slice(community.length).trim()) || title;
 
-/** With the estate's name, for what leaves the page. */
+/** Returns the title with the community's name, for text that is shared or saved. */
 export const fullTitleOf = (poll: Titled): string => `${poll.community_name} · ${titleOf(poll)}`;

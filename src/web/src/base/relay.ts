@@ -1,4 +1,4 @@
-/** The mark 代录, and the roles that it names (`crates/assembly/src/relay.rs`). */
+/** The "entered by" (代录) label and the roles that it can name (see `crates/assembly/src/relay.rs`). */
 import { said, type Said } from '../audit/said.ts';
 import type { Schema } from './asked.ts';
 
@@ -16,6 +16,6 @@ export const ENTERERS: Readonly<Record<Enterer, Said>> = {
 
 export const describeRelay = (by: Enterer): Said => said(`${ENTERERS[by].zh}代录`, `entered by ${ENTERERS[by].en}`);
 
-/** A body's name with the mark, as sheets print it. */
+/** Appends the "entered by" label to an organisation's name, as on printouts. */
 export const withRelay = (body: Said, by: Enterer | undefined): Said =>
   by ? said(`${body.zh}［${describeRelay(by).zh}］`, `${body.en} (${describeRelay(by).en})`) : body;

@@ -1,11 +1,11 @@
 import type { Said } from '../audit/said.ts';
 
-/** One of two texts. It is chosen whenever it is read, so a table of texts can depend on what the service answers later. */
-export const saidIf = (holds: () => boolean, yes: Said, no: Said): Said => ({
+/** Chooses between two texts each time it is read, so a constant can depend on a later API response. */
+export const saidIf = (condition: () => boolean, yes: Said, no: Said): Said => ({
   get zh() {
-    return (holds() ? yes : no).zh;
+    return (condition() ? yes : no).zh;
   },
   get en() {
-    return (holds() ? yes : no).en;
+    return (condition() ? yes : no).en;
   },
 });

@@ -23,6 +23,6 @@ export function saveBytes(bytes: Blob, name: string): void {
   link.href = URL.createObjectURL(bytes);
   link.download = name;
   link.click();
-  // The browser has begun to read it by then.
+  // A minute is long enough for the download to start.
   setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
 }

@@ -1,7 +1,7 @@
-/** What totals can show of choices, in the same words on every page and in `yepiao verify`. */
+/** Warnings that totals can reveal individual choices. Every page and `yepiao verify` use the same wording. */
 import { said, type Said } from '../audit/said.ts';
 
-/** From about so many voters in a channel on, its totals seldom show a choice. */
+/** With at least this many voters in a channel, its totals rarely reveal anyone's choice. */
 const SAFE_VOTERS = 200;
 
 export const TOTALS_MAY_SHOW = said(
@@ -9,19 +9,19 @@ export const TOTALS_MAY_SHOW = said(
   "Individual ballots are not published, but totals by area can reveal a household's choice, especially if few voters chose the same option or used the same method (paper or phone).",
 );
 
-/** Stands wherever paper is asked for. */
+/** Shown wherever an owner can request a paper ballot. */
 export const PAPER_MAY_SHOW = said(
   '纸质选票不如手机保密：票上印有您的面积，计票人可能认出；用的人少时，从合计常常能算出您选了什么。',
-  'Paper is less secret than the phone. Your area is printed on it, so tellers may recognise it; and if few use paper, the totals often show your choice.',
+  'Paper is less secret than voting by phone. Tellers may recognise the floor area printed on your ballot. If few people use paper, the totals often reveal your choice.',
 );
 
 interface Channel {
   readonly voters: number;
-  /** For at least so many a choice follows from the totals, once these are known. */
+  /** The minimum number of voters whose choice can be deduced from the totals. Set once the totals are known. */
   readonly exposed?: number | undefined;
 }
 
-/** A sentence for each channel whose totals show choices, or may. */
+/** Returns a warning for each channel whose totals may reveal choices. */
 export function describeChannels({
   electronic,
   paper,
@@ -38,6 +38,7 @@ export function describeChannels({
         ),
       ];
     }
+
     if (voters === 0 || voters >= SAFE_VOTERS) return [];
     if (voters === 1)
       return [
@@ -53,5 +54,6 @@ export function describeChannels({
       ),
     ];
   };
+
   return [...describe(electronic, said('用手机', 'by phone')), ...describe(paper, said('用纸质选票', 'on paper'))];
 }

@@ -13,6 +13,6 @@ export function describeExcess({
   const { zh, en } = money(final - voted);
   return said(
     `结算比表决通过的金额多 ${zh}。超出的部分不在这次表决之内，要由业主另行表决。`,
-    `The final sum is ${en} above the voted one. That vote does not cover the excess, which needs a vote of its own.`,
+    `The final cost is ${en} over the approved amount. The excess needs a separate vote.`,
   );
 }

@@ -1,4 +1,4 @@
-/** Each flat's share of an amount, by area (民法典 283) and to the fen, as `election::roll::shares` has it. */
+/** Splits a cost between flats by area (Civil Code, article 283), to the fen. Matches `election::roll::shares`. */
 import { utf8 } from '../crypto/bytes.ts';
 
 export interface Address {
@@ -8,25 +8,27 @@ export interface Address {
 }
 
 /**
- * Shares in fen, in the order of the weights. Each is rounded down; the fen left over go to the largest remainders, of
- * equal ones to the first. `undefined` if nothing has weight.
+ * Returns the shares in fen, in the order of the weights, or `undefined` if all weights are zero. Shares are rounded
+ * down, and the leftover fen go to the largest remainders. Ties go to the earlier entry.
  */
 export function shares(amount: number, weights: readonly number[]): number[] | undefined {
   const total = weights.reduce((sum, weight) => sum + BigInt(weight), BigInt(0));
   if (!total) return undefined;
+
   const parts = weights.map((weight, index) => {
     const exact = BigInt(amount) * BigInt(weight);
     return { index, share: Number(exact / total), remainder: exact % total };
   });
-  const left = parts.reduce((rest, { share }) => rest - share, amount);
+
+  const leftover = parts.reduce((rest, { share }) => rest - share, amount);
   const ranked = [...parts].sort((one, other) => Number(other.remainder - one.remainder) || one.index - other.index);
-  for (const part of ranked.slice(0, left)) part.share += 1;
+  for (const part of ranked.slice(0, leftover)) part.share += 1;
   return parts.map(({ share }) => share);
 }
 
 /**
- * Every unit with its share, in the order of addresses, which also settles ties. Pass all units of the extent, parking
- * included.
+ * Returns each unit with its share, sorted by address, which also breaks ties. Pass all units in the poll's scope,
+ * including parking spaces.
  */
 export function shareAmong<T extends { readonly address: Address; readonly area: number }>(
   amount: number,
@@ -35,14 +37,15 @@ export function shareAmong<T extends { readonly address: Address; readonly area:
   const ordered = units
     .map((unit) => ({ unit, key: toSortKey(unit.address) }))
     .sort((one, other) => (one.key < other.key ? -1 : Number(one.key > other.key)));
+
   const areas = ordered.map(({ unit }) => unit.area);
-  const own = shares(amount, areas);
-  return ordered.map(({ unit }, index) => ({ unit, share: own?.[index] ?? 0 }));
+  const amounts = shares(amount, areas);
+  return ordered.map(({ unit }, index) => ({ unit, share: amounts?.[index] ?? 0 }));
 }
 
 /**
- * Orders by building, stair and room: numbers by value and before other text, text by its UTF-8, and last by leading
- * zeros. A collator would order 东 and 西 otherwise than the service, and so move a fen.
+ * Sorts by building, stairwell and room. Numbers sort by value and before text, text sorts by UTF-8 bytes, and leading
+ * zeros break ties. A collator would sort 东 and 西 differently from the server, which could shift a share by one fen.
  */
 function toSortKey({ building, stair = '', room }: Address): string {
   const texts = [building, stair, room].map((text) => String.fromCharCode(...utf8(text)));

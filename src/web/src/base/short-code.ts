@@ -1,6 +1,6 @@
 /**
- * The short 查票码: the first 60 bits of a ballot's tracker in Crockford's base32, `K7P4-92XD-M3TA`. It only finds a
- * ballot; the receipt keeps the whole tracker.
+ * The short tracker (查票码) is the first 60 bits of the tracker in Crockford's base32, such as `K7P4-92XD-M3TA`. It is
+ * only used to look up a ballot. The receipt contains the full tracker.
  */
 const BASE64 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 const BASE32 = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
@@ -12,7 +12,7 @@ export function shortCode(tracker: string): string {
   return withDashes(bits.replace(/.{5}/g, (five) => BASE32.charAt(parseInt(five, 2))));
 }
 
-/** A short code as somebody typed it: in any case and width, with blanks or dashes, with I or L for 1 and O for 0. */
+/** Parses a typed short code. Ignores case, character width, spaces and dashes, and reads I or L as 1 and O as 0. */
 export function parseShortCode(typed: string): string | undefined {
   const code = typed
     .normalize('NFKC')

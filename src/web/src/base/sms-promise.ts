@@ -1,6 +1,6 @@
 /**
- * Whether an answer is told by SMS. That depends on the templates that the operator has registered, so a page must ask
- * before it promises one.
+ * Whether owners are notified of a reply by SMS. This depends on the templates that the operator has registered, so a
+ * page must check before promising a message.
  */
 import { service } from './service.ts';
 

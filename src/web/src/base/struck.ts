@@ -1,4 +1,4 @@
-/** Candidates who were struck off after the announcement: they stay on the ballot and get no seat. */
+/** Candidates who were struck off after the announcement stay on the ballot but cannot win a seat. */
 import { said, type Said } from '../audit/said.ts';
 import type { Schema } from './asked.ts';
 
@@ -10,9 +10,9 @@ export const CAUSES: Readonly<Record<string, Said>> = {
   died: said('已去世', 'has died'),
 };
 
-/** `本人已退出，不能当选`, with the reason if there is one. */
+/** Explains that a candidate cannot be elected, with the reason if there is one. */
 export function struckSaid({ cause, reason }: Struck): Said {
   const { zh, en } = CAUSES[cause] ?? said('已除名', 'was struck off');
-  const [why, because] = reason ? [`（${reason}）`, ` (${reason})`] : ['', ''];
-  return said(`${zh}，不能当选${why}`, `${en}, cannot be elected${because}`);
+  const note = reason ? said(`（${reason}）`, ` (${reason})`) : said('', '');
+  return said(`${zh}，不能当选${note.zh}`, `${en}, cannot be elected${note.en}`);
 }

@@ -1,4 +1,4 @@
-/** The tabs of the owners' pages, named by the text after `#/` in the address of the estate's page. */
+/** The tabs of the owners' pages. Each is identified by the text after `#/` in the community page's URL. */
 import { said, type Said } from '../audit/said.ts';
 
 export const TABS = ['', 'votes', 'board', 'issues', 'me'] as const;

@@ -1,4 +1,4 @@
-/** The words of the public notice that a text was taken down. */
+/** The public note that replaces content which was taken down. */
 import { said, type Said } from '../audit/said.ts';
 import type { Schema } from './asked.ts';
 import { day } from './figures.ts';
@@ -21,15 +21,15 @@ const ACTS: Readonly<Record<TakeDownMark['scope'], Said>> = {
 };
 
 export function describePutBack({ at, by }: NonNullable<TakeDownMark['put_back']>): Said {
-  const [role, when] = [ENTERERS[by], day(at)];
-  return said(
-    `${role.zh}于${when.zh}恢复了撤下的内容。`,
-    `What was taken down was put back by ${role.en} on ${when.en}.`,
-  );
+  const role = ENTERERS[by];
+  const when = day(at);
+  return said(`${role.zh}于${when.zh}恢复了撤下的内容。`, `The content was restored by ${role.en} on ${when.en}.`);
 }
 
 export function describeTakeDown({ at, by, scope, ground }: TakeDownMark): Said {
-  const [act, role, when] = [ACTS[scope], ENTERERS[by], day(at)];
+  const act = ACTS[scope];
+  const role = ENTERERS[by];
+  const when = day(at);
   const unexplained = scope === 'replaced' ? said('', '') : said('，没有说明理由', '; no reason was given');
   const why = ground ? said(`，理由：${GROUNDS[ground].zh}`, `; reason: ${GROUNDS[ground].en}`) : unexplained;
   return said(`${role.zh}于${when.zh}${act.zh}${why.zh}。`, `${act.en} by ${role.en} on ${when.en}${why.en}.`);

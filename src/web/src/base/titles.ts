@@ -1,4 +1,4 @@
-/** What the chair and the members are called: 组长 and 成员 in a preparatory group, 主任 and 委员 in a committee. */
+/** Titles for the chair and members: 组长 and 成员 in a preparatory group, 主任 and 委员 in a committee. */
 import { said, type Said } from '../audit/said.ts';
 
 interface Titles {
@@ -11,12 +11,12 @@ const COMMITTEE: Titles = { chair: said('主任', 'director'), member: said('委
 
 let getTitles = (): Titles => GROUP;
 
-/** From now on the page uses the committee's titles whenever `hasCommittee` says so. It may read reactive state. */
+/** Uses the committee's titles whenever `hasCommittee` returns true. The callback may read reactive state. */
 export function followCommittee(hasCommittee: () => boolean): void {
   getTitles = () => (hasCommittee() ? COMMITTEE : GROUP);
 }
 
-/** A text that mentions these roles. It is built each time it is read, because the user can switch estates. */
+/** Wraps a text that mentions these roles. It is rebuilt on every read, because the user can switch communities. */
 export function withTitles(build: (titles: Titles) => Said): Said {
   return {
     get zh() {

@@ -1,7 +1,7 @@
 import { said } from '../audit/said.ts';
 
 /**
- * The tag of a poll that left every question open (`decided_nothing`). Its state's own word, such as 生效, would read
- * as a success.
+ * The label for a poll that decided none of its items (`decided_nothing`). The usual state label, such as 生效 (in
+ * effect), would suggest that it had succeeded.
  */
 export const DECIDED_NOTHING = said('没有形成决定', 'Nothing decided');

@@ -1,4 +1,4 @@
-/** What every page says around an answer of the service. */
+/** Loading and error labels shared by all pages. */
 import { said, type Said } from '../audit/said.ts';
 
 export const W = {

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 /**
- * The line above every page of the demo: the tour's next step, and the switch of roles. In English it also loads the
- * subtitles.
+ * The bar above every demo page, with the tour's next step and the role menu. In English it also loads the subtitles.
  */
 import { ArrowRight, ChevronDown } from 'lucide';
 import { computed, ref, watch } from 'vue';
@@ -13,12 +12,12 @@ import { service, serviceNow } from '../base/service.ts';
 import './demo.css';
 import { findGuidance, RESTART, type Guidance } from './guidance.ts';
 import RoleMenu from './RoleMenu.vue';
-import { forgetSmsOfOthers } from './sms.ts';
+import { dismissSimulatedSms } from './sms.ts';
 import SmsCard from './SmsCard.vue';
 import { refreshProgress, restart, tour } from './tour.ts';
 import { T } from './words.ts';
 
-/** The tour is in its own estate, so it does not take the titles of the one that the desk shows. */
+/** Translates the tour's text, which is independent of the community that the staff console shows. */
 const say = (words: Said): string => words[lang.value];
 const page = location.pathname.split('/')[1] ?? '';
 const isOpen = ref(false);
@@ -28,16 +27,16 @@ const hash = ref(location.hash);
 
 function refresh(): void {
   hash.value = location.hash;
-  // Without an answer the bar offers no step; the page itself says that the service is away.
+  // If this fails, the bar offers no step. The page itself reports that the server is unreachable.
   refreshProgress().catch(() => undefined);
 }
-// What the visitor does on these pages can advance the tour. Each response to the page brings a new time.
+// Actions on these pages can advance the tour. Every API response updates the clock, which triggers a refresh.
 watch(() => (['desk', 'e', 'p'].includes(page) ? service.clock : ''), refresh, { immediate: true });
 addEventListener('hashchange', () => (hash.value = location.hash));
-forgetSmsOfOthers().catch(() => undefined);
+dismissSimulatedSms().catch(() => undefined);
 
 function loadSubtitles(): void {
-  // Without a network the Chinese texts stand alone.
+  // If loading fails, the Chinese text is shown without subtitles.
   if (lang.value === 'en') import('./subtitles.ts').then(({ showSubtitles }) => showSubtitles()).catch(() => undefined);
 }
 watch(lang, loadSubtitles, { immediate: true });
@@ -49,8 +48,8 @@ const welcome = computed(() => {
 
 const guidance = computed((): Guidance => (tour.progress ? findGuidance(tour.progress, hash.value) : {}));
 const step = computed(() => guidance.value.action);
-/** Beginning again must not look like the button that the visitor has pressed all along. */
-const leadsOn = computed(() => step.value !== RESTART);
+/** Restart is styled differently, so that visitors do not mistake it for the next step. */
+const isNextStep = computed(() => step.value !== RESTART);
 </script>
 
 <template>
@@ -63,8 +62,8 @@ const leadsOn = computed(() => step.value !== RESTART);
           >{{ say(T.clock) }} {{ say(short(moment(serviceNow()))) }}</span
         ></span
       >
-      <button v-if="step" type="button" class="demo-button" :class="{ lit: leadsOn }" @click="step.take"
-        ><span>{{ say(step.name) }}<AppIcon v-if="leadsOn" :icon="ArrowRight" /></span></button
+      <button v-if="step" type="button" class="demo-button" :class="{ lit: isNextStep }" @click="step.take"
+        ><span>{{ say(step.name) }}<AppIcon v-if="isNextStep" :icon="ArrowRight" /></span></button
       >
       <button v-if="tour.progress" type="button" class="demo-button" :aria-expanded="isOpen" @click="isOpen = !isOpen"
         ><span>{{ say(T.roles) }}<AppIcon :icon="ChevronDown" /></span></button

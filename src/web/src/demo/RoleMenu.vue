@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Everybody whom the demo's visitor can be, and the way to begin again. */
+/** Lists the roles that a demo visitor can take, with a button to restart the demo. */
 import { ask } from '../base/asked.ts';
 import { OFFICES } from '../base/committee.ts';
 import { lang, say } from '../base/lang.ts';

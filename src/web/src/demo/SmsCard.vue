@@ -7,7 +7,7 @@ import AppIcon from '../base/parts/AppIcon.vue';
 import { loadSms, type Sms } from './sms.ts';
 import { T } from './words.ts';
 
-const INTERVAL = 700;
+const POLL_INTERVAL_MS = 700;
 
 const sms = shallowRef<Sms>();
 const findField = (): HTMLInputElement | null => document.querySelector('input[autocomplete="one-time-code"]');
@@ -16,7 +16,7 @@ async function refresh(): Promise<void> {
   const newest = findField() ? await loadSms().catch(() => sms.value) : undefined;
   sms.value = findField() ? newest : undefined;
 }
-const timer = setInterval(() => void refresh(), INTERVAL);
+const timer = setInterval(() => void refresh(), POLL_INTERVAL_MS);
 onBeforeUnmount(() => clearInterval(timer));
 
 function fill(code: string): void {

@@ -8,7 +8,7 @@ import { forgetSms } from './sms.ts';
 import { lead, runJob, tour, type Candidacy } from './tour.ts';
 import { T } from './words.ts';
 
-/** The login of the committee's director in the estate next door. */
+/** The login of the committee's director in the community next door. */
 export const DIRECTOR = 'zhuren';
 /** A flat that is missing from the roll (`src/cli/demo/neighbour.rs`). */
 const FLAT = { building: '1', stair: '1', room: '501' };

@@ -74,7 +74,7 @@ export function findGuidance(progress: Progress, hash: string): Guidance {
     return guideCandidacy(candidacy, progress, hash);
   }
 
-  // On another estate's screens, the step would be taken for one of its own.
+  // Offer nothing in other communities, where the step would seem to apply to that community.
   if (service.community && service.community !== progress.community) return {};
 
   const action = findVotingAction(progress, page, id);

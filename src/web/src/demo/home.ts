@@ -1,10 +1,10 @@
 /** Signs the visitor in as an owner who has something to see in My Home. */
-import { said } from '../audit/said.ts';
+import { chineseOnly } from '../audit/said.ts';
 import { askDemo } from '../base/demo.ts';
 import { useSession } from '../base/identity/session.ts';
 
-/** The one who has answered the survey and raised the issue (`src/cli/demo/between.rs`). */
-const OWNER = { unit: { building: '3', stair: '2', room: '102' }, name: said('叶德怡', 'Ye Deyi').zh };
+/** The owner who answered the demo's survey and raised its issue (see `src/cli/demo/between.rs`). */
+const OWNER = { unit: { building: '3', stair: '2', room: '102' }, name: chineseOnly('叶德怡') };
 
 export async function signInOwner(community: string): Promise<void> {
   await askDemo('demo/owner-sessions', OWNER);

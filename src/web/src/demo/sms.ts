@@ -8,22 +8,22 @@ export interface Sms {
   readonly code: string;
 }
 
-/** Names the newest message that was somebody else's. */
-const OLD_KEY = 'yepiao.demo.sms';
+/** The storage key for the ID of the last dismissed message. */
+const DISMISSED_KEY = 'yepiao.demo.sms';
 
 const loadNewest = async (): Promise<Sms | null> => (await (await askDemo('demo/sms')).json()) as Sms | null;
 
-/** What was sent until now is not shown any more. */
+/** Dismisses all messages sent so far. */
 export async function forgetSms(): Promise<void> {
-  remember(OLD_KEY, (await loadNewest())?.id ?? '');
+  remember(DISMISSED_KEY, (await loadNewest())?.id ?? '');
 }
 
-/** At a tab's first page, all messages are those of the demo's own voters. */
-export async function forgetSmsOfOthers(): Promise<void> {
-  if (remembered(OLD_KEY) === undefined) await forgetSms();
+/** Dismisses existing messages on a tab's first page load, since they belong to the simulated voters. */
+export async function dismissSimulatedSms(): Promise<void> {
+  if (remembered(DISMISSED_KEY) === undefined) await forgetSms();
 }
 
 export async function loadSms(): Promise<Sms | undefined> {
   const newest = await loadNewest();
-  return newest && newest.id !== remembered(OLD_KEY) ? newest : undefined;
+  return newest && newest.id !== remembered(DISMISSED_KEY) ? newest : undefined;
 }

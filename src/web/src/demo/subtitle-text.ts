@@ -1,7 +1,7 @@
-/** Finds the English subtitle for a text of the demo's invented estate. */
+/** Finds the English subtitle for a text of the demo's invented community. */
 import PHRASES from './subtitles.json';
 
-// Longest first, because an item's title contains the estate's name.
+// Longest first, because an item's title contains the community's name.
 const phrases = Object.entries(PHRASES).sort(([one], [other]) => other.length - one.length);
 
 export const hasChinese = (text: string): boolean => /\p{Script=Han}/u.test(text);

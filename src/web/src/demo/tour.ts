@@ -1,6 +1,4 @@
-/**
- * The demo's tour: how far the poll is, and the shortcuts that lead through it. Their routes exist only in the demo.
- */
+/** Tracks the demo tour's progress and provides its shortcuts, using routes that exist only in the demo. */
 import { shallowReactive } from 'vue';
 import type { Said } from '../audit/said.ts';
 import { asRefused, type Schema } from '../base/asked.ts';
@@ -12,7 +10,7 @@ import type { Role } from '../desk/screen.ts';
 import { forgetSms } from './sms.ts';
 import { T } from './words.ts';
 
-/** The part of the tour before the vote, which takes place in another estate. */
+/** The part of the tour before the vote, which takes place in another community. */
 export interface Candidacy {
   readonly community: string;
   readonly poll: string;
@@ -31,7 +29,7 @@ export interface Progress {
   readonly community: string;
   readonly poll: string;
   /**
-   * `closed` lasts from the end of the voting until the result is published; a poll that is `stopped` cannot have one.
+   * The stage is `closed` from the end of voting until the result is published. A `stopped` poll will have no result.
    */
   readonly stage: 'voting' | 'closed' | 'result' | 'stopped';
   readonly candidacy: Candidacy | null;
@@ -47,7 +45,7 @@ export interface Person {
 
 interface Tour {
   progress: Progress | undefined;
-  /** What the demo is doing while the visitor waits. */
+  /** The status message shown while the visitor waits. */
   waiting: Said | undefined;
   problem: string;
 }
@@ -55,8 +53,8 @@ interface Tour {
 export const tour = shallowReactive<Tour>({ progress: undefined, waiting: undefined, problem: '' });
 
 const POLL_KEY = 'yepiao.demo.poll';
-const INTERVAL = 500;
-/** While the demo begins again, some requests get no answer. */
+const POLL_INTERVAL_MS = 500;
+/** Some requests fail while the demo restarts, so this many consecutive failures are tolerated. */
 const MAX_FAILURES = 60;
 
 const read = async <Body>(path: string, body?: unknown): Promise<Body> =>
@@ -79,7 +77,7 @@ async function loadProgress(): Promise<Progress> {
   if (request < newestAnswered) return progress;
   newestAnswered = request;
 
-  // A ballot of an earlier round is not in this poll's record.
+  // Forget a ballot cast before a restart, because it is not in this poll's record.
   if ((remembered(POLL_KEY) ?? progress.poll) !== progress.poll) keepDemoBallot('');
   remember(POLL_KEY, progress.poll);
   tour.progress = progress;
@@ -96,25 +94,27 @@ async function waitUntilIdle(): Promise<Progress> {
     } catch (reason) {
       if ((failures += 1) > MAX_FAILURES) throw reason;
     }
-    await new Promise((resolve) => setTimeout(resolve, INTERVAL));
+    await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
   }
 }
 
-/** Loads a page anew even if only the part behind `#` differs, because the person or the time has changed. */
+/** Navigates with a full reload, even if only the fragment differs, because the user or the clock has changed. */
 function visit(address: string): void {
   const { origin, pathname } = new URL(address, location.href);
   const isSamePage = origin === location.origin && pathname === location.pathname;
   if (!isSamePage) return location.assign(address);
+
   history.pushState(null, '', address);
   location.reload();
 }
 
-/** Runs one shortcut at a time. `findAddress` says where the visitor goes; without an address they stay. */
+/** Runs one shortcut at a time. `findAddress` returns the URL to open, or `undefined` to stay on the page. */
 export async function lead(
   waiting: Said,
   findAddress: (progress: Progress) => Promise<string | undefined> | string,
 ): Promise<void> {
   if (tour.waiting) return;
+
   tour.waiting = waiting;
   tour.problem = '';
   try {
@@ -126,10 +126,10 @@ export async function lead(
   tour.waiting = undefined;
 }
 
-// A page that the browser's way back takes from its cache would still be waiting.
+// A page restored from the back/forward cache would otherwise still show the waiting message.
 addEventListener('pageshow', () => (tour.waiting = undefined));
 
-/** Has the demo do a job, and returns whether it succeeded. */
+/** Runs a demo job and returns whether it succeeded. */
 export async function runJob(job: 'paperwork' | 'close' | 'count' | 'restart'): Promise<boolean> {
   await askDemo(`demo/${job}`, {});
   const { failed } = await waitUntilIdle();
@@ -137,7 +137,7 @@ export async function runJob(job: 'paperwork' | 'close' | 'count' | 'restart'): 
   return !failed;
 }
 
-/** Sessions do not outlast a jump of the clock, so each shortcut to the desk signs in anew. */
+/** Signs in again on each visit to the staff console, because advancing the clock expires sessions. */
 async function openDesk(screen = ''): Promise<string> {
   await signInAs((await loadPeople()).find(({ role }) => role === 'chair')?.login ?? '');
   return `/desk#/${screen}`;
@@ -145,7 +145,7 @@ async function openDesk(screen = ''): Promise<string> {
 
 const resultScreen = ({ community, poll }: Progress): string => `c/${community}/p/${poll}/result`;
 
-/** Finds out how far the poll is. A page that was opened while the demo works is loaded again afterwards. */
+/** Reloads the tour's progress. If the demo is busy, waits for it and then reloads the page. */
 export async function refreshProgress(): Promise<void> {
   const { busy, stage } = await loadProgress();
   if (busy) await lead(T.preparing, () => (stage === 'stopped' ? '/' : location.href));

@@ -40,7 +40,7 @@ export const T = {
   owner: said('业主', 'owner'),
   ownerVotes: said('拿一张投票通知单，投一票', 'get a voting slip and cast a ballot'),
   ownerReads: said('投票已结束，看公开页', 'voting has closed: see the public page'),
-  home: said('我家', 'my home'),
+  home: said('我家', 'My Home'),
   homeShows: said('看一位业主的房屋、待办和回执', 'see an owner’s flats, tasks and receipts'),
   auditor: said('核对人', 'independent verifier'),
   auditorChecks: said('不用登录，重算一遍结果', 'recount the votes, no account needed'),
@@ -59,12 +59,12 @@ export const CANDIDACY_ACTIONS: Readonly<Record<Candidacy['step'], Said>> = {
   done: said('看公布的名单', 'See the public list'),
 };
 
-/** What the bar says on each step's own screen. */
+/** The hint that the bar shows on each step's screen. */
 export const CANDIDACY_HINTS: Readonly<Record<Candidacy['step'], Said>> = {
   register: said('填个名字就行，别的已经替您填好。', 'Just enter a name. We have filled in the rest.'),
   approve: said(
     '演示里不用传照片。点“去报名参选”，工作人员就会通过您的登记。',
-    'You need no photos in the demo. The staff approve your registration when you continue.',
+    'You do not need photos in the demo. Staff will approve your registration when you continue.',
   ),
   nominate: said(
     '您已经在名册上了。验证码会显示在这里，报名表也填好了示例。',
@@ -72,7 +72,7 @@ export const CANDIDACY_HINTS: Readonly<Record<Candidacy['step'], Said>> = {
   ),
   review: said(
     '每份报名要两个人审查。副主任审一次，请您替主任点“通过”。您刚登记了手机号，所以会有一条提醒。',
-    'Each nomination needs two reviews. The deputy gives one; now accept it as the director. The phone warning appears because you have only just registered.',
+    'Each nomination needs two reviews. The deputy provides one, so now accept it as the director. The phone warning appears because you have only just registered.',
   ),
   publish: said(
     '核对名单，然后公布。演示里不用等报名截止，看到提醒，打个勾就行。',
@@ -84,12 +84,12 @@ export const CANDIDACY_HINTS: Readonly<Record<Candidacy['step'], Said>> = {
   ),
 };
 
-/** What to try, by role. */
+/** A suggested activity for each role. */
 export const TRY: Readonly<Record<Role, Said>> = {
-  operator: said('新建小区或街道，邀请人员', 'add an estate or street office and invite staff'),
+  operator: said('新建小区或街道，邀请人员', 'add a community or subdistrict office and invite staff'),
   chair: said('看表决进行到哪一步，下一步是什么', 'follow the vote and see the next step'),
-  member: said('看名册，处理异议和登记', 'review the roll, objections and claims'),
-  supervisor: said('看辖区哪个小区要帮忙', 'see which estate needs help'),
+  member: said('看名册，处理异议和登记', 'review the roll, objections and registrations'),
+  supervisor: said('看辖区哪个小区要帮忙', 'see which community needs help'),
   teller: said('登记和清点纸质选票', 'collect and count paper ballots'),
   canvasser: said('上门送通知单，提醒投票', 'deliver slips and remind owners'),
   auditor: said('看谁做过什么', 'read the audit log'),

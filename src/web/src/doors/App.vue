@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 我的楼栋: the page for the work at doors. It shows what the phone has, and never waits for the service. */
+/** The canvassers' app (我的楼栋). It shows locally stored data and never waits for the server. */
 import { Check, ChevronLeft, ScanLine } from 'lucide';
 import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { room } from '../base/figures.ts';
@@ -13,11 +13,11 @@ import { W } from '../base/words.ts';
 import SignInForm from '../desk/entry/SignInForm.vue';
 import { session } from '../desk/session.ts';
 import { dropSecondTap } from '../vote/taps.ts';
-import { applyDeeds, groupByStair, judgeDoor, type Door, type Note, type Outcome } from './doors.ts';
+import { applyVisitChanges, groupByStair, judgeDoor, type Door, type Note, type Outcome } from './doors.ts';
 import DoorScreen from './DoorScreen.vue';
 import HomeScreen from './HomeScreen.vue';
-import { applyLines, type DoorLine, type Household } from './households.ts';
-import { keepTap, now, phone, refresh, startPhone, waitingTaps } from './phone.ts';
+import { applyResponses, type DoorLine, type Household } from './households.ts';
+import { enqueueEntry, now, phone, refresh, startSync, pendingEntries } from './phone.ts';
 import { goBack, goTo, place } from './place.ts';
 import QueuePart from './QueuePart.vue';
 import ScanScreen from './ScanScreen.vue';
@@ -25,45 +25,51 @@ import StairScreen from './StairScreen.vue';
 import type { ListRound, Round } from './storage.ts';
 import { describeHousehold, OUTCOMES, STATUSES, T, TONES } from './words.ts';
 
-const startFails = ref(false);
+const hasStartFailed = ref(false);
 function start(): void {
-  startFails.value = false;
-  startPhone().catch(() => (startFails.value = true));
+  hasStartFailed.value = false;
+  startSync().catch(() => (hasStartFailed.value = true));
 }
 start();
 watch(() => session.state === 'in', refresh);
 
-/** Nothing if somebody else has signed in, whose doors are on their way. */
+/** The stored data. Unset if a different user has signed in and their data is still loading. */
 const snapshot = computed(() => (session.me && session.me.id !== phone.snapshot?.account ? undefined : phone.snapshot));
 const rounds = computed((): Round[] => {
   if (!snapshot.value) return [];
   const { account, name } = snapshot.value;
-  return snapshot.value.rounds.map((own) => {
-    const deeds = waitingTaps.value.flatMap((tap) => ('poll' in tap && tap.poll === own.poll ? [tap] : []));
-    return { ...own, doors: applyDeeds(own.doors, deeds, account, name) };
+  return snapshot.value.rounds.map((stored) => {
+    const changes = pendingEntries.value.flatMap((tap) => ('poll' in tap && tap.poll === stored.poll ? [tap] : []));
+    return { ...stored, doors: applyVisitChanges(stored.doors, changes, account, name) };
   });
 });
 const lists = computed((): ListRound[] =>
-  (snapshot.value?.lists ?? []).map((own) => {
-    const lines = waitingTaps.value.flatMap((tap) => ('list' in tap && tap.list === own.list.id ? [tap.line] : []));
-    return { ...own, households: applyLines(own.households, lines) };
+  (snapshot.value?.lists ?? []).map((stored) => {
+    const lines = pendingEntries.value.flatMap((tap) =>
+      'list' in tap && tap.list === stored.list.id ? [tap.line] : [],
+    );
+    return { ...stored, households: applyResponses(stored.households, lines) };
   }),
 );
+
 const round = computed(() => rounds.value.find(({ poll }) => poll === place.value.poll));
 const stair = computed(() =>
   groupByStair(round.value?.doors ?? []).find(([first]) => first.number === place.value.stair),
 );
 const door = computed(() => round.value?.doors.find(({ number }) => number === place.value.door));
+
 const listRound = computed(() => lists.value.find(({ list }) => list.id === place.value.list));
 const listStair = computed(() =>
   groupByStair(listRound.value?.households ?? []).find(([first]) => first.voter === place.value.stair),
 );
 const household = computed(() => listRound.value?.households.find(({ voter }) => voter === place.value.door));
-/** Loaded as soon as there is a list, not at the door: a browser without a service worker could not fetch it there. */
+
+/** Preloaded as soon as there is a consultation, because without a service worker it could not be loaded offline. */
 const listDoorScreen = shallowRef<typeof import('./ListDoorScreen.vue').default>();
 watch(lists, async ({ length }) => {
   if (length > 0) listDoorScreen.value ??= (await import('./ListDoorScreen.vue')).default;
 });
+
 const isHome = computed(
   () => !(door.value || stair.value || (round.value && place.value.scans) || listStair.value || household.value),
 );
@@ -72,31 +78,34 @@ const describeDoor = (door: Door) => ({
   word: STATUSES[judgeDoor(door)],
   tone: TONES[judgeDoor(door)],
 });
-/** With several polls, each has its own button to scan with. */
+/** The poll for the footer's scan button. If there are several polls, each has its own button. */
 const onlyRound = computed(() => {
   const [first, ...others] = rounds.value.filter(({ doors }) => doors.length > 0);
   return isHome.value && others.length === 0 ? first : undefined;
 });
+
 const main = useTemplateRef<HTMLElement>('main');
 watch(place, () => main.value?.focus({ preventScroll: true }), { flush: 'post' });
 
-/** The visit that was noted last, to be undone. */
+/** The most recently recorded visit, which can be undone. */
 const last = shallowRef<{ round: Round; door: Door; id: string; outcome: Outcome }>();
-const storageFails = ref(false);
-let storing = false;
+const hasStorageFailed = ref(false);
+let isStoring = false;
+
 async function store(act: () => Promise<void>): Promise<void> {
-  if (storing) return;
-  storing = true;
-  storageFails.value = await act().then(
+  if (isStoring) return;
+  isStoring = true;
+  hasStorageFailed.value = await act().then(
     () => false,
     () => true,
   );
-  storing = false;
+  isStoring = false;
 }
+
 const record = (round: Round, door: Door, { photo, ...note }: Note): Promise<void> =>
   store(async () => {
     const id = randomKey();
-    await keepTap(
+    await enqueueEntry(
       round.community,
       door,
       { poll: round.poll, visit: { ...note, id, number: door.number, at: new Date(now()).toISOString() } },
@@ -105,20 +114,22 @@ const record = (round: Round, door: Door, { photo, ...note }: Note): Promise<voi
     last.value = { round, door, id, outcome: note.outcome };
     await goBack();
   });
+
 const withdraw = (round: Round, door: Door, id: string): Promise<void> =>
   store(async () => {
-    await keepTap(round.community, door, { poll: round.poll, withdraws: id });
+    await enqueueEntry(round.community, door, { poll: round.poll, withdraws: id });
     last.value = undefined;
   });
-/** A signed line has no undo: the owner signs another. */
-const recordLine = (
+
+/** Records a signed response. It cannot be undone, but the owner can sign a new one. */
+const recordResponse = (
   { community, list }: ListRound,
   household: Household,
   line: Omit<DoorLine, 'id' | 'voter' | 'way'>,
 ): Promise<void> =>
   store(async () => {
     const at = new Date(now()).toISOString();
-    await keepTap(community, household, {
+    await enqueueEntry(community, household, {
       list: list.id,
       line: { ...line, id: randomKey(), voter: household.voter, way: 'door', at },
     });
@@ -139,7 +150,7 @@ const recordLine = (
     <main ref="main" tabindex="-1" :class="{ tinted: phone.snapshot && isHome }">
       <template v-if="!phone.snapshot">
         <h1>{{ say(T.heading) }}</h1>
-        <template v-if="startFails">
+        <template v-if="hasStartFailed">
           <p class="panel bad" role="alert">{{ say(T.noDatabase) }}</p>
           <button type="button" class="button main" @click="start">{{ say(W.again) }}</button>
         </template>
@@ -168,7 +179,7 @@ const recordLine = (
           :key="household.voter"
           :list="listRound.list"
           :household="household"
-          @signed="recordLine(listRound, household, $event)"
+          @signed="recordResponse(listRound, household, $event)"
         />
         <template v-else-if="listStair">
           <p class="hint" lang="zh-CN">{{ listRound.list.title }}</p>
@@ -176,8 +187,8 @@ const recordLine = (
         </template>
       </template>
       <HomeScreen v-else :rounds="rounds" :lists="lists" :scans="!onlyRound" />
-      <div v-if="storageFails || (last && !door && !listRound) || onlyRound" class="foot">
-        <p v-if="storageFails" class="panel bad" role="alert">{{ say(T.noStorage) }}</p>
+      <div v-if="hasStorageFailed || (last && !door && !listRound) || onlyRound" class="foot">
+        <p v-if="hasStorageFailed" class="panel bad" role="alert">{{ say(T.noStorage) }}</p>
         <p v-else-if="last && !door && !listRound" class="undo" role="status">
           <span
             ><AppIcon class="is-good" :icon="Check" /> {{ say(room(last.door)) }}

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** "Come on Saturday": a day of the coming week, and a time of day. */
+/** Schedules a return visit for a day and time in the coming week. */
 import { computed, ref } from 'vue';
 import { say, tag } from '../base/lang.ts';
 import ChoiceField from '../base/parts/ChoiceField.vue';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Doors that wait for another visit, by their times. */
+/** Lists the flats that need another visit, earliest first. */
 import { ChevronRight, DoorClosed } from 'lucide';
 import { computed } from 'vue';
 import type { Said } from '../audit/said.ts';

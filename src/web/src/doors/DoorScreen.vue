@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One door: what happened there in one tap, and what was noted before. */
+/** Records the outcome of a visit to one flat, and lists earlier visits. */
 import { Check } from 'lucide';
 import { computed, ref } from 'vue';
 import type { Said } from '../audit/said.ts';
@@ -28,14 +28,14 @@ const WISHES = ['wants_paper', 'wants_help', 'wants_reminder'] as const;
 const wishes = computed(() => WISHES.filter((wish) => wish !== 'wants_reminder' || offersReminders.value));
 
 function describeRequest(request: Request): Said {
-  if (!needsVisit(request)) return T.askedFromAfar;
+  if (!needsVisit(request)) return T.reportedAway;
   if (request.wants === 'paper') return T.askedPaper;
   if (request.state === 'ready') return T.slipReady;
   return door.state === 'waiting' ? T.awaitsSlip : T.askedSlip;
 }
 
 const { sending, problem, send } = useForm();
-/** It is the owner's own request, so that the owner sees it in 我家. */
+/** Submits the request as if it came from the owner, so that it appears in their My Home. */
 const reportLostSlip = (): Promise<void> =>
   send(async () => {
     const body = { building: door.building, stair: door.stair, room: door.room, wants: 'slip' };

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A delivery with its evidence: to whom, how related, signature, photo. */
+/** Records a delivery with its evidence: the recipient, their relationship to the owner, a signature and a photo. */
 import { Camera } from 'lucide';
 import { computed, ref, shallowRef } from 'vue';
 import type { Said } from '../audit/said.ts';
@@ -15,9 +15,13 @@ import { OUTCOMES, RELATIONS, SIGNATURES, T } from './words.ts';
 
 const { slip, photoRule } = defineProps<{ slip: string; photoRule: Schema<'PhotoRule'> }>();
 const emit = defineEmits<{ note: [Note] }>();
-const WAYS = ['in_person', 'household', 'letterbox'] as const;
-const way = ref<(typeof WAYS)[number] | ''>('in_person');
-const [relation, name, signed, signature, photo] = [ref(''), ref(''), ref('stub'), ref(''), ref('')];
+const DELIVERY_METHODS = ['in_person', 'household', 'letterbox'] as const;
+const way = ref<(typeof DELIVERY_METHODS)[number] | ''>('in_person');
+const relation = ref('');
+const name = ref('');
+const signed = ref('stub');
+const signature = ref('');
+const photo = ref('');
 const hasRecipient = computed(() => way.value !== 'letterbox');
 const needsPhoto = computed(
   () => photoRule === 'always' || (photoRule === 'unsigned' && (!hasRecipient.value || signed.value === 'none')),
@@ -35,17 +39,19 @@ async function takePhoto(event: Event): Promise<void> {
 }
 
 function submit(): void {
-  const onGlass = hasRecipient.value && signed.value === 'glass';
+  const signsOnScreen = hasRecipient.value && signed.value === 'glass';
   complaint.value =
-    onGlass && !signature.value ? T.signHere : needsPhoto.value && !photo.value ? T.photoNeeded : undefined;
+    signsOnScreen && !signature.value ? T.signHere : needsPhoto.value && !photo.value ? T.photoNeeded : undefined;
   if (complaint.value || !way.value) return;
-  // The service would refuse hidden characters, hours later.
+
+  // Remove invisible characters now. The server would reject them, possibly hours later.
   const typed = name.value.replace(/[\p{C}\s]+/gu, ' ').trim();
   const recipient = {
     signed_stub: signed.value === 'stub',
-    ...(onGlass && { signature: signature.value }),
+    ...(signsOnScreen && { signature: signature.value }),
     ...(way.value === 'household' && { relation: relation.value, ...(typed && { name: typed }) }),
   };
+
   emit('note', {
     outcome: way.value,
     slip,
@@ -60,7 +66,7 @@ function submit(): void {
     <ChoiceField
       v-model="way"
       :label="say(T.whom)"
-      :choices="WAYS.map((value) => ({ value, name: say(OUTCOMES[value]) }))"
+      :choices="DELIVERY_METHODS.map((value) => ({ value, name: say(OUTCOMES[value]) }))"
     />
     <template v-if="way === 'household'">
       <ChoiceField

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The doors that wait for another visit, and all stairs. */
+/** Lists the flats that need another visit, followed by all stairwells. */
 import { Building2, ChevronRight, LogOut, RefreshCw, ScanLine, TriangleAlert, WifiOff } from 'lucide';
 import { extentSaid } from '../base/extent.ts';
 import { useForm } from '../base/form.ts';
@@ -11,8 +11,8 @@ import { nameStair } from '../desk/words.ts';
 import { describeState, PURPOSES } from '../estate/lists/headline.ts';
 import CareList from './CareList.vue';
 import { findDue, groupByStair, needsCare, type Door } from './doors.ts';
-import { countSilent } from './households.ts';
-import { keepsStorage, needsSafari, opensOffline } from './offline.ts';
+import { countUnanswered } from './households.ts';
+import { hasPersistentStorage, needsSafari, opensOffline } from './offline.ts';
 import { phone, refresh } from './phone.ts';
 import { goTo } from './place.ts';
 import { forgetSnapshot, type ListRound, type Round } from './storage.ts';
@@ -20,7 +20,8 @@ import { T, toAsk, toDeliver } from './words.ts';
 
 defineProps<{
   rounds: readonly Round[];
-  lists: readonly ListRound[] /** Whether each round shows its button to scan with. */;
+  lists: readonly ListRound[];
+  /** Whether each poll shows its own scan button. */
   scans: boolean;
 }>();
 const countWaiting = (doors: readonly Door[]): number =>
@@ -86,15 +87,17 @@ const { problem, send } = useForm();
         <AppIcon :icon="Building2" />
         <span class="grow"
           ><b>{{ say(nameStair(stair[0])) }}</b>{{ ' '
-          }}<span class="small" :class="countSilent(stair) > 0 ? 'soft' : 'is-good'">{{
-            say(toAsk(countSilent(stair)))
+          }}<span class="small" :class="countUnanswered(stair) > 0 ? 'soft' : 'is-good'">{{
+            say(toAsk(countUnanswered(stair)))
           }}</span></span
         >
         <AppIcon :icon="ChevronRight" />
       </button>
     </div>
   </section>
-  <p class="hint">{{ say(opensOffline ? T.ready : T.keepOpen) }} {{ say(keepsStorage ? T.stored : T.mayBeCleared) }}</p>
+  <p class="hint"
+    >{{ say(opensOffline ? T.ready : T.keepOpen) }} {{ say(hasPersistentStorage ? T.stored : T.mayBeCleared) }}</p
+  >
   <FormProblem :problem="problem" />
   <div class="card list">
     <button type="button" class="go" :disabled="phone.sending" @click="refresh"

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A canvasser's visit for a named list: the owner answers or withdraws, and signs on the screen. */
+/** A canvasser's visit for a consultation. The owner responds or withdraws, and signs on the screen. */
 import { computed, ref, shallowRef, watch } from 'vue';
 import { said, type Said } from '../audit/said.ts';
 import { room } from '../base/figures.ts';
@@ -23,16 +23,19 @@ const T = {
   annexes: said('附件（请带上打印件）：', 'Attachments (bring them on paper): '),
   answered: said(
     '这一户已经参加过。业主要改，请重新填写并签字，以最后一次为准。',
-    'This owner has taken part. To change it they enter and sign again; the last entry counts.',
+    'This owner has already responded. They can fill in and sign a new response to replace it.',
   ),
   commented: said('这一户已经提过意见，还可以再提。', 'This owner has commented, and may add more.'),
   answerAgain: said('重新填写', 'Enter it again'),
-  withdrawLine: said('业主要撤回', 'The owner withdraws'),
+  withdrawLine: said('业主要撤回', 'Withdraw the response'),
   withdrawing: said('签字以后，这一户就算没有参加。', 'Once they sign, this owner counts as not having taken part.'),
-  ownerSigns: said('请业主本人签字，家人不能代签。', 'The owner signs in person; family cannot sign for them.'),
-  told: said(
+  ownerSigns: said(
+    '请业主本人签字，家人不能代签。',
+    'The owner must sign in person. Family members cannot sign for them.',
+  ),
+  smsNotice: said(
     '上传以后，名册上的手机会收到一条告知短信。',
-    'Once this is sent, the phone on the roll gets a message about it.',
+    'After upload, a confirmation SMS is sent to the owner’s number on the roll.',
   ),
   over: said('已经过了截止时间，不能再登记。', 'The deadline has passed; nothing more can be entered.'),
 };
@@ -46,13 +49,13 @@ const signature = ref('');
 const complaint = shallowRef<Said>();
 watch([entry, signature], () => (complaint.value = undefined), { deep: true });
 
-/** Without a signal, the phone is not told that the list has ended. */
+/** Checks the deadline locally, because an offline phone cannot learn that the consultation has closed. */
 const isOver = (): boolean => now() >= Date.parse(list.closes_at);
 
 function submit(): void {
   const withdraws = intent.value === 'withdraw';
-  const gap = withdraws ? undefined : validateResponseInput(list, entry.value);
-  complaint.value = isOver() ? T.over : (gap ?? (signature.value ? undefined : DOORS.signHere));
+  const inputError = withdraws ? undefined : validateResponseInput(list, entry.value);
+  complaint.value = isOver() ? T.over : (inputError ?? (signature.value ? undefined : DOORS.signHere));
   if (!complaint.value)
     emit('signed', { ...(withdraws ? { withdraw: true } : toResponseBody(entry.value)), signature: signature.value });
 }
@@ -82,7 +85,7 @@ function submit(): void {
     <AnswerFields v-else v-model="entry" :list="list" />
     <h2>{{ say(T.ownerSigns) }}</h2>
     <SignaturePad v-model="signature" />
-    <p v-if="list.tells_owner && household.has_phone" class="hint">{{ say(T.told) }}</p>
+    <p v-if="list.tells_owner && household.has_phone" class="hint">{{ say(T.smsNotice) }}</p>
     <PrivacyNote />
     <div class="foot">
       <p v-if="complaint" class="panel bad" role="alert">{{ say(complaint) }}</p>

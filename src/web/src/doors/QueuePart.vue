@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Always in sight: how many taps wait in the phone, and what keeps them there. */
+/** A permanent status line showing how many entries are waiting to upload, and why. */
 import { CloudCheck, CloudUpload } from 'lucide';
 import { useForm } from '../base/form.ts';
 import { say } from '../base/lang.ts';
@@ -8,21 +8,21 @@ import FoldPart from '../base/parts/FoldPart.vue';
 import FormProblem from '../base/parts/FormProblem.vue';
 import SignInForm from '../desk/entry/SignInForm.vue';
 import { session } from '../desk/session.ts';
-import { phone, refusedTaps, settleTap, waitingTaps } from './phone.ts';
+import { phone, rejectedEntries, resolveRejectedEntry, pendingEntries } from './phone.ts';
 import { OUTCOMES, T, unsent } from './words.ts';
 
 const { problem, send } = useForm();
 </script>
 
 <template>
-  <p v-if="waitingTaps.length + refusedTaps.length > 0" class="queue warn"
-    ><AppIcon :icon="CloudUpload" />{{ say(unsent(waitingTaps.length + refusedTaps.length)) }}</p
+  <p v-if="pendingEntries.length + rejectedEntries.length > 0" class="queue warn"
+    ><AppIcon :icon="CloudUpload" />{{ say(unsent(pendingEntries.length + rejectedEntries.length)) }}</p
   >
   <p v-else class="queue is-good"><AppIcon :icon="CloudCheck" />{{ say(T.sent) }}</p>
   <FoldPart v-if="session.state === 'out' || session.interrupted" :title="say(T.signIn)">
     <SignInForm :known="phone.snapshot?.login ?? ''" />
   </FoldPart>
-  <div v-for="tap in refusedTaps.slice(0, 1)" :key="tap.key" class="panel bad" role="alert">
+  <div v-for="tap in rejectedEntries.slice(0, 1)" :key="tap.key" class="panel bad" role="alert">
     <p
       ><b>{{ say(T.refused) }}</b><br /><span lang="zh-CN">{{ tap.flat }}</span>
       {{ say('visit' in tap ? OUTCOMES[tap.visit.outcome] : 'line' in tap ? T.line : T.undo) }}<br />{{
@@ -30,8 +30,10 @@ const { problem, send } = useForm();
       }}</p
     >
     <div class="pair">
-      <button type="button" class="button" @click="send(() => settleTap(tap, 'retry'))">{{ say(T.retry) }}</button>
-      <button type="button" class="button danger" @click="send(() => settleTap(tap, 'discard'))">{{
+      <button type="button" class="button" @click="send(() => resolveRejectedEntry(tap, 'retry'))">{{
+        say(T.retry)
+      }}</button>
+      <button type="button" class="button danger" @click="send(() => resolveRejectedEntry(tap, 'discard'))">{{
         say(T.discard)
       }}</button>
     </div>

@@ -1,13 +1,13 @@
 <script lang="ts">
 /**
- * The stub that was read last. It is still before the camera when its door is done, so it counts again only after it
- * was out of sight.
+ * The last stub scanned. It may still be in front of the camera after the visit is recorded, so it is ignored until it
+ * has left the frame.
  */
 let previous: string | undefined;
 </script>
 
 <script setup lang="ts">
-/** Finds a door by the code on its stub. Any other code is dropped at once: it may be an owner's secret. */
+/** Finds a flat by scanning its stub. Other QR codes are discarded immediately, as they may hold an owner's secret. */
 import { shallowRef } from 'vue';
 import type { Said } from '../audit/said.ts';
 import { say } from '../base/lang.ts';
@@ -21,11 +21,12 @@ import { T } from './words.ts';
 const { doors } = defineProps<{ doors: readonly Door[] }>();
 const complaint = shallowRef<Said>();
 
-function take(text: string | undefined): void {
+function handleCode(text: string | undefined): void {
   const serial = text && readSerial(text);
   if (serial && serial === previous) return;
   previous = serial;
-  const door = serial && doors.find((own) => own.serial === groupedSerial(serial));
+
+  const door = serial && doors.find((candidate) => candidate.serial === groupedSerial(serial));
   if (door) goTo({ door: door.number });
   else if (text) complaint.value = serial ? T.unknown : T.secret;
 }
@@ -34,5 +35,5 @@ function take(text: string | undefined): void {
 <template>
   <h1>{{ say(T.scan) }}</h1>
   <p class="panel" :class="{ bad: complaint }" role="status">{{ say(complaint ?? T.aim) }}</p>
-  <CameraView class="view" :load-decoder="loadDecoder" @frame="take" @failed="complaint = T.noCamera" />
+  <CameraView class="view" :load-decoder="loadDecoder" @frame="handleCode" @failed="complaint = T.noCamera" />
 </template>

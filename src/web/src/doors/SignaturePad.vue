@@ -1,33 +1,37 @@
 <script setup lang="ts">
-/** A signature on the glass, as a path of straight lines: a few kilobytes, and sharp on paper. */
+/** Captures an on-screen signature as an SVG path, which takes a few kilobytes and prints sharply. */
 import { say } from '../base/lang.ts';
 import './pad.css';
 import { T } from './words.ts';
 
 const path = defineModel<string>({ required: true });
-/** The box and the longest path that the service takes. */
-const [WIDTH, HEIGHT, LONGEST] = [600, 300, 16_000];
-/** Shorter moves are left out. */
-const STEP = 4;
+/** The dimensions and the maximum path length must match the server's limits. */
+const WIDTH = 600;
+const HEIGHT = 300;
+const MAX_PATH_LENGTH = 16_000;
+/** Pointer movements shorter than this are ignored. */
+const MIN_DISTANCE = 4;
 let pen: { x: number; y: number } | undefined;
 
 function draw(event: PointerEvent): void {
-  const begins = event.type === 'pointerdown';
+  const isNewStroke = event.type === 'pointerdown';
   if (!event.isPrimary || event.buttons === 0) return;
+
   const box = (event.currentTarget as Element).getBoundingClientRect();
   const scale = (share: number, size: number): number => Math.round(Math.min(1, Math.max(0, share)) * size);
-  const [x, y] = [
-    scale((event.clientX - box.left) / box.width, WIDTH),
-    scale((event.clientY - box.top) / box.height, HEIGHT),
-  ];
-  if (!begins && (!pen || Math.hypot(x - pen.x, y - pen.y) < STEP)) return;
-  const from = begins || !pen ? { x, y } : pen;
+  const x = scale((event.clientX - box.left) / box.width, WIDTH);
+  const y = scale((event.clientY - box.top) / box.height, HEIGHT);
+  if (!isNewStroke && (!pen || Math.hypot(x - pen.x, y - pen.y) < MIN_DISTANCE)) return;
+
+  const from = isNewStroke || !pen ? { x, y } : pen;
   pen = { x, y };
-  // A tap alone is no signature, and the service would refuse it, perhaps hours later.
-  if (begins && !path.value) return;
-  const longer = `${path.value}${begins || !path.value ? `M${from.x} ${from.y}` : ''}L${x} ${y}`;
-  if (longer.length <= LONGEST) path.value = longer;
+  // A single tap is not a signature. The server would reject it, possibly hours later.
+  if (isNewStroke && !path.value) return;
+
+  const extendedPath = `${path.value}${isNewStroke || !path.value ? `M${from.x} ${from.y}` : ''}L${x} ${y}`;
+  if (extendedPath.length <= MAX_PATH_LENGTH) path.value = extendedPath;
 }
+
 function lift(): void {
   pen = undefined;
 }

@@ -1,5 +1,5 @@
 <script setup lang="ts" generic="T extends Flat">
-/** The doors of a stair, a row for each floor. */
+/** Shows the flats in a stairwell, with one row per floor. */
 import type { Said } from '../audit/said.ts';
 import { say } from '../base/lang.ts';
 import { nameStair } from '../desk/words.ts';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A visit in words, on the phone and at the desk. */
+/** Describes a visit, in both the canvassers' app and the staff console. */
 import type { Schema } from '../base/asked.ts';
 import { moment, short } from '../base/figures.ts';
 import { say } from '../base/lang.ts';

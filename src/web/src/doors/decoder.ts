@@ -6,14 +6,14 @@ type Picture = Pick<ImageData, 'width' | 'height' | 'data'>;
 
 /** Gives each pixel the median of itself and its two neighbours at this distance. */
 function takeMedians(greys: Uint8Array, distance: number): Uint8Array {
-  return greys.map((own, at) => {
-    const before = greys[at - distance] ?? own;
-    const after = greys[at + distance] ?? own;
-    return Math.max(Math.min(before, after), Math.min(Math.max(before, after), own));
+  return greys.map((value, index) => {
+    const before = greys[index - distance] ?? value;
+    const after = greys[index + distance] ?? value;
+    return Math.max(Math.min(before, after), Math.min(Math.max(before, after), value));
   });
 }
 
-/** The text of the code in a picture; nothing if none can be read. */
+/** Returns the text of the QR code in a picture, or `undefined` if none can be read. */
 export function decodePicture({ width, height, data }: Picture): string | undefined {
   function decode(greys: Uint8Array): string | undefined {
     try {
@@ -22,7 +22,8 @@ export function decodePicture({ width, height, data }: Picture): string | undefi
       return undefined;
     }
   }
-  const greens = new Uint8Array(width * height).map((_, at) => data[4 * at + 1] ?? 0);
-  // The library looks at single pixels, so one thin streak of a copier can hide a code. Medians take it out.
+
+  const greens = new Uint8Array(width * height).map((_, index) => data[4 * index + 1] ?? 0);
+  // The library samples single pixels, so a thin photocopier streak can hide a code. A median filter removes it.
   return decode(greens) ?? decode(takeMedians(takeMedians(greens, 1), width));
 }

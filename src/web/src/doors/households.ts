@@ -1,4 +1,4 @@
-/** The doors of a named list. A phone knows who has taken part, and forgets what they said once it is sent. */
+/** The households in a consultation. The phone tracks who has responded, but deletes their answers after upload. */
 import type { paths } from '../api/types.ts';
 import type { RowOf } from '../base/asked.ts';
 
@@ -6,8 +6,8 @@ export type Household = RowOf<'/api/v1/communities/{community}/lists/{list}/hous
 export type DoorLine =
   paths['/api/v1/communities/{community}/lists/{list}/lines']['post']['requestBody']['content']['application/json'];
 
-/** The households as they will be once the service has these lines. */
-export function applyLines(households: readonly Household[], lines: readonly DoorLine[]): Household[] {
+/** Returns the households as they will be once the pending responses have been uploaded. */
+export function applyResponses(households: readonly Household[], lines: readonly DoorLine[]): Household[] {
   const lastLines = new Map(lines.map((line) => [line.voter, line]));
   return households.map((household) => {
     const line = lastLines.get(household.voter);
@@ -15,5 +15,5 @@ export function applyLines(households: readonly Household[], lines: readonly Doo
   });
 }
 
-export const countSilent = (households: readonly Household[]): number =>
+export const countUnanswered = (households: readonly Household[]): number =>
   households.filter(({ answered }) => !answered).length;

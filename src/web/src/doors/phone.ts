@@ -1,7 +1,6 @@
 /**
- * Taps go to the phone's disk first, and from there to the service, in their order. A tap is removed only after the
- * service has answered, and the service knows a repeated one by its id. So none is lost or doubled, whenever the phone
- * dies.
+ * The upload queue. Entries are saved on the phone, then uploaded in order. An entry is removed only after the server
+ * responds, and the server detects repeats by ID, so a crash can neither lose nor duplicate one.
  */
 import { computed, shallowReactive } from 'vue';
 import type { Refused } from '../base/api.ts';
@@ -13,11 +12,11 @@ import { readWhole } from '../desk/whole.ts';
 import type { NamedList } from '../estate/lists/list.ts';
 import type { Flat } from './doors.ts';
 import {
-  addTap,
-  markTap,
+  addEntry,
+  setEntryError,
   readAll,
   readPhoto,
-  removeTap,
+  removeEntry,
   saveSnapshot,
   type ListRound,
   type Report,
@@ -26,10 +25,11 @@ import {
   type Tap,
 } from './storage.ts';
 
-/** Milliseconds until a request is given up, and until the next attempt. */
-const [PATIENCE, PAUSE] = [60_000, 15_000];
-/** The doors are read again after so many milliseconds, to show what colleagues did. */
-const FRESH = 120_000;
+/** A request that exceeds this timeout is aborted, then retried at the next sync. */
+const REQUEST_TIMEOUT_MS = 60_000;
+const SYNC_INTERVAL_MS = 15_000;
+/** The flats are reloaded at this interval to show colleagues' visits. */
+const REFRESH_INTERVAL_MS = 120_000;
 
 export const phone = shallowReactive<{
   snapshot: Snapshot | undefined;
@@ -43,56 +43,58 @@ export const phone = shallowReactive<{
   sending: false,
 });
 
-const own = computed(() => phone.taps.filter(({ account }) => account === phone.snapshot?.account));
-export const waitingTaps = computed(() => own.value.filter(({ refusal }) => !refusal));
-export const refusedTaps = computed(() => own.value.filter(({ refusal }) => refusal));
+const accountEntries = computed(() => phone.taps.filter(({ account }) => account === phone.snapshot?.account));
+export const pendingEntries = computed(() => accountEntries.value.filter(({ refusal }) => !refusal));
+export const rejectedEntries = computed(() => accountEntries.value.filter(({ refusal }) => refusal));
 
-/** The service's time, as well as the phone knows it. */
+/** Estimates the server's current time. */
 export const now = (): number => Date.now() + (phone.snapshot?.skew ?? 0);
 
 async function reload(): Promise<void> {
   [phone.snapshot, phone.taps] = await readAll();
 }
 
-function limit(): { signal: AbortSignal } {
+function withTimeout(): { signal: AbortSignal } {
   const controller = new AbortController();
-  setTimeout(() => controller.abort(), PATIENCE);
+  setTimeout(() => controller.abort(), REQUEST_TIMEOUT_MS);
   return { signal: controller.signal };
 }
 
-async function postDeed(tap: Extract<Tap, { poll: string }>): Promise<Schema<'Door'>> {
+async function postVisitChange(tap: Extract<Tap, { poll: string }>): Promise<Schema<'Door'>> {
   const path = { community: tap.community, poll: tap.poll };
   if ('withdraws' in tap) {
     return read(
       api.POST('/api/v1/communities/{community}/polls/{poll}/visits/{visit}/take-back', {
         params: { path: { ...path, visit: tap.withdraws } },
-        ...limit(),
+        ...withTimeout(),
       }),
     );
   }
+
   const photo = await readPhoto(tap);
   return read(
     api.POST('/api/v1/communities/{community}/polls/{poll}/visits', {
       params: { path },
       body: { ...tap.visit, ...(photo && { photo }) },
-      ...limit(),
+      ...withTimeout(),
     }),
   );
 }
 
-/** Sends a tap. Returns what puts the service's answer into a snapshot. */
+/** Uploads an entry and returns a function that applies the response to a snapshot. */
 async function post(tap: Tap): Promise<(old: Snapshot) => Snapshot> {
   if ('poll' in tap) {
-    const answer = await postDeed(tap);
+    const answer = await postVisitChange(tap);
     const update = (round: Round): Round => ({
       ...round,
       doors: round.doors.map((door) => (door.number === answer.number ? answer : door)),
     });
     return (old) => ({ ...old, rounds: old.rounds.map((round) => (round.poll === tap.poll ? update(round) : round)) });
   }
+
   const params = { path: { community: tap.community, list: tap.list } };
   const { household } = await read(
-    api.POST('/api/v1/communities/{community}/lists/{list}/lines', { params, body: tap.line, ...limit() }),
+    api.POST('/api/v1/communities/{community}/lists/{list}/lines', { params, body: tap.line, ...withTimeout() }),
   );
   const update = (round: ListRound): ListRound => ({
     ...round,
@@ -104,36 +106,37 @@ async function post(tap: Tap): Promise<(old: Snapshot) => Snapshot> {
   });
 }
 
-/** Whether the service has judged the tap itself. Anything else may pass by itself. */
-const isFinal = ({ status, code }: Refused): boolean =>
+/** Whether the server rejected the entry itself. Other errors may be temporary. */
+const isPermanentError = ({ status, code }: Refused): boolean =>
   code !== 'busy' && [403, 404, 409, 410, 413, 415, 422].includes(status);
 
-async function sendTap(tap: Tap): Promise<void> {
+async function uploadEntry(tap: Tap): Promise<void> {
   const undone = 'withdraws' in tap && phone.taps.find((other) => 'visit' in other && other.visit.id === tap.withdraws);
   try {
-    await removeTap(tap, await post(tap));
+    await removeEntry(tap, await post(tap));
   } catch (reason) {
     const refused = asRefused(reason);
-    if (!isFinal(refused)) throw refused;
-    // The visit was refused, so there is nothing to take back.
-    if (undone && refused.status === 404) await Promise.all([removeTap(undone), removeTap(tap)]);
-    else await markTap(tap, refused.message);
+    if (!isPermanentError(refused)) throw refused;
+    // The original visit was rejected, so there is nothing to undo.
+    if (undone && refused.status === 404) await Promise.all([removeEntry(undone), removeEntry(tap)]);
+    else await setEntryError(tap, refused.message);
   }
   await reload();
 }
 
 let readAt = 0;
 
-/** The lists of an estate that take lines, each with the service's lead over the phone's clock. */
+/** Loads a community's open consultations, each with the offset between the server's clock and the phone's. */
 async function readLists(community: string): Promise<[ListRound, number][]> {
   const { items } = await read(
-    api.GET('/api/v1/communities/{community}/lists', { params: { path: { community } }, ...limit() }),
+    api.GET('/api/v1/communities/{community}/lists', { params: { path: { community } }, ...withTimeout() }),
   );
+
   const rounds: [ListRound, number][] = [];
   for (const list of (items as NamedList[]).filter(({ takes_lines }) => takes_lines)) {
     const params = { path: { community, list: list.id } };
     const households = await read(
-      api.GET('/api/v1/communities/{community}/lists/{list}/households', { params, ...limit() }),
+      api.GET('/api/v1/communities/{community}/lists/{list}/households', { params, ...withTimeout() }),
     );
     rounds.push([{ community, list, households: households.items }, Date.parse(households.now) - Date.now()]);
   }
@@ -142,31 +145,34 @@ async function readLists(community: string): Promise<[ListRound, number][]> {
 
 async function readRounds({ id, name, login }: Schema<'Me'>): Promise<void> {
   const communities = await readWhole(async (cursor) => {
-    const page = await read(api.GET('/api/v1/work', { params: { query: cursor ? { cursor } : {} }, ...limit() }));
+    const page = await read(api.GET('/api/v1/work', { params: { query: cursor ? { cursor } : {} }, ...withTimeout() }));
     return { ...page, items: page.communities };
   });
+
   const rounds: Round[] = [];
   const lists: ListRound[] = [];
   let skew = 0;
   for (const { community, name: estate, roles, polls } of communities) {
     if (!roles.some((role) => ['chair', 'member', 'teller', 'canvasser'].includes(role))) continue;
-    for (const [round, lead] of roles.some((role) => ['chair', 'member', 'canvasser'].includes(role))
+
+    for (const [round, clockOffset] of roles.some((role) => ['chair', 'member', 'canvasser'].includes(role))
       ? await readLists(community)
       : []) {
       lists.push(round);
-      skew = lead;
+      skew = clockOffset;
     }
+
     for (const { poll, title } of polls.filter(({ state }) => ['announced', 'open', 'closed'].includes(state))) {
       try {
         const list = await read(
           api.GET('/api/v1/communities/{community}/polls/{poll}/doors', {
             params: { path: { community, poll } },
-            ...limit(),
+            ...withTimeout(),
           }),
         );
         skew = Date.parse(list.now) - Date.now();
         const { extent, identity_checks: checkCount } = await read(
-          api.GET('/api/v1/public/polls/{poll}', { params: { path: { poll } }, ...limit() }),
+          api.GET('/api/v1/public/polls/{poll}', { params: { path: { poll } }, ...withTimeout() }),
         );
         rounds.push({
           community,
@@ -183,23 +189,25 @@ async function readRounds({ id, name, login }: Schema<'Me'>): Promise<void> {
       }
     }
   }
+
   const hasCommittee = communities.every((estate) => estate.has_committee);
   await saveSnapshot({ account: id, name, login, skew, rounds, lists, hasCommittee });
   readAt = Date.now();
   await reload();
 }
 
-/** Sends what waits, and reads the doors again if they are stale. */
+/** Uploads pending entries, then reloads the flats if they are stale. */
 async function sync(): Promise<void> {
   if (phone.sending) return;
+
   phone.sending = true;
   try {
     if (session.state === 'unknown') await resume();
     for (let me = session.me; me; me = session.me) {
       const { id } = me;
-      const tap = waitingTaps.value.find(({ account }) => account === id);
-      if (tap) await sendTap(tap);
-      else if (Math.abs(Date.now() - readAt) > FRESH) await readRounds(me);
+      const tap = pendingEntries.value.find(({ account }) => account === id);
+      if (tap) await uploadEntry(tap);
+      else if (Math.abs(Date.now() - readAt) > REFRESH_INTERVAL_MS) await readRounds(me);
       else break;
     }
     phone.problem = undefined;
@@ -210,32 +218,32 @@ async function sync(): Promise<void> {
   }
 }
 
-/** Sends and reads at once. */
+/** Uploads and reloads immediately. */
 export function refresh(): void {
   readAt = 0;
   void sync();
 }
 
-/** Keeps a tap. Throws if the phone cannot store it. */
-export async function keepTap(community: string, door: Flat, report: Report, photo?: string): Promise<void> {
+/** Adds an entry to the upload queue. Throws if the phone cannot store it. */
+export async function enqueueEntry(community: string, door: Flat, report: Report, photo?: string): Promise<void> {
   if (!phone.snapshot) throw new Error('a tap without doors');
-  await addTap({ ...report, account: phone.snapshot.account, community, flat: room(door).zh }, photo);
+  await addEntry({ ...report, account: phone.snapshot.account, community, flat: room(door).zh }, photo);
   await reload();
   void sync();
 }
 
-/** A person has read why a tap was refused. */
-export async function settleTap(tap: Tap, decision: 'retry' | 'discard'): Promise<void> {
-  await (decision === 'retry' ? markTap(tap, '') : removeTap(tap));
+/** Retries or discards a rejected entry after the user has read the error. */
+export async function resolveRejectedEntry(tap: Tap, decision: 'retry' | 'discard'): Promise<void> {
+  await (decision === 'retry' ? setEntryError(tap, '') : removeEntry(tap));
   await reload();
   refresh();
 }
 
-/** Shows what the phone has, and sends from then on whenever it can. Throws if the browser stores nothing. */
-export async function startPhone(): Promise<void> {
+/** Loads the stored data and starts background sync. Throws if storage is unavailable. */
+export async function startSync(): Promise<void> {
   await reload();
   addEventListener('online', refresh);
   document.addEventListener('visibilitychange', () => void sync());
-  setInterval(() => void ((waitingTaps.value.length > 0 || !document.hidden) && sync()), PAUSE);
+  setInterval(() => void ((pendingEntries.value.length > 0 || !document.hidden) && sync()), SYNC_INTERVAL_MS);
   refresh();
 }

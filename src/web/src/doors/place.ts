@@ -1,16 +1,13 @@
-/**
- * Which screen is shown. It lives in the browser's history, so that the phone's own back key works and a reload stays
- * where it was.
- */
+/** Stores the current screen in the browser history, so that the Back button works and a reload keeps the screen. */
 import { shallowRef } from 'vue';
 
 interface Place {
   readonly poll?: string;
   readonly list?: string;
-  /** The stair's first voter. */
+  /** Identifies a stairwell by its first voter. */
   readonly stair?: number | string;
   readonly scans?: true;
-  /** A voter: by number in a poll, by key in a list. */
+  /** The voter's number in a poll, or their key in a consultation. */
   readonly door?: number | string;
 }
 
@@ -18,9 +15,10 @@ const current = (): Place => (history.state as Place | null) ?? {};
 export const place = shallowRef(current());
 addEventListener('popstate', () => (place.value = current()));
 
-export function goTo(deeper: Place): void {
-  // The first screen also stands in for a place that is gone, of which nothing may be carried on.
-  history.pushState(deeper.poll || deeper.list ? deeper : { ...place.value, ...deeper }, '');
+export function goTo(target: Place): void {
+  // The home screen is also the fallback for screens that no longer exist, so navigating from it discards the old
+  // state.
+  history.pushState(target.poll || target.list ? target : { ...place.value, ...target }, '');
   place.value = current();
   scrollTo(0, 0);
 }

@@ -1,20 +1,19 @@
 /**
- * What the phone keeps, also when it is switched off: the doors as the service last told them, and the taps that it has
- * not confirmed.
+ * Persistent storage for the flats last loaded from the server, and for entries that the server has not yet confirmed.
  */
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
 import type { Schema } from '../base/asked.ts';
 import type { NamedList } from '../estate/lists/list.ts';
 import type { DoorLine, Household } from './households.ts';
 
-/** The doors of one poll. */
+/** The flats to visit for one poll. */
 export interface Round {
   readonly community: string;
   readonly poll: string;
   readonly title: string;
-  /** The buildings and stairs that decide alone; missing for the whole estate. */
+  /** The buildings and stairwells that vote. Unset if the whole community votes. */
   readonly extent?: readonly Schema<'ExtentPart'>[] | undefined;
-  /** Missing in what an older page stored. */
+  /** Missing from data stored by older versions. */
   readonly isPaperOnly?: boolean;
   /** Whether this user may have checked some of the owners in advance. */
   readonly mayBeWitness?: boolean;
@@ -22,7 +21,7 @@ export interface Round {
   readonly doors: readonly Schema<'Door'>[];
 }
 
-/** The doors of one named list. */
+/** The households to visit for one consultation. */
 export interface ListRound {
   readonly community: string;
   readonly list: NamedList;
@@ -36,34 +35,34 @@ export interface Snapshot {
   /** Milliseconds by which the service's clock is ahead of the phone's. */
   readonly skew: number;
   readonly rounds: readonly Round[];
-  /** Missing in what an older page stored. */
+  /** Missing from data stored by older versions. */
   readonly lists?: readonly ListRound[];
-  /** Whether a committee runs each of the estates. */
+  /** Whether a committee runs each of the communities. */
   readonly hasCommittee?: boolean;
 }
 
-/** A visit, or the id of one that is taken back. */
-export type Deed = { readonly visit: Schema<'NewVisit'> } | { readonly withdraws: string };
+/** A new visit, or the ID of a visit to undo. */
+export type VisitChange = { readonly visit: Schema<'NewVisit'> } | { readonly withdraws: string };
 
-/** A deed for a poll, or a line for a named list. */
-export type Report = (Deed & { readonly poll: string }) | { readonly list: string; readonly line: DoorLine };
+/** A change to a poll's visits, or a response to a consultation. */
+export type Report = (VisitChange & { readonly poll: string }) | { readonly list: string; readonly line: DoorLine };
 
 export type Tap = Report & {
-  /** Given by the database, in the order of the taps. */
+  /** An auto-incremented key that preserves the order of entries. */
   readonly key: number;
-  /** Only this account sends it. */
+  /** The account that recorded the entry. No other account may upload it. */
   readonly account: string;
   readonly community: string;
-  /** The flat in words, for when it is no longer among the doors. */
+  /** The flat's display name, in case the flat is no longer in the snapshot. */
   readonly flat: string;
-  /** Why the service did not take it. It stays until a person has read that. */
+  /** The server's reason for rejecting the entry, which stays until the user retries or discards it. */
   readonly refusal?: string;
 };
 
 interface Stores extends DBSchema {
   snapshot: { key: 'own'; value: Snapshot };
   taps: { key: number; value: Tap };
-  /** By the key of their tap: an old phone cannot hold an evening's photos in memory. */
+  /** Photos are stored separately under their entry's key, because an old phone cannot hold them all in memory. */
   photos: { key: number; value: string };
 }
 
@@ -81,10 +80,7 @@ const requestDatabase = (): Promise<Database> =>
 const RETRY_MS = 1000;
 const MAX_ATTEMPTS = 10;
 
-/**
- * Safari on iOS 14.6 can lose a request and never answer it (WebKit bug 226547). So it is repeated, and the first
- * answer is taken.
- */
+/** Safari on iOS 14.6 may never complete an open request (WebKit bug 226547), so retry and use the first connection. */
 async function connect(): Promise<Database> {
   const requests: Promise<Database>[] = [];
   let database: Database | undefined;
@@ -92,49 +88,60 @@ async function connect(): Promise<Database> {
     requests.push(requestDatabase());
     database = await Promise.race([...requests, new Promise<undefined>((resolve) => setTimeout(resolve, RETRY_MS))]);
   }
+
   const closeSpare = (answer: Database): void => {
     if (answer !== database) answer.close();
   };
   void Promise.allSettled(requests.map((request) => request.then(closeSpare)));
+
   if (!database) throw new Error('the database does not answer');
   return database;
 }
 
 /** Opens the database for each use: phones cut the connections of a page in the background. */
-async function use<T>(work: (database: Database) => Promise<T>): Promise<T> {
+async function withDatabase<T>(work: (database: Database) => Promise<T>): Promise<T> {
   const database = await connect();
   return work(database).finally(() => database.close());
 }
 
 export const readAll = (): Promise<[Snapshot | undefined, Tap[]]> =>
-  use((database) => {
-    const both = database.transaction(['snapshot', 'taps']);
-    return Promise.all([both.objectStore('snapshot').get('own'), both.objectStore('taps').getAll()]);
+  withDatabase((database) => {
+    const transaction = database.transaction(['snapshot', 'taps']);
+    return Promise.all([transaction.objectStore('snapshot').get('own'), transaction.objectStore('taps').getAll()]);
   });
 
-export const readPhoto = ({ key }: Tap): Promise<string | undefined> => use((database) => database.get('photos', key));
+export const readPhoto = ({ key }: Tap): Promise<string | undefined> =>
+  withDatabase((database) => database.get('photos', key));
 export const saveSnapshot = (snapshot: Snapshot): Promise<unknown> =>
-  use((database) => database.put('snapshot', snapshot, 'own'));
-export const forgetSnapshot = (): Promise<void> => use((database) => database.clear('snapshot'));
-export const markTap = (tap: Tap, refusal: string): Promise<unknown> =>
-  use((database) => database.put('taps', { ...tap, refusal }));
+  withDatabase((database) => database.put('snapshot', snapshot, 'own'));
+export const forgetSnapshot = (): Promise<void> => withDatabase((database) => database.clear('snapshot'));
+export const setEntryError = (tap: Tap, refusal: string): Promise<unknown> =>
+  withDatabase((database) => database.put('taps', { ...tap, refusal }));
 
-/** Resolves when the tap is on the disk. */
-export const addTap = (tap: Report & Omit<Tap, 'key'>, photo?: string): Promise<unknown> =>
-  use((database) => {
-    const both = database.transaction(['taps', 'photos'], 'readwrite', { durability: 'strict' });
-    const added = both.objectStore('taps').add(tap as Tap);
-    return Promise.all([added.then((key) => (photo ? both.objectStore('photos').put(photo, key) : key)), both.done]);
+/** Resolves once the entry has been written to disk. */
+export const addEntry = (tap: Report & Omit<Tap, 'key'>, photo?: string): Promise<unknown> =>
+  withDatabase((database) => {
+    const transaction = database.transaction(['taps', 'photos'], 'readwrite', { durability: 'strict' });
+    const added = transaction.objectStore('taps').add(tap as Tap);
+    return Promise.all([
+      added.then((key) => (photo ? transaction.objectStore('photos').put(photo, key) : key)),
+      transaction.done,
+    ]);
   });
 
 /**
- * Removes a tap. `update` puts what the service answered into the snapshot in the same step, so that the phone never
- * shows neither.
+ * Removes an entry and applies `update` to the snapshot in one transaction, so that the change never disappears from
+ * view.
  */
-export const removeTap = ({ key }: Tap, update = (old: Snapshot): Snapshot => old): Promise<unknown> =>
-  use((database) => {
-    const all = database.transaction(['snapshot', 'taps', 'photos'], 'readwrite');
-    const store = all.objectStore('snapshot');
+export const removeEntry = ({ key }: Tap, update = (old: Snapshot): Snapshot => old): Promise<unknown> =>
+  withDatabase((database) => {
+    const transaction = database.transaction(['snapshot', 'taps', 'photos'], 'readwrite');
+    const store = transaction.objectStore('snapshot');
     const updated = store.get('own').then((old) => old && store.put(update(old), 'own'));
-    return Promise.all([updated, all.objectStore('taps').delete(key), all.objectStore('photos').delete(key), all.done]);
+    return Promise.transaction([
+      updated,
+      transaction.objectStore('taps').delete(key),
+      transaction.objectStore('photos').delete(key),
+      transaction.done,
+    ]);
   });

@@ -8,11 +8,11 @@ export const T = {
   none: withTitles(({ chair }) =>
     said(
       `现在没有要送的投票通知单，也没有要上门问的事。有了任务、${chair.zh}给您分了楼栋以后，这里就有了。`,
-      `No doors yet. They appear when there are slips to bring or questions to ask, and the ${chair.en} has given you buildings.`,
+      `No visits yet. Flats appear here once the ${chair.en} has assigned you buildings and there are slips to deliver or questions to ask.`,
     ),
   ),
   back: said('返回', 'Back'),
-  extent: said('表决范围：', 'Who decides: '),
+  extent: said('表决范围：', 'Who can vote: '),
   promised: said('业主在等的', 'Owners waiting'),
   care: said('要再去的', 'To follow up'),
   sent: said('都已上传', 'All sent'),
@@ -36,7 +36,7 @@ export const T = {
   ),
   useSafari: said(
     '在这里，没有信号就打不开这一页。请等上面写着“都已上传”，再改用苹果手机自带的浏览器（Safari）打开。',
-    'Here this page does not open without signal. Wait until the line above says “All sent”, then open it in Safari instead.',
+    'This app cannot open the page offline. Wait until you see “All sent” above, then switch to Safari.',
   ),
   noDatabase: said(
     '这个浏览器现在存不了记录。请再试一次；还不行，就关掉浏览器重新打开，不要用无痕模式。',
@@ -44,7 +44,7 @@ export const T = {
   ),
   noStorage: said(
     '手机存不下，这一条没有记上。请清理手机空间，不要用无痕模式；先记在纸上。',
-    'The phone cannot store this, so it is not noted. Free some space and leave private mode; use paper meanwhile.',
+    'This entry could not be saved. Free up some space and turn off private browsing. Until then, keep notes on paper.',
   ),
   refused: said('这一条系统没有收', 'This was not accepted'),
   retry: said('再传一次', 'Send again'),
@@ -63,11 +63,11 @@ export const T = {
   ),
   noCamera: said(
     '打不开相机。请允许使用相机；或者返回，直接点房号。',
-    'The camera does not start. Allow it, or go back and tap the door.',
+    'The camera could not start. Allow camera access, or go back and tap the flat.',
   ),
 
   quick: said('交给本人，已签存根', 'To the owner, stub signed'),
-  other: said('代收、信箱、手机签字', 'Family, letterbox, sign here'),
+  other: said('代收、信箱、手机签字', 'Other delivery options'),
   ownerUnknown: said(
     '名册上不知道这套房是谁的，租户不能投票。请住户转告业主：凭产权证明办理业主登记，通过以后才能投。',
     'The owner of this flat is unknown, and tenants cannot vote. Ask the resident to tell the owner to register with a title document.',
@@ -75,7 +75,7 @@ export const T = {
   noSlip: withTitles(({ chair }) =>
     said(
       `这一户现在没有能送的通知单，请${chair.zh}补发。`,
-      `There is no slip for this door; ask the ${chair.en} for a new one.`,
+      `This flat has no slip. Ask the ${chair.en} for a new one.`,
     ),
   ),
   paperOnly: said(
@@ -94,7 +94,7 @@ export const T = {
   askedSlip: withTitles(({ chair }) =>
     said(
       `业主要补通知单。请找${chair.zh}补发、打印，再送上门。`,
-      `The owner asks for a new slip. Have the ${chair.en} replace and print it, then bring it.`,
+      `The owner needs a new slip. Ask the ${chair.en} to print a replacement, then deliver it.`,
     ),
   ),
   slipReady: withTitles(({ chair }) =>
@@ -111,44 +111,44 @@ export const T = {
   ),
   askedPaper: said(
     '业主要纸质选票。请找计票人领，送到以后点“要求已办好”。',
-    'The owner asks for paper. Get it from a teller, bring it, and tap “Wish met”.',
+    'The owner wants a paper ballot. Get one from a teller, deliver it, and tap “Request completed”.',
   ),
-  askedFromAfar: withTitles(({ chair }) =>
+  reportedAway: withTitles(({ chair }) =>
     said(
       `有人说业主在外地，留了电话，由${chair.zh}回电话。通知单照常送。`,
-      `The owner is said to be away; the ${chair.en} calls back. Deliver the slip as usual.`,
+      `The owner is reportedly away, and the ${chair.en} will call them. Deliver the slip as usual.`,
     ),
   ),
   conflict: withTitles(({ chair }) =>
     said(
       `两条记录对不上。请问清楚，由记错的人或${chair.zh}撤销一条。`,
-      `Two notes disagree. Find out which is wrong; its author or the ${chair.en} undoes it.`,
+      `Two entries conflict. Find out which is wrong, and ask its author or the ${chair.en} to undo it.`,
     ),
   ),
   history: said('上门记录', 'Visits'),
   deliverer: said('送达人', 'Delivered by'),
-  whom: said('交给了谁', 'To whom'),
-  relation: said('是业主的', 'The owner’s'),
+  whom: said('交给了谁', 'Recipient'),
+  relation: said('是业主的', 'Relationship to the owner'),
   name: said('代收人姓名（可以不填）', 'Their name (optional)'),
   signed: said('签字', 'Signature'),
   sendLinesSoon: said(
     '签好的请当天联网上传。结束以后传不上去；最迟截止后 48 小时自动结束。',
-    'Send signatures the same day. None is accepted once the list is closed, at the latest 48 hours after its deadline.',
+    'Upload signatures the same day. They are rejected once the consultation closes, at most 48 hours after its deadline.',
   ),
   signHere: said('请用手指在框里签名', 'Sign in the box with a finger'),
   signAgain: said('擦掉重签', 'Clear'),
   photo: said('拍一张照片', 'Take a photo'),
   photoHint: said(
     '拍门牌和存根。不要拍人脸，不要拍通知单上的大码。',
-    'Show door number and stub; no faces, and not the large code.',
+    'Include the door number and the stub. Do not include faces or the large QR code.',
   ),
   photoNeeded: said('这样送达，按规定要拍一张照片。', 'The rules require a photo of this kind of delivery.'),
   photoBad: said('这张照片用不了，请重拍。', 'This photo cannot be used; take another.'),
-  save: said('记下', 'Note it'),
+  save: said('记下', 'Save'),
   day: said('哪一天', 'Which day'),
   hour: said('什么时候', 'When'),
   today: said('今天', 'Today'),
-  line: said('签了字的回答', 'A signed entry'),
+  line: said('签了字的回答', 'Signed response'),
 } satisfies Record<string, Said>;
 
 export const OUTCOMES: Readonly<Record<Outcome, Said>> = {
@@ -161,14 +161,14 @@ export const OUTCOMES: Readonly<Record<Outcome, Said>> = {
   wants_paper: said('要纸质选票', 'Wants paper'),
   wants_help: said('要人帮忙', 'Wants help'),
   wants_reminder: said('要短信提醒', 'Wants a reminder'),
-  wish_met: said('要求已办好', 'Wish met'),
+  wish_met: said('要求已办好', 'Request completed'),
 };
 
 export const STATUSES: Readonly<Record<Status, Said>> = {
   ...OUTCOMES,
   conflict: said('待核对', 'Conflict'),
   slip_lost: T.slipLost,
-  slip_awaited: said('在等通知单', 'Awaits the slip'),
+  slip_awaited: said('在等通知单', 'Waiting for slip'),
   away: said('人在外地', 'Away'),
   delivered: said('✓ 已送', '✓ Delivered'),
   sent: said('已发短信', 'Sent by SMS'),
@@ -176,7 +176,7 @@ export const STATUSES: Readonly<Record<Status, Said>> = {
   waiting: said('待送', 'To deliver'),
 };
 
-/** The colour that repeats a door's word. */
+/** The colour of each status label. */
 export const TONES: Readonly<Record<Status, '' | 'good' | 'warn' | 'bad'>> = {
   waiting: '',
   delivered: 'good',
@@ -204,7 +204,7 @@ export const RELATIONS = [
   said('父母', 'parent'),
   said('其他同住人', 'housemate'),
 ];
-/** By the hour that is noted. */
+/** The label for each appointment hour. */
 export const HOURS = { 10: said('上午', 'Morning'), 15: said('下午', 'Afternoon'), 19: said('晚上', 'Evening') };
 
 export const promisedBy = ({ zh, en }: Said): Said => said(`${zh} 前送到`, `due by ${en}`);
@@ -214,9 +214,10 @@ export const toDeliver = (doors: number): Said =>
 export const toAsk = (doors: number): Said =>
   doors === 0 ? said('✓ 都参加了', '✓ all took part') : said(`还有 ${doors} 户`, `${doors} left`);
 
-const [ANSWERED, SILENT] = [said('✓ 已参加', '✓ Took part'), said('待问', 'To ask')];
+const ANSWERED = said('✓ 已参加', '✓ Took part');
+const UNANSWERED = said('待问', 'To ask');
 export const describeHousehold = ({ voter, answered }: Household) => ({
   key: voter,
-  word: answered ? ANSWERED : SILENT,
+  word: answered ? ANSWERED : UNANSWERED,
   tone: answered ? 'good' : '',
 });

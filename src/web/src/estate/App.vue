@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The estate's page: five tabs, and the screens that they link to. */
+/** The community page: five tabs, and the screens that they link to. */
 import { ChevronLeft } from 'lucide';
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
 import { wordsOf } from '../base/aloud.ts';
@@ -27,7 +27,7 @@ const screen = computed(() => new Map(Object.entries(SCREENS)).get(place.value.p
 const tab = computed(() => (place.value.more ? undefined : TABS.find((name) => name === place.value.part)));
 const isTab = computed(() => tab.value !== undefined);
 const showsTabs = computed(() => isTab.value && !head.value);
-/** Without an open poll, the first screen has the estate's name in its cover. */
+/** Without an open poll, the home screen has the community's name in its cover. */
 const brandName = computed(() => {
   const estate = estateQuery.value;
   return estate && (place.value.part || listOpenPolls(estate).length > 0) ? estate.name : undefined;

@@ -1,4 +1,4 @@
-/** The estate that this page is about. */
+/** The community that this page is about. */
 import type { Schema } from '../base/asked.ts';
 
 export type Estate = Schema<'PublicEstate'>;
@@ -9,10 +9,10 @@ export const listOpenPolls = ({ polls }: Estate): Estate['polls'] =>
     .filter(({ state }) => state === 'open')
     .sort((first, second) => (first.closes ?? '').localeCompare(second.closes ?? ''));
 
-/** The estate's id, taken from the page's URL. */
+/** The community's id, taken from the page's URL. */
 export const estateId = location.pathname.split('/')[2] ?? '';
 
-/** Builds the API path of one of this estate's public resources. */
+/** Builds the API path of one of this community's public resources. */
 export const path = <Rest extends string>(rest: Rest): `communities/${string}/${Rest}` =>
   `communities/${encodeURIComponent(estateId)}/${rest}`;
 /** Like `path`, but with the API's prefix, for use in links and images. */

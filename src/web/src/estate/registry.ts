@@ -1,4 +1,4 @@
-/** The screens of the estate's page. Each is loaded when it is first shown. */
+/** The screens of the community page. Each is loaded when it is first shown. */
 import type { Component } from 'vue';
 import type { Tab } from '../base/tabs.ts';
 
@@ -7,7 +7,7 @@ export type Loader = () => Promise<{ default: Component }>;
 export interface Screen {
   /** The tab that the back button opens, unless the owner came from another. */
   readonly tab: Tab;
-  /** Whether the screen is a detour from another one, such as a code's. The back button then leads to that one. */
+  /** Whether Back returns to the previous screen, such as a code form, instead of a tab. */
   readonly isDetour?: boolean;
   /**
    * Loads the component. It gets the props `estate` and `subpath` (the rest of the URL), and must render its own

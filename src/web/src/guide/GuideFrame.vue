@@ -1,7 +1,5 @@
 <script setup lang="ts">
-/**
- * The frame of a page that leads somebody through steps: where they are, what the page is doing, and what went wrong.
- */
+/** The layout for step-by-step pages, showing the current step, any running task and any error. */
 import { Check, CircleX } from 'lucide';
 import { useTemplateRef, watch, watchEffect } from 'vue';
 import { said, type Said } from '../audit/said.ts';
@@ -17,13 +15,11 @@ const { title, stages, at, heading } = defineProps<{
   at: number;
   heading: Said;
 }>();
-const [main, top, alert] = [
-  useTemplateRef<HTMLElement>('main'),
-  useTemplateRef<HTMLElement>('top'),
-  useTemplateRef<HTMLElement>('alert'),
-];
+const main = useTemplateRef<HTMLElement>('main');
+const top = useTemplateRef<HTMLElement>('top');
+const alert = useTemplateRef<HTMLElement>('alert');
 
-// With the step, so that a tab in the background shows when it is one's turn.
+// Include the step in the title, so that a background tab shows when it is the user's turn.
 watchEffect(() => (document.title = `${say(heading)} · ${say(title)}`));
 watch(
   () => heading,

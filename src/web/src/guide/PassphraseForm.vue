@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Asks for a passphrase; twice for a new one. */
+/** Asks for a passphrase, with a confirmation field if it is new. */
 import { onMounted, ref, useId, useTemplateRef } from 'vue';
 import { said, type Said } from '../audit/said.ts';
 import { say } from '../base/lang.ts';
@@ -9,47 +9,51 @@ import { task } from './task.ts';
 const { action, fresh = false } = defineProps<{ action: Said; fresh?: boolean }>();
 const emit = defineEmits<{ given: [passphrase: string] }>();
 
-/** As in the program. */
-const LEAST = 8;
+/** The minimum length must match the CLI's. */
+const MIN_LENGTH = 8;
 const T = {
   passphrase: said('口令', 'Passphrase'),
   hint: said(
     '就是您自己定的密码，至少 8 个字，最好是四五个不相干的词。请先抄在纸上：忘了没有人能找回。',
-    'A password of your choice: at least 8 characters, best four or five unrelated words. Write it down first: nobody can recover it.',
+    'Use at least 8 characters, ideally four or five unrelated words. Write it down first, because it cannot be recovered.',
   ),
-  again: said('再输一遍', 'Once more'),
+  again: said('再输一遍', 'Repeat the passphrase'),
   show: said('显示我输的字（输汉字要先勾上）', 'Show what I type (needed for Chinese characters)'),
-  short: said('口令太短，至少要 8 个字。', 'The passphrase is too short: at least 8 characters.'),
+  short: said('口令太短，至少要 8 个字。', 'The passphrase must have at least 8 characters.'),
   easy: said(
     '口令太容易猜。不要用生日、电话、连着的数字或字母，请用四五个不相干的词。',
-    'The passphrase is too easy to guess. Use no birthday, phone number or run of keys, but four or five unrelated words.',
+    'The passphrase is too easy to guess. Avoid birthdays, phone numbers and keyboard sequences. Try four or five unrelated words.',
   ),
-  differ: said('两次输的不一样。', 'The two differ.'),
+  differ: said('两次输的不一样。', 'The passphrases do not match.'),
 } satisfies Record<string, Said>;
 
 const id = useId();
-const [first, second, visible, wrong] = [ref(''), ref(''), ref(false), ref<Said>()];
+const first = ref('');
+const second = ref('');
+const visible = ref(false);
+const wrong = ref<Said>();
 const field = useTemplateRef<HTMLElement>('field');
 onMounted(() => fresh || field.value?.focus());
 
+function validateNewPassphrase(): Said | undefined {
+  if ([...first.value].length < MIN_LENGTH) return T.short;
+  if (isTrivial(first.value)) return T.easy;
+  return first.value === second.value ? undefined : T.differ;
+}
+
 function submit(): void {
-  if (fresh)
-    wrong.value =
-      [...first.value].length < LEAST
-        ? T.short
-        : isTrivial(first.value)
-          ? T.easy
-          : first.value === second.value
-            ? undefined
-            : T.differ;
+  if (fresh) wrong.value = validateNewPassphrase();
   if (wrong.value) return;
+
   emit('given', first.value);
-  [first.value, second.value] = ['', ''];
-  // If it was wrong, the next try is typed at once.
+  first.value = '';
+  second.value = '';
+  // Keep the focus in the field, so that a wrong passphrase can be retyped immediately.
   if (!fresh) field.value?.focus();
 }
-/** Spelling checkers send what is typed to their makers. */
-const PRIVATE = { autocomplete: 'off', autocapitalize: 'off', spellcheck: false, required: true };
+
+/** Spell checking is off, because some spell checkers send the input to their vendor. */
+const PRIVATE_INPUT_ATTRIBUTES = { autocomplete: 'off', autocapitalize: 'off', spellcheck: false, required: true };
 </script>
 
 <template>
@@ -57,11 +61,22 @@ const PRIVATE = { autocomplete: 'off', autocapitalize: 'off', spellcheck: false,
     <div class="field">
       <label :for="id">{{ say(T.passphrase) }}</label>
       <p v-if="fresh" class="hint">{{ say(T.hint) }}</p>
-      <input :id="id" ref="field" v-model="first" :type="visible ? 'text' : 'password'" v-bind="PRIVATE" />
+      <input
+        :id="id"
+        ref="field"
+        v-model="first"
+        :type="visible ? 'text' : 'password'"
+        v-bind="PRIVATE_INPUT_ATTRIBUTES"
+      />
     </div>
     <div v-if="fresh" class="field">
       <label :for="`${id}-again`">{{ say(T.again) }}</label>
-      <input :id="`${id}-again`" v-model="second" :type="visible ? 'text' : 'password'" v-bind="PRIVATE" />
+      <input
+        :id="`${id}-again`"
+        v-model="second"
+        :type="visible ? 'text' : 'password'"
+        v-bind="PRIVATE_INPUT_ATTRIBUTES"
+      />
     </div>
     <label class="choice"><input v-model="visible" type="checkbox" />{{ say(T.show) }}</label>
     <p v-if="wrong" class="complaint" role="alert">✗ {{ say(wrong) }}</p>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Shows sheets as they will be printed, in the place of the page. */
+/** Replaces the page with a print preview. */
 import { Printer } from 'lucide';
 import { onBeforeUnmount, onMounted, useTemplateRef } from 'vue';
 import { said, type Said } from '../audit/said.ts';
@@ -22,7 +22,9 @@ onBeforeUnmount(() => {
 });
 
 const print = (): void => window.print();
-const [PREVIEW, PRINT, BACK] = [said('打印预览', 'Before you print'), said('打印', 'Print'), said('返回', 'Back')];
+const PREVIEW = said('打印预览', 'Print preview');
+const PRINT = said('打印', 'Print');
+const BACK = said('返回', 'Back');
 </script>
 
 <template>

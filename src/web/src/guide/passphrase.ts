@@ -1,6 +1,6 @@
-/** Which passphrases are refused as too easy, by the same rule as in the program. */
+/** Detects weak passphrases, using the same rule as the CLI. */
 
-/** Runs of keys, and words that many choose. */
+/** Keyboard sequences and common passwords. */
 const COMMON = [
   '1234567890',
   '0987654321',
@@ -17,13 +17,13 @@ const COMMON = [
 ];
 
 /**
- * A few characters repeated, a run of keys or a well-known word, or, unless it is long, only that with digits and
- * punctuation.
+ * Whether a passphrase has few distinct characters, or is a keyboard sequence or common password. Under 20 characters,
+ * adding digits and punctuation to such a password does not make it acceptable.
  */
 export function isTrivial(passphrase: string): boolean {
-  const folded = Array.from(passphrase.toLowerCase());
-  const letters = folded.filter((one) => one > '\x7f' || /[a-z]/.test(one));
+  const characters = Array.from(passphrase.toLowerCase());
+  const letters = characters.filter((character) => character > '\x7f' || /[a-z]/.test(character));
   const isCommon = (text: readonly string[]): boolean =>
     COMMON.some((run) => run.repeat(text.length).includes(text.join('')));
-  return new Set(folded).size < 5 || isCommon(folded) || (folded.length < 20 && isCommon(letters));
+  return new Set(characters).size < 5 || isCommon(characters) || (characters.length < 20 && isCommon(letters));
 }

@@ -1,4 +1,4 @@
-/** What the page is busy with, one thing after another, and why the last one failed. */
+/** Runs the page's tasks one at a time, and tracks the current task and the last error. */
 import { nextTick, shallowReactive } from 'vue';
 import { said, type Said } from '../audit/said.ts';
 import { Trouble } from '../participants/trouble.ts';
@@ -11,12 +11,11 @@ export const task = shallowReactive<{ doing: Said | undefined; trouble: Said | u
 const WORKING = said('正在计算，请等几秒钟……', 'Working; this takes a few seconds…');
 const FAILED = said(
   '这一步没有做成，可能是内存不够，或者浏览器太旧。请关掉别的窗口再试，或者换新版的 Chrome、Edge、Firefox。',
-  'This step failed; memory may be short, or the browser too old. Close other windows and try again, or use a recent Chrome, Edge or Firefox.',
+  'This step failed. Your computer may be low on memory, or your browser may be too old. Close other windows and try again, or use a recent version of Chrome, Edge or Firefox.',
 );
 
 /**
- * Lets the browser draw and take clicks during long work. By a message, because the timers of a hidden tab are slowed
- * down.
+ * Yields to the browser during long computations. It uses a message because timers are throttled in background tabs.
  */
 export const pause = (): Promise<void> =>
   new Promise((resolve) => {
@@ -28,8 +27,8 @@ export const pause = (): Promise<void> =>
     port2.postMessage(null);
   });
 
-/** Waits until the page shows what was changed. A hidden tab draws no frames, hence the timer. */
-async function draw(): Promise<void> {
+/** Waits for the page to render. The timer covers background tabs, which get no animation frames. */
+async function waitForRender(): Promise<void> {
   await nextTick();
   await new Promise((resolve) => {
     requestAnimationFrame(resolve);
@@ -38,20 +37,21 @@ async function draw(): Promise<void> {
   await pause();
 }
 
-let last = Promise.resolve();
+let queue = Promise.resolve();
 
 export function runTask(work: () => void | Promise<void>): Promise<void> {
-  last = last.then(async () => {
+  queue = queue.then(async () => {
     Object.assign(task, { doing: WORKING, trouble: undefined });
-    await draw();
+    await waitForRender();
+
     try {
       await work();
     } catch (error) {
       task.trouble = error instanceof Trouble ? error.said : FAILED;
-      // Only its kind: a library's message may cite a secret.
+      // Log only the error's name, because a library's message may contain a secret.
       if (!(error instanceof Trouble)) console.error(error instanceof Error ? error.name : 'unknown');
     }
     task.doing = undefined;
   });
-  return last;
+  return queue;
 }

@@ -1,6 +1,6 @@
 import { ref } from 'vue';
 
-/** The same width as in wide.css. */
+/** The breakpoint must match wide.css. */
 const query = matchMedia('screen and (min-width: 900px)');
 
 /** Whether the screen has room for two columns. */

@@ -1,2 +1,2 @@
-/** Whether the reader's clock is not on Beijing time. */
+/** Whether the user's clock is not on Beijing time. */
 export const isElsewhere = new Date().getTimezoneOffset() !== -480;

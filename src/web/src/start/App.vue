@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The front page of a service: what it is for, the polls that are public, and the way in for everybody. */
+/** The home page, with an introduction, the public polls and an entry point for each role. */
 import {
   Check,
   ChevronRight,
@@ -26,14 +26,15 @@ import houses from './houses.svg?inline';
 import PublicLists from './PublicLists.vue';
 import { T } from './words.ts';
 
-/** What is typed, and the words that both lists were last searched for. */
-const [typed, words] = [ref(''), ref('')];
+const typed = ref('');
+/** The last submitted search. */
+const words = ref('');
 const find = (): string => (words.value = typed.value.trim());
 const unknown = !/^\/(?:[pe]\/?)?$/.test(location.pathname);
 const text = (): string => wordsOf(document.querySelector('main') ?? undefined);
 watch(lang, () => (document.title = `${say(T.service)} · ${say(T.subtitle)}`), { immediate: true });
 
-const WAYS = [
+const ENTRY_POINTS = [
   { name: T.owner, hint: T.ownerHint, icon: House, address: '#vote' },
   { name: T.staff, hint: T.staffHint, icon: ClipboardList, address: '/desk' },
   { name: T.auditor, hint: T.auditorHint, icon: ShieldCheck, address: '/verify' },
@@ -44,7 +45,7 @@ const DemoFront = shallowRef<Component>();
 watchEffect(() => {
   if (!tour.progress || unknown) return;
 
-  // Without a network, the ordinary page stays.
+  // If loading fails, the normal home page remains.
   import('../demo/front/DemoFront.vue').then(
     (loaded: { default: Component }) => (DemoFront.value = loaded.default),
     () => undefined,
@@ -102,7 +103,12 @@ watchEffect(() => {
       <FirstAccountNote class="unknown" />
       <p v-if="unknown" class="panel warn unknown" role="alert">{{ say(T.unknown) }}</p>
       <div class="columns ways">
-        <a v-for="({ name, hint, icon, address }, index) in WAYS" :key="address" class="card row" :href="address">
+        <a
+          v-for="({ name, hint, icon, address }, index) in ENTRY_POINTS"
+          :key="address"
+          class="card row"
+          :href="address"
+        >
           <span class="tile" :class="index === 0 ? 'solid' : 'good'"><AppIcon :icon="icon" /></span>
           <span class="grow"><b>{{ say(name) }}</b> <span class="soft">{{ say(hint) }}</span></span>
           <AppIcon :icon="ChevronRight" class="soft" />

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Who helps the owners of an estate. Messages to their phones send them to the start page for it. */
+/** Shows a poll's contact person. SMS messages direct owners to the home page for these details. */
 import { fetchJson } from '../base/api.ts';
 import { ask } from '../base/asked.ts';
 import HelperPart from '../base/HelperPart.vue';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The public polls and the estates: all of them, or those that `words` find. */
+/** Lists public polls and communities, optionally filtered by `words`. */
 import { ChevronRight } from 'lucide';
 import { reactive, ref } from 'vue';
 import { fetchJson } from '../base/api.ts';
@@ -12,7 +12,7 @@ import ContactPart from './ContactPart.vue';
 import { T } from './words.ts';
 
 const { words = '' } = defineProps<{ words?: string; estatesOnly?: boolean }>();
-/** The estate that was searched for then stands right below the field, above a phone's keyboard. */
+/** An empty poll list is hidden, so that the matching community is visible above the phone's keyboard. */
 const hidesPolls = ref(false);
 async function page(cursor: string | undefined): Promise<Answer<'/api/v1/public/polls'>> {
   const polls = await fetchJson(`polls${query({ limit: 20, q: words, cursor })}`);
@@ -21,7 +21,7 @@ async function page(cursor: string | undefined): Promise<Answer<'/api/v1/public/
 }
 const estates = (cursor: string | undefined): Promise<Answer<'/api/v1/public/communities'>> =>
   fetchJson(`communities${query({ limit: 12, q: words, cursor })}`);
-/** Polls whose helper somebody asked for. */
+/** The IDs of polls whose contact details have been expanded. */
 const opened = reactive(new Set<string>());
 </script>
 

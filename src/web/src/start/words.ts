@@ -45,7 +45,7 @@ export const T = {
   ),
   doors: said('上门送通知单、问意见：我的楼栋', 'Canvassers: deliver slips and take surveys'),
   trustee: said('钥匙保管人：请打开发给您的链接', 'Trustees: open the link you were given'),
-  desk: said('工作台', 'Staff desk'),
+  desk: said('工作台', 'Staff console'),
   verify: said('核对结果', 'Verify a result'),
-  help: said('帮助', 'Help'),
+  help: said('帮助', 'Help (in Chinese)'),
 };

@@ -1,6 +1,6 @@
 /**
- * The screens from the first question to the receipt. They are one file, so that whoever can begin a ballot can also
- * end it.
+ * The screens from the first question to the receipt. They load as one chunk, so a voter who can start a ballot can
+ * also finish it.
  */
 import './ballot.css';
 

@@ -1,8 +1,8 @@
-/** What the voter chooses, question by question. Nothing that one tap takes away is gone for good. */
+/** Records the voter's choices. Any tap that clears choices can be undone. */
 import { chosen, isComplete, type Ask, type Choice } from './asks.ts';
 import { keepBallot, review, state } from './voting.ts';
 
-/** Answers the question on the screen. Where that drops several choices at once, they can be had back. */
+/** Answers the current question. If a blank vote clears earlier selections, they are saved for undo. */
 export function choose(choice: Choice | null): void {
   const before = state.choices[state.item] ?? null;
   state.lost = choice === 'blank' && chosen(before) > 0 ? [...state.choices] : undefined;
@@ -10,17 +10,18 @@ export function choose(choice: Choice | null): void {
   keepBallot();
 }
 
-/** 清除我的选择: every question is open again. The slip stays, and the choices can be had back. */
+/** Clears all choices and saves them for undo. The slip stays loaded. */
 export function clearChoices(): void {
   state.lost = [...state.choices];
   state.choices = state.asks.map(() => null);
-  state.resumed = state.correcting = false;
+  state.resumed = false;
+  state.correcting = false;
   state.item = 0;
   if (state.screen !== 'whose') state.screen = 'item';
   keepBallot();
 }
 
-/** Gives back what the last tap took away. */
+/** Restores the choices that the last tap cleared. */
 export function restore(): void {
   if (!state.lost) return;
   state.choices = [...state.lost];
@@ -28,7 +29,7 @@ export function restore(): void {
   keepBallot();
 }
 
-/** The next question, or the review. */
+/** Moves to the next question or to the review screen. */
 export function next(): void {
   if (!isComplete(state.asks[state.item] as Ask, state.choices[state.item] ?? null)) return;
   state.lost = undefined;
@@ -36,7 +37,7 @@ export function next(): void {
   state.item += 1;
 }
 
-/** Looks at one answer again from the review. */
+/** Returns from the review screen to change one answer. */
 export function correct(item: number): void {
   state.item = item;
   state.correcting = true;

@@ -6,7 +6,7 @@ import { lang, say } from '../base/lang.ts';
 export function placeSaid({ building, stair, room }: { building: string; stair: string; room: string }): string {
   const zh = lang.value === 'zh';
   const part = (text: string, word: string, english: string): string => (text === '' ? '' : !zh ? `${english}\u00a0${text}` : /[0-9A-Za-z]$/.test(text) ? `${text} ${word}` : text);
-  return [part(building, '栋', 'Building'), part(stair, '单元', 'Staircase'), zh ? room : `Flat\u00a0${room}`].filter(Boolean).join(zh ? ' ' : ', ');
+  return [part(building, '栋', 'Building'), part(stair, '单元', 'Stairwell'), zh ? room : `Flat\u00a0${room}`].filter(Boolean).join(zh ? ' ' : ', ');
 }
 
 /** Names the estate's time zone where the phone has another: its own zone and clock may be anything. */

@@ -1,4 +1,4 @@
-/** What the first screen does not need, loaded while the voter reads it. */
+/** Components that load in the background while the voter reads the first screen. */
 import { defineAsyncComponent, shallowRef } from 'vue';
 
 const LOADERS = {
@@ -30,7 +30,7 @@ export async function loadBallotScreens(): Promise<void> {
   ballotScreens.value ??= await import('./ballot-screens.ts');
 }
 
-/** Loads all of it, so that it is there should the connection break. */
+/** Preloads every component in case the connection drops later. */
 export const loadAhead = (): void => {
   for (const load of [loadBallotScreens, ...Object.values(LOADERS)]) load().catch(() => undefined);
 };

@@ -1,10 +1,10 @@
-/** The voter's shares of what items cost. They come with the session, so no request tells what the voter looks at. */
+/** The voter's share of each item's cost. Shares come with the session, so no request reveals what the voter views. */
 import type { components } from '../api/types.ts';
 import type { Ask } from './asks.ts';
 
 type OwnShare = components['schemas']['OwnShare'];
 
-/** In fen: of a matter, or of one offer of a choice. */
+/** Returns the voter's share, in fen, of a proposal or of one offer. */
 export const findShare = (
   shares: readonly OwnShare[] | undefined,
   { position }: Ask,

@@ -1,29 +1,33 @@
-/** A shaking hand taps twice where it meant once. */
+/** Ignores accidental double taps, which are common for users with unsteady hands. */
 
-/** Milliseconds within which nobody taps twice on purpose. */
-const BLINK = 400;
+/** A second tap within this time is assumed to be accidental. */
+const DOUBLE_TAP_MS = 400;
 
 interface Tap {
-  readonly on: Element;
-  /** By the running time of the page. */
+  readonly element: Element;
+  /** Milliseconds since the page loaded. */
   readonly at: number;
 }
 let last: Tap | undefined;
 
-/** Whether a click only repeats the one before: on the same button, or on what has come into its place. */
+/** Whether a click repeats the previous one, either on the same button or on one that has replaced it. */
 export function isSameTap(event: MouseEvent): boolean {
-  const on = (event.target as Element).closest('button, a');
-  // Keys have no such trouble.
-  if (!on || event.detail === 0) return false;
-  const before = last;
-  last = { on, at: event.timeStamp };
-  if (!before || event.timeStamp - before.at > BLINK) return false;
-  // Two clicks of a mouse say themselves that they belong together.
-  const belongs = event.detail > 1 || (event as PointerEvent).pointerType !== 'mouse';
-  return on === before.on ? belongs || on.hasAttribute('aria-pressed') : belongs && !before.on.isConnected;
+  const element = (event.target as Element).closest('button, a');
+  // Keyboard activation never counts as a double tap.
+  if (!element || event.detail === 0) return false;
+
+  const previous = last;
+  last = { element, at: event.timeStamp };
+  if (!previous || event.timeStamp - previous.at > DOUBLE_TAP_MS) return false;
+
+  // For a mouse, the browser reports double clicks in `detail`.
+  const isDoubleTap = event.detail > 1 || (event as PointerEvent).pointerType !== 'mouse';
+  return element === previous.element
+    ? isDoubleTap || element.hasAttribute('aria-pressed')
+    : isDoubleTap && !previous.element.isConnected;
 }
 
-/** For a page's `@click.capture`. The second half of a double tap would press whatever the next screen has there. */
+/** Use with `@click.capture`, so that a double tap does not press a button on the next screen. */
 export function dropSecondTap(event: MouseEvent): void {
   if (!isSameTap(event)) return;
   event.preventDefault();

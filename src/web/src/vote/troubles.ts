@@ -90,7 +90,7 @@ export const TROUBLES: Readonly<Record<string, Words>> = {
     helper: true,
   },
   voting_ended: {
-    title: said('投票已经截止', 'The voting has ended'),
+    title: said('投票已经截止', 'Voting has ended'),
     what: said('截止以后，手机票和纸质选票都不再收。', 'Online and paper ballots are no longer accepted.'),
     next: said('结果和进展，请看公开页或公告栏。', 'See the public page or the notice board for the result.'),
   },
@@ -100,9 +100,9 @@ export const TROUBLES: Readonly<Record<string, Words>> = {
     next: said('原因在公开页和公告栏上。', 'See the public page or the notice board for the reason.'),
   },
   voting_elsewhere: {
-    title: said('这里不收手机票', 'No electronic votes here'),
+    title: said('这里不收手机票', 'Online voting is not available here'),
     what: said('按本地规定，电子投票在政府的平台上进行。', 'Local rules allow electronic votes only on the official platform.'),
-    next: said('请按公告上的方法投票，或用纸质选票投票。', 'Vote as the notice says, or on paper.'),
+    next: said('请按公告上的方法投票，或用纸质选票投票。', 'Follow the instructions on the notice, or vote on paper.'),
     helper: true,
   },
   owner_unknown: {
@@ -119,14 +119,14 @@ export const TROUBLES: Readonly<Record<string, Words>> = {
   },
   voted_already: {
     title: said('您已经投过票了', 'You have already voted'),
-    what: said('一户只有一票，家里人投过也算。票已经计入，选了什么不再显示。', 'A household has one ballot, whoever casts it. Yours is recorded, and its choices cannot be shown again.'),
+    what: said('一户只有一票，家里人投过也算。票已经计入，选了什么不再显示。', 'Each household has one ballot, and yours has been recorded. Your choices cannot be shown again.'),
     next: said('如果您家没有人投过，请按“我没投过”，工作人员必须查清并答复您。', 'If nobody in your home voted, tap “I did not vote”. Staff must investigate and reply.'),
     denial: true,
     helper: true,
   },
   voted_on_paper: {
     title: said('您已经用纸质选票投过了', 'You have voted on paper'),
-    what: said('一户只有一票，家里人投过也算，不能再用手机投。', 'A household has one ballot, whoever casts it, so you cannot also vote online.'),
+    what: said('一户只有一票，家里人投过也算，不能再用手机投。', 'Each household has one ballot, so you cannot also vote online.'),
     next: said('如果您没有投过，请按“我没投过”，工作人员必须查清并答复您。', 'If you have not voted, tap “I did not vote”. Staff must investigate and reply.'),
     denial: true,
     helper: true,

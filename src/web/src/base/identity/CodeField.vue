@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Asks for a code. The boxes are only drawn: one real input takes what is typed, pasted or filled in by the phone. */
+/** An input for a verification code. The boxes are decorative: a single input handles typing, pasting and autofill. */
 import { computed, onBeforeUnmount, ref, useId, useTemplateRef, watch } from 'vue';
 import { said } from '../../audit/said.ts';
 import { say } from '../lang.ts';
@@ -7,7 +7,7 @@ import './code.css';
 
 const { inputId, label, wrong, sentAt, isIdNumber } = defineProps<{
   inputId?: string;
-  /** A label that is shown. Without it, only screen readers get one. */
+  /** The visible label. If omitted, the field is labelled only for screen readers. */
   label?: string;
   wrong?: string | undefined;
   /** The id of a hint that screen readers say with the field. */
@@ -44,7 +44,7 @@ function type(event: Event): void {
   code.value = field.value;
 }
 
-// Otherwise the right code would be typed behind the wrong one.
+// Clear a rejected code, so that the next attempt is not appended to it.
 watch(
   () => wrong,
   () => {

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Asks for a flat: typed in any spelling, with suggestions from the roll, or chosen by building. A flat that the roll
- * lacks can be typed too.
+ * An input for a flat. Users can type it in any format, with suggestions from the roll, or select it by building. Flats
+ * that are not on the roll are accepted too.
  */
 import { computed, nextTick, ref, shallowReactive, shallowRef, useId, useTemplateRef, watch } from 'vue';
 import { said } from '../../audit/said.ts';
@@ -16,7 +16,7 @@ import { toAddress, type Address } from './identity.ts';
 const { community, label, wrong, optional } = defineProps<{
   community: string;
   label?: string;
-  /** What the service finds wrong: see `findFlatComplaint`. */
+  /** The server's validation error (see `findFlatError`). */
   wrong?: string | undefined;
   optional?: boolean;
 }>();
@@ -46,14 +46,16 @@ const chosenBuilding = ref<string>();
 const buildings = shallowRef<readonly string[]>([]);
 const flatsByBuilding = shallowReactive(new Map<string, readonly Address[]>());
 
-// Suggestions are only a help, so a request that fails is not reported.
+// Suggestions are optional, so a failed request is not reported.
 const route = `communities/${encodeURIComponent(community)}/flats` as const;
 void fetchJson(route).then(
   (answer) => (buildings.value = answer.buildings),
   () => undefined,
 );
+
 async function loadFlats(building: string): Promise<void> {
   if (flatsByBuilding.has(building)) return;
+
   flatsByBuilding.set(building, []);
   // `query` would leave out the empty name of a roll without buildings.
   const answer = await fetchJson(`${route}${query({ building }) || '?building='}`).catch(() => undefined);
@@ -65,12 +67,12 @@ const matchedBuildings = computed(() =>
   text.value.trim() ? matchBuildings(text.value, buildings.value).slice(0, MAX_MATCHED_BUILDINGS) : [],
 );
 const matchedFlats = computed(() => matchedBuildings.value.flatMap((name) => flatsByBuilding.get(name) ?? []));
-/** Many do not tap a suggestion. The text stays as it is typed, because more digits may follow. */
-const loneFlat = computed(() =>
+/** The only matching flat, for users who do not tap a suggestion. The text is left alone, as more digits may follow. */
+const onlyMatch = computed(() =>
   matchedBuildings.value.length === 1 ? findLoneFlat(text.value, matchedFlats.value) : undefined,
 );
-watch(loneFlat, (flat) => flat && (address.value = flat));
-const readText = (): Address => loneFlat.value ?? readAddress(text.value);
+watch(onlyMatch, (flat) => flat && (address.value = flat));
+const readText = (): Address => onlyMatch.value ?? readAddress(text.value);
 
 const toLabel = (flat: Address): string => room(flat).zh;
 watch(
@@ -89,7 +91,7 @@ const suggestions = computed(() => {
   const isComplete = flats.some((flat) => toLabel(flat) === toLabel(readAddress(text.value)));
   return isComplete ? [] : matchFlats(text.value, flats).slice(0, MAX_SUGGESTIONS);
 });
-const lacksBuilding = computed(
+const isBuildingMissing = computed(
   () =>
     /^\d{3,4}$/.test(text.value.trim()) &&
     matchBuildings(text.value, buildings.value).length === 0 &&
@@ -102,12 +104,15 @@ const flatsToChoose = computed(() =>
 function type(event: Event): void {
   text.value = (event.target as HTMLInputElement).value;
   address.value = readText();
-  [isSuggesting.value, activeIndex.value] = [text.value.trim() !== '', -1];
+  isSuggesting.value = text.value.trim() !== '';
+  activeIndex.value = -1;
 }
 
 function pick(flat: Address | undefined): void {
   if (!flat) return;
-  [text.value, address.value, isSuggesting.value] = [toLabel(flat), flat, false];
+  text.value = toLabel(flat);
+  address.value = flat;
+  isSuggesting.value = false;
 }
 
 function move(step: number): void {
@@ -121,7 +126,8 @@ function pickActive(event: KeyboardEvent): void {
 }
 
 async function toggleChoice(): Promise<void> {
-  [isChoosing.value, isSuggesting.value] = [!isChoosing.value, false];
+  isChoosing.value = !isChoosing.value;
+  isSuggesting.value = false;
   await nextTick();
   (buildingSelect.value ?? input.value)?.focus();
 }
@@ -183,7 +189,7 @@ async function toggleChoice(): Promise<void> {
         }}</li
       >
     </ul>
-    <p v-if="lacksBuilding" class="small is-warn" role="status">{{ say(T.needsBuilding) }}</p>
+    <p v-if="isBuildingMissing" class="small is-warn" role="status">{{ say(T.needsBuilding) }}</p>
     <div v-if="isChoosing" class="pair">
       <label
         >{{ say(T.building) }}

@@ -1,9 +1,10 @@
 <script setup lang="ts">
 /**
- * The identity step, in two screens with their own headings: flat and name, then the code sent to the phone. The
- * service answers strangers as it answers owners, so no text here may claim that a code was sent. Slots: the default
- * one stands above the flat and `after` below the name; `no-code` is advice above the other ways; `outage` says what to
- * do while SMS are out; `alternative` ends both screens.
+ * Verifies an owner in two screens: flat and name, then the SMS code. The server responds identically to owners and
+ * strangers, so no text here may claim that a code was sent.
+ *
+ * The default slot appears above the flat, `after` below the name, `no-code` above the fallback options, `outage`
+ * during an SMS outage, and `alternative` at the end of both screens.
  */
 import { computed, defineAsyncComponent, reactive, ref, useId, useTemplateRef, watch } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
@@ -21,12 +22,12 @@ import CodeField from './CodeField.vue';
 import FlatField from './FlatField.vue';
 import './identity.css';
 import {
-  findFlatComplaint,
+  findFlatError,
   loadIdentity,
   saveIdentity,
   type ClaimedIdentity,
   type IdentityProof,
-  type OtherWay,
+  type FallbackOption,
 } from './identity.ts';
 import OtherWays from './OtherWays.vue';
 import { useStep, type Step } from './step.ts';
@@ -49,13 +50,13 @@ const {
   community: string;
   /** The storage key under which the tab saves the input. */
   draft: string;
-  /** Another title for the page's head. */
+  /** Overrides the title in the page header. */
   title?: Said | undefined;
-  /** Another heading for the first screen. */
+  /** Overrides the first screen's heading. */
   heading?: Said | undefined;
-  /** Another label for the first button. */
+  /** Overrides the first button's label. */
   sendLabel?: string | undefined;
-  /** Another label for the last button. */
+  /** Overrides the last button's label. */
   label?: string | undefined;
   sendCode: (claim: ClaimedIdentity, key: Form['key']) => Promise<{ challenge: string }>;
   /** Sends a second code and keeps the first one valid. If this prop is omitted, a new code replaces the first. */
@@ -65,10 +66,10 @@ const {
   check?: () => boolean;
   /** The number that gets the code, if the slot asks for one. Otherwise the code goes to the number on the roll. */
   phone?: string | undefined;
-  /** Asks for no flat and no name: the slot's phone number is all. */
+  /** Hides the flat and name fields, leaving only the slot's phone number. */
   isPhoneOnly?: boolean;
-  /** What helps here when no code comes, if not all the usual ways do. */
-  ways?: readonly OtherWay[] | undefined;
+  /** Overrides the fallback options offered when no code arrives. */
+  ways?: readonly FallbackOption[] | undefined;
 }>();
 defineSlots<{
   default?(props: { wrong: Form['wrong'] }): unknown;
@@ -88,18 +89,20 @@ const T = {
   sendCode: said('发验证码', 'Send the code'),
   enterCode: said('请填短信验证码', 'Enter the code from the SMS'),
   change: said('修改', 'Change'),
-  onlyIfOnRoll: said('短信只发到名册上登记的手机', 'An SMS goes only to the number on the roll'),
+  onlyIfOnRoll: said('短信只发到名册上登记的手机', 'Codes are only sent to the number on the roll'),
   next: said('下一步', 'Next'),
 };
 /** If the owner goes back and forward again within this time, no new code is sent. */
 const CODE_REUSE_MS = 5 * 60_000;
-/** After this time the code is worthless, so a form that is opened again starts at its first screen. */
+/** The code expires after this time, so a reopened form starts at its first screen. */
 const CODE_LIFE_MS = 10 * 60_000;
 
 const fields = reactive({ asksForCode: false, challenge: '', sentAt: 0, sentFor: '' });
 const clearDraft = keepDraft(draft, fields);
 const known = loadIdentity(community);
-const [unit, name, code] = [ref(known.unit), ref(known.name), ref('')];
+const unit = ref(known.unit);
+const name = ref(known.name);
+const code = ref('');
 const claim = computed((): ClaimedIdentity => ({ unit: unit.value, name: name.value.trim() }));
 watch(claim, () => saveIdentity(community, claim.value));
 /** A code is only valid for one flat, name and phone. */
@@ -112,7 +115,8 @@ const { sending, problem, wrong, key, clear, send } = useForm();
 watch(subject, clear);
 
 function goBack(): void {
-  [fields.asksForCode, problem.value] = [false, undefined];
+  fields.asksForCode = false;
+  problem.value = undefined;
 }
 const canSendCodes = computed(hasSms);
 const step = computed((): Step => {
@@ -195,7 +199,7 @@ async function submitCode(): Promise<void> {
     <OutageNote :when="['estate_codes_out']"><slot name="outage" /></OutageNote>
     <slot :wrong="wrong" />
     <template v-if="!isPhoneOnly">
-      <FlatField v-model="unit" :community="community" :wrong="findFlatComplaint(wrong)" />
+      <FlatField v-model="unit" :community="community" :wrong="findFlatError(wrong)" />
       <div class="field" :class="{ wrong: wrong['name'] }">
         <label :for="nameId">{{ say(T.name) }}</label>
         <input

@@ -1,8 +1,5 @@
 <script setup lang="ts">
-/**
- * The ways that remain when no code comes. Every code screen shows them, unfolded. The slot takes the screen's own
- * advice.
- */
+/** The fallback options for when no SMS code arrives. Every code screen shows them, and can add advice in the slot. */
 import { ChevronRight, Mail, MapPin, Smartphone } from 'lucide';
 import { computed, useId } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
@@ -10,19 +7,19 @@ import { fetchJson } from '../api.ts';
 import { ask, type Schema } from '../asked.ts';
 import { say } from '../lang.ts';
 import AppIcon from '../parts/AppIcon.vue';
-import type { OtherWay } from './identity.ts';
+import type { FallbackOption } from './identity.ts';
 import './other-ways.css';
 
 const { community, typed, ways, poll, contact } = defineProps<{
-  /** Without it, only the slot is shown. */
+  /** The community's ID. If omitted, only the slot is shown. */
   community?: string;
-  /** What the owner has typed to get the code. A slip of the finger there sends nothing, so it is named first. */
+  /** The details entered to request the code. A typo means that no SMS is sent, so the first tip is to check them. */
   typed?: 'identity' | 'phone';
-  /** Those that help on this screen, if it is neither the sign-in nor a ballot. */
-  ways?: readonly OtherWay[] | undefined;
-  /** The poll for whose ballot the code is needed. */
+  /** The options to offer. The defaults suit the sign-in and ballot screens. */
+  ways?: readonly FallbackOption[] | undefined;
+  /** The poll's ID, if the code is needed to open a ballot. */
   poll?: string | undefined;
-  /** Whom to call. Without it, the contact of the estate's running poll is offered. */
+  /** The person to call. Defaults to the contact for the community's current poll. */
   contact?: Schema<'PollContact'> | undefined;
 }>();
 defineSlots<{ default?(): unknown }>();
@@ -36,12 +33,12 @@ const T = {
 const CHANGE_PHONE = { screen: 'phone', icon: Smartphone, name: said('换手机号', 'Change my number') };
 const LINKS = {
   phone: { ...CHANGE_PHONE, hint: undefined },
-  later_phone: { ...CHANGE_PHONE, hint: said('下次才生效', 'for later only') },
+  later_phone: { ...CHANGE_PHONE, hint: said('下次才生效', 'for future votes') },
   away: { screen: 'away', icon: MapPin, name: said('人在外地', 'I am away'), hint: said('可以委托', 'by proxy') },
   paper: { screen: 'paper', icon: Mail, name: said('用纸质', 'On paper'), hint: said('送上门', 'at your door') },
 };
 
-const offered: readonly OtherWay[] =
+const offered: readonly FallbackOption[] =
   ways ?? (poll === undefined ? ['phone', 'away', 'paper', 'call'] : ['paper', 'away', 'later_phone', 'call']);
 const links = offered.flatMap((way) => (community === undefined || way === 'call' ? [] : [LINKS[way]]));
 

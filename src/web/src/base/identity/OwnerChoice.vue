@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Asks which of the owners whom a family's phone remembers is to act. */
+/** Asks which owner is using the phone, when it remembers several family members. */
 import { ChevronRight, UserPlus } from 'lucide';
 import { shallowRef, useTemplateRef } from 'vue';
 import { said } from '../../audit/said.ts';

@@ -1,8 +1,5 @@
 <script setup lang="ts">
-/**
- * Shows its slot to an owner who is signed in. Until then it fills the screen with the identity step, which has its own
- * heading.
- */
+/** Shows its slot once an owner is signed in. Until then, it shows the sign-in step, which has its own heading. */
 import { computed, defineAsyncComponent, nextTick, reactive, ref, watch, watchEffect } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { fetchJson, Refused } from '../api.ts';
@@ -14,26 +11,30 @@ import { say } from '../lang.ts';
 import { hasSms } from '../service.ts';
 import { W } from '../words.ts';
 import { describeEndedCheck } from './check/state.ts';
-import { toAddress, type Address, type ClaimedIdentity, type IdentityProof, type OtherWay } from './identity.ts';
+import { toAddress, type Address, type ClaimedIdentity, type IdentityProof, type FallbackOption } from './identity.ts';
 import IdentityForm from './IdentityForm.vue';
 import OwnerChoice from './OwnerChoice.vue';
 import { useSession, type Session } from './session.ts';
 
-/** `expired`: the service has refused the pass. `other_owner`: somebody else wants to use the phone. */
+/** `expired` means that the server rejected the owner token, and `other_owner` that someone else wants to sign in. */
 type Reason = 'expired' | 'other_owner';
 
 const { community, needs, label, ways, advice } = defineProps<{
   community: string;
-  /** `code`: being remembered is not enough, the owner must have entered a code within the hour. */
+  /** The required level of sign-in. `code` requires an SMS code from the past hour, even on a remembered phone. */
   needs: 'remembered' | 'code_or_check' | 'code';
-  /** Another label for the button below the code. */
+  /** Overrides the label of the button below the code. */
   label?: string | undefined;
-  /** What helps here when no code comes, if not all the usual ways do. */
-  ways?: readonly OtherWay[] | undefined;
-  /** Stands above those ways. */
+  /** Overrides the fallback options offered when no code arrives. */
+  ways?: readonly FallbackOption[] | undefined;
+  /** Advice shown above the fallback options. */
   advice?: Said | undefined;
 }>();
-const emit = defineEmits<{ otherOwner: [] /** A code was entered just now. */; signedIn: [] }>();
+const emit = defineEmits<{
+  otherOwner: [];
+  /** The owner has just entered a valid code. */
+  signedIn: [];
+}>();
 defineSlots<{
   default(props: {
     pass: string;
@@ -52,7 +53,7 @@ const T = {
   notIfBorrowed: said('借别人的手机，不要勾', 'Not on a borrowed phone'),
   expired: said(
     '时间久了，请再验证一次。您填的内容还在。',
-    'It has been a while, so confirm again. What you wrote is still here.',
+    'Your session has expired. Please sign in again. What you wrote is still here.',
   ),
   needsCode: said('这件事要再收一次验证码', 'You need a new code'),
   outage: said('可以过一会儿再试，或者找工作人员当面办。', 'Try again later, or see the staff in person.'),
@@ -82,21 +83,22 @@ function closeCheck(): void {
   options.isAdding = false;
 }
 
-function describeEnd({ name, unit, reason, changed_at, check }: Session['ended'][number]): Said {
+function describeEndedSignIn({ name, unit, reason, changed_at, check }: Session['ended'][number]): Said {
   if (check) return describeEndedCheck(name, check);
   if (changed_at) {
     const { zh, en } = day(changed_at);
     return said(
       `${name}在名册上的手机号，${zh}改过，请重新验证。不是您要改的，请马上找居委会或街道。`,
-      `The number of ${name} on the roll was changed on ${en}, so confirm again. If you did not ask for that, tell the residents’ committee or the subdistrict office at once.`,
+      `${name}’s phone number was changed on ${en}. Please sign in again. If you did not request this, tell the residents’ committee or the subdistrict office at once.`,
     );
   }
   if (reason !== 'roll_changed')
-    return said(`${name}已经退出，请重新验证。`, `${name} was signed out, so confirm again.`);
+    return said(`${name}已经退出，请重新验证。`, `${name} was signed out. Please sign in again.`);
+
   const flat = room(toAddress(unit));
   return said(
     `名册上${flat.zh}的业主有变动，${name}要重新验证。`,
-    `The owners of ${flat.en} on the roll have changed, so ${name} has to confirm again.`,
+    `The owners of ${flat.en} have changed, so ${name} must sign in again.`,
   );
 }
 
@@ -128,6 +130,7 @@ const resendCode = (body: ClaimedIdentity, key: Form['key']) =>
 async function signIn(proof: IdentityProof, key: Form['key']): Promise<void> {
   const previous = session.owner?.id;
   await session.signIn(proof, options.shouldRemember, key);
+
   Object.assign(options, { shouldRemember: false, isAdding: false });
   hasExpired.value = false;
   if (previous && previous !== session.owner?.id) emit('otherOwner');
@@ -140,13 +143,13 @@ function leave(reason: Reason): void {
     session.choose();
     emit('otherOwner');
   } else {
-    // The slot is mounted anew, so that it asks again with the new pass.
+    // Remount the slot, so that it reloads its data with the new token.
     isRenewing.value = true;
     void session.renew().then(() => (isRenewing.value = false));
   }
 }
 
-// The step's heading had the focus, and is gone.
+// The sign-in heading had the focus, so move it to the new screen's heading.
 watch(
   () => !isChecking.value && owner.value?.id,
   async (id) => {
@@ -167,11 +170,11 @@ watch(
     @done="closeCheck"
   >
     <p v-for="ended in session.ended" :key="ended.id" class="panel warn small" role="status">{{
-      say(describeEnd(ended))
+      say(describeEndedSignIn(ended))
     }}</p>
   </CheckFlow>
   <template v-else-if="owner">
-    <!-- The key mounts the slot anew for another owner. An attribute `name` would choose the slot. -->
+    <!-- The key remounts the slot when the owner changes. A `name` attribute would select a named slot. -->
     <template v-for="{ id, pass, name, unit, hasCode } in [owner]" :key="id">
       <slot v-bind="{ pass, name, flat: unit, hasCode, leave }" />
     </template>
@@ -183,7 +186,7 @@ watch(
     @add="options.isAdding = true"
   >
     <p v-for="ended in session.ended" :key="ended.id" class="panel warn small" role="status">{{
-      say(describeEnd(ended))
+      say(describeEndedSignIn(ended))
     }}</p>
   </OwnerChoice>
   <IdentityForm
@@ -198,7 +201,7 @@ watch(
     :submit="signIn"
   >
     <p v-for="ended in session.ended" :key="ended.id" class="panel warn small" role="status">{{
-      say(describeEnd(ended))
+      say(describeEndedSignIn(ended))
     }}</p>
     <p v-if="hasExpired && session.ended.length === 0" class="panel warn small" role="status">{{ say(T.expired) }}</p>
     <template #after="{ claim }">

@@ -1,6 +1,6 @@
 /**
- * Reads a typed address, and finds the flats that it may mean. The matching is done here, so the service never learns
- * which flat somebody looks for.
+ * Parses a typed address and finds matching flats. Matching runs in the browser, so the server never learns which flat
+ * a user searches for.
  */
 import { toBuildingKey } from '../spelling.ts';
 import { toAddress, type Address } from './identity.ts';
@@ -13,19 +13,17 @@ const listNumbers = (text: string): string[] =>
       .match(/[a-z]+|\d+/g) ?? []
   ).map((part) => part.replace(/^0+(?=\d)/, ''));
 const toNumberKey = (...texts: string[]): string => texts.flatMap(listNumbers).join('-');
-/** A Chinese number of a building becomes digits, and stays apart from what follows. */
+/** Converts a Chinese building number to digits, keeping it separate from the numbers that follow. */
 const toTypedKey = (text: string): string => toNumberKey(toBuildingKey(text.replace(/[栋幢座楼#]/, '$& ')));
 
-/** Divides `3-2-501` and `3 501`. The service reads every other spelling, as a whole. */
+/** Splits addresses such as `3-2-501` and `3 501`. Other formats are left for the server to parse. */
 export function readAddress(typed: string): Address {
   const [, building = '', stair = '', room] =
     /^(\d+)[-\s]+(?:(\d\d?)[-\s]+)?(\d{3,4})$/.exec(typed.normalize('NFKC').trim()) ?? [];
   return room ? { building, stair, room } : toAddress({ room: typed.trim() });
 }
 
-/**
- * The buildings that the beginning of a typed address may name. Those whose whole name was typed exclude the others.
- */
+/** Finds the buildings that match the start of a typed address. Matches on the full name take priority. */
 export function matchBuildings(typed: string, buildings: readonly string[]): string[] {
   if (buildings.length === 1) return [...buildings];
   const named = buildings.filter((name) => /[^0-9A-Za-z]/.test(name) && typed.trim().startsWith(name));
@@ -33,7 +31,7 @@ export function matchBuildings(typed: string, buildings: readonly string[]): str
   return named.length > 0 ? named : buildings.filter((name) => name === '' || key.startsWith(`${toNumberKey(name)}-`));
 }
 
-/** The flats whose numbers begin as typed, also if the stair or the building was left out. */
+/** Finds the flats whose numbers start with the typed text, even if it omits the stairwell or building. */
 export function matchFlats(typed: string, flats: readonly Address[]): Address[] {
   const key = toTypedKey(typed);
   const match = (toKey: (flat: Address) => string): Address[] => flats.filter((flat) => toKey(flat).startsWith(key));
@@ -47,7 +45,7 @@ export function matchFlats(typed: string, flats: readonly Address[]): Address[] 
 }
 
 /**
- * The flat that `501` or `3-501` names, if only one fits. The service would not find it without its building and stair.
+ * Resolves a partial address such as `501` or `3-501` if exactly one flat matches. The server needs the full address.
  */
 export function findLoneFlat(typed: string, flats: readonly Address[]): Address | undefined {
   if (!/^(?:\d+[-\s栋幢号楼#]+)?\d{3,4}室?$/.test(typed.normalize('NFKC').trim())) return undefined;

@@ -1,4 +1,4 @@
-/** Who an owner says that they are, and the SMS code that proves it. */
+/** An owner's claimed identity, and the SMS code that proves it. */
 import { forget, remember, remembered } from '../memory.ts';
 
 export interface Address {
@@ -18,15 +18,15 @@ export interface IdentityProof extends ClaimedIdentity {
 }
 
 /**
- * What can help when no code comes. `later_phone` is a change of number where the numbers are frozen; `call` rings the
- * poll's contact.
+ * A fallback option for when no code arrives. `later_phone` changes the number for future polls, because the current
+ * poll's numbers are frozen. `call` phones the poll's contact.
  */
-export type OtherWay = 'phone' | 'later_phone' | 'away' | 'paper' | 'call';
+export type FallbackOption = 'phone' | 'later_phone' | 'away' | 'paper' | 'call';
 
-/** For an act that the staff cannot take on paper or from a proxy. */
-export const PHONE_WAYS: readonly OtherWay[] = ['phone', 'call'];
+/** The fallback options for actions that cannot be done on paper or by proxy. */
+export const PHONE_FALLBACKS: readonly FallbackOption[] = ['phone', 'call'];
 
-/** Fills the parts that the service leaves out. Without an argument, it gives the value of an empty field. */
+/** Fills in the address parts that the API omits. Returns an empty address if called without an argument. */
 export const toAddress = ({ building = '', stair = '', room = '' }: Partial<Address> = {}): Address => ({
   building,
   stair,
@@ -34,16 +34,16 @@ export const toAddress = ({ building = '', stair = '', room = '' }: Partial<Addr
 });
 
 /**
- * The first of a form's complaints that is about the flat. `within` leads to its parts in what was sent, e.g. `unit/`.
+ * Returns the first validation error about the flat. `within` is the address's path in the request, such as `unit/`.
  */
-export const findFlatComplaint = (wrong: Readonly<Record<string, string>>, within = 'unit/'): string | undefined =>
+export const findFlatError = (wrong: Readonly<Record<string, string>>, within = 'unit/'): string | undefined =>
   wrong[`${within}room`] ?? wrong[`${within}building`] ?? wrong[`${within}stair`] ?? wrong['unit'];
 
 const toKey = (community: string): string => `yepiao.identity.${community}`;
 
 /**
- * The flat and name that this tab last gave, on any page of the estate, so that no form asks twice. Empty if there are
- * none.
+ * Loads the flat and name last entered in this tab for the community, so that no form asks twice. Both default to
+ * empty.
  */
 export function loadIdentity(community: string): ClaimedIdentity {
   try {

@@ -1,6 +1,6 @@
 /**
- * Who is signed in to an estate. The pass for an SMS code stays in the tab. Owners who asked to be remembered are in a
- * cookie that no script can read; the service exchanges it for passes of less power.
+ * Tracks which owner is signed in to a community. The token issued for an SMS code is held in session storage.
+ * Remembered owners are stored in an HttpOnly cookie, which the server exchanges for tokens with fewer permissions.
  */
 import { computed, reactive, ref, shallowRef } from 'vue';
 import { fetchJson, Refused } from '../api.ts';
@@ -12,36 +12,33 @@ import { clearIdentity, saveIdentity, toAddress, type ClaimedIdentity, type Iden
 /** Flat and name are spelled as on the roll. */
 export interface SignedInOwner extends ClaimedIdentity {
   readonly id: string;
-  /** For the header `Yepiao-Secret`. */
+  /** The owner token, sent in the `Yepiao-Secret` header. */
   readonly pass: string;
-  /** Whether the pass is for a code within the hour, and not from the cookie. */
+  /** Whether the token was issued for an SMS code in the past hour, rather than for the cookie. */
   readonly hasCode: boolean;
   /** The in-person check with which the owner signed in. */
   readonly check?: Schema<'AdvanceCheck'> | undefined;
 }
 
 export interface Session {
-  /** Who acts. Nobody does while the cookie is being read, or if it names several and none was chosen. */
+  /** The active owner. Unset while the cookie is being read, or if it lists several owners and none is selected. */
   readonly owner: SignedInOwner | undefined;
-  /** Those whom this browser remembers. */
+  /** The owners whom this browser remembers. */
   readonly remembered: readonly SignedInOwner[];
-  /** Those whom it remembered until their number changed, their flat was sold or they signed out everywhere. */
+  /** Sign-ins that ended because the phone number changed, the flat was sold or the owner signed out everywhere. */
   readonly ended: readonly Schema<'EndedSignIn'>[];
   readonly isLoading: boolean;
   /** Resolves to `owner`, once the cookie has been read. */
   findOwner(this: void): Promise<SignedInOwner | undefined>;
-  /**
-   * Runs a request with the options that send the owner's pass. An expired pass is renewed from the cookie, if that is
-   * possible.
-   */
+  /** Runs a request with the owner's token. An expired token is renewed from the cookie if possible. */
   withPass<T>(
     this: void,
     request: (options: { fresh: true; headers: Record<string, string> }) => Promise<T>,
   ): Promise<T>;
   signIn(this: void, proof: IdentityProof, shouldRemember: boolean, key: Form['key']): Promise<void>;
-  /** Lets a remembered owner act; without an id, nobody, so that the gate asks who is next. */
+  /** Selects a remembered owner. Omit the ID to clear the selection, so that `OwnerGate` asks again. */
   choose(this: void, id?: string): void;
-  /** Drops a pass that has expired, and reads the cookie again. */
+  /** Discards an expired token and reads the cookie again. */
   renew(this: void): Promise<void>;
   /**
    * Makes this browser forget the owner. `everywhere` ends their sign-ins in all browsers, and needs `owner.hasCode`.
@@ -50,7 +47,9 @@ export interface Session {
 }
 
 const NOBODY = 'nobody';
-/** A little less than the service's hour, so that nobody fills in a form with a pass that is about to end. */
+/**
+ * Slightly less than the server's one-hour limit, so that nobody starts a form with a token that is about to expire.
+ */
 const CODE_PASS_MS = 55 * 60_000;
 
 function toOwner({ id, name, unit, secret, check }: Schema<'OwnerPass'>, hasCode: boolean): SignedInOwner {
@@ -68,7 +67,8 @@ function loadOwnerWithCode(key: string): SignedInOwner | undefined {
 
 function createSession(community: string): Session {
   const route = `communities/${encodeURIComponent(community)}/owner` as const;
-  const [passKey, choiceKey] = [`yepiao.owner.${community}.pass`, `yepiao.owner.${community}.choice`];
+  const passKey = `yepiao.owner.${community}.pass`;
+  const choiceKey = `yepiao.owner.${community}.choice`;
   const ownerWithCode = shallowRef(loadOwnerWithCode(passKey));
   const rememberedOwners = shallowRef<readonly SignedInOwner[]>([]);
   const ended = shallowRef<Session['ended']>([]);
@@ -83,7 +83,7 @@ function createSession(community: string): Session {
   });
 
   async function resume(): Promise<void> {
-    // Without an answer, the owner can still sign in by a code.
+    // If this request fails, the owner can still sign in with a code.
     const answer = await fetchJson(`${route}/resume`, { withCookies: true, fresh: true }).catch(() => undefined);
     rememberedOwners.value = answer?.owners.map((pass) => toOwner(pass, false)) ?? [];
     ended.value = answer?.ended ?? [];
@@ -111,7 +111,7 @@ function createSession(community: string): Session {
   }
 
   async function renew(): Promise<void> {
-    // The new pass must be the same person's, even if somebody else is the only one left in the cookie.
+    // The new token must belong to the same owner, even if the cookie now lists only someone else.
     chosenId.value = owner.value?.id ?? chosenId.value;
     resuming = resume();
     await resuming;
@@ -132,6 +132,7 @@ function createSession(community: string): Session {
     async withPass<T>(request: (options: { fresh: true; headers: Record<string, string> }) => Promise<T>): Promise<T> {
       const attempt = async (): Promise<T> =>
         request({ fresh: true, headers: { 'Yepiao-Secret': (await findOwner())?.pass ?? '' } });
+
       try {
         return await attempt();
       } catch (reason) {
@@ -144,10 +145,12 @@ function createSession(community: string): Session {
     async signIn(proof: IdentityProof, shouldRemember: boolean, key: Form['key']): Promise<void> {
       const body = { ...proof, remember: shouldRemember };
       const signedIn = toOwner(await fetchJson(`${route}/pass`, { body, withCookies: true, headers: key(body) }), true);
+
       // The form has shown why the earlier sign-in ended, and need not show it again.
       if (!shouldRemember && ended.value.some(({ id }) => id === signedIn.id))
         await leave({ id: signedIn.id }).catch(() => undefined);
       if (shouldRemember || ended.value.length > 0) await resume();
+
       choose(signedIn.id);
       ownerWithCode.value = signedIn;
       remember(passKey, JSON.stringify({ owner: signedIn, until: Date.now() + CODE_PASS_MS }));
@@ -165,7 +168,7 @@ function createSession(community: string): Session {
 
 const sessions = new Map<string, Session>();
 
-/** The one reactive session of an estate. The first call reads the cookie. */
+/** Returns the community's shared reactive session. The first call reads the cookie. */
 export function useSession(community: string): Session {
   const session = sessions.get(community) ?? createSession(community);
   sessions.set(community, session);

@@ -1,6 +1,6 @@
 /**
- * What the screens of the identity step share: the page's head names the step, and each screen's heading gets the
- * focus, or else its field for the code.
+ * Shared behaviour of the sign-in screens: sets the page title, and focuses the code field or, failing that, the
+ * heading.
  */
 import { nextTick, watch, type Ref } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
@@ -9,9 +9,9 @@ import { say } from '../lang.ts';
 
 export interface Step {
   readonly heading: Said;
-  /** Another title for the head. */
+  /** Overrides the title in the page header. */
   readonly title?: Said | undefined;
-  /** What the head's back button does instead of leaving the screen. */
+  /** Overrides the Back button, which normally leaves the screen. */
   readonly back?: () => void;
 }
 

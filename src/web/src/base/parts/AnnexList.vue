@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Annexes to open. Each opens in a tab of its own, so that a ballot stays as it is. WeChat has no tabs: there the way
- * back loads the page again, which finds the choices in the tab's storage.
+ * Links to attachments. Each opens in a new tab, so that a ballot in progress is not lost. WeChat has no tabs, so going
+ * back reloads the page, which restores the choices from session storage.
  */
 import { ChevronRight, FileText } from 'lucide';
 import { computed, ref } from 'vue';
@@ -21,12 +21,12 @@ const {
 } = defineProps<{
   /** The poll's id. */
   poll?: string;
-  /** In the place of a poll: the address below which the files lie, each under its digest. */
+  /** An alternative to `poll`: the base URL to which each file's digest is appended. */
   base?: string;
   annexes?: readonly Annex[] | undefined;
-  /** The meeting is not announced yet, so nobody but the staff can open them. */
+  /** The meeting has not been announced yet, so only staff can open the files. */
   pending?: boolean;
-  /** They went with the poll's record. */
+  /** The files were erased together with the poll's record. */
   erased?: boolean;
 }>();
 const T = {
@@ -42,7 +42,7 @@ const addressOf = (annex: Annex): string => (base ? `${base}/${annex.sha256}` : 
 const isClosed = computed(() => pending || erased);
 const isWeChat = navigator.userAgent.includes('MicroMessenger');
 const { origin } = location;
-/** The digest of the annex that was tapped last. WeChat on Android shows no PDF and stays on this page. */
+/** The digest of the last attachment tapped. WeChat on Android cannot show PDFs and stays on this page. */
 const tapped = ref('');
 </script>
 

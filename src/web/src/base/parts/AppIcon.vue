@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One of Lucide's icons: `<AppIcon :icon="House" />`. It decorates, so a word has to stand beside it. */
+/** A Lucide icon, as in `<AppIcon :icon="House" />`. Icons are decorative, so each needs a text label beside it. */
 import type { IconNode } from 'lucide';
 import { h, type VNode } from 'vue';
 

@@ -1,7 +1,5 @@
 <script setup lang="ts">
-/**
- * The logo with a name: the estate's, or else the product's. Drawn here, so that pages that are one file have it too.
- */
+/** The logo with the community's or product's name. The SVG is inline so that it also works in single-file pages. */
 import { said } from '../../audit/said.ts';
 import { say } from '../lang.ts';
 

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What a matter costs, what for, and the reader's share of it if that is known. */
+/** Shows a proposal's cost, its funding and, if known, the user's share. */
 import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { AMOUNT, ESTIMATE, OWN_SHARE } from '../comparison.ts';
@@ -8,7 +8,8 @@ import { money } from '../money.ts';
 import '../styles/cost.css';
 
 const { subject } = defineProps<{
-  subject: string /** In fen, as is the share. */;
+  subject: string;
+  /** The total cost. Both this and `share` are in fen. */
   amount: number;
   share?: number | undefined;
 }>();
@@ -18,7 +19,7 @@ const NAMES: Readonly<Record<string, Said>> = {
 };
 const FROM_ACCOUNT = said(
   '从您家的维修资金账户里扣；余额不够的，可能要补交。',
-  'It is taken from your flat’s fund account. If that has too little, you may have to add to it. ',
+  'This comes from your flat’s repair fund. If the balance is too low, you may have to top it up. ',
 );
 const name = computed(() => NAMES[subject] ?? AMOUNT);
 </script>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Details that most readers do not need: legal sentences, all figures, codes. */
+/** A collapsible section for details that most users do not need, such as legal wording, full figures and checksums. */
 import { ChevronDown, type IconNode } from 'lucide';
 import AppIcon from './AppIcon.vue';
 

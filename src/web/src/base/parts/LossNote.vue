@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Tells that votes were lost when the service was restored from a backup, and who has to vote again. */
+/** Warns that votes were lost when the server was restored from a backup, and explains who must vote again. */
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../asked.ts';
 import { moment } from '../figures.ts';
@@ -7,8 +7,9 @@ import { say } from '../lang.ts';
 
 const { poll } = defineProps<{ poll: Schema<'PublicPoll'> }>();
 
-function words({ since }: Schema<'LostEntries'>): Said {
-  const [from, open] = [since === undefined ? said('开始投票', 'voting began') : moment(since), poll.state === 'open'];
+function describeLoss({ since }: Schema<'LostEntries'>): Said {
+  const from = since === undefined ? said('开始投票', 'voting began') : moment(since);
+  const open = poll.state === 'open';
   return open
     ? said(
         `服务器出过故障，${from.zh} 以后投的票没有保存下来。这以后投过票的，请用原来的通知单再投一次，或者用纸质选票。`,
@@ -16,11 +17,11 @@ function words({ since }: Schema<'LostEntries'>): Said {
       )
     : said(
         `服务器出过故障，${from.zh} 以后投的票没有保存下来；没有重新投的，没有计入。留有回执的，请在“查我的票”里交回。`,
-        `The server failed, and votes cast after ${from.en} were lost. They do not count, unless their owners voted again. If you kept a receipt, hand it in where ballots are checked.`,
+        `The server failed, and votes cast after ${from.en} were lost. They were not counted unless cast again. If you have a receipt, submit it when you check your ballot.`,
       );
 }
 
-/** Without a known loss: nothing proves that there is none. */
+/** The warning for when no loss is known but one cannot be ruled out. */
 function askToCheck(since: string | undefined): Said {
   const from = since === undefined ? said('开始投票', 'voting began') : moment(since);
   return said(
@@ -31,7 +32,7 @@ function askToCheck(since: string | undefined): Said {
 </script>
 
 <template>
-  <p v-for="loss in poll.losses" :key="loss.index" class="panel warn"><b>{{ say(words(loss)) }}</b></p>
+  <p v-for="loss in poll.losses" :key="loss.index" class="panel warn"><b>{{ say(describeLoss(loss)) }}</b></p>
   <p
     v-for="(one, at) in poll.restorations?.filter(({ since }) => !poll.losses?.some((loss) => loss.since === since))"
     :key="`restored-${at}`"

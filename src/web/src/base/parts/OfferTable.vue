@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Offers side by side, point by point. Where columns would be too narrow (many offers, long texts, large type), a point
- * lists the offers one below the other instead: nobody has to scroll sideways, which would hide some offers.
+ * Compares offers side by side. If the columns would be too narrow (many offers, long texts or large type), the offers
+ * are stacked instead, because horizontal scrolling would hide some of them.
  */
 import { computed, onBeforeUnmount, onMounted, ref, watch } from 'vue';
 import { said } from '../../audit/said.ts';
@@ -17,18 +17,21 @@ const {
 } = defineProps<{
   columns: readonly string[];
   offers: readonly Offer[];
-  /** The reader's share of each offer, in fen. */
+  /** The user's share of each offer, in fen. */
   shares?: readonly (number | undefined)[];
 }>();
-defineSlots<{ /** The links to an offer's annexes. */ annexes?(given: { offer: Offer }): unknown }>();
+defineSlots<{
+  /** The links to an offer's attachments. */
+  annexes?(given: { offer: Offer }): unknown;
+}>();
 
 const table = ref<HTMLElement>();
-/** In em. */
+/** The table's width in em. */
 const width = ref(0);
 function measure(): void {
   if (table.value) width.value = table.value.clientWidth / parseFloat(getComputedStyle(table.value).fontSize);
 }
-// In the next frame, because the new layout changes the height that is observed.
+// Measure in the next frame, because a layout change alters the observed height.
 const observer = new ResizeObserver(() => requestAnimationFrame(measure));
 onMounted(() => {
   measure();
@@ -45,13 +48,13 @@ const hasColumns = computed(() =>
     width.value,
   ),
 );
-const isAbreast = (texts: readonly string[]): boolean => hasColumns.value && fitAbreast(texts, width.value);
+const isSideBySide = (texts: readonly string[]): boolean => hasColumns.value && fitAbreast(texts, width.value);
 const points = computed(() =>
-  listPoints(columns, offers, shares).map((point) => ({ ...point, isAbreast: isAbreast(point.values.map(say)) })),
+  listPoints(columns, offers, shares).map((point) => ({ ...point, isSideBySide: isSideBySide(point.values.map(say)) })),
 );
 const titles = computed(() => offers.map(({ annexes = [] }) => annexes.map(({ title }) => title).join('\n')));
 const hasHead = computed(
-  () => points.value.some((point) => point.isAbreast) || (titles.value.some(Boolean) && isAbreast(titles.value)),
+  () => points.value.some((point) => point.isSideBySide) || (titles.value.some(Boolean) && isSideBySide(titles.value)),
 );
 const T = { annexes: said('附件', 'Attachments'), none: said('没有', 'none') };
 </script>
@@ -66,18 +69,18 @@ const T = { annexes: said('附件', 'Attachments'), none: said('没有', 'none')
     </ul>
     <template v-for="(point, row) in points" :key="row">
       <p class="point" :lang="langOf(point.name)">{{ say(point.name) }}</p>
-      <dl :class="{ abreast: point.isAbreast, money: point.isMoney }">
+      <dl :class="{ abreast: point.isSideBySide, money: point.isMoney }">
         <div v-for="(value, index) in point.values" :key="index">
-          <dt :class="{ unseen: point.isAbreast }" lang="zh-CN">{{ offers[index]?.name }}</dt>
+          <dt :class="{ unseen: point.isSideBySide }" lang="zh-CN">{{ offers[index]?.name }}</dt>
           <dd :lang="langOf(value)">{{ say(value) }}</dd>
         </div>
       </dl>
     </template>
     <template v-if="$slots['annexes'] && titles.some(Boolean)">
       <p class="point">{{ say(T.annexes) }}</p>
-      <dl class="documents" :class="{ abreast: isAbreast(titles) }">
+      <dl class="documents" :class="{ abreast: isSideBySide(titles) }">
         <div v-for="(offer, index) in offers" :key="index">
-          <dt :class="{ unseen: isAbreast(titles) }" lang="zh-CN">{{ offer.name }}</dt>
+          <dt :class="{ unseen: isSideBySide(titles) }" lang="zh-CN">{{ offer.name }}</dt>
           <dd v-if="offer.annexes?.length"><slot name="annexes" :offer="offer" /></dd>
           <dd v-else>{{ say(T.none) }}</dd>
         </div>

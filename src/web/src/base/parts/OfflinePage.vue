@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A page that is one file: the link that saves it, and the digest that the service states for it. */
+/** A download link for a single-file page, with the digest that the server reports for it. */
 import { said } from '../../audit/said.ts';
 import { fetchJson } from '../api.ts';
 import { ask } from '../asked.ts';
@@ -9,7 +9,7 @@ import FoldPart from './FoldPart.vue';
 
 const { name } = defineProps<{ name: string }>();
 const asked = ask(
-  async () => (await fetchJson('service')).offline_pages.find((own) => own.name === name)?.sha256 ?? '',
+  async () => (await fetchJson('service')).offline_pages.find((page) => page.name === name)?.sha256 ?? '',
 );
 
 const SAVE = said('下载', 'Save');

@@ -1,7 +1,5 @@
 <script setup lang="ts">
-/**
- * The estate's other votes that are under way. Each has its own slip, which an owner who has voted once may not expect.
- */
+/** Lists the community's other current polls. Owners who have voted may not realise that each poll has its own slip. */
 import { said, type Said } from '../../audit/said.ts';
 import { fetchJson } from '../api.ts';
 import { ask } from '../asked.ts';
@@ -22,12 +20,12 @@ const STATES: Readonly<Record<string, Said>> = {
   published: said('结果公示', 'Result'),
 };
 const HEADING = said('本小区还有别的表决', 'Other votes in this community');
-const APART = said(
+const SEPARATE_SLIPS = said(
   '每次表决各有一张投票通知单，收到几张就分别投几次。',
-  'Each vote has its own slip: vote with each one that you get.',
+  'Each vote has its own slip. Please use every slip you receive.',
 );
 
-// Without an answer the page lacks only this hint.
+// If this request fails, the list is simply omitted.
 const others = ask(async () => {
   const { items } = await fetchJson(`communities/${encodeURIComponent(community)}/polls?limit=200`);
   return items.flatMap(({ id, title, state, never_began: neverBegan }) => {
@@ -44,6 +42,6 @@ const others = ask(async () => {
       <span class="tag">{{ say(tag) }}</span>
       <a class="button" :href="`/p/${id}`" lang="zh-CN">{{ title }}</a>
     </p>
-    <p class="small soft">{{ say(APART) }}</p>
+    <p class="small soft">{{ say(SEPARATE_SLIPS) }}</p>
   </section>
 </template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /**
- * Shows a petition's progress towards its threshold, by people and by area. A figure that the reader may not see is
+ * Shows a petition's progress towards its threshold, by people and by area. A figure that the user may not see is
  * omitted.
  */
 import { computed } from 'vue';
@@ -32,7 +32,7 @@ const T = {
   isEnough: said('签名已经够了。', 'There are enough signatures.'),
   areaShort: said(
     '人数已够，面积还不够，请再找几户。',
-    'Enough people have signed, but not with enough area: ask a few more.',
+    'Enough people have signed, but their total area is too small. Ask a few more owners.',
   ),
   wasCancelled: said(
     '按这份联名发起的表决已经取消，要重新发起。',
@@ -42,7 +42,7 @@ const T = {
   notCounted: said('不看这一项', 'does not count here'),
   uncheckedNote: said(
     '未核对：发起时小区还没有业主名册，总数、姓名和面积都是各人自己填的。',
-    'Not checked: the community had no roll when this began, so totals, names and areas are as people stated them.',
+    'Not checked: the community had no roll when this petition began, so totals, names and areas are self-reported.',
   ),
 };
 
@@ -81,7 +81,7 @@ const measures = computed(() => {
       : [{ ...measure, part, shortfall: describeShortfall(part, measure.needed, measure.format) }],
   );
 });
-/** Takes the place of the area's bar, where the area counts and is withheld. */
+/** The text that replaces the area bar when the threshold depends on area but the figure is withheld. */
 const areaVerdict = computed(() => {
   const { area_is_withheld, reached, signers = 0, state, threshold } = petition;
   if (!area_is_withheld || reached === undefined || threshold.area === undefined || state !== 'open') return undefined;
@@ -90,7 +90,8 @@ const areaVerdict = computed(() => {
 });
 const thresholdText = computed(() => {
   const { zh, en } = describeThreshold(petition.threshold);
-  const [peopleText, areaText] = [people(petition.entitled.people), area(petition.entitled.area)];
+  const peopleText = people(petition.entitled.people);
+  const areaText = area(petition.entitled.area);
   return said(
     `全体业主 ${peopleText.zh}、${areaText.zh}。${zh}。`,
     `All owners: ${peopleText.en}, ${areaText.en}. ${en}.`,

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * The frame of a page for phones. The slot `head` takes the place of the logo, `below` stands under the head, and the
- * default slot is the page's `main`. A screen ends with `<div class="foot">` for the way on.
+ * The layout for phone pages. The `head` slot replaces the logo, `below` appears under the header, and the default slot
+ * holds the page's `main`. Screens put their main action in a final `<div class="foot">`.
  */
 import ReadingTools from '../ReadingTools.vue';
 import ServiceBanner from '../ServiceBanner.vue';

@@ -1,8 +1,5 @@
 <script setup lang="ts">
-/**
- * Stands in each form that asks an owner for personal data. The notice opens in a new tab, so that the form keeps what
- * was typed.
- */
+/** The privacy link for every form that collects personal data. It opens in a new tab to preserve the user's input. */
 import { said } from '../../audit/said.ts';
 import { lang, say } from '../lang.ts';
 

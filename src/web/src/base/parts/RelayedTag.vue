@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The mark 代录: somebody entered this in the name of another body. */
+/** A tag (代录) showing that someone entered an item on behalf of another organisation. */
 import { say } from '../lang.ts';
 import { describeRelay, type Enterer } from '../relay.ts';
 

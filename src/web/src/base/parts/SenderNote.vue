@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A provider that sends only codes does so under a name of its own, which owners would take for a stranger's. */
+/** Names the SMS sender. Code-only providers send under their own name, which owners would not recognise. */
 import { said } from '../../audit/said.ts';
 import { say } from '../lang.ts';
 import { service } from '../service.ts';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A part of a whole as a bar, with a mark at what is needed. The numbers have to stand beside it in words. */
+/** A progress bar with a threshold marker. It is hidden from screen readers, so show the numbers beside it as text. */
 import '../styles/figures.css';
 
 const {

@@ -1,8 +1,5 @@
 <script setup lang="ts">
-/**
- * The letterhead of a sheet that a page draws itself, like that of the service's sheets
- * (`crates/api/src/render/print/frame.rs`).
- */
+/** The letterhead for printouts rendered in the browser. It matches `crates/api/src/render/print/frame.rs`. */
 import { said } from '../../audit/said.ts';
 import { say } from '../lang.ts';
 import { service } from '../service.ts';

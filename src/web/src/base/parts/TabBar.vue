@@ -1,7 +1,6 @@
 <script setup lang="ts">
 /**
- * The five tabs at the foot of the owners' pages. `page` is the address of the estate's page, or empty on that page
- * itself.
+ * The five tabs at the bottom of the owners' pages. `page` is the community page's URL, or empty on that page itself.
  */
 import { Building2, House, Megaphone, MessagesSquare, Vote, type IconNode } from 'lucide';
 import { said } from '../../audit/said.ts';

@@ -5,15 +5,18 @@ import { say } from '../lang.ts';
 import { describePutBack, describeTakeDown, type TakeDownMark } from '../take-down.ts';
 
 defineProps<{ mark: TakeDownMark | undefined }>();
-const KEPT = said('原来的内容，街道和社区三年内可以查看。', ' Supervisors can read the original for three years.');
+const RETENTION_NOTE = said(
+  '原来的内容，街道和社区三年内可以查看。',
+  ' Supervisors can read the original for three years.',
+);
 </script>
 
 <template>
   <p v-if="mark?.put_back" class="small soft"
     >{{ mark.undone ? say(describeTakeDown(mark)) : '' }}{{ say(describePutBack(mark.put_back)) }}</p
   >
-  <!-- Without a recorded role, it was taken down before copies were kept. -->
+  <!-- Take-downs with no recorded role date from before originals were retained. -->
   <p v-if="mark && !mark.undone" :class="mark.scope === 'replaced' ? 'small soft' : 'panel warn'"
-    >{{ say(describeTakeDown(mark)) }}{{ mark.by === 'staff' ? '' : say(KEPT) }}</p
+    >{{ say(describeTakeDown(mark)) }}{{ mark.by === 'staff' ? '' : say(RETENTION_NOTE) }}</p
   >
 </template>

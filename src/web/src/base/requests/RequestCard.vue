@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What became of a request, and what the owner has to know meanwhile. */
+/** Shows a request's status, with advice for the owner while it is pending. */
 import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { deadline, short } from '../figures.ts';
@@ -13,15 +13,15 @@ const T = {
   due: ({ zh, en }: Said): Said =>
     said(
       `也就是 ${zh} 以前。过后还没有消息，请在工作时间打电话。`,
-      `That is by ${en}. If you have heard nothing then, call in office hours.`,
+      `If you have heard nothing by ${en}, please call during office hours.`,
     ),
-  untold: said(
+  statusHidden: said(
     '谁都能替一户申请，为了保密，这里不写选票发没发。',
-    'Anybody can ask for a flat, so this page does not say whether the ballot was issued.',
+    'Anyone can make a request for a flat, so this page does not show whether a ballot was issued.',
   ),
-  slipStays: said('换发新的以前，原来的通知单仍然能用。', 'Your old slip works until it is replaced.'),
+  slipStillValid: said('换发新的以前，原来的通知单仍然能用。', 'Your old slip works until it is replaced.'),
   slipReplaced: said('新的通知单已经做好，旧的不能用了。', 'The new slip is ready, and the old one no longer works.'),
-  paperIsNoVote: said(
+  mustReturnPaper: said(
     '这还不是投票：请填好选票，在截止前交回。用手机投了票，就不用再填。',
     'To vote, return the paper ballot before the deadline. There is no need if you vote by phone.',
   ),
@@ -31,7 +31,7 @@ const words = computed(() => describeRequest(request));
 const note = computed(() => {
   if (request.state === 'ready') return T.slipReplaced;
   if (request.state !== 'waiting') return undefined;
-  return request.way === 'slip' ? T.slipStays : request.way === 'paper' ? T.paperIsNoVote : undefined;
+  return request.way === 'slip' ? T.slipStillValid : request.way === 'paper' ? T.mustReturnPaper : undefined;
 });
 </script>
 
@@ -45,7 +45,7 @@ const note = computed(() => {
     <p><b>{{ say(words.line) }}</b></p>
     <p v-if="request.due" class="small">{{ say(T.due(short(deadline(request.due)))) }} {{ note && say(note) }}</p>
     <p v-if="request.state === 'closed' && isForPaper(request.way) && !request.voting_over" class="small">{{
-      say(T.untold)
+      say(T.statusHidden)
     }}</p>
   </section>
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Asks the staff for one of some ways to vote, and then shows what became of it. Anybody can type a flat, so a request
- * changes nothing by itself.
+ * Requests a slip, paper ballot or proxy vote from staff, then shows the request's status. Anyone can enter any flat,
+ * so a request changes nothing by itself.
  */
 import { computed, nextTick, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { fetchJson } from '../api.ts';
@@ -10,7 +10,7 @@ import { deadline, room, short } from '../figures.ts';
 import { useForm } from '../form.ts';
 import HelperPart from '../HelperPart.vue';
 import FlatField from '../identity/FlatField.vue';
-import { findFlatComplaint, loadIdentity } from '../identity/identity.ts';
+import { findFlatError, loadIdentity } from '../identity/identity.ts';
 import { say } from '../lang.ts';
 import ChoiceField from '../parts/ChoiceField.vue';
 import FormProblem from '../parts/FormProblem.vue';
@@ -21,7 +21,7 @@ import { PAPER_MAY_SHOW } from '../secrecy.ts';
 import { isToldBySms } from '../sms-promise.ts';
 import { isForPaper, isPending, isRemote, type OwnRequest, type Way } from './request.ts';
 import RequestCard from './RequestCard.vue';
-import { keepTicket, loadKeptRequests, type KeptRequest } from './tickets.ts';
+import { saveTicket, loadSavedRequests, type SavedRequest } from './tickets.ts';
 import { CHOICES, listSteps, OFFICE, W } from './words.ts';
 
 const {
@@ -31,7 +31,7 @@ const {
 } = defineProps<{
   poll: Schema<'PublicPoll'>;
   ways: readonly Way[];
-  /** Those of the owner who is signed in, which another phone may have made. */
+  /** The signed-in owner's requests, which may have been made on another phone. */
   ownRequests?: readonly OwnRequest[];
 }>();
 
@@ -45,20 +45,21 @@ const phone = ref('');
 const { sending, problem, wrong, clear, send } = useForm();
 watch([unit, phone, way], clear);
 
-const kept = ask(async (): Promise<KeptRequest[]> => {
-  const ofPhone = await loadKeptRequests(poll.id, ways);
-  if (ofPhone.some(({ request }) => isPending(request))) return ofPhone;
-  // The owner is told more than the holder of a ticket.
+const savedRequests = ask(async (): Promise<SavedRequest[]> => {
+  const localRequests = await loadSavedRequests(poll.id, ways);
+  if (localRequests.some(({ request }) => isPending(request))) return localRequests;
+
+  // Prefer the signed-in owner's requests, which have more detail than those loaded by ticket.
   const own = ownRequests.filter((request) => request.poll === poll.id && ways.includes(request.way));
-  return own.length > 0 ? own.map((request) => ({ flat: '', request })) : ofPhone;
+  return own.length > 0 ? own.map((request) => ({ flat: '', request })) : localRequests;
 });
-const created = shallowRef<KeptRequest>();
+const created = shallowRef<SavedRequest>();
 const asksAgain = ref(false);
-const shown = computed(() => (asksAgain.value ? [] : created.value ? [created.value] : (kept.value ?? [])));
+const shown = computed(() => (asksAgain.value ? [] : created.value ? [created.value] : (savedRequests.value ?? [])));
 const answer = useTemplateRef<HTMLElement>('answer');
 const form = useTemplateRef<HTMLFormElement>('form');
 
-const lacksBuilding = computed(
+const isBuildingMissing = computed(
   () => problem.value?.code === 'home_unknown' && /^\d+$/.test(unit.value.room) && !unit.value.building,
 );
 
@@ -70,7 +71,7 @@ function listStepsOf(chosen: Way | ''): string[] {
 const nextSteps = computed(() => {
   const request = shown.value[0]?.request;
   if (request?.state === 'waiting') return { heading: W.whoDoesWhat, steps: listStepsOf(request.way) };
-  // The staff will do no more, but a ballot may be in the post.
+  // The request is closed, but a ballot may still be in the post.
   return request?.way === 'post' && !isPending(request) && !request.voting_over
     ? { heading: W.ifBallotCame, steps: listStepsOf('post').slice(1) }
     : undefined;
@@ -80,9 +81,12 @@ const submit = (): Promise<void> =>
   send(async () => {
     const body = { unit: unit.value, way: way.value, ...(isAway.value && { phone: phone.value.trim() }) };
     const { ticket, request } = await fetchJson(`polls/${encodeURIComponent(poll.id)}/voter-requests/own`, { body });
+
     const flat = room(unit.value).zh;
-    keepTicket(poll.id, { ticket, way: request.way, flat });
-    [created.value, asksAgain.value] = [{ flat, request }, false];
+    saveTicket(poll.id, { ticket, way: request.way, flat });
+    created.value = { flat, request };
+    asksAgain.value = false;
+
     await nextTick();
     scrollTo(0, 0);
     answer.value?.focus({ preventScroll: true });
@@ -96,7 +100,7 @@ async function askAgain(): Promise<void> {
 </script>
 
 <template>
-  <ProblemNote v-if="kept.problem" :problem="kept.problem" @again="kept.again()" />
+  <ProblemNote v-if="savedRequests.problem" :problem="savedRequests.problem" @again="savedRequests.again()" />
   <template v-if="shown.length > 0">
     <div ref="answer" tabindex="-1">
       <h2 v-if="created">{{ say(W.taken) }}</h2>
@@ -119,7 +123,7 @@ async function askAgain(): Promise<void> {
     <p class="panel warn">{{ say(poll.state === 'announced' && !poll.never_began ? W.tooEarly : W.tooLate) }}</p>
     <HelperPart :poll="poll" />
   </template>
-  <form v-else-if="!kept.waiting" ref="form" class="task" @submit.prevent="submit">
+  <form v-else-if="!savedRequests.waiting" ref="form" class="task" @submit.prevent="submit">
     <slot />
     <ChoiceField
       v-if="ways.length > 1"
@@ -137,7 +141,7 @@ async function askAgain(): Promise<void> {
     <FlatField
       v-model="unit"
       :community="poll.community"
-      :wrong="lacksBuilding ? say(W.wholeFlat) : findFlatComplaint(wrong)"
+      :wrong="isBuildingMissing ? say(W.wholeFlat) : findFlatError(wrong)"
     />
     <template v-if="isAway">
       <TextField
@@ -152,7 +156,7 @@ async function askAgain(): Promise<void> {
       />
       <p v-if="isToldBySms('request') && !phone.trim().startsWith('+')" class="small">{{ say(W.toldBySms) }}</p>
     </template>
-    <FormProblem :problem="lacksBuilding ? undefined : problem" />
+    <FormProblem :problem="isBuildingMissing ? undefined : problem" />
     <PrivacyNote />
     <HelperPart :poll="poll" />
     <div class="foot">

@@ -1,5 +1,5 @@
-/** A request for a slip or a paper ballot, in the owner's words: who comes, by when, and what became of it. */
-import { said, type Said } from '../../audit/said.ts';
+/** Describes a request for a slip or paper ballot to the owner: its status, who will deliver it, and when. */
+import { chineseOnly, said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../asked.ts';
 import { day, deadline, short } from '../figures.ts';
 import { serviceNow } from '../service.ts';
@@ -32,8 +32,8 @@ export const isForPaper = (way: Way): boolean => way !== 'slip' && way !== 'sms'
 export const isRemote = (way: Way): boolean => way !== 'slip' && way !== 'paper';
 export const isPending = ({ state }: OwnRequest): boolean => state === 'waiting' || state === 'ready';
 
-/** 今天, 明天 or the date. */
-function nameDay(due: string): Said {
+/** Returns "today", "tomorrow" or the date. */
+function formatDueDay(due: string): Said {
   // A request that is due at midnight belongs to the day before.
   const dayAt = (millis: number): Said => day(new Date(millis).toISOString());
   const dueDay = dayAt(Date.parse(due) - 1);
@@ -41,16 +41,16 @@ function nameDay(due: string): Said {
   return dueDay.zh === dayAt(serviceNow() + DAY_MS).zh ? said('明天', 'tomorrow') : short(dueDay);
 }
 
-function nameClock(due: string): Said {
+function formatDueTime(due: string): Said {
   const clock = deadline(due).en.slice(-5);
   return clock === '19:00' ? said('晚 7 点', '19:00') : { zh: `${clock} `, en: clock };
 }
 
 function nameCourier({ canvasser }: OwnRequest): Said {
   if (!canvasser) return said('工作人员', 'The staff');
-  // Some accounts are named after the office.
-  const office = said('楼栋长', '').zh;
-  return said(canvasser.includes(office) ? canvasser : office + canvasser, canvasser);
+  // Some account names already include the job title.
+  const jobTitle = chineseOnly('楼栋长');
+  return said(canvasser.includes(jobTitle) ? canvasser : jobTitle + canvasser, canvasser);
 }
 
 function nameContact({ contact_name: name, contact_phone: phone }: OwnRequest): Said {
@@ -67,7 +67,10 @@ function describePending(request: OwnRequest, due: string): Progress {
     );
     return { tag: said('已过时间', 'Overdue'), tone: 'warn', line };
   }
-  const [when, clock, courier] = [nameDay(due), nameClock(due), nameCourier(request)];
+
+  const when = formatDueDay(due);
+  const clock = formatDueTime(due);
+  const courier = nameCourier(request);
   if (isRemote(request.way) && request.state === 'waiting') {
     return {
       tag: said(`${when.zh}回电话`, `Call ${when.en}`),
@@ -75,20 +78,22 @@ function describePending(request: OwnRequest, due: string): Progress {
       line: said(`工作人员给您打电话，${clock.zh}前`, `The staff will call you by ${clock.en}`),
     };
   }
+
   return {
-    tag: said(`${when.zh}送到`, `Comes ${when.en}`),
+    tag: said(`${when.zh}送到`, `Due ${when.en}`),
     tone: 'warn',
     line: said(`${courier.zh}上门，${clock.zh}前`, `${courier.en} will come by ${clock.en}`),
   };
 }
 
 function describeIssuedPaper(request: OwnRequest, issuedAt: string): Progress {
-  const [date, contact] = [short(day(issuedAt)), nameContact(request)];
+  const date = short(day(issuedAt));
+  const contact = nameContact(request);
   const next = request.voting_over
     ? OVER
     : said(
         `要在截止前交回；补发过的，只有这一张算数。没有收到，请打电话问${contact.zh}。`,
-        `It has to be back before the end, and replaces any earlier one. If it does not come, call ${contact.en}.`,
+        `It replaces any earlier ballot and must be returned before voting closes. If it does not arrive, call ${contact.en}.`,
       );
   return {
     tag: said('已发出', 'Issued'),
@@ -97,7 +102,7 @@ function describeIssuedPaper(request: OwnRequest, issuedAt: string): Progress {
   };
 }
 
-/** It reads the same whether paper was handed over or not, so it must look like neither a success nor a refusal. */
+/** This text is the same whether or not a ballot was issued, so it must suggest neither success nor rejection. */
 function describeClosed(request: OwnRequest): Progress {
   const contact = nameContact(request);
   const line = isForPaper(request.way)
@@ -107,9 +112,9 @@ function describeClosed(request: OwnRequest): Progress {
       )
     : said(
         `手里还没有能用的通知单，请打电话问${contact.zh}，或再申请一次。`,
-        `If you still have no slip that works, call ${contact.en} or ask again.`,
+        `If you still need a slip, call ${contact.en} or ask again.`,
       );
-  return { tag: said('已处理', 'Dealt with'), tone: '', line };
+  return { tag: said('已处理', 'Dealt with'), tone: 'Closed', line };
 }
 
 function describeProgress(request: OwnRequest): Progress {
@@ -123,7 +128,7 @@ function describeProgress(request: OwnRequest): Progress {
         tone: 'good',
         line: said(
           '投票时，请用微信扫通知单上的二维码。补发过的，旧的那张已经作废。',
-          'To vote, scan the slip that was brought. If it is a new one, the old one is void.',
+          'Scan the slip to vote. If it is a replacement, the old one no longer works.',
         ),
       };
     case 'sent':
@@ -132,7 +137,7 @@ function describeProgress(request: OwnRequest): Progress {
         tone: 'good',
         line: said(
           '通知单发到了名册上原来的手机号，请照短信投票；纸质的通知单已经作废。换了号码收不到的，请再申请邮寄或委托。',
-          'It went to the number that was on the roll. Follow the message; the paper slip is void. If that number is gone, ask again for post or a proxy.',
+          'The slip was sent to your number on the roll, and the printed slip no longer works. If your number has changed, ask to vote by post or by proxy.',
         ),
       };
     case 'closed':

@@ -1,6 +1,6 @@
 /**
- * The requests that this browser has made. A ticket only shows a state, and asking again for the same flat gives a new
- * one.
+ * Stores tickets for the requests made in this browser. A ticket only gives access to a request's status. Repeating the
+ * request for the same flat issues a new ticket.
  */
 import { fetchJson } from '../api.ts';
 import { orNone } from '../asked.ts';
@@ -9,11 +9,11 @@ import type { OwnRequest, Way } from './request.ts';
 interface Ticket {
   readonly ticket: string;
   readonly way: Way;
-  /** As the screen names it. */
+  /** The flat's display name. */
   readonly flat: string;
 }
 
-export interface KeptRequest {
+export interface SavedRequest {
   readonly flat: string;
   readonly request: OwnRequest;
 }
@@ -30,17 +30,17 @@ function listTickets(poll: string): Ticket[] {
   }
 }
 
-export function keepTicket(poll: string, ticket: Ticket): void {
+export function saveTicket(poll: string, ticket: Ticket): void {
   const others = listTickets(poll).filter(({ way, flat }) => way !== ticket.way || flat !== ticket.flat);
   try {
     localStorage.setItem(toKey(poll), JSON.stringify([ticket, ...others].slice(0, MAX_TICKETS)));
   } catch {
-    // The browser blocks storage. 我家 still has the request.
+    // Storage is blocked, but the owner can still find the request in My Home.
   }
 }
 
-export async function loadKeptRequests(poll: string, ways?: readonly Way[]): Promise<KeptRequest[]> {
-  const load = async ({ ticket, flat }: Ticket): Promise<KeptRequest[]> => {
+export async function loadSavedRequests(poll: string, ways?: readonly Way[]): Promise<SavedRequest[]> {
+  const load = async ({ ticket, flat }: Ticket): Promise<SavedRequest[]> => {
     const request = await orNone(
       fetchJson(`polls/${encodeURIComponent(poll)}/voter-requests/own`, {
         headers: { 'Yepiao-Secret': ticket },
@@ -49,6 +49,7 @@ export async function loadKeptRequests(poll: string, ways?: readonly Way[]): Pro
     );
     return request ? [{ flat, request }] : [];
   };
+
   const tickets = listTickets(poll).filter(({ way }) => ways?.includes(way) ?? true);
   return (await Promise.all(tickets.map(load))).flat();
 }

@@ -7,7 +7,7 @@ export const W = {
   phone: said('您现在用的电话', 'Your current number'),
   phoneHint: said(
     '工作人员打这个电话。国外号码前面加 + 和区号',
-    'The staff call it. Abroad, begin with + and the country code',
+    'Staff will call this number. If abroad, start with + and the country code',
   ),
   wholeFlat: said('请连楼栋、单元一起填，如 3-2-501。', 'Include the building and stairwell, e.g. 3-2-501.'),
   send: said('告诉工作人员', 'Tell the staff'),
@@ -20,7 +20,7 @@ export const W = {
   toEstate: said('回小区首页', 'Community page'),
   tooEarly: said(
     '投票通知单还没有做好，做好以后才能在这里申请。等不及，请打电话。',
-    'The slips are not ready yet; you can ask here once they are. If you cannot wait, call.',
+    'You can make a request once the slips are ready. If it is urgent, please call.',
   ),
   tooLate: said('这次表决现在不在投票，不能申请。', 'This vote is not accepting requests now.'),
 } satisfies Record<string, Said>;
@@ -29,11 +29,13 @@ export const CHOICES: Readonly<Record<Way, Said>> = {
   slip: said('补一张投票通知单', 'A new slip'),
   paper: said('要一张纸质选票', 'A paper ballot'),
   sms: said('短信发通知单（名册上的手机号要还在用）', 'A slip by SMS (the number on the roll must still work)'),
-  post: said('邮寄纸质选票（换了号码也行）', 'Paper by post (also with a new number)'),
-  proxy: said('委托别人代投（换了号码也行）', 'A proxy votes for me (also with a new number)'),
+  post: said('邮寄纸质选票（换了号码也行）', 'A postal ballot (even if your number has changed)'),
+  proxy: said('委托别人代投（换了号码也行）', 'A proxy vote (even if your number has changed)'),
 };
 
-/** Who does what, for an owner who is away. `place` is where the staff sit, and `end` the end of the voting. */
+/**
+ * Lists the voting steps for an owner who is away. `place` is the staff's address, and `end` is the voting deadline.
+ */
 export function listSteps(way: Way, place: Said, end: Said): Said[] {
   switch (way) {
     case 'slip':
@@ -43,34 +45,34 @@ export function listSteps(way: Way, place: Said, end: Said): Said[] {
       return [
         said(
           '工作人员打电话核对，再把通知单发到名册上的手机。纸质通知单同时作废。',
-          'The staff call to check, and send the slip to the phone on the roll. The printed slip becomes void.',
+          'Staff will call to confirm, then text the slip to your number on the roll. The printed slip will stop working.',
         ),
         said(
           `您照着短信，在 ${end.zh} 前用手机投票。要填证件号码的最后四位。`,
-          `You follow the message and vote by ${end.en}. It asks for the last four characters of your ID number.`,
+          `Follow the message to vote by ${end.en}. You will need the last four characters of your ID number.`,
         ),
       ];
     case 'post':
       return [
         said(
           '工作人员打电话，用视频看身份证和房产证，再把选票寄给您。',
-          'The staff call, see your ID card and title deed by video, and post you a ballot.',
+          'Staff will check your ID card and title deed by video call, then post you a ballot.',
         ),
         said(
           `您填好，在信封上签名，寄回${place.zh}。${end.zh} 前寄到才算。`,
-          `You fill it in, sign the envelope and post it to ${place.en}. It must arrive by ${end.en}.`,
+          `Fill it in, sign the envelope and post it to ${place.en}. It must arrive by ${end.en}.`,
         ),
       ];
     case 'proxy':
       return [
-        said('工作人员打电话核对，把空白委托书发给您。', 'The staff call to check, and send you a proxy form.'),
+        said('工作人员打电话核对，把空白委托书发给您。', 'Staff will call to confirm, then send you a proxy form.'),
         said(
           '您填好、签名，交给或寄给一位满 18 周岁的亲友。',
-          'You fill it in, sign it, and give or post it to an adult whom you trust.',
+          'Fill it in, sign it, and give or post it to an adult you trust.',
         ),
         said(
           `亲友带着委托书和自己的身份证，${end.zh} 前到${place.zh}，替您投纸质选票。`,
-          `With it and their own ID card, they vote for you on paper at ${place.en} by ${end.en}.`,
+          `Your proxy takes the form and their ID card to ${place.en} by ${end.en}, and votes for you on paper.`,
         ),
       ];
   }

@@ -5,7 +5,7 @@ import { service } from '../../base/service.ts';
 import { isSlipUnused, refreshProgress, takeSlip, tour, type Slip } from '../tour.ts';
 
 const VOTED_KEY = 'yepiao.demo.voted';
-const INTERVAL = 2000;
+const POLL_INTERVAL_MS = 2000;
 
 /** The demo hands out a different slip each time, so the tab keeps its own until it is used. */
 async function loadSlip(poll: string): Promise<Slip> {
@@ -43,7 +43,7 @@ export function useSlip(): { slip: Ref<Slip | undefined>; hasVoted: ComputedRef<
 
   watch(openPoll, replaceSlip, { immediate: true });
   // A failed check is simply repeated.
-  const timer = setInterval(() => void check().catch(() => undefined), INTERVAL);
+  const timer = setInterval(() => void check().catch(() => undefined), POLL_INTERVAL_MS);
   onBeforeUnmount(() => clearInterval(timer));
 
   return { slip, hasVoted: computed(() => service.ballot !== '' || votedPoll.value === tour.progress?.poll) };

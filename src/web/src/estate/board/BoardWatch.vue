@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Remembers the board's checkpoint on this device, and warns if the board has not only grown since the last visit. The
- * warning stands above the slot.
+ * Saves the board's checkpoint on this device, and shows a warning above the slot if any entry has been changed or
+ * removed since the last visit.
  */
 import { Fingerprint } from 'lucide';
 import { defineAsyncComponent, ref } from 'vue';
@@ -19,24 +19,25 @@ defineProps<{ showsFingerprint?: boolean }>();
 const storageName = `board.${estateId}`;
 
 const watchQuery = ask(async () => {
-  // Read first, so that another tab cannot put a checkpoint there that is newer than the answer.
-  const kept = headSeen(storageName);
+  // Read this before fetching, so that another tab cannot save a checkpoint that is newer than the response.
+  const saved = headSeen(storageName);
   const head = await fetchJson(path('board/checkpoint'), { fresh: true });
-  // By its type, the path could also be that of an entry.
+  // Narrow the type, because this path also matches the route for a single entry.
   if (!('checkpoint' in head)) throw new TypeError('not a checkpoint');
+
   const outcome: Outcome =
-    kept === undefined || kept === head.checkpoint
+    saved === undefined || saved === head.checkpoint
       ? 'included'
-      : await (await import('./compare.ts')).compareVisit(kept);
-  // Otherwise the older checkpoint stays: it is the evidence.
+      : await (await import('./compare.ts')).compareVisit(saved);
+  // On a mismatch, keep the older checkpoint as evidence.
   if (outcome === 'included') sawHead(storageName, head.checkpoint);
-  return { head, outcome, kept: kept ?? '' };
+  return { head, outcome, saved: saved ?? '' };
 });
 
 const CheckpointPicture = defineAsyncComponent(() => import('./CheckpointPicture.vue'));
 const showsPicture = ref(false);
 
-function startAnew(checkpoint: string): void {
+function acceptCheckpoint(checkpoint: string): void {
   sawHead(storageName, checkpoint);
   void watchQuery.again();
 }
@@ -56,7 +57,7 @@ const WARNINGS: Record<Exclude<Outcome, 'included'>, { verdict: Said; advice: Sa
     ),
     advice: said(
       '这次恢复是系统自己声明的，不表示有人改过公告。少了的，请业委会重新发布。',
-      'The service declared the restore itself; it does not mean that somebody changed an entry. Ask the committee to post again what is missing.',
+      'The service reported the restore itself, so this does not mean that an entry was altered. Ask the committee to repost anything missing.',
     ),
   },
   unsigned: {
@@ -96,11 +97,11 @@ const T = {
       ><b>{{ say(WARNINGS[watchQuery.value.outcome].verdict) }}</b>
       {{ say(WARNINGS[watchQuery.value.outcome].advice) }}</p
     >
-    <CheckpointPicture v-if="showsPicture" :note="watchQuery.value.kept" />
+    <CheckpointPicture v-if="showsPicture" :note="watchQuery.value.saved" />
     <button v-else-if="watchQuery.value.outcome !== 'lost'" type="button" class="button" @click="showsPicture = true">{{
       say(T.save)
     }}</button>
-    <button type="button" class="button" @click="startAnew(watchQuery.value.head.checkpoint)">{{
+    <button type="button" class="button" @click="acceptCheckpoint(watchQuery.value.head.checkpoint)">{{
       say(T.dismiss)
     }}</button>
   </div>

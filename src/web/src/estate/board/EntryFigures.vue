@@ -20,8 +20,8 @@ const T = {
     ),
   period: said('期间：', 'Period: '),
   displayPeriod: said('公示期：', 'On display: '),
-  approvedSum: said('表决通过', 'Voted'),
-  finalSum: said('结算金额', 'Final sum'),
+  approvedSum: said('表决通过', 'Approved amount'),
+  finalSum: said('结算金额', 'Final cost'),
 };
 </script>
 

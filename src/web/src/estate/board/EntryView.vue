@@ -50,7 +50,7 @@ const T = {
   ),
   typedResult: said(
     '这份公告由工作人员填写，不是本系统计票的结果。',
-    'The staff typed this entry. It is not a result that this service counted.',
+    'Staff entered this result manually. It was not counted by this service.',
   ),
   relayed: ({ zh, en }: Said): Said =>
     said(
@@ -63,8 +63,8 @@ const T = {
   digest: said('公告校验码', 'The notice’s digest'),
   verify: said('自己核验，出核验报告', 'Verify it and print a report'),
   saveEvidence: said('下载证据文件', 'Download the evidence file'),
-  gone: said('公告栏上没有这份公告', 'The board has no such entry'),
-  printEntry: said('打印版', 'For printing'),
+  gone: said('公告栏上没有这份公告', 'Notice not found'),
+  printEntry: said('打印版', 'Print version (in Chinese)'),
 };
 </script>
 

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Says whether the board still is what the QR code of a printed notice was signed for. */
+/** Shows whether the board still matches the signed checkpoint in a printed notice's QR code. */
 import { said, type Said } from '../../audit/said.ts';
 import { ask, type Schema } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
@@ -25,7 +25,7 @@ const VERDICTS: Record<Finding, { tone: string; verdict: Said; advice: Said }> =
     verdict: said('✓ 和纸上的二维码对得上。', '✓ This matches the printed QR code.'),
     advice: said(
       '这份公告印出来以后没有改过，更早的公告也没有少。纸上的正文和数字应当和下面的一样；系统加的说明，写法会有不同。',
-      'This entry was not changed after the printing, and no earlier one is missing. The paper should have the text and figures below; the service’s own remarks are worded differently.',
+      'This entry has not changed since it was printed, and no earlier entry is missing. The printed text and figures should match those below, though automatic notes may be worded differently.',
     ),
   },
   takenDown: {
@@ -36,14 +36,14 @@ const VERDICTS: Record<Finding, { tone: string; verdict: Said; advice: Said }> =
     ),
     advice: said(
       '下面留着的字和数字没法核对，请以纸上的为准。',
-      'What remains below cannot be checked: go by the paper.',
+      'The remaining text cannot be verified. Rely on the printed notice.',
     ),
   },
   lost: {
     tone: 'warn',
     verdict: said(
       '纸上二维码对应的记录不见了，系统自称是恢复备份时丢的。',
-      'What the printed QR code refers to is missing. The service blames a restore from a backup.',
+      'The record for this QR code is missing. The service reports that it was lost when a backup was restored.',
     ),
     advice: said(
       '这个说法无法证实。请留着这张纸；公告不见了或者不一样的，请业委会重新发布，并告诉街道、社区。',
@@ -55,7 +55,7 @@ const VERDICTS: Record<Finding, { tone: string; verdict: Said; advice: Said }> =
     verdict: said('✗ 和纸上的二维码对不上。', '✗ This does not match the printed QR code.'),
     advice: said(
       '这份公告或者更早的公告，印出来以后被改过或删掉了。请把这张纸连二维码拍下来，告诉居委会。',
-      'This entry or an earlier one was changed or deleted after the printing. Photograph the paper with its QR code, and tell the residents’ committee.',
+      'This entry or an earlier one was changed or deleted after printing. Photograph the notice and its QR code, and tell the residents’ committee.',
     ),
   },
   unsigned: {

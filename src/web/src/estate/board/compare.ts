@@ -1,6 +1,5 @@
 /**
- * Holds a checkpoint that somebody kept against the board as it is now. It brings the curve, so pages import it only
- * when they need it.
+ * Compares a saved checkpoint with the current board. Import it lazily, because it pulls in the elliptic curve library.
  */
 import { judgeCheckpoint, readBoard, type Board } from '../../audit/evidence/board.ts';
 import { findLinkedNote, openBoardCheckpoint, parseKey, type BoardCheckpoint } from '../../audit/evidence/notes.ts';
@@ -10,13 +9,13 @@ import { utf8 } from '../../crypto/bytes.ts';
 import { Fault } from '../../crypto/fault.ts';
 import { path } from '../estate.ts';
 
-/** `lost`: in a restore that the service declared. `unsigned`: the estate's key did not sign what was kept. */
+/** `lost` means lost in a declared restore. `unsigned` means that the community's key did not sign the checkpoint. */
 export type Outcome = 'included' | 'lost' | 'fork' | 'unsigned';
 
 interface Comparison {
   readonly outcome: Outcome;
   readonly board: Board;
-  readonly kept?: BoardCheckpoint;
+  readonly checkpoint?: BoardCheckpoint;
 }
 
 function tryOpen(note: string, key: string): BoardCheckpoint | undefined {
@@ -30,14 +29,17 @@ function tryOpen(note: string, key: string): BoardCheckpoint | undefined {
 
 async function compare(note: string): Promise<Comparison> {
   const log = await fetchJson(path('board/log'), { fresh: true });
-  // By its type, the path could also be that of an entry.
+  // Narrow the type, because this path also matches the route for a single entry.
   if (!('leaves' in log)) throw new TypeError('not a log');
+
   const { head, leaves } = log;
-  const [board, kept] = [readBoard(utf8(leaves.map((leaf) => `${leaf}\n`).join(''))), tryOpen(note, head.key)];
-  if (!kept) return { outcome: 'unsigned', board };
-  // The board was read just now, so nothing that was kept can be newer.
-  const outcome = judgeCheckpoint(kept, board, Infinity);
-  return { outcome: outcome === 'included' || outcome === 'lost' ? outcome : 'fork', board, kept };
+  const board = readBoard(utf8(leaves.map((leaf) => `${leaf}\n`).join('')));
+  const checkpoint = tryOpen(note, head.key);
+  if (!checkpoint) return { outcome: 'unsigned', board };
+
+  // The board was just fetched, so no saved checkpoint can be newer.
+  const outcome = judgeCheckpoint(checkpoint, board, Infinity);
+  return { outcome: outcome === 'included' || outcome === 'lost' ? outcome : 'fork', board, checkpoint };
 }
 
 /** Compares the checkpoint of the last visit. */
@@ -50,9 +52,10 @@ export async function compareNotice(
   parameter: string,
   entry: Pick<Schema<'BoardEntry'>, 'number' | 'digest'> | undefined,
 ): Promise<Outcome> {
-  const { outcome, board, kept } = await compare(findLinkedNote(`#${parameter}`) ?? '');
-  if (outcome !== 'included' || !kept) return outcome;
-  const last = board.leaves[kept.size - 1];
+  const { outcome, board, checkpoint } = await compare(findLinkedNote(`#${parameter}`) ?? '');
+  if (outcome !== 'included' || !checkpoint) return outcome;
+
+  const last = board.leaves[checkpoint.size - 1];
   return last?.type === 'entry' && last.number === entry?.number && last.digest === entry.digest
     ? 'included'
     : 'unsigned';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The request for another number. A code to that number catches a slip of the finger; the photos show whose it is. */
+/** Requests a phone number change. A code sent to the new number catches typos, and the photos prove ownership. */
 import { Camera, Check } from 'lucide';
 import { reactive, ref, shallowReactive } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
@@ -8,7 +8,7 @@ import { forgetDraft, keepDraft } from '../../base/draft.ts';
 import { dayNamed, room, short } from '../../base/figures.ts';
 import { useForm, type Form } from '../../base/form.ts';
 import FlatField from '../../base/identity/FlatField.vue';
-import { findFlatComplaint, loadIdentity, saveIdentity, type IdentityProof } from '../../base/identity/identity.ts';
+import { findFlatError, loadIdentity, saveIdentity, type IdentityProof } from '../../base/identity/identity.ts';
 import IdentityForm from '../../base/identity/IdentityForm.vue';
 import { useSession } from '../../base/identity/session.ts';
 import { say } from '../../base/lang.ts';
@@ -25,7 +25,7 @@ import type { Estate } from '../estate.ts';
 import RunningVoteNote from './RunningVoteNote.vue';
 
 const { estate } = defineProps<{ estate: Estate }>();
-const emit = defineEmits<{ made: [kept: Kept, unsent: File[]] }>();
+const emit = defineEmits<{ made: [receipt: Kept, unsent: File[]] }>();
 
 const T = {
   heading: said('旧号码不用了？', 'Has your number changed?'),
@@ -33,33 +33,37 @@ const T = {
   name: said('业主姓名', 'Owner’s name'),
   phone: said('新手机号', 'New mobile number'),
   photos: said('拍两张照片', 'Take two photos'),
-  checkedBy: said('工作人员核对，', 'The staff check it and answer '),
+  checkedBy: said('工作人员核对，', 'Staff will review it and reply '),
   due: ({ zh, en }: Said): Said => said(`${zh}前`, `by ${en}`),
   bySms: said('短信答复。', ', by SMS.'),
   withoutSms: said('答复。', '.'),
   sendCode: said('给新号码发验证码', 'Send a code to the new number'),
-  submit: said('提交', 'Hand in'),
+  submit: said('提交', 'Submit'),
   noCode: said(
     '不填验证码也能提交，由工作人员核对号码。',
     'You can submit without a code. Staff will check the number.',
   ),
-  withoutCode: said('不用验证码，直接提交', 'Hand in without a code'),
+  withoutCode: said('不用验证码，直接提交', 'Submit without a code'),
 };
 const dueDay = estate.phone_change_due && short(dayNamed(estate.phone_change_due));
-const PAPERS = [
-  { kind: 'deed', missing: said('拍房产证', 'Title deed'), taken: said('房产证已拍', 'Deed added') },
+const DOCUMENTS = [
+  { kind: 'deed', missing: said('拍房产证', 'Title deed'), taken: said('房产证已拍', 'VisitChange added') },
   { kind: 'card', missing: said('拍身份证', 'ID card'), taken: said('身份证已拍', 'ID card added') },
 ];
 
 const known = loadIdentity(estate.id);
-const [unit, name] = [ref(known.unit), ref(known.name)];
+const unit = ref(known.unit);
+const name = ref(known.name);
 const isEditing = ref(!known.name || !known.unit.room);
 const fields = reactive({ phone: '' });
-const forget = keepDraft('phone', fields);
+const clearDraft = keepDraft('phone', fields);
 const session = useSession(estate.id);
 void session.findOwner().then((owner) => {
-  if (owner && !name.value && !unit.value.room)
-    [unit.value, name.value, isEditing.value] = [owner.unit, owner.name, false];
+  if (owner && !name.value && !unit.value.room) {
+    unit.value = owner.unit;
+    name.value = owner.name;
+    isEditing.value = false;
+  }
 });
 
 const photos = shallowReactive(new Map<string, File>());
@@ -79,10 +83,10 @@ async function sendCode(_: unknown, key: Form['key']): Promise<{ challenge: stri
   }
 }
 
-/** A code works once, and the claim can still be refused for its flat or name. */
+/** The token is saved for retries, because a code works only once and the flat or name may still be rejected. */
 let proven: { phone: string; secret: string } | undefined;
 
-async function file(key: Form['key']): Promise<void> {
+async function submitRequest(key: Form['key']): Promise<void> {
   const phone = cleanPhone(fields.phone);
   const phonePass = proven?.phone === phone ? proven.secret : null;
   const body = {
@@ -93,16 +97,18 @@ async function file(key: Form['key']): Promise<void> {
     is_phone_change: true,
     phone_pass: phonePass,
   };
-  const kept = await fileClaim(estate.id, body, key, session.owner?.name === body.name).catch((reason: unknown) => {
+  const receipt = await fileClaim(estate.id, body, key, session.owner?.name === body.name).catch((reason: unknown) => {
     isEditing.value ||= reason instanceof Refused && reason.fields.length > 0;
     throw reason;
   });
-  // The claim is filed either way, so the next screen tells of a failure and offers another try.
-  const { unsent } = await attachPhotos(kept, [...photos.values()]);
-  forget();
-  // A sign-in that was left half done would go on waiting for the code that went to the old number.
+
+  // The request is submitted even if an upload fails. The next screen reports the failure and offers a retry.
+  const { unsent } = await attachPhotos(receipt, [...photos.values()]);
+
+  clearDraft();
+  // Discard any unfinished sign-in, which would keep waiting for a code sent to the old number.
   forgetDraft('owner');
-  emit('made', kept, unsent);
+  emit('made', receipt, unsent);
 }
 
 async function submit({ challenge, code }: IdentityProof, key: Form['key']): Promise<void> {
@@ -111,11 +117,11 @@ async function submit({ challenge, code }: IdentityProof, key: Form['key']): Pro
     const { secret } = await requestPass(estate.id, { phone, challenge, code }, key);
     proven = { phone, secret };
   }
-  await file(key);
+  await submitRequest(key);
 }
 
 const { sending, problem, key, send } = useForm();
-const fileWithoutCode = (): Promise<void> => send(() => file(key));
+const fileWithoutCode = (): Promise<void> => send(() => submitRequest(key));
 </script>
 
 <template>
@@ -135,7 +141,7 @@ const fileWithoutCode = (): Promise<void> => send(() => file(key));
     <template #default="{ wrong }">
       <template v-if="isEditing">
         <p class="claim-links small"><a :href="linkTo('register', 'find')">{{ say(W.mine) }}</a></p>
-        <FlatField v-model="unit" :community="estate.id" :wrong="findFlatComplaint(wrong)" />
+        <FlatField v-model="unit" :community="estate.id" :wrong="findFlatError(wrong)" />
         <TextField v-model="name" :label="say(T.name)" :most="60" autocomplete="name" :wrong="wrong['name']" />
       </template>
       <p v-else class="row small claimant">
@@ -154,7 +160,7 @@ const fileWithoutCode = (): Promise<void> => send(() => file(key));
       <fieldset class="photo-slots">
         <legend>{{ say(T.photos) }}</legend>
         <div class="pair">
-          <label v-for="{ kind, missing, taken } in PAPERS" :key="kind" :class="{ 'is-taken': photos.has(kind) }">
+          <label v-for="{ kind, missing, taken } in DOCUMENTS" :key="kind" :class="{ 'is-taken': photos.has(kind) }">
             <input class="unseen" type="file" accept="image/*" @change="pick(kind, $event)" />
             <AppIcon :icon="photos.has(kind) ? Check : Camera" />{{ say(photos.has(kind) ? taken : missing) }}
           </label>

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 /**
- * 换手机号: an owner asks the staff to put another number on the roll. It takes no sign-in, because the old number may
- * be gone.
+ * Lets an owner request a new phone number on the roll. It needs no sign-in, because the old number may no longer work.
  */
 import { shallowRef } from 'vue';
 import { useHead } from '../../base/frame.ts';
@@ -19,7 +18,8 @@ const unsent = shallowRef<readonly File[]>([]);
 useHead(() => ({ title: W.phoneTitle }));
 
 function showClaim(made: Kept, photos: File[]): void {
-  [kept.value, unsent.value] = [made, photos];
+  kept.value = made;
+  unsent.value = photos;
 }
 </script>
 

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 业主登记, which is always open. */
+/** Owner registration (业主登记), which is available at any time. */
 import RegisterPart from '../../public/claims/RegisterPart.vue';
 import type { Estate } from '../estate.ts';
 

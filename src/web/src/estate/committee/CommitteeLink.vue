@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Leads from the estate's first screen to its committee, if it has one. */
+/** Links from the community's home screen to its committee, if it has one. */
 import { ChevronRight, Users } from 'lucide';
 import { said } from '../../audit/said.ts';
 import { ask } from '../../base/asked.ts';

@@ -21,7 +21,7 @@ const T = {
   noCommittee: said('这里还没有本小区业委会的记录。', 'No committee of this community is recorded here.'),
   termEnded: said(
     '本届任期已满，不能再召集业主大会或作决定，要换届选举。',
-    'The term has ended. The committee can neither convene nor decide, and the next one has to be elected.',
+    'The committee’s term has ended, so it can no longer call meetings or make decisions. A new committee must be elected.',
   ),
   unconfirmed: said(
     '本届的任期或成员有业委会自行登记的内容，未经街道确认。',

@@ -2,6 +2,6 @@ import { fetchJson } from '../../base/api.ts';
 import type { Schema } from '../../base/asked.ts';
 import { path } from '../estate.ts';
 
-/** The estate's newest committee, or `null` if it has none. */
+/** The community's newest committee, or `null` if it has none. */
 export const readCommittee = async (): Promise<Schema<'PublicTerm'> | null> =>
   (await fetchJson(path('terms/current'))).term ?? null;

@@ -1,8 +1,5 @@
 <script setup lang="ts">
-/**
- * The first screen: what an owner can do now, the ways that are always open, and the latest notices, issues and
- * accounts.
- */
+/** The community's home screen, with current actions, permanent links, and the latest notices, issues and accounts. */
 import { ChevronRight, Smartphone, SquarePen, Wrench } from 'lucide';
 import { computed, watch } from 'vue';
 import { said } from '../../audit/said.ts';
@@ -28,17 +25,19 @@ const loadRunning: Loader = () => import('../votes/RunningThings.vue');
 const loadCommittee: Loader = () => import('../committee/CommitteeLink.vue');
 const loadIssues: Loader = () => import('../issues/LatestIssues.vue');
 const loadPetitions: Loader = () => import('../petitions/PetitionsCard.vue');
+
 const openPoll = computed(() => listOpenPolls(estate)[0]);
 const latestEntries = ask(async () => {
   const { items } = await fetchJson(path('board?limit=5'));
-  // An entry without a title was taken down, and would only take the place of one that can be read.
+  // Entries without a title were taken down, so prefer the ones that can still be read.
   const readable = items.filter(({ title }) => title);
   return { items: (readable.length > 0 ? readable : items).slice(0, 2) };
 });
 
-// The figures stay public when their entry is taken down, and only the entry has the mark.
+// The figures stay public after a take-down, so load the entry to find out whether it was taken down.
 const accountsTakeDown = ask(async () => {
   if (!estate.last_accounts) return undefined;
+
   const entryRoute = `board/${encodeURIComponent(estate.last_accounts.entry)}` as const;
   const { taken_down: mark } = await fetchJson(path(entryRoute));
   return mark && !mark.undone ? mark.scope : undefined;
@@ -51,7 +50,8 @@ watch(
 // Written as a full sentence, because “2 栋” (two buildings) after an address would be read as "building 2".
 const sizeSentence = computed(() => {
   if (estate.owners === undefined) return undefined;
-  const [buildings, owners] = [count(estate.buildings ?? 0), count(estate.owners)];
+  const buildings = count(estate.buildings ?? 0);
+  const owners = count(estate.owners);
   return (estate.buildings ?? 0) > 1
     ? said(`全小区共 ${buildings} 栋楼、${owners} 位业主`, `${owners} owners in ${buildings} buildings`)
     : said(`全小区共 ${owners} 位业主`, `${owners} owners in all`);
@@ -63,11 +63,11 @@ const T = {
   accounts: said('公共收益', 'Common income'),
   changed: said(
     '这一期的数字更正过，最初公布的见明细。',
-    'These figures were corrected. Details shows the first ones.',
+    'These figures were corrected. See Details for the originals.',
   ),
   details: said('看明细', 'Details'),
   reason: said('看原因', 'See why'),
-  filesTakenDown: said('这一期公告的附件已经撤下。', 'The files of these accounts were taken down.'),
+  filesTakenDown: said('这一期公告的附件已经撤下。', 'The attachments to these accounts were taken down.'),
   textTakenDown: said(
     '这一期的公告已经撤下，只留下这几个数字。',
     'These accounts were taken down. Only the figures remain.',

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The top of the first screen while owners can vote. */
+/** The home screen's header while voting is open. */
 import { computed } from 'vue';
 import { said } from '../../audit/said.ts';
 import { deadline, left, short } from '../../base/figures.ts';
@@ -12,14 +12,17 @@ const { poll } = defineProps<{ poll: Estate['polls'][number] }>();
 
 const ends = computed(() => {
   if (!poll.closes) return undefined;
+
   // A deadline at midnight belongs to the day before.
   const lastMoment = Date.parse(poll.closes) - 1;
   const weekday = (locale: string): string =>
     new Date(lastMoment).toLocaleDateString(locale, { weekday: 'short', timeZone: 'Asia/Shanghai' });
+
   const { zh, en } = short(deadline(poll.closes));
   const [date = '', time = ''] = zh.split(' ');
   return said(`${date}（${weekday('zh-CN')}）${time} 截止`, `Ends ${weekday('en-GB')} ${en}`);
 });
+
 const OPEN = said('正在投票', 'Voting now');
 </script>
 

@@ -24,13 +24,17 @@ function describeLatestReply({ replies, party }: Issue): string {
 
 function describeDay({ state, list, replies, due, first_due: firstDue, withdrawn_at: withdrawnAt }: Issue): string {
   if (withdrawnAt) return say(short(day(withdrawnAt)));
+
   const lastReply = replies[replies.length - 1];
   if (lastReply && (state === 'closed' || list)) return say(short(day(lastReply.at)));
-  // With its year, a date that was moved far away does not look near.
+
+  // Include the year, so that a deadline postponed by a year or more does not look close.
   if (firstDue) {
-    const [first, moved] = [dayNamed(firstDue), dayNamed(due)];
+    const first = dayNamed(firstDue);
+    const moved = dayNamed(due);
     return say(said(`原定${first.zh}，改为${moved.zh}`, `first due ${first.en}, moved to ${moved.en}`));
   }
+
   const { zh, en } = short(dayNamed(due));
   return say(said(`${zh}前答复`, `answer by ${en}`));
 }

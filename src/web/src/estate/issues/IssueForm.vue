@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * The form for a new issue, or for an objection to a list. It sends the text before the photos, so a failed upload does
- * not lose the text.
+ * The form for a new issue, or for an objection to a consultation. It sends the text before the photos, so a failed
+ * upload does not lose the text.
  */
 import { Check } from 'lucide';
 import { nextTick, onBeforeUnmount, reactive, ref, shallowRef, useTemplateRef } from 'vue';
@@ -52,11 +52,13 @@ async function createIssue(): Promise<Schema<'RaisedIssue'>> {
     const body: Schema<'IssueBody'> = { ...written, shares: sharedDetails.value, ...(list && { list }) };
     return fetchJson(path, { body, headers: { ...headers, ...key(body) } });
   });
+
   clearDraft();
-  // An owner finds it by signing in, and the phone may be a borrowed one.
+  // Do not store a signed-in owner's issue, since the phone may be borrowed. They can find it by signing in.
   if (!sender.owner) rememberMyIssue(community, created.number);
   createdIssue.value = created;
-  // The button had the focus, and is about to go.
+
+  // Move the focus, because the submit button is about to disappear.
   heading.value?.focus({ preventScroll: true });
   window.scrollTo(0, 0);
   return created;
@@ -83,9 +85,10 @@ const reminder = useTemplateRef<HTMLElement>('reminder');
  */
 async function remindOrSubmit(): Promise<void> {
   if (list || sharedDetails.value.length > 0 || isReminderShown.value) return submit();
+
   isReminderShown.value = true;
   await nextTick();
-  // Only to the end of the form: any further, and the button would move from under the finger.
+  // Scroll only to the end of the form, so that the button stays under the user's finger.
   const form = reminder.value?.closest('form');
   if (form) scrollBy(0, form.getBoundingClientRect().bottom - innerHeight);
 }
@@ -108,7 +111,7 @@ async function remindOrSubmit(): Promise<void> {
       </template>
       <a class="button" :href="`#/issues/${createdIssue.number}`">{{ say(T.seeProgress) }}</a>
     </template>
-    <!-- The device does not keep the words: it may be a borrowed one, and no erasure would reach it. -->
+    <!-- The text is not stored on the device, which may be borrowed and could not be erased remotely. -->
     <template v-if="!sender.owner">
       <p class="small">{{ say(OWN.keepWords) }}</p>
       <p class="panel small text" lang="zh-CN">{{ statement.text }}</p>

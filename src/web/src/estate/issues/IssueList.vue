@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Lists the estate's issues. The owner's own, and those that were raised on this device, come first. */
+/** Lists the community's issues. The owner's own, and those that were raised on this device, come first. */
 import { Plus } from 'lucide';
 import { computed, ref, shallowRef } from 'vue';
 import { said } from '../../audit/said.ts';

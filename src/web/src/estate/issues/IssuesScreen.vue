@@ -3,11 +3,11 @@
  * The issues tab (议事). `subpath` selects the view:
  * - An empty subpath shows all issues.
  * - `new` shows the form for a new issue.
- * - `list/ID` shows the form for an objection to the survey or signed vote with that ID.
+ * - `list/ID` shows the form for an objection to the survey or recorded vote with that ID.
  * - A number shows the issue with that number, and `poll/ID/NUMBER` the owner's own objection to a poll.
  * - `/add` or `/withdraw` after either shows the form for that.
  */
-import { PHONE_WAYS } from '../../base/identity/identity.ts';
+import { PHONE_FALLBACKS } from '../../base/identity/identity.ts';
 import OwnerGate from '../../base/identity/OwnerGate.vue';
 import AdditionForm from './AdditionForm.vue';
 import IssueForm from './IssueForm.vue';
@@ -29,7 +29,7 @@ const [, poll, number = '', act] = /^(?:poll\/([\w-]+)\/)?(\d+)(?:\/(add|withdra
     v-slot="{ name }"
     :community="estate.id"
     :needs="act === 'withdraw' ? 'code' : 'remembered'"
-    :ways="act === 'withdraw' ? ['call'] : PHONE_WAYS"
+    :ways="act === 'withdraw' ? ['call'] : PHONE_FALLBACKS"
     :advice="OWN.noCode"
   >
     <AdditionForm

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The newest issues, on the estate's first screen. */
+/** The newest issues, on the community's home screen. */
 import { fetchJson } from '../../base/api.ts';
 import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Shows the objections to a named list, with a link to add one. They are shown separately from the list's result. */
+/**
+ * Shows the objections to a consultation, with a link to add one. They are shown separately from the consultation's
+ * result.
+ */
 import { fetchJson } from '../../base/api.ts';
 import { query, type Schema } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';

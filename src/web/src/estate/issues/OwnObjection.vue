@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** An owner's own objection to a poll: its state, the answer, and their words. */
+/** Shows an owner's objection to a poll, with its status, the answer and their original message. */
 import { ChevronRight } from 'lucide';
 import { ask } from '../../base/asked.ts';
 import { day } from '../../base/figures.ts';

@@ -1,11 +1,11 @@
 <script setup lang="ts">
-/** What an owner wrote in an issue or an objection, with the ways to add to it and to withdraw it. */
+/** Shows the text of an owner's issue or objection, with links to add to it or withdraw it. */
 import { say } from '../../base/lang.ts';
 import { OWN } from './words.ts';
 
 defineProps<{
   statement: { readonly text: string; readonly signed_in: boolean };
-  /** The address of its screen. */
+  /** The URL of the issue or objection. */
   link: string;
   isOpen: boolean;
   canWithdraw: boolean;

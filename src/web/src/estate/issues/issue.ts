@@ -1,4 +1,4 @@
-/** Types and labels for issues, shared by the estate's page and the desk. */
+/** Types and labels for issues, shared by the community page and the staff console. */
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 import { withRelay } from '../../base/relay.ts';
@@ -15,8 +15,8 @@ export const formatReplyAuthor = ({ party, relayed_by: by }: Schema<'IssueReply'
   withRelay(PARTIES[party], by);
 
 /**
- * Returns the label and colour for an issue's state. An objection to a list stays unresolved until it is closed, even
- * if it has a reply.
+ * Returns the label and colour for an issue's state. An objection to a consultation stays unresolved until it is
+ * closed, even if it has a reply.
  */
 export function describeState({
   state,

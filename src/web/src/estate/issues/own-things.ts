@@ -1,16 +1,16 @@
-/** An owner's issues and objections as rows of 我家. */
+/** Converts an owner's issues and objections to rows for My Home. */
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 import { ABOUT, DECISIONS, W } from '../../public/objections/words.ts';
-import type { Thing } from '../me/thing.ts';
+import type { CardRow } from '../me/thing.ts';
 import { formatIssueNumber } from './issue.ts';
 import { OWN, PARTIES, T } from './words.ts';
 
 const MAX_QUOTED = 40;
 
 function shorten(text: string): string {
-  const signs = [...(text.split('\n')[0] ?? '')];
-  return signs.length > MAX_QUOTED ? `${signs.slice(0, MAX_QUOTED).join('')}…` : signs.join('');
+  const characters = [...(text.split('\n')[0] ?? '')];
+  return characters.length > MAX_QUOTED ? `${characters.slice(0, MAX_QUOTED).join('')}…` : characters.join('');
 }
 
 const quote = (text: string): Said => said(`“${shorten(text)}”`, `“${shorten(text)}”`);
@@ -22,21 +22,21 @@ function describeStatement(
   statement: Schema<'OwnIssue' | 'OwnObjection'>,
   ownLabel: Said,
   subject: Said,
-): Pick<Thing, 'title' | 'lines'> {
+): Pick<CardRow, 'title' | 'lines'> {
   const words = quote(statement.text);
   return statement.signed_in
     ? { title: label(ownLabel, subject), lines: [words] }
     : { title: label(OWN.inMyName, subject), lines: [words, OWN.unconfirmed] };
 }
 
-function tagIssue({ state, list, overdue, withdrawn }: Schema<'OwnIssue'>): Thing['tag'] {
+function tagIssue({ state, list, overdue, withdrawn }: Schema<'OwnIssue'>): CardRow['tag'] {
   if (withdrawn) return { words: W.withdrawn, tone: '' };
   if (state === 'closed') return { words: list ? T.answered : T.closed, tone: 'good' };
   if (overdue) return { words: T.overdue, tone: 'warn' };
   return { words: state === 'new' ? T.waiting : T.open, tone: 'warn' };
 }
 
-export function describeOwnIssue(issue: Schema<'OwnIssue'>): Thing {
+export function describeOwnIssue(issue: Schema<'OwnIssue'>): CardRow {
   const { number, list, summary, reply, at } = issue;
   const author =
     reply &&
@@ -56,12 +56,12 @@ export function describeOwnIssue(issue: Schema<'OwnIssue'>): Thing {
   };
 }
 
-export function tagObjection({ decision, withdrawn }: Schema<'OwnObjection'>): NonNullable<Thing['tag']> {
+export function tagObjection({ decision, withdrawn }: Schema<'OwnObjection'>): NonNullable<CardRow['tag']> {
   if (decision) return { words: DECISIONS[decision] ?? T.answered, tone: decision === 'rejected' ? '' : 'good' };
   return withdrawn ? { words: W.withdrawn, tone: '' } : { words: W.waits, tone: 'warn' };
 }
 
-export function describeOwnObjection(objection: Schema<'OwnObjection'>): Thing {
+export function describeOwnObjection(objection: Schema<'OwnObjection'>): CardRow {
   const { poll, number, about, answer, at } = objection;
   return {
     ...describeStatement(objection, T.myObjection, ABOUT[about] ?? formatIssueNumber(number)),

@@ -1,4 +1,4 @@
-/** The issues and objections of the owner who is signed in. Without one, there are none. */
+/** Loads the signed-in owner's issues and objections. Both lists are empty if nobody is signed in. */
 import { fetchJson } from '../../base/api.ts';
 import type { Schema } from '../../base/asked.ts';
 import { useSession } from '../../base/identity/session.ts';

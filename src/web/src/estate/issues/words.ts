@@ -1,4 +1,4 @@
-/** Texts for issues (议事厅) and for objections to a list. */
+/** Texts for issues (议事厅) and for objections to a consultation. */
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 
@@ -24,7 +24,7 @@ export const LINK_LABELS: Readonly<Record<Link['kind'], Said>> = {
 };
 
 export const RUNNING_LINK_LABELS: Readonly<Record<Link['kind'], Said>> = {
-  meeting: said('等业委会开会', 'awaits the meeting'),
+  meeting: said('等业委会开会', 'awaiting a meeting'),
   list: said('正在问业主', 'owners are being asked'),
   poll: said('已提交表决', 'put to a vote'),
 };
@@ -53,12 +53,12 @@ export const T = {
   number: said('编号', 'Number'),
   showIssue: said('查看', 'Show'),
   unknownNumber: said('没有这个编号，请再核对一下。', 'There is no such number. Please check it.'),
-  waiting: said('等待受理', 'not taken up yet'),
+  waiting: said('等待受理', 'awaiting review'),
   waitingNote: said(
     '已经收到。工作人员受理以后，这里会写明由谁办理。',
     'Received. Once staff accept it, this page will show who is responsible.',
   ),
-  open: said('办理中', 'in hand'),
+  open: said('办理中', 'in progress'),
   overdue: said('已超期', 'overdue'),
   pastFirstDue: said('已过原定期限', 'past its original deadline'),
   closed: said('已办结', 'closed'),
@@ -66,7 +66,7 @@ export const T = {
   unresolved: said('未解决', 'unresolved'),
   responsibleParty: said('由谁办理', 'Responsible'),
   answerDue: said('最终答复期限', 'Final answer due'),
-  firstDue: said('原定期限', 'First due'),
+  firstDue: said('原定期限', 'Original deadline'),
   raisedOn: said('提出时间', 'Raised on'),
   progress: said('进展和答复', 'Progress and answer'),
   takenDown: said('这一条已由工作人员撤下。', 'The staff have taken this down.'),
@@ -76,23 +76,23 @@ export const T = {
     'Anyone affected may object, wherever they live. Objections are recorded separately and do not change the result.',
   ),
   raiseObjection: said('我有异议', 'Object'),
-  toList: said('看异议针对的事项', 'See what it objects to'),
+  toList: said('看异议针对的事项', 'See the proposal'),
   photos: said('照片（可以不加）', 'Photos (optional)'),
   photosHint: said('最多 3 张，不公开。', 'Three at most; not published.'),
   photo: said('照片', 'Photo'),
   removePhoto: said('去掉', 'Remove'),
-  sharedDetails: said('如果交给物业办，可以告诉物业哪些？', 'If it goes to the property company, what may it be told?'),
+  sharedDetails: said('如果交给物业办，可以告诉物业哪些？', 'Which details may we share with the property company?'),
   sharedDetailsHint: said(
     '不勾的不告诉物业。要上门修的，请勾上房号和联系方式。',
     'Only ticked details are shared. If you need a visit, tick flat and phone.',
   ),
   sharedDetailsReminder: said(
     '还没有提交。要物业上门的，请勾上“房号”和“联系方式”；不用上门的，直接再点“提交”。',
-    'It is not sent yet. If the company has to come, tick flat and phone; otherwise just press “Send” again.',
+    'Not sent yet. If you need a visit from the property company, tick flat and phone. Otherwise, press “Send” again.',
   ),
   urgentHint: said(
     '这里的答复可能要等几天。急事请直接打电话：有物业的找物业，没有的找居委会。有危险，打 119。',
-    'An answer here may take days. If it is urgent, call the property company if you have one, or the residents’ committee. In danger, call 119.',
+    'An answer here may take days. If it is urgent, call your property company or the residents’ committee. In an emergency, call 119.',
   ),
   sendingPhotos: said('正在传照片，请先不要关掉这一页…', 'The photos are being sent; please keep this page open…'),
   seeProgress: said('看进展', 'See its progress'),
@@ -111,29 +111,29 @@ export const OWN = {
     '这一条是用您的姓名和手机号填的，没有收验证码。不是您提的，请告诉工作人员。',
     'It was sent with your name and number, without a code. If it is not yours, tell the staff.',
   ),
-  signIn: said('是您提的？业主到“我家”看原话、补充', 'Is it yours? Owners read it and add to it under “My home”'),
+  signIn: said('是您提的？业主到“我家”看原话、补充', 'Did you raise this? Owners can read and add to it in My Home'),
   onlyOwners: said(
     '租户等不在名册上的人看不到原话。要补充，请再提一条，写上这个编号。',
-    'Tenants and others who are not on the roll cannot read their words again. To add something, raise another issue and name this number.',
+    'If you are not on the roll, you cannot view your message again. To add something, raise another issue and quote this number.',
   ),
   keepWords: said(
     '以后只有名册上的业主能在“我家”再看原话。租户等其他人要留底，请现在截屏。',
-    'Later, only an owner on the roll can read these words again, under “My home”. Tenants and others: take a screenshot now.',
+    'Only owners on the roll can view this message later, in My Home. If you are not on the roll, take a screenshot now.',
   ),
   noCode: said('也可以当面告诉工作人员。', 'You can also tell the staff in person.'),
   notYours: said('这条异议不是您提的。', 'This objection is not yours.'),
   add: said('补充', 'Add to it'),
   addition: said('还要说什么', 'Further details'),
-  notPublished: said('不公开，接在您的原话后面。', 'It is not published, and follows your earlier words.'),
+  notPublished: said('不公开，接在您的原话后面。', 'This is added to your original message and is not published.'),
   sameReaders: said(
     '不公开，接在您的原话后面。交给物业办的，物业也能看到。',
-    'It is not published, and follows your earlier words. If the property company handles the issue, it reads this too.',
+    'This is added to your original message and is not published. The property company can read it if it handles the issue.',
   ),
   withdraw: said('撤回异议', 'Withdraw the objection'),
   withdrawQuestion: said('要撤回这条异议吗？', 'Withdraw this objection?'),
   withdrawFromPoll: said(
     '撤回以后，工作人员不必答复，表决照常往下走。不能恢复；过了异议期也不能再提。',
-    'The staff then need not answer it, and the poll goes on. This cannot be undone, and after the time for objections you cannot raise it again.',
+    'Staff will not have to answer it, and the poll will continue. This cannot be undone, and you cannot object again after the deadline.',
   ),
   withdrawFromList: said(
     '撤回以后，这一条公开写“已撤回”，不再算未解决的异议。不能恢复，但可以另提一条。',
@@ -145,7 +145,7 @@ export const OWN = {
 const REPORTER_FIELDS = {
   name: said('您的姓名', 'Your name'),
   room: said('您家的房号', 'Your flat'),
-  roomHint: said('例如：3 栋 2 单元 501', 'e.g. building 3, stairwell 2, flat 501'),
+  roomHint: said('例如：3 栋 2 单元 501', 'e.g. Building 3, Stairwell 2, Flat 501'),
   contact: said('怎么联系您', 'How to reach you'),
   contactHint: said('手机号就可以', 'A phone number will do'),
 };
@@ -161,14 +161,14 @@ export const ISSUE_FORM = {
   text: said('什么事', 'Describe the issue'),
   textHint: said(
     '在哪里，怎么了。如果交给物业办，物业能看到这段话和照片。',
-    'Where, and what is wrong. If it goes to the property company, it reads this and sees the photos.',
+    'Say what is wrong and where. If the property company handles the issue, it will see this text and your photos.',
   ),
 };
 
-/** The labels of the form for an objection to a list. */
+/** The labels of the form for an objection to a consultation. */
 export const OBJECTION_FORM = {
   ...ISSUE_FORM,
   heading: said('提异议', 'Object'),
   text: said('您的异议', 'Your objection'),
-  textHint: said('对您有什么影响，希望怎么办。', 'How it affects you, and what you ask for.'),
+  textHint: said('对您有什么影响，希望怎么办。', 'Explain how it affects you and what you would like done.'),
 };

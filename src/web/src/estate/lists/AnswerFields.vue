@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The form fields for answering a list's questions, or for commenting on a draft. */
+/** The form fields for answering a consultation's questions, or for commenting on a draft. */
 import { useId } from 'vue';
 import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
@@ -8,7 +8,7 @@ import type { NamedList } from './list.ts';
 import QuestionField from './QuestionField.vue';
 import { describeMajority, paragraphLabel, T } from './words.ts';
 
-/** `hasHeading`: the screen's heading is the list's title, which is also the question of a signed vote. */
+/** `hasHeading`: the screen's heading is the consultation's title, which is also the question of a recorded vote. */
 defineProps<{ list: NamedList; hasHeading?: boolean }>();
 const input = defineModel<ResponseInput>({ required: true });
 const id = useId();

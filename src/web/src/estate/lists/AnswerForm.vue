@@ -1,7 +1,6 @@
 <script setup lang="ts">
 /**
- * The form in which an owner responds to a list. Its button names who acts. The slot holds the fields and what is to be
- * read around them.
+ * The form for responding to a consultation. Its button names the respondent, and the slot holds the fields and text.
  */
 import { shallowRef, watch } from 'vue';
 import type { Said } from '../../audit/said.ts';
@@ -10,16 +9,16 @@ import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { validateResponseInput, type ResponseInput } from './answers.ts';
 import type { NamedList } from './list.ts';
-import { nameSending, T, warnOfSkippedQuestion } from './words.ts';
+import { submitLabel, T, warnOfSkippedQuestion } from './words.ts';
 
 const { list, input, name } = defineProps<{
   list: NamedList;
   input: ResponseInput;
   form: Form;
-  /** Who acts. Without a name, the button leads to the identity step. */
+  /** The respondent's name. If unset, the button goes to the sign-in step. */
   name: string | undefined;
   isChange?: boolean;
-  /** The owner has pressed a button before the identity step, and may believe that it is done. */
+  /** True after the sign-in step, when the owner may wrongly believe that their response has already been sent. */
   isResumed?: boolean;
 }>();
 const emit = defineEmits<{ send: []; cancel: [] }>();
@@ -57,7 +56,7 @@ function submit(): void {
       <p v-else-if="isResumed" class="reminder small is-warn centre" role="alert"><b>{{ say(T.notSentYet) }}</b></p>
       <button v-if="isChange" type="button" class="button" @click="emit('cancel')">{{ say(T.cancel) }}</button>
       <button type="submit" class="button main" :disabled="form.sending.value">{{
-        say(name ? nameSending(list.purpose, name) : T.toIdentity)
+        say(name ? submitLabel(list.purpose, name) : T.toIdentity)
       }}</button>
     </div>
   </form>

@@ -1,8 +1,5 @@
 <script setup lang="ts">
-/**
- * The circumstances of a result, or the count of a cancelled vote, in the service's own sentences, which are also on
- * the board.
- */
+/** Shows the server's notes on a result, or a cancelled vote's count, using the same text as the notice board. */
 import { say } from '../../base/lang.ts';
 import type { NamedList } from './list.ts';
 import { T } from './words.ts';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** How a list can be checked, and what that does not prove. */
+/** Explains how to verify a consultation, and what verification cannot prove. */
 import { computed } from 'vue';
 import { said } from '../../audit/said.ts';
 import { query } from '../../base/asked.ts';
@@ -12,7 +12,7 @@ const { list } = defineProps<{ list: NamedList }>();
 const provedFrom = computed(() => describeProvedFrom(list));
 const NOT_COMPARED = said(
   '这一页的数字还没有核对，以核验报告上的为准。',
-  'The figures on this page are not checked: go by those of the report.',
+  'The figures on this page have not been verified. Rely on those in the report.',
 );
 </script>
 

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The header of every screen of a list. The slot contains the title. */
+/** The header of every screen of a consultation. The slot contains the title. */
 import { say } from '../../base/lang.ts';
 import { describeState, PURPOSES } from './headline.ts';
 import type { NamedList } from './list.ts';

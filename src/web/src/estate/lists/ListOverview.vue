@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Shows a list's content and its result. While it runs, its questions are answered here. */
+/** Shows a consultation's content and its result. While it runs, its questions are answered here. */
 import { computed, onMounted, shallowRef, useTemplateRef } from 'vue';
 import { Refused } from '../../base/api.ts';
 import { ask, type Schema } from '../../base/asked.ts';
@@ -33,7 +33,7 @@ const isCancelled = computed(() => list.state === 'cancelled');
 const objections = shallowRef<Schema<'IssueFigures'>>();
 const myResponseLink = computed(() => `${linkTo('lists', list.id)}/own`);
 
-/** If this fails, for example for an owner of another building, the screen behind the button says why. */
+/** The owner's response. If loading fails (for example, for another building's owner), the next screen explains why. */
 const mine = ask(async () => {
   const owner = list.takes_lines ? await findRespondent(list) : undefined;
   return owner && { name: owner.name, response: await requestMyResponse(list) };
@@ -41,13 +41,13 @@ const mine = ask(async () => {
 const response = computed(() => mine.value?.response);
 const line = computed(() => (response.value?.line?.withdrawn ? undefined : response.value?.line));
 const hasTakenPart = computed(() => Boolean(line.value ?? response.value?.comments.length));
-const asksHere = computed(() => takesPhoneAnswers(list) && list.purpose !== 'comments' && !hasTakenPart.value);
+const showsQuestions = computed(() => takesPhoneAnswers(list) && list.purpose !== 'comments' && !hasTakenPart.value);
 const name = computed(() => (response.value?.left_out ? undefined : mine.value?.name));
 
 const form = useForm();
 const formProps = computed(() => ({ list, input: input.value, form, name: name.value, onSend: send }));
 
-/** Sends the answer if it is known who acts. Either way the owner's own screen follows. */
+/** Sends the response if the owner is signed in. In either case, it then opens their response screen. */
 function send(): Promise<void> {
   return form.send(async () => {
     try {
@@ -58,14 +58,15 @@ function send(): Promise<void> {
       }
     } catch (reason) {
       if (reason instanceof Refused && reason.code === 'list_ended') emit('outdated');
-      // The identity step follows, and the answer is still there afterwards.
+      // On an authentication error, continue to the sign-in step. The input is preserved.
       if (!(reason instanceof Refused && (reason.status === 401 || reason.code === 'owner_code_needed'))) throw reason;
     }
+
     location.assign(myResponseLink.value);
   });
 }
 
-// The page has looked for a heading before the list was loaded.
+// Focus the heading here, because it did not exist yet when the page first tried to focus it.
 const heading = useTemplateRef<HTMLElement>('heading');
 onMounted(() => heading.value?.focus({ preventScroll: true }));
 
@@ -79,7 +80,7 @@ function changeOwner(): void {
   <ListHead :list="list"><h1 ref="heading" tabindex="-1" lang="zh-CN">{{ nameQuestion(list) }}</h1></ListHead>
   <RestoreNote v-if="isRunning(list)" :estate="estate" about="list" :since="list.published_at" />
   <p v-if="mine.waiting && takesPhoneAnswers(list)" class="soft" role="status">{{ say(W.waiting) }}</p>
-  <component :is="asksHere ? AnswerForm : 'div'" v-else v-bind="asksHere ? formProps : { class: 'task' }">
+  <component :is="showsQuestions ? AnswerForm : 'div'" v-else v-bind="showsQuestions ? formProps : { class: 'task' }">
     <p v-if="line" class="panel good"><b>{{ say(describeRecorded(list, line)) }}</b></p>
     <ListWording :list="list" :shares="shares" :own-share="response?.share">
       <template #result>
@@ -93,9 +94,9 @@ function changeOwner(): void {
       </template>
       <template #draft><DraftComments :list="list" /></template>
       <template #annexes><AnnexList :base="apiUrl(`lists/${list.id}/annexes`)" :annexes="list.annexes" /></template>
-      <template v-if="asksHere" #answers><AnswerFields v-model="input" :list="list" has-heading /></template>
+      <template v-if="showsQuestions" #answers><AnswerFields v-model="input" :list="list" has-heading /></template>
     </ListWording>
-    <p v-if="asksHere">
+    <p v-if="showsQuestions">
       <button v-if="name" type="button" class="quiet" @click="changeOwner">{{ say(T.otherOwner) }}</button>
       <a v-else class="quiet" :href="myResponseLink">{{ say(T.viewMyResponse) }}</a>
     </p>
@@ -114,7 +115,7 @@ function changeOwner(): void {
         say(T.viewMyResponse)
       }}</a>
     </template>
-    <div v-else-if="!asksHere" class="foot">
+    <div v-else-if="!showsQuestions" class="foot">
       <a class="button" :class="{ main: !hasTakenPart }" :href="myResponseLink">{{
         say(hasTakenPart ? ACTION_LABELS[list.purpose].again : T.beginComment)
       }}</a>

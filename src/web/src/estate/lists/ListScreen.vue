@@ -1,8 +1,7 @@
 <script setup lang="ts">
 /**
- * `#/lists/ID` shows a list to everybody, and takes the answer to its questions. `#/lists/ID/own` asks who the owner
- * is, and shows their response with its receipt. What was entered is kept from one to the other, and if the page
- * reloads.
+ * `#/lists/ID` shows a consultation and its form to everyone. `#/lists/ID/own` signs the owner in and shows their
+ * response and receipt. Input is preserved between the two screens and across reloads.
  */
 import { fetchJson } from '../../base/api.ts';
 import { ask, orNone } from '../../base/asked.ts';
@@ -17,7 +16,7 @@ const { subpath } = defineProps<{ estate: Estate; subpath: string }>();
 const [id = '', view] = subpath.split('/');
 const listQuery = ask(async () => {
   const list = toNamedList(await fetchJson(path(`lists/${encodeURIComponent(id)}`), { fresh: true }));
-  // Nobody is to vote before the price is on the screen.
+  // Load the costs with the consultation, so that nobody can vote before seeing the price.
   const shares =
     list.purpose === 'signed_vote' ? await orNone(fetchJson(path(`lists/${list.id}/shares`), { fresh: true })) : null;
   return { list, shares };

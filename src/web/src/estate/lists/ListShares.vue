@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * The price of a signed vote's project: the owner's share if that is known, the total, and each floor's share. The slot
- * holds the plan.
+ * The price of a recorded vote's project: the owner's share if that is known, the total, and each floor's share. The
+ * slot holds the plan.
  */
 import { ChevronDown } from 'lucide';
 import { said, type Said } from '../../audit/said.ts';
@@ -13,7 +13,7 @@ import type { Shares } from './list.ts';
 
 defineProps<{ shares: Shares; ownShare: number | undefined; isFolded: boolean }>();
 
-/** `6 万元`, if that is exact with two decimals. */
+/** Abbreviates large amounts in Chinese, as in `6 万元`, if no precision is lost with two decimals. */
 const shortMoney = (fen: number): Said =>
   fen >= 1_000_000 && fen % 10_000 === 0 ? said(`${fen / 1_000_000} 万元`, `${count(fen / 100)} yuan`) : money(fen);
 
@@ -36,7 +36,7 @@ const T = {
   estimatedHeading: said('预计分摊', 'Estimated shares'),
   agreedNote: said(
     '只由同意出资的住户分摊，以各户的签字为准。',
-    'Only those who agreed to pay share it, and their signatures count.',
+    'Only owners who sign an agreement to pay share the cost.',
   ),
   estimateNote: said(
     '这是估算，可能改动。出资的住户少了，每户就要多出。',

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * What an owner reads of a list: the matter and its price, the questions, and then the rules. The desk's preview uses
- * this component too, so the two cannot differ.
+ * Shows a consultation's subject, cost, questions and rules. The staff console's preview uses the same component, so
+ * the two cannot differ.
  */
 import { computed } from 'vue';
 import { CONVENERS } from '../../base/conveners.ts';
@@ -18,10 +18,10 @@ import { describeMajority, listOptions, T } from './words.ts';
 const { list } = defineProps<{ list: NamedList; shares?: Shares | null; ownShare?: number | undefined }>();
 defineSlots<{
   result?(): unknown;
-  /** For a list that collects comments: the paragraphs of the draft. */
+  /** For a consultation that collects comments: the paragraphs of the draft. */
   draft?(): unknown;
   annexes(): unknown;
-  /** The fields, if the list is answered on this screen. */
+  /** The fields, if the consultation is answered on this screen. */
   answers?(): unknown;
 }>();
 const isUndecided = computed(() => !list.totals && list.state !== 'cancelled');

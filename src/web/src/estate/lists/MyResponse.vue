@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Lets an owner submit, view, change or withdraw their response to a list. */
+/** Lets an owner submit, view, change or withdraw their response to a consultation. */
 import { Check } from 'lucide';
 import { computed, nextTick, ref, watch } from 'vue';
 import { Refused } from '../../base/api.ts';
@@ -32,7 +32,7 @@ import {
   describeLastDay,
   describeRecorded,
   nameQuestion,
-  nameWithdrawing,
+  withdrawLabel,
   paragraphLabel,
   T,
 } from './words.ts';
@@ -42,10 +42,13 @@ const { list, estateName, leave } = defineProps<{
   shares: Shares | null;
   estateName: string;
   name: string;
-  /** The gate's. It is no event, because an expired pass has removed this component by the time it is called. */
+  /** The callback from `OwnerGate`. It cannot be an event, because an expired token unmounts this component first. */
   leave: (reason: 'expired' | 'other_owner') => void;
 }>();
-const emit = defineEmits<{ /** The list has ended since it was loaded. */ outdated: [] }>();
+const emit = defineEmits<{
+  /** The consultation has ended since it was loaded. */
+  outdated: [];
+}>();
 const input = defineModel<ResponseInput>({ required: true });
 
 async function request(body?: object): Promise<MyResponse> {
@@ -62,7 +65,8 @@ const myResponse = ask(() => request());
 const line = computed(() => (myResponse.value?.line?.withdrawn ? undefined : myResponse.value?.line));
 const takesComments = computed(() => list.purpose === 'comments');
 const hasResponded = computed(() => Boolean(line.value ?? myResponse.value?.comments.length));
-// What was entered before the identity step must not pass for recorded because the home has an earlier response.
+
+// Show input from before sign-in as an unsent change, so that an earlier response does not make it look recorded.
 const hasInput = input.value.text !== '' || input.value.choices.some((choice) => choice !== '');
 const chosenAction = ref<'change' | 'withdraw' | undefined>(hasInput ? 'change' : undefined);
 const mayAnswer = computed(() => takesPhoneAnswers(list) && !myResponse.value?.left_out);
@@ -73,16 +77,17 @@ const mayObject = computed(() => list.purpose === 'signed_vote' && list.state !=
 const isRecorded = computed(() => hasResponded.value && step.value !== 'change');
 useHead(() => (isRecorded.value ? { title: PURPOSES[list.purpose], isEnd: true } : undefined));
 
-/** Whether a line that a receipt covers says what this screen shows. */
+/** Whether the response covered by a receipt matches the one on screen. */
 function isShown({ number, answers, comment, is_withdrawal }: ReceiptLine): boolean {
   const { line: shown, comments = [] } = myResponse.value ?? {};
-  if (!shown) return comments.some((own) => own.number === number && own.text === comment?.text);
+  if (!shown) return comments.some((entry) => entry.number === number && entry.text === comment?.text);
   return (
     shown.withdrawn === is_withdrawal &&
     shown.comment?.text === comment?.text &&
     JSON.stringify(shown.choices) === JSON.stringify(answers)
   );
 }
+
 const receiptProps = computed(() => {
   const receipts = myResponse.value?.receipts ?? [];
   const hasEnded = list.signed_end !== undefined;
@@ -196,7 +201,7 @@ function startEditing(): void {
           :disabled="form.sending.value"
           @click="saveResponse({ withdraw: true })"
           >{{
-            say(nameWithdrawing(name))
+            say(withdrawLabel(name))
           }}</button
         >
       </div>

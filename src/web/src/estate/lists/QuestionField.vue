@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One question of a list. Its value is a {@link Choice}. */
+/** One question of a consultation. Its value is a {@link Choice}. */
 import { computed, useId } from 'vue';
 import { say } from '../../base/lang.ts';
 import { toOptions, type Choice } from './answers.ts';

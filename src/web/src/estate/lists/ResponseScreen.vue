@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Holds what an owner enters for a list, and chooses the screen. */
+/** Stores an owner's input for a consultation, and selects the screen to show. */
 import { ref } from 'vue';
 import { keepDraft } from '../../base/draft.ts';
 import { useHead } from '../../base/frame.ts';
@@ -14,7 +14,10 @@ import MyResponse from './MyResponse.vue';
 import { needsCode } from './own.ts';
 
 const { list, isOwn } = defineProps<{ list: NamedList; shares: Shares | null; estate: Estate; isOwn: boolean }>();
-defineEmits<{ /** The list has ended since it was loaded. */ outdated: [] }>();
+defineEmits<{
+  /** The consultation has ended since it was loaded. */
+  outdated: [];
+}>();
 const input = ref(createResponseInput(list));
 keepDraft(`list.${list.id}`, input.value);
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * The totals of a closed list. A survey has no verdict, and also shows the owners who did not answer. A signed vote's
- * percentages are based on the owners who took part.
+ * The totals of a closed consultation. A survey has no verdict, and also shows the owners who did not answer. A
+ * recorded vote's percentages are based on the owners who took part.
  */
 import { computed } from 'vue';
 import type { Schema } from '../../base/asked.ts';

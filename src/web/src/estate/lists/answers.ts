@@ -1,4 +1,4 @@
-/** An owner's response to a list while it is being entered, on their own phone or on a canvasser's. */
+/** An owner's response to a consultation while it is being entered, on their own phone or on a canvasser's. */
 import type { Said } from '../../audit/said.ts';
 import type { RecordedResponse, NamedList } from './list.ts';
 import { T } from './words.ts';
@@ -7,8 +7,8 @@ import { T } from './words.ts';
 export const MAX_COMMENT_LENGTH = 1000;
 
 /**
- * The indexes of the options that are chosen for one question, separated by commas. A kept draft restores strings, but
- * no growing arrays.
+ * The selected options' indexes, separated by commas. It is a string because drafts cannot restore variable-length
+ * arrays.
  */
 export type Choice = string;
 

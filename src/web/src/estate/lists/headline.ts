@@ -1,4 +1,4 @@
-/** Short labels for a list: its purpose, its state and who is asked. */
+/** Short labels for a consultation: its purpose, its state and who is asked. */
 import { said, type Said } from '../../audit/said.ts';
 import { extentSaid } from '../../base/extent.ts';
 import { deadline, moment, short } from '../../base/figures.ts';

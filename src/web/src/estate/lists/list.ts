@@ -1,4 +1,4 @@
-/** The API's types for a named list (签名册), in which owners respond under their own names. */
+/** The API's types for a consultation (签名册), in which owners respond under their own names. */
 import type { Answer, Schema } from '../../base/asked.ts';
 
 type ListOrPetition = Answer<'/api/v1/public/communities/{community}/lists/{list}'>;
@@ -17,11 +17,11 @@ export type Comment = Comments['items'][number];
  */
 export const toNamedList = (list: ListOrPetition): NamedList => list as NamedList;
 
-/** A paper has only a date. The service places it at the end of that day, which is no time to show. */
+/** Whether a response's time is meaningful. Paper responses have only a date, stored as the end of that day. */
 export const hasTimeOfDay = (way: RecordedResponse['way']): boolean => way === 'phone' || way === 'door';
 
 /** Whether an owner can respond on this page now. */
 export const takesPhoneAnswers = ({ takes_lines, takes_phone }: NamedList): boolean => takes_lines && takes_phone;
 
-/** Whether the list accepts responses now, or is announced and will open later. */
+/** Whether the consultation accepts responses now, or is announced and will open later. */
 export const isRunning = ({ state, takes_lines }: NamedList): boolean => state === 'published' || takes_lines;

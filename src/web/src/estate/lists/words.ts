@@ -1,5 +1,5 @@
 import { majorityOf } from '../../audit/outcome/law.ts';
-import { said, type Said } from '../../audit/said.ts';
+import { chineseOnly, said, type Said } from '../../audit/said.ts';
 import { CONVENERS } from '../../base/conveners.ts';
 import { day, deadline, short } from '../../base/figures.ts';
 import type { RecordedResponse, NamedList, Purpose } from './list.ts';
@@ -9,37 +9,37 @@ export const T = {
   noDecision: said('不是表决，不产生决定', 'This is not a binding vote'),
   evidenceLater: said(
     '每条记录都有一张回执。结束以后，凭回执可以核对自己那一条有没有被改。',
-    'Each entry gets a receipt. After the end, it shows whether your entry was changed.',
+    'You get a receipt for your response. After closing, you can use it to check that your response was not changed.',
   ),
   noEvidence: said(
     '这件事在系统升级以前就结束了，没有回执和证据文件，只能依据本系统的记录和业主的签字。',
-    'This ended before the service was upgraded. It has no receipts and no evidence file, and rests on the service’s records and the signatures.',
+    'This ended before receipts and evidence files were introduced. The only evidence is the service’s records and the owners’ signatures.',
   ),
   checkHeading: said('自己核对', 'Check it yourself'),
   checkNote: said(
     '谁都可以核对这里的结果事后有没有被改；存了回执的，扫回执上的码，还能查到自己那一条。',
-    'Anybody can check that this was not changed afterwards. Scan a receipt that you kept to find your own entry too.',
+    'Anyone can check that the result has not been changed. Scan your receipt to check your own response too.',
   ),
   evidenceLimits: said(
     '查不出来的：登记当时就作假的记录，和名册本身的错误。',
-    'It cannot show an entry that was forged at the time, or an error in the roll.',
+    'Verification cannot detect a response that was forged when it was entered, or an error in the roll.',
   ),
   checkResult: said('核对结果，打印核验报告', 'Check it, and print a report'),
   saveEvidence: said('下载证据文件', 'Download the evidence file'),
   withdrawalReceipt: said('撤回的回执', 'The receipt for the withdrawal'),
   convenerPrefix: said('发起：', 'From: '),
-  totalsLater: said('结束以后，总数在这一页公布。', 'The totals are published here after the end.'),
+  totalsLater: said('结束以后，总数在这一页公布。', 'The totals will be published here after closing.'),
   alternativesToPhone: said(
     '不方便用手机的，可以请工作人员上门，或者填纸质表。',
     'Instead of using a phone, ask the staff to come to your door, or fill in a paper form.',
   ),
-  cancelledPrefix: said('已经取消，不公布结果。理由：', 'Cancelled, with no result. The reason: '),
-  cancelledWithCountPrefix: said('已经取消，不产生决定。理由：', 'Cancelled; nothing is decided. The reason: '),
-  viewMyResponse: said('查我家的记录', 'See my own entry'),
-  digest: said('汇总表校验码', 'Digest of the table'),
+  cancelledPrefix: said('已经取消，不公布结果。理由：', 'Cancelled with no result. Reason: '),
+  cancelledWithCountPrefix: said('已经取消，不产生决定。理由：', 'Cancelled with no decision. Reason: '),
+  viewMyResponse: said('查我家的记录', 'View my response'),
+  digest: said('汇总表校验码', 'Summary table checksum'),
   digestHint: said(
     '交给有关部门的汇总表，算出的校验码应当和这里一样。',
-    'The table that is handed in has this digest, if nothing in it was changed.',
+    'The table submitted to the authorities should have the same checksum.',
   ),
 
   toIdentity: said('下一步：确认是您本人', 'Next: confirm who you are'),
@@ -58,7 +58,10 @@ export const T = {
   wholeDraft: said('整个草案', 'The whole draft'),
   comment: said('您的意见', 'Your comment'),
   remark: said('还有什么想说的（可以不填）', 'Anything to add (optional)'),
-  remarkIsNoObjection: said('这里写的不算异议；异议要另外提。', 'This is not an objection, which is made separately.'),
+  remarkIsNoObjection: said(
+    '这里写的不算异议；异议要另外提。',
+    'This does not count as an objection. You can object separately.',
+  ),
   objectionIsSeparate: said(
     '投反对票不算提异议。受到影响、要求处理的，请点“我有异议”。',
     'Voting against is not an objection. If you are affected and want action, object as well.',
@@ -69,17 +72,17 @@ export const T = {
   withdrawResponse: said('撤回', 'Withdraw'),
   withdrawWarning: said(
     '撤回以后，您就算没有参加。结束以前还可以重新参加。',
-    'You will count as not having taken part. Until it is closed you can take part again.',
+    'You will count as not having taken part. You can respond again until it closes.',
   ),
   responseWithdrawn: said('已撤回，现在算您没有参加。', 'Withdrawn: you count as not having taken part.'),
   cancel: said('取消', 'Cancel'),
-  toHome: said('回我家', 'My home'),
+  toHome: said('回我家', 'My Home'),
   toList: said('看原文和进展', 'See the text and progress'),
-  alsoAtHome: said('以后在“我家”也找得到', 'You will also find it under “My home”'),
+  alsoAtHome: said('以后在“我家”也找得到', 'You will also find it in My Home'),
   notSentYet: said('还没有提交，请点下面的按钮。', 'Not sent yet: press the button below.'),
   replacesEarlier: said(
     '您家已经有一条记录。再提交一次，就以新的为准。',
-    'Your home already has an entry. If you send this, it counts in its place.',
+    'Your household has already responded. This will replace that response.',
   ),
   fromRemembered: said(
     '这一条来自记住的手机，没有另收验证码。',
@@ -95,7 +98,7 @@ export const T = {
   voteEndsEarly: said('每户都表决了，就可能提前结束。', 'It can be closed early once every home has voted.'),
   replyNote: said(
     '答复会登在这里，也会不记名地公布。',
-    'The answer will appear here, and in public without your name.',
+    'The answer will appear here, and will be published without your name.',
   ),
   enteredByStaff: said(
     '这一条是工作人员登记的。如果不是您的意思，请告诉居委会或街道。',
@@ -103,20 +106,20 @@ export const T = {
   ),
   numberChanged: said(
     '您的手机号是发布以后更改或补登的，这一条在汇总表上会注明。',
-    'Your number was changed or added after the publication, so the table marks this entry.',
+    'Your phone number was added or changed after publication, so this response is flagged in the summary table.',
   ),
   changeHeldBack: said(
     '从改过的手机号发来的答复没有计入，算的是这里显示的。您本人要改，请上门签字或填纸质表；不是您发的，请告诉居委会或街道。',
-    'An answer from a changed number did not count; this entry does. To change it, sign at the door or on paper. If it was not yours, tell the subdistrict office.',
+    'A response from a changed phone number was not counted. The one shown here counts. To change it, sign in person or on paper. If you did not send it, tell the subdistrict office.',
   ),
   entryCorrected: said(
     '工作人员改过您家的登记，以这一条为准。',
-    'The staff entered something else for your flat before; this entry counts.',
+    'Staff corrected your flat’s response. The one shown here counts.',
   ),
   ownLineReplaced: said('这一条取代了您家用手机作的答复。', 'This entry replaced your answer by phone.'),
   leftOut: said(
     '发布以后，您被从名册上去掉了，这一次不计入。如果不对，请告诉居委会或街道。',
-    'You were taken off the roll after the publication, so you do not count in this one. If that is wrong, tell the subdistrict office.',
+    'You were removed from the roll after publication, so your response does not count. If this is a mistake, tell the subdistrict office.',
   ),
   otherOwner: said('换一位业主', 'Another owner'),
 
@@ -126,7 +129,7 @@ export const T = {
     '工作人员的更正或登记影响了这个结果，详见下面。',
     'Corrections or entries by staff decided this result; see below.',
   ),
-  objectionsPrefix: said('另有', 'Apart from it: '),
+  objectionsPrefix: said('另有', 'Also: '),
   didNotAnswer: said('没有回答', 'Did not answer'),
   percentOfAll: said('百分比按范围内的全体业主计算。', 'Percentages are of all owners who were asked.'),
   percentOfParticipants: said(
@@ -139,7 +142,7 @@ export const T = {
   ),
   smallGroupWarning: said(
     '人少的时候，从面积的总数可能推算出某一户的选择。',
-    'If few take part, the totals by area can give a home’s choice away.',
+    'If few people take part, the totals by area may reveal a household’s choice.',
   ),
   noticePeriodNote: said(
     '表决要至少提前 15 天通知业主（《物业管理条例》第 14 条），发布当天不算，所以先公示，期满才开始。',
@@ -147,7 +150,7 @@ export const T = {
   ),
   notCarriedNote: said(
     '这次没有通过，不能照这个方案办。商量以后，可以请发起方重新表决。',
-    'It did not pass, so this plan cannot go ahead. After more talks, its convener can put it to a new vote.',
+    'The plan did not pass and cannot go ahead. The organiser can call a new vote after further discussion.',
   ),
   tookPart: said('参与', 'Turnout'),
   didNotTakePart: said('没有参与', 'Did not take part'),
@@ -160,7 +163,7 @@ export const T = {
   commentUnanswered: said('待答复', 'To be answered'),
 } satisfies Record<string, Said>;
 
-/** Labels by purpose: `taken` confirms the response, and `again` leads to it. */
+/** Labels for each purpose. `taken` confirms a response, and `again` links to it. */
 export const ACTION_LABELS: Readonly<Record<Purpose, Readonly<Record<'taken' | 'again', Said>>>> = {
   opinion: {
     taken: said('已记下您的回答', 'Your answer is recorded'),
@@ -176,38 +179,38 @@ export const ACTION_LABELS: Readonly<Record<Purpose, Readonly<Record<'taken' | '
   },
 };
 
-export const nameSending = (purpose: Purpose, name: string): Said =>
+export const submitLabel = (purpose: Purpose, name: string): Said =>
   purpose === 'signed_vote'
     ? said(`以${name}的名义投出`, `Cast as ${name}`)
     : said(`以${name}的名义提交`, `Send as ${name}`);
 
-export const nameWithdrawing = (name: string): Said => said(`以${name}的名义撤回`, `Withdraw as ${name}`);
+export const withdrawLabel = (name: string): Said => said(`以${name}的名义撤回`, `Withdraw as ${name}`);
 
-const ASKING_WORDS = [
-  said('是否', 'whether'),
-  said('同意', 'agree'),
-  said('表决', 'vote'),
-  said('吗', 'do you'),
-  said('？', '?'),
+const QUESTION_WORDS = [
+  chineseOnly('是否'),
+  chineseOnly('同意'),
+  chineseOnly('表决'),
+  chineseOnly('吗'),
+  chineseOnly('？'),
 ];
-const DO_YOU_AGREE = said('，您同意吗？', ': do you agree?');
+const DO_YOU_AGREE = chineseOnly('，您同意吗？');
 
 /**
- * The heading of a list. An open signed vote asks, unless its title does so itself. It is in Chinese, like the title.
+ * Returns a consultation's heading, in Chinese. An open recorded vote's title is turned into a question if necessary.
  */
 export const nameQuestion = ({ purpose, title, takes_lines }: NamedList): string =>
-  purpose === 'signed_vote' && takes_lines && !ASKING_WORDS.some(({ zh }) => title.includes(zh))
-    ? `${title}${DO_YOU_AGREE.zh}`
+  purpose === 'signed_vote' && takes_lines && !QUESTION_WORDS.some((word) => title.includes(word))
+    ? `${title}${DO_YOU_AGREE}`
     : title;
 
 export const CHANNEL_LABELS: Readonly<Record<RecordedResponse['way'], Said>> = {
   phone: said('手机验证', 'by phone'),
   door: said('上门签字', 'signed at the door'),
   paper: said('纸质表', 'on paper'),
-  mandate: said('委托他人', 'by mandate'),
+  mandate: said('委托他人', 'by proxy'),
 };
 
-/** The options of a signed vote. The service sends them only in Chinese. */
+/** The options of a recorded vote. The service sends them only in Chinese. */
 const VOTE_OPTIONS = [said('同意', 'For'), said('反对', 'Against'), said('弃权', 'Abstain')];
 export const optionLabel = (option: string): Said =>
   VOTE_OPTIONS.find(({ zh }) => zh === option) ?? said(option, option);
@@ -215,7 +218,7 @@ export const optionLabel = (option: string): Said =>
 export const listChosen = ({ questions }: NamedList, { choices }: RecordedResponse, question: number): Said[] =>
   (questions[question]?.options ?? []).filter((_, option) => choices[question]?.includes(option)).map(optionLabel);
 
-/** Names the answer too, if it is a single one. */
+/** Confirms that a response was recorded, quoting the answer if there is only one. */
 export function describeRecorded(list: NamedList, line: RecordedResponse): Said {
   const [chosen, ...more] = listChosen(list, line, 0);
   if (!chosen || more.length > 0 || list.questions.length > 1) return ACTION_LABELS[list.purpose].taken;
@@ -233,31 +236,33 @@ export function nameReaders({ convener }: NamedList): Said {
     preparatory_group: said('筹备组', 'the preparatory group'),
   };
   const { zh, en } = staff[convener] ?? said('工作人员', 'the staff');
-  return said(`不保密：${zh}、街道看得到`, `Not secret: ${en} and the subdistrict office read it`);
+  return said(`不保密：${zh}、街道看得到`, `Not secret: visible to ${en} and the subdistrict office`);
 }
 
 export function describeReaders({ purpose, convener }: NamedList): Said {
   const { zh, en } = CONVENERS[convener];
-  // The estate's staff can read the responses, no matter who convened the list.
+  // The community's staff can read the responses, no matter who convened the consultation.
   const isConvenedByEstate = convener === 'owners_committee' || convener === 'preparatory_group';
   const staff = isConvenedByEstate
     ? said(zh, en)
     : said(`业委会或筹备组、${zh}`, `The community’s committee and ${en.toLowerCase()}`);
+
   const published = {
     opinion: said(`对外只公布总数。${T.smallGroupWarning.zh}`, `Only totals are published. ${T.smallGroupWarning.en}`),
     comments: said('意见和答复会公布，不带房号和姓名。', 'Comments and answers are published without flat or name.'),
     signed_vote: said(
       '各户的选择会交给有关部门。对外只公布总数和（如有）各楼层的分摊，从中可能推算出某一户的选择。',
-      'Each home’s choice is handed to the authorities. Only totals and any shares of the cost by floor are published, which can give a home’s choice away.',
+      'Each household’s choice is sent to the authorities. Only totals and any costs per floor are published, but these may reveal a household’s choice.',
     ),
   }[purpose];
+
   return said(
     `${staff.zh}的工作人员和街道、社区的监督人员能看到您的房号、姓名和所填内容。${published.zh}`,
     `${staff.en}’s staff and the supervisor see your flat, your name and what you enter. ${published.en}`,
   );
 }
 
-/** Only for a list that was running when the service was upgraded. */
+/** Explains the limits of verification for a consultation that was running when the server was upgraded. */
 export function describeProvedFrom({
   signed_end: end,
   published_at,
@@ -266,7 +271,7 @@ export function describeProvedFrom({
   const { zh, en } = day(end.proved_from);
   return said(
     `系统在${zh}升级，这以前的改动也查不出来。`,
-    `Nor can it show changes before the service was upgraded on ${en}.`,
+    `It also cannot detect changes made before the service was upgraded on ${en}.`,
   );
 }
 
@@ -281,7 +286,7 @@ export const countOptions = (count: number): Said => said(`共 ${count} 个选�
 export const warnOfSkippedQuestion = (number: number): Said =>
   said(
     `第 ${number} 题还没有选。不想答的话，请再点一次。`,
-    `Question ${number} has no answer. To leave it out, press again.`,
+    `You have not answered question ${number}. Press again to skip it.`,
   );
 
 export const describeCommentCounts = (received: number, answered: number): Said =>

@@ -1,10 +1,10 @@
 <script setup lang="ts">
-/** An act that ends the owner's sign-ins. It takes a new code, and says first what will follow. */
+/** Confirms an action that signs the owner out everywhere. It explains the effects and requires a new SMS code. */
 import { nextTick, ref, useTemplateRef } from 'vue';
 import { fetchJson } from '../../base/api.ts';
 import { useForm } from '../../base/form.ts';
 import { useHead } from '../../base/frame.ts';
-import { PHONE_WAYS } from '../../base/identity/identity.ts';
+import { PHONE_FALLBACKS } from '../../base/identity/identity.ts';
 import OwnerGate from '../../base/identity/OwnerGate.vue';
 import { useSession } from '../../base/identity/session.ts';
 import { say } from '../../base/lang.ts';
@@ -24,7 +24,7 @@ useHead(() => ({ title: words.title, isEnd: isDone.value }));
 async function removePhone(): Promise<void> {
   await session.withPass((options) => fetchJson(path('owner/phone'), { ...options, method: 'DELETE' }));
   isDone.value = true;
-  // The sign-in has ended anyway. This only keeps the next visit from warning of a changed number.
+  // The session has already ended. Signing out only prevents a warning about a changed number on the next visit.
   await session.signOut().catch(() => session.choose());
 }
 
@@ -43,7 +43,7 @@ const confirm = (): Promise<void> =>
     <p class="card">{{ say(words.next) }}</p>
     <div class="foot"><a class="button main" href="#/">{{ say(W.backToEstate) }}</a></div>
   </template>
-  <OwnerGate v-else v-slot="{ name }" :community="estateId" needs="code" :ways="PHONE_WAYS">
+  <OwnerGate v-else v-slot="{ name }" :community="estateId" needs="code" :ways="PHONE_FALLBACKS">
     <h1 tabindex="-1">{{ say(words.question(name)) }}</h1>
     <p v-for="effect in words.effects" :key="effect.zh">{{ say(effect) }}</p>
     <FormProblem :problem="problem" />

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 换人或退出: lets another member of the family act, or makes this phone forget the owner. */
+/** Lets the owner sign out or switch to another family member. */
 import { ChevronRight, LogOut, ShieldOff, Users } from 'lucide';
 import { said } from '../../audit/said.ts';
 import { useForm } from '../../base/form.ts';
@@ -24,7 +24,7 @@ const signOut = (): Promise<void> =>
     location.replace(linkTo(''));
   });
 
-/** The gate then asks who is next. */
+/** Clears the selected owner, so that `OwnerGate` asks who is using the phone. */
 function changeOwner(): void {
   session.choose();
   location.replace(linkTo('me'));

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The tab 我家. `#/me/leave` changes the person; `#/me/leave-all` and `#/me/remove-phone` take a new code. */
+/** The My Home tab. `#/me/leave` switches owners. `#/me/leave-all` and `#/me/remove-phone` require a new SMS code. */
 import OwnerGate from '../../base/identity/OwnerGate.vue';
 import type { Estate } from '../estate.ts';
 import ConfirmScreen from './ConfirmScreen.vue';

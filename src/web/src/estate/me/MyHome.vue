@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 我家: an owner's polls, what waits for them, their flats, what they did, and their data. */
+/** My Home (我家) shows an owner's polls, tasks, flats, activity and personal details. */
 import { ChevronDown } from 'lucide';
 import { computed, useTemplateRef } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
@@ -42,7 +42,7 @@ const describeCheck = (witness: string, { zh, en }: Said): Said =>
 const describeChange = ({ zh, en }: Said): Said =>
   said(
     `${zh}登记或更改。不是您要改的，请找居委会或街道。`,
-    `Given or changed on ${en}. If you did not ask for that, tell the residents’ committee or the subdistrict office.`,
+    `Added or changed on ${en}. If you did not request this, tell the residents’ committee or the subdistrict office.`,
   );
 </script>
 
@@ -82,7 +82,7 @@ const describeChange = ({ zh, en }: Said): Said =>
       <ThingRow v-for="thing in comingPolls" :key="thing.href ?? ''" :thing="thing" />
     </div>
 
-    <!-- Beside a poll, “nothing waits” would be false for an owner who has not voted. -->
+    <!-- Do not say "nothing to do" during a poll, because the owner may not have voted yet. -->
     <template v-if="waiting.length > 0 || !hasPolls">
       <h2 class="part">{{ say(T.waiting) }}</h2>
       <div class="card things">

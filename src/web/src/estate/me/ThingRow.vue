@@ -3,12 +3,12 @@
 import { ChevronRight } from 'lucide';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
-import type { Thing } from './thing.ts';
+import type { CardRow } from './thing.ts';
 
-defineProps<{ thing: Thing }>();
+defineProps<{ thing: CardRow }>();
 
-/** What the staff or an owner wrote is the same in both languages, and Chinese. */
-const langOf = ({ zh, en }: Thing['title']): string | undefined => (zh === en ? 'zh-CN' : undefined);
+/** User-written text is identical in both languages, and is marked as Chinese. */
+const langOf = ({ zh, en }: CardRow['title']): string | undefined => (zh === en ? 'zh-CN' : undefined);
 </script>
 
 <template>

@@ -1,6 +1,6 @@
-/** Turns an owner's data into the rows of 小区的投票, 等我办的 and 我办过的. */
+/** Converts an owner's data to rows for the votes, to-do and activity sections of My Home. */
 import { said } from '../../audit/said.ts';
-import { toThing as toClaimThing } from '../../public/claims/thing.ts';
+import { toCardRow as toClaimRow } from '../../public/claims/thing.ts';
 import { STANDINGS } from '../../public/nominations/words.ts';
 import { linkTo } from '../../public/place.ts';
 import type { Estate } from '../estate.ts';
@@ -8,10 +8,10 @@ import { describeOwnIssue, describeOwnObjection } from '../issues/own-things.ts'
 import { OWN } from '../issues/words.ts';
 import { PURPOSES } from '../lists/headline.ts';
 import { describeResponse, joinSaid, type HomeList } from '../votes/list-things.ts';
-import { toPollThings } from '../votes/states.ts';
-import { toThing as toRequestThing } from '../ways/thing.ts';
+import { toPollRows } from '../votes/states.ts';
+import { toCardRow as toRequestRow } from '../ways/thing.ts';
 import type { Home } from './home.ts';
-import type { Thing } from './thing.ts';
+import type { CardRow } from './thing.ts';
 import { CALLS, T } from './words.ts';
 
 type Nomination = Home['nominations'][number];
@@ -23,7 +23,7 @@ const TONES: Readonly<Partial<Record<Nomination['standing'], 'warn' | 'good'>>> 
 };
 const awaitsConsent = ({ standing }: Nomination): boolean => standing === 'awaits_consent';
 
-function toNominationThing(nomination: Nomination): Thing {
+function toNominationRow(nomination: Nomination): CardRow {
   const words = STANDINGS[nomination.standing];
   return {
     title: awaitsConsent(nomination) ? T.recommended : T.nomination,
@@ -35,15 +35,16 @@ function toNominationThing(nomination: Nomination): Thing {
 }
 
 /** Anybody can register with an owner's name and number. Staff check who it was before they confirm it. */
-function describeClaim(claim: Home['claims'][number]): Thing {
-  const thing = toClaimThing(claim);
+function describeClaim(claim: Home['claims'][number]): CardRow {
+  const thing = toClaimRow(claim);
   if (claim.signed_in || claim.state === 'confirmed') return thing;
 
   return { ...thing, lines: [...thing.lines, OWN.unconfirmed] };
 }
 
-function toCall({ id, title, purpose, takes_lines: takesLines, response }: HomeList): Thing[] {
+function toResponsePrompt({ id, title, purpose, takes_lines: takesLines, response }: HomeList): CardRow[] {
   if (purpose === 'petition' || !takesLines || (response && (!response.withdrawn || response.left_out))) return [];
+
   return [
     {
       title: said(title, title),
@@ -54,9 +55,10 @@ function toCall({ id, title, purpose, takes_lines: takesLines, response }: HomeL
   ];
 }
 
-function toResponseThing(list: HomeList): Thing[] {
+function toResponseRow(list: HomeList): CardRow[] {
   const { id, title, purpose, response } = list;
   if (purpose === 'petition' || !response) return [];
+
   const remarks = [...(response.entered ? [T.enteredByStaff] : []), ...(response.left_out ? [T.leftOut] : [])];
   return [
     {
@@ -69,26 +71,27 @@ function toResponseThing(list: HomeList): Thing[] {
   ];
 }
 
-/** Without the open polls, which have their own buttons. */
-export const listComingPolls = (home: Home, estate: Estate): Thing[] =>
-  toPollThings(estate.polls.filter(({ id, state }) => state !== 'open' && home.polls.includes(id)));
+/** Lists the owner's current polls, except open ones, which have their own buttons. */
+export const listComingPolls = (home: Home, estate: Estate): CardRow[] =>
+  toPollRows(estate.polls.filter(({ id, state }) => state !== 'open' && home.polls.includes(id)));
 
-/** No poll is among them: the page does not know whether the owner has voted. */
-export const listWaiting = (home: Home): Thing[] => [
-  ...home.nominations.filter(awaitsConsent).map(toNominationThing),
-  ...home.lists.flatMap(toCall),
+/** Lists the owner's tasks. Polls are excluded, because the page does not know whether the owner has voted. */
+export const listWaiting = (home: Home): CardRow[] => [
+  ...home.nominations.filter(awaitsConsent).map(toNominationRow),
+  ...home.lists.flatMap(toResponsePrompt),
 ];
 
-export function listDone(home: Home): Thing[] {
+export function listDone(home: Home): CardRow[] {
   const things = [
-    ...home.requests.map((request) => toRequestThing(request)),
+    ...home.requests.map((request) => toRequestRow(request)),
     ...home.issues.map((issue) => describeOwnIssue(issue)),
     ...home.objections.map((objection) => describeOwnObjection(objection)),
-    ...home.nominations.filter((nomination) => !awaitsConsent(nomination)).map(toNominationThing),
+    ...home.nominations.filter((nomination) => !awaitsConsent(nomination)).map(toNominationRow),
     ...home.claims.map(describeClaim),
-    ...home.lists.flatMap(toResponseThing),
+    ...home.lists.flatMap(toResponseRow),
   ];
-  const rank = ({ tag }: Thing): number => (tag?.tone === 'warn' ? 0 : 1);
+
+  const rank = ({ tag }: CardRow): number => (tag?.tone === 'warn' ? 0 : 1);
   return things.sort(
     (first, second) => rank(first) - rank(second) || Date.parse(second.at ?? '') - Date.parse(first.at ?? ''),
   );

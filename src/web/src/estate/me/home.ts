@@ -1,4 +1,4 @@
-/** Loads what 我家 shows. */
+/** Loads the data for My Home. */
 import { fetchJson } from '../../base/api.ts';
 import type { Schema } from '../../base/asked.ts';
 import { useSession } from '../../base/identity/session.ts';

@@ -1,16 +1,16 @@
 import type { Said } from '../../audit/said.ts';
 
-/** One row of a card: a name, a few lines under it, and a state or a way on. */
-export interface Thing {
+/** A row in a card, with a title, a few detail lines, and a status or link. */
+export interface CardRow {
   readonly title: Said;
-  /** When the owner did it (RFC 3339). Newer things come first. */
+  /** The time of the owner's action (RFC 3339). Newer rows come first. */
   readonly at?: string | undefined;
-  /** The tone `warn` marks what is not settled yet; such things stand at the top. */
+  /** The status tag. Unresolved items have the tone `warn` and are listed first. */
   readonly tag?: { readonly words: Said; readonly tone: 'warn' | 'good' | '' } | undefined;
   readonly lines: readonly Said[];
-  /** The latest answer of the staff. */
+  /** The latest reply from staff. */
   readonly reply?: Said | undefined;
   readonly href?: string | undefined;
-  /** The words of the link. Without them, and without a tag, the row has a chevron. */
+  /** The link text. A row with neither this nor a tag shows a chevron. */
   readonly action?: Said | undefined;
 }

@@ -38,7 +38,7 @@ export const T = {
   notShown: said('保密的投票和联名，这里都不显示。', 'Secret ballots and petitions are never shown here.'),
 } satisfies Record<string, Said>;
 
-/** What a list asks of an owner who has not responded, by its purpose. */
+/** The prompt for an owner who has not responded, for each kind of consultation. */
 export const CALLS = {
   opinion: { line: said('您还没有回答', 'You have not answered'), action: said('去回答', 'Answer') },
   comments: { line: said('草案在征求意见', 'A draft is open for comments'), action: said('提意见', 'Comment') },
@@ -48,7 +48,7 @@ export const CALLS = {
 export const ACTS = {
   'leave-all': {
     title: T.signOutAll,
-    question: (name: string): Said => said(`让所有手机都不再记住${name}？`, `Make every phone forget ${name}?`),
+    question: (name: string): Said => said(`让所有手机都不再记住${name}？`, `Sign ${name} out on every phone?`),
     effects: [
       said(
         '办过的事都还在。下次打开“我家”，要再收一次验证码。',
@@ -68,21 +68,21 @@ export const ACTS = {
   'remove-phone': {
     title: T.removePhone,
     question: (name: string): Said =>
-      said(`从名册上删除${name}的手机号？`, `Remove the number of ${name} from the roll?`),
+      said(`从名册上删除${name}的手机号？`, `Remove ${name}’s phone number from the roll?`),
     effects: [
       said(
         '删除后，这个号码收不到验证码，也打不开“我家”。共有人留了手机号的，验证码改发给共有人。',
-        'It will get no codes, and cannot open this page. If a co-owner has a number, your codes go there.',
+        'You will no longer receive codes or be able to sign in with this number. If a co-owner has a number, your codes will go there.',
       ),
       said(
         '您仍是业主，可以用纸质选票。已开始的投票和联名，仍用这个号码。',
-        'You stay an owner, and can vote on paper. Votes and petitions that have begun keep the number.',
+        'You remain an owner and can vote on paper. Votes and petitions already under way will still use this number.',
       ),
     ],
-    done: said('手机号已删除', 'The number is removed'),
+    done: said('手机号已删除', 'Phone number removed'),
     next: said(
       '想再登记，在小区主页点“换手机号”。原来的名册文件里如果还有这个号码，下次导入会带回来，请让提供名册的人也删掉。',
-      'To give a number again, use “New number” on the community page. If the original spreadsheet still has it, the next import brings it back; ask whoever keeps that file to remove it too.',
+      'To add a number later, use “New number” on the community page. Ask whoever maintains the roll’s spreadsheet to remove your number too, or the next import will restore it.',
     ),
   },
 };

@@ -9,7 +9,7 @@ import { keepDraft } from '../../base/draft.ts';
 import { room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
 import FlatField from '../../base/identity/FlatField.vue';
-import { findFlatComplaint, toAddress } from '../../base/identity/identity.ts';
+import { findFlatError, toAddress } from '../../base/identity/identity.ts';
 import { say } from '../../base/lang.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
@@ -56,6 +56,7 @@ watch(fields, () => (asksToDiscard.value = false));
 async function submitSignature(): Promise<void> {
   statusMessage.value = undefined;
   asksToDiscard.value = false;
+
   const area = petition.has_roll ? undefined : parseArea(fields.area);
   isMissing.area = !petition.has_roll && area === undefined;
   isMissing.signature = channel.value === 'door' && !fields.signature;
@@ -65,19 +66,25 @@ async function submitSignature(): Promise<void> {
     form.value?.querySelector('.field.wrong, .pad')?.scrollIntoView({ block: 'center' });
     return;
   }
-  const [unit, name] = [{ ...fields.unit }, fields.name.trim()];
+
+  const unit = { ...fields.unit };
+  const name = fields.name.trim();
   const body = { unit, name, area, signature: channel.value === 'door' ? fields.signature : undefined };
   lastSigner.value = said(`${room(unit).zh} ${name}`, `${name}, ${room(unit).en}`);
+
   const result = await sendOrQueue(petition.id, body);
   isQueued.value = !result;
   statusMessage.value = result ? describeEntered(lastSigner.value, result.is_new) : describeQueued(lastSigner.value);
-  // Keep building and stair when going from door to door. Clear them for a paper sheet, whose rows can be in any order.
+
+  // Keep building and stairwell when going from door to door. Clear them for a paper sheet, whose rows can be in any
+  // order.
   Object.assign(fields, {
     unit: toAddress(channel.value === 'paper' ? {} : { ...unit, room: '' }),
     name: '',
     area: '',
     signature: '',
   });
+
   await nextTick();
   status.value?.focus();
 }
@@ -110,7 +117,7 @@ function confirmLeaving(event: Event): void {
         { value: 'door', name: say(T.onScreen) },
       ]"
     />
-    <FlatField v-model="fields.unit" :community="estateId" :wrong="findFlatComplaint(wrong)" />
+    <FlatField v-model="fields.unit" :community="estateId" :wrong="findFlatError(wrong)" />
     <TextField v-model="fields.name" :label="say(T.name)" :most="60" :wrong="wrong['name']" />
     <TextField
       v-if="!petition.has_roll"

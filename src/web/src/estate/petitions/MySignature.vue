@@ -26,7 +26,10 @@ const { petition, signsAtOnce } = defineProps<{
   /** Whether entering the SMS code also signs the petition. */
   signsAtOnce: boolean;
 }>();
-const emit = defineEmits<{ /** The petition has ended since it was loaded. */ outdated: [] }>();
+const emit = defineEmits<{
+  /** The petition has ended since it was loaded. */
+  outdated: [];
+}>();
 
 const route = `petitions/${petition.id}` as const;
 const pass = useStoredPass(petition.id);
@@ -49,7 +52,7 @@ const changeSignature = (method: 'PUT' | 'DELETE'): Promise<void> =>
       );
     } catch (reason) {
       if (reason instanceof Refused && reason.code === 'petition_ended') emit('outdated');
-      // The card says it, with the flat that has signed.
+      // Reload instead of failing. The card then shows which flat this number has signed for.
       if (!(reason instanceof Refused && reason.code === 'phone_has_signed')) throw reason;
       await mySignature.again();
     }
@@ -57,9 +60,14 @@ const changeSignature = (method: 'PUT' | 'DELETE'): Promise<void> =>
 
 async function submitCode(body: object, key: Form['key']): Promise<void> {
   const { secret } = await fetchJson(path(`${route}/pass`), { body, headers: key(body) });
-  [mySignature.value, mySignature.problem, problem.value, pass.value] = [undefined, undefined, undefined, secret];
+  mySignature.value = undefined;
+  mySignature.problem = undefined;
+  problem.value = undefined;
+  pass.value = secret;
+
   if (signsAtOnce) await changeSignature('PUT');
   if (!mySignature.value) await mySignature.again();
+
   scrollTo(0, 0);
   document.querySelector<HTMLElement>('main h1')?.focus();
 }

@@ -41,7 +41,7 @@ async function loadDetails(): Promise<PetitionDetails | undefined> {
   return detailsCache.get(id);
 }
 
-/** The reader's own signature. It is only loaded if this tab has the signer's pass. */
+/** The user's own signature. It is only loaded if this tab has the signer's token. */
 const mySignature = ask(async () => {
   const pass = useStoredPass(id);
   return part === '' && pass.value
@@ -77,7 +77,7 @@ if (part === 'enter' && cachedDetails)
       <RestoreNote v-if="petition.state === 'open'" :estate="estate" about="petition" :since="petition.opened_at" />
     </MySignature>
     <template v-else>
-      <!-- Once it is handed in, the initiator's card tells the state together with what is left to do. -->
+      <!-- After submission, the initiator's card shows the status and the remaining steps. -->
       <p
         v-if="petition.state === 'open' ? part === '' : !(details && petition.state === 'handed_in')"
         class="petition-state"

@@ -1,10 +1,12 @@
 <script setup lang="ts">
-/** Verifies an owner for a petition. If the estate has no roll, it also asks for their phone number and floor area. */
+/**
+ * Verifies an owner for a petition. If the community has no roll, it also asks for their phone number and floor area.
+ */
 import { computed, reactive, ref } from 'vue';
 import { fetchJson } from '../../base/api.ts';
 import { keepDraft } from '../../base/draft.ts';
 import type { Form } from '../../base/form.ts';
-import type { ClaimedIdentity, IdentityProof, OtherWay } from '../../base/identity/identity.ts';
+import type { ClaimedIdentity, IdentityProof, FallbackOption } from '../../base/identity/identity.ts';
 import IdentityForm from '../../base/identity/IdentityForm.vue';
 import { useSession } from '../../base/identity/session.ts';
 import { say } from '../../base/lang.ts';
@@ -15,7 +17,7 @@ import { T } from './words.ts';
 
 const { hasRoll, codePath, submit } = defineProps<{
   hasRoll: boolean;
-  /** The endpoint that sends the code, relative to the estate's API path. */
+  /** The endpoint that sends the code, relative to the community's API path. */
   codePath: 'petition-code' | `petitions/${string}/code`;
   label: string;
   /** Advice for an owner who receives no code at the phone number on the roll. */
@@ -23,13 +25,13 @@ const { hasRoll, codePath, submit } = defineProps<{
   submit: (proof: object, key: Form['key']) => Promise<void>;
 }>();
 
-// Only flat and name are taken from a sign-in. Its pass is never sent to a petition.
+// The session only prefills the flat and name. The owner token is never sent to a petition's routes.
 const session = useSession(estateId);
 const fields = reactive({ phone: '', area: '' });
 const clearDraft = keepDraft(`${codePath}.stated`, fields);
-// The other ways ask the committee for help, which must not learn of a petition. A petition keeps the numbers with
-// which it began.
-const ways: readonly OtherWay[] = hasRoll ? [codePath === 'petition-code' ? 'phone' : 'later_phone'] : [];
+// The other fallback options involve the committee, which must not learn of a petition. A petition uses the phone
+// numbers that were on the roll when it began.
+const ways: readonly FallbackOption[] = hasRoll ? [codePath === 'petition-code' ? 'phone' : 'later_phone'] : [];
 const showsErrors = ref(false);
 const area = computed(() => parseArea(fields.area));
 const toOwner = ({ unit, name }: ClaimedIdentity): object => ({

@@ -12,7 +12,8 @@ import { correctAndRequeue, removeFromQueue, sendQueued, type QueuedSignature } 
 import { T } from './words.ts';
 
 const { signature } = defineProps<{ signature: QueuedSignature }>();
-const [unit, name] = [ref(signature.body.unit), ref(signature.body.name)];
+const unit = ref(signature.body.unit);
+const name = ref(signature.body.name);
 const asksToDiscard = ref(false);
 
 function sendAgain(): void {

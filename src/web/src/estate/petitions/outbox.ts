@@ -51,6 +51,7 @@ function updateQueue(change: (entries: readonly QueuedSignature[]) => readonly Q
   } catch {
     return false;
   }
+
   queue.value = entries;
   return true;
 }
@@ -66,7 +67,7 @@ const replaceInQueue = (changed: QueuedSignature): boolean =>
 export const correctAndRequeue = (entry: QueuedSignature, unit: CollectedSignature['unit'], name: string): boolean =>
   replaceInQueue({ ...entry, body: { ...entry.body, unit, name }, refusal: '' });
 
-/** Whether the failure was caused by the network, the service or an expired pass, rather than by the signature. */
+/** Whether the failure was caused by the network, the service or an expired token, rather than by the signature. */
 export const isTemporary = ({ code, status }: Refused): boolean =>
   ['offline', 'busy'].includes(code) || [401, 408, 429].includes(status) || status >= 500;
 
@@ -102,6 +103,7 @@ let isSending = false;
  */
 export async function sendQueued(petition: string): Promise<void> {
   if (isSending || !initiatorPass.value) return;
+
   isSending = true;
   const counts = { sent: 0, repeated: 0 };
   for (const entry of listQueued(petition).filter(({ refusal }) => !refusal)) {
@@ -116,6 +118,7 @@ export async function sendQueued(petition: string): Promise<void> {
       replaceInQueue({ ...entry, refusal: [refused.message, ...refused.fields.map(({ detail }) => detail)].join(' ') });
     }
   }
+
   isSending = false;
   if (counts.sent > 0) lastDelivery.value = counts;
 }

@@ -1,4 +1,4 @@
-/** Parses the numbers that owners enter when the estate has no roll. */
+/** Parses the numbers that owners enter when the community has no roll. */
 
 /**
  * Returns the area in 0.01 m², or `undefined` if the text is not an area. Accepts full-width digits, thousands

@@ -1,6 +1,6 @@
 /**
- * Stores the passes that the service gives for a correct SMS code, so one code is enough for a whole visit. A pass is
- * lost when the tab closes. The browser that opened a petition gets a new one for its cookie.
+ * Stores the tokens issued for SMS codes, so that one code lasts until the tab is closed. The browser that started a
+ * petition can exchange its cookie for a new token.
  */
 import { ref, watch, type Ref } from 'vue';
 import { fetchJson, Refused, type Ask } from '../../base/api.ts';
@@ -8,7 +8,7 @@ import { forget, remember, remembered } from '../../base/memory.ts';
 import type { PetitionDetails } from '../../base/petition.ts';
 import { estateId, path } from '../estate.ts';
 
-/** Returns a ref that is saved in the tab's storage. Its value is empty if there is no pass. */
+/** Returns a ref that is saved in the tab's storage. Its value is empty if there is no token. */
 export function useStoredPass(name: string): Ref<string> {
   const key = `yepiao.pass.${estateId}.${name}`;
   const pass = ref(remembered(key) ?? '');
@@ -18,14 +18,14 @@ export function useStoredPass(name: string): Ref<string> {
 
 /**
  * The last loaded details of each petition, for use without a signal. They contain names, so they are kept only in
- * memory and cleared when the pass changes.
+ * memory and cleared when the token changes.
  */
 export const detailsCache = new Map<string, PetitionDetails>();
 
 export const initiatorPass = useStoredPass('initiator');
 watch(initiatorPass, () => detailsCache.clear(), { flush: 'sync' });
 
-/** Where earlier releases kept the pass for an opened petition. */
+/** The key under which earlier releases stored the initiator's token. */
 const OLD_PASS_KEY = `yepiao.pass.${estateId}.opening`;
 
 function readOldPass(): string {
@@ -37,8 +37,7 @@ function readOldPass(): string {
 }
 
 /**
- * If the tab has no pass, gets one for the petitions that this browser has opened. Without an answer, the initiator can
- * still use a code.
+ * Exchanges the cookie for an initiator token if the tab has none. If this fails, the initiator can still use a code.
  */
 async function resumeInitiator(): Promise<void> {
   if (initiatorPass.value) return;
@@ -47,7 +46,7 @@ async function resumeInitiator(): Promise<void> {
 }
 
 /**
- * Like `withPass` for the initiator, but renews a pass that has expired. Returns `undefined` if this browser is not an
+ * Like `withPass` for the initiator, but renews a token that has expired. Returns `undefined` if this browser is not an
  * initiator's.
  */
 export async function askAsInitiator<T>(
@@ -70,7 +69,7 @@ export async function signInitiatorOut(): Promise<void> {
   initiatorPass.value = '';
 }
 
-/** Runs a request with the options that send the pass. Clears the pass if it has expired. */
+/** Runs a request with the token, and clears the token if it has expired. */
 export async function withPass<T>(
   pass: Ref<string>,
   request: (options: Pick<Ask, 'fresh' | 'headers'>) => Promise<T>,

@@ -8,9 +8,9 @@ export const T = {
     '想开临时会议、罢免委员、成立业主大会？业主可以自己发起，不用业委会同意。',
     'Owners can ask for an assembly or a recall without the committee’s consent.',
   ),
-  startPetition: said('发起联名', 'Open a petition'),
+  startPetition: said('发起联名', 'Start a petition'),
   pollBegun: said('已发起表决', 'Put to a vote'),
-  myPetitions: said('我发起的联名', 'Petitions that I opened'),
+  myPetitions: said('我发起的联名', 'My petitions'),
   unknownPetition: said(
     '没有这份联名。也许链接不完整，或者它结束以后已经删除。',
     'Petition not found. The link may be incomplete, or the petition has ended and been erased.',
@@ -19,7 +19,7 @@ export const T = {
   notSecret: said('记名，不保密。', 'Not secret.'),
   hiddenFromCommittee: said(
     '业委会看不到谁发起、谁签名，也不能叫停。',
-    'The committee sees neither who opened it nor who signed, and cannot stop it.',
+    'The committee cannot see who started or signed it, and cannot stop it.',
   ),
   hiddenInBrief: said('业委会看不到。', 'The committee cannot read it.'),
   readersNote: said(
@@ -36,7 +36,7 @@ export const T = {
   ),
   trustInitiator: said(
     '这一页不写发起人是谁，请只签您信得过的人发来的联名。',
-    'This page does not name the initiator, so sign only what somebody whom you trust has sent you.',
+    'This page does not name the initiator, so sign only if someone you trust sent you the link.',
   ),
   noVote: said('联名不是表决，事情还要由业主大会决定。', 'A petition is not a vote: the assembly still has to decide.'),
   linkReaders: said(
@@ -44,7 +44,7 @@ export const T = {
     'Anyone with the link can read this, and it is public once submitted. Leave out private details.',
   ),
 
-  purpose: said('要办什么', 'What for'),
+  purpose: said('要办什么', 'Purpose'),
   reason: said('说几句：要决定什么，为什么', 'In a few words: what is to be decided, and why'),
   recallReason: said('说几句：罢免谁，为什么', 'In a few words: who should be recalled, and why'),
   optionalText: said('想说的话（可以不填）', 'Anything to say (optional)'),
@@ -60,7 +60,7 @@ export const T = {
     '您是第一个签名的人，联名的页面上不写您的房号和姓名。发起以后，内容不能再改。',
     'You are the first to sign; the petition’s page shows neither your flat nor your name. The text cannot be changed afterwards.',
   ),
-  signAndOpen: said('签名并发起', 'Sign and open it'),
+  signAndOpen: said('签名并发起', 'Sign and start'),
 
   phone: said('您的手机号', 'Your mobile number'),
   area: said('房产证上的面积（㎡）', 'Area on the title deed (m²)'),
@@ -73,15 +73,15 @@ export const T = {
   ),
   codeLimits: said(
     '再看看手机有没有拦截短信。同一个人一分钟只能收一条，一天最多十条。',
-    'See whether your phone blocked the SMS. One person gets one code a minute, and ten a day.',
+    'Check whether your phone blocked the SMS. Codes are limited to one a minute and at most ten a day.',
   ),
   noCodeToSign: said(
     '还不行，请找发起人在纸上签名。联名发起以后才换的号码收不到。',
-    'Otherwise, sign on the initiator’s paper. A number that was changed after the petition began gets no code.',
+    'Otherwise, ask the initiator to let you sign on paper. Codes are not sent to numbers changed after the petition began.',
   ),
   noCodeToOpen: said(
     '名册上没有您的手机号的，可以请另一位业主发起，您在纸上签名。',
-    'If the roll lacks your number, another owner can open the petition, and you sign on paper.',
+    'If your number is not on the roll, another owner can start the petition and you can sign on paper.',
   ),
 
   signPetition: said('我要签名', 'Sign'),
@@ -89,7 +89,7 @@ export const T = {
   viewPetition: said('查看', 'View'),
   viewOrWithdraw: said('查看或撤回我的签名', 'See or withdraw my signature'),
   seeSigned: said('您已签名：查看或撤回', 'You have signed: see or withdraw it'),
-  viewMySignature: said('查我家的记录', 'See my own entry'),
+  viewMySignature: said('查我家的记录', 'View my signature'),
   amInitiator: said('我是发起人', 'I am the initiator'),
   signatureRecorded: said('已记下您的签名', 'Your signature is recorded'),
   notSigned: said('没有您家的签名。', 'There is no signature for your flat.'),
@@ -107,7 +107,7 @@ export const T = {
   phoneWithdrawn: said('已撤回这个手机号的签名。', 'This number’s signature is withdrawn.'),
   paperSignatureNote: said(
     '签在纸上或发起人手机上的，这里查不到，也撤不了；要撤回，请在递交以前找发起人去掉。',
-    'A signature on paper or on the initiator’s phone is neither shown nor withdrawn here. Ask the initiator to take it out before handing in.',
+    'You cannot view or withdraw a signature made on paper or on the initiator’s phone. Ask the initiator to remove it before submitting.',
   ),
   mayWithdraw: said('发起人递交以前，随时可以撤回。', 'You can withdraw until it is handed in.'),
   enteredByInitiator: said(
@@ -126,18 +126,18 @@ export const T = {
   ),
   passExpired: said('时间有点久了，请再收一次验证码。', 'Your session has expired. Please get a new code.'),
 
-  phoneHint: said('请填发起时收验证码的手机号。', 'Enter the number that got the code when you opened it.'),
+  phoneHint: said('请填发起时收验证码的手机号。', 'Enter the number that you used to start the petition.'),
   signOutOthers: said('手机丢了，让别的手机都退出', 'I lost my phone: sign out all other devices'),
   noCodeForInitiator: said(
     '发起过联名的手机号，才会收到短信。用发起时的那部手机打开，不用验证码。',
-    'Only a number that has opened a petition gets an SMS. On the phone on which you opened it, you need no code.',
+    'Codes are only sent to numbers that have started a petition. You do not need a code on the phone that you started it on.',
   ),
-  noneOpened: said('这个手机没有发起过联名。', 'This phone has opened no petition.'),
-  signOut: said('退出发起人页面', 'Leave the initiator’s page'),
+  noneOpened: said('这个手机没有发起过联名。', 'No petitions were started with this phone.'),
+  signOut: said('退出发起人页面', 'Sign out as initiator'),
 
   initiatorNote: said(
     '您是发起人，以后在小区页面点“我发起的联名”就能回来。发起时用的手机或电脑会记住您，不是自己的才需要退出；退出以后或者在别处打开，要再收验证码。',
-    'You are the initiator. To come back, choose “Petitions that I opened” on the community page. The device on which you opened it remembers you, so leave only if it is not yours. After that, or elsewhere, you need a code.',
+    'You are the initiator. To return, choose “My petitions” on the community page. The device that you started it on remembers you, so sign out if it is not yours. You need a code after signing out or on another device.',
   ),
   petitionOpened: said('发起成功', 'Your petition is open'),
   openedHint: said(
@@ -147,22 +147,22 @@ export const T = {
   shareHeading: said('请邻居签名', 'Ask your neighbours'),
   shareHint: said(
     '把链接发给邻居，或者请他们扫这个码。别人打开看不到名单。',
-    'Send the link, or let them scan this code. It shows them no names.',
+    'Send the link, or let them scan this code. They will not see who has signed.',
   ),
   qrCodeLabel: said('联名的二维码', 'QR code of the petition'),
   copyLink: said('复制链接', 'Copy the link'),
-  printSheet: said('打印签名纸', 'Print the signature sheet'),
-  enterSignatures: said('登记上门或纸上的签名', 'Enter signatures from doors or paper'),
+  printSheet: said('打印签名纸', 'Print the signature sheet (in Chinese)'),
+  enterSignatures: said('登记上门或纸上的签名', 'Enter signatures collected in person'),
   signersHeading: said('签名的业主', 'Who has signed'),
   onlyAsTyped: said(
     '这里只有签名时填的房号和姓名，不显示名册上的面积、共有人和其他房屋。',
-    'This has only the flat and name that were typed, not the roll’s areas, co-owners or other flats.',
+    'This list shows only the flats and names as entered. It omits areas, co-owners and other flats on the roll.',
   ),
   doubtfulWithdrawals: said(
     '下面的签名被撤回了，但用的手机号在联名发起前不久改过，不一定是业主本人。请当面问一问；业主还愿意签的，请签在纸上，再登记一次。',
     'These signatures were withdrawn from a number that was changed shortly before the petition, so perhaps not by the owner. Ask them in person; if they still agree, let them sign on paper and enter it again.',
   ),
-  removeSignature: said('去掉', 'Take out'),
+  removeSignature: said('去掉', 'Remove'),
   removeWarning: said('去掉以后，这个签名不再计入。', 'This signature will no longer count.'),
   confirmRemove: said('确定去掉', 'Remove it'),
   namesNotRead: said('街道、社区还没有人看过名单。', 'No supervisor has read the names yet.'),
@@ -170,7 +170,7 @@ export const T = {
   handIn: said('递交联名', 'Submit the petition'),
   handInWarning: said(
     '递交以后，不能再签名或撤回，办理的期限开始计算。业委会和其他业主能看到内容和总数，仍然看不到名单。签名册要您自己送到街道。',
-    'After you submit, nobody can sign or withdraw, and the response period begins. The committee and other owners see the text and totals, but no names. You must take the table to the subdistrict office yourself.',
+    'After you submit, nobody can sign or withdraw, and the response period begins. The committee and other owners see the text and totals, but no names. You must take the signature list to the subdistrict office yourself.',
   ),
   confirmHandIn: said('确定递交', 'Submit now'),
   abandonPetition: said('放弃这份联名', 'Abandon the petition'),
@@ -180,24 +180,27 @@ export const T = {
   ),
   confirmAbandon: said('确定放弃', 'Abandon it now'),
   cancel: said('取消', 'Cancel'),
-  deliverTable: said('网上已递交，签名册请送街道', 'Handed in online: now take the table to the subdistrict office'),
+  deliverTable: said(
+    '网上已递交，签名册请送街道',
+    'Submitted online. Now take the signature list to the subdistrict office',
+  ),
   askForAddress: said(
     '不知道街道办事处在哪里，可以问居委会，或者打 12345。',
     'For the office’s address, ask the residents’ committee or call 12345.',
   ),
   nextStep: said(
     '请打印签名册，交给街道，不要交给业委会。有签名纸的，带上原件。',
-    'Print the table and take it with any signed sheets to the subdistrict office, not to the committee.',
+    'Print the list and take it with any signed sheets to the subdistrict office, not to the committee.',
   ),
   notSent: said(
     '街道、社区的监督人员在系统里看得到，但系统不会替您送。',
-    'The supervisor sees it in this service, but nothing delivers it for you.',
+    'The supervisor can see it online, but you still need to deliver it.',
   ),
   noSupervisor: said(
     '街道、社区还没有人在本系统里监督这个小区。您不把签名册送去，他们就收不到。',
-    'Nobody from the subdistrict office supervises this community in this service. Unless you take the table there, they never get it.',
+    'The subdistrict office has no supervisor account for this community. It will only receive the list if you deliver it.',
   ),
-  showTable: said('查看、打印签名册', 'See and print the table'),
+  showTable: said('查看、打印签名册', 'View and print the list (in Chinese)'),
   receiptIsPrivate: said(
     '下面的回执说明您参加过这份联名，请自己留着，不要发到群里。',
     'The receipt below shows that you took part. Keep it to yourself.',
@@ -207,16 +210,16 @@ export const T = {
     'The evidence file contains data from the roll, so only the supervisor can download it.',
   ),
   saveAsFile: said('存成文件', 'Save as a file'),
-  saveTable: said('保存签名册', 'Save the table'),
+  saveTable: said('保存签名册', 'Save the list'),
   saveCsv: said('保存电子表格', 'Save the spreadsheet'),
   noFiles: said(
     '微信里不能打印，也存不了文件。请复制链接，在电脑上打开，点“我是发起人”。',
-    'WeChat neither prints nor saves files. Copy the link, open it on a computer and press “I am the initiator”.',
+    'WeChat cannot print or save files. Copy the link, open it on a computer and press “I am the initiator”.',
   ),
 
   signingMethod: said('业主在哪里签', 'Where the owner signs'),
   onPaper: said('已经签在纸上', 'Signed on paper'),
-  onScreen: said('现在在这部手机上签', 'Signs on this phone now'),
+  onScreen: said('现在在这部手机上签', 'Sign on this phone now'),
   name: said('业主姓名', 'Owner’s name'),
   keepPaper: said(
     '签名纸的原件请留好，递交时一起交给街道。',
@@ -227,16 +230,16 @@ export const T = {
   recordSignature: said('登记', 'Enter'),
   notEntered: said(
     '刚填的这个签名还没有登记。要算上它，请点“登记”。',
-    'The signature that you filled in is not entered yet. Press “Enter” to make it count.',
+    'This signature has not been saved yet. Press “Enter” to save it.',
   ),
-  discardSignature: said('不要了', 'Drop it'),
+  discardSignature: said('不要了', 'Discard'),
   sentLater: said(
     '有信号时开着这一页，会自动上传。还要接着登记的，不要刷新或关掉页面。',
-    'They are sent when this page is open and has a signal. To enter more without one, do not reload or close the page.',
+    'Signatures upload automatically while this page is open and online. To keep working offline, do not reload or close it.',
   ),
   sentAfterCode: said(
     '请发起人再收一次验证码，然后打开这份联名，就会上传。',
-    'They are sent when the initiator gets another code and opens this petition.',
+    'Signatures will upload once the initiator signs in with a new code and opens this petition.',
   ),
   getCode: said('发起人收验证码', 'Get the initiator’s code'),
   refusedPrefix: said('没有登记上：', 'Not entered: '),
@@ -247,7 +250,7 @@ export const T = {
   sendAgain: said('改好了，再传一次', 'Send it again'),
   discardWarning: said(
     '只删掉这条没有登记上的，删了不能恢复。已经登记的签名不受影响。',
-    'This deletes the refused entry for good. Signatures that are entered stay.',
+    'This permanently deletes the rejected entry. Other signatures are not affected.',
   ),
   confirmDiscard: said('确定删掉', 'Delete it'),
   withoutSignal: said(
@@ -260,7 +263,7 @@ export const T = {
   ),
   sendFirst: said(
     '手机里还有没登记上的签名，见这一页最上面。处理完才能递交。',
-    'This phone has signatures that are not entered: see the top of the page. Settle them before you hand it in.',
+    'Some signatures on this phone have not been recorded. Resolve them at the top of the page before you submit.',
   ),
 } satisfies Record<string, Said>;
 
@@ -276,7 +279,7 @@ export const describeEntered = (signer: Said, isNew: boolean): Said =>
     : said(`${signer.zh} 已经签过，不重复计算`, `${signer.en} has signed already, and counts once`);
 
 export const describeQueued = (signer: Said): Said =>
-  said(`先存在手机里了：${signer.zh}`, `Kept in this phone for now: ${signer.en}`);
+  said(`先存在手机里了：${signer.zh}`, `Saved on this phone for now: ${signer.en}`);
 
 export const describeQueueSize = (count: number): Said =>
   said(`${count} 个签名存在手机里，还没有上传`, `Signatures waiting to upload: ${count}`);
@@ -284,7 +287,7 @@ export const describeQueueSize = (count: number): Said =>
 export const describeRefused = (count: number): Said =>
   said(
     `${count} 个签名没有登记上。发起人回到联名的首页，可以看到原因。`,
-    `Signatures refused: ${count}. The petition’s first page tells the initiator why.`,
+    `Signatures rejected: ${count}. The initiator can see why on the petition’s main page.`,
   );
 
 export const describeDelivery = ({ sent, repeated }: { sent: number; repeated: number }): Said =>
@@ -299,8 +302,5 @@ export const describeFailure = (signer: Said): Said => said(`没有登记上：$
 
 export function describeSupervisorAccess({ name, at }: { name: string; at: string }): Said {
   const { zh, en } = short(moment(at));
-  return said(
-    `监督人员${name}看过名单（最近一次 ${zh}）。`,
-    `The supervisor ${name} has read the names, last on ${en}.`,
-  );
+  return said(`监督人员${name}看过名单（最近一次 ${zh}）。`, `Supervisor ${name} last viewed the names on ${en}.`);
 }

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * An owner's receipts, one at a time: as a card whose text grows with 大字, and as a picture to keep. With a slot,
- * saving it is the screen's main button, beside the slot's own.
+ * Shows an owner's receipts one at a time, as a card with scalable text and as a picture to save. If the slot is
+ * filled, Save becomes the screen's main button, next to the slot's content.
  */
 import { computed, ref, useTemplateRef } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
@@ -18,7 +18,7 @@ import './receipts.css';
 import { nameLine, nameNumber, nameReceipt, T } from './words.ts';
 
 const { receipts, list, title, estateName, kind, isShown, hasEnded } = defineProps<{
-  /** At least one. They are checked once, so new ones need another `key`. */
+  /** One or more receipts. They are verified only once, so change the component's `key` when they change. */
   receipts: readonly Receipt[];
   /** The id of the list or petition. */
   list: string;
@@ -26,7 +26,7 @@ const { receipts, list, title, estateName, kind, isShown, hasEnded } = definePro
   estateName: string;
   kind: Said;
   isShown: (line: ReceiptLine) => boolean;
-  /** After the end, an owner comes for the check and its report, so that is the main button. */
+  /** After closing, owners return for the verification report, so that becomes the main button. */
   hasEnded?: boolean;
   /** A line right below the card. */
   hint?: Said;
@@ -37,7 +37,7 @@ const checked = ask(async () => {
   const { checkReceipt } = await import('./check.ts');
   return receipts.map((receipt) => checkReceipt(receipt, list, isShown));
 });
-// The line that stands, or the newest comment.
+// Default to the response that counts, or to the newest comment.
 const chosenNumber = ref(receipts.filter(({ line }) => line !== undefined).pop()?.number);
 const hasOutdated = receipts.length > 1 && receipts.some(({ line }) => line === undefined);
 const chosen = computed(() => checked.value?.find(({ number }) => number === chosenNumber.value) ?? checked.value?.[0]);
@@ -46,7 +46,7 @@ const lines = computed((): [string, ...string[]] => {
   if (!chosen.value) return [title];
   const { number, time, fingerprint } = chosen.value;
   const recorded = [nameLine(number), ...(time === undefined ? [] : [moment(time)])].map(say).join(' · ');
-  // The code holds no key, so only these digits tell later which key the page used.
+  // The QR code contains no key, so the fingerprint is the only record of which key the page used.
   return [title, `${estateName} · ${say(nameReceipt(kind))}`, recorded, say(T.fingerprint), fingerprint];
 });
 const picture = computed(
@@ -60,7 +60,7 @@ function handOverLine(): void {
 }
 
 const section = useTemplateRef<HTMLElement>('section');
-/** WeChat's browser saves no files, so the owner has to see the picture and how to hold it. */
+/** Shows the picture with instructions to press and hold it, because WeChat cannot save files. */
 function showPicture(): void {
   const fold = section.value?.querySelector('details');
   if (!fold) return;
@@ -73,7 +73,7 @@ function showPicture(): void {
   <section ref="section" class="line-receipt">
     <h2 class="unseen">{{ say(T.receipt) }}</h2>
     <AskedPart v-slot="{ value }" :asked="checked">
-      <p v-if="value.some(({ isSound }) => !isSound)" class="panel bad" role="alert">{{ say(T.unsound) }}</p>
+      <p v-if="value.some(({ isValid }) => !isValid)" class="panel bad" role="alert">{{ say(T.unsound) }}</p>
       <div v-if="chosen" class="stub">
         <p class="top">
           <span class="small"><span lang="zh-CN">{{ estateName }}</span> · {{ say(nameReceipt(kind)) }}</span><br />

@@ -1,11 +1,11 @@
-/** Checks a receipt before the owner keeps it. It is loaded on demand, because it brings the curve. */
+/** Verifies a receipt before the owner saves it. Loaded lazily, because it pulls in the elliptic curve library. */
 import { formatFingerprint, openLineReceipt, parseKey, toLinkParameter } from '../../audit/evidence/notes.ts';
 import { same, utf8 } from '../../crypto/bytes.ts';
 import { Fault } from '../../crypto/fault.ts';
 import { leafHash } from '../../crypto/log/merkle.ts';
 import type { CheckedReceipt, Receipt, ReceiptLine } from './receipt.ts';
 
-/** `isShown` says whether a hashed line is what the page shows to the owner. */
+/** Verifies a receipt. `isShown` checks that the signed response matches the one on screen. */
 export function checkReceipt(
   { note, key, number, line }: Receipt,
   list: string,
@@ -16,13 +16,14 @@ export function checkReceipt(
     link: `${location.origin}/verify#${toLinkParameter(note)}`,
     fingerprint: formatFingerprint(key),
   };
+
   try {
     const signed = openLineReceipt(note, parseKey(key));
     const coversLine =
       line === undefined || (same(leafHash(utf8(line)), signed.hash) && isShown(JSON.parse(line) as ReceiptLine));
-    return { ...facts, time: signed.time, isSound: signed.list === list && signed.number === number && coversLine };
+    return { ...facts, time: signed.time, isValid: signed.list === list && signed.number === number && coversLine };
   } catch (reason) {
     if (!(reason instanceof Fault)) throw reason;
-    return { ...facts, time: undefined, isSound: false };
+    return { ...facts, time: undefined, isValid: false };
   }
 }

@@ -1,9 +1,9 @@
-/** The types of a receipt (回执) for a line of a list or petition. */
+/** Types for the receipt (回执) for a consultation response or petition signature. */
 import type { Schema } from '../../base/asked.ts';
 
 export type Receipt = Schema<'ListReceipt'>;
 
-/** What the pages compare of a hashed line (docs/spec/evidence.md). */
+/** The fields of a hashed response that the web app checks (see docs/spec/evidence.md). */
 export interface ReceiptLine {
   readonly number: number;
   readonly answers: readonly (readonly number[])[];
@@ -13,11 +13,11 @@ export interface ReceiptLine {
 
 export interface CheckedReceipt {
   readonly number: number;
-  /** When the line was recorded. Unknown if the signature is false. */
+  /** When the response was recorded. Unset if the signature is invalid. */
   readonly time: number | undefined;
   /** Opens `/verify` with the whole receipt. */
   readonly link: string;
   readonly fingerprint: string;
-  /** Whether the signature holds, and covers what the page shows. */
-  readonly isSound: boolean;
+  /** Whether the signature is valid and covers the response on screen. */
+  readonly isValid: boolean;
 }

@@ -5,20 +5,17 @@ export const T = {
   entry: said('记录', 'Entry'),
   time: said('时间', 'Time'),
   scanToCheck: said('扫码查记录有没有被改', 'Scan it to see whether the entry was changed'),
-  noName: said('图上不写姓名，也不写选择', 'It shows no name and no choice'),
+  noName: said('图上不写姓名，也不写选择', 'It does not show your name or choice'),
   why: said(
     '请存好这张回执。以后记录如果被改，凭它就查得出来。',
     'Keep this receipt. It reveals any later change to your entry.',
   ),
-  picture: said('要保存的图片', 'The picture to keep'),
+  picture: said('要保存的图片', 'Receipt picture'),
   hold: said(
     '微信里存不下来的，按住图片，选“保存图片”。',
-    'If it is not saved, as in WeChat, hold the picture and choose “save”.',
+    'If saving fails (common in WeChat), press and hold the picture and choose “Save”.',
   ),
-  fingerprint: said(
-    '小区印记（不用记，核对时和楼道海报比对）',
-    'Fingerprint (for a check: compare it with the poster)',
-  ),
+  fingerprint: said('小区印记（不用记，核对时和楼道海报比对）', 'Fingerprint (should match the poster)'),
   save: said('保存回执图片', 'Save the receipt'),
   check: said('核对这张回执', 'Check this receipt'),
   notDrawn: said(

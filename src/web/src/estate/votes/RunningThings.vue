@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The polls and lists that are under way. What an owner can do now comes first. */
+/** Lists current polls and consultations, starting with those that an owner can act on now. */
 import { computed } from 'vue';
 import { said } from '../../audit/said.ts';
 import { fetchJson } from '../../base/api.ts';
@@ -9,33 +9,33 @@ import ProblemNote from '../../base/parts/ProblemNote.vue';
 import { listOpenPolls, path, type Estate } from '../estate.ts';
 import { isRunning, toNamedList, type NamedList } from '../lists/list.ts';
 import { findHome } from '../me/home.ts';
-import type { Thing } from '../me/thing.ts';
+import type { CardRow } from '../me/thing.ts';
 import ThingRow from '../me/ThingRow.vue';
-import { loadRequestsOfPhone } from '../ways/running.ts';
+import { loadLocalRequests } from '../ways/running.ts';
 import { toRequestThings } from '../ways/thing.ts';
-import { toListThing } from './list-things.ts';
-import { toPollThings } from './states.ts';
+import { toConsultationRow } from './list-things.ts';
+import { toPollRows } from './states.ts';
 
-/** The first screen has the first open poll in its cover, and leaves out the lists that have ended. */
+/** The home screen omits the first open poll, which is in its header, and any closed consultations. */
 const { estate, isFirstScreen } = defineProps<{ estate: Estate; isFirstScreen?: boolean }>();
 const listsQuery = ask(async () => (await fetchJson(path('lists'), { fresh: true })).items.map(toNamedList));
-// Without an answer the rows only lack what the owner has chosen.
+// If this request fails, the rows are shown without the owner's responses.
 const homeQuery = ask(findHome);
-const requestsQuery = ask(() => loadRequestsOfPhone(estate));
+const requestsQuery = ask(() => loadLocalRequests(estate));
 
-function listThings(isWanted: (list: NamedList) => boolean): Thing[] {
+function listRows(isWanted: (list: NamedList) => boolean): CardRow[] {
   const ownLists = new Map(homeQuery.value?.lists.map((own) => [own.id, own]));
-  return (listsQuery.value ?? []).filter(isWanted).map((list) => toListThing(list, ownLists.get(list.id)));
+  return (listsQuery.value ?? []).filter(isWanted).map((list) => toConsultationRow(list, ownLists.get(list.id)));
 }
 
 const running = computed(() => [
   ...toRequestThings(isFirstScreen ? [...(requestsQuery.value ?? []), ...(homeQuery.value?.requests ?? [])] : []),
-  ...toPollThings(listOpenPolls(estate).slice(isFirstScreen ? 1 : 0)),
-  ...listThings((list) => list.takes_lines),
-  ...toPollThings(estate.polls.filter(({ state }) => state !== 'open')),
-  ...listThings((list) => isRunning(list) && !list.takes_lines),
+  ...toPollRows(listOpenPolls(estate).slice(isFirstScreen ? 1 : 0)),
+  ...listRows((list) => list.takes_lines),
+  ...toPollRows(estate.polls.filter(({ state }) => state !== 'open')),
+  ...listRows((list) => isRunning(list) && !list.takes_lines),
 ]);
-const ended = computed(() => (isFirstScreen ? [] : listThings((list) => !isRunning(list))));
+const ended = computed(() => (isFirstScreen ? [] : listRows((list) => !isRunning(list))));
 
 const T = {
   running: said('正在进行的表决和调查', 'Votes and surveys under way'),

@@ -1,11 +1,11 @@
-/** What a row says of a list, and of what the owner who is signed in has answered. */
+/** Builds the row for a consultation, including the signed-in owner's response. */
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 import { day, deadline, short } from '../../base/figures.ts';
 import { linkTo } from '../../public/place.ts';
 import { describeAudience, describeState, PURPOSES } from '../lists/headline.ts';
 import type { NamedList } from '../lists/list.ts';
-import type { Thing } from '../me/thing.ts';
+import type { CardRow } from '../me/thing.ts';
 
 export type HomeList = Schema<'HomeList'>;
 type HomeResponse = NonNullable<HomeList['response']>;
@@ -36,7 +36,7 @@ function describeProgress(list: NamedList): Said {
   return said(`${zh.replace(' 24:00', '')}截止`, `until ${en}`);
 }
 
-export const toListThing = (list: NamedList, own: HomeList | undefined): Thing => ({
+export const toConsultationRow = (list: NamedList, own: HomeList | undefined): CardRow => ({
   title: said(list.title, list.title),
   lines: [
     joinSaid(PURPOSES[list.purpose], describeProgress(list)),

@@ -1,9 +1,9 @@
-/** What the estate's page says of a poll that is under way. */
+/** Describes the status of current polls on the community page. */
 import { said, type Said } from '../../audit/said.ts';
 import { day, dayNamed, deadline, short } from '../../base/figures.ts';
 import { NEVER_BEGAN } from '../../base/lapse.ts';
 import type { Estate } from '../estate.ts';
-import type { Thing } from '../me/thing.ts';
+import type { CardRow } from '../me/thing.ts';
 
 export type EstatePoll = Estate['polls'][number];
 
@@ -39,14 +39,14 @@ function describePoll({
   if (state === 'announced' && opens) {
     const { zh, en } = short(day(opens));
     return isDelayed
-      ? said(`原定${zh}投票，开始时间待定`, `Planned for ${en}; the start is not fixed`)
+      ? said(`原定${zh}投票，开始时间待定`, `Planned for ${en}, but delayed. No new date is set`)
       : said(`${zh}开始投票`, `Voting begins on ${en}`);
   }
   return RUNNING_STATES[state];
 }
 
-/** The rows of those polls that are under way. */
-export const toPollThings = (polls: readonly EstatePoll[]): Thing[] =>
+/** Returns a row for each poll that is in progress. */
+export const toPollRows = (polls: readonly EstatePoll[]): CardRow[] =>
   polls.flatMap((poll) => {
     const line = describePoll(poll);
     return line ? [{ title: said(poll.title, poll.title), lines: [line], href: `/p/${poll.id}` }] : [];

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Loads a poll, and asks for one of some ways to vote in it. */
+/** Loads a poll and shows the form for requesting another way to vote. */
 import { fetchJson } from '../../base/api.ts';
 import { ask } from '../../base/asked.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
@@ -10,7 +10,7 @@ import { findHome } from '../me/home.ts';
 
 const { poll, ways } = defineProps<{ poll: string; ways: readonly Way[] }>();
 const pollQuery = ask(async () => {
-  // The form needs no sign-in, so it must not fail with one.
+  // The form works without signing in, so ignore any failure to load the owner's data.
   const homeAnswer = findHome().catch(() => undefined);
   const publicPoll = await fetchJson(`polls/${encodeURIComponent(poll)}`, { fresh: true });
   return { publicPoll, ownRequests: (await homeAnswer)?.requests ?? [] };

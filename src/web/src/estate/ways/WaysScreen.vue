@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * 人在外地, 用纸质 and 通知单丢了. With a poll in the address it asks the staff; without, it leads to the running polls
- * and says how lists work.
+ * Help for owners who are away, prefer paper or have lost their slip. If the URL names a poll, it shows the request
+ * form. Otherwise, it links to the current polls and explains how to respond to consultations.
  */
 import { ChevronRight } from 'lucide';
 import { computed } from 'vue';
@@ -20,9 +20,9 @@ interface Topic {
   readonly title: Said;
   readonly heading: Said;
   readonly ways: readonly Way[];
-  /** Stands above the poll's form. */
+  /** Shown above the poll's request form. */
   readonly intro: Said;
-  /** How a survey, a draft or a signed vote is answered. */
+  /** Instructions for responding to surveys, drafts and recorded votes. */
   readonly inLists: readonly Said[];
 }
 
@@ -42,7 +42,7 @@ const AWAY: Topic = {
       hasSms,
       said(
         '名册上的手机号还在用，在哪里都能用手机办；不用了，请先换手机号。',
-        'With the number on the roll you can answer from anywhere. If it is gone, change it first.',
+        'You can respond from anywhere using your phone number on the roll. If it has changed, update it first.',
       ),
       said(
         '当面核验过的手机，在哪里都能答意见调查。',
@@ -66,14 +66,14 @@ const PAPER: Topic = {
   inLists: [
     said(
       '请找楼栋长或工作人员：上门记下您的回答，或者给您一张表，由您签字。',
-      'Ask your building’s chief or the staff. They note your answer at the door, or give you a form to sign.',
+      'Ask the staff or your building’s canvasser. They can record your answer at your door, or give you a form to sign.',
     ),
-    said('经手的人看得到您的回答。', 'Whoever takes your answer sees it.'),
+    said('经手的人看得到您的回答。', 'The person who records your answer will see it.'),
   ],
 };
 const SLIP: Topic = {
   title: said('补领通知单', 'A new slip'),
-  heading: said('通知单丢了，或没收到？', 'Slip lost, or never came?'),
+  heading: said('通知单丢了，或没收到？', 'Slip lost or not received?'),
   ways: ['slip'],
   intro: said('填上房号，工作人员给您送一张上门。', 'Enter your flat, and the staff will bring you one.'),
   inLists: [],
@@ -83,7 +83,7 @@ const T = {
   noPoll: said('现在没有要用通知单的投票。', 'No vote needs a slip at present.'),
   lists: said('意见调查、记名表决', 'Surveys and recorded votes'),
   changePhone: said('换手机号', 'Change my number'),
-  leaveWord: said('留言，请工作人员联系我', 'Ask staff to contact me'),
+  requestContact: said('留言，请工作人员联系我', 'Ask staff to contact me'),
 };
 
 const screen = place.value.part;
@@ -114,7 +114,7 @@ useHead(() => ({ title: topic.title }));
         ><span class="grow">{{ say(T.changePhone) }}</span><AppIcon :icon="ChevronRight" /></a
       >
       <a class="go" :href="linkTo('issues', 'new')"
-        ><span class="grow">{{ say(T.leaveWord) }}</span><AppIcon :icon="ChevronRight" /></a
+        ><span class="grow">{{ say(T.requestContact) }}</span><AppIcon :icon="ChevronRight" /></a
       >
     </section>
   </template>

@@ -18,11 +18,11 @@ type Step = RowOf<'/api/v1/public/polls/{poll}/steps'>;
 const steps = (cursor: string | undefined): Promise<Page<Step>> => json(path(`steps${query({ cursor, limit: 200 })}`));
 
 const W = {
-  voting: said('投票时间', 'The voting'),
+  voting: said('投票时间', 'Voting period'),
   voidVoting: said('原定的投票时间（已作废）', 'Original voting period (void)'),
   voidPeriods: said('取消以前的期限（已作废）', 'Periods before the cancellation (void)'),
   opens: said('开始', 'begins'),
-  wasDue: said('原定开始', 'was to begin'),
+  wasDue: said('原定开始', 'planned start'),
   expected: said('预计开始', 'expected'),
   closes: said('截止', 'ends'),
   periods: said('法律和表决规则定的期限', 'Legal periods and deadlines'),
@@ -52,10 +52,10 @@ const W = {
   late: said('逾期完成的', 'Completed late'),
   due: said('应当在此之前', 'was due by'),
   at: said('实际', 'done'),
-  steps: said('每一步', 'Every step'),
+  steps: said('每一步', 'History'),
   otherPeriod: said('其他期限', 'Another period'),
   otherStep: said('其他步骤', 'Another step'),
-  noSteps: said('还没有公开的步骤。', 'No public step yet.'),
+  noSteps: said('还没有公开的步骤。', 'Nothing yet.'),
 } satisfies Record<string, Said>;
 
 /** Periods within which a state has to be reached; the others are waited for. */

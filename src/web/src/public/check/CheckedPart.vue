@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What the check of a receipt found: the verdict, then the ballot, then each step. */
+/** Shows the result of verifying a receipt: the verdict, the ballot and the individual checks. */
 import { Check, CircleHelp, TriangleAlert, X } from 'lucide';
 import { moment, short } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
@@ -15,12 +15,12 @@ import { W } from './words.ts';
 
 defineProps<{
   checked: Checked;
-  /** The receipt's text, if the reader gave it. */
+  /** The receipt's text, if the user supplied it. */
   given: string;
   isOpen: boolean;
 }>();
 
-const SIGNS = {
+const BADGES = {
   good: { icon: Check, tone: 'solid' },
   bad: { icon: X, tone: 'bad' },
   unclear: { icon: CircleHelp, tone: 'warn' },
@@ -30,7 +30,7 @@ const SIGNS = {
 <template>
   <div class="card">
     <div class="row lead">
-      <span class="tile" :class="SIGNS[checked.verdict].tone"><AppIcon :icon="SIGNS[checked.verdict].icon" /></span>
+      <span class="tile" :class="BADGES[checked.verdict].tone"><AppIcon :icon="BADGES[checked.verdict].icon" /></span>
       <h2 class="grow" tabindex="-1">{{ say(W[checked.verdict]) }}</h2>
     </div>
     <p v-for="(words, index) in checked.later" :key="index" class="note warn"

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Hands in a true receipt whose ballot the log does not have, and says what its owner can do next. */
+/** Submits a valid receipt whose ballot is missing from the log, and tells the voter what to do next. */
 import { computed, shallowRef } from 'vue';
 import { fetchJson } from '../../base/api.ts';
 import type { Schema } from '../../base/asked.ts';
@@ -14,7 +14,7 @@ const { sending, problem, send } = useForm();
 const logged = shallowRef<Schema<'LostReceipt' | 'HeldReceipt'>>();
 const next = computed(() => (logged.value?.has_vote ? W.lostButVoted : isOpen ? W.lostVoteAgain : W.lostObject));
 
-const handIn = (): Promise<void> =>
+const submitReceipt = (): Promise<void> =>
   send(async () => {
     logged.value = await fetchJson(path('lost-receipts'), { body: { receipt } });
   });
@@ -25,6 +25,6 @@ const handIn = (): Promise<void> =>
   <template v-else>
     <p>{{ say(W.handInWhy) }}</p>
     <FormProblem :problem="problem" />
-    <button type="button" class="button main" :disabled="sending" @click="handIn">{{ say(W.handIn) }}</button>
+    <button type="button" class="button main" :disabled="sending" @click="submitReceipt">{{ say(W.handIn) }}</button>
   </template>
 </template>

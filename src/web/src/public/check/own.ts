@@ -1,9 +1,6 @@
-/**
- * The ballot that was cast in this tab. Nothing is kept for it beyond the receipt, which the owner's page shows there
- * anyway.
- */
+/** Finds the ballot cast in this tab, using only the receipt that the voting page has already stored. */
 import { demoBallot } from '../../base/service.ts';
 import { keptReceipt } from '../../vote/kept.ts';
 
-/** Its tracker, or nothing. The demo's visitor keeps it also after opening another slip. */
+/** Returns the ballot's tracker, or an empty string. In the demo it remains available after opening another slip. */
 export const ownTracker = (poll: string): string => keptReceipt(poll)?.tracker ?? demoBallot();

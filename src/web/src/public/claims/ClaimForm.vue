@@ -1,10 +1,10 @@
 <script setup lang="ts">
-/** The form of a registration. It takes no code, because whoever fills it in may have no number on the roll. */
+/** The owner registration form. It needs no SMS code, because the applicant may have no number on the roll. */
 import { reactive, ref } from 'vue';
 import { keepDraft } from '../../base/draft.ts';
 import { useForm } from '../../base/form.ts';
 import FlatField from '../../base/identity/FlatField.vue';
-import { findFlatComplaint, loadIdentity } from '../../base/identity/identity.ts';
+import { findFlatError, loadIdentity } from '../../base/identity/identity.ts';
 import { useSession } from '../../base/identity/session.ts';
 import { say } from '../../base/lang.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
@@ -19,18 +19,27 @@ import { BASES, W } from './words.ts';
 
 const { community, isCorrection } = defineProps<{
   community: string;
-  /** Whether an owner who is signed in says that the roll is wrong. */
+  /** Whether a signed-in owner is reporting an error in the roll. */
   isCorrection: boolean;
 }>();
 const emit = defineEmits<{ made: [Kept] }>();
 
 const known = loadIdentity(community);
-const [unit, name, phone, basis, note] = [ref(known.unit), ref(known.name), ref(''), ref(''), ref('')];
-const forget = keepDraft(isCorrection ? 'correction' : 'claim', reactive({ unit, name, phone, basis, note }));
+const unit = ref(known.unit);
+const name = ref(known.name);
+const phone = ref('');
+const basis = ref('');
+const note = ref('');
+const clearDraft = keepDraft(isCorrection ? 'correction' : 'claim', reactive({ unit, name, phone, basis, note }));
+
 const session = useSession(community);
 void session.findOwner().then((owner) => {
-  if (owner && !name.value && !unit.value.room) [unit.value, name.value] = [{ ...owner.unit }, owner.name];
+  if (owner && !name.value && !unit.value.room) {
+    unit.value = { ...owner.unit };
+    name.value = owner.name;
+  }
 });
+
 const bases = (): { value: string; name: string }[] =>
   Object.entries(BASES).map(([value, words]) => ({ value, name: say(words) }));
 const { sending, problem, wrong, key, send } = useForm();
@@ -44,10 +53,11 @@ const submit = (): Promise<void> =>
       basis: basis.value,
       ...(note.value.trim() && { note: note.value.trim() }),
     };
-    const kept = await fileClaim(community, body, key, isCorrection || session.owner?.name === body.name);
-    if (!hasSms()) saveReceipt(community, kept);
-    forget();
-    emit('made', kept);
+    const receipt = await fileClaim(community, body, key, isCorrection || session.owner?.name === body.name);
+
+    if (!hasSms()) saveReceipt(community, receipt);
+    clearDraft();
+    emit('made', receipt);
   });
 </script>
 
@@ -62,7 +72,7 @@ const submit = (): Promise<void> =>
       :most="500"
       :wrong="wrong['note'] ?? ''"
     />
-    <FlatField v-model="unit" :community="community" :wrong="findFlatComplaint(wrong)" />
+    <FlatField v-model="unit" :community="community" :wrong="findFlatError(wrong)" />
     <TextField
       v-model="name"
       :label="say(W.name)"

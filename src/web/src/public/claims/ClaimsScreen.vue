@@ -1,7 +1,5 @@
 <script setup lang="ts">
-/**
- * 业主登记 under a poll's address, which printed notices and kept links name. It is the screen of the estate's page.
- */
+/** Shows the community page's registration screen under a poll's URL, which printed notices and saved links use. */
 import type { Poll } from '../poll.ts';
 import RegisterPart from './RegisterPart.vue';
 

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Finds the claims that were filed with a phone, by a code to that phone. */
+/** Finds the registrations submitted with a phone number, after verifying the number by SMS. */
 import { ChevronRight } from 'lucide';
 import { reactive, shallowRef } from 'vue';
 import type { Schema } from '../../base/asked.ts';
@@ -16,7 +16,7 @@ import type { Kept } from '../parts/kept.ts';
 import SavedReceipts from '../parts/SavedReceipts.vue';
 import { requestCode, requestPass } from './claims.ts';
 import FocusedHeading from './FocusedHeading.vue';
-import { toThing } from './thing.ts';
+import { toCardRow } from './thing.ts';
 import { CLAIM_STATES, W } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
@@ -47,7 +47,7 @@ async function submit({ challenge, code }: IdentityProof, key: Form['key']): Pro
         class="go"
         @click="emit('found', { number: claim.number, secret: pass.secret })"
       >
-        <span class="grow">{{ say(toThing(claim).title) }}</span
+        <span class="grow">{{ say(toCardRow(claim).title) }}</span
         ><span class="soft small">{{ say(CLAIM_STATES[claim.state]) }}</span><AppIcon :icon="ChevronRight" />
       </button>
     </div>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The heading of a step that takes the place of another one, where the address does not change. */
+/** A heading that takes the focus when mounted, for steps that replace each other without changing the URL. */
 import { onMounted, useTemplateRef } from 'vue';
 
 const heading = useTemplateRef<HTMLElement>('heading');

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One's own registration or change of number: what became of it, and its papers. The slot stands below the state. */
+/** Shows the status and documents of the user's registration or phone change. The slot appears below the status. */
 import { computed, ref, shallowRef } from 'vue';
 import { said } from '../../audit/said.ts';
 import { fetchJson } from '../../base/api.ts';
@@ -20,29 +20,32 @@ import PhotoPick from '../parts/PhotoPick.vue';
 import './claims.css';
 import { attachFile, attachPhotos } from './claims.ts';
 import FocusedHeading from './FocusedHeading.vue';
-import { toThing } from './thing.ts';
+import { toCardRow } from './thing.ts';
 import { REASONS, W } from './words.ts';
 
 const { kept, unsent } = defineProps<{
   kept: Kept;
   /** The community's id, if a receipt is to be shown. */
   receiptScope?: string | undefined;
-  /** Photos that were picked with the claim and did not arrive. */
+  /** Photos that were selected in the form but failed to upload. */
   unsent?: readonly File[];
-  /** Where a code finds it again. Without it, the reader knows the way. */
+  /** A link for finding the request again by SMS code. Omitted if the user does not need it. */
   findLink?: string | undefined;
-  /** Where a code to its phone is asked for, if it was opened in 我家. An owner's pass erases nothing. */
+  /**
+   * A link for verifying the request's phone number, needed in My Home because an owner token cannot delete anything.
+   */
   eraseLink?: string | undefined;
 }>();
 defineEmits<{ again: [] }>();
+
 const headers = withSecret(kept);
 const route = `claims/${encodeURIComponent(kept.number)}` as const;
 const asked = ask(() => fetchJson(route, { headers, fresh: true }));
 const { sending, problem, send } = useForm();
-const sure = ref(false);
+const isConfirming = ref(false);
 const isWithdrawn = ref(false);
 const isGone = computed(() => isWithdrawn.value || asked.value?.state === 'withdrawn');
-const thing = computed(() => asked.value && toThing(asked.value));
+const thing = computed(() => asked.value && toCardRow(asked.value));
 const heading = computed(() => {
   if (!asked.value || !thing.value) return W.findHeading;
   if (asked.value.state !== 'open') return thing.value.title;
@@ -50,7 +53,7 @@ const heading = computed(() => {
 });
 
 const unsentPhotos = shallowRef(unsent ?? []);
-/** A photo that is taken anew stands for one of the unsent, but the page cannot tell for which. */
+/** The number of new photos. Each replaces a failed upload, but the page cannot tell which one. */
 const addedCount = ref(0);
 const retryForm = useForm();
 const retry = (): Promise<void> =>
@@ -67,11 +70,13 @@ const add = (file: File): Promise<void> =>
     addedCount.value += 1;
     await asked.again();
   });
+
 const remove = (id: string): Promise<void> =>
   send(async () => {
     await fetchJson(`${route}/files/${encodeURIComponent(id)}`, { method: 'DELETE', headers });
     await asked.again();
   });
+
 const withdraw = (): Promise<void> =>
   send(async () => {
     await fetchJson(route, { method: 'DELETE', headers });
@@ -127,7 +132,9 @@ const withdraw = (): Promise<void> =>
         <p v-if="eraseLink" class="claim-links small"
           ><a :href="eraseLink">{{ say(hasSms() ? W.toErase : W.eraseByReceipt) }}</a></p
         >
-        <button v-else-if="!sure" type="button" class="quiet" @click="sure = true">{{ say(W.withdraw) }}</button>
+        <button v-else-if="!isConfirming" type="button" class="quiet" @click="isConfirming = true">{{
+          say(W.withdraw)
+        }}</button>
         <button v-else type="button" class="button danger" :disabled="sending" @click="withdraw">{{
           say(W.withdrawSure)
         }}</button>
@@ -136,7 +143,7 @@ const withdraw = (): Promise<void> =>
       <p v-else-if="findLink && value.state === 'open'" class="small">{{ say(W.later) }}</p>
     </AskedPart>
   </template>
-  <!-- Also where the service knows nothing of it any more. -->
+  <!-- Show these links even if the request no longer exists on the server. -->
   <p class="claim-links small">
     <button type="button" class="quiet" @click="$emit('again')">{{ say(W.another) }}</button>
     <a v-if="findLink" :href="findLink">{{ say(W.mine) }}</a>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 业主登记: somebody who is not on the roll, or not rightly, says so, and sees what became of it. */
+/** Owner registration (业主登记), where owners report a missing or incorrect roll entry and follow their request. */
 import { computed, ref } from 'vue';
 import { useHead } from '../../base/frame.ts';
 import { useSession } from '../../base/identity/session.ts';
@@ -18,11 +18,11 @@ import { W } from './words.ts';
 
 const { community, part, subpath } = defineProps<{
   community: string;
-  /** The screen's name in the address. */
+  /** The screen's name in the URL. */
   part: string;
-  /** `correct`, `find`, the number of a claim in 我家, or the number and secret of a kept link. */
+  /** `correct`, `find`, a request's number from My Home, or the number and secret from a saved link. */
   subpath: string;
-  /** A rehearsal has none. */
+  /** False in a rehearsal, which has no community page. */
   hasEstatePage: boolean;
 }>();
 
@@ -30,7 +30,7 @@ const isCorrection = subpath === 'correct';
 const wantedNumber = /^[0-9A-Z-]{8,9}$/.test(subpath) ? subpath : undefined;
 const kept = useKept(isCorrection ? 'correction' : part, subpath);
 const isFinding = subpath === 'find' || wantedNumber !== undefined;
-/** A pass opens it, so the tab does not keep it. */
+/** A request opened with a temporary token. It is not saved in session storage. */
 const found = ref<Kept>();
 const isOpenedByOwner = ref(false);
 const isWaiting = ref(wantedNumber !== undefined);
@@ -41,11 +41,12 @@ if (wantedNumber) {
     .findOwner()
     .then((owner) => {
       found.value = owner && { number: wantedNumber, secret: owner.pass };
-      [isOpenedByOwner.value, isWaiting.value] = [owner !== undefined, false];
+      isOpenedByOwner.value = owner !== undefined;
+      isWaiting.value = false;
     });
 }
 
-function startAnew(): void {
+function startOver(): void {
   kept.value = undefined;
   if (isFinding) location.replace(linkTo(part));
 }
@@ -61,7 +62,7 @@ useHead(() => ({ title: W.title }));
     :receipt-scope="hasSms() || isOpenedByOwner ? undefined : community"
     :find-link="isFinding ? undefined : linkTo(part, 'find')"
     :erase-link="isOpenedByOwner ? linkTo(part, 'find') : undefined"
-    @again="startAnew"
+    @again="startOver"
   />
   <p v-else-if="isWaiting" role="status">{{ say(SHARED.waiting) }}</p>
   <FindClaims v-else-if="isFinding" :community="community" @found="found = $event" />

@@ -1,4 +1,4 @@
-/** A claimant's requests. */
+/** API calls for owner registrations and phone number changes. */
 import { fetchJson, type Refused } from '../../base/api.ts';
 import { asRefused, type Schema } from '../../base/asked.ts';
 import type { Form } from '../../base/form.ts';
@@ -24,7 +24,7 @@ export function requestPass(
   return fetchJson(`${toRoute(community)}/pass`, { body, headers: key(body) });
 }
 
-/** With `forOwner`, the claim goes into 我家 of whoever is signed in. */
+/** Submits a request. With `forOwner`, it also appears in the signed-in owner's My Home. */
 export async function fileClaim(
   community: string,
   body: Schema<'NewClaim'>,
@@ -41,7 +41,7 @@ export async function fileClaim(
 export const attachFile = (kept: Kept, file: Blob): Promise<Schema<'KeptFile'>> =>
   fetchJson(`claims/${encodeURIComponent(kept.number)}/files`, { file, headers: withSecret(kept), patience: 120_000 });
 
-/** Tries every photo. Returns those that did not arrive, and why the last of them did not. */
+/** Uploads every photo, even after a failure. Returns the photos that failed and the last error. */
 export async function attachPhotos(kept: Kept, photos: readonly File[]): Promise<{ unsent: File[]; reason?: Refused }> {
   const outcome: { unsent: File[]; reason?: Refused } = { unsent: [] };
   for (const photo of photos) {

@@ -11,7 +11,7 @@ export const W = {
   heading: said('名册上没有您？', 'Not on the roll?'),
   correctHeading: said('哪里写错了？', 'What is wrong?'),
   phoneTitle: said('换手机号', 'Change my number'),
-  onlyPhone: said('只是换手机号', 'Only my number is new'),
+  onlyPhone: said('只是换手机号', 'Just change my number'),
   findHeading: said('查看办理结果', 'See the answer'),
   findPhone: said('办理时填的手机号', 'The phone number you gave'),
   findNoCode: said('也可以向工作人员或居委会问结果。', 'You can also ask the staff or the residents’ committee.'),
@@ -25,7 +25,7 @@ export const W = {
   phoneTaken: said('换号申请已经收到', 'Number change requested'),
   phoneUse: said(
     '通过以后，就能用新号码进“我家”；没提交的调查，请到时再答。已经发了通知单的投票，仍用旧号码。',
-    'Once approved, the new number opens My home, and you can redo any unsent survey. Votes with slips already issued keep the old number.',
+    'Once approved, the new number opens My Home, and you can redo any unsent survey. Votes with slips already issued keep the old number.',
   ),
   correctNote: said('哪里不对，应该是什么', 'What needs correcting'),
   name: said('您的姓名', 'Your name'),
@@ -53,7 +53,7 @@ export const W = {
   withdrawn: said('已经撤回，内容已删除。', 'Your request was withdrawn and erased.'),
   another: said('再办一件', 'New request'),
   photo: said('照片', 'Photo'),
-  paper: said('文件', 'Paper'),
+  paper: said('文件', 'Document'),
 } satisfies Record<string, Said>;
 
 export const BASES: Readonly<Record<string, Said>> = {
@@ -61,20 +61,20 @@ export const BASES: Readonly<Record<string, Said>> = {
   contract: said('购房合同', 'contract of sale'),
   judgment: said('法院判决或仲裁裁决', 'judgment or award'),
   inheritance: said('继承', 'inheritance'),
-  construction: said('合法建造', 'lawful building'),
+  construction: said('合法建造', 'lawful construction'),
   handover: said('已交房、还没办证', 'handed over, not yet registered'),
 };
 
 export const CLAIM_STATES: Readonly<Record<ClaimState, Said>> = {
-  open: said('等待核对', 'waiting to be checked'),
+  open: said('等待核对', 'awaiting review'),
   confirmed: said('已通过', 'accepted'),
   rejected: said('没有通过', 'not accepted'),
-  withdrawn: said('已撤回', 'taken back'),
+  withdrawn: said('已撤回', 'withdrawn'),
 };
 
 export const REASONS: Readonly<Record<string, Said>> = {
   not_proven: said('证明不够', 'insufficient proof'),
-  unreadable: said('照片看不清，请重新登记并拍清楚', 'the photos are not legible; register again with better ones'),
+  unreadable: said('照片看不清，请重新登记并拍清楚', 'the photos are unreadable; register again with clearer ones'),
   other_holder: said('登记簿上是别的人', 'the register names somebody else'),
   unit_unknown: said('没有这个房号', 'there is no such flat'),
   repeated: said('已经登记过', 'registered already'),

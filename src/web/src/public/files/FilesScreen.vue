@@ -36,22 +36,22 @@ const kept = (): readonly Offered[] => [
 /** What only programs read. */
 const technical = (): readonly Offered[] => [
   ...(hasRecord()
-    ? [file('people.bel', '按人数的选票档案', 'the archive by people, checked by belenios-tool too'), file('area.bel', '按面积的选票档案', 'the archive by area')]
+    ? [file('people.bel', '按人数的选票档案', 'Ballot archive by people (belenios-tool format)'), file('area.bel', '按面积的选票档案', 'Ballot archive by area')]
     : []),
-  ...(hasPackage() ? [file('package.json', '公告的表决内容', 'all that was announced for the vote')] : []),
-  file('rules.toml', '表决规则原文', 'the rules'),
+  ...(hasPackage() ? [file('package.json', '公告的表决内容', 'The announced agenda')] : []),
+  file('rules.toml', '表决规则原文', 'Voting rules'),
   ...(beganVoting(poll)
     ? [
-        file('opening.json', '投票开始时锁定的内容', 'everything that stood when the voting began', 'opening/opening.json'),
-        file('election.json', '选票的格式和加密公钥', 'the form of the ballot and the key', 'opening/election.json'),
-        file('trustees.json', '钥匙保管人的公钥', 'the keys of the trustees', 'opening/trustees.json'),
+        file('opening.json', '投票开始时锁定的内容', 'The data frozen when voting opened', 'opening/opening.json'),
+        file('election.json', '选票的格式和加密公钥', 'Ballot format and public key', 'opening/election.json'),
+        file('trustees.json', '钥匙保管人的公钥', 'Trustees’ public keys', 'opening/trustees.json'),
         ...(isPublic()
           ? [
-              file('people.json', '每张选票算 1 人', 'who may vote, each as one', 'opening/people.json'),
-              file('area.json', '每张选票算多少面积', 'who may vote, each with its area', 'opening/area.json'),
+              file('people.json', '每张选票算 1 人', 'Ballot weights by people', 'opening/people.json'),
+              file('area.json', '每张选票算多少面积', 'Ballot weights by area', 'opening/area.json'),
             ]
           : []),
-        file('checkpoint.txt', '公开记录现在的防改码', 'the present head of the log', 'log/checkpoint'),
+        file('checkpoint.txt', '公开记录现在的防改码', 'The current checkpoint', 'log/checkpoint'),
       ]
     : []),
 ];

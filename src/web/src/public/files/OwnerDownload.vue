@@ -1,10 +1,10 @@
 <script setup lang="ts">
-/** An owner downloads a record that is no longer public, after the identity step. */
+/** Lets a signed-in owner download a record that is no longer public. */
 import { ref } from 'vue';
 import { said } from '../../audit/said.ts';
 import { bytes, Refused } from '../../base/api.ts';
 import { useForm } from '../../base/form.ts';
-import { PHONE_WAYS } from '../../base/identity/identity.ts';
+import { PHONE_FALLBACKS } from '../../base/identity/identity.ts';
 import OwnerGate from '../../base/identity/OwnerGate.vue';
 import { useSession } from '../../base/identity/session.ts';
 import { say } from '../../base/lang.ts';
@@ -33,7 +33,7 @@ async function download(pass: string): Promise<void> {
     saveBytes(new Blob([(await bytes(path('record'), { headers: { 'Yepiao-Secret': pass } })).slice()]), 'record.zip');
     isSaved.value = true;
   } catch (reason) {
-    // This route answers an expired pass as it answers none.
+    // This route returns the same error for an expired token as for a missing one.
     if (!(reason instanceof Refused && reason.code === 'record_not_public')) throw reason;
     await session.renew();
   }
@@ -43,7 +43,7 @@ async function download(pass: string): Promise<void> {
 <template>
   <!-- This comes before the sign-in, which the owner would have to repeat in the other browser. -->
   <p v-if="!canSaveFiles()" class="panel warn">{{ say(OPEN_IN_BROWSER) }}</p>
-  <OwnerGate v-else v-slot="{ pass, name }" :community="community" needs="code_or_check" :ways="PHONE_WAYS">
+  <OwnerGate v-else v-slot="{ pass, name }" :community="community" needs="code_or_check" :ways="PHONE_FALLBACKS">
     <p class="card"><b lang="zh-CN">{{ name }}</b><br />{{ say(W.intro) }}</p>
     <p v-if="isSaved" class="card" role="status">{{ say(W.saved) }} <a href="/verify">{{ say(W.verify) }}</a></p>
     <FormProblem :problem="problem" />

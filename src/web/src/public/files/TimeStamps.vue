@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A poll's time stamps as downloads. Most services have none, and then nothing is shown. */
+/** Download links for a poll's timestamps. Renders nothing if there are none, as on most installations. */
 import { Download } from 'lucide';
 import { computed } from 'vue';
 import { said } from '../../audit/said.ts';

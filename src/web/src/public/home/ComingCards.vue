@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Before the voting: who stands, and what will be decided. */
+/** Previews the candidates and the agenda before voting opens. */
 import { computed, watch } from 'vue';
 import { said } from '../../audit/said.ts';
 import { fetchJson } from '../../base/api.ts';
@@ -16,17 +16,19 @@ const asked = ask(async () => {
   if (!poll.candidates) return [];
 
   const { candidates, dropped } = await fetchJson(path('candidates'));
-  const gone = [...dropped, ...poll.struck];
-  return candidates.filter((_, position) => !gone.some(({ candidate }) => candidate === position));
+  const removed = [...dropped, ...poll.struck];
+  return candidates.filter((_, position) => !removed.some(({ candidate }) => candidate === position));
 });
 watch([() => poll.candidates?.digest, () => poll.struck.length], () => void asked.again());
 
-const standing = (count: number): string => say(said(`${count} 位候选人`, `Candidates: ${count}`));
+const describeCandidateCount = (count: number): string => say(said(`${count} 位候选人`, `Candidates: ${count}`));
 const RESUMES = said('看简历', 'Résumés');
 const ANNEXES = said('看附件', 'See the attachments');
-/** The files open only with the announcement. */
+/** Before the announcement, attachments are listed but cannot be opened. */
 const ANNEX_LIST = said('看附件目录', 'See the list of attachments');
-const annexes = computed(() => [poll, ...poll.items].flatMap((own) => ('annexes' in own ? (own.annexes ?? []) : [])));
+const annexes = computed(() =>
+  [poll, ...poll.items].flatMap((source) => ('annexes' in source ? (source.annexes ?? []) : [])),
+);
 const ITEMS = said('这次要表决', 'To be decided');
 </script>
 
@@ -34,7 +36,7 @@ const ITEMS = said('这次要表决', 'To be decided');
   <AskedPart v-slot="{ value }" :asked="asked">
     <FacesCard
       v-if="value.length > 0"
-      :title="standing(value.length)"
+      :title="describeCandidateCount(value.length)"
       :faces="value"
       :link="say(RESUMES)"
       :href="linkTo('candidates')"

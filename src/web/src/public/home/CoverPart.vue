@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The top of the first screen: the state, how long it lasts, and the poll's title or its verdict. */
+/** The overview's header: the poll's state, when that state ends, and the title or result. */
 import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { extentSaid } from '../../base/extent.ts';
@@ -29,7 +29,7 @@ const tag = computed(() => {
   return poll.state === 'final' && isUndecided(poll) ? ENDED : (TAGS[poll.state] ?? poll.state_name);
 });
 
-/** Until when the present state lasts, where that is known. */
+/** The end of the current state, if known. */
 const ends = computed(() => {
   const times: Readonly<Record<string, string | undefined>> = {
     roll_published: period(poll, 'roll')?.ends,
@@ -42,26 +42,29 @@ const ends = computed(() => {
   return times[poll.state];
 });
 
-/** A period can still grow longer until the photos of its notice are in. */
-const awaitsPhotos = computed(() => poll.periods.some((own) => own.lacks_photos && own.period !== 'notice'));
+/** A display period may still be extended until photos of the posted notice have been uploaded. */
+const awaitsPhotos = computed(() => poll.periods.some((entry) => entry.lacks_photos && entry.period !== 'notice'));
 
 const until = computed((): Said | undefined => {
   if (ends.value === undefined) return undefined;
-  const [from, to] = [short(moment(ends.value)), short(deadline(ends.value))];
+
+  const from = short(moment(ends.value));
+  const to = short(deadline(ends.value));
   if (poll.expected_start) {
     const expected = short(dayNamed(poll.expected_start));
     return said(
       `原定 ${from.zh} 开始；公告贴晚了，预计推迟到${expected.zh}`,
-      `Planned for ${from.en}; the notice was late, so it is expected on ${expected.en}`,
+      `Planned for ${from.en}, but the notice was late. Now expected on ${expected.en}`,
     );
   }
   if (poll.start_delayed && Date.parse(ends.value) < now.value)
-    return said(`原定 ${from.zh} 开始，现在还没有开始`, `Planned for ${from.en}, but not begun yet`);
+    return said(`原定 ${from.zh} 开始，现在还没有开始`, `Planned for ${from.en}, but not open yet`);
   if (poll.start_delayed)
     return said(
       `原定 ${from.zh} 开始；公告没有按时贴，开始时间待定`,
-      `Planned for ${from.en}; the notice was late, so the start is not fixed`,
+      `Planned for ${from.en}, but the notice was late. No new date is set`,
     );
+
   if (awaitsPhotos.value)
     return Date.parse(ends.value) > now.value ? said(`至少到 ${to.zh}`, `at least until ${to.en}`) : undefined;
   if (poll.state === 'announced') return said(`${from.zh} 开始投票`, `Voting begins ${from.en}`);
@@ -73,6 +76,7 @@ const until = computed((): Said | undefined => {
     );
   return said(`到 ${to.zh}`, `until ${to.en}`);
 });
+
 const decidedBy = ({ zh, en }: Said): Said => said(`只由${zh}的业主表决`, `Only the owners of ${en} vote`);
 const clauses = computed(() => (summary ? say(summary.headline).match(/\P{P}+\p{P}*\s*/gu) : [titleOf(poll)]));
 const isFixed = computed(() => !awaitsPhotos.value && !poll.start_delayed);

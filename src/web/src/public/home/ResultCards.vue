@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Who is elected, and what became of each matter. */
+/** Shows the elected candidates and the outcome of each proposal. */
 import { Check, Info, Minus } from 'lucide';
 import { computed } from 'vue';
 import { said } from '../../audit/said.ts';
@@ -12,8 +12,8 @@ import type { Summary } from './summary.ts';
 const { summary } = defineProps<{ summary: Summary }>();
 const elections = computed(() => summary.items.filter(({ elected }) => elected.length > 0));
 const tagged = computed(() => summary.items.filter(({ isComplete }) => !isComplete));
-const ELECTED = said('当选的委员', 'The elected');
-const VOTES = said('看票数', 'The votes');
+const ELECTED = said('当选的委员', 'Elected members');
+const VOTES = said('看票数', 'See votes');
 </script>
 
 <template>

@@ -1,21 +1,24 @@
-/** Where the first screen offers each part: as a button in its foot, as a line in sight, or folded away. */
+/** Decides how the overview links to each section: by a footer button, a visible row or a collapsed row. */
 import type { Poll } from '../poll.ts';
 import { has, PARTS, type Part, type Stop } from '../states.ts';
 
 export interface Offers {
-  /** At most two; the last is the main one. */
+  /** At most two buttons. The last is the primary action. */
   readonly buttons: readonly Part[];
   readonly lines: readonly Part[];
   readonly folded: readonly Part[];
 }
 
-type Wanted = Omit<Offers, 'folded'>;
+type Layout = Omit<Offers, 'folded'>;
 
-const COUNTING: Wanted = { buttons: ['check'], lines: ['items', 'candidates', 'notices', 'objections'] };
-const SETTLED: Wanted = { buttons: ['check', 'picture'], lines: ['result', 'notices', 'files'] };
-const ROLL_WITH_CALL: Wanted = { buttons: ['nominate', 'roll'], lines: ['claims', 'items', 'notices', 'objections'] };
+const COUNTING: Layout = { buttons: ['check'], lines: ['items', 'candidates', 'notices', 'objections'] };
+const SETTLED: Layout = { buttons: ['check', 'picture'], lines: ['result', 'notices', 'files'] };
+const ROLL_WITH_NOMINATIONS: Layout = {
+  buttons: ['nominate', 'roll'],
+  lines: ['claims', 'items', 'notices', 'objections'],
+};
 
-const WANTED: Readonly<Record<Stop | 'cancelled', Wanted>> = {
+const LAYOUTS: Readonly<Record<Stop | 'cancelled', Layout>> = {
   roll_published: { buttons: ['claims', 'roll'], lines: ['items', 'notices', 'objections'] },
   nominating: { buttons: ['nominate'], lines: ['items', 'roll', 'claims', 'notices'] },
   candidates_published: { buttons: ['objections', 'candidates'], lines: ['items', 'roll', 'notices'] },
@@ -30,12 +33,13 @@ const WANTED: Readonly<Record<Stop | 'cancelled', Wanted>> = {
 };
 
 export function offersOf(poll: Poll, now: number): Offers {
-  const isThere = (part: Part): boolean => has(poll, part, now);
-  const hasCall = poll.state === 'roll_published' && isThere('nominate');
-  const { buttons, lines } = hasCall ? ROLL_WITH_CALL : WANTED[poll.state as keyof typeof WANTED];
+  const isAvailable = (part: Part): boolean => has(poll, part, now);
+  const hasEarlyNominations = poll.state === 'roll_published' && isAvailable('nominate');
+  const { buttons, lines } = hasEarlyNominations ? ROLL_WITH_NOMINATIONS : LAYOUTS[poll.state as keyof typeof LAYOUTS];
+
   return {
-    buttons: buttons.filter(isThere),
-    lines: lines.filter(isThere),
-    folded: PARTS.filter((part) => isThere(part) && !buttons.includes(part) && !lines.includes(part)),
+    buttons: buttons.filter(isAvailable),
+    lines: lines.filter(isAvailable),
+    folded: PARTS.filter((part) => isAvailable(part) && !buttons.includes(part) && !lines.includes(part)),
   };
 }

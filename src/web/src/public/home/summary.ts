@@ -1,4 +1,4 @@
-/** The published result in brief: what the first screen and the picture say. */
+/** Summarises the published result for the overview and the shareable picture. */
 import { said, type Said } from '../../audit/said.ts';
 import { fetchJson } from '../../base/api.ts';
 import { orNone } from '../../base/asked.ts';
@@ -16,9 +16,9 @@ export interface ItemSummary {
   readonly word: Said;
   readonly tone: Tone;
   readonly meaning: Said | undefined;
-  /** Empty for a matter, and where nobody was elected. */
+  /** The winners. Empty for proposals, and if nobody was elected. */
   readonly elected: readonly Face[];
-  /** Whether the faces say all: every seat is taken. */
+  /** Whether every seat is filled, so that the photos need no further explanation. */
   readonly isComplete: boolean;
 }
 
@@ -29,7 +29,7 @@ export interface Summary extends Verdict {
 }
 
 export async function loadSummary(poll: Poll): Promise<Summary> {
-  const { certified, objections_unanswered: open } = await fetchJson(path('result'));
+  const { certified, objections_unanswered: unansweredCount } = await fetchJson(path('result'));
   const isTied = certified.items.some((item) => item.type === 'committee' && item.readings.by_rule.ties.length > 0);
   const lot = isTied ? await orNone(fetchJson(path('tie-lot'))) : null;
 
@@ -40,7 +40,7 @@ export async function loadSummary(poll: Poll): Promise<Summary> {
     const elected =
       item.type === 'committee'
         ? electedOf(item, lot).map((name, rank) => {
-            // Two candidates may have one name, so the position decides. Those whom a lot gave a seat come last.
+            // Match by position, because two candidates may share a name. Winners drawn by lot come last.
             const position = item.elected[rank]?.position ?? item.options.findIndex((option) => option.name === name);
             return { name, photo: candidates[position]?.photo };
           })
@@ -55,11 +55,15 @@ export async function loadSummary(poll: Poll): Promise<Summary> {
   });
 
   const { took_part: part, entitled: whole } = certified.participation;
-  const [byPeople, byArea] = [shortPercent(part.people, whole.people), shortPercent(part.area, whole.area)];
+  const byPeople = shortPercent(part.people, whole.people);
+  const byArea = shortPercent(part.area, whole.area);
   return {
     ...verdictOf(certified.items.map((item) => outcomeOf(item, lot))),
     turnout: said(`参与人数 ${byPeople}，面积 ${byArea}`, `Turnout ${byPeople} by people, ${byArea} by area`),
     items,
-    unanswered: open > 0 ? said(`还有 ${open} 条异议没有答复`, `Objections not answered yet: ${open}`) : undefined,
+    unanswered:
+      unansweredCount > 0
+        ? said(`还有 ${unansweredCount} 条异议没有答复`, `Objections not answered yet: ${unansweredCount}`)
+        : undefined,
   };
 }

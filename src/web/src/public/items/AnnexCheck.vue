@@ -1,7 +1,5 @@
 <script setup lang="ts">
-/**
- * The digests of a poll's annexes, and whether a file that somebody holds is one of them. The file stays on the device.
- */
+/** Lists the digests of a poll's attachments and checks a user's file against them, without uploading it. */
 import { Hash } from 'lucide';
 import { ref, useId } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
@@ -25,17 +23,18 @@ const W = {
   ),
   unreadable: said('这份文件读不出来，请再选一次。', 'This file cannot be read; choose it again.'),
 };
-const same = (title: string): Said =>
+const describeMatch = (title: string): Said =>
   said(
     `这份文件就是公告的附件《${title}》，没有改过。`,
     `This file is the announced attachment “${title}”, unchanged.`,
   );
 const id = useId();
-const verdict = ref<{ readonly holds: boolean; readonly words: Said }>();
+const verdict = ref<{ readonly matches: boolean; readonly words: Said }>();
 
 async function findAnnex(file: File): Promise<Annex | undefined> {
-  // A video that was picked by mistake is not read.
+  // Compare sizes first, to avoid reading a large file that was picked by mistake.
   if (!annexes.some(({ bytes }) => bytes === file.size)) return undefined;
+
   const sha256 = hex(digest(new Uint8Array(await file.arrayBuffer())));
   return annexes.find((annex) => annex.sha256 === sha256);
 }
@@ -44,9 +43,10 @@ async function check(input: HTMLInputElement): Promise<void> {
   const [file] = input.files ?? [];
   input.value = '';
   if (!file) return;
+
   verdict.value = await findAnnex(file).then(
-    (annex) => (annex ? { holds: true, words: same(annex.title) } : { holds: false, words: W.differs }),
-    () => ({ holds: false, words: W.unreadable }),
+    (annex) => (annex ? { matches: true, words: describeMatch(annex.title) } : { matches: false, words: W.differs }),
+    () => ({ matches: false, words: W.unreadable }),
   );
 }
 </script>
@@ -62,7 +62,7 @@ async function check(input: HTMLInputElement): Promise<void> {
       <label :for="id" class="button">{{ say(W.pick) }}</label>
     </p>
     <div role="status">
-      <p v-if="verdict" class="panel" :class="verdict.holds ? 'good' : 'warn'">{{ say(verdict.words) }}</p>
+      <p v-if="verdict" class="panel" :class="verdict.matches ? 'good' : 'warn'">{{ say(verdict.words) }}</p>
     </div>
   </FoldPart>
 </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Looks up what a flat would bear of each amount. */
+/** Looks up a flat's share of each cost. */
 import { nextTick, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { said } from '../../audit/said.ts';
 import { fetchJson } from '../../base/api.ts';
@@ -8,7 +8,7 @@ import { ESTIMATE } from '../../base/comparison.ts';
 import { area, room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
 import FlatField from '../../base/identity/FlatField.vue';
-import { findFlatComplaint, loadIdentity } from '../../base/identity/identity.ts';
+import { findFlatError, loadIdentity } from '../../base/identity/identity.ts';
 import { say } from '../../base/lang.ts';
 import { money } from '../../base/money.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
@@ -21,9 +21,9 @@ const {
   final = false,
 } = defineProps<{
   community: string;
-  /** The path of the table. */
+  /** The API path of the table of shares. */
   source: `polls/${string}/shares` | `communities/${string}/board/${string}/shares`;
-  /** Whether it splits what the work finally cost. */
+  /** Whether the shares are of the final cost rather than the estimate. */
   final?: boolean;
 }>();
 const unit = ref(loadIdentity(community).unit);
@@ -32,16 +32,16 @@ const isOutside = ref(false);
 const { problem, wrong, send } = useForm();
 const answer = useTemplateRef<HTMLElement>('answer');
 
-/** An answer must not stand under another flat's number. */
-function forget(): void {
+/** Clears the result, so that it is never shown under a different flat's number. */
+function clearResult(): void {
   found.value = undefined;
   isOutside.value = false;
 }
-watch(unit, forget, { deep: true });
+watch(unit, clearResult, { deep: true });
 
 const find = (): Promise<unknown> =>
   send(async () => {
-    forget();
+    clearResult();
     const { building, stair, room: number } = unit.value;
     try {
       found.value = await fetchJson(
@@ -52,7 +52,8 @@ const find = (): Promise<unknown> =>
       if (refused.code !== 'outside_extent') throw refused;
       isOutside.value = true;
     }
-    // On a phone the answer begins below the screen.
+
+    // On a phone, the result would otherwise be off screen.
     await nextTick();
     answer.value?.scrollIntoView({ block: 'center' });
   });
@@ -81,7 +82,7 @@ const T = {
 <template>
   <form class="card" aria-labelledby="shares" @submit.prevent="find">
     <h2 id="shares">{{ say(final ? T.finalTitle : T.title) }}</h2>
-    <FlatField v-model="unit" :community="community" :wrong="findFlatComplaint(wrong, '')" />
+    <FlatField v-model="unit" :community="community" :wrong="findFlatError(wrong, '')" />
     <FormProblem :problem="problem" />
     <button class="button">{{ say(T.find) }}</button>
     <div ref="answer" role="status">

@@ -16,7 +16,7 @@ export const W = {
     '通过：参加表决的业主中，人数四分之三以上、面积四分之三以上都同意。《民法典》第二百七十八条',
     'Passed if at least three quarters of those that take part agree, by people and by area. Civil Code, article 278',
   ),
-  oneOf: said('只选一个方案，也可以选“都不同意”或“弃权”。', 'You choose one offer, or none of them, or you abstain.'),
+  oneOf: said('只选一个方案，也可以选“都不同意”或“弃权”。', 'Choose one offer, reject them all, or abstain.'),
   annexes: said('会议的附件', 'Meeting attachments'),
   fullText: said('看全文', 'The full text'),
   candidates: said('看候选人', 'See the candidates'),
@@ -46,7 +46,7 @@ export const participationWithin = (extent: Said): Said =>
 export const seatsSaid = (seats: number): Said => said(`应选 ${seats} 人`, `${seats} seats`);
 export const alternatesSaid = (alternates: number): Said => said(`候补最多 ${alternates} 人`, `alternates: ${alternates} at most`);
 export const upToSeats = (seats: number): Said =>
-  said(`在选票上最多选 ${seats} 人，可以少选；一个也不选，就是空白票。`, `On the ballot you choose ${seats} at most. You may choose fewer, or cast a blank ballot.`);
+  said(`在选票上最多选 ${seats} 人，可以少选；一个也不选，就是空白票。`, `Choose up to ${seats}, or cast a blank ballot.`);
 
 /** The matters of 民法典 278, in the words of the law, shortened. */
 export const SUBJECTS: Readonly<Record<string, Said>> = {
@@ -113,16 +113,16 @@ export const VALUES: Readonly<Record<string, Said>> = {
   sum_of_ratios: said('两个比例相加', 'by the sum of both ratios'),
   revote: said('相同的人再选一次', 'a run-off between tied candidates'),
   lot: said('公开抽签', 'by a public lot'),
-  not_participating: said('不算参加', 'do not take part'),
+  not_participating: said('不算参加', 'do not count towards turnout'),
   follows_majority: said('按议事规则随多数', 'follow the majority by the rules of procedure'),
-  participates: said('算参加，但不算赞成', 'take part, but are not in favour'),
-  does_not_participate: said('不算参加', 'do not take part'),
+  participates: said('算参加，但不算赞成', 'count towards turnout only'),
+  does_not_participate: said('不算参加', 'do not count towards turnout'),
   identical_sets: said('同一业主合并算一人；部分相同的逐一核对', 'identical owners are one person; partial overlaps are reviewed one by one'),
   electronic_and_paper: said('电子、纸质都可以', 'electronic and paper'),
   official_only: said('电子投票只在官方平台', 'electronic votes only on the official platform'),
   first_valid: said('先投的有效票算', 'the first valid ballot counts'),
   paper: said('纸质选票算', 'the paper ballot counts'),
-  no: said('不可以，投出后不能改', 'no: a cast ballot stands'),
+  no: said('不可以，投出后不能改', 'not allowed'),
   once: said('可以一次', 'once'),
   until_close: said('截止前可以，算最后一次', 'until the end; the last one counts'),
   property_staff: said('物业公司人员', 'staff of the property company'),

@@ -1,8 +1,8 @@
 <script setup lang="ts">
-/** 自荐: an owner puts themselves forward, agrees to a recommendation, or comes back to a nomination. */
+/** Self-nomination (自荐), where an owner stands as a candidate, accepts a recommendation or reopens a nomination. */
 import { computed, reactive, ref } from 'vue';
 import { keepDraft } from '../../base/draft.ts';
-import { PHONE_WAYS } from '../../base/identity/identity.ts';
+import { PHONE_FALLBACKS } from '../../base/identity/identity.ts';
 import OwnerGate from '../../base/identity/OwnerGate.vue';
 import { useSession } from '../../base/identity/session.ts';
 import { say } from '../../base/lang.ts';
@@ -19,27 +19,29 @@ import { W } from './words.ts';
 const { poll, more } = defineProps<{ poll: Poll; more: string }>();
 const kept = useKept('nominate', more);
 const session = useSession(poll.community);
-/** What the visitor has asked for. Being remembered is enough to look. */
-const wish = reactive({ toLook: false, toAct: false, toSkipCode: false });
-keepDraft('nomination.wish', wish);
+/** The user's intent. Viewing a nomination needs only a remembered sign-in. */
+const intent = reactive({ toLook: false, toAct: false, toSkipCode: false });
+keepDraft('nomination.wish', intent);
 
 const sentNumber = ref<string>();
 const isOpen = computed<boolean>(() => takesNominations(poll));
 /** An owner who is signed in first sees whether they are already nominated. */
-const showsForm = computed<boolean>(() => isOpen.value && (wish.toSkipCode || (!hasSms() && !session.owner)));
-const needsCode = computed<boolean>(() => hasSms() && wish.toAct);
-const showsGate = computed<boolean>(() => session.owner !== undefined || needsCode.value || (hasSms() && wish.toLook));
+const showsForm = computed<boolean>(() => isOpen.value && (intent.toSkipCode || (!hasSms() && !session.owner)));
+const needsCode = computed<boolean>(() => hasSms() && intent.toAct);
+const showsGate = computed<boolean>(
+  () => session.owner !== undefined || needsCode.value || (hasSms() && intent.toLook),
+);
 const isAskingForCode = computed<boolean>(() => !session.owner || (needsCode.value && !session.owner.hasCode));
 
 function act(): void {
-  // A recommendation's link proves nothing: the staff have seen it.
+  // A recommendation's link does not prove identity, because staff have seen it.
   kept.value = undefined;
-  wish.toAct = true;
-  wish.toSkipCode = !hasSms();
+  intent.toAct = true;
+  intent.toSkipCode = !hasSms();
 }
 
 function showSentForm(receipt: Kept): void {
-  Object.assign(wish, { toLook: false, toAct: false, toSkipCode: false });
+  Object.assign(intent, { toLook: false, toAct: false, toSkipCode: false });
   sentNumber.value = receipt.number;
   kept.value = receipt;
   scrollTo(0, 0);
@@ -66,20 +68,20 @@ function closeReceipt(): void {
   <template v-else>
     <SavedReceipts :scope="poll.id" @found="kept = $event" />
     <template v-if="showsForm">
-      <button v-if="hasSms()" type="button" class="quiet" @click="wish.toSkipCode = false">{{
+      <button v-if="hasSms()" type="button" class="quiet" @click="intent.toSkipCode = false">{{
         say(W.withCode)
       }}</button>
       <SendForm :poll="poll" @sent="showSentForm" />
     </template>
     <template v-else-if="showsGate">
-      <button v-if="isOpen && isAskingForCode" type="button" class="quiet" @click="wish.toSkipCode = true">{{
+      <button v-if="isOpen && isAskingForCode" type="button" class="quiet" @click="intent.toSkipCode = true">{{
         say(W.withoutCode)
       }}</button>
       <OwnerGate
         v-slot="{ pass, name, hasCode, leave }"
         :community="poll.community"
         :needs="needsCode ? 'code' : 'remembered'"
-        :ways="PHONE_WAYS"
+        :ways="PHONE_FALLBACKS"
         :advice="W.noCode"
       >
         <NomineePart
@@ -96,12 +98,12 @@ function closeReceipt(): void {
     </template>
     <template v-else>
       <p class="card">{{ say(isOpen ? W.intro : W.closed) }}</p>
-      <button v-if="isOpen" type="button" class="button" @click="wish.toSkipCode = true">{{
+      <button v-if="isOpen" type="button" class="button" @click="intent.toSkipCode = true">{{
         say(W.withoutCode)
       }}</button>
       <FindKept @found="kept = $event" />
       <div v-if="hasSms()" class="foot">
-        <button type="button" class="button main" @click="wish.toLook = true">{{
+        <button type="button" class="button main" @click="intent.toLook = true">{{
           say(isOpen ? W.begin : W.mine)
         }}</button>
       </div>

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 /**
- * One person's nomination in a poll, or the form for it. An owner's pass opens it, or a link with its number and
- * secret.
+ * Shows a person's nomination or the form to create one. It needs an owner token, or a link with a number and secret.
  */
 import { Check } from 'lucide';
 import { computed, reactive, ref, watch } from 'vue';
@@ -28,16 +27,21 @@ import { handInAs, W } from './words.ts';
 const { poll, secret, number, name, mayAct, isJustSent } = defineProps<{
   poll: Poll;
   secret: string;
-  /** Of a link. Without it, `secret` is an owner's pass. */
+  /** The nomination's number, from a link. If omitted, `secret` is an owner token. */
   number?: string;
-  /** Of the owner who is signed in. */
+  /** The signed-in owner's name. */
   name?: string;
-  /** False for an owner who is only remembered. */
+  /** False if the owner is remembered but has not entered a code. */
   mayAct: boolean;
   /** Whether the form was sent a moment ago, so that the photo comes next. */
   isJustSent?: boolean;
 }>();
-const emit = defineEmits<{ /** The owner has to enter a code first. */ act: []; expired: []; leave: [] }>();
+const emit = defineEmits<{
+  /** The owner has to enter a code first. */
+  act: [];
+  expired: [];
+  leave: [];
+}>();
 
 const headers = { 'Yepiao-Secret': secret };
 const ownRoute = `polls/${encodeURIComponent(poll.id)}/nominations/own` as const;
@@ -49,10 +53,11 @@ const asked = ask(async () => ({
 const own = computed(() => asked.value?.own);
 
 const answers = newAnswers();
-const forget = keepDraft(`nomination.${name ?? ''}`, answers);
+const clearDraft = keepDraft(`nomination.${name ?? ''}`, answers);
 const progress = reactive({ needsPhoto: false });
 keepDraft(`nomination.photo.${name ?? number ?? ''}`, progress);
 progress.needsPhoto ||= isJustSent;
+
 const isNew = ref(false);
 const standsAgain = ref(false);
 const { sending, problem, wrong, send } = useForm('form/');
@@ -64,21 +69,26 @@ watch(
 const isRecommended = computed(() => own.value?.standing === 'awaits_consent');
 const takesForm = computed(() => isRecommended.value || (takesNominations(poll) && (!own.value || standsAgain.value)));
 
-const handIn = (): Promise<void> =>
+const submitForm = (): Promise<void> =>
   send(async () => {
     await fetchJson(ownRoute, { body: toForm(answers), headers }).catch((reason: unknown) => {
-      // The first answer was lost on its way.
+      // A duplicate means that an earlier attempt succeeded but its response was lost.
       if (!(reason instanceof Refused && reason.code === 'nominated_already')) throw reason;
     });
-    forget();
+
+    clearDraft();
     await asked.again();
-    [progress.needsPhoto, isNew.value, standsAgain.value] = [!own.value?.form?.photo, true, false];
+
+    progress.needsPhoto = !own.value?.form?.photo;
+    isNew.value = true;
+    standsAgain.value = false;
     scrollTo(0, 0);
   });
 
 async function finish(): Promise<void> {
   await asked.again();
-  [progress.needsPhoto, isNew.value] = [false, true];
+  progress.needsPhoto = false;
+  isNew.value = true;
   scrollTo(0, 0);
   document.querySelector<HTMLElement>('main h1')?.focus();
 }
@@ -97,7 +107,7 @@ async function reload(): Promise<void> {
   <AskedPart :asked="asked">
     <template v-if="takesForm">
       <p v-if="isRecommended" class="panel">{{ say(W.recommended) }}</p>
-      <form v-if="name && mayAct" class="task" @submit.prevent="handIn">
+      <form v-if="name && mayAct" class="task" @submit.prevent="submitForm">
         <h2>{{ say(W.form) }}</h2>
         <FormFields :answers="answers" :wrong="wrong" />
         <PrivacyNote />

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A nomination as its nominee sees it: photo, change, withdraw. */
+/** The nominee's view of a nomination, where they can add a photo, edit the form or withdraw. */
 import { computed, ref, shallowRef } from 'vue';
 import { said } from '../../audit/said.ts';
 import { fetchJson } from '../../base/api.ts';
@@ -25,9 +25,9 @@ import { REASONS, W } from './words.ts';
 
 const { own, secret, poll, reload } = defineProps<{
   own: Schema<'OwnNomination'>;
-  /** The nomination's secret, or its nominee's pass. */
+  /** The nomination's secret or the nominee's owner token. */
   secret: string;
-  /** False for an owner who is only remembered. */
+  /** False if the owner is remembered but has not entered a code. */
   mayAct: boolean;
   /** Whether `secret` is the nomination's own, and so belongs on a receipt. */
   hasReceipt: boolean;
@@ -35,6 +35,7 @@ const { own, secret, poll, reload } = defineProps<{
   reload: () => Promise<void>;
 }>();
 defineEmits<{ act: [] }>();
+
 const CONTEST_REMOVAL = said(
   '如果不对，请再提交一次报名表，会重新审查。',
   'If this is wrong, submit your form again to have it reviewed.',
@@ -43,19 +44,19 @@ const headers = { 'Yepiao-Secret': secret };
 const route = `nominations/${encodeURIComponent(own.number)}` as const;
 
 const { sending, problem, wrong, send } = useForm('form/');
-/** The form while it is being changed. */
+/** The form's answers while it is being edited. */
 const answers = shallowRef<Answers>();
-const sure = ref(false);
+const isConfirming = ref(false);
 const progress = computed<Progress>(() => describeProgress(own, poll));
 const isEditable = computed(() => takesNominations(poll) || poll.state === 'candidates_published');
 /** A nomination can be withdrawn until the count, and an unchecked form at any time. */
-const open = computed(
+const canWithdraw = computed(
   () =>
     (own.is_unchecked_form || (reached(poll, 'roll_published') && !reached(poll, 'counted'))) &&
     ['in_review', 'accepted', 'rejected'].includes(own.standing),
 );
 
-/** Also after a refusal: the version may be stale, or the pass may have ended. */
+/** Reloads even after an error, because the version may be stale or the token may have expired. */
 const sendAndReload = (attempt: () => Promise<void>): Promise<void> =>
   send(async () => {
     try {
@@ -64,6 +65,7 @@ const sendAndReload = (attempt: () => Promise<void>): Promise<void> =>
       await reload();
     }
   });
+
 const change = (): Promise<void> =>
   sendAndReload(async () => {
     if (!answers.value) return;
@@ -75,10 +77,11 @@ const change = (): Promise<void> =>
     answers.value = undefined;
     window.scrollTo(0, 0);
   });
+
 const withdraw = (): Promise<void> =>
   sendAndReload(async () => {
     await fetchJson(`${route}/withdraw`, { method: 'POST', headers });
-    sure.value = false;
+    isConfirming.value = false;
   });
 </script>
 
@@ -112,9 +115,11 @@ const withdraw = (): Promise<void> =>
   />
   <HelperPart v-if="progress.showsContact" :poll="poll" />
 
-  <p v-if="open && !mayAct && !hasSms()" class="card">{{ say(W.manageByReceipt) }}</p>
-  <button v-else-if="open && !mayAct" type="button" class="button" @click="$emit('act')">{{ say(W.manage) }}</button>
-  <template v-else-if="open">
+  <p v-if="canWithdraw && !mayAct && !hasSms()" class="card">{{ say(W.manageByReceipt) }}</p>
+  <button v-else-if="canWithdraw && !mayAct" type="button" class="button" @click="$emit('act')">{{
+    say(W.manage)
+  }}</button>
+  <template v-else-if="canWithdraw">
     <section v-if="isEditable" class="card" aria-labelledby="photo">
       <h2 id="photo">{{ say(W.photo) }}</h2>
       <PhotoPart :kept="{ number: own.number, secret }" :is-there="Boolean(own.form?.photo)" @added="reload" />
@@ -134,7 +139,9 @@ const withdraw = (): Promise<void> =>
       <button v-else-if="isEditable" type="button" class="button" @click="answers = newAnswers(own.form)">{{
         say(W.edit)
       }}</button>
-      <button v-if="!sure" type="button" class="quiet" @click="sure = true">{{ say(W.withdraw) }}</button>
+      <button v-if="!isConfirming" type="button" class="quiet" @click="isConfirming = true">{{
+        say(W.withdraw)
+      }}</button>
       <button v-else type="button" class="button danger" :disabled="sending" @click="withdraw">{{
         say(W.withdrawSure)
       }}</button>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Takes the nominee's photo and shows it. The service shows it to nobody before the review. */
+/** Uploads the nominee's photo and previews it locally. The server does not publish it before the review. */
 import { onBeforeUnmount, ref } from 'vue';
 import { fetchJson } from '../../base/api.ts';
 import { useForm } from '../../base/form.ts';
@@ -13,27 +13,28 @@ import { W } from './words.ts';
 const { kept } = defineProps<{ kept: Kept; isThere: boolean }>();
 const emit = defineEmits<{ added: [] }>();
 const { sending, problem, send } = useForm();
-const taken = ref('');
+const previewUrl = ref('');
 
 const add = (file: File): Promise<void> =>
   send(async () => {
-    const ready = await prepared(file);
+    const resized = await prepared(file);
     await fetchJson(`nominations/${encodeURIComponent(kept.number)}/photo`, {
-      file: ready,
+      file: resized,
       headers: withSecret(kept),
       patience: 120_000,
     });
-    URL.revokeObjectURL(taken.value);
-    taken.value = URL.createObjectURL(ready);
+
+    URL.revokeObjectURL(previewUrl.value);
+    previewUrl.value = URL.createObjectURL(resized);
     emit('added');
   });
-onBeforeUnmount(() => URL.revokeObjectURL(taken.value));
+onBeforeUnmount(() => URL.revokeObjectURL(previewUrl.value));
 </script>
 
 <template>
   <p v-if="isThere" class="is-good" role="status"><b>✓ {{ say(W.photoThere) }}</b></p>
   <p v-else>{{ say(W.photoHint) }}</p>
-  <img v-if="taken" :src="taken" :alt="say(W.photo)" class="taken" />
+  <img v-if="previewUrl" :src="previewUrl" :alt="say(W.photo)" class="taken" />
   <PhotoPick camera="user" :busy="sending" @picked="add" />
   <FormProblem :problem="problem" />
 </template>

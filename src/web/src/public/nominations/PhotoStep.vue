@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The last step of a nomination. It comes before the receipt, because whoever has read "received" stops. */
+/** The final step of a nomination. It comes before the receipt, because users stop once they read "received". */
 import { onMounted, ref, useTemplateRef } from 'vue';
 import { say } from '../../base/lang.ts';
 import type { Kept } from '../parts/kept.ts';
@@ -8,17 +8,17 @@ import { W } from './words.ts';
 
 defineProps<{ kept: Kept }>();
 defineEmits<{ finished: [] }>();
-const isThere = ref(false);
+const hasPhoto = ref(false);
 const heading = useTemplateRef<HTMLElement>('heading');
 onMounted(() => heading.value?.focus());
 </script>
 
 <template>
   <h2 ref="heading" tabindex="-1">{{ say(W.lastStep) }}</h2>
-  <div class="card"><PhotoPart :kept="kept" :is-there="isThere" @added="isThere = true" /></div>
+  <div class="card"><PhotoPart :kept="kept" :is-there="hasPhoto" @added="hasPhoto = true" /></div>
   <div class="foot">
-    <button type="button" class="button" :class="{ main: isThere }" @click="$emit('finished')">{{
-      say(isThere ? W.finish : W.photoLater)
+    <button type="button" class="button" :class="{ main: hasPhoto }" @click="$emit('finished')">{{
+      say(hasPhoto ? W.finish : W.photoLater)
     }}</button>
   </div>
 </template>

@@ -6,7 +6,7 @@ import { fetchJson } from '../../base/api.ts';
 import { keepDraft } from '../../base/draft.ts';
 import { useForm } from '../../base/form.ts';
 import FlatField from '../../base/identity/FlatField.vue';
-import { findFlatComplaint, loadIdentity } from '../../base/identity/identity.ts';
+import { findFlatError, loadIdentity } from '../../base/identity/identity.ts';
 import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import PrivacyNote from '../../base/parts/PrivacyNote.vue';
@@ -55,7 +55,7 @@ async function submit(): Promise<void> {
   <form class="task" @submit.prevent="send(submit)">
     <h2>{{ say(W.form) }}</h2>
     <p class="card">{{ say(W.introWithoutCode) }}</p>
-    <FlatField v-model="fields.unit" :community="poll.community" :wrong="findFlatComplaint(wrong)" />
+    <FlatField v-model="fields.unit" :community="poll.community" :wrong="findFlatError(wrong)" />
     <TextField
       v-model="fields.name"
       :label="say(T.name)"

@@ -1,4 +1,4 @@
-/** Tells nominees how far their form has come, and what they have to do next. */
+/** Tells nominees the status of their form and what to do next. */
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 import { deadline, short } from '../../base/figures.ts';

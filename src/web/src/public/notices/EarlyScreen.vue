@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The page of a poll that is not public yet: the notices that it has already, else that there is no such poll. */
+/** The page for a poll that is not public yet. It lists any published notices, and otherwise shows "not found". */
 import { said } from '../../audit/said.ts';
 import { fetchJson } from '../../base/api.ts';
 import { ask, orNone } from '../../base/asked.ts';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Says in whose name a statement is sent, and lets that be changed. */
+/** Shows who is sending a statement, and lets the user change the sender. */
 import { nextTick, useTemplateRef } from 'vue';
 import { said } from '../../audit/said.ts';
 import { room } from '../../base/figures.ts';
@@ -9,7 +9,7 @@ import type { Sender } from './sender.ts';
 const { sender } = defineProps<{ sender: Sender }>();
 const heading = useTemplateRef<HTMLElement>('heading');
 
-/** The pressed button goes away, so the focus moves to what has taken its place. */
+/** Changes the sender and moves the focus, because the pressed button disappears. */
 async function choose(id?: string): Promise<void> {
   sender.choose(id);
   await nextTick();
@@ -24,7 +24,7 @@ const T = {
   notMe: said('不是我，另外填', 'Not me: enter other details'),
   typed: said(
     '业主填名册上的姓名和手机号，以后在“我家”里能看原话、补充。',
-    'If your name and number match the roll, you can read and add to this under “My home”.',
+    'If your name and number match the roll, you can read and add to this in My Home.',
   ),
 };
 </script>

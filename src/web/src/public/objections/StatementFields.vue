@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What somebody writes in an objection or an issue: the text, and who they are. */
+/** The text and contact fields of an objection or issue. */
 import type { Said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
@@ -11,16 +11,17 @@ type Words = Readonly<Record<keyof Statement, Said> & Partial<Record<`${keyof St
 const { words, sender } = defineProps<{
   words: Words;
   wrong: Readonly<Record<string, string>>;
-  /** Present where people write about themselves. The browser may then fill in name and phone. */
+  /** Set when users enter their own details, which enables autofill for the name and phone number. */
   sender?: Sender;
 }>();
 const isOwn = sender !== undefined;
 const fields = defineModel<Statement>({ required: true });
-// What is still to be typed comes first, where a phone shows it.
+// Put the empty fields first, so that they are visible on a phone.
 const parts = isOwn && fields.value.name ? ['contact', 'who'] : ['who', 'contact'];
+
 function hint(field: keyof Statement): string {
-  const own = words[`${field}Hint`];
-  return own ? say(own) : '';
+  const text = words[`${field}Hint`];
+  return text ? say(text) : '';
 }
 </script>
 

@@ -1,6 +1,6 @@
 /**
- * The flat that somebody found on a list, on its way into the form of an objection. It stands behind `#`, so the
- * service does not see it.
+ * Passes a flat from a published list to the objection form. It travels in the URL fragment, so the server never sees
+ * it.
  */
 import { linkTo } from '../place.ts';
 

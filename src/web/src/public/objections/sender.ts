@@ -1,4 +1,4 @@
-/** Who sends an issue or an objection: the owner who is signed in, or else whoever types their details. */
+/** The sender of an issue or objection: either the signed-in owner or someone who enters their details. */
 import { computed, reactive, ref } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { room } from '../../base/figures.ts';
@@ -10,13 +10,13 @@ import { emptyStatement, readStatement, type Statement } from './statement.ts';
 
 export interface Sender {
   readonly owner: SignedInOwner | undefined;
-  /** Whether name, flat and contact have to be typed. Neither this nor `owner` holds while the cookie is being read. */
+  /** Whether the user must enter a name, flat and contact. False while the cookie is being read. */
   readonly isTyping: boolean;
-  /** Those in whose name it can be sent without typing. */
+  /** The owners who can be selected as the sender. */
   readonly choices: readonly SignedInOwner[];
-  /** Without an id, the details are typed. */
+  /** Selects an owner. Omit the ID to enter the details manually. */
   choose(this: void, id?: string): void;
-  /** Runs the request with the statement's part of the body, and with the owner's pass if there is one. */
+  /** Calls `request` with the statement's fields and, if an owner is signed in, their token. */
   send<T>(
     this: void,
     statement: Statement,
@@ -56,18 +56,16 @@ export function beginStatement(community: string): Statement {
 
 export const sendAs = (name: string): Said => said(`以${name}的名义提交`, `Send as ${name}`);
 
-/** What the sender is told about the answer, once the statement is received. */
+/** Tells the sender how they will receive the answer. */
 export function describeWhatFollows(subject: 'issue' | 'objection', { owner }: Sender, { contact }: Statement): Said {
   const hasMobile = owner !== undefined || readMobile(contact) !== undefined;
   const sms =
     hasMobile && isToldBySms(subject)
       ? said('有了答复，会发短信告诉您。', 'You will get an SMS when there is an answer.')
       : said('答复不会另外通知，请过几天再来看。', 'You will not be notified, so check back in a few days.');
+
   const where = owner
-    ? said(
-        '原话和答复都在“我家”里，不用记编号。',
-        'Your words and the answer are under “My home”; you need not note the number.',
-      )
+    ? said('原话和答复都在“我家”里，不用记编号。', 'You will find your message and the answer in My Home.')
     : subject === 'issue'
       ? said(
           '答复公开在小区主页的“议事”里，按这个编号找。',
@@ -77,5 +75,6 @@ export function describeWhatFollows(subject: 'issue' | 'objection', { owner }: S
           '答复公开在“异议与答复”里，按这个编号找。',
           'The answer is published under “Objections and answers”, with this number.',
         );
+
   return said(sms.zh + where.zh, `${sms.en} ${where.en}`);
 }

@@ -1,4 +1,4 @@
-/** What somebody writes in an objection or an issue. None of it is published. */
+/** The text and contact details of an objection or issue. None of this is published. */
 import { said } from '../../audit/said.ts';
 import { Refused } from '../../base/api.ts';
 import { say } from '../../base/lang.ts';
@@ -16,7 +16,7 @@ export const emptyStatement = (): Statement => ({ text: '', name: '', room: '', 
 
 const WRONG_PHONE = said('号码的位数不对，请核对：手机号是 11 位', 'A mobile number has 11 digits');
 
-/** The statement as it is sent. It throws what a form shows at the field. */
+/** Validates and trims a statement. Throws a field error if the phone number is mistyped. */
 export function readStatement({ text, name, room, contact }: Statement): Statement {
   if (isMistypedPhone(contact))
     throw new Refused('fields', say(W.fix), 422, 0, '', [{ pointer: '/contact', detail: say(WRONG_PHONE) }]);

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The digest of a document, folded away: few readers compare it with the posted notice. */
+/** Shows a document's digest in a collapsed section, since few users compare it with the posted notice. */
 import { Hash } from 'lucide';
 import { said, type Said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What a check on this device found, step by step. */
+/** Lists the result of each verification step that ran on this device. */
 import { Check, X } from 'lucide';
 import type { Said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Lines that lead to parts of the page. */
+/** Links to the sections of a poll's public page. */
 import {
   CalendarDays,
   ChartNoAxesColumn,
@@ -54,21 +54,22 @@ const ICONS: Readonly<Record<Part, IconNode>> = {
   files: Download,
 };
 
-function amountOf(part: Part): Said | undefined {
+function describeCount(part: Part): Said | undefined {
   if (part === 'items') return said(`${poll.items.length} 项`, `${poll.items.length}`);
   const candidates =
     poll.items.flatMap((item) => (item.type === 'committee' ? item.candidates : [])).length - poll.struck.length;
   return part === 'candidates' && candidates > 0 ? people(candidates) : undefined;
 }
-const lineOf = (part: Part): { name: Said; amount: Said | undefined } => ({
+
+const describeLink = (part: Part): { name: Said; amount: Said | undefined } => ({
   name: part === 'result' ? W.allFigures : namePart(part, poll.paper_only),
-  amount: amountOf(part),
+  amount: describeCount(part),
 });
 </script>
 
 <template>
   <a
-    v-for="{ part, name, amount } in parts.map((part) => ({ part, ...lineOf(part) }))"
+    v-for="{ part, name, amount } in parts.map((part) => ({ part, ...describeLink(part) }))"
     :key="part"
     class="go"
     :href="linkTo(part)"

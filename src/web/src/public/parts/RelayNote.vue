@@ -1,21 +1,25 @@
 <script setup lang="ts">
-/** Explains the mark 代录: who entered a poll or a notice, and in whose name. */
+/** Explains who entered a poll or notice on behalf of another organisation (代录). */
 import { said, type Said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import { ENTERERS, type Enterer } from '../../base/relay.ts';
 
-defineProps<{ by: Enterer /** A poll's convener. A notice names its body in its signature. */; convener?: Said }>();
+defineProps<{
+  by: Enterer;
+  /** The poll's convener. Omitted for notices, whose signature names the issuer. */
+  convener?: Said;
+}>();
 
 const T = {
   poll: (role: Said, body: Said): Said =>
     said(
       `这次表决是${role.zh}以${body.zh}的名义录入的（代录）。`,
-      `This vote was entered by ${role.en} in the name of ${body.en.toLowerCase()}.`,
+      `This vote was entered by ${role.en} on behalf of ${body.en.toLowerCase()}.`,
     ),
   notice: (role: Said): Said =>
     said(
       `这份公告是${role.zh}以落款单位的名义录入的（代录）。`,
-      `This notice was entered by ${role.en} in the name of the body that signs it.`,
+      `This notice was entered by ${role.en} on behalf of its issuer.`,
     ),
   staff: said(
     '小区工作人员指本小区的业委会、筹备组等，不是物业。',

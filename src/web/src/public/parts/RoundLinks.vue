@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Leads from a poll to its run-off or its repeat, and from a run-off back to the first round. */
+/** Links from a poll to its run-off or repeat vote, and from a run-off back to the first round. */
 import { ChevronRight, Repeat } from 'lucide';
 import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';

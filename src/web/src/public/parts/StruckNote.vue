@@ -6,9 +6,9 @@ import { struckSaid, type Struck } from '../../base/struck.ts';
 
 defineProps<{ struck: readonly Struck[] }>();
 const HEADING = said('候选人有变动', 'Candidate changes');
-const MEANS = said(
+const EXPLANATION = said(
   '选票上仍有他们的名字，投给他们的票照常计数；席位由得票在后的候选人依次递补。',
-  'Their names stay on the ballot and votes for them are counted; the next by votes get the seats.',
+  'Their names stay on the ballot and their votes are counted, but the seats go to the runners-up.',
 );
 </script>
 
@@ -20,6 +20,6 @@ const MEANS = said(
         ><b lang="zh-CN">{{ own.name }}</b>{{ say(said('：', ': ')) }}{{ say(struckSaid(own)) }}</li
       >
     </ul>
-    <p>{{ say(MEANS) }}</p>
+    <p>{{ say(EXPLANATION) }}</p>
   </section>
 </template>

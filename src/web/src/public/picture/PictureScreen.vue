@@ -1,7 +1,6 @@
 <script setup lang="ts">
 /**
- * The result as a picture to pass on, with a QR code that leads to this page. It is shown, because WeChat's browser
- * saves no files.
+ * A shareable picture of the result, with a QR code for this page. It is shown inline because WeChat cannot save files.
  */
 import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
@@ -31,14 +30,14 @@ const W = {
   elected: said('当选：', 'Elected: '),
 } satisfies Record<string, Said>;
 
-/** Names in a line: few enough that it never breaks within one. */
-const ABREAST = 4;
+/** Small enough that a line never has to wrap in the middle of a name. */
+const MAX_NAMES_PER_LINE = 4;
 
 function linesOf({ title, word, tone, elected }: ItemSummary): Line[] {
   const names = elected.map(({ name }) => name);
-  const abreast = Math.ceil(names.length / Math.ceil(names.length / ABREAST));
+  const namesPerLine = Math.ceil(names.length / Math.ceil(names.length / MAX_NAMES_PER_LINE));
   const rows = names.flatMap((_, index) =>
-    index % abreast === 0 ? [names.slice(index, index + abreast).join('、')] : [],
+    index % namesPerLine === 0 ? [names.slice(index, index + namesPerLine).join('、')] : [],
   );
   return [
     { name: title, value: say(word), isGood: tone === 'good' },
@@ -58,7 +57,7 @@ const lines = computed((): [string, ...Line[]] => {
   ];
 });
 const picture = computed(() => pictureOf(lines.value, location.origin + location.pathname, say(W.scan)));
-const words = computed(() =>
+const altText = computed(() =>
   lines.value.map((line) => (typeof line === 'string' ? line : `${line.name} ${line.value}`)).join(' '),
 );
 </script>
@@ -67,7 +66,7 @@ const words = computed(() =>
   <AskedPart :asked="asked">
     <template v-if="picture">
       <p>{{ say(W.hold) }}</p>
-      <img class="kept" :src="picture" :alt="words" />
+      <img class="kept" :src="picture" :alt="altText" />
       <div class="foot"><a class="button main" :href="picture" download="result.png">{{ say(W.save) }}</a></div>
     </template>
     <p v-else class="card">{{ say(W.notDrawn) }}</p>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Asks for a new slip or a paper ballot, or leads an owner who is away to the ways that remain. */
+/** Requests a new slip or a paper ballot, and links to the options for owners who are away. */
 import { ChevronRight, MapPin } from 'lucide';
 import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
@@ -8,7 +8,7 @@ import RequestForm from '../../base/requests/RequestForm.vue';
 import type { Poll } from '../poll.ts';
 
 defineProps<{ poll: Poll }>();
-const AWAY = said('人在外地：邮寄或委托', 'I am away: post or a proxy');
+const AWAY = said('人在外地：邮寄或委托', 'Away? Vote by post or proxy');
 </script>
 
 <template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Which offer was chosen, if any: each answer with both majorities drawn, in the order of the ballot. */
+/** Shows the result of a choice between offers in ballot order, with bars for people and area. */
 import { Check } from 'lucide';
 import { computed } from 'vue';
 import type { Said } from '../../audit/said.ts';

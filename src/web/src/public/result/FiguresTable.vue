@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** All figures of an item, as the certificate has them. */
+/** A table of all the certified figures for an item. */
 import { computed } from 'vue';
 import { said } from '../../audit/said.ts';
 import { area, count, percent } from '../../base/figures.ts';
@@ -12,7 +12,8 @@ const { item } = defineProps<{ item: Decided }>();
 const HEADINGS = [W.people, W.peopleShare, W.area, W.areaShare];
 
 const rows = computed(() => {
-  const [{ total, blank, invalid }, { took_part: tookPart }] = [item.turnout.both, item.readings.by_rule];
+  const { total, blank, invalid } = item.turnout.both;
+  const { took_part: tookPart } = item.readings.by_rule;
   const answers =
     item.type === 'committee'
       ? rankCandidates(item, []).map(({ name, votes }) => ({ name: said(name, name), votes }))

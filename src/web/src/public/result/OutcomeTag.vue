@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What became of an item, in a word. */
+/** A short label for an item's outcome. */
 import { Check, Minus } from 'lucide';
 import { computed } from 'vue';
 import { say } from '../../base/lang.ts';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * A result for the desk and the public page: the verdict, the items drawn, and folded away the sentences of the law,
- * all figures and the codes. The figures are read out of the signed certificate, whose signature is checked here.
+ * Shows a result in the staff console and on the public page: the verdict, charts, and collapsed sections for the legal
+ * wording, full figures and checksums. It also verifies the figures against the signed certificate.
  */
 import { Scale, ShieldCheck, Table2 } from 'lucide';
 import { computed } from 'vue';
@@ -25,7 +25,12 @@ import VerdictCard from './VerdictCard.vue';
 import { W } from './words.ts';
 
 const { result, poll, lot } = defineProps<{ result: Result; poll: ResultPoll; lot: Schema<'TieLot'> | null }>();
-defineSlots<{ /** Below the verdict. */ urgent?(): unknown /** Below the items. */; default?(): unknown }>();
+defineSlots<{
+  /** Shown below the verdict. */
+  urgent?(): unknown;
+  /** Shown below the items. */
+  default?(): unknown;
+}>();
 
 const items = computed(() => result.certified.items.map((item, index) => ({ item, number: index + 1 })));
 const elections = computed(() =>
@@ -37,7 +42,8 @@ const choices = computed(() =>
 const matters = computed(() =>
   items.value.flatMap(({ item, number }) => (item.type === 'matter' ? [{ item, number }] : [])),
 );
-/** A lot gives seats here only if it comes out the same on this device. */
+
+/** Returns the tie-breaking draw only if repeating it on this device gives the same result. */
 const lotOf = (item: Decided): Schema<'TieLot'> | null =>
   lot && item.type === 'committee' && lotHolds(lot, item) ? lot : null;
 const verdict = computed(() => verdictOf(result.certified.items.map((item) => outcomeOf(item, lotOf(item)))));
@@ -48,7 +54,7 @@ const signed = ask(() =>
     return false;
   }),
 );
-const WAYS = ['electronic', 'paper', 'assisted'] as const;
+const CHANNELS = ['electronic', 'paper', 'assisted'] as const;
 </script>
 
 <template>
@@ -90,7 +96,7 @@ const WAYS = ['electronic', 'paper', 'assisted'] as const;
         </template>
         <p class="soft small">{{ say(W.shares) }}</p>
         <h3>{{ say(W.channels) }}</h3>
-        <p v-for="way in WAYS" :key="way">
+        <p v-for="way in CHANNELS" :key="way">
           {{ say(W[way]) }} {{ say(people(result.certified.participation[way].people)) }} ·
           {{ say(area(result.certified.participation[way].area)) }}
         </p>

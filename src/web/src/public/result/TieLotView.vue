@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The lot that decides equal votes: announced before its number could be known, and drawn again on this device. */
+/** Shows a tie-breaking draw, which was announced before its seed was known, and repeats it on this device. */
 import type { Schema } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import LotPart from '../parts/LotPart.vue';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The result in one sentence, beside the participation that makes it valid. */
+/** Shows the result in one sentence, next to the turnout. */
 import { Check, TriangleAlert } from 'lucide';
 import type { Schema } from '../../base/asked.ts';
 import { area, people, shortPercent } from '../../base/figures.ts';
@@ -23,7 +23,7 @@ const SIDES = [
         ><AppIcon :icon="verdict.tone === 'good' ? Check : TriangleAlert" /></span
       >
       <div class="grow">
-        <!-- A line breaks between the clauses of the Chinese sentence, not between a number and its noun. -->
+        <!-- Wrap the Chinese sentence between clauses, never between a number and its noun. -->
         <h2 :aria-label="say(verdict.headline)"
           ><span v-for="clause in say(verdict.headline).match(/\P{P}+\p{P}*\s*/gu)" :key="clause">{{
             clause

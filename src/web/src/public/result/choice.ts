@@ -1,4 +1,4 @@
-/** The result of a choice among offers in words: what was needed, what became of each answer, and what follows. */
+/** Describes the result of a choice between offers: the majority required, each answer's outcome and the next step. */
 import { said, type Said } from '../../audit/said.ts';
 import { area, count } from '../../base/figures.ts';
 import { overHalf, threeQuarters } from './majority.ts';
@@ -37,11 +37,11 @@ export function findNeeded({ majority, readings }: Choice): { rule: Said; people
 export interface AnswerRow {
   readonly name: Said;
   readonly votes: Choice['options'][number]['both'];
-  /** The share that decides; abstentions have none. */
+  /** The required share of the vote. Unset for abstentions. */
   readonly mark: number | undefined;
   readonly isChosen: boolean;
   readonly goesOn: boolean;
-  /** Of an offer. */
+  /** The outcome label. Set only for offers. */
   readonly standing: Said | undefined;
 }
 
@@ -50,16 +50,17 @@ function standingOf({ majority, readings: { by_rule: reading } }: Choice, positi
   if (!approval || reading.verdict === 'too_few_took_part') return undefined;
   if (reading.winner === position) return T.chosen;
   if (reading.run_off.includes(position)) return T.goesOn;
-  const suffices = (side: 'people' | 'area'): boolean =>
+
+  const hasMajority = (side: 'people' | 'area'): boolean =>
     majority === 'special' ? approval.standing[side] !== 'below' : approval.standing[side] === 'above';
-  if (suffices('people') === suffices('area')) return T.notChosen;
-  return suffices('people') ? T.littleArea : T.fewPeople;
+  if (hasMajority('people') === hasMajority('area')) return T.notChosen;
+  return hasMajority('people') ? T.littleArea : T.fewPeople;
 }
 
-/** The offers, then 都不同意 and 弃权. */
+/** Lists the offers, followed by "none of these" and "abstain". */
 export function listAnswers(item: Choice): AnswerRow[] {
   const { approvals, winner, run_off: runOff } = item.readings.by_rule;
-  // More than half reject all offers, also where an offer needs three quarters.
+  // Rejecting all offers needs only a simple majority, even if accepting one needs three quarters.
   const marks = [...approvals.map(() => (item.majority === 'special' ? 3 / 4 : 1 / 2)), 1 / 2];
   return item.options.map(({ name, both }, position) => ({
     name: position < approvals.length ? said(name, name) : answerName(name),
@@ -77,16 +78,18 @@ export function describeChoice(item: Choice): Said {
       `“${item.winner.name}”得到的同意，人数和面积都够了。`,
       `“${item.winner.name}” has the majority of both people and area.`,
     );
+
   const meaning = meaningOf(outcomeOf(item)) ?? said('', '');
   if (item.readings.by_rule.verdict !== 'no_decision') return meaning;
-  const then =
+
+  const nextStep =
     item.run_off.length > 0
       ? said('可以在领先的方案中进行第二轮表决。', 'There can be a run-off among the leading offers.')
       : said('没有第三轮；要再表决，须重新发起。', 'There is no third round; a new vote is needed.');
-  return said(meaning.zh + then.zh, `${meaning.en} ${then.en}`);
+  return said(meaning.zh + nextStep.zh, `${meaning.en} ${nextStep.en}`);
 }
 
-/** What the other rule for blank and invalid ballots comes to. */
+/** Describes the outcome under the alternative rule for blank and invalid ballots. */
 export function describeOtherReading({ readings: { by_rule: byRule, otherwise }, options }: Choice): Said {
   const isSame = otherwise.verdict === byRule.verdict && otherwise.winner === byRule.winner;
   const chosen = otherwise.winner === undefined ? undefined : options[otherwise.winner]?.name;

@@ -1,4 +1,4 @@
-/** The candidates of an election by rank, each with what became of them. */
+/** Ranks an election's candidates and determines each one's outcome. */
 import type { Schema } from '../../base/asked.ts';
 import type { Committee } from './shape.ts';
 
@@ -16,12 +16,12 @@ export type Standing =
   | 'fewOfBoth';
 
 export interface Ranked {
-  /** In the published order, from 0. */
+  /** The zero-based index in the published candidate list. */
   readonly position: number;
   readonly name: string;
   readonly votes: Schema<'Votes'>;
   readonly standing: Standing;
-  /** Equal votes have the same rank; whoever was struck off has none. */
+  /** Tied candidates share a rank. Candidates who were struck off have none. */
   readonly rank: number | undefined;
 }
 
@@ -32,27 +32,31 @@ export const hasSeat = ({ standing }: Ranked): boolean => standing === 'elected'
 function standingOf({ by_rule: reading }: Committee['readings'], position: number, name: string, lot: Lot): Standing {
   if (reading.verdict === 'too_few_took_part') return 'notElected';
   if (reading.elected.includes(position)) return reading.verdict === 'too_few_elected' ? 'unseated' : 'elected';
+
   const settled = lot?.settled ?? [];
   if (settled.some(({ seats }) => seats.includes(name))) return 'drawn';
   if (reading.alternates.includes(position) || settled.some(({ alternates }) => alternates.includes(name)))
     return 'alternate';
   if (reading.ties.some(({ candidates }) => candidates.includes(position))) return lot?.settled ? 'notElected' : 'tied';
+
   const { people, area } = reading.approvals[position]?.standing ?? {};
   if (people === 'above') return area === 'above' ? 'outranked' : 'littleArea';
   return area === 'above' ? 'fewPeople' : 'fewOfBoth';
 }
 
-/** The certificate's order as far as it gives one; then the others by their votes. `struck` are positions. */
+/** Sorts candidates in the certificate's order, then by votes. `struck` holds the positions of those struck off. */
 export function rankCandidates({ options, readings }: Committee, struck: readonly number[], lot?: Lot): Ranked[] {
   const { elected, alternates, ties } = readings.by_rule;
   const tiedForSeats = ties.filter(({ seats }) => seats > 0).flatMap(({ candidates }) => candidates);
   const placed = [...elected, ...tiedForSeats, ...alternates, ...ties.flatMap(({ candidates }) => candidates)];
+
   const placeOf = (position: number): number => {
     if (struck.includes(position)) return placed.length + 1;
     const [first = position] = ties.find(({ candidates }) => candidates.includes(position))?.candidates ?? [];
     return placed.includes(first) ? placed.indexOf(first) : placed.length;
   };
-  const drawnAt = (name: string): number => lot?.order?.indexOf(name) ?? 0;
+  const drawOrderOf = (name: string): number => lot?.order?.indexOf(name) ?? 0;
+
   const sorted = options
     .map(({ name, both: votes }, position) => ({ position, name, votes }))
     .sort(
@@ -60,8 +64,9 @@ export function rankCandidates({ options, readings }: Committee, struck: readonl
         placeOf(one.position) - placeOf(other.position) ||
         other.votes.people - one.votes.people ||
         other.votes.area - one.votes.area ||
-        drawnAt(one.name) - drawnAt(other.name),
+        drawOrderOf(one.name) - drawOrderOf(other.name),
     );
+
   return sorted.map((candidate) => {
     if (struck.includes(candidate.position)) return { ...candidate, standing: 'struck', rank: undefined };
     const rank =

@@ -1,8 +1,10 @@
-/** Tells an item's signed sentences apart by their position. Their words cannot be used, as they include its title. */
+/**
+ * Classifies an item's signed sentences by position. Matching their text is unsafe, as it includes the item's title.
+ */
 import type { Said } from '../../audit/said.ts';
 import type { Decided } from './shape.ts';
 
-/** One on the turnout, and one on the outcome. */
+/** Every result starts with one sentence about turnout and one about the outcome. */
 const OPENING_SENTENCES = 2;
 
 /** The number of sentences about single candidates or offers. */
@@ -15,7 +17,7 @@ function countOptionSentences(item: Decided): number {
 }
 
 /**
- * Separates the result from the count under the other rule for blank and invalid ballots. If only part of the estate
+ * Separates the result from the count under the other rule for blank and invalid ballots. If only part of the community
  * voted, the result starts with an additional sentence that says so.
  */
 export function splitSentences(item: Decided, hasExtent: boolean): { result: Said[]; comparison: Said[] } {

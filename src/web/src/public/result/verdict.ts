@@ -1,4 +1,4 @@
-/** A result in one sentence, and each item's outcome in one word. The sentences of the law stay in the certificate. */
+/** Summarises a result in one sentence, and each item in a short label. The legal wording stays in the certificate. */
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 import type { Committee, Decided } from './shape.ts';
@@ -6,7 +6,7 @@ import type { Committee, Decided } from './shape.ts';
 /** The class of a tag or panel. */
 export type Tone = 'good' | 'warn';
 
-/** What the verdict needs of an item, whether it comes from the certificate or from an audit. */
+/** The data needed to summarise an item, taken from either the certificate or an audit. */
 export type Outcome =
   | { readonly type: 'matter'; readonly verdict: string }
   | { readonly type: 'choice'; readonly verdict: string; readonly chosen?: string | undefined }
@@ -21,7 +21,7 @@ export type Outcome =
 export interface Verdict {
   readonly tone: Tone;
   readonly headline: Said;
-  /** Whole sentences on whatever the headline leaves out. */
+  /** Full sentences with the details that the headline omits. */
   readonly detail: Said;
 }
 
@@ -34,7 +34,7 @@ export const VERDICTS: Readonly<Record<string, Said>> = {
   too_few_took_part: said('参与不足', 'Too few took part'),
   too_few_elected: said('未能产生', 'No committee'),
   tied: said('得票相同', 'A tie'),
-  seats_empty: said('已选出，有缺额', 'Elected, seats empty'),
+  seats_empty: said('已选出，有缺额', 'Elected, with vacancies'),
   complete: said('已选出', 'Elected'),
 };
 
@@ -60,24 +60,22 @@ const CHOICE_MEANINGS: Readonly<Record<string, Said>> = {
   ),
 };
 
-/** What an outcome means whose word does not say so itself. */
+/** Explains an outcome whose label is not self-explanatory. */
 export const meaningOf = ({ type, verdict }: Outcome): Said | undefined =>
   (type === 'choice' ? CHOICE_MEANINGS[verdict] : undefined) ?? MEANINGS[verdict];
 
-/**
- * The names of those who have a seat, by rank; then those whom a lot gave one. Nobody has a seat where no committee
- * came about.
- */
+/** Lists the winners by rank, followed by those drawn by lot. Empty if too few were elected to form a committee. */
 export function electedOf(item: Committee, lot?: Lot): string[] {
   if (item.readings.by_rule.verdict === 'too_few_elected') return [];
   return [...item.elected.map(({ name }) => name), ...(lot?.settled ?? []).flatMap(({ seats }) => seats)];
 }
 
-/** An item of the certificate. A lot that was drawn settles its tie. */
+/** Returns a certified item's outcome, taking any tie-breaking draw into account. */
 export function outcomeOf(item: Decided, lot?: Lot): Outcome {
   const { verdict } = item.readings.by_rule;
   if (item.type === 'matter') return { type: 'matter', verdict };
   if (item.type === 'choice') return { type: 'choice', verdict, chosen: item.winner?.name };
+
   const elected = electedOf(item, lot).length;
   return {
     type: 'committee',
@@ -88,8 +86,8 @@ export function outcomeOf(item: Decided, lot?: Lot): Outcome {
   };
 }
 
-/** Of a choice that was decided. */
-function choiceSaid(outcome: Outcome): Said | undefined {
+/** Describes a choice between offers, if it was decided. */
+function describeDecidedChoice(outcome: Outcome): Said | undefined {
   if (outcome.type !== 'choice') return undefined;
   if (outcome.chosen !== undefined) return said(`选中${outcome.chosen}`, `${outcome.chosen} is chosen`);
   return outcome.verdict === 'rejected' ? said('方案都被否决', 'all offers rejected') : undefined;
@@ -98,16 +96,20 @@ function choiceSaid(outcome: Outcome): Said | undefined {
 export function tagOf(outcome: Outcome): { word: Said; tone: Tone } {
   const { verdict } = outcome;
   const isGood = ['carried', 'complete', 'seats_empty'].includes(verdict);
-  return { word: choiceSaid(outcome) ?? VERDICTS[verdict] ?? said(verdict, verdict), tone: isGood ? 'good' : 'warn' };
+  return {
+    word: describeDecidedChoice(outcome) ?? VERDICTS[verdict] ?? said(verdict, verdict),
+    tone: isGood ? 'good' : 'warn',
+  };
 }
 
-const several = (count: number, noun: string): string => `${String(count)} ${noun}${count === 1 ? '' : 's'}`;
+const pluralise = (count: number, noun: string): string => `${String(count)} ${noun}${count === 1 ? '' : 's'}`;
 const join = (parts: readonly Said[], zh: string, en: string): Said =>
   said(parts.map((part) => part.zh).join(zh), parts.map((part) => part.en).join(en));
 
-/** What an election brought about, and what it left open. */
-function electionSaid(outcome: Outcome): { done?: Said; open?: Said } {
+/** Describes what an election decided and what it left unresolved. */
+function describeElection(outcome: Outcome): { done?: Said; open?: Said } {
   if (outcome.type !== 'committee' || outcome.verdict === 'too_few_took_part') return {};
+
   if (outcome.verdict === 'too_few_elected') {
     const { least } = outcome;
     const number = least === undefined ? said('', '') : said(`（${least} 人）`, ` (minimum ${least})`);
@@ -117,21 +119,24 @@ function electionSaid(outcome: Outcome): { done?: Said; open?: Said } {
     );
     return { done: said('业主委员会未能产生', 'no committee is elected'), open };
   }
-  const [elected, left] = [String(outcome.elected), outcome.seats - outcome.elected];
+
+  const elected = String(outcome.elected);
+  const openSeats = outcome.seats - outcome.elected;
   const done =
     outcome.elected > 0
       ? said(`${elected} 人当选`, `${elected} elected`)
       : said('候选人得票相同', 'the candidates are tied');
-  if (left === 0) return { done };
+
+  if (openSeats === 0) return { done };
   if (outcome.verdict === 'tied')
     return {
       done,
       open: said(
-        `有 ${String(left)} 席得票相同，要另行决定。`,
-        `A tie leaves ${several(left, 'seat')} to be decided separately.`,
+        `有 ${String(openSeats)} 席得票相同，要另行决定。`,
+        `A tie leaves ${pluralise(openSeats, 'seat')} to be decided separately.`,
       ),
     };
-  return { done, open: said(`有 ${String(left)} 席空缺。`, `Vacant: ${several(left, 'seat')}.`) };
+  return { done, open: said(`有 ${String(openSeats)} 席空缺。`, `Vacant: ${pluralise(openSeats, 'seat')}.`) };
 }
 
 const NO_QUORUM: Verdict = {
@@ -145,51 +150,54 @@ const NO_QUORUM: Verdict = {
 const QUORUM = said('参与表决的人数和面积都达到三分之二。', 'At least two thirds took part, by people and by area.');
 
 export function verdictOf(outcomes: readonly Outcome[]): Verdict {
-  const howMany = (verdict: string): number => outcomes.filter((outcome) => outcome.verdict === verdict).length;
-  const matters = (verdict: string): number =>
-    outcomes.filter((outcome) => outcome.verdict === verdict && !choiceSaid(outcome)).length;
-  const [carried, rejected, undecided, tooFew] = [
-    matters('carried'),
-    matters('rejected'),
-    howMany('no_decision'),
-    howMany('too_few_took_part'),
-  ];
+  const countItems = (verdict: string): number => outcomes.filter((outcome) => outcome.verdict === verdict).length;
+  const countProposals = (verdict: string): number =>
+    outcomes.filter((outcome) => outcome.verdict === verdict && !describeDecidedChoice(outcome)).length;
+  const carried = countProposals('carried');
+  const rejected = countProposals('rejected');
+  const undecided = countItems('no_decision');
+  const tooFew = countItems('too_few_took_part');
   if (tooFew === outcomes.length) return NO_QUORUM;
 
-  const elections = outcomes.map(electionSaid);
+  const elections = outcomes.map(describeElection);
   const done = [
     ...elections.flatMap((election) => election.done ?? []),
-    ...outcomes.flatMap((outcome) => choiceSaid(outcome) ?? []),
+    ...outcomes.flatMap((outcome) => describeDecidedChoice(outcome) ?? []),
   ];
-  if (carried > 0) done.push(said(`${String(carried)} 项通过`, `${several(carried, 'proposal')} passed`));
+  if (carried > 0) done.push(said(`${String(carried)} 项通过`, `${pluralise(carried, 'proposal')} passed`));
   const nothing = outcomes.every(({ type }) => type === 'choice')
     ? said('没有方案被选中', 'no offer is chosen')
     : said('没有事项通过', 'nothing passed');
-  const what = done.length > 0 ? join(done, '，', ', ') : nothing;
+  const summary = done.length > 0 ? join(done, '，', ', ') : nothing;
 
-  const rest = elections.flatMap((election) => election.open ?? []);
-  if (rejected > 0) rest.push(said(`${String(rejected)} 项未通过。`, `Rejected: ${several(rejected, 'proposal')}.`));
+  const details = elections.flatMap((election) => election.open ?? []);
+  if (rejected > 0)
+    details.push(said(`${String(rejected)} 项未通过。`, `Rejected: ${pluralise(rejected, 'proposal')}.`));
   if (undecided > 0)
-    rest.push(
+    details.push(
       said(
         `${String(undecided)} 项未形成决定：同意的不够，不能实施。`,
-        `No decision on ${several(undecided, 'proposal')}: too few are in favour.`,
+        `No decision on ${pluralise(undecided, 'proposal')}: too few are in favour.`,
       ),
     );
-  // Where blank ballots do not count as taking part, one item can miss the two thirds that the others reach.
-  rest.push(
+  // If blank ballots do not count towards turnout, one item can miss the quorum while the others reach it.
+  details.push(
     tooFew > 0
       ? said(
           `${String(tooFew)} 项参与不足三分之二，没有形成有效决定。`,
-          `Too few took part in ${several(tooFew, 'item')}.`,
+          `Too few took part in ${pluralise(tooFew, 'item')}.`,
         )
       : QUORUM,
   );
 
   const isGood =
     outcomes.some((outcome) => tagOf(outcome).tone === 'good') &&
-    howMany('too_few_elected') + howMany('tied') + tooFew === 0;
+    countItems('too_few_elected') + countItems('tied') + tooFew === 0;
   const valid =
     tooFew > 0 ? said('部分事项表决有效', 'The vote is valid in part') : said('表决有效', 'The vote is valid');
-  return { tone: isGood ? 'good' : 'warn', headline: join([valid, what], '：', ': '), detail: join(rest, '', ' ') };
+  return {
+    tone: isGood ? 'good' : 'warn',
+    headline: join([valid, summary], '：', ': '),
+    detail: join(details, '', ' '),
+  };
 }

@@ -30,7 +30,7 @@ export const W = {
   peopleShare: said('人数占比', 'Share of people'),
   areaShare: said('面积占比', 'Share of area'),
   entitled: said('有表决权的全体业主', 'all eligible owners'),
-  tookPartOfAll: said('参与表决（占全体）', 'took part (of all)'),
+  tookPartOfAll: said('参与表决（占全体）', 'turnout'),
   blank: said('空白票', 'blank'),
   invalid: said('无效票', 'invalid'),
   shares: said('各选项的占比，按参与表决的人数和面积计算。', 'Percentages are of those who took part.'),
@@ -54,7 +54,7 @@ export const W = {
 
 export const STANDINGS: Readonly<Record<Standing, Said>> = {
   elected: said('当选', 'elected'),
-  unseated: said('过半，不就任', 'a majority, no seat'),
+  unseated: said('过半，不就任', 'majority, but no seat'),
   drawn: said('抽签当选', 'elected by lot'),
   alternate: said('候补', 'alternate'),
   tied: said('得票相同', 'tied'),

@@ -1,8 +1,7 @@
 <script setup lang="ts" generic="Name extends 'roll' | 'participants'">
 /**
- * A list of voters that is published for a time 公示: search by flat, totals, and the whole list on demand. It is
- * fetched anew each time and stored nowhere. When the service says that the time is over, the list disappears from the
- * screen too.
+ * A voter list that is public for a limited time, with a flat search, totals and the full list. It is never cached, and
+ * disappears from the screen as soon as the server reports that the display period has ended.
  */
 import { computed, nextTick, onBeforeUnmount, ref, shallowRef } from 'vue';
 import type { ResponseBody } from '../../api/responses.ts';
@@ -20,7 +19,7 @@ import { path } from '../poll.ts';
 import RollVoters from './RollVoters.vue';
 import { W } from './words.ts';
 
-/** The lists by their paths. */
+/** The response type for each list's API path. */
 interface Lists {
   roll: ResponseBody<'polls/ID/roll'>;
   participants: ResponseBody<'polls/ID/participants'>;
@@ -30,7 +29,7 @@ type Voters = Lists[keyof Lists]['voters'];
 const { name, words, objection } = defineProps<{
   name: Name;
   words: Readonly<Record<'intro' | 'found' | 'right' | 'wrong' | 'total' | 'all' | 'over' | 'overNext', Said>>;
-  /** What an objection to an entry is about. */
+  /** The topic to use for objections to an entry. */
   objection: 'roll' | 'ballot';
 }>();
 defineSlots<{
@@ -38,9 +37,9 @@ defineSlots<{
   default(given: { value: Lists[Name] }): unknown;
   /** Shown if the flat is not on the list. */
   none(): unknown;
-  /** More to do with the voters who were found. */
+  /** Additional actions for the voters who were found. */
   found?(given: { voters: Voters['items']; flat: Flat }): unknown;
-  /** What to do when the time is over. */
+  /** Shown after the display period has ended. */
   over(): unknown;
 }>();
 
@@ -51,13 +50,14 @@ async function read(fields: Readonly<Record<string, string | number | undefined>
   // eslint-disable-next-line @typescript-eslint/no-unnecessary-type-assertion -- the linter reads `Name` as its whole constraint
   return list as Lists[Name];
 }
+
 const totals = ask(() => read({ limit: 1 }));
 const room = ref('');
 const found = shallowRef<Voters['items']>();
-/** The flat that was looked for, as the list writes it. */
+/** The flat that was searched for, spelled as in the list. */
 const flat = shallowRef<Flat>();
 const problem = shallowRef<Refused>();
-const whole = ref(false);
+const showsFullList = ref(false);
 const answer = ref<HTMLElement>();
 
 async function find(): Promise<void> {
@@ -66,7 +66,8 @@ async function find(): Promise<void> {
     const typed = room.value.trim();
     const { voters } = await read({ room: typed });
     found.value = voters.items;
-    // Without a flat the service lists everybody. An owner of several flats is found by any of them.
+
+    // An empty search returns everyone. An owner of several flats matches a search for any of them.
     const units = typed ? (voters.items[0]?.units ?? []) : [];
     flat.value = units.find((unit) => typed.includes(unit.room)) ?? units[0];
   } catch (reason) {
@@ -74,7 +75,8 @@ async function find(): Promise<void> {
     problem.value = asRefused(reason);
     if (problem.value.status === 410) await totals.again();
   }
-  // On a small phone the answer begins below the screen.
+
+  // On a small phone, the result would otherwise be off screen.
   await nextTick();
   answer.value?.scrollIntoView({ block: 'nearest' });
 }
@@ -83,7 +85,7 @@ const page = (cursor: string | undefined): Promise<Page<Voters['items'][number]>
   read({ cursor, limit: 100 }).then(({ voters }) => voters);
 const over = computed(() => totals.problem?.status === 410 || problem.value?.status === 410);
 
-// Somebody may leave the page open when the time ends.
+// Check periodically, because the page may still be open when the display period ends.
 const timer = setInterval(() => {
   if (!over.value) void totals.again();
 }, 60_000);
@@ -124,7 +126,9 @@ onBeforeUnmount(() => clearInterval(timer));
           <p v-if="value.until" class="small soft">{{ say(W.until) }} {{ say(deadline(value.until)) }}</p>
           <slot :value="value" />
         </div>
-        <button v-if="!whole" type="button" class="button" @click="whole = true">{{ say(words.all) }}</button>
+        <button v-if="!showsFullList" type="button" class="button" @click="showsFullList = true">{{
+          say(words.all)
+        }}</button>
         <MoreRows v-else v-slot="{ rows }" :page="page"><RollVoters :voters="rows" /></MoreRows>
       </section>
     </AskedPart>

@@ -16,7 +16,7 @@ const asked = ask(() => json<Schema<'OfAll'>>(path('turnout')));
 watch(() => poll, () => void asked.again());
 const voted = (voters: number): Said => said(`已有 ${people(voters).zh}投票`, `${people(voters).en} voted`);
 const MARK = said('都到三分之二（竖线）才有效', 'Valid once both reach two thirds (the mark)');
-const NOT_SHOWN = said('按规则，投票期间不公布参加人数。', 'By the rules, turnout is not shown while people vote.');
+const NOT_SHOWN = said('按规则，投票期间不公布参加人数。', 'The rules hide turnout during voting.');
 </script>
 
 <template>

@@ -15,7 +15,7 @@ const HOW = said(
   '名册上认定是同一业主的几套房，算一个人，面积合计；一套房几个人共有，也算一个人。投同意、反对、弃权都算参加；不投不算。',
   'An owner listed for several flats counts once, with their combined area. Co-owners also count once. Votes for, votes against and abstentions count towards turnout. Non-voters do not.',
 );
-const NEVER = said('这里只显示多少人投了票，不显示选了什么。', 'Only how many voted is shown here, not what they chose.');
+const NEVER = said('这里只显示多少人投了票，不显示选了什么。', 'This shows how many voted, not what they chose.');
 </script>
 
 <template>

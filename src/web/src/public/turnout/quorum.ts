@@ -1,37 +1,38 @@
-/** Participation against the two thirds that make a vote valid, in words. */
+/** Describes turnout relative to the two-thirds quorum. */
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 import { area, people, shortPercent } from '../../base/figures.ts';
 
-/** People, or area. */
+/** One measure of turnout: people or area. */
 export interface Side {
   readonly name: Said;
   readonly part: number;
   readonly whole: number;
   readonly share: string;
-  /** `431 / 721 人`. */
+  /** The turnout and the total, such as `431 / 721 人`. */
   readonly figures: Said;
   readonly needed: Said;
   readonly isEnough: boolean;
   readonly gap: Said;
 }
 
-/** Exactly two thirds are enough. */
+/** Returns the quorum. Exactly two thirds is enough. */
 export const twoThirds = (whole: number): number => Math.ceil((2 * whole) / 3);
 
-function sideOf(name: Said, words: (value: number) => Said, part: number, whole: number): Side {
+function sideOf(name: Said, format: (value: number) => Said, part: number, whole: number): Side {
   const missing = twoThirds(whole) - part;
   const isEnough = missing <= 0;
-  const [number = ''] = words(part).zh.split(' ');
+  const [number = ''] = format(part).zh.split(' ');
+
   return {
     name,
     part,
     whole,
     share: shortPercent(part, whole),
-    figures: said(`${number} / ${words(whole).zh}`, `${number} / ${words(whole).en}`),
-    needed: words(twoThirds(whole)),
+    figures: said(`${number} / ${format(whole).zh}`, `${number} / ${format(whole).en}`),
+    needed: format(twoThirds(whole)),
     isEnough,
-    gap: isEnough ? said('✓ 够了', '✓ enough') : said(`还差 ${words(missing).zh}`, `${words(missing).en} short`),
+    gap: isEnough ? said('✓ 够了', '✓ enough') : said(`还差 ${format(missing).zh}`, `${format(missing).en} short`),
   };
 }
 

@@ -1,8 +1,5 @@
 <script setup lang="ts">
-/**
- * How to vote. The way in is the code on each home's slip, so this page points to it, and to the ways for those who
- * have none.
- */
+/** Explains how to vote with the QR code on a slip, and lists the alternatives for owners without one. */
 import { ChevronRight, FileQuestion, Mail, MapPin, MessageSquareText, ScanLine } from 'lucide';
 import { said } from '../../audit/said.ts';
 import { ask } from '../../base/asked.ts';
@@ -11,7 +8,7 @@ import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import RequestCard from '../../base/requests/RequestCard.vue';
-import { loadKeptRequests } from '../../base/requests/tickets.ts';
+import { loadSavedRequests } from '../../base/requests/tickets.ts';
 import { TOTALS_MAY_SHOW } from '../../base/secrecy.ts';
 import { sendsNotices } from '../../base/service.ts';
 import type { Poll } from '../poll.ts';
@@ -33,17 +30,17 @@ const W = {
   secrecy: said('别人能知道我选了什么吗', 'Who can see my choices?'),
   bySms: said('我收到的是短信', 'I got a text message'),
 };
-const WAYS = [
-  { screen: 'slip', icon: FileQuestion, name: said('通知单丢了，或没收到', 'It is lost, or never came') },
+const ALTERNATIVES = [
+  { screen: 'slip', icon: FileQuestion, name: said('通知单丢了，或没收到', 'Lost or not received') },
   { screen: 'away', icon: MapPin, name: said('人在外地', 'I am away') },
   { screen: 'paper', icon: Mail, name: said('用纸质选票', 'Vote on paper') },
 ].filter(({ screen }) => screen !== 'slip' || !poll.paper_only);
-const kept = ask(() => loadKeptRequests(poll.id));
+const savedRequests = ask(() => loadSavedRequests(poll.id));
 </script>
 
 <template>
   <RequestCard
-    v-for="{ flat, request } in kept.value"
+    v-for="{ flat, request } in savedRequests.value"
     :key="`${flat}/${request.way}`"
     :flat="flat"
     :request="request"
@@ -60,7 +57,7 @@ const kept = ask(() => loadKeptRequests(poll.id));
   <section class="card lines" aria-labelledby="without">
     <div class="card-head"><h2 id="without">{{ say(poll.paper_only ? W.noBallot : W.without) }}</h2></div>
     <a
-      v-for="{ screen, icon, name } in WAYS"
+      v-for="{ screen, icon, name } in ALTERNATIVES"
       :key="screen"
       class="go"
       :href="`/e/${poll.community}#/${screen}/${poll.id}`"

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A line that leads away from the ballot: to paper, or to help. */
+/** A navigation row that opens a side screen, such as paper voting or help. */
 import { ChevronRight, type IconNode } from 'lucide';
 import AppIcon from '../../base/parts/AppIcon.vue';
 

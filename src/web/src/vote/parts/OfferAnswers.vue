@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One of several: the comparison, then all answers in boxes of one size. An offer's box repeats its price. */
+/** A choice between offers: the comparison table, then equally sized answer boxes that repeat each offer's price. */
 import { ChevronDown, Columns3 } from 'lucide';
 import { computed } from 'vue';
 import { choiceRuleSaid } from '../../base/choice.ts';
@@ -20,13 +20,13 @@ defineEmits<{ choose: [index: number] }>();
 const shares = computed(() => item.offers.map((_, offer) => findShare(state.session?.shares, ask, offer)));
 const points = computed(() => listPoints(item.columns, item.offers, shares.value));
 const isComparable = computed(() => points.value.length > 0 || item.offers.some(({ annexes }) => annexes));
-/** More than this would be cut off or make every box tall; it is read in the comparison. */
-const MAX_BRIEF = 24;
+/** Longer values appear only in the comparison, because they would be cut off or make every box tall. */
+const MAX_SUMMARY_LENGTH = 24;
 const brief = computed(() => {
   const money = points.value.filter(({ isMoney }) => isMoney);
   return money.length > 0
     ? money
-    : points.value.slice(0, 1).filter(({ values }) => values.every(({ zh }) => zh.length <= MAX_BRIEF));
+    : points.value.slice(0, 1).filter(({ values }) => values.every(({ zh }) => zh.length <= MAX_SUMMARY_LENGTH));
 });
 const answers = computed(() =>
   ask.question.answers.map((answer, index) => ({
@@ -36,14 +36,14 @@ const answers = computed(() =>
   })),
 );
 
-/** The comparison gets the whole screen. */
-function showWhole({ target }: Event): void {
+/** Scrolls the opened comparison to the top of the screen. */
+function scrollToComparison({ target }: Event): void {
   if (target instanceof HTMLDetailsElement && target.open) target.scrollIntoView();
 }
 </script>
 
 <template>
-  <details v-if="isComparable" class="compare" @toggle="showWhole">
+  <details v-if="isComparable" class="compare" @toggle="scrollToComparison">
     <summary
       ><AppIcon :icon="Columns3" /><b class="grow">{{ say(T.compare(item.offers.length)) }}</b><AppIcon
         :icon="ChevronDown"

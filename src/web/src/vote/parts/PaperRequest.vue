@@ -9,7 +9,7 @@ import { room } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import type { OwnRequest } from '../../base/requests/request.ts';
 import RequestCard from '../../base/requests/RequestCard.vue';
-import { keepTicket, loadKeptRequests } from '../../base/requests/tickets.ts';
+import { saveTicket, loadSavedRequests } from '../../base/requests/tickets.ts';
 import { pollOf } from '../slip.ts';
 import { requestPaper, state } from '../voting.ts';
 import { guarding } from './guarding.ts';
@@ -23,9 +23,9 @@ const request = shallowRef<OwnRequest>();
 const { problem, busy, guarded } = guarding();
 
 if (poll) {
-  // Without an answer the button is offered, and asking again does no harm.
-  void loadKeptRequests(poll, ['paper']).then(
-    (kept) => (request.value ??= kept.find((other) => other.flat === flat)?.request),
+  // If loading fails, the button is shown. A repeated request is harmless.
+  void loadSavedRequests(poll, ['paper']).then(
+    (saved) => (request.value ??= saved.find((other) => other.flat === flat)?.request),
     () => undefined,
   );
 }
@@ -33,7 +33,7 @@ if (poll) {
 const send = (): Promise<void> =>
   guarded(async () => {
     const created = await requestPaper();
-    keepTicket(created.request.poll, { ticket: created.ticket, way: 'paper', flat });
+    saveTicket(created.request.poll, { ticket: created.ticket, way: 'paper', flat });
     request.value = created.request;
   });
 </script>

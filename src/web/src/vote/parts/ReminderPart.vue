@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** An owner who wants to think it over asks for an SMS before the end. */
+/** Lets an undecided owner request an SMS reminder before voting closes. */
 import { Clock } from 'lucide';
 import { ref } from 'vue';
 import { said } from '../../audit/said.ts';
@@ -10,9 +10,11 @@ import { timeSaid } from '../format.ts';
 import { state } from '../voting.ts';
 import GoButton from './GoButton.vue';
 
-const [at, problem] = [ref(0), ref('')];
+const at = ref(0);
+const problem = ref('');
 async function request(): Promise<void> {
-  const [poll, session] = [state.poll?.id ?? '', state.session?.session];
+  const poll = state.poll?.id ?? '';
+  const session = state.session?.session;
   try {
     at.value = Date.parse((await fetchJson(`polls/${poll}/cast-sessions/reminder`, { body: { session } })).at);
   } catch (reason) {

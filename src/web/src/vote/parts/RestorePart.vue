@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Gives back the choices that the last tap took away. */
+/** A button that restores the choices cleared by the last tap. */
 import { say } from '../../base/lang.ts';
 import { restore } from '../choosing.ts';
 import { state } from '../voting.ts';

@@ -1,10 +1,10 @@
 <script setup lang="ts">
-/** Where the code was sent, or when it will be: a phone gets one a minute, and two of a family may share it. */
+/** Shows where the code was sent, or a countdown. Relatives may share a phone, which gets only one code a minute. */
 import { say } from '../../base/lang.ts';
 import SenderNote from '../../base/parts/SenderNote.vue';
 import { W } from '../words.ts';
 
-/** `wait`: seconds until it is sent. */
+/** `wait` is the number of seconds until the code is sent. */
 const { phone, wait } = defineProps<{ phone: string; wait: number }>();
 </script>
 

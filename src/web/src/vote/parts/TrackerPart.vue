@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 查票码 of a ballot: the short one, and the whole one folded away. */
+/** Shows a ballot's short tracker, with the full tracker in a collapsed section. */
 import { say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import { shortCode } from '../../base/short-code.ts';

@@ -1,4 +1,4 @@
-/** Words of the screen on which a second phone checks the encryption. */
+/** Text for the screen on which a second phone checks the encryption. */
 import { said } from '../../audit/said.ts';
 
 export const T = {

@@ -1,4 +1,4 @@
-/** Words of 我没投过. */
+/** Text for the screen on which an owner reports a ballot that they did not cast. */
 import { said } from '../../audit/said.ts';
 
 export const T = {

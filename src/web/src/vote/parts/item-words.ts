@@ -1,4 +1,4 @@
-/** Words of the questions. They stand apart from `words.ts`, which every owner waits for. */
+/** Text for the question screens. It is separate from `words.ts` to keep the initial download small. */
 import { said } from '../../audit/said.ts';
 
 export const T = {
@@ -21,7 +21,7 @@ export const T = {
   chooseMore: said('再看看', 'Choose more'),
   thatIsAll: said('就选这些', 'Continue'),
   chosenAll: said('选好了，跳过后面的人', 'Done: skip the other candidates'),
-  moreBelow: (count: number) => said(`下面还有 ${String(count)} 项，往下看`, `${String(count)} more below: show`),
+  moreBelow: (count: number) => said(`下面还有 ${String(count)} 项，往下看`, `Show ${String(count)} more below`),
   secondPhone: said('用另一部手机核对（可以不做）', 'Check with a second phone (optional)'),
   checkHint: said(
     '上面那串字是这张票的加密核对码。点开这里以前看到的，应当和另一部手机算出的一样。',

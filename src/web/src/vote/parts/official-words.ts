@@ -1,4 +1,4 @@
-/** Words of the way over a real-name service. */
+/** Text for ID checks through an official real-name service. */
 import { said } from '../../audit/said.ts';
 
 export const T = {

@@ -1,5 +1,5 @@
 /**
- * The keyboard of a radio group whose radios are buttons: the group is one stop of the Tab key, and the arrows choose.
+ * Keyboard support for a radio group made of buttons. The group is one tab stop, and arrow keys change the selection.
  */
 
 const STEPS: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 };
@@ -14,10 +14,11 @@ export const describeRadio = (
   tabindex: index === Math.max(chosen, 0) ? 0 : -1,
 });
 
-/** For the group's `@keydown`. */
+/** Handles the group's `keydown` event. */
 export function chooseByArrow(event: KeyboardEvent): void {
   const step = STEPS[event.key];
   if (step === undefined || event.altKey) return;
+
   event.preventDefault();
   const radios = [...(event.currentTarget as Element).querySelectorAll<HTMLElement>('[role=radio]')];
   const next = radios[(radios.indexOf(event.target as HTMLElement) + step + radios.length) % radios.length];

@@ -19,7 +19,7 @@ const { community } = defineProps<{
   community: string;
   /** The label of the last button. */
   doneLabel?: Said | undefined;
-  /** What the back button does on the first screen, instead of leaving it. */
+  /** Overrides the Back button on the first screen. */
   back?: (() => void) | undefined;
 }>();
 defineEmits<{ done: [] }>();

@@ -11,7 +11,7 @@ import FormProblem from '../../parts/FormProblem.vue';
 import PrivacyNote from '../../parts/PrivacyNote.vue';
 import TextField from '../../parts/TextField.vue';
 import FlatField from '../FlatField.vue';
-import { findFlatComplaint, loadIdentity, saveIdentity } from '../identity.ts';
+import { findFlatError, loadIdentity, saveIdentity } from '../identity.ts';
 import { useStep, type Step } from '../step.ts';
 import type { CheckOffer } from './offer.ts';
 import { T } from './words.ts';
@@ -48,7 +48,7 @@ async function requestCheck(): Promise<void> {
     <template v-else>
       <p class="small soft">{{ say(offer.opens_ballot ? T.whyToVote : T.whyToSignIn) }}</p>
       <slot />
-      <FlatField v-model="unit" :community="community" :wrong="findFlatComplaint(wrong)" />
+      <FlatField v-model="unit" :community="community" :wrong="findFlatError(wrong)" />
       <TextField v-model="name" :label="say(T.name)" :most="60" autocomplete="name" :wrong="wrong['name']" />
       <FormProblem :problem="problem" />
       <p class="note"

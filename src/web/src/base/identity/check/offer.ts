@@ -1,4 +1,4 @@
-/** Who can check owners in person, and where. */
+/** Loads the staff and location for in-person ID checks. */
 import { said, type Said } from '../../../audit/said.ts';
 import { fetchJson } from '../../api.ts';
 import type { Schema } from '../../asked.ts';
