@@ -29,9 +29,11 @@ function findTexts(relative: string, pattern: RegExp): Set<string> {
 it('every quotation is a whole text of a screen', () => {
   // The service writes the footer of the pages, and the tasks.
   const pages = new Set([
-    ...findTexts('../src/', /\bsaid\(\s*'([^']*)'/g),
+    ...findTexts('../src/', /\b(?:said|chineseOnly)\(\s*'([^']*)'/g),
     // The manual uses the preparatory group's title for the chair.
-    ...[...findTexts('../src/', /\bsaid\(\s*`([^`]*)`/g)].map((text) => text.replace(/\$\{chair\.zh\}/g, '组长')),
+    ...[...findTexts('../src/', /\b(?:said|chineseOnly)\(\s*`([^`]*)`/g)].map((text) =>
+      text.replace(/\$\{chair\.zh\}/g, '组长'),
+    ),
     ...findTexts('../../../crates/api/src/render/site/', /\bselect\(\[\s*"([^"]*)"/g),
     ...findTexts('../../../crates/flows/src/upkeep/tasks/', /\[\s*"([^"]*)"/g),
   ]);

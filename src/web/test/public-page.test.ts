@@ -50,7 +50,8 @@ describe('figures', () => {
       '东区3栋1单元201',
       '1栋东单元201',
     ]);
-    expect(room({ building: '3', room: '501' }).en).toBe('building 3, 501');
+    expect(room({ building: '3', room: '501' }).en).toBe('Building 3, Flat 501');
+    expect(room({ building: '3', stair: '2', room: '102' }).en).toBe('Building 3, Stairwell 2, Flat 102');
     expect([building('12').zh, building('3号楼').zh]).toEqual(['12栋', '3号楼']);
   });
 });

@@ -62,4 +62,4 @@ it.each([
 );
 
 it('asks for a zip to be unpacked', () =>
-  expect(readFile(new File(['PK\x03\x04'], 'voters.zip'))).rejects.toThrow('Unpack'));
+  expect(readFile(new File(['PK\x03\x04'], 'voters.zip'))).rejects.toThrow('extract it'));

@@ -5,7 +5,7 @@ import { lang, say } from '../base/lang.ts';
 /** `3 栋 2 单元 501`, `商业 10`: the word for a building or stair only behind a number or a letter. */
 export function placeSaid({ building, stair, room }: { building: string; stair: string; room: string }): string {
   const zh = lang.value === 'zh';
-  const part = (text: string, word: string, english: string): string => (text === '' ? '' : !zh ? `${english}\u00a0${text}` : /[0-9A-Za-z]$/.test(text) ? `${text} ${word}` : text);
+  const part = (text: string, word: string, english: string): string => (!/[0-9A-Za-z]$/.test(text) ? text : zh ? `${text} ${word}` : `${english}\u00a0${text}`);
   return [part(building, '栋', 'Building'), part(stair, '单元', 'Stairwell'), zh ? room : `Flat\u00a0${room}`].filter(Boolean).join(zh ? ' ' : ', ');
 }
 

@@ -58,7 +58,7 @@ export class Tourist {
     await this.#page.getByLabel(/您的姓名|Your name/).fill(name);
     await this.#readHint(/填个名字|enter a name/, 'register');
     await this.#goOn();
-    await this.#readHint(/不用传照片|no photos/, 'registered');
+    await this.#readHint(/不用传照片|not need photos/, 'registered');
   }
 
   async #nominate(): Promise<void> {

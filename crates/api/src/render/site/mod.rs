@@ -90,7 +90,7 @@ impl Site {
                     a href=(privacy_path(language)) target="_blank" {
                         (language.select(["个人信息保护", "Privacy"]))
                     }
-                    a href=(help_path) target="_blank" { (language.select(["使用说明", "Manual"])) }
+                    a href=(help_path) target="_blank" { (language.select(["使用说明", "Manual (in Chinese)"])) }
                 }
                 @for (number, register) in filings.into_iter().flatten() {
                     a lang="zh-CN" href=(register) target="_blank" rel="noreferrer" { (number) }

@@ -160,7 +160,7 @@ export const describeRange = (min: number, max: number): Said => {
   const range = min === max ? `${min}` : `${min}–${max}`;
   return said(`${range} 人`, `${range} left`);
 };
-export const stairNamed = (stair: string): Said => said(`${stair}单元`, `stairwell ${stair}`);
+export const stairNamed = (stair: string): Said => said(`${stair}单元`, `Stairwell ${stair}`);
 export const mapSummary = (stairs: number, people: number): Said =>
   said(
     `一格是一个单元。${stairs} 个单元共 ${people} 人未投；不显示是哪一户。`,
