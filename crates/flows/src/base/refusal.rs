@@ -2498,7 +2498,7 @@ refusals! {
             "paper_not_handed_over",
             [
                 "没有人登记过把这张纸质选票交给业主。还没截止的，请送票的人先登记（在“收票台”选“交给业主的票”），再收票。已经截止的，不能补登，也不能计入：请在“下一个信封”选“别的问题”再登记一次，记为作废，不要拆，在开箱记录的说明里写明",
-                "There is no record that this ballot was handed to the voter. If voting is still open, ask the person who delivered it to record that first. If voting has ended, it cannot be counted. Enter it again as “another fault”, keep it sealed, and explain why when you record the opening of the boxes"
+                "There is no record that this ballot was handed to the voter. If voting is still open, ask the person who delivered it to record that first. If voting has ended, it cannot be counted. Enter it again as “faulty in another way”, keep it sealed, and explain why when you record the opening of the boxes"
             ]
         ),
         /// This voter already has a mandate: a proxy, a guardian or assisted voting.
