@@ -96,6 +96,7 @@ pub fn inline_enum_schemas(document: &mut OpenApi) {
     let schemas = &mut document.components.get_or_insert_default().schemas;
     let enums = schemas.extract_if(.., |name, _| name.starts_with(INLINE_PREFIX)).collect();
     schemas.values_mut().for_each(|schema| inline_enums(schema, &enums));
+
     // The schemas of list rows are defined inline in the responses, so references must be replaced
     // there too.
     let operations = document

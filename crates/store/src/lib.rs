@@ -2,14 +2,14 @@
 //! business logic.
 //!
 //! Queries are plain functions with a connection as first parameter, not methods of repository
-//! objects, so that a flow shows which of them run in one transaction. Sealed and digested values
-//! are passed as text, because this layer has no keys: it sees no more than somebody who steals the
-//! database.
+//! objects, so that a flow shows which of them run in one transaction. Encrypted and digested
+//! values are passed as text, because this layer has no keys: it sees no more than somebody who
+//! steals the database.
 //!
-//! With diesel's `MultiConnection`, one program serves SQLite and PostgreSQL with the same queries.
-//! They may use only what both support: no `as_returning()`, no batch insert of a `Vec`, no
-//! `on_conflict`, no `for_update`. For thousands of rows, [`insert_many`] has separate code for
-//! each engine, and so has what [`log`](voting::log) does for each batch of ballots.
+//! With diesel's `MultiConnection`, the same queries run on SQLite and PostgreSQL. They may use
+//! only what both support: no `as_returning()`, no batch insert of a `Vec`, no `on_conflict`, no
+//! `for_update`. For speed, [`insert_many`] and the ballot batches in [`log`](voting::log) have
+//! separate code for each engine.
 //!
 //! Rows are declared with `treat_none_as_default_value = false`: diesel then prepares an insert
 //! once, and SQLite takes many rows in one statement. So a column that may be null must have no
@@ -17,7 +17,7 @@
 //!
 //! This crate is internal to Yepiao and has no stable API.
 
-// Clippy's own switches exempt tests from the lints on panics; these two have none.
+// Clippy's configuration exempts tests from the panic lints, but has no option for these two.
 #![cfg_attr(test, allow(clippy::arithmetic_side_effects, clippy::as_conversions))]
 
 pub mod accounts;
@@ -72,8 +72,8 @@ macro_rules! insert_many {
 }
 use insert_many;
 
-/// Loads the rows whose column has one of these values. Diesel prepares a statement with a list
-/// anew each time, which costs more than running it, so a single value gets a statement of its own.
+/// Loads the rows whose column has one of these values. Diesel cannot cache a statement with a
+/// list, and preparing it costs more than running it, so a single value uses a plain comparison.
 macro_rules! load_where_in {
     ($conn:expr, $rows:expr, $column:expr, $values:expr) => {
         match $values {

@@ -1,30 +1,33 @@
 /**
- * Sums of multiples of public points.
+ * Computes sums of multiples of public points.
  *
- * There is one point in hand, of which tables are made, and one sum, to which multiples are added from tables. The caller says where
- * in the memory a table stands, from `free` on.
+ * The module holds a current point, from which it builds tables, and a sum, to which it adds multiples from those
+ * tables. The caller chooses each table's address, at or above `free`.
  */
 import { copy, ELEMENT, read, write } from './field';
 import { addTo, compressAll, double, extendAffine, isIdentity, POINT, prepareAddend, recoverX, setIdentity, Y } from './point';
 
-/** Bits of a digit for a table of multiples, digits of a scalar, and multiples for each. */
+/** The layout of a table of multiples: bits per digit, digits per scalar, and multiples per digit. */
 const WINDOW = 10;
 const ROWS: usize = 26;
 const ROW: usize = 1 << (WINDOW - 1);
 
-/** Four numbers of 32 little-endian bytes, in and out: a scalar below 2^253, or y, or x and y, or X, Y, Z and T. */
+/**
+ * The input and output buffer of four 32-byte little-endian numbers. It holds a scalar below 2^253, or y, or x and y,
+ * or X, Y, Z and T.
+ */
 export const numbers = memory.data(4 * 32, 8);
 export const free = (__heap_base + 63) & ~63;
-/** Bytes of the tables. */
+/** The table sizes in bytes. */
 export const powersSize: usize = 64 * POINT;
 export const multiplesSize: usize = ROWS * ROW * POINT;
-/** Sums that can be kept to be encoded together, and their texts, of 64 ASCII digits each. */
+/** The maximum number of sums encoded in one batch. Each encoding is 64 ASCII digits. */
 export const mostKept = 128;
 export const texts = memory.data(64 * mostKept);
 
-const KEPT = memory.data(mostKept * i32(POINT), 8);
+const SAVED_SUMS = memory.data(mostKept * i32(POINT), 8);
 const COMPRESSED = memory.data(32 * mostKept, 4);
-const HAND = memory.data(i32(POINT), 8);
+const CURRENT = memory.data(i32(POINT), 8);
 const SUM = memory.data(i32(POINT), 8);
 const RUNNING = memory.data(i32(POINT), 8);
 const ADDEND = memory.data(i32(POINT), 8);
@@ -32,46 +35,46 @@ const DIGITS = memory.data(2 * 64, 2);
 /** For k from 0 to 8, a word with a bit for each digit that is ±k. */
 const PLACES = memory.data(8 * 9, 8);
 
-/** Takes the point in `numbers` in hand. */
+/** Loads the current point from `numbers`. */
 export function takePoint(): void {
-  for (let i: usize = 0; i < 4; i++) read(HAND + i * ELEMENT, numbers + 32 * i);
+  for (let i: usize = 0; i < 4; i++) read(CURRENT + i * ELEMENT, numbers + 32 * i);
 }
 
-/** Takes the point with the y in `numbers` in hand, and writes it there. False if the curve has none. */
+/** Recovers the current point from the y in `numbers`, and writes it back. Returns false if no such point exists. */
 export function decompress(isXOdd: bool): bool {
-  read(HAND + Y, numbers);
-  if (!recoverX(HAND, isXOdd)) return false;
-  writePoint(HAND);
+  read(CURRENT + Y, numbers);
+  if (!recoverX(CURRENT, isXOdd)) return false;
+  writePoint(CURRENT);
   return true;
 }
 
-/** The table of 16^i·P for i < 64. Uses up the point in hand. */
+/** Builds the table of 16^i·P for i < 64. Overwrites the current point. */
 export function makePowers(table: usize): void {
   for (let i: usize = 0; i < 64; i++) {
-    if (i > 0) double(HAND, 4);
-    prepareAddend(table + i * POINT, HAND);
+    if (i > 0) double(CURRENT, 4);
+    prepareAddend(table + i * POINT, CURRENT);
   }
 }
 
-/** The table of k·1024^i·P for i < 26 and k from 1 to 512. Uses up the point in hand. */
+/** Builds the table of k·1024^i·P for i < 26 and k from 1 to 512. Overwrites the current point. */
 export function makeMultiples(table: usize): void {
   for (let i: usize = 0; i < ROWS; i++) {
     const row = table + i * ROW * POINT;
-    prepareAddend(row, HAND);
+    prepareAddend(row, CURRENT);
     for (let k: usize = 1; k < ROW; k++) {
-      addTo(HAND, row, false);
-      prepareAddend(row + k * POINT, HAND);
+      addTo(CURRENT, row, false);
+      prepareAddend(row + k * POINT, CURRENT);
     }
-    double(HAND, 1);
+    double(CURRENT, 1);
   }
 }
 
-/** Adds the point whose x and y are in `numbers`. Takes it in hand. */
+/** Adds the point whose x and y are in `numbers`. Overwrites the current point. */
 export function addAffine(): void {
-  read(HAND, numbers);
-  read(HAND + Y, numbers + 32);
-  extendAffine(HAND);
-  prepareAddend(ADDEND, HAND);
+  read(CURRENT, numbers);
+  read(CURRENT + Y, numbers + 32);
+  extendAffine(CURRENT);
+  prepareAddend(ADDEND, CURRENT);
   addTo(SUM, ADDEND, false);
 }
 
@@ -81,12 +84,13 @@ export function clearSum(): void {
 
 /** Adds n·P for the n in `numbers`. A power whose digit is ±k enters the running sum when that will be added k more times. */
 export function addByPowers(table: usize): void {
-  cutDigits(4);
+  splitIntoDigits(4);
   for (let k = 0; k <= 8; k++) store<u64>(PLACES + 8 * k, 0);
   for (let i: usize = 0; i < 64; i++) {
     const word = PLACES + 8 * abs(readDigit(i));
     store<u64>(word, load<u64>(word) | (u64(1) << i));
   }
+
   setIdentity(RUNNING);
   for (let k = 8; k > 0; k--) {
     for (let places = load<u64>(PLACES + 8 * k); places != 0; places &= places - 1) {
@@ -100,7 +104,7 @@ export function addByPowers(table: usize): void {
 
 /** Adds n·P for the n in `numbers`, with one addition for each of its digits. */
 export function addByMultiples(table: usize): void {
-  cutDigits(WINDOW);
+  splitIntoDigits(WINDOW);
   for (let i: usize = 0; i < ROWS; i++) if (readDigit(i) != 0) warmCache(findMultiple(table, i));
   for (let i: usize = 0; i < ROWS; i++) if (readDigit(i) != 0) addTo(SUM, findMultiple(table, i), readDigit(i) < 0);
 }
@@ -110,8 +114,8 @@ function findMultiple(table: usize, row: usize): usize {
 }
 
 /**
- * Changes no result. Tables are larger than the processor's cache, and it waits for many addends at once hardly longer than for one.
- * What is read goes to scratch space, or compilers would leave the reading out.
+ * Prefetches an addend. The tables exceed the CPU cache, and many parallel cache misses cost little more than one. The
+ * data is copied to scratch space so that compilers do not remove the reads.
  */
 function warmCache(addend: usize): void {
   for (let at: usize = 0; at < POINT; at += 64) store<i64>(ADDEND + at, load<i64>(addend + at));
@@ -126,15 +130,15 @@ export function writeSum(): void {
 }
 
 export function keepSum(index: usize): void {
-  for (let at: usize = 0; at < POINT; at += ELEMENT) copy(KEPT + index * POINT + at, SUM + at);
+  for (let at: usize = 0; at < POINT; at += ELEMENT) copy(SAVED_SUMS + index * POINT + at, SUM + at);
 }
 
-/** Writes the `texts` of the first sums that were kept: their bytes as a little-endian number, in hexadecimal. */
+/** Encodes the first `count` saved sums into `texts`, each as a little-endian number written in hexadecimal. */
 export function encodeKept(count: usize): void {
-  compressAll(COMPRESSED, KEPT, count);
+  compressAll(COMPRESSED, SAVED_SUMS, count);
   for (let at: usize = 0; at < 64 * count; at++) {
     const digit = (u32(load<u8>(COMPRESSED + (at >> 1))) >> (4 * u32(at & 1))) & 15;
-    // Each text from its end; '0' is 48 and 'a' is 87 + 10.
+    // Each text is filled from the end. In ASCII, '0' is 48 and 'a' is 87 + 10.
     store<u8>(texts + (at ^ 63), digit + select(48, 87, digit < 10));
   }
 }
@@ -147,8 +151,8 @@ function readDigit(index: usize): i32 {
   return load<i16>(DIGITS + 2 * index);
 }
 
-/** The scalar in digits from −2^(bits − 1) to 2^(bits − 1) − 1. It is below 2^253, so the last one leaves no carry. */
-function cutDigits(bits: i32): void {
+/** Splits the scalar into digits from −2^(bits − 1) to 2^(bits − 1) − 1. It is below 2^253, so no carry remains. */
+function splitIntoDigits(bits: i32): void {
   // The last digit reaches beyond the 32 bytes.
   store<i32>(numbers + 32, 0);
   let carry = 0;

@@ -1,19 +1,19 @@
 /**
- * Integers modulo p = 2^255 − 19, in AssemblyScript. For public values only: the time depends on them.
+ * Integers modulo p = 2^255 − 19, in AssemblyScript. The code is not constant-time, so use it only for public values.
  *
- * An element is the address of nine signed limbs, and stands for Σ limb_i·2^(29·i). `out` may be an operand. A limb would fit into
- * 32 bits, but has the 64 in which it is multiplied: widening it each time costs a twentieth.
+ * An element is the address of nine signed limbs, and represents Σ limb_i·2^(29·i). `out` may alias an operand. A limb
+ * would fit in 32 bits, but is stored in 64 because widening it for each multiplication is 5% slower.
  *
- * An element is tight if −2^16 < limb < 2^29 + 2^16, and has weight w if |limb| < w·(2^29 + 2^17). Functions take and give tight
- * elements, unless they say otherwise.
+ * An element is tight if −2^16 < limb < 2^29 + 2^16, and has weight w if |limb| < w·(2^29 + 2^17). Functions take and
+ * return tight elements unless stated otherwise.
  */
 
-/** Bytes of an element. */
+/** The size of an element in bytes. */
 export const ELEMENT: usize = 72;
 
 const BITS: i64 = 29;
 const MASK: i64 = (1 << BITS) - 1;
-/** 2^261 mod p: the worth of a carry out of the last limb. */
+/** 2^261 mod p, which is the value of a carry out of the last limb. */
 const WRAP: i64 = 19 << 6;
 /** Bits of the last limb that are below 2^255. */
 const TOP: i64 = 23;
@@ -86,7 +86,7 @@ export function addLoosely(out: usize, a: usize, b: usize): void {
   store<i64>(out, load<i64>(a, 64) + load<i64>(b, 64), 64);
 }
 
-/** a − b without carries: of tight elements, it has weight 1. */
+/** a − b without carries. If both are tight, the result has weight 1. */
 @inline
 export function subtractLoosely(out: usize, a: usize, b: usize): void {
   store<i64>(out, load<i64>(a, 0) - load<i64>(b, 0), 0);
@@ -164,19 +164,19 @@ function squareAndMultiply(out: usize, a: usize, times: i32, b: usize): void {
 }
 
 const POWER = memory.data(i32(ELEMENT), 8);
-const KEPT = memory.data(i32(ELEMENT), 8);
+const SAVED = memory.data(i32(ELEMENT), 8);
 
 /** a^((p − 5)/8). The exponent is 250 ones and then 01; the comments count the ones so far. */
 export function raiseForRoot(out: usize, a: usize): void {
   squareAndMultiply(POWER, a, 1, a); // 2
   squareAndMultiply(POWER, POWER, 2, POWER); // 4
-  squareAndMultiply(KEPT, POWER, 1, a); // 5
-  squareAndMultiply(POWER, KEPT, 5, KEPT); // 10
+  squareAndMultiply(SAVED, POWER, 1, a); // 5
+  squareAndMultiply(POWER, SAVED, 5, SAVED); // 10
   squareAndMultiply(POWER, POWER, 10, POWER); // 20
-  squareAndMultiply(KEPT, POWER, 5, KEPT); // 25
-  squareAndMultiply(POWER, KEPT, 25, KEPT); // 50
+  squareAndMultiply(SAVED, POWER, 5, SAVED); // 25
+  squareAndMultiply(POWER, SAVED, 25, SAVED); // 50
   squareAndMultiply(POWER, POWER, 50, POWER); // 100
-  squareAndMultiply(POWER, POWER, 25, KEPT); // 125
+  squareAndMultiply(POWER, POWER, 25, SAVED); // 125
   squareAndMultiply(POWER, POWER, 125, POWER); // 250
   squareAndMultiply(out, POWER, 2, a);
 }
@@ -189,18 +189,18 @@ export function invert(out: usize, a: usize): void {
 }
 
 /** Adds a small number, keeps the lowest 255 bits, and returns how many times 2^255 was taken away. */
-function cut(a: usize, carry: i64): i64 {
+function addAndTruncate(a: usize, carry: i64): i64 {
   for (let i: usize = 0; i < 8; i++) carry = put(a, i, limb(a, i) + carry);
   const top = limb(a, 8) + carry;
   put(a, 8, top & ((1 << TOP) - 1));
   return top >> TOP;
 }
 
-/** Gives an element its one form: limbs of 29 bits, and a value from 0 to p − 1. */
+/** Reduces an element to its canonical form, with 29-bit limbs and a value from 0 to p − 1. */
 function reduce(a: usize): void {
-  for (let over = cut(a, 0); over != 0; ) over = cut(a, 19 * over);
-  // From p on, 19 more reach 2^255, and what is left is a − p.
-  if (cut(a, 19) == 0) cut(a, -19);
+  for (let over = addAndTruncate(a, 0); over != 0; ) over = addAndTruncate(a, 19 * over);
+  // If a ≥ p, adding 19 overflows 2^255 and leaves a − p. Otherwise the addition is undone.
+  if (addAndTruncate(a, 19) == 0) addAndTruncate(a, -19);
 }
 
 const DIFFERENCE = memory.data(i32(ELEMENT), 8);
@@ -217,13 +217,13 @@ export function isOdd(a: usize): bool {
   return (limb(a, 0) & 1) == 1;
 }
 
-/** The element of 32 little-endian bytes. */
+/** Reads an element from 32 little-endian bytes. */
 export function read(out: usize, bytes: usize): void {
   for (let i: usize = 0; i < 8; i++) put(out, i, load<i64>(bytes + ((29 * i) >> 3)) >> i64((29 * i) & 7));
   put(out, 8, i64(load<u32>(bytes + 28) >> 8));
 }
 
-/** The value from 0 to p − 1 as 32 little-endian bytes. */
+/** Writes the canonical value as 32 little-endian bytes. */
 export function write(bytes: usize, a: usize): void {
   reduce(a);
   for (let i: usize = 0; i < 8; i++) {

@@ -1,3 +1,3 @@
-/** What `src/crypto/compiled.ts` calls. It knows nothing of ballots, imports nothing and allocates nothing. */
+/** The exports for `src/crypto/compiled.ts`. The module is pure arithmetic, with no imports and no allocation. */
 export * from './curve';
 export * from './sha256';

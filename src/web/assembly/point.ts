@@ -1,14 +1,15 @@
 /**
- * Points of the curve −x² + y² = 1 + d·x²·y², with the formulas and the letters of RFC 8032, sections 5.1.3 and 5.1.4. They are
- * complete: right for every pair of points of the curve, equal ones and those of small order too.
+ * Points of the curve −x² + y² = 1 + d·x²·y², with the formulas and notation of RFC 8032, sections 5.1.3 and 5.1.4. The
+ * formulas are complete, so they also hold for equal points and points of small order.
  *
- * A point is the address of four elements X, Y, Z, T with x = X/Z, y = Y/Z and x·y = T/Z. An addend is a point prepared for being
- * added: Y − X, Y + X, 2·Z and 2·d·T in their places. All are tight; a number behind a line is the weight of a result that is not.
+ * A point is the address of four elements X, Y, Z, T with x = X/Z, y = Y/Z and x·y = T/Z. An addend is a point prepared
+ * for addition, and stores Y − X, Y + X, 2·Z and 2·d·T instead. All of these are tight. Where a result is not tight, a
+ * trailing comment gives its weight.
  */
 import { add, addLoosely, invert, multiply, raiseForRoot, square, subtract, subtractLoosely } from './field';
 import { areEqual, copy, ELEMENT, isOdd, ONE, write, ZERO } from './field';
 
-/** Bytes of a point or an addend. */
+/** The size of a point or an addend in bytes. */
 export const POINT: usize = 4 * ELEMENT;
 const X: usize = 0;
 export const Y: usize = ELEMENT;
@@ -56,7 +57,7 @@ export function prepareAddend(addend: usize, point: usize): void {
   multiply(addend + T, point + T, TWICE_D);
 }
 
-/** Adds to a point an addend, or its negative, whose X and T have the other sign. */
+/** Adds an addend to a point, or subtracts it. Negating a point flips the signs of X and T. */
 export function addTo(point: usize, addend: usize, isNegative: bool): void {
   subtractLoosely(A, point + Y, point + X); // 1
   addLoosely(B, point + Y, point + X); // 2
@@ -96,8 +97,9 @@ export function double(point: usize, times: i32): void {
 }
 
 /**
- * Writes a row of points in 32 bytes each (section 5.1.2) and uses them up. One inversion serves all: T takes the product of the Z before
- * it, and on the way back A is the inverse of T·Z. No Z is 0, because the formulas are complete.
+ * Compresses an array of points to 32 bytes each (section 5.1.2), overwriting the points. It uses batch inversion: T
+ * stores the product of the preceding Z values, and in the backward pass A is the inverse of T·Z. Z is never 0, because
+ * the formulas are complete.
  */
 export function compressAll(bytes: usize, points: usize, count: usize): void {
   copy(A, ONE);
@@ -105,6 +107,7 @@ export function compressAll(bytes: usize, points: usize, count: usize): void {
     copy(point + T, A);
     multiply(A, A, point + Z);
   }
+
   invert(A, A);
   while (count-- > 0) {
     const point = points + count * POINT, out = bytes + 32 * count;
@@ -117,13 +120,13 @@ export function compressAll(bytes: usize, points: usize, count: usize): void {
   }
 }
 
-/** Completes a point of which X and Y are given, with Z = 1. */
+/** Computes T from X and Y, with Z = 1. */
 export function extendAffine(point: usize): void {
   copy(point + Z, ONE);
   multiply(point + T, point + X, point + Y);
 }
 
-/** Completes a point of which Y is given, with Z = 1. False if the curve has none with such an x. */
+/** Recovers a point from Y and the parity of x, with Z = 1. Returns false if no such point exists. */
 export function recoverX(point: usize, isXOdd: bool): bool {
   const x = point + X;
   // x² = u/v with u = y² − 1 and v = d·y² + 1.
@@ -131,6 +134,7 @@ export function recoverX(point: usize, isXOdd: bool): bool {
   subtract(U, A, ONE);
   multiply(V, A, CURVE_D);
   add(V, V, ONE);
+
   // The candidate u·v³·(u·v⁷)^((p − 5)/8).
   square(A, V);
   multiply(B, A, V);
@@ -139,6 +143,7 @@ export function recoverX(point: usize, isXOdd: bool): bool {
   multiply(A, A, B);
   raiseForRoot(A, A);
   multiply(x, A, B);
+
   if (!isRoot(x)) multiply(x, x, ROOT_OF_MINUS_ONE);
   if (isOdd(x) != isXOdd) subtract(x, ZERO, x);
   extendAffine(point);

@@ -1,10 +1,10 @@
 /** SHA-256 (FIPS 180-4, sections 5.1.1 and 6.2): an audit hashes some ten times the bytes of each ballot. */
 
-/** Bytes that `hashInput` takes at once. */
+/** The maximum number of new bytes per call of `hashInput`. */
 export const inputSize = 1 << 14;
 /**
- * The hash value in eight big-endian words, then the input: the bytes that have filled no block yet, and new ones behind them. Who has
- * several hashes under way keeps the first 96 bytes of each.
+ * Holds the hash value as eight big-endian words, then the bytes of an incomplete block, then the new input. To
+ * interleave several hashes, save and restore the first 96 bytes.
  */
 export const hashState = memory.data(32 + 64 + inputSize, 8);
 const INPUT = hashState + 32;
@@ -28,14 +28,14 @@ export function beginHash(): void {
   for (let at: usize = 0; at < 32; at += 4) store<u32>(hashState + at, bswap(load<u32>(INITIAL + at)));
 }
 
-/** Hashes the whole blocks among so many bytes of the input, and moves the rest to its beginning. */
+/** Hashes the complete blocks in the first `length` bytes of the input, and moves the remainder to the front. */
 export function hashInput(length: usize): void {
   const whole = length & ~63;
   for (let at: usize = 0; at < whole; at += 64) hashBlock(INPUT + at);
   for (let at = whole; at < length; at++) store<u8>(INPUT + at - whole, load<u8>(INPUT + at));
 }
 
-/** Pads a message of so many bytes in all, which leaves its digest as the hash value. A double, as JavaScript counts them. */
+/** Pads the message, after which the hash value is its digest. `length` is the total size, as a JavaScript number. */
 export function endHash(length: f64): void {
   let at = usize(u64(length) & 63);
   store<u8>(INPUT + at++, 0x80);
@@ -55,6 +55,7 @@ function addWord(index: usize, word: u32): void {
 function hashBlock(block: usize): void {
   let a = readWord(0), b = readWord(1), c = readWord(2), d = readWord(3);
   let e = readWord(4), f = readWord(5), g = readWord(6), h = readWord(7);
+
   for (let at: usize = 0; at < 4 * 64; at += 4) {
     const w = at < 64 ? bswap(load<u32>(block + at)) : scheduleWord(at);
     store<u32>(at, w, W);
@@ -69,6 +70,7 @@ function hashBlock(block: usize): void {
     b = a;
     a = t1 + t2;
   }
+
   addWord(0, a);
   addWord(1, b);
   addWord(2, c);

@@ -27,8 +27,7 @@ export const assembly = (): Plugin => ({
 });
 
 /**
- * The compiler takes seconds and one build asks several times, so its result is kept under the digest of all that went
- * in.
+ * Caches the output under a digest of all inputs, because compiling takes seconds and one build needs it several times.
  */
 function compileOnce(entry: string): Buffer {
   const folder = dirname(entry);
@@ -38,15 +37,19 @@ function compileOnce(entry: string): Buffer {
   const digest = createHash('sha256')
     .update(JSON.stringify([basename(entry), OPTIONS, inputs]))
     .digest('hex');
-  const kept = join(folder, `../node_modules/.cache/assembly/${digest}.wasm`);
-  if (!existsSync(kept)) {
+
+  const cachePath = join(folder, `../node_modules/.cache/assembly/${digest}.wasm`);
+  if (!existsSync(cachePath)) {
     const compiler = join(folder, '../node_modules/assemblyscript/bin/asc.js');
     if (!existsSync(compiler))
       throw new Error('the package assemblyscript is missing: run `npm install --ignore-scripts` in src/web');
-    // Under another name first: a build beside this one must not read half a file.
-    const fresh = `${kept}.${process.pid}`;
-    execFileSync(process.execPath, [compiler, basename(entry), '--outFile', fresh, ...OPTIONS], { cwd: folder });
-    renameSync(fresh, kept);
+
+    // Write to a temporary file first, so that a concurrent build never reads a partial file.
+    const temporaryPath = `${cachePath}.${process.pid}`;
+    execFileSync(process.execPath, [compiler, basename(entry), '--outFile', temporaryPath, ...OPTIONS], {
+      cwd: folder,
+    });
+    renameSync(temporaryPath, cachePath);
   }
-  return readFileSync(kept);
+  return readFileSync(cachePath);
 }

@@ -17,7 +17,8 @@ const browser = await chromium.launch({
   executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium',
   chromiumSandbox: process.getuid?.() !== 0,
 });
-const [page, system] = [await browser.newPage({ locale: 'en' }), await browser.newBrowserCDPSession()];
+const page = await browser.newPage({ locale: 'en' });
+const system = await browser.newBrowserCDPSession();
 page.setDefaultTimeout(0);
 await page.goto(new URL(`../dist/yepiao-${name}.html`, import.meta.url).href);
 
@@ -26,7 +27,9 @@ async function measure(what, work) {
   const tabs = async () =>
     (await system.send('SystemInfo.getProcessInfo')).processInfo.filter(({ type }) => type === 'renderer');
   const spent = (all) => all.reduce((sum, { cpuTime }) => sum + cpuTime, 0);
-  const [before, began] = [await tabs(), Date.now()];
+
+  const before = await tabs();
+  const began = Date.now();
   await Promise.race([
     work(),
     page
@@ -34,6 +37,7 @@ async function measure(what, work) {
       .innerText()
       .then((text) => Promise.reject(new Error(text))),
   ]);
+
   const after = await tabs();
   const peak = Math.max(
     ...after.map(({ id }) => Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${id}/status`, 'utf8'))?.[1])),
@@ -76,19 +80,21 @@ async function credentials() {
     join(folder, 'voters.json'),
     JSON.stringify({ format: 'yepiao/voters/v1', uuid, voters, weborigin: 'https://vote.example' }),
   );
+
   await measure('from voters.json to points.json', async () => {
     await pick('First time', join(folder, 'voters.json'));
     await page.getByLabel('The address').fill('vote.example');
     await press('Compare');
-    await press('As on the notice');
-    await unlock('Make');
+    await press('They match the notice');
+    await unlock('Create');
     await pick('Choose the file', await save('credentials.age'));
     await unlock('Open');
     await save('points.json');
   });
+
   await measure('sorting, and the first print job on the screen', async () => {
     await press('print the slips');
-    for (const label of ['Estate and title', 'End of the voting']) await page.getByLabel(label).fill(label);
+    for (const label of ['Community name', 'Voting closes']) await page.getByLabel(label).fill(label);
     await press('Print');
     await page.locator('.slip').last().waitFor();
   });
@@ -98,11 +104,11 @@ async function trustee() {
   await measure('opening the key', async () => {
     await pick('Add files', key);
     await unlock('Open the key');
-    await page.getByText('The key is made').waitFor();
+    await page.getByText('The key is ready').waitFor();
   });
   await measure('checking the record', async () => {
     await pick('Add files', input);
-    await page.getByText('The record is right').waitFor();
+    await page.getByText('The record is verified').waitFor();
   });
 }
 

@@ -1,8 +1,7 @@
 /**
- * How long the auditor's page takes for a record, in a real browser with its workers:
- * `npm run bench-page --prefix src/web -- RECORD…`. By the clock, and in processor time of all the browser's processes
- * (Linux), because a busy neighbour makes the clock say nothing. With BESIDE=FILE, another `yepiao-verify.html` takes
- * its turn after each record.
+ * Measures how long the auditor's page takes to verify a record in a real browser: `npm run bench-page --prefix src/web
+ * -- RECORD…`. It reports wall time and the CPU time of all browser processes (Linux), because wall time is unreliable
+ * on a busy machine. Set BESIDE=FILE to compare with another `yepiao-verify.html`.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
@@ -16,7 +15,7 @@ const executablePath = [process.env.CHROMIUM, '/usr/bin/chromium-headless-shell'
 );
 if (!executablePath) throw new Error('there is no chromium; its path can be given as CHROMIUM');
 
-/** Parent and processor time of a process. @param {string} pid @returns {[string, number] | undefined} */
+/** Returns a process's parent and CPU time. @param {string} pid @returns {[string, number] | undefined} */
 function stat(pid) {
   try {
     // The name, in parentheses, may hold spaces.
@@ -29,16 +28,16 @@ function stat(pid) {
   }
 }
 
-/** Processor time of a process and all below it. @param {number} root */
-function spent(root) {
+/** Returns the CPU time of a process and its descendants. @param {number} root */
+function totalCpuTime(root) {
   const all = new Map(
     readdirSync('/proc')
       .filter((name) => /^\d+$/.test(name))
       .map((pid) => [pid, stat(pid)]),
   );
   /** @param {string} pid @returns {boolean} */
-  const below = (pid) => pid === String(root) || (all.get(pid) !== undefined && below(String(all.get(pid)?.[0])));
-  return [...all].filter(([pid, own]) => own && below(pid)).reduce((sum, [, own]) => sum + (own?.[1] ?? 0), 0);
+  const isInTree = (pid) => pid === String(root) || (all.get(pid) !== undefined && isInTree(String(all.get(pid)?.[0])));
+  return [...all].filter(([pid, own]) => own && isInTree(pid)).reduce((sum, [, own]) => sum + (own?.[1] ?? 0), 0);
 }
 
 /** Audits a record, prints what it took, and returns the seconds. @param {URL} page @param {string} record */
@@ -47,16 +46,21 @@ async function audit(page, record) {
   const browser = await chromium.connect(server.wsEndpoint());
   const tab = await (await browser.newContext({ locale: 'zh-CN' })).newPage();
   await tab.goto(page.href);
+
   const root = server.process().pid ?? 0;
-  const [before, began] = [spent(root), performance.now()];
+  const before = totalCpuTime(root);
+  const began = performance.now();
   await tab.locator('input[type=file]').first().setInputFiles(record);
   await tab.waitForFunction(() => document.querySelector('.conclusion'), null, { polling: 50, timeout: 3_600_000 });
-  const [clock, processor] = [(performance.now() - began) / 1000, (spent(root) - before) / 1000];
+  const clock = (performance.now() - began) / 1000;
+  const processor = (totalCpuTime(root) - before) / 1000;
+
   const isValid = (await tab.locator('.band.failed').count()) === 0;
   const text = (await tab.locator('section[aria-labelledby=turnout]').textContent()) ?? '';
   const ballots = Number(/计入 (\d+) 张/.exec(text)?.[1]);
   await browser.close();
   await server.close();
+
   if (!isValid) throw new Error(`${record} was refused, so its time says nothing`);
   console.log(
     `${page === built ? record : 'the other page'}: ${ballots} ballots in ${clock.toFixed(1)} s, ${(ballots / clock).toFixed(0)} a second; ` +

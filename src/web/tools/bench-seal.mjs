@@ -1,16 +1,16 @@
 /**
- * How long the reference ballot of 19 ciphertexts takes to seal in a page itself, as where a browser has no workers, on
- * a phone six times slower than this machine: `npm run bench-seal --prefix src/web`. Chromium slows only the page's own
- * thread down, so a worker's figure would say nothing. Fails above the aim.
+ * Measures how long the main thread takes to encrypt the reference ballot of 19 ciphertexts, simulating a phone six
+ * times slower than this machine: `npm run bench-seal --prefix src/web`. It uses no worker, because Chromium throttles
+ * only the main thread. It fails if the target is missed.
  *
- * The clock, because what slows the page down costs processor time itself: a busy neighbour makes it worse. Each figure
- * is of many pages that were just opened, so nothing is compiled yet.
+ * Throttling itself uses CPU time, so this measures wall time, which is worse on a busy machine. Every sample uses a
+ * new page, so no code has been compiled yet.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { chromium } from 'playwright-core';
 
-/** Milliseconds. */
-const AIM = 1000;
+/** The target for the median encryption time. */
+const TARGET_MS = 1000;
 const SLOWER = 6;
 const PAGES = Number(process.argv[2] ?? 12);
 
@@ -26,24 +26,26 @@ const vector = vectors.ballots.find((/** @type {{name: string}} */ ballot) =>
 
 const browser = await chromium.launch({ executablePath, chromiumSandbox: process.getuid?.() !== 0 });
 
-/** One page that was just opened: reading, tables, sealing and signing in it, milliseconds. @param {number} slower */
-async function measured(slower) {
+/** Times parsing, building tables, encrypting and signing in a new page, in milliseconds. @param {number} slower */
+async function measurePage(slower) {
   const context = await browser.newContext();
-  // A secure place, as the service's pages are.
+  // Use HTTPS to get a secure context, as in production.
   await context.route('https://bench.invalid/**', (route) =>
     route.request().url().endsWith('.js')
       ? route.fulfill({ contentType: 'text/javascript', body: code })
       : route.fulfill({ contentType: 'text/html', body: '<!doctype html><title>bench</title>' }),
   );
+
   const page = await context.newPage();
   await page.goto('https://bench.invalid/');
   const session = await context.newCDPSession(page);
   await session.send('Emulation.setCPUThrottlingRate', { rate: slower });
+
   const times = await page.evaluate(
     async ({ election: text, credential, marks }) => {
       const name = '/crypto.js';
       const { Election, Sealed, VotingKey, systemRandom } = await import(name);
-      // What slows the page down needs a while until it does.
+      // Throttling takes a moment to come into effect.
       for (const end = performance.now() + 1000; performance.now() < end; );
       /** @type {number[]} */
       const times = [];
@@ -54,6 +56,7 @@ async function measured(slower) {
         times.push(performance.now() - begun);
         return value;
       };
+
       const election = timed(() => Election.parse(new TextEncoder().encode(text)));
       timed(() => election.warmUp());
       const key = VotingKey.derive(credential, election.parameters.uuid);
@@ -64,6 +67,7 @@ async function measured(slower) {
     },
     { election: vector.election, credential: vector.private_credential, marks: vector.selections },
   );
+
   await context.close();
   return times;
 }
@@ -73,7 +77,7 @@ const names = ['read the election', 'tables', 'seal', 'sign'];
 async function bench(slower) {
   /** @type {number[][]} */
   const all = [];
-  for (let page = 0; page < PAGES; page += 1) all.push(await measured(slower));
+  for (let page = 0; page < PAGES; page += 1) all.push(await measurePage(slower));
   const at = (/** @type {number} */ step, /** @type {number} */ part) => {
     const sorted = all.map((times) => times[step] ?? 0).sort((a, b) => a - b);
     return sorted[Math.floor(part * (sorted.length - 1))] ?? 0;
@@ -87,5 +91,5 @@ async function bench(slower) {
 await bench(1);
 const sealed = await bench(SLOWER);
 await browser.close();
-console.log(`sealing in the page, ${SLOWER} times slower, median: ${sealed.toFixed(0)} ms of ${AIM}`);
-if (sealed > AIM) process.exitCode = 1;
+console.log(`sealing in the page, ${SLOWER} times slower, median: ${sealed.toFixed(0)} ms of ${TARGET_MS}`);
+if (sealed > TARGET_MS) process.exitCode = 1;

@@ -1,7 +1,7 @@
 /**
- * How long the reference ballot of 19 ciphertexts takes to seal and to check, as built for the pages:
- * `npm run bench --prefix src/web [-- SECONDS]`. Processor time, because a busy neighbour makes the clock say nothing;
- * on an idle machine both are the same. The tables are made once for an election, while the voter reads.
+ * Measures how long the production build takes to encrypt and verify the reference ballot of 19 ciphertexts: `npm run
+ * bench --prefix src/web [-- SECONDS]`. It uses CPU time, because wall time is unreliable on a busy machine. Tables are
+ * timed separately, since they are built once while the voter reads.
  */
 import { readFileSync } from 'node:fs';
 

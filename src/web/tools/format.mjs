@@ -1,12 +1,11 @@
-// `npm run format` checks the layout of scripts and Vue templates with Biome; `npm run format -- --write` mends it. The
-// files in
-// eslint.older.txt are left as they are.
+// `npm run format` checks the formatting of scripts and Vue templates with Biome, and `npm run format -- --write` fixes
+// it. The files in eslint.older.txt are skipped.
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { sep } from 'node:path';
 import { parse } from 'vue/compiler-sfc';
 
-// src/api/types.ts is made by a program.
+// src/api/types.ts is generated.
 const exempt = new Set([...readFileSync('eslint.older.txt', 'utf8').split('\n'), 'src/api/types.ts']);
 const listFiles = (folder) =>
   readdirSync(folder, { recursive: true }).map((name) => `${folder}/${name.replaceAll(sep, '/')}`);

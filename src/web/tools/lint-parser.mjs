@@ -22,6 +22,7 @@ function createProgram(project) {
   );
   const fault = error ?? errors[0];
   if (fault) throw new Error(`${project}: ${typescript.flattenDiagnosticMessageText(fault.messageText, '\n')}`);
+
   const host = typescript.createCompilerHost(options, true);
   host.readFile = (file) => {
     const text = typescript.sys.readFile(file);

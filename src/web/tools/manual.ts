@@ -9,12 +9,11 @@ import { fileURLToPath } from 'node:url';
 import { Marked, Renderer } from 'marked';
 import type { Plugin } from 'vite';
 
-/** `build.rs` builds a copy of this folder elsewhere, and says where the manual stayed. */
+/** The manual's folder. `build.rs` builds a copy of the web app elsewhere, so it passes the original path. */
 export const MANUAL = process.env['YEPIAO_MANUAL'] ?? fileURLToPath(new URL('../../../docs/manual', import.meta.url));
 
 /**
- * A picture's name begins with its kind. Pages state the size beforehand, so that a link to a section is not pushed
- * away by pictures.
+ * Picture sizes by file name prefix. Pages declare the size, so that loading a picture does not shift a linked section.
  */
 export const PICTURE_SIZES = { laptop: { width: 1180, height: 740 }, phone: { width: 360, height: 640 } };
 
@@ -38,7 +37,7 @@ export function readManual(): Sources {
 
 const addressOf = (name: string): string => (name === CONTENTS ? '/help' : `/help/${basename(name, '.md')}`);
 
-/** Where the service has what a link in the file `from` leads to. */
+/** Converts a link in the Markdown file `from` to its URL on the service. */
 export function resolveLink(sources: Sources, from: string, link: string): string {
   const [file, section] = link.split('#');
   const name = file || from;
@@ -55,7 +54,7 @@ function renderBody(sources: Sources, name: string, assets: Assets): string {
       if (token.type === 'link') token.href = resolveLink(sources, name, String(token.href));
     },
     renderer: {
-      // `false` leaves a text with parts to the library, which comes back with each part.
+      // Returning `false` makes the library call this function again for each nested token.
       text: (token) => ('tokens' in token ? false : plain.text(token).replace(/「[^」]+」/g, '<b>$&</b>')),
       // Each command is a block of its own, so that a long one is not taken for two when it wraps.
       code: ({ text }) =>
@@ -63,7 +62,8 @@ function renderBody(sources: Sources, name: string, assets: Assets): string {
       image({ href, text }) {
         const kind = href.startsWith('images/phone-') ? 'phone' : 'laptop';
         const { width, height } = PICTURE_SIZES[kind];
-        const [address, alt] = [assets.picture(href), plain.text({ type: 'text', raw: text, text })];
+        const address = assets.picture(href);
+        const alt = plain.text({ type: 'text', raw: text, text });
         // The link lets a phone enlarge the picture.
         return `<a class="picture ${kind}" href="${address}"><img src="${address}" alt="${alt}" width="${width}" height="${height}" /></a>`;
       },

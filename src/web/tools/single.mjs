@@ -1,7 +1,6 @@
 /**
- * The pages that are one file each, `dist/yepiao-NAME.html`: they work from the disk and without a network, workers
- * included. The policy of each admits the script and the style that stand in it, by their digests, and no address at
- * all. The same sources give the same bytes.
+ * Builds the single-file pages, `dist/yepiao-NAME.html`, which work offline, including their workers. Each page's
+ * content security policy allows only its inline script and style, and no network access. The build is reproducible.
  */
 import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -11,7 +10,7 @@ import { build } from 'vite';
 const root = fileURLToPath(new URL('..', import.meta.url));
 const SINGLES = ['verify', 'trustee', 'credentials'];
 
-/** A page's text. @param {string} name */
+/** Builds a page and returns its HTML. @param {string} name */
 async function singleFile(name) {
   const built = await build({
     root,
@@ -35,7 +34,7 @@ async function singleFile(name) {
         load: (id) => (id === '\0no-post-quantum' ? 'export const MLKEM768P256 = null, MLKEM768X25519 = null;' : null),
       },
       {
-        // A file on the disk has no service to tell of.
+        // An offline page has no service, so it needs no service banner.
         name: 'no-banner',
         enforce: 'pre',
         resolveId: (source) => (source.endsWith('/ServiceBanner.vue') ? '\0no-banner' : null),
@@ -50,13 +49,14 @@ async function singleFile(name) {
     },
   });
   const files = (Array.isArray(built) ? built : [built]).flatMap(({ output }) => output);
-  // Vue labels its errors with the address of its manual. It loads nothing there, but whoever reads the file should not
-  // have to find that out.
+
+  // Vue's error messages contain its manual's URL. It is never fetched, but removing it saves reviewers from checking.
   const code = only(files.filter((file) => file.type === 'chunk'))
     .code.trim()
     .replace('https://vuejs.org/error-reference/#', 'Vue ');
-  // In a text of the script they would end its element, or begin a comment of HTML.
+  // Escape sequences that would close the script element or start an HTML comment.
   const script = code.replace(/<(?=!--|\/script)/gi, '\\x3c');
+
   const style = String(
     only(files.filter((file) => file.type === 'asset' && file.fileName.endsWith('.css'))).source,
   ).trim();
@@ -67,17 +67,19 @@ async function singleFile(name) {
   // them.
   const workers = name === 'credentials' ? '' : " 'wasm-unsafe-eval'; worker-src blob:; child-src blob:";
   const policy = `default-src 'none'; script-src ${digest(script)}${workers}; style-src ${digest(style)}; img-src data:; base-uri 'none'; form-action 'none'`;
+
   const page = readFileSync(new URL(`../${name}.html`, import.meta.url), 'utf8');
   const replaced = (text, from, to) => {
     if (!from.test(text)) throw new Error(`${name}.html has no ${from}`);
-    // A function: the text may have `$&`.
+    // Use a replacer function, because the text may contain `$&`.
     return text.replace(from, () => to);
   };
+
   const withPolicy = replaced(page, /content="default-src[^"]*"/, `content="${policy}"`);
   const logo = readFileSync(new URL('../src/base/logo.svg', import.meta.url), 'base64');
   const withIcon = replaced(withPolicy, /\/src\/base\/logo\.svg\?inline/, `data:image/svg+xml;base64,${logo}`);
   const withStyle = replaced(withIcon, / *<\/head>/, `    <style>${style}</style>\n  </head>`);
-  // Behind the element that it fills: a script that stands in the page is not deferred.
+  // Inline scripts are not deferred, so this one must come after the element that it mounts to.
   return replaced(withStyle, / *<script type="module".*<\/script>/, `    <script>${script}</script>`);
 }
 

@@ -1,7 +1,6 @@
 /**
- * Reports what browsers load of the built pages, gzipped, and fails if the first load of an owners' page is above its
- * budget. `npm run sizes --prefix src/web [-- FOLDER]`; the folder is `dist` unless another is given. Nothing is built
- * or written.
+ * Reports the gzipped sizes of the built pages, and fails if the first load of an owner-facing page exceeds its budget.
+ * Run `npm run sizes --prefix src/web [-- FOLDER]`. The folder defaults to `dist`, and is only read.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -9,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 
 const WITH_CRYPTOGRAPHY = 'vote.html with its cryptography';
-/** In bytes. Owners have old phones and slow lines. Each budget was set a tenth above the size at the time. */
+/** Budgets in bytes, because owners have old phones and slow connections. Each was set with 10% headroom. */
 const BUDGETS = new Map([
   ['vote.html', 65_600],
   [WITH_CRYPTOGRAPHY, 95_000],
@@ -20,7 +19,7 @@ const BUDGETS = new Map([
 /** Smaller files are left out of the report. */
 const LARGE_FILE = 10_000;
 
-// npm runs this script in src/web, and says in INIT_CWD where it was called.
+// npm runs this script in src/web, and passes the caller's directory in INIT_CWD.
 const [, , given] = process.argv;
 const dist = given
   ? resolve(process.env['INIT_CWD'] ?? '.', given)
@@ -31,7 +30,7 @@ const sizeOf = (/** @type {string[]} */ files) =>
 const print = (/** @type {number} */ bytes, /** @type {string} */ what) =>
   console.log(`${String(bytes).padStart(8)}  ${what}`);
 
-/** A page with the scripts and styles that it names. @param {string} page */
+/** Lists a page and the scripts and styles that it references. @param {string} page */
 function findNamedFiles(page) {
   const files = [...String(read(page)).matchAll(/(?:src|href)="\/(assets\/[^"]+\.(?:js|css))"/g)].map(
     ([, file = '']) => file,
@@ -74,10 +73,12 @@ for (const name of readdirSync(join(dist, 'assets')).filter((file) => /\.(?:js|c
   const bytes = sizeOf([`assets/${name}`]);
   if (bytes >= LARGE_FILE) print(bytes, name);
 }
+
 console.log('\nFirst loads without a budget:');
 for (const [page, files] of firstLoads) {
   if (!BUDGETS.has(page)) print(sizeOf(files), page);
 }
+
 console.log("\nFirst loads of the owners' pages:");
 for (const [page, budget] of BUDGETS) {
   const bytes = sizeOf(firstLoads.get(page) ?? []);

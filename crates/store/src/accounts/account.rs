@@ -104,8 +104,8 @@ pub fn set_password_hash(conn: &mut Connection, id: &str, password: &str) -> Res
     Ok(())
 }
 
-/// Sets name and sealed phone number, unless the row was changed since `version`. Returns whether
-/// it was updated.
+/// Sets name and encrypted phone number, unless the row was changed since `version`. Returns
+/// whether it was updated.
 pub fn set_profile(
     conn: &mut Connection,
     id: &str,

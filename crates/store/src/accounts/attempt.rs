@@ -34,9 +34,11 @@ pub fn increment_count(
     if failures.is_some() {
         return Ok(failures);
     }
+
     if locked_until(conn, login_digest)?.is_some() {
         return Ok(None);
     }
+
     let first = Attempts {
         login_digest: login_digest.to_owned(),
         failures: 1,

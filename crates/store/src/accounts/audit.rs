@@ -73,7 +73,7 @@ pub fn list_actions_on(
     Ok(rows.filter(audit_entries::object.eq(object)).select(Entry::as_select()).load(conn)?)
 }
 
-/// The end of one audit log, and how far a running service has checked it.
+/// The head of an audit log, and how much of the log has been verified.
 #[derive(Queryable, Selectable)]
 #[diesel(table_name = chains)]
 pub struct Chain {
@@ -91,8 +91,7 @@ pub fn chains(conn: &mut Connection) -> Result<Vec<Chain>> {
     Ok(chains::table.order(chains::id).select(Chain::as_select()).load(conn)?)
 }
 
-/// The end of every audit log: its id, the next entry number and the digest of the last entry. It
-/// reads a database of any age.
+/// Returns each audit log's id, next entry number and last digest. Works with any schema version.
 pub fn list_heads(conn: &mut Connection) -> Result<Vec<(String, i64, String)>> {
     Ok(chains::table
         .order(chains::id)
@@ -108,7 +107,7 @@ pub fn count_chains(conn: &mut Connection) -> Result<i64> {
     Ok(chains::table.count().get_result(conn)?)
 }
 
-/// The audit logs that do not end where their last check did.
+/// Returns the audit logs whose length has changed since they were last verified.
 pub fn list_unchecked_chains(conn: &mut Connection) -> Result<Vec<Chain>> {
     let rows = chains::table.filter(chains::checked_count.ne(chains::next_seq));
     Ok(rows.order(chains::id).select(Chain::as_select()).load(conn)?)

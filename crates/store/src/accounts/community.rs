@@ -26,20 +26,20 @@ pub struct Community {
     pub rehearsal_of: Option<String>,
     /// For a rehearsal, the time at which it will be deleted.
     pub wipe_at: Option<Millis>,
-    /// The street office whose staff supervise it.
+    /// The subdistrict office whose staff supervise it.
     pub office_id: Option<String>,
 }
 
-/// Which communities a page has. Every condition that is set must hold.
+/// A filter for listing communities. All conditions that are set must match.
 #[derive(Default)]
 pub struct Filter {
-    /// Those in which this account has a role, and those of these offices.
+    /// Matches communities in which the account has a role, or that belong to one of the offices.
     pub seen_by: Option<(String, Vec<String>)>,
-    /// Those of these street offices.
+    /// Matches the communities of these subdistrict offices.
     pub offices: Option<Vec<String>>,
     /// The community with this id, and its rehearsal.
     pub id: Option<String>,
-    /// Those whose name or address matches.
+    /// Matches on the name or address.
     pub search: Option<Pattern>,
     pub without_rehearsals: bool,
 }
@@ -92,6 +92,7 @@ pub fn page(
             rows = rows.or_filter(communities::office_id.eq_any(offices));
         }
     }
+
     if let Some(offices) = &filter.offices {
         rows = rows.filter(communities::office_id.eq_any(offices));
     }
@@ -99,13 +100,14 @@ pub fn page(
         rows = rows.filter(communities::id.eq(id).or(communities::rehearsal_of.eq(id)));
     }
     if let Some(search) = &filter.search {
-        let has_words = matches_pattern!(communities::name, search)
+        let matches_search = matches_pattern!(communities::name, search)
             .or(matches_pattern!(communities::address, search));
-        rows = rows.filter(has_words.or(communities::id.eq_any(&search.communities)));
+        rows = rows.filter(matches_search.or(communities::id.eq_any(&search.communities)));
     }
     if filter.without_rehearsals {
         rows = rows.filter(communities::rehearsal_of.is_null());
     }
+
     Ok(rows.filter(communities::id.gt(after)).order(communities::id).limit(limit).load(conn)?)
 }
 

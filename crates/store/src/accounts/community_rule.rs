@@ -1,10 +1,10 @@
-//! The rules that an estate has adopted.
+//! The rules that a community has adopted.
 
 use crate::base::prelude::*;
 use crate::base::schema::community_rules;
 use crate::{Connection, Result};
 
-/// The saved changes as JSON; `None` if the estate never saved any.
+/// The saved changes as JSON; `None` if the community never saved any.
 pub fn find(conn: &mut Connection, community: &str) -> Result<Option<String>> {
     Ok(community_rules::table
         .find(community)

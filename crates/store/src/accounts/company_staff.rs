@@ -1,4 +1,4 @@
-//! The accounts that answer for the property company (物业) of a community.
+//! The accounts that represent a community's property company (物业).
 
 use crate::base::prelude::*;
 use crate::base::schema::{accounts, company_staff};
@@ -12,7 +12,7 @@ pub struct CompanyAccount {
     pub name: String,
 }
 
-/// Returns `StoreError::Duplicate` if the account already answers for this community's company.
+/// Returns `StoreError::Duplicate` if the account already represents this community's company.
 pub fn add(conn: &mut Connection, community: &str, account: &str, now: Millis) -> Result<()> {
     let row = (
         company_staff::community_id.eq(community),
@@ -27,7 +27,7 @@ pub fn contains(conn: &mut Connection, community: &str, account: &str) -> Result
     Ok(company_staff::table.find((community, account)).count().get_result::<i64>(conn)? > 0)
 }
 
-/// The ids of the communities in which the account answers for the company.
+/// Returns the ids of the communities in which the account represents the property company.
 pub fn list_communities(conn: &mut Connection, account: &str) -> Result<Vec<String>> {
     let rows = company_staff::table.filter(company_staff::account_id.eq(account));
     Ok(rows.order(company_staff::community_id).select(company_staff::community_id).load(conn)?)
@@ -50,7 +50,7 @@ pub fn page(
     Ok(rows.load(conn)?)
 }
 
-/// Returns whether the account answered for the company.
+/// Removes the account from the company's staff. Returns whether it was a member.
 pub fn remove(conn: &mut Connection, community: &str, account: &str) -> Result<bool> {
     Ok(diesel::delete(company_staff::table.find((community, account))).execute(conn)? == 1)
 }

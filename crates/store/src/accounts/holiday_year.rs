@@ -1,4 +1,4 @@
-//! The years of holidays that an operator has entered.
+//! Public holidays entered by an operator, stored by year.
 
 use crate::base::prelude::*;
 use crate::base::schema::holiday_years;
@@ -12,7 +12,7 @@ pub fn list(conn: &mut Connection) -> Result<Vec<(i64, String)>> {
         .load(conn)?)
 }
 
-/// Stores a year, in the place of what was stored for it.
+/// Inserts or replaces a year's holidays.
 pub fn set(conn: &mut Connection, year: i64, days: &str) -> Result<()> {
     diesel::delete(holiday_years::table.find(year)).execute(conn)?;
     diesel::insert_into(holiday_years::table)

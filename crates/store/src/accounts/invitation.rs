@@ -18,8 +18,8 @@ pub enum Grant {
     Operator,
     /// The right to set a new password.
     Reset,
-    /// Answering for the property company of the link's community. This is not a [`Role`]: it has
-    /// none of the staff's rights.
+    /// The right to represent the community's property company. This is not a [`Role`], because it
+    /// includes no staff permissions.
     PropertyCompany,
     /// A role in the link's community.
     #[serde(untagged)]

@@ -1,4 +1,4 @@
-//! Browsers on which an account has given a code.
+//! Browsers in which an account has passed two-factor authentication.
 
 use crate::base::prelude::*;
 use crate::base::schema::known_browsers::{self, dsl};

@@ -1,4 +1,4 @@
-//! Counts the entries of the audit log in which somebody looked at personal data.
+//! Counts the audit log entries that record access to personal data.
 
 use diesel::dsl::count_star;
 
@@ -20,7 +20,7 @@ pub fn count_by_account(
     Ok(rows.group_by(dsl::account_id).select((dsl::account_id, count_star())).load(conn)?)
 }
 
-/// The times of up to `limit` such entries of one account, newest first.
+/// Returns the times of an account's latest entries with one of these actions, newest first.
 pub fn list_times(
     conn: &mut Connection,
     chain: &str,

@@ -1,4 +1,4 @@
-//! Street offices (街道) and districts (区), and their staff.
+//! Subdistrict offices (街道) and districts (区), and their staff.
 
 use crate::base::connection::MultiBackend;
 use crate::base::prelude::*;
@@ -7,9 +7,9 @@ use crate::{Connection, Millis, Result, column_enum, plus_one};
 
 column_enum! {
     pub enum OfficeKind {
-        /// 街道 or 乡镇. Estates belong to it.
+        /// A subdistrict (街道) or township (乡镇), which supervises communities.
         Street,
-        /// 区 or 县. Street offices belong to it.
+        /// A district (区) or county (县), which contains subdistrict offices.
         District,
     }
 }
@@ -23,10 +23,10 @@ pub struct Office {
     pub version: i64,
     pub kind: OfficeKind,
     pub name: String,
-    /// The district of a street office.
+    /// The district of a subdistrict office.
     pub district_id: Option<String>,
     pub created_at: Millis,
-    /// Where it receives owners. Empty if unknown.
+    /// The address that owners can visit. Empty if unknown.
     pub address: String,
 }
 
@@ -74,7 +74,7 @@ pub fn update(conn: &mut Connection, office: &Office) -> Result<bool> {
     Ok(diesel::update(row).set(change).execute(conn)? == 1)
 }
 
-/// The office itself if it is a street office, or else those of the district.
+/// Returns a district's subdistrict offices. For a subdistrict office, returns just that office.
 pub fn list_streets(conn: &mut Connection, id: &str) -> Result<Vec<Office>> {
     let rows = offices::table.filter(offices::id.eq(id).or(offices::district_id.eq(id)));
     Ok(rows.filter(offices::kind.eq(OfficeKind::Street)).select(Office::as_select()).load(conn)?)
@@ -87,24 +87,24 @@ pub fn count_communities(conn: &mut Connection, streets: &[String]) -> Result<i6
         .get_result(conn)?)
 }
 
-/// The offices on whose staff an account is.
+/// Returns the offices that an account works for.
 pub fn list_by_account(conn: &mut Connection, account: &str) -> Result<Vec<Office>> {
-    let own = office_staff::table
+    let own_office_ids = office_staff::table
         .filter(office_staff::account_id.eq(account))
         .select(office_staff::office_id);
     Ok(offices::table
-        .filter(offices::id.eq_any(own))
+        .filter(offices::id.eq_any(own_office_ids))
         .order(offices::id)
         .select(Office::as_select())
         .load(conn)?)
 }
 
-/// The ids of the offices on whose staff an account is, and of the street offices of its districts.
+/// Returns the ids of the offices that an account works for, and of the offices below them.
 pub fn list_supervised(conn: &mut Connection, account: &str) -> Result<Vec<String>> {
-    let own = office_staff::table
+    let own_office_ids = office_staff::table
         .filter(office_staff::account_id.eq(account))
         .select(office_staff::office_id);
-    let mut ids: Vec<String> = own.load(conn)?;
+    let mut ids: Vec<String> = own_office_ids.load(conn)?;
     if !ids.is_empty() {
         let streets = offices::table
             .filter(offices::district_id.eq_any(&ids))

@@ -1,4 +1,4 @@
-//! Tokens with which programs sign in.
+//! Sign-in tokens for API clients.
 
 use crate::base::prelude::*;
 use crate::base::schema::program_tokens::{self, dsl};
@@ -12,7 +12,7 @@ pub struct ProgramToken {
     pub account_id: String,
     /// SHA-256 of the token, hexadecimal.
     pub digest: String,
-    /// Which program has it.
+    /// A label for the client that uses the token.
     pub name: String,
     pub created_at: Millis,
     /// When a program last signed in with it.
@@ -53,8 +53,8 @@ pub fn page(
     })
 }
 
-/// Returns false if the token is revoked. Locks the row, so that a revocation also finds the
-/// session that is opened now.
+/// Records a use, or returns false if the token is revoked. It locks the row, so that a concurrent
+/// revocation cannot miss the new session.
 pub fn mark_used(conn: &mut Connection, id: &str, now: Millis) -> Result<bool> {
     let row = program_tokens::table.find(id).filter(dsl::revoked_at.is_null());
     Ok(diesel::update(row).set(dsl::used_at.eq(now)).execute(conn)? == 1)

@@ -1,4 +1,4 @@
-//! Whether staff give a code when they sign in. The table has a row while they do.
+//! The switch for staff two-factor authentication, which is on if the table has a row.
 
 use crate::base::prelude::*;
 use crate::base::schema::second_factor::{self, dsl};

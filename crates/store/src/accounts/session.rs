@@ -21,7 +21,7 @@ pub struct Session {
     pub expires_at: Millis,
     /// Why the session ended before it expired.
     pub ended: Option<SessionEndReason>,
-    /// The id of the known browser or of the program's token with which it was opened.
+    /// The id of the known browser or API token that was used to sign in.
     pub credential_id: Option<String>,
 }
 

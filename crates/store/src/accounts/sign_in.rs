@@ -5,13 +5,13 @@ use crate::base::schema::sign_ins::{self, dsl};
 use crate::{Connection, Millis, Result, column_enum};
 
 column_enum! {
-    /// What happened at the way into an account.
+    /// An event in an account's sign-in history.
     pub enum SignInEvent {
-        /// Signed in with the password alone, because no code is asked for.
+        /// Signed in with only a password, because no code was required.
         Password,
         /// Signed in with the password and a code.
         Code,
-        /// Signed in with the password, on a browser that gave a code before.
+        /// Signed in with a password in a browser that had already been verified with a code.
         KnownBrowser,
         /// A program signed in with its token.
         Token,
@@ -21,11 +21,11 @@ column_enum! {
         WrongPassword,
         /// The password was right and the code was not.
         WrongCode,
-        /// A program came with a token that was revoked.
+        /// An API client presented a revoked token.
         RevokedToken,
-        /// The password was wrong once too often, so the login is locked for a while.
+        /// The login was temporarily locked after too many wrong passwords.
         Locked,
-        /// Somebody made a link with which a new password can be set.
+        /// A password reset link was created.
         ResetLink,
     }
 }
@@ -35,13 +35,13 @@ column_enum! {
 pub struct SignIn {
     /// UUIDv7.
     pub id: String,
-    /// `None` if there is no such login. What was typed is not kept, because it may be a password.
+    /// `None` if the login does not exist. The input is not stored, because it might be a password.
     pub account_id: Option<String>,
     pub at: Millis,
     pub event: SignInEvent,
-    /// Whether the client called itself a browser.
+    /// Whether the client identified itself as a browser.
     pub from_browser: bool,
-    /// JSON with the network address and the client's name, sealed.
+    /// JSON with the network address and the client's name, encrypted.
     pub origin: String,
     /// The session that was opened.
     pub session_id: Option<String>,
@@ -52,7 +52,7 @@ pub fn add(conn: &mut Connection, row: &SignIn) -> Result<()> {
     Ok(())
 }
 
-/// Up to `limit` rows with an id less than `before`, newest first: those of one account, or all.
+/// Returns up to `limit` sign-ins before the id `before`, newest first, optionally for one account.
 pub fn page(
     conn: &mut Connection,
     account: Option<&str>,
@@ -75,8 +75,8 @@ pub fn has_event(conn: &mut Connection, account: &str, event: SignInEvent) -> Re
     Ok(rows.select(dsl::id).first::<String>(conn).optional()?.is_some())
 }
 
-/// Up to `limit` accounts into which something other than a browser has signed in with the password
-/// alone since `since`.
+/// Returns up to `limit` accounts that a non-browser client has accessed with only a password since
+/// the given time.
 pub fn list_program_accounts(
     conn: &mut Connection,
     since: Millis,

@@ -1,5 +1,4 @@
-//! One-time codes of staff accounts. They are apart from the owners' codes, which each belong to an
-//! estate.
+//! One-time codes for staff accounts. Unlike owners' codes, they do not belong to a community.
 
 use crate::base::prelude::*;
 use crate::base::schema::code_limits;

@@ -14,7 +14,7 @@ pub struct ReplyRow {
     pub key: String,
     /// Digest of method, route and body.
     pub request_digest: String,
-    /// The sealed reply.
+    /// The encrypted reply.
     pub answer: String,
     /// When it was sent.
     pub created_at: Millis,

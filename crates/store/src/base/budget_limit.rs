@@ -1,20 +1,20 @@
-//! The limits that an operator has set on the page 系统.
+//! The limits that an operator has set on the System page.
 
 use crate::base::prelude::*;
 use crate::base::schema::budget_limits::{self, dsl};
 use crate::{Connection, Result, column_enum};
 
-/// Stands in place of a community's id in rows about the whole service.
+/// Used instead of a community's id in rows that apply to the whole service.
 pub const SERVICE_SCOPE: &str = "service";
 
 column_enum! {
     /// What a limit applies to.
     pub enum LimitName {
-        /// The SMS of the whole service in a day.
+        /// The daily number of SMS messages for the whole service.
         SmsPerDay,
-        /// The SMS of one estate in a day.
+        /// The daily number of SMS messages for one community.
         SmsPerEstate,
-        /// The files of one estate, in MiB.
+        /// The files of one community, in MiB.
         EstateMib,
         /// The size of the database, in MiB.
         DatabaseMib,
@@ -42,7 +42,7 @@ pub fn list_all(conn: &mut Connection) -> Result<Vec<StoredLimit>> {
     Ok(budget_limits::table.select(StoredLimit::as_select()).load(conn)?)
 }
 
-/// Sets a limit, or with `None` removes it.
+/// Sets a limit, or removes it if `amount` is `None`.
 pub fn set(conn: &mut Connection, scope: &str, name: LimitName, amount: Option<i64>) -> Result<()> {
     diesel::delete(budget_limits::table.filter(dsl::scope.eq(scope)).filter(dsl::name.eq(name)))
         .execute(conn)?;

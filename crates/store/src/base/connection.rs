@@ -64,10 +64,12 @@ impl AnyConnection {
             conn.batch_execute(SQLITE_PRAGMAS)?;
             return Ok((Self::Sqlite(conn), Link::default()));
         }
+
         if is_postgres(url) {
             return postgres::connect(url, statement_timeout)
                 .map(|(conn, link)| (Self::Postgres(conn), link));
         }
+
         Err(StoreError::NoConnection(
             "its URL begins neither with sqlite: nor with postgres://".into(),
         ))
@@ -188,6 +190,7 @@ mod tests {
             #[diesel(sql_type = diesel::sql_types::Integer)]
             synchronous: i32,
         }
+
         let folder = tempfile::tempdir().unwrap();
         let mut conn =
             AnyConnection::open(&format!("sqlite:{}", folder.path().join("a.db").display()))
@@ -202,6 +205,7 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("a.db");
         let url = format!("sqlite:{}", path.display());
+
         for suffix in ["-wal", "-journal"] {
             let journal = folder.path().join(format!("a.db{suffix}"));
             std::fs::write(&journal, b"the newest entries").unwrap();
@@ -211,6 +215,7 @@ mod tests {
             assert_eq!(std::fs::read(&journal).unwrap(), b"the newest entries");
             std::fs::remove_file(&journal).unwrap();
         }
+
         AnyConnection::open(&url).map(drop).unwrap();
         assert!(path.exists());
     }

@@ -29,6 +29,7 @@ pub fn copy_to(conn: &mut Connection, file: &Path) -> Result<(), BackupFault> {
     if !matches!(conn, Connection::Sqlite(_)) {
         return Err(BackupFault::Postgres);
     }
+
     let name =
         file.to_str().ok_or(StoreError::NoConnection("the file's name is not UTF-8".into()))?;
     // `VACUUM INTO` fails if the target file exists and is not empty.
@@ -54,11 +55,13 @@ pub fn open_and_verify_backup(file: &Path) -> Result<Connection, BackupFault> {
     let name =
         file.to_str().ok_or(StoreError::NoConnection("the file's name is not UTF-8".into()))?;
     let mut conn = Connection::open(&format!("sqlite:{name}"))?;
+
     let rows: Vec<IntegrityCheckRow> =
         diesel::sql_query("PRAGMA integrity_check").load(&mut conn).map_err(StoreError::from)?;
     if let Some(failed_check) = rows.iter().find(|row| row.integrity_check != "ok") {
         return Err(BackupFault::Damaged(failed_check.integrity_check.clone()));
     }
+
     let violations: Vec<ForeignKeyViolation> =
         diesel::sql_query("PRAGMA foreign_key_check").load(&mut conn).map_err(StoreError::from)?;
     if let Some(violation) = violations.first() {
@@ -67,6 +70,7 @@ pub fn open_and_verify_backup(file: &Path) -> Result<Connection, BackupFault> {
             violation.table
         )));
     }
+
     // Makes the backup a single file, without a WAL beside it, so that it can be moved.
     conn.batch_execute("PRAGMA journal_mode = DELETE").map_err(StoreError::from)?;
     Ok(conn)

@@ -1,4 +1,4 @@
-//! Measures disks, and how much of one the database takes.
+//! Measures disk space and the size of the database.
 
 use std::path::Path;
 
@@ -18,7 +18,7 @@ const SQLITE_SIZE_SQL: &str = "SELECT (page_count - freelist_count) * page_size 
 const SQLITE_REUSABLE_SQL: &str =
     "SELECT freelist_count * page_size AS bytes FROM pragma_freelist_count, pragma_page_size";
 const POSTGRES_SIZE_SQL: &str = "SELECT pg_database_size(current_database()) AS bytes";
-/// A poll that is announced opens by itself, so its voters count too.
+/// Announced polls open automatically, so their voters are included.
 const MISSING_VOTES_SQL: &str = "SELECT CAST(coalesce(sum(voter_lists.people - \
     coalesce(turnouts.people, 0)), 0) AS BIGINT) AS voters FROM polls JOIN voter_lists ON \
     voter_lists.poll_id = polls.id LEFT JOIN turnouts ON turnouts.poll_id = polls.id WHERE \
@@ -71,14 +71,15 @@ pub fn measure_database_disk(conn: &mut Connection) -> Result<Option<Disk>> {
     Ok(rows.as_slice().first().and_then(|row| measure_folder(Path::new(&row.path))))
 }
 
-/// The size of the database. On PostgreSQL it includes the room of deleted rows.
+/// Returns the size of the database. On PostgreSQL, this includes space left by deleted rows.
 pub fn measure_database_bytes(conn: &mut Connection) -> Result<u64> {
     let sql =
         if matches!(conn, Connection::Sqlite(_)) { SQLITE_SIZE_SQL } else { POSTGRES_SIZE_SQL };
     query_bytes(conn, sql)
 }
 
-/// The room of deleted rows that SQLite fills before its file grows. PostgreSQL does not say.
+/// Returns the free space that SQLite will reuse before its file grows. PostgreSQL does not report
+/// this, so it counts as 0.
 pub fn measure_reusable_bytes(conn: &mut Connection) -> Result<u64> {
     if matches!(conn, Connection::Sqlite(_)) {
         query_bytes(conn, SQLITE_REUSABLE_SQL)

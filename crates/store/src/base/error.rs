@@ -116,6 +116,7 @@ mod tests {
                 Box::new(message.to_owned()),
             ))
         };
+
         assert!(matches!(classify("database is locked"), StoreError::Busy));
         assert!(matches!(classify("由于锁超时，取消语句操作"), StoreError::Busy));
         assert!(matches!(classify("out of memory"), StoreError::Other(_)));

@@ -16,7 +16,7 @@ column_enum! {
 }
 
 impl StoredMediaType {
-    /// The usual ending of a file name, without the dot.
+    /// The file extension, without the dot.
     pub const fn extension(self) -> &'static str {
         match self {
             Self::Jpeg => "jpg",
@@ -63,7 +63,7 @@ pub fn list(conn: &mut Connection, kind: OwnerKind, owner: &str) -> Result<Vec<F
     Ok(rows.order(files::id).select(File::as_select()).load(conn)?)
 }
 
-/// Returns the sealed content of a file.
+/// Returns the encrypted content of a file.
 pub fn content(conn: &mut Connection, id: &str) -> Result<Option<String>> {
     Ok(file_contents::table.find(id).select(file_contents::sealed).first(conn).optional()?)
 }

@@ -94,6 +94,7 @@ pub fn unprotected_tables(conn: &mut Connection) -> Result<Vec<&'static str>> {
                 2,
             ),
         };
+
         let trigger_count: Count = diesel::sql_query(query).get_result(conn)?;
         if trigger_count.count != expected {
             missing.push(table);
@@ -112,6 +113,7 @@ mod tests {
         let mut conn = Connection::open("sqlite::memory:").unwrap();
         migrate(&mut conn).unwrap();
         assert!(unprotected_tables(&mut conn).unwrap().is_empty());
+
         conn.batch_execute(
             "INSERT INTO audit_entries VALUES ('service', 0, 1, NULL, 'a', '', '{}', '', 'd')",
         )
@@ -120,6 +122,7 @@ mod tests {
             let error = conn.batch_execute(statement).unwrap_err().to_string();
             assert!(error.contains("only grows"), "{error}");
         }
+
         conn.batch_execute("DROP TRIGGER audit_entries_no_delete").unwrap();
         assert_eq!(unprotected_tables(&mut conn).unwrap(), ["audit_entries"]);
     }

@@ -78,6 +78,7 @@ pub fn compare(conn: &mut Connection, current: Option<&Identity>) -> Result<Iden
             IdentityChange::Copy
         });
     };
+
     let row =
         dsl::database_identity.find(ROW_ID).select((dsl::cluster, dsl::tables, dsl::timeline));
     Ok(match row.first::<Identity>(conn).optional()? {

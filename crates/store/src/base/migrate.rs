@@ -147,6 +147,7 @@ fn pending_migrations(
     let applied_rows =
         schema_migrations::table.order(schema_migrations::number).load::<(i64, String)>(conn);
     let applied_rows = applied_rows.map_err(StoreError::from)?;
+
     for (number, digest) in &applied_rows {
         let known = MIGRATIONS
             .iter()
@@ -156,6 +157,7 @@ fn pending_migrations(
             return Err(MigrationFault::Changed(*number));
         }
     }
+
     Ok(MIGRATIONS
         .iter()
         .filter(|(number, ..)| {
@@ -172,6 +174,7 @@ pub fn migrate(conn: &mut Connection) -> Result<Vec<&'static str>, MigrationFaul
             conn.batch_execute(LOCK_SQL).map_err(StoreError::from)?;
         }
         conn.batch_execute(CREATE_TABLE_SQL).map_err(StoreError::from)?;
+
         let mut names = Vec::new();
         for (number, name, text) in pending_migrations(conn)? {
             conn.batch_execute(text).map_err(StoreError::from)?;
@@ -184,6 +187,7 @@ pub fn migrate(conn: &mut Connection) -> Result<Vec<&'static str>, MigrationFaul
             insert_result.map_err(StoreError::from)?;
             names.push(*name);
         }
+
         guards::install_triggers(conn)?;
         storage::disable_compression(conn)?;
         Ok(names)
@@ -225,6 +229,7 @@ mod tests {
         for (_, _, text) in MIGRATIONS.iter().filter(|(number, ..)| *number < 14) {
             conn.batch_execute(text).unwrap();
         }
+
         let insert = |id: &str, about: &str| {
             format!(
                 "INSERT INTO objections (id, poll_id, number, version, about, state, at, \
@@ -241,13 +246,16 @@ mod tests {
                  '{}', 'open', 1, 1, 0);",
         )
         .unwrap();
+
         conn.batch_execute(&insert("a", "notice")).unwrap();
         assert!(conn.batch_execute(&insert("bb", "ballot")).is_err());
+
         for (_, _, text) in MIGRATIONS.iter().filter(|(number, ..)| *number >= 14) {
             conn.batch_execute(text).unwrap();
         }
         conn.batch_execute(&insert("bb", "ballot")).unwrap();
         assert!(conn.batch_execute(&insert("ccc", "weather")).is_err());
+
         let rows = crate::voting::objection::page(&mut conn, "p", None, 0, 10).unwrap();
         let actual: Vec<(i64, &str, &str)> =
             rows.iter().map(|row| (row.number, row.about.as_str(), row.text.as_str())).collect();
@@ -266,6 +274,7 @@ mod tests {
             }
             conn.batch_execute(text).unwrap();
         }
+
         let row = crate::accounts::invitation::find_valid(&mut conn, "d", 8).unwrap().unwrap();
         assert_eq!(
             (row.id.as_str(), row.created_at, row.name.as_deref()),
@@ -291,6 +300,7 @@ mod tests {
     fn a_database_migrated_with_windows_line_endings_still_opens() {
         let mut conn = Connection::open("sqlite::memory:").unwrap();
         migrate(&mut conn).unwrap();
+
         let stored = text_digest(
             &MIGRATIONS[0].2.lines().map(|line| format!("{line}\r\n")).collect::<String>(),
         );
@@ -299,6 +309,7 @@ mod tests {
             "UPDATE schema_migrations SET digest = '{stored}' WHERE number = 1"
         ))
         .unwrap();
+
         assert!(pending_names(&mut conn).unwrap().is_empty());
         assert!(is_digest_of(&text_digest("SELECT 1;\n"), "SELECT 1;\r\n"));
     }
@@ -309,8 +320,10 @@ mod tests {
         assert_eq!(migrate(&mut conn).unwrap().len(), MIGRATIONS.len());
         assert!(migrate(&mut conn).unwrap().is_empty());
         assert!(pending_names(&mut conn).unwrap().is_empty());
+
         conn.batch_execute("UPDATE schema_migrations SET digest = 'x' WHERE number = 1").unwrap();
         assert!(matches!(migrate(&mut conn), Err(MigrationFault::Changed(1))));
+
         conn.batch_execute(
             "INSERT INTO schema_migrations VALUES (99, 'y'); DELETE FROM schema_migrations WHERE number = 1"
         )

@@ -1,4 +1,4 @@
-//! What all queries use: connections, the schema, migrations and column types.
+//! Shared database infrastructure: connections, the schema, migrations and column types.
 
 pub mod budget_limit;
 pub mod clock;

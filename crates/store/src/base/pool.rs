@@ -116,10 +116,12 @@ impl ManageConnection for ConnectionManager {
         if entry.generation < self.generation.load(Ordering::Relaxed) {
             return Err(StoreError::NoConnection("the database fell silent".into()));
         }
+
         let read_only_result = postgres::is_read_only(&mut entry.connection);
         if self.invalidate_if_timed_out(entry) {
             return Err(StoreError::NoConnection("the database does not answer".into()));
         }
+
         entry.is_read_only = read_only_result?;
         if entry.is_read_only && entry.opened_at.elapsed() > READ_ONLY_LIFETIME {
             Err(StoreError::ReadOnly)
@@ -157,6 +159,7 @@ impl Pool {
         // Test the connection first. If it fails, r2d2 would retry for a long time and then not
         // report the cause.
         drop(Connection::open(url)?);
+
         let builder = r2d2::Pool::builder()
             .max_size(size)
             .min_idle(Some(1))
@@ -169,6 +172,7 @@ impl Pool {
             generation: AtomicU64::new(0),
             statement_count: Arc::clone(&statement_count),
         };
+
         let connections =
             builder.build(manager).map_err(|error| StoreError::NoConnection(error.to_string()))?;
         Ok(Self { connections, statement_count, timeout })
@@ -216,6 +220,7 @@ impl Pool {
         if entry.is_read_only && is_write {
             return Err(StoreError::ReadOnly.into());
         }
+
         if !entry.is_read_only && !entry.is_checked {
             check(&mut entry.connection)?;
             entry.is_checked = true;

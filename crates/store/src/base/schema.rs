@@ -836,8 +836,8 @@ diesel::table! {
     }
 }
 
-// More columns of `messages`. A table has at most 16 for diesel, unless a feature is set that takes
-// long to compile.
+// A second definition of `messages`. Diesel allows only 16 columns per table, unless a feature that
+// slows compilation is enabled.
 diesel::table! {
     #[sql_name = "messages"]
     message_payers (id) {
@@ -1310,8 +1310,8 @@ diesel::table! {
     }
 }
 
-// The columns of `claims` that filing writes. Those by which a claimant finds it again are only
-// here, as a table has at most 16.
+// The columns of `claims` that are written on submission. The lookup columns appear only here,
+// because of diesel's limit of 16 columns.
 diesel::table! {
     #[sql_name = "claims"]
     filed_claims (id) {

@@ -1,4 +1,4 @@
-//! Searches in names that are stored in clear, with the same result on both engines.
+//! Searches unencrypted names, with the same results on both engines.
 
 use diesel::sql_types::Text;
 
@@ -10,13 +10,13 @@ diesel::define_sql_function! {
     fn lower(text: Text) -> Text;
 }
 
-/// `LIKE` patterns for texts that contain some words in their order.
+/// `LIKE` patterns that match text containing the search words in order.
 #[derive(Debug)]
 pub struct Pattern {
     pub(crate) half_width: String,
     /// Names are stored as they were typed, and a Chinese keyboard may give `Ａ区` and `１号院`.
     pub(crate) full_width: String,
-    /// The ids of communities that match too, because they only spell their names in another way.
+    /// The ids of additional communities that match under a different spelling.
     pub(crate) communities: Vec<String>,
 }
 

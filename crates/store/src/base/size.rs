@@ -5,10 +5,10 @@ use diesel::sql_types::BigInt;
 use crate::base::prelude::*;
 use crate::{Connection, Result};
 
-/// A copy has no free pages.
+/// A SQLite backup omits free pages.
 const SQLITE_SQL: &str = "SELECT (page_count - freelist_count) * page_size AS bytes FROM pragma_page_count, pragma_freelist_count, pragma_page_size";
-/// A dump has no indexes, and is compressed. Most of it is sealed data in base64, which shrink to
-/// three quarters.
+/// A dump is compressed and omits indexes. Most of it is encrypted data in base64, which compresses
+/// to three quarters of its size.
 const POSTGRES_SQL: &str = "SELECT CAST(coalesce(sum(pg_table_size(relid)), 0) * 3 / 4 AS BIGINT) AS bytes FROM pg_stat_user_tables";
 
 #[derive(QueryableByName)]

@@ -1,6 +1,6 @@
-//! Counts the bytes of each estate's files, photos and rolls, so that an upload need not add them
-//! up. Those of a rehearsal count for its estate. Sealed values are Base64, so three quarters of
-//! their length are counted.
+//! Maintains a running total of each community's stored files, photos and rolls, so that uploads do
+//! not have to add them up. A rehearsal counts towards its real community. Encrypted values are in
+//! Base64, so three quarters of their length is counted.
 
 use diesel::dsl::sql;
 use diesel::sql_types::BigInt;
@@ -16,7 +16,7 @@ const PHOTO_BYTES_SQL: &str = "CAST(coalesce(sum(octet_length(sealed) * 3 / 4), 
 const IMPORT_BYTES_SQL: &str = "CAST(coalesce(octet_length(cells), 0) AS BIGINT) * 3 / 4";
 const FILE_BYTES_SQL: &str = "CAST(coalesce(sum(bytes), 0) AS BIGINT)";
 
-/// What a row of a roll counts as: about the size of a flat with two owners.
+/// The nominal size of a roll row, which is about that of a flat with two owners.
 pub const UNIT_BYTES: usize = 512;
 
 #[derive(Queryable, Selectable, Insertable)]
@@ -24,11 +24,11 @@ pub const UNIT_BYTES: usize = 512;
 pub struct StoredBytes {
     pub community_id: String,
     pub bytes: i64,
-    /// What the estate stored when quotas were introduced.
+    /// The community's usage when quotas were introduced.
     pub initial_bytes: i64,
 }
 
-/// The estate whose budgets a community uses: itself, or for a rehearsal the real one.
+/// Returns the community whose quotas apply. For a rehearsal, this is the real community.
 pub fn find_payer(conn: &mut Connection, community: &str) -> Result<String> {
     let original: Option<Option<String>> = communities::table
         .find(community)
@@ -38,12 +38,13 @@ pub fn find_payer(conn: &mut Connection, community: &str) -> Result<String> {
     Ok(original.flatten().unwrap_or_else(|| community.to_owned()))
 }
 
-/// Changes a community's count. Returns `StoreError::Duplicate` if two transactions begin it at
-/// once.
+/// Adjusts a community's total. Returns `StoreError::Duplicate` if two transactions create the row
+/// at once.
 pub fn add(conn: &mut Connection, community: &str, bytes: i64) -> Result<()> {
     if bytes == 0 {
         return Ok(());
     }
+
     let community_id = find_payer(conn, community)?;
     let update = diesel::update(stored_bytes::table.find(&community_id))
         .set(dsl::bytes.eq(column_plus(dsl::bytes, bytes)));
@@ -54,7 +55,7 @@ pub fn add(conn: &mut Connection, community: &str, bytes: i64) -> Result<()> {
     Ok(())
 }
 
-/// Changes a community's count by so many rows of its roll.
+/// Adjusts a community's total for added and deleted roll rows.
 pub(crate) fn add_units(
     conn: &mut Connection,
     community: &str,
@@ -65,15 +66,15 @@ pub(crate) fn add_units(
     add(conn, community, to_bytes(added).saturating_sub(to_bytes(deleted)))
 }
 
-/// The counts of these estates. An estate that never stored a file has none.
-pub fn list(conn: &mut Connection, estates: &[&str]) -> Result<Vec<StoredBytes>> {
+/// Returns the totals of these communities, omitting those that have never stored anything.
+pub fn list(conn: &mut Connection, community_ids: &[&str]) -> Result<Vec<StoredBytes>> {
     Ok(stored_bytes::table
-        .filter(dsl::community_id.eq_any(estates))
+        .filter(dsl::community_id.eq_any(community_ids))
         .select(StoredBytes::as_select())
         .load(conn)?)
 }
 
-/// The counts of the estates that store at least so many bytes.
+/// Returns the totals that are at least `min_bytes`.
 pub fn list_large(conn: &mut Connection, min_bytes: i64) -> Result<Vec<StoredBytes>> {
     Ok(stored_bytes::table
         .filter(dsl::bytes.ge(min_bytes))
@@ -81,15 +82,15 @@ pub fn list_large(conn: &mut Connection, min_bytes: i64) -> Result<Vec<StoredByt
         .load(conn)?)
 }
 
-/// The community and the size of each open import of these communities. They are not in the count,
-/// because there are few.
+/// Returns the community and size of each open import. Imports are few, so they are measured on
+/// demand instead of being included in the total.
 pub fn list_import_bytes(conn: &mut Connection, ids: &[&str]) -> Result<Vec<(String, i64)>> {
     let rows = roll_imports::table.filter(roll_imports::community_id.eq_any(ids));
     let rows = rows.filter(roll_imports::state.eq(ImportStatus::Open));
     Ok(rows.select((roll_imports::community_id, sql::<BigInt>(IMPORT_BYTES_SQL))).load(conn)?)
 }
 
-/// Takes the photos of these polls' visits off the count. Call it before they are deleted.
+/// Subtracts these polls' visit photos from the total. Call it before deleting them.
 pub(crate) fn release_door_photos(
     conn: &mut Connection,
     community: &str,
@@ -100,13 +101,14 @@ pub(crate) fn release_door_photos(
     add(conn, community, bytes.saturating_neg())
 }
 
-/// Takes all files and rolls of a community off the count. Call it before they are deleted.
+/// Subtracts a community's files and rolls from the total. Call it before deleting them.
 pub(crate) fn release_community(conn: &mut Connection, community: &str) -> Result<()> {
     let units: i64 = roll_units::table
         .filter(roll_units::community_id.eq(community))
         .count()
         .get_result(conn)?;
     add_units(conn, community, 0, usize::try_from(units).unwrap_or_default())?;
+
     let rows = files::table.filter(files::community_id.eq(community));
     let bytes: i64 = rows.select(sql::<BigInt>(FILE_BYTES_SQL)).get_result(conn)?;
     add(conn, community, bytes.saturating_neg())

@@ -41,8 +41,9 @@ mod tests {
         conn
     }
 
-    /// The words of every `column TEXT … CHECK (column IN (…))`, by `table.column`.
-    fn check_lists() -> BTreeMap<String, BTreeSet<String>> {
+    /// Returns the values that each `CHECK (column IN (…))` constraint allows, keyed by
+    /// `table.column`.
+    fn allowed_values_by_column() -> BTreeMap<String, BTreeSet<String>> {
         #[derive(QueryableByName)]
         struct Table {
             #[diesel(sql_type = Text)]
@@ -50,8 +51,10 @@ mod tests {
             #[diesel(sql_type = Text)]
             sql: String,
         }
+
         let query = diesel::sql_query("SELECT name, sql FROM sqlite_master WHERE type = 'table'");
         let tables: Vec<Table> = query.load(&mut migrated()).unwrap();
+
         let mut lists = BTreeMap::new();
         for Table { name, sql } in tables {
             let sql = sql
@@ -72,9 +75,9 @@ mod tests {
     }
 
     #[test]
-    fn every_constrained_column_has_an_enum_with_its_words() {
+    fn every_check_constraint_matches_its_enum() {
         let poll_roles = words(&[Role::Chair, Role::Member, Role::Supervisor, Role::Auditor]);
-        let mut lists = check_lists();
+        let mut lists = allowed_values_by_column();
         for (column, words) in [
             ("ballots.channel", words(&[Channel::Paper])),
             ("ballots.level", words::<Identification>(&[])),
@@ -136,10 +139,11 @@ mod tests {
     }
 
     #[test]
-    fn an_unknown_word_is_an_error_that_names_its_column() {
+    fn an_unknown_enum_value_fails_with_the_column_name() {
         let mut conn = migrated();
         let sql = "PRAGMA foreign_keys = OFF; INSERT INTO photo_rules (poll_id, demand) VALUES ('p', 'sometimes')";
         conn.batch_execute(sql).unwrap();
+
         let error = crate::voting::visit::photo_rule(&mut conn, "p").unwrap_err().to_string();
         assert!(error.contains("demand") && error.contains("sometimes"), "{error}");
     }

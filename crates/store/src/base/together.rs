@@ -28,8 +28,8 @@ impl QueryFragment<MultiBackend> for Together<'_> {
 
 impl diesel::RunQueryDsl<Connection> for Together<'_> {}
 
-/// Runs changes of different tables. None may read what another one writes; foreign keys between
-/// them are fine, if each row comes after the one that it names.
+/// Runs changes to different tables. No change may read what another one writes. Foreign keys
+/// between them work, provided that the referenced row comes first.
 pub(crate) fn execute_together(conn: &mut Connection, changes: &[Change<'_>]) -> Result<()> {
     let per_statement =
         if matches!(conn, Connection::Postgres(_)) { changes.len().max(1) } else { 1 };

@@ -1,4 +1,4 @@
-//! The entries of an estate's board (公告栏).
+//! The entries of a community's board (公告栏).
 
 use yepiao_assembly::board::{EntryKind, Origin};
 use yepiao_assembly::relay::Enterer;
@@ -32,7 +32,7 @@ pub struct BoardEntryRow {
     pub posted_at: Millis,
     pub taken_down_at: Option<Millis>,
     pub origin: Origin,
-    /// The role that entered it for the body that signs it (代录).
+    /// The role that entered it on behalf of the issuing body (代录).
     pub relayed_by: Option<Enterer>,
     /// What stays public of an entry that was taken down, as JSON.
     pub remainder: Option<String>,
@@ -95,7 +95,7 @@ pub fn find_correction(conn: &mut Connection, id: &str) -> Result<Option<String>
         .optional()?)
 }
 
-/// Those of these entries that another one replaces.
+/// Returns the ids among `ids` whose entries have been replaced by a correction.
 pub fn list_corrected(conn: &mut Connection, ids: &[&str]) -> Result<Vec<String>> {
     let rows = board_entries::table.filter(board_entries::corrects.eq_any(ids));
     Ok(rows.select(board_entries::corrects.assume_not_null()).load(conn)?)
@@ -147,7 +147,7 @@ pub fn list_with_contents(
         .filter(board_entries::kind.eq(kind));
     let mut entries: Vec<(BoardEntryRow, Option<String>)> =
         rows.select((BoardEntryRow::as_select(), board_entries::content)).load(conn)?;
-    // Asked to sort them, the database might go through the entries of all kinds.
+    // Sort here, because `ORDER BY` might make the database scan entries of all kinds.
     entries.sort_by_key(|(row, _)| std::cmp::Reverse(row.number));
     Ok(entries)
 }
@@ -185,8 +185,7 @@ pub fn take_files_down(conn: &mut Connection, id: &str, at: Millis) -> Result<()
     Ok(())
 }
 
-/// Gives an entry its title and content back. Its files stay down if `files_taken_down_at` is
-/// given.
+/// Restores an entry's title and content. Its files stay hidden if `files_taken_down_at` is set.
 pub fn put_back(
     conn: &mut Connection,
     id: &str,

@@ -1,4 +1,4 @@
-//! The leaves of a board's signed log that are no entries: where its proof starts, and each
+//! Marker leaves in a board's signed log. They record where its proof starts, and each database
 //! restore.
 
 use crate::base::prelude::*;
@@ -24,7 +24,7 @@ pub fn list(conn: &mut Connection, community: &str) -> Result<Vec<BoardMark>> {
         .load(conn)?)
 }
 
-/// Marks a restore on all boards. Their numbers must have jumped already.
+/// Adds a restore marker to every board. The number floors must be raised first.
 pub(crate) fn add_restores(conn: &mut Connection) -> Result<()> {
     let insert = "INSERT INTO board_marks (community_id, next_number, is_restore) \
          SELECT community_id, last_entry + 1, TRUE FROM number_floors";
@@ -32,7 +32,7 @@ pub(crate) fn add_restores(conn: &mut Connection) -> Result<()> {
     Ok(())
 }
 
-/// Gives all marks without a time this one.
+/// Sets the time of every undated marker to `now`.
 pub fn date_all(conn: &mut Connection, now: Millis) -> Result<()> {
     diesel::update(board_marks::table.filter(board_marks::at.is_null()))
         .set(board_marks::at.eq(now))
@@ -40,7 +40,7 @@ pub fn date_all(conn: &mut Connection, now: Millis) -> Result<()> {
     Ok(())
 }
 
-/// The same for one community.
+/// Like [`date_all`], but for one community.
 pub fn date_in_community(conn: &mut Connection, community: &str, now: Millis) -> Result<()> {
     let rows = board_marks::table
         .filter(board_marks::community_id.eq(community))

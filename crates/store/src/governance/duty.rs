@@ -1,4 +1,4 @@
-//! Queries for the facts from which duties follow. Each query covers many estates at once.
+//! Loads the facts used to compute legal duties. Most queries cover many communities at once.
 
 use diesel::dsl::{max, min};
 use yepiao_assembly::board::EntryKind;
@@ -18,7 +18,7 @@ const ABOUT_COMPANY: &str = r#"%"subject":"property_company"%"#;
 const ABOUT_RULES: [&str; 2] =
     [r#"%"subject":"rules_of_procedure"%"#, r#"%"subject":"management_rules"%"#];
 
-/// A poll without its rules and its course.
+/// A poll without its rules and state machine.
 #[derive(Queryable)]
 pub struct PollItemsRow {
     pub community_id: String,
@@ -27,7 +27,7 @@ pub struct PollItemsRow {
     pub public_since: Option<Millis>,
     /// The questions, as JSON.
     pub items: String,
-    /// What they mean, as JSON.
+    /// Structured data about the purpose of the questions, as JSON.
     pub meaning: String,
 }
 
@@ -58,6 +58,7 @@ pub fn list_polls(
                 .or(polls::created_at.ge(filed_since))
                 .or(polls::items.like(ABOUT_COMPANY)),
         );
+
     let mut rows: Vec<PollItemsRow> = rows
         .select((
             polls::community_id,
@@ -72,7 +73,7 @@ pub fn list_polls(
     Ok(rows)
 }
 
-/// The polls with a question on the estate's rules whose result is final.
+/// Returns the finalised polls that include a question about the community's rules.
 pub fn list_polls_on_rules(conn: &mut Connection, community: &str) -> Result<Vec<PollItemsRow>> {
     let [procedure, management] = ABOUT_RULES;
     let rows = polls::table
@@ -103,7 +104,7 @@ pub fn list_answered_petitions(
     Ok(rows.select(poll_origins::petition_id).load(conn)?)
 }
 
-/// The id, the time of the count and the certificate of each of these polls that is counted.
+/// Returns the id, count time and certificate of each given poll that has been counted.
 pub fn list_certificates(
     conn: &mut Connection,
     polls: &[&str],
@@ -112,7 +113,7 @@ pub fn list_certificates(
     Ok(rows.select((results::poll_id, results::counted_at, results::certificate)).load(conn)?)
 }
 
-/// Those of these folders of documents that hold a file.
+/// Returns the given document folders that contain at least one file.
 pub fn list_filled_folders(conn: &mut Connection, folders: &[&str]) -> Result<Vec<String>> {
     let rows = files::table
         .filter(files::owner_kind.eq(OwnerKind::PaperSheet))
@@ -120,7 +121,7 @@ pub fn list_filled_folders(conn: &mut Connection, folders: &[&str]) -> Result<Ve
     Ok(rows.select(files::owner_id).load(conn)?)
 }
 
-/// The published and the closed signed votes about the property company or the estate's rules.
+/// The published and the closed recorded votes about the property company or the community's rules.
 pub fn list_signed_votes(conn: &mut Connection, communities: &[&str]) -> Result<Vec<ListRow>> {
     let [procedure, management] = ABOUT_RULES;
     let content = named_lists::content;
@@ -152,8 +153,8 @@ pub fn list_meetings(
         .load(conn)?)
 }
 
-/// The contracts of the company, the accounts and the entries about the fund, each with its content
-/// as JSON.
+/// Returns the board entries about service contracts, financial accounts and the maintenance fund,
+/// with their JSON content.
 pub fn list_entries(
     conn: &mut Connection,
     communities: &[&str],
@@ -180,7 +181,7 @@ pub fn list_rules_postings(
     Ok(rows.select((board_entries::community_id, max(board_entries::posted_at))).load(conn)?)
 }
 
-/// When each community's oldest account of the property company was admitted.
+/// Returns when each community's earliest property company account was added.
 pub fn list_company_admissions(
     conn: &mut Connection,
     communities: &[&str],

@@ -1,4 +1,4 @@
-//! An estate's issues (议事厅), and the objections to its named lists.
+//! A community's issues (议事厅), and the objections to its named lists.
 
 use diesel::dsl::{count_star, max, min};
 

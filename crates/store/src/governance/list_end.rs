@@ -1,4 +1,4 @@
-//! The signed ends of named lists, and what the restores left of lists that were running.
+//! The signed tallies of named lists, and records of which responses survived a database restore.
 
 use crate::base::prelude::*;
 use crate::base::schema::{list_ends, list_restores};
@@ -14,7 +14,7 @@ pub struct EndRow {
     /// The hash of each line by its number, as JSON.
     pub hashes: String,
     pub note: String,
-    /// The board's entry that names this end.
+    /// The board entry that announces this tally.
     pub entry_id: Option<String>,
 }
 
@@ -32,8 +32,8 @@ pub fn set_entry(conn: &mut Connection, list: &str, entry: &str) -> Result<()> {
     Ok(())
 }
 
-/// Notes the last line of every running list and petition, and of every draft, which may have been
-/// published after the backup. The boards' numbers must have jumped already.
+/// Records the last response of every open list and petition. Drafts are included, because they may
+/// have been published after the backup. The number floors must be raised first.
 pub(crate) fn add_restores(conn: &mut Connection) -> Result<()> {
     let insert = "INSERT INTO list_restores (list_id, next_number, kept) SELECT named_lists.id, \
         number_floors.last_entry + 1, coalesce((SELECT max(number) FROM list_lines WHERE \
@@ -44,8 +44,8 @@ pub(crate) fn add_restores(conn: &mut Connection) -> Result<()> {
     Ok(())
 }
 
-/// For each restore while the list ran, oldest first: the number of the board's mark, and that of
-/// the last line that was kept.
+/// Returns the board marker's number and the last surviving response's number for each restore that
+/// affected the list, oldest first.
 pub fn list_restores(conn: &mut Connection, list: &str) -> Result<Vec<(i64, i64)>> {
     let rows = list_restores::table
         .filter(list_restores::list_id.eq(list))

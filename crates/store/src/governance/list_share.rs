@@ -1,4 +1,4 @@
-//! The split of a signed vote's cost between the flats that pay.
+//! The split of a recorded vote's cost between the flats that pay.
 
 use crate::base::prelude::*;
 use crate::base::schema::list_shares;
@@ -18,7 +18,7 @@ pub fn find(conn: &mut Connection, list: &str) -> Result<Option<ListShares>> {
     Ok(list_shares::table.find(list).select(ListShares::as_select()).first(conn).optional()?)
 }
 
-/// Leaves out the payers, who can take megabytes.
+/// Loads only the summary, because the list of payers can be megabytes long.
 pub fn find_summary(conn: &mut Connection, list: &str) -> Result<Option<String>> {
     Ok(list_shares::table.find(list).select(list_shares::summary).first(conn).optional()?)
 }

@@ -42,8 +42,8 @@ pub struct ListRow {
     /// The published totals, as JSON.
     pub figures: Option<String>,
     pub cancel_reason: Option<String>,
-    /// When late entry ends and the list closes by itself. `None` for a draft and a petition; 0
-    /// until the service has first seen a list that an older program published.
+    /// When late entry ends and the list closes automatically. It is `None` for drafts and
+    /// petitions. For a list published by an older release, it is 0 until the service sets it.
     pub entry_ends_at: Option<Millis>,
 }
 
@@ -213,7 +213,7 @@ pub fn list_lines_of_voters(
         let found: Vec<LineRow> = load_where_in!(conn, rows, list_lines::voter, voters);
         lines.extend(found);
     }
-    // Asked to sort them, the database might go through all lines of the list.
+    // Sort here, because `ORDER BY` might make the database scan the whole list.
     lines.sort_by_key(|line| line.number);
     Ok(lines)
 }

@@ -1,5 +1,5 @@
-//! Numbers that are skipped after a restore, because they may have been given to something that is
-//! lost. Owners still have them on a printed notice, or as the number of their issue.
+//! Skips sequence numbers after a restore, because they may have been assigned to lost records.
+//! Owners may still have those numbers on a printed notice or as an issue reference.
 
 use yepiao_assembly::course::Phase;
 
@@ -9,7 +9,7 @@ use crate::{Connection, Millis, Result, column_plus};
 
 const MIN_JUMP: i64 = 1000;
 
-/// The highest number that no new issue may have. 0 if the estate was never restored.
+/// Returns the number that new issues must exceed, or 0 if the community was never restored.
 pub(crate) fn last_issue(conn: &mut Connection, community: &str) -> Result<i64> {
     Ok(number_floors::table
         .find(community)
@@ -19,7 +19,7 @@ pub(crate) fn last_issue(conn: &mut Connection, community: &str) -> Result<i64> 
         .unwrap_or(0))
 }
 
-/// The same for the entries of the board.
+/// Returns the number that new board entries must exceed, or 0 if there was no restore.
 pub fn last_entry(conn: &mut Connection, community: &str) -> Result<i64> {
     Ok(number_floors::table
         .find(community)
@@ -29,15 +29,16 @@ pub fn last_entry(conn: &mut Connection, community: &str) -> Result<i64> {
         .unwrap_or(0))
 }
 
-/// Makes the numbers of issues, entries of the board and objections jump in all estates, by 1,000
-/// to 9,990. The jump depends on the time, so that a second restore of the same backup hardly meets
-/// the numbers that were given after the first.
+/// Advances the issue, board entry and objection numbers of all communities by 1,000 to 9,990. The
+/// amount depends on the time, so restoring the same backup twice is unlikely to reuse numbers.
 pub(crate) fn raise_all(conn: &mut Connection, now: Millis) -> Result<()> {
     let jump = now.div_euclid(1000).rem_euclid(900).saturating_mul(10).saturating_add(MIN_JUMP);
+
     let add_missing = "INSERT INTO number_floors (community_id, last_issue, last_entry) SELECT \
         id, 0, 0 FROM communities WHERE NOT EXISTS (SELECT 1 FROM number_floors WHERE \
         number_floors.community_id = communities.id)";
     diesel::sql_query(add_missing).execute(conn)?;
+
     for (column, table) in [("last_issue", "issues"), ("last_entry", "board_entries")] {
         let raise = format!(
             "UPDATE number_floors SET {column} = {jump} + coalesce((SELECT max(number) FROM \
@@ -46,6 +47,7 @@ pub(crate) fn raise_all(conn: &mut Connection, now: Millis) -> Result<()> {
         );
         diesel::sql_query(raise).execute(conn)?;
     }
+
     let running =
         poll_counters::table.filter(poll_counters::state.ne_all([Phase::Filed, Phase::Cancelled]));
     diesel::update(running)

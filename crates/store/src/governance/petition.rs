@@ -18,7 +18,7 @@ pub struct PetitionRow {
     pub id: String,
     pub community_id: String,
     pub kind: PetitionKind,
-    /// The estate's rule set when the petition began.
+    /// The community's rule set when the petition began.
     pub place: String,
     /// JSON of the [`PetitionRules`](yepiao_assembly::petition::PetitionRules) that applied when
     /// the petition began.
@@ -26,7 +26,7 @@ pub struct PetitionRow {
     /// Keyed digest of the initiator's phone. `None` once the names are erased.
     pub initiator: Option<String>,
     pub handed_in_at: Option<Millis>,
-    /// Passes that the initiator received before this time no longer work.
+    /// Tokens issued to the initiator before this time are invalid.
     pub passes_from: Millis,
     /// Whether the cookie of the browser that started the petition no longer works.
     pub cookie_revoked: bool,
@@ -115,7 +115,7 @@ pub fn mark_handed_in(conn: &mut Connection, id: &str, now: Millis) -> Result<()
     Ok(())
 }
 
-/// Revokes the cookies and earlier passes for all petitions of an initiator.
+/// Revokes an initiator's cookies and existing tokens for all their petitions.
 pub fn revoke_access(
     conn: &mut Connection,
     community: &str,
@@ -131,7 +131,7 @@ pub fn revoke_access(
     Ok(())
 }
 
-/// How many names that are not on the roll an initiator has entered since a time.
+/// Counts the names that an initiator has entered which are not on the roll.
 #[derive(Clone, Copy)]
 pub struct UnknownNames {
     pub count: i64,
@@ -198,8 +198,8 @@ pub fn remove(conn: &mut Connection, id: &str) -> Result<()> {
     Ok(())
 }
 
-/// The id of the public poll that answers a petition: the newest, and a cancelled one only if there
-/// is no other.
+/// Returns the id of the newest public poll held in response to a petition, preferring polls that
+/// were not cancelled.
 pub fn find_answering_poll(
     conn: &mut Connection,
     community: &str,

@@ -1,4 +1,4 @@
-//! Public texts that were taken down, each with its sealed copy.
+//! Public texts that were taken down, each with its encrypted copy.
 
 use yepiao_assembly::relay::Enterer;
 
@@ -11,7 +11,7 @@ column_enum! {
     pub enum Subject {
         /// An entry of the board.
         Entry,
-        /// A survey, a draft for comments or a signed vote.
+        /// A survey, a draft for comments or a recorded vote.
         List,
         /// A published comment on a draft, with its answer.
         Comment,
@@ -24,19 +24,19 @@ column_enum! {
 column_enum! {
     /// How much was taken down.
     pub enum Scope {
-        /// Only the annexes.
+        /// Only the attachments.
         Files,
-        /// The text and the annexes.
+        /// The text and the attachments.
         Text,
         /// A list's title, questions and options too.
         Everything,
-        /// The text gave way to a new one.
+        /// The text was replaced by a new one.
         Replaced,
     }
 }
 
 column_enum! {
-    /// The public reason. It is a choice, because a typed reason would be one more public text.
+    /// The public reason. It is a fixed choice, because free text could itself need taking down.
     pub enum Ground { PersonalData, Abuse, Other }
 }
 
@@ -51,7 +51,7 @@ pub struct TakeDownRow {
     pub subject_id: String,
     /// The number of a comment or a reply. 0 for the subject itself.
     pub part: i64,
-    /// From 1 for each subject.
+    /// The sequence number within the subject, starting at 1.
     pub number: i64,
     pub scope: Scope,
     pub ground: Option<Ground>,
@@ -59,7 +59,7 @@ pub struct TakeDownRow {
     /// `None` if it was taken down before copies were kept.
     pub account_id: Option<String>,
     pub taken_at: Millis,
-    /// The digests of the annexes that are kept with the copy, separated by spaces.
+    /// The digests of the attachments that are kept with the copy, separated by spaces.
     pub files: String,
     /// When the copy is erased. `None` if there is no copy.
     pub erase_at: Option<Millis>,
@@ -133,7 +133,7 @@ pub fn page(
         .load(conn)?)
 }
 
-/// The take-downs that keep annexes.
+/// Returns the take-downs that still retain attachments.
 pub fn list_with_files(conn: &mut Connection, community: &str) -> Result<Vec<TakeDownRow>> {
     let rows = take_downs::table
         .filter(take_downs::community_id.eq(community))
@@ -154,8 +154,8 @@ pub fn postpone_erasure(conn: &mut Connection, id: &str, until: Millis) -> Resul
     Ok(())
 }
 
-/// Deletes the copy and releases its annexes. The row stays, because the public notice is made from
-/// it.
+/// Deletes the copy and releases its attachments. The row stays, because the public notice is made
+/// from it.
 pub fn erase_copy(conn: &mut Connection, id: &str) -> Result<()> {
     let change = (
         take_downs::sealed.eq(None::<String>),

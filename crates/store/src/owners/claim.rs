@@ -56,13 +56,13 @@ pub struct Claim {
     pub state: ClaimStatus,
     /// Building (楼栋).
     pub building: String,
-    /// Stair (单元).
+    /// Stairwell (单元).
     pub stair: String,
     /// Room (房号).
     pub room: String,
     /// The legal basis of the claim.
     pub basis: Basis,
-    /// Personal data as sealed JSON; `None` once erased.
+    /// Personal data as encrypted JSON; `None` once erased.
     pub person: Option<String>,
     /// When it arrived.
     pub created_at: Millis,
@@ -74,7 +74,7 @@ pub struct Claim {
     pub roll_id: Option<String>,
     /// When the personal data will be erased.
     pub erase_at: Option<Millis>,
-    /// Whether it asks for nothing but another phone number.
+    /// Whether the claim only requests a change of phone number.
     pub is_phone_change: bool,
 }
 
@@ -140,7 +140,7 @@ pub fn has_secret(conn: &mut Connection, id: &str, digest: &str) -> Result<bool>
     Ok(row.count().get_result::<i64>(conn)? == 1)
 }
 
-/// The right holder who was signed in when the claim was filed, or whom its confirmation is about.
+/// Returns the right holder who filed the claim while signed in, or for whom it was confirmed.
 pub fn find_holder(conn: &mut Connection, id: &str) -> Result<Option<String>> {
     let holder: Option<Option<String>> =
         filed_claims::table.find(id).select(filed_claims::holder).first(conn).optional()?;
@@ -157,7 +157,7 @@ pub fn set_holder(conn: &mut Connection, id: &str, holder: &str) -> Result<()> {
 /// Claims by id, each with its right holder.
 pub type Holders = Vec<(String, Option<String>)>;
 
-/// The newest claims with this digest of a phone.
+/// Returns the newest claims with the given phone digest.
 pub fn list_by_phone(
     conn: &mut Connection,
     community: &str,
@@ -191,7 +191,7 @@ pub fn list_by_holder(
         .load(conn)?)
 }
 
-/// The claims of earlier releases that are not erased yet. Only their sealed part has the phone.
+/// Returns the unerased claims from older releases, which stored no phone digest.
 pub fn list_without_phone_key(conn: &mut Connection, community: &str) -> Result<Holders> {
     let rows = filed_claims::table
         .filter(filed_claims::community_id.eq(community))
@@ -212,7 +212,7 @@ pub fn by_ids(conn: &mut Connection, ids: &[&str]) -> Result<Vec<Claim>> {
     Ok(rows)
 }
 
-/// When the oldest undecided change of number arrived.
+/// Returns when the oldest pending phone number change was submitted.
 pub fn find_oldest_open_phone_change(
     conn: &mut Connection,
     community: &str,
@@ -280,7 +280,8 @@ pub fn count_open_claims(conn: &mut Connection, community: &str) -> Result<i64> 
     Ok(rows.count().get_result(conn)?)
 }
 
-/// Ids and addresses (building, stair, room) of these claims. Skips claims of other communities.
+/// Ids and addresses (building, stairwell, room) of these claims. Skips claims of other
+/// communities.
 pub fn addresses(
     conn: &mut Connection,
     community: &str,

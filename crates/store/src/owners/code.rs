@@ -20,7 +20,7 @@ column_enum! {
         Release,
         /// An owner requests a poll's record that is no longer public.
         Record,
-        /// An owner acts on the estate's page.
+        /// An owner acts on the community's page.
         Owner,
     }
 }
@@ -174,8 +174,7 @@ pub fn consume_rate_limit(
     }))
 }
 
-/// When the period ends in which `key` has used up its limit; `None` if it has not. This counts
-/// nothing.
+/// If `key` has reached its limit, returns when the period ends. Does not count as a request.
 pub fn find_rate_limit_end(
     conn: &mut Connection,
     key: &str,
@@ -223,6 +222,7 @@ pub fn reserve_slot(
         diesel::insert_into(limits::code_limits).values(first).execute(conn)?;
         return Ok(());
     };
+
     let row = limits::code_limits
         .find(key)
         .filter(limits::sent.eq(previous.sent))

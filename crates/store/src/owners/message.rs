@@ -28,7 +28,7 @@ pub enum Topic {
     /// A standard message, for which every template set has a text.
     #[serde(untagged)]
     Standard(Kind),
-    /// A decision on something that the recipient handed in.
+    /// A decision on something that the recipient submitted.
     #[serde(untagged)]
     Decision(Decision),
     /// Something that the staff did and that the recipient should check.
@@ -94,9 +94,9 @@ pub struct Message {
     /// Whether the message is sent before all non-urgent messages.
     pub urgent: bool,
     pub recipient: Option<String>,
-    /// The sealed phone number. It is deleted when no further send attempt will be made.
+    /// The encrypted phone number. It is deleted when no further send attempt will be made.
     pub phone: Option<String>,
-    /// The template parameters as sealed JSON. They are deleted together with the phone number.
+    /// The template parameters as encrypted JSON. They are deleted together with the phone number.
     pub parameters: Option<String>,
     pub state: MessageStatus,
     /// Number of failed attempts.
@@ -112,7 +112,7 @@ pub struct Message {
     pub expires_at: Millis,
     /// When it was queued.
     pub created_at: Millis,
-    /// When the latest attempt began that may have been accepted, although no answer came.
+    /// The start of the latest attempt that got no response and may therefore have been accepted.
     pub unsure_since: Option<Millis>,
     /// Whether the message is left out of every list, count and task that staff see.
     pub unlisted: bool,
@@ -139,8 +139,8 @@ pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<Message>> {
     Ok(messages::table.find(id).select(Message::as_select()).first(conn).optional()?)
 }
 
-/// Returns the ids of up to `limit` due messages with these topics that are urgent or not, the most
-/// overdue first.
+/// Returns the ids of up to `limit` due messages with the given topics and urgency, most overdue
+/// first.
 pub fn due_ids(
     conn: &mut Connection,
     topics: &[Topic],
@@ -151,6 +151,7 @@ pub fn due_ids(
     if topics.is_empty() || limit == 0 {
         return Ok(Vec::new());
     }
+
     // This reads a single range of the index `messages_in_order`, no matter how many messages are
     // waiting.
     let rows = dsl::messages
@@ -165,8 +166,8 @@ pub fn due_ids(
     Ok(rows.order((dsl::at, dsl::id)).limit(limit).select(dsl::id).load(conn)?)
 }
 
-/// Lets the notices that were put back until `latest` at most be tried at `at` already. Those that
-/// have failed keep their pause.
+/// Reschedules to `at` the non-urgent messages that are due by `latest`. Messages that have failed
+/// keep their backoff.
 pub fn bring_forward(conn: &mut Connection, at: Millis, latest: Millis) -> Result<()> {
     let rows =
         dsl::messages.filter(dsl::state.eq(MessageStatus::Waiting)).filter(dsl::urgent.eq(false));
@@ -214,8 +215,8 @@ pub fn list_abandoned_attempts(
 }
 
 /// Ends a send attempt and stores the new state, unless the row changed since `old` was read.
-/// Deletes the sealed data unless the new state is `waiting`. Returns whether the row was updated.
-/// Like [`claim`], it forces a primary key lookup.
+/// Deletes the encrypted data unless the new state is `waiting`. Returns whether the row was
+/// updated. Like [`claim`], it forces a primary key lookup.
 pub fn update_state(conn: &mut Connection, old: &Message, new: &State) -> Result<bool> {
     let row = dsl::messages
         .find(&old.id)
@@ -229,6 +230,7 @@ pub fn update_state(conn: &mut Connection, old: &Message, new: &State) -> Result
         dsl::because.eq(new.reason),
         dsl::attempt.eq(null_text),
     );
+
     let updated = if new.state == MessageStatus::Waiting {
         diesel::update(row).set(change).execute(conn)?
     } else {
@@ -328,7 +330,7 @@ pub fn page(
         .load(conn)?)
 }
 
-/// How many rows [`page`] has in all.
+/// Counts the rows across all pages of [`page`].
 pub fn count_listed(conn: &mut Connection, community: &str) -> Result<i64> {
     Ok(messages::table
         .filter(dsl::community_id.eq(community))

@@ -6,25 +6,27 @@ use crate::owners::message::MessageStatus;
 use crate::owners::sms_count::Share;
 use crate::{BATCH_SIZE, Connection, Millis, Result};
 
-/// Sets the estate and the share that pay for these messages.
-pub fn set(conn: &mut Connection, ids: &[&str], (estate, share): (&str, Share)) -> Result<()> {
+/// Sets the community and the share that pay for these messages.
+pub fn set(conn: &mut Connection, ids: &[&str], (community, share): (&str, Share)) -> Result<()> {
     for ids in ids.chunks(BATCH_SIZE) {
         let rows = message_payers::table.filter(dsl::id.eq_any(ids.iter().copied()));
-        diesel::update(rows).set((dsl::payer_id.eq(estate), dsl::share.eq(share))).execute(conn)?;
+        diesel::update(rows)
+            .set((dsl::payer_id.eq(community), dsl::share.eq(share)))
+            .execute(conn)?;
     }
     Ok(())
 }
 
-/// The estate and the share that pay for a message.
+/// The community and the share that pay for a message.
 pub fn find(conn: &mut Connection, id: &str) -> Result<(String, Share)> {
     Ok(message_payers::table.find(id).select((dsl::payer_id, dsl::share)).first(conn)?)
 }
 
-/// Counts the unexpired messages of a share that are in these states, for one estate or for all.
-/// Notices that wait are left out, because codes go before them.
+/// Counts a share's unexpired messages in the given states, for one community or for all. Queued
+/// notices are excluded, because codes are sent first.
 pub fn count_unsent(
     conn: &mut Connection,
-    (estate, share): (Option<&str>, Share),
+    (community, share): (Option<&str>, Share),
     states: &[MessageStatus],
     now: Millis,
 ) -> Result<i64> {
@@ -36,8 +38,8 @@ pub fn count_unsent(
             .filter(dsl::state.eq(state))
             .filter(dsl::urgent.eq_any(urgencies));
         let rows = rows.filter(dsl::share.eq(share)).filter(dsl::expires_at.gt(now));
-        let count: i64 = match estate {
-            Some(estate) => rows.filter(dsl::payer_id.eq(estate)).count().get_result(conn)?,
+        let count: i64 = match community {
+            Some(community) => rows.filter(dsl::payer_id.eq(community)).count().get_result(conn)?,
             None => rows.count().get_result(conn)?,
         };
         total = total.saturating_add(count);

@@ -1,4 +1,4 @@
-//! Who raised an issue or an objection, as a keyed digest.
+//! Keyed digests that identify the authors of issues and objections.
 
 use crate::base::prelude::*;
 use crate::base::schema::raisers;

@@ -21,13 +21,13 @@ pub struct Version {
     /// The version number. In each community it starts at 1 and has no gaps.
     pub number: i64,
     pub origin: RollOrigin,
-    /// The reason for the amendment. The value is sealed.
+    /// The reason for the amendment. The value is encrypted.
     pub reason: Option<String>,
     /// Whether parking spaces are included in the area.
     pub parking_as_area: bool,
     /// The totals as JSON.
     pub totals: String,
-    /// The sealed salt.
+    /// The encrypted salt.
     pub salt: String,
     /// Salted digest of the roll, hexadecimal.
     pub digest: String,
@@ -109,7 +109,7 @@ pub fn by_number(conn: &mut Connection, community: &str, number: i64) -> Result<
     Ok(rows.select(Version::as_select()).first(conn).optional()?)
 }
 
-/// Returns up to `limit` versions with a number less than `below`, newest first.
+/// Returns up to `limit` versions with a number less than `before_number`, newest first.
 pub fn page(
     conn: &mut Connection,
     community: &str,

@@ -13,14 +13,14 @@ pub struct Contact {
     pub community_id: String,
     /// The lookup key that identifies the right holder.
     pub holder: String,
-    /// The sealed phone numbers.
+    /// The encrypted phone numbers.
     pub phones: String,
     /// When the contact was last changed.
     pub changed_at: Millis,
-    /// Counts the changes of the number for SMS, and how often the right holder has signed out
-    /// everywhere. Each ends their passes.
+    /// Incremented when the SMS number changes or the owner signs out everywhere. This invalidates
+    /// their tokens.
     pub number_version: i64,
-    /// When the staff last changed or first gave that number.
+    /// When staff last set or changed the SMS number.
     pub number_changed_at: Option<Millis>,
     /// JSON with keyed digests of the earlier numbers.
     pub number_history: Option<String>,
@@ -78,8 +78,8 @@ pub fn holders(conn: &mut Connection, community: &str) -> Result<Vec<(String, St
     Ok(rows.select((roll_contacts::id, roll_contacts::holder)).load(conn)?)
 }
 
-/// The right holders whose number for SMS was changed at `since` or later, each with the last
-/// change.
+/// Returns the right holders whose SMS number changed at or after `since`, with the time of the
+/// last change.
 pub fn list_changed_since(
     conn: &mut Connection,
     community: &str,

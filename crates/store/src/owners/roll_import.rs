@@ -22,9 +22,9 @@ pub struct Import {
     pub file_digest: String,
     /// The column mapping as JSON.
     pub mapping: String,
-    /// The cells of the uploaded file, sealed. `None` once the import has ended.
+    /// The cells of the uploaded file, encrypted. `None` once the import has ended.
     pub cells: Option<String>,
-    /// The sealed decisions; `None` once the import has ended.
+    /// The encrypted decisions; `None` once the import has ended.
     pub decisions: Option<String>,
     /// The roll version that the import created.
     pub roll_id: Option<String>,

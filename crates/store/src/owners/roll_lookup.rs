@@ -27,7 +27,8 @@ pub fn delete(conn: &mut Connection, unit_ids: &[&str]) -> Result<()> {
     Ok(())
 }
 
-/// The units of any version that are found under one of these digests. A unit can come twice.
+/// Returns the units of any version that match one of the digests. The result may contain
+/// duplicates.
 pub fn list_units(conn: &mut Connection, digests: &[String]) -> Result<Vec<UnitRow>> {
     let mut ids = Vec::new();
     let mut units = Vec::new();
@@ -40,6 +41,7 @@ pub fn list_units(conn: &mut Connection, digests: &[String]) -> Result<Vec<UnitR
         );
         ids.extend(found);
     }
+
     for ids in ids.chunks(BATCH_SIZE) {
         let found: Vec<UnitRow> = load_where_in!(
             conn,
@@ -52,19 +54,18 @@ pub fn list_units(conn: &mut Connection, digests: &[String]) -> Result<Vec<UnitR
     Ok(units)
 }
 
-/// The sort key behind which the community's units may lack their digests. `None` if none does.
+/// Returns the sort key after which indexing should resume, or `None` if all units are indexed.
 pub fn find_unindexed_place(conn: &mut Connection, community: &str) -> Result<Option<String>> {
     let rows =
         rolls::table.filter(rolls::community_id.eq(community)).filter(rolls::is_indexed.eq(false));
-    // A program that knows no digests may have added a version since, which starts from the
-    // beginning again.
+    // An older release may have added an unindexed version, in which case indexing starts over.
     Ok(rows
         .filter(rolls::complete)
         .select(diesel::dsl::min(rolls::unindexed_after))
         .first::<Option<String>>(conn)?)
 }
 
-/// Records how far the community's units have their digests. `None` says that all have.
+/// Saves the indexing progress. `None` means that all units are indexed.
 pub fn save_unindexed_place(
     conn: &mut Connection,
     community: &str,
@@ -86,7 +87,7 @@ pub fn mark_indexed(conn: &mut Connection, version: &str) -> Result<()> {
     Ok(())
 }
 
-/// The first community with an id greater than `after` whose units may lack their digests.
+/// Returns the first community after the id `after` that may have unindexed units.
 pub fn find_unindexed_community(conn: &mut Connection, after: &str) -> Result<Option<String>> {
     let rows =
         rolls::table.filter(rolls::community_id.gt(after)).filter(rolls::is_indexed.eq(false));

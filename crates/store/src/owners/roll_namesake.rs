@@ -1,4 +1,4 @@
-//! Which owners have been compared with their namesakes.
+//! Records staff answers about whether owners with the same name are the same person.
 
 use crate::base::prelude::*;
 use crate::base::schema::roll_namesakes;

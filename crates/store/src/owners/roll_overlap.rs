@@ -14,7 +14,7 @@ pub struct OverlapDecisionRow {
     pub community_id: String,
     /// Identifies the pair of voters. It is a digest of the right holders of both voters.
     pub pair: String,
-    /// The reason why the two voters stay separate. It is sealed.
+    /// The reason why the two voters stay separate. It is encrypted.
     pub reason: String,
     /// The account that decided it.
     pub decided_by: String,

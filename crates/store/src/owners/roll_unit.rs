@@ -17,7 +17,7 @@ pub struct UnitRow {
     pub place: String,
     /// Building (楼栋).
     pub building: String,
-    /// Stair (单元).
+    /// Stairwell (单元).
     pub stair: String,
     /// Room (房号).
     pub room: String,
@@ -25,7 +25,7 @@ pub struct UnitRow {
     pub since: i64,
     /// The first version that no longer contains it.
     pub until: Option<i64>,
-    /// The sealed content.
+    /// The encrypted content.
     pub content: String,
 }
 
@@ -82,6 +82,7 @@ pub fn roll_back_version(
     if !added.is_empty() {
         return Ok(true);
     }
+
     let ended: Vec<String> =
         rows.filter(roll_units::until.eq(number)).limit(limit).select(roll_units::id).load(conn)?;
     for ids in ended.chunks(BATCH_SIZE) {
@@ -127,8 +128,8 @@ pub fn page(
     }
 }
 
-/// Stair and room of up to `limit` units of a building in the newest version, whose sort keys are
-/// in a range.
+/// Returns the stairwell and room of up to `limit` current units in a building, within a range of
+/// sort keys.
 pub fn list_rooms(
     conn: &mut Connection,
     community: &str,
@@ -152,8 +153,8 @@ pub fn by_id(conn: &mut Connection, community: &str, id: &str) -> Result<Option<
     Ok(rows.select(UnitRow::as_select()).first(conn).optional()?)
 }
 
-/// Ids and addresses (building, stair, room) of these units, in any version. Skips units of other
-/// communities.
+/// Ids and addresses (building, stairwell, room) of these units, in any version. Skips units of
+/// other communities.
 pub fn addresses(
     conn: &mut Connection,
     community: &str,
@@ -204,8 +205,8 @@ pub fn existing_sort_keys(
         .load(conn)?)
 }
 
-/// The rows with these sort keys that the version `number` no longer has. Of those with one key,
-/// the newest comes last.
+/// Returns the rows with these sort keys that were removed in or before version `number`. Rows with
+/// the same key are ordered oldest first.
 pub fn list_ended(
     conn: &mut Connection,
     community: &str,
@@ -294,7 +295,7 @@ pub fn buildings(conn: &mut Connection, community: &str) -> Result<Vec<(String, 
         .optional()?
     {
         None => Ok(Vec::new()),
-        Some((_, Some(kept))) => serde_json::from_str(&kept)
+        Some((_, Some(cached))) => serde_json::from_str(&cached)
             .map_err(|error| StoreError::Other(format!("rolls.buildings: {error}"))),
         Some((number, None)) => count_by_building(conn, community, number),
     }
@@ -311,7 +312,7 @@ fn count_by_building(
     Ok(rows.load(conn)?)
 }
 
-/// Counts a version's units by building once, for [`buildings`]. All its units must be written.
+/// Caches a version's unit counts for [`buildings`]. Call it after writing all the units.
 pub fn keep_buildings(conn: &mut Connection, community: &str, number: i64) -> Result<()> {
     let counts = serde_json::json!(count_by_building(conn, community, number)?).to_string();
     let version =

@@ -1,4 +1,4 @@
-//! Counts the SMS that were sent, by day, estate and part of the budget.
+//! Counts the SMS that were sent, by day, community and part of the budget.
 
 use diesel::dsl::sql;
 use diesel::sql_types::BigInt;
@@ -9,7 +9,7 @@ use crate::base::schema::sms_counts::{self, dsl};
 use crate::{Connection, Result, column_enum, column_plus};
 
 column_enum! {
-    /// A part of the SMS budget. No message can use the part of another.
+    /// An allocation within the SMS budget. A message can use only its own allocation.
     pub enum Share {
         /// Codes for voters who have shown their slip.
         VotingCodes,
@@ -19,9 +19,9 @@ column_enum! {
         Notices,
         /// Codes for visitors who name a person on the roll.
         OwnerCodes,
-        /// Codes and notices of petitions, to numbers that the service knows.
+        /// Petition codes and notices sent to numbers already on file.
         Petitions,
-        /// Codes of petitions, to numbers that a visitor has typed.
+        /// Petition codes sent to numbers that a visitor entered.
         TypedCodes,
         /// Codes for the staff's accounts.
         SignIn,
@@ -30,7 +30,7 @@ column_enum! {
     }
 }
 
-/// The shares whose counts are never shown for one estate.
+/// The shares whose counts are never shown for one community.
 pub const PETITION_SHARES: [Share; 2] = [Share::Petitions, Share::TypedCodes];
 
 #[derive(Queryable, Selectable, Insertable)]
@@ -44,8 +44,8 @@ pub struct SmsCount {
     pub sent: i64,
 }
 
-/// Adds to a count and locks it. Returns whether it is new, or `StoreError::Duplicate` if two
-/// transactions begin it at once.
+/// Adds to a counter and locks it. Returns whether it was created, or `StoreError::Duplicate` if
+/// two transactions create it at once.
 pub fn add(conn: &mut Connection, day: i64, scope: &str, share: Share, sent: i64) -> Result<bool> {
     let row = sms_counts::table
         .filter(dsl::day.eq(day))
@@ -54,13 +54,14 @@ pub fn add(conn: &mut Connection, day: i64, scope: &str, share: Share, sent: i64
     if diesel::update(row).set(dsl::sent.eq(column_plus(dsl::sent, sent))).execute(conn)? == 1 {
         return Ok(false);
     }
+
     diesel::insert_into(sms_counts::table)
         .values(SmsCount { day, scope: scope.to_owned(), share, sent })
         .execute(conn)?;
     Ok(true)
 }
 
-/// The counts of one day for an estate or for the service.
+/// The counts of one day for a community or for the service.
 pub fn list_for(conn: &mut Connection, day: i64, scope: &str) -> Result<Vec<SmsCount>> {
     let rows = sms_counts::table.filter(dsl::day.eq(day)).filter(dsl::scope.eq(scope));
     Ok(rows.select(SmsCount::as_select()).load(conn)?)
@@ -72,7 +73,7 @@ pub fn list_large(conn: &mut Connection, day: i64, min_sent: i64) -> Result<Vec<
     Ok(rows.select(SmsCount::as_select()).load(conn)?)
 }
 
-/// All messages of the service from the day `first` to the day `last`.
+/// Counts all messages sent from day `first` to day `last`, inclusive.
 pub fn sum_service(conn: &mut Connection, (first, last): (i64, i64)) -> Result<i64> {
     let rows = sms_counts::table
         .filter(dsl::scope.eq(SERVICE_SCOPE))
@@ -81,22 +82,21 @@ pub fn sum_service(conn: &mut Connection, (first, last): (i64, i64)) -> Result<i
     Ok(rows.select(sql::<BigInt>("CAST(coalesce(sum(sent), 0) AS BIGINT)")).get_result(conn)?)
 }
 
-/// The messages of each of these estates from the day `first` to the day `last`, without those of
-/// petitions.
+/// Counts each community's messages from day `first` to day `last`, excluding petition messages.
 pub fn sum_estates(
     conn: &mut Connection,
-    estates: &[&str],
+    communities: &[&str],
     (first, last): (i64, i64),
 ) -> Result<Vec<(String, i64)>> {
     let rows = sms_counts::table
-        .filter(dsl::scope.eq_any(estates))
+        .filter(dsl::scope.eq_any(communities))
         .filter(dsl::day.ge(first))
         .filter(dsl::day.le(last));
     let rows = rows.filter(dsl::share.ne_all(PETITION_SHARES)).group_by(dsl::scope);
     Ok(rows.select((dsl::scope, sql::<BigInt>("CAST(sum(sent) AS BIGINT)"))).load(conn)?)
 }
 
-/// Deletes the estates' counts of petitions before this day.
+/// Deletes the per-community counts of petition messages before the given day.
 pub fn delete_petition_counts(conn: &mut Connection, before: i64) -> Result<()> {
     let rows = sms_counts::table.filter(dsl::day.lt(before)).filter(dsl::scope.ne(SERVICE_SCOPE));
     diesel::delete(rows.filter(dsl::share.eq_any(PETITION_SHARES))).execute(conn)?;

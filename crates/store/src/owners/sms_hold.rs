@@ -1,4 +1,4 @@
-//! The reasons for which the SMS provider takes no messages.
+//! Holds that pause sending while the SMS provider rejects messages.
 
 use crate::base::prelude::*;
 use crate::base::schema::sms_holds;
@@ -6,7 +6,7 @@ use crate::owners::message::Topic;
 use crate::{Connection, Millis, Result, TextEnum as _, column_enum};
 
 column_enum! {
-    /// What the operator has to put right.
+    /// The problem that the operator must fix.
     pub enum HoldReason {
         Balance,
         Account,
@@ -28,8 +28,8 @@ column_enum! {
 pub struct Hold {
     /// The template's name; empty if all messages are held.
     pub template: String,
-    /// The kind of the notices that use the template. It is text, because a newer instance may know
-    /// more kinds.
+    /// The topic that uses the template. It is stored as text, because a newer instance may have
+    /// more topics.
     pub topic: Option<String>,
     pub reason: HoldReason,
     /// The provider's error code; empty if the provider was not asked.
@@ -55,7 +55,7 @@ pub fn list(conn: &mut Connection, cutoff: Millis) -> Result<Vec<Hold>> {
     Ok(rows.select(Hold::as_select()).load(conn)?)
 }
 
-/// Stores a hold. One that exists keeps its beginning.
+/// Inserts or updates a hold. An existing hold keeps its start time.
 pub fn save(conn: &mut Connection, hold: &Hold) -> Result<()> {
     let change = (
         sms_holds::reason.eq(hold.reason),

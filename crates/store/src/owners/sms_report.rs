@@ -4,19 +4,19 @@ use crate::base::prelude::*;
 use crate::base::schema::sms_reports;
 use crate::{Connection, Millis, Result};
 
-/// A message that a provider took.
+/// A message that the provider accepted.
 #[derive(Queryable, Selectable, Insertable)]
 #[diesel(table_name = sms_reports, treat_none_as_default_value = false)]
 pub struct Report {
     /// The message's id.
     pub id: String,
     pub community_id: String,
-    /// The sealed phone number. It is deleted when the report has come.
+    /// The encrypted phone number. It is deleted once the report arrives.
     pub phone: Option<String>,
     /// The provider's own id of the message. It can be empty.
     pub reference: String,
     pub sent_at: Millis,
-    /// When the provider is asked next, or the row is deleted.
+    /// When to query the provider again or delete the row.
     pub due_at: Millis,
 }
 

@@ -1,4 +1,4 @@
-//! What became of the latest attempts to send a message, across all estates.
+//! The outcomes of recent send attempts, across all communities.
 
 use diesel::dsl::min;
 
@@ -7,7 +7,7 @@ use crate::base::schema::sms_results;
 use crate::{Connection, Millis, Result, column_enum};
 
 column_enum! {
-    /// Who had the message: the provider or gateway when it is sent, then the carrier.
+    /// The stage of a message's journey: submission to the provider, or delivery by the carrier.
     pub enum Leg { Sending, Delivery }
 }
 
@@ -17,7 +17,7 @@ column_enum! {
         Passed,
         /// It was refused, or reported as undelivered.
         Failed,
-        /// The provider or gateway was not reached, or had a fault of its own.
+        /// The provider or gateway was unreachable or had an internal error.
         Unanswered,
     }
 }
@@ -59,8 +59,8 @@ pub fn list_latest(
     Ok(rows.order(sms_results::at.desc()).limit(limit).select(SmsResult::as_select()).load(conn)?)
 }
 
-/// When the first attempt was made after which no attempt got an answer. `None` if the latest one
-/// got one.
+/// Returns when the current run of unanswered attempts began, or `None` if the latest attempt got a
+/// response.
 pub fn find_silence_start(conn: &mut Connection) -> Result<Option<Millis>> {
     let attempts = sms_results::table.filter(sms_results::leg.eq(Leg::Sending));
     let answered = attempts.filter(sms_results::outcome.ne(LegOutcome::Unanswered));

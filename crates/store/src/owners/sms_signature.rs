@@ -1,5 +1,5 @@
-//! What the SMS provider last said of the signature's filing with the carriers. There is one row at
-//! most.
+//! The carrier registration status of the SMS signature, as last reported by the provider. There is
+//! at most one row.
 
 use crate::base::prelude::*;
 use crate::base::schema::sms_signatures;
@@ -9,9 +9,9 @@ use crate::{Connection, Millis, Result};
 #[diesel(table_name = sms_signatures, treat_none_as_default_value = false)]
 pub struct SignatureState {
     pub signature: String,
-    /// A JSON list of the carriers with which it is not filed.
+    /// A JSON list of the carriers that have not registered the signature.
     pub faults: String,
-    /// When the provider is asked next.
+    /// When to query the provider again.
     pub due_at: Millis,
 }
 

@@ -1,4 +1,4 @@
-//! When each finding may be pushed to the operator again, by each channel.
+//! Tracks when each failed health check may next trigger an alert on each channel.
 
 use crate::base::prelude::*;
 use crate::base::schema::alerts;
@@ -17,7 +17,7 @@ pub fn find_due_time(
     Ok(alerts::table.find((channel, subject)).select(alerts::due_at).first(conn).optional()?)
 }
 
-/// Fails with a duplicate if another instance was first.
+/// Returns `StoreError::Duplicate` if another instance inserted the row first.
 pub fn add(
     conn: &mut Connection,
     channel: AlertChannel,

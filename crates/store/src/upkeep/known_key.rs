@@ -1,4 +1,4 @@
-//! The keys on which the stored data depend, and samples of what they have sealed.
+//! Tracks the keys that the stored data needs, and fetches encrypted samples to test them.
 
 use diesel::sql_types::Text;
 
@@ -7,7 +7,7 @@ use crate::base::schema::{known_keys, roll_contacts, rolls};
 use crate::upkeep::sealed::Column;
 use crate::{Connection, Result};
 
-/// How the id of the key begins by which owners are found.
+/// The id prefix of the key that is used to look up owners.
 pub const LOOKUP_PREFIX: &str = "lookup.";
 
 /// A key of the secrets file that this database needs.
@@ -16,8 +16,8 @@ pub const LOOKUP_PREFIX: &str = "lookup.";
 pub struct KnownKey {
     /// The section of the secrets file, a dot, and the key's name.
     pub id: String,
-    /// A digest of the key. `None` if no service has had a key that opens all that is stored under
-    /// this name.
+    /// A digest of the key. It is `None` until a key with this name has been shown to decrypt the
+    /// stored data.
     pub fingerprint: Option<String>,
 }
 
@@ -47,13 +47,13 @@ pub fn replace_all(conn: &mut Connection, keys: &[KnownKey]) -> Result<()> {
     Ok(())
 }
 
-/// The table and the quoted column. Both are constants of the program.
+/// Returns the table name and the quoted column name. Both are constants, so they are safe in SQL.
 fn split_name(column: Column) -> (&'static str, String) {
     let (table, name) = column.name.split_once('.').unwrap_or_default();
     (table, format!("\"{name}\""))
 }
 
-/// The first and the last id under each key's name. This reads the whole column.
+/// Returns the ids of the first and last rows encrypted with each key. Scans the whole column.
 pub fn list_ends_by_key(conn: &mut Connection, column: Column) -> Result<Vec<String>> {
     let (table, name) = split_name(column);
     // A key's name has at most 32 characters, and a dot follows it.
@@ -61,6 +61,7 @@ pub fn list_ends_by_key(conn: &mut Connection, column: Column) -> Result<Vec<Str
         Connection::Postgres(_) => format!("split_part(substr({name}, 1, 33), '.', 1)"),
         Connection::Sqlite(_) => format!("substr({name}, 1, instr({name}, '.'))"),
     };
+
     let sql = format!(
         "SELECT min(id) AS first_id, max(id) AS last_id FROM {table} WHERE {name} IS NOT NULL GROUP BY {key}"
     );
@@ -68,7 +69,7 @@ pub fn list_ends_by_key(conn: &mut Connection, column: Column) -> Result<Vec<Str
     Ok(ranges.into_iter().flat_map(|range| [range.first_id, range.last_id]).collect())
 }
 
-/// The first and the last id of a column.
+/// Returns the ids of the first and last rows in which the column is not null.
 pub fn list_ends(conn: &mut Connection, column: Column) -> Result<Vec<String>> {
     let (table, name) = split_name(column);
     let mut ids = Vec::new();
@@ -89,12 +90,12 @@ pub fn find_sealed(conn: &mut Connection, column: Column, id: &str) -> Result<Op
     Ok(rows.pop().map(|row| row.value))
 }
 
-/// Whether any estate has a roll, whose owners are found by keyed digests.
+/// Whether any community has a roll, whose owners are found by keyed digests.
 pub fn has_roll(conn: &mut Connection) -> Result<bool> {
     Ok(rolls::table.select(rolls::id).first::<String>(conn).optional()?.is_some())
 }
 
-/// One of those digests. It begins with the name of its key.
+/// Returns a sample owner lookup digest, which starts with the name of its key.
 pub fn find_holder_digest(conn: &mut Connection) -> Result<Option<String>> {
     Ok(roll_contacts::table
         .order(roll_contacts::id)

@@ -1,4 +1,4 @@
-//! Queries across all areas: erasure, overviews, resealing, and moving data.
+//! Queries across all areas: erasure, overviews, re-encryption, and moving data.
 
 pub mod alert;
 pub mod erasure;

@@ -26,8 +26,8 @@ pub struct Move {
     pub state: MoveState,
 }
 
-/// A table that marks a target before it has the service's tables, because making those takes long
-/// enough to be interrupted.
+/// A marker table that is created in the target first, because its migrations take long enough to
+/// be interrupted.
 const EARLY_MARK: &str = "move_begun";
 
 #[derive(QueryableByName)]
@@ -59,7 +59,7 @@ pub fn set_early_mark(target: &mut Connection) -> Result<()> {
     Ok(target.batch_execute(&format!("CREATE TABLE IF NOT EXISTS {EARLY_MARK} ()"))?)
 }
 
-/// A mark does not count in a database that a running service has filled meanwhile.
+/// Whether the marker table exists. It is ignored if a service has since put data in the database.
 pub fn has_early_mark(conn: &mut Connection) -> Result<bool> {
     Ok(has_table(conn, EARLY_MARK)? && !is_in_use(conn)?)
 }
@@ -92,7 +92,7 @@ pub(crate) fn clear_moved_out_state(conn: &mut Connection) -> Result<()> {
     Ok(())
 }
 
-/// Whether the database has any account or estate.
+/// Whether the database has any account or community.
 pub fn has_accounts_or_estates(conn: &mut Connection) -> Result<bool> {
     Ok(accounts::table.select(accounts::id).first::<String>(conn).optional()?.is_some()
         || communities::table.select(communities::id).first::<String>(conn).optional()?.is_some())

@@ -1,4 +1,4 @@
-//! Queries for an office's overview. Each query covers many estates or polls at once.
+//! Queries for an office's overview. Each query covers many communities or polls at once.
 
 use diesel::dsl::{count_star, min, sql};
 use diesel::sql_types::Bool;
@@ -49,11 +49,11 @@ pub struct IssueBacklog {
     pub community_id: String,
     pub state: IssueState,
     pub count: i64,
-    /// The earliest of their days for an answer.
+    /// The earliest response deadline among these issues.
     pub earliest_due: Option<String>,
 }
 
-/// How far some polls are prepared for their voting.
+/// The progress of preparations for a set of polls.
 pub struct Preparations {
     /// The polls whose trustees are named, and whether those have made their keys.
     pub trustees: Vec<(String, bool)>,
@@ -92,7 +92,7 @@ pub fn active_polls(conn: &mut Connection, communities: &[&str]) -> Result<Vec<P
     Ok(rows.select(Poll::as_select()).load(conn)?)
 }
 
-/// The community and the account of each chair, the one appointed last in front.
+/// Returns the community and account of each chair, most recently appointed first.
 pub fn list_chairs(conn: &mut Connection, communities: &[&str]) -> Result<Vec<(String, String)>> {
     let rows = memberships::table
         .filter(memberships::community_id.eq_any(communities))
@@ -138,7 +138,7 @@ pub fn list_duty_ticks(conn: &mut Connection, communities: &[&str]) -> Result<Ve
         .load(conn)?)
 }
 
-/// Counts each community's issues that are new, and those in hand. Covers the same issue states as
+/// Counts each community's new and open issues. Covers the same states as
 /// [`crate::governance::issue::load_overdue_backlog`].
 pub fn count_issues(conn: &mut Connection, communities: &[&str]) -> Result<Vec<IssueBacklog>> {
     let rows = issues::table.filter(issues::community_id.eq_any(communities)).filter(
@@ -161,7 +161,7 @@ pub fn list_agendas(conn: &mut Connection, polls: &[&str]) -> Result<Vec<PollAge
         .load(conn)?)
 }
 
-/// Each of these polls that was begun on a petition, with the petition's id.
+/// Returns the poll and petition ids for those polls that were started by a petition.
 pub fn list_petition_answers(
     conn: &mut Connection,
     polls: &[&str],
@@ -179,6 +179,7 @@ pub fn load_preparations(conn: &mut Connection, polls: &[&str]) -> Result<Prepar
     let waiting = poll_voters::table
         .filter(poll_voters::poll_id.eq_any(polls))
         .filter(poll_voters::point.is_null());
+
     Ok(Preparations {
         without_credentials: waiting.select(poll_voters::poll_id).distinct().load(conn)?,
         trustees: boards

@@ -11,7 +11,7 @@ use crate::base::schema::{
 };
 use crate::{Connection, Result};
 
-/// Ids and sealed values.
+/// Ids and encrypted values.
 type SealedValues = Vec<(String, String)>;
 
 /// An encrypted column that is read and written in batches.
@@ -27,13 +27,13 @@ pub struct Column {
 }
 
 impl Column {
-    /// Returns the next batch of ids and sealed values, starting after the id `after`.
+    /// Returns the next batch of ids and encrypted values, starting after the id `after`.
     pub fn page(self, conn: &mut Connection, after: &str) -> Result<SealedValues> {
         (self.page)(conn, after, self.batch_size)
     }
 
-    /// Replaces a sealed value with its re-encrypted form, unless the stored value has changed in
-    /// the meantime.
+    /// Replaces an encrypted value with its re-encrypted form, unless the stored value has changed
+    /// in the meantime.
     pub fn replace(
         self,
         conn: &mut Connection,
@@ -76,7 +76,7 @@ macro_rules! column {
     ) => { $table::$column.assume_not_null() };
 }
 
-/// All sealed columns. Nullable ones are marked with `is_not_null`.
+/// All encrypted columns. Nullable ones are marked with `is_not_null`.
 pub const COLUMNS: &[Column] = &[
     column!(accounts.phone, is_not_null),
     column!(sign_ins.origin),
@@ -149,6 +149,7 @@ mod tests {
         // Skip test code, which uses made-up storage locations.
         let texts: Vec<&str> =
             texts.iter().filter_map(|text| text.split("\n#[cfg(test)]").next()).collect();
+
         let mut used_columns = BTreeSet::new();
         for text in &texts {
             for (at, _) in text.match_indices("StorageLocation(") {
@@ -162,6 +163,7 @@ mod tests {
                 );
             }
         }
+
         let mut locations = BTreeSet::new();
         for name in used_columns {
             if let Some(literal) = name.strip_prefix('"') {
@@ -176,6 +178,7 @@ mod tests {
                 locations.extend(declared_name.filter(|_| text.contains("StorageLocation(")));
             }
         }
+
         let known_columns: BTreeSet<&str> = COLUMNS.iter().map(|column| column.name).collect();
         // Stored replies are deleted after a day.
         locations.remove("answers.answer");

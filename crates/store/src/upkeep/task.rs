@@ -119,7 +119,7 @@ pub struct Cancellation {
     pub at: Millis,
 }
 
-/// The public polls that were cancelled since then, oldest first.
+/// Lists the public polls cancelled at or after `since`, oldest first.
 pub fn list_public_cancellations(
     conn: &mut Connection,
     community: &str,
@@ -151,8 +151,8 @@ pub fn list_public_cancellations(
     Ok(times.into_iter().filter_map(with_title).collect())
 }
 
-/// The content, time and poll news of each entry that the staff have written on the board since
-/// then, oldest first. Without those that were taken down.
+/// Returns the content, time and poll news of the board entries that staff posted at or after
+/// `since`, oldest first. Entries that were taken down are excluded.
 pub fn list_typed_entries(
     conn: &mut Connection,
     community: &str,
@@ -172,8 +172,8 @@ pub fn list_typed_entries(
     Ok(rows.order(board_entries::number).select(columns).load(conn)?)
 }
 
-/// The published lists whose deadline has not passed, the one that ends first in front. Petitions
-/// are excluded.
+/// Returns the published lists that are still open, earliest deadline first. Petitions are
+/// excluded.
 pub fn list_running_lists(
     conn: &mut Connection,
     community: &str,
@@ -190,7 +190,8 @@ pub fn list_running_lists(
         .load(conn)?)
 }
 
-/// The staff's lists that are open for late entry, and those that were closed since then.
+/// Returns the lists that are open for late entry or closed at or after `since`. Petitions are
+/// excluded.
 pub fn list_lists_past_deadline(
     conn: &mut Connection,
     community: &str,
@@ -211,7 +212,7 @@ pub fn list_lists_past_deadline(
         .load(conn)?)
 }
 
-/// The duty, subject and time of a party's ticks, newest first.
+/// Returns the duty, subject and time of each duty that a party marked as done, newest first.
 pub fn list_newest_ticks(
     conn: &mut Connection,
     community: &str,

@@ -60,12 +60,14 @@ impl Checksum {
         let row: BTreeMap<String, Value> = serde_json::from_str(json).map_err(|error| {
             StoreError::Other(format!("a row is not JSON: {:?}", error.classify()))
         })?;
+
         // SQLite stores booleans as 0 and 1.
         let normalize = |(name, value): (String, Value)| {
             (name, value.as_bool().map_or(value, |flag| u8::from(flag).into()))
         };
         let Digest(digest) =
             Digest::of(row.into_iter().map(normalize).collect::<Value>().to_string().as_bytes());
+
         self.row_count = self.row_count.saturating_add(1);
         self.sum = self
             .sum

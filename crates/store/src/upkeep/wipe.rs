@@ -62,6 +62,7 @@ fn delete_personal_rows(conn: &mut Connection, ids: &[String]) -> Result<()> {
         poll_id = ids,
         [participation, ballots, poll_voters, late_owners, published_rolls]
     );
+
     let notice_ids = notices::table.filter(notices::poll_id.eq_any(ids)).select(notices::id);
     diesel::delete(postings::table.filter(postings::notice_id.eq_any(notice_ids))).execute(conn)?;
     delete!(conn, poll_id = ids, [notices, nominations, poll_staff, team_members, poll_contacts]);
@@ -157,9 +158,8 @@ pub fn delete_community(conn: &mut Connection, id: &str) -> Result<bool> {
         .load(conn)?;
     delete!(conn, list_id = &lists, [list_comments, list_lines]);
     delete!(conn, petition_id = &lists, [petition_readings]);
-    // `list_ends` and `list_restores` go with their list.
-    // `petition_phones` and `petition_tallies` go with their petition, and `roll_lookups` with
-    // their unit.
+    // Cascading deletes remove `list_ends` and `list_restores` with their list, `petition_phones`
+    // and `petition_tallies` with their petition, and `roll_lookups` with their unit.
     delete!(conn, id = &lists, [petitions, list_shares, list_tables, named_lists]);
 
     let file_ids = files::table.filter(files::community_id.eq(id)).select(files::id);

@@ -16,7 +16,7 @@ pub struct CandidateRemoval {
     pub struck_at: Millis,
     /// The account that recorded the removal; `None` if the candidate withdrew.
     pub struck_by: Option<String>,
-    /// Index of the log entry with the document's digest; `None` until the voting begins.
+    /// Index of the log entry with the document's digest; `None` until voting begins.
     pub log_idx: Option<i64>,
 }
 

@@ -82,7 +82,7 @@ pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<CastSession>> {
     Ok(cast_sessions::table.find(id).select(CastSession::as_select()).first(conn).optional()?)
 }
 
-/// A session, with what decides whether and how its ballot is taken.
+/// A session, with the facts needed to decide whether to accept its ballot.
 pub struct SessionStanding {
     pub session: CastSession,
     pub is_slip_void: bool,
@@ -105,9 +105,11 @@ pub fn list_standings(conn: &mut Connection, ids: &[&str]) -> Result<Vec<Session
         .filter(mandates::withdrawn_at.is_null())
         .select(mandates::id)
         .single_value();
+
     let rows = cast_sessions::table.select((cast_sessions::all_columns, void_at, helper));
     let rows: Vec<(CastSession, Option<Millis>, Option<String>)> =
         load_where_in!(conn, rows, cast_sessions::id, ids);
+
     let standings = rows.into_iter().map(|(session, void_at, helper)| SessionStanding {
         session,
         is_slip_void: void_at.is_some(),
@@ -148,7 +150,7 @@ pub fn increment_attempts(conn: &mut Connection, id: &str, max: i64) -> Result<b
         == 1)
 }
 
-/// Takes back the attempt that this transaction has counted.
+/// Undoes this transaction's increment of the attempt counter.
 pub fn refund_attempt(conn: &mut Connection, id: &str) -> Result<()> {
     let one_less = std::ops::Sub::sub(cast_sessions::attempts, 1_i64);
     diesel::update(cast_sessions::table.find(id))

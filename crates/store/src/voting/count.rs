@@ -13,7 +13,7 @@ pub struct Count {
     pub poll_id: String,
     /// Number of submissions by trustees. Transactions update this column to lock the count's row.
     pub handed_in: i64,
-    /// The count sheet of the paper ballots, `paper.json`.
+    /// The tally sheet of the paper ballots, `paper.json`.
     pub sheet: String,
     pub begun_at: Millis,
     /// The encrypted tally with one vote per voter, canonical JSON.
@@ -80,7 +80,7 @@ pub struct Outcome {
     pub revised_readme: bool,
 }
 
-/// A closed poll whose count waits for nobody.
+/// A closed poll whose count can advance without anyone's input.
 #[derive(QueryableByName)]
 pub struct DueCount {
     #[diesel(sql_type = Text)]
@@ -102,8 +102,8 @@ const DUE_COUNTS_SQL: &str = "
     END
     ORDER BY polls.id";
 
-/// Lists the closed polls that wait neither for trustees nor for the tellers' count sheet. A log
-/// that still waits for envelopes is listed only if its voting ended at `ended_by` or before.
+/// Lists the closed polls that are not waiting for trustees or a tally sheet. If the log is still
+/// open for envelopes, the poll is listed only if voting ended by `ended_by`.
 pub fn list_due(conn: &mut Connection, ended_by: Millis) -> Result<Vec<DueCount>> {
     Ok(diesel::sql_query(DUE_COUNTS_SQL).bind::<BigInt, _>(ended_by).load(conn)?)
 }

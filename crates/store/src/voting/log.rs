@@ -36,7 +36,7 @@ pub struct Log {
     pub electronic: bool,
     /// End of the voting.
     pub ends_at: Millis,
-    /// The latest time to which the voting may be extended; `None` if it cannot be extended.
+    /// The latest time to which voting may be extended; `None` if it cannot be extended.
     pub extend_until: Option<Millis>,
     /// The new end time of the voting, if it was extended.
     pub extended_to: Option<Millis>,
@@ -94,7 +94,7 @@ impl Participation {
     }
 }
 
-/// What a batch of ballots adds, to any polls.
+/// The rows to write for a batch of ballots, which may span several polls.
 #[derive(Default)]
 pub struct BallotRows {
     pub leaves: Vec<Leaf>,
@@ -173,13 +173,14 @@ pub fn add_ballots(conn: &mut Connection, rows: &BallotRows) -> Result<()> {
         let (head, turnout) = growth.build_changes();
         return execute_together(conn, &[&add_leaf, &add_ballot, &add_voter, &head, &turnout]);
     }
+
     add_leaves(conn, &rows.leaves)?;
     ballot::add(conn, &rows.ballots)?;
     insert_many!(conn, participation::table, rows.participations);
     save_growths(conn, &rows.growths)
 }
 
-/// `ANY` repeats what the joins say. Without it PostgreSQL reads the rows of all polls.
+/// The `ANY` conditions are redundant, but without them PostgreSQL scans the rows of all polls.
 const GROWTHS_SQL: &str = "
     WITH growth AS (SELECT * FROM unnest($1, $2, $3, $4, $5, $6) AS growth (poll_id, size, parts, last_at, people, area)),
     head AS (
@@ -203,6 +204,7 @@ fn save_growths(conn: &mut Connection, growths: &[Growth]) -> Result<()> {
         diesel::RunQueryDsl::execute(query, inner)?;
         return Ok(());
     }
+
     growths
         .iter()
         .map(Growth::build_changes)
@@ -224,9 +226,9 @@ pub fn by_polls(conn: &mut Connection, polls: &[&str]) -> Result<Vec<Log>> {
     Ok(all)
 }
 
-/// Returns what can forbid a new entry: whether one of these logs waits for its checkpoint after a
-/// restore, and the latest time that the service has seen. It is one statement, because every batch
-/// of ballots asks.
+/// Returns whether any of these logs is waiting for a checkpoint after a restore, and the latest
+/// time that the service has seen. Either can block new entries. This runs for every batch of
+/// ballots, so it uses a single statement.
 pub fn find_obstacles(conn: &mut Connection, polls: &[&str]) -> Result<(bool, Option<Millis>)> {
     let waiting = restored_logs::table.filter(restored_logs::confirmed_at.is_null());
     let seen_at = clock::table.select(clock::seen_at).single_value();
@@ -271,9 +273,9 @@ pub fn lock(conn: &mut Connection, poll: &str) -> Result<Option<Log>> {
     Ok(update.returning(logs::all_columns).get_result(conn).optional()?)
 }
 
-/// Like [`lock`], for those of these logs that no other transaction has locked. It does not wait.
+/// Like [`lock`], but skips logs that another transaction has locked instead of waiting.
 pub fn lock_free(conn: &mut Connection, polls: &[&str]) -> Result<Vec<Log>> {
-    // A transaction that writes has all of SQLite to itself.
+    // In SQLite, a write transaction already locks the whole database.
     let Connection::Postgres(inner) = conn else { return by_polls(conn, polls) };
     let rows = logs::table.filter(logs::poll_id.eq_any(polls)).select(Log::as_select());
     Ok(diesel::RunQueryDsl::load(rows.for_no_key_update().skip_locked(), inner)?)

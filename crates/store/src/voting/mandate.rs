@@ -21,7 +21,7 @@ pub struct Mandate {
     pub kind: MandateKind,
     /// Keyed digest of the ID number of the person who acts for the voter.
     pub agent: Option<String>,
-    /// The terms of the mandate, as sealed JSON.
+    /// The terms of the mandate, as encrypted JSON.
     pub terms: String,
     pub recorded_by: String,
     pub recorded_at: Millis,

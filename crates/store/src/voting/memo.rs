@@ -18,7 +18,7 @@ pub struct Memo {
     pub kind: MemoKind,
     /// Position among the memos of this kind, from 0.
     pub place: i64,
-    /// The memo's content, as sealed JSON.
+    /// The memo's content, as encrypted JSON.
     pub content: String,
     pub recorded_by: String,
     pub recorded_at: Millis,
@@ -35,7 +35,7 @@ pub fn list(conn: &mut Connection, poll: &str, kind: MemoKind) -> Result<Vec<Mem
     Ok(rows.order(memos::place).select(Memo::as_select()).load(conn)?)
 }
 
-/// The same for many polls.
+/// Like [`list`], but for several polls.
 pub fn list_of_polls(conn: &mut Connection, polls: &[&str], kind: MemoKind) -> Result<Vec<Memo>> {
     let rows = memos::table.filter(memos::poll_id.eq_any(polls)).filter(memos::kind.eq(kind));
     Ok(rows.order(memos::place).select(Memo::as_select()).load(conn)?)

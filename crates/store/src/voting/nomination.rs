@@ -14,7 +14,7 @@ column_enum! {
 }
 
 column_enum! {
-    /// Where a form waits for a reviewer. `Bulk` is for network addresses that send many forms.
+    /// The review queue for a form. `Bulk` is for IP addresses that send many forms.
     pub enum FormQueue { Ordinary, Bulk }
 }
 
@@ -37,11 +37,11 @@ pub struct Nomination {
     /// Who made the nomination.
     pub origin: OriginKind,
     pub standing: NominationStatus,
-    /// The nomination's content as sealed JSON. `None` once it has been erased.
+    /// The nomination's content as encrypted JSON. `None` once it has been erased.
     pub content: Option<String>,
     /// When it arrived.
     pub created_at: Millis,
-    /// Set while this is only a form, whose sender nobody has checked. `holder` is then empty.
+    /// Set until staff have checked who submitted the form. Until then, `holder` is empty.
     pub form_queue: Option<FormQueue>,
 }
 
@@ -85,11 +85,13 @@ pub fn list_public_by_holder(
     if rows.is_empty() {
         return Ok(Vec::new());
     }
+
     let public_polls = polls::table
         .filter(polls::community_id.eq(community))
         .filter(polls::public_since.is_not_null());
     let titles: Vec<(String, String)> =
         public_polls.select((polls::id, polls::title)).load(conn)?;
+
     let add_title = |row: Nomination| {
         titles.iter().find(|(id, _)| *id == row.poll_id).map(|(_, title)| (row, title.clone()))
     };

@@ -30,9 +30,9 @@ pub struct Notice {
     pub frozen_at: Option<Millis>,
     /// The account that froze it.
     pub frozen_by: Option<String>,
-    /// The role that froze it, if it does not speak for a body that signs it (代录).
+    /// The role that froze the notice, if it did so on behalf of the issuing body (代录).
     pub relayed_by: Option<Enterer>,
-    /// What the notice means, as JSON.
+    /// Structured data about the notice's content, as JSON.
     pub meaning: String,
 }
 

@@ -44,11 +44,11 @@ pub struct Objection {
     pub at: Millis,
     /// The objector's masked name, such as `王**`.
     pub masked_name: String,
-    /// Name, address and contact data as sealed JSON.
+    /// Name, address and contact data as encrypted JSON.
     pub person: String,
-    /// The sealed text.
+    /// The encrypted text.
     pub text: String,
-    /// When it was last answered, or else withdrawn. Until then it holds up the poll.
+    /// When the objection was last answered or withdrawn. Until then, it blocks the poll.
     pub answered_at: Option<Millis>,
     pub decision: Option<ObjectionDecision>,
     /// A summary that can be published.
@@ -62,13 +62,13 @@ pub struct Objection {
 }
 
 impl Objection {
-    /// When the objector withdrew it, unless the staff have answered it all the same.
+    /// When the objector withdrew it. Returns `None` if staff answered it anyway.
     pub fn withdrawn_at(&self) -> Option<Millis> {
         self.answered_at.filter(|_| self.decision.is_none())
     }
 
-    /// Whether it waits for its answer and the objector has added to it. Nothing else changes such
-    /// a row.
+    /// Whether the objector has added to an unanswered objection. Only additions can increase its
+    /// version.
     pub const fn has_additions(&self) -> bool {
         self.answered_at.is_none() && self.version > 1
     }
@@ -157,7 +157,7 @@ pub fn count_unanswered(
     poll: &str,
     topics: &[ObjectionTopic],
 ) -> Result<i64> {
-    let topic_names: Vec<&str> = topics.iter().map(|topic_names| topic_names.as_str()).collect();
+    let topic_names: Vec<&str> = topics.iter().map(|topic| topic.as_str()).collect();
     let rows = objections::table
         .filter(objections::poll_id.eq(poll))
         .filter(objections::answered_at.is_null());
@@ -184,8 +184,8 @@ pub fn newest_unanswered(
         .load(conn)?)
 }
 
-/// Overwrites the objector's data and the text with the given sealed values, and clears the masked
-/// name.
+/// Overwrites the objector's data and the text with the given encrypted values, and clears the
+/// masked name.
 pub fn erase(conn: &mut Connection, id: &str, person: &str, text: &str) -> Result<()> {
     let change = (
         objections::person.eq(person),

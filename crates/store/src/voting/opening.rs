@@ -1,11 +1,11 @@
-//! Openings: the files that are fixed before the voting starts, exactly as they appear in the
-//! poll's record.
+//! Openings: the files that are fixed before voting starts, exactly as they appear in the poll's
+//! record.
 
 use crate::base::prelude::*;
 use crate::base::schema::{announced_packages, openings};
 use crate::{Connection, Millis, Result};
 
-/// The files that are fixed before the voting starts, except for the credential lists.
+/// The files that are fixed before voting starts, except for the credential lists.
 #[derive(Debug, Queryable, Selectable, Insertable)]
 #[diesel(table_name = openings, treat_none_as_default_value = false)]
 pub struct Opening {

@@ -46,7 +46,7 @@ pub struct Paper {
     pub poll_id: String,
     /// Keyed digest of the serial.
     pub digest: String,
-    /// The serial, sealed.
+    /// The serial, encrypted.
     pub serial: String,
     /// The voter's number; `None` until the paper ballot is issued.
     pub number: Option<i64>,
@@ -98,11 +98,11 @@ pub struct Count {
     pub differences: String,
     /// Whether two tellers have entered the same totals.
     pub agreed: bool,
-    /// SHA-256 of the scanned count sheet.
+    /// SHA-256 of the scanned tally sheet.
     pub scan: Option<String>,
     /// The account that uploaded the scan.
     pub scan_by: Option<String>,
-    /// The text of the count sheet, `paper.json`.
+    /// The text of the tally sheet, `paper.json`.
     pub sheet: Option<String>,
     /// When the sheet was sealed and logged.
     pub sealed_at: Option<Millis>,

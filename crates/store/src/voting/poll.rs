@@ -22,7 +22,7 @@ pub struct Poll {
     pub text: String,
     /// JSON array of the questions, without candidates.
     pub items: String,
-    /// What the poll and its questions mean, as JSON.
+    /// Structured data about the purpose of the poll and its questions, as JSON.
     pub meaning: String,
     /// JSON array of the published candidates.
     pub candidates: Option<String>,
@@ -54,8 +54,8 @@ pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<Poll>> {
 
 /// Locks a poll and its community until the transaction ends. Returns whether the poll exists.
 ///
-/// To avoid deadlocks, a transaction locks the community before its polls and its audit chain. Work
-/// on a poll may go on to change the roll or the committee, and it would then be too late.
+/// To avoid deadlocks, a community must be locked before its polls and audit chain. It is locked
+/// here because the transaction may go on to change the roll or the committee.
 pub fn lock(conn: &mut Connection, id: &str) -> Result<bool> {
     let community_id: Option<String> =
         polls::table.find(id).select(polls::community_id).first(conn).optional()?;
@@ -103,6 +103,7 @@ pub fn page(
         .order((polls::created_at, polls::id))
         .limit(limit)
         .select(Poll::as_select());
+
     if only_public {
         return Ok(rows.filter(polls::public_since.is_not_null()).load(conn)?);
     }
@@ -136,10 +137,11 @@ pub fn public_page(
         .order((polls::created_at.desc(), polls::id.desc()))
         .limit(limit)
         .select((polls::id, polls::title, polls::state, polls::created_at, communities::name));
+
     let Some(search) = search else { return Ok(rows.load(conn)?) };
-    let has_words =
+    let matches_search =
         matches_pattern!(communities::name, search).or(matches_pattern!(polls::title, search));
-    Ok(rows.filter(has_words.or(communities::id.eq_any(&search.communities))).load(conn)?)
+    Ok(rows.filter(matches_search.or(communities::id.eq_any(&search.communities))).load(conn)?)
 }
 
 /// Updates a poll, unless it was changed since `poll.version`. Returns whether it was updated.

@@ -1,4 +1,4 @@
-//! A poll's extent and annexes, and the first round that it follows.
+//! A poll's scope and attachments, and the link from a run-off to its first round.
 
 use crate::base::prelude::*;
 use crate::base::schema::poll_agendas;
@@ -8,9 +8,10 @@ use crate::{Connection, Result, load_where_in};
 #[diesel(table_name = poll_agendas, treat_none_as_default_value = false)]
 pub struct PollAgenda {
     pub poll_id: String,
-    /// JSON array of the buildings and stairs that decide alone; empty for the whole estate.
+    /// JSON array of the buildings and stairwells that vote. It is empty if the whole community
+    /// votes.
     pub extent: String,
-    /// JSON array of the annexes of the whole poll.
+    /// JSON array of the attachments of the whole poll.
     pub annexes: String,
     /// For a run-off: the id of the first round.
     pub follows: Option<String>,
@@ -20,7 +21,7 @@ pub fn find(conn: &mut Connection, poll: &str) -> Result<Option<PollAgenda>> {
     Ok(poll_agendas::table.find(poll).select(PollAgenda::as_select()).first(conn).optional()?)
 }
 
-/// The id and the extent of each of these polls that has a row.
+/// Returns the id and scope of each given poll that has an agenda row.
 pub fn list_extents(conn: &mut Connection, polls: &[&str]) -> Result<Vec<(String, String)>> {
     let rows = poll_agendas::table.select((poll_agendas::poll_id, poll_agendas::extent));
     Ok(load_where_in!(conn, rows, poll_agendas::poll_id, polls))

@@ -13,7 +13,7 @@ column_enum! {
         Receipt,
         /// The certificate of the result.
         Certificate,
-        /// The count sheet of the paper ballots.
+        /// The tally sheet of the paper ballots.
         Paper,
     }
 }
@@ -26,7 +26,7 @@ pub struct PollKey {
     pub poll_id: String,
     /// The kind of document that it signs.
     pub purpose: Purpose,
-    /// The seed from which the signing key is derived. It is sealed.
+    /// The seed from which the signing key is derived. It is encrypted.
     pub seed: String,
 }
 

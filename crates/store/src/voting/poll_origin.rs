@@ -1,4 +1,4 @@
-//! Who convenes a poll, and the earlier poll that it began from.
+//! A poll's convener, and the earlier poll or petition that it is based on.
 
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::relay::Enterer;
@@ -11,9 +11,9 @@ use crate::{Connection, Result};
 #[diesel(table_name = poll_origins)]
 pub struct Origin {
     pub convener: Convener,
-    /// The poll whose arrangements this one took over.
+    /// The poll whose settings were copied.
     pub previous_poll_id: Option<String>,
-    /// The role that published the poll, if it does not speak for the convener (代录).
+    /// The role that published the poll, if it did so on behalf of the convener (代录).
     pub relayed_by: Option<Enterer>,
     /// The petition that the poll answers.
     pub petition_id: Option<String>,

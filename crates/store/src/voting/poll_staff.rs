@@ -21,6 +21,7 @@ pub struct Appointment {
 /// has this role already.
 pub fn add(conn: &mut Connection, appointment: &Appointment) -> Result<()> {
     diesel::insert_into(poll_staff::table).values(appointment).execute(conn)?;
+
     if poll_offices::table
         .find((&appointment.poll_id, &appointment.role))
         .count()

@@ -1,11 +1,11 @@
-//! Reminders that voters requested, and reminders sent to all homes of a stair (单元). Callers must
-//! lock the poll before writing.
+//! Reminders that voters requested, and reminders sent to all homes of a stairwell (单元). Callers
+//! must lock the poll before writing.
 
 use crate::base::prelude::*;
 use crate::base::schema::{stair_reminders, voter_reminders};
 use crate::{Connection, Millis, Result};
 
-/// A reminder that was sent to the voters of one stair (单元).
+/// A reminder that was sent to the voters of one stairwell (单元).
 #[derive(Queryable, Selectable, Insertable)]
 #[diesel(table_name = stair_reminders, treat_none_as_default_value = false)]
 pub struct StairReminder {
@@ -21,7 +21,7 @@ pub fn add_stair_reminder(conn: &mut Connection, row: &StairReminder) -> Result<
     Ok(())
 }
 
-/// The reminders of all stairs, oldest first.
+/// The reminders of all stairwells, oldest first.
 pub fn list_stair_reminders(conn: &mut Connection, poll: &str) -> Result<Vec<StairReminder>> {
     let rows = stair_reminders::table
         .filter(stair_reminders::poll_id.eq(poll))

@@ -15,7 +15,7 @@ use crate::{Connection, Millis, Result};
 pub struct RestoredLog {
     pub restoration_id: String,
     pub poll_id: String,
-    /// Number of log entries in the backup; 0 if the voting began after the backup was made.
+    /// Number of log entries in the backup; 0 if voting began after the backup was made.
     pub kept: i64,
     /// Time of the last entry in the backup.
     pub kept_until: Option<Millis>,
@@ -196,6 +196,7 @@ pub fn record_signed_size(
     diesel::update(rows.filter(restored_logs::signed_size.lt(size)))
         .set(restored_logs::signed_size.eq(size))
         .execute(conn)?;
+
     if let Some(root) = root {
         let change = (restored_logs::shown_size.eq(size), restored_logs::shown_root.eq(root));
         diesel::update(rows.filter(restored_logs::shown_size.lt(size)))

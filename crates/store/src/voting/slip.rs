@@ -28,7 +28,7 @@ pub struct Slip {
     pub number: i64,
     /// Keyed digest of the serial.
     pub digest: String,
-    /// The serial, sealed.
+    /// The serial, encrypted.
     pub serial: String,
     /// The account that issued it.
     pub issued_by: String,
@@ -46,7 +46,7 @@ pub struct Slip {
     pub message: Option<String>,
 }
 
-/// A valid slip as it is loaded for lists. The sealed serial is left out.
+/// A valid slip as it is loaded for lists. The encrypted serial is left out.
 #[derive(Queryable, Selectable)]
 #[diesel(table_name = slips)]
 pub struct ValidSlip {

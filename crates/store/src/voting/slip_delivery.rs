@@ -5,8 +5,8 @@ use crate::base::prelude::*;
 use crate::base::schema::{papers, slip_deliveries, slip_deliveries_taken_back, slips};
 use crate::{BATCH_SIZE, Connection, Millis, Result, column_enum};
 
-/// SQL: whether the slip with the alias `slip` has a delivery that was not taken back. A macro, so
-/// that `concat!` takes it.
+/// An SQL condition that is true if `slip` has an unretracted delivery. It is a macro so that it
+/// works in `concat!`.
 macro_rules! is_delivered_sql {
     () => {
         "EXISTS (

@@ -24,7 +24,7 @@ pub struct StampRequest {
     /// The size of a board's checkpoint.
     pub board_size: Option<i64>,
     pub requested_at: Millis,
-    /// When the authority is asked next.
+    /// When to send the next request to the timestamp authority.
     pub due_at: Option<Millis>,
 }
 
@@ -37,7 +37,7 @@ pub fn exists(conn: &mut Connection, digest: &str) -> Result<bool> {
     Ok(diesel::select(diesel::dsl::exists(time_stamps::table.find(digest))).get_result(conn)?)
 }
 
-/// Deletes the checkpoints of a board that the authority was never asked for.
+/// Deletes a board's queued checkpoints that were never sent to the authority.
 pub fn delete_untried_checkpoints(conn: &mut Connection, community: &str) -> Result<()> {
     let rows = time_stamps::table
         .filter(time_stamps::community_id.eq(community))
@@ -54,14 +54,14 @@ pub fn find_last_board_attempt(conn: &mut Connection, community: &str) -> Result
     Ok(rows.select(diesel::dsl::max(time_stamps::tried_at)).first::<Option<Millis>>(conn)?)
 }
 
-/// The digest that became due last. So what happens now does not wait for a backlog.
+/// Returns the most recently due digest, so that a backlog does not delay new requests.
 pub fn find_due(conn: &mut Connection, now: Millis) -> Result<Option<String>> {
     let rows =
         time_stamps::table.filter(time_stamps::due_at.le(now)).order(time_stamps::due_at.desc());
     Ok(rows.select(time_stamps::digest).first(conn).optional()?)
 }
 
-/// Notes an attempt, and when the next is due. Returns false if another instance was first.
+/// Records an attempt and schedules the next. Returns false if another instance claimed it first.
 pub fn claim(conn: &mut Connection, digest: &str, now: Millis, retry_at: Millis) -> Result<bool> {
     let row = time_stamps::table.find(digest).filter(time_stamps::due_at.le(now));
     Ok(diesel::update(row)
@@ -70,7 +70,7 @@ pub fn claim(conn: &mut Connection, digest: &str, now: Millis, retry_at: Millis)
         == 1)
 }
 
-/// Stores a reply in base64. The first one is kept.
+/// Stores a base64 reply, unless one is already stored.
 pub fn save_reply(conn: &mut Connection, digest: &str, reply: &str) -> Result<()> {
     let row = time_stamps::table.find(digest).filter(time_stamps::reply.is_null());
     let change = (
@@ -135,8 +135,7 @@ pub fn count_waiting(conn: &mut Connection) -> Result<i64> {
     Ok(time_stamps::table.filter(time_stamps::due_at.is_not_null()).count().get_result(conn)?)
 }
 
-/// Of the waiting digests whose last attempt failed, the one that has waited longest: since when,
-/// and why it failed.
+/// Returns the request time and error of the oldest pending digest whose last attempt failed.
 pub fn find_oldest_failure(conn: &mut Connection) -> Result<Option<(Millis, String)>> {
     let rows = time_stamps::table
         .filter(time_stamps::due_at.is_not_null())

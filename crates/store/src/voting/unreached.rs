@@ -1,5 +1,4 @@
-//! The voters whom no slip has reached: it was neither delivered nor sent, and they were handed no
-//! paper ballot.
+//! Finds unreached voters, who have received neither a slip nor a paper ballot.
 
 use std::collections::BTreeSet;
 
@@ -32,14 +31,15 @@ const HAS_RECORD_SQL: &str = "EXISTS (
     SELECT 1 FROM slip_deliveries delivery WHERE delivery.poll_id = poll_voters.poll_id AND delivery.number = poll_voters.number
 )";
 
-/// Counts them in a whole poll. Most voters are reached exactly if they have a record of delivery,
-/// which an index tells, so only the others are looked at one by one.
+/// Counts a poll's unreached voters. For most voters, the index of delivery records gives the
+/// answer, so only the exceptions are checked individually.
 pub fn count(conn: &mut Connection, poll: &str) -> Result<i64> {
     let voters = poll_voters::table.filter(poll_voters::poll_id.eq(poll));
     let records = slip_deliveries::table.filter(slip_deliveries::poll_id.eq(poll));
     let with_record: i64 =
         records.select(sql::<BigInt>("count(DISTINCT slip_deliveries.number)")).get_result(conn)?;
     let mut count = voters.count().get_result::<i64>(conn)?.saturating_sub(with_record);
+
     for numbers in list_exceptions(conn, poll)?.chunks(BATCH_SIZE) {
         let rows = voters.filter(poll_voters::number.eq_any(numbers));
         let rows: Vec<(bool, bool)> =
@@ -61,6 +61,7 @@ fn list_exceptions(conn: &mut Connection, poll: &str) -> Result<Vec<i64>> {
     let retracted_ids =
         retractions::table.filter(retractions::poll_id.eq(poll)).select(retractions::delivery_id);
     let retracted = slip_deliveries::table.filter(slip_deliveries::id.eq_any(retracted_ids));
+
     let mut numbers = BTreeSet::from_iter(slip_delivery::list_voters_with_paper(
         conn,
         poll,
@@ -112,7 +113,7 @@ pub fn list(conn: &mut Connection, poll: &str) -> Result<Vec<VoterSummary>> {
     Ok(voters.select(VoterSummary::as_select()).load(conn)?)
 }
 
-/// Those whose room, in whichever building, is one of these.
+/// Lists the unreached voters with one of these room numbers, in any building.
 pub fn list_in_rooms(
     conn: &mut Connection,
     poll: &str,

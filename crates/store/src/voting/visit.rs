@@ -24,7 +24,7 @@ column_enum! {
         WantsPaper,
         /// The owner wants help with voting.
         WantsHelp,
-        /// The owner wants an SMS before the voting ends.
+        /// The owner wants an SMS before voting ends.
         WantsReminder,
         /// The requested paper ballot or help was provided.
         RequestFulfilled = "wish_met",
@@ -71,7 +71,7 @@ pub struct Visit {
     pub slip_id: Option<String>,
     /// Id of the delivery record that this visit created; `None` if the slip already had one.
     pub delivery_id: Option<String>,
-    /// The person who received the slip. The value is sealed.
+    /// The person who received the slip. The value is encrypted.
     pub recipient: Option<String>,
     /// Whether the visit has a photo.
     pub has_photo: bool,

@@ -27,8 +27,8 @@ pub struct VoterList {
     pub area: i64,
     /// Whether all of its voters are written. Until then the list is hidden.
     pub complete: bool,
-    /// Number of voters whose frozen phone number the staff had changed or first given shortly
-    /// before.
+    /// The number of voters whose phone number was set or changed by staff shortly before the list
+    /// was frozen.
     pub changed_phones: i64,
 }
 
@@ -44,7 +44,7 @@ pub struct Voter {
     pub area: i64,
     /// The building to which the slip is delivered.
     pub building: String,
-    /// The stair to which the slip is delivered.
+    /// The stairwell to which the slip is delivered.
     pub stair: String,
     /// The room to which the slip is delivered.
     pub room: String,
@@ -54,16 +54,16 @@ pub struct Voter {
     pub holders: String,
     /// The public credential.
     pub point: Option<String>,
-    /// The sealed private credential.
+    /// The encrypted private credential.
     pub credential: Option<String>,
-    /// The sealed phone number, as it was when the voter list was frozen.
+    /// The encrypted phone number, as it was when the voter list was frozen.
     pub phone: Option<String>,
     /// JSON array of the addresses of the voter's other units. It lists only units whose area is
     /// counted.
     pub other_units: String,
 }
 
-/// A voter without the sealed columns, for lists and counts of the whole poll.
+/// A voter without the encrypted columns, for lists and counts of the whole poll.
 #[derive(Queryable, Selectable)]
 #[diesel(table_name = poll_voters)]
 pub struct VoterSummary {
@@ -73,7 +73,7 @@ pub struct VoterSummary {
     pub area: i64,
     /// The building to which the slip is delivered.
     pub building: String,
-    /// The stair to which the slip is delivered.
+    /// The stairwell to which the slip is delivered.
     pub stair: String,
     /// The room to which the slip is delivered.
     pub room: String,
@@ -146,6 +146,7 @@ pub fn delete_abandoned_batch(conn: &mut Connection, poll: &str, limit: i64) -> 
             .execute(conn)?;
         return Ok(());
     };
+
     diesel::delete(slips::table.filter(slips::poll_id.eq(poll)).filter(slips::number.le(last)))
         .execute(conn)?;
     let voters = poll_voters::table
@@ -269,7 +270,7 @@ pub fn erase_secrets(conn: &mut Connection, poll: &str) -> Result<()> {
     Ok(())
 }
 
-/// Sets the name shown for the voter whose slip goes to this building, stair and room.
+/// Sets the name shown for the voter whose slip goes to this building, stairwell and room.
 pub fn set_masked_name(
     conn: &mut Connection,
     poll: &str,

@@ -30,16 +30,16 @@ pub struct VoterRequest {
     pub wants: RequestKind,
     /// Whether the voter used their slip to make the request.
     pub with_slip: bool,
-    /// Always written as false, because the column is `NOT NULL` without a default. It is never
-    /// read: a request that a vote hid would show the vote.
+    /// Unused, because closing a request on a vote would reveal who voted. It is written as false,
+    /// since the column is `NOT NULL` without a default.
     pub ends_with_vote: bool,
     /// When the voter first made the request.
     pub asked_at: Millis,
     /// When it was fulfilled or marked as done.
     pub ended_at: Option<Millis>,
-    /// The numbers that owners who are away have left. JSON; sealed.
+    /// Callback numbers left by absent owners, as encrypted JSON.
     pub callbacks: Option<String>,
-    /// Whether only owners who are away have asked.
+    /// Whether the request came only from owners who are away.
     pub is_remote: bool,
 }
 
@@ -81,7 +81,7 @@ pub fn renew(conn: &mut Connection, request: &VoterRequest) -> Result<()> {
     Ok(())
 }
 
-/// Ends a request, or with `None` opens it again.
+/// Closes a request, or reopens it if `ended_at` is `None`.
 pub fn set_end(conn: &mut Connection, id: &str, ended_at: Option<Millis>) -> Result<()> {
     diesel::update(voter_requests::table.find(id))
         .set(voter_requests::ended_at.eq(ended_at))
@@ -116,8 +116,8 @@ pub fn list_polls(conn: &mut Connection, community: &str, states: &[Phase]) -> R
     Ok(rows.select(polls::id).load(conn)?)
 }
 
-/// Number and holders of those voters with a request whose holders contain this text. No other
-/// voter is read.
+/// Returns the number and holders of each voter who has a request and matches `holder`. Only voters
+/// with requests are scanned.
 pub fn list_requesters(
     conn: &mut Connection,
     poll: &str,
@@ -150,8 +150,7 @@ pub fn list_open_requests(
         .load(conn)?)
 }
 
-/// The request is its voter's newest for a slip, and a printed slip was made for it that no
-/// delivery has brought yet.
+/// Matches a voter's latest slip request if its replacement slip was printed but not yet delivered.
 const AWAITS_DELIVERY_SQL: &str = concat!(
     "(EXISTS (
     SELECT 1 FROM slips slip
@@ -165,8 +164,8 @@ const AWAITS_DELIVERY_SQL: &str = concat!(
 ))"
 );
 
-/// The ended requests of a poll whose new slip may still have to be brought, with their voters'
-/// buildings, oldest first.
+/// Lists the closed requests whose new slip may still need delivering, with each voter's building,
+/// oldest first.
 pub fn list_awaiting_delivery(
     conn: &mut Connection,
     poll: &str,

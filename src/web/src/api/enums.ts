@@ -1,4 +1,4 @@
-/** The service's enums. A table of words that is keyed by one fails the type check when a value has no words. */
+/** The API's enums. A table of labels keyed by one of them fails the type check if a label is missing. */
 import type { RowOf, Schema } from '../base/asked.ts';
 
 export type Phase = Schema<'PollRoad'>['state'];

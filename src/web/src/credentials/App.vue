@@ -28,7 +28,7 @@ import {
 } from './session.ts';
 import { STAGES, STEPS, T } from './words.ts';
 
-// The browser may keep a page that was left, for its button "back".
+// The browser may keep the page in its back/forward cache, so clear the secrets.
 addEventListener('pagehide', forgetAll);
 const address = ref('');
 const publicPage = computed(() => `${destination.value?.weborigin}/p/${destination.value?.uuid}`);

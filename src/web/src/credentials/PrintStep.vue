@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Prints all slips, those of a stair, or one again. */
+/** Prints all slips or one stairwell's slips, or reprints a single slip. */
 import { Building2, CircleCheck, RotateCcw } from 'lucide';
 import { computed, nextTick, reactive, ref, shallowRef, useTemplateRef } from 'vue';
 import { said } from '../audit/said.ts';
@@ -19,12 +19,13 @@ import { pileUp, sortSlips, spellFlat, stairOf, type Pile } from './stairs.ts';
 import { T } from './words.ts';
 
 const { list } = defineProps<{ list: PrivateList }>();
-/** `voters.json` does not have these. */
+/** Details for the slips that `voters.json` does not contain. */
 const head = reactive({ heading: '', from: '', until: '', contact: '', boxes: '', isWhole: false });
 const form = useTemplateRef<HTMLFormElement>('form');
 
 const slips = computed(() => sortSlips(state.renewed ?? list.slips));
-const [all, stairs] = [computed(() => pileUp(slips.value)), computed(() => pileUp(slips.value, stairOf))];
+const all = computed(() => pileUp(slips.value));
+const stairs = computed(() => pileUp(slips.value, stairOf));
 const replaced = computed(() => {
   const before = new Set(list.slips.map(({ serial }) => serial));
   return slips.value.filter(({ serial }) => !before.has(serial));
@@ -35,13 +36,14 @@ const renewal = computed(() =>
 
 const search = ref('');
 const found = computed(() => {
-  const [typed, serial] = [search.value.normalize('NFKC').trim(), readSerial(search.value)];
-  const fitting = typed
+  const typed = search.value.normalize('NFKC').trim();
+  const serial = readSerial(search.value);
+  const matches = typed
     ? slips.value
         .filter((slip) => slip.room.includes(typed) || spellFlat(slip).includes(typed) || slip.serial === serial)
         .slice(0, 20)
     : replaced.value;
-  return pileUp(fitting, ({ voter }) => voter);
+  return pileUp(matches, ({ voter }) => voter);
 });
 
 const shown = shallowRef<Pile>();

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Slips as crates/api/src/render/print/slips.rs prints them. The code on the stub has the serial alone, for noting the
- * delivery.
+ * Renders the same slips as crates/api/src/render/print/slips.rs. The stub's QR code holds only the serial number, and
+ * is scanned to record delivery.
  */
 import { computed } from 'vue';
 import { groupedSerial } from '../base/figures.ts';
@@ -19,7 +19,7 @@ const { heading, contact, boxes } = defineProps<{
   until: string;
   contact: string;
   boxes: string;
-  /** A page for each slip, instead of a quarter. */
+  /** Whether each slip fills a whole page instead of a quarter. */
   isWhole: boolean;
 }>();
 const help = computed(() => `${contact ? `请找 ${contact}` : '请联系工作人员'}。${boxes && `投票箱：${boxes}。`}`);

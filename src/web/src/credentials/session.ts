@@ -1,4 +1,4 @@
-/** What the registrar's page knows and does. Nothing of it is stored but the files that the person saves. */
+/** The state and actions of the registrar's page. Nothing is stored except the files that the user saves. */
 import { computed, shallowReactive } from 'vue';
 import { said, shown } from '../audit/said.ts';
 import { same } from '../crypto/bytes.ts';
@@ -23,17 +23,17 @@ import { T } from './words.ts';
 
 interface State {
   voters: Voters;
-  /** Whether the slips lead where the notice says. */
+  /** Whether the slips link to the address on the meeting notice. */
   isAnnounced: boolean;
-  /** Whether the public page of their poll shows the meeting of the notice, which does not print the poll's id. */
+  /** Whether the user confirmed that the poll's public page matches the notice, which does not show the poll's ID. */
   isSameMeeting: boolean;
-  /** A new private list, encrypted. It counts once it was loaded from the disk. */
+  /** A new encrypted private list. It is used only after the user has saved and reopened it. */
   fresh: Uint8Array;
   isSaved: boolean;
   chosen: Uint8Array;
   list: PrivateList;
   points: string;
-  /** The slips by a newer list of voters. */
+  /** The slips, updated from a newer voter list. */
   renewed: readonly Slip[];
 }
 
@@ -54,41 +54,42 @@ export function forgetAll(): void {
   for (const name of Object.keys(state)) delete state[name as keyof State];
 }
 
-/** With `isMade` a list of voters is refused: it would begin a second set of credentials. */
-export const takeFile = ([file]: readonly File[], isMade = false): Promise<void> =>
+/** Loads a chosen file. If credentials already exist, a voter list is rejected, because it would start a second set. */
+export const takeFile = ([file]: readonly File[], hasCredentials = false): Promise<void> =>
   runTask(async () => {
     if (!file) return;
+
     const bytes = await readFile(file);
     const readList = (): Voters => readVoters(readSavedJson(readSavedText(bytes)));
     if (state.list) state.renewed = renewSlips(state.list, readList());
     else if (state.fresh && !same(bytes, state.fresh)) throw new Trouble(T.notFresh);
     else if (workOf(bytes)) state.chosen = bytes;
-    else if (isMade) throw new Trouble(T.noList);
+    else if (hasCredentials) throw new Trouble(T.noList);
     else state.voters = readList();
   });
 
 export const hostOf = ({ weborigin }: Destination): string => weborigin.replace(/^https:\/\//, '');
 
-/**
- * A slip that leads to a stranger's site gives the vote away, and only the notice can tell which site is the right one.
- */
+/** Checks the slips' address against the posted notice, because a link to another site would leak the credential. */
 export const compareNotice = (address: string): Promise<void> =>
   runTask(() => {
     if (!destination.value) return;
+
     const host = address
       .normalize('NFKC')
       .toLowerCase()
       .replace(/\s/g, '')
       .replace(/\u3002/g, '.');
     // On the notice a full stop follows the address.
-    const pair = [host.replace(/^https?:\/\/|\/.*$|\.$/g, ''), hostOf(destination.value).toLowerCase()];
-    state.isAnnounced = pair[0] === pair[1];
+    const hosts = [host.replace(/^https?:\/\/|\/.*$|\.$/g, ''), hostOf(destination.value).toLowerCase()];
+    state.isAnnounced = hosts[0] === hosts[1];
     if (state.isAnnounced) return;
-    const [typed, listed] = pair.map(shown);
+
+    const [typed, listed] = hosts.map(shown);
     throw new Trouble(
       said(
         `您输的是“${typed}”，文件里却是“${listed}”。如果没有输错，请不要做通知单，先告诉监督人。`,
-        `You typed “${typed}”, but the file says “${listed}”. Unless you mistyped, make no slips, and tell the supervisor.`,
+        `You entered “${typed}”, but the file says “${listed}”. If this is not a typing mistake, do not create any slips, and tell the supervisor.`,
       ),
     );
   });
@@ -108,18 +109,20 @@ export const openList = (passphrase: string): Promise<void> =>
     if (state.chosen) state.list = await openVault(state.chosen, passphrase, readPrivateList);
   });
 
-/** The points are computed from the list as it came back from the disk. */
+/** Saves the public credentials. They are computed from the reopened file, so they match what is on disk. */
 export const savePoints = (): Promise<void> =>
   runTask(async () => {
     const { list } = state;
     if (!list) return;
+
     const points =
       state.points ??
       (await writePoints(list, (done) => {
         task.doing = said(`正在计算：${done} / ${list.slips.length}`, `Working: ${done} of ${list.slips.length}`);
         return pause();
       }));
-    // The page may have been left meanwhile.
+
+    // The user may have left the page in the meantime.
     if (state.list !== list) return;
     state.points = points;
     saveFile(points, 'points.json');

@@ -1,9 +1,9 @@
-/** Slips in the order in which they are carried round. */
+/** Sorts slips into delivery order and groups them into print jobs. */
 import { room as nameFlat } from '../base/figures.ts';
 import type { Slip } from '../participants/registrar.ts';
 
-/** Slips in one print job, a hundred sheets: browsers take minutes over more. */
-const MOST = 400;
+/** The limit per print job (100 sheets). Browsers take minutes to print more. */
+const MAX_SLIPS_PER_JOB = 400;
 
 export interface Pile {
   /** The first and the last room. */
@@ -11,19 +11,18 @@ export interface Pile {
   readonly slips: readonly Slip[];
 }
 
-/** `3-2` of `3-2-501`. */
+/** Returns the building and stairwell, such as `3-2` for `3-2-501`. */
 export const stairOf = ({ room }: Slip): string => room.replace(/[- ]?[^- ]*$/, '');
 
 /**
- * `3栋2单元501` for `3-2-501`. The voter list has only the joined text, which is left as it is unless its parts are
- * certain.
+ * Formats `3-2-501` as `3栋2单元501`. The voter list holds only the joined text, so ambiguous values are left unchanged.
  */
 export function spellFlat({ room: joined }: Slip): string {
   const [, building = '', stair, room = ''] = /^([^-]+)-(\d{1,2})-([^-]+)$/.exec(joined) ?? [];
   return stair ? nameFlat({ building, stair, room }).zh : joined;
 }
 
-/** Building 2 stands before building 10. */
+/** Sorts numerically, so that building 2 comes before building 10. */
 const ORDER = new Intl.Collator('zh-CN', { numeric: true });
 
 export const sortSlips = (slips: readonly Slip[]): Slip[] =>
@@ -37,11 +36,12 @@ export function pileUp(slips: readonly Slip[], groupOf: (slip: Slip) => string =
   const piles: [Slip, ...Slip[]][] = [];
   for (const slip of slips) {
     const last = piles[piles.length - 1];
-    if (last && last.length < MOST && groupOf(last[0]) === groupOf(slip)) last.push(slip);
+    if (last && last.length < MAX_SLIPS_PER_JOB && groupOf(last[0]) === groupOf(slip)) last.push(slip);
     else piles.push([slip]);
   }
-  return piles.map((own) => ({
-    name: [...new Set([own[0], own[own.length - 1] ?? own[0]].map(spellFlat))].join(' … '),
-    slips: own,
+
+  return piles.map((pile) => ({
+    name: [...new Set([pile[0], pile[pile.length - 1] ?? pile[0]].map(spellFlat))].join(' … '),
+    slips: pile,
   }));
 }

@@ -1,6 +1,6 @@
 /**
- * The arithmetic of checks in WebAssembly (`assembly/`), for whoever audits. Proofs are checked by the same code with
- * and without it: only what `group.ts` calls {@link Arithmetic} is replaced, and SHA-256.
+ * Speeds up verification with WebAssembly (`assembly/`). Only {@link Arithmetic} and SHA-256 are replaced, so the same
+ * code checks the proofs with or without it.
  */
 import code from '../../assembly/index.ts?assembly';
 import { fromHex, hex, same, textOf } from './bytes.ts';
@@ -38,7 +38,7 @@ interface Curve
   readonly encodeKept: (count: number) => void;
 }
 
-/** Those of `assembly/sha256.ts`. */
+/** The exports of `assembly/sha256.ts`. */
 interface Hash extends Record<'hashState' | 'inputSize', { readonly value: number }> {
   readonly memory: WebAssembly.Memory;
   readonly beginHash: () => void;
@@ -51,24 +51,25 @@ const CODE = fromHex(code) as Uint8Array<ArrayBuffer>;
 const instantiate = (): unknown => new WebAssembly.Instance(new WebAssembly.Module(CODE)).exports;
 
 /**
- * Tables that are kept: for the points of a ballot with over a hundred answers, and for G and the keys of elections.
+ * The number of cached tables. Powers cover a ballot with over a hundred answers, and multiples cover G and the
+ * election keys.
  */
-const [POWERS, MULTIPLES] = [256, 4];
-/** Bytes by which the memory of WebAssembly grows. */
+const POWERS = 256;
+const MULTIPLES = 4;
+/** The size of a WebAssembly memory page in bytes. */
 const PAGE = 1 << 16;
 
-/**
- * Lets this worker compute in WebAssembly. False if the browser has none or forbids it: then the plain arithmetic
- * stays.
- */
+/** Switches this worker to WebAssembly. Returns false, and changes nothing, if the browser cannot run it. */
 export function useCompiled(): boolean {
   try {
-    const [compiled, sha256] = [compileArithmetic(), compileSha256()];
-    // Trials with known results. The first throws in Safari 14, which has WebAssembly but no 64-bit numbers in a
-    // DataView.
+    const compiled = compileArithmetic();
+    const sha256 = compileSha256();
+
+    // Run self-tests with known results. The first throws in Safari 14, whose DataView has no 64-bit integers.
     if (encode(compiled.sum([[Q + 8n, new Multiplied(GENERATOR_EIGHTH)]])) !== encode(GENERATOR)) return false;
     const text = hex(CODE);
     if (!same(sha256.digestText(text), digestOfText(text))) return false;
+
     useArithmetic(compiled);
     useSha256(sha256);
     return true;
@@ -82,22 +83,27 @@ export function compileArithmetic(): Arithmetic {
   const curve = instantiate() as Curve;
   let free = curve.free.value;
 
-  /** Room for tables, and the function that finds a point's. A new table takes the place of the oldest. */
-  function keepTables(count: number, size: number, make: (table: number) => void): (point: Point) => number {
+  /**
+   * Allocates a cache and returns a function that finds or builds a point's table. The oldest table is evicted first.
+   */
+  function createTableCache(count: number, size: number, make: (table: number) => void): (point: Point) => number {
     const first = free;
     free += count * size;
     curve.memory.grow(Math.ceil((count * size) / PAGE) + 1);
+
     const tables = new Map<Point | undefined, number>();
     const owners: Point[] = [];
     let next = 0;
     return (point) => {
       let table = tables.get(point);
       if (table !== undefined) return table;
+
       table = first + next * size;
       tables.delete(owners[next]);
       [point.X, point.Y, point.Z, point.T].forEach((coordinate, index) => writeNumber(numbers, index, coordinate));
       curve.takePoint();
       make(table);
+
       tables.set(point, table);
       owners[next] = point;
       next = (next + 1) % count;
@@ -105,9 +111,10 @@ export function compileArithmetic(): Arithmetic {
     };
   }
 
-  const findPowers = keepTables(POWERS, curve.powersSize.value, curve.makePowers);
-  const findMultiples = keepTables(MULTIPLES, curve.multiplesSize.value, curve.makeMultiples);
-  // Only now: a memory that grows gets another buffer.
+  const findPowers = createTableCache(POWERS, curve.powersSize.value, curve.makePowers);
+  const findMultiples = createTableCache(MULTIPLES, curve.multiplesSize.value, curve.makeMultiples);
+
+  // Growing the memory replaces its buffer, so these views must be created afterwards.
   const numbers = new DataView(curve.memory.buffer, curve.numbers.value);
   const numberBytes = new Uint8Array(curve.memory.buffer, curve.numbers.value);
   const readPoint = (): Point =>
@@ -140,14 +147,15 @@ export function compileArithmetic(): Arithmetic {
     encodeSums(sums) {
       const texts: PointText[] = [];
       while (texts.length < sums.length) {
-        const lot = sums.slice(texts.length, texts.length + curve.mostKept.value);
-        lot.forEach((terms, index) => {
+        const batch = sums.slice(texts.length, texts.length + curve.mostKept.value);
+        batch.forEach((terms, index) => {
           computeSum(terms);
           curve.keepSum(index);
         });
-        curve.encodeKept(lot.length);
-        const all = textOf(new Uint8Array(curve.memory.buffer, curve.texts.value, 64 * lot.length)) as string;
-        texts.push(...lot.map((_, index) => all.slice(64 * index, 64 * (index + 1))));
+
+        curve.encodeKept(batch.length);
+        const all = textOf(new Uint8Array(curve.memory.buffer, curve.texts.value, 64 * batch.length)) as string;
+        texts.push(...batch.map((_, index) => all.slice(64 * index, 64 * (index + 1))));
       }
       return texts;
     },
@@ -173,37 +181,40 @@ export function compileSha256(): Hashing {
   const hash = instantiate() as Hash;
   const size = hash.inputSize.value;
   const memory = new Uint8Array(hash.memory.buffer, hash.hashState.value);
-  // In two parts, because browsers make arrays of up to 64 bytes far quicker than longer ones.
+  // The state is saved in two parts, because browsers allocate arrays of up to 64 bytes much faster than longer ones.
   const saveState = () => [memory.slice(0, 32), memory.slice(32, 96)] as const;
   hash.beginHash();
   const initial = saveState();
   const encoder = new TextEncoder();
 
-  /** Encodes straight into the input: to make an array for a short text takes longer than to hash it. */
+  /** Encodes directly into the input buffer, because allocating an array for a short text is slower than hashing it. */
   function digestText(text: string): Uint8Array {
     hash.beginHash();
     let length = 0;
     while (text) {
-      const waiting = length % 64;
-      const { read, written } = encoder.encodeInto(text, memory.subarray(32 + waiting, 32 + size));
-      hash.hashInput(waiting + written);
+      const buffered = length % 64;
+      const { read, written } = encoder.encodeInto(text, memory.subarray(32 + buffered, 32 + size));
+      hash.hashInput(buffered + written);
       length += written;
       text = text.slice(read);
     }
+
     hash.endHash(length);
     return memory.slice(0, 32);
   }
 
   function begin(): Sha256 {
-    let [state, length] = [initial, 0];
+    let state = initial;
+    let length = 0;
     const restoreState = (): void => state.forEach((part, index) => memory.set(part, 32 * index));
     return {
       update(bytes) {
         restoreState();
         for (let at = 0; at < bytes.length; at += size) {
-          const [piece, waiting] = [bytes.subarray(at, at + size), length % 64];
-          memory.set(piece, 32 + waiting);
-          hash.hashInput(waiting + piece.length);
+          const piece = bytes.subarray(at, at + size);
+          const buffered = length % 64;
+          memory.set(piece, 32 + buffered);
+          hash.hashInput(buffered + piece.length);
           length += piece.length;
         }
         state = saveState();
@@ -219,7 +230,7 @@ export function compileSha256(): Hashing {
   return { begin, digestText };
 }
 
-/** The number at `index` in a row of numbers of 32 little-endian bytes. */
+/** Reads the number at `index` from an array of 32-byte little-endian numbers. */
 function readNumber(row: DataView, index: number): bigint {
   let n = 0n;
   for (let at = 24; at >= 0; at -= 8) n = (n << 64n) | row.getBigUint64(32 * index + at, true);

@@ -1,7 +1,7 @@
 /**
- * The steps in which n members make a joint key (Pedersen, EUROCRYPT 1991; protocol.md Part II section 6). Messages and
- * the order in which randomness is drawn are those of crates/election/src/participants/ceremony. Every member checks
- * every message; a fault names its sender.
+ * Distributed key generation for n members (Pedersen, EUROCRYPT 1991; protocol.md Part II section 6). The messages and
+ * the order of random draws match crates/election/src/participants/ceremony. Every member checks every message, and
+ * errors identify the sender.
  */
 import {
   certificate,
@@ -43,35 +43,36 @@ export interface Shape {
   readonly threshold: number;
 }
 
-/** More than half are needed, so that two statements need somebody who signs both; but not all. */
+/**
+ * The threshold must be below the number of members. It must also be a majority, so that two conflicting statements can
+ * pass only if someone signs both.
+ */
 export const isShape = ({ members, threshold }: Shape): boolean =>
   members <= 255 && threshold < members && 2 * threshold > members;
 
 const FAULTS = {
-  form: said('不是程序写出的原样', 'it is not as a program wrote it'),
+  form: said('不是程序写出的原样', 'it is not in its original format'),
   certificate: said(
     '是为别的位置做的，或者里面的公钥、签名不对',
-    'the certificate is for another place, or its keys or signature are false',
+    'the certificate is for another trustee, or its keys or signature are invalid',
   ),
-  twice: said('用了另一位保管人的公钥', 'it has a key of another trustee'),
-  polynomial: said('公开的系数或者它们的签名不对', 'the public coefficients or their signature are false'),
-  others: said('他看到的第 1 轮材料和您的不一样', 'it answers other messages of round 1 than you have'),
-  sealed: said('密封的部分不全，或者打不开', 'a sealed part is missing or does not open'),
-  secret: said('密封给您的那一份与公开的系数不符', 'what is sealed for you does not fit the public coefficients'),
-  key: said('得出的钥匙与公开的系数不符', 'the key does not follow from the public coefficients'),
-  keyProof: said('钥匙的证明或者签名不对', 'the proof or signature of the key is false'),
+  twice: said('用了另一位保管人的公钥', 'it uses another trustee’s key'),
+  polynomial: said('公开的系数或者它们的签名不对', 'the public coefficients or their signature are invalid'),
+  others: said('他看到的第 1 轮材料和您的不一样', 'the sender saw different messages in round 1 than you did'),
+  sealed: said('密封的部分不全，或者打不开', 'an encrypted part is missing or cannot be decrypted'),
+  secret: said('密封给您的那一份与公开的系数不符', 'your encrypted share does not match the public coefficients'),
+  key: said('得出的钥匙与公开的系数不符', 'the key does not match the public coefficients'),
+  keyProof: said('钥匙的证明或者签名不对', 'the key’s proof or signature is invalid'),
 } satisfies Record<string, Said>;
 
-/**
- * What `check` returns. If that is nothing, or it throws, the message of the member at this position (from 0) is false.
- */
-function demand<T>(position: number, fault: keyof typeof FAULTS, check: () => T | false | undefined): T {
+/** Returns the result of `check`. If the check fails or throws, blames the member at this zero-based position. */
+function ensure<T>(position: number, fault: keyof typeof FAULTS, check: () => T | false | undefined): T {
   const { value } = attempt(check);
   if (value === undefined || value === false) throw new FalseMessage(position + 1, FAULTS[fault]);
   return value;
 }
 
-/** Step 1: the certificate of member `index`, from 1. */
+/** Step 1: creates the certificate of member `index`, counted from 1. */
 export function certify(member: Member, { members, threshold }: Shape, index: number, random: Random): string {
   const { verification, encryption } = member;
   return writeInOrder(
@@ -93,10 +94,11 @@ interface Sender {
 export function checkCertificates({ members, threshold }: Shape, messages: readonly string[]): Sender[] {
   const seen = new Set<PointText>();
   return messages.map((message, at) => {
-    const cert = demand(at, 'form', () => readText(message, signedMessage));
-    const signing = demand(at, 'certificate', () => certificateKey(cert, members, threshold, at + 1));
+    const cert = ensure(at, 'form', () => readText(message, signedMessage));
+    const signing = ensure(at, 'certificate', () => certificateKey(cert, members, threshold, at + 1));
+
     const { verification, encryption } = readText(cert.message, certificate);
-    demand(at, 'twice', () => !seen.has(verification) && !seen.has(encryption));
+    ensure(at, 'twice', () => !seen.has(verification) && !seen.has(encryption));
     seen.add(verification).add(encryption);
     return { cert, signing, encryption };
   });
@@ -105,13 +107,15 @@ export function checkCertificates({ members, threshold }: Shape, messages: reado
 const answerText = (senders: readonly Sender[], coefexps: readonly PointText[]): string =>
   certificatesText(writeInOrder(senders.map(({ cert }) => cert)), coefexps);
 
-/** Step 3: draws a polynomial, commits to it, and seals its value for every member. */
+/** Step 3: picks a random polynomial, commits to it, and encrypts each member's share. */
 export function deal(member: Member, { threshold }: Shape, senders: readonly Sender[], random: Random): string {
-  const own = Array.from({ length: threshold }, () => randomScalar(random));
-  const valueAt = (index: number): Scalar => own.reduceRight((value, a) => reduce(value * BigInt(index) + a), 0n);
-  const coefexps = own.map(publicKeyOf);
+  const secretCoefficients = Array.from({ length: threshold }, () => randomScalar(random));
+  const valueAt = (index: number): Scalar =>
+    secretCoefficients.reduceRight((value, a) => reduce(value * BigInt(index) + a), 0n);
+  const coefexps = secretCoefficients.map(publicKeyOf);
+
   return writeInOrder({
-    polynomial: member.seal(member.encryption, { polynomial: own.map(String) }, random),
+    polynomial: member.seal(member.encryption, { polynomial: secretCoefficients.map(String) }, random),
     secrets: senders.map(({ encryption }, at) => member.seal(encryption, { secret: String(valueAt(at + 1)) }, random)),
     coefexps: member.signJson({ coefexps }, random),
     signature: member.sign(answerText(senders, coefexps), random),
@@ -127,13 +131,13 @@ function dealtPolynomial(reader: Reader) {
   ]);
   return {
     polynomial: polynomial.text(),
-    secrets: secrets.list((own) => own.text()),
+    secrets: secrets.list((secret) => secret.text()),
     coefexps: signedMessage(coefexps),
     signature: proof(signature),
   };
 }
 
-/** A member whose polynomial was checked as far as it is public. */
+/** A member whose public polynomial commitments have been checked. */
 type Dealer = Sender & ReturnType<typeof dealtPolynomial> & { readonly points: readonly Point[] };
 
 /** Step 4: checks all messages of step 3. */
@@ -143,19 +147,20 @@ export const checkPolynomials = (
   messages: readonly string[],
 ): Dealer[] =>
   senders.map((sender, at) => {
-    const dealt = demand(at, 'form', () => readText(messages[at] ?? '', dealtPolynomial));
-    demand(
+    const dealt = ensure(at, 'form', () => readText(messages[at] ?? '', dealtPolynomial));
+    ensure(
       at,
       'sealed',
       () => dealt.secrets.length === members && [dealt.polynomial, ...dealt.secrets].map(readSealed),
     );
-    const { texts, points } = demand(at, 'polynomial', () => coefficients(dealt.coefexps, sender.signing, threshold));
-    demand(at, 'polynomial', () => !points.some((own) => own.is0()));
-    demand(at, 'others', () => isSigned(answerText(senders, texts), sender.signing, dealt.signature));
+
+    const { texts, points } = ensure(at, 'polynomial', () => coefficients(dealt.coefexps, sender.signing, threshold));
+    ensure(at, 'polynomial', () => !points.some((point) => point.is0()));
+    ensure(at, 'others', () => isSigned(answerText(senders, texts), sender.signing, dealt.signature));
     return { ...sender, ...dealt, points };
   });
 
-/** A public key with the proof of knowing its secret. */
+/** Returns the public key with a proof of knowledge of its secret key. */
 export function proveKey(x: Scalar, random: Random): TrusteeKey {
   const key = publicKeyOf(x);
   return { pok: proofText(sign(x, knowledgeText(key), random)), public_key: key };
@@ -165,13 +170,14 @@ export function proveKey(x: Scalar, random: Random): TrusteeKey {
 const openScalar = (member: Member, sender: Multiplied, sealed: string, field: string): Scalar =>
   needScalar(member.open(sender, sealed, (reader) => ({ [field]: reader.field(field).text() }))[field] ?? '');
 
-/** Step 5: checks what was sealed for member `index`, and adds it up to the share S = Σ f_i(index). */
+/** Step 5: checks the values encrypted for member `index`, and adds them up to get the share S = Σ f_i(index). */
 export function receive(member: Member, index: number, dealers: readonly Dealer[], random: Random): string {
   const share = dealers.reduce((sum, { signing, secrets, points }, at) => {
-    const secret = demand(at, 'sealed', () => openScalar(member, signing, secrets[index - 1] ?? '', 'secret'));
-    demand(at, 'secret', () => GENERATOR_BASE.timesSecret(secret).equals(evaluateInExponent(points, index)));
+    const secret = ensure(at, 'sealed', () => openScalar(member, signing, secrets[index - 1] ?? '', 'secret'));
+    ensure(at, 'secret', () => GENERATOR_BASE.timesSecret(secret).equals(evaluateInExponent(points, index)));
     return reduce(sum + secret);
   }, 0n);
+
   const sealed = member.seal(member.encryption, { decryption_key: String(share) }, random);
   const key = proveKey(share, random);
   return writeInOrder({ private_key: sealed, public_key: { ...key, signature: member.sign(key.public_key, random) } });
@@ -191,16 +197,19 @@ export function assemble(
   const sum = Array.from({ length: threshold }, (_, k) =>
     dealers.reduce((total, { points }) => total.add(points[k] as Point), IDENTITY),
   );
+
   const keys = dealers.map(({ signing }, at) => {
-    const sent = demand(at, 'form', () => readText(messages[at] ?? '', memberKey));
+    const sent = ensure(at, 'form', () => readText(messages[at] ?? '', memberKey));
     const { pok, public_key: key, signature } = sent.public_key;
     const expected = evaluateInExponent(sum, at + 1);
-    demand(at, 'sealed', () => readSealed(sent.private_key));
-    demand(at, 'key', () => key === encode(expected) && !expected.is0());
-    demand(at, 'keyProof', () => verify(new Multiplied(expected), knowledgeText(key), proofOfText(pok)));
-    demand(at, 'keyProof', () => signature && isSigned(key, signing, signature));
+
+    ensure(at, 'sealed', () => readSealed(sent.private_key));
+    ensure(at, 'key', () => key === encode(expected) && !expected.is0());
+    ensure(at, 'keyProof', () => verify(new Multiplied(expected), knowledgeText(key), proofOfText(pok)));
+    ensure(at, 'keyProof', () => signature && isSigned(key, signing, signature));
     return sent;
   });
+
   const joint = {
     threshold,
     certs: dealers.map(({ cert }) => cert),
@@ -213,9 +222,9 @@ export function assemble(
 
 /** Opens the sealed share of member `index`, and checks that it belongs to the joint key. */
 export function openShare(member: Member, index: number, joint: Pedersen, sealed: string): Scalar {
-  const share = demand(index - 1, 'sealed', () =>
+  const share = ensure(index - 1, 'sealed', () =>
     openScalar(member, decodeMultiplied(member.verification), sealed, 'decryption_key'),
   );
-  demand(index - 1, 'key', () => publicKeyOf(share) === joint.verification_keys[index - 1]?.public_key);
+  ensure(index - 1, 'key', () => publicKeyOf(share) === joint.verification_keys[index - 1]?.public_key);
   return share;
 }

@@ -1,4 +1,4 @@
-/** A trustee's secret state for one poll: the content of a key file, byte for byte that of `yepiao trustee`. */
+/** A trustee's secret state for one poll. Key files are byte-for-byte compatible with `yepiao trustee`. */
 import { item, type Pedersen, type TrusteeGroup, type Trustees } from '../audit/election/trustees.ts';
 import { attempt } from '../audit/faults.ts';
 import { digestText, oneOf, readInOrder, wholeNumber, type DigestText } from '../audit/json.ts';
@@ -14,16 +14,16 @@ import { Member, publicKeyOf, readText } from './member.ts';
 import { Trouble } from './trouble.ts';
 
 const FORMAT = 'yepiao/trustee/v1';
-/** Characters of a member's seed: 128.9 bits. */
-const SEED = 22;
+/** The length of a member's seed in characters, which gives 128.9 bits. */
+const SEED_LENGTH = 22;
 
-/** A message, with the digest of those that it answers. */
+/** A message, with the digest of the previous round's messages. */
 export interface Answer {
   readonly to: DigestText;
   readonly message: string;
 }
 
-/** A place in a joint key; `index` counts from 1. */
+/** A member's position in a joint key. `index` starts at 1. */
 export interface Place extends Shape {
   readonly index: number;
 }
@@ -33,7 +33,7 @@ export interface Seat extends Place {
   readonly certificate: string;
   readonly polynomial?: Answer;
   readonly key?: Answer;
-  /** The item of the list of trustees, and the own sealed share. */
+  /** The joint key's entry in the list of trustees, and this member's encrypted share. */
   readonly joint?: { readonly item: string; readonly share: string };
 }
 
@@ -48,16 +48,17 @@ export interface Custody {
   readonly name: string;
   readonly secret: { readonly single: string } | { readonly member: Seat };
   readonly lock?: Lock;
-  /** The part of the decryption that was given. */
+  /** The partial decryption, once it has been produced. */
   readonly given?: string;
 }
 
 export const isPlace = (place: Place): boolean => isShape(place) && place.index >= 1 && place.index <= place.members;
 
-/** A new key: for a place in a joint key, or else one's own. */
+/** Generates a member's key if `place` is given, and otherwise a standalone key. */
 export function makeCustody(name: string, place: Place | undefined, random: Random): Custody {
   if (!place) return { format: FORMAT, name, secret: { single: String(randomScalar(random)) } };
-  const seed = drawBase58(SEED, random);
+
+  const seed = drawBase58(SEED_LENGTH, random);
   return {
     format: FORMAT,
     name,
@@ -86,7 +87,8 @@ function seat(reader: Reader): Seat {
     ...(key && { key: answer(key) }),
     ...(joint && { joint: { item: joint.field('item').text(), share: joint.field('share').text() } }),
   };
-  return isPlace(read) && read.seed.length === SEED && isBase58(read.seed)
+
+  return isPlace(read) && read.seed.length === SEED_LENGTH && isBase58(read.seed)
     ? read
     : reader.refuse('a place in a joint key');
 }
@@ -94,8 +96,9 @@ function seat(reader: Reader): Seat {
 function custody(reader: Reader): Custody {
   const { format, name, secret, lock, given } = reader.fields(['format', 'name', 'secret'], ['lock', 'given']);
   const { single } = secret.fields([], ['single', 'member']);
-  // Everybody knows the key 0.
+  // Zero is not a secret key, since anyone could guess it.
   if (single && needScalar(single.text()) === 0n) single.refuse('a key');
+
   return {
     format: oneOf(FORMAT)(format),
     name: name.text(),
@@ -111,19 +114,19 @@ export function readCustody(bytes: Uint8Array): Custody {
     throw new Trouble(
       said(
         '口令是对的，但这不是保管人的钥匙文件。请换一个文件。',
-        'The passphrase is right, but this is no key file of a trustee. Choose another file.',
+        'The passphrase is correct, but this is not a trustee’s key file. Choose another file.',
       ),
     );
   return value;
 }
 
-/** The secret bytes. They pass the reader, which puts the fields in their order. */
+/** Serialises the secret state. Passing it through the reader puts the fields in canonical order. */
 export const writeCustody = (own: Custody): Uint8Array =>
   utf8(writeInOrder(custody(new Reader(own as unknown as Json))));
 
 export const seatOf = ({ secret }: Custody): Seat | undefined => ('member' in secret ? secret.member : undefined);
 
-/** The first message: a member's certificate, or a key of one's own as an item of the list of trustees. */
+/** Returns the round 1 message, which is a member's certificate or a standalone key's entry in the list of trustees. */
 export function firstMessage({ name, secret }: Custody): string {
   if ('member' in secret) return secret.member.certificate;
   return writeInOrder([
@@ -132,7 +135,7 @@ export function firstMessage({ name, secret }: Custody): string {
   ]);
 }
 
-/** The public key by which all copies of a key are known. */
+/** Returns the public key that identifies all copies of a key file. */
 export const identityOf = ({ secret }: Custody): string =>
   'member' in secret ? new Member(secret.member.seed).verification : publicKeyOf(needScalar(secret.single));
 
@@ -142,15 +145,15 @@ function jointOf({ joint }: Seat): Pedersen {
   throw new Trouble(said('这把共管钥匙还没有做完。', 'This joint key is not finished yet.'));
 }
 
-/** What decrypts, and its owner's number among the trustees of a poll. */
+/** A decryption key and its owner's number among the poll's trustees. */
 export interface Holder {
   readonly x: Scalar;
   readonly owner: number;
 }
 
 /**
- * Finds the key among the trustees. A member is never taken for a Single trustee, who could decrypt alone what was
- * agreed to need several.
+ * Finds the key among the trustees. A member never matches a Single trustee, because that would let one person decrypt
+ * what should need several.
  */
 export function findHolder({ secret }: Custody, trustees: Trustees): Holder {
   const own = 'member' in secret ? { ...secret.member, made: jointOf(secret.member) } : secret;
@@ -158,6 +161,7 @@ export function findHolder({ secret }: Custody, trustees: Trustees): Holder {
     'single' in own
       ? needScalar(own.single)
       : openShare(new Member(own.seed), own.index, own.made, own.joint?.share ?? '');
+
   const placeIn = (group: TrusteeGroup): number => {
     if (group.kind === 'single') return 'single' in own ? group.owner : 0;
     if ('single' in own) return 0;
@@ -165,31 +169,34 @@ export function findHolder({ secret }: Custody, trustees: Trustees): Holder {
     const isSame = keys.every((key, at) => key.public_key === trustees.owner(group.first + at)?.keyText);
     return isSame && group.size === keys.length && group.threshold === threshold ? group.first + own.index - 1 : 0;
   };
+
   const key = publicKeyOf(x);
   const owner = trustees.groups.map(placeIn).find((number) => trustees.owner(number)?.keyText === key);
   if (owner) return { x, owner };
+
   throw new Trouble(
     said(
       '这份档案里没有您的钥匙。请看看钥匙和档案是不是同一次表决的；如果是，请告诉监督人。',
-      'This record does not have your key. See whether both are of the same vote; if they are, tell the supervisor.',
+      'Your key is not in this record. Check that the key and the record belong to the same vote. If they do, tell the supervisor.',
     ),
   );
 }
 
-/** The lock to a statement. Throws if one of the key's `earlier` locks is to another (protocol.md Part I, 7). */
+/** Creates the lock for a statement. Throws if an `earlier` lock is for another statement (protocol.md Part I, 7). */
 export function lockTo(statement: string, ...earlier: readonly (Lock | undefined)[]): Lock {
   const lock = { phi: statement.split('|')[1] ?? '', statement: digestOf(statement) };
-  const other = earlier.find((own) => own && own.statement !== lock.statement);
+  const other = earlier.find((previous) => previous && previous.statement !== lock.statement);
   if (!other) return lock;
+
   throw new Trouble(
     other.phi === lock.phi
       ? said(
           '这把钥匙已经为这次表决的另一份档案签过名，不会再签第二份：开两次票，就可能看出某一户选了什么。请马上告诉其他保管人和监督人。',
-          'This key has signed another record of this vote and never signs a second: two openings could reveal how a household voted. Tell the other trustees and the supervisor at once.',
+          'This key has signed another record for this vote and will not sign a second one, because decrypting twice could reveal how a household voted. Tell the other trustees and the supervisor at once.',
         )
       : said(
           '这把钥匙已经在另一次表决里用过。每次表决都要做新的钥匙。',
-          'This key has signed in another vote. Keys are made anew for each vote.',
+          'This key was used in another vote. Each vote needs a new key.',
         ),
   );
 }

@@ -1,5 +1,6 @@
 /**
- * Signs the closing statement, and makes a trustee's part of the decryption of both sums (protocol.md Part I, 7 and 8).
+ * Signs the closing statement and computes a trustee's partial decryption of both tallies (protocol.md Part I, 7 and
+ * 8).
  */
 import { checkShare, type Rows, type Share } from '../audit/election/tally.ts';
 import { Trustees } from '../audit/election/trustees.ts';
@@ -25,11 +26,11 @@ import { Trouble } from './trouble.ts';
 
 type Signature = Closing['signatures'][number];
 
-/** What a valid record asks its trustees to sign and decrypt. */
+/** The statement to sign and the tallies to decrypt, taken from a verified record. */
 export interface ToDecrypt extends Pick<Sums, 'people' | 'area'> {
   readonly statement: string;
   readonly trustees: Trustees;
-  /** By ascending owner, each checked. */
+  /** The verified signatures, sorted by trustee number. */
   readonly signatures: readonly Signature[];
 }
 
@@ -41,7 +42,7 @@ export const toDecrypt = (statement: string, { trustees, people, area, closing }
   signatures: closing ? readClosing(closing).signatures : [],
 });
 
-/** The signature as it is sent. The caller has stored the lock. */
+/** Returns the serialised signature. The caller must store the lock first. */
 export function signStatement(
   { x, owner }: Holder,
   statement: string,
@@ -60,33 +61,35 @@ const readSigned = (text: string): { signature: Signature; statement: string } =
     };
   });
 
-/** Checks a signature as it is sent, and adds it. `sender` names the trustee or the file. */
-export function addSignature(what: ToDecrypt, sender: string, text: string): ToDecrypt {
+/** Verifies a serialised signature and adds it. `sender` names the trustee or the file in errors. */
+export function addSignature(request: ToDecrypt, sender: string, text: string): ToDecrypt {
   const { value: signed } = attempt(() => readSigned(text));
-  if (signed && signed.statement !== what.statement) {
+  if (signed && signed.statement !== request.statement) {
     throw new Trouble(
       said(
         `${sender}：签的是另一份档案，不能开票。请马上告诉其他保管人和监督人。`,
-        `${sender}: signs another record, so nothing is opened. Tell the other trustees and the supervisor at once.`,
+        `${sender}: this signature is for another record, so the totals cannot be decrypted. Tell the other trustees and the supervisor at once.`,
       ),
     );
   }
-  const { key, keyText = '' } = what.trustees.owner(signed?.signature.owner ?? 0) ?? {};
+
+  const { key, keyText = '' } = request.trustees.owner(signed?.signature.owner ?? 0) ?? {};
   if (
     !signed ||
     !key ||
-    !attempt(() => verify(key, closingText(what.statement, keyText), proofOfText(signed.signature))).value
+    !attempt(() => verify(key, closingText(request.statement, keyText), proofOfText(signed.signature))).value
   ) {
     throw new Trouble(
-      said(`${sender}：签名不对。请打电话问他本人。`, `${sender}: the signature is false. Ring this trustee.`),
+      said(`${sender}：签名不对。请打电话问他本人。`, `${sender}: the signature is invalid. Please call this trustee.`),
     );
   }
-  const others = what.signatures.filter(({ owner }) => owner !== signed.signature.owner);
-  return { ...what, signatures: [...others, signed.signature].sort((a, b) => a.owner - b.owner) };
+
+  const others = request.signatures.filter(({ owner }) => owner !== signed.signature.owner);
+  return { ...request, signatures: [...others, signed.signature].sort((a, b) => a.owner - b.owner) };
 }
 
-export const isSignedEnough = (what: ToDecrypt): boolean =>
-  closingFaults(what, what.trustees, what.statement).length === 0;
+export const isSignedEnough = (request: ToDecrypt): boolean =>
+  closingFaults(request, request.trustees, request.statement).length === 0;
 
 /** Proves that a factor is alpha times the secret of a public key (Chaum and Pedersen, CRYPTO 1992). */
 function proveFactor(x: Scalar, prefix: string, alpha: Point, random: Random): ProofText {
@@ -97,22 +100,24 @@ function proveFactor(x: Scalar, prefix: string, alpha: Point, random: Random): P
 
 const mapRows = <T, U>(rows: Rows<T>, map: (entry: T) => U): U[][] => rows.map((row) => row.map(map));
 
-/** The shares of both sums with their proofs, as they are sent. The caller has stored the lock. */
+/** Returns the serialised partial decryptions of both tallies, with proofs. The caller must store the lock first. */
 export function decryptSums(
   { x, owner }: Holder,
-  what: ToDecrypt,
+  request: ToDecrypt,
   random = deriveRandom(
     String(x),
-    `decrypt|${digestOf(writeInOrder([what.statement, owner, what.people, what.area]))}`,
+    `decrypt|${digestOf(writeInOrder([request.statement, owner, request.people, request.area]))}`,
   ),
 ): string {
-  if (!isSignedEnough(what))
-    throw new Trouble(said('签名的人还不够，不能开票。', 'Not enough trustees have signed to open the sums.'));
-  const { statement } = what;
+  if (!isSignedEnough(request))
+    throw new Trouble(said('签名的人还不够，不能开票。', 'Not enough trustees have signed to decrypt the totals.'));
+
+  const { statement } = request;
   const [, phi = '', , , peopleEvent = '', areaEvent = ''] = statement.split('|');
   const keyText = publicKeyOf(x);
   const key = decodeMultiplied(keyText);
-  const openSide = (event: string, texts: Rows<CiphertextText>) => {
+
+  const decryptTally = (event: string, texts: Rows<CiphertextText>) => {
     const tally: Rows<Ciphertext> = mapRows(texts, ({ alpha, beta }) => ({ alpha: decode(alpha), beta: decode(beta) }));
     const pairs = mapRows(tally, ({ alpha }) => ({ alpha, factor: alpha.multiply(x) }));
     const share: Share = {
@@ -121,14 +126,16 @@ export function decryptSums(
     };
     return { event, tally, share, pairs: pairs.flat() };
   };
-  const [people, area] = [openSide(peopleEvent, what.people), openSide(areaEvent, what.area)];
+
+  const people = decryptTally(peopleEvent, request.people);
+  const area = decryptTally(areaEvent, request.area);
   const decryption = { phi, owner, key, keyText, people, area };
   const { prefix, alpha } = reducePairs(decryption, [...people.pairs, ...area.pairs]);
   const strong = { owner, proof: proveFactor(x, prefix, alpha, random) };
 
-  // Checked as every recipient will: a miscalculated proof beside a right one with the same nonce would give the key
-  // away.
-  const isFalse = [people, area].some(({ tally, share }) => 'zh' in checkShare(phi, key, keyText, tally, share));
-  if (isFalse || strongFault(decryption, utf8(writeInOrder(strong)))) throw new Error('the own proofs do not hold');
+  // Verify the proofs before sending them. A faulty proof and a correct one with the same nonce would reveal the key.
+  const isInvalid = [people, area].some(({ tally, share }) => 'zh' in checkShare(phi, key, keyText, tally, share));
+  if (isInvalid || strongFault(decryption, utf8(writeInOrder(strong))))
+    throw new Error('the generated proofs failed verification');
   return writeInOrder({ statement, owner, people: people.share, area: area.share, strong });
 }

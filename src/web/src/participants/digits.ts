@@ -12,18 +12,19 @@ export const spokenGroups = (digest: DigestText): string[] =>
     .padStart(39, '0')
     .match(/.../g) ?? [];
 
-/** The most trustees that there can be. */
+/** The maximum number of trustees. */
 const MAX_SPEAKERS = 255;
 
 /**
- * What the trustee with this number reads out. Each has other digits, so that nobody can type those on the own screen.
+ * Returns the digits that a trustee reads out. They differ for each trustee, so nobody can copy them from their own
+ * screen.
  */
 export const groupsOfSpeaker = (digest: DigestText, speaker: number): string[] =>
   spokenGroups(digestOf(`yepiao/spoken/v1|${digest}|${speaker}`));
 
 /**
- * What the trustee `own` may hear from `speaker`, or from any other: that one's digits on a page, or those that the
- * program shows to all.
+ * Returns the digits that trustee `own` should accept from `speaker`, or from any other trustee if none is given. These
+ * include the shared digits that the command-line tool shows to everyone.
  */
 export function expectedGroups(digest: DigestText, own: number, speaker?: number): string[][] {
   const speakers = speaker ? [speaker] : Array.from({ length: MAX_SPEAKERS }, (_, at) => at + 1);
@@ -33,7 +34,7 @@ export function expectedGroups(digest: DigestText, own: number, speaker?: number
   ];
 }
 
-/** The groups in what somebody typed. Chinese keyboards write wide digits. */
+/** Splits user input into groups of three digits. Chinese keyboards may produce full-width digits. */
 export const typedGroups = (typed: string): string[] =>
   typed
     .normalize('NFKC')

@@ -1,4 +1,4 @@
-/** Secret texts drawn at random, and randomness that follows from a key. */
+/** Generates random secret strings, and derives deterministic randomness from a key. */
 import { hkdf } from '@noble/hashes/hkdf.js';
 import { sha512 } from '@noble/hashes/sha2.js';
 import { utf8 } from '../crypto/bytes.ts';
@@ -8,7 +8,7 @@ const BASE58 = '123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz';
 
 export const isBase58 = (text: string): boolean => [...text].every((character) => BASE58.includes(character));
 
-/** Uniform characters: six bits each, drawn again if they are 58 or more. */
+/** Generates uniformly random Base58 characters by rejection sampling of six-bit values. */
 export function drawBase58(length: number, random: Random): string {
   let text = '';
   while (text.length < length) {
@@ -20,11 +20,11 @@ export function drawBase58(length: number, random: Random): string {
 }
 
 /**
- * The randomness of one message of a trustee (protocol.md Part I, 15). A page cannot write into the key file before a
- * message leaves, so it must be able to make the same bytes again from the file as it was first saved.
+ * Derives the randomness for one trustee message (protocol.md Part I, 15). A page cannot update the key file before
+ * sending a message, so it must be able to reproduce the same bytes from the original file.
  *
- * `purpose` has to fix everything that the message depends on: one nonce under two challenges gives the key away. For
- * the same reason a change in how a message is made needs a new tag.
+ * `purpose` must cover everything that the message depends on, because using one nonce with two challenges reveals the
+ * key. For the same reason, any change to how a message is built needs a new tag.
  */
 export function deriveRandom(secret: string, purpose: string): Random {
   let draw = 0;

@@ -1,9 +1,9 @@
 /**
- * A member of a joint key: two key pairs made of a seed, signed messages, and texts sealed for one recipient
- * (protocol.md Part II section 6).
+ * A member of a joint key derives two key pairs from a seed, and uses them to sign messages and to seal them for one
+ * recipient (protocol.md Part II section 6).
  *
- * Sealing signs the text together with its recipient, encrypts a random point K by ElGamal, and the signed text by
- * AES-256-GCM under H(`key|`K).
+ * Sealing signs the text together with its recipient, encrypts a random point K with ElGamal, and encrypts the signed
+ * text with AES-256-GCM under H(`key|`K).
  */
 import { gcm } from '@noble/ciphers/aes.js';
 import { isSigned, point, signedMessage, type SignedMessage } from '../audit/election/trustees.ts';
@@ -18,12 +18,12 @@ import { randomScalar, type Random } from '../crypto/random.ts';
 import type { Scalar } from '../crypto/scalar.ts';
 import { sign } from '../crypto/signature.ts';
 
-/** Bytes of GCM's authentication tag. */
-const TAG = 16;
+/** The size of GCM's authentication tag. */
+const TAG_BYTES = 16;
 
 export const publicKeyOf = (secret: Scalar): PointText => encode(GENERATOR_BASE.timesSecret(secret));
 
-/** Reads a text that is JSON with its fields in the order of `shape`. */
+/** Parses JSON whose fields must be in the order that `shape` defines. */
 export const readText = <T extends object>(text: string, shape: (reader: Reader) => T): T =>
   readInOrder(utf8(text), shape);
 
@@ -33,16 +33,17 @@ export function readSealed(sealed: string): { alpha: Point; beta: Point; data: U
     const { algorithm, alpha, beta, data } = reader.fields(['algorithm', 'alpha', 'beta', 'data']);
     return { algorithm: oneOf('AES-GCM')(algorithm), alpha: point(alpha), beta: point(beta), data: data.text() };
   });
+
   const data = fromHex(read.data);
-  if (!data || data.length < TAG) throw new Fault('json', 'data: not hexadecimal with an authentication tag');
+  if (!data || data.length < TAG_BYTES) throw new Fault('json', 'data: not hexadecimal with an authentication tag');
   return { alpha: decode(read.alpha), beta: decode(read.beta), data };
 }
 
 /** Encrypts or decrypts, and wipes key and input. */
-function crypt(way: 'encrypt' | 'decrypt', shared: Point, alpha: Point, input: Uint8Array): Uint8Array {
+function crypt(direction: 'encrypt' | 'decrypt', shared: Point, alpha: Point, input: Uint8Array): Uint8Array {
   const key = digestOfText(`key|${encode(shared)}`);
   try {
-    return gcm(key, digestOfText(`iv|${encode(alpha)}`))[way](input);
+    return gcm(key, digestOfText(`iv|${encode(alpha)}`))[direction](input);
   } finally {
     key.fill(0);
     input.fill(0);
@@ -73,20 +74,24 @@ export class Member {
 
   seal(recipient: PointText, secret: object, random: Random): string {
     const signed = this.signJson({ recipient, message: writeInOrder(secret) }, random);
+
     const shared = GENERATOR_BASE.timesSecret(randomScalar(random));
     const r = randomScalar(random);
-    const [alpha, beta] = [GENERATOR_BASE.timesSecret(r), decode(recipient).multiply(r).add(shared)];
+    const alpha = GENERATOR_BASE.timesSecret(r);
+    const beta = decode(recipient).multiply(r).add(shared);
+
     const data = hex(crypt('encrypt', shared, alpha, utf8(writeInOrder(signed))));
     return writeInOrder({ algorithm: 'AES-GCM', alpha: encode(alpha), beta: encode(beta), data });
   }
 
-  /** Opens what `sender` sealed for this member. Throws if it is anything else. */
+  /** Decrypts a message. Throws unless `sender` signed it and addressed it to this member. */
   open<T extends object>(sender: Multiplied, sealed: string, shape: (reader: Reader) => T): T {
     const { alpha, beta, data } = readSealed(sealed);
     const plain = crypt('decrypt', beta.subtract(alpha.multiply(this.#receiving)), alpha, data);
     try {
       const signed = readInOrder(plain, signedMessage);
       if (!isSigned(signed.message, sender, signed.signature)) throw new Fault('proof', 'not signed by its sender');
+
       const addressed = readText(signed.message, (reader) => {
         const { recipient, message } = reader.fields(['recipient', 'message']);
         return { recipient: point(recipient), message: message.text() };

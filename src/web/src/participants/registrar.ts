@@ -1,6 +1,6 @@
 /**
- * Voters' credentials made outside the service: the files of `yepiao credentials`, byte for byte (protocol.md Part I,
- * 11).
+ * Generates voters' credentials outside the service. The files are byte-for-byte compatible with `yepiao credentials`
+ * (protocol.md Part I, 11).
  */
 import { attempt } from '../audit/faults.ts';
 import { oneOf, readInOrder, wholeNumber } from '../audit/json.ts';
@@ -15,17 +15,17 @@ import { Trouble } from './trouble.ts';
 
 const PRIVATE = 'yepiao/credentials/v1';
 
-/** Where slips lead. */
+/** The poll and site that the slips link to. */
 export interface Destination {
   readonly uuid: string;
   readonly weborigin: string;
 }
 
 interface Voter {
-  /** The service's id. */
+  /** The voter's ID in the service. */
   readonly voter: string;
   readonly room: string;
-  /** Masked. */
+  /** The masked name. */
   readonly name: string;
   readonly serial: string;
 }
@@ -38,24 +38,24 @@ export interface Slip extends Voter {
   readonly credential: string;
 }
 
-/** A secret: whoever has it can vote for everybody. */
+/** All voters' credentials. Anyone who obtains this list can vote for everybody. */
 export interface PrivateList extends Destination {
   readonly format: typeof PRIVATE;
   readonly slips: readonly Slip[];
 }
 
-const textThat = (reader: Reader, what: string, fits: (text: string) => boolean): string =>
-  fits(reader.text()) ? reader.text() : reader.refuse(what);
+const validatedText = (reader: Reader, what: string, isValid: (text: string) => boolean): string =>
+  isValid(reader.text()) ? reader.text() : reader.refuse(what);
 const line = (reader: Reader): string =>
-  textThat(reader, 'a line of 1 to 400 characters', (text) => /^\P{Cc}{1,400}$/u.test(text));
+  validatedText(reader, 'a line of 1 to 400 characters', (text) => /^\P{Cc}{1,400}$/u.test(text));
 
 const destination = (reader: Reader): Destination => ({
-  uuid: textThat(
+  uuid: validatedText(
     reader.field('uuid'),
     'at least 14 characters of Base58',
     (text) => text.length >= 14 && isBase58(text),
   ),
-  weborigin: textThat(reader.field('weborigin'), 'a host behind https, with or without a port', (text) =>
+  weborigin: validatedText(reader.field('weborigin'), 'a host behind https, with or without a port', (text) =>
     /^https:\/\/[A-Za-z0-9.:-]+$/.test(text),
   ),
 });
@@ -64,16 +64,16 @@ const voter = (reader: Reader): Voter => ({
   voter: line(reader.field('voter')),
   room: line(reader.field('room')),
   name: line(reader.field('name')),
-  serial: textThat(reader.field('serial'), 'a serial', (text) => readSerial(text) === text),
+  serial: validatedText(reader.field('serial'), 'a serial', (text) => readSerial(text) === text),
 });
 
-/** A list that is not empty, and in which no two entries agree in one of the fields `unique`. */
+/** Reads a non-empty list in which each field named in `unique` has no duplicate values. */
 function distinctList<T>(reader: Reader, unique: readonly string[], entry: (reader: Reader) => T): T[] {
   const seen = new Set<string>();
-  const all = reader.list((own) => {
+  const all = reader.list((item) => {
     for (const name of unique)
-      seen.add(name + textThat(own.field(name), 'different from all before', (text) => !seen.has(name + text)));
-    return entry(own);
+      seen.add(name + validatedText(item.field(name), 'different from all before', (text) => !seen.has(name + text)));
+    return entry(item);
   });
   return all.length > 0 ? all : reader.refuse('a list with somebody in it');
 }
@@ -85,8 +85,8 @@ function listedVoter(reader: Reader): Voter {
 }
 
 /**
- * Reads the content of `voters.json`; `undefined` for a file that is no JSON. Nothing is signed or hashed of it, so its
- * layout is free.
+ * Reads `voters.json`. Pass `undefined` if the file is not JSON. It is neither signed nor hashed, so any formatting is
+ * accepted.
  */
 export function readVoters(json: Json | undefined): Voters {
   const { value, fault } = attempt(() => {
@@ -96,19 +96,20 @@ export function readVoters(json: Json | undefined): Voters {
     return { ...destination(reader), voters: distinctList(voters, ['voter', 'serial'], listedVoter) };
   });
   if (!fault) return value;
+
   const where = json === undefined ? said('', '') : said(fault.zh, ` (${fault.en})`);
   throw new Trouble(
     said(
       `这不是系统导出的业主名单 voters.json，或者被改动过。请负责人重新导出。${where.zh}`,
-      `This is not voters.json as the service exports it. Ask the chair to export it again.${where.en}`,
+      `This is not voters.json, or it has been edited. Ask the chair to export it again.${where.en}`,
     ),
   );
 }
 
 /** Makes a fresh credential for every voter; returns the secret bytes of the list. */
 export function makePrivateList({ uuid, weborigin, voters }: Voters, random: Random): Uint8Array {
-  const slips = voters.map((own) => ({
-    ...own,
+  const slips = voters.map((item) => ({
+    ...item,
     credential: drawBase58(22, random).replace(/(.{5})(.{6})(.{5})/, '$1-$2-$3-'),
   }));
   return utf8(writeInOrder({ format: PRIVATE, uuid, weborigin, slips } satisfies PrivateList));
@@ -117,25 +118,26 @@ export function makePrivateList({ uuid, weborigin, voters }: Voters, random: Ran
 export function readPrivateList(bytes: Uint8Array): PrivateList {
   const slip = (reader: Reader): Slip => ({
     ...voter(reader),
-    credential: textThat(reader.field('credential'), 'a credential', (text) => CREDENTIAL.test(text)),
+    credential: validatedText(reader.field('credential'), 'a credential', (text) => CREDENTIAL.test(text)),
   });
   const list = (reader: Reader): PrivateList => ({
     format: oneOf(PRIVATE)(reader.field('format')),
     ...destination(reader),
     slips: distinctList(reader.field('slips'), ['credential'], slip),
   });
+
   const { value } = attempt(() => readInOrder(bytes, list));
   if (!value)
     throw new Trouble(
       said(
         '口令是对的，但这不是资格码文件。请选 credentials.age。',
-        'The passphrase is right, but this is no list of credentials. Choose credentials.age.',
+        'The passphrase is correct, but this is not a credentials file. Choose credentials.age.',
       ),
     );
   return value;
 }
 
-/** `points.json`. `pause` is told now and then how many are done. */
+/** Returns the content of `points.json`. Calls `pause` periodically with the number of voters processed. */
 export async function writePoints(
   { uuid, slips }: PrivateList,
   pause: (done: number) => Promise<void>,
@@ -149,8 +151,8 @@ export async function writePoints(
 }
 
 /**
- * The slips by a newer `voters.json`: a replaced slip has a new serial and the same credential, a voided one is left
- * out.
+ * Updates the slips from a newer `voters.json`. Replaced slips get a new serial number but keep their credential, and
+ * voided slips are dropped.
  */
 export function renewSlips(list: PrivateList, newer: Voters): Slip[] {
   const known = new Map(list.slips.map((slip) => [slip.voter, slip]));
@@ -160,14 +162,15 @@ export function renewSlips(list: PrivateList, newer: Voters): Slip[] {
       throw new Trouble(
         said(
           '这份名单和资格码文件对不上，不是同一次表决的同一批业主。请问负责人。',
-          'This list does not have the vote and the voters of these credentials. Ask the chair.',
+          'This list does not match the credentials: the vote or the voters are different. Ask the chair.',
         ),
       );
-    // Only the serial is taken over: another room would send the credential to another door.
+
+    // Copy only the serial number. A changed flat would send the credential to the wrong home.
     return { ...slip, serial };
   });
 }
 
-/** What a slip's code says. */
+/** Returns the link in a slip's QR code. */
 export const linkOf = ({ weborigin, uuid }: Destination, { credential, serial }: Slip): string =>
   `${weborigin}/v/${uuid}#${credential}.${serial}`;

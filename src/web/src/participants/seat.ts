@@ -1,4 +1,4 @@
-/** A member's progress in the key ceremony: takes the messages that are there, and makes the next one. */
+/** Advances a member through the key ceremony by checking the available messages and creating the next one. */
 import type { DigestText } from '../audit/json.ts';
 import { said } from '../audit/said.ts';
 import { writeInOrder } from '../crypto/json.ts';
@@ -10,14 +10,14 @@ import { deriveRandom } from './draw.ts';
 import { Member } from './member.ts';
 import { Trouble } from './trouble.ts';
 
-/** The message of a member in a round, both from 1, if it has come. */
+/** Looks up a member's message for a round, if it has arrived. Both numbers start at 1. */
 export type Table = (round: number, member: number) => string | undefined;
 
 export const exchangedMessages = (round: number): Trouble =>
   new Trouble(
     said(
       `第 ${round} 轮的材料和您上次看到的不一样，有人换过。不要再做下去，请马上告诉其他保管人和监督人。`,
-      `The messages of round ${round} are not those that you answered: somebody exchanged one. Do not go on; tell the other trustees and the supervisor.`,
+      `The messages from round ${round} have changed since you last saw them, so someone has replaced one. Stop and tell the other trustees and the supervisor.`,
     ),
   );
 
@@ -25,7 +25,7 @@ export const otherMessage = (round: number): Trouble =>
   new Trouble(
     said(
       `您名下第 ${round} 轮的材料不是这个钥匙文件做的。请换成这次表决最新的钥匙文件；如果没有别的文件，请告诉负责人和监督人。`,
-      `The message of round ${round} under your name was not made with this key file. Open your newest key file of this vote; if you have no other, tell the chair and the supervisor.`,
+      `The round ${round} message sent in your name was not made with this key file. Open your newest key file for this vote. If you have no other file, tell the chair and the supervisor.`,
     ),
   );
 
@@ -35,7 +35,7 @@ export const messagesOf = ({ certificate, polynomial, key }: Seat): string[] => 
   ...[polynomial, key].flatMap((own) => own?.message ?? []),
 ];
 
-/** All messages of a round with the own one among them; nothing while one is missing. */
+/** Returns all messages of a round, including this member's, or `undefined` if any is missing. */
 function collect(seat: Seat, table: Table, round: number): string[] | undefined {
   const own = messagesOf(seat)[round - 1];
   if ((table(round, seat.index) ?? own) !== own) throw otherMessage(round);
@@ -43,7 +43,7 @@ function collect(seat: Seat, table: Table, round: number): string[] | undefined 
   return all.every((message) => message !== undefined) ? all : undefined;
 }
 
-/** The answer to the messages of a round: the one that was given, or a new one. */
+/** Returns the earlier reply to a round's messages, or creates one. */
 function answer(
   seed: string,
   round: number,
@@ -56,10 +56,11 @@ function answer(
   return given ?? { to, message: make(deriveRandom(seed, `round ${round + 1}|${to}`)) };
 }
 
-/** The seat after all rounds that the table allows. */
+/** Completes every round whose messages have all arrived, and returns the updated seat. */
 export function advanceSeat(before: Seat, table: Table): Seat {
-  // Made with another program: its messages are not known here, and nothing is drawn again.
+  // Another program generated this key. Its messages are not available, and must not be regenerated.
   if (before.joint && !before.polynomial) return before;
+
   const { seed, index } = before;
   const member = new Member(seed);
   let seat = before;
@@ -80,7 +81,8 @@ export function advanceSeat(before: Seat, table: Table): Seat {
   const keys = collect(seat, table, 3);
   if (!keys) return seat;
   const { joint, shares } = assemble(seat, dealers, keys);
-  const [item, share = ''] = [writeInOrder(['Pedersen', joint]), shares[index - 1]];
+  const item = writeInOrder(['Pedersen', joint]);
+  const share = shares[index - 1] ?? '';
   openShare(member, index, joint, share);
   if (seat.joint && seat.joint.item !== item) throw exchangedMessages(3);
   return { ...seat, joint: { item, share } };

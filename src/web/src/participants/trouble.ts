@@ -1,4 +1,4 @@
-/** Why a trustee or a registrar cannot go on, in words that say what to do. They never cite a secret. */
+/** Errors that tell a trustee or registrar what went wrong and what to do. They never contain secrets. */
 import type { Said } from '../audit/said.ts';
 
 export class Trouble extends Error {
@@ -10,7 +10,7 @@ export class Trouble extends Error {
   }
 }
 
-/** A message of the key ceremony is wrong: written so by this member, or changed on its way. */
+/** A key ceremony message is invalid. Either its sender wrote it that way, or it was altered in transit. */
 export class FalseMessage extends Trouble {
   /** The sender's number within the joint key, from 1. */
   readonly member: number;

@@ -1,26 +1,32 @@
 /**
- * Private files: age, version 1, with a passphrase. Plain bytes are wiped here as soon as they are encrypted or parsed.
+ * Encrypts private files with a passphrase, in the age v1 format. Plaintext is wiped once it is encrypted or parsed.
  */
 import { Decrypter, Encrypter } from 'age-encryption';
 import { said } from '../audit/said.ts';
 import { Trouble } from './trouble.ts';
 
-/** log2 of scrypt's N: 256 MiB and a second or two for each guess, as `age` and the program choose. */
-const USUAL_WORK = 18;
-const MOST_WORK = 20;
+/** log2 of scrypt's N, as in `age` and the command-line tool. Each guess costs 256 MiB and a second or two. */
+const DEFAULT_WORK_FACTOR = 18;
+const MAX_WORK_FACTOR = 20;
 
-/** The cost of a guess that a file asks for; nothing if it is no age file with a passphrase. */
+/**
+ * Returns a file's scrypt work factor, or `undefined` if it is too high or this is not a passphrase-protected age file.
+ */
 export function workOf(file: Uint8Array): number | undefined {
   const work = Number(
     /^age-encryption\.org\/v1\n-> scrypt \S+ (\d+)\n/.exec(String.fromCharCode(...file.subarray(0, 80)))?.[1],
   );
-  return work <= MOST_WORK ? work : undefined;
+  return work <= MAX_WORK_FACTOR ? work : undefined;
 }
 
 /** Firefox throws a bare string when an allocation fails, and other browsers throw a `RangeError`. */
 export const isOutOfMemory = (error: unknown): boolean => error instanceof RangeError || error === 'out of memory';
 
-export async function sealVault(plain: Uint8Array, passphrase: string, work = USUAL_WORK): Promise<Uint8Array> {
+export async function sealVault(
+  plain: Uint8Array,
+  passphrase: string,
+  work = DEFAULT_WORK_FACTOR,
+): Promise<Uint8Array> {
   const encrypter = new Encrypter();
   encrypter.setPassphrase(passphrase);
   encrypter.setScryptWorkFactor(work);
@@ -31,18 +37,19 @@ export async function openVault<T>(file: Uint8Array, passphrase: string, read: (
   const decrypter = new Decrypter();
   decrypter.addPassphrase(passphrase);
   const plain = await decrypter.decrypt(file).catch((error: unknown) => {
-    // Too little memory is no fault of the file.
+    // Running out of memory does not mean that the file is damaged.
     if (isOutOfMemory(error)) throw error;
     throw new Trouble(
-      // The library has no types of errors.
+      // The library has no error types, so the message is the only way to tell.
       String(error).includes('no identity matched')
         ? said(
             '口令不对。请注意大小写、空格和中英文标点，再输一次。',
-            'The passphrase is wrong. Mind capitals, spaces and punctuation, and type it again.',
+            'The passphrase is wrong. Check capital letters, spaces and punctuation, and try again.',
           )
-        : said('这个文件损坏了。请用备份。', 'This file is damaged. Use a copy of it.'),
+        : said('这个文件损坏了。请用备份。', 'This file is damaged. Use a backup copy.'),
     );
   });
+
   try {
     return read(plain);
   } finally {

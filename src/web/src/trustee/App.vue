@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The trustee's page: one step at a time, and under it whom everybody waits for. */
+/** The trustee's page. It shows the current step, with the other trustees' progress below it. */
 import { Archive, CircleX, Download, KeyRound, WifiOff } from 'lucide';
 import { computed } from 'vue';
 import { say } from '../base/lang.ts';

@@ -1,4 +1,4 @@
-/** What a trustee does, and what the page does for them whenever something new has come. */
+/** The trustee's actions, and the steps that run automatically when new data arrives. */
 import { watch } from 'vue';
 import { shown } from '../audit/said.ts';
 import { say } from '../base/lang.ts';
@@ -18,74 +18,79 @@ import { guardMemory, reportInterruption } from './low-memory.ts';
 import { board, isCounting, link, looseMessages, me, ownPlace, record, state, step, unsent } from './state.ts';
 import { falseMessage, KEY_FILES, TROUBLES } from './words.ts';
 
-/** Milliseconds for which a key stays open when there is nothing to do with it until the count. */
-const IDLE = 15 * 60_000;
+/** How long a finished key stays open while the trustee waits for the count. */
+const IDLE_TIMEOUT_MS = 15 * 60_000;
 
-/** Signatures that came as single files: the file's name by its text. */
+/** Signatures received as separate files. Maps each file's content to its name. */
 const looseSignatures = new Map<string, string>();
 
 /** The passphrase of a new key, kept only until its saved file has been opened. */
 let newPassphrase: string | undefined;
 
-/** The end of the poll's title, in characters: with it a file's name stays within the 255 bytes that disks allow. */
+/** How many trailing characters of the poll's title go into a file name, which must not exceed 255 bytes. */
 const TITLE_IN_NAME = 30;
 
-/** The name tells the poll, because a trustee may serve in several. */
+/** Names the key file after the poll, because a trustee may serve in several. */
 export function keyFileName(version: keyof typeof KEY_FILES): string {
   const title = [...(board.value?.title ?? '').replace(/[^\p{L}\p{N}]/gu, '')].slice(-TITLE_IN_NAME).join('');
   return `${[say(KEY_FILES[version]), me.value?.name, title].filter(Boolean).join('-')}.key`;
 }
 
-const memberNumbered = (number: number): Colleague | undefined =>
+const findMember = (number: number): Colleague | undefined =>
   board.value?.trustees.find(({ member }) => member === number);
 
 function checkOwner(key: Key): void {
   const first = me.value?.messages[0];
   if (JSON.stringify(key.place) !== JSON.stringify(ownPlace.value)) throw new Trouble(TROUBLES.otherPlace);
   if (first && !key.wrote(first)) throw otherMessage(1);
-  if (!first && (link ? key.wasUsed : state.told?.poll && key.isLocked)) throw new Trouble(TROUBLES.used);
+  if (!first && (link ? key.wasUsed : state.receivedBoard?.poll && key.isLocked)) throw new Trouble(TROUBLES.used);
 }
 
 async function advanceCeremony(key: Key): Promise<void> {
-  // Unknown until all is checked, so that no step goes on after a fault.
+  // Clear the progress first, so that no step can continue if a check fails.
   state.progress = undefined;
   checkOwner(key);
+
   try {
     state.progress = key.advance(
-      (round, member) => memberNumbered(member)?.messages[round - 1] || undefined,
+      (round, member) => findMember(member)?.messages[round - 1] || undefined,
       state.compared,
     );
   } catch (error) {
     throw error instanceof FalseMessage
-      ? new Trouble(falseMessage(memberNumbered(error.member)?.name ?? '', error.said))
+      ? new Trouble(falseMessage(findMember(error.member)?.name ?? '', error.said))
       : error;
   }
+
   for (const { round, text } of unsent.value) await link?.sendMessage(round, text);
 }
 
 function gatherSignatures(key: Key): void {
   state.count = undefined;
-  let what = record.checked.value;
-  if (!what || !state.progress?.item) return;
-  const owner = key.ownerIn(what);
+  let request = record.checked.value;
+  if (!request || !state.progress?.item) return;
+
+  const owner = key.ownerIn(request);
   for (const { name, signature } of board.value?.trustees ?? [])
-    if (signature) what = addSignature(what, name, signature);
+    if (signature) request = addSignature(request, name, signature);
   for (const [text, name] of [...looseSignatures]) {
-    // A wrong file is refused once, and does not stand in the way of the right one.
+    // An invalid file is reported once and dropped, so that it does not block the correct one.
     looseSignatures.delete(text);
-    what = addSignature(what, name, text);
+    request = addSignature(request, name, text);
     looseSignatures.set(text, name);
   }
-  state.count = { ...what, owner };
+
+  state.count = { ...request, owner };
 }
 
-/** Checks everything that has come, and sends what follows from it. Doing it again does no harm. */
+/** Checks everything received so far and sends any replies. It is safe to call repeatedly. */
 async function catchUp(): Promise<void> {
   const { key } = state;
   if (!key) return;
+
   await advanceCeremony(key);
   if (link && unsent.value.length > 0) {
-    state.told = await link.look();
+    state.receivedBoard = await link.fetchBoard();
     await advanceCeremony(key);
   }
 
@@ -97,7 +102,7 @@ async function catchUp(): Promise<void> {
   if (link && state.signature && step.value === 'decrypt') await submit('share');
 }
 
-/** Does something, and then all that follows from it. */
+/** Runs an action, followed by any automatic steps that it enables. */
 const act = (work: () => void | Promise<void>): Promise<void> =>
   runTask(async () => {
     await work();
@@ -106,12 +111,13 @@ const act = (work: () => void | Promise<void>): Promise<void> =>
 
 export const tryAgain = (): Promise<void> =>
   act(async () => {
-    if (link) state.told = await link.look();
+    if (link) state.receivedBoard = await link.fetchBoard();
   });
 
 export const makeKey = (passphrase: string): Promise<void> =>
   runTask(async () => {
     if (ownPlace.value && !isPlace(ownPlace.value)) throw new Trouble(TROUBLES.shape);
+
     const custody = makeCustody(me.value?.name ?? '', ownPlace.value, systemRandom);
     state.fresh = await guardMemory(() => sealVault(writeCustody(custody), passphrase));
     newPassphrase = passphrase;
@@ -125,12 +131,15 @@ export const discardNewKey = (): Promise<void> =>
   });
 
 export function chooseKey(name: string, bytes: Uint8Array): void {
-  // Else the paper would be the copy of another key than the one that counts.
+  // Otherwise the paper copy would back up a different key from the one in use.
   if (state.fresh && !same(bytes, state.fresh)) throw new Trouble(TROUBLES.notFresh);
+
   closeKey();
   // It may be another trustee's turn at the same computer.
   if (state.signature) looseSignatures.delete(state.signature);
-  state.compared = state.signature = state.lockedFile = undefined;
+  state.compared = undefined;
+  state.signature = undefined;
+  state.lockedFile = undefined;
   state.chosen = { name: shown(name), bytes };
 }
 
@@ -139,7 +148,7 @@ async function openChosenKey(passphrase: string): Promise<void> {
   if (!chosen) return;
 
   const key = await guardMemory(() => Key.open(chosen.bytes, passphrase));
-  if (!state.told?.poll) state.told = plainBoard(key.name, key.place);
+  if (!state.receivedBoard?.poll) state.receivedBoard = plainBoard(key.name, key.place);
   checkOwner(key);
 
   state.key = key;
@@ -150,7 +159,10 @@ async function openChosenKey(passphrase: string): Promise<void> {
 export const openKey = (passphrase: string): Promise<void> => act(() => openChosenKey(passphrase));
 
 export function closeKey(): void {
-  state.key = state.chosen = state.progress = state.count = undefined;
+  state.key = undefined;
+  state.chosen = undefined;
+  state.progress = undefined;
+  state.count = undefined;
 }
 
 export const saveKey = (): Promise<void> =>
@@ -168,27 +180,31 @@ export const confirmCertificates = (digest: string): Promise<void> => act(() => 
 export const fetchRecord = (): Promise<void> => act(() => guardMemory(() => record.fetch()));
 
 /**
- * Takes files of any kind that a trustee may be given. With a link, all but key and checkpoints comes from the service.
+ * Loads any files that a trustee receives. Online, only keys and checkpoints are accepted, since the service supplies
+ * the rest.
  */
 export const takeFiles = (files: readonly File[]): Promise<void> =>
   act(async () => {
     const all = await Promise.all(files.map(async (file) => ({ file, ...(await recognizeFile(file)) })));
     if (link && all.some(({ kind }) => kind !== 'key' && kind !== 'checkpoint')) throw new Trouble(TROUBLES.notNeeded);
+
     state.count = undefined;
-    for (const own of all) {
-      if (own.kind === 'key') chooseKey(own.file.name, own.bytes);
-      if (own.kind === 'board') state.told = own.board;
-      if (own.kind === 'message') looseMessages.set(fileOf(own.round, own.member), own.text);
-      if (own.kind === 'signature') looseSignatures.set(own.text, shown(own.file.name));
-      if (own.kind === 'record') await record.check(own.file);
+    for (const received of all) {
+      if (received.kind === 'key') chooseKey(received.file.name, received.bytes);
+      if (received.kind === 'board') state.receivedBoard = received.board;
+      if (received.kind === 'message') looseMessages.set(fileOf(received.round, received.member), received.text);
+      if (received.kind === 'signature') looseSignatures.set(received.text, shown(received.file.name));
+      if (received.kind === 'record') await record.check(received.file);
     }
     if (state.fresh && newPassphrase) await openChosenKey(newPassphrase);
 
-    const checkpoints = all.flatMap((own) => (own.kind === 'checkpoint' ? [new File([own.text], own.file.name)] : []));
+    const checkpoints = all.flatMap((received) =>
+      received.kind === 'checkpoint' ? [new File([received.text], received.file.name)] : [],
+    );
     if (checkpoints.length > 0) await record.hold(checkpoints);
   });
 
-function keepLocked(file: Uint8Array): void {
+function saveLockedKey(file: Uint8Array): void {
   state.lockedFile = keyFileName('locked');
   saveFile(file, state.lockedFile);
 }
@@ -198,11 +214,11 @@ async function submit(kind: 'signature' | 'share'): Promise<void> {
   if (!key || !count) return;
 
   const text = await guardMemory(() =>
-    kind === 'signature' ? key.sign(count, keepLocked) : key.decrypt(count, keepLocked),
+    kind === 'signature' ? key.sign(count, saveLockedKey) : key.decrypt(count, saveLockedKey),
   );
   await link?.sendPart(kind, text);
   state[kind] = text;
-  if (link) state.told = await link.look();
+  if (link) state.receivedBoard = await link.fetchBoard();
   else if (kind === 'signature') looseSignatures.set(text, key.name);
 }
 
@@ -214,22 +230,26 @@ export function handIn(kind: 'signature' | 'share'): Promise<void> {
   });
 }
 
-/** Looks at the service again and again, until the poll is over. */
-async function follow(): Promise<void> {
+/** Polls the service until the vote is counted or cancelled. */
+async function pollService(): Promise<void> {
   if (!link) return;
   try {
-    const before = state.told;
-    const told = task.doing ? before : await link.look();
+    const before = state.receivedBoard;
+    const receivedBoard = task.doing ? before : await link.fetchBoard();
     state.unreached = undefined;
-    // A slow answer may be older than what a step has learnt meanwhile.
-    const isNew = !task.doing && state.told === before && JSON.stringify(told) !== JSON.stringify(before);
-    if (isNew) state.told = told;
+
+    // A slow response may be older than the data that an action has fetched in the meantime.
+    const isNew =
+      !task.doing && state.receivedBoard === before && JSON.stringify(receivedBoard) !== JSON.stringify(before);
+    if (isNew) state.receivedBoard = receivedBoard;
     if (isNew && state.key) await runTask(catchUp);
   } catch (error) {
     if (!(error instanceof Trouble)) throw error;
     state.unreached = error.said;
   }
-  if (!['counted', 'cancelled'].includes(state.told?.stage ?? '')) setTimeout(() => void follow(), link.rest);
+
+  if (!['counted', 'cancelled'].includes(state.receivedBoard?.stage ?? ''))
+    setTimeout(() => void pollService(), link.pollIntervalMs);
 }
 
 export function begin(): void {
@@ -238,13 +258,14 @@ export function begin(): void {
   let idle = 0;
   watch(step, (now) => {
     clearTimeout(idle);
-    if (now === 'ready') idle = window.setTimeout(closeKey, IDLE);
+    if (now === 'ready') idle = window.setTimeout(closeKey, IDLE_TIMEOUT_MS);
     if (now === 'done' || now === 'cancelled') closeKey();
   });
-  // The browser may keep a page that was left, for its button "back".
+
+  // The browser may keep the page in its back/forward cache, so clear the secrets.
   addEventListener('pagehide', () => {
     closeKey();
     newPassphrase = undefined;
   });
-  void follow();
+  void pollService();
 }

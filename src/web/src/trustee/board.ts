@@ -1,18 +1,18 @@
 /**
- * What is public about the trustees of a poll: who they are, and what each has handed in. It comes from the service, or
- * as a file from the chair. It says whom the page waits for; no message in it is used before it was checked.
+ * The board lists a poll's trustees and what each has submitted. It is public, and comes from the service or in a file
+ * from the chair. The page uses it to show progress, and verifies every message before using it.
  */
 import type { Schema } from '../base/asked.ts';
 
-/** Of the file that the chair sends to a trustee without a network: a {@link Board} with this `format`. */
+/** The `format` field of the {@link Board} file that the chair sends to an offline trustee. */
 export const BOARD_FORMAT = 'yepiao/board/v1';
 
 export interface Colleague {
   readonly place: number;
   readonly name: string;
-  /** The number within the joint key; 0 for a key of one's own. */
+  /** The member's number within the joint key, or 0 for a standalone key. */
   readonly member: number;
-  /** By round; empty where there is none yet, as is `signature`. */
+  /** One message per round. A missing message or signature is an empty string. */
   readonly messages: readonly string[];
   readonly signature: string;
   readonly shared: boolean;
@@ -21,7 +21,7 @@ export interface Colleague {
 export interface Board {
   readonly poll: string;
   readonly title: string;
-  /** The reader's. */
+  /** The position of the trustee who is viewing the board. */
   readonly place: number;
   readonly threshold: number;
   readonly trustees: readonly Colleague[];
@@ -46,7 +46,7 @@ export function boardOf({ poll, title, place, table }: Schema<'TrusteeView'>, co
   return { poll, title, place, threshold: table.threshold ?? 0, trustees, stage: count?.stage ?? 'voting' };
 }
 
-/** The round that a trustee can and should hand in now, from 1; else 0. */
+/** Returns the round that a trustee should submit now, starting at 1, or 0 if none is due. */
 export function owedRound({ trustees }: Board, { messages }: Colleague): number {
   const round = messages.indexOf('') + 1;
   return round <= 1 || trustees.every((other) => !other.member || other.messages[round - 2]) ? round : 0;

@@ -1,4 +1,4 @@
-/** Files that a trustee was sent, each known by its content or by the name that the program gives it. */
+/** Recognises the files that a trustee receives, by their content or by their standard names. */
 import { attempt } from '../audit/faults.ts';
 import { oneOf, wholeNumber } from '../audit/json.ts';
 import { said, shown } from '../audit/said.ts';
@@ -20,17 +20,20 @@ type Received =
   | { readonly kind: 'message'; readonly round: number; readonly member: number; readonly text: string };
 
 function readBoard(reader: Reader): Board {
-  const colleague = (own: Reader): Colleague => ({
-    place: wholeNumber(own.field('place')),
-    name: shown(own.field('name').text()),
-    member: wholeNumber(own.field('member')),
-    messages: own.field('messages').list((message) => message.text()),
-    signature: own.field('signature').text(),
-    shared: own.field('shared').bool(),
+  const colleague = (trustee: Reader): Colleague => ({
+    place: wholeNumber(trustee.field('place')),
+    name: shown(trustee.field('name').text()),
+    member: wholeNumber(trustee.field('member')),
+    messages: trustee.field('messages').list((message) => message.text()),
+    signature: trustee.field('signature').text(),
+    shared: trustee.field('shared').bool(),
   });
+
   oneOf(BOARD_FORMAT)(reader.field('format'));
-  const [place, trustees] = [wholeNumber(reader.field('place')), reader.field('trustees').list(colleague)];
-  if (!trustees.some((own) => own.place === place)) reader.refuse('for one of its trustees');
+  const place = wholeNumber(reader.field('place'));
+  const trustees = reader.field('trustees').list(colleague);
+  if (!trustees.some((trustee) => trustee.place === place)) reader.refuse('for one of its trustees');
+
   const stage = oneOf(
     'voting',
     'paper',
@@ -53,20 +56,26 @@ function readBoard(reader: Reader): Board {
 
 export async function recognizeFile(file: File): Promise<Received> {
   if (await isZip(file)) return { kind: 'record' };
+
   const bytes = await readFile(file);
   if (workOf(bytes)) return { kind: 'key', bytes };
-  const [name, saved] = [shown(file.name), readSavedText(bytes)];
+
+  const name = shown(file.name);
+  const saved = readSavedText(bytes);
   const json = readSavedJson(saved);
   const text = json ? writeInOrder(json) : saved;
-  // Browsers and file managers add to a name at either end.
+
+  // Browsers and file managers may add a prefix or suffix to the name.
   const [, round, member] = /([123])-(?:certificate|polynomial|key)-(\d+)/.exec(file.name) ?? [];
   if (json && round) return { kind: 'message', round: Number(round), member: Number(member), text };
   if (json && text.startsWith('{"signature"')) return { kind: 'signature', text };
   if (text.startsWith('["Pedersen"')) return { kind: 'joint' };
   if ((json && text.startsWith('{"items"')) || text.includes('\n— ')) return { kind: 'checkpoint', text };
+
   const { value: board } = attempt(() => json && readBoard(new Reader(json)));
   if (board) return { kind: 'board', board };
-  // Most likely spoilt on its way, so no sender is accused.
+
+  // The file was most likely damaged in transit, so the error does not blame the sender.
   if (round || text.includes(BOARD_FORMAT) || file.name.startsWith('signature-'))
     throw new Trouble(damagedMessage(name));
   throw new Trouble(
@@ -77,7 +86,7 @@ export async function recognizeFile(file: File): Promise<Received> {
   );
 }
 
-/** The board of somebody who knows no more than the own key's kind: trustees are called by their numbers. */
+/** Builds a board from a key's parameters alone. The members' names are unknown, so it shows their numbers. */
 export function plainBoard(name: string, place: Place | undefined): Board {
   const idle = { signature: '', shared: false };
   const member = (number: number): Colleague => ({

@@ -1,4 +1,4 @@
-/** A key file in use. Key and passphrase stay in private fields of this one object, and go when it is dropped. */
+/** An open key file. The key and passphrase exist only in this object's private fields, and are dropped with it. */
 import { item } from '../audit/election/trustees.ts';
 import { attempt } from '../audit/faults.ts';
 import { said } from '../audit/said.ts';
@@ -21,18 +21,18 @@ import { Trouble } from '../participants/trouble.ts';
 import { openVault, sealVault, workOf } from '../participants/vault.ts';
 import { noteMarks, readMarks } from './marks.ts';
 
-/** How far a key has come in its ceremony. All of it is public. */
+/** A key's progress in the ceremony. It contains no secrets. */
 export interface Progress {
-  /** The own messages that may leave, by round. */
+  /** This trustee's messages that are ready to send, one per round. */
   readonly messages: readonly string[];
-  /** Digest of all certificates, once they are there. */
+  /** The digest of all certificates, once they have arrived. */
   readonly certificates?: string | undefined;
-  /** The item of the list of trustees, once the key is made. */
+  /** The key's entry in the list of trustees, once the ceremony is complete. */
   readonly item?: string | undefined;
 }
 
 /** Hands a new version of the key file to its owner. */
-type Keep = (file: Uint8Array) => void;
+type SaveKeyFile = (file: Uint8Array) => void;
 
 export class Key {
   #custody: Custody;
@@ -63,15 +63,15 @@ export class Key {
     return this.#custody.lock !== undefined;
   }
 
-  /** Whether it has answered in a ceremony or signed, as far as file and browser know. */
+  /** Whether the key file or this browser shows that the key has replied in a ceremony or signed a record. */
   get wasUsed(): boolean {
     const { lock, answered } = readMarks(this.#identity);
     return Boolean(lock ?? answered ?? this.#custody.lock ?? seatOf(this.#custody)?.polynomial);
   }
 
   /**
-   * Whether a message of round 1 is this key's. The program draws the proof of a Single key afresh, so there only the
-   * key is compared.
+   * Whether this key produced a round 1 message. For a Single key, only the public key is compared, because the
+   * command-line tool generates a new proof each time.
    */
   wrote(message: string): boolean {
     if (this.place) return message === firstMessage(this.#custody);
@@ -79,71 +79,76 @@ export class Key {
     return value?.[0] === 'Single' && value[1].public_key === this.#identity;
   }
 
-  /** The key file as it is now. */
+  /** Encrypts the current state as a key file. */
   seal(): Promise<Uint8Array> {
     return sealVault(writeCustody(this.#custody), this.#passphrase, this.#work);
   }
 
   /**
-   * Goes on with the ceremony. Nothing of round 2 leaves before the digest of the certificates was `compared` by
-   * telephone.
+   * Continues the ceremony. The round 2 message is withheld until the trustees have `compared` the certificates'
+   * digest.
    */
   advance(table: Table, compared: string | undefined): Progress {
-    const [before, first] = [seatOf(this.#custody), firstMessage(this.#custody)];
+    const before = seatOf(this.#custody);
+    const first = firstMessage(this.#custody);
     if (!before) return { messages: [first], item: first };
+
     const seat = advanceSeat(before, table);
     const answered = [seat.polynomial, seat.key].flatMap((own) => own?.to ?? []);
-    const { answered: noted = [] } = readMarks(this.#identity);
-    const exchanged = answered.findIndex((digest, at) => digest !== (noted[at] ?? digest));
+    const { answered: remembered = [] } = readMarks(this.#identity);
+    const exchanged = answered.findIndex((digest, at) => digest !== (remembered[at] ?? digest));
     if (exchanged >= 0) throw exchangedMessages(exchanged + 1);
 
     const [certificates] = answered;
-    // The own polynomial on the table is signed for these certificates, and has only left after a comparison.
-    const wasCompared = before.polynomial ?? noted[0] ?? table(2, seat.index);
+    // If this trustee's polynomial is already published, the certificates that it signs must have been compared.
+    const wasCompared = before.polynomial ?? remembered[0] ?? table(2, seat.index);
     if (certificates && !wasCompared && compared !== certificates) return { messages: [first], certificates };
-    // Without storage the ceremony goes on: other certificates would have to be compared again, and would get another
-    // polynomial.
-    if (answered.length > noted.length) noteMarks(this.#identity, { answered });
+
+    // It is safe to continue if storage fails. Different certificates would need a new comparison, and would produce a
+    // different polynomial.
+    if (answered.length > remembered.length) noteMarks(this.#identity, { answered });
     this.#custody = { ...this.#custody, secret: { member: seat } };
     return { messages: messagesOf(seat), certificates, item: seat.joint?.item };
   }
 
-  /** The own number in a record. Throws if the key is not in it, or is locked to another. */
-  ownerIn(what: ToDecrypt): number {
-    lockTo(what.statement, this.#custody.lock, readMarks(this.#identity).lock);
-    return findHolder(this.#custody, what.trustees).owner;
+  /** Returns this trustee's number in a record. Throws if the key is not in it, or is locked to another record. */
+  ownerIn(request: ToDecrypt): number {
+    lockTo(request.statement, this.#custody.lock, readMarks(this.#identity).lock);
+    return findHolder(this.#custody, request.trustees).owner;
   }
 
-  async sign(what: ToDecrypt, keep: Keep): Promise<string> {
-    return signStatement(await this.#lock(what, keep), what.statement);
+  async sign(request: ToDecrypt, save: SaveKeyFile): Promise<string> {
+    return signStatement(await this.#lock(request, save), request.statement);
   }
 
-  async decrypt(what: ToDecrypt, keep: Keep): Promise<string> {
-    const holder = await this.#lock(what, keep);
-    const given = this.#custody.given ?? decryptSums(holder, what);
+  async decrypt(request: ToDecrypt, save: SaveKeyFile): Promise<string> {
+    const holder = await this.#lock(request, save);
+    const given = this.#custody.given ?? decryptSums(holder, request);
     this.#custody = { ...this.#custody, given };
     return given;
   }
 
   /**
-   * Locks the key to the statement, in the browser and in a new key file, before anything is made with it (protocol.md
-   * Part I, 7).
+   * Locks the key to the statement before it is used, both in the browser and in a new key file (protocol.md Part I,
+   * 7).
    */
-  async #lock({ statement, trustees }: ToDecrypt, keep: Keep): Promise<Holder> {
+  async #lock({ statement, trustees }: ToDecrypt, save: SaveKeyFile): Promise<Holder> {
     const holder = findHolder(this.#custody, trustees);
     const lock = lockTo(statement, this.#custody.lock, readMarks(this.#identity).lock);
-    const isNoted = noteMarks(this.#identity, { lock });
+    const isRemembered = noteMarks(this.#identity, { lock });
+
     if (!this.isLocked) {
       const locked = { ...this.#custody, lock };
-      keep(await sealVault(writeCustody(locked), this.#passphrase, this.#work));
+      save(await sealVault(writeCustody(locked), this.#passphrase, this.#work));
       this.#custody = locked;
     }
-    // A page does not learn whether a file was saved.
-    if (isNoted || this.#cameLocked) return holder;
+
+    // A page cannot tell whether a download was saved, so the new file alone is not enough.
+    if (isRemembered || this.#cameLocked) return holder;
     throw new Trouble(
       said(
         '这个浏览器记不住您签过什么。请点“收起钥匙”，打开刚刚存下的、名字里有“已签名”的钥匙文件，再做一次。',
-        'This browser cannot remember what you sign. Press “Put the key away”, open the key file with “signed” in its name that was just saved, and do this again.',
+        'This browser cannot remember what you sign. Press “Close the key”, open the newly saved key file with “signed” in its name, and try again.',
       ),
     );
   }

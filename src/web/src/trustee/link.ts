@@ -1,4 +1,4 @@
-/** The service, as a trustee with a link reaches it. */
+/** The API client for a trustee who opened the page through a personal link. */
 import { said } from '../audit/said.ts';
 import { fetchJson, nextStep, Refused, text } from '../base/api.ts';
 import type { Schema } from '../base/asked.ts';
@@ -10,14 +10,15 @@ import { boardOf, type Board } from './board.ts';
 type View = Schema<'TrusteeView'>;
 const SECRET = 'yepiao.trustee-link';
 
-/** Throws a refusal of the service as words for the reader. */
+/** Rethrows an API error with a message for the user. */
 function explain(reason: unknown): never {
   if (!(reason instanceof Refused)) throw reason;
-  const [what, next] = [reason.fields[0]?.detail ?? reason.message, nextStep(reason)];
-  throw new Trouble(said(`${what}。${next.zh}`, `${what}. ${next.en}`));
+  const detail = reason.fields[0]?.detail ?? reason.message;
+  const next = nextStep(reason);
+  throw new Trouble(said(`${detail}。${next.zh}`, `${detail}. ${next.en}`));
 }
 
-/** Something public of a poll; nothing while the poll is a draft. */
+/** Fetches a poll's public data. Returns `undefined` while the poll is a draft. */
 const readPublic = <Path extends string>(path: Path) =>
   fetchJson(`polls/${path}`, { fresh: true }).catch((reason: unknown) =>
     reason instanceof Refused && reason.status === 404 ? undefined : explain(reason),
@@ -27,33 +28,35 @@ export class Link {
   readonly #secret: string;
   #view: View | undefined;
   /**
-   * Milliseconds until the next look. Uses of a link count as attempts, of which an address has few; trustees may sit
-   * in one room.
+   * The delay before the next request. Requests with a link are rate-limited per IP address, which trustees in one room
+   * may share.
    */
-  rest = 0;
+  pollIntervalMs = 0;
 
   private constructor(secret: string) {
     this.#secret = secret;
   }
 
-  /** The link that this tab was opened with. Its secret leaves the address bar. */
+  /** Returns the link that this tab was opened with, and removes its secret from the address bar. */
   static take(): Link | undefined {
     const secret = takeFragment() || remembered(SECRET);
     history.replaceState(null, '', location.pathname);
-    // Another link in the same tab loads no page by itself.
+    // Opening another link in this tab changes only the fragment, which does not reload the page.
     addEventListener('hashchange', () => location.reload());
+
     if (!secret) return undefined;
     remember(SECRET, secret);
     return new Link(secret);
   }
 
-  async look(): Promise<Board> {
-    this.rest = 15_000;
+  async fetchBoard(): Promise<Board> {
+    this.pollIntervalMs = 15_000;
     const table = this.#view && (await readPublic(`${this.#view.poll}/trustees`));
     if (!this.#view || JSON.stringify(table) !== JSON.stringify(this.#view.table))
       this.#view = await this.#post('table', {});
+
     const count = await readPublic(`${this.#view.poll}/count`);
-    if (count) this.rest = 2000;
+    if (count) this.pollIntervalMs = 2000;
     return boardOf(this.#view, count);
   }
 
@@ -74,7 +77,10 @@ export const fetchCheckpoint = (poll: string): Promise<string> =>
   text(`polls/${poll}/log/checkpoint`, { fresh: true }).catch((reason: unknown) => {
     if (reason instanceof Refused && reason.status === 404)
       throw new Trouble(
-        said('投票开始以后才有防改码，请到时再来。', 'There is a checkpoint once voting has begun; come back then.'),
+        said(
+          '投票开始以后才有防改码，请到时再来。',
+          'Checkpoints are available once voting has begun. Please come back then.',
+        ),
       );
     return explain(reason);
   });

@@ -1,6 +1,6 @@
 /**
- * What this browser remembers of a key beyond the tab: digests of what it answered and signed, and no secret. A page
- * cannot change the key file that it opened, so these hold an older copy of the file to the same promises.
+ * Stores digests of what a key has replied to and signed in localStorage, without any secrets. A page cannot update the
+ * key file that it opened, so these digests stop an older copy from signing something different.
  */
 import type { Lock } from '../participants/custody.ts';
 
@@ -10,21 +10,21 @@ interface Marks {
   readonly lock?: Lock;
 }
 
-const nameOf = (identity: string): string => `yepiao.lock/${identity}`;
+const storageKey = (identity: string): string => `yepiao.lock/${identity}`;
 
 export function readMarks(identity: string): Marks {
   try {
-    return JSON.parse(localStorage.getItem(nameOf(identity)) ?? '{}') as Marks;
+    return JSON.parse(localStorage.getItem(storageKey(identity)) ?? '{}') as Marks;
   } catch {
-    // Storage is forbidden, so nothing was noted.
+    // Storage is blocked, so nothing can have been saved.
     return {};
   }
 }
 
-/** Returns whether the browser took them. */
+/** Saves the marks, and returns whether that succeeded. */
 export function noteMarks(identity: string, marks: Marks): boolean {
   try {
-    localStorage.setItem(nameOf(identity), JSON.stringify({ ...readMarks(identity), ...marks }));
+    localStorage.setItem(storageKey(identity), JSON.stringify({ ...readMarks(identity), ...marks }));
     return true;
   } catch {
     return false;

@@ -1,31 +1,33 @@
-/** A key file on paper: its encrypted bytes in a few codes, `YPK1.<number>.<count>.<check>.<base64url>.` each. */
+/** Backs up an encrypted key file on paper, as QR codes in the format `YPK1.<number>.<count>.<check>.<base64url>.` */
 import { said } from '../audit/said.ts';
 import { base64url, fromBase64url } from '../crypto/bytes.ts';
 import { digestOf } from '../participants/digits.ts';
 import { Trouble } from '../participants/trouble.ts';
 
-/** Characters of the file in one code: few enough for a photo by hand. */
-const PIECE = 450;
-/** Codes on a sheet. */
-const MOST = 3;
+/** Small enough for a QR code to be readable in a handheld photo. */
+const CHARACTERS_PER_CODE = 450;
+/** The number of QR codes that fit on one sheet. */
+const MAX_CODES = 3;
 
-/** Tells the codes of one file from those of another, and finds a slip of the hand. */
-const checkOf = (text: string): string => digestOf(text).slice(0, 8);
+/** Detects typing mistakes, and codes that belong to different files. */
+const checksumOf = (text: string): string => digestOf(text).slice(0, 8);
 
-/** The codes of a file; none if it is too long, as one is that holds the messages of its ceremony. */
+/**
+ * Splits a file into codes. Returns none if the file is too long, as it is once it contains the ceremony's messages.
+ */
 export function writeCodes(file: Uint8Array): string[] {
   const text = base64url(file);
-  const count = Math.ceil(text.length / PIECE);
+  const count = Math.ceil(text.length / CHARACTERS_PER_CODE);
   const length = Math.ceil(text.length / count);
-  return count > MOST
+  return count > MAX_CODES
     ? []
     : Array.from(
         { length: count },
-        (_, at) => `YPK1.${at + 1}.${count}.${checkOf(text)}.${text.slice(at * length, (at + 1) * length)}.`,
+        (_, at) => `YPK1.${at + 1}.${count}.${checksumOf(text)}.${text.slice(at * length, (at + 1) * length)}.`,
       );
 }
 
-/** The file of the codes in a text, in any order, or the numbers of those that are missing. */
+/** Rebuilds the file from codes in any order, or returns the numbers of the missing codes. */
 export function readCodes(scanned: string): Uint8Array | number[] {
   const codes = [...scanned.replace(/\s/g, '').matchAll(/YPK1\.([1-9])\.([1-9])\.([0-9a-f]{8})\.([\w-]+)\./g)];
   const [, , count, check] = codes[0] ?? [];
@@ -40,15 +42,17 @@ export function readCodes(scanned: string): Uint8Array | number[] {
     throw new Trouble(
       said(
         '这些码不是同一张备份纸上的。请清空下面的框，重新来。',
-        'These codes are not from one sheet. Empty the box below and begin again.',
+        'These codes come from different sheets. Clear the box below and start again.',
       ),
     );
+
   const pieces = new Map(codes.map(([, number, , , piece]) => [Number(number), piece]));
   const numbers = Array.from({ length: Number(count) }, (_, at) => at + 1);
   const missing = numbers.filter((number) => !pieces.has(number));
   if (missing.length > 0) return missing;
+
   const text = numbers.map((number) => pieces.get(number)).join('');
-  const file = checkOf(text) === check && fromBase64url(text);
+  const file = checksumOf(text) === check && fromBase64url(text);
   if (!file)
     throw new Trouble(
       said(

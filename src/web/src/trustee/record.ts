@@ -1,7 +1,4 @@
-/**
- * The record as a trustee needs it: checked from its first byte by the auditor's workers, and held against kept
- * checkpoints.
- */
+/** Verifies the whole record with the auditor's workers, and compares it with the trustee's saved checkpoints. */
 import { computed } from 'vue';
 import { said, shown, type Said } from '../audit/said.ts';
 import { task } from '../guide/task.ts';
@@ -11,34 +8,39 @@ import { fetchRecord } from '../verify/service.ts';
 import { useSession } from '../verify/session.ts';
 import { W } from '../verify/words.ts';
 
-const NO_RECORD = said('这不是选举档案 record.zip。', 'This is not the record, record.zip.');
+const NO_RECORD = said('这不是选举档案 record.zip。', 'This is not the election record (record.zip).');
 const OTHER_ZIP = said(
   '这个压缩包不是选举档案。record.zip 要原样放进来，不要解压再压缩；别的压缩包请先解压，再选里面的文件。',
-  'This zip is not the record. Add record.zip as it came, not unpacked and packed again. Unpack any other zip, and choose the files in it.',
+  'This zip file is not the record. Add record.zip exactly as you received it, without unzipping it. For any other zip file, unzip it first and choose the files inside.',
 );
-const CANCELLED = said('这次表决已经取消，不开票。', 'The vote was cancelled; nothing is decrypted.');
+const CANCELLED = said('这次表决已经取消，不开票。', 'The vote was cancelled, so there is nothing to decrypt.');
 const OTHER_POLL = said('这是另一次表决的档案。', 'This is the record of another vote.');
 const NOT_FETCHED = said(
   '档案没有下载下来。请检查网络，再试一次。',
-  'The record did not arrive. Check your connection and try again.',
+  'The record could not be downloaded. Check your connection and try again.',
 );
 
-/** `poll` is empty where it is not known. */
+/** `poll` returns the poll's ID, or an empty string if it is unknown. */
 export function useRecord(poll: () => string) {
   const audit = useSession();
   const report = computed(() => (audit.opened.value?.kind === 'record' ? audit.opened.value.report : undefined));
 
-  /** Why it must not be signed. */
+  /** The reason why the record must not be signed, if there is one. */
   const objection = computed((): Said | undefined => {
-    const [opened, held] = [audit.opened.value, audit.held.value];
+    const opened = audit.opened.value;
+    const held = audit.held.value;
     if (!opened) return undefined;
     if (!report.value) return NO_RECORD;
     if (!opened.valid) return opened.conclusion;
     if (report.value.stage === 'cancelled' || held.some(({ since }) => since === 'cancelled')) return CANCELLED;
     if (poll() && report.value.archives[0].election?.parameters.uuid !== poll()) return OTHER_POLL;
+
     const broken = held.find(({ holds, since }) => !holds && since !== 'lost');
     if (!broken) return undefined;
-    const [name, { zh, en }, needs] = [shown(broken.name), broken.said, broken.needs ?? ''];
+
+    const name = shown(broken.name);
+    const { zh, en } = broken.said;
+    const needs = broken.needs ?? '';
     return said(`${name}：${zh} ${needs}`, `${name}: ${en} ${needs}`);
   });
 
@@ -46,7 +48,7 @@ export function useRecord(poll: () => string) {
     if (audit.state.problem) throw new Trouble(audit.state.problem);
   }
 
-  /** Held against every record of this tab, so that checking again does not clear an objection. */
+  /** These are compared with every record opened in this tab, so that checking again does not clear an objection. */
   const checkpoints: File[] = [];
 
   async function check(file: File): Promise<void> {
@@ -62,15 +64,17 @@ export function useRecord(poll: () => string) {
     held: audit.held,
     report,
     objection,
-    /** Only of a record against which there is no objection. */
+    /** The data to sign and decrypt. It is available only if the record passed every check. */
     checked: computed(() =>
       report.value?.statement && !objection.value ? toDecrypt(report.value.statement, report.value.sums) : undefined,
     ),
     check,
     async fetch(): Promise<void> {
-      const tell = (percent: number): void =>
+      const showProgress = (percent: number): void =>
         void (task.doing = said(`正在下载档案：${percent}%`, `Fetching the record: ${percent}%`));
-      const record = await fetchRecord(poll(), new AbortController().signal, (part) => tell(Math.floor(100 * part)));
+      const record = await fetchRecord(poll(), new AbortController().signal, (part) =>
+        showProgress(Math.floor(100 * part)),
+      );
       if (!record) throw new Trouble(NOT_FETCHED);
       await check(new File([record], 'record.zip'));
     },

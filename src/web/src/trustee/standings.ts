@@ -1,11 +1,11 @@
-/** Where a trustee stands, in the same words for trustees and chair. */
+/** Status labels for trustees, shared by the trustee's page and the staff console. */
 import { said } from '../audit/said.ts';
 
-/** First what is owed: a round of the ceremony, or the part in a stage of the count. */
+/** Pending actions come first, keyed by ceremony round or counting stage. */
 export const STANDINGS = {
   1: said('还没有做钥匙', 'has no key yet'),
-  2: said('还没有和大家核对', 'has not compared with the others'),
-  3: said('还差一步，钥匙要开着', 'one step is left, with the key open'),
+  2: said('还没有和大家核对', 'has not compared codes yet'),
+  3: said('还差一步，钥匙要开着', 'needs to open their key for the last step'),
   signing: said('还没有签名', 'has not signed'),
   decrypting: said('还没有开票', 'has not decrypted the totals'),
   given: said('✓ 这一步做完了', '✓ has done this step'),

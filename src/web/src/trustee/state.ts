@@ -1,6 +1,6 @@
 /**
- * What the trustee's page knows, and the step that follows from it. No step is stored: a new tab finds its own from key
- * file and board.
+ * The state of the trustee's page. The current step is never stored, so a new tab derives it from the key file and the
+ * board.
  */
 import { computed, shallowReactive } from 'vue';
 import type { Said } from '../audit/said.ts';
@@ -12,23 +12,23 @@ import type { Key, Progress } from './key.ts';
 import { Link } from './link.ts';
 import { useRecord } from './record.ts';
 
-/** None in the page that is one file: there messages come and go as files. */
+/** The API client. The offline page has none, because it exchanges messages as files. */
 export const link = isSingleFile ? undefined : Link.take();
 
 interface State {
-  /** The board as the service or the chair told it. */
-  told: Board;
-  /** Why the service was not reached at the last look. */
+  /** The board as received from the service or the chair. */
+  receivedBoard: Board;
+  /** The error from the last attempt to reach the service. */
   unreached: Said;
-  /** A new key file. It counts once it was loaded from the disk. */
+  /** A new key file. It is used only after the trustee has saved and reopened it. */
   fresh: Uint8Array;
   /** The key file that was chosen, encrypted. */
   chosen: { readonly name: string; readonly bytes: Uint8Array };
   key: Key;
   progress: Progress;
-  /** The digest of the certificates that was compared by telephone. */
+  /** The certificates' digest that the trustees have compared. */
   compared: string;
-  /** The checked record with all signatures that are known, and the own number in it. */
+  /** The verified record with all known signatures, and this trustee's number in it. */
   count: ToDecrypt & { readonly owner: number };
   /** Name of the key file with the lock, once it was saved. */
   lockedFile: string;
@@ -38,21 +38,21 @@ interface State {
 
 export const state = shallowReactive<{ [Name in keyof State]?: State[Name] | undefined }>({});
 
-/** Messages that came as single files, by the program's names for them. */
+/** Messages received as separate files, keyed by their standard file names. */
 export const looseMessages = shallowReactive(new Map<string, string>());
 
 export const board = computed((): Board | undefined => {
-  const { told } = state;
-  const trustees = told?.trustees.map((own) => ({
-    ...own,
-    messages: own.messages.map((sent, at) => looseMessages.get(fileOf(at + 1, own.member)) ?? sent),
+  const { receivedBoard } = state;
+  const trustees = receivedBoard?.trustees.map((trustee) => ({
+    ...trustee,
+    messages: trustee.messages.map((sent, at) => looseMessages.get(fileOf(at + 1, trustee.member)) ?? sent),
   }));
-  return told && trustees && { ...told, trustees };
+  return receivedBoard && trustees && { ...receivedBoard, trustees };
 });
 
 export const me = computed(() => board.value?.trustees.find(({ place }) => place === board.value?.place));
 
-/** The own place in the joint key, by the board. */
+/** This trustee's position in the joint key, according to the board. */
 export const ownPlace = computed((): Place | undefined => {
   if (!board.value || !me.value?.member) return undefined;
   return {
@@ -62,12 +62,12 @@ export const ownPlace = computed((): Place | undefined => {
   };
 });
 
-/** The own messages that the board does not have. */
+/** This trustee's messages that are not on the board yet. */
 export const unsent = computed(() =>
   (state.progress?.messages ?? []).flatMap((text, at) => (me.value?.messages[at] ? [] : [{ round: at + 1, text }])),
 );
 
-export const record = useRecord(() => state.told?.poll ?? '');
+export const record = useRecord(() => state.receivedBoard?.poll ?? '');
 
 export type Step =
   | 'start'
@@ -85,7 +85,7 @@ export type Step =
   | 'cancelled';
 
 export const isCounting = computed(
-  () => ['signing', 'decrypting'].includes(state.told?.stage ?? '') || record.state.step !== 'start',
+  () => ['signing', 'decrypting'].includes(state.receivedBoard?.stage ?? '') || record.state.step !== 'start',
 );
 
 function stepWithoutKey(): Step {
@@ -104,9 +104,10 @@ function stepOfCount(): Step {
 }
 
 export const step = computed((): Step => {
-  const { told, key, progress, share } = state;
-  if (told?.stage === 'cancelled') return 'cancelled';
-  if (share || me.value?.shared || told?.stage === 'opening' || told?.stage === 'counted') return 'done';
+  const { receivedBoard, key, progress, share } = state;
+  if (receivedBoard?.stage === 'cancelled') return 'cancelled';
+  if (share || me.value?.shared || receivedBoard?.stage === 'opening' || receivedBoard?.stage === 'counted')
+    return 'done';
   if (!key) return stepWithoutKey();
   if (link && unsent.value.length > 0) return 'rounds';
   if (!progress?.item) return progress?.certificates && progress.messages.length === 1 ? 'compare' : 'rounds';

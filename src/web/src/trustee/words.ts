@@ -1,29 +1,29 @@
-/** What the trustee's page says. */
+/** The text of the trustee's page. */
 import { said, type Said } from '../audit/said.ts';
 
 export const STAGES = [
   said('做钥匙', 'Your key'),
-  said('合钥匙', 'Together'),
+  said('合钥匙', 'Combine'),
   said('等投票', 'Voting'),
   said('签名', 'Sign'),
-  said('开票', 'Open'),
+  said('开票', 'Decrypt'),
 ];
 
 /** Each step's stage and heading. */
 export const STEPS = {
   start: [0, said('从这里开始', 'Begin here')],
-  promise: [0, said('请您保管一把钥匙', 'You are asked to keep a key')],
+  promise: [0, said('请您保管一把钥匙', 'You have been asked to hold a key')],
   keep: [0, said('把钥匙存好', 'Keep your key safe')],
   open: [1, said('请打开您的钥匙', 'Open your key')],
-  rounds: [1, said('和其他保管人合钥匙', 'Join your key with the others')],
+  rounds: [1, said('和其他保管人合钥匙', 'Combine your key with the others')],
   compare: [1, said('互相扫一扫', 'Scan each other’s screens')],
   ready: [2, said('钥匙做好了', 'The key is ready')],
   check: [3, said('核对选举档案', 'Check the record')],
   sign: [3, said('核对无误，请签名', 'The record is verified; please sign')],
   signed: [3, said('您签好了，等其他保管人', 'You have signed; waiting for the others')],
-  decrypt: [4, said('签名够了，请开票', 'Enough have signed; please decrypt the totals')],
+  decrypt: [4, said('签名够了，请开票', 'Enough trustees have signed. Please decrypt the totals')],
   done: [5, said('谢谢您，钥匙用完了', 'Thank you; your key is no longer needed')],
-  cancelled: [-1, said('这次表决已经取消，不用开票', 'The vote was cancelled; nothing is decrypted')],
+  cancelled: [-1, said('这次表决已经取消，不用开票', 'The vote was cancelled, so there is nothing to decrypt')],
 } as const;
 
 export const KEY_FILES = {
@@ -123,7 +123,7 @@ export const T = {
   rather: said('不想用这个网站上的页面？', 'Would you rather not rely on this site?'),
   ratherWhy: said(
     '网站如果被人控制，页面就可能偷走钥匙。离线版不联网，材料用文件和负责人来回传。要用离线版，请从做钥匙起就用，并告诉负责人。',
-    'Whoever controls the site could make its page steal your key. The offline page has no network and exchanges files with the chair. Use it from the start, and tell the chair.',
+    'Anyone who controls this site could use it to steal your key. The offline page never connects to the internet, and you exchange files with the chair instead. If you prefer it, use it from the start and tell the chair.',
   ),
   toDesk: said('回工作台', 'Back to the staff console'),
   back: said('返回', 'Back'),
@@ -150,13 +150,13 @@ export const T = {
   keep2: said('二、留一个备份', '2. Make a copy'),
   paperWhy: said(
     '手机或电脑坏了，凭备份纸和口令也能开票。没有打印机，就把钥匙文件复制到 U 盘。',
-    'If your device breaks, the paper and the passphrase will do. Without a printer, copy the key file to a USB stick.',
+    'If your device breaks, you can use the paper copy and your passphrase instead. If you have no printer, copy the key file to a USB stick.',
   ),
   print: said('打印备份纸', 'Print the paper copy'),
   keep3: said('三、找到刚存的文件', '3. Find the saved file'),
   tryWhy: said(
     '找得到、打得开，这把钥匙才算数。开票那天还要输入口令。',
-    'Your key counts only once the saved file has opened. At the count, you will also need the passphrase.',
+    'Open the saved file to finish setting up your key. You will also need the passphrase when the votes are counted.',
   ),
   anew: said('口令想不起来了，重新做一把', 'I forgot the passphrase; make another key'),
 
@@ -166,14 +166,14 @@ export const T = {
   ),
   notMine: said(
     '您从来没有做过钥匙？那就是别人用了您的名义，请马上告诉街道、社区。',
-    'You never made a key? Then somebody did in your name: tell the subdistrict office at once.',
+    'If you never made a key, someone else has made one in your name. Tell the subdistrict office at once.',
   ),
   choose: said('选择钥匙文件', 'Choose the key file'),
   open: said('打开钥匙', 'Open the key'),
-  lost: said('文件找不到了，用备份纸', 'The file is lost; use the paper copy'),
+  lost: said('文件找不到了，用备份纸', 'Lost the file? Use the paper copy'),
   lostHow: said(
     '用手机给纸上的每个码各拍一张照片，不要拍到口令，传到这台电脑上。用完请删掉照片。',
-    'Take a photo of each code on the sheet, without the passphrase, and bring them to this computer. Delete them afterwards.',
+    'Photograph each code on the sheet, leaving out the passphrase, and copy the photos to this computer. Delete them afterwards.',
   ),
   photos: said('选择照片', 'Choose the photos'),
   codes: said('也可以用扫码枪，或者照着纸输入', 'Or use a scanner, or type from the sheet'),
@@ -198,7 +198,7 @@ export const T = {
   ),
   send: said(
     '请存下来（一般在“下载”文件夹里），发给负责人。这不是钥匙，可以用微信发；不用打开，也不要改名。',
-    'Save this (it usually goes to Downloads) and send it to the chair. It is not your key, and may go by any chat. Do not open or rename it.',
+    'Save this file (usually to Downloads) and send it to the chair. It is not your key, so you can send it by WeChat. Do not open or rename it.',
   ),
   savePublic: said('存下给负责人的文件', 'Save the file for the chair'),
   saveSignature: said('存下签好的文件', 'Save your signature'),
@@ -213,14 +213,14 @@ export const T = {
     '摄像头打不开。请允许浏览器使用摄像头，或者点下面的“改用念数字”。',
     'The camera did not start. Allow your browser to use it, or choose “Dictate digits instead” below.',
   ),
-  dictate: said('不在一起，或者扫不了？改用念数字', 'Apart, or unable to scan? Dictate digits instead'),
+  dictate: said('不在一起，或者扫不了？改用念数字', 'Cannot meet or scan? Dictate digits instead'),
   speaker: said('现在和谁核对？（先后随意）', 'Who are you comparing with? (any order)'),
   same: said('对上了', 'has matching digits'),
   compareRecord: said(
     '请当面扫另一位保管人的屏幕，确认看到的是同一份档案。转发来的图片不算数。',
     'Scan another trustee’s own screen in person, to be sure that you both see the same record. A forwarded picture proves nothing.',
   ),
-  heard: said('请对方念，您输入听到的数字', 'Let them read, and type the digits that you hear'),
+  heard: said('请对方念，您输入听到的数字', 'Type the digits that the other trustee reads out'),
   ownDigits: said(
     '这是您自己的数字。每人的数字不同，请输入对方念的。',
     'These are your own digits. Type the ones that the other trustee reads out.',
@@ -239,9 +239,9 @@ export const T = {
   ),
   readyOffline: said(
     '投票结束后，负责人会发来选举档案 record.zip（全部加密的选票都在里面）。到时再打开这一页，把它和钥匙文件放进来。',
-    'After the voting the chair sends you the record, record.zip. Open this page then, and add it together with your key file.',
+    'When voting ends, the chair will send you the election record (record.zip). Open this page again and add the record and your key file.',
   ),
-  saveMade: said('存下做好的钥匙文件（自己留着）', 'Save the finished key file (for you alone)'),
+  saveMade: said('存下做好的钥匙文件（自己留着）', 'Save the finished key file (do not share it)'),
   counting: said(
     '投票已经结束，正在点纸质选票、汇总选票。好了这一页会请您签名。',
     'Voting has ended and the ballots are being counted. This page will then ask you to sign.',
@@ -251,18 +251,18 @@ export const T = {
   watch: said('投票期间多把一道关（可以不做）', 'One more safeguard during voting (optional)'),
   watchWhy: said(
     '防改码好比票箱此刻的封条，是一个小文件。隔几天存一份，签名前放进来，就能查出有没有人删过选票。',
-    'A checkpoint is a small file, like a seal on the box as it is now. Save one every few days and add them before you sign: they show whether ballots were removed.',
+    'A checkpoint is a small file that records the current state of the ballot box. Save one every few days and add them before you sign, to check that no ballots were removed.',
   ),
   saveCheckpoint: said('存下现在的防改码', 'Save the current checkpoint'),
 
   checkWhy: said(
     '选举档案里是全部锁着的选票。不用您一张张看：电脑会逐张查一遍，再自己加一遍，不打开任何一张。大的小区要等几分钟。',
-    'The record has all the locked ballots. You need not read it: your computer checks each and adds them up itself, without opening any. A large community takes some minutes.',
+    'The record contains all the encrypted ballots. Your computer checks each one and adds them up without decrypting them. This can take a few minutes for a large community.',
   ),
   check: said('重新核对', 'Check again'),
   needRecord: said(
     '请放进负责人发来的选举档案，文件名是 record.zip。',
-    'Add the record, the file record.zip, which the chair sends you.',
+    'Add the election record (record.zip) that the chair sent you.',
   ),
   doNotSign: said(
     '不要签名。请告诉其他保管人和街道、社区。',
@@ -271,7 +271,7 @@ export const T = {
   kept: said('投票期间存过防改码？', 'Did you save checkpoints during voting?'),
   noneKept: said(
     '没有比对防改码：有没有删过选票，只能看别人保存的。',
-    'No checkpoint was compared: only those of others can show whether ballots were removed.',
+    'You have not added any checkpoints, so you are relying on other people’s to detect removed ballots.',
   ),
   takeKept: said('放进防改码', 'Add checkpoints'),
   lostEntries: said(
@@ -289,11 +289,11 @@ export const T = {
   ),
   unlocked: said(
     '一次表决只签一次名。第一次签，请往下做；如果这次表决您已经签过，又有人请您再签，请停下，告诉街道、社区。',
-    'You sign only once in a vote. If this is the first time, go on. If you have signed in this vote and are asked again, stop and tell the subdistrict office.',
+    'Sign only once for each vote. If this is your first time, continue. If you have already signed and are being asked again, stop and tell the subdistrict office.',
   ),
   needBoard: said(
     '这是刚做钥匙时的文件或备份纸。请向负责人要一份最新的文件放进来，就能接着做。',
-    'This is your first key file or the paper copy. Ask the chair for the newest file and add it; then you can go on.',
+    'This is your original key file or the paper copy. To continue, ask the chair for the latest file and add it here.',
   ),
   sign: said('签名', 'Sign'),
   scanAndSign: said('扫对方的屏幕并签名', 'Scan their screen and sign'),
@@ -321,14 +321,14 @@ export const T = {
     '结果确定、异议期过了以后，请删掉钥匙文件，撕掉备份纸。',
     'When the result is final and the time for objections is over, delete the key files and tear up the paper copy.',
   ),
-  result: said('看表决的公开页', 'See the public page of the vote'),
+  result: said('看表决的公开页', 'View the vote’s public page'),
   resultWhen: said(
     '结果由负责人公布，公布以后在公开页上能看到。',
-    'The chair publishes the result; it is then on the public page.',
+    'The result will appear on the public page once the chair publishes it.',
   ),
 
-  more: said('备份和其他', 'Copies and more'),
+  more: said('备份和其他', 'Backups and other options'),
   saveNow: said('再存一份钥匙文件', 'Save another copy of the key file'),
   saveItem: said('存下公开的 joint-key.json', 'Save joint-key.json, which is public'),
-  close: said('收起钥匙（离开电脑前点一下）', 'Put the key away (before you leave the computer)'),
+  close: said('收起钥匙（离开电脑前点一下）', 'Close the key (before you leave the computer)'),
 } satisfies Record<string, Said>;

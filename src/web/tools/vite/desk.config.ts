@@ -2,8 +2,8 @@ import vue from '@vitejs/plugin-vue';
 import { defineConfig } from 'vite';
 import { first } from '../../vite.config.ts';
 
-// The desk of the staff, apart from the pages of owners and auditors (`vite.config.ts`, which runs first): what those
-// load stays as small as it is, whatever the desk needs.
+// The staff console is built separately, after `vite.config.ts`, so that it cannot enlarge the owners' and auditors'
+// pages.
 export default defineConfig({
   plugins: [vue({ features: { optionsAPI: false } }), first()],
   build: {

@@ -4,8 +4,8 @@ import { defineConfig, type Plugin } from 'vite';
 import { first } from '../../vite.config.ts';
 
 /**
- * The service worker, with the names of all files of the page. They hold digests, so every change of the page changes
- * the worker.
+ * Emits the service worker with a list of the page's files. Their names contain hashes, so any change updates the
+ * worker.
  */
 const worker = (): Plugin => ({
   name: 'doors-worker',
@@ -25,7 +25,7 @@ const worker = (): Plugin => ({
   },
 });
 
-// The page for the work at doors, built by itself: a phone keeps all its files, and none of any other page.
+// The canvassing page is built separately, so that a phone can cache all its files and no others.
 export default defineConfig({
   plugins: [vue({ features: { optionsAPI: false } }), first(), worker()],
   build: {

@@ -1,7 +1,7 @@
 import { defineConfig } from 'vite';
 import pages from '../../vite.config.ts';
 
-// The estate's page is built by itself, so that what it borrows from a poll's page does not split that page's files.
+// The community page is built separately, so that shared code does not split the poll page into more chunks.
 export default defineConfig({
   ...pages,
   build: {

@@ -2,7 +2,7 @@ import vue from '@vitejs/plugin-vue';
 import { defineConfig } from 'vite';
 import pages, { first } from '../../vite.config.ts';
 
-// The trustees' page, apart from the others for the same reason as the desk (`tools/vite/desk.config.ts`).
+// The trustee's page is built separately, so that it cannot enlarge the owners' and auditors' pages.
 export default defineConfig({
   plugins: [vue({ features: { optionsAPI: false } }), first()],
   build: {

@@ -4,7 +4,7 @@ import { brotliCompressSync } from 'node:zlib';
 import { defineConfig, type Plugin } from 'vite';
 import pages from '../../vite.config.ts';
 
-/** Names the owner's worker in the page, so that it is on its way before any script runs. */
+/** Adds a preload link for the encryption worker, so that it starts downloading before any script runs. */
 const preloadSealer = (): Plugin => ({
   name: 'preload-sealer',
   apply: 'build',
@@ -30,8 +30,8 @@ const compress = (): Plugin => ({
   },
 });
 
-// The owner's page is built by itself: in few files, and with only those parts of Vue that it uses. Each 5 kB cost a
-// slow phone 0.1 s.
+// The voting page is built separately, into few files and with only the parts of Vue that it uses. Every 5 kB adds 0.1
+// s on a slow phone.
 export default defineConfig({
   ...pages,
   plugins: [pages.plugins, preloadSealer(), compress()],

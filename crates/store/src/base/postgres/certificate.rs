@@ -63,6 +63,7 @@ fn parse_time(element: &[u8]) -> Option<u64> {
         12 => "19",
         _ => "",
     };
+
     let text = format!("{century}{text}");
     let (day, time) = text.split_at_checked(8)?;
     let time: jiff::civil::DateTime = format!("{day}T{time}").parse().ok()?;
@@ -82,6 +83,7 @@ impl<'c> Certificate<'c> {
         let [signed, algorithm, signature] = *child_elements(bytes)?.as_slice() else {
             return None;
         };
+
         let fields = child_elements(signed)?;
         let is_v1 = !fields.first()?.starts_with(&[TAG_VERSION]);
         let fields = fields.get(usize::from(!is_v1)..)?;
@@ -89,6 +91,7 @@ impl<'c> Certificate<'c> {
         else {
             return None;
         };
+
         let [from, until] = *child_elements(validity)?.as_slice() else { return None };
         let validity = parse_time(from)?..=parse_time(until)?;
         let extensions = rest.iter().copied().find(|field| field.starts_with(&[TAG_EXTENSIONS]));

@@ -9,14 +9,14 @@ use crate::base::postgres::connect_server;
 use crate::base::postgres::tunnel::{Encryption, Tunnel, TunnelError};
 use crate::base::postgres::url::PostgresUrl;
 
-/// Why there is no good dump.
+/// Why a dump could not be created or verified.
 #[derive(Debug, thiserror::Error)]
 pub enum DumpFault {
     #[error("{0}")]
     NoConnection(String),
     #[error("{program}: {cause}")]
     CannotRun { program: &'static str, cause: io::Error },
-    /// The program ended with an error. This is what it printed.
+    /// The tool exited with an error. This holds its output.
     #[error("{0}")]
     Failed(String),
 }
@@ -72,11 +72,13 @@ pub fn dump_to(url: &str, file: &Path) -> Result<(), DumpFault> {
 fn run(program: &'static str, configure: impl FnOnce(&mut Command)) -> Result<(), DumpFault> {
     let mut command = Command::new(program);
     configure(&mut command);
+
     let output = command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::piped()).output();
     let output = output.map_err(|cause| DumpFault::CannotRun { program, cause })?;
     if output.status.success() {
         return Ok(());
     }
+
     let message = String::from_utf8_lossy(&output.stderr);
     Err(DumpFault::Failed(format!(
         "{program} ({}): {}",

@@ -86,6 +86,7 @@ fn read_root_certificates(file: &Path) -> Result<Vec<CertificateDer<'static>>, S
     if roots.is_empty() {
         return Err(describe(&"no certificate in it"));
     }
+
     roots.retain(|root| {
         Certificate::parse(root).is_some_and(|root| root.is_valid_at(UnixTime::now()))
     });
@@ -164,6 +165,7 @@ impl CertVerifier {
         {
             return Ok(());
         }
+
         if parse_v1_certificate(leaf).is_some() {
             return Err(Error::General(format!(
                 "certificate not valid for name {}",
@@ -199,6 +201,7 @@ impl ServerCertVerifier for CertVerifier {
         let Some(v1) = parse_v1_certificate(certificate) else {
             return verify_tls12_signature(message, certificate, signed, &self.algorithms);
         };
+
         let schemes = self.algorithms.mapping.iter().filter(|(scheme, _)| *scheme == signed.scheme);
         let mut algorithms = schemes.flat_map(|(_, algorithms)| algorithms.iter());
         let is_valid = algorithms

@@ -94,6 +94,7 @@ impl Tunnel {
             // sees a closed connection.
             drop(result.map_err(|error| sender.send(Err(error))));
         };
+
         std::thread::Builder::new().name("database".into()).spawn(run)?;
         receiver.recv().map_err(io::Error::other)?
     }
@@ -165,6 +166,7 @@ async fn connect_tcp(url: &PostgresUrl, server: &Server) -> io::Result<TcpStream
             break;
         }
     }
+
     let stream = result?;
     stream.set_nodelay(true)?;
     let socket = SockRef::from(&stream);
@@ -187,6 +189,7 @@ async fn negotiate_tls(
     if encryption == Encryption::Off {
         return Ok((Box::new(socket), false));
     }
+
     socket.write_all(&SSL_REQUEST).await?;
     // Read exactly one byte: the bytes after it belong to the TLS handshake.
     match socket.read_u8().await? {
@@ -278,6 +281,7 @@ impl AsyncWrite for WatchedClient<'_> {
             let [_, a, b, c, d, e] = self.tail;
             self.tail = [a, b, c, d, e, byte];
         }
+
         let is_complete = self.tail.starts_with(&READY_FOR_QUERY);
         self.is_authenticated |= is_complete;
         self.waiting_since
@@ -300,6 +304,7 @@ impl AsyncWrite for WatchedClient<'_> {
 async fn relay_startup(client: &mut TcpStream, server: &mut Box<dyn Stream>) -> io::Result<()> {
     let startup_message = read_message(client).await?;
     write_message(server, &startup_message).await?;
+
     loop {
         let kind = server.read_u8().await?;
         let mut body = read_message(server).await?;
@@ -361,6 +366,7 @@ mod tests {
         );
         let url = PostgresUrl::parse(&url).unwrap();
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
+
         let stream = runtime.block_on(connect_tcp(&url, &url.servers[0])).unwrap();
         let socket = SockRef::from(&stream);
         assert!(socket.keepalive().unwrap());

@@ -219,6 +219,7 @@ impl ConnectionParams {
             self.take_number(name).map(|value| value.filter(|value| *value > 0).unwrap_or(default))
         };
         let seconds = |number: u32| Duration::from_secs(number.into());
+
         let idle = seconds(take("keepalives_idle", 10)?);
         let interval = seconds(take("keepalives_interval", 5)?);
         let count = take("keepalives_count", 3)?;
@@ -256,6 +257,7 @@ impl ConnectionParams {
         {
             return Err("host, hostaddr, port: these lists differ in length".into());
         }
+
         let server = |index: usize| -> Result<Server, String> {
             let port = ports
                 .get(index)
@@ -263,8 +265,8 @@ impl ConnectionParams {
                 .filter(|port| !port.is_empty())
                 .map_or("5432", String::as_str);
             let port = port.parse().map_err(|error| format!("port: {error}; {ENCODING_HINT}"))?;
-            let [host, address] =
-                [&hosts, &addresses].map(|list| list.get(index).cloned().unwrap_or_default());
+            let host = hosts.get(index).cloned().unwrap_or_default();
+            let address = addresses.get(index).cloned().unwrap_or_default();
             Ok(Server { host, address, port, password: None })
         };
         (0..count).map(server).collect()
@@ -376,8 +378,8 @@ impl PostgresUrl {
         self.connection_params(server, tunnel_port).format()
     }
 
-    /// Like [`Self::connection_string`], but with the password apart, so that the string may stand
-    /// on a command line.
+    /// Like [`Self::connection_string`], but returns the password separately, so that the string is
+    /// safe to pass on a command line.
     pub(super) fn connection_string_and_password(
         &self,
         server: &Server,
@@ -401,6 +403,7 @@ impl PostgresUrl {
             "fallback_application_name",
             self.extra_params.get("fallback_application_name").unwrap_or("yepiao"),
         );
+
         // Set both TLS parameters explicitly. Otherwise the client library would read them from
         // environment variables.
         params.set("sslmode", "disable");
@@ -460,6 +463,7 @@ fn find_password(text: &str, target: &[&str; 4]) -> Option<String> {
                 _ => field.push(character),
             }
         }
+
         let (password, _) = fields.pop().filter(|_| fields.len() == 4)?;
         let is_match = |((field, escaped), expected): (&(String, bool), &&str)| {
             (field == "*" && !escaped) || field == *expected
@@ -498,6 +502,7 @@ mod tests {
              hostaddr='127.0.0.1' password='a@\\'b?' port='4000' sslmode='disable' sslrootcert='' \
              user='me'"
         );
+
         let url =
             parse(
                 "postgres:///x?host=db&hostaddr=192.0.2.1&keepalives=0&ssl_min_protocol_version=TLSv1.3"
@@ -507,6 +512,7 @@ mod tests {
             (url.mode, url.keepalive, url.tls_versions),
             (SslMode::Prefer, None, [false, true])
         );
+
         let variable = |name: &str| {
             [("PGSSLMODE", "require"), ("PGHOST", "far")]
                 .iter()

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** From the first message to the finished key, and the time until the count. */
+/** The steps of the key ceremony, and the wait until the count. */
 import { CircleCheck, Download, KeyRound, ShieldCheck } from 'lucide';
 import { computed } from 'vue';
 import { said } from '../../audit/said.ts';
@@ -23,7 +23,7 @@ const files = computed(() =>
   unsent.value.map(({ round, text }) =>
     me.value?.member
       ? {
-          action: said(`存下第 ${round} 轮的文件`, `Save the file of round ${round}`),
+          action: said(`存下第 ${round} 轮的文件`, `Save the file for round ${round}`),
           name: fileOf(round, me.value.member),
           text,
         }
@@ -35,7 +35,7 @@ const digest = computed(() => state.progress?.certificates);
 const saveCheckpoint = (): Promise<void> =>
   runTask(async () => {
     const note = await fetchCheckpoint(board.value?.poll ?? '');
-    // Its second line is the size of the log.
+    // A checkpoint's second line is the size of the log.
     saveFile(note, `checkpoint-${Number(note.split('\n')[1])}.txt`);
   });
 </script>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Who has done what, and who is waited for. */
+/** Lists each trustee's progress. */
 import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
@@ -15,37 +15,45 @@ const T = {
 } satisfies Record<string, Said>;
 const ROUNDS = [STANDINGS[1], STANDINGS[2], STANDINGS[3]];
 
-/** Without a network the board lacks what was made here. */
-const known = computed((): Board => {
-  const withOwn = (own: Colleague): Colleague => ({
-    ...own,
-    messages: own.messages.map((sent, at) => state.progress?.messages[at] ?? sent),
-    shared: own.shared || !!state.share,
+/** Offline, the board does not include this trustee's latest work, so add it. */
+const currentBoard = computed((): Board => {
+  const withOwn = (trustee: Colleague): Colleague => ({
+    ...trustee,
+    messages: trustee.messages.map((sent, at) => state.progress?.messages[at] ?? sent),
+    shared: trustee.shared || !!state.share,
   });
   return link
     ? board
-    : { ...board, trustees: board.trustees.map((own) => (own.place === board.place ? withOwn(own) : own)) };
+    : {
+        ...board,
+        trustees: board.trustees.map((trustee) => (trustee.place === board.place ? withOwn(trustee) : trustee)),
+      };
 });
 
-function standingOf(own: Colleague): { says: Said; owes?: true } {
+function standingOf(trustee: Colleague): { says: Said; owes?: true } {
   const { count, progress } = state;
-  if (own.shared) return { says: STANDINGS.shared };
+  if (trustee.shared) return { says: STANDINGS.shared };
   if (board.stage === 'opening' || board.stage === 'counted') return { says: STANDINGS.spared };
   if (board.stage === 'decrypting' || step.value === 'decrypt' || step.value === 'done')
     return { says: STANDINGS.decrypting, owes: true };
-  // A board made of a key file alone does not know of Single trustees, who have the first numbers.
+
+  // A board built from a key file omits Single trustees, who are numbered first, so compare relative positions.
   const hasSigned =
-    own.signature || count?.signatures.some(({ owner }) => owner - count.owner === own.place - board.place);
+    trustee.signature || count?.signatures.some(({ owner }) => owner - count.owner === trustee.place - board.place);
   if (isCounting.value && step.value !== 'rounds')
     return hasSigned ? { says: STANDINGS.signed } : { says: STANDINGS.signing, owes: true };
-  const owed = state.key?.place && progress?.item && own.member ? undefined : ROUNDS[owedRound(known.value, own) - 1];
+
+  const owed =
+    state.key?.place && progress?.item && trustee.member
+      ? undefined
+      : ROUNDS[owedRound(currentBoard.value, trustee) - 1];
   return owed ? { says: owed, owes: true } : { says: STANDINGS.given };
 }
 
 const rows = computed(() =>
-  known.value.trustees.map((own) => ({
-    name: own.name + (own.place === board.place ? say(T.you) : ''),
-    ...standingOf(own),
+  currentBoard.value.trustees.map((trustee) => ({
+    name: trustee.name + (trustee.place === board.place ? say(T.you) : ''),
+    ...standingOf(trustee),
   })),
 );
 const waiting = computed(() => {

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** After the voting: check the record, sign, open the sums. */
+/** The steps after voting closes: checking the record, signing it and decrypting the totals. */
 import { FileText, Phone, TriangleAlert } from 'lucide';
 import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
@@ -26,7 +26,8 @@ const hasSigned = computed(() => state.count?.signatures.some((signature) => sig
 const signWhy = link ? T.signAndDecryptWhy : T.signWhy;
 
 const files = computed(() => {
-  const [{ signature, share }, place] = [state, me.value?.place];
+  const { signature, share } = state;
+  const place = me.value?.place;
   const all = [
     { action: T.saveSignature, name: `signature-${place}.json`, text: me.value?.signature ? undefined : signature },
     { action: T.savePart, name: `part-${place}.json`, text: share },
@@ -36,7 +37,7 @@ const files = computed(() => {
 const lockedIn = (name: string): Said =>
   said(
     `以后请用刚存下的“${name}”。原来的钥匙文件和备份纸记不住您签过哪份档案，不要再用。`,
-    `From now on use “${name}”, which was just saved. The earlier key file and the paper copy do not know what you signed; stop using them.`,
+    `From now on, use the newly saved “${name}”. Stop using the earlier key file and the paper copy, because they do not record what you signed.`,
   );
 </script>
 

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Takes the digits that another trustee reads out, and goes on only if they follow from the own digest. */
+/** Asks for the digits that another trustee reads out, and continues only if they match this trustee's digest. */
 import { CircleX } from 'lucide';
 import { computed, ref, watch } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
@@ -15,17 +15,19 @@ const {
   own,
   speaker = 0,
 } = defineProps<{
-  digest: string /** The own number. */;
+  digest: string;
+  /** This trustee's number. */
   own: number;
   label: Said;
-  action: Said /** The number of the member who reads. */;
+  action: Said;
+  /** The number of the member who is reading. */
   speaker?: number;
 }>();
 const emit = defineEmits<{ same: [] }>();
 const typed = ref('');
 const wrong = ref<Said>();
 watch(typed, () => (wrong.value = undefined));
-// Each trustee's digits are typed afresh.
+// Clear the input when the speaker changes.
 watch(
   () => speaker,
   () => (typed.value = ''),
@@ -40,15 +42,18 @@ const hint = computed(() => {
 });
 
 function compare(): void {
-  const [expected, heard] = [expectedGroups(digest, own, speaker), typedGroups(typed.value)];
-  // The first group that differs from the most similar digits, from 1; 0 if what was typed begins like some.
+  const expected = expectedGroups(digest, own, speaker);
+  const heard = typedGroups(typed.value);
+
+  // Find the first group (from 1) that differs from the closest match. It is 0 if the input is correct so far.
   const differing = expected.map(
     (groups) => heard.findIndex((digits, at) => groups[at]?.startsWith(digits) === false) + 1,
   );
   const group = differing.includes(0) ? 0 : Math.max(...differing);
+
   if (expected.some((groups) => groups.join() === heard.join())) emit('same');
   else if (groupsOfSpeaker(digest, own).join() === heard.join()) wrong.value = T.ownDigits;
-  else if (group === 0) wrong.value = said('要正好 13 组，39 个数字。', 'Exactly 13 groups are needed, 39 digits.');
+  else if (group === 0) wrong.value = said('要正好 13 组，39 个数字。', 'Enter exactly 13 groups (39 digits).');
   else {
     wrong.value = said(
       `第 ${group} 组对不上，您输的是 ${heard[group - 1]}。请对方再念一遍；如果还是对不上，不要再做下去，马上告诉其他保管人和街道、社区。`,

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A new key file is saved, printed, and loaded again. Nothing of it leaves before that. */
+/** The trustee must save and reopen a new key file before any message is sent. This step also offers a paper copy. */
 import { Download } from 'lucide';
 import { onMounted, ref } from 'vue';
 import { said } from '../../audit/said.ts';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * One comparison with each other member of the joint key: two who agree could both have been given a stranger's certificate
- * for the third.
+ * Compares digits with every other member of the joint key. One comparison is not enough, because two members could
+ * both have received a forged certificate for the third.
  */
 import { CircleCheck, Phone } from 'lucide';
 import { computed, reactive, ref } from 'vue';
@@ -21,7 +21,7 @@ const { digest } = defineProps<{ digest: string }>();
 const others = computed(
   () => board.value?.trustees.filter(({ member }) => member && member !== me.value?.member) ?? [],
 );
-/** Members whose digits fitted. */
+/** The members whose digits matched. */
 const ticked = reactive(new Set<number>());
 const left = computed(() => others.value.filter(({ member }) => !ticked.has(member)));
 const chosen = ref<number>();

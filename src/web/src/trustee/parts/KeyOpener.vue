@@ -25,7 +25,7 @@ const read = (photos: readonly File[]): Promise<void> =>
     for (const photo of photos) scanned.value += `${await readPhoto(photo)}\n`;
     const found = readCodes(scanned.value);
     missing.value = Array.isArray(found)
-      ? said(`读到了。还差第 ${found.join('、')} 个码。`, `Read. Still missing: code ${found.join(', ')}.`)
+      ? said(`读到了。还差第 ${found.join('、')} 个码。`, `Scanned. Codes still needed: ${found.join(', ')}.`)
       : undefined;
     if (!Array.isArray(found)) chooseKey(say(T.paper), found);
   });

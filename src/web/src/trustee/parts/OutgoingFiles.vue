@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Without a network: what has to go to the chair, as files. */
+/** Offers the files that an offline trustee must send to the chair. */
 import { reactive } from 'vue';
 import type { Said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';

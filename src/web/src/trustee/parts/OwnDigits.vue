@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The digits to read out. Folded away at first: hearing comes first. */
+/** Shows the digits to read out. They start collapsed, because the trustee should listen first. */
 import { Phone } from 'lucide';
 import type { Said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
@@ -7,7 +7,12 @@ import FoldPart from '../../base/parts/FoldPart.vue';
 import { groupsOfSpeaker } from '../../participants/digits.ts';
 import { T } from '../words.ts';
 
-defineProps<{ digest: string /** The own number. */; own: number; label: Said }>();
+defineProps<{
+  digest: string;
+  /** This trustee's number. */
+  own: number;
+  label: Said;
+}>();
 </script>
 
 <template>

@@ -28,7 +28,7 @@ const NOTE = said(
 const TITLE = said('开票钥匙备份纸：请收好，不给任何人', 'Paper copy of a trustee’s key: keep it safe');
 const USE = said(
   '钥匙文件丢了，就在保管人页面点“文件找不到了，用备份纸”。这张纸记不住您后来签过什么：不要用它为第二份档案签名。',
-  'If the key file is lost, choose “use the paper copy” on the trustee’s page. This sheet has no lock and does not know what you sign later: never sign a second record with it.',
+  'If you lose the key file, choose “Use the paper copy” on the trustee’s page. This sheet cannot record what you sign later, so never use it to sign a second record.',
 );
 const STUB = said(
   '口令（手写，沿虚线剪下，另放一处）：',

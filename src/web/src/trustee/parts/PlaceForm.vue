@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Without a file from the chair: the kind of key, as `yepiao trustee keygen` and `ceremony` are told it. */
+/** Asks for the key's parameters when the chair sent no file. They match `yepiao trustee keygen` and `ceremony`. */
 import { Hash } from 'lucide';
 import { reactive } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
@@ -14,8 +14,8 @@ import { state } from '../state.ts';
 import { TROUBLES } from '../words.ts';
 
 const T = {
-  without: said('负责人没有发文件，只告诉了我号数', 'The chair sent no file, only my number'),
-  alone: said('我单独保管一把钥匙', 'I keep a key of my own'),
+  without: said('负责人没有发文件，只告诉了我号数', 'The chair gave me a number instead of a file'),
+  alone: said('我单独保管一把钥匙', 'I hold a separate key'),
   name: said('姓名（和负责人登记的一样）', 'Name, as the chair entered it'),
   index: said('我是第几号', 'My number'),
   members: said('一共几位', 'Number of trustees'),
@@ -33,7 +33,7 @@ const submit = (): Promise<void> =>
       ? undefined
       : { index: numberOf(form.index), members: numberOf(form.members), threshold: numberOf(form.threshold) };
     if (place && !isPlace(place)) throw new Trouble(TROUBLES.shape);
-    state.told = plainBoard(form.name.trim(), place);
+    state.receivedBoard = plainBoard(form.name.trim(), place);
   });
 </script>
 

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What a trustee promises, and the passphrase for a new key. */
+/** Lists a trustee's promises and asks for the new key's passphrase. */
 import { CircleQuestionMark, KeyRound, TriangleAlert } from 'lucide';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';

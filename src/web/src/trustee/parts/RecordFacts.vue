@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What a trustee is about to put their name to. */
+/** Summarises the record that the trustee is about to sign. */
 import { ShieldCheck, TriangleAlert } from 'lucide';
 import { computed } from 'vue';
 import { said, shown, type Said } from '../../audit/said.ts';
@@ -19,19 +19,19 @@ const { held } = record;
 
 const facts = computed((): Said[] => {
   const { participation, log, voids, losses, lostVotes } = report;
-  const [entitled, took] = [participation?.entitled, participation?.tookPart].map(
+  const [entitled, turnout] = [participation?.entitled, participation?.tookPart].map(
     (own) => own && `${say(people(Number(own.people)))} · ${say(area(Number(own.area)))}`,
   );
   return [
-    said(`有权表决：${entitled}`, `Entitled: ${entitled}`),
-    said(`参加表决：${took}`, `Turnout: ${took}`),
+    said(`有权表决：${entitled}`, `Eligible to vote: ${entitled}`),
+    said(`参加表决：${turnout}`, `Turnout: ${turnout}`),
     said(
       `计入的电子选票 ${log.counting} 张，纸质选票 ${log.papers} 张`,
       `Ballots that count: ${log.counting} electronic, ${log.papers} on paper`,
     ),
     said(
       `作废的电子选票 ${voids.length} 张（作废的纸质选票不在其中，见计票单）`,
-      `Electronic ballots declared void: ${voids.length} (void papers are on the tellers’ sheet)`,
+      `Voided electronic ballots: ${voids.length} (see the tally sheet for invalid paper ballots)`,
     ),
     ...(losses.length > 0 || lostVotes
       ? [
@@ -49,9 +49,9 @@ const exposure = computed(() =>
     paper: { voters: report.log.papers, exposed: report.exposedVoters.paper },
   }),
 );
-const DOUBT = said(
+const CHECK_TURNOUT = said(
   '参加表决的人数和面积，应当和公开页“多少人投了票”里的一样。对不上就先不要往下做，问问其他保管人，或者街道、社区。',
-  'The people and the area that took part should be those under “How many have voted” on the public page. If not, stop and ask the other trustees or the subdistrict office.',
+  'The turnout by people and by area should match the figures on the public page. If it does not, stop and ask the other trustees or the subdistrict office.',
 );
 const GO_ON = said(
   '合计依法必须公布：人数和面积对得上，就可以往下做。请不要对外说哪一户是怎么投票的。',
@@ -66,7 +66,7 @@ const GO_ON = said(
     <div v-for="(own, at) in held" :key="at">{{ own.holds ? '✓' : '✗' }} {{ own.name }} {{ say(own.said) }}</div>
   </div>
   <p
-    >{{ say(DOUBT) }}
+    >{{ say(CHECK_TURNOUT) }}
     <a v-if="link" :href="`/p/${board?.poll}#/turnout`" target="_blank" rel="noopener">{{ say(T.result) }}</a></p
   >
   <p v-for="(warning, at) in exposure" :key="at" class="note warn"
