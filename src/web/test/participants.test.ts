@@ -112,14 +112,14 @@ describe('the ceremony', () => {
   const withKey = (change: object) => ({ ...key, public_key: { ...key.public_key, ...change } });
 
   it.each<[string, number, string | object, string]>([
-    ['a certificate with a space', 1, ` ${second.certificate}`, 'not as a program'],
+    ['a certificate with a space', 1, ` ${second.certificate}`, 'not in its original format'],
     ['a certificate for another place', 1, certify(two, SHAPE, 3, random), 'certificate'],
     ['a certificate for another shape', 1, certify(two, { members: 4, threshold: 3 }, 2, random), 'certificate'],
     ['a key that is no point', 1, certWith(NO_POINT), 'certificate'],
     ['a key that everybody knows', 1, certWith(ZERO), 'certificate'],
-    ['the key of another member', 1, certWith(one.verification), 'key of another'],
+    ['the key of another member', 1, certWith(one.verification), 'another trustee’s key'],
     ['an unsigned certificate', 1, { ...cert, signature: FALSE }, 'certificate'],
-    ['half a polynomial', 2, second.polynomial.slice(0, 999), 'not as a program'],
+    ['half a polynomial', 2, second.polynomial.slice(0, 999), 'not in its original format'],
     ['another degree', 2, withCoefficients(one.encryption), 'coefficients or'],
     ['a coefficient that is no point', 2, withCoefficients(one.encryption, NO_POINT), 'coefficients or'],
     ['a coefficient 0', 2, withCoefficients(one.encryption, ZERO), 'coefficients or'],
@@ -133,16 +133,31 @@ describe('the ceremony', () => {
       'an answer to other certificates',
       2,
       deal(two, SHAPE, checkCertificates(SHAPE, roundOf(0)).reverse(), random),
-      'other messages',
+      'different messages',
     ],
-    ['too few secrets', 2, { ...polynomial, secrets: polynomial.secrets.slice(0, 2) }, 'sealed part'],
-    ['an own polynomial that is not sealed', 2, { ...polynomial, polynomial: '{}' }, 'sealed part'],
-    ['a secret for somebody else', 2, withSecret(two.seal(three.encryption, { secret: '5' }, random)), 'sealed part'],
-    ['a secret from somebody else', 2, withSecret(three.seal(one.encryption, { secret: '5' }, random)), 'sealed part'],
-    ['a secret off the polynomial', 2, withSecret(two.seal(one.encryption, { secret: '5' }, random)), 'does not fit'],
-    ['a polynomial in the place of a key', 3, second.polynomial, 'not as a program'],
-    ['a share that is not sealed', 3, { ...key, private_key: '5' }, 'sealed part'],
-    ['a key of its own choice', 3, withKey(proveKey(5n, random)), 'does not follow'],
+    ['too few secrets', 2, { ...polynomial, secrets: polynomial.secrets.slice(0, 2) }, 'encrypted part'],
+    ['an own polynomial that is not sealed', 2, { ...polynomial, polynomial: '{}' }, 'encrypted part'],
+    [
+      'a secret for somebody else',
+      2,
+      withSecret(two.seal(three.encryption, { secret: '5' }, random)),
+      'encrypted part',
+    ],
+    [
+      'a secret from somebody else',
+      2,
+      withSecret(three.seal(one.encryption, { secret: '5' }, random)),
+      'encrypted part',
+    ],
+    [
+      'a secret off the polynomial',
+      2,
+      withSecret(two.seal(one.encryption, { secret: '5' }, random)),
+      'share does not match',
+    ],
+    ['a polynomial in the place of a key', 3, second.polynomial, 'not in its original format'],
+    ['a share that is not sealed', 3, { ...key, private_key: '5' }, 'encrypted part'],
+    ['a key of its own choice', 3, withKey(proveKey(5n, random)), 'key does not match'],
     ['a false proof of the key', 3, withKey({ pok: FALSE }), 'proof or signature'],
     ['an unsigned key', 3, withKey({ signature: undefined }), 'proof or signature'],
   ])('names the sender of %s', (_, round, message, words) => {
@@ -153,9 +168,9 @@ describe('the ceremony', () => {
   });
 
   it('refuses a second set of messages, and messages forged in its own name', () => {
-    expect(() => advanceSeat(dealt, tableUntil(1, certify(two, SHAPE, 2, random)))).toThrow('exchanged');
+    expect(() => advanceSeat(dealt, tableUntil(1, certify(two, SHAPE, 2, random)))).toThrow('someone has replaced one');
     expect(() => advanceSeat(fresh, (round, member) => roundOf((round - 1) as 0)[member - 1])).toThrow(
-      'round 2 under your name',
+      'round 2 message sent in your name',
     );
   });
 
@@ -173,7 +188,7 @@ describe('the ceremony', () => {
     });
     expect(() =>
       findHolder(member, Trustees.read(utf8(`[${firstMessage(keyOf({ single: first.share }))}]`)).trustees),
-    ).toThrow('does not have your key');
+    ).toThrow('Your key is not in this record');
   });
 });
 
@@ -213,13 +228,15 @@ describe('the count', () => {
 
   it('decrypts nothing without signatures, and names the sender of an invalid one', () => {
     expect(() => decryptSums(holder, unsigned)).toThrow('Not enough');
-    expect(() => addSignature(another, 'Li', custody.signature.file)).toThrow('Li: signs another record');
+    expect(() => addSignature(another, 'Li', custody.signature.file)).toThrow(
+      'Li: this signature is for another record',
+    );
     for (const wrong of [
       signStatement({ x: 5n, owner: 1 }, custody.statement),
       signStatement({ ...holder, owner: 2 }, custody.statement),
       '{}',
     ]) {
-      expect(() => addSignature(unsigned, 'Li', wrong)).toThrow('Li: the signature is false');
+      expect(() => addSignature(unsigned, 'Li', wrong)).toThrow('Li: the signature is invalid');
     }
   });
 });
@@ -259,10 +276,10 @@ describe('a key file', () => {
         JSON.stringify({ lock: (await openVault(locked, 'passphrase', readCustody)).lock }),
       ],
     ]);
-    await expect((await open(single)).sign(another, () => {})).rejects.toThrow('never signs a second');
+    await expect((await open(single)).sign(another, () => {})).rejects.toThrow('will not sign a second');
     newBrowser();
     const key = await Key.open(locked, 'passphrase');
-    await expect(key.decrypt(another, () => {})).rejects.toThrow('never signs a second');
+    await expect(key.decrypt(another, () => {})).rejects.toThrow('will not sign a second');
     await expect(key.sign({ ...unsigned, statement: custody.statement.replace('|', '|x') }, () => {})).rejects.toThrow(
       'another vote',
     );
@@ -293,7 +310,9 @@ describe('a key file', () => {
     expect(messages).toEqual([first.certificate]);
     const after = key.advance(tableUntil(2), certificates);
     expect(after.messages).toHaveLength(3);
-    expect(() => copy.advance(tableUntil(1, certify(two, SHAPE, 2, random)), undefined)).toThrow('exchanged');
+    expect(() => copy.advance(tableUntil(1, certify(two, SHAPE, 2, random)), undefined)).toThrow(
+      'someone has replaced one',
+    );
     expect(copy.advance(tableUntil(2), undefined)).toEqual(after);
   });
 
@@ -302,7 +321,7 @@ describe('a key file', () => {
     expect(await openVault(file, passphrase, textOf)).toBe('v'.repeat(70_000));
     await expect(Key.open(file, 'other')).rejects.toThrow('passphrase is wrong');
     await expect(Key.open(file.slice(0, -1), passphrase)).rejects.toThrow('damaged');
-    await expect(Key.open(file, passphrase)).rejects.toThrow('no key file');
+    await expect(Key.open(file, passphrase)).rejects.toThrow('not a trustee’s key file');
   });
 
   it('can be restored from paper, even with the longest name', async () => {
@@ -315,7 +334,7 @@ describe('a key file', () => {
     expect(readCodes(`${c}\n${a.replace(/.{50}/g, '$& ')}${b}${b}`)).toEqual(file);
     expect(readCodes(b)).toEqual([1, 3]);
     expect(() => readCodes(`${a}${b}${c.slice(0, -2)}.`)).toThrow('A character is wrong');
-    expect(() => readCodes(a + writeCodes(file.slice(1)).join())).toThrow('not from one sheet');
+    expect(() => readCodes(a + writeCodes(file.slice(1)).join())).toThrow('from different sheets');
   });
 });
 
