@@ -1,4 +1,4 @@
-/** What the form of the accounts finds before the service is asked. */
+/** Tests the client-side validation of the accounts form. */
 import { expect, it } from 'vitest';
 import { initialFields, namePeriod, toRequestBody, validateEntry, type Fields } from '../src/desk/board/fields.ts';
 
@@ -37,7 +37,7 @@ it('the closing balance is computed, even when it is a deficit', () => {
   expect([readClosing(430_000), readClosing(2_050_001)]).toEqual([1_620_000, -1]);
 });
 
-it('a final sum above the vote is sent once it is confirmed', () => {
+it('a final cost above the approved amount is accepted once confirmed', () => {
   const repair = { poll: 'p', poll_title: '屋顶', item: 0, name: '修屋顶', voted_sum: 100 };
   const fields: Fields = { ...SOUND, kind: 'fund', finalSum: 101 };
   const check = (isAboveVote: boolean): string[] =>

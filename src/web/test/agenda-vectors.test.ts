@@ -1,4 +1,4 @@
-/** Version 2 of the package, by the vectors that hold the Rust verifier too. */
+/** Tests version 2 of the package against the same vectors as the Rust verifier. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { decideChoice } from '../src/audit/outcome/choice.ts';
@@ -32,7 +32,7 @@ it.each(packages.valid)('reads $name', (vector) => {
 it.each(packages.refused)('refuses $name', (vector) => {
   const read = readPackage(utf8(vector.package));
   if (!('fault' in read)) throw new Error('it was read');
-  // Either program words faults of JSON in its own way.
+  // The two implementations word JSON errors differently.
   if (vector.fault !== 'json') expect(read.fault.en).toBe(vector.fault);
   expect(read.fault.zh).toMatch(/\p{Script=Han}/u);
 });
@@ -67,7 +67,7 @@ const { shares } = JSON.parse(readText('shares-v1.json')) as {
   shares: { name: string; amount: number; units: { address: Address; area: number }[]; shares: number[] }[];
 };
 
-it.each(shares)('shares an amount: $name', (vector) => {
+it.each(shares)('splits an amount: $name', (vector) => {
   const found = new Map(shareAmong(vector.amount, vector.units).map(({ unit, share }) => [unit, share]));
   expect(vector.units.map((unit) => found.get(unit))).toEqual(vector.shares);
 });

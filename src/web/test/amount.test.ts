@@ -3,7 +3,7 @@ import { covers, extentSaid, overlap } from '../src/base/extent.ts';
 import { hasShares, money } from '../src/base/money.ts';
 import { readAmount, readBalance, writeAmount } from '../src/desk/items/amount.ts';
 
-test('an amount is read as people type and paste it', () => {
+test('amounts are parsed in commonly typed and pasted formats', () => {
   for (const typed of [
     '12000',
     '12,000',
@@ -40,7 +40,7 @@ test('a balance may be a deficit', () => {
   expect([readBalance('-'), money(-120_005).zh, money(-5).zh]).toEqual([{ fault: 'form' }, '-1,200.05 元', '-0.05 元']);
 });
 
-test('only what owners pay is shared, unless they agreed otherwise', () => {
+test('only costs that owners pay are split, unless they agreed otherwise', () => {
   const byArea = { effective_meaning: { share_basis: 'area' } };
   const roof = { type: 'matter', amount: 100, annexes: [{ title: '未约定分摊的说明' }], ...byArea };
   const offers = { type: 'choice', offers: [{}, { amount: 5 }], ...byArea };
@@ -52,13 +52,13 @@ test('only what owners pay is shared, unless they agreed otherwise', () => {
   expect([roof, offers, ...others].map(hasShares)).toEqual([true, true, false, false, false]);
 });
 
-test('an extent is named as in the certificate', () => {
+test('a scope has the same name as in the certificate', () => {
   const extent = [{ building: '3' }, { building: '5栋', stair: '2' }];
   expect(extentSaid(extent).zh).toBe('3栋、5栋2单元');
   expect(['1', '2'].map((stair) => covers(extent, { building: '5栋', stair }))).toEqual([false, true]);
 });
 
-test('two extents overlap where they share a stair', () => {
+test('two scopes overlap when they share a stairwell', () => {
   const others = [
     [],
     [{ building: '1' }],

@@ -1,6 +1,6 @@
 /**
- * Records with candidates struck off, and with choices and an extent, are judged as `yepiao verify --json` does, word
- * for word.
+ * Checks that reports match `yepiao verify --json` exactly for records with disqualified candidates, choices or a
+ * limited scope.
  */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
@@ -19,7 +19,7 @@ it.each([
     new Remembering(),
   );
   if (typeof report === 'string') throw new Error(report);
-  // The limits of either program are its own.
+  // Each verifier lists its own limitations, so those are not compared.
   const plain = (text: string): Record<string, unknown> => ({
     ...(JSON.parse(text) as Record<string, unknown>),
     not_proven: undefined,

@@ -1,8 +1,8 @@
-/** Photos of boards that are chosen together. */
+/** Tests assigning a batch of notice board photos to locations. */
 import { expect, it } from 'vitest';
 import { matchPlaces } from '../src/desk/notices/match.ts';
 
-it('gives a photo the place that it is named after, and the others the free places in their order', () => {
+it('matches photos to locations by file name, and assigns the rest in order', () => {
   const places = ['1栋公告栏', '11栋公告栏', '小区东门', '西门'];
   expect(matchPlaces(['IMG_1.jpg', '11.jpg', '1栋.JPG', 'IMG_2.jpg', 'IMG_3.jpg'], places)).toEqual([
     '小区东门',

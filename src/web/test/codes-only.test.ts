@@ -1,10 +1,10 @@
-/** What the pages say, and no longer offer, where the SMS provider sends only codes. */
+/** Tests the web app when the SMS provider can send only verification codes. */
 import { expect, it, vi } from 'vitest';
 import { createSSRApp, type Component } from 'vue';
 import { renderToString } from 'vue/server-renderer';
 import { said } from '../src/audit/said.ts';
 
-// The pages ask the browser for its language, and tell it theirs.
+// The app reads the browser's language and sets the document's.
 vi.stubGlobal('navigator', { language: 'zh-CN' });
 vi.stubGlobal('document', { documentElement: {} });
 // Voting needs a browser, and nothing here votes.

@@ -1,9 +1,9 @@
-/** Offers compared point by point. */
+/** Tests the table that compares bids. */
 import { describe, expect, it } from 'vitest';
 import { choiceRuleSaid } from '../src/base/choice.ts';
 import { fitAbreast, listPoints } from '../src/base/comparison.ts';
 
-describe('the points', () => {
+describe('comparison rows', () => {
   const offers = [
     { name: '甲', cells: ['五年', '', ' '], amount: 1_000_000 },
     { name: '乙', cells: ['三年', '含清运', ''] },
@@ -26,7 +26,7 @@ describe('the points', () => {
   });
 });
 
-describe('side by side', () => {
+describe('the side-by-side layout', () => {
   const times = (count: number, text: string): string[] => Array.from({ length: count }, () => text);
   const [PHONE, SMALL_PHONE, SMALL_PHONE_LARGE_TYPE] = [390 / 18, 320 / 18, 320 / 22.5];
 
@@ -50,7 +50,7 @@ describe('side by side', () => {
   });
 });
 
-it('the rule names its majority, and promises no round after a run-off', () => {
+it('the rule’s description states the majority, and promises no further round after a run-off', () => {
   expect(choiceRuleSaid('ordinary', false).zh).toMatch(/过半.*再投一轮/);
   expect(choiceRuleSaid('special', true).zh).toMatch(/四分之三.*没有第三轮/);
 });

@@ -1,6 +1,6 @@
 /**
- * The compiled field beside whole numbers, at the bounds of its limbs: errors of carries are too rare for random points
- * to meet.
+ * Compares the WebAssembly field arithmetic with BigInt at the limb bounds, because random points rarely trigger carry
+ * errors.
  */
 import { expect, it } from 'vitest';
 import code from '../assembly/field.ts?assembly';
@@ -30,7 +30,7 @@ const elements = [
   ...Array.from({ length: 90 }, () => limbsOf(randomScalar(random)).map((limb) => EDGES[limb % 10] ?? limb)),
 ];
 
-/** Elements with limbs at the bounds of a weight, of one sign and of both. */
+/** Returns elements whose limbs are at the bounds for `weight`, with uniform and mixed signs. */
 function weigh(weight: number): number[][] {
   const most = weight * (2 ** 29 + 2 ** 17) - 1;
   const signs = [0, 511, ...Array.from({ length: 40 }, () => Number(randomScalar(random) % 512n))];
@@ -63,7 +63,7 @@ it('inverts every element but 0', () => {
   }
 });
 
-it('all forms of a number are equal, and have the same sign and bytes', () => {
+it('all representations of a number are equal, and have the same sign and bytes', () => {
   for (const element of elements) {
     setLimbs(A, element);
     const value = valueAt(A);

@@ -1,4 +1,4 @@
-/** The compiled arithmetic, with the plain one as its witness. */
+/** Compares the WebAssembly arithmetic with the plain JavaScript implementation. */
 import { createHash } from 'node:crypto';
 import { ed25519, ED25519_TORSION_SUBGROUP } from '@noble/curves/ed25519.js';
 import { afterEach, expect, it, vi } from 'vitest';
@@ -43,7 +43,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-it('finds the same x for a y, or none', () => {
+it('recovers the same x from y as the plain arithmetic, or fails when it does', () => {
   const edges = Array.from({ length: 30 }, (_, n) => [BigInt(n), P - 1n - BigInt(n)]).flat();
   const drawn = Array.from({ length: 200 }, () => randomScalar(random) ** 2n % P);
   for (const y of [...edges, ...drawn, ...SMALL.map((point) => point.y)]) {
@@ -79,7 +79,7 @@ it('computes every table multiple of a fixed base correctly', () => {
   }
 });
 
-it('adds nothing, the identity, equal and opposite points', () => {
+it('handles empty sums, the identity, and equal and opposite points', () => {
   const [n, base] = [randomScalar(random), new Multiplied(drawPoint())];
   expectSame();
   expectSame([n, new Multiplied(IDENTITY)]);
@@ -136,7 +136,7 @@ it.each([[[]], [[0n]], [[1n]], [[0n, 1024n]], [[1n, 1n, 8956n, 2n ** 62n - 1n, 2
   },
 );
 
-it('hashes texts as Node.js does, wherever a piece ends in a character', () => {
+it('hashes text as Node.js does, even when a chunk ends inside a character', () => {
   const sha256 = compileSha256();
   const long = Array.from({ length: 14 }, (_, shift) => 'a'.repeat(shift) + 'é业𠮷\ud800a'.repeat(4000));
   for (const text of [...Array.from({ length: 130 }, (_, length) => 'a'.repeat(length)), 'a'.repeat(16_384), ...long]) {
@@ -144,7 +144,7 @@ it('hashes texts as Node.js does, wherever a piece ends in a character', () => {
   }
 });
 
-it('hashes every length as Node.js does, in any pieces and several at a time', () => {
+it('hashes input of any length as Node.js does, in any chunks and with interleaved hashes', () => {
   const sha256 = compileSha256();
   const bytes = createHash('shake256', { outputLength: 70_000 }).digest();
   for (const length of [...new Array<number>(200).keys(), 16_383, 16_384, 16_385, 16_447, 16_448, bytes.length]) {

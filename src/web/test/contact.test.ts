@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { isMistypedPhone } from '../src/public/objections/phone.ts';
 
-it('a number with too few or too many digits is noticed, and other contacts pass', () => {
+it('a phone number of the wrong length is flagged, and other contacts are accepted', () => {
   const mistyped = ['1390000012', '139000001234', '+86 139 0000 012', '１３９００００', '601'];
   const sound = [
     '13900000123',

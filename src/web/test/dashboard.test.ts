@@ -1,4 +1,4 @@
-/** What the desk's first screen makes of the service's tasks, and what its charts compute. */
+/** Tests the tasks, calendar and charts on the staff console's home screen. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Schema } from '../src/base/asked.ts';
 import { buildingOf } from '../src/base/candidate.ts';
@@ -48,7 +48,7 @@ describe('the next step', () => {
     ]);
   });
 
-  it('is the first task, and the poll’s step only if the service lists it', () => {
+  it('is the first task, and includes the poll’s step only if the service lists it', () => {
     const [notice, step] = [
       createTask('write_notice', { poll: 'p' }),
       createTask('publish_roll', { poll: 'p', step: 'publish_roll' }),
@@ -86,7 +86,7 @@ describe('the next step', () => {
     expect(withoutTask(progress)).toMatchObject({ heading: { zh: '等报名截止，再公布候选人' }, isWait: true });
   });
 
-  it('sends a canvasser to the doors, and names the area where only that is missing', () => {
+  it('sends a canvasser door to door, and mentions area when only the area quorum is unmet', () => {
     const voting = {
       entitled: { people: 9, area: 90_000 },
       needed: { people: 6, area: 60_000 },
@@ -96,7 +96,7 @@ describe('the next step', () => {
     expect([heading.zh, links[0]]).toMatchObject(['还差 100.00 ㎡，请上门提醒', { href: '/doors' }]);
   });
 
-  it('names the papers and the seals in the last days of the voting', () => {
+  it('mentions paper ballots and seals in the last days of voting', () => {
     const linesWith = (daysLeft: number): string => {
       const task = createTask('remind_voters', { poll: 'p', days_left: daysLeft });
       return findNextStep(at({ state: 'open' }), ['chair'], task, [task])
@@ -108,7 +108,7 @@ describe('the next step', () => {
   });
 });
 
-it('a task leads to its screen, and has the colour of the service’s urgency', () => {
+it('a task links to its screen and is coloured by urgency', () => {
   const tasks = [
     createTask('name_trustees', { screen: 'opening', of_poll: true, poll: 'p', urgency: 'blocking', days_left: 2 }),
     createTask('make_keys', { screen: 'opening', of_poll: true, poll: 'p', urgency: 'blocking', days_left: -1 }),
@@ -123,7 +123,7 @@ it('a task leads to its screen, and has the colour of the service’s urgency', 
   ]);
 });
 
-it('the calendar has the one day for the filing that its task has, and none without a task', () => {
+it('the calendar takes the filing deadline from its task, and omits it if there is no task', () => {
   const { poll, road } = at({ state: 'final', stops: [] }, [
     { period: 'filing', began: '2027-01-10T02:00:00Z', last_day: '2027-02-09' },
   ]);
@@ -145,7 +145,7 @@ it('an unnamed single building gets a label, and its candidates show no building
   expect(['本小区', '101室', '3栋'].map((building) => buildingOf({ building }))).toEqual(['', '101室', '3栋']);
 });
 
-it('only the task for the notice that the step awaits takes the place of its blocker', () => {
+it('a notice task replaces a blocker only if the step is waiting for that notice', () => {
   const find = (kind: string, subject: string) => findRemovedBlocker(createTask(kind, { subject }), 'announced');
   expect([find('write_notice', 'meeting'), find('post_notice', 'meeting')]).toEqual([
     'notice_not_posted',
@@ -154,7 +154,7 @@ it('only the task for the notice that the step awaits takes the place of its blo
   expect([find('post_notice', 'roll'), find('lock_voters', '')]).toEqual([undefined, 'voters_not_frozen']);
 });
 
-it('a vote that never began has no post for the owners’ group', () => {
+it('a poll that never opened has no message for the owners’ group chat', () => {
   const postWith = (poll: string) =>
     writePollPost(at({ state: 'announced' }), { tasks: [createTask('cancel_lapsed', { poll })] });
   expect([postWith('another')?.lines.length, postWith('p')]).toEqual([1, undefined]);
@@ -171,7 +171,7 @@ it('a vote that decided nothing offers no filing, and is not called final', () =
   expect(writePollPost(undecided)?.lines.join()).toContain('没有形成决定');
 });
 
-it('the committee’s screen has the tasks of its elections, also of one that failed', () => {
+it('the committee screen lists the tasks of its elections, including a failed one', () => {
   const term = { outlook: { polls: [{ id: 'by-election' }] } } as Term;
   const tasks = [
     createTask('publish_roll', { poll: 'by-election' }),
@@ -187,7 +187,7 @@ it('the committee’s screen has the tasks of its elections, also of one that fa
   ]);
 });
 
-it('a planned period is shaded from the day on which its notice hangs, and a vote that never began has no days', () => {
+it('a planned period is shaded from its notice’s posting date, and a poll that never opened is not shaded', () => {
   const plan: Schema<'PlanStage'>[] = [
     {
       state: 'candidates_published',
@@ -213,7 +213,7 @@ it('a planned period is shaded from the day on which its notice hangs, and a vot
   expect(listDates(poll, { ...road, state: 'cancelled' }, []).milestones).toEqual([]);
 });
 
-it('the result follows the end of the voting on its day, and a delayed start is promised nowhere', () => {
+it('the result is listed after the close of voting on the same day, and a delayed start date is not shown', () => {
   const plan: Schema<'PlanStage'>[] = [{ state: 'published', from: '2027-02-14', provisional: false }];
   const progress = at({ state: 'announced', stops: [], plan });
   const meeting = { announced_at: '', package: '', opens: '2027-01-30T01:00:00Z', closes: '2027-02-14T09:00:00Z' };
@@ -238,7 +238,7 @@ it('a plan is in date order when nominations close before the review begins', ()
   expect(listPlanned(plan).milestones.map(({ name }) => name.zh)).toEqual(['报名截止', '开始审查报名']);
 });
 
-it('days in a year without holidays are shown as provisional', () => {
+it('dates are provisional in a year whose holidays have not been entered', () => {
   const plan: Schema<'PlanStage'>[] = [
     { state: 'announced', from: '2027-12-20', provisional: false },
     { state: 'final', from: '2028-02-01', provisional: true },
@@ -246,7 +246,7 @@ it('days in a year without holidays are shown as provisional', () => {
   expect(listPlanned(plan).milestones.map((one) => one.plan)).toEqual(['proposed', 'provisional']);
 });
 
-it('the map’s colours cover every number once, in small stairs and in towers', () => {
+it('the map’s colour ranges have no gaps or overlaps, for small stairwells and towers', () => {
   const ranges = (greatest: number): string =>
     listLevels(greatest)
       .map(({ least, most }) => `${least}-${most}`)
@@ -254,7 +254,7 @@ it('the map’s colours cover every number once, in small stairs and in towers',
   expect([0, 1, 10, 200].map(ranges)).toEqual(['0-0', '0-0 1-1', '0-3 4-5 6-7 8-10', '0-60 61-100 101-140 141-200']);
 });
 
-it('the chart has what each day added, and the days that are left', () => {
+it('the chart shows each day’s new votes and the remaining days', () => {
   const days = [5, 8].map((people, index) => ({ day: `1970-01-0${index + 1}`, took_part: { people, area: 0 } }));
   expect(listDays(days, 2)).toEqual([{ day: 0, total: 5, added: 5 }, { day: 1, total: 8, added: 3 }, { day: 2 }]);
 });
@@ -267,7 +267,7 @@ it('the forecast uses the last three full days, never the first, and is capped a
   expect(forecast([100, 110, 116, 120], 500)).toEqual([]);
 });
 
-it('a date has its year only if that is not this year in Beijing', () => {
+it('a date includes the year only if it is not the current year in Beijing', () => {
   expect(['2026-12-31T15:59:00Z', '2026-12-31T16:00:00Z'].map((time) => day(time).zh)).toEqual([
     '2026年12月31日',
     '1月1日',

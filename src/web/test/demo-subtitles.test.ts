@@ -1,4 +1,4 @@
-/** How the demo finds a text's English subtitle. That its polls are covered is tested in `browser/tour.test.ts`. */
+/** Tests the lookup of English subtitles. `browser/tour.test.ts` checks that they cover all of the demo's polls. */
 import { expect, it } from 'vitest';
 import { subtitleOf } from '../src/demo/subtitle-text.ts';
 
@@ -13,7 +13,7 @@ it('does not repeat the English around a name', () => {
   expect(subtitleOf('Voting is open')).toBe('');
 });
 
-it('gives none for a text that it knows only in part', () => {
+it('returns no subtitle when only part of a text can be translated', () => {
   expect(subtitleOf('不选绿园物业')).toBe('');
   expect(subtitleOf('三年\n不续签')).toBe('');
 });

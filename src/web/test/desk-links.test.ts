@@ -1,4 +1,4 @@
-/** Where the desk sends people: each address that a blocker names has to be a screen. */
+/** Checks that every blocker links to an existing screen. */
 import { describe, expect, it } from 'vitest';
 import { linkTo } from '../src/desk/link.ts';
 import { REMEDIES } from '../src/desk/road/remedies.ts';
@@ -6,12 +6,12 @@ import { SCREENS } from '../src/desk/screens.ts';
 
 const paths = (of: string): readonly string[] => SCREENS.filter((screen) => screen.of === of).map(({ path }) => path);
 
-describe('links of the desk', () => {
-  it('lead from blockers to screens', () => {
+describe('staff console links', () => {
+  it('point to an existing screen for every blocker', () => {
     for (const [code, { of, path }] of Object.entries(REMEDIES)) expect(paths(of), code).toContain(path);
   });
 
-  it('are written as the router reads them', () => {
+  it('use the format that the router expects', () => {
     expect(linkTo('')).toBe('/');
     expect(linkTo('new')).toBe('/new');
     expect(linkTo('roll/import', 'c1')).toBe('/c/c1/roll/import');

@@ -1,11 +1,11 @@
-/** The desk's forms for named lists: the moment of a signature on paper, and what a poll hands over. */
+/** Tests the consultation forms, including the dates of paper responses and the fields copied from a poll. */
 import { expect, it } from 'vitest';
 import { emptyPoll, newQuestion } from '../src/desk/items/questions.ts';
 import { toRequestBody, emptyList, fromPoll, TEMPLATES } from '../src/desk/lists/form.ts';
 import { findSigningDays, findSigningTime } from '../src/desk/lists/signed-at.ts';
 import { describeSigning } from '../src/desk/lists/words.ts';
 
-it('dates a paper at the end of its day, but never after the list’s end', () => {
+it('dates a paper response at the end of its day, but never after the consultation closes', () => {
   const period = { opens_at: '2026-03-02T01:00:00Z', closes_at: '2026-03-09T16:00:00Z' };
   const [during, after] = [Date.parse('2026-03-05T02:00:00Z'), Date.parse('2026-03-12T02:00:00Z')];
   expect(findSigningDays(period, during)).toEqual({ first: '2026-03-02', last: '2026-03-05' });
@@ -15,19 +15,19 @@ it('dates a paper at the end of its day, but never after the list’s end', () =
   expect(findSigningTime('2026-03-09', period, after)).toBe('2026-03-09T15:59:59.000Z');
 });
 
-it('shows no time of day for a paper, since only its day is known', () => {
+it('shows no time for a paper response, since only its date is known', () => {
   const at = '2026-03-04T15:59:59Z';
   expect(describeSigning('paper', at).zh).toMatch(/^纸质 · .*3月4日$/);
   expect(describeSigning('paper', at).en).not.toMatch(/\d:\d/);
   expect(describeSigning('phone', at).zh).toMatch(/3月4日.*23:59$/);
 });
 
-it('fills the gaps of a template with what was typed, as it was typed', () => {
+it('inserts input literally into a template’s placeholders', () => {
   const { text } = toRequestBody({ ...emptyList(), ...TEMPLATES.lift.fill(), values: { 电梯装在哪里: '北侧$&' } });
   expect(text).toContain('拟在北侧$&加装电梯一部，预计总费用【请填写：');
 });
 
-it('gives a price its unit', () => {
+it('appends the unit to a price', () => {
   const write = (price: string): string =>
     toRequestBody({ ...emptyList(), ...TEMPLATES.lift.fill(), values: { 预计总费用是多少元: price } }).text;
   for (const price of ['480000', '48万', '４８ 万元'])

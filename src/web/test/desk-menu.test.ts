@@ -1,4 +1,4 @@
-/** The desk's menu: which entries and tabs somebody has, which one is lit, and what the badges count. */
+/** Tests the staff console's menu entries, tabs, highlighting and badges for each role. */
 import { describe, expect, it } from 'vitest';
 import { buildMenu, ENTRIES, type Viewpoint } from '../src/desk/frame/menu.ts';
 import { ESTATE_TABS, SCREENS } from '../src/desk/screens.ts';
@@ -13,7 +13,7 @@ const CHAIR: Viewpoint = {
 };
 const tabsOf = (view: Viewpoint): string[] => buildMenu(view).flatMap(({ tabs }) => tabs.map(({ to }) => to));
 
-describe('the menu of the desk', () => {
+describe('the staff console menu', () => {
   it('has eight entries for the chair', () => {
     expect(buildMenu(CHAIR).map(({ name }) => name.zh)).toEqual([
       '今天',
@@ -36,7 +36,7 @@ describe('the menu of the desk', () => {
     expect(affairs?.tabs.map(({ to }) => to).sort()).toEqual([...own, '/c/c1/filed'].sort());
   });
 
-  it('leads only the operator to the system, also before there is an estate', () => {
+  it('shows System only to the operator, even before a community exists', () => {
     expect(tabsOf({ ...CHAIR, roles: ['operator'], community: '', poll: undefined })).toEqual([
       '/',
       '/system',
@@ -47,12 +47,12 @@ describe('the menu of the desk', () => {
     expect(tabsOf(CHAIR)).not.toContain('/system');
   });
 
-  it('leads only an office’s staff to the overview', () => {
+  it('shows the overview only to office staff', () => {
     expect(tabsOf({ ...CHAIR, roles: ['supervisor', 'office'] })[0]).toBe('/overview');
     expect(tabsOf({ ...CHAIR, roles: ['supervisor', 'operator'] })).not.toContain('/overview');
   });
 
-  it('lets an office’s staff change only the estates of that office', () => {
+  it('lets office staff edit only their own office’s communities', () => {
     expect(tabsOf({ ...CHAIR, roles: ['supervisor', 'office', 'estate_office'] })).toContain('/c/c1/settings');
     expect(tabsOf({ ...CHAIR, roles: ['supervisor', 'office'] })).not.toContain('/c/c1/settings');
   });
@@ -73,7 +73,7 @@ describe('the menu of the desk', () => {
     }
   });
 
-  it('leads to the addresses that people have saved', () => {
+  it('still links to the URLs that users may have bookmarked', () => {
     const estate = [
       'roll',
       'roll/import',
@@ -95,7 +95,7 @@ describe('the menu of the desk', () => {
     );
   });
 
-  it('leaves out what does not apply', () => {
+  it('hides tabs that do not apply', () => {
     expect(tabsOf({ ...CHAIR, poll: { id: 'p1', state: 'open', elects: false } })).not.toContain(
       '/c/c1/p/p1/nominations',
     );
@@ -125,7 +125,7 @@ describe('the menu of the desk', () => {
       expect(tabsOf({ ...CHAIR, poll: { id: 'p1', state, elects: true } }), state).toEqual(tabsOf(CHAIR));
   });
 
-  it('counts the tasks of all polls behind each entry, and leads to the poll in which they wait', () => {
+  it('counts the tasks of all polls in each badge, and links to the poll that has them', () => {
     const tasks = [
       createTask('claims', { screen: 'claims', count: 5 }),
       createTask('objections', { screen: 'objections', of_poll: true, poll: 'p1' }),

@@ -1,4 +1,4 @@
-/** Screens that the first load does not know of are found by their address all the same. */
+/** Checks that lazily registered screens can be opened by URL. */
 import { expect, it, vi } from 'vitest';
 
 vi.stubGlobal('window', {});
@@ -13,7 +13,7 @@ vi.mock('../src/desk/screens.ts', () => {
   return { SCREENS: [{ ...screen('lists'), more: () => Promise.resolve({ SCREENS: [screen('lists/:list')] }) }] };
 });
 
-it('opens a screen below a tab with its parameters and filter, and leaves an unknown one for the first screen', async () => {
+it('opens a nested screen with its parameters and filter, and redirects unknown routes to the home screen', async () => {
   const { router } = await import('../src/desk/router.ts');
   await router.push('/c/c1/lists/l1?show=silent');
   expect(router.currentRoute.value).toMatchObject({

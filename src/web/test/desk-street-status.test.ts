@@ -1,4 +1,4 @@
-/** What a street office's overview says about an estate, and where it leads. */
+/** Tests a community's status and link in the subdistrict office's overview. */
 import { expect, it } from 'vitest';
 import { describeStatus, type EstateRow } from '../src/desk/street/status.ts';
 import { createTask } from './estate-task.ts';
@@ -28,7 +28,7 @@ const ROW: EstateRow = {
 };
 const describeRow = (changes: Partial<EstateRow>) => describeStatus({ ...ROW, ...changes });
 
-it('leads to the poll that needs help, which need not be the one that the row shows', () => {
+it('links to the poll that needs attention, even if the row shows another', () => {
   const inOldPoll = { mine: false, of_poll: true, poll: 'old' };
   const objections = createTask('objections', { ...inOldPoll, screen: 'objections' });
   const filing = createTask('file_result', {
@@ -42,7 +42,7 @@ it('leads to the poll that needs help, which need not be the one that the row sh
   expect(describeRow({ tasks: [objections] })).toMatchObject({ tone: 'warn', line: { to: '/c/c1/p/old/objections' } });
 });
 
-it('says that two thirds are reached only when people and area both are', () => {
+it('reports a quorum only when both people and area reach two thirds', () => {
   const tagOf = (people: number, area: number): string =>
     describeRow({ poll: { ...POLL, took_part: { people, area } } }).tag.zh;
   expect([tagOf(6, 600), tagOf(6, 599), tagOf(5, 600)]).toEqual(['已到三分之二', '正常', '正常']);

@@ -1,4 +1,4 @@
-/** Notes on envelopes are judged as `tests/election/bundles/envelopes.rs` has them judged. */
+/** Checks that envelope notes get the same verdicts as in `tests/election/bundles/envelopes.rs`. */
 import { expect, it } from 'vitest';
 import type { Setup, Work } from '../src/audit/record/audit.ts';
 import { checkEnvelopes } from '../src/audit/record/envelopes.ts';

@@ -1,4 +1,4 @@
-/** A task as the service lists it, for tests of what the pages make of it. */
+/** Builds task fixtures in the API's format. */
 import type { Schema } from '../src/base/asked.ts';
 
 export const createTask = (kind: string, changes: Partial<Schema<'EstateTask'>> = {}): Schema<'EstateTask'> => ({

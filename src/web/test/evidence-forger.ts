@@ -1,4 +1,4 @@
-/** An operator who changes one field of a list, counts it again, and signs whatever follows from the new count. */
+/** Simulates a dishonest operator who changes one field of a consultation, recounts it and signs the new result. */
 import { build, type Built, type Change, type World } from '../../../tests/tools/evidence/build.mjs';
 import { SAME_ROLL } from '../../../tests/tools/evidence/lists.mjs';
 import { countLines, decideList, type Conduct } from '../src/audit/evidence/count.ts';

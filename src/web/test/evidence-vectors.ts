@@ -1,4 +1,4 @@
-/** `tests/vectors/evidence-v1.json`, which the program is held to as well. */
+/** Loads `tests/vectors/evidence-v1.json`, which the Rust tests also use. */
 import { vectors } from './support.ts';
 
 export interface EvidenceCase {

@@ -1,4 +1,4 @@
-/** The audit of evidence files gives the answers of the vectors, and the page has the right words for each. */
+/** Checks the evidence verifier against the test vectors, and the page's message for each result. */
 import { expect, it } from 'vitest';
 import { auditEvidence } from '../src/audit/evidence/audit.ts';
 import { judgeKeptNote, readKeptNote, weighOutcomes, type Judged } from '../src/audit/evidence/kept.ts';
@@ -59,7 +59,7 @@ it('a note is found in the fragment of a link, and nowhere else', () => {
   expect(links.map(findLinkedNote)).toEqual(['回执\n', '回执\n', undefined, undefined]);
 });
 
-it('no flipped bit goes unnoticed, unless it changes no file', () => {
+it('every flipped bit that changes a file is detected', () => {
   const good = EVIDENCE.cases.find(({ verdict }) => verdict === 'valid');
   const bytes = good ? decodeZip(good) : new Uint8Array();
   const expected = auditEvidence(sourceOf(bytes));

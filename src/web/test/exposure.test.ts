@@ -1,6 +1,5 @@
 /**
- * The count of voters whose choice follows from the totals: against brute force, and against the vectors that the
- * program reads too.
+ * Tests counting the voters whose choice can be deduced from the totals, against brute force and the shared vectors.
  */
 import { expect, it } from 'vitest';
 import { countExposed, type Answers } from '../src/audit/exposure/count.ts';
@@ -12,7 +11,7 @@ const totalOf = (areas: readonly bigint[]): Weight => ({
   area: areas.reduce((sum, area) => sum + area, 0n),
 });
 
-/** The count by trying every group, voter by voter. */
+/** Counts exposed voters by trying every subset. */
 function countByBruteForce(areas: readonly bigint[], { areMarks, options, empty }: Answers): number {
   const isIn = (group: number, voter: number): boolean => ((group >> voter) & 1) === 1;
   const all = Array.from({ length: 2 ** areas.length }, (_, group) =>
@@ -33,7 +32,7 @@ it('the count matches brute force, and a smaller budget never raises it', () => 
   const below = (bound: number): number => (seed = (seed * 48_271) % 2_147_483_647) % bound;
   const seen = new Set<string>();
   for (let run = 0; run < 600; run++) {
-    // Few different areas, close ones, and some that are many words of the table apart.
+    // Cover repeated areas, similar areas, and areas that are many machine words apart in the table.
     const [kinds, step] = [
       [3, 1],
       [4, 32],

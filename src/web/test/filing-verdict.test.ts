@@ -1,9 +1,9 @@
-/** The sentence at the top of 备案. */
+/** Tests the status message at the top of the Filing screen. */
 import { expect, it, vi } from 'vitest';
 import type { Schema } from '../src/base/asked.ts';
 import { judgeFiling } from '../src/desk/filing/verdict.ts';
 
-// The real ones ask the browser for its language and its address.
+// The real modules read the browser's language and URL.
 vi.mock('../src/base/lang.ts', () => ({}));
 vi.mock('../src/desk/client.ts', () => ({}));
 
@@ -16,7 +16,7 @@ const judge = (...events: string[]) => {
   return judgeFiling('final', filing as unknown as Schema<'Filing'>, undefined);
 };
 
-it('says that a filing is handed in even if copies are not uploaded, until the office asks for a paper', () => {
+it('shows a filing as submitted even without uploaded copies, until the office requests a document', () => {
   expect([judge(), judge('handed_in'), judge('handed_in', 'asked')].map(({ heading }) => heading.zh)).toEqual([
     '还差 1 份',
     '已经递交，等街道答复',

@@ -23,7 +23,7 @@ it('a building is matched by its whole number or its name', () => {
   ]);
 });
 
-it('flats are suggested from the beginning of an address, also without the stair', () => {
+it('flats are suggested from a partial address, even without the stairwell', () => {
   expect(['3-2-50', '三栋2单元6', '3栋501', '3-2-7'].map(suggest)).toEqual([
     ['2-501', '2-502'],
     ['2-601'],

@@ -1,7 +1,4 @@
-/**
- * Whoever reads Chinese finds no remark in English among the sources of the rules, and is told what holds in the
- * estate's place.
- */
+/** Checks that rule sources contain no English remarks, and that users are told which local rules apply. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { parse } from 'smol-toml';
 import { expect, it } from 'vitest';
@@ -41,13 +38,13 @@ it('a source is a sentence or an article', () => {
   ]);
 });
 
-it('the desk offers every rule set, and no other', () => {
+it('the console offers exactly the rule sets that exist', () => {
   expect(new Set(PLACES.map(({ value }) => ruleSetFor(value)))).toEqual(
     new Set(FILES.map((file) => readSet(file)['id'])),
   );
 });
 
-it('the desk says where the official platform is compulsory or a place is held back, also by the address alone', () => {
+it('the console flags a compulsory platform or withheld local rules, even from the address alone', () => {
   const told = (chosen: string, address = ''): string =>
     listNotes(chosen, address)
       .map(({ zh }) => zh)
@@ -72,7 +69,7 @@ it.each(FILES.filter((file) => file !== 'national.toml'))(
   },
 );
 
-it('a place that is held back follows the national texts', () => {
+it('a jurisdiction whose local rules are withheld uses the national rules', () => {
   expect(describeTexts('shenzhen')?.zh).toContain('《民法典》2020 年');
   expect(describeTexts('')).toBeUndefined();
 });

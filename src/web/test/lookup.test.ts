@@ -1,4 +1,4 @@
-/** 查我的票 on the auditor's page: what a record says of one ballot. */
+/** Tests looking up a ballot in a record on the verifier page. */
 import { expect, it } from 'vitest';
 import type { Fate, LoggedBallot } from '../src/audit/record/log.ts';
 import { shortCode } from '../src/base/short-code.ts';
@@ -52,7 +52,7 @@ it.each([
   expect(answer).toMatch(reason);
 });
 
-it('calls a ballot counted only when there is a result', () => {
+it('reports a ballot as counted only when there is a result', () => {
   expect(ask(trackerAt(0), { stage: 'closed' }).join()).toContain('开票时会计入');
   expect(ask(trackerAt(0), { stage: 'cancelled' }).join()).toMatch(/^warn .*表决已取消/);
 });
@@ -63,7 +63,7 @@ it('distinguishes a missing ballot from an invalid code', () => {
   for (const typed of [' ', '我的票', trackerAt(0).slice(0, 20)]) expect(ask(typed).join()).toContain('这不是查票码');
 });
 
-it('shows every ballot of a short code, and only one for a whole tracker', () => {
+it('shows every ballot that matches a short code, but only one for a full tracker', () => {
   const twin: LoggedBallot = {
     index: 5,
     time,

@@ -1,4 +1,4 @@
-/** What a log lost when the service was restored from a backup: the bytes are those of the Rust implementation. */
+/** Tests the statement of log entries lost in a restore, using bytes produced by the Rust implementation. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { sourceOf } from '../src/audit/input.ts';
@@ -13,7 +13,7 @@ import { vectorPath, vectors } from './support.ts';
 const { file, notice } = vectors<{ file: string; notice: string }>('losses-v1.json');
 const [loss] = readLosses(utf8(file)) as [Loss];
 
-it('matches only the notice that contains its digest', () => {
+it('a loss matches only the notice that contains its digest', () => {
   expect(loss).toMatchObject({ index: 12, kept: 10, size: 15 });
   expect(says(utf8(notice), loss)).toBe(true);
   for (const other of [
@@ -26,21 +26,21 @@ it('matches only the notice that contains its digest', () => {
   expect(() => readLosses(utf8(` ${file}`))).toThrow();
 });
 
-it('explains what was signed for the lost part, and nothing else', () => {
+it('a loss accounts only for signatures over the lost part of the log', () => {
   expect([9, 10, 14, 15].map((index) => explainsEntry(loss, index))).toEqual([false, true, true, false]);
   const head = (size: number, root: string) => explainsHead(loss, { origin: '', size, root: fromHex(root) as Digest });
   const other = '00'.repeat(32);
   expect([head(15, loss.root), head(11, other), head(15, other), head(10, other)]).toEqual([true, true, false, false]);
 });
 
-it('counts the receipts of lost ballots as the program does', async () => {
+it('counts the receipts of lost ballots as the CLI does', async () => {
   const report = await auditRecord(
     sourceOf(new Uint8Array(readFileSync(vectorPath('record-lost.zip')))),
     new Remembering(),
   );
   if (typeof report === 'string') throw new Error(report);
   const ours = JSON.parse(JSON.stringify(recordObject('record-lost.zip', report))) as object;
-  // The limits of either program are its own.
+  // Each verifier lists its own limitations, so those are not compared.
   expect({ ...ours, not_proven: [] }).toEqual({ ...vectors<object>('record-lost.json'), not_proven: [] });
   expect(report.lostVotes).toMatchObject({ receipts: 4, uncounted: { people: 1n } });
 });

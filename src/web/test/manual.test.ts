@@ -1,6 +1,6 @@
 /**
- * The manual quotes words that the screens really have, its links and pictures exist, and each screen of the desk leads
- * to its section.
+ * Checks that the manual quotes real labels, that its links and pictures exist, and that each console screen links to a
+ * section.
  */
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,7 +13,7 @@ import { MANUAL, readManual, renderPage, resolveLink } from '../tools/manual.ts'
 const sources = readManual();
 const withoutStop = (text: string): string => text.replace(/[。：]$/, '');
 
-/** What the pattern's group finds in the code below a folder. */
+/** Collects the pattern's captures from all source files under a folder. */
 function findTexts(relative: string, pattern: RegExp): Set<string> {
   const folder = fileURLToPath(new URL(relative, import.meta.url));
   const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) =>
@@ -26,7 +26,7 @@ function findTexts(relative: string, pattern: RegExp): Set<string> {
   );
 }
 
-it('every quotation is a whole text of a screen', () => {
+it('every quoted label matches a complete string in the app', () => {
   // The service writes the footer of the pages, and the tasks.
   const pages = new Set([
     ...findTexts('../src/', /\b(?:said|chineseOnly)\(\s*'([^']*)'/g),
@@ -37,7 +37,7 @@ it('every quotation is a whole text of a screen', () => {
     ...findTexts('../../../crates/api/src/render/site/', /\bselect\(\[\s*"([^"]*)"/g),
     ...findTexts('../../../crates/flows/src/upkeep/tasks/', /\[\s*"([^"]*)"/g),
   ]);
-  // The operator also reads what the program itself says.
+  // The operator also sees messages from the binary.
   const program = ['../../../crates/api/src/', '../../../crates/api-routes/src/', '../../cli/'].flatMap((folder) => [
     ...findTexts(folder, /"(\p{Script=Han}[^"\n]*|[^"\n]{1,12}\p{Script=Han})"/gu),
   ]);
@@ -50,19 +50,19 @@ it('every quotation is a whole text of a screen', () => {
   ).toEqual([]);
 });
 
-it('every link leads somewhere, and the pictures are those that are shown, under 1 MB in all', () => {
+it('all links resolve, all pictures are used, and the pictures total under 1 MB', () => {
   const shown = new Set<string>();
   const picture = (path: string): string => (shown.add(path), path);
-  // A link that leads nowhere throws.
+  // Rendering throws on a broken link.
   const pages = [...sources.keys()].map((name) => renderPage(sources, name, { style: '', picture }));
-  // Between Chinese punctuation and a letter, Markdown leaves the stars of bold text standing.
+  // Markdown leaves `**` unparsed between Chinese punctuation and a letter.
   expect(pages.flatMap((page) => page.match(/.{0,20}\*\*.{0,20}/g) ?? [])).toEqual([]);
   const files = readdirSync(join(MANUAL, 'images')).map((name) => `images/${name}`);
   expect([...shown].sort()).toEqual(files.sort());
   expect(files.reduce((sum, file) => sum + statSync(join(MANUAL, file)).size, 0)).toBeLessThan(1_000_000);
 });
 
-it('a link becomes an address of the service, or stops the build', () => {
+it('links are rewritten to service URLs, and a broken link fails the build', () => {
   const resolve = (link: string): string => resolveLink(sources, 'chair.md', link);
   expect(['README.md', 'tellers.md#count', '#roll'].map(resolve)).toEqual([
     '/help',
@@ -73,7 +73,7 @@ it('a link becomes an address of the service, or stops the build', () => {
     expect(() => resolve(link), link).toThrow('leads nowhere');
 });
 
-it('each screen of the desk links to a section that exists', () => {
+it('each console screen links to a section that exists', () => {
   const today = [false, true].map((isOnlyOperator) => helpLink(undefined, isOnlyOperator));
   expect(today).toEqual(['/help/chair#today', '/help/operator#today']);
   for (const address of [...today, ...SCREENS.map((screen) => helpLink(screen))]) {

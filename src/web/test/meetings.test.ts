@@ -1,10 +1,10 @@
-/** What the forms of a meeting work out themselves. */
+/** Tests the values that the meeting forms compute locally. */
 import { expect, it } from 'vitest';
 import { computeVerdict, splitAgenda } from '../src/desk/meetings/meeting.ts';
 
 const ARTICLE = { basis: 'L', source: '《吉林省物业管理条例》第 49 条' };
 
-it('a pasted agenda loses its empty lines', () => {
+it('empty lines are removed from a pasted agenda', () => {
   expect(splitAgenda('1. 修门禁\r\n\n 2、补种草坪\n3号楼漏水\n1.5 米的围栏')).toEqual([
     '1. 修门禁',
     '2、补种草坪',

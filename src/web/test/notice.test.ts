@@ -1,11 +1,11 @@
-/** Notices: the lines that the service prints, their names on the board, and what looks mistyped in a draft. */
+/** Tests the layout of notices, their titles on the board, and typo warnings in drafts. */
 import { readFileSync } from 'node:fs';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { nameItem, type BoardItem } from '../src/base/board.ts';
 import { listLines, type NoticeLine, type NoticePart } from '../src/base/notice.ts';
 import { listDoubts } from '../src/desk/notices/doubts.ts';
 
-// The real ones ask the browser for its language and its address.
+// The real modules read the browser's language and URL.
 vi.mock('../src/base/lang.ts', () => ({}));
 vi.mock('../src/desk/client.ts', () => ({}));
 
@@ -21,7 +21,7 @@ it.each(printed)('lays out $kind as it is printed', ({ kind, parts, lines }) => 
   expect(listLines(kind, parts)).toEqual(lines);
 });
 
-it('says on the board, once, what a result is about', () => {
+it('a result notice’s title mentions its poll exactly once', () => {
   const name = (title: string, poll?: string): string =>
     nameItem({ title, ...(poll && { poll_title: poll }) } as BoardItem);
   expect(name('表决结果公告', '修屋顶')).toBe('表决结果公告：修屋顶');
@@ -30,7 +30,7 @@ it('says on the board, once, what a result is about', () => {
 });
 
 it('warns about a past deadline and a mistyped mobile number, but not about valid ones', () => {
-  // Already 2 March in Beijing.
+  // It is already 2 March in Beijing.
   vi.setSystemTime('2026-03-01T17:00:00Z');
   onTestFinished(() => void vi.useRealTimers());
   const doubt = (...texts: string[]): string[] =>

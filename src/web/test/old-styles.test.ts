@@ -1,4 +1,4 @@
-/** No stylesheet uses what Chrome 80 or Safari 14 lack. */
+/** Checks that the stylesheets use only features that Chrome 80 and Safari 14 support. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 
@@ -17,7 +17,7 @@ function findYounger(sheet: string): string[] {
     rules
       .filter((rule) => rule.selector === selector)
       .flatMap(({ body }) => /display:\s*([\w-]+)/.exec(body)?.[1] ?? []);
-  // A gap may stand in another rule than the display, for another width of the screen.
+  // `gap` and `display` may be set in different rules, for example under a media query.
   const hasFlexGap = (selector: string, body: string): boolean =>
     GAP.test(body) &&
     !/display:\s*(?:inline-)?grid/.test(body) &&

@@ -1,4 +1,4 @@
-/** What trustees' and registrars' pages compute, held to the vectors that the program reads as well. */
+/** Tests the trustee and registrar computations against the vectors shared with the Rust implementation. */
 import { readFileSync } from 'node:fs';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { Trustees, type SignedMessage, type TrusteeKey } from '../src/audit/election/trustees.ts';
@@ -76,7 +76,7 @@ const [one, two, three] = [new Member(first.seed), new Member(second.seed), new 
 const fresh: Seat = { seed: first.seed, index: 1, ...SHAPE, certificate: first.certificate };
 const answerTo = (round: 0 | 1, message: string) => ({ to: digestOf(`${roundOf(round).join('\n')}\n`), message });
 const dealt: Seat = { ...fresh, polynomial: answerTo(0, first.polynomial) };
-/** The messages of members 2 and 3 up to a round, in which that of member 2 may be another. */
+/** Returns the messages of members 2 and 3 up to a round, optionally replacing member 2's message in that round. */
 const tableUntil =
   (last: number, other?: string): Table =>
   (round, member) =>
@@ -174,7 +174,7 @@ describe('the ceremony', () => {
     );
   });
 
-  it('draws another polynomial for other certificates', () => {
+  it('generates a different polynomial when the certificates differ', () => {
     const coefficientsFor = (table: Table): string =>
       (JSON.parse(advanceSeat(fresh, table).polynomial?.message ?? '') as typeof polynomial).coefexps.message;
     expect(coefficientsFor(tableUntil(1))).not.toBe(coefficientsFor(tableUntil(1, certify(two, SHAPE, 2, random))));
@@ -241,7 +241,7 @@ describe('the count', () => {
   });
 });
 
-it('a saved key makes the same messages in every release: paper copies depend on it', () => {
+it('a saved key produces the same messages in every release, so that paper backups keep working', () => {
   const all = [
     ...messagesOf(advanceSeat(fresh, tableUntil(2))),
     firstMessage(single),
@@ -285,7 +285,7 @@ describe('a key file', () => {
     );
   });
 
-  it('signs in a browser without storage only when the locked file has come back', async () => {
+  it('cannot sign in a browser without storage until the locked file has been loaded again', async () => {
     vi.stubGlobal('localStorage', undefined);
     let locked: Uint8Array = new Uint8Array();
     const key = await open(single);
@@ -316,7 +316,7 @@ describe('a key file', () => {
     expect(copy.advance(tableUntil(2), undefined)).toEqual(after);
   });
 
-  it('tells a wrong passphrase from a damaged file and from another kind', async () => {
+  it('gives different errors for a wrong passphrase, a damaged file and a wrong file type', async () => {
     const [file, passphrase] = [new Uint8Array(readFileSync(vectorPath('age/two-parts.age'))), '业主大会 7 号楼'];
     expect(await openVault(file, passphrase, textOf)).toBe('v'.repeat(70_000));
     await expect(Key.open(file, 'other')).rejects.toThrow('passphrase is wrong');
@@ -362,13 +362,13 @@ describe('credentials', () => {
     expect(() => readVoters(readSavedJson(authority.voters.replace(from, to)))).toThrow(`(${place}: not`);
   });
 
-  it('take nothing but serials from a newer list', () => {
+  it('take only the serial numbers from a newer voter list', () => {
     const newer = { ...voters, voters: [{ voter: 'v2', room: 'elsewhere', name: '', serial: 'K7P492XP' }] };
     expect(renewSlips(list, newer)).toEqual([{ ...list.slips[1], serial: 'K7P492XP' }]);
     expect(() => renewSlips(list, { ...newer, uuid: 'other' })).toThrow('Ask the chair');
   });
 
-  it('are printed by stair, in the order of numbers', () => {
+  it('are printed by stairwell, in numeric order', () => {
     const slips = ['10-1-101', '2-2-1001', '2-2-901', '2-1-101'].map((room) => ({
       room,
       voter: '',
@@ -387,7 +387,7 @@ describe('credentials', () => {
 it('the digits that a trustee reads out differ from those they must enter', () => {
   const digest = '5a'.repeat(32);
   const [first, second, third] = [1, 2, 3].map((speaker) => groupsOfSpeaker(digest, speaker));
-  // As the program has them, in `src/cli/confirm.rs`.
+  // These digits match the CLI's, in `src/cli/confirm.rs`.
   expect(second?.join(' ')).toBe('133 209 259 129 819 327 645 858 863 505 507 684 076');
   expect(expectedGroups(digest, 1, 2)).toEqual([spokenGroups(digest), second]);
   expect(expectedGroups(digest, 1)).toContainEqual(third);

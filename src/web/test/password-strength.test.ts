@@ -1,4 +1,4 @@
-/** Which passwords the pages refuse. The examples are made up. */
+/** Tests which passwords the web app refuses. The examples are made up. */
 import { expect, it } from 'vitest';
 import { isWeak } from '../src/desk/entry/strength.ts';
 

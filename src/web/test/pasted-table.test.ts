@@ -1,4 +1,4 @@
-/** A table of offers from the clipboard. */
+/** Tests parsing a table of bids from the clipboard. */
 import { expect, it } from 'vitest';
 import { newComparison, offersBody } from '../src/desk/items/offers.ts';
 import { fillOffers, findTableFault, readTable } from '../src/desk/items/pasted-table.ts';
@@ -57,7 +57,7 @@ it('refuses text that is not a table, and an oversized table instead of truncati
   ]);
 });
 
-it('an offer that is pasted again keeps its amount and annexes', () => {
+it('a bid keeps its amount and attachments when pasted again', () => {
   const annexes = [{ title: '合同', sha256: '0'.repeat(64), bytes: 1 }];
   const before = { columns: [], offers: [{ key: 1, name: '安和物业', cells: [], amount: 500, annexes }] };
   expect(offersBody(fillOffers(TABLE, before).offers)).toEqual([
@@ -66,6 +66,6 @@ it('an offer that is pasted again keeps its amount and annexes', () => {
   ]);
 });
 
-it('offers that nobody has filled in are not sent', () => {
+it('empty bids are not submitted', () => {
   expect(offersBody(newComparison('property_company').offers)).toEqual([]);
 });

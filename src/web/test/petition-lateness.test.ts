@@ -1,4 +1,4 @@
-/** What a petition's page says about its limit. */
+/** Tests the message shown when the response to a petition is overdue. */
 import { expect, it } from 'vitest';
 import { describeLateness, type Petition } from '../src/base/petition.ts';
 

@@ -1,4 +1,4 @@
-/** The question with which a vote on a petition begins. */
+/** Tests the default question of a poll created from a petition. */
 import { expect, it, vi } from 'vitest';
 
 vi.mock('../src/base/lang.ts', () => ({}));

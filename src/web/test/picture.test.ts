@@ -1,4 +1,4 @@
-/** Where the lines of a saved picture break, and how much of a photo is kept. */
+/** Tests line wrapping in saved pictures, and the resizing of photos. */
 import { expect, it } from 'vitest';
 import { wrap } from '../src/base/picture.ts';
 import { scaleOf } from '../src/public/parts/photo.ts';

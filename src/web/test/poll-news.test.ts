@@ -1,4 +1,4 @@
-/** A notice about a poll keeps what the owners know it by. */
+/** Checks that a notice about a poll includes the details that owners need to recognise it. */
 import { expect, it } from 'vitest';
 import { completeNews, draftPollNews, findLinkedNews } from '../src/desk/board/poll-news.ts';
 import type { Progress } from '../src/desk/road/progress.ts';
@@ -12,7 +12,7 @@ it('a delay notice gives all three dates, and is drafted only while a start is e
   expect(draftPollNews({ poll, road: {} } as Progress)).toBeUndefined();
 });
 
-it('adds the gist only if title and text together leave it out', () => {
+it('adds the summary only if the title and text do not already cover it', () => {
   expect(completeNews(NEWS, '关于《临时会议》', '投票推迟。')).toBe('投票推迟。');
   expect(completeNews(NEWS, '通知', '投票推迟。\n')).toBe('投票推迟。\n《临时会议》推迟开始投票。');
 });

@@ -1,4 +1,4 @@
-/** Whoever is asked for personal data can read first what happens to them. */
+/** Checks that users can read the privacy notice before they enter personal data. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -6,10 +6,7 @@ import { expect, it } from 'vitest';
 
 const SOURCES = fileURLToPath(new URL('../src/', import.meta.url));
 
-/**
- * These only look something up or compare it, and store nothing that is typed. The link in the page's footer serves
- * them.
- */
+/** These forms only look up or compare their input and never store it, so the link in the footer is enough. */
 const LOOKUPS = [
   'public/check/CheckScreen.vue',
   'public/log/LogScreen.vue',

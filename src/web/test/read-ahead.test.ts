@@ -1,4 +1,4 @@
-/** An archive of several chunks: it is read on while ballots are checked, and each verdict stays with its ballot. */
+/** Checks that an archive is read ahead while ballots are verified, and that each verdict is matched to its ballot. */
 import { setImmediate } from 'node:timers/promises';
 import { expect, it, vi } from 'vitest';
 import { auditPair } from '../src/audit/archive/audit.ts';
@@ -13,7 +13,7 @@ import { vectors } from './support.ts';
 const { election } = vectors<{ attacked: { election: string } }>('ballots-by-typescript.json').attacked;
 const { public_key: credential } = JSON.parse(election) as { public_key: string };
 
-/** An archive whose ballots are their numbers; those at the heights `wrong` say so. */
+/** Builds an archive with numbers in place of ballots. Those at the heights in `wrong` are marked as invalid. */
 function writeArchive(count: number, wrong: readonly number[], credentials = [credential]) {
   const parts: Uint8Array[] = [];
   const setup = { election: utf8(election), trustees: utf8('[]'), credentials: utf8(JSON.stringify(credentials)) };
@@ -32,7 +32,7 @@ it('keeps two chunks in flight, and checks ballots shared by both archives once'
     async ballots(_, ballots) {
       asked += ballots.length;
       mostOpen = Math.max(mostOpen, (open += ballots.length));
-      // Shorter lots are answered sooner.
+      // Smaller batches finish sooner.
       for (let turn = 0; turn < ballots.length; turn += 1) await setImmediate();
       open -= ballots.length;
       return ballots.map((bytes) =>

@@ -1,4 +1,4 @@
-/** What an owner reads of a request that is done. */
+/** Tests how a completed request is described to the owner. */
 import { expect, it } from 'vitest';
 import { describeRequest, type OwnRequest } from '../src/base/requests/request.ts';
 import { toRequestThings } from '../src/estate/ways/thing.ts';
@@ -16,19 +16,19 @@ const ISSUED: OwnRequest = { ...CLOSED, state: 'delivered', issued_at: '2026-05-
 const listTags = (requests: readonly OwnRequest[]): unknown[] =>
   toRequestThings(requests).map(({ tag }) => tag?.words.zh);
 
-it('says whom to call, and when the paper was issued', () => {
+it('a completed request says whom to call and when the paper ballot was issued', () => {
   expect(describeRequest(CLOSED).line.zh).toContain('王芳 13900000001');
   expect(describeRequest(ISSUED).line.zh).toMatch(/5月22日发出。要在截止前交回/);
 });
 
-it('asks for nothing once the voting is over', () => {
+it('a completed request asks for no action once voting has closed', () => {
   const readLine = (request: OwnRequest): string => describeRequest({ ...request, voting_over: true }).line.zh;
   expect(readLine(ISSUED)).toBe('纸质选票已在 5月22日发出。这次投票已经结束。');
   for (const state of ['closed', 'delivered', 'sent'] as const)
     expect(readLine({ ...CLOSED, way: 'slip', state })).toBe('这次投票已经结束。');
 });
 
-it('stays on the first screen until the voting is over, unless another waits', () => {
+it('a completed request stays on the home screen until voting closes, unless another is pending', () => {
   expect(listTags([CLOSED, ISSUED])).toEqual(['已发出']);
   expect(listTags([{ ...CLOSED, state: 'waiting', due: '2020-01-01T11:00:00Z' }, ISSUED])).toEqual(['已过时间']);
   expect(listTags([{ ...ISSUED, voting_over: true }])).toEqual([]);

@@ -1,9 +1,9 @@
-/** Which restores the owners' pages tell of. */
+/** Tests which backup restores are disclosed on the owners' pages. */
 import { expect, it, vi } from 'vitest';
 import { createSSRApp, type Component } from 'vue';
 import { renderToString } from 'vue/server-renderer';
 
-// The pages ask the browser for its language, and tell it theirs.
+// The app reads the browser's language and sets the document's.
 vi.stubGlobal('navigator', { language: 'zh-CN' });
 vi.stubGlobal('document', { documentElement: {} });
 

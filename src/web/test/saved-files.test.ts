@@ -1,4 +1,4 @@
-/** Files as they reach trustees and registrars: through editors, mail and chats. */
+/** Tests trustee and registrar files that editors, email or chat apps have altered. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';
 import { readFile } from '../src/guide/files.ts';
@@ -8,7 +8,7 @@ import { BOARD_FORMAT } from '../src/trustee/board.ts';
 import { plainBoard, recognizeFile } from '../src/trustee/inbox.ts';
 import { vectorPath, vectors } from './support.ts';
 
-// The real one asks the browser for its language.
+// The real module reads the browser's language.
 vi.mock('../src/base/lang.ts', () => ({ say: ({ en }: { en: string }) => en }));
 
 const [{ polynomial }] = vectors<{ members: [{ polynomial: string }] }>('ceremony-v1.json').members;
@@ -25,7 +25,7 @@ describe.each<[string, (text: string) => Buffer]>([
   ['as UTF-16 LE', (text) => Buffer.from(`\ufeff${text}`, 'utf16le')],
   ['as UTF-16 BE', (text) => Buffer.from(`\ufeff${text}`, 'utf16le').swap16()],
 ])('saved %s', (_, save) => {
-  it('a trustee’s files are what was sent', async () => {
+  it('a trustee’s files parse to their original content', async () => {
     const [board, note] = [plainBoard('王阿姨', undefined), 'origin\n2\nroot\n\n— origin signature'];
     expect(await recognize(save(indent(polynomial)), '副本 2-polynomial-1 (1).json.txt')).toEqual({
       kind: 'message',
@@ -38,17 +38,17 @@ describe.each<[string, (text: string) => Buffer]>([
     expect(await recognize(save(note))).toEqual({ kind: 'checkpoint', text: note });
   });
 
-  it('the voters are the same', () => {
+  it('the voter list parses to the same voters', () => {
     expect(JSON.parse(authority.voters)).toMatchObject(
       readVoters(readSavedJson(readSavedText(save(indent(authority.voters))))),
     );
   });
 
-  it('an encrypted file is called damaged', () =>
+  it('an encrypted file is reported as damaged', () =>
     expect(recognize(save(key.toString()), 'my.key')).rejects.toThrow('my.key is damaged'));
 });
 
-it('reads the encoding of an older Chinese Windows', () =>
+it('reads files in the legacy Chinese Windows encoding', () =>
   expect(readSavedText(Uint8Array.of(0xcd, 0xf5, 0x2a))).toBe('王*'));
 
 it.each([

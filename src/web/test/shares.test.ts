@@ -5,13 +5,13 @@ import { shareAmong, shares } from '../src/base/shares.ts';
 const unit = (building: string, room: string, area = 5_810) => ({ address: { building, stair: '1', room }, area });
 
 describe('shares of an amount', () => {
-  it('gives the fen left over to the largest remainders, then to the first', () => {
+  it('gives leftover fen to the largest remainders, and to the first flat in a tie', () => {
     expect(shares(1_000_000, [5_810, 7_325, 9_040])).toEqual([262_007, 330_327, 407_666]);
     expect(shares(1_000_000, [5_810, 5_810, 5_810])).toEqual([333_334, 333_333, 333_333]);
     expect(shares(1, [0, 0])).toBeUndefined();
   });
 
-  it('settles ties in the order of addresses, numbers by value and text by its bytes', () => {
+  it('breaks ties by address, comparing numbers by value and text by bytes', () => {
     const ordered = [
       unit('02', '101'),
       unit('2', '101'),
@@ -27,7 +27,7 @@ describe('shares of an amount', () => {
     expect(found.map((own) => own.share)).toEqual([1, 1, 1, 0, 0, 0, 0, 0]);
   });
 
-  it('adds up, stays within a fen of exact and ignores the order of input, also beyond 2^53', () => {
+  it('sums to the total, is accurate to a fen and ignores input order, even beyond 2^53', () => {
     let seed = 1;
     const draw = (below: number): number => (seed = (seed * 48_271) % 2_147_483_647) % below;
     for (let round = 0; round < 300; round++) {

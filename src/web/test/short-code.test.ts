@@ -7,7 +7,7 @@ it('a short code is the first 60 bits of the tracker', () => {
   expect(shortCode('/'.repeat(43))).toBe('ZZZZ-ZZZZ-ZZZZ');
 });
 
-it('is read as people type it', () => {
+it('a short code is parsed despite common typing variations', () => {
   for (const typed of ['0123-4567-89AB', 'ol23 4567 89ab', ' OI23—4567－８９ＡＢ\n'])
     expect(parseShortCode(typed)).toBe('0123-4567-89AB');
   for (const typed of ['', '0123-4567-89A', '0123-4567-89ABC', '0123-4567-89AU'])

@@ -1,4 +1,4 @@
-/** The pages read buildings and floors as the service does. */
+/** Checks that the web app parses buildings and floors as the service does. */
 import { expect, it } from 'vitest';
 import { findBuildingKeys, readFloor, toBuildingKey } from '../src/base/spelling.ts';
 import { vectors } from './support.ts';

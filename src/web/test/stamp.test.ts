@@ -1,4 +1,4 @@
-/** Time stamps, as the auditor's page reads them. `openssl ts` made them. */
+/** Tests how the verifier page parses timestamps. The fixtures were generated with `openssl ts`. */
 import { expect, it } from 'vitest';
 import { holdStamp } from '../src/audit/record/extract.ts';
 import { openStamp, toOpensslCommand } from '../src/audit/stamp.ts';
@@ -12,12 +12,12 @@ const { digest, reply, time, refused } = vectors<{
 }>('stamp-v1.json');
 const decode = (text: string): Uint8Array => new Uint8Array(Buffer.from(text, 'base64'));
 
-it('reads replies of openssl, or refuses them by name', () => {
+it('parses OpenSSL timestamp responses, or refuses them with a specific error', () => {
   expect(openStamp(decode(reply), digest)).toEqual({ digest, time });
   for (const sample of refused) expect(openStamp(decode(sample.reply), digest), sample.name).toBe(sample.fault);
 });
 
-it('takes a stamp only for the opening or the certificate of a record', () => {
+it('accepts a timestamp only for a record’s opening or certificate', () => {
   const hold = (file: string) => holdStamp(decode(reply), 'opening.tsr', { digests: new Map([[file, digest]]) });
   expect(hold('opening.json')).toMatchObject({
     holds: true,
@@ -27,7 +27,7 @@ it('takes a stamp only for the opening or the certificate of a record', () => {
   expect(hold('roll.json')).toMatchObject({ holds: false });
 });
 
-it('never quotes a strange file name in a command', () => {
+it('never includes an unsafe file name in a suggested command', () => {
   for (const name of ['a b.tsr', 'a;b', '$(a)', '-help'])
     expect(toOpensslCommand({ digest, time }, name), name).toContain(' -in STAMP.tsr ');
 });

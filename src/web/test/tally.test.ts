@@ -1,4 +1,4 @@
-/** What the desk computes for tellers and the chair. */
+/** Tests the staff console's calculations for tellers and the chair. */
 import { expect, it } from 'vitest';
 import { addPapers, findAreaFault, readArea, readMarks, readTotals, type Item } from '../src/desk/papers/tally.ts';
 import { rankStairs } from '../src/desk/voting/gap.ts';
@@ -10,7 +10,7 @@ function committee(length: number, vote: 'up_to_seats' | 'each' = 'up_to_seats')
 }
 const weight = (people: number, area: number) => ({ people, area });
 
-it('reads areas exactly, from any keyboard', () => {
+it('parses areas exactly, with any input method', () => {
   expect(['89.56', '８９。５', '1.15', '80', '89.567', '8 9', '', '-1'].map(readArea)).toEqual([
     8956,
     8950,
@@ -23,7 +23,7 @@ it('reads areas exactly, from any keyboard', () => {
   ]);
 });
 
-it('takes one answer to a choice, also the eleventh', () => {
+it('accepts a single answer to a choice, even a two-digit one', () => {
   const offers = Array.from({ length: 9 }, () => ({ name: '', cells: [] }));
   const choice: Item = {
     type: 'choice',
@@ -43,7 +43,7 @@ it('takes one answer to a choice, also the eleventh', () => {
   ]);
 });
 
-it('reads marks, and guesses nothing', () => {
+it('parses ballot marks and refuses ambiguous input', () => {
   expect(['12', '1.2', '123', '11', '6', '', '0', '-'].map((text) => readMarks(committee(5), text))).toEqual([
     [[0, 1]],
     [[0, 1]],
@@ -88,7 +88,7 @@ it('adds people and areas for each question', () => {
   });
 });
 
-it('takes empty totals as zeros and names the unreadable ones', () => {
+it('treats empty totals as zero and reports invalid ones', () => {
   const { totals, unreadable } = readTotals([MATTER], {
     '/0/valid/people': '2',
     '/0/valid/area': '140.1',

@@ -1,4 +1,4 @@
-/** A hand that shakes taps twice: the second tap is none. */
+/** Checks that accidental double taps are ignored. */
 import { expect, it } from 'vitest';
 import { isSameTap } from '../src/vote/taps.ts';
 
@@ -7,13 +7,13 @@ interface Button {
   closest(): Button;
   hasAttribute(): boolean;
 }
-/** A button of a choice can be pressed; others only lead on. */
+/** Creates a fake button. Choice buttons have a pressed state, while the others only navigate. */
 function button(isChoice = false): Button {
   const own: Button = { isConnected: true, closest: () => own, hasAttribute: () => isChoice };
   return own;
 }
 let now = 1000;
-/** Milliseconds after the last one. */
+/** Taps a button `after` milliseconds after the previous tap. */
 function tap(on: Button, after: number, { pointerType = 'touch', detail = 1 } = {}): boolean {
   now += after;
   return isSameTap({ target: on, timeStamp: now, pointerType, detail } as unknown as MouseEvent);
@@ -33,7 +33,7 @@ it('a quick tap on another button counts, unless that button replaced the first'
   expect(tap(next, 1000)).toBe(false);
   next.isConnected = false;
   expect(tap(button(), 200)).toBe(true);
-  // A mouse says itself whether two clicks belong together; a program that clicks fast does not.
+  // Mouse events report double clicks themselves, so fast scripted clicks still count separately.
   const link = button();
   expect(tap(link, 1000, { pointerType: 'mouse' })).toBe(false);
   link.isConnected = false;

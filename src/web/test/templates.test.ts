@@ -1,4 +1,4 @@
-/** The templates of the votes between two elections. */
+/** Tests the templates for polls held between elections. */
 import { expect, it } from 'vitest';
 import { isModel, MODELS } from '../src/desk/items/models.ts';
 import { predictMajority, SUBJECTS } from '../src/desk/items/subjects.ts';
@@ -23,11 +23,11 @@ it('an unfilled placeholder stays, and input is inserted literally', () => {
   });
 });
 
-it('a model has no hint in its text', () => {
+it('model texts contain no drafting hints', () => {
   expect(Object.values(MODELS).join()).not.toMatch(/[【】]|范本/);
 });
 
-it('the model rules agree on the evidence files, and a draft from before that clause is still the model', () => {
+it('the model rules include the evidence clause, and older drafts without it are still recognised', () => {
   const lines = MODELS['rules_of_procedure']?.split('\n') ?? [];
   const isClause = (line: string): boolean => /证据文件和回执.*事后未被改动的证据/.test(line);
   expect(lines.filter(isClause)).toHaveLength(1);
@@ -42,7 +42,7 @@ it('a past date is recognised in any format, and a description is not treated as
   expect(typed.map((day) => isPast(day, '2028-06-30'))).toEqual([true, true, false, false, false]);
 });
 
-it('a title that is taken gets the next number', () => {
+it('a duplicate title gets the next free number', () => {
   const titles = [[], ['维修'], ['维修（限3栋业主）', '维修（第2次）']].map((taken) => findFreeTitle('维修', taken));
   expect(titles).toEqual([
     { title: '维修', titleNumber: 1 },
@@ -51,7 +51,7 @@ it('a title that is taken gets the next number', () => {
   ]);
 });
 
-it('no example names a year, which somebody would copy', () => {
+it('examples contain no year that a user might copy', () => {
   const examples = Object.values(TEMPLATES).flatMap(({ wording }) =>
     listGaps(wording).map(({ example }) => example?.zh),
   );

@@ -1,4 +1,4 @@
-/** What the auditor's page says of the time that is left. */
+/** Tests the verifier page's estimate of the remaining time. */
 import { expect, it } from 'vitest';
 import { watchPace } from '../src/verify/time-left.ts';
 

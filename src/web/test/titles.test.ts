@@ -1,4 +1,4 @@
-/** Role titles follow the estate, and what users wrote is never changed. */
+/** Checks that role titles depend on the community, and that users' text is never changed. */
 import { expect, it, vi } from 'vitest';
 import { said } from '../src/audit/said.ts';
 import { followCommittee } from '../src/base/titles.ts';
@@ -9,7 +9,7 @@ const { say } = await import('../src/base/lang.ts');
 const { refused } = await import('../src/base/api.ts');
 const { T } = await import('../src/desk/notices/words.ts');
 
-it('uses the titles of the current estate', () => {
+it('uses the role titles of the current community', () => {
   let hasCommittee = false;
   followCommittee(() => hasCommittee);
   expect(say(T.onlyStaff)).toBe('公告由组长和成员起草。');

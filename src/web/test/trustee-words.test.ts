@@ -1,4 +1,4 @@
-/** What the chair sends to a trustee who is waited for. */
+/** Tests the reminders that the chair sends to trustees. */
 import { expect, it } from 'vitest';
 import { askTrustee } from '../src/desk/opening/trustee-words.ts';
 
@@ -13,7 +13,7 @@ it.each([1, 2, 3, 'signing', 'decrypting'] as const)(
   },
 );
 
-it('announces calls only to those who share a key', () => {
+it('mentions phone calls only to trustees who share a key', () => {
   expect(
     [true, false].map((sharesKey) => askTrustee('赵书记', '修屋顶', 1, undefined, sharesKey).zh.includes('打电话')),
   ).toEqual([true, false]);

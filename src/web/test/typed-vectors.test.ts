@@ -1,4 +1,4 @@
-/** The fields that read a sum or a contact while it is typed agree with the service's reader. */
+/** Checks that the amount and contact fields parse input as the service does. */
 import { expect, it } from 'vitest';
 import { readAmount } from '../src/desk/items/amount.ts';
 import { isMistypedPhone, readMobile } from '../src/public/objections/phone.ts';
@@ -9,7 +9,7 @@ const { sums, contacts } = vectors<{
   contacts: { typed: string; mobile: string | null; is_mistyped: boolean }[];
 }>('typed-v1.json');
 
-it('a sum is read as the service reads it', () => {
+it('an amount is parsed as the service parses it', () => {
   for (const { typed, fen } of sums) {
     const reading = readAmount(typed);
     expect('fen' in reading ? reading.fen : null, typed).toBe(fen);
@@ -21,6 +21,6 @@ it('a mobile number is found as the service finds it, and never inside an ID num
   for (const typed of ['130102195102021075', '220102 19510202 107X']) expect(readMobile(typed), typed).toBeUndefined();
 });
 
-it('a contact in which the service finds a number is not called mistyped', () => {
+it('a contact is not flagged as mistyped if the service finds a number in it', () => {
   for (const { typed, is_mistyped: isMistyped } of contacts) expect(isMistypedPhone(typed), typed).toBe(isMistyped);
 });

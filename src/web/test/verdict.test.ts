@@ -1,4 +1,4 @@
-/** The one sentence that says a result. */
+/** Tests the one-sentence summary of a result. */
 import { describe, expect, it } from 'vitest';
 import { rankCandidates } from '../src/public/result/ranking.ts';
 import type { Committee, Decided } from '../src/public/result/shape.ts';
@@ -52,7 +52,7 @@ describe('the verdict', () => {
       readings: { by_rule: { verdict } },
     }) as unknown as Decided;
 
-  it('counts a seat that the lot gave', () => {
+  it('counts a seat that was decided by lot', () => {
     const lot = { settled: [{ seats: ['乙'], alternates: [], nothing: ['丙'] }] };
     expect(tagOf(outcomeOf(decided('tied'))).word.zh).toBe('得票相同');
     expect(outcomeOf(decided('tied'), lot)).toMatchObject({ verdict: 'complete', elected: 2 });
@@ -81,7 +81,7 @@ describe('the ranking', () => {
   const ranks = (lot?: Parameters<typeof rankCandidates>[2]): string[] =>
     rankCandidates(item, [4], lot).map(({ rank, name, standing }) => `${rank ?? '-'} ${name} ${standing}`);
 
-  it('gives equal votes one rank, and none to whoever was struck off', () => {
+  it('ranks tied candidates equally, and leaves disqualified ones unranked', () => {
     expect(ranks()).toEqual(['1 丙 elected', '2 乙 tied', '2 丁 tied', '4 甲 fewPeople', '- 戊 struck']);
   });
 
@@ -93,7 +93,7 @@ describe('the ranking', () => {
     expect(rankCandidates(failed, [])[0]).toMatchObject({ name: '丙', standing: 'unseated' });
   });
 
-  it('follows the lot', () => {
+  it('orders tied candidates by the drawing of lots', () => {
     const lot = { order: ['丁', '乙'], settled: [{ seats: ['丁'], alternates: [], nothing: ['乙'] }] };
     expect(ranks(lot).slice(1, 3)).toEqual(['2 丁 drawn', '2 乙 notElected']);
   });

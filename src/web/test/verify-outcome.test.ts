@@ -1,4 +1,4 @@
-/** The candidates on the auditor's page: their order, and the word beside each. */
+/** Tests the order and status labels of candidates on the verifier page. */
 import { expect, it } from 'vitest';
 import { decideCommittee, type Committee } from '../src/audit/outcome/committee.ts';
 import { ZERO, type Weight } from '../src/audit/outcome/weight.ts';
@@ -8,7 +8,7 @@ import { outcomeOf, rankCandidates } from '../src/verify/outcome.ts';
 
 const weigh = (people: number, area: number): Weight => ({ people: BigInt(people), area: BigInt(area) });
 
-/** Two seats and one alternate; all of 100 owners with 100 units of area took part. */
+/** Decides an election for two seats and one alternate, in which all 100 owners (100 units of area) took part. */
 function elect(votes: Readonly<Record<string, Weight>>, struck: readonly Strike[] = []): CommitteeResult {
   const committee: Committee = {
     seats: 2,
@@ -42,7 +42,7 @@ const list = (item: CommitteeResult): string =>
     .map(({ name, standing }) => `${name} ${standing.zh}`)
     .join(', ');
 
-it('those with a seat come first, and the others are told why they have none', () => {
+it('elected candidates come first, and the others show why they were not elected', () => {
   const withdrew: Strike = {
     item: 0,
     candidate: 0,
@@ -70,6 +70,6 @@ it('those with a seat come first, and the others are told why they have none', (
   expect(outcomeOf(item)).toMatchObject({ verdict: 'complete', elected: 2 });
 });
 
-it('a tie gives nobody the seat', () => {
+it('a tied seat stays unfilled', () => {
   expect(list(elect({ A: weigh(60, 60), B: weigh(60, 60), C: weigh(70, 70) }))).toBe('C 当选, A 得票相同, B 得票相同');
 });

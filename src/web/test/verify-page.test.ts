@@ -1,4 +1,4 @@
-/** What the auditor's page shows of a record: the papers by their sheet, and a damaged download as what it is. */
+/** Tests how the verifier page presents a record, including paper ballot totals and damaged downloads. */
 import { readFileSync } from 'node:fs';
 import { expect, it, vi } from 'vitest';
 import { createSSRApp, type Component } from 'vue';
@@ -19,14 +19,14 @@ async function audited(bytes: Uint8Array): Promise<RecordReport> {
   return report;
 }
 
-it('shows how many papers were blank and invalid, as their sheet says', async () => {
+it('shows the numbers of blank and invalid paper ballots from the tally sheet', async () => {
   const [item] = (await audited(record)).items ?? [];
   if (!item) throw new Error('the record decides nothing');
   const { turnout } = item;
   const weight = (people: bigint): Weight => ({ people, area: people * 9_000n });
   const both = { ...turnout.both, blank: weight(3n), invalid: weight(2n) };
   const paper = { ...turnout.paper, blank: weight(1n), invalid: weight(2n) };
-  // The page asks the browser for its language, and tells it the page's.
+  // The app reads the browser's language and sets the document's.
   vi.stubGlobal('navigator', { language: 'zh-CN' });
   vi.stubGlobal('document', { documentElement: {} });
   const part: { readonly default: unknown } = await import('../src/verify/parts/ItemPart.vue');
@@ -87,7 +87,7 @@ it('reports a flipped bit anywhere as a damaged file', async () => {
   }
 });
 
-it('advises a newer program only where a later version could be the cause', async () => {
+it('suggests upgrading only when a newer format could have caused the error', async () => {
   const forged = unpack('forged.tar.zst');
   const advises = async (name: string) =>
     recordConclusion(await audited(forged.get(name) as Uint8Array)).zh.includes('本程序太旧');

@@ -1,4 +1,4 @@
-/** What the page's report says beside its verdict. `yepiao verify --report` is tested with the same vectors. */
+/** Tests the details in the verifier page's report. `yepiao verify --report` is tested with the same vectors. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { auditEvidence } from '../src/audit/evidence/audit.ts';

@@ -1,4 +1,4 @@
-/** Tests read the desk's list of screens, not the screens. */
+/** Tests import the console's list of screens, but do not need the components' types. */
 declare module '*.vue' {
   import type { Component } from 'vue';
 

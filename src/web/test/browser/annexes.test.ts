@@ -1,4 +1,4 @@
-/** Annexes, from the chair's computer to an owner's phone. */
+/** Tests attachments, from the chair's upload to an owner's phone. */
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { Browser, Page } from 'playwright-core';
@@ -83,7 +83,7 @@ it('the chair attaches a contract and a photo, and is told what to do about the 
   await close();
 });
 
-it('the public page links to attachments after the announcement, and tells the announced file from any other', async () => {
+it('the public page links to attachments after the announcement, and checks a file against the announced one', async () => {
   const visit = () => open(browser, `${program.url}${stage.page}#/items`, { width: 390, height: 844 });
   await stage.publishRoll();
   const early = await visit();
@@ -106,7 +106,7 @@ it('the public page links to attachments after the announcement, and tells the a
   await context.close();
 });
 
-it('the code in the printed notice leads to the annex', async () => {
+it('the QR code on the printed notice opens the attachment', async () => {
   await voting.open();
   const { items } = await program.ok<{ items: { digest: string }[] }>(
     'GET',
@@ -135,7 +135,7 @@ async function choose(owner: number, voter: Voter): Promise<Page> {
 }
 const chosen = (page: Page): Promise<string> => page.locator('button.answer[aria-checked=true]').innerText();
 
-it('an annex opens beside the ballot, which keeps its choice', async () => {
+it('an attachment opens in a new tab without clearing the ballot', async () => {
   const voter = await openSlip(browser, voting.slip(1));
   const page = await choose(1, voter);
   await isFitForTheOld(page, 'annexes-ballot');
@@ -157,7 +157,7 @@ it('in WeChat, which has no tabs, going back keeps the choice', async () => {
   );
   const page = await choose(2, await openSlip(browser, voting.slip(2), {}, context));
 
-  // This browser shows no PDF, like WeChat on Android.
+  // Like WeChat on Android, this browser cannot display PDFs.
   const saving = page.waitForEvent('download');
   await page.getByRole('link', { name: /物业服务合同/ }).click();
   expect((await saving).suggestedFilename()).toBe('物业服务合同.pdf');

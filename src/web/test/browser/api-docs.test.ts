@@ -1,4 +1,4 @@
-/** The viewer of the OpenAPI document, as the program serves it. */
+/** Tests the OpenAPI viewer that the binary serves. */
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ApiDocument } from '../../src/api-docs/menu.ts';
@@ -16,7 +16,7 @@ describe.skipIf(!programPath || !executable)('/api/docs', () => {
     program?.stop();
   });
 
-  it('starts with the tutorial, opens an operation and tries it, without another host or a breach of its policy', async () => {
+  it('starts with the tutorial and runs an operation without external requests or CSP violations', async () => {
     const { page, context, complaints } = await open(browser, `${program.url}/api/docs`, {
       width: 1360,
       height: 900,
@@ -44,7 +44,7 @@ describe.skipIf(!programPath || !executable)('/api/docs', () => {
     await page.getByText('The legal basis:').first().waitFor();
     await shoot(page, 'api-docs-operation');
 
-    // The desk's session is a cookie of the same origin.
+    // The staff console's session cookie belongs to the same origin.
     await context.addCookies([{ name: 'session', value: 'of-the-desk', url: program.url }]);
     await menu.getByText('Public log', { exact: true }).click();
     await menu.locator('.nav-bar-path', { hasText: 'Get the public keys for checking tokens.' }).click();
@@ -56,7 +56,7 @@ describe.skipIf(!programPath || !executable)('/api/docs', () => {
     expect(await answer.request().headerValue('cookie')).toBeNull();
     await page.getByText('Ed25519').first().waitFor();
 
-    // Chromium reports a breach of the policy as an error on the console.
+    // Chromium reports CSP violations as console errors.
     expect(complaints).toEqual([]);
   });
 });

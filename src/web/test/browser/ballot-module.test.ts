@@ -103,7 +103,7 @@ describe.skipIf(!programPath || !executable)('the ballot module', () => {
   });
 
   it('casts one ballot that is in the verified tally, despite mistakes and a lost response', async () => {
-    // As a string, because vitest would rewrite the import.
+    // The code is passed as a string because vitest would rewrite the import.
     const module = await page.evaluateHandle<typeof Module>(`import('${demo.api}/ballot.mjs')`);
     const failToOpen = (text: string): Promise<unknown> =>
       module.evaluate(

@@ -1,4 +1,4 @@
-/** The estate's board, from the desk to an owner's phone. `desk-roof.test.ts` posts the final shares of a repair. */
+/** Tests the community's notice board. Posting the final shares of a repair is covered by `desk-roof.test.ts`. */
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect } from 'vitest';
 import { readKeptNote } from '../../src/audit/evidence/kept.ts';
@@ -16,7 +16,7 @@ beforeAll(async () => {
 });
 afterAll(() => browser.close());
 
-/** The text of the sheet that a button shows, after it has been found to fit one A4 page. */
+/** Opens a printout, checks that it fits on one A4 page, and returns its text. */
 async function readOnePage(page: Page, button: string): Promise<string> {
   await presses(page, button);
   await page.locator('.sheet-paper h1').waitFor();
@@ -56,7 +56,7 @@ itOn('SQLite', 'accounts go from the desk to the phone, and a file with personal
   await page.getByText('期末余额是负数').waitFor();
   await page.getByLabel('本期支出').fill('4300');
   expect(await page.getByLabel('期末余额').innerText()).toBe('16,200.00 元');
-  // What is wrong is said before the preview.
+  // Validation errors appear before the preview.
   await presses(page, '看一遍再发布');
   await page.getByText('请附上收支明细').waitFor();
   expect(await page.getByRole('dialog').count()).toBe(0);
@@ -143,7 +143,7 @@ itOn('SQLite', 'accounts go from the desk to the phone, and a file with personal
   });
   await new Reader(browser, program.url + estate.page).sound(['#/', '#/board', mistaken], 'estate');
 
-  // The QR code of a printed notice and the phone's memory both show a board that was rewritten.
+  // A rewritten board is detected both by a printed notice's QR code and by the checkpoint saved on the phone.
   const [owner, board] = [
     new Reader(browser, program.url + estate.page),
     `/api/v1/public/communities/${estate.community}/board`,
@@ -184,7 +184,7 @@ itOn('SQLite', 'accounts go from the desk to the phone, and a file with personal
     await shoot(phone, 'board-notice-differs');
   });
 
-  // After a restore the first screen says which hours may be lost.
+  // After a restore, the home screen shows the period whose data may be lost.
   const [restored, path] = [
     new Reader(browser, program.url + estate.page),
     `/api/v1/public/communities/${estate.community}`,

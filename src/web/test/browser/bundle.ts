@@ -1,6 +1,6 @@
 /**
- * What an office or a court does with `filing.zip`: unpacks it, has the record verified, and compares the tables with
- * the certificate.
+ * Checks `filing.zip` as an office or a court would, by verifying the record and comparing the tables with the
+ * certificate.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -15,7 +15,7 @@ import { programPath, type Json } from './program.ts';
 
 export type Files = ReadonlyMap<string, Buffer>;
 
-/** Of a zip whose local headers have the sizes, as ours do. */
+/** Unpacks a zip. The local headers must contain the file sizes, as ours do. */
 export function unzip(zip: Buffer): Files {
   const files = new Map<string, Buffer>();
   for (let at = 0; zip.readUInt32LE(at) === 0x04034b50; ) {
@@ -48,7 +48,7 @@ function inFolder<T>(act: (folder: string) => T): T {
   }
 }
 
-/** What `yepiao verify --json` says of the record; it throws unless that is valid. */
+/** Returns the report of `yepiao verify --json`. Throws if the record is not valid. */
 export const verifyRecord = (files: Files, verifier = programPath as string): Json =>
   inFolder((cwd): Json => {
     writeFileSync(join(cwd, 'record.zip'), fileOf(files, 'record.zip'));
@@ -61,7 +61,7 @@ export const verifyRecord = (files: Files, verifier = programPath as string): Js
   });
 
 const TOOL = process.env['BELENIOS_TOOL_30'] || 'belenios-tool';
-/** CI has to have it. */
+/** Always true in CI, so that a missing tool fails the tests instead of skipping them. */
 export const hasIndependentTool = Boolean(process.env['CI']) || spawnSync(TOOL, ['--version']).status === 0;
 
 /** `belenios-tool` accepts both archives, whose results are the certificate's electronic votes. */
@@ -75,7 +75,7 @@ export function expectToolToAgree(files: Files): void {
         execFileSync(TOOL, ['election', command, '--dir', side], { cwd, encoding: 'utf8', stdio: 'pipe' });
       run('verify');
       const { result } = JSON.parse(run('compute-result')) as { result: number[][] };
-      // A question that may be left blank has that first.
+      // If a question allows blank votes, their count comes first.
       readCertificate(files).items.forEach(({ options }, at) =>
         expect(result[at]?.slice(-options.length)).toEqual(options.map(({ electronic }) => electronic[side])),
       );
@@ -83,7 +83,7 @@ export function expectToolToAgree(files: Files): void {
   });
 }
 
-/** Reads each sheet with figures of the result in `page`, and holds them to the certificate in the record. */
+/** Opens each result printout in `page` and compares its figures with the certificate in the record. */
 export async function expectCertifiedFigures(page: Page, files: Files): Promise<void> {
   expect(fileOf(files, 'certificate.jws')).toEqual(fileOf(unzip(fileOf(files, 'record.zip')), 'certificate.jws'));
   const { items, participation: of } = readCertificate(files);

@@ -1,6 +1,5 @@
 /**
- * Renders a sheet to a picture, as printed or as a bad copier gives it back, and reads its codes with the decoder of
- * `/doors`.
+ * Renders a printout as a clean image or a poor photocopy, and reads its QR codes with the decoder that `/doors` uses.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import type { Locator } from 'playwright-core';
@@ -10,7 +9,8 @@ import { decodePicture } from '../../src/doors/decoder.ts';
 const ZOOM = 2;
 
 /**
- * Runs in the page. A copy is 6 % smaller, askew, blurred, grey on grey, grainy and streaked, and the same at each run.
+ * Runs in the page. The simulated photocopy is 6% smaller, skewed, blurred, faded, grainy and streaked. The noise is
+ * deterministic.
  */
 async function copy(sheet: Element, { png, spoils, keeps }: { png: string; spoils: boolean; keeps: boolean }) {
   const image = new Image();
@@ -49,7 +49,7 @@ async function copy(sheet: Element, { png, spoils, keeps }: { png: string; spoil
     const middle = brush
       .getTransform()
       .transformPoint({ x: box.x - corner.x + box.width / 2, y: box.y - corner.y + box.height / 2 });
-    // With some of what is printed around it.
+    // Include some of the print around the code.
     const side = Math.round(box.width * 1.2);
     const greys = brush
       .getImageData(middle.x - side / 2, middle.y - side / 2, side, side)
@@ -59,9 +59,7 @@ async function copy(sheet: Element, { png, spoils, keeps }: { png: string; spoil
   return { codes, whole: keeps ? brush.canvas.toDataURL() : '' };
 }
 
-/**
- * The text of every code on a sheet, in their order. The picture is kept in the folder that `YEPIAO_SCREENSHOTS` names.
- */
+/** Decodes every QR code on a printout, in order. Saves the image in the `YEPIAO_SCREENSHOTS` folder. */
 export async function readCodes(sheet: Locator, name: string, as: 'print' | 'copy'): Promise<(string | undefined)[]> {
   const [page, folder] = [sheet.page(), process.env['YEPIAO_SCREENSHOTS']];
   const size = page.viewportSize() ?? { width: 794, height: 1000 };

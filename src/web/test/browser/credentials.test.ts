@@ -1,6 +1,6 @@
 /**
- * The registrar's page beside `yepiao credentials`, without a service. `desk-papers.test.ts` holds a vote with its
- * slips.
+ * Compares the registrar's page with `yepiao credentials`, without a server. `desk-papers.test.ts` uses the page's
+ * slips in a poll.
  */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -22,7 +22,7 @@ const credentials = (...args: string[]): string =>
 
 let browser: Browser;
 let guest: Guest;
-/** The table that the program prints from its own list. */
+/** The table of slips that the CLI prints from the list it generated. */
 let slips: string;
 
 function readSlips(list: string): string {

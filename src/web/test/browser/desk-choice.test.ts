@@ -1,6 +1,6 @@
 /**
- * Three companies: from the desk's form, by phone and on paper, to no decision, a run-off, and two records that others
- * can verify.
+ * Owners choose among three companies, by phone and on paper. Nobody wins, a run-off follows, and both records are
+ * verified.
  */
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
@@ -16,7 +16,7 @@ import { castIt, main, openSlip, seeTitle } from './voter.ts';
 import { Voting } from './voting.ts';
 
 const [GREEN, CALM, FINE] = ['绿园物业', '安和物业', '嘉宁物业'];
-/** As WPS copies it, with a company in each column. */
+/** A table as WPS copies it to the clipboard, with one company per column. */
 const TABLE = `项目\t${GREEN}\t${CALM}\t${FINE}\r\n物业费\t1.80 元/㎡·月\t1.65 元/㎡·月\t2.10 元/㎡·月\r\n服务内容\t"保洁每天 2 次\n门岗 24 小时"\t保洁每天 1 次\t有管家\r\n合同期限\t3 年\t3 年\t5 年\r\n`;
 
 let browser: Browser;
@@ -59,7 +59,7 @@ const paste = (field: Locator, text: string): Promise<void> =>
     element.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
   }, text);
 
-/** As `yepiao vote` takes a choice: a mark for each offer, then for 都不同意 and 弃权. */
+/** Encodes a choice for `yepiao vote`, with one mark for each option, then for "none of these" and "abstain". */
 const tick = (names: readonly string[], chosen: string): number[][] => [
   [...names.map((name) => Number(name === chosen)), 0, 0],
 ];
@@ -71,7 +71,9 @@ async function openVoting(stage: Stage): Promise<Voting> {
   return voting;
 }
 
-/** Everybody gets a paper, and the last `count` owners return it. Returns the tellers, and the areas of the papers. */
+/**
+ * Issues a paper ballot to every owner, of whom the last `count` return it. Returns the tellers and the ballots' areas.
+ */
 async function collectPapers(stage: Stage, voting: Voting, count: number) {
   const tellers = await appointTellers(stage);
   const papers = (await handOutPapers(stage, tellers[0], OWNERS.length)).slice(-count);
@@ -86,7 +88,7 @@ async function collectPapers(stage: Stage, voting: Voting, count: number) {
   return { tellers, areas: papers.map(({ area }) => area) };
 }
 
-/** A teller hands in totals. A mark is the number of an answer, from 1, or 0 for a blank. */
+/** Submits a teller's totals. Each mark is the 1-based number of an answer, or 0 for a blank. */
 async function handIn(stage: Stage, teller: Person, areas: readonly number[], marks: readonly number[]): Promise<void> {
   const sum = (has: (mark: number) => boolean) => {
     const counted = areas.filter((_, at) => has(marks[at] ?? 0));
@@ -120,7 +122,7 @@ async function takeStep(page: Page, name: string): Promise<void> {
   await page.getByRole('dialog').waitFor({ state: 'detached' });
 }
 
-/** The record in the filing bundle holds for our verifier and for the independent one. */
+/** Checks the record in the filing bundle with our verifier and the independent one. */
 async function verifyBundle(page: Page): Promise<void> {
   await page.getByRole('link', { name: /^备案/ }).click();
   await page.getByRole('button', { name: '全部打印' }).waitFor();
@@ -135,7 +137,7 @@ async function verifyBundle(page: Page): Promise<void> {
   if (hasIndependentTool) expectToolToAgree(files);
 }
 
-it('the chair pastes three offers, and nothing that was typed is lost', async () => {
+it('the chair pastes three bids without losing earlier input', async () => {
   const page = await sit(first, first.chair, '/items/edit');
   await page.getByLabel('这次会议叫什么').fill('选聘物业的业主大会会议');
   await presses(page, '+ 加一项');
@@ -190,7 +192,7 @@ it('the chair pastes three offers, and nothing that was typed is lost', async ()
   await shoot(page, 'desk-offers-ballot');
 });
 
-it('the leader has only half of the people, so the chair begins a run-off', async () => {
+it('the chair starts a run-off when the leading bid has only half of the votes', async () => {
   await first.publishRoll();
   await first.waitFor('roll');
   await first.says(HELPER);
@@ -249,7 +251,7 @@ it('the leader has only half of the people, so the chair begins a run-off', asyn
   const row = (name: string): Promise<string> => page.locator('.ranking > li', { hasText: name }).innerText();
   expect(await row(GREEN)).toMatch(/4 人\s+50\.0%[^]*进入第二轮/);
   expect(await row(FINE)).toMatch(/1 人\s+12\.5%[^]*未选中/);
-  // Without the blank paper, four of seven would do.
+  // Without the blank ballot, four votes out of seven would be a majority.
   await page.getByText(`结论不同（选中${GREEN}）`).waitFor();
   await page.getByText(/可以从合计推算出来/).waitFor();
   await presses(page, '公布结果');
@@ -270,7 +272,7 @@ it('the leader has only half of the people, so the chair begins a run-off', asyn
   expect(page.url()).toContain(second.poll);
 });
 
-it('the run-off keeps its two offers, and one of them is chosen', async () => {
+it('the run-off has two fixed options, and one of them wins', async () => {
   const { offers } = await readPoll(second);
   expect(offers.map(({ name }) => name).sort()).toEqual([GREEN, CALM].sort());
   const editor = await sit(second, second.chair, '/items/edit');
@@ -287,7 +289,7 @@ it('the run-off keeps its two offers, and one of them is chosen', async () => {
   const { names } = await readPoll(second);
   const [green, calm] = [names.indexOf(GREEN) + 1, names.indexOf(CALM) + 1];
   const voting = await openVoting(second);
-  // Whoever scans the old slip must not think that they have voted.
+  // An owner who scans the old slip must not think that they have voted in the run-off.
   const phone = await openSlip(browser, firstSlip);
   expect(await phone.page.getByRole('link', { name: '去看新的表决' }).getAttribute('href')).toBe(second.page);
   await shoot(phone.page, 'vote-old-slip');

@@ -1,4 +1,4 @@
-/** A member of the preparatory group decides owners' claims with a few keys, while a colleague changes the roll. */
+/** A member of the preparatory group reviews owner registrations by keyboard while a colleague edits the roll. */
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
@@ -20,7 +20,7 @@ const ROLL = [
   `3,2,102,80,王桂兰,${idNumber(2)},13900000002`,
   '',
 ].join('\n');
-/** A PNG of one grey dot, as a photo. */
+/** A PNG with one grey pixel, used as a photo. */
 const PHOTO = 'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAAAAAA6fptVAAAACklEQVR4nGNoAAAAggCBd81ytgAAAABJRU5ErkJggg==';
 
 async function claims(room: string, name: string, phone: string): Promise<void> {
@@ -63,19 +63,19 @@ afterAll(async () => {
 const listed = async () =>
   (await chair.ok<{ items: Schema<'Claim'>[] }>('GET', `/api/v1/communities/${community}/claims`)).items;
 
-it('decides five claims by keyboard, and loses nothing when a colleague is faster', async () => {
+it('five registrations can be reviewed by keyboard, and a concurrent edit loses nothing', async () => {
   const { page, complaints, outside, close } = await sitDown(browser, program, member, `/c/${community}/claims`);
   await page.getByText('共 5 条').waitFor();
   expect(await axeViolations(page)).toEqual([]);
   await page.getByRole('button', { name: '开始审核 (5)' }).click();
 
-  // The same owner with a new phone: one key, and Enter.
+  // Approving an existing owner's new phone number takes one key and Enter.
   await page.getByText('和名册上同名').waitFor();
   await expect.poll(() => page.locator('.photo img').evaluate((own: HTMLImageElement) => own.naturalWidth)).toBe(1);
   expect(
     decodeURIComponent((await page.getByRole('link', { name: /^面积写错了/ }).getAttribute('href')) ?? ''),
   ).toMatch(/\/roll\/3栋?-2-101$/);
-  // Keys are hinted at only once one has been used.
+  // Keyboard hints appear only after a shortcut has been used.
   const nextClaim = page.getByRole('button', { name: /^下一份/ });
   await nextClaim.waitFor();
   expect(await page.locator('kbd').count()).toBe(0);
@@ -87,7 +87,7 @@ it('decides five claims by keyboard, and loses nothing when a colleague is faste
   await page.keyboard.press('Enter');
   await page.getByText('3栋2单元101 已经确认').waitFor();
 
-  // A new owner. A wrong ID number is said at its field.
+  // This is a new owner. An invalid ID number is reported next to its field.
   await page.getByText('第 1 份，共 4 份').waitFor();
   await page.getByRole('heading', { name: '3栋2单元102' }).waitFor();
   await page.getByText('名册上没有这个名字').waitFor();
@@ -99,7 +99,7 @@ it('decides five claims by keyboard, and loses nothing when a colleague is faste
   await page.keyboard.press('Enter');
   await page.getByText('3栋2单元102 已经确认').waitFor();
 
-  // A flat that the roll misses; meanwhile a colleague adds another owner elsewhere.
+  // This flat is missing from the roll. Meanwhile, a colleague adds an owner to another flat.
   await page.getByText('名册上没有这一户').waitFor();
   await page.keyboard.press('4');
   await page.getByLabel('面积（平方米）').fill('七十');
@@ -121,7 +121,7 @@ it('decides five claims by keyboard, and loses nothing when a colleague is faste
   await page.getByRole('button', { name: '确认，看下一份' }).click();
   await page.getByText('3栋2单元201 已经确认').waitFor();
 
-  // No such flat: the answer is written already.
+  // This flat does not exist, and the reply is prefilled.
   await page.getByRole('heading', { name: '3栋2单元999' }).waitFor();
   await page.getByText('名册上没有这一户').waitFor();
   await page.keyboard.press('8');

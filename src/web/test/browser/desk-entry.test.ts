@@ -1,4 +1,4 @@
-/** The front page, an invitation, signing in, and the first screen. */
+/** Tests the front page, invitations, sign-in and the home screen. */
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { goTo, open, sitDown } from './desk.ts';
@@ -62,7 +62,7 @@ it('a new installation says where to find the link, until the first account exis
   await close();
 });
 
-it('an invitation leads to the first screen, and its secret is removed from the URL', async () => {
+it('accepting an invitation opens the home screen and removes the secret from the URL', async () => {
   const address = await invite('chair');
   const { page, complaints, close } = await open(browser, program, address);
   await page.getByText('湖光小区：组长').waitFor();
@@ -74,7 +74,7 @@ it('an invitation leads to the first screen, and its secret is removed from the 
   await page.getByLabel('登录名').fill('w');
   await page.getByLabel('密码', { exact: true }).fill('short');
   await page.getByRole('button', { name: '加入' }).click();
-  // What is wrong stands at its field, and nothing typed is lost.
+  // Each error appears next to its field, and the input is preserved.
   await page.locator('.field .complaint').nth(1).waitFor();
   await page.getByLabel('登录名').fill('wang');
   await page.getByLabel('密码', { exact: true }).fill(PASSWORD);
@@ -86,7 +86,7 @@ it('an invitation leads to the first screen, and its secret is removed from the 
     .waitFor();
   expect(await axeViolations(page)).toEqual([]);
 
-  // The link is done with, and the first invitation offers only the roles that a vote needs.
+  // The link is used up. The first invitation form offers only the roles that a poll needs.
   await page.reload();
   await goTo(page, '人员与设置', '人员与分工');
   await page.getByRole('button', { name: '邀请人员' }).click();
@@ -121,8 +121,7 @@ it('work resumes after re-entering the password when a session expires', async (
   const chair = await operator.brings(community, 'chair');
   const { page, close } = await sitDown(browser, program, chair, '/account');
   await page.getByLabel('姓名', { exact: true }).fill('王大明');
-  // Any request may be the first to meet the ended session, and open the dialog over the button. So it ends only after
-  // the click.
+  // End the session only after the click. Otherwise, any request could open the sign-in dialog over the button.
   await page.route(
     '**/api/v1/me/profile',
     async (route) => {
@@ -139,7 +138,7 @@ it('work resumes after re-entering the password when a session expires', async (
   await chair.signIn();
   expect(await chair.ok('GET', '/api/v1/me')).toMatchObject({ name: '王大明' });
 
-  // Whoever comes back after the session has ended signs in anew.
+  // A user who returns after the session has expired must sign in again.
   await page.goto('about:blank');
   await program.wait(40 * 86_400);
   await page.goto(`${program.url}/desk`);
@@ -150,7 +149,7 @@ it('work resumes after re-entering the password when a session expires', async (
   await close();
 });
 
-it('a weak password is refused, or asked to be changed; and once the operator turns codes on, a new browser needs one', async ({
+it('weak passwords are refused or flagged, and a new browser needs a code once sign-in codes are enabled', async ({
   onTestFinished,
 }) => {
   const service = await Program.start(['--sms-templates', '4']);

@@ -1,4 +1,4 @@
-/** A clerk imports files as offices hand them out, is told what was assumed, and answers each question once. */
+/** Imports typical roll files, and checks that assumptions are reported and each question is asked only once. */
 import { readFileSync } from 'node:fs';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
@@ -30,7 +30,7 @@ async function upload(
   await page.locator('.import-folds').waitFor();
 }
 
-it('says which area it took and which sheet it left out', async () => {
+it('reports which area column it used and which worksheet it skipped', async () => {
   await upload('area-columns-1.xlsx');
   await clerk.page.getByText('面积按“总面积”；另有“套内面积”，未采用。').waitFor();
   await upload('small.xls');
@@ -38,7 +38,7 @@ it('says which area it took and which sheet it left out', async () => {
   await inspect(clerk.page, 'import-notes');
 });
 
-it('adds a cellar to its flat if the clerk says so', async () => {
+it('adds a cellar to its flat when the user confirms it', async () => {
   const { page } = clerk;
   await upload('area-of-annex-1.xlsx');
   await page.getByLabel(/地下室面积/).selectOption('area');
@@ -62,7 +62,7 @@ it('asks once about masked ID numbers, remembers the answer, and can undo it', a
   expect(complaints).toEqual([]);
 });
 
-it('keeps a flat whose owner nobody knows yet', async () => {
+it('imports a flat whose owner is unknown', async () => {
   const { page } = clerk;
   await upload(
     '空置.csv',
@@ -97,7 +97,7 @@ function makeMessyRoll(): Buffer<ArrayBuffer> {
   return Buffer.from(['楼栋,单元,房号,建筑面积,业主姓名,证件号码,备注', ...rows, ...added].join('\n'));
 }
 
-it('asks one question at a time, beside the remarks, and takes every answer', async () => {
+it('asks one question at a time, shows the row’s remarks, and accepts every answer', async () => {
   const { page, complaints } = clerk;
   const card = page.locator('.import-question');
   const save = (): Promise<void> => card.getByRole('button', { name: /^记下/ }).click();
@@ -137,7 +137,7 @@ it('asks one question at a time, beside the remarks, and takes every answer', as
   expect(complaints).toEqual([]);
 });
 
-it('repeats whose number it is, and names a flat that would be missing', async () => {
+it('confirms whose number was entered, and warns when a flat would be left out', async () => {
   const { page } = clerk;
   const save = (): Promise<void> => page.getByRole('button', { name: '记下，问下一个' }).click();
   const rows = [`1,101,90.50,赵德柱、孙玉梅,${idNumber(1)},`, `1,102,80.00,王桂兰,${idNumber(2)},已迁出`];

@@ -1,4 +1,4 @@
-/** A poll from one click to a ballot that can be announced: questions, contact, rules. */
+/** Tests creating a poll and editing its questions, contact details and rules. */
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
@@ -31,7 +31,7 @@ afterAll(async () => {
 });
 const path = (): string => `/api/v1/communities/${community}/polls/${poll}`;
 
-it('a first assembly is made with its model texts and its contact, which is checked at its field', async () => {
+it('a first assembly is created with the model texts, and its contact field is validated', async () => {
   const { page, complaints, outside, close } = await sitDown(browser, program, chair);
   await findLink(page, 'polls/new').click();
   await page.getByText('小区第一次开业主大会').waitFor();
@@ -91,7 +91,7 @@ it('questions can be added, moved and removed without silently overwriting a col
   await page.getByRole('button', { name: '加一项' }).click();
   expect(await page.getByRole('button', { name: /^选举业主委员会/ }).isDisabled()).toBe(true);
   await page.getByRole('button', { name: /物业公司/ }).click();
-  // The keyboard is in the new question already. A ballot cannot ask the same twice.
+  // The new question already has focus. Duplicate questions are refused.
   await page.keyboard.type('选举业主委员会委员');
   await page.getByRole('button', { name: '保存' }).click();
   await page.getByText('与第 1 项相同').waitFor();
@@ -139,7 +139,7 @@ it('questions can be added, moved and removed without silently overwriting a col
   expect(now.items[0]).toMatchObject({ seats: 7 });
   expect(now.items[1]?.text).toMatch(/^管理规约（草案）\n\n第一章[^【]*第十七条/);
 
-  // The added question has no text yet, and the way on opens only with one.
+  // The chair cannot continue until the new question has a text.
   const next = page.getByRole('link', { name: '没有问题，去看下一步' });
   await page.getByText('还没有附上全文').waitFor();
   const finish = page.getByRole('link', { name: '去把事项填完整' });
@@ -158,14 +158,14 @@ it('questions can be added, moved and removed without silently overwriting a col
   await close();
 });
 
-it('a rule is chosen with its reason, and taken back', async () => {
+it('a rule can be overridden with a reason, and reset', async () => {
   const { page, complaints, close } = await sitDown(browser, program, chair, `/c/${community}/p/${poll}/rules`);
   const value = async (key: string): Promise<unknown> =>
     (await chair.ok<Schema<'PollRules'>>('GET', `${path()}/rules`)).rules.find((rule) => rule.key === key)?.value;
   await page.getByRole('button', { name: '改 怎么选候选人' }).click();
   const dialog = page.getByRole('dialog');
   expect(await axeViolations(page)).toEqual([]);
-  // The notes of a rule set are half in English; they are not shown.
+  // A rule set's notes are partly in English, so they are not shown.
   expect(await page.locator('.rules').allTextContents().then(String)).not.toMatch(/[a-z]{3} [a-z]{3}/);
   await dialog.getByLabel(/对每人投同意/).check();
   await dialog.getByLabel(/没有：召集人/).check();
@@ -179,7 +179,7 @@ it('a rule is chosen with its reason, and taken back', async () => {
   await dialog.getByLabel(/^依据/).fill('本市规定第八条');
   await dialog.getByRole('button', { name: '保存' }).click();
   await dialog.waitFor({ state: 'detached' });
-  // Earlier choices stay.
+  // Earlier overrides are preserved.
   expect([await value('candidate_vote'), await value('roll_publish_days')]).toEqual([
     'each',
     { count: 10, unit: 'days' },

@@ -1,4 +1,4 @@
-/** Named lists as the staff run them at the desk, in an estate that has never had a poll. */
+/** Tests consultations in the staff console, in a community that has never held a poll. */
 import { readFileSync } from 'node:fs';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished } from 'vitest';
@@ -33,7 +33,7 @@ const readText = async (part: Locator): Promise<string> => (await part.innerText
 const readRows = async (page: Page, selector: string): Promise<string[]> =>
   (await page.locator(`${selector} tbody tr`).allInnerTexts()).map((text) => text.replace(/\s+/g, ' ').trim());
 
-/** Goes from the form over the preview to the published list, and returns it with its address for owners. */
+/** Previews and publishes the consultation in the form, and returns it with the owners' link. */
 async function publish(
   page: Page,
   estate: Estate,
@@ -53,7 +53,7 @@ async function publish(
   };
 }
 
-/** Returns the text of a sheet. */
+/** Opens a printout and returns its text. */
 async function print(page: Page, button: string, name: string): Promise<string> {
   await press(page, button);
   const sheet = page.locator('.sheet-paper body');
@@ -64,13 +64,14 @@ async function print(page: Page, button: string, name: string): Promise<string> 
   return text;
 }
 
-/** In the open dialog. */
+/** Enters a paper response. The dialog must already be open. */
 async function enterPaper(page: Page, flat: string, fill: () => Promise<unknown>): Promise<void> {
   await page.getByRole('dialog').getByLabel('房号').fill(flat);
   await fill();
   await page.getByLabel('照片或扫描件').setInputFiles(SCAN);
   await press(page, '录入，接着录下一张');
-  // In the status alone: the whole form also matches, with the last flat's status above this flat's name.
+  // Search only the status. The whole form would also match, since the previous flat's status is above this flat's
+  // name.
   await page
     .getByRole('dialog')
     .getByRole('status')
@@ -84,7 +85,7 @@ async function close(page: Page): Promise<void> {
   await page.getByRole('heading', { name: '合计', exact: true }).waitFor();
 }
 
-/** Lets time pass until a moment of the list. The chair's session does not last that long. */
+/** Advances the clock to `moment` and signs the chair in again, because the session expires in the meantime. */
 async function waitUntil(program: Program, estate: Estate, moment: string, list: NamedList): Promise<Page> {
   await program.wait((Date.parse(moment) - (await program.now())) / 1000 + 9 * 3600);
   await estate.chair.signIn();
@@ -115,7 +116,7 @@ itOnBothEngines('a lift for 24 flats with the ground floor against', async (prog
     body: { list: list.id, name, room: '3-1-101', contact, text: '电梯挡了我家厨房的窗。' },
   });
 
-  // One owner votes by phone, the ground floor on paper, and one stays silent.
+  // One owner votes by phone, the ground floor votes on paper, and one owner does not respond.
   page = await waitUntil(program, estate, list.opens_at, list);
   const owner = estate.findOwner('3', '601');
   const claim = { unit: owner.unit, name: owner.name };
@@ -174,7 +175,7 @@ itOnBothEngines('a lift for 24 flats with the ground floor against', async (prog
   await inspect(page, 'list-lift-running');
 
   page = await waitUntil(program, estate, list.closes_at, list);
-  // A paper is entered with the wrong answer and the last day, and then as it is written.
+  // A paper response is entered with the wrong answer and the last day's date, and is then corrected.
   await press(page, '录入纸质签名表');
   const dialog = page.getByRole('dialog');
   expect(await dialog.getByLabel('签字日期').inputValue()).toBe('');
@@ -198,7 +199,7 @@ itOnBothEngines('a lift for 24 flats with the ground floor against', async (prog
   await shoot(page, 'desk-list-correction');
   await press(page, '录入，接着录下一张');
   await page.getByText('已录入：3栋1单元102，反对').waitFor();
-  // The same for a paper that was taken for a withdrawal.
+  // A response that was mistakenly entered as a withdrawal is corrected in the same way.
   await enterPaper(page, '103', () => dialog.getByLabel('这张纸写的是撤回').check());
   await dialog.getByLabel('房号').fill('103');
   await dialog.getByLabel('上次录错了').check();
@@ -228,7 +229,7 @@ itOnBothEngines('a lift for 24 flats with the ground floor against', async (prog
   expect(await page.locator('.verdict-card h2').innerText()).toBe('表决通过；异议 1 件，未解决');
   await inspect(page, 'list-lift-result');
 
-  // Of those in favour, one will not pay.
+  // One of the owners who voted in favour will not pay.
   await page.getByRole('link', { name: '算各户分摊' }).click();
   expect(await page.getByLabel('要分摊的金额').inputValue()).toBe('500000');
   expect(await page.getByRole('checkbox', { checked: true }).count()).toBe(19);

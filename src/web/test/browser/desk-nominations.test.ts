@@ -1,4 +1,4 @@
-/** Nominations at the desk: a paper form, its review by two, the order, and the list as owners will see it. */
+/** Tests entering paper nominations, their two reviews, and ordering and publishing the candidate list. */
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { confirmWarnings, inspect, openTab, sitDown } from './desk.ts';
@@ -33,7 +33,7 @@ const standings = async (): Promise<string[]> => {
   return items.map(({ standing }) => standing);
 };
 
-/** Writes who stands, and the form without what a signature is needed for. */
+/** Fills in the nominee's details, but not the fields that need a signature. */
 async function write(page: Page, name: string, room: string): Promise<void> {
   await page.getByLabel('姓名', { exact: true }).fill(name);
   await page.getByLabel('楼栋', { exact: true }).fill('3');
@@ -54,7 +54,7 @@ it('a member enters a paper form with its photo', async () => {
   const { page, complaints, outside, close } = await sitDown(browser, program, stage.members[0]!, screen());
   await page.getByRole('link', { name: '录入纸质报名' }).click();
   await page.getByRole('button', { name: '记下报名' }).click();
-  // All that is missing, at once.
+  // All missing fields are reported together.
   expect(await page.locator('.field .complaint').count()).toBe(14);
   expect(await axeViolations(page)).toEqual([]);
   await write(page, '欧阳明', '301');
@@ -79,7 +79,7 @@ it('a member enters a paper form with its photo', async () => {
   await close();
 });
 
-it('two colleagues see the document and review it, and the first can take the review back', async () => {
+it('two colleagues check the document and review a nomination, and the first can retract their review', async () => {
   const second = await sitDown(browser, program, stage.members[1]!, screen());
   await second.page.getByRole('link', { name: '审查下一份' }).click();
   await second.page.getByRole('button', { name: '不符合，不通过' }).click();
@@ -96,22 +96,22 @@ it('two colleagues see the document and review it, and the first can take the re
   await second.close();
 
   const chair = await sitDown(browser, program, stage.chair, screen());
-  // Whoever reviews sees the name before opening the form.
+  // The reviewer sees the name before opening the form.
   await chair.page.getByRole('cell', { name: '欧阳明' }).waitFor();
-  // Hints about keys come once somebody uses the keyboard.
+  // Keyboard hints appear once the keyboard has been used.
   const hint = chair.page.getByText('也可以用键盘');
   expect(await hint.count()).toBe(0);
   await inspect(chair.page, 'nominations');
   await chair.page.keyboard.press('k');
   await hint.waitFor();
   await chair.page.keyboard.press('Enter');
-  // What the colleague found comes after one's own.
+  // A colleague's review is hidden until the reviewer has submitted their own.
   await chair.page.getByText('写完您的意见，再看同事的').waitFor();
   await inspect(chair.page, 'review');
   await chair.page.getByRole('button', { name: '符合，通过', exact: true }).click();
   await chair.page.getByText('结论：审查通过').waitFor();
   expect(await standings()).toEqual(['accepted', 'accepted', 'accepted']);
-  // The log says whose form was looked at.
+  // The audit log records whose form was viewed.
   await openTab(chair.page, '操作记录');
   await chair.page
     .getByRole('row', { name: /查看报名表.*欧\*\*/ })
@@ -148,7 +148,7 @@ it('a recommended person agrees on paper, and withdraws on paper', async () => {
   await close();
 });
 
-it('whoever changes the alternates after nominations began is warned', async () => {
+it('changing the number of alternates shows a warning once nominations have opened', async () => {
   const { page, close } = await sitDown(
     browser,
     program,

@@ -1,4 +1,4 @@
-/** The notice of a meeting: drafted at the desk, final, printed, and photographed on the stairs. */
+/** Tests drafting, finalising and printing notices, and photographing them once posted. */
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
@@ -41,14 +41,14 @@ async function notice(): Promise<Notice> {
 it('a draft is prefilled from the poll, points to what is missing, and is finalised after a full preview', async () => {
   const { page, complaints, outside, close } = await sitDown(browser, program, stage.chair, screen);
   await page.getByText(/最晚 (?:\d+年)?\d+月\d+日/).waitFor();
-  // What comes later is not shown, and what a poll can do without is folded away.
+  // Notices for later stages are hidden, and optional ones are collapsed.
   expect(await page.locator('main').innerText()).not.toMatch(/还没到时候|结果公示|产生办法/);
   await inspect(page, 'notices');
   await page.getByRole('button', { name: '起草' }).first().click();
   await page.getByRole('heading', { name: '都填好了' }).waitFor();
   await inspect(page, 'notice-draft');
   await page.getByText('改公告的文字').click();
-  // Who helps is known from the poll.
+  // The contact details are prefilled from the poll.
   await page.getByRole('textbox', { name: '异议' }).waitFor();
   expect(await page.getByRole('textbox', { name: '异议' }).inputValue()).toContain(
     '受理人：王书记；地点：社区服务站；电话：0431-88880000',
@@ -60,7 +60,7 @@ it('a draft is prefilled from the poll, points to what is missing, and is finali
   expect(known).toMatch(/请在投票开始（.+）前/);
   await page.getByRole('textbox', { name: '异议' }).fill(known.replace(/投票开始（.+）前/, '【请填写】前'));
   expect(await page.locator('.draft-preview mark').allInnerTexts()).toEqual(['【请填写】']);
-  // With a gap it cannot become final: the keyboard goes to its field.
+  // An incomplete notice cannot be finalised, and the empty field gets focus.
   await page.getByRole('button', { name: '写好了，定稿' }).click();
   await page.getByLabel('有异议的，哪天以前提').and(page.locator(':focus')).waitFor();
   await page.keyboard.type('投票开始');
@@ -68,7 +68,7 @@ it('a draft is prefilled from the poll, points to what is missing, and is finali
   await page.getByRole('button', { name: '保存草稿' }).click();
   await page.getByText('草稿已经保存').waitFor();
   expect((await notice()).places).toEqual(['3栋公告栏', '小区东门', '西门']);
-  // What was changed since is shown once more.
+  // Any further edit has to be previewed again.
   await page.getByLabel('贴在哪里').fill('3栋公告栏\n小区东门\n西门\n');
   await page.getByRole('button', { name: '写好了，定稿' }).click();
   const dialog = page.getByRole('dialog');
@@ -98,7 +98,7 @@ it('a draft is prefilled from the poll, points to what is missing, and is finali
   await close();
 });
 
-it('a canvasser photographs each place with a phone, also after the signal was gone', async () => {
+it('a canvasser uploads a photo of each location, even after losing the signal', async () => {
   const { page, complaints, close } = await sitDown(browser, program, canvasser, screen);
   await page.setViewportSize({ width: 390, height: 844 });
   await page.getByRole('link', { name: '去张贴、拍照' }).click();
@@ -172,7 +172,7 @@ it('notices in one round are finalised only when all are complete, and share a p
   await close();
 });
 
-it('the first notice asks for the contact and the group’s day once, and is on the public page of a poll that is still a draft', async () => {
+it('the first notice asks once for the contact and the group’s founding date, and is public while the poll is a draft', async () => {
   const polls = `/api/v1/communities/${stage.community}/polls`;
   const body = { title: '还在筹备的表决', items: [{ type: 'matter', subject: 'other_major', title: '是否起诉' }] };
   const { id } = await stage.chair.ok<{ id: string }>('POST', polls, { body });
@@ -197,7 +197,7 @@ it('the first notice asks for the contact and the group’s day once, and is on 
   await inspect(page, 'notice-gaps');
   for (const [label, text] of Object.entries(answers)) await page.getByLabel(label).fill(text);
   await page.getByRole('button', { name: '写好了，定稿' }).click();
-  // Whoever goes back finds the fields again.
+  // Going back shows the fields again.
   await page.getByRole('dialog').getByRole('button', { name: '再改改' }).click();
   expect(await page.getByLabel('有异议的，哪天以前提').inputValue()).toBe('3月9日');
   await page.getByLabel('有异议的，哪天以前提').fill('3月10日');

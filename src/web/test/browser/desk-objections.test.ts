@@ -1,4 +1,4 @@
-/** Objections at the desk: read after a recorded look, answered in public, and answered again. */
+/** Tests reading objections (which is logged), answering them publicly and revising the answers. */
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { sitDown } from './desk.ts';
@@ -26,7 +26,7 @@ const first = async (): Promise<{
   answer?: { decision: string; summary: string; text: string; disputed?: object };
 }> => (await stage.chair.ok<{ items: [never] }>('GET', `${stage.path}/objections?limit=1`)).items[0];
 
-it('a member answers with keys and clicks, and changes the answer later', async () => {
+it('a member answers an objection and later revises the answer', async () => {
   await stage.object('我家是 89.56 平方米，名册上写错了。');
   await stage.object('车位怎么不算？');
   const { page, complaints, outside, close } = await sitDown(browser, program, stage.members[0]!);
@@ -48,7 +48,7 @@ it('a member answers with keys and clicks, and changes the answer later', async 
   await page.keyboard.press('Enter');
   const dialog = page.getByRole('dialog');
   await dialog.getByText('我家是 89.56 平方米，名册上写错了。').waitFor();
-  // All that is missing is said at once, and the objector's name stays out of the public words.
+  // All errors are reported together, and the public text must not contain the objector's name.
   await dialog.getByRole('button', { name: '公开答复' }).click();
   expect(await dialog.locator('.field .complaint').count()).toBe(3);
   expect(await axeViolations(page)).toEqual([]);
@@ -64,7 +64,7 @@ it('a member answers with keys and clicks, and changes the answer later', async 
   await dialog.getByText('这里有提出人的房号').waitFor();
   await dialog.getByLabel('提的是什么').fill('某户面积与房产证不符');
 
-  // A colleague is faster: both answers are there, and the member decides.
+  // A colleague answers first. The member sees both answers and chooses one.
   await stage.answer(1);
   await dialog.getByRole('button', { name: '公开答复' }).click();
   await dialog.getByText('按本次规则，车位面积不计入。').waitFor();
@@ -83,7 +83,7 @@ it('a member answers with keys and clicks, and changes the answer later', async 
   await dialog.waitFor({ state: 'detached' });
   expect((await first()).answer?.decision).toBe('partly');
 
-  // The objection's link leads to where its flat is corrected, although the owner spelt the address.
+  // The objection links to the screen for correcting its flat, even though the owner typed the address freely.
   await page.goto(new URL(toFlat ?? '', page.url()).href);
   await page.getByRole('heading', { name: '3栋2单元102' }).waitFor();
   expect(await page.locator('main').textContent()).toContain('不用重新公示');

@@ -1,4 +1,4 @@
-/** 新建小区, 小区资料, 短信, 操作记录 and 彩排: by clicks and keys, with what the service answers. */
+/** Tests creating and editing a community, the SMS list, the audit log and rehearsals. */
 import { readFileSync } from 'node:fs';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
@@ -16,7 +16,7 @@ beforeAll(async () => {
   [browser, program] = await Promise.all([launch(), Program.start()]);
   stage = await Stage.new(program);
   await stage.publishRoll();
-  // Without a phone.
+  // This operator has no phone number.
   operator = await program.accepts(program.operatorLink(), {});
 });
 afterAll(async () => {
@@ -24,13 +24,13 @@ afterAll(async () => {
   program.stop();
 });
 
-/** The texts of a list's rows, once there are any. */
+/** Waits for the list to have rows, and returns their text. */
 async function rows(page: Page): Promise<string[]> {
   await page.locator('.list tbody tr').first().waitFor();
   return page.locator('.list tbody tr').allInnerTexts();
 }
 
-it('an operator enters an estate, is told what is missing, becomes its chair and invites two by name', async () => {
+it('an operator creates a community, sees what is missing, becomes its chair and invites two colleagues', async () => {
   const { page, complaints, outside, close } = await sitDown(browser, program, operator);
   await page.getByRole('button', { name: /^切换小区/ }).click();
   await page.locator('.side').getByRole('link', { name: '新建小区' }).click();
@@ -39,7 +39,7 @@ it('an operator enters an estate, is told what is missing, becomes its chair and
   expect(await axeViolations(page)).toEqual([]);
   await page.getByLabel('小区名称').fill('南湖花园');
   await page.getByLabel('地址').fill('长春市南湖大路 8 号');
-  // A reload in the middle loses nothing.
+  // Reloading a half-filled form preserves the input.
   await page.reload();
   expect(await page.getByLabel('地址').inputValue()).toBe('长春市南湖大路 8 号');
   await page.getByLabel('长春市（吉林省）').check();
@@ -55,7 +55,7 @@ it('an operator enters an estate, is told what is missing, becomes its chair and
 
   await page.getByRole('button', { name: '我就是组长' }).click();
   await page.getByText('您现在是这个小区的组长').waitFor();
-  // With several estates the menu stays.
+  // The menu remains visible when there are several communities.
   await page
     .locator('.menu')
     .getByRole('link', { name: /^业主名册/ })
@@ -76,7 +76,7 @@ it('an operator enters an estate, is told what is missing, becomes its chair and
   await expect.poll(() => invited.page.getByLabel('姓名').inputValue(), { timeout: 30_000 }).toBe('赵国强');
   await invited.close();
 
-  // An operator without a phone is not sent to the operator.
+  // An operator without a phone number is not told to contact the operator.
   await openTab(page, '短信');
   await page.getByRole('button', { name: '给我自己发一条测试短信' }).click();
   expect(await page.getByRole('alert').innerText()).not.toContain('联系系统管理员');
@@ -88,7 +88,7 @@ it('an operator enters an estate, is told what is missing, becomes its chair and
   await close();
 });
 
-it('the data of an estate are changed, and a colleague’s change is not lost', async () => {
+it('editing a community does not overwrite a colleague’s change', async () => {
   const { page, complaints, close } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/settings`);
   const name = page.getByLabel('小区名称');
   await expect.poll(() => name.inputValue()).toBe('湖光示范小区');
@@ -99,7 +99,7 @@ it('the data of an estate are changed, and a colleague’s change is not lost', 
   await page.getByRole('button', { name: '保存' }).click();
   await page.getByText('那边保存的是').waitFor();
   await page.getByText('湖光路 2 号').waitFor();
-  // Their words come into the fields, and one's own go on top.
+  // Load the colleague's version into the form, and then edit it.
   await page.getByRole('button', { name: '用那边的，不要我写的' }).click();
   expect(await page.getByLabel('地址').inputValue()).toBe('湖光路 2 号');
   await name.fill('湖光花园');
@@ -123,7 +123,7 @@ it('the message list shows a test message without its phone number', async () =>
   expect(first).toContain('测试短信');
   expect(await page.locator('main').innerText()).not.toContain('13804312345');
   expect(await axeViolations(page)).toEqual([]);
-  // What was chosen is still there after a look elsewhere.
+  // The selection survives a visit to another screen.
   await page.getByRole('link', { name: '小区资料' }).click();
   await page.getByRole('heading', { name: '小区资料' }).waitFor();
   await page.goBack();
@@ -132,7 +132,7 @@ it('the message list shows a test message without its phone number', async () =>
   await close();
 });
 
-it('the log says who looked at an owner, and is saved as a sheet', async () => {
+it('the audit log shows who viewed an owner, and can be exported as a spreadsheet', async () => {
   await stage.chair.signIn();
   const { page, complaints, close } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/roll`);
   await page.getByRole('link', { name: /3栋2单元101/ }).click();
@@ -165,7 +165,7 @@ it('the log says who looked at an owner, and is saved as a sheet', async () => {
   await close();
 });
 
-it('a dispute puts erasure on hold, and 今天 says so until it is lifted', async () => {
+it('a dispute puts erasure on hold, and Today shows the hold until it is lifted', async () => {
   await stage.chair.signIn();
   const { page, complaints, close } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/retention`);
   await page.getByText('各种资料保存多久').click();
@@ -184,7 +184,7 @@ it('a dispute puts erasure on hold, and 今天 says so until it is lifted', asyn
   await close();
 });
 
-it('a rehearsal begins, says on each page that it does not count, and leaves nothing', async () => {
+it('a rehearsal is labelled on every page and leaves no data behind', async () => {
   await stage.chair.signIn();
   const { page, complaints, close } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/rehearsal`);
   await page.getByText('同样的房子，编出来的业主').waitFor();

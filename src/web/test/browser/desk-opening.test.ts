@@ -1,7 +1,4 @@
-/**
- * A poll whose credentials the service makes: the chair gives the reason, and prints the slips. With an authority:
- * `desk-papers.test.ts`.
- */
+/** Tests a poll whose credentials the service generates. `desk-papers.test.ts` covers an independent registrar. */
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { openTab, sitDown, type Clerk } from './desk.ts';
@@ -26,7 +23,7 @@ afterAll(async () => {
   program.stop();
 });
 
-it('freezes the voters, with a reason why the service makes their credentials', async () => {
+it('locks the voter list with a reason for letting the service generate the credentials', async () => {
   const { page } = clerk;
   await page.getByRole('button', { name: '锁定名册' }).click();
   expect(await page.getByLabel(/^本系统/).isChecked()).toBe(true);
@@ -62,7 +59,7 @@ it('shows the slips as they are printed', async () => {
   await page.getByText('请先看一遍').waitFor();
   await page.locator('article.slip').first().waitFor();
   expect(await page.locator('article.slip').count()).toBe(OWNERS.length);
-  // Four fill a page, and nothing of them runs over its edge.
+  // Four slips fit on a page without overflowing.
   const heights = await page
     .locator('article.slip')
     .evaluateAll((all) => all.map((own) => Math.round((own.getBoundingClientRect().height / 96) * 25.4)));
@@ -97,7 +94,7 @@ it('lists an owner’s request for a new slip, until it is closed', async () => 
   await close();
 });
 
-it('says on the flat’s page which slip is meant, and what is left to do after replacing it', async () => {
+it('the flat’s page identifies the slip, and shows the next steps after it is replaced', async () => {
   await program.ok('POST', `/api/v1/public/polls/${stage.poll}/voter-requests/own`, {
     body: { unit: { building: '3', stair: '2', room: '101' }, way: 'slip' },
   });
@@ -130,7 +127,7 @@ it('lets a teller replace a paper ballot that never arrived', async () => {
   const papers = page.getByRole('listitem').filter({ hasText: /编号 \w{4}-\w{4}/ });
   await papers.filter({ hasText: '这一张交回来也作废' }).waitFor();
   expect(await papers.last().innerText()).toContain('已经交给业主');
-  // The envelope desk opens at its top, although the cursor is in a field below.
+  // The envelope screen opens scrolled to the top, although a field further down has focus.
   await page.setViewportSize({ width: 1366, height: 300 });
   await page.goto(page.url().replace('roll/3-2-101', `p/${stage.poll}/envelopes`));
   await page

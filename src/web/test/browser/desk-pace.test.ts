@@ -8,7 +8,7 @@ import { Stopwatch } from './stopwatch.ts';
 import { appointTellers, handOutPapers } from './tellers.ts';
 import { Voting } from './voting.ts';
 
-it.runIf(process.env['YEPIAO_BENCH'])('50 envelopes, and 100 papers with four matters', async () => {
+it.runIf(process.env['YEPIAO_BENCH'])('measures the time to enter 50 envelopes and 100 ballots with four items each', async () => {
   const [browser, program] = await Promise.all([launch(), Program.start()]);
   onTestFinished(() => browser.close().then(() => program.stop()));
   const stage = await Stage.new(

@@ -1,6 +1,6 @@
 /**
- * From the announced vote to the filed one, without a terminal: the chair at the desk, a trustee and a registrar with
- * their pages, and two tellers with a scanner and the number keys. Each test goes on from the last.
+ * Takes a poll from announcement to filing entirely in the browser, with a chair, a trustee, a registrar and two
+ * tellers. Each test depends on the previous one.
  */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -29,7 +29,7 @@ import { main } from './voter.ts';
 import { inSight } from './sight.ts';
 import { PHOTO, Voting } from './voting.ts';
 
-/** Slips of an authority need an address with https. It is only printed, and never asked. */
+/** A registrar's slips need an HTTPS URL. It is only printed, and that host is never contacted. */
 const PUBLIC_URL = 'https://vote.example';
 const folder = mkdtempSync(join(tmpdir(), 'yepiao-papers-'));
 
@@ -42,7 +42,7 @@ let registrar: Guest;
 let first: Person;
 let second: Person;
 let latest: string;
-/** As printed, in the order of the voters. */
+/** The printed serial numbers, in voter order. */
 let serials: string[];
 let areas: string[];
 let zipped: Buffer;
@@ -58,7 +58,7 @@ beforeAll(async () => {
   const { meeting } = await stage.chair.ok<Schema<'Poll'>>('GET', stage.path);
   latest = new Date(Date.parse(meeting?.closes ?? '') + 3 * 86_400_000).toISOString();
 });
-// A desk that stayed open would go on asking, with a session that the next leap of the clock ends.
+// A console left open would keep polling after the next clock jump has expired its session.
 afterEach(async () => {
   const left = clerks.splice(0);
   for (const { close } of left) await close();
@@ -71,7 +71,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** Somebody signs in and opens a tab, or follows a link of the first screen. */
+/** Signs `person` in, and opens a tab or follows a link on the home screen. */
 async function goesTo(person: Person, link: string): Promise<Page> {
   const clerk = await sitDown(browser, program, person);
   clerks.push(clerk);
@@ -80,7 +80,7 @@ async function goesTo(person: Person, link: string): Promise<Page> {
   return clerk.page;
 }
 
-/** As a scanner and the number keys do it: wherever the cursor is, without waiting for an answer. */
+/** Types into the focused field without waiting for a response, as a barcode scanner does. */
 const types = (page: Page, texts: readonly string[]): Promise<void> => page.keyboard.type(`${texts.join('\n')}\n`);
 const presses = (page: Page, name: string): Promise<void> =>
   page.getByRole('button', { name, exact: true }).last().click();
@@ -101,7 +101,7 @@ async function prints(page: Page, name: string): Promise<number> {
   return pdf.toString('latin1').match(/\/Type \/Page\b/g)?.length ?? 0;
 }
 
-/** A trustee follows the link in what the desk tells the chair to send, and makes a key. */
+/** Opens a trustee's invitation link and creates their key. */
 async function makesKey(desk: Page, name: string): Promise<Guest> {
   const guest = await Guest.come(browser, await invite(desk, name), folder);
   await guest.makeKey();
@@ -112,7 +112,7 @@ async function makesKey(desk: Page, name: string): Promise<Guest> {
 const exportsVoters = (desk: Page): Promise<string> =>
   download(desk.getByRole('button', { name: '导出 voters.json' }), folder);
 
-it('the chair names three trustees, sees who is missing, and then names one alone instead', async () => {
+it('the chair appoints three trustees, sees who is missing, and switches to a single trustee', async () => {
   const page = await goesTo(stage.chair, '投票准备');
   await page.getByRole('heading', { name: '指定钥匙保管人' }).waitFor();
   expect(await axeViolations(page)).toEqual([]);
@@ -132,7 +132,7 @@ it('the chair names three trustees, sees who is missing, and then names one alon
     await page.getByLabel(`保管人 ${index + 1}`, { exact: true }).fill(name);
   await presses(page, '指定这些人');
   await page.getByText('把链接发给：赵书记').waitFor();
-  // The link outlives a reload. Another tab does not know it, and offers a new one.
+  // The link survives a reload. Another tab cannot show it, and offers to create a new one.
   await page.reload();
   await page.getByRole('button', { name: '通知、提醒他' }).click();
   expect(await page.locator('.trustees .words').innerText()).toContain('/trustee#');
@@ -147,7 +147,7 @@ it('the chair names three trustees, sees who is missing, and then names one alon
   expect((await stage.chair.ok<{ list: string }>('GET', `${stage.path}/trustees`)).list).toContain('赵书记');
 });
 
-it('a registrar without a network makes the credentials, and the chair fixes the opening', async () => {
+it('an offline registrar generates the credentials, and the chair locks the setup', async () => {
   const page = await goesTo(stage.chair, '投票准备');
   await presses(page, '锁定名册');
   await page.getByLabel(/^独立的制作方/).check();
@@ -156,7 +156,7 @@ it('a registrar without a network makes the credentials, and the chair fixes the
   await registrar.pick('第一次', await exportsVoters(page));
   await inspect(page, 'points');
 
-  // All that the registrar is asked to compare is on the notice.
+  // The notice contains everything that the registrar is asked to compare.
   const { parts } = await stage.chair.ok<{ parts: { text: string }[] }>('POST', `${stage.path}/notices`, {
     body: { kind: 'meeting' },
   });
@@ -217,7 +217,7 @@ it('the registrar prints four slips on a sheet, and a lost one again with its ne
   await registrar.leave();
 });
 
-it('a canvasser delivers slips on an evening without signal and finds one owner out; then the voting begins', async () => {
+it('a canvasser records deliveries and one absence offline before voting opens', async () => {
   const canvasser = await stage.chair.brings(stage.community, 'canvasser');
   await stage.chair.ok(
     'PUT',
@@ -241,7 +241,7 @@ it('a canvasser delivers slips on an evening without signal and finds one owner 
   ]);
 });
 
-it('the first screen has the turnout and the one next step', async () => {
+it('the home screen shows the turnout and a single next step', async () => {
   const clerk = await sitDown(browser, program, stage.chair);
   clerks.push(clerk);
   const { page } = clerk;
@@ -256,7 +256,7 @@ it('the first screen has the turnout and the one next step', async () => {
   expect(await page.locator('.next-step').innerText()).not.toContain('计票人');
 });
 
-it('the chair sees what is missing and where, and extends the voting', async () => {
+it('the chair sees where turnout is low and extends the voting period', async () => {
   const page = await goesTo(stage.chair, '投票情况');
   await page.locator('.gap-card').getByText('还差 5 人').waitFor();
   expect(await page.locator('.first-card').innerText()).toMatch(/这个单元都投了就够[^]*3栋2单元/);
@@ -275,7 +275,7 @@ it('the chair sees what is missing and where, and extends the voting', async () 
       .subarray(0, 2)
       .toString(),
   ]).toEqual(['投票情况.xlsx', 'PK']);
-  // As the task's link does. The dialog proposes an end that can be taken.
+  // This is the URL that the task links to. The dialog suggests a valid closing date.
   await page.goto(`${page.url()}?extend`);
   await page.reload();
   await page.getByRole('dialog').getByRole('button', { name: '延长投票' }).click({ trial: true });
@@ -289,10 +289,10 @@ it('the chair sees what is missing and where, and extends the voting', async () 
   await page.getByRole('button', { name: '延长投票' }).first().waitFor({ state: 'detached' });
 });
 
-it('a member notes a delivery, finds it in the list, and takes it back', async () => {
+it('a member records a delivery, finds it in the list, and undoes it', async () => {
   const page = await goesTo(stage.members[0] as Person, '通知单送达');
   await page.getByText('共 6 条').waitFor();
-  // As a scanner types: a wrong serial costs neither the focus nor the next one.
+  // Type as a scanner does. After an invalid serial, the field must keep focus and accept the next one.
   await page.getByLabel('通知单编号').focus();
   await page.keyboard.type(`XXXX\n${voting.slip(2).slice(-8)}\n`);
   await page.getByRole('alert').getByText('XXXX').waitFor();
@@ -325,8 +325,8 @@ it('the public page tells an owner in New York that it uses Beijing time and Chi
 });
 
 it('a teller confirms an owner who shows a document', async () => {
-  // The owner's proof names the address on the slip, so the program answers for it. As a proxy it also gets whatever
-  // passes the route by.
+  // The owner's proof is bound to the slip's URL, so the test server must respond at that URL. Using it as the proxy
+  // also catches requests that bypass the route handler.
   const phone = await browser.newContext({ locale: 'zh-CN', proxy: { server: program.url, bypass: '127.0.0.1' } });
   await phone.route(`${PUBLIC_URL}/**`, async (route) =>
     route.fulfill({
@@ -354,7 +354,7 @@ it('a teller confirms an owner who shows a document', async () => {
   await phone.close();
 });
 
-it('a teller prints a stair, one paper again, and hands them out', async () => {
+it('a teller prints a stairwell’s ballots, reprints one, and hands them out', async () => {
   const page = await goesTo(first, '印发纸质选票');
   const printed = async (button: string): Promise<string[]> => {
     await presses(page, button);
@@ -443,7 +443,7 @@ it('the second teller records envelopes, and a lost response neither drops nor d
   await inspect(page, 'envelopes');
 });
 
-it('an envelope that lay in a box at the end counts once both have confirmed the box', async () => {
+it('an envelope found in a ballot box at closing counts once both tellers confirm the box', async () => {
   await voting.end(latest);
   const one = await goesTo(first, '计票');
   await one.getByRole('link', { name: '去登记票箱里的信封' }).click();
@@ -467,7 +467,7 @@ it('an envelope that lay in a box at the end counts once both have confirmed the
   await other.locator('.panel.warn').getByText('空的票箱不用登记').waitFor();
 });
 
-it('the network was down on the last evening: both enter the envelope afterwards, and then open the boxes', async () => {
+it('after a network outage on the last evening, both tellers record an envelope late and open the boxes', async () => {
   const { periods } = await program.ok<Schema<'Poll'>>('GET', `/api/v1/public/polls/${stage.poll}`);
   const [one, other] = [await goesTo(first, '断网补录'), await goesTo(second, '断网补录')];
   await uploads(one, '断网登记表');
@@ -554,7 +554,7 @@ it('two tellers count independently, see where they differ, and seal the tally s
   await presses(other, '交上我的计票');
   await other.getByText('待第二人录入').waitFor();
 
-  // The first one hands in the same again, this time as totals, without the zeros.
+  // The first teller resubmits the same count as totals, leaving out the zeros.
   await presses(one, '看看好了没有');
   await one.getByText('两个人录的不一样').waitFor();
   const totals = (await one.locator('.totals tbody td').allInnerTexts()).map((text) => text.replace(/[^\d.]/g, ''));
@@ -578,7 +578,7 @@ it('two tellers count independently, see where they differ, and seal the tally s
   await other.getByText('计票单已封存').waitFor();
 });
 
-it('the summary has the electronic and the paper ballots', async () => {
+it('the summary includes both electronic and paper ballots', async () => {
   await trustee.countAlone();
   await stage.comesTo('counted');
   const page = await goesTo(stage.chair, '结果');
@@ -600,7 +600,7 @@ it('the summary has the electronic and the paper ballots', async () => {
   await presses(page, '打印汇总表');
   await page.locator('.sheet-paper').getByText('对照（空白票').first().waitFor();
   expect(await page.locator('.sheet-paper h2').first().innerText()).toBe('结论');
-  // What is signed fits a page; the sentences follow on the next.
+  // The part to be signed fits on one page, and the result statements follow on the next.
   await page.emulateMedia({ media: 'print' });
   const signed = await page.locator('.report').first().boundingBox();
   expect(((signed?.height ?? NaN) / 96) * 25.4).toBeLessThan(277);
@@ -608,7 +608,7 @@ it('the summary has the electronic and the paper ballots', async () => {
   await shoot(page, 'desk-summary');
 });
 
-it('the chair publishes the result, hands the bundle in, completes it for the office, and records the filing', async () => {
+it('the chair publishes the result, submits and supplements the bundle, and records the filing', async () => {
   const takesStep = async (page: Page, name: string, state: string): Promise<void> => {
     await page.getByRole('button', { name, exact: true }).click();
     await confirmWarnings(page);
@@ -635,7 +635,7 @@ it('the chair publishes the result, hands the bundle in, completes it for the of
   const page = await goesTo(stage.chair, '通知单送达');
   await page.getByText('送达不能再补登').waitFor();
   expect(await page.getByRole('button', { name: '记下已送达' }).count()).toBe(0);
-  // A final vote is listed before it is filed.
+  // A finalised poll appears among the past polls even before it is filed.
   await openTab(page, '以往的表决');
   await page
     .locator('.card')
@@ -646,10 +646,10 @@ it('the chair publishes the result, hands the bundle in, completes it for the of
   await openTab(page, '备案');
   await page.getByRole('heading', { name: /^还差 8 份，最晚 .+交到街道$/ }).waitFor();
   await inspect(page, 'filing-begun');
-  // The tellers sealed the count without one.
+  // The tellers sealed the count without uploading this photo.
   await page.getByLabel('上传 开箱照片').setInputFiles(SCAN);
   await page.getByText('缺开箱照片').waitFor({ state: 'detached' });
-  // The minutes are asked for before they are printed.
+  // The chair is asked to complete the minutes before printing them.
   await presses(page, '全部打印');
   await page.getByLabel('主持人').fill('王书记');
   await page.getByLabel('记录人').fill('<i>小李');
@@ -666,7 +666,7 @@ it('the chair publishes the result, hands the bundle in, completes it for the of
   const notes = async (event: string, text: string): Promise<void> => {
     const dialog = page.getByRole('dialog');
     await presses(page, event === '已递交' ? '记下已递交' : '记下街道的答复');
-    // The office is asked for only once.
+    // The receiving office has to be entered only once.
     if (event === '已递交') await dialog.getByLabel('受理单位', { exact: true }).fill('南湖街道办事处');
     else await dialog.getByLabel(event).check();
     await dialog.getByRole('textbox').first().fill(text);
@@ -702,7 +702,7 @@ it('the chair publishes the result, hands the bundle in, completes it for the of
   bundle = unzip(zipped);
   expect(saved.suggestedFilename()).toBe('备案包.zip');
 
-  // The estate is not asked for a first assembly again.
+  // The community is no longer prompted to hold a first assembly.
   await goTo(page, '今天');
   await page.reload();
   await page.getByRole('link', { name: '看以往的表决' }).waitFor();
@@ -716,10 +716,10 @@ it('the chair publishes the result, hands the bundle in, completes it for the of
   await page.getByRole('group', { name: /管理规约/ }).waitFor();
 });
 
-it('the bundle is complete, and every figure in it is that of the certificate', async () => {
+it('the bundle is complete, and all its figures match the certificate', async () => {
   const text = (name: string): string => fileOf(bundle, `${name}.html`).toString();
   expect(text('备案材料清单')).toContain('南备字第7号');
-  // This story hangs only the notices of the meeting and of the result, and delivers few slips. Nothing else is amiss.
+  // These tests post only the meeting and result notices and deliver few slips. No other warnings are expected.
   expect(text('备案材料清单')).toContain('【注意】《业主名册公示》还没有定稿和张贴');
   expect(text('备案材料清单').replace(/【注意】(?:《[^》]+》还没有定稿和张贴|\d+ 户没有送达记录)/g, '')).not.toMatch(
     /【缺】|【注意】/,
@@ -728,7 +728,8 @@ it('the bundle is complete, and every figure in it is that of the certificate', 
     /&lt;i&gt;小李[^]*委托代投 1 户[^]*业主孙红梅[^]*收回 8 = 有效 6 \+ 作废 1 \+ 重复 1[^]*第 2 轮一致/,
   );
   expect(unzip(fileOf(bundle, 'record.zip')).get('envelopes.jsonl')?.toString()).toContain('"box":"社区服务站"');
-  // All eight were handed a paper ballot, two of them also a slip. The register does not tell the one from the other.
+  // All eight owners received a paper ballot, and two also got a slip. The register counts both kinds of delivery
+  // alike.
   expect(/交给本人 \d+ 户/.exec(text('送达登记表'))?.[0]).toBe('交给本人 8 户');
   expect(text('送达登记表')).toMatch(/单元402<[^]*家中无人/);
   expect(text('送达登记表')).not.toContain('纸质选票');
@@ -747,7 +748,7 @@ it('the bundle is complete, and every figure in it is that of the certificate', 
   await expectCertifiedFigures(await browser.newPage(), bundle);
 });
 
-it('both verifiers accept its record, and say how the envelopes came', async () => {
+it('both verifiers accept the record and report how the envelopes were received', async () => {
   expect(verifyRecord(bundle)).toMatchObject({
     verdict: 'valid',
     log: { envelopes: { proxy: 1, guardian: 1, help: 1, afterwards: 2 } },

@@ -1,4 +1,4 @@
-/** The roll at the desk: who has a vote, what changed; and one flat, whose owner lost the slip. */
+/** Tests the roll's voter list and change history, and replacing a lost slip. */
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
@@ -27,8 +27,7 @@ const ROLL = [
 ].join('\n');
 
 /**
- * 李秀英 becomes a co-owner of a flat that is not hers alone: a new version, and two voters who are partly the same
- * people.
+ * Makes 李秀英 a co-owner of another flat. This creates a new roll version in which two voters have overlapping ownership.
  */
 async function joins(): Promise<void> {
   const unit = { building: '3', stair: '2', room: '202' };
@@ -45,7 +44,7 @@ async function joins(): Promise<void> {
   });
 }
 
-/** A poll of one question whose slips are made. */
+/** Creates a poll with one question and generates its slips. */
 async function begins(version: string): Promise<string> {
   const item = { type: 'matter', subject: 'raising_of_fund', title: '是否续筹维修资金' };
   const polls = `/api/v1/communities/${community}/polls`;
@@ -97,7 +96,7 @@ afterAll(async () => {
   program.stop();
 });
 
-it('shows why three flats are one vote, and what changed', async () => {
+it('explains why three flats share one vote, and lists the changes to the roll', async () => {
   const { page, complaints, outside, close } = await sitDown(browser, program, chair, `/c/${community}/roll`);
   await page.getByRole('link', { name: '3栋2单元202' }).waitFor();
   expect(await axeViolations(page)).toEqual([]);
@@ -138,7 +137,7 @@ it('shows why three flats are one vote, and what changed', async () => {
   await close();
 });
 
-it('gives an owner at the desk a new slip, and notes that they have it', async () => {
+it('issues a replacement slip in person and records its delivery', async () => {
   const slip = async () =>
     (
       await chair.ok<{ items: Schema<'SlipListed'>[] }>(
@@ -148,7 +147,7 @@ it('gives an owner at the desk a new slip, and notes that they have it', async (
     ).items[0];
   const { page, complaints, outside, close } = await sitDown(browser, program, chair, `/c/${community}/roll`);
   await page.getByRole('link', { name: '3栋2单元102' }).click();
-  // One slip for three flats.
+  // The three flats share one slip.
   await page.getByText('没有送达记录').waitFor();
   await page.getByRole('link', { name: '3栋2单元101' }).first().waitFor();
   await page.getByText('3 套合起来算 1 人').waitFor();

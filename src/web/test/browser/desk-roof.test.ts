@@ -1,7 +1,4 @@
-/**
- * The roof of one building: from the desk's form, by phone and on paper, to a record that others can verify and the
- * final shares.
- */
+/** Tests a poll on one building's roof repair, from the draft to the verified record and the final cost shares. */
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
@@ -16,7 +13,7 @@ import { appointTellers } from './tellers.ts';
 import { castIt, main, openSlip, seeTitle } from './voter.ts';
 import { Voting } from './voting.ts';
 
-/** Building, stair, room and area, and who owns it. The first owner has a flat in either building. */
+/** Building, stairwell, room, area and owner. The first owner has a flat in each building. */
 const FLATS = [
   ['3,1,101,58.10', 0],
   ['3,1,102,73.25', 1],
@@ -60,7 +57,7 @@ async function sit(screen: string): Promise<Page> {
   return clerk.page;
 }
 
-/** Takes a step from 进度, and returns what its dialog said. */
+/** Takes a step on the Progress screen, and returns the text of its dialog. */
 async function takeStep(name: string): Promise<string> {
   const page = await sit('');
   await page.getByRole('button', { name: new RegExp(`${name}$`) }).click();
@@ -124,7 +121,7 @@ it('the chair chooses the building and types the amount, and is warned that it i
   expect(download.suggestedFilename()).toBe('分摊表.xlsx');
   const [sheet] = await Promise.all([page.waitForResponse(/shares\/sheet/), presses(page, '打印分摊表')]);
   expect(await readSheet(page, 'roof-sheet')).toMatch(/各户预计分摊表[^]*4,076\.66/);
-  // Owners open the same table on their phones, as an annex of the notice.
+  // Owners open the same table on their phones, as an attachment to the notice.
   const phone = await page.context().newPage();
   await phone.setViewportSize({ width: 360, height: 640 });
   await phone.setContent(await sheet.text());
@@ -134,7 +131,7 @@ it('the chair chooses the building and types the amount, and is warned that it i
   await phone.close();
 
   expect(await takeStep('公布业主名册')).toMatch(/只有 3 位业主[^]*3栋全体业主/);
-  // The preview comes while the reason is typed, so the first press is not spent on it.
+  // The preview loads while the reason is being typed, so one click is enough to confirm.
   const early = await sit('');
   await early.getByRole('button', { name: /提前发布会议公告$/ }).click();
   await early.getByLabel(/为什么不等满/).fill('屋顶漏雨');
@@ -221,7 +218,7 @@ it('the final cost is split after the work, and cannot exceed the approved amoun
   expect(await readSheet(page, 'roof-final')).toMatch(/各户结算分摊表[^]*2,324\.00/);
 });
 
-it('the final sum is posted, and the estate’s page leads to each flat’s share and to the proofs', async () => {
+it('once the final cost is posted, the community page links to each flat’s share and the supporting documents', async () => {
   const { page, close } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/board/new`);
   onTestFinished(close);
   await page.getByLabel('类别').selectOption('fund');

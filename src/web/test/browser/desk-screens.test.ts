@@ -1,7 +1,6 @@
 /**
- * Every screen of the desk as different people meet it: on a laptop, on a phone, with text twice as large, in English,
- * and by keyboard alone. The estate has a roll, nominations, notices and an objection, so that the screens have
- * something to show.
+ * Checks every staff console screen on a laptop, on a phone, at double text size, in English and by keyboard. The
+ * community has a roll, nominations, notices and an objection, so that the screens are not empty.
  */
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
@@ -15,7 +14,7 @@ import { HELPER, OWNERS, Stage } from './stage.ts';
 let browser: Browser;
 let program: Program;
 let stage: Stage;
-/** Addresses by the names of their screens. */
+/** The URL of each screen, by name. */
 const addresses = new Map<string, string>();
 
 beforeAll(async () => {
@@ -45,7 +44,7 @@ beforeAll(async () => {
     ':version': await first(`/api/v1/communities/${community}/roll/versions`),
     ':unit': encodeURIComponent('3栋-2-101'),
   };
-  // That address only forwards to a notice's screen.
+  // The excluded route only redirects to a notice's screen.
   for (const { of, path: own } of SCREENS.filter((screen) => screen.path !== 'notices/write/:kind')) {
     const before =
       of === 'service' ? '/' : of === 'community' ? `/c/${community}/` : `/c/${community}/p/${stage.poll}/`;
@@ -58,13 +57,13 @@ afterAll(async () => {
   program.stop();
 });
 
-/** Opens a screen in the page that is there, and waits until it shows what it has to show. */
+/** Navigates to a screen without reloading, and waits for its content. */
 async function show(page: Page, address: string): Promise<void> {
-  // Before the first screen stands there, its own address would win.
+  // Wait for the initial navigation, which would otherwise override this one.
   await page.locator('main h1').first().waitFor();
   await page.evaluate(async (own) => {
     if (location.hash === `#${own}`) return;
-    // The last screen stays until the next one's script has come; then the desk moves the focus to it.
+    // The previous screen remains until the next one's script has loaded. The console then focuses the new screen.
     (document.activeElement as HTMLElement | null)?.blur();
     const arrived = new Promise((resolve) =>
       document.querySelector('main')?.addEventListener('focus', resolve, { once: true }),
@@ -72,13 +71,13 @@ async function show(page: Page, address: string): Promise<void> {
     location.hash = own;
     await arrived;
   }, address);
-  // What is no screen leads back to the first one.
+  // An unknown route would redirect to the home screen.
   await page.waitForFunction((own) => location.hash === `#${own}`, address);
   await page.locator('main h1').first().waitFor();
   await page.waitForFunction(() => !/正在读取|Loading/.test(document.querySelector('main')?.textContent ?? ''));
 }
 
-/** What is cut off or lies outside of the window. Tables may be wider: they scroll by themselves. */
+/** Lists elements that are clipped or outside the window. Tables are exempt because they scroll separately. */
 const tooWide = (page: Page): Promise<string[]> =>
   page.evaluate(() => {
     const width = document.documentElement.clientWidth;
@@ -91,7 +90,7 @@ const tooWide = (page: Page): Promise<string[]> =>
       : [];
   });
 
-/** Looks at each screen, and names those where something was found. */
+/** Runs a check on every screen, and returns the problems by screen. */
 async function lookAtAll(page: Page, look: (page: Page) => Promise<string[]>): Promise<Record<string, string[]>> {
   const found: Record<string, string[]> = {};
   await page.locator('main h1').first().waitFor();
@@ -103,7 +102,7 @@ async function lookAtAll(page: Page, look: (page: Page) => Promise<string[]>): P
   return found;
 }
 
-it('on a laptop no screen is too wide, and none breaks a rule of WCAG', async () => {
+it('on a laptop no screen is too wide, and none breaks a WCAG rule', async () => {
   const { page, complaints, outside, close } = await sitDown(browser, program, stage.chair);
   expect(await lookAtAll(page, async () => [...(await tooWide(page)), ...(await axeViolations(page))])).toEqual({});
   expect([complaints, outside]).toEqual([[], []]);
@@ -124,12 +123,12 @@ it('with text twice as large nothing is cut off', async () => {
   await close();
 });
 
-it('in English every word of the desk is English', async () => {
+it('no Chinese labels remain when the console is in English', async () => {
   const { page, close } = await sitDown(browser, program, stage.chair);
   await page.getByRole('button', { name: 'English' }).click();
   /**
-   * Chinese outside of what people wrote, which says so by its language or stands in quotation marks. Ballots are in
-   * both languages.
+   * Finds untranslated Chinese. Skips users' text, which has a `lang` attribute or is quoted, and the bilingual ballot
+   * answers.
    */
   const chinese = (): Promise<string[]> =>
     page.evaluate(() => {
@@ -161,7 +160,7 @@ it('the keyboard reaches every control in page order, with visible focus', async
       const own = await page.evaluate(() => {
         const here = document.activeElement as HTMLElement | null;
         if (!here || here === document.body || !here.closest('main')) return undefined;
-        // A hidden field for a file shows it on its label.
+        // A hidden file input shows its focus ring on its label.
         const shown = here.matches('input.unseen')
           ? (here.nextElementSibling ?? here)
           : (here.closest('.file') ?? here);
@@ -200,14 +199,14 @@ it('a dialog returns focus to the button that opened it', async () => {
   await close();
 });
 
-it('a browser without Object.hasOwn and showModal opens screens and dialogs; menu and foot stay in sight', async () => {
+it('screens and dialogs work without Object.hasOwn and showModal, and the menu and footer stay visible', async () => {
   const { page, complaints, close } = await sitDown(browser, program, stage.chair);
   await page.locator('.menu a').nth(6).waitFor();
   await page.addInitScript(
     () => Reflect.deleteProperty(Object, 'hasOwn') && Reflect.deleteProperty(HTMLDialogElement.prototype, 'showModal'),
   );
   await page.reload();
-  // The first two load the library of hashes; the last is long enough to scroll.
+  // The first two screens load the hash library, and the last is long enough to scroll.
   for (const name of ['poll result', 'poll nominations/list', 'poll rules'])
     await show(page, addresses.get(name) ?? '');
   await page.evaluate(() => window.scrollTo(0, document.body.scrollHeight));

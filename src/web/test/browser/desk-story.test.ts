@@ -1,6 +1,6 @@
 /**
- * Two first elections, from an office's file to the result. The chair and two members work by clicks and keys; what
- * hundreds of owners do goes through the API.
+ * Runs two communities' first elections, from roll import to result. The chair and two members use the browser, while
+ * the hundreds of owners are simulated through the API.
  */
 import { fileURLToPath } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
@@ -18,11 +18,11 @@ import { appointTellers } from './tellers.ts';
 import { main, openSlip } from './voter.ts';
 import { Voting } from './voting.ts';
 
-/** Name, building, stair and room. */
+/** Name, building, stairwell and room. */
 type Owner = readonly [string, string, string, string];
 
 const ROLL = fileURLToPath(new URL('../../../../tests/data/huguang/roll-dirty.xlsx', import.meta.url));
-/** Owners on that roll: one more than there are seats. */
+/** Owners from the roll. There is one more nominee than there are seats. */
 const NOMINEES: readonly Owner[] = [
   ['夏琳鹏', '1', '1', '102'],
   ['丁云秀', '1', '1', '201'],
@@ -38,7 +38,7 @@ const TOWER_ROLL = [
   '房号,建筑面积,业主姓名,证件号码,手机号',
   ...TOWER.map(([name, , , room], at) => `${room},9${at},${name},${idNumber(at)},1390000000${at}`),
 ];
-/** So many nominations are typed into the desk's form. */
+/** The number of nominations entered through the staff console. */
 const BY_FORM = 3;
 
 const BOARDS = ['1栋公告栏', '2栋公告栏'];
@@ -60,15 +60,15 @@ interface Group {
   readonly chair: Page;
   readonly first: Page;
   readonly second: Page;
-  /** Where notices hang, and who photographs them. */
+  /** Where notices are posted, and who photographs them. */
   readonly places: readonly string[];
   readonly poster: Page;
 }
 type Election = Group & { readonly stage: Stage };
 
 /**
- * Answers all questions by keys: the first answer that needs no typing, for all rows that it fits; else the rows are
- * left out for now.
+ * Answers every import question by keyboard. Applies the first answer that needs no typing to all matching rows, or
+ * skips the rows if there is none.
  */
 async function clears(page: Page): Promise<void> {
   const card = page.locator('.import-question[aria-busy=false]');
@@ -76,7 +76,7 @@ async function clears(page: Page): Promise<void> {
   for (let turn = 0; turn < 60; turn += 1) {
     await card.or(done).waitFor();
     if ((await done.count()) > 0) return;
-    // Whoever decides about a row reads its names whole.
+    // Names are not masked for the person who reviews a row.
     expect(await card.innerText()).not.toMatch(/\p{Script=Han}\*\*/u);
     const first = (await card.locator('.import-option b').allTextContents()).findIndex((name) => !name.includes('填'));
     const saved = page.waitForResponse((response) => response.url().endsWith('/causes/answers'));
@@ -90,8 +90,8 @@ async function clears(page: Page): Promise<void> {
 }
 
 /**
- * The operator enters the estate, and chair and members join. The chair photographs two boards, and a member a single
- * one.
+ * Creates the community and signs up the chair and members. The chair takes the photos if there are two boards, and a
+ * member if there is one.
  */
 async function formGroup(program: Program, places: readonly string[]): Promise<Group> {
   const story = new Story(browser, program);
@@ -131,7 +131,7 @@ async function importRoll({ story, chair }: Group, file: string | typeof SCAN): 
   expect(await axeViolations(chair)).toEqual([]);
 }
 
-/** The proposed questions with their model texts, and who helps. */
+/** Drafts a poll with the suggested questions, their model texts and a contact. */
 async function draftPoll(group: Group): Promise<Election> {
   const { story, chair, first, second } = group;
   await story.watch.at('表决事项 questions', async () => {
@@ -168,7 +168,7 @@ async function publishRoll(election: Election): Promise<void> {
   );
   await postNotices(election);
   await story.waits(chair);
-  // The step no longer waits for the period.
+  // The display period no longer blocks the step.
   await chair.getByRole('heading', { name: '还差这些' }).waitFor({ state: 'detached' });
   await story.watch.at('开始审查 start the reviews', () => story.steps(chair, '开始审查报名'));
 }
@@ -201,7 +201,7 @@ async function reviewNominations(page: Page, count: number): Promise<void> {
   await acceptForms(page, count);
 }
 
-/** The members take the forms and review them, and the chair gives each its second review. */
+/** The members enter and review the forms, and the chair gives each its second review. */
 async function nominate({ story, stage, chair, first, second }: Election, owners: readonly Owner[]): Promise<void> {
   await story.returns(first);
   for (const owner of owners.slice(0, BY_FORM))
@@ -221,8 +221,8 @@ async function nominate({ story, stage, chair, first, second }: Election, owners
 }
 
 /**
- * Publishes the candidates by their strokes, with a `reason` where those give no order, and announces the proposed
- * days.
+ * Publishes the candidates in stroke order and announces the suggested dates. `reason` is needed if the names have no
+ * stroke order.
  */
 async function announce(election: Election, reason?: string): Promise<void> {
   const { story, chair } = election;
@@ -253,7 +253,7 @@ async function seePublicPage(chair: Page): Promise<void> {
   await owners.close();
 }
 
-/** A trustee makes a key, the chair locks voters and opening as proposed, and the hour comes. */
+/** Creates a trustee's key, locks the voter list and setup with the defaults, and waits for voting to open. */
 async function openVoting({ story, stage, chair }: Election): Promise<Voting> {
   const voting = new Voting(stage);
   onTestFinished(() => voting.close());
@@ -268,7 +268,7 @@ async function openVoting({ story, stage, chair }: Election): Promise<Voting> {
     const dialog = chair.getByRole('dialog');
     const tick = dialog.getByLabel(/的提醒，仍要继续/);
     await tick.or(dialog.locator('[type=submit]:enabled')).first().waitFor();
-    // The desk proposes three trustees, and may warn of this one.
+    // The console recommends three trustees, so it may warn that there is only one.
     expect(
       (await dialog.locator('.checks .found b').allInnerTexts()).filter((text) => !text.includes('保管人')),
     ).toEqual([]);
@@ -289,8 +289,8 @@ async function seat({ story }: Election, teller: Person): Promise<Page> {
 }
 
 /**
- * Everybody gets a paper ballot; the first stair's are printed at the desk. Returns the serials and the text of that
- * print.
+ * Issues a paper ballot to every owner, printing the first stairwell's in the console. Returns the serials and the
+ * printed text.
  */
 async function handOut(election: Election, teller: Person): Promise<{ serials: string[]; printed: string }> {
   const { path } = election.stage;

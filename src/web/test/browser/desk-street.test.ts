@@ -1,4 +1,4 @@
-/** A street office, from its creation to its overview; and one estate among many, found by staff and by an owner. */
+/** Tests a subdistrict office's setup and overview, and how staff and owners find one community among many. */
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { goTo, inspect, open, openTab, sitDown } from './desk.ts';
@@ -16,7 +16,7 @@ afterAll(async () => {
   program.stop();
 });
 
-it('the operator sets a street office up, whose staff enter an estate, invite its chair and find it among many', async () => {
+it('staff of a new subdistrict office create a community, invite its chair and find it among many', async () => {
   const operator = await program.accepts(program.operatorLink(), {});
   const about = (name: string) => ({ body: { name, address: '湖滨路', rules: 'national' } });
   await operator.ok('POST', '/api/v1/communities', about('柳岸新村'));
@@ -38,7 +38,7 @@ it('the operator sets a street office up, whose staff enter an estate, invite it
   await desk.page.getByText('已邀请，还没有加入').waitFor();
   expect(await desk.page.getByText('下一步：邀请工作人员').count()).toBe(0);
   const office = desk.page.url().split('/').pop() ?? '';
-  // More than the desk reads at once.
+  // Create more communities than the console fetches in one request.
   for (let number = 1; number <= 20; number += 1)
     await operator.ok('POST', `/api/v1/offices/${office}/communities`, about(`春晖里${number}区`));
 
@@ -49,7 +49,7 @@ it('the operator sets a street office up, whose staff enter an estate, invite it
   await page.getByRole('button', { name: '加入', exact: true }).click();
   await page.getByRole('heading', { name: '柳岸新村 · 还没有负责人' }).waitFor();
   await inspect(page, 'street-overview');
-  // The overview is the office's day; 今天 belongs to one estate.
+  // Office staff start at the overview, because Today covers only one community.
   expect(await page.locator('.menu a').allInnerTexts()).toEqual(['总览']);
 
   await page.getByRole('link', { name: '新建小区' }).click();
@@ -68,7 +68,7 @@ it('the operator sets a street office up, whose staff enter an estate, invite it
   await page.getByLabel('小区名称').fill('松淘苑');
   await page.getByRole('button', { name: '新建', exact: true }).click();
   await page.getByText('湖滨街道的全体工作人员').waitFor();
-  // The newest estate is on no first page, and has its name and menu after a reload too.
+  // The newest community is not on the first page of results, but its name and menu still appear after a reload.
   await page.reload();
   await page.getByRole('button', { name: /^切换小区.*松淘苑/ }).waitFor();
   await openTab(page, '小区资料');
@@ -103,7 +103,7 @@ it('the operator sets a street office up, whose staff enter an estate, invite it
   ]);
   expect(saved.suggestedFilename()).toMatch(/\.xlsx$/);
 
-  // The operator's page has followed without a reload.
+  // The operator's page updates without a reload.
   await desk.page.getByText('li.mingyuan').waitFor();
   await desk.close();
 

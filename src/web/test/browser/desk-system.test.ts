@@ -1,4 +1,4 @@
-/** 系统 for the operator, 我的账号 for everybody, and the version on the pages. */
+/** Tests the System and My Account screens, and the version number that pages show. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -81,7 +81,7 @@ it('the operator finds and fixes a failed health check, sends a test message, an
   await close();
 });
 
-it('in December the operator is led to the form for the next year of holidays', async () => {
+it('in December the operator is prompted to enter next year’s holidays', async () => {
   const later = await Program.start([]);
   try {
     const operator = await later.operator();
@@ -118,7 +118,7 @@ it('in December the operator is led to the form for the next year of holidays', 
   }
 });
 
-it('the verifier shows the version: as a page, as one served file, and saved by the program', async () => {
+it('the verifier shows its version whether hosted, downloaded as one file or saved by the CLI', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'yepiao-pages-'));
   run(['pages', '--out', folder]);
   for (const address of [

@@ -1,7 +1,4 @@
-/**
- * An election leaves seats open, by a tie for the last one or by electing nobody. The chair goes on at the desk, as the
- * rules say.
- */
+/** Tests how the chair proceeds when an election ends in a tie for the last seat, or elects nobody. */
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { inspect, sitDown } from './desk.ts';
@@ -61,7 +58,7 @@ const showResult = async ({ program, chair, community, poll }: Stage): Promise<P
 const presses = (page: Page, name: string): Promise<void> =>
   page.getByRole('button', { name, exact: true }).last().click();
 
-it('a lot is announced and drawn, and its winner is listed as elected', async () => {
+it('a drawing of lots is announced and held, and its winner is listed as elected', async () => {
   const stage = await publishElection('lot');
   const before = await showResult(stage);
   await presses(before, '公告抽签');
@@ -96,7 +93,7 @@ it('once a revote has been created, the result links to it', async () => {
   expect(await page.getByRole('link', { name: '去再次表决' }).getAttribute('href')).toContain(hash);
 });
 
-it('an election without a winner has no filing, and is repeated from 今天', async () => {
+it('an election without a winner needs no filing, and can be repeated from Today', async () => {
   const stage = await publishElection('lot', [7, 2, 2, 2, 1, 1]);
   const page = await showResult(stage);
   await page.locator('.tabs').getByRole('link', { name: /^备案/ }).click();
@@ -108,7 +105,7 @@ it('an election without a winner has no filing, and is repeated from 今天', as
   await inspect(page, 'elected-nobody');
   await presses(page, '新建一次选举');
   await page.getByText('新的表决已经建好').waitFor();
-  // The new vote has taken the place of the failed one.
+  // The new poll has replaced the failed one.
   await page.getByRole('link', { name: /^今天/ }).first().click();
   await page.getByRole('button', { name: /（第2次）/ }).waitFor();
   await page.locator('.road-card').waitFor();

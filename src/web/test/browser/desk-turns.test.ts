@@ -1,4 +1,4 @@
-/** Where somebody who had never seen the desk got stuck on the way to an announced vote. */
+/** Covers the points where a first-time user can get stuck before announcing a poll. */
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
@@ -21,7 +21,7 @@ afterAll(async () => {
   program.stop();
 });
 
-it('a password that is too short is called too short', async () => {
+it('the error for a short password says that it is too short', async () => {
   const { page, close } = await open(browser, program, program.operatorLink().slice(program.url.length));
   await page.getByLabel('姓名').fill('王立');
   await page.getByLabel('登录名').fill('wang.li');
@@ -47,13 +47,13 @@ it('a user who accepted an invitation can still sign in if the first attempt fai
   await close();
 });
 
-it('what blocks the publication of the roll leads to where it is settled', async () => {
+it('a problem that blocks publishing the roll links to the screen that resolves it', async () => {
   const operator = await program.operator();
   const { id } = await operator.ok<{ id: string }>('POST', '/api/v1/communities', {
     body: { name: '南湖小区', address: '南湖路', rules: 'national' },
   });
   const chair = await operator.brings(id, 'chair');
-  // One flat of her own, another together with her husband.
+  // She owns one flat alone and another with her husband.
   const roll = `楼栋,单元,房号,专有面积,权利人姓名,证件号码\n1,1,101,80.00,丁兰,${idNumber(1)}\n1,1,102,80.00,丁兰、王强,${idNumber(1)}、${idNumber(2)}\n`;
   const imports = `/api/v1/communities/${id}/roll/imports`;
   const made = await chair.ok<{ id: string }>('POST', imports, { raw: new TextEncoder().encode(roll) });
@@ -71,7 +71,7 @@ it('what blocks the publication of the roll leads to where it is settled', async
   await page.getByRole('button', { name: '记下：算两票' }).click();
   await page.getByRole('button', { name: '改写原因' }).waitFor();
   await openTab(page, '进度');
-  // The notice is shown as its draft will be: with whoever helps owners.
+  // The preview matches the future draft, including the contact for owners.
   const poll = `/api/v1/communities/${id}/polls/${/\/p\/(\w+)/.exec(page.url())?.[1] ?? ''}`;
   await chair.change('PUT', `${poll}/contact`, HELPER, poll);
   await page.reload();
@@ -81,7 +81,7 @@ it('what blocks the publication of the roll leads to where it is settled', async
   await close();
 });
 
-it('今天 lists the tasks of every draft, and offers nothing that cannot be used yet', async () => {
+it('Today lists the tasks of every draft, and hides actions that are not available yet', async () => {
   const first = await Stage.new(program);
   await first.importRoll();
   const titles = ['首次业主大会会议', '更换小区门禁', '修理屋顶', '增设充电棚'];
@@ -101,7 +101,7 @@ it('今天 lists the tasks of every draft, and offers nothing that cannot be use
   const due = own.filter(({ urgency }) => urgency !== 'optional');
   expect(own.map(({ title }, index) => rows[index]?.includes(title.zh))).toEqual(rows.map(() => true));
   const badges = await page.locator('.menu .badge').allTextContents();
-  // 今天 has no badge, so the steps that are taken on a poll's 进度 are counted only above the list.
+  // Today has no badge, so steps taken on a poll's Progress screen are counted only above the list.
   const links = await page
     .locator('.tasks > li')
     .evaluateAll((all) => all.map((row) => row.querySelector('a')?.hash ?? ''));
@@ -122,7 +122,7 @@ it('今天 lists the tasks of every draft, and offers nothing that cannot be use
   await close();
 });
 
-it('a first day of voting that is too early is explained before the step is taken', async () => {
+it('choosing too early a start date shows an explanation before the poll is announced', async () => {
   const own = await Stage.new(
     program,
     [],
@@ -143,7 +143,7 @@ it('a first day of voting that is too early is explained before the step is take
   await firstDay.fill('2026-01-05');
   await dialog.locator('.checks').getByText('时间已经过了').waitFor();
 
-  // A day within the notice's period asks for its reason at once, and only as long as it is chosen.
+  // The reason field appears as soon as the date falls within the notice period, and disappears when it does not.
   await firstDay.fill(addDays(proposed, -10));
   await reason.fill('屋顶漏雨');
   await dialog.locator('.paper').waitFor();
@@ -154,17 +154,20 @@ it('a first day of voting that is too early is explained before the step is take
   await firstDay.fill(proposed);
   await reason.waitFor({ state: 'detached' });
 
-  // An end that was chosen stays.
+  // A closing date that the user chose is preserved.
   await lastDay.fill(addDays(proposedEnd, 3));
   await firstDay.fill(addDays(proposed, 1));
   expect(await lastDay.inputValue()).toBe(addDays(proposedEnd, 3));
   await close();
 });
 
-/** Of the last two stories: links of the terminal are too old once time has passed. */
+/**
+ * The last two tests share this, because new invitation links from the CLI count as expired once the clock has
+ * advanced.
+ */
 let stage: Stage;
 
-it('after a step the page says which notice is due, and leads there', async () => {
+it('after a step, the page links to the notice that is due', async () => {
   stage = await Stage.new(program);
   await stage.publishRoll();
   await stage.waitFor('roll');
@@ -176,7 +179,7 @@ it('after a step the page says which notice is due, and leads there', async () =
   );
   await page.getByRole('heading', { name: /^写好《/ }).waitFor();
   await page.getByRole('button', { name: '开始审查报名' }).click();
-  // A slow answer is not waited for without a word.
+  // The page shows a message while it waits for a slow response.
   await page.route('**/open-nomination', async (route) => {
     await new Promise((resolve) => setTimeout(resolve, 2000));
     await route.continue();
@@ -187,14 +190,14 @@ it('after a step the page says which notice is due, and leads there', async () =
   await page.getByRole('dialog').getByText('正在处理，请稍等…').waitFor();
   await page.getByText('已完成：开始审查报名').waitFor();
   await page.getByRole('link', { name: /写好《候选人报名通知》/ }).waitFor();
-  // The notice that was passed over stays in sight.
+  // The skipped notice is still listed.
   await page.getByRole('link', { name: /写好《业主名册公示》/ }).click();
   await page.getByRole('button', { name: /定稿/ }).waitFor();
   expect(complaints).toEqual([]);
   await close();
 });
 
-it('whoever entered a paper form can review it at once, and then waits for a colleague', async () => {
+it('the person who entered a paper form can review it immediately, but a second review is still required', async () => {
   const body = {
     origin: { type: 'self_nominated' },
     name: '丁建国',
@@ -203,7 +206,7 @@ it('whoever entered a paper form can review it at once, and then waits for a col
     id_number: null,
     form: FORM,
   };
-  // Whoever enters a paper form has seen the document; somebody else has to see it too.
+  // The person who enters a paper form has seen the document, but a second person must check it too.
   await stage.chair.ok('POST', `${stage.path}/nominations`, { body });
 
   const { page, complaints, close } = await sitDown(

@@ -1,4 +1,4 @@
-/** Somebody of the staff at the desk, in a real browser, on top of the real program. */
+/** Helpers that drive the staff console in a real browser against the real binary. */
 import type { Browser, BrowserContext, Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
 import { ENTRIES } from '../../src/desk/frame/menu.ts';
@@ -8,14 +8,14 @@ import { axeViolations, shoot } from './site.ts';
 
 export interface Clerk {
   readonly page: Page;
-  /** What the browser complained of: scripts that failed, and what the pages' policy refused. */
+  /** Script errors and CSP violations that the browser reported. */
   readonly complaints: readonly string[];
-  /** Requests that left the service's own address. */
+  /** Requests to any origin other than the service's. */
   readonly outside: readonly string[];
   readonly close: () => Promise<void>;
 }
 
-/** Opens an address of the service in a browser of its own, e.g. `/desk#/c/…`. */
+/** Opens one of the service's URLs, such as `/desk#/c/…`, in a new browser context. */
 export async function open(
   browser: Browser,
   program: Program,
@@ -27,7 +27,7 @@ export async function open(
   const [complaints, outside]: [string[], string[]] = [[], []];
   page.on('pageerror', (error) => complaints.push(error.message));
   page.on('console', (message) => {
-    // Answers of 4xx are the page's business; Chromium writes them down too.
+    // Chromium also logs 4xx responses, which the page handles itself.
     if (message.type() === 'error' && !message.text().startsWith('Failed to load resource'))
       complaints.push(message.text());
   });
@@ -38,14 +38,14 @@ export async function open(
   return { page, complaints, outside, close: () => own.close() };
 }
 
-/** Somebody who has signed in already opens a screen: `/c/COMMUNITY/roll`. */
+/** Signs `person` in and opens a screen, such as `/c/COMMUNITY/roll`. */
 export async function sitDown(browser: Browser, program: Program, person: Person, screen = '/'): Promise<Clerk> {
   const context = await browser.newContext({
     viewport: { width: 1366, height: 768 },
     locale: 'zh-CN',
     acceptDownloads: true,
   });
-  // The cookie of the answer is all that the desk needs.
+  // The console needs only the cookie from this response.
   const answer = await context.request.post(`${program.url}/api/v1/sessions`, {
     data: { login: person.login, password: PASSWORD },
   });
@@ -53,10 +53,13 @@ export async function sitDown(browser: Browser, program: Program, person: Person
   return open(browser, program, `/desk#${screen}`, context);
 }
 
-/** A poll without an election has this entry under a shorter name. */
+/** This menu entry has a shorter name in a poll without an election. */
 const eitherName = (entry: string): string => entry.replace('事项与候选人', '(?:$&|表决事项)');
 
-/** The screen of before stays until the new one's code has arrived, and may have the same buttons. */
+/**
+ * Clicks a link and waits for the new screen, because the previous one remains while it loads and may have the same
+ * buttons.
+ */
 async function follow(link: Locator): Promise<void> {
   await link.click();
   await link.and(link.page().locator('[aria-current]')).waitFor({ state: 'attached' });
@@ -70,12 +73,12 @@ export async function goTo(page: Page, entry: string, tab?: string): Promise<voi
   if (tab) await follow(page.getByRole('navigation', { name: entry, exact: true }).getByRole('link', named(tab)));
 }
 
-/** Opens a tab by way of the entry that has it. */
+/** Opens a tab through the menu entry that contains it. */
 export async function openTab(page: Page, tab: string): Promise<void> {
   const paths = SCREENS.filter(({ name }) => name.zh === tab).map(({ path }) => path);
   const entry = ENTRIES.find(({ tabs }) => tabs.some((path) => paths.includes(path)))?.name.zh ?? tab;
   await goTo(page, entry);
-  // An entry with a single tab shows none.
+  // An entry with a single tab has no tab bar.
   await page
     .locator('.page-title')
     .getByText(new RegExp(`^${eitherName(entry)}$`))
@@ -90,7 +93,7 @@ export async function confirmWarnings(page: Page): Promise<void> {
   if ((await dialog.locator('.checks .found').count()) > 0) await dialog.getByLabel(/的提醒，仍要继续/).check();
 }
 
-/** Holds a screen to WCAG and to the window's width, on a phone and on a laptop. */
+/** Checks a screen for WCAG violations and horizontal overflow, at phone and laptop sizes. */
 export async function inspect(page: Page, name: string): Promise<void> {
   for (const [width, height] of [
     [360, 640],

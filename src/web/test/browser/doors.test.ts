@@ -1,4 +1,7 @@
-/** From the printer to the register: 200 doors, two phones, no signal. Each test goes on from the last. */
+/**
+ * Tests delivering slips to 200 flats with two offline phones, from printing to the delivery register. Each test
+ * depends on the previous one.
+ */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -27,11 +30,11 @@ import { idNumber, Stage } from './stage.ts';
 import { Stopwatch } from './stopwatch.ts';
 import { PHOTO, Voting } from './voting.ts';
 
-/** Building 5 has five stairs of these. */
+/** The rooms in each of Building 5's five stairwells. */
 const ROOMS = Array.from({ length: 40 }, (_, at) => `${Math.floor(at / 4) + 1}0${(at % 4) + 1}`);
 const STAIRS = [1, 2, 3, 4, 5];
 const folder = mkdtempSync(join(tmpdir(), 'yepiao-doors-'));
-/** What the phone's camera sees. */
+/** The video file for the phone's fake camera. */
 const STUB = join(folder, 'stub.mjpeg');
 
 let browser: Browser;
@@ -89,7 +92,7 @@ async function look(page: Page, name: string): Promise<void> {
   await shoot(page, `doors-${name}`);
   expect([await axeViolations(page), await tooSmall(page)], name).toEqual([[], []]);
   expect(await page.evaluate(() => document.documentElement.scrollWidth), name).toBe(PHONE.viewport.width);
-  // While the password is asked for, that is the way on.
+  // While the page asks for the password, signing in is the main action.
   const main = page.locator('.button.main').first();
   expect(await inSight(main), name).toBe(await main.count());
 }
@@ -101,7 +104,7 @@ async function print(page: Page, name: string): Promise<number> {
   return (await page.pdf({ preferCSSPageSize: true })).toString('latin1').match(/\/Type \/Page\b/g)?.length ?? 0;
 }
 
-it('the chair prints a test page, and two slips again without the rest', async () => {
+it('the chair prints a test page and reprints just two slips', async () => {
   const page = await chairAt('opening/slips');
   await press(page, '打印机测试页');
   expect(await print(page, 'test')).toBe(1);
@@ -128,7 +131,7 @@ it('the chair prints a test page, and two slips again without the rest', async (
   });
 });
 
-/** A phone of the canvasser whose browser is changed by a script, before any of the page runs. */
+/** Opens the canvasser's page, running `script` before any of the page's own code. */
 async function openChanged(script: () => void, userAgent?: string): Promise<Page> {
   const context = await browser.newContext({ ...PHONE, ...(userAgent && { userAgent }) });
   await context.addInitScript(script);
@@ -140,7 +143,7 @@ it('lost IndexedDB requests are retried, and a warning appears if none succeeds'
     const ask = indexedDB.open.bind(indexedDB);
     const lost = (): IDBOpenDBRequest =>
       Object.create(IDBOpenDBRequest.prototype, { addEventListener: { value: () => undefined } }) as IDBOpenDBRequest;
-    // Every other request is lost; before the test allows it, all are.
+    // All requests are lost at first. Once the test allows it, every second one succeeds.
     let requests = 0;
     indexedDB.open = (name, version) =>
       'answers' in window && (requests += 1) % 2 === 0 ? ask(name, version) : lost();
@@ -176,12 +179,12 @@ it('a lost or stalled session renewal does not require the password', async () =
   const { page } = track(await takePhone(browser, program, canvasser, await browser.newContext(PHONE)));
   await page.addInitScript(() => {
     const later = setTimeout;
-    // The limit of the session's requests passes at once while the test says so.
+    // While the test's flag is set, session requests time out immediately.
     Reflect.set(window, 'setTimeout', (work: () => void, millis?: number) =>
       later(work, millis === 30_000 && sessionStorage.getItem('hurry') ? 200 : millis),
     );
   });
-  // Not the page's own requests, which would give the browser the new cookie.
+  // Send these requests from outside the page, so that the browser does not receive the new cookie.
   const useCookie = async (headers: Record<string, string>): Promise<number> => {
     const cookie = (await page.context().cookies()).map(({ name, value }) => `${name}=${value}`).join('; ');
     const sent = { cookie, 'yepiao-session': 'refresh', 'yepiao-attempt': headers['yepiao-attempt'] ?? '' };
@@ -212,7 +215,7 @@ it('200 visits are recorded offline and survive the browser being killed', async
   await watch.watch(context);
   let { page } = track(await takePhone(browser, program, canvasser, context));
   await context.setOffline(true);
-  // The emulation can end before a closing page does, which then sends its first visit.
+  // Offline emulation can end before a page has finished closing, which would let it upload its first visit.
   const cutSignal = (): void => {
     window.fetch = () => Promise.reject(new TypeError('no signal'));
   };
@@ -228,12 +231,12 @@ it('200 visits are recorded offline and survive the browser being killed', async
   console.log(watch.toString());
   await look(page, 'stair');
   for (const stair of STAIRS.slice(1)) {
-    // The page is closed between stairs.
+    // The page is closed between stairwells.
     await page.close();
     ({ page } = track(await open(browser, program, '/doors', context)));
     await enterStair(page, `5栋${stair}单元`);
     await page.locator('.floor').first().waitFor();
-    // From within the page, which takes a fraction of the time. It presses again and again while a tap is being stored.
+    // Clicking from inside the page is much faster. The script keeps clicking while a visit is being saved.
     await page.evaluate(async () => {
       while (!document.querySelector('.floor') || document.querySelector('.door:not(.good)')) {
         document.querySelector<HTMLElement>('.door:not(.good), .button.main')?.click();
@@ -257,7 +260,7 @@ it('200 visits are recorded offline and survive the browser being killed', async
   ).toEqual([]);
 });
 
-it('next morning each delivery arrives once, although an answer is lost and a second phone was on the stair', async () => {
+it('each delivery is uploaded once, despite a lost response and a second phone in the same stairwell', async () => {
   track(
     await spendEveningOffline(browser, program, stage.members[0] as Person, '5栋1单元', {
       delivered: ['101', '104'],
@@ -302,7 +305,7 @@ it('next morning each delivery arrives once, although an answer is lost and a se
   await tap(page, '返回');
 });
 
-it('a stub is scanned, a wife signs on the glass, a letterbox is photographed, and a refused tap is shown', async () => {
+it('the canvasser scans a stub, collects a signature, photographs a letterbox and sees a rejected visit', async () => {
   const desk = await chairAt('deliveries');
   await desk.getByLabel(/送达时拍照/).selectOption('unsigned');
   await desk.getByText('已保存。').waitFor();
@@ -369,7 +372,7 @@ it('a stub is scanned, a wife signs on the glass, a letterbox is photographed, a
   expect(await page.getByText('3栋2单元').count()).toBe(0);
 });
 
-it('the chair settles the conflict, prints list and register, and drafts the public notice', async () => {
+it('the chair resolves the conflict, prints the list and the register, and drafts the public notice', async () => {
   const page = await chairAt('deliveries');
   await page.getByText('有 9 户没能送到').waitFor();
   await shoot(page, 'desk-doors');
@@ -386,7 +389,7 @@ it('the chair settles the conflict, prints list and register, and drafts the pub
   await press(page, '关闭');
   await press(page, '送达登记表');
   expect(await print(page, 'register')).toBe(1);
-  // Upright, because not every browser turns the paper when a page asks for it.
+  // The layout is portrait because some browsers ignore a request for landscape.
   const [, width = ''] =
     /MediaBox \[0 0 (\d+)/.exec((await page.pdf({ preferCSSPageSize: true })).toString('latin1')) ?? [];
   expect(Math.round((Number(width) / 72) * 25.4)).toBe(210);
@@ -402,7 +405,7 @@ it('the chair settles the conflict, prints list and register, and drafts the pub
   await shoot(page, 'desk-doors-notice');
 });
 
-it('an owner asks for a reminder, and the chair reminds a stair', async () => {
+it('an owner asks for a reminder, and the chair reminds a stairwell', async () => {
   await voting.opens();
   const link = new URL(voting.slip(1));
   const owner = track(await open(browser, program, link.pathname + link.hash)).page;
@@ -420,7 +423,7 @@ it('an owner asks for a reminder, and the chair reminds a stair', async () => {
   expect(clerks.flatMap(({ complaints, outside }) => [...complaints, ...outside])).toEqual([]);
 });
 
-it('a slip that was delivered and lost is on the canvasser’s list again, with the owner’s time', async () => {
+it('a lost slip returns to the canvasser’s list with the owner’s preferred time', async () => {
   const { doors } = await stage.chair
     .signIn()
     .then(() => stage.chair.ok<{ doors: Schema<'Door'>[] }>('GET', `${stage.path}/doors`));
@@ -454,7 +457,7 @@ it('a phone with data saved before consultations existed still opens and uploads
     outcome: 'wants_help',
     at: new Date(await program.now()).toISOString(),
   };
-  // Written out, because the page's own types follow the page.
+  // The old format is spelled out here, because the page's own types change over time.
   const snapshot = {
     account: canvasser.id,
     name: '王小明',

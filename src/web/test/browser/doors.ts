@@ -1,4 +1,4 @@
-/** Steps at doors for any story: somebody with a phone on `/doors`, on top of the real program. */
+/** Helpers that drive the canvasser's page, `/doors`, against the real binary. */
 import type { Browser, BrowserContext, Page } from 'playwright-core';
 import { expect } from 'vitest';
 import { open, type Clerk } from './desk.ts';
@@ -8,7 +8,7 @@ import { PASSWORD, type Person, type Program } from './program.ts';
 export const PHONE = { viewport: { width: 360, height: 640 }, locale: 'zh-CN', hasTouch: true, isMobile: true };
 export const TO_THE_OWNER = '交给本人，已签存根';
 
-/** With the mouse: the page would take a finger that is as quick as a test for a shaking one. */
+/** Uses the mouse, because the page would ignore such fast touches as accidental double taps. */
 export const tap = (page: Page, name: string | RegExp): Promise<void> =>
   page.getByRole('button', { name, exact: true }).first().click();
 export const openDoor = (page: Page, room: string): Promise<void> => tap(page, new RegExp(`^${room} `));
@@ -23,7 +23,7 @@ export async function signIn(page: Page, person: Person): Promise<void> {
   await tap(page, '登录');
 }
 
-/** Somebody opens the page on an old phone while there is signal. */
+/** Opens the page on an old phone while it is online. */
 export async function takePhone(
   browser: Browser,
   program: Program,
@@ -39,17 +39,14 @@ export async function takePhone(
   return clerk;
 }
 
-/** Notes a visit in the stair that is shown. `outcome` is the button's text. */
+/** Records a visit in the current stairwell. `outcome` is the button's text. */
 export async function visit(page: Page, room: string, outcome: string): Promise<void> {
   await openDoor(page, room);
   await tap(page, outcome);
   await page.locator('.floor').first().waitFor();
 }
 
-/**
- * An evening in a stair without signal: slips handed to their owners, and visits that fail. Ends when the service has
- * all of it.
- */
+/** Records deliveries and failed visits in one stairwell while offline, and waits until all are uploaded. */
 export async function spendEveningOffline(
   browser: Browser,
   program: Program,

@@ -1,4 +1,4 @@
-/** A story with a program of its own, on SQLite or PostgreSQL. */
+/** Defines tests that start their own server, on SQLite or PostgreSQL. */
 import { it, onTestFinished } from 'vitest';
 import { programs, startPostgres } from './postgres.ts';
 import { Program } from './program.ts';
@@ -13,7 +13,7 @@ interface Settings {
   readonly timeout?: number;
 }
 
-/** Monday, 9:00 in Beijing: messages go out, and the holiday table covers the months that follow. */
+/** Starts on a Monday at 9:00 in Beijing, when messages may be sent. The holiday table covers the following months. */
 export const SPRING = ['--test-clock-from', '2026-03-02T01:00:00Z'];
 
 const bin = programs();
@@ -25,7 +25,7 @@ async function startCluster(): Promise<string> {
   return cluster.url;
 }
 
-/** Without PostgreSQL its story is reported as skipped; with CI set it fails. */
+/** Defines a test for one database. If PostgreSQL is missing, its test is skipped locally and fails in CI. */
 export function itOn(
   engine: Engine,
   title: string,

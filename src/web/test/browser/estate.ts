@@ -1,13 +1,13 @@
-/** A make-believe estate between polls: a chair, and a small roll with phones. Names and numbers are invented. */
+/** A fictional community with a chair, a small roll with phone numbers, and no active poll. */
 import type { Person, Program } from './program.ts';
 import { idNumber, importRoll } from './stage.ts';
 
 export interface Owner {
   readonly unit: { readonly building: string; readonly stair: string; readonly room: string };
   readonly name: string;
-  /** Empty if the roll has none. */
+  /** Empty if the roll has no phone number for this owner. */
   readonly phone: string;
-  /** In m², as a roll writes it. */
+  /** The area in m², formatted as in a roll file. */
   readonly area: string;
   readonly idNumber: string;
 }
@@ -15,7 +15,9 @@ export interface Owner {
 const SURNAMES = [...'丁王李张赵孙周吴郑冯陈褚卫蒋沈'];
 const GIVEN_NAMES = ['建国', '桂兰', '秀英', '志强'];
 
-/** Six floors, each with a flat of every area. `first` numbers the stair's first owner within the estate. */
+/**
+ * Creates six floors with one flat of each area. `first` is the community-wide number of the stairwell's first owner.
+ */
 const createStair = (building: string, areas: readonly string[], first: number): Owner[] =>
   [1, 2, 3, 4, 5, 6].flatMap((floor) =>
     areas.map((area, door) => {
@@ -49,7 +51,7 @@ export class Estate {
     this.owners = owners;
   }
 
-  /** With no owners there is no roll. */
+  /** Creates the community. No roll is imported if `owners` is empty. */
   static async create(program: Program, { owners = OWNERS, rules = 'jilin-changchun' } = {}): Promise<Estate> {
     const operator = await program.operator();
     const body = { name: '湖光示范小区', address: '长春市朝阳区湖光路', rules };
@@ -59,11 +61,11 @@ export class Estate {
     return estate;
   }
 
-  /** Where its page is. */
+  /** The path of the community's public page. */
   get page(): string {
     return `/e/${this.community}`;
   }
-  /** Where its staff find it. */
+  /** The community's path in the staff API. */
   get path(): string {
     return `/api/v1/communities/${this.community}`;
   }

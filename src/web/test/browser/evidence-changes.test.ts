@@ -101,7 +101,7 @@ function verifyWithBoth(built: Built, label: string): Evidence | undefined {
   return report?.evidence;
 }
 
-/** What a reader sees, without the digests, which every change alters. */
+/** Returns the report's text without the digests, since any change alters those. */
 const printReport = (evidence: Evidence): string =>
   JSON.stringify(
     describeEvidence({ kind: 'evidence', report: { evidence }, digest: DIGEST }, [], ''),
@@ -111,7 +111,7 @@ const printReport = (evidence: Evidence): string =>
     },
   );
 
-/** The note that owners can have saved of the part with this field. */
+/** Returns the signed note that owners could have saved for the part containing this field. */
 function findSavedNote(honest: Built, { path: [part = '', index] }: Field): string | undefined {
   if (part === 'lines') return honest.receipt(Number(index) + 1);
   if (part === 'leaves') return honest.checkpoint(Number(index) + 1);
@@ -126,7 +126,7 @@ it.each(Object.entries({ vote: replacedVotes, survey, petition }))(
     const honestReport = printReport(verifyWithBoth(honest, 'honest') as Evidence);
     const fields = listFields(world);
 
-    // A forger whose recount was wrong would be refused for that alone.
+    // Check the forger's recount first, since a wrong one would make every forgery fail for the wrong reason.
     expect(forge(world, fields[0] as Field).files).toEqual(honest.files);
 
     for (const name of new Set(fields.map((field) => nameField(field, world)))) {
@@ -139,7 +139,8 @@ it.each(Object.entries({ vote: replacedVotes, survey, petition }))(
       const evidence = verifyWithBoth(forge(world, { ...field, value }), label);
       if (!evidence) continue;
 
-      // Other totals alone tell a reader nothing, so only the signed tally's own statements count as reported.
+      // A reader cannot spot a forgery from changed totals, so only the signed tally's own statements count as
+      // reported.
       const isReported = name.startsWith('end.') && printReport(evidence) !== honestReport;
       const isDocumented = UNPROVABLE.some((prefix) => `${name}.`.startsWith(`${prefix ?? ''}.`));
       expect.soft(isReported || isDocumented, label).toBe(true);

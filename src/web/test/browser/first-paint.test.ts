@@ -1,4 +1,4 @@
-/** How soon the owner's page shows something. It goes by the wall clock, so it needs an idle machine. */
+/** Measures the voting page's first paint. It uses wall time, so it needs an idle machine. */
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { hasDemo, startDemo, TO_MAKE, type Demo } from './demo.ts';

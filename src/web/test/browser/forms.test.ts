@@ -89,7 +89,7 @@ it('a form sent during the roll’s display is accepted with one button for each
   }
 });
 
-it('a reviewer finds a form in a flood and dismisses it, and its sender reads why and withdraws', async () => {
+it('a reviewer dismisses one form among many, and its sender reads the reason and withdraws', async () => {
   for (let sent = 0; sent < 20; sent += 1) await postForm('402', '周德海');
   await openNewTab();
   const number = await sendForm(phone, toSender('401', '孙红梅'));

@@ -1,4 +1,4 @@
-/** A trustee or a registrar at a computer of their own, who has only what they were sent and what they saved. */
+/** Simulates a trustee or registrar on their own computer, with only the files that they received or saved. */
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import jsQR from 'jsqr';
@@ -9,10 +9,10 @@ import { axeViolations, shoot } from './site.ts';
 
 export const PASSPHRASE = '湖光 西瓜 雨伞 1966';
 
-/** The address of a page that is one file, on the disk. */
+/** Returns the `file:` URL of a standalone page. */
 export const onDisk = (name: string): string => new URL(`../../dist/yepiao-${name}.html`, import.meta.url).href;
 
-/** Presses a button; the path of the file that it saves. */
+/** Clicks a download button and returns the path of the saved file. */
 export async function download(button: Locator, folder: string): Promise<string> {
   const [saved] = await Promise.all([button.page().waitForEvent('download'), button.click()]);
   const path = join(mkdtempSync(join(folder, 'saved-')), saved.suggestedFilename());
@@ -20,7 +20,7 @@ export async function download(button: Locator, folder: string): Promise<string>
   return path;
 }
 
-/** The link in the words that the desk gives the chair for a trustee, at the address where the desk is open. */
+/** Returns the link from a trustee's invitation message, rewritten to the console's origin. */
 export async function invite(desk: Page, name: string): Promise<string> {
   const row = desk.locator('.trustees > li', { hasText: name }).first();
   await row.getByRole('button', { name: '通知、提醒他' }).click();
@@ -32,7 +32,7 @@ export async function invite(desk: Page, name: string): Promise<string> {
   return new URL(pathname + hash, desk.url()).href;
 }
 
-/** Makes a key file quick to open. The page gives later versions the same cost, which would be seconds each time. */
+/** Lowers a key file's work factor. The page reuses it for later versions, which would otherwise take seconds each. */
 export async function cheapenKey(path: string): Promise<void> {
   const file = new Uint8Array(readFileSync(path));
   expect(workOf(file)).toBe(18);
@@ -90,7 +90,7 @@ export class Guest {
   }
 
   sees = (text: string): Promise<void> => this.page.getByText(text).filter({ visible: true }).first().waitFor();
-  /** Also waits for the work that the button begins. */
+  /** Clicks a button and waits for the work that it starts. */
   press = (name: string): Promise<void> => this.page.getByRole('button', { name }).click().then(this.idle);
   unfold = (text: string): Promise<void> => this.page.locator('summary', { hasText: text }).click();
   save = (name: string): Promise<string> => download(this.page.getByRole('button', { name }), this.#folder);
@@ -126,7 +126,7 @@ export class Guest {
 
   cheapenKey = (): Promise<void> => cheapenKey(this.key);
 
-  /** The only trustee comes back after the voting, and has nobody to compare digits with. */
+  /** Decrypts the tally as the sole trustee, who has nobody to compare digits with. */
   async countAlone(): Promise<void> {
     await this.openTab();
     await this.sees('请打开您的钥匙');
@@ -174,7 +174,7 @@ export class Guest {
     for (const [label, text] of Object.entries(head)) await this.page.getByLabel(label).fill(text);
   }
 
-  /** What another reader than ours finds in these codes. */
+  /** Decodes the matching QR codes with a different decoder from the app's. */
   async scan(selector: string): Promise<string[]> {
     await this.page.locator(selector).first().waitFor();
     const pictures = await this.page.locator(selector).evaluateAll((all) =>
@@ -198,7 +198,7 @@ export class Guest {
     );
   }
 
-  /** Holds the screen to WCAG and to the width of a phone. */
+  /** Checks the screen for WCAG violations and for overflow at phone width. */
   async inspect(name: string): Promise<void> {
     await this.idle();
     for (const width of [360, 1366]) {

@@ -1,4 +1,4 @@
-/** The owners' frame, the estate's first screen and 我家, on a small phone. */
+/** Tests the owners' navigation, the community's home screen and My Home on a small phone. */
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished } from 'vitest';
 import { itOn } from './engines.ts';
@@ -17,7 +17,7 @@ afterAll(() => browser.close());
 
 const follow = (page: Page, name: string): Promise<void> => page.getByRole('link', { name, exact: true }).click();
 
-/** In both sizes of type, the way to the ballot and the tabs are in sight, and nothing is a barrier. */
+/** Checks at both text sizes that the ballot link and tabs are visible and the screen is accessible. */
 async function look(page: Page, name: string): Promise<void> {
   for (const size of ['large', 'usual']) {
     await page.getByRole('button', { name: '大字' }).click();
@@ -61,7 +61,7 @@ itOn('SQLite', 'an owner goes from a poll to 我家, is remembered, and removes 
     await proveOwner(page, program, { unit: { building: '3', stair: '2', room }, name, phone }, { remember: true });
     await page.getByText('投没投过，这里不显示').waitFor();
     await look(page, 'home');
-    // The page cannot know whether the poll still waits for this owner.
+    // The page cannot know whether this owner has voted.
     expect(await text(page)).toMatch(/小区的投票[^]*去投票[^]*等我办的\s+充电棚建在哪里/);
     await page.getByRole('link', { name: '去回答' }).click();
     await page.getByLabel('北门').check();

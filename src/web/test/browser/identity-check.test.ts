@@ -79,7 +79,7 @@ it('opens My Home and the ballot after one check', async () => {
   expect(voter.complaints).toEqual([]);
 });
 
-it('leads from the slip to a check and back, and explains a revocation', async () => {
+it('takes an owner from the slip to an identity check and back, and explains a revocation', async () => {
   const { page } = await openSlip(browser, voting.slip(2), PHONE);
   await main(page).click();
   await page.getByText('核验人：').waitFor();

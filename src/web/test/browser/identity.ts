@@ -1,4 +1,4 @@
-/** The identity step, as an owner goes through it: flat, name, and the code from the SMS. */
+/** Helpers for the identity step, where an owner enters their flat, name and SMS code. */
 import type { Locator, Page } from 'playwright-core';
 import type { Owner } from './estate.ts';
 import type { Program } from './program.ts';
@@ -10,7 +10,7 @@ export const findCodeField = (page: Page): Locator => page.getByLabel('短信里
 export const readOtherWays = (page: Page): Promise<string> =>
   page.getByRole('region', { name: '收不到？' }).innerText();
 
-/** Types a flat as `3-2-501`. The suggestions are closed, because they would move what stands below them. */
+/** Types a flat such as `3-2-501`, and closes the suggestions so that they do not shift the layout. */
 export async function fillFlat(
   page: Page | Locator,
   { building, stair = '', room }: { building: string; stair?: string; room: string },

@@ -1,7 +1,4 @@
-/**
- * 议事厅: a leak goes from an owner's phone to the chair's desk and the property company's phone, and its answer comes
- * back.
- */
+/** Follows an owner's report of a leak to the chair and the property company, and their reply back to the owner. */
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
@@ -20,7 +17,7 @@ beforeAll(async () => {
 });
 afterAll(() => browser.close());
 
-/** 复制图片 puts the picture that is shown on the clipboard, and says what to do where the browser refuses. */
+/** Checks that the copy button puts the picture on the clipboard, or shows advice if the browser refuses. */
 async function copyGroupPicture(page: Page): Promise<void> {
   const button = page.getByRole('button', { name: '复制图片' });
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
@@ -51,7 +48,7 @@ async function inspectPhone(page: Page, name: string): Promise<void> {
 
 const RESOLUTION = '请物业在月底前重做 3 栋屋顶的防水。';
 
-/** All members come and agree, and the outcome is posted. */
+/** Holds a meeting at which all members attend and agree, and posts the outcome. */
 async function holdMeeting({ chair, path }: Estate, id: string): Promise<void> {
   const address = `${path}/meetings/${id}`;
   const read = (): Promise<Schema<'CommitteeMeeting'>> => chair.ok<Schema<'CommitteeMeeting'>>('GET', address);
@@ -87,7 +84,7 @@ itOnBothEngines('a leak is raised and answered', async (program) => {
   await owner.page.getByRole('checkbox', { name: '房号' }).check();
   await inspectPhone(owner.page, 'form');
   await owner.page.getByRole('button', { name: '提交' }).click();
-  // A tenant could not read the words again.
+  // A tenant cannot view the report again later, so the page suggests a screenshot.
   await owner.page.getByRole('status').getByText('请现在截屏').waitFor();
   await owner.page.getByRole('status').getByText('卧室顶上一下雨就滴水').waitFor();
   await inspectPhone(owner.page, 'received');
@@ -95,7 +92,7 @@ itOnBothEngines('a leak is raised and answered', async (program) => {
   await owner.page.getByText('等待受理').waitFor();
   await owner.page.getByText('2026年3月12日').waitFor();
 
-  // Nobody looks for eleven days.
+  // The report goes unread for eleven days.
   await program.wait(11 * 86_400);
   const chair = await sitDown(browser, program, estate.chair);
   const dialog = chair.page.getByRole('dialog');
@@ -184,7 +181,7 @@ itOnBothEngines('a leak is raised and answered', async (program) => {
   await dialog.waitFor({ state: 'detached' });
   await chair.page.getByRole('button', { name: /邀请/ }).click();
   await dialog.getByRole('radio', { name: /^物业/ }).check();
-  // A chair cannot invite one.
+  // A chair cannot invite another chair.
   expect(await dialog.innerText()).not.toContain('也选组长');
   const invited = chair.page.waitForResponse(
     (response) => response.url().endsWith('/invitations') && response.status() === 201,
@@ -213,7 +210,7 @@ itOnBothEngines('a leak is raised and answered', async (program) => {
   await company.page.getByRole('button', { name: '保存并公开' }).click();
   await company.page.getByText('没有在办的问题').waitFor();
 
-  // The owner scans the code in the stair again, which opens a new tab.
+  // The owner scans the stairwell's QR code again, which opens a new tab.
   const again = await owner.context.newPage();
   await again.goto(`${program.url}${estate.page}#/issues`);
   await again.getByRole('heading', { name: '我提的' }).waitFor();
@@ -231,7 +228,8 @@ itOnBothEngines('a leak is raised and answered', async (program) => {
   await again.getByRole('link', { name: /3 栋屋顶漏水.*已办结/ }).waitFor();
   await inspectPhone(again, 'home');
 
-  // The name and number that were typed lead to the issue once the owner signs in. An objection then needs neither.
+  // After sign-in, the issue is matched to the owner by name and phone number. An objection does not ask for them
+  // again.
   await again.goto(`${program.url}${estate.page}#/me`);
   await proveOwner(again, program, estate.findOwner('3', '601'));
   await again.getByRole('link', { name: /用我的名字提的：3 栋屋顶漏水.*未确认是本人/ }).click();

@@ -153,7 +153,7 @@ async function publishRoll(election: Election): Promise<void> {
   await postNotices(election);
 }
 
-/** The newcomer stands before being on the roll. */
+/** Submits the forms. The newcomer is nominated before being added to the roll. */
 async function sendForms(election: Election): Promise<void> {
   const { page } = election.stage;
   const newcomer = await openOnPhone(election, NEWCOMER.flat, `${page}#/claims`);
@@ -223,7 +223,7 @@ async function lockSetup({ story, chair }: Election): Promise<void> {
   await chair.getByText('投票到时间会自动开始').waitFor();
 }
 
-/** Every known owner gets a slip. Returns the links on those of the phone voters, by flat. */
+/** Delivers a slip to every known owner. Returns the phone voters' ballot links, by flat. */
 async function deliverSlips({ chair }: Election): Promise<Record<string, string>> {
   await presses(chair, '打印通知单');
   await chair.getByRole('button', { name: /全部/ }).click();
@@ -368,6 +368,7 @@ it('three people elect a committee without SMS, within 330 actions and 45 days',
   await story.ends();
   expect(days).toBeLessThanOrEqual(MAX_DAYS);
   expect(watch.actions).toBeLessThanOrEqual(MAX_ACTIONS);
-  // Entering six papers twice and delivering the slips alone take 69, so a lower count is a broken one.
+  // Entering six ballots twice and delivering the slips take 69 actions, so a lower total means that the counter is
+  // broken.
   expect(watch.actions).toBeGreaterThan(69);
 });

@@ -1,4 +1,4 @@
-/** Steps of named lists for any story: the staff through the API, and a canvasser at a door. */
+/** Helpers for publishing consultations through the API and collecting responses door to door. */
 import type { Page } from 'playwright-core';
 import type { NamedList } from '../../src/estate/lists/list.ts';
 import { openDoor, tap } from './doors.ts';
@@ -18,7 +18,7 @@ export async function drawSignature(page: Page): Promise<void> {
   await page.mouse.up();
 }
 
-/** Signs on the glass and notes the line. Ends on the stair's screen. */
+/** Signs on the touchscreen, saves the response, and returns to the stairwell screen. */
 export async function signAtDoor(page: Page): Promise<void> {
   await drawSignature(page);
   await tap(page, '记下');

@@ -1,4 +1,4 @@
-/** Takes the manual's pictures from the demo. Only `npm run pictures` runs this file; it is no test of the product. */
+/** Takes the manual's screenshots from the demo. This is not a test, and only `npm run pictures` runs it. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
@@ -55,8 +55,8 @@ async function signIn(kind: Kind, role: RegExp): Promise<Page> {
 }
 
 /**
- * Waits for a text, and saves the page as people see it outside the demo. Playwright writes no WebP, which is a third
- * of a PNG.
+ * Waits for `text` and takes a screenshot without the demo's banners. Converts it to WebP, which is a third of the size
+ * of a PNG but which Playwright cannot write.
  */
 async function keep(page: Page, name: `${Kind}-${string}`, text: string | RegExp): Promise<void> {
   await page.getByText(text).filter({ visible: true }).first().waitFor();
@@ -65,10 +65,10 @@ async function keep(page: Page, name: `${Kind}-${string}`, text: string | RegExp
   const showTrial = (display: string): Promise<void> =>
     trial.evaluateAll((parts, to) => parts.forEach(({ style }) => (style.display = to)), display);
   await showTrial('none');
-  // The desk's head keeps room for the demo's bar.
+  // Remove the space that the console's header reserves for the demo bar.
   await page.evaluate(() => document.body.style.setProperty('--top', '0px'));
   await page.mouse.move(0, 0);
-  // Parts of a screen load one after the other, and meters grow.
+  // Wait for the remaining sections to load and the meters to finish animating.
   await page.waitForTimeout(1500);
   const { width, height } = PICTURE_SIZES[name.startsWith('phone') ? 'phone' : 'laptop'];
   const clip = { ...(await page.evaluate(() => ({ x: 0, y: scrollY, scale: devicePixelRatio }))), width, height };
@@ -83,7 +83,7 @@ async function keepScreen(page: Page, path: string, name: string, text: string |
   await keep(page, `laptop-${name}`, text);
 }
 
-it('takes pictures of what is over in the demo: the import, and a trustee’s beginning', async ({ onTestFinished }) => {
+it('takes pictures of the roll import and trustee setup, which the demo has already completed', async ({ onTestFinished }) => {
   const program = await Program.start();
   onTestFinished(() => program.stop());
   const stage = await Stage.new(program);
@@ -114,7 +114,7 @@ it('takes pictures of the operator’s checks', async ({ onTestFinished }) => {
   await keep(page, 'laptop-system', '自动备份');
 });
 
-it('takes pictures of the owner’s way', async () => {
+it('takes pictures of an owner voting', async () => {
   const page = await open('phone', demo.slip());
   const goOn = (): Promise<void> => page.locator('.foot .button.main').click();
   await keep(page, 'phone-ballot', '这是您家的选票');
@@ -135,7 +135,7 @@ it('takes pictures of the owner’s way', async () => {
   await keep(await open('phone', `/p/${poll}#/check`), 'phone-check', '或者输入查票码');
 });
 
-it('takes pictures of the estate’s page and of 我家', async () => {
+it('takes pictures of the community page and My Home', async () => {
   await keep(await open('phone', `/e/${estate}`), 'phone-estate', '正在投票');
   const page = await open('phone');
   await press(page, '换角色');
@@ -143,7 +143,7 @@ it('takes pictures of the estate’s page and of 我家', async () => {
   await keep(page, 'phone-home', '投没投过，这里不显示');
 });
 
-it('takes pictures at the doors', async () => {
+it('takes pictures of the canvasser’s page', async () => {
   const page = await signIn('phone', /^三长/);
   await press(page, /还有 \d+ 户/);
   await keep(page, 'phone-stair', '已送');
@@ -151,7 +151,7 @@ it('takes pictures at the doors', async () => {
   await keep(page, 'phone-door', '交给本人，已签存根');
 });
 
-it('takes pictures of the desk during the voting', async () => {
+it('takes pictures of the staff console during voting', async () => {
   const chair = await signIn('laptop', /^组长/);
   await keep(chair, 'laptop-today', /急的在前|都不急/);
   await keepScreen(chair, `p/${poll}`, 'steps', '全部日程');

@@ -1,4 +1,4 @@
-/** A meeting of the committee from 今天 to the estate's page, with five of seven seats filled. */
+/** Follows a committee meeting from Today to the community page, with five of seven seats filled. */
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect } from 'vitest';
 import { goTo, inspect, sitDown } from './desk.ts';
@@ -76,7 +76,7 @@ itOn('SQLite', 'a meeting is called, held, signed and posted, and its duties com
     await page.getByRole('group', { name: '到会的委员' }).getByLabel(name).check();
   for (const item of ['修理东门的门禁', '补种草坪']) await presses(page, `+ 表决：${item}`);
   const [gate, lawn] = [page.locator('.resolution').first(), page.locator('.resolution').last()];
-  // The agenda's words are no resolution.
+  // The agenda text is not used as the resolution.
   expect([
     await gate.getByLabel('第 1 项决定的内容').inputValue(),
     await gate.getByText('议程：修理东门的门禁').count(),
@@ -89,7 +89,7 @@ itOn('SQLite', 'a meeting is called, held, signed and posted, and its duties com
     await lawn.getByRole('radiogroup', { name }).getByLabel(answer).check();
   await page.getByLabel('讨论情况').fill('孙三认为春天再补种更好。');
   expect([await gate.locator('.tag').innerText(), await lawn.locator('.tag').innerText()]).toEqual(['通过', '未通过']);
-  // Who was not there has agreed to nothing.
+  // An absent member cannot count as having agreed.
   await page.getByRole('group', { name: '到会的委员' }).getByLabel('李四').uncheck();
   expect(await gate.locator('.tag').innerText()).toBe('按现有委员计算通过');
   await inspect(page, 'meeting-minutes');
@@ -110,7 +110,7 @@ itOn('SQLite', 'a meeting is called, held, signed and posted, and its duties com
   await inspect(page, 'meeting-posted');
 
   await page.goto(`${program.url}/desk#/c/${estate.community}/meetings`);
-  // One missed meeting is counted, and not yet warned of.
+  // One missed meeting is counted, but does not trigger a warning.
   await page.getByText('最近一年的出席').click();
   await page.getByRole('row', { name: '周五 1 1' }).waitFor();
   await inspect(page, 'meetings');

@@ -1,6 +1,4 @@
-/**
- * From a filed election to the next vote, as a chair finds the way; then two votes at once, as each person sees them.
- */
+/** Tests starting the next poll after an election is filed, and how each role sees two concurrent polls. */
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
@@ -93,7 +91,7 @@ async function create(page: Page): Promise<Stage> {
   );
 }
 
-it('the hand-over offers the filing, and then its bundle', async () => {
+it('the handover screen links to the filing, and later to its bundle', async () => {
   await election.chair.signIn();
   const terms = `/api/v1/communities/${election.community}/terms`;
   const { items } = await election.chair.ok<{ items: [Term] }>('GET', terms);
@@ -123,7 +121,7 @@ it('the hand-over offers the filing, and then its bundle', async () => {
   await close();
 });
 
-it('from a filed election to the published next vote in at most 25 clicks, without an import', async () => {
+it('the next poll is published in at most 25 clicks, without another import', async () => {
   const { page, complaints, close } = await sitDown(browser, program, election.chair);
   let clicks = 0;
   await page.exposeFunction('countClick', () => (clicks += 1));
@@ -187,7 +185,7 @@ it('from a filed election to the published next vote in at most 25 clicks, witho
   await close();
 });
 
-it('a second vote begins beside it, is held back by a gap, and saves its rules for the estate', async () => {
+it('a concurrent poll is blocked by an unfilled placeholder, and can save its rules for the community', async () => {
   const { page, complaints, close } = await sitDown(browser, program, election.chair);
   await page.getByRole('link', { name: '发起表决' }).click();
   await button(page, /^调整物业费/).click();
@@ -259,7 +257,7 @@ it('a menu entry with a badge switches to the other poll and announces the switc
   await close();
 });
 
-it('with both open, chair, canvasser and owner each see which is which', async () => {
+it('the chair, a canvasser and an owner can tell two open polls apart', async () => {
   const [first, second] = [votingOf(renewal), votingOf(fee)];
   await fee.announce();
   for (const voting of [first, second]) await voting.prepare();

@@ -1,5 +1,5 @@
 /**
- * Measures the owner's way on a slow phone: time to the first button, screens, taps and words. By hand:
+ * Measures voting on a slow phone: time to the first button, screens, taps and words. Run it manually, as described in
  * docs/reference/performance.md.
  */
 import type { Browser } from 'playwright-core';
@@ -12,7 +12,7 @@ import { Voting } from './voting.ts';
 
 const PHONE = { width: 360, height: 640 };
 
-describe.runIf(process.env['YEPIAO_BENCH'])('the way of an owner', () => {
+describe.runIf(process.env['YEPIAO_BENCH'])('voting on a slow phone', () => {
   let browser: Browser;
   let program: Program;
   let voting: Voting;
@@ -36,7 +36,7 @@ describe.runIf(process.env['YEPIAO_BENCH'])('the way of an owner', () => {
     while (times.length < 5) {
       const context = await browser.newContext({ viewport: PHONE, locale: 'zh-CN' });
       if (isWeChat) await likeWeChat(context);
-      // The page tells: looking for the button from outside would take its processor.
+      // The page reports the time itself, because polling for the button would slow it down.
       await context.addInitScript(
         "new MutationObserver(() => document.querySelector('.button.main') && console.info('button')).observe(document, { childList: true, subtree: true })",
       );
@@ -60,13 +60,13 @@ describe.runIf(process.env['YEPIAO_BENCH'])('the way of an owner', () => {
     return times.sort((one, other) => one - other);
   }
 
-  it('has its first button within 3 s', async () => {
+  it('shows the first button within 3 s', async () => {
     const [once, twice] = [await timeFirstButton(false), await timeFirstButton(true)];
     console.log(`first button: ${once.join(', ')} ms; loaded twice, as in WeChat on iPhones: ${twice.join(', ')} ms`);
     expect(once[2]).toBeLessThan(3000);
   });
 
-  it('takes 13 taps for five candidates and two matters', async () => {
+  it('takes 13 taps for five candidates and two proposals', async () => {
     const { page } = await openSlip(browser, voting.slip(8), PHONE);
     const characters: number[] = [];
     const read = async (shown: string): Promise<void> => {

@@ -1,4 +1,4 @@
-/** What two tellers do with paper ballots, by clicks and keys. */
+/** Helpers for two tellers who issue, collect and count paper ballots in the browser. */
 import type { Page } from 'playwright-core';
 import { openTab } from './desk.ts';
 import { findLink, presses, printSheet, SCAN } from './story.ts';
@@ -54,7 +54,7 @@ export async function handOver(teller: Page, serials: readonly string[]): Promis
     .waitFor();
 }
 
-/** Starting from 今天, both confirm the box. `second`, who handed out none of them, records its envelopes. */
+/** Both tellers confirm the ballot box, starting from Today. `second`, who issued no ballots, records the envelopes. */
 export async function emptyBox(first: Page, second: Page, serials: readonly string[]): Promise<void> {
   await findLink(first, 'envelopes').click();
   await first.getByLabel('里面有几个信封').fill(String(serials.length));

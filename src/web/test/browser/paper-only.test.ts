@@ -23,7 +23,7 @@ const ROLL = [
 const CANDIDATES = OWNERS.slice(0, 5);
 const VOTER_COUNT = 6;
 
-/** What such an election does not have. */
+/** Matches mentions of features that a paper-only election does not offer. */
 const FALSE_OFFER = /短信|验证码|通知单|手机票|自己的手机|网上|扫码[看查报提打]|扫下方|127\.0\.0\.1/;
 /** The model rules of procedure also govern later polls, which may use slips. */
 const MODEL_ARTICLE = /^第十条/;

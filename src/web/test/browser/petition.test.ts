@@ -1,4 +1,4 @@
-/** Petitions as their initiator, a neighbour, the chair and the street office meet them. */
+/** Tests petitions from the viewpoints of the initiator, a neighbour, the chair and the subdistrict office. */
 import { readFile } from 'node:fs/promises';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished } from 'vitest';
@@ -46,7 +46,7 @@ async function look(page: Page, name: string): Promise<void> {
   expect([await axeViolations(page), await tooSmall(page)], name).toEqual([[], []]);
 }
 
-/** Whether all of it shows above the fixed buttons of a small phone, without scrolling. */
+/** Whether `part` is fully visible above the fixed buttons on a small phone, without scrolling. */
 async function isInSight(page: Page, part: Locator): Promise<boolean> {
   await page.setViewportSize({ width: 360, height: 640 });
   await page.evaluate(() => scrollTo(0, 0));
@@ -57,8 +57,8 @@ async function isInSight(page: Page, part: Locator): Promise<boolean> {
 }
 
 /**
- * Taps a button, and at once the main button that has taken its place. In the page, because a busy machine delays a
- * real second tap.
+ * Taps a button and immediately taps the main button that replaces it. Runs in the page, because a busy machine would
+ * delay a real second tap.
  */
 const tapTwice = (button: Locator): Promise<void> =>
   button.evaluate(async (first) => {
@@ -136,7 +136,7 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   await sheet.setViewportSize({ width: 800, height: 1200 });
   await shoot(sheet, 'petition-sheet');
 
-  // The address that the initiator has open is the neighbours' link, and shows them neither names nor areas.
+  // The initiator's URL is also the link for neighbours, who see neither names nor areas.
   const neighbour = await takePhone(program, link);
   expect(await readProgress(neighbour)).toEqual(['人数 1 人 3.3% 还差 5 人']);
   expect(await neighbour.locator('.threshold').allInnerTexts()).toEqual(['要达到 6 人']);
@@ -148,7 +148,7 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   await follow(neighbour, '我要签名');
   await neighbour.getByLabel('业主姓名').waitFor();
   expect(await isInSight(neighbour, neighbour.getByLabel('业主姓名'))).toBe(true);
-  // A mistyped name gets no code. No way that is offered then would tell the committee of the petition.
+  // A mistyped name gets no code. None of the suggested alternatives would reveal the petition to the committee.
   await askForCode(neighbour, { ...estate.findOwner('5', '201'), name: '路人甲' });
   expect(await readOtherWays(neighbour)).toMatch(
     /^收不到？\s+先核对房号、姓名.*\s+.*找发起人在纸上签名.*\s+换手机号\s+下次才生效\s*$/,
@@ -203,7 +203,7 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   await office.getByText('签名 4 人，560.00 ㎡，未达到').waitFor();
   await shoot(office, 'petition-table');
 
-  // The initiator has lost the link, and finds two more.
+  // The initiator has lost the link, but returns to collect two more signatures.
   await program.wait(61);
   const later = await takePhone(program, estate.page);
   await follow(later, '我发起的联名');
@@ -216,7 +216,7 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   await later.getByLabel('已经签在纸上').check();
   await enter(later, estate.findOwner('3', '101'));
 
-  // The stair has no signal. One owner has signed before, and one name is wrong.
+  // There is no signal in the stairwell. One owner has already signed, and one name is wrong.
   await later.context().setOffline(true);
   for (const room of ['102', '101']) await keep(later, estate.findOwner('3', room));
   await keep(later, { ...estate.findOwner('3', '201'), name: '张三丰' });
@@ -226,7 +226,7 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   await later.getByText('1 个签名没有登记上').waitFor();
   expect(await later.locator('main').innerText()).not.toContain('张三丰');
 
-  // What the service fails to take is sent when the page is opened again.
+  // Signatures that fail to upload are sent again when the page is reopened.
   await later.route('**/signatures', (route) => route.fulfill({ status: 503, body: '' }));
   await keep(later, estate.findOwner('3', '103'));
   await later.reload();
@@ -297,7 +297,7 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   await tap(chair, '选这一类');
   expect(await chair.getByLabel('这是哪一类事？').inputValue()).toBe('use_of_fund');
 
-  // One click does not take the duty off the list.
+  // A single click cannot dismiss the task.
   await goTo(chair, '今天');
   const details = chair.getByRole('button', { name: /^详情：按业主的联名/ });
   await details.click();
@@ -312,7 +312,7 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   await tap(chair, '确实办完了');
   await tick.waitFor({ state: 'detached' });
 
-  // Cancelling the vote that answers it is warned of, and stays in sight beside the petition.
+  // Cancelling the resulting poll triggers a warning, and the cancellation is shown next to the petition.
   const base = `/api/v1/communities/${estate.community}`;
   const [petition] = (await estate.chair.ok<{ items: { id: string }[] }>('GET', `${base}/petitions`)).items;
   const [version] = (await estate.chair.ok<{ items: { id: string }[] }>('GET', `${base}/roll/versions`)).items;
@@ -329,7 +329,7 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   await dialog.getByRole('textbox').fill('事项写错了');
   await dialog.getByRole('button', { name: '取消这次表决' }).click();
   await chair.getByRole('heading', { name: /^告诉业主/ }).waitFor();
-  // Its texts can be found again later.
+  // The cancelled poll's texts remain available.
   for (const [tab, name] of [
     ['以往的表决', '查看或重新开始'],
     ['联名', '重新发起第一步：看上次的表决'],
@@ -359,7 +359,7 @@ itOn('SQLite', 'a first assembly is asked for without a roll, and checked once t
   await phone.getByText(/^未核对：/).waitFor();
   await phone.getByText('还没有人在本系统里监督这个小区').waitFor();
 
-  // The browser knows the initiator without a code after the tab is gone, until they leave.
+  // The initiator stays signed in after closing the tab, and needs no new code until they sign out.
   await phone.evaluate(() => [sessionStorage, localStorage].forEach((storage) => storage.clear()));
   await phone.reload();
   await tap(phone, '退出发起人页面');
@@ -367,7 +367,7 @@ itOn('SQLite', 'a first assembly is asked for without a roll, and checked once t
   await phone.reload();
   await phone.getByRole('link', { name: '我是发起人' }).waitFor();
 
-  // A withdrawal speaks only for its number: the flat's other signature stays.
+  // A withdrawal applies only to its own phone number, so the flat's other signature remains.
   const spouse = { ...initiator, phone: '13904318888' };
   const other = await takePhone(program, `${phone.url().replace(program.url, '')}/sign`);
   await other.getByLabel('您的手机号').fill(spouse.phone);

@@ -1,4 +1,4 @@
-/** A PostgreSQL cluster for one test file. It goes when the tests end, however they end. */
+/** A PostgreSQL cluster for one test file. It is removed when the tests end, even if they crash. */
 import { spawn } from 'node:child_process';
 import { chownSync, existsSync, mkdtempSync, readdirSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -11,7 +11,7 @@ const VERSIONS = '/usr/lib/postgresql';
 /** The server refuses to run as root. */
 const NOBODY = 65_534;
 
-/** The folder of PostgreSQL's programs; undefined where it is not installed. */
+/** Returns the folder of PostgreSQL's binaries, or `undefined` if it is not installed. */
 export function programs(): string | undefined {
   const versions = existsSync(VERSIONS) ? readdirSync(VERSIONS).map((version) => join(VERSIONS, version, 'bin')) : [];
   return [...(process.env['PATH'] ?? '').split(':'), ...versions].find(

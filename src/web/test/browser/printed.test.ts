@@ -1,4 +1,4 @@
-/** Sheets that the service makes, printed on A4: nothing is cut off or torn, and no sheet is wasted. */
+/** Checks that printouts fit on A4 without clipped content, bad page breaks or wasted pages. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
@@ -15,11 +15,11 @@ afterAll(() => browser.close());
 interface Block {
   /** In millimetres. */
   readonly height: number;
-  /** How far its content reaches over its edge. */
+  /** How far the content overflows the block. */
   readonly over: number;
 }
 
-/** What the slips in these files lead to. */
+/** The ballot link on the slips in these files. */
 const LINK = 'https://vote.example.cn/v/o3JHbEwRLoXJh1o3JHbEwR#My9nJ-ruuhJC-Dt8gP-ZhGg1C.ABCD1234';
 
 async function load(name: string): Promise<Page> {
@@ -32,8 +32,8 @@ async function load(name: string): Promise<Page> {
 }
 
 /**
- * Prints a file of `tests/data/printed`. Returns the number of its pages, and the blocks of a kind as they lie on
- * paper.
+ * Prints a file from `tests/data/printed`. Returns the page count and the printed sizes of the blocks that match
+ * `kind`.
  */
 async function print(name: string, kind: string): Promise<{ pages: number; blocks: Block[] }> {
   const page = await load(name);
@@ -50,7 +50,7 @@ async function print(name: string, kind: string): Promise<{ pages: number; block
   return { pages: pdf.toString('latin1').match(/\/Type \/Page\b/g)?.length ?? 0, blocks };
 }
 
-/** How many pages of a height blocks take that are never divided. */
+/** Counts the pages of height `page` that the blocks need if none is split. */
 function packed(blocks: readonly Block[], page: number): number {
   let [pages, left] = [0, 0];
   for (const { height } of blocks) {
@@ -60,7 +60,7 @@ function packed(blocks: readonly Block[], page: number): number {
   return pages;
 }
 
-it('every sheet begins with the issuer in red, and what is posted ends with the place for the seal', async () => {
+it('every printout starts with the issuer in red, and notices end with space for the seal', async () => {
   const names = readdirSync(new URL('../../../../tests/data/printed/', import.meta.url)).filter((name) =>
     name.endsWith('.html'),
   );
@@ -97,13 +97,13 @@ it('prints each sheet of a ballot on a page of its own', async () => {
     const { pages, blocks } = await print(name, '.paper');
     expect(pages).toBe(blocks.length);
     for (const { height } of blocks) expect(height).toBeLessThan(277);
-    // The label keeps its height, so nothing in it may reach over the line where it is cut off.
+    // The label has a fixed height, so its content must not cross the cut line.
     const labels = await print(name, '.label');
     for (const { over } of labels.blocks) expect(over).toBeLessThan(0.1);
   }
 });
 
-it('prints a slip of a whole page and each poster on one, and the roll by building', async () => {
+it('prints each large slip and poster on one page, and the roll by building', async () => {
   for (const [name, kind, count] of [
     ['slips_whole.html', '.whole', 2],
     ['roll.html', '.page', 4],
@@ -116,7 +116,7 @@ it('prints a slip of a whole page and each poster on one, and the roll by buildi
   }
 });
 
-it('prints a notice on one page while its text allows, and never the signature alone', async () => {
+it('prints a notice on one page if it fits, and never puts the signature on a page by itself', async () => {
   const page = await load('notices.html');
   const notices = await page.locator('.notice').evaluateAll((all) =>
     all.map((own) => ({
@@ -125,13 +125,13 @@ it('prints a notice on one page while its text allows, and never the signature a
     })),
   );
   await page.close();
-  // The last is too long for a page in any type.
+  // The last notice is too long for one page at any font size.
   expect(notices.map(({ height }) => height < 277)).toEqual([true, true, true, true, true, true, true, false]);
   expect(notices.filter(({ kept }) => kept < 2)).toEqual([]);
   expect((await print('notices.html', '.notice')).pages).toBe(notices.length + 1);
 });
 
-it('the codes of a notice, a roll, a poster and a large slip are read from a bad copy', async () => {
+it('QR codes on a notice, a roll, a poster and a large slip survive a poor photocopy', async () => {
   const poll = 'https://vote.example.cn/p/o3JHbEwRLoXJh1o3JHbEwR';
   for (const [name, kind, codes] of [
     ['notices', '.notice', [`${poll}#/items`]],
@@ -145,7 +145,7 @@ it('the codes of a notice, a roll, a poster and a large slip are read from a bad
   }
 });
 
-it('every code is read again from a bad copy', async () => {
+it('every QR code can be scanned from a poor photocopy', async () => {
   for (const [name, kind] of [
     ['slips', '.page'],
     ['slips_longest', '.slip'],

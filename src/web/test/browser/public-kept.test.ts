@@ -1,4 +1,4 @@
-/** Forms on a phone that throws the page away: what was written is still there, and nobody has to keep a secret. */
+/** Checks that forms keep their input when a phone discards the page, without the owner having to save a secret. */
 import type { Browser, BrowserContext } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
@@ -40,7 +40,7 @@ it('a registration survives a reload, and a link from an earlier release still o
   await page.click('button[type=submit]');
   const { number, secret } = (await (await answer).json()) as Schema<'ClaimMade'>;
   await page.waitForSelector('text=等待核对');
-  // A look at the camera, and the page begins anew: it still takes the photos.
+  // Switching to the camera can reload the page. Photos must still be accepted afterwards.
   await page.reload();
   await page.waitForSelector('text=还没有照片');
   expect(await page.content()).not.toContain(secret);
@@ -55,7 +55,7 @@ it('a registration survives a reload, and a link from an earlier release still o
   await other.context.close();
 });
 
-it('an owner whose number is gone goes from the code screen to 换手机号, and the staff confirm it with one button', async () => {
+it('an owner requests a phone number change from the code screen, and staff approve it with one click', async () => {
   await program.avoidMidnight();
   const [room, name] = OWNERS[1];
   const { page, context } = await open(browser, `${program.url}/e/${stage.community}#/me`, SMALL);
@@ -77,7 +77,7 @@ it('an owner whose number is gone goes from the code screen to 换手机号, and
   await shoot(page, 'phone-change-code');
   expect(await readOtherWays(page)).toMatch(/^收不到？\s+先核对上面的手机号[^]*直接提交/);
 
-  // The signal goes between the claim and its photo.
+  // The signal is lost after the request is sent, but before its photo is uploaded.
   await page.route('**/claims/*/files', (route) => route.abort());
   await page.getByRole('button', { name: '提交', exact: true }).click();
   await page.getByRole('alert').getByText('有照片没有传上去').waitFor();
@@ -116,7 +116,7 @@ it('an owner whose number is gone goes from the code screen to 换手机号, and
   await context.close();
 });
 
-it('a nomination’s form and its last step stay when the page is loaded again', async () => {
+it('a nomination form and its final step survive a reload', async () => {
   await stage.waitFor('roll');
   await stage.step('open-nomination', {});
   const { page, context } = await visit('#/nominate');

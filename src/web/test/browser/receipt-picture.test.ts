@@ -1,4 +1,4 @@
-/** A distrustful voter who has nothing but the saved picture of a secret ballot's receipt. */
+/** Tests what a voter can verify with only the saved picture of their ballot receipt. */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -58,7 +58,7 @@ const choose = (page: Page, file: PictureFile): Promise<void> =>
 const encode = (note: string): string => Buffer.from(note).toString('base64url');
 const run = (...args: string[]) => spawnSync(programPath as string, ['--lang', 'zh', ...args], { encoding: 'utf8' });
 
-it('holds the signed receipt and nothing else, and says that it can be traced', async () => {
+it('the picture contains only the signed receipt, and warns that it can be traced', async () => {
   const voter = await openSlip(browser, voting.slip(1), USUAL_PHONE);
   const { page } = voter;
   onTestFinished(() => voter.context.close());
@@ -80,7 +80,7 @@ it('holds the signed receipt and nothing else, and says that it can be traced', 
   expect(receipt).not.toContain(credentialOf(voting.slip(1)));
 });
 
-it('is checked against the log while voting is open', async () => {
+it('the picture is checked against the log while voting is open', async () => {
   const page = await visit('/verify');
   const requested: string[] = [];
   page.on('request', (request) => requested.push(request.url().replace(/#.*/, '')));
@@ -101,7 +101,7 @@ it('is checked against the log while voting is open', async () => {
   expect(run('receipt', link).stdout).toContain('并且在公开记录里');
 });
 
-it('survives a chat app with the longer receipt of 30,000 flats and a long host name', async () => {
+it('the picture survives chat app compression, even with 30,000 flats and a long host name', async () => {
   const origin = receipt.split('\n')[1] ?? '';
   const large = receipt
     .replaceAll(origin, `toupiao.huguang-yezhu-weiyuanhui.chaoyang.changchun.example.cn/${stage.poll}`)
@@ -121,7 +121,7 @@ it('survives a chat app with the longer receipt of 30,000 flats and a long host 
   }
 });
 
-it('leads to a printed report that names the ballot after the count', async () => {
+it('after the count, the picture yields a printed report that identifies the ballot', async () => {
   await voting.end();
   await voting.count();
 
@@ -141,7 +141,7 @@ it('leads to a printed report that names the ballot after the count', async () =
   await scanned.getByText('找到了您的票，已计入结果').waitFor();
 });
 
-it('gives the command line a link for its report', async () => {
+it('the CLI accepts the picture’s link for its report', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'yepiao-receipt-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const record = join(folder, 'record.zip');

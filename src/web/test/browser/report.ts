@@ -1,10 +1,10 @@
-/** The verification report, as the printer gets it. */
+/** A helper for printing the verification report. */
 import { writeFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
 import { axeViolations, shoot } from './site.ts';
 
-/** Prints the report of the file that /verify shows, demands a single page, and returns its text. */
+/** Prints the report shown on /verify, checks that it fits on one page, and returns its text. */
 export async function printReport(page: Page, name: string, [print, back] = ['打印核验报告', '返回']): Promise<string> {
   await page.getByRole('button', { name: print }).click();
   const text = await page.locator('.report-sheet').innerText();

@@ -1,7 +1,7 @@
-/** What a reader sees without scrolling. */
+/** Checks which elements are visible without scrolling. */
 import type { Locator } from 'playwright-core';
 
-/** How many of these elements lie whole within the screen with nothing on top of them, such as a fixed foot. */
+/** Counts the elements that are fully inside the viewport and not covered, for example by a fixed footer. */
 export const inSight = (elements: Locator): Promise<number> =>
   elements.evaluateAll(
     (all) =>

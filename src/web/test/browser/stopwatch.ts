@@ -4,7 +4,7 @@ import type { BrowserContext } from 'playwright-core';
 /** `confirmation` is an Enter that ends a field, as a barcode scanner also sends it. */
 type Input = 'action' | 'confirmation';
 
-/** Runs in the page. A field counts again each time that it is filled anew. */
+/** Runs in the page. A field is counted again each time it is refilled. */
 function reportInputs(): void {
   const report = (input: Input): void => (globalThis as unknown as { noticed: (input: Input) => void }).noticed(input);
   let field: EventTarget | null = null;
@@ -45,13 +45,13 @@ export class Stopwatch {
     return this.#counts.action;
   }
 
-  /** Counts what is done in this browser. */
+  /** Starts counting the actions in this browser context. */
   async watch(context: BrowserContext): Promise<void> {
     await context.exposeFunction('noticed', (input: Input) => void (this.#counts[input] += 1));
     await context.addInitScript(reportInputs);
   }
 
-  /** Does something at a screen, and notes what it took. */
+  /** Runs `act`, and records its duration and number of actions under `name`. */
   async at<T>(name: string, act: () => Promise<T>): Promise<T> {
     const before = this.actions;
     const begun = performance.now();

@@ -1,4 +1,4 @@
-/** The staff of one election, each with a browser of their own and with nothing but what the others send them. */
+/** Simulates the staff of one election. Each has their own browser and knows only what the others send them. */
 import type { Browser, Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
@@ -42,14 +42,14 @@ export class Story {
   readonly program: Program;
   readonly watch = new Stopwatch();
   readonly clerks: Clerk[] = [];
-  /** What the dialog of each step warned of. */
+  /** The warnings shown in each step's dialog. */
   readonly warnings: Record<string, string[]> = {};
   /** Text and digest of each notice that was posted, by its kind. */
   readonly notices: Record<string, { readonly text: string; readonly digest: string }> = {};
   /** The kinds of the notices that were posted together. */
   readonly rounds: string[][] = [];
   readonly #logins = new Map<Page, string>();
-  /** Whose session a leap of the clock has ended. */
+  /** Pages whose sessions expired when the clock was advanced. */
   #signedOut = new Set<Page>();
 
   constructor(browser: Browser, program: Program) {
@@ -57,7 +57,7 @@ export class Story {
     this.program = program;
   }
 
-  /** Somebody opens an invitation in a browser of their own. */
+  /** Opens an invitation in a new browser context. */
   async arrives(link: string, login: string): Promise<Page> {
     const context = await this.browser.newContext({
       viewport: { width: 1366, height: 768 },
@@ -72,7 +72,7 @@ export class Story {
     return page;
   }
 
-  /** Somebody opens an invitation and makes an account. */
+  /** Opens an invitation and creates an account. */
   async joins(link: string, name: string, login: string): Promise<Page> {
     const page = await this.arrives(link, login);
     await this.watch.at('登录 invitation', async () => {
@@ -85,7 +85,7 @@ export class Story {
     return page;
   }
 
-  /** Invites somebody; returns the link in the message that they are sent. */
+  /** Creates an invitation and returns the link from its message. */
   async invites(page: Page, role: RegExp): Promise<string> {
     return this.watch.at('人员 people', async () => {
       await page.getByRole('button', { name: '邀请人员' }).click();
@@ -99,7 +99,7 @@ export class Story {
     });
   }
 
-  /** The poll that the chair has open, for work through the API. */
+  /** Returns an API helper for the poll that the chair has open. */
   async findStage(chair: Page, members: readonly Page[]): Promise<Stage> {
     const [, community = '', poll = ''] = /\/c\/([\w-]+)\/p\/(\w+)/.exec(chair.url()) ?? [];
     const findPerson = (page: Page): Person => new Person(this.program, this.#logins.get(page) ?? '');
@@ -108,7 +108,7 @@ export class Story {
     return stage;
   }
 
-  /** Goes to the next day that the desk names. By then the session has ended, and the page asks for the password. */
+  /** Advances to the next date that the console shows, and re-enters the password because the session has expired. */
   async waits(page: Page): Promise<void> {
     await openProgress(page);
     await page.getByRole('button', { name: /^直接到/ }).click();
@@ -118,14 +118,14 @@ export class Story {
     this.#signedOut = new Set([...this.#logins.keys()].filter((other) => other !== page));
   }
 
-  /** Everybody closes the desk until this time, by which their sessions have ended. */
+  /** Closes everyone's console and advances the clock to `time`, which expires their sessions. */
   async restsUntil(time: string): Promise<void> {
     for (const page of this.#logins.keys()) await page.goto('about:blank');
     await this.program.wait((Date.parse(time) - (await this.program.now())) / 1000);
     this.#signedOut = new Set(this.#logins.keys());
   }
 
-  /** Somebody opens an address of the desk, and signs in if days have passed. */
+  /** Opens a console URL, and signs in again if the session has expired. */
   async returns(page: Page, address = `${this.program.url}/desk#/`): Promise<void> {
     await page.goto('about:blank');
     await page.goto(address);
@@ -136,7 +136,7 @@ export class Story {
     await page.getByRole('button', { name: /^账号：/ }).waitFor();
   }
 
-  /** Notes the warnings in the open dialog, and takes its step. */
+  /** Records the warnings in the open dialog, and confirms the step. */
   async confirms(page: Page, name: string): Promise<void> {
     const dialog = page.getByRole('dialog');
     await dialog.locator('.checks').waitFor();
@@ -146,7 +146,7 @@ export class Story {
     await dialog.waitFor({ state: 'detached' });
   }
 
-  /** Takes the step that is next, after a look at what it does. Returns what the dialog said. */
+  /** Previews and confirms the next step. Returns the dialog's text. */
   async steps(page: Page, name: string): Promise<string> {
     if (!page.url().endsWith('#/')) await openProgress(page);
     await page.getByRole('button', { name, exact: true }).click();
@@ -215,7 +215,7 @@ export class Story {
     }
   }
 
-  /** No page has complained or asked another host. Prints what each screen took. */
+  /** Checks that no page logged an error or contacted another host, and prints the timings for each screen. */
   async ends(): Promise<void> {
     expect(this.clerks.flatMap(({ complaints, outside }) => [...complaints, ...outside])).toEqual([]);
     console.log(this.watch.toString());

@@ -1,4 +1,4 @@
-/** Named lists as owners and canvassers meet them, in an estate that has never had a poll. */
+/** Tests consultations on owners' and canvassers' phones, in a community that has never held a poll. */
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished } from 'vitest';
 import { open, type Clerk } from './desk.ts';
@@ -43,14 +43,14 @@ async function scanPoster(program: Program, estate: Estate): Promise<Page> {
   return track(await open(browser, program, estate.page, context));
 }
 
-/** The screen suits old eyes. Wherever something is entered, it says that this is not secret. */
+/** Checks that the screen is legible for older users, and that any form says that responses are not secret. */
 async function look(page: Page, name: string): Promise<void> {
   if ((await page.locator('.question, textarea').count()) > 0) await page.getByText(/不保密/).waitFor();
   await shoot(page, `list-${name}`);
   expect([await axeViolations(page), await tooSmall(page)], name).toEqual([[], []]);
 }
 
-/** In both sizes of type, the main button is in sight and nothing scrolls sideways. */
+/** Checks at both text sizes that the main button is visible and nothing scrolls sideways. */
 async function lookTwice(page: Page, name: string): Promise<void> {
   for (const size of ['large', 'usual']) {
     await page.getByRole('button', { name: '大字' }).click();
@@ -89,7 +89,7 @@ itOnBothEngines('a survey at the doors before the first meeting', async (program
   await signAtDoor(door);
   await waitUntilSent(door);
 
-  // No signal in the stair. One owner thinks again, one withdraws, and the phone throws the page away.
+  // While offline, one owner changes their answer, another withdraws, and the phone discards the page.
   await door.context().setOffline(true);
   await answerAtDoor(door, '102', ['停车', '愿意']);
   await answerAtDoor(door, '103', ['路灯', '不愿意']);
@@ -107,7 +107,8 @@ itOnBothEngines('a survey at the doors before the first meeting', async (program
   expect((await readTexts(door, '.door')).slice(0, 4)).toEqual(firstFloor);
   await shoot(door, 'list-stair');
 
-  // Meanwhile the owner of 102 answers otherwise by phone. That is the later word, though the door's arrives last.
+  // Meanwhile, the owner of 102 answers differently by phone. That answer is newer, although the canvasser's is
+  // uploaded last.
   await program.wait(120);
   const phone = await scanPoster(program, estate);
   await follow(phone, SURVEY.title);
@@ -128,7 +129,7 @@ itOnBothEngines('a survey at the doors before the first meeting', async (program
   await tap(phone, '修改');
   await askForCode(phone, owner);
   await expect.poll(readCodeScreen).toBe(toStranger.replace('路人甲', owner.name));
-  // Reading the message costs the page.
+  // Switching apps to read the SMS reloads the page.
   await phone.reload();
   await findCodeField(phone).fill(await program.code(owner.phone));
   expect(await program.codes(owner.phone)).toBe(1);
@@ -179,7 +180,7 @@ itOnBothEngines('a survey at the doors before the first meeting', async (program
   expect(shown).not.toMatch(new RegExp(`通过|三分之二|签名册|${owner.name}`));
   await look(phone, 'totals');
 
-  // The canvasser has not heard of the end. The line stays in the phone, with the reason.
+  // The canvasser does not know that the survey has closed. The rejected response stays on the phone, with the reason.
   await answerAtDoor(door, '201', ['停车']);
   await door.getByRole('alert').getByText('3栋1单元201').waitFor();
   await tap(door, '知道了，删掉');
@@ -254,7 +255,7 @@ itOn(
     await tap(phone, '换一位业主');
     const owner = estate.findOwner('3', '101');
     await proveOwner(phone, program, owner);
-    // The neighbour's choice is not this owner's.
+    // The neighbour's choice must not be preselected for this owner.
     expect(await phone.getByLabel('反对').isChecked()).toBe(false);
     await phone.getByLabel('同意', { exact: true }).check();
     await look(phone, 'vote');
@@ -314,7 +315,7 @@ itOn(
 
     const phone = await scanPoster(program, estate);
     const send = `以${owner.name}的名义提交`;
-    /** WeChat keeps nothing of a visit but the cookie. */
+    /** Simulates a new scan in WeChat, which preserves only the cookie between visits. */
     const scanAgain = async (): Promise<void> => {
       await phone.evaluate(() => [sessionStorage, localStorage].forEach((storage) => storage.clear()));
       await phone.goto('about:blank');
@@ -368,7 +369,7 @@ itOn(
     expect(await phone.innerText('main')).toMatch(
       /加装电梯，您同意吗？\s+您家预计出\s+6 万元\s+总价 48 万元[^]*同意[^]*通过的条件/,
     );
-    // A real service has no banner about its clock.
+    // Scroll past the test clock's banner, which does not exist in production.
     await phone.locator('.phone-head').evaluate((head) => head.scrollIntoView());
     expect(await inSight(phone.locator('.choice'))).toBe(3);
     await lookTwice(phone, 'price');

@@ -1,4 +1,4 @@
-/** Two tellers of a poll who work through the API, for tests of what comes afterwards. */
+/** Performs the tellers' work through the API, for tests of later stages. */
 import type { Schema } from '../../src/base/asked.ts';
 import type { Person } from './program.ts';
 import type { Stage } from './stage.ts';
@@ -13,7 +13,7 @@ export async function appointTellers({ chair, community, path }: Stage): Promise
   return tellers;
 }
 
-/** Every one of so many owners gets a paper. */
+/** Issues a paper ballot to each of `count` owners. */
 export async function handOutPapers({ path }: Stage, teller: Person, count: number): Promise<Schema<'PaperIssued'>[]> {
   await teller.ok('POST', `${path}/papers`, { body: { count } });
   return (

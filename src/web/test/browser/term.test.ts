@@ -1,6 +1,6 @@
 /**
- * A committee is typed in and takes over; a member sells the flat, an alternate steps in, and a recall and a
- * by-election begin.
+ * Tests a committee's term, including the handover, an alternate replacing a member who sold their flat, a recall and a
+ * by-election.
  */
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect } from 'vitest';
@@ -27,7 +27,7 @@ const rowOf = (page: Page, name: string): Locator =>
 
 const taskOf = (page: Page, title: string): Locator => page.locator('.tasks > li').filter({ hasText: title });
 
-/** Opens the screen anew with all its tasks. */
+/** Reopens the screen and expands its task list. */
 async function showAllTasks(page: Page): Promise<void> {
   await page.reload();
   await page.locator('.tasks > li').first().waitFor();
@@ -76,12 +76,12 @@ itOnBothEngines('a member sells the flat', async (program) => {
   const director = await program.accepts(await makeLink(group.page, DIRECTOR));
   const seller = await program.accepts(await makeLink(group.page, SELLER));
 
-  // The buyer is on the next roll, and another member's name is spelled anew.
+  // The next roll lists the buyer, and spells another member's name differently.
   const changed = { [SELLER]: { name: '欧阳春', idNumber: idNumber(99) }, [FOURTH]: { name: `${FOURTH}华` } };
   await estate.importRoll(OWNERS.map((owner) => ({ ...owner, ...changed[owner.name] })));
   expect((await seller.ask('GET', estate.path)).status).toBe(404);
 
-  // The old 组长 is warned, prints the sheet to sign, and afterwards reads who took over.
+  // The preparatory group's leader sees a warning, prints the handover form, and then sees who took over.
   await chooseInMenu(group.page, '完成交接');
   await group.page.getByRole('dialog').getByText('您就看不到名册').waitFor();
   await shoot(group.page, 'desk-term-hand-over');
@@ -107,7 +107,7 @@ itOnBothEngines('a member sells the flat', async (program) => {
     1,
   ]);
   await inspect(page, 'term-sold');
-  // 今天 has the same task, and its button leads straight into the dialog.
+  // Today shows the same task, and its button opens the dialog directly.
   await page.getByRole('link', { name: /^今天/ }).first().click();
   await page.getByRole('link', { name: /^去递补/ }).click();
   await submit(page, '递补并公告');
@@ -131,7 +131,7 @@ itOnBothEngines('a member sells the flat', async (program) => {
   await owner.page.getByRole('link', { name: `${SELLER} 离任` }).click();
   await owner.page.getByText(`${SELLER}自2026年3月2日起不再是本小区业主`).waitFor();
 
-  // A recall stays one when its draft is edited.
+  // Editing the draft of a recall does not change its type.
   await chooseInMenu(page, '发起罢免');
   await page.getByLabel(DEPUTY).check();
   await inspect(page, 'term-recall');
@@ -148,7 +148,7 @@ itOnBothEngines('a member sells the flat', async (program) => {
   await button(rowOf(page, FIFTH), '登记离任').click();
   await page.getByLabel('卖房').check();
   const sentence = `${FIFTH}自2026年3月2日起不再是本小区业主，资格终止。`;
-  // Nobody's role is said to end where no account is known.
+  // The dialog does not mention revoking a role if the member has no known account.
   expect(await page.getByRole('dialog').innerText()).toSatisfy(
     (text: string) => text.includes(sentence) && !text.includes('随即取消'),
   );
@@ -158,7 +158,7 @@ itOnBothEngines('a member sells the flat', async (program) => {
   await page.locator('.sheet-paper').getByText(sentence).waitFor();
   await button(page, '关闭').click();
 
-  // Only this sale is unknown to the roll.
+  // This is the only sale that the roll does not reflect yet.
   await showAllTasks(page);
   await taskOf(page, '补选委员').waitFor();
   await inspect(page, 'term-left');
@@ -202,7 +202,7 @@ itOnBothEngines('a member sells the flat', async (program) => {
   expect([...group.complaints, ...complaints, ...owner.complaints]).toEqual([]);
   await Promise.all([group.close(), close(), owner.close()]);
 
-  // What is overdue stays on the screen to which 今天 and an office's overview lead.
+  // Overdue tasks remain on the screen that Today and the office's overview link to.
   await program.wait(10 * 86_400);
   const later = await sitDown(browser, program, director, `/c/${estate.community}/term`);
   await taskOf(later.page, `收回${SELLER}保管的资料`)

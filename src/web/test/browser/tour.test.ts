@@ -1,6 +1,6 @@
 /**
- * The demo's tour, as a newcomer walks it: both parts, in both orders. With
- * `YEPIAO_README_PICTURES=FOLDER` it keeps the README's pictures there (`npm run pictures`).
+ * Follows both parts of the demo's tour, in both orders. Saves the README's screenshots if `YEPIAO_README_PICTURES`
+ * names a folder, as it does in `npm run pictures`.
  */
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -14,7 +14,7 @@ import { Tourist } from './tourist.ts';
 
 const LAPTOP = { width: 1366, height: 768 };
 const PHONE = { width: 360, height: 640 };
-/** For each part of the tour. */
+/** The click limit for each part of the tour. */
 const MAX_CLICKS = 25;
 const pictures = process.env['YEPIAO_README_PICTURES'];
 
@@ -70,7 +70,7 @@ describe.runIf(hasDemo)('the demo', () => {
     >;
   }
 
-  /** One of the demo's people asks for something below the poll. */
+  /** Sends a request as one of the demo's users. `path` is relative to the poll. */
   async function act<Answer>(login: string, path: string, body?: unknown): Promise<Answer> {
     const json = { 'Content-Type': 'application/json', Connection: 'close' };
     const session = await fetch(`${demo.origin}/api/demo/sessions`, {
@@ -154,7 +154,7 @@ describe.runIf(hasDemo)('the demo', () => {
     expect(texts.filter((text) => subtitleOf(text) === '')).toEqual([]);
   });
 
-  it('leads a canvasser to the doors, and from there to any other role', async () => {
+  it('opens the canvasser’s page, and can switch from there to any other role', async () => {
     const { page, context } = await open(browser, `${demo.origin}/`, PHONE);
     await page.getByRole('button', { name: '换角色' }).click();
     await page.getByRole('button', { name: /^三长/ }).click();
@@ -248,7 +248,7 @@ describe.runIf(hasDemo)('the demo', () => {
   it(
     'leads from the candidates to the vote in English, with a phone that scans the slip over plain HTTP',
     async ({ onTestFinished }) => {
-      // Browsers trust loopback addresses. Under another name, the demo lacks what it would lack on a real network.
+      // Browsers treat loopback addresses as secure. Another host name imposes the same restrictions as a real network.
       const shared = await startDemo('http://demo.test');
       onTestFinished(() => shared.stop());
       const network = await launch([

@@ -1,6 +1,6 @@
 /**
- * Four trustees, of whom three are needed. Wang follows a link and closes the tab in each step; Li has the page as a
- * file and no network; Zhao has the program; Sun has the independent tool, and does not come to the count.
+ * Tests four trustees with a threshold of three. Wang uses a link and closes the tab at every step. Li uses the offline
+ * page, and Zhao uses the CLI. Sun uses the independent tool and misses the count.
  */
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -20,7 +20,7 @@ import { launch } from './site.ts';
 import { Stage } from './stage.ts';
 import { Voting } from './voting.ts';
 
-/** 3.1 or later. Without it Sun uses the program too. */
+/** The path of `belenios-tool` 3.1 or later. Without it, Sun uses our CLI too. */
 const TOOL = process.env['BELENIOS_TOOL_33'];
 const folder = mkdtempSync(join(tmpdir(), 'yepiao-trustee-'));
 const at = (name: string): string => join(folder, name);
@@ -68,7 +68,7 @@ const post = (place: number, path: string, body: object): Promise<unknown> =>
 const fetchPublic = async (path: string, name: string): Promise<void> =>
   writeFileSync(at(name), await program.bytes(`/api/v1/public/polls/${stage.poll}/${path}`));
 
-/** Puts all messages into the program's folder. */
+/** Downloads all messages into the CLI's folder. */
 async function fetchMessages(): Promise<number> {
   const { messages } = await program.ok<Schema<'TrusteeTable'>>('GET', `/api/v1/public/polls/${stage.poll}/trustees`);
   for (const { step, place, message } of messages) writeFileSync(at(`table/${fileOf(step, place)}`), message);
@@ -129,7 +129,7 @@ it('the service and the CLI report the digests of the offline pages, whose polic
     for (const own of [text, await program.bytes(`/${name}`)])
       expect(createHash('sha256').update(own).digest('hex')).toBe(sha256);
     expect(/content="(default-src 'none';[^"]*)"/.exec(text)?.[1]).not.toMatch(/'self'|'unsafe|connect-src|\*|https?:/);
-    // Names of XML namespaces are no addresses.
+    // XML namespace URIs are never fetched, so they are allowed.
     expect(text.match(/https?:\/\/(?!www\.w3\.org\/)[a-z][\w.-]+/g), name).toBeNull();
   }
 });
@@ -160,7 +160,7 @@ it('a key is accepted only after its saved file has been loaded', async () => {
   await wang.sees('正在等：李师傅、赵书记、孙老师');
   await wang.unfold('备份和其他');
   await wang.press('打印备份纸');
-  // A camera has more pixels than this screen.
+  // Zoom in, since a real camera has a higher resolution than this screen.
   await wang.page.locator('.paper').evaluate((paper) => paper.style.setProperty('zoom', '2'));
   for (const code of await wang.page.locator('.paper .code').all())
     photos.push({ name: 'photo.jpg', mimeType: 'image/jpeg', buffer: await code.screenshot({ type: 'jpeg' }) });
@@ -187,7 +187,7 @@ it('each trustee compares digits with every other before dealing shares', async 
   await wang.press('返回');
   await wang.openKey();
   await fetchMessages();
-  // The program shows the same digits to all, the page other ones to each.
+  // The CLI shows the same digits to every trustee, while the page shows different digits to each.
   const [digits = ''] = /(?:\d{3} ){12}\d{3}/.exec(trustee('ceremony', at('3.key'), '--folder', at('table'))) ?? [];
   const [ofWang, ofLi] = [await wang.readDigits(), await li.readDigits()];
   await wang.ring('李师傅', ofWang);
@@ -228,12 +228,12 @@ it('an invalid message is refused with its sender’s name, and all trustees der
   await wang.inspect('trustee-ready');
   li.key = await li.save('存下做好的钥匙文件');
   await fetchMessages();
-  // The second run would refuse another joint key than the first has written.
+  // The second run would fail if its joint key differed from the one that the first run wrote.
   for (const key of [at('3.key'), li.key])
     expect(trustee('ceremony', key, '--folder', at('table'))).toContain('The joint key is ready');
 });
 
-it('the owners vote, and a trustee keeps a checkpoint', async () => {
+it('the owners vote, and a trustee saves a checkpoint', async () => {
   await chair.close();
   await wang.openTab();
   await voting.makeSlips();
@@ -250,7 +250,7 @@ it('the owners vote, and a trustee keeps a checkpoint', async () => {
   await wang.leave();
 });
 
-it('three sign: one from paper on a new computer, after a reminder', async () => {
+it('three trustees sign, including one who is reminded and restores a paper key on a new computer', async () => {
   chair = await sitDown(browser, program, stage.chair, `/c/${stage.community}/p/${stage.poll}/result`);
   wang = await Guest.come(browser, await invite(chair.page, '王阿姨'), folder);
   await chair.page.getByText('有人不联网').click();
@@ -338,7 +338,7 @@ it('the trustees decrypt the tally with key files from the browser or the CLI', 
   for (const own of [wang, li, zhao]) await own.leave();
   expect([...chair.complaints, ...chair.outside]).toEqual([]);
   await fetchPublic('record', 'counted.zip');
-  // Fails by its exit code unless the record is valid.
+  // `run` throws on a non-zero exit code, so this also checks that the record is valid.
   expect(JSON.parse(run(['verify', '--json', at('counted.zip')]))).toMatchObject({ stage: 'counted' });
 });
 

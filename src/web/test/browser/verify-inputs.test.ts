@@ -1,4 +1,4 @@
-/** The verifier's page with what people bring instead of the original file. */
+/** Tests the verifier page with inputs other than the original record file. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -60,7 +60,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true });
 });
 
-it('offers the published results, and does not call a receipt from another poll false', async () => {
+it('lists the published results, and does not report another poll’s receipt as forged', async () => {
   const { page, context } = await visit();
   const link = page.locator('.published').getByRole('link');
   expect(await link.innerText()).toContain('首次业主大会');

@@ -1,4 +1,4 @@
-/** A distrustful owner: from the QR code in his stair to a printed report that includes his own line. */
+/** An owner starts from the stairwell's QR code and ends with a printed report that includes their own response. */
 import { readFileSync } from 'node:fs';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished } from 'vitest';
@@ -53,7 +53,7 @@ itOn('SQLite', 'from the poster in the stair to a printed report with his own li
   const owner = estate.findOwner('3', '101');
   await proveOwner(page, program, owner);
   await tap(page, `以${owner.name}的名义投出`);
-  // The receipt is text, which grows with 大字. The fingerprint is only on the picture, which shows when it is saved.
+  // The receipt is text, so it scales in large-text mode. The fingerprint appears only on the saved picture.
   await page.locator('.line-receipt').getByText('第 1 条').waitFor();
   expect(await page.innerText('main')).not.toContain('印记');
   const kept = page.getByRole('img', { name: fingerprint });
@@ -73,7 +73,7 @@ itOn('SQLite', 'from the poster in the stair to a printed report with his own li
   const link = page.url();
 
   await estate.chair.change('POST', `${estate.path}/lists/${id}/close`, {});
-  // He has only the picture.
+  // Verify with nothing but the saved picture.
   await page.goto(`${program.url}/verify`);
   await page.locator('input[type=file]').setInputFiles(picture);
   await page.locator('.verdict.passed .own').waitFor();
@@ -83,7 +83,7 @@ itOn('SQLite', 'from the poster in the stair to a printed report with his own li
   expect([await axeViolations(page), await tooSmall(page)]).toEqual([[], []]);
   await shoot(page, 'receipt-ended');
 
-  // Its QR code leads to the same, and the report can be printed from there.
+  // The picture's QR code gives the same result, and the report can be printed from there.
   await page.goto('about:blank');
   await page.goto(link);
   await page.locator('.verdict.passed .own').waitFor();
@@ -91,7 +91,8 @@ itOn('SQLite', 'from the poster in the stair to a printed report with his own li
     new RegExp(`${title}[^]*回执：第 1 条[^]*没有重算[^]*不能证明[^]*${fingerprint}`),
   );
 
-  // His own page has the line behind the hash, so he needs nobody for a report with his flat and answer.
+  // The owner's page has the response behind the hash, so they can add their flat and answer to the report without
+  // help.
   await follow('让报告写上我家的房号和选择');
   await page.locator('.foot').getByRole('link', { name: '核对这张回执' }).click();
   await page.locator('.verdict.passed .own', { hasText: '同意' }).waitFor();
@@ -99,7 +100,7 @@ itOn('SQLite', 'from the poster in the stair to a printed report with his own li
     /回执：第 1 条[^]*3栋1单元101[^]*同意[^]*公开的文件不能证实[^]*须由本人再出示/,
   );
 
-  // The chair's full form is counted again, and shows what his line says.
+  // The chair's full evidence file is recounted, and shows the owner's response.
   const session = await program.ok<{ access_token: string }>('POST', '/api/v1/sessions', {
     body: { login: estate.chair.login, password: PASSWORD },
   });

@@ -1,4 +1,4 @@
-/** Owners who are not the usual case: with several flats, a company, abroad, or with a vote that the server lost. */
+/** Tests owners who have several flats, are companies, live abroad, or cast a vote that the server lost. */
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { readCodes } from './copier.ts';
@@ -32,7 +32,7 @@ afterAll(async () => {
   program.stop();
 });
 
-it('an owner in New York sees her three flats beside their sum, and the end in Beijing time', async () => {
+it('an owner in New York sees her three flats, their total area and the deadline in Beijing time', async () => {
   const context = await browser.newContext({
     viewport: { width: 360, height: 640 },
     locale: 'zh-CN',
@@ -73,13 +73,12 @@ it('the meeting notice labels the voting period correctly, and prints no heading
     expect(await text(page)).not.toContain('公示时间');
   });
   const page = await browser.newPage();
-  // As a saved file: the copier draws pictures, which the notice's policy forbids.
+  // Load the notice as if from a file, because its CSP would block the images that the copier draws.
   await page.setContent(
     new TextDecoder().decode(await program.bytes(`/api/v1/public/notices/${digest}/print?annexes=false`)),
   );
   expect(await readCodes(page.locator('body'), 'notice', 'copy')).toEqual([program.url + stage.page]);
-  // Columns break by the rules of pages, and can be measured: on pages of any height a heading stays with its first
-  // line.
+  // Columns break like pages but can be measured. A heading must stay with its first line at any page height.
   const alone = await page.evaluate(() =>
     Array.from({ length: 60 }, (_, step) => {
       Object.assign(document.body.style, { height: `${400 + 10 * step}px`, columnWidth: '170mm', columnFill: 'auto' });
@@ -92,7 +91,7 @@ it('the meeting notice labels the voting period correctly, and prints no heading
   await page.close();
 });
 
-it('an English owner is told who withdrew, and that the questions are the Chinese originals', async () => {
+it('the English page says who withdrew, and that the questions are the Chinese originals', async () => {
   await stage.chair.signIn();
   const { items } = await stage.chair.ok<{ items: { candidates: { name: string }[] }[] }>('GET', stage.path);
   await stage.chair.change(
@@ -111,7 +110,7 @@ it('an English owner is told who withdrew, and that the questions are the Chines
   await context.close();
 });
 
-it('the receipt of a lost vote is handed in, and owner and chair are told how to go on', async () => {
+it('submitting the receipt of a lost vote tells the owner and the chair what to do next', async () => {
   const choices = [
     [0, 1, 0, 0, 0, 0, 0],
     [1, 0, 0],

@@ -1,7 +1,4 @@
-/**
- * A phone that is put away, a code that comes late, a hand that shakes: nobody is stuck, and nothing that was done is
- * lost.
- */
+/** Checks that voters can continue without losing their input after interruptions, late codes and accidental taps. */
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { Program } from './program.ts';
@@ -43,7 +40,7 @@ const phoneOf = (owner: number): string => OWNERS[owner - 1]?.[2] ?? '';
 const field = (page: Page) => page.locator('#typed');
 const chosen = (page: Page): Promise<number> => page.locator('[aria-pressed=true]:not(.tool)').count();
 
-/** Opens a slip with a clock that the test moves, the service's along with it. */
+/** Opens a slip with a fake clock that advances together with the service's. */
 async function opened(
   owner: number,
 ): Promise<{ voter: Voter; page: Page; passes: (seconds: number) => Promise<void> }> {
@@ -63,7 +60,7 @@ async function opened(
   };
 }
 
-/** To the first question, by a code. */
+/** Identifies the owner with an SMS code and continues to the first question. */
 async function recognised(owner: number): Promise<Awaited<ReturnType<typeof opened>>> {
   const before = await program.codes(phoneOf(owner));
   const own = await opened(owner);
@@ -74,18 +71,18 @@ async function recognised(owner: number): Promise<Awaited<ReturnType<typeof open
   return own;
 }
 
-it('a code that comes after three minutes counts, though the page was loaded again and another code was asked for', async () => {
+it('a code that arrives three minutes late is accepted, even after a reload and a second request', async () => {
   const before = await program.codes(phoneOf(1));
   const { voter, page, passes } = await opened(1);
   await main(page).click();
   const first = await program.code(phoneOf(1), before);
-  // The message may be there before the page has heard that it was sent.
+  // The SMS may arrive before the page receives the response.
   await page.locator('main', { hasText: /\d+ 秒后可以再次发送验证码/ }).waitFor();
   await passes(30);
   await page.reload();
   await seeTitle(page, /这是您家的选票/);
   await main(page).click();
-  // The field is there, for the code that was sent; none was sent anew.
+  // The page shows the field for the existing code, without sending a new one.
   await field(page).waitFor();
   expect(await page.locator('main').innerText()).toContain('139****0001');
   expect(await program.codes(phoneOf(1))).toBe(before + 1);
@@ -99,7 +96,7 @@ it('a code that comes after three minutes counts, though the page was loaded aga
   await voter.context.close();
 });
 
-it('a slip that is scanned again has a field for the code that came a moment ago', async () => {
+it('rescanning a slip shows the field for the code that was just sent', async () => {
   const before = await program.codes(phoneOf(2));
   const first = await openSlip(browser, voting.slip(2), SMALL);
   await seeTitle(first.page, /这是您家的选票/);
@@ -156,7 +153,7 @@ it('choices cleared by one tap can be restored, and a double tap counts once', a
   await restore.click();
   expect(await page.locator('button.person[aria-pressed=true]').count()).toBe(5);
 
-  // 清除我的选择 leaves the slip where it is.
+  // Clearing the choices keeps the slip open.
   await page.getByRole('button', { name: '清除我的选择' }).click();
   expect(await chosen(page)).toBe(0);
   await restore.click();
@@ -168,7 +165,7 @@ it('choices cleared by one tap can be restored, and a double tap counts once', a
   await page.locator('.step').waitFor();
   expect(await chosen(page)).toBe(0);
 
-  // Two taps of a finger on 去核对 do not cast what comes into its place.
+  // A double tap on the review button must not trigger the cast button that replaces it.
   await chooseAll(voter);
   await page.goBack();
   await page.locator('.step').waitFor();
@@ -179,7 +176,7 @@ it('choices cleared by one tap can be restored, and a double tap counts once', a
   await page.touchscreen.tap(x, y);
   await seeTitle(page, /请核对/);
 
-  // Leaving for good is asked first.
+  // Leaving requires confirmation.
   await page.getByRole('button', { name: '离开' }).click();
   await seeTitle(page, /离开/);
   await isFitForTheOld(page, 'vote-leaving');
@@ -192,7 +189,7 @@ it('choices cleared by one tap can be restored, and a double tap counts once', a
   await voter.context.close();
 });
 
-it('hours after the code: says why another one is needed, shows the choices again, and casts only by a tap', async () => {
+it('hours later, the page explains why it needs a new code, and shows the choices for confirmation before casting', async () => {
   const { voter, page, passes } = await recognised(5);
   await chooseAll(voter);
   const before = await program.codes(phoneOf(5));
@@ -211,7 +208,7 @@ it('hours after the code: says why another one is needed, shows the choices agai
   await voter.context.close();
 });
 
-it('a ballot that was signed and never arrived is not sent by itself after another code', async () => {
+it('a signed ballot that never arrived is not resent automatically after a new code', async () => {
   const { voter, page } = await recognised(6);
   const before = await program.codes(phoneOf(6));
   await chooseAll(voter);
@@ -246,7 +243,7 @@ it('in WeChat, the shared URL has no secret, a discarded page resumes, and the r
   const before = await program.codes(phoneOf(7));
   await main(page).click();
   const code = await program.code(phoneOf(7), before);
-  // Whoever looks at the message comes back to a page that begins anew.
+  // Switching apps to read the SMS reloads the page.
   await page.reload();
   await seeTitle(page, /这是您家的选票/);
   await main(page).click();
@@ -260,7 +257,7 @@ it('in WeChat, the shared URL has no secret, a discarded page resumes, and the r
   await leaksNothing(voter);
   await context.close();
 
-  // Scanned once more, the slip still says by which tracker its ballot is found.
+  // Rescanning the slip still shows the ballot's tracker.
   const again = await openSlip(browser, voting.slip(7), SMALL);
   await seeTitle(again.page, /您已经投过票了/);
   expect((await again.page.locator('main code').textContent())?.replace(/\s/g, '')).toHaveLength(43);
@@ -269,7 +266,7 @@ it('in WeChat, the shared URL has no secret, a discarded page resumes, and the r
   await again.context.close();
 });
 
-it('all at once: a slow phone, WeChat, a page thrown away and a code after three minutes', async () => {
+it('an owner can vote in WeChat on a slow phone, despite a discarded page and a late code', async () => {
   const context = await browser.newContext({ viewport: SMALL, locale: 'zh-CN', hasTouch: true });
   await likeWeChat(context);
   let taps = 0;
@@ -300,7 +297,7 @@ it('all at once: a slow phone, WeChat, a page thrown away and a code after three
   let items = 0;
   await chooseAll(voter, () => Promise.resolve(void (items += 1)));
   await castIt(voter);
-  // Begin, begin again, confirm the code, leave votes unused, cast; and for each item a choice and 下一项.
+  // The five taps are start, restart, confirm the code, accept unused votes and cast. Each item adds a choice and Next.
   expect(taps).toBe(5 + 2 * items);
   await leaksNothing(voter);
   await context.close();

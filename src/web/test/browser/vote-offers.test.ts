@@ -1,4 +1,4 @@
-/** An owner on a phone chooses among offers and reads what a repair would cost her; the public page shows the same. */
+/** Tests how the ballot and the public page show competing bids and an owner's share of a repair. */
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { fillFlat, findFlatField } from './identity.ts';
@@ -28,7 +28,7 @@ beforeAll(async () => {
 });
 afterAll(() => browser.close());
 
-/** Opens a poll for voting. `content` gets an annex that was uploaded. */
+/** Opens a poll for voting. `content` receives a function that refers to an uploaded attachment. */
 async function openPoll(content: (annex: (title: string) => Json) => Record<string, Json>): Promise<void> {
   program = await Program.start();
   stage = await Stage.new(program);
@@ -58,7 +58,7 @@ function closePoll(): void {
   program.stop();
 }
 
-/** An owner, from 1, gets to the first question. */
+/** Takes an owner to the first question. Owners are numbered from 1. */
 async function beginBallot(owner: number, onFirstScreen?: (page: Page) => Promise<void>): Promise<Voter> {
   const phone = OWNERS[owner - 1]?.[2] ?? '';
   const before = await program.codes(phone);
@@ -81,8 +81,8 @@ const listSizes = (elements: Locator): Promise<string[]> =>
   );
 
 /**
- * With the comparison open: on both phones and in both sizes of type, nothing is cut off and no answer looks weightier
- * than another.
+ * Checks that the open comparison is not clipped and gives all answers equal prominence, on both phones and at both
+ * text sizes.
  */
 async function isReadable(page: Page, name: string): Promise<void> {
   const looks: (Look & { width: number; height: number })[] = [{ width: 320, height: 568 }, PHONE];
@@ -119,7 +119,7 @@ describe('three companies', () => {
   );
   afterAll(closePoll);
 
-  it('an owner compares them on one screen, opens a contract and votes', async () => {
+  it('an owner compares the bids on one screen, opens a contract and votes', async () => {
     const voter = await beginBallot(1);
     const { page, context } = voter;
     expect(await inSight(page.locator('button.answer'))).toBe(5);
@@ -157,7 +157,7 @@ describe('three companies', () => {
     await context.close();
   });
 
-  it('an owner who wants none of them checks the encryption on a second phone first', async () => {
+  it('an owner who rejects all bids checks the encryption on a second phone first', async () => {
     const voter = await beginBallot(2);
     const { page, context } = voter;
     await page.getByRole('button', { name: 'EN English' }).click();
@@ -179,7 +179,7 @@ describe('three companies', () => {
     await context.close();
   });
 
-  it('the public page has them side by side, and no word of candidates', async () => {
+  it('the public page shows the bids side by side and does not mention candidates', async () => {
     await reader.visit('#/items', PHONE, async (page) => {
       expect(await page.locator('.offer-table .abreast dd').count()).toBe(12);
       expect(await page.getByRole('link', { name: '绿园合同' }).getAttribute('href')).toContain('/annexes/');
@@ -262,8 +262,8 @@ describe('the roof of one building', () => {
   );
   afterAll(closePoll);
 
-  // 80.56 of 672.48 m² bear 1,197.95 of 10,000 yuan, and 9,583.63 of 80,000.
-  it('an owner reads who decides and her share of each amount, with two offers and with nine', async () => {
+  // A flat with 80.56 of the 672.48 m² pays 1,197.95 of 10,000 yuan, or 9,583.63 of 80,000.
+  it('an owner sees who may vote and her share of each amount, with two bids and with nine', async () => {
     const voter = await beginBallot(1, async (page) => {
       expect(await page.innerText('.ticket')).toMatch(/哪些业主表决\s*3栋/);
       await isFitForTheOld(page, 'roof-whose');
@@ -294,7 +294,7 @@ describe('the roof of one building', () => {
     await voter.context.close();
   });
 
-  it('the public page names the extent and looks up a share', async () => {
+  it('the public page shows the poll’s scope and looks up a flat’s share', async () => {
     await reader.visit('', PHONE, async (page) => {
       expect(await page.innerText('.cover')).toContain('只由3栋的业主表决');
     });
@@ -310,7 +310,7 @@ describe('the roof of one building', () => {
       await page.getByText('不用分摊这笔钱').waitFor({ state: 'detached' });
       await lookUp('3', '', '909');
       await page.getByText('把楼栋、单元都填上').waitFor();
-      // Only one stair has this room, so it need not be named.
+      // The stairwell can be omitted because only one has this room number.
       await findFlatField(page).fill('3-101');
       await page.getByRole('option', { name: '3栋2单元101' }).waitFor();
       await page.getByRole('button', { name: '查分摊' }).click();

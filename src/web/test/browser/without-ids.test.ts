@@ -1,4 +1,4 @@
-/** An old estate votes with a roll that has no ID numbers and does not know every owner. */
+/** Tests voting with a roll that has no ID numbers and some unknown owners. */
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { inspect, open, sitDown } from './desk.ts';
