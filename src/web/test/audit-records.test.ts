@@ -13,7 +13,7 @@ import { vectorPath } from './support.ts';
 it.each([
   ['record-struck', '本人已退出，不能当选'],
   ['record-choice', '可以就“平改坡”、“光伏屋面”再次表决'],
-])('%s has the same report in both programs', async (name, sentence) => {
+])('%s gets the same report from both verifiers', async (name, sentence) => {
   const report = await auditRecord(
     sourceOf(new Uint8Array(readFileSync(vectorPath(`${name}.zip`)))),
     new Remembering(),

@@ -59,7 +59,7 @@ it('the console flags a compulsory platform or withheld local rules, even from t
 });
 
 it.each(FILES.filter((file) => file !== 'national.toml'))(
-  'the desk names the years of the texts that %s follows',
+  'the console shows the years of the regulations that %s follows',
   (file) => {
     const [head = ''] = readFileSync(new URL(file, FOLDER), 'utf8').split('\nschema');
     const findYears = (text: string): Set<string> => new Set(text.match(/20\d\d/g));

@@ -358,7 +358,7 @@ describe('credentials', () => {
     ['王', '\\n', 'voters[0].name'],
     ['"people":1', '"people":2', 'voters[0].weight'],
     ['voters/v1', 'voters/v2', 'format'],
-  ])('refuse a list where %s became %s', (from, to, place) => {
+  ])('refuse a list in which %s was changed to %s', (from, to, place) => {
     expect(() => readVoters(readSavedJson(authority.voters.replace(from, to)))).toThrow(`(${place}: not`);
   });
 

@@ -33,4 +33,4 @@ it.each([
   'correct horse battery staple',
   'louxia de guihua kai le',
   'k7Rp-92xd-Lm',
-])('%s is taken', (password) => expect(isWeak(password, KNOWN)).toBe(false));
+])('%s is accepted', (password) => expect(isWeak(password, KNOWN)).toBe(false));

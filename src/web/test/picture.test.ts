@@ -9,7 +9,7 @@ it.each([
   ['表决有效：五人', 4, ['表决有', '效：五人']],
   ['通过《议事规则》', 3, ['通过', '《议事', '规则》']],
   ['', 5, ['']],
-])('“%s” within %i signs', (text, most, lines) => {
+])('wraps “%s” at %i characters', (text, most, lines) => {
   expect(wrap(text, (line) => line.length <= most)).toEqual(lines);
 });
 
@@ -18,6 +18,6 @@ it.each([
   [300, 200, 300],
   [1080, 4000, 1000],
   [1080, 9000, 980],
-])('a picture of %i x %i is sent %i wide', (width, height, sent) => {
+])('a %i x %i picture is uploaded %i pixels wide', (width, height, sent) => {
   expect(Math.round(width * scaleOf(width, height, 2000))).toBe(sent);
 });

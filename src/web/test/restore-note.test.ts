@@ -16,7 +16,7 @@ async function render(about: string, recent: boolean, since?: string): Promise<s
 it.each([
   ['list', '请查看自己的答复'],
   ['petition', '撤回的又算数了'],
-])('a %s tells of a restore that it ran through, however long ago, and of no earlier one', async (about, advice) => {
+])('a %s discloses any restore since it began, but not earlier ones', async (about, advice) => {
   const page = await render(about, false, '2026-02-20T00:00:00Z');
   expect(page).toMatch(/03:30 到 .*14:00 办的事可能没有保存下来/);
   expect(page).toContain(advice);

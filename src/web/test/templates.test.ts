@@ -6,7 +6,7 @@ import { fillIn, isPast, listGaps, TEMPLATES } from '../src/desk/next-vote/templ
 import { findFreeTitle } from '../src/desk/next-vote/words.ts';
 
 it.each(Object.entries(TEMPLATES))(
-  '%s has a field for each of its gaps, and needs the ordinary majority',
+  '%s has a field for each placeholder, and needs the ordinary majority',
   (_, { wording, subject }) => {
     const { title, text } = fillIn(wording, Object.fromEntries(listGaps(wording).map(({ name }) => [name.zh, '甲'])));
     expect(title + text).not.toMatch(/[【】]/);

@@ -37,7 +37,7 @@ describe('the verdict', () => {
     [[choice('too_few_took_part')], 'warn', '参与不足，没有形成有效决定', '这次没有达到'],
     [[matter('rejected')], 'warn', '表决有效：没有事项通过', '1 项未通过'],
     [[matter('carried'), matter('too_few_took_part')], 'warn', '部分事项表决有效：1 项通过', '1 项参与不足三分之二'],
-  ])('of %j', (outcomes, tone, headline, detail) => {
+  ])('summarises %j', (outcomes, tone, headline, detail) => {
     const verdict = verdictOf(outcomes);
     expect([verdict.tone, verdict.headline.zh]).toEqual([tone, headline]);
     expect(verdict.detail.zh).toContain(detail);

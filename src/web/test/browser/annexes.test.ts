@@ -45,6 +45,7 @@ it('the chair attaches a contract and a photo, and is told what to do about the 
     stage.chair,
     `/c/${stage.community}/p/${stage.poll}/items/edit`,
   );
+
   const question = page.locator('fieldset.question').first();
   const spreadsheet = readFileSync(new URL('../../../../tests/data/rolls/villas-1.xlsx', import.meta.url));
   await question
@@ -57,6 +58,7 @@ it('the chair attaches a contract and a photo, and is told what to do about the 
       { name: 'IMG_2031.png', mimeType: 'image/png', buffer: Buffer.from(PHOTO, 'base64') },
     ]);
   await question.getByLabel('附件名称 2').fill('屋顶照片');
+
   expect(await question.getByLabel('附件名称 1').inputValue()).toBe('物业服务合同');
   expect(await question.getByRole('alert').allInnerTexts()).toEqual([
     expect.stringMatching(/改了名的报价\.pdf.*输出为 PDF/),

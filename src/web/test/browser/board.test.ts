@@ -33,7 +33,7 @@ async function post(page: Page): Promise<void> {
   await page.getByRole('dialog').getByRole('button', { name: '发布', exact: true }).click();
 }
 
-itOn('SQLite', 'accounts go from the desk to the phone, and a file with personal data is replaced', async (program) => {
+itOn('SQLite', 'published accounts appear on an owner’s phone, and a file with personal data can be replaced', async (program) => {
   const estate = await Estate.create(program);
   const clerk = await sitDown(browser, program, estate.chair, `/c/${estate.community}/board`);
   const { page } = clerk;
@@ -56,16 +56,19 @@ itOn('SQLite', 'accounts go from the desk to the phone, and a file with personal
   await page.getByText('期末余额是负数').waitFor();
   await page.getByLabel('本期支出').fill('4300');
   expect(await page.getByLabel('期末余额').innerText()).toBe('16,200.00 元');
+
   // Validation errors appear before the preview.
   await presses(page, '看一遍再发布');
   await page.getByText('请附上收支明细').waitFor();
   expect(await page.getByRole('dialog').count()).toBe(0);
   await inspect(page, 'board-form');
+
   await page.locator('input[type=file]').setInputFiles({ ...SCAN, name: '带电话的明细.pdf' });
   await page.getByLabel('附件名称 1').waitFor();
   await presses(page, '看一遍再发布');
   expect(await page.getByRole('dialog').locator('.issuer').innerText()).toBe('湖光示范小区业主委员会');
   await presses(page, '回去修改');
+
   await post(page);
   expect(await readOnePage(page, '打印公告')).toMatch(/期末余额：16,200\.00 元[^]*湖光示范小区业主委员会/);
   await inspect(page, 'board-entry');
@@ -76,16 +79,19 @@ itOn('SQLite', 'accounts go from the desk to the phone, and a file with personal
   await page.getByLabel('含有个人信息').check();
   await presses(page, '确定撤下');
   await page.getByText('撤下了原文').waitFor();
+
   await presses(page, '恢复');
   await page.getByRole('dialog').getByText('附件：带电话的明细').waitFor();
   await shoot(page, 'board-put-back');
   await presses(page, '确定恢复');
   await page.getByText('恢复了撤下的内容').waitFor();
+
   await presses(page, '撤下');
   await page.getByLabel('只撤下附件').check();
   await page.getByLabel('含有个人信息').check();
   await presses(page, '确定撤下');
   await page.getByText('撤下了附件，理由：含有个人信息').waitFor();
+
   await page.getByRole('link', { name: '发更正' }).click();
   await page
     .locator('input[type=file]')

@@ -75,14 +75,17 @@ it('opens a list from the CLI, derives the same points and slips, and stores not
   await guest.page.reload();
   await guest.pick('做过了', at('voters.json'));
   await guest.sees('这不是资格码文件');
+
   await guest.pick('做过了', at('made/credentials.age'));
   await guest.typePassphrase('another one');
   await guest.sees('口令不对');
   await guest.typePassphrase();
+
   await guest.typeAddress(weborigin);
   await guest.press('和公告一样');
   await guest.unfold('还没有拿到');
   expect(readFileSync(await guest.save('points.json'), 'utf8')).toBe(readFileSync(at('made/points.json'), 'utf8'));
+
   await guest.fillSlipHead();
   await guest.press('打印');
   const links = await guest.scan('.link .code');
@@ -90,6 +93,7 @@ it('opens a list from the CLI, derives the same points and slips, and stores not
   expect((await guest.scan('.stub .code')).map((serial) => serial.replace('-', ''))).toEqual(
     links.map((link) => link.slice(-8)),
   );
+
   await guest.press('返回');
   await guest.page.getByLabel('每户一整张').check();
   await guest.press('打印');
@@ -97,6 +101,7 @@ it('opens a list from the CLI, derives the same points and slips, and stores not
     links.length,
     links,
   ]);
+
   expect(await guest.page.evaluate(() => localStorage.length + sessionStorage.length)).toBe(0);
   await guest.leave();
 });

@@ -108,7 +108,7 @@ async function handIn(stage: Stage, teller: Person, areas: readonly number[], ma
   });
 }
 
-async function sealAndCount(stage: Stage, voting: Voting, [one, other]: readonly [Person, Person]): Promise<void> {
+async function sealAndCount(stage: Stage, voting: Voting, one: Person, other: Person): Promise<void> {
   await other.ok('POST', `${stage.path}/papers/seal`, {
     body: await one.ok('PUT', `${stage.path}/papers/scan`, { raw: SCAN.buffer }),
   });
@@ -222,6 +222,7 @@ it('the chair starts a run-off when the leading bid has only half of the votes',
   const [green, calm, fine] = [names.indexOf(GREEN) + 1, names.indexOf(CALM) + 1, names.indexOf(FINE) + 1];
   const marks = [green, calm, calm, 0];
   await handIn(first, tellers[1], areas, [green, calm, fine, 0]);
+
   const count = await sit(first, tellers[0], '/count');
   await count.getByLabel('有效', { exact: true }).fill('4');
   await count.getByText(`${green} ${GREEN}`).first().waitFor();
@@ -235,16 +236,18 @@ it('the chair starts a run-off when the leading bid has only half of the votes',
     }
     await count.keyboard.type(`${marks[at]}\n`);
   }
+
   await presses(count, '交上我的计票');
   const differing = count.locator('.panel.warn', { hasText: '两个人录的不一样' });
   await differing.waitFor();
   expect((await differing.locator('li').allInnerTexts()).map((line) => line.slice(-4)).sort()).toEqual(
     [CALM, FINE].sort(),
   );
+
   await handIn(first, tellers[1], areas, marks);
   await presses(count, '交上我的计票');
   await count.getByRole('button', { name: '打印计票单' }).waitFor();
-  await sealAndCount(first, voting, tellers);
+  await sealAndCount(first, voting, ...tellers);
 
   const page = await sit(first, first.chair, '/result');
   await page.getByRole('heading', { name: '表决有效：没有方案被选中' }).waitFor();
@@ -297,7 +300,7 @@ it('the run-off has two fixed options, and one of them wins', async () => {
   await voting.vote(1, tick(names, GREEN));
   const { tellers, areas } = await collectPapers(second, voting, 7);
   for (const teller of tellers) await handIn(second, teller, areas, [green, green, green, green, calm, calm, 3]);
-  await sealAndCount(second, voting, tellers);
+  await sealAndCount(second, voting, ...tellers);
   await second.step('publish-result', {});
 
   const page = await sit(second, second.chair, '/result');

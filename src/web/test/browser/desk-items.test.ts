@@ -37,16 +37,20 @@ it('a first assembly is created with the model texts, and its contact field is v
   await page.getByText('小区第一次开业主大会').waitFor();
   await inspect(page, 'new-poll');
   expect((await page.locator('main button').allInnerTexts()).pop()).toBe('自己写');
+
   await page.getByLabel('电话').fill('打给社区');
   await page.getByLabel(/^在哪里/).fill('门卫室');
   await page.getByRole('button', { name: '就用这份，新建' }).click();
   expect(await page.locator('.field.wrong label').textContent()).toBe('电话');
+
   await page.getByLabel('电话').fill('1380431999');
   await page.getByRole('button', { name: '就用这份，新建' }).click();
   await page.locator('.field.wrong').getByText('手机号是 11 位').waitFor();
+
   await page.getByLabel('电话').fill('１２３４５');
   await page.getByRole('button', { name: '就用这份，新建' }).click();
   await page.getByText('已经新建').waitFor();
+
   poll = /\/p\/(\w+)\/items/.exec(page.url())?.[1] ?? '';
   const { title, items, contact } = await chair.ok<Schema<'Poll'>>('GET', path());
   expect(title).toBe('湖光小区首次业主大会会议');
@@ -123,10 +127,12 @@ it('questions can be added, moved and removed without silently overwriting a col
     },
     path(),
   );
+
   await page.getByRole('button', { name: '保存' }).click();
   const difference = await page.getByRole('alert').filter({ hasText: '也可能是您开的另一个窗口' }).innerText();
   expect(difference).toMatch(/那边保存的是：[^]*应选委员 9 人[^]*只有您这边写着：[^]*应选委员 7 人/);
   expect(await axeViolations(page)).toEqual([]);
+
   await page.getByRole('button', { name: '保存' }).click();
   await page.getByText('已经保存').waitFor();
   const now = await chair.ok<Schema<'Poll'>>('GET', path());
@@ -167,12 +173,14 @@ it('a rule can be overridden with a reason, and reset', async () => {
   expect(await axeViolations(page)).toEqual([]);
   // A rule set's notes are partly in English, so they are not shown.
   expect(await page.locator('.rules').allTextContents().then(String)).not.toMatch(/[a-z]{3} [a-z]{3}/);
+
   await dialog.getByLabel(/对每人投同意/).check();
   await dialog.getByLabel(/没有：召集人/).check();
   await dialog.getByLabel(/^依据/).fill('筹备组 4 月 2 日会议');
   await dialog.getByRole('button', { name: '保存' }).click();
   await page.getByText('规则改好了').waitFor();
   expect(await value('candidate_vote')).toBe('each');
+
   await page.getByRole('button', { name: '改 名册公示' }).click();
   await dialog.getByLabel('多少天').fill('10');
   await dialog.getByLabel(/有：本地规定/).check();
@@ -184,12 +192,14 @@ it('a rule can be overridden with a reason, and reset', async () => {
     'each',
     { count: 10, unit: 'days' },
   ]);
+
   await page.getByRole('button', { name: '撤销' }).click();
   await page.getByText('已撤销').waitFor();
   expect([await value('candidate_vote'), await value('roll_publish_days')]).toEqual([
     'each',
     { count: 7, unit: 'days' },
   ]);
+
   expect(await axeViolations(page)).toEqual([]);
   expect(complaints).toEqual([]);
   await close();

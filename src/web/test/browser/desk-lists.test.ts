@@ -92,7 +92,7 @@ async function waitUntil(program: Program, estate: Estate, moment: string, list:
   return track(await sitDown(browser, program, estate.chair, `/c/${estate.community}/lists/${list.id}`));
 }
 
-itOnBothEngines('a lift for 24 flats with the ground floor against', async (program) => {
+itOnBothEngines('a recorded vote on a lift for 24 flats passes although the ground floor objects', async (program) => {
   const estate = await Estate.create(program);
   let page = track(await sitDown(browser, program, estate.chair));
   await goTo(page, '小区事务');
@@ -136,10 +136,12 @@ itOnBothEngines('a lift for 24 flats with the ground floor against', async (prog
   await runningList.waitFor();
   await shoot(page, 'desk-today-lift');
   await runningList.click();
+
   await press(page, '录入纸质签名表');
   for (const flat of ['101', '3-1-102', '3栋1单元103', '104'])
     await enterPaper(page, flat, () => page.getByRole('dialog').getByLabel('反对').check());
   await page.getByText('这里的话不算异议').waitFor();
+
   await page.getByRole('dialog').getByLabel('房号').fill('五栋1单元204');
   await expect.poll(() => page.getByRole('dialog').innerText(), { timeout: 20_000 }).toContain('范围内没有这个房号');
   await page.getByRole('dialog').getByLabel('房号').fill('204');
@@ -147,6 +149,7 @@ itOnBothEngines('a lift for 24 flats with the ground floor against', async (prog
   await page.getByText('这一张还没有录入').waitFor();
   await inspect(page, 'list-lift-entry');
   await press(page, '不录这一张，关闭');
+
   const path = `${estate.path}/lists/${list.id}`;
   const { id: scan } = await estate.chair.ok<{ id: string }>('POST', `${path}/scans`, { raw: SCAN.buffer });
   const { items: homes } = await estate.chair.ok<{ items: Household[] }>('GET', `${path}/households`);
@@ -156,6 +159,7 @@ itOnBothEngines('a lift for 24 flats with the ground floor against', async (prog
     await estate.chair.ok('POST', `${path}/lines`, {
       body: { id: String(index).padStart(32, '0'), voter, way: 'paper', scan, answers: [0] },
     });
+
   await press(page, '刷新');
   await expect
     .poll(() => readRows(page, '.list-totals'))
@@ -182,12 +186,14 @@ itOnBothEngines('a lift for 24 flats with the ground floor against', async (prog
   await dialog.getByLabel('签字日期').fill((await dialog.getByLabel('签字日期').getAttribute('max')) ?? '');
   await enterPaper(page, '102', () => dialog.getByLabel('同意', { exact: true }).check());
   await page.getByText('已录入：3栋1单元102，同意').waitFor();
+
   await dialog.getByLabel('房号').fill('102');
   await dialog.getByLabel('反对').check();
   await dialog.getByLabel('签字日期').fill((await dialog.getByLabel('签字日期').getAttribute('min')) ?? '');
   await dialog.getByLabel('照片或扫描件').setInputFiles(SCAN);
   await press(page, '录入，接着录下一张');
   await expect.poll(() => inSight(page.getByText('这一张没有算上'))).toBe(1);
+
   await dialog.getByLabel('房号').fill('103');
   await expect.poll(() => dialog.getByLabel('照片或扫描件').inputValue()).toBe('');
   await dialog.getByLabel('房号').fill('102');
@@ -195,10 +201,12 @@ itOnBothEngines('a lift for 24 flats with the ground floor against', async (prog
   await dialog.getByLabel('照片或扫描件').setInputFiles(SCAN);
   await press(page, '录入，接着录下一张');
   await page.getByText('这一张没有算上').waitFor();
+
   await dialog.getByLabel('上次录错了').check();
   await shoot(page, 'desk-list-correction');
   await press(page, '录入，接着录下一张');
   await page.getByText('已录入：3栋1单元102，反对').waitFor();
+
   // A response that was mistakenly entered as a withdrawal is corrected in the same way.
   await enterPaper(page, '103', () => dialog.getByLabel('这张纸写的是撤回').check());
   await dialog.getByLabel('房号').fill('103');
@@ -208,17 +216,20 @@ itOnBothEngines('a lift for 24 flats with the ground floor against', async (prog
   await press(page, '录入，接着录下一张');
   await page.getByText('已录入：3栋1单元103，反对。 上次那一张已标为录错').waitFor();
   await press(page, '关闭');
+
   await page.getByText('每户填了什么').click();
   await page.getByRole('cell', { name: '撤回 录错了，已更正' }).waitFor();
   expect(
     (await page.getByRole('cell', { name: /纸质 ·/ }).allInnerTexts()).filter((cell) => /\d:\d\d/.test(cell)),
   ).toEqual([]);
   await page.getByText('每户填了什么').click();
+
   await close(page);
   await page.getByText('表决通过；异议 1 件，未解决').waitFor();
   expect(await page.locator('.list-disclosure').innerText()).toMatch(
     /手机 1 户；由工作人员登记的，上门 0 户、纸质 22 户[^]*有 2 户是截止以后补录的/,
   );
+
   // An answer does not resolve the objection.
   await press(page, '看全文，受理');
   await page.getByLabel('提的是什么').fill('一楼采光受影响');
@@ -239,6 +250,7 @@ itOnBothEngines('a lift for 24 flats with the ground floor against', async (prog
   await page.getByText('分摊已保存').waitFor();
   await inspect(page, 'list-lift-shares');
   const shown = (await readRows(page, 'table')).flatMap((row) => /(?<=^3栋1单元\d{3} )[1-9][\d,.]+/.exec(row) ?? []);
+
   await page.locator('.back a').click();
   const table = await print(page, '打印汇总表', 'lift-table');
   const { digest = '' } = await estate.chair.ok<NamedList>('GET', path);
@@ -252,6 +264,7 @@ itOnBothEngines('a lift for 24 flats with the ground floor against', async (prog
     expect(table).toContain(text);
   expect(table.split('费用分摊')[1]?.match(/\d+,\d{3}\.\d\d(?! 元)/g)).toEqual(shown);
   expect([shown.length, shown[0], shown[17]]).toEqual([18, '8,333.34', '45,833.33']);
+
   const [download] = await Promise.all([page.waitForEvent('download'), press(page, '汇总表存为 Excel')]);
   expect(readFileSync(await download.path()).toString('latin1', 0, 2)).toBe('PK');
   const [evidence] = await Promise.all([page.waitForEvent('download'), press(page, '下载完整的证据文件')]);
@@ -274,19 +287,21 @@ itOnBothEngines('a lift for 24 flats with the ground floor against', async (prog
 
 itOn(
   'SQLite',
-  'a survey is begun from 今天 and edited, a draft gets its answers, and a small poll becomes a signed vote that fails',
+  'the chair runs a survey, answers comments on a draft, and turns a small poll into a recorded vote that fails',
   async (program) => {
     const estate = await Estate.create(program);
     const page = track(await sitDown(browser, program, estate.chair));
     await page.getByRole('link', { name: /^问问业主/ }).waitFor();
     await shoot(page, 'desk-today-offers');
     await page.getByRole('link', { name: /^问问业主/ }).click();
+
     await press(page, /^意见调查/);
     await page.getByLabel('标题').fill('小区事务意见调查');
     expect(await page.getByLabel('第 1 题', { exact: true }).inputValue()).toBe('');
     await shoot(page, 'desk-list-survey-empty');
     await press(page, '您对小区现在的管理和服务满意吗？');
     await press(page, '下一步：预览');
+
     await page.getByRole('link', { name: '修改', exact: true }).click();
     await press(page, '+ 再加一题');
     await page.getByLabel('第 2 题', { exact: true }).fill('要不要装充电桩？');
@@ -294,14 +309,17 @@ itOn(
     const options = page.locator('textarea').last();
     await options.fill((await options.inputValue()).replaceAll('\n', '，'));
     await page.getByLabel('可以多选').last().check();
+
     const survey = await publish(page, estate, 'survey');
     expect(survey.list.questions.map(({ options }) => options.join())).toEqual([
       '满意,一般,不满意',
       '赞成,不赞成,无所谓',
     ]);
+
     const phone = track(await open(browser, program, survey.link.slice(program.url.length)));
     await phone.getByLabel('不满意').waitFor();
     expect(await readText(phone.locator('main'))).toContain(survey.preview);
+
     await press(page, '录入纸质签名表');
     await enterPaper(page, '5-1-101', async () => {
       await page.getByRole('dialog').getByLabel('不满意').check();
@@ -315,6 +333,7 @@ itOn(
     await page.getByText('每户填了什么').click();
     await page.getByText('不满意 / 赞成 + 无所谓').waitFor();
     await inspect(page, 'list-survey-running');
+
     const sheets = [
       await print(page, '打印公告', 'survey-notice'),
       await print(page, '打印纸质签名表', 'survey-paper'),
@@ -331,6 +350,7 @@ itOn(
     await goTo(page, '小区事务');
     await page.getByRole('link', { name: '小区事务意见调查' }).waitFor();
     await inspect(page, 'lists');
+
     await press(page, /^草案意见/);
     await page.getByLabel('标题').fill('停车办法草案');
     await page.getByLabel('草案全文').fill('　　第一条　车位先到先得。\n\n\n第二条　每月收费<b>一百元</b>。\n');
@@ -338,6 +358,7 @@ itOn(
     expect(await print(page, '打印公告', 'draft-notice')).toContain(
       '〔1〕第一条 车位先到先得。 〔2〕第二条 每月收费<b>一百元</b>。',
     );
+
     await press(page, '录入纸质签名表');
     await enterPaper(page, '3-1-201', async () => {
       await page.getByLabel('针对哪一段').selectOption('2');
@@ -345,6 +366,7 @@ itOn(
     });
     await press(page, '关闭');
     await page.getByText('1 条还没有答复').waitFor();
+
     await press(page, '答复');
     await page.getByLabel('公布的意见内容').fill('太贵了。');
     await page.getByLabel('不采纳').check();
@@ -352,6 +374,7 @@ itOn(
     await inspect(page, 'list-draft-answer');
     await press(page, '公布答复');
     await page.getByRole('dialog').waitFor({ state: 'detached' });
+
     const { items } = await program.ok<{ items: NamedList[] }>('GET', `${estate.publicPath}/lists`);
     expect(await program.ok('GET', `${estate.publicPath}/lists/${items[0]?.id}/comments`)).toMatchObject({
       items: [{ paragraph: 2, text: '太贵了。', answer: { adopted: false, reason: '和周边小区一样。' } }],
@@ -382,12 +405,14 @@ itOn(
     await later.getByRole('button', { name: '结束并公布合计' }).waitFor();
     expect(await later.getByText('取消这一份').count()).toBe(0);
     await close(later);
+
     await phone.goto(link);
     await phone.getByText('可以请发起方重新表决').waitFor();
     await phone.setViewportSize({ width: 360, height: 640 });
     expect(await inSight(phone.locator('p', { hasText: '可以请发起方重新表决' }))).toBe(1);
     await shoot(phone, 'list-failed');
     await shoot(later, 'desk-list-failed');
+
     await press(later, '照这一份重新起草');
     expect(await later.getByLabel('联系人和电话').inputValue()).toBe('李主任');
     const second = await publish(later, estate, 'roof-again');
@@ -397,6 +422,7 @@ itOn(
       extent: list.extent,
       subject: list.subject,
     });
+
     await later.getByText('结束、补录和取消').click();
     await press(later, '取消这一份');
     await later.getByLabel('取消的原因').fill('报价有误。');

@@ -57,9 +57,11 @@ it('a member enters a paper form with its photo', async () => {
   // All missing fields are reported together.
   expect(await page.locator('.field .complaint').count()).toBe(14);
   expect(await axeViolations(page)).toEqual([]);
+
   await write(page, '欧阳明', '301');
   await page.reload();
   expect(await page.getByLabel('姓名', { exact: true }).inputValue()).toBe('欧阳明');
+
   await sign(page);
   await page.getByLabel(/我看过本人和身份证件/).check();
   await page
@@ -68,10 +70,12 @@ it('a member enters a paper form with its photo', async () => {
     .setInputFiles({ name: 'photo.png', mimeType: 'image/png', buffer: photo });
   await page.getByRole('button', { name: '记下报名' }).click();
   await page.getByText('名册上这一户没有这个人').waitFor();
+
   await page.getByLabel('房号', { exact: true }).fill('302');
   await page.getByRole('button', { name: '记下报名' }).click();
   await page.getByRole('heading', { name: '报名已经记下：欧阳明' }).waitFor();
   expect(await axeViolations(page)).toEqual([]);
+
   await page.getByRole('link', { name: '打开这份报名' }).click();
   await page.getByRole('img', { name: '照片：欧阳明' }).waitFor();
   await page.getByText('看过证件的：').waitFor();

@@ -176,12 +176,14 @@ it('the first notice asks once for the contact and the group’s founding date, 
   const polls = `/api/v1/communities/${stage.community}/polls`;
   const body = { title: '还在筹备的表决', items: [{ type: 'matter', subject: 'other_major', title: '是否起诉' }] };
   const { id } = await stage.chair.ok<{ id: string }>('POST', polls, { body });
+
   const { page, complaints, close } = await sitDown(
     browser,
     program,
     stage.chair,
     `/c/${stage.community}/p/${id}/notices/write/group_formed`,
   );
+
   const answers = {
     筹备组哪天成立的: '2026-03-02',
     联系地点: '门卫室',
@@ -195,6 +197,7 @@ it('the first notice asks once for the contact and the group’s founding date, 
     '贴在哪里',
   ]);
   await inspect(page, 'notice-gaps');
+
   for (const [label, text] of Object.entries(answers)) await page.getByLabel(label).fill(text);
   await page.getByRole('button', { name: '写好了，定稿' }).click();
   // Going back shows the fields again.
@@ -202,12 +205,14 @@ it('the first notice asks once for the contact and the group’s founding date, 
   expect(await page.getByLabel('有异议的，哪天以前提').inputValue()).toBe('3月9日');
   await page.getByLabel('有异议的，哪天以前提').fill('3月10日');
   await page.getByLabel('筹备组哪天成立的').fill('2026-03-01');
+
   await page.getByRole('button', { name: '写好了，定稿' }).click();
   await page.getByRole('dialog').getByText('已于2026年3月1日成立').waitFor();
   await page.getByRole('dialog').getByText('3月10日').first().waitFor();
   await page.getByRole('dialog').getByRole('button', { name: '定稿' }).click();
   await page.getByText('还没有照片的位置').waitFor();
   await shoot(page, 'notice-final');
+
   expect((await stage.chair.ok<Schema<'Poll'>>('GET', `${polls}/${id}`)).contact).toMatchObject({
     name: '李大姐',
     phone: '12345',

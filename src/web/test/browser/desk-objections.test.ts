@@ -99,18 +99,22 @@ it('similar objections can be answered together', async () => {
     .getByRole('button', { name: /看全文/ })
     .nth(1)
     .click();
+
   const dialog = page.getByRole('dialog');
   await dialog.getByText('不同意。').waitFor();
   await dialog.getByLabel('不成立').check();
   await dialog.getByLabel('提的是什么').fill('不同意名册');
   await dialog.getByLabel('答复和理由').fill('没有写明哪里不对。');
+
   await dialog.getByText('别的几条也这样答复').click();
   await dialog.getByLabel('别的几条的编号').fill('5-3');
   await dialog.getByRole('button', { name: '公开答复' }).click();
   await dialog.getByText('一次最多 1000 条').waitFor();
+
   await dialog.getByLabel('别的几条的编号').fill('１，第3号 到 5');
   await dialog.getByRole('button', { name: '公开答复' }).click();
   await dialog.waitFor({ state: 'detached' });
+
   const { items } = await stage.chair.ok<{ items: { answer?: { decision: string } }[] }>(
     'GET',
     `${stage.path}/objections`,
@@ -167,6 +171,7 @@ it('the chair prints a blank form, and enters an objection that came on paper', 
   await page.getByText('哪里不对，应当是什么').waitFor();
   expect((await page.pdf({ preferCSSPageSize: true })).toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(1);
   await page.getByRole('button', { name: '关闭' }).click();
+
   await page.getByRole('button', { name: '录入书面异议' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('业主名册').check();
@@ -180,6 +185,7 @@ it('the chair prints a blank form, and enters an objection that came on paper', 
   expect(await axeViolations(page)).toEqual([]);
   await dialog.getByRole('button', { name: '记下异议' }).click();
   await page.getByText(/第 \d+ 号：已记下/).waitFor();
+
   const { items } = await program.ok<{ items: { name: string; about: string }[] }>(
     'GET',
     `/api/v1/public/polls/${stage.poll}/objections`,

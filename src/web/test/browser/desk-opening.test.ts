@@ -50,15 +50,18 @@ it('shows the slips as they are printed', async () => {
   await page.getByText('先试印一张').first().waitFor();
   await shoot(page, 'desk-slips');
   expect(await axeViolations(page)).toEqual([]);
+
   await page.getByRole('button', { name: '先试印一张' }).click();
   await page.locator('article.whole').waitFor();
   expect((await page.pdf({ preferCSSPageSize: true })).toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(1);
   await page.getByRole('button', { name: '关闭' }).click();
+
   await page.getByLabel('省纸').check();
   await page.getByRole('button', { name: '打印 3栋2单元' }).click();
   await page.getByText('请先看一遍').waitFor();
   await page.locator('article.slip').first().waitFor();
   expect(await page.locator('article.slip').count()).toBe(OWNERS.length);
+
   // Four slips fit on a page without overflowing.
   const heights = await page
     .locator('article.slip')
@@ -68,6 +71,7 @@ it('shows the slips as they are printed', async () => {
   expect(await axeViolations(page)).toEqual([]);
   const pdf = await page.pdf({ preferCSSPageSize: true });
   expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(2);
+
   await page.getByRole('button', { name: '关闭' }).click();
   await page.getByRole('heading', { name: '打印通知单' }).waitFor();
   expect([complaints, outside]).toEqual([[], []]);

@@ -11,6 +11,7 @@ import { Voting } from './voting.ts';
 it.runIf(process.env['YEPIAO_BENCH'])('measures the time to enter 50 envelopes and 100 ballots with four items each', async () => {
   const [browser, program] = await Promise.all([launch(), Program.start()]);
   onTestFinished(() => browser.close().then(() => program.stop()));
+
   const stage = await Stage.new(
     program,
     [],
@@ -25,11 +26,13 @@ it.runIf(process.env['YEPIAO_BENCH'])('measures the time to enter 50 envelopes a
   await stage.waitFor('roll');
   await stage.announce();
   await stage.says(HELPER);
+
   const voting = new Voting(stage);
   onTestFinished(() => voting.close());
   await voting.open();
   const [giver, teller] = await appointTellers(stage);
   const papers = await handOutPapers(stage, giver, 100);
+
   const stopwatch = new Stopwatch();
   const sit = async (screen: string) => {
     const { page } = await sitDown(browser, program, teller, `/c/${stage.community}/p/${stage.poll}/${screen}`);

@@ -268,6 +268,7 @@ it('the chair sees where turnout is low and extends the voting period', async ()
   expect(figure?.y).toBeGreaterThan((line?.y ?? Infinity) + 2);
   await page.getByText('从合计可能推算出个别住户的选择').waitFor();
   await inspect(page, 'turnout');
+
   const [sheet] = await Promise.all([page.waitForEvent('download'), presses(page, '存为 Excel')]);
   expect([
     sheet.suggestedFilename(),
@@ -275,6 +276,7 @@ it('the chair sees where turnout is low and extends the voting period', async ()
       .subarray(0, 2)
       .toString(),
   ]).toEqual(['投票情况.xlsx', 'PK']);
+
   // This is the URL that the task links to. The dialog suggests a valid closing date.
   await page.goto(`${page.url()}?extend`);
   await page.reload();
@@ -333,6 +335,7 @@ it('a teller confirms an owner who shows a document', async () => {
       response: await route.fetch({ url: route.request().url().replace(PUBLIC_URL, program.url), maxRetries: 1 }),
     }),
   );
+
   const owner = await phone.newPage();
   await owner.goto(voting.slip(OWNERS.length));
   await main(owner).click();
@@ -340,6 +343,7 @@ it('a teller confirms an owner who shows a document', async () => {
   const numbers = owner.locator('dd.keep');
   await numbers.nth(1).waitFor();
   const [serial = '', pairing = ''] = await numbers.allInnerTexts();
+
   const page = await goesTo(first, '当面核验');
   await page.getByLabel('通知单编号').fill(serial);
   await page.getByLabel('确认码').fill(pairing);
@@ -349,6 +353,7 @@ it('a teller confirms an owner who shows a document', async () => {
   await presses(page, '证件看过了，确认是本人');
   await page.getByText('业主的手机会自动继续').waitFor();
   await inspect(page, 'witness');
+
   await owner.getByText('确认码').waitFor({ state: 'detached', timeout: 30_000 });
   await phone.unrouteAll({ behavior: 'ignoreErrors' });
   await phone.close();
@@ -383,6 +388,7 @@ it('a teller prints a stairwell’s ballots, reprints one, and hands them out', 
 it('a teller records a proxy, a guardian and help at home, but no proxy from the property company', async () => {
   const page = await goesTo(first, '委托与帮扶');
   expect([await prints(page, '空白委托书'), await prints(page, '空白帮扶记录')]).toEqual([1, 1]);
+
   const fills = async (
     button: string,
     room: string,
@@ -398,14 +404,17 @@ it('a teller records a proxy, a guardian and help at home, but no proxy from the
     for (const tick of ticks) await dialog.getByLabel(tick, { exact: true }).click();
     await presses(page, '登记');
   };
+
   await fills('登记委托', '3-2-201', ['李小军', idNumber(90)], ['是', '按业主的意见', '是否续筹维修资金']);
   await page.getByText('物业服务企业的人员不能受托').waitFor();
   await inspect(page, 'proxy');
   await page.getByLabel('不是', { exact: true }).check();
   await presses(page, '登记');
   await page.getByRole('listitem').filter({ hasText: '委托 · 李**' }).getByText('有效', { exact: true }).waitFor();
+
   await fills('登记监护人', '3-2-202', ['张建华', idNumber(91)], []);
   await page.getByRole('listitem').filter({ hasText: '监护 · 张**' }).getByText('有效', { exact: true }).waitFor();
+
   await fills('登记上门帮扶', '3-2-301', ['刘楼长', '陈网格'], ['不是']);
   await page
     .getByRole('listitem')
@@ -419,17 +428,20 @@ it('the second teller records envelopes, and a lost response neither drops nor d
   const page = await goesTo(second, '收票台');
   const verdict = page.locator('.verdict strong');
   expect(await prints(page, '断网登记表')).toBe(1);
+
   await types(page, serials.slice(0, 1));
   await verdict.getByText('重复').waitFor();
   await page.getByLabel('下一个信封').selectOption('unsigned');
   await types(page, serials.slice(1, 3));
   await page.getByText('请看信封是谁签的').waitFor();
+
   for (const serial of serials.slice(2, 4)) {
     await page.getByLabel('下一个信封').selectOption('by_agent');
     await types(page, [serial]);
   }
   await types(page, serials.slice(4, 5));
   await page.getByText('收回 5 = 有效 3 + 作废 1 + 重复 1').waitFor();
+
   await page.route('**/papers/return', (route) => route.fetch().then(() => route.abort()), { times: 1 });
   await types(page, serials.slice(6, 7));
   await page.getByText('还没有登记上').waitFor();
@@ -437,6 +449,7 @@ it('the second teller records envelopes, and a lost response neither drops nor d
   await presses(page, '再试一次');
   await verdict.getByText('已收回').waitFor();
   await page.getByText('收回 6 = 有效 4 + 作废 1 + 重复 1').waitFor();
+
   await page.getByLabel(/扫信封/).focus();
   await types(page, serials.slice(6, 7));
   await verdict.getByText('登记过了').waitFor();
@@ -513,6 +526,7 @@ it('two tellers count independently, see where they differ, and seal the tally s
     const page = await goesTo(teller, '去清点：纸质选票等您计票');
     for (const [pile, number] of Object.entries({ 有效: '6', 作废: '1', 重复: '1' }))
       await page.getByLabel(pile, { exact: true }).fill(number);
+
     const unused = page.getByLabel('未用', { exact: true });
     expect(await unused.inputValue()).toBe('0');
     await page.getByText('“未用”应是 0').waitFor();
@@ -520,6 +534,7 @@ it('two tellers count independently, see where they differ, and seal the tally s
     await page.getByText('请改回 0。印发过的空白票不算“未用”').waitFor();
     await shoot(page, 'desk-unused');
     await unused.fill('0');
+
     await page.getByLabel('面积（㎡）').focus();
     await types(page, ['28.56']);
     await page.getByText('收回的有效票里没有这个面积').waitFor();
@@ -540,14 +555,17 @@ it('two tellers count independently, see where they differ, and seal the tally s
     await presses(page, '交上我的计票');
     return page;
   };
+
   const one = await counts(first, '2');
   await one.getByText('待第二人录入').waitFor();
+
   const other = await counts(second, '1');
   await other.getByText('两个人录的不一样').waitFor();
   expect(await other.locator('.warn li').allInnerTexts()).toEqual([
     '是否选聘绿园物业服务有限公司 · 同意',
     '是否选聘绿园物业服务有限公司 · 反对',
   ]);
+
   await other.getByText('已录的票').click();
   await presses(other, '改 6');
   await types(other, ['', '', '2', '']);
@@ -581,6 +599,7 @@ it('two tellers count independently, see where they differ, and seal the tally s
 it('the summary includes both electronic and paper ballots', async () => {
   await trustee.countAlone();
   await stage.comesTo('counted');
+
   const page = await goesTo(stage.chair, '结果');
   await page.getByRole('heading', { name: /^表决有效：/ }).waitFor();
   await page.getByText('全部数字').click();
@@ -595,11 +614,13 @@ it('the summary includes both electronic and paper ballots', async () => {
   ]);
   await page.getByText(/至少 \d 人的某项选择可以从合计推算出来/).waitFor();
   await inspect(page, 'result');
+
   await page.getByRole('link', { name: '下载选举档案' }).click();
   await page.getByText('文件名是 record.zip').waitFor();
   await presses(page, '打印汇总表');
   await page.locator('.sheet-paper').getByText('对照（空白票').first().waitFor();
   expect(await page.locator('.sheet-paper h2').first().innerText()).toBe('结论');
+
   // The part to be signed fits on one page, and the result statements follow on the next.
   await page.emulateMedia({ media: 'print' });
   const signed = await page.locator('.report').first().boundingBox();
@@ -635,6 +656,7 @@ it('the chair publishes the result, submits and supplements the bundle, and reco
   const page = await goesTo(stage.chair, '通知单送达');
   await page.getByText('送达不能再补登').waitFor();
   expect(await page.getByRole('button', { name: '记下已送达' }).count()).toBe(0);
+
   // A finalised poll appears among the past polls even before it is filed.
   await openTab(page, '以往的表决');
   await page
@@ -643,12 +665,14 @@ it('the chair publishes the result, submits and supplements the bundle, and reco
     .filter({ hasText: '首次业主大会会议' })
     .getByText('已生效', { exact: true })
     .waitFor();
+
   await openTab(page, '备案');
   await page.getByRole('heading', { name: /^还差 8 份，最晚 .+交到街道$/ }).waitFor();
   await inspect(page, 'filing-begun');
   // The tellers sealed the count without uploading this photo.
   await page.getByLabel('上传 开箱照片').setInputFiles(SCAN);
   await page.getByText('缺开箱照片').waitFor({ state: 'detached' });
+
   // The chair is asked to complete the minutes before printing them.
   await presses(page, '全部打印');
   await page.getByLabel('主持人').fill('王书记');
@@ -660,9 +684,11 @@ it('the chair publishes the result, submits and supplements the bundle, and reco
   );
   expect((await page.locator('.sheet-paper').allInnerTexts()).join()).not.toContain('【缺】');
   await presses(page, '关闭');
+
   expect(await page.locator('.checklist').innerText()).toContain('分工空着的请手填');
   for (const name of await page.locator('.checklist strong').allInnerTexts()) await uploads(page, name);
   await page.getByText('材料齐了').waitFor();
+
   const notes = async (event: string, text: string): Promise<void> => {
     const dialog = page.getByRole('dialog');
     await presses(page, event === '已递交' ? '记下已递交' : '记下街道的答复');
@@ -673,6 +699,7 @@ it('the chair publishes the result, submits and supplements the bundle, and reco
     await presses(page, '记下来');
     await page.locator('.filing-trail').getByText(event, { exact: true }).waitFor();
   };
+
   await notes('已递交', '');
   await notes('要求另交材料', '办公用房证明');
   await page.getByText('还差 1 份').waitFor();
@@ -680,6 +707,7 @@ it('the chair publishes the result, submits and supplements the bundle, and reco
   await inspect(page, 'filing');
   await uploads(page, '办公用房证明');
   await notes('准予备案', '南备字第7号');
+
   await page.getByText('系统附上的材料').click();
   for (const [name, most] of Object.entries({
     会议记录和决定: 3,
@@ -689,6 +717,7 @@ it('the chair publishes the result, submits and supplements the bundle, and reco
     材料清单: 2,
   }))
     expect(await prints(page, name), name).toBeLessThanOrEqual(most);
+
   await page.getByRole('button', { name: /最后一步/ }).click();
   await confirmWarnings(page);
   await page.getByRole('dialog').getByRole('button', { name: '公开“已经备案”' }).click();
@@ -724,16 +753,19 @@ it('the bundle is complete, and all its figures match the certificate', async ()
   expect(text('备案材料清单').replace(/【注意】(?:《[^》]+》还没有定稿和张贴|\d+ 户没有送达记录)/g, '')).not.toMatch(
     /【缺】|【注意】/,
   );
+
   expect(text('会议记录和决定')).toMatch(
     /&lt;i&gt;小李[^]*委托代投 1 户[^]*业主孙红梅[^]*收回 8 = 有效 6 \+ 作废 1 \+ 重复 1[^]*第 2 轮一致/,
   );
   expect(unzip(fileOf(bundle, 'record.zip')).get('envelopes.jsonl')?.toString()).toContain('"box":"社区服务站"');
+
   // All eight owners received a paper ballot, and two also got a slip. The register counts both kinds of delivery
   // alike.
   expect(/交给本人 \d+ 户/.exec(text('送达登记表'))?.[0]).toBe('交给本人 8 户');
   expect(text('送达登记表')).toMatch(/单元402<[^]*家中无人/);
   expect(text('送达登记表')).not.toContain('纸质选票');
   expect(text('异议和答复')).toContain('车位面积不计入');
+
   expect([...bundle.keys()]).toEqual(
     expect.arrayContaining([
       '签字材料/09-1.jpg',

@@ -84,15 +84,18 @@ it('the chair chooses the building and types the amount, and is warned that it i
   const [extent, amount] = [page.getByRole('group', { name: '表决范围' }), page.getByLabel(/^金额/)];
   const isValid = (): Promise<boolean> => extent.evaluate((field) => field.closest('form')?.checkValidity() ?? true);
   await extent.getByText('费用也由所有业主分摊').waitFor();
+
   const question = page.getByLabel('选票上怎么问');
   await question.fill('是否用维修资金修13栋和５号楼的屋顶');
   await presses(page, '改为只由5栋表决');
   await extent.getByText('表决范围：5栋').waitFor();
   await question.fill('是否用维修资金修屋顶');
+
   await extent.getByLabel('全小区').check();
   await extent.getByLabel(/^只由部分楼栋/).check();
   await extent.getByText('请勾选楼栋或单元').waitFor();
   expect(await isValid()).toBe(false);
+
   const status = (): Promise<string> => extent.getByRole('status').innerText();
   await extent.getByLabel('3栋1单元').check();
   await extent.getByLabel(/^5栋/).check();
@@ -100,6 +103,7 @@ it('the chair chooses the building and types the amount, and is warned that it i
   await extent.getByLabel(/^5栋/).uncheck();
   await extent.getByLabel('3栋2单元').check();
   await expect.poll(status).toMatch(/表决范围：3栋 3 人 · 221\.75[^]*不到 30 位业主/);
+
   await amount.fill('1万2');
   await page.getByText('看不懂这个金额').waitFor();
   expect(await isValid()).toBe(false);
@@ -168,6 +172,7 @@ it('one owner votes by phone and two on paper, and both verifiers accept the rec
   for (const { serial } of issued.papers)
     await other.ok('POST', `${papers}/return`, { body: { serial, envelope: 'sound' } });
   await voting.end();
+
   const weight = (people: number, area: number) => ({ people, area });
   const none = weight(0, 0);
   const question = {
@@ -176,12 +181,14 @@ it('one owner votes by phone and two on paper, and both verifiers accept the rec
     blank: none,
     invalid: none,
   };
+
   for (const teller of tellers) {
     await teller.signIn();
     await teller.ok('POST', `${papers}/tally`, {
       body: { pile: { valid: 2, void: 0, duplicate: 0, unused: 0 }, questions: [question] },
     });
   }
+
   await other.ok('POST', `${papers}/seal`, { body: await one.ok('PUT', `${papers}/scan`, { raw: SCAN.buffer }) });
   await voting.count();
   await stage.step('publish-result', {});

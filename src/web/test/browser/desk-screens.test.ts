@@ -27,6 +27,7 @@ beforeAll(async () => {
   await stage.waitFor('roll');
   await stage.step('open-nomination', {});
   for (const owner of OWNERS.slice(0, 2)) await stage.nominate(owner);
+
   const { chair, community, path } = stage;
   const first = async (list: string): Promise<string> =>
     (await chair.ok<{ items: { id: string }[] }>('GET', `${list}?limit=1`)).items[0]?.id ?? '';
@@ -36,6 +37,7 @@ beforeAll(async () => {
       '楼栋,单元,房号,专有面积,权利人姓名,证件号码\n3,2,101,,空置,\n3,2,102,-1,王桂兰,123\n',
     ),
   });
+
   const ids: Readonly<Record<string, string>> = {
     ':import': made.id,
     ':nomination': await first(`${path}/nominations`),
@@ -44,6 +46,7 @@ beforeAll(async () => {
     ':version': await first(`/api/v1/communities/${community}/roll/versions`),
     ':unit': encodeURIComponent('3栋-2-101'),
   };
+
   // The excluded route only redirects to a notice's screen.
   for (const { of, path: own } of SCREENS.filter((screen) => screen.path !== 'notices/write/:kind')) {
     const before =

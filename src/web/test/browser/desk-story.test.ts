@@ -173,7 +173,8 @@ async function publishRoll(election: Election): Promise<void> {
   await story.watch.at('开始审查 start the reviews', () => story.steps(chair, '开始审查报名'));
 }
 
-async function enterNomination(first: Page, [name, building, stair, room]: Owner): Promise<void> {
+async function enterNomination(first: Page, owner: Owner): Promise<void> {
+  const [name, building, stair, room] = owner;
   await openTab(first, '报名与审查');
   await first.getByRole('link', { name: '录入纸质报名' }).click();
   await first.getByLabel('姓名', { exact: true }).fill(name);
@@ -258,6 +259,7 @@ async function openVoting({ story, stage, chair }: Election): Promise<Voting> {
   const voting = new Voting(stage);
   onTestFinished(() => voting.close());
   await voting.makeKey();
+
   await story.watch.at('开票准备 opening', async () => {
     await openTab(chair, '投票准备');
     await presses(chair, '锁定名册');
@@ -265,6 +267,7 @@ async function openVoting({ story, stage, chair }: Election): Promise<Voting> {
     await chair.getByLabel(/^小区没有/).check();
     await presses(chair, '锁定名册');
     await presses(chair, '全部锁定');
+
     const dialog = chair.getByRole('dialog');
     const tick = dialog.getByLabel(/的提醒，仍要继续/);
     await tick.or(dialog.locator('[type=submit]:enabled')).first().waitFor();
@@ -276,6 +279,7 @@ async function openVoting({ story, stage, chair }: Election): Promise<Voting> {
     await dialog.getByRole('button', { name: '全部锁定' }).click();
     await chair.getByText('投票到时间会自动开始').waitFor();
   });
+
   await story.waits(chair);
   await stage.comesTo('open');
   await chair.reload();
@@ -359,6 +363,7 @@ async function voteOnPaper(election: Election, voting: Voting, unknownArea = 0):
     pile: { valid: serials.length, void: 0, duplicate: 0, unused: balance.printed - serials.length },
     questions: options.map((votes) => ({ options: votes, valid: all, blank: none, invalid: none })),
   };
+
   await story.watch.at('计票 count', async () => {
     for (const teller of tellers) {
       await teller.signIn();
@@ -369,6 +374,7 @@ async function voteOnPaper(election: Election, voting: Voting, unknownArea = 0):
     });
     await voting.count();
   });
+
   await chair.reload();
   await story.watch.at('公布结果 publish the result', () => story.steps(chair, '公布结果'));
   await postNotices(election);
@@ -468,4 +474,4 @@ async function electInTower(program: Program): Promise<void> {
   }
   await story.ends();
 }
-itOn('PostgreSQL', 'ballot, notices and result tell two 王伟 of one tower apart', electInTower, { timeout: TIMEOUT });
+itOn('PostgreSQL', 'the ballot, notices and result distinguish namesakes in one tower', electInTower, { timeout: TIMEOUT });

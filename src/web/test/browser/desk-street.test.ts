@@ -55,12 +55,14 @@ it('staff of a new subdistrict office create a community, invite its chair and f
   await page.getByRole('link', { name: '新建小区' }).click();
   await page.getByLabel('小区名称').fill('不要的');
   await page.getByRole('button', { name: '取消' }).click();
+
   await page.getByRole('link', { name: '新建小区' }).click();
   await expect.poll(() => page.getByLabel('其他地方：全国规定').isChecked()).toBe(true);
   await page.getByRole('button', { name: '新建', exact: true }).click();
   await page.getByText('有的地方填得不对').waitFor();
   expect(await page.locator('.field.wrong').count()).toBe(2);
   await inspect(page, 'street-new');
+
   await page.getByLabel('小区名称').fill('柳岸新村');
   await page.getByLabel('地址').fill('青年路 8 号');
   await page.getByRole('button', { name: '新建', exact: true }).click();
@@ -68,17 +70,21 @@ it('staff of a new subdistrict office create a community, invite its chair and f
   await page.getByLabel('小区名称').fill('松淘苑');
   await page.getByRole('button', { name: '新建', exact: true }).click();
   await page.getByText('湖滨街道的全体工作人员').waitFor();
+
   // The newest community is not on the first page of results, but its name and menu still appear after a reload.
   await page.reload();
   await page.getByRole('button', { name: /^切换小区.*松淘苑/ }).waitFor();
+
   await openTab(page, '小区资料');
   await page.getByLabel('小区名称').fill('松涛苑');
   await page.getByRole('button', { name: '保存' }).click();
   await page.getByRole('button', { name: /^切换小区.*松涛苑/ }).waitFor();
+
   await goTo(page, '今天');
   await page.getByRole('link', { name: '去邀请' }).waitFor();
   expect(await page.locator('main').innerText()).not.toContain('春晖里');
   await page.getByRole('link', { name: '去邀请' }).click();
+
   await page.getByRole('button', { name: '邀请人员' }).click();
   expect(await page.getByRole('dialog').innerText()).not.toContain('成员');
   await page.getByRole('button', { name: '生成邀请链接' }).click();

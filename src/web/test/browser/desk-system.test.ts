@@ -89,6 +89,7 @@ it('in December the operator is prompted to enter next year’s holidays', async
     const december = Date.parse(`${year - 1}-12-02T01:00:00Z`);
     for (let left = december - (await later.now()); left > 0; left -= 48 * 86_400_000)
       await later.wait(Math.min(left / 1000, 48 * 86_400));
+
     const { page, complaints, close } = await sitDown(browser, later, operator);
     await page.getByRole('alert').filter({ hasText: '放假安排' }).getByRole('link', { name: '去处理' }).click();
     const days = {
@@ -103,10 +104,12 @@ it('in December the operator is prompted to enter next year’s holidays', async
     const fill = async (name: string, day: string): Promise<void> => {
       for (const end of ['第一天', '最后一天']) await page.getByLabel(`${name}：${end}`).fill(`${year}-${day}`);
     };
+
     for (const [name, day] of Object.entries(days)) await fill(name, day);
     await inspect(page, 'system-holidays');
     await page.getByRole('button', { name: '保存放假安排' }).click();
     await page.getByText('国庆节的假期要包括 10 月 1 日').waitFor();
+
     await fill('国庆节', '10-01');
     await page.getByRole('button', { name: '保存放假安排' }).click();
     await page.getByText(`已有到 ${year} 年的`).waitFor();

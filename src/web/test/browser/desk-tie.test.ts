@@ -25,14 +25,17 @@ async function publishElection(rule: string, favours = [7, 7, 6, 6, 5, 5]): Prom
     'national',
   );
   await stage.toAnnouncement();
+
   const voting = new Voting(stage);
   onTestFinished(() => voting.close());
   await voting.open();
+
   const [one, other] = await appointTellers(stage);
   const papers = await handOutPapers(stage, one, OWNERS.length);
   for (const { serial } of papers)
     await other.ok('POST', `${stage.path}/papers/return`, { body: { serial, envelope: 'sound' } });
   await voting.end();
+
   const votes = (people: number) => ({
     people,
     area: papers.slice(0, people).reduce((sum, { area }) => sum + area, 0),
@@ -45,6 +48,7 @@ async function publishElection(rule: string, favours = [7, 7, 6, 6, 5, 5]): Prom
     await teller.signIn();
     await teller.ok('POST', `${stage.path}/papers/tally`, { body });
   }
+
   await other.ok('POST', `${stage.path}/papers/seal`, {
     body: await one.ok('PUT', `${stage.path}/papers/scan`, { raw: Buffer.from(PHOTO, 'base64') }),
   });

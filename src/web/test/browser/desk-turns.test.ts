@@ -53,11 +53,13 @@ it('a problem that blocks publishing the roll links to the screen that resolves 
     body: { name: '南湖小区', address: '南湖路', rules: 'national' },
   });
   const chair = await operator.brings(id, 'chair');
+
   // She owns one flat alone and another with her husband.
   const roll = `楼栋,单元,房号,专有面积,权利人姓名,证件号码\n1,1,101,80.00,丁兰,${idNumber(1)}\n1,1,102,80.00,丁兰、王强,${idNumber(1)}、${idNumber(2)}\n`;
   const imports = `/api/v1/communities/${id}/roll/imports`;
   const made = await chair.ok<{ id: string }>('POST', imports, { raw: new TextEncoder().encode(roll) });
   await chair.ok('POST', `${imports}/${made.id}/take`, { body: {}, headers: { 'If-Match': '"1"' } });
+
   const { page, complaints, close } = await sitDown(browser, program, chair);
   await page.getByRole('link', { name: /还没有表决/ }).click();
   await page.getByLabel('电话').fill('12345');
@@ -65,12 +67,14 @@ it('a problem that blocks publishing the roll links to the screen that resolves 
   await page.getByRole('button', { name: '就用这份，新建' }).click();
   await page.getByText('已经新建').waitFor();
   await nameTeam(page, ['刘敏', '陈志远']);
+
   await openTab(page, '进度');
   await page.getByRole('link', { name: '去处理' }).click();
   await page.getByRole('button', { name: /一套单独所有/ }).click();
   await page.getByRole('button', { name: '记下：算两票' }).click();
   await page.getByRole('button', { name: '改写原因' }).waitFor();
   await openTab(page, '进度');
+
   // The preview matches the future draft, including the contact for owners.
   const poll = `/api/v1/communities/${id}/polls/${/\/p\/(\w+)/.exec(page.url())?.[1] ?? ''}`;
   await chair.change('PUT', `${poll}/contact`, HELPER, poll);
@@ -91,15 +95,18 @@ it('Today lists the tasks of every draft, and hides actions that are not availab
       body: { title, text: '请业主决定。', items },
     });
   }
+
   const { page, complaints, close } = await sitDown(browser, program, first.chair);
   await expect.poll(() => page.locator('.running .card .grow').allInnerTexts()).toEqual(titles);
   const rows = await page.locator('.tasks > li').allInnerTexts();
   expect(titles.filter((title) => !rows.some((row) => row.includes(title)))).toEqual([]);
+
   // The page keeps the service's order, across all polls.
   const { tasks } = await first.chair.ok<Schema<'EstateTasks'>>('GET', `/api/v1/communities/${first.community}/tasks`);
   const own = tasks.filter(({ mine }) => mine);
   const due = own.filter(({ urgency }) => urgency !== 'optional');
   expect(own.map(({ title }, index) => rows[index]?.includes(title.zh))).toEqual(rows.map(() => true));
+
   const badges = await page.locator('.menu .badge').allTextContents();
   // Today has no badge, so steps taken on a poll's Progress screen are counted only above the list.
   const links = await page
@@ -115,6 +122,7 @@ it('Today lists the tasks of every draft, and hides actions that are not availab
     .locator('.task-card header')
     .getByText(new RegExp(`^${due.length} 件`))
     .waitFor();
+
   // There is no committee that could meet, and the first poll is not filed.
   expect(await page.locator('.page-actions a').allInnerTexts()).toEqual(['发公告', '问问业主']);
   await inspect(page, 'today-drafts');
@@ -177,6 +185,7 @@ it('after a step, the page links to the notice that is due', async () => {
     stage.chair,
     `/c/${stage.community}/p/${stage.poll}`,
   );
+
   await page.getByRole('heading', { name: /^写好《/ }).waitFor();
   await page.getByRole('button', { name: '开始审查报名' }).click();
   // The page shows a message while it waits for a slow response.
@@ -184,12 +193,14 @@ it('after a step, the page links to the notice that is due', async () => {
     await new Promise((resolve) => setTimeout(resolve, 2000));
     await route.continue();
   });
+
   expect(await page.getByRole('dialog').getByRole('button', { name: '开始审查报名' }).isDisabled()).toBe(true);
   await confirmWarnings(page);
   await page.getByRole('dialog').getByRole('button', { name: '开始审查报名' }).click();
   await page.getByRole('dialog').getByText('正在处理，请稍等…').waitFor();
   await page.getByText('已完成：开始审查报名').waitFor();
   await page.getByRole('link', { name: /写好《候选人报名通知》/ }).waitFor();
+
   // The skipped notice is still listed.
   await page.getByRole('link', { name: /写好《业主名册公示》/ }).click();
   await page.getByRole('button', { name: /定稿/ }).waitFor();

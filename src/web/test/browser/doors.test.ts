@@ -184,12 +184,14 @@ it('a lost or stalled session renewal does not require the password', async () =
       later(work, millis === 30_000 && sessionStorage.getItem('hurry') ? 200 : millis),
     );
   });
+
   // Send these requests from outside the page, so that the browser does not receive the new cookie.
   const useCookie = async (headers: Record<string, string>): Promise<number> => {
     const cookie = (await page.context().cookies()).map(({ name, value }) => `${name}=${value}`).join('; ');
     const sent = { cookie, 'yepiao-session': 'refresh', 'yepiao-attempt': headers['yepiao-attempt'] ?? '' };
     return (await fetch(new URL('/api/v1/sessions/refresh', page.url()), { method: 'POST', headers: sent })).status;
   };
+
   for (const fate of ['lost', 'hangs']) {
     const taken: number[] = [];
     await page.context().route('**/sessions/refresh', async (route) => {
@@ -200,6 +202,7 @@ it('a lost or stalled session renewal does not require the password', async () =
     await page.reload();
     await page.getByText('现在连不上').waitFor();
     await expect.poll(() => taken[0], { timeout: 60_000 }).toBe(201);
+
     await page.context().unrouteAll({ behavior: 'ignoreErrors' });
     await page.evaluate(() => sessionStorage.removeItem('hurry'));
     const renewed = page.waitForResponse('**/sessions/refresh');
@@ -214,6 +217,7 @@ it('200 visits are recorded offline and survive the browser being killed', async
   const [context, watch] = [await switchOn(false), new Stopwatch()];
   await watch.watch(context);
   let { page } = track(await takePhone(browser, program, canvasser, context));
+
   await context.setOffline(true);
   // Offline emulation can end before a page has finished closing, which would let it upload its first visit.
   const cutSignal = (): void => {
@@ -221,6 +225,7 @@ it('200 visits are recorded offline and survive the browser being killed', async
   };
   await context.addInitScript(cutSignal);
   await page.evaluate(cutSignal);
+
   const slow = await context.newCDPSession(page);
   await slow.send('Emulation.setCPUThrottlingRate', { rate: Number(process.env['YEPIAO_SLOWER'] ?? 1) });
   await watch.at('40 doors', async () => {
@@ -230,6 +235,7 @@ it('200 visits are recorded offline and survive the browser being killed', async
   await slow.send('Emulation.setCPUThrottlingRate', { rate: 1 });
   console.log(watch.toString());
   await look(page, 'stair');
+
   for (const stair of STAIRS.slice(1)) {
     // The page is closed between stairwells.
     await page.close();
@@ -341,15 +347,18 @@ it('the canvasser scans a stub, collects a signature, photographs a letterbox an
     .setInputFiles({ name: 'door.png', mimeType: 'image/png', buffer: Buffer.from(PHOTO, 'base64') });
   await page.locator('img').waitFor();
   await tap(page, '记下');
+
   await openDoor(page, '202');
   await tap(page, '改天再来');
   await look(page, 'appointment');
   await tap(page, /周六/);
+
   await visit(page, '402', TO_THE_OWNER);
   await visit(page, '301', '要纸质选票');
   await visit(page, '302', TO_THE_OWNER);
   await tap(page, '撤销');
   await waitUntilKept(page, 7);
+
   await page.context().setOffline(false);
   await waitUntilKept(page, 1);
   expect(await page.getByRole('alert').innerText()).toContain('402');
@@ -366,6 +375,7 @@ it('the canvasser scans a stub, collects a signature, photographs a letterbox an
     '401 待送',
     '402 待送',
   ]);
+
   await tap(page, '返回');
   await tap(page, /退出登录/);
   await page.getByLabel('登录名').waitFor();
@@ -378,15 +388,18 @@ it('the chair resolves the conflict, prints the list and the register, and draft
   await shoot(page, 'desk-doors');
   await press(page, '这条记错了');
   await page.getByText('待核对').waitFor({ state: 'detached' });
+
   await page.getByLabel('查看和打印哪个单元').selectOption({ label: '3栋2单元' });
   // A button that was scrolled half under the top bar would count as too small.
   await page.evaluate(() => scrollTo(0, 0));
   await inspect(page, 'doors-stair');
   const [photo] = await Promise.all([page.waitForEvent('download'), press(page, '照片')]);
   expect(await photo.failure()).toBeNull();
+
   await press(page, '上门名单');
   expect(await print(page, 'list')).toBe(1);
   await press(page, '关闭');
+
   await press(page, '送达登记表');
   expect(await print(page, 'register')).toBe(1);
   // The layout is portrait because some browsers ignore a request for landscape.
@@ -400,6 +413,7 @@ it('the chair resolves the conflict, prints the list and the register, and draft
       .getAttribute('d'),
   ).toMatch(/^M(\d+ \d+)L(?!\1$)\d+ \d+$/);
   await press(page, '关闭');
+
   await press(page, '起草送达公告');
   await page.getByRole('heading', { level: 1, name: '送达公告' }).waitFor();
   await shoot(page, 'desk-doors-notice');
@@ -447,6 +461,7 @@ it('a lost slip returns to the canvasser’s list with the owner’s preferred t
 it('a phone with data saved before consultations existed still opens and uploads its visit', async () => {
   const { page } = track(await takePhone(browser, program, canvasser));
   await page.context().setOffline(true);
+
   const { doors } = await stage.chair
     .signIn()
     .then(() => stage.chair.ok<{ doors: Schema<'Door'>[] }>('GET', `${stage.path}/doors`));
@@ -457,6 +472,7 @@ it('a phone with data saved before consultations existed still opens and uploads
     outcome: 'wants_help',
     at: new Date(await program.now()).toISOString(),
   };
+
   // The old format is spelled out here, because the page's own types change over time.
   const snapshot = {
     account: canvasser.id,
@@ -477,9 +493,11 @@ it('a phone with data saved before consultations existed still opens and uploads
     },
     { snapshot, waiting },
   );
+
   await page.reload();
   await waitUntilKept(page, 1);
   await page.getByRole('button', { name: '3栋2单元101 要人帮忙' }).waitFor();
+
   await page.context().setOffline(false);
   await waitUntilSent(page);
   const now = await stage.chair.ok<{ doors: Schema<'Door'>[] }>('GET', `${stage.path}/doors`);

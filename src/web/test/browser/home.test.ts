@@ -30,7 +30,7 @@ async function look(page: Page, name: string): Promise<void> {
   }
 }
 
-itOn('SQLite', 'an owner goes from a poll to 我家, is remembered, and removes the number', async (program) => {
+itOn('SQLite', 'an owner opens My Home from a poll, stays signed in, and removes their phone number', async (program) => {
   const stage = await Stage.new(program);
   const voting = new Voting(stage);
   onTestFinished(() => voting.close());
@@ -98,7 +98,7 @@ itOn('SQLite', 'an owner goes from a poll to 我家, is remembered, and removes 
   });
 });
 
-itOn('SQLite', 'in an estate of one stair, the room number alone gets a code', async (program) => {
+itOn('SQLite', 'in a community with one stairwell, the room number is enough to request a code', async (program) => {
   const stage = await Stage.new(program);
   await stage.publishRoll();
   const [room, name, phone] = OWNERS[7];

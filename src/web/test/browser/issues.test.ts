@@ -60,7 +60,7 @@ async function holdMeeting({ chair, path }: Estate, id: string): Promise<void> {
   await chair.ok('POST', `${address}/notice`, { headers: await ifMatch() });
 }
 
-itOnBothEngines('a leak is raised and answered', async (program) => {
+itOnBothEngines('an owner reports a leak and receives a reply', async (program) => {
   const estate = await Estate.create(program);
   const { name, phone } = estate.findOwner('3', '601');
 
@@ -74,12 +74,14 @@ itOnBothEngines('a leak is raised and answered', async (program) => {
   await owner.page.getByLabel('您的姓名').fill(name);
   await owner.page.getByLabel('您家的房号').fill('3-1-601');
   await owner.page.getByLabel('怎么联系您').fill(phone.slice(0, 10));
+
   await owner.page.getByRole('button', { name: '提交' }).click();
   await owner.page.getByRole('alert').getByText('还没有提交').waitFor();
   await expect.poll(() => inSight(owner.page.getByRole('checkbox', { name: '房号' }))).toBe(1);
   await shoot(owner.page, 'issue-reminder');
   await owner.page.getByRole('button', { name: '提交' }).click();
   await owner.page.getByText('手机号是 11 位').waitFor();
+
   await owner.page.getByLabel('怎么联系您').fill(phone);
   await owner.page.getByRole('checkbox', { name: '房号' }).check();
   await inspectPhone(owner.page, 'form');
@@ -88,6 +90,7 @@ itOnBothEngines('a leak is raised and answered', async (program) => {
   await owner.page.getByRole('status').getByText('请现在截屏').waitFor();
   await owner.page.getByRole('status').getByText('卧室顶上一下雨就滴水').waitFor();
   await inspectPhone(owner.page, 'received');
+
   await owner.page.getByRole('link', { name: '看进展' }).click();
   await owner.page.getByText('等待受理').waitFor();
   await owner.page.getByText('2026年3月12日').waitFor();
@@ -126,10 +129,12 @@ itOnBothEngines('a leak is raised and answered', async (program) => {
     // The dialog has a form too.
     await dialog.waitFor({ state: 'detached' });
   }
+
   await goTo(chair.page, '小区事务', '议事厅');
   await chair.page.getByRole('button', { name: '看全文，答复' }).click();
   await dialog.getByRole('button', { name: '发起意见调查' }).waitFor();
   expect(await dialog.getByRole('button', { name: '提交业委会会议' }).count(), 'there is no committee yet').toBe(0);
+
   const members = ['赵一', '钱二', '孙三', '李四', '周五'].map((member, index) => ({
     name: member,
     office: index === 0 ? 'director' : 'member',
@@ -139,6 +144,7 @@ itOnBothEngines('a leak is raised and answered', async (program) => {
     body: { starts_on: '2025-01-01', ends_on: '2029-12-31', seats: 5, members },
   });
   await chair.page.reload();
+
   await lead('提交业委会会议');
   expect(await chair.page.getByLabel('议程', { exact: true }).inputValue()).toBe('3 栋屋顶漏水\n');
   await chair.page.getByLabel('开会日期').fill('2026-03-13');
@@ -146,6 +152,7 @@ itOnBothEngines('a leak is raised and answered', async (program) => {
   await chair.page.getByRole('button', { name: '保存，下一步' }).click();
   await chair.page.getByRole('button', { name: '公告议程' }).waitFor();
   await holdMeeting(estate, chair.page.url().split('/').pop() ?? '');
+
   await lead('发起意见调查');
   await chair.page.getByRole('button', { name: '您认为这件事要不要办？' }).click();
   await chair.page.getByRole('button', { name: '下一步：预览' }).click();
@@ -155,6 +162,7 @@ itOnBothEngines('a leak is raised and answered', async (program) => {
   const survey = (await chair.page.getByLabel('发到业主群的话').inputValue()).split('/').pop() ?? '';
   await inspect(chair.page, 'group-post-list');
   await copyGroupPicture(chair.page);
+
   await goTo(chair.page, '小区事务', '公告栏');
   await chair.page.getByRole('button', { name: '发到业主群' }).click();
   expect(await dialog.getByLabel('发到业主群的话').inputValue()).toMatch(
@@ -162,6 +170,7 @@ itOnBothEngines('a leak is raised and answered', async (program) => {
   );
   await inspect(chair.page, 'group-post');
   await chair.page.keyboard.press('Escape');
+
   await lead('发起表决');
   await chair.page.getByLabel('电话').fill('0431-88880000');
   await chair.page.getByLabel(/^在哪里/).fill('门卫室');

@@ -13,7 +13,7 @@ beforeAll(async () => {
 });
 afterAll(() => browser.close());
 
-itOn('SQLite', 'a meeting is called, held, signed and posted, and its duties come and go', async (program) => {
+itOn('SQLite', 'calling, holding and publishing a meeting creates and clears the matching tasks', async (program) => {
   const estate = await Estate.create(program);
   const members = ['赵一', '钱二', '孙三', '李四', '周五'].map((name, index) => ({
     name,
@@ -72,6 +72,7 @@ itOn('SQLite', 'a meeting is called, held, signed and posted, and its duties com
   ({ page } = clerk);
   await follow(/：填好会议记录/);
   await follow('填写会议记录');
+
   for (const name of ['赵一', '钱二', '孙三', '李四'])
     await page.getByRole('group', { name: '到会的委员' }).getByLabel(name).check();
   for (const item of ['修理东门的门禁', '补种草坪']) await presses(page, `+ 表决：${item}`);
@@ -81,6 +82,7 @@ itOn('SQLite', 'a meeting is called, held, signed and posted, and its duties com
     await gate.getByLabel('第 1 项决定的内容').inputValue(),
     await gate.getByText('议程：修理东门的门禁').count(),
   ]).toEqual(['', 1]);
+
   await gate.getByLabel('第 1 项决定的内容').fill('请物业在月底前修好东门的门禁。');
   await lawn.getByLabel('第 2 项决定的内容').fill('四月补种中心花园的草坪。');
   await gate.getByRole('button', { name: '到会的都同意' }).click();
@@ -89,6 +91,7 @@ itOn('SQLite', 'a meeting is called, held, signed and posted, and its duties com
     await lawn.getByRole('radiogroup', { name }).getByLabel(answer).check();
   await page.getByLabel('讨论情况').fill('孙三认为春天再补种更好。');
   expect([await gate.locator('.tag').innerText(), await lawn.locator('.tag').innerText()]).toEqual(['通过', '未通过']);
+
   // An absent member cannot count as having agreed.
   await page.getByRole('group', { name: '到会的委员' }).getByLabel('李四').uncheck();
   expect(await gate.locator('.tag').innerText()).toBe('按现有委员计算通过');
@@ -126,7 +129,7 @@ itOn('SQLite', 'a meeting is called, held, signed and posted, and its duties com
   await clerk.close();
 });
 
-itOn('SQLite', 'a meeting that members demand, and a contract that ends, come into 今天', async (program) => {
+itOn('SQLite', 'Today lists a meeting requested by members and an expiring contract', async (program) => {
   const estate = await Estate.create(program);
   const members = ['赵一', '钱二', '孙三', '李四', '周五'].map((name, index) => ({
     name,
@@ -135,18 +138,21 @@ itOn('SQLite', 'a meeting that members demand, and a contract that ends, come in
   await estate.chair.ok('POST', `${estate.path}/terms`, {
     body: { starts_on: '2026-01-01', ends_on: '2030-12-31', seats: 5, members },
   });
+
   const { page, complaints, close } = await sitDown(
     browser,
     program,
     estate.chair,
     `/c/${estate.community}/meetings/new`,
   );
+
   await page.getByLabel('这次会是委员提议开的').check();
   await page.getByLabel('委员哪天提议').fill('2026-02-01');
   await page.getByLabel('地点').fill('社区活动室');
   await page.getByLabel('议程', { exact: true }).fill('物业合同快到期了');
   await presses(page, '保存，下一步');
   await page.getByText('已经过了期限。请尽快开').waitFor();
+
   const changeDraft = page.getByRole('link', { name: '修改草稿' }).first();
   await changeDraft.click();
   await page.getByLabel('委员哪天提议').fill('2026-03-01');
@@ -154,12 +160,14 @@ itOn('SQLite', 'a meeting that members demand, and a contract that ends, come in
   await page.getByText('委员提议的会议最晚 3月8日召开').waitFor();
   await page.getByText('议程请尽早公告').waitFor();
   await shoot(page, 'desk-meeting-demanded');
+
   await changeDraft.click();
   await page.getByLabel('开会日期').fill('2026-03-08');
   await presses(page, '保存，下一步');
   await presses(page, '公告议程');
   await page.getByText('委员提议的会议不要推迟').waitFor();
   await presses(page, '确认公告');
+
   await page.getByRole('button', { name: '改期', exact: true }).click();
   await page.getByLabel('改期的原因').fill('活动室装修');
   await presses(page, '公告取消，选新的日期');
@@ -188,7 +196,7 @@ itOn('SQLite', 'a meeting that members demand, and a contract that ends, come in
   await close();
 });
 
-itOn('SQLite', 'a meeting that was not held is moved, whether or not its agenda was posted', async (program) => {
+itOn('SQLite', 'a meeting that was not held can be rescheduled, whether or not its agenda was posted', async (program) => {
   const estate = await Estate.create(program);
   const members = ['赵一', '钱二', '孙三', '李四', '周五'].map((name, index) => ({
     name,
@@ -227,7 +235,7 @@ itOn('SQLite', 'a meeting that was not held is moved, whether or not its agenda 
   await clerk.close();
 });
 
-itOn('SQLite', 'two missed meetings are marked, and a member who had left cannot be ticked', async (program) => {
+itOn('SQLite', 'two missed meetings are flagged, and a former member cannot be marked present', async (program) => {
   const { chair, community, path } = await Estate.create(program);
   const members = ['赵一', '钱二', '孙三', '李四', '周五'].map((name, index) => ({
     name,

@@ -35,6 +35,7 @@ async function holdElection(): Promise<Stage> {
     'national',
   );
   await stage.toAnnouncement();
+
   const voting = votingOf(stage);
   await voting.open();
   const [one, other] = await appointTellers(stage);
@@ -42,6 +43,7 @@ async function holdElection(): Promise<Stage> {
   for (const { serial } of papers)
     await other.ok('POST', `${stage.path}/papers/return`, { body: { serial, envelope: 'sound' } });
   await voting.end();
+
   const votes = (people: number) => ({
     people,
     area: papers.slice(0, people).reduce((sum, { area }) => sum + area, 0),
@@ -53,10 +55,12 @@ async function holdElection(): Promise<Stage> {
       body: { pile: { valid: 8, void: 0, duplicate: 0, unused: 0 }, questions },
     });
   }
+
   await other.ok('POST', `${stage.path}/papers/seal`, {
     body: await one.ok('PUT', `${stage.path}/papers/scan`, { raw: Buffer.from(PHOTO, 'base64') }),
   });
   await voting.count();
+
   await stage.step('publish-result', {});
   await program.wait(20 * 86_400);
   await stage.comesTo('final');
@@ -105,15 +109,18 @@ it('the handover screen links to the filing, and later to its bundle', async () 
     (await election.chair.ok<{ link: string }>('POST', `${terms}/${id}/invitations`, { body: { member: director } }))
       .link,
   );
+
   const { page, close } = await sitDown(browser, program, election.chair, `/c/${election.community}/term`);
   const openHandOver = async () => {
     await button(page, '分工、罢免、换届').click();
     await page.locator('.term-menu').getByRole('button', { name: '完成交接' }).click();
   };
+
   await openHandOver();
   expect(await page.getByRole('dialog').getByRole('link', { name: '先去备案' }).getAttribute('href')).toContain(
     `${election.poll}/filing`,
   );
+
   await election.step('file', {});
   await page.reload();
   await openHandOver();
@@ -133,12 +140,14 @@ it('the next poll is published in at most 25 clicks, without another import', as
   for (const kept of ['上一次以后没有改过', '9 天', '王书记 0431-88880000', '3栋门厅', '3栋公告栏', '街道赵书记'])
     expect(await handover.innerText()).toContain(kept);
   await inspect(page, 'next-templates');
+
   await button(page, /^使用维修资金/).click();
   await page.getByLabel('修什么').fill('1栋屋面防水');
   const question = page.getByRole('heading', { name: '是否同意将维修资金用于1栋屋面防水' });
   expect(await inSight(question)).toBe(1);
   await shoot(page, 'desk-fund-template');
   await button(page, '返回').click();
+
   await button(page, /^续聘物业公司/).click();
   await page.getByText('续聘没有通过，不等于解聘').waitFor();
   await type(page, '物业公司全称', '绿园物业服务有限公司');
@@ -147,10 +156,12 @@ it('the next poll is published in at most 25 clicks, without another import', as
   await type(page, '续聘后的物业费', '1.80');
   await type(page, '与现合同相比有什么变化', '与现合同相同。');
   await inspect(page, 'next-gaps');
+
   await button(page, '下一步').click();
   expect(await page.getByLabel('由谁召集').inputValue()).toBe('owners_committee');
   await inspect(page, 'next-form');
   renewal = await create(page);
+
   await page.getByRole('link', { name: '没有问题，去看下一步' }).click();
   await button(page, /公布业主名册/).click();
   await confirmWarnings(page);
@@ -159,6 +170,7 @@ it('the next poll is published in at most 25 clicks, without another import', as
   await page.getByRole('dialog').locator('.button.main').click();
   await page.getByText('名册公示', { exact: true }).and(page.locator('.poll-switch .tag')).waitFor();
   await renewal.comesTo('roll_published');
+
   expect(clicks).toBeGreaterThan(10);
   expect(clicks).toBeLessThanOrEqual(25);
 
@@ -197,15 +209,18 @@ it('a concurrent poll is blocked by an unfilled placeholder, and can save its ru
     与现合同相比有什么变化: '不变',
   }))
     await type(page, label, text);
+
   const start = page.getByLabel('哪天起执行');
   await start.fill('2020年1月1日');
   await page.getByText('这一天已经过去了').waitFor();
   await start.fill('');
+
   await button(page, '下一步').click();
   fee = await create(page);
   await page.getByText(/还有标着“请填写”的地方.*还没有填：哪天起执行。/).waitFor();
   await page.getByRole('link', { name: '去把事项填完整' }).waitFor();
   expect(await page.getByRole('link', { name: '没有问题，去看下一步' }).count()).toBe(0);
+
   await page.goto(`${program.url}/desk#/c/${fee.community}/p/${fee.poll}`);
   await page.locator('.next-step', { hasText: '写好表决事项' }).locator('a.main').click();
   const text = page.getByLabel(/^全文/);
@@ -213,11 +228,13 @@ it('a concurrent poll is blocked by an unfilled placeholder, and can save its ru
   expect(await text.evaluate((field) => field.scrollHeight - field.clientHeight)).toBeLessThanOrEqual(1);
   await text.fill((await text.inputValue()).replace('【请填写：哪天起执行】', '2028年7月1日'));
   await button(page, '保存').click();
+
   await page.getByRole('link', { name: '看全部规则，或者改一条' }).click();
   await button(page, '存为本小区的规则').click();
   await page.getByText('本小区存下的规则').waitFor();
   const { changes } = await fee.chair.ok<Schema<'EstateRules'>>('GET', `/api/v1/communities/${fee.community}/rules`);
   expect(changes.map(({ key }) => key)).toEqual(['roll_publish_days']);
+
   await page.getByRole('link', { name: '返回表决事项' }).click();
   await page.getByRole('link', { name: '没有问题，去看下一步' }).click();
   await button(page, /公布业主名册/).click();

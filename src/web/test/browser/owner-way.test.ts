@@ -73,22 +73,26 @@ describe.runIf(process.env['YEPIAO_BENCH'])('voting on a slow phone', () => {
       await page.locator(shown).waitFor();
       characters.push((await page.innerText('main')).match(/\p{Script=Han}/gu)?.length ?? 0);
     };
+
     await read('.home');
     await page.evaluate("window.taps = 0; addEventListener('click', () => (taps += 1), true)");
     await main(page).click();
     await read('#typed');
     await page.fill('#typed', await program.code(OWNERS[7][2]));
     await main(page).click();
+
     for (const item of [1, 2, 3]) {
       await read(`.step:has-text("第 ${item}")`);
       for (let at = 0; at < (item === 1 ? 5 : 1); at += 1)
         await page.locator('button.person, button.answer').nth(at).click();
       await main(page).click();
     }
+
     await read('main code');
     await main(page).click();
     await seeTitle(page, /已投票/);
     await read('.big');
+
     console.log(`Chinese characters on each screen: ${characters.join(', ')}`);
     expect(await page.evaluate('taps')).toBe(13);
   });

@@ -96,7 +96,7 @@ async function keep(page: Page, owner: Owner): Promise<void> {
   await page.getByText(new RegExp(`先存在手机里了：.*${owner.unit.room} ${owner.name}`)).waitFor();
 }
 
-itOnBothEngines('a petition that reaches 20 % by area and not by people', async (program) => {
+itOnBothEngines('a petition that reaches 20% by area is submitted after it also reaches 20% by people', async (program) => {
   const estate = await Estate.create(program);
   const supervisor = await estate.operator.brings(estate.community, 'supervisor');
   const initiator = estate.findOwner('5', '101');
@@ -108,6 +108,7 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   await phone.getByLabel(/^说几句/).fill(DEMAND);
   await look(phone, 'new');
   await tap(phone, '下一步');
+
   await findFlatField(phone).fill('101');
   await phone.getByText('请连楼栋、单元一起写').waitFor();
   await findFlatField(phone).fill('5-1-1');
@@ -116,6 +117,7 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   await findFlatField(phone).press('ArrowDown');
   await findFlatField(phone).press('Enter');
   expect(await findFlatField(phone).inputValue()).toBe('5栋1单元101');
+
   await tap(phone, '按楼栋选');
   await phone.getByRole('combobox', { name: '楼栋' }).selectOption({ label: '3栋' });
   await phone.getByRole('combobox', { name: '哪一户' }).selectOption({ label: '1单元203' });
@@ -123,10 +125,12 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   await tap(phone, '按楼栋选');
   expect(await isInSight(phone, phone.getByLabel('业主姓名'))).toBe(true);
   await phone.getByText('页面上不写您的房号和姓名').waitFor();
+
   await proveOwner(phone, program, initiator, { button: '签名并发起' });
   await phone.getByRole('img', { name: '联名的二维码' }).waitFor();
   await look(phone, 'opened');
   expect(await isInSight(phone, phone.getByRole('heading', { name: '发起成功' }))).toBe(true);
+
   const link = phone.url().replace(program.url, '');
   const sheet = await takePhone(
     program,
@@ -145,15 +149,18 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
     .waitFor();
   expect(await neighbour.locator('main').innerText()).not.toContain(initiator.name);
   await look(neighbour, 'link');
+
   await follow(neighbour, '我要签名');
   await neighbour.getByLabel('业主姓名').waitFor();
   expect(await isInSight(neighbour, neighbour.getByLabel('业主姓名'))).toBe(true);
+
   // A mistyped name gets no code. None of the suggested alternatives would reveal the petition to the committee.
   await askForCode(neighbour, { ...estate.findOwner('5', '201'), name: '路人甲' });
   expect(await readOtherWays(neighbour)).toMatch(
     /^收不到？\s+先核对房号、姓名.*\s+.*找发起人在纸上签名.*\s+换手机号\s+下次才生效\s*$/,
   );
   await shoot(neighbour, 'petition-no-code');
+
   await tap(neighbour, '修改');
   await proveOwner(neighbour, program, estate.findOwner('5', '201'), { button: '确定签名' });
   await tap(neighbour, '撤回签名');
@@ -163,6 +170,7 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   await neighbour.getByRole('img', { name: /业主联名回执 第 4 条记录/ }).waitFor();
   expect(await neighbour.getByRole('alert').count()).toBe(0);
   await look(neighbour, 'signed');
+
   await follow(neighbour, '完成');
   await follow(neighbour, '您已签名');
 
@@ -231,10 +239,12 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   await keep(later, estate.findOwner('3', '103'));
   await later.reload();
   await later.getByText('1 个签名存在手机里').waitFor();
+
   await later.unroute('**/signatures');
   await later.reload();
   await later.getByText('1 个签名没有登记上').waitFor();
   await later.getByText('1 个签名存在手机里').waitFor({ state: 'detached' });
+
   await later.getByLabel('已经签在纸上').check();
   await fillIn(later, estate.findOwner('3', '104'));
   await follow(later, '完成');
@@ -243,10 +253,12 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
     .getByRole('alert')
     .getByText(/没有登记上：3栋1单元201 张三丰.*没有这位业主/)
     .waitFor();
+
   await later.getByText('处理完才能递交').waitFor();
   expect(await later.getByRole('button', { name: '递交联名' }).count()).toBe(0);
   await tap(later, '不要了');
   await tap(later, '确定删掉');
+
   await later.getByText('签名的业主').click();
   await later.getByText(/监督人员.*看过名单/).waitFor();
   await later.getByRole('button', { name: '去掉' }).last().click();
@@ -254,6 +266,7 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   await tap(later, '确定去掉');
   const byBoth = ['人数 6 人 20.0% 已够', '面积 691.35 ㎡ 28.6% 已够'];
   await expect.poll(() => readProgress(later)).toEqual([byBoth[0]]);
+
   await later.getByText('签名已经够了').waitFor();
   await tapTwice(later.getByRole('button', { name: '递交联名' }));
   await tap(later, '取消');
@@ -267,11 +280,13 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   await later.getByText('系统不会替您送').waitFor();
   expect((await later.locator('main').innerText()).match(/已递交|还差一步/g)).toEqual(['已递交']);
   await later.getByRole('button', { name: '复制链接' }).waitFor();
+
   await tap(later, '查看、打印签名册');
   await later.getByRole('cell', { name: initiator.name }).waitFor();
   await shoot(later, 'petition-table-phone');
   expect(await later.locator('.sheet-paper').evaluate((paper) => paper.scrollWidth - paper.clientWidth)).toBe(0);
   await tap(later, '关闭');
+
   await later.getByText('存成文件').click();
   const [download] = await Promise.all([later.waitForEvent('download'), tap(later, '保存签名册')]);
   expect(await readFile(await download.path(), 'utf8')).toContain('签名 6 人，691.35 ㎡，已达到');
@@ -320,6 +335,7 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   const body = { title: '临时会议', convener: 'owners_committee', items, petition: petition?.id ?? '' };
   const { id: poll } = await estate.chair.ok<{ id: string }>('POST', `${base}/polls`, { body });
   await estate.chair.change('POST', `${base}/polls/${poll}/publish-roll`, { roll_version: version?.id ?? '' });
+
   await chair.goto(`${program.url}/desk#/c/${estate.community}/p/${poll}`);
   await chair.reload();
   await chair.getByText('退回或取消').click();
@@ -329,6 +345,7 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   await dialog.getByRole('textbox').fill('事项写错了');
   await dialog.getByRole('button', { name: '取消这次表决' }).click();
   await chair.getByRole('heading', { name: /^告诉业主/ }).waitFor();
+
   // The cancelled poll's texts remain available.
   for (const [tab, name] of [
     ['以往的表决', '查看或重新开始'],
@@ -338,11 +355,12 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
     await chair.getByRole('link', { name }).click();
     await chair.getByRole('button', { name: '用这些内容重新开始' }).waitFor();
   }
+
   await office.reload();
   expect(await office.getByRole('link', { name: '看取消的原因' }).getAttribute('href')).toBe(`/p/${poll}`);
 });
 
-itOn('SQLite', 'a first assembly is asked for without a roll, and checked once there is one', async (program) => {
+itOn('SQLite', 'a petition for a first assembly can start without a roll, and is checked once there is one', async (program) => {
   const estate = await Estate.create(program, { owners: [] });
   const [initiator] = OWNERS as [Owner];
   const phone = await takePhone(program, `${estate.page}#/petitions/new`);
@@ -384,7 +402,7 @@ itOn('SQLite', 'a first assembly is asked for without a roll, and checked once t
   await office.getByText('相符的有 1 人、58.10 ㎡，没有达到要求').waitFor();
 });
 
-itOn('SQLite', 'the signal goes before the first door, and a mistyped name costs no signature', async (program) => {
+itOn('SQLite', 'signatures can be collected offline from the start, and a mistyped name does not lose one', async (program) => {
   const estate = await Estate.create(program);
   const phone = await takePhone(program, estate.page);
   await follow(phone, /^发起联名/);

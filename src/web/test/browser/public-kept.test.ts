@@ -121,23 +121,27 @@ it('a nomination form and its final step survive a reload', async () => {
   await stage.step('open-nomination', {});
   const { page, context } = await visit('#/nominate');
   const [room, name, phone] = OWNERS[0];
+
   await page.getByRole('button', { name: '我要报名' }).click();
   await askForCode(page, { unit: { building: '3', stair: '2', room }, name });
   // Paper ballots and proxies are no help with a nomination.
   expect(await readOtherWays(page)).toMatch(/纸质报名表。\s+换手机号\s*$/);
   await findCodeField(page).fill(await program.code(phone));
   await page.getByRole('button', { name: '下一步', exact: true }).click();
+
   await page.getByText('女', { exact: true }).click();
   await page.getByLabel('出生年份').fill('1958');
   await page.getByLabel('出生月份').fill('5');
   await page.getByLabel('简历').fill(FORM['resume'] as string);
   await page.reload();
   expect(await page.getByLabel('简历').inputValue()).toBe(FORM['resume']);
+
   await page.getByLabel('当选后想做什么').fill(FORM['plans'] as string);
   for (const no of await page.getByText('否', { exact: true }).all()) await no.click();
   for (const tick of await page.locator('input[type=checkbox]').all()) await tick.check();
   await page.click('button[type=submit]');
   await page.waitForSelector('text=最后一步');
+
   await page.reload();
   await page.getByText('以后再传照片').click();
   await page.waitForSelector('text=报名已经收到');

@@ -9,10 +9,12 @@ export async function printReport(page: Page, name: string, [print, back] = ['æ‰
   await page.getByRole('button', { name: print }).click();
   const text = await page.locator('.report-sheet').innerText();
   expect(await axeViolations(page)).toEqual([]);
+
   await shoot(page, `report-${name}`);
   const pdf = await page.pdf({ preferCSSPageSize: true });
   const folder = process.env['YEPIAO_SCREENSHOTS'];
   if (folder) writeFileSync(`${folder}/report-${name}.pdf`, pdf);
+
   expect(pdf.toString('latin1').match(/\/Type\s*\/Page\b/g), 'pages').toHaveLength(1);
   await page.getByRole('button', { name: back }).click();
   return text;

@@ -68,7 +68,7 @@ const follow = (page: Page, name: string | RegExp): Promise<void> => page.getByR
 const readTexts = async (page: Page, selector: string): Promise<string[]> =>
   (await page.locator(selector).allInnerTexts()).map((text) => text.replace(/\s+/g, ' '));
 
-itOnBothEngines('a survey at the doors before the first meeting', async (program) => {
+itOnBothEngines('a survey collects responses door to door and by phone before the first meeting', async (program) => {
   const estate = await Estate.create(program);
   const canvasser = await estate.addCanvasser(['3']);
   const { id } = await publishList(estate, SURVEY);
@@ -117,6 +117,7 @@ itOnBothEngines('a survey at the doors before the first meeting', async (program
   expect(await phone.locator('main').innerText()).toMatch(
     /不是表决，不产生决定[^]*最想先解决哪件事[^]*屋顶漏水[^]*面向：全小区的业主/,
   );
+
   await tap(phone, TO_IDENTITY);
   await phone.getByLabel('业主姓名').waitFor();
   await look(phone, 'who');
@@ -124,16 +125,19 @@ itOnBothEngines('a survey at the doors before the first meeting', async (program
   await askForCode(phone, { ...owner, name: '路人甲' });
   await phone.getByRole('link', { name: '用纸质' }).waitFor();
   await look(phone, 'no-code');
+
   const readCodeScreen = async (): Promise<string> => (await phone.innerText('main')).replace(/\d+ 秒/, '');
   const toStranger = await readCodeScreen();
   await tap(phone, '修改');
   await askForCode(phone, owner);
   await expect.poll(readCodeScreen).toBe(toStranger.replace('路人甲', owner.name));
+
   // Switching apps to read the SMS reloads the page.
   await phone.reload();
   await findCodeField(phone).fill(await program.code(owner.phone));
   expect(await program.codes(owner.phone)).toBe(1);
   await tap(phone, '下一步');
+
   const send = `以${owner.name}的名义提交`;
   await tap(phone, send);
   await phone.getByRole('alert').getByText('第 2 题还没有选').waitFor();
@@ -142,10 +146,12 @@ itOnBothEngines('a survey at the doors before the first meeting', async (program
   await tap(phone, send);
   await phone.getByText('已记下您的回答').waitFor();
   await phone.getByText('调查可能提前结束').waitFor();
+
   await tap(phone, '撤回');
   await look(phone, 'withdraw');
   await tap(phone, `以${owner.name}的名义撤回`);
   await phone.getByText('已撤回').waitFor();
+
   await phone.getByLabel('路灯').check();
   await phone.getByLabel('不愿意').check();
   await tap(phone, send);
@@ -187,7 +193,7 @@ itOnBothEngines('a survey at the doors before the first meeting', async (program
   await door.getByText('也没有要上门问的事').waitFor();
 });
 
-itOn('SQLite', 'a comment outlives its pass, and is answered at its paragraph', async (program) => {
+itOn('SQLite', 'a draft comment survives an expired owner token, and the reply appears next to its paragraph', async (program) => {
   const estate = await Estate.create(program);
   const text = '业主大会每年至少召开一次。\n业主委员会每届任期五年。';
   const { id } = await publishList(estate, {
@@ -227,7 +233,7 @@ itOn('SQLite', 'a comment outlives its pass, and is answered at its paragraph', 
 
 itOn(
   'SQLite',
-  'a signed vote waits for its notice, takes no owner of another building, and shows verdict and objections apart',
+  'a recorded vote opens after its notice period, refuses other buildings, and shows objections separately',
   async (program) => {
     const estate = await Estate.create(program, { owners: [...OWNERS.slice(0, 1), ...OWNERS.slice(-1)] });
     const title = '3栋加装电梯';
@@ -239,11 +245,13 @@ itOn(
       extent: [{ building: '3' }],
       convener: 'preparatory_group',
     });
+
     const phone = await scanPoster(program, estate);
     await follow(phone, title);
     await phone.getByText('其中同意的人数和面积都到四分之三').waitFor();
     await look(phone, 'vote-notice');
     expect(await phone.getByRole('radio').count()).toBe(0);
+
     await program.wait((Date.parse(opens_at) - (await program.now())) / 1000 + 1);
     await phone.reload();
     await phone.getByLabel('反对').check();
@@ -252,6 +260,7 @@ itOn(
     await proveOwner(phone, program, neighbour);
     await phone.getByRole('alert').waitFor();
     await look(phone, 'vote-outside');
+
     await tap(phone, '换一位业主');
     const owner = estate.findOwner('3', '101');
     await proveOwner(phone, program, owner);
@@ -263,6 +272,7 @@ itOn(
     await phone.getByRole('heading', { name: '已记下：同意' }).waitFor();
     await phone.getByText('每户都表决了，就可能提前结束').waitFor();
     await look(phone, 'voted');
+
     await follow(phone, '我有异议');
     await phone.getByRole('button', { name: `以${owner.name}的名义提交` }).waitFor();
     await shoot(phone, 'list-objection');
@@ -291,7 +301,7 @@ itOn(
 
 itOn(
   'SQLite',
-  'one SMS is enough for a survey, a comment, an issue and its answer a week later; a signed vote takes one more',
+  'one SMS code covers a survey, a comment and an issue for a week, but a recorded vote needs another',
   async (program) => {
     const estate = await Estate.create(program);
     const owner = estate.findOwner('3', '501');
@@ -380,7 +390,7 @@ itOn(
   },
 );
 
-itOn('SQLite', 'the doors of an estate beyond the first page of an account are on the phone', async (program) => {
+itOn('SQLite', 'a canvasser sees a community that is beyond the first page of their account’s list', async (program) => {
   const operator = await program.operator();
   for (let number = 1; number <= 200; number += 1) {
     await operator.ok('POST', '/api/v1/communities', {
@@ -398,7 +408,7 @@ itOn('SQLite', 'the doors of an estate beyond the first page of an account are o
   await door.getByText(SURVEY.title).waitFor();
 });
 
-itOn('SQLite', 'an answer that comes after the end is not said to be kept', async (program) => {
+itOn('SQLite', 'a response sent after closing is not reported as saved', async (program) => {
   const estate = await Estate.create(program);
   const { id } = await publishList(estate, SURVEY);
   const [phone, owner] = [await scanPoster(program, estate), estate.findOwner('3', '101')];

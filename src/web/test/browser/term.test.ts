@@ -69,7 +69,7 @@ async function makeLink(page: Page, name: string): Promise<string> {
   return link;
 }
 
-itOnBothEngines('a member sells the flat', async (program) => {
+itOnBothEngines('an alternate replaces a committee member who sells their flat', async (program) => {
   const estate = await Estate.create(program);
   const group = await sitDown(browser, program, estate.chair);
   await enterCommittee(group.page);
@@ -162,6 +162,7 @@ itOnBothEngines('a member sells the flat', async (program) => {
   await showAllTasks(page);
   await taskOf(page, '补选委员').waitFor();
   await inspect(page, 'term-left');
+
   await taskOf(page, '改成新业主').getByRole('link').click();
   await page.getByText('更正名册上的这一户').click();
   await page.getByLabel('业主，一行一位').fill('上官云');
@@ -173,6 +174,7 @@ itOnBothEngines('a member sells the flat', async (program) => {
     .waitFor();
   await button(page, '仍然更正').click();
   await page.getByRole('heading', { name: /201 上/ }).waitFor();
+
   // The buyer's number is entered, and removed again.
   await page.getByRole('button', { name: '核对身份' }).click();
   const phoneDialog = page.getByRole('dialog');
@@ -185,6 +187,7 @@ itOnBothEngines('a member sells the flat', async (program) => {
     await phoneDialog.getByRole('button', { name: '保存' }).click();
     await page.getByRole('link', { name: '19900010002' }).waitFor({ state: removes ? 'detached' : 'visible' });
   }
+
   await goTo(page, '小区事务', '业委会');
   await rowOf(page, DIRECTOR).waitFor();
   await showAllTasks(page);
@@ -211,7 +214,7 @@ itOnBothEngines('a member sells the flat', async (program) => {
   await later.close();
 });
 
-itOnBothEngines('a wrong year is corrected, and what the street types in waits for a second party', async (program) => {
+itOnBothEngines('a wrong year can be corrected, and a term entered by the subdistrict office needs a second approver', async (program) => {
   const estate = await Estate.create(program);
   const supervisor = await estate.operator.brings(estate.community, 'supervisor');
   const chair = await sitDown(browser, program, estate.chair, `/c/${estate.community}/term`);

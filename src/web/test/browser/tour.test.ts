@@ -186,7 +186,7 @@ describe.runIf(hasDemo)('the demo', () => {
   });
 
   it(
-    'leads from the vote to the candidates in few clicks, after an envelope, a void slip and an extension, and starts over',
+    'runs from voting to nominations in few clicks despite an envelope, a voided slip and an extension, then restarts',
     async () => {
       await leaveThePath();
       const { page, context } = await open(browser, `${demo.origin}/`, LAPTOP);
@@ -246,7 +246,7 @@ describe.runIf(hasDemo)('the demo', () => {
   );
 
   it(
-    'leads from the candidates to the vote in English, with a phone that scans the slip over plain HTTP',
+    'runs from nominations to voting in English, with a phone that scans the slip over plain HTTP',
     async ({ onTestFinished }) => {
       // Browsers treat loopback addresses as secure. Another host name imposes the same restrictions as a real network.
       const shared = await startDemo('http://demo.test');

@@ -186,16 +186,19 @@ it('each trustee compares digits with every other before dealing shares', async 
   await wang.sees('别的保管人的');
   await wang.press('返回');
   await wang.openKey();
+
   await fetchMessages();
   // The CLI shows the same digits to every trustee, while the page shows different digits to each.
   const [digits = ''] = /(?:\d{3} ){12}\d{3}/.exec(trustee('ceremony', at('3.key'), '--folder', at('table'))) ?? [];
   const [ofWang, ofLi] = [await wang.readDigits(), await li.readDigits()];
+
   await wang.ring('李师傅', ofWang);
   await wang.sees('这是您自己的数字');
   await wang.ring('孙老师', digits);
   await wang.ring('李师傅', ofLi);
   expect(await wang.page.locator('.ticked span').allInnerTexts()).toEqual(['李师傅', '孙老师']);
   expect(await wang.page.getByRole('textbox').inputValue()).toBe('');
+
   await wang.ring(
     '赵书记',
     digits.replace(/\d$/, (last) => String(9 - Number(last))),
@@ -204,6 +207,7 @@ it('each trustee compares digits with every other before dealing shares', async 
   await wang.unfold('轮到我念');
   await wang.inspect('trustee-compare');
   expect(await fetchMessages()).toBe(4);
+
   await wang.ring('赵书记', digits);
   for (const name of ['王阿姨', '赵书记', '孙老师']) await li.ring(name, name === '王阿姨' ? ofWang : digits);
   await wang.openTab();

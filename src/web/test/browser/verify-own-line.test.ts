@@ -20,7 +20,7 @@ beforeAll(async () => {
 });
 afterAll(() => browser.close());
 
-itOn('SQLite', 'from the poster in the stair to a printed report with his own line', async (program) => {
+itOn('SQLite', 'an owner can get from the poster to a printed report that includes their response', async (program) => {
   const estate = await Estate.create(program, { owners: OWNERS.slice(0, 1) });
   const title = '3栋加装电梯';
   const vote = {

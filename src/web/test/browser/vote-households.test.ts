@@ -72,12 +72,14 @@ it('the meeting notice labels the voting period correctly, and prints no heading
     await page.getByText(/^公告上写的投票时间 .+ – /).waitFor();
     expect(await text(page)).not.toContain('公示时间');
   });
+
   const page = await browser.newPage();
   // Load the notice as if from a file, because its CSP would block the images that the copier draws.
   await page.setContent(
     new TextDecoder().decode(await program.bytes(`/api/v1/public/notices/${digest}/print?annexes=false`)),
   );
   expect(await readCodes(page.locator('body'), 'notice', 'copy')).toEqual([program.url + stage.page]);
+
   // Columns break like pages but can be measured. A heading must stay with its first line at any page height.
   const alone = await page.evaluate(() =>
     Array.from({ length: 60 }, (_, step) => {

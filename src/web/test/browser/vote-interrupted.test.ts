@@ -272,6 +272,7 @@ it('an owner can vote in WeChat on a slow phone, despite a discarded page and a 
   let taps = 0;
   await context.exposeFunction('countTap', () => (taps += 1));
   await context.addInitScript("addEventListener('click', () => countTap(), true)");
+
   const before = await program.codes(phoneOf(8));
   const voter = await openSlip(browser, voting.slip(8), {}, context, async (page) => {
     const session = await context.newCDPSession(page);
@@ -284,9 +285,11 @@ it('an owner can vote in WeChat on a slow phone, despite a discarded page and a 
     await session.send('Emulation.setCPUThrottlingRate', { rate: 6 });
   });
   const { page } = voter;
+
   await page.waitForFunction(() => document.querySelector('.button.main'), undefined, { polling: 100 });
   await main(page).click();
   const code = await program.code(phoneOf(8), before);
+
   await program.wait(180);
   await page.reload();
   await seeTitle(page, /这是您家的选票/);
@@ -294,9 +297,11 @@ it('an owner can vote in WeChat on a slow phone, despite a discarded page and a 
   await field(page).fill(code);
   await main(page).click();
   await page.locator('.step').waitFor();
+
   let items = 0;
   await chooseAll(voter, () => Promise.resolve(void (items += 1)));
   await castIt(voter);
+
   // The five taps are start, restart, confirm the code, accept unused votes and cast. Each item adds a choice and Next.
   expect(taps).toBe(5 + 2 * items);
   await leaksNothing(voter);
