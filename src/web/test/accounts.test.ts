@@ -18,12 +18,12 @@ const SOUND: Fields = {
   spent: 430_000,
   annexes: [{ title: '收支明细', sha256: '', bytes: 1 }],
 };
-const listWrong = (changes: Partial<Fields>): string[] =>
+const listErrors = (changes: Partial<Fields>): string[] =>
   Object.keys(validateEntry({ ...SOUND, ...changes }, undefined, LAST, '2026-06-30'));
 
 it('all errors in the accounts are reported together', () => {
-  expect(listWrong({})).toEqual([]);
-  expect(listWrong({ from: '2026-01-02', until: '2026-07-01', opening: 0, annexes: [] })).toEqual([
+  expect(listErrors({})).toEqual([]);
+  expect(listErrors({ from: '2026-01-02', until: '2026-07-01', opening: 0, annexes: [] })).toEqual([
     'period/until',
     'period/from',
     'accounts/opening',
@@ -50,8 +50,8 @@ it('a final cost above the approved amount is accepted once confirmed', () => {
 });
 
 it('earlier accounts need not continue the latest ones, and other entries need only a valid period', () => {
-  expect(listWrong({ from: '2024-01-01', until: '2024-12-31', opening: 0 })).toEqual([]);
-  expect(listWrong({ kind: 'contract', from: '2027-01-02', until: '2027-01-01', annexes: [] })).toEqual([
+  expect(listErrors({ from: '2024-01-01', until: '2024-12-31', opening: 0 })).toEqual([]);
+  expect(listErrors({ kind: 'contract', from: '2027-01-02', until: '2027-01-01', annexes: [] })).toEqual([
     'period/until',
   ]);
 });

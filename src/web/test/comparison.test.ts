@@ -28,7 +28,9 @@ describe('comparison rows', () => {
 
 describe('the side-by-side layout', () => {
   const times = (count: number, text: string): string[] => Array.from({ length: count }, () => text);
-  const [PHONE, SMALL_PHONE, SMALL_PHONE_LARGE_TYPE] = [390 / 18, 320 / 18, 320 / 22.5];
+  const PHONE = 390 / 18;
+  const SMALL_PHONE = 320 / 18;
+  const SMALL_PHONE_LARGE_TYPE = 320 / 22.5;
 
   it.each([PHONE, SMALL_PHONE, SMALL_PHONE_LARGE_TYPE])('three prices fit into %f em', (width) => {
     expect(fitAbreast(times(3, '1.80 元/㎡·月'), width)).toBe(true);

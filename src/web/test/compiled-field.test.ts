@@ -12,8 +12,10 @@ type Field = Record<Name, (...addresses: number[]) => number> & { memory: WebAss
 const field = new WebAssembly.Instance(new WebAssembly.Module(Buffer.from(code, 'hex'))).exports as Field;
 
 const P = 2n ** 255n - 19n;
-const [LEAST, MOST] = [1 - 2 ** 16, 2 ** 29 + 2 ** 16 - 1];
-const [A, B] = [32_000, 33_000];
+const MIN_LIMB = 1 - 2 ** 16;
+const MAX_LIMB = 2 ** 29 + 2 ** 16 - 1;
+const A = 32_000;
+const B = 33_000;
 const limbsAt = (address: number) => new BigInt64Array(field.memory.buffer, address, 9);
 const setLimbs = (address: number, limbs: number[]) => limbsAt(address).set(limbs.map(BigInt));
 const reduce = (n: bigint): bigint => ((n % P) + P) % P;
@@ -23,7 +25,7 @@ const limbsOf = (n: bigint): number[] =>
   Array.from({ length: 9 }, (_, i) => Number(i < 8 ? BigInt.asUintN(29, n >> BigInt(29 * i)) : n >> 232n));
 
 const random = namedSource('field');
-const EDGES = [LEAST, -1, 0, 1, 2 ** 23, 2 ** 29 - 1, 2 ** 29, MOST];
+const EDGES = [MIN_LIMB, -1, 0, 1, 2 ** 23, 2 ** 29 - 1, 2 ** 29, MAX_LIMB];
 const elements = [
   ...EDGES.map((edge) => new Array<number>(9).fill(edge)),
   ...[0n, P, 2n * P, 64n * P].flatMap((n) => [-20n, -19n, -1n, 0n, 1n, 18n, 19n, 38n].map((near) => limbsOf(n + near))),
@@ -31,7 +33,7 @@ const elements = [
 ];
 
 /** Returns elements whose limbs are at the bounds for `weight`, with uniform and mixed signs. */
-function weigh(weight: number): number[][] {
+function createBoundaryElements(weight: number): number[][] {
   const most = weight * (2 ** 29 + 2 ** 17) - 1;
   const signs = [0, 511, ...Array.from({ length: 40 }, () => Number(randomScalar(random) % 512n))];
   return [...elements, ...signs.map((bits) => Array.from({ length: 9 }, (_, i) => ((bits >> i) & 1 ? -most : most)))];
@@ -40,16 +42,16 @@ function weigh(weight: number): number[][] {
 it.each([
   ['add', (a: bigint, b: bigint) => a + b, elements, elements],
   ['subtract', (a: bigint, b: bigint) => a - b, elements, elements],
-  ['multiply', (a: bigint, b: bigint) => a * b, weigh(1), weigh(3)],
-  ['multiply', (a: bigint, b: bigint) => a * b, weigh(3), weigh(1)],
-  ['square', (a: bigint) => a * a, weigh(1), elements.slice(0, 1)],
+  ['multiply', (a: bigint, b: bigint) => a * b, createBoundaryElements(1), createBoundaryElements(3)],
+  ['multiply', (a: bigint, b: bigint) => a * b, createBoundaryElements(3), createBoundaryElements(1)],
+  ['square', (a: bigint) => a * a, createBoundaryElements(1), elements.slice(0, 1)],
 ] as const)('%s is right and gives a tight element', (name, compute, left, right) => {
   const isWrong = (a: number[], b: number[]): boolean => {
     setLimbs(A, a);
     setLimbs(B, b);
     const expected = reduce(compute(valueAt(A), valueAt(B)));
     field[name](A, A, B);
-    return valueAt(A) !== expected || limbsAt(A).some((limb) => limb < LEAST || limb > MOST);
+    return valueAt(A) !== expected || limbsAt(A).some((limb) => limb < MIN_LIMB || limb > MAX_LIMB);
   };
   expect(left.filter((a) => right.some((b) => isWrong(a, b)))).toEqual([]);
 });

@@ -62,7 +62,8 @@ it('detects each of the seven small-order components', () => {
 
 it('matches plain multiplication for every digit at every position', () => {
   const point = drawPoint();
-  const [fixed, multiplied] = [new FixedBase(point), new Multiplied(point)];
+  const fixed = new FixedBase(point);
+  const multiplied = new Multiplied(point);
   const repeated = Array.from({ length: 256 }, (_, byte) => BigInt.asUintN(252, BigInt(byte) * (2n ** 256n / 255n)));
   for (const n of [1n, 8n, 128n, 2n ** 252n, Q - 1n, ...repeated]) {
     const expected = encode(fixed.times(n));
@@ -80,7 +81,8 @@ it('computes every table multiple of a fixed base correctly', () => {
 });
 
 it('handles empty sums, the identity, and equal and opposite points', () => {
-  const [n, base] = [randomScalar(random), new Multiplied(drawPoint())];
+  const n = randomScalar(random);
+  const base = new Multiplied(drawPoint());
   expectSame();
   expectSame([n, new Multiplied(IDENTITY)]);
   expectSame([n, base], [n, base]);

@@ -20,19 +20,19 @@ const NOW = Date.parse('2027-01-12T02:00:00Z');
 beforeEach(() => void (service.clock = new Date(NOW).toISOString()));
 afterEach(() => void (service.clock = ''));
 const words = (zh: string) => ({ zh, en: 'words' });
-const at = (road: Partial<Schema<'PollRoad'>>, periods: object[] = []): Progress =>
+const createProgress = (road: Partial<Schema<'PollRoad'>>, periods: object[] = []): Progress =>
   ({ road: { plan: [], warnings: [], ...road }, poll: { id: 'p', community: 'c', periods }, version: '' }) as Progress;
 
 const withoutTask = (progress: Progress, role: 'chair' | 'member' | 'teller' | 'canvasser' = 'chair') =>
   findNextStep(progress, [role], undefined, []);
-const DRAFT = at({ state: 'draft', next: { action: 'publish_roll', ready: true, blockers: [] } });
+const DRAFT = createProgress({ state: 'draft', next: { action: 'publish_roll', ready: true, blockers: [] } });
 
 describe('the next step', () => {
   it('has a button that does not contradict its heading', () => {
     const labelOf = (action: Schema<'NextStep'>['action'], blocker: object): unknown => {
       const blockers = [{ code: 'period_runs', can_be_set_aside: true, words: words('还差'), ...blocker }];
       const { heading, lines, stepName } = withoutTask(
-        at({ state: 'counted', next: { action, ready: false, blockers } }),
+        createProgress({ state: 'counted', next: { action, ready: false, blockers } }),
       );
       return [heading.zh, lines[1]?.zh, stepName?.zh];
     };
@@ -49,10 +49,8 @@ describe('the next step', () => {
   });
 
   it('is the first task, and includes the poll’s step only if the service lists it', () => {
-    const [notice, step] = [
-      createTask('write_notice', { poll: 'p' }),
-      createTask('publish_roll', { poll: 'p', step: 'publish_roll' }),
-    ];
+    const notice = createTask('write_notice', { poll: 'p' });
+    const step = createTask('publish_roll', { poll: 'p', step: 'publish_roll' });
     expect(findNextStep(DRAFT, ['chair'], notice, [notice])).toMatchObject({
       heading: notice.title,
       step: 'aside',
@@ -78,7 +76,7 @@ describe('the next step', () => {
     const warnings: Schema<'StepWarning'>[] = [
       { code: 'nomination_runs', step: 'publish_candidates', overdue: false, words: words('报名还没有截止') },
     ];
-    const progress = at({
+    const progress = createProgress({
       state: 'nominating',
       warnings,
       next: { action: 'publish_candidates', ready: true, blockers: [] },
@@ -92,14 +90,14 @@ describe('the next step', () => {
       needed: { people: 6, area: 60_000 },
       took_part: { people: 7, area: 50_000 },
     };
-    const { heading, links } = withoutTask(at({ state: 'open', voting }), 'canvasser');
+    const { heading, links } = withoutTask(createProgress({ state: 'open', voting }), 'canvasser');
     expect([heading.zh, links[0]]).toMatchObject(['还差 100.00 ㎡，请上门提醒', { href: '/doors' }]);
   });
 
   it('mentions paper ballots and seals in the last days of voting', () => {
     const linesWith = (daysLeft: number): string => {
       const task = createTask('remind_voters', { poll: 'p', days_left: daysLeft });
-      return findNextStep(at({ state: 'open' }), ['chair'], task, [task])
+      return findNextStep(createProgress({ state: 'open' }), ['chair'], task, [task])
         .lines.map(({ zh }) => zh)
         .join('');
     };
@@ -124,7 +122,7 @@ it('a task links to its screen and is coloured by urgency', () => {
 });
 
 it('the calendar takes the filing deadline from its task, and omits it if there is no task', () => {
-  const { poll, road } = at({ state: 'final', stops: [] }, [
+  const { poll, road } = createProgress({ state: 'final', stops: [] }, [
     { period: 'filing', began: '2027-01-10T02:00:00Z', last_day: '2027-02-09' },
   ]);
   const tasks = [
@@ -156,12 +154,16 @@ it('a notice task replaces a blocker only if the step is waiting for that notice
 
 it('a poll that never opened has no message for the owners’ group chat', () => {
   const postWith = (poll: string) =>
-    writePollPost(at({ state: 'announced' }), { tasks: [createTask('cancel_lapsed', { poll })] });
+    writePollPost(createProgress({ state: 'announced' }), { tasks: [createTask('cancel_lapsed', { poll })] });
   expect([postWith('another')?.lines.length, postWith('p')]).toEqual([1, undefined]);
 });
 
 it('a vote that decided nothing offers no filing, and is not called final', () => {
-  const progress = at({ state: 'final', can_repeat: true, next: { action: 'file', ready: true, blockers: [] } });
+  const progress = createProgress({
+    state: 'final',
+    can_repeat: true,
+    next: { action: 'file', ready: true, blockers: [] },
+  });
   const undecided = { ...progress, poll: { ...progress.poll, decided_nothing: true } };
   expect(withoutTask(progress)).toMatchObject({ heading: { zh: '结果已经生效' }, step: 'aside' });
   const filing = createTask('file_result', { poll: 'p' });
@@ -200,7 +202,7 @@ it('a planned period is shaded from its notice’s posting date, and a poll that
   expect(listPlanned(plan).spans.map(({ kind, first, last }) => [kind, nameDay(first).zh, last - first])).toEqual([
     ['expected', '1月21日', 7],
   ]);
-  const { poll, road } = at({ state: 'announced', stops: [] }, [
+  const { poll, road } = createProgress({ state: 'announced', stops: [] }, [
     { period: 'notice', began: '2027-01-10T02:00:00Z', last_day: '2027-01-25' },
   ]);
   expect([findPeriodStart(poll, 'announced'), findPeriodStart(poll, 'nominating')]).toEqual([
@@ -215,12 +217,10 @@ it('a planned period is shaded from its notice’s posting date, and a poll that
 
 it('the result is listed after the close of voting on the same day, and a delayed start date is not shown', () => {
   const plan: Schema<'PlanStage'>[] = [{ state: 'published', from: '2027-02-14', provisional: false }];
-  const progress = at({ state: 'announced', stops: [], plan });
+  const progress = createProgress({ state: 'announced', stops: [], plan });
   const meeting = { announced_at: '', package: '', opens: '2027-01-30T01:00:00Z', closes: '2027-02-14T09:00:00Z' };
-  const [poll, delayed] = [
-    { ...progress.poll, meeting },
-    { ...progress.road, start_delayed: true },
-  ];
+  const poll = { ...progress.poll, meeting };
+  const delayed = { ...progress.road, start_delayed: true };
   const { spans, milestones } = listDates(poll, progress.road, []);
   expect([spans.length, milestones.map(({ name }) => name.zh)]).toEqual([1, ['投票开始', '投票截止', '公布结果']]);
   expect(listDates(poll, delayed, []).spans).toEqual([]);
@@ -276,5 +276,7 @@ it('a date includes the year only if it is not the current year in Beijing', () 
 
 it('the timeline takes the first day of voting from its period, as the calendar does', () => {
   const began = '2027-02-20T01:00:00Z';
-  expect(findPeriodStart(at({ state: 'open' }, [{ period: 'vote_window', began }]).poll, 'open')).toBe(began);
+  expect(findPeriodStart(createProgress({ state: 'open' }, [{ period: 'vote_window', began }]).poll, 'open')).toBe(
+    began,
+  );
 });

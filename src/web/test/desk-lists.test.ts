@@ -7,7 +7,8 @@ import { describeSigning } from '../src/desk/lists/words.ts';
 
 it('dates a paper response at the end of its day, but never after the consultation closes', () => {
   const period = { opens_at: '2026-03-02T01:00:00Z', closes_at: '2026-03-09T16:00:00Z' };
-  const [during, after] = [Date.parse('2026-03-05T02:00:00Z'), Date.parse('2026-03-12T02:00:00Z')];
+  const during = Date.parse('2026-03-05T02:00:00Z');
+  const after = Date.parse('2026-03-12T02:00:00Z');
   expect(findSigningDays(period, during)).toEqual({ first: '2026-03-02', last: '2026-03-05' });
   expect(findSigningDays(period, after).last).toBe('2026-03-09');
   expect(findSigningTime('2026-03-05', period, during)).toBeUndefined();

@@ -29,7 +29,7 @@ function countByBruteForce(areas: readonly bigint[], { areMarks, options, empty 
 
 it('the count matches brute force, and a smaller budget never raises it', () => {
   let seed = 1;
-  const below = (bound: number): number => (seed = (seed * 48_271) % 2_147_483_647) % bound;
+  const randomBelow = (bound: number): number => (seed = (seed * 48_271) % 2_147_483_647) % bound;
   const seen = new Set<string>();
   for (let run = 0; run < 600; run++) {
     // Cover repeated areas, similar areas, and areas that are many machine words apart in the table.
@@ -39,12 +39,12 @@ it('the count matches brute force, and a smaller budget never raises it', () => 
       [6, 37],
       [12, 1],
       [300, 1],
-    ][below(5)] as [number, number];
-    const areas = Array.from({ length: below(10) }, () => BigInt(5000 + below(kinds) * step));
-    const votes = areas.map(() => below(8));
+    ][randomBelow(5)] as [number, number];
+    const areas = Array.from({ length: randomBelow(10) }, () => BigInt(5000 + randomBelow(kinds) * step));
+    const votes = areas.map(() => randomBelow(8));
     const total = (chosen: readonly number[]): Weight =>
       totalOf(areas.filter((_, voter) => chosen.includes(votes[voter] as number)));
-    const areMarks = below(2) === 0;
+    const areMarks = randomBelow(2) === 0;
     const options = areMarks
       ? [
           [0, 1, 2, 3],
@@ -54,7 +54,7 @@ it('the count matches brute force, and a smaller budget never raises it', () => 
     const question = { areMarks, options: options.map(total), empty: [[6], [7]].map(total) };
     const expected = countByBruteForce(areas, question);
     expect(countExposed(areas, [question]), `run ${run}`).toBe(expected);
-    expect(countExposed(areas, [question], below(600)), `run ${run}`).toBeLessThanOrEqual(expected);
+    expect(countExposed(areas, [question], randomBelow(600)), `run ${run}`).toBeLessThanOrEqual(expected);
     seen.add(expected === 0 ? 'nobody' : expected === areas.length ? 'all' : 'some');
   }
   expect(seen.size).toBe(3);

@@ -45,17 +45,17 @@ it('the console offers exactly the rule sets that exist', () => {
 });
 
 it('the console flags a compulsory platform or withheld local rules, even from the address alone', () => {
-  const told = (chosen: string, address = ''): string =>
+  const readAdvice = (chosen: string, address = ''): string =>
     listNotes(chosen, address)
       .map(({ zh }) => zh)
       .join();
-  expect(told('beijing')).toMatch(/不收手机投的票.*纸质选票/);
-  for (const note of [told('shenzhen', '深圳市南山区'), told('national', '广东省深圳市南山区')])
+  expect(readAdvice('beijing')).toMatch(/不收手机投的票.*纸质选票/);
+  for (const note of [readAdvice('shenzhen', '深圳市南山区'), readAdvice('national', '广东省深圳市南山区')])
     expect(note).toMatch(/^深圳[^,]*整理名册[^,]*$/);
-  expect(told('national', '北京市朝阳区')).toContain('地址像是在北京市');
-  expect(told('jilin-changchun', '长春市南京大街')).toBe('');
-  expect(told('shanghai')).toMatch(/一份第二手资料.*第 21 条/);
-  for (const place of ['shaanxi-xian', 'henan-zhengzhou']) expect(told(place)).toContain('实名投票');
+  expect(readAdvice('national', '北京市朝阳区')).toContain('地址像是在北京市');
+  expect(readAdvice('jilin-changchun', '长春市南京大街')).toBe('');
+  expect(readAdvice('shanghai')).toMatch(/一份第二手资料.*第 21 条/);
+  for (const place of ['shaanxi-xian', 'henan-zhengzhou']) expect(readAdvice(place)).toContain('实名投票');
 });
 
 it.each(FILES.filter((file) => file !== 'national.toml'))(

@@ -33,9 +33,9 @@ it('warns about a past deadline and a mistyped mobile number, but not about vali
   // It is already 2 March in Beijing.
   vi.setSystemTime('2026-03-01T17:00:00Z');
   onTestFinished(() => void vi.useRealTimers());
-  const doubt = (...texts: string[]): string[] =>
+  const listWarnings = (...texts: string[]): string[] =>
     listDoubts(texts.map((text) => ({ part: 'body', text }))).map(({ zh }) => zh);
-  expect(doubt('请在 2026年3月1日前报名。', '电话：1380431999')).toEqual([
+  expect(listWarnings('请在 2026年3月1日前报名。', '电话：1380431999')).toEqual([
     expect.stringMatching(/3月1日.*已经过了/),
     expect.stringContaining('1380431999 位数不对'),
   ]);
@@ -46,5 +46,5 @@ it('warns about a past deadline and a mistyped mobile number, but not about vali
     '电话：0431-88880000',
     '电话：12345',
   ])
-    expect(doubt(text), text).toEqual([]);
+    expect(listWarnings(text), text).toEqual([]);
 });

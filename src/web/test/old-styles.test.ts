@@ -6,7 +6,7 @@ const YOUNGER = /:(?:is|where|has)\(|(?:^|[\s;])(?:inset|aspect-ratio)\s*:|\d[ds
 const GAP = /(?:^|[\s;])(?:row-|column-)?gap\s*:/;
 
 /** The selectors of the rules that such a browser would get wrong. */
-function findYounger(sheet: string): string[] {
+function findUnsupportedRules(sheet: string): string[] {
   const rules = [...sheet.replace(/\/\*[^]*?\*\//g, '').matchAll(/([^{};]+)\{([^{}]*)\}/g)].map(
     ([, selector = '', body = '']) => ({
       selector: selector.trim(),
@@ -38,9 +38,9 @@ it('the check finds exactly the CSS features that are too new', () => {
     'a { aspect-ratio: 1 }',
     'a { height: 100dvh }',
   ];
-  expect(younger.filter((sheet) => findYounger(sheet).length !== 1)).toEqual([]);
+  expect(younger.filter((sheet) => findUnsupportedRules(sheet).length !== 1)).toEqual([]);
   expect(
-    findYounger('/* :is( */ a { display: grid; gap: 1px; box-shadow: inset 0 0 0 1px red; height: 100vh }'),
+    findUnsupportedRules('/* :is( */ a { display: grid; gap: 1px; box-shadow: inset 0 0 0 1px red; height: 100vh }'),
   ).toEqual([]);
 });
 
@@ -52,7 +52,7 @@ it('no stylesheet uses a CSS feature that is too new', () => {
   const found = names.flatMap((name) => {
     const text = readFileSync(new URL(name, folder), 'utf8');
     const sheet = name.endsWith('.css') ? text : (/<style[^>]*>([^]*)<\/style>/.exec(text)?.[1] ?? '');
-    return findYounger(sheet).map((selector) => `${name}: ${selector}`);
+    return findUnsupportedRules(sheet).map((selector) => `${name}: ${selector}`);
   });
   expect(names.filter((name) => name.endsWith('.css')).length).toBeGreaterThan(10);
   expect(found).toEqual([]);

@@ -71,7 +71,9 @@ const SHAPE = { members: 3, threshold: 2 };
 const FIELDS = ['certificate', 'polynomial', 'voutput'] as const;
 const roundOf = (round: 0 | 1 | 2): string[] => ceremony.members.map((own) => own[FIELDS[round]]);
 const [first, second, third] = ceremony.members;
-const [one, two, three] = [new Member(first.seed), new Member(second.seed), new Member(third.seed)];
+const one = new Member(first.seed);
+const two = new Member(second.seed);
+const three = new Member(third.seed);
 
 const fresh: Seat = { seed: first.seed, index: 1, ...SHAPE, certificate: first.certificate };
 const answerTo = (round: 0 | 1, message: string) => ({ to: digestOf(`${roundOf(round).join('\n')}\n`), message });
@@ -101,7 +103,8 @@ describe('the ceremony', () => {
   });
 
   const FALSE: ProofText = { challenge: '1', response: '2' };
-  const [ZERO, NO_POINT] = [encode(IDENTITY), 'f'.repeat(64)];
+  const ZERO = encode(IDENTITY);
+  const NO_POINT = 'f'.repeat(64);
   const cert = JSON.parse(second.certificate) as SignedMessage;
   const polynomial = JSON.parse(second.polynomial) as { secrets: string[]; coefexps: SignedMessage };
   const key = JSON.parse(second.voutput) as { public_key: TrusteeKey };
@@ -305,7 +308,8 @@ describe('a key file', () => {
 
   it('deals shares only after the digits are compared, and binds an earlier copy to the same certificates', async () => {
     newBrowser();
-    const [key, copy] = [await open(keyOf({ member: fresh })), await open(keyOf({ member: fresh }))];
+    const key = await open(keyOf({ member: fresh }));
+    const copy = await open(keyOf({ member: fresh }));
     const { messages, certificates } = key.advance(tableUntil(2), 'other digits');
     expect(messages).toEqual([first.certificate]);
     const after = key.advance(tableUntil(2), certificates);
@@ -317,7 +321,8 @@ describe('a key file', () => {
   });
 
   it('gives different errors for a wrong passphrase, a damaged file and a wrong file type', async () => {
-    const [file, passphrase] = [new Uint8Array(readFileSync(vectorPath('age/two-parts.age'))), '业主大会 7 号楼'];
+    const file = new Uint8Array(readFileSync(vectorPath('age/two-parts.age')));
+    const passphrase = '业主大会 7 号楼';
     expect(await openVault(file, passphrase, textOf)).toBe('v'.repeat(70_000));
     await expect(Key.open(file, 'other')).rejects.toThrow('passphrase is wrong');
     await expect(Key.open(file.slice(0, -1), passphrase)).rejects.toThrow('damaged');
@@ -340,7 +345,8 @@ describe('a key file', () => {
 
 describe('credentials', () => {
   const { authority } = custody;
-  const [voters, list] = [readVoters(readSavedJson(authority.voters)), readPrivateList(utf8(authority.private_list))];
+  const voters = readVoters(readSavedJson(authority.voters));
+  const list = readPrivateList(utf8(authority.private_list));
 
   it('reproduce the files in the test vectors', async () => {
     expect(await writePoints(list, async () => {})).toBe(authority.points);

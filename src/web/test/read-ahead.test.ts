@@ -26,7 +26,9 @@ function writeArchive(count: number, wrong: readonly number[], credentials = [cr
 }
 
 it('keeps two chunks in flight, and checks ballots shared by both archives once', async () => {
-  let [open, mostOpen, asked] = [0, 0, 0];
+  let open = 0;
+  let mostOpen = 0;
+  let asked = 0;
   const checker: Checker = {
     points: (texts) => HERE.points(texts),
     async ballots(_, ballots) {
@@ -42,7 +44,8 @@ it('keeps two chunks in flight, and checks ballots shared by both archives once'
       );
     },
   };
-  const [people, area] = [writeArchive(400, [1, 128, 129, 400]), writeArchive(520, [1, 300, 520])];
+  const people = writeArchive(400, [1, 128, 129, 400]);
+  const area = writeArchive(520, [1, 300, 520]);
   const openMeanwhile: number[] = [];
   const sides = await auditPair(
     people,

@@ -26,7 +26,8 @@ describe.each<[string, (text: string) => Buffer]>([
   ['as UTF-16 BE', (text) => Buffer.from(`\ufeff${text}`, 'utf16le').swap16()],
 ])('saved %s', (_, save) => {
   it('a trustee’s files parse to their original content', async () => {
-    const [board, note] = [plainBoard('王阿姨', undefined), 'origin\n2\nroot\n\n— origin signature'];
+    const board = plainBoard('王阿姨', undefined);
+    const note = 'origin\n2\nroot\n\n— origin signature';
     expect(await recognize(save(indent(polynomial)), '副本 2-polynomial-1 (1).json.txt')).toEqual({
       kind: 'message',
       round: 2,

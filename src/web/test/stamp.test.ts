@@ -18,13 +18,14 @@ it('parses OpenSSL timestamp responses, or refuses them with a specific error', 
 });
 
 it('accepts a timestamp only for a record’s opening or certificate', () => {
-  const hold = (file: string) => holdStamp(decode(reply), 'opening.tsr', { digests: new Map([[file, digest]]) });
-  expect(hold('opening.json')).toMatchObject({
+  const checkStampFor = (file: string) =>
+    holdStamp(decode(reply), 'opening.tsr', { digests: new Map([[file, digest]]) });
+  expect(checkStampFor('opening.json')).toMatchObject({
     holds: true,
     command: `openssl ts -verify -in opening.tsr -digest ${digest} -attime ${time / 1000} -CAfile ROOT.pem`,
   });
-  expect(hold('certificate.jws')?.said.en).toMatch(/the certificate existed.*signature was not checked/);
-  expect(hold('roll.json')).toMatchObject({ holds: false });
+  expect(checkStampFor('certificate.jws')?.said.en).toMatch(/the certificate existed.*signature was not checked/);
+  expect(checkStampFor('roll.json')).toMatchObject({ holds: false });
 });
 
 it('never includes an unsafe file name in a suggested command', () => {

@@ -27,7 +27,8 @@ it('a quick second tap on the same button is ignored, but a later one counts', (
 });
 
 it('a quick tap on another button counts, unless that button replaced the first', () => {
-  const [one, other] = [button(true), button(true)];
+  const one = button(true);
+  const other = button(true);
   expect([tap(one, 1000), tap(other, 200)]).toEqual([false, false]);
   const next = button();
   expect(tap(next, 1000)).toBe(false);

@@ -13,14 +13,14 @@ import { vectorPath } from './support.ts';
 
 const record = new Uint8Array(readFileSync(vectorPath('record.zip')));
 const checker = new Remembering();
-async function audited(bytes: Uint8Array): Promise<RecordReport> {
+async function runAudit(bytes: Uint8Array): Promise<RecordReport> {
   const report = await auditRecord(sourceOf(bytes), checker);
   if (typeof report === 'string') throw new Error(report);
   return report;
 }
 
 it('shows the numbers of blank and invalid paper ballots from the tally sheet', async () => {
-  const [item] = (await audited(record)).items ?? [];
+  const [item] = (await runAudit(record)).items ?? [];
   if (!item) throw new Error('the record decides nothing');
   const { turnout } = item;
   const weight = (people: bigint): Weight => ({ people, area: people * 9_000n });
@@ -45,7 +45,7 @@ it('warns beside the verdict that the service could cast votes if it generated t
   vi.stubGlobal('navigator', { language: 'zh-CN' });
   vi.stubGlobal('document', { documentElement: {} });
   const part: { readonly default: unknown } = await import('../src/verify/parts/VerdictCard.vue');
-  const report = await audited(record);
+  const report = await runAudit(record);
   const render = (madeBy: string): Promise<string> => {
     const opened = { kind: 'record', report: { ...report, madeBy } };
     return renderToString(
@@ -58,7 +58,9 @@ it('warns beside the verdict that the service could cast votes if it generated t
 
 it('finds the record inside a filing bundle, and none inside a record', () => {
   const name = Buffer.from('record.zip');
-  const [local, central, end] = [Buffer.alloc(30), Buffer.alloc(46), Buffer.alloc(22)];
+  const local = Buffer.alloc(30);
+  const central = Buffer.alloc(46);
+  const end = Buffer.alloc(22);
   local.writeUInt32LE(0x04034b50);
   local.writeUInt16LE(name.length, 26);
   central.writeUInt32LE(0x02014b50);
@@ -73,11 +75,11 @@ it('finds the record inside a filing bundle, and none inside a record', () => {
 });
 
 it('reports a flipped bit anywhere as a damaged file', async () => {
-  expect(isDamaged((await audited(record)).checks)).toBe(false);
+  expect(isDamaged((await runAudit(record)).checks)).toBe(false);
   for (let at = 5_000; at < record.length - 2_000; at += 12_347) {
     const flipped = record.slice();
     flipped[at] = (flipped[at] as number) ^ 4;
-    const report = await audited(flipped);
+    const report = await runAudit(flipped);
     expect([at, isRecordValid(report), isDamaged(report.checks)]).toEqual([at, false, true]);
     const { zh, en } = recordConclusion(report);
     expect([
@@ -89,9 +91,10 @@ it('reports a flipped bit anywhere as a damaged file', async () => {
 
 it('suggests upgrading only when a newer format could have caused the error', async () => {
   const forged = unpack('forged.tar.zst');
-  const advises = async (name: string) =>
-    recordConclusion(await audited(forged.get(name) as Uint8Array)).zh.includes('本程序太旧');
-  expect([await advises('choice-a_new_field_under_version_1.zip'), await advises('choice-a_wrong_winner.zip')]).toEqual(
-    [true, false],
-  );
+  const suggestsUpgrade = async (name: string) =>
+    recordConclusion(await runAudit(forged.get(name) as Uint8Array)).zh.includes('本程序太旧');
+  expect([
+    await suggestsUpgrade('choice-a_new_field_under_version_1.zip'),
+    await suggestsUpgrade('choice-a_wrong_winner.zip'),
+  ]).toEqual([true, false]);
 });

@@ -19,7 +19,7 @@ let voting: Voting;
 const PDF = Buffer.from('%PDF-1.4\n1 0 obj\n<< /Type /Catalog >>\nendobj\ntrailer\n<< /Root 1 0 R >>\n%%EOF\n');
 const SHA256 = createHash('sha256').update(PDF).digest('hex');
 const pdf = (name: string, buffer: Buffer = PDF) => ({ name, mimeType: 'application/pdf', buffer });
-const address = (): string => `${program.url}/api/v1/public/polls/${stage.poll}/annexes/${SHA256}`;
+const attachmentUrl = (): string => `${program.url}/api/v1/public/polls/${stage.poll}/annexes/${SHA256}`;
 
 beforeAll(async () => {
   [browser, program] = await Promise.all([launch(), Program.start()]);
@@ -96,7 +96,9 @@ it('the public page links to attachments after the announcement, and checks a fi
   await stage.waitFor('roll');
   await stage.announce();
   const { page, context, complaints } = await visit();
-  expect(await page.getByRole('link', { name: /物业服务合同/ }).getAttribute('href')).toBe(new URL(address()).pathname);
+  expect(await page.getByRole('link', { name: /物业服务合同/ }).getAttribute('href')).toBe(
+    new URL(attachmentUrl()).pathname,
+  );
   await page.getByText('查别人传来的文件是不是原件').click();
   const picker = page.getByLabel('选一份文件来核对');
   await picker.setInputFiles(pdf('合同.pdf', Buffer.from(PDF.toString().replace('1.4', '1.5'))));
@@ -119,13 +121,13 @@ it('the QR code on the printed notice opens the attachment', async () => {
     height: 1200,
   });
   const sheet = page.locator('section', { has: page.getByRole('heading', { name: '附件目录' }) });
-  expect(await readCode(page, sheet.locator('.decided svg').first())).toBe(address());
+  expect(await readCode(page, sheet.locator('.decided svg').first())).toBe(attachmentUrl());
   await shoot(page, 'annexes-notice');
   await context.close();
 });
 
 /** Takes an owner to the first question, and answers it. */
-async function choose(owner: number, voter: Voter): Promise<Page> {
+async function answerFirstQuestion(owner: number, voter: Voter): Promise<Page> {
   const { page } = voter;
   const phone = OWNERS[owner - 1]?.[2] ?? '';
   await seeTitle(page, /这是您家的选票/);
@@ -135,18 +137,18 @@ async function choose(owner: number, voter: Voter): Promise<Page> {
   await page.locator('button.answer', { hasText: '反对' }).click();
   return page;
 }
-const chosen = (page: Page): Promise<string> => page.locator('button.answer[aria-checked=true]').innerText();
+const readChosenAnswer = (page: Page): Promise<string> => page.locator('button.answer[aria-checked=true]').innerText();
 
 it('an attachment opens in a new tab without clearing the ballot', async () => {
   const voter = await openSlip(browser, voting.slip(1));
-  const page = await choose(1, voter);
+  const page = await answerFirstQuestion(1, voter);
   await isFitForTheOld(page, 'annexes-ballot');
   const opening = voter.context.waitForEvent('page');
   await page.getByRole('link', { name: /屋顶照片/ }).click();
   const tab = await opening;
   await tab.waitForFunction(() => document.querySelector('img')?.naturalWidth === 1);
   await tab.close();
-  expect(await chosen(page)).toContain('反对');
+  expect(await readChosenAnswer(page)).toContain('反对');
   expect(voter.complaints).toEqual([]);
   await voter.context.close();
 });
@@ -157,13 +159,13 @@ it('in WeChat, which has no tabs, going back keeps the choice', async () => {
   await context.addInitScript(() =>
     addEventListener('click', ({ target }) => (target as Element).closest('a')?.removeAttribute('target'), true),
   );
-  const page = await choose(2, await openSlip(browser, voting.slip(2), {}, context));
+  const page = await answerFirstQuestion(2, await openSlip(browser, voting.slip(2), {}, context));
 
   // Like WeChat on Android, this browser cannot display PDFs.
   const saving = page.waitForEvent('download');
   await page.getByRole('link', { name: /物业服务合同/ }).click();
   expect((await saving).suggestedFilename()).toBe('物业服务合同.pdf');
-  expect(await page.locator('.annex-address').innerText()).toBe(address());
+  expect(await page.locator('.annex-address').innerText()).toBe(attachmentUrl());
   await shoot(page, 'annexes-wechat');
 
   await page.getByRole('link', { name: /屋顶照片/ }).click();
@@ -171,6 +173,6 @@ it('in WeChat, which has no tabs, going back keeps the choice', async () => {
   await page.goBack();
   await seeTitle(page, /这是您家的选票/);
   await main(page).click();
-  expect(await chosen(page)).toContain('反对');
+  expect(await readChosenAnswer(page)).toContain('反对');
   await context.close();
 });

@@ -40,7 +40,7 @@ const tryToCast = (ballot: JSHandle<Module.Ballot>, choices: Module.Choice[]): P
   ballot.evaluate((opened, chosen) => opened.cast(chosen).catch(({ code }: Module.BallotError) => code), choices);
 
 /** Makes the page's requests fail after the service has handled them, or corrupts the receipts in the responses. */
-const disturb = (page: Page, fault: 'lose' | 'corrupt'): Promise<JSHandle<() => void>> =>
+const injectFault = (page: Page, fault: 'lose' | 'corrupt'): Promise<JSHandle<() => void>> =>
   page.evaluateHandle((kind) => {
     const original = window.fetch.bind(window);
     window.fetch = async (...args) => {
@@ -135,7 +135,7 @@ describe.skipIf(!programPath || !executable)('the ballot module', () => {
       ['lose', 'network'],
       ['corrupt', 'bad_receipt'],
     ] as const) {
-      const restore = await disturb(page, fault);
+      const restore = await injectFault(page, fault);
       expect(await tryToCast(ballot, AGAINST)).toBe(code);
       await restore.evaluate((undo) => undo());
     }

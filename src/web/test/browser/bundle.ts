@@ -28,7 +28,7 @@ export function unzip(zip: Buffer): Files {
   return files;
 }
 
-export function fileOf(files: Files, end: string): Buffer {
+export function findFile(files: Files, end: string): Buffer {
   const found = [...files].find(([name]) => name.endsWith(end));
   if (!found) throw new Error(`no ${end} among ${[...files.keys()].join(', ')}`);
   return found[1];
@@ -36,10 +36,10 @@ export function fileOf(files: Files, end: string): Buffer {
 
 export const readCertificate = (files: Files): Schema<'Certificate'> =>
   JSON.parse(
-    Buffer.from(fileOf(files, 'certificate.jws').toString().split('.')[1] ?? '', 'base64url').toString(),
+    Buffer.from(findFile(files, 'certificate.jws').toString().split('.')[1] ?? '', 'base64url').toString(),
   ) as Schema<'Certificate'>;
 
-function inFolder<T>(act: (folder: string) => T): T {
+function withTempFolder<T>(act: (folder: string) => T): T {
   const folder = mkdtempSync(join(tmpdir(), 'yepiao-bundle-'));
   try {
     return act(folder);
@@ -50,8 +50,8 @@ function inFolder<T>(act: (folder: string) => T): T {
 
 /** Returns the report of `yepiao verify --json`. Throws if the record is not valid. */
 export const verifyRecord = (files: Files, verifier = programPath as string): Json =>
-  inFolder((cwd): Json => {
-    writeFileSync(join(cwd, 'record.zip'), fileOf(files, 'record.zip'));
+  withTempFolder((cwd): Json => {
+    writeFileSync(join(cwd, 'record.zip'), findFile(files, 'record.zip'));
     return JSON.parse(
       execFileSync(verifier, ['--lang', 'en', 'verify', '--json', 'record.zip'], {
         cwd,
@@ -66,11 +66,11 @@ export const hasIndependentTool = Boolean(process.env['CI']) || spawnSync(TOOL, 
 
 /** `belenios-tool` accepts both archives, whose results are the certificate's electronic votes. */
 export function expectToolToAgree(files: Files): void {
-  const record = unzip(fileOf(files, 'record.zip'));
-  inFolder((cwd) => {
+  const record = unzip(findFile(files, 'record.zip'));
+  withTempFolder((cwd) => {
     for (const side of ['people', 'area'] as const) {
       mkdirSync(join(cwd, side));
-      writeFileSync(join(cwd, side, `${side}.bel`), fileOf(record, `${side}.bel`));
+      writeFileSync(join(cwd, side, `${side}.bel`), findFile(record, `${side}.bel`));
       const run = (command: string): string =>
         execFileSync(TOOL, ['election', command, '--dir', side], { cwd, encoding: 'utf8', stdio: 'pipe' });
       run('verify');
@@ -85,10 +85,10 @@ export function expectToolToAgree(files: Files): void {
 
 /** Opens each result printout in `page` and compares its figures with the certificate in the record. */
 export async function expectCertifiedFigures(page: Page, files: Files): Promise<void> {
-  expect(fileOf(files, 'certificate.jws')).toEqual(fileOf(unzip(fileOf(files, 'record.zip')), 'certificate.jws'));
+  expect(findFile(files, 'certificate.jws')).toEqual(findFile(unzip(findFile(files, 'record.zip')), 'certificate.jws'));
   const { items, participation: of } = readCertificate(files);
   const read = async (name: string) => {
-    await page.setContent(fileOf(files, `${name}.html`).toString());
+    await page.setContent(findFile(files, `${name}.html`).toString());
     const text = await page.locator('body').innerText();
     const rows = await page
       .locator('tbody tr')
@@ -103,7 +103,8 @@ export async function expectCertifiedFigures(page: Page, files: Files): Promise<
       whole ? percent(votes[side], whole[side]) : '',
     ]);
 
-  const [summary, minutes] = [await read('表决结果汇总表'), await read('会议记录和决定')];
+  const summary = await read('表决结果汇总表');
+  const minutes = await read('会议记录和决定');
   expect(summary.rows.map((own) => own.slice(1))).toEqual(
     items.flatMap(({ options, turnout, readings: { by_rule: reading } }) => [
       row(of.entitled),

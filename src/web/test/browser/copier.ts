@@ -61,7 +61,8 @@ async function copy(sheet: Element, { png, spoils, keeps }: { png: string; spoil
 
 /** Decodes every QR code on a printout, in order. Saves the image in the `YEPIAO_SCREENSHOTS` folder. */
 export async function readCodes(sheet: Locator, name: string, as: 'print' | 'copy'): Promise<(string | undefined)[]> {
-  const [page, folder] = [sheet.page(), process.env['YEPIAO_SCREENSHOTS']];
+  const page = sheet.page();
+  const folder = process.env['YEPIAO_SCREENSHOTS'];
   const size = page.viewportSize() ?? { width: 794, height: 1000 };
   async function zoom(by: number): Promise<void> {
     await page.setViewportSize({ width: size.width * by, height: size.height * by });

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { vectors } from '../support.ts';
-import { Guest, onDisk, PASSPHRASE } from './guest.ts';
+import { Guest, offlinePageUrl, PASSPHRASE } from './guest.ts';
 import { run } from './program.ts';
 import { inSight } from './sight.ts';
 import { launch } from './site.ts';
@@ -16,9 +16,9 @@ import { launch } from './site.ts';
 const { voters } = vectors<{ authority: { voters: string } }>('custody-v1.json').authority;
 const { uuid, weborigin } = JSON.parse(voters) as { uuid: string; weborigin: string };
 const folder = mkdtempSync(join(tmpdir(), 'yepiao-credentials-'));
-const at = (name: string): string => join(folder, name);
-const credentials = (...args: string[]): string =>
-  run(['credentials', ...args, '--weborigin', weborigin, '--uuid', uuid, '--passphrase-file', at('passphrase')]);
+const tempPath = (name: string): string => join(folder, name);
+const runCredentials = (...args: string[]): string =>
+  run(['credentials', ...args, '--weborigin', weborigin, '--uuid', uuid, '--passphrase-file', tempPath('passphrase')]);
 
 let browser: Browser;
 let guest: Guest;
@@ -26,17 +26,17 @@ let guest: Guest;
 let slips: string;
 
 function readSlips(list: string): string {
-  credentials('slips', '--private', list, '--out', `${list}.csv`);
+  runCredentials('slips', '--private', list, '--out', `${list}.csv`);
   return readFileSync(`${list}.csv`, 'utf8');
 }
 
 beforeAll(async () => {
-  writeFileSync(at('passphrase'), PASSPHRASE, { mode: 0o600 });
-  writeFileSync(at('voters.json'), voters);
-  credentials('generate', '--voters', at('voters.json'), '--out', at('made'), '--work-factor', '8');
-  slips = readSlips(at('made/credentials.age'));
+  writeFileSync(tempPath('passphrase'), PASSPHRASE, { mode: 0o600 });
+  writeFileSync(tempPath('voters.json'), voters);
+  runCredentials('generate', '--voters', tempPath('voters.json'), '--out', tempPath('made'), '--work-factor', '8');
+  slips = readSlips(tempPath('made/credentials.age'));
   browser = await launch();
-  guest = await Guest.come(browser, onDisk('credentials'), folder);
+  guest = await Guest.come(browser, offlinePageUrl('credentials'), folder);
 });
 afterAll(async () => {
   await browser.close();
@@ -44,14 +44,14 @@ afterAll(async () => {
 });
 
 it('accepts a voter list saved by a text editor, but only for the address on the notice', async () => {
-  await guest.pick('第一次', at('passphrase'));
-  await guest.sees('这不是系统导出的业主名单');
+  await guest.pick('第一次', tempPath('passphrase'));
+  await guest.waitForText('这不是系统导出的业主名单');
   await guest.inspect('credentials-start');
   expect(await inSight(guest.page.locator('.button.main'))).toBe(1);
-  writeFileSync(at('voters.txt'), `\ufeff${JSON.stringify(JSON.parse(voters), null, 2)}\r\n`, 'utf16le');
-  await guest.pick('第一次', at('voters.txt'));
+  writeFileSync(tempPath('voters.txt'), `\ufeff${JSON.stringify(JSON.parse(voters), null, 2)}\r\n`, 'utf16le');
+  await guest.pick('第一次', tempPath('voters.txt'));
   await guest.typeAddress('other.example');
-  await guest.sees('请不要做通知单');
+  await guest.waitForText('请不要做通知单');
   await guest.inspect('credentials-notice');
   await guest.typeAddress(weborigin);
   expect(await guest.scan('.meeting .code')).toEqual([`${weborigin}/p/${uuid}`]);
@@ -61,30 +61,32 @@ it('accepts a voter list saved by a text editor, but only for the address on the
 
 it('creates a list that the CLI can read, and refuses to continue with a different one', async () => {
   await guest.typePassphrase('1234567');
-  await guest.sees('口令太短');
+  await guest.waitForText('口令太短');
   await guest.inspect('credentials-passphrase');
   await guest.typePassphrase();
   const list = await guest.save('credentials.age');
-  await guest.pick('选择刚存的文件', at('made/credentials.age'));
-  await guest.sees('这不是刚才存的');
+  await guest.pick('选择刚存的文件', tempPath('made/credentials.age'));
+  await guest.waitForText('这不是刚才存的');
   const hideCredentials = (table: string): string => table.replace(/#[\w-]{25}/g, '#');
   expect(hideCredentials(readSlips(list))).toBe(hideCredentials(slips));
 });
 
 it('opens a list from the CLI, derives the same points and slips, and stores nothing', async () => {
   await guest.page.reload();
-  await guest.pick('做过了', at('voters.json'));
-  await guest.sees('这不是资格码文件');
+  await guest.pick('做过了', tempPath('voters.json'));
+  await guest.waitForText('这不是资格码文件');
 
-  await guest.pick('做过了', at('made/credentials.age'));
+  await guest.pick('做过了', tempPath('made/credentials.age'));
   await guest.typePassphrase('another one');
-  await guest.sees('口令不对');
+  await guest.waitForText('口令不对');
   await guest.typePassphrase();
 
   await guest.typeAddress(weborigin);
   await guest.press('和公告一样');
   await guest.unfold('还没有拿到');
-  expect(readFileSync(await guest.save('points.json'), 'utf8')).toBe(readFileSync(at('made/points.json'), 'utf8'));
+  expect(readFileSync(await guest.save('points.json'), 'utf8')).toBe(
+    readFileSync(tempPath('made/points.json'), 'utf8'),
+  );
 
   await guest.fillSlipHead();
   await guest.press('打印');

@@ -10,12 +10,14 @@ import { confirmWarnings, inspect, sitDown, type Clerk } from './desk.ts';
 import { Program, type Person } from './program.ts';
 import { launch, shoot } from './site.ts';
 import { HELPER, OWNERS, Stage } from './stage.ts';
-import { presses, SCAN } from './story.ts';
+import { pressButton, SCAN } from './story.ts';
 import { appointTellers, handOutPapers } from './tellers.ts';
 import { castIt, main, openSlip, seeTitle } from './voter.ts';
 import { Voting } from './voting.ts';
 
-const [GREEN, CALM, FINE] = ['绿园物业', '安和物业', '嘉宁物业'];
+const GREEN = '绿园物业';
+const CALM = '安和物业';
+const FINE = '嘉宁物业';
 /** A table as WPS copies it to the clipboard, with one company per column. */
 const TABLE = `项目\t${GREEN}\t${CALM}\t${FINE}\r\n物业费\t1.80 元/㎡·月\t1.65 元/㎡·月\t2.10 元/㎡·月\r\n服务内容\t"保洁每天 2 次\n门岗 24 小时"\t保洁每天 1 次\t有管家\r\n合同期限\t3 年\t3 年\t5 年\r\n`;
 
@@ -37,7 +39,7 @@ afterAll(async () => {
   program.stop();
 });
 
-async function sit({ community, poll }: Stage, person: Person, screen: string): Promise<Page> {
+async function openScreen({ community, poll }: Stage, person: Person, screen: string): Promise<Page> {
   const clerk: Clerk = await sitDown(browser, program, person, `/c/${community}/p/${poll}${screen}`);
   onTestFinished(async () => {
     await clerk.close();
@@ -60,7 +62,7 @@ const paste = (field: Locator, text: string): Promise<void> =>
   }, text);
 
 /** Encodes a choice for `yepiao vote`, with one mark for each option, then for "none of these" and "abstain". */
-const tick = (names: readonly string[], chosen: string): number[][] => [
+const encodeChoice = (names: readonly string[], chosen: string): number[][] => [
   [...names.map((name) => Number(name === chosen)), 0, 0],
 ];
 
@@ -89,7 +91,12 @@ async function collectPapers(stage: Stage, voting: Voting, count: number) {
 }
 
 /** Submits a teller's totals. Each mark is the 1-based number of an answer, or 0 for a blank. */
-async function handIn(stage: Stage, teller: Person, areas: readonly number[], marks: readonly number[]): Promise<void> {
+async function submitTotals(
+  stage: Stage,
+  teller: Person,
+  areas: readonly number[],
+  marks: readonly number[],
+): Promise<void> {
   const sum = (has: (mark: number) => boolean) => {
     const counted = areas.filter((_, at) => has(marks[at] ?? 0));
     return { people: counted.length, area: counted.reduce((all, area) => all + area, 0) };
@@ -138,9 +145,9 @@ async function verifyBundle(page: Page): Promise<void> {
 }
 
 it('the chair pastes three bids without losing earlier input', async () => {
-  const page = await sit(first, first.chair, '/items/edit');
+  const page = await openScreen(first, first.chair, '/items/edit');
   await page.getByLabel('这次会议叫什么').fill('选聘物业的业主大会会议');
-  await presses(page, '+ 加一项');
+  await pressButton(page, '+ 加一项');
   await page.getByRole('button', { name: /^几家物业里选一家/ }).click();
   const offer = (number: number): Locator => page.getByRole('group', { name: `方案 ${number}`, exact: true });
   await offer(1).getByLabel('名称', { exact: true }).fill(GREEN);
@@ -152,7 +159,7 @@ it('the chair pastes three bids without losing earlier input', async () => {
   await paste(page.getByLabel(/粘贴到这里/), '绿园物业的报价');
   await page.getByText('这不是表格').waitFor();
   await paste(page.getByLabel(/粘贴到这里/), TABLE);
-  await presses(page, '撤销');
+  await pressButton(page, '撤销');
   expect(await offer(1).getByLabel('合同期限').inputValue()).toBe('三年');
   await paste(offer(2).getByLabel('名称', { exact: true }), TABLE);
   await page.getByText(`已填入 3 个方案：${GREEN}、${CALM}、${FINE}。`).waitFor();
@@ -162,12 +169,12 @@ it('the chair pastes three bids without losing earlier input', async () => {
 
   await offer(3).getByLabel('名称', { exact: true }).fill('都不同意');
   await page.reload();
-  await presses(page, '保存');
+  await pressButton(page, '保存');
   await offer(3)
     .getByText(/不必写成方案/)
     .waitFor();
   await offer(3).getByLabel('名称', { exact: true }).fill(FINE);
-  await presses(page, '保存');
+  await pressButton(page, '保存');
   await page.getByText('已经保存').waitFor();
   const saved = await readPoll(first);
   expect(saved.poll.items[0]).toMatchObject({ amount: 120_000 });
@@ -179,7 +186,7 @@ it('the chair pastes three bids without losing earlier input', async () => {
 
   await page.getByRole('link', { name: '修改事项' }).click();
   await page.getByRole('button', { name: '删掉这一项', exact: true }).first().click();
-  await presses(page, '保存');
+  await pressButton(page, '保存');
   await page.getByText('系统抽签排定方案的顺序').waitFor();
   await page.getByRole('link', { name: '看业主看到的选票' }).waitFor();
   expect((await readPoll(first)).poll.items).toEqual(saved.poll.items.slice(1));
@@ -196,7 +203,7 @@ it('the chair starts a run-off when the leading bid has only half of the votes',
   await first.publishRoll();
   await first.waitFor('roll');
   await first.says(HELPER);
-  const announcing = await sit(first, first.chair, '');
+  const announcing = await openScreen(first, first.chair, '');
   await announcing.getByRole('button', { name: /发布会议公告$/ }).click();
   await announcing.getByRole('dialog').locator('.paper', { hasText: FINE }).waitFor();
   expect(await announcing.locator('body').innerText()).not.toMatch(/候选|报名/);
@@ -216,14 +223,16 @@ it('the chair starts a run-off when the leading bid has only half of the votes',
   await phone.page.locator('main code').waitFor();
   await castIt(phone);
   await phone.context.close();
-  for (const [at, name] of [GREEN, GREEN, FINE].entries()) await voting.vote(at + 2, tick(names, name));
+  for (const [at, name] of [GREEN, GREEN, FINE].entries()) await voting.vote(at + 2, encodeChoice(names, name));
 
   const { tellers, areas } = await collectPapers(first, voting, 4);
-  const [green, calm, fine] = [names.indexOf(GREEN) + 1, names.indexOf(CALM) + 1, names.indexOf(FINE) + 1];
+  const green = names.indexOf(GREEN) + 1;
+  const calm = names.indexOf(CALM) + 1;
+  const fine = names.indexOf(FINE) + 1;
   const marks = [green, calm, calm, 0];
-  await handIn(first, tellers[1], areas, [green, calm, fine, 0]);
+  await submitTotals(first, tellers[1], areas, [green, calm, fine, 0]);
 
-  const count = await sit(first, tellers[0], '/count');
+  const count = await openScreen(first, tellers[0], '/count');
   await count.getByLabel('有效', { exact: true }).fill('4');
   await count.getByText(`${green} ${GREEN}`).first().waitFor();
   await count.getByLabel('面积（㎡）').click();
@@ -237,19 +246,19 @@ it('the chair starts a run-off when the leading bid has only half of the votes',
     await count.keyboard.type(`${marks[at]}\n`);
   }
 
-  await presses(count, '交上我的计票');
+  await pressButton(count, '交上我的计票');
   const differing = count.locator('.panel.warn', { hasText: '两个人录的不一样' });
   await differing.waitFor();
   expect((await differing.locator('li').allInnerTexts()).map((line) => line.slice(-4)).sort()).toEqual(
     [CALM, FINE].sort(),
   );
 
-  await handIn(first, tellers[1], areas, marks);
-  await presses(count, '交上我的计票');
+  await submitTotals(first, tellers[1], areas, marks);
+  await pressButton(count, '交上我的计票');
   await count.getByRole('button', { name: '打印计票单' }).waitFor();
   await sealAndCount(first, voting, ...tellers);
 
-  const page = await sit(first, first.chair, '/result');
+  const page = await openScreen(first, first.chair, '/result');
   await page.getByRole('heading', { name: '表决有效：没有方案被选中' }).waitFor();
   const row = (name: string): Promise<string> => page.locator('.ranking > li', { hasText: name }).innerText();
   expect(await row(GREEN)).toMatch(/4 人\s+50\.0%[^]*进入第二轮/);
@@ -257,7 +266,7 @@ it('the chair starts a run-off when the leading bid has only half of the votes',
   // Without the blank ballot, four votes out of seven would be a majority.
   await page.getByText(`结论不同（选中${GREEN}）`).waitFor();
   await page.getByText(/可以从合计推算出来/).waitFor();
-  await presses(page, '公布结果');
+  await pressButton(page, '公布结果');
   await takeStep(page, '公布结果');
   await page.getByRole('button', { name: '发起第二轮表决' }).waitFor();
   await inspect(page, 'offers-undecided');
@@ -266,8 +275,8 @@ it('the chair starts a run-off when the leading bid has only half of the votes',
   await page.getByRole('link', { name: '去发起第二轮' }).waitFor();
   await shoot(page, 'desk-offers-today');
   await page.getByRole('link', { name: '去发起第二轮' }).click();
-  await presses(page, '发起第二轮表决');
-  await presses(page, '发起第二轮表决');
+  await pressButton(page, '发起第二轮表决');
+  await pressButton(page, '发起第二轮表决');
   await page.getByRole('link', { name: '看第一轮的结果' }).click();
   await page.getByRole('link', { name: '去第二轮表决' }).click();
   await page.getByText('这是第二轮表决').waitFor();
@@ -278,10 +287,10 @@ it('the chair starts a run-off when the leading bid has only half of the votes',
 it('the run-off has two fixed options, and one of them wins', async () => {
   const { offers } = await readPoll(second);
   expect(offers.map(({ name }) => name).sort()).toEqual([GREEN, CALM].sort());
-  const editor = await sit(second, second.chair, '/items/edit');
+  const editor = await openScreen(second, second.chair, '/items/edit');
   await editor.getByLabel('这次会议叫什么').fill('选聘物业的第二轮表决');
   expect(await editor.getByRole('textbox').count()).toBe(2);
-  await presses(editor, '保存');
+  await pressButton(editor, '保存');
   await editor.getByText('已经保存').waitFor();
   expect((await readPoll(second)).offers).toEqual(offers);
 
@@ -290,20 +299,21 @@ it('the run-off has two fixed options, and one of them wins', async () => {
   await second.waitFor('roll');
   await second.announce();
   const { names } = await readPoll(second);
-  const [green, calm] = [names.indexOf(GREEN) + 1, names.indexOf(CALM) + 1];
+  const green = names.indexOf(GREEN) + 1;
+  const calm = names.indexOf(CALM) + 1;
   const voting = await openVoting(second);
   // An owner who scans the old slip must not think that they have voted in the run-off.
   const phone = await openSlip(browser, firstSlip);
   expect(await phone.page.getByRole('link', { name: '去看新的表决' }).getAttribute('href')).toBe(second.page);
   await shoot(phone.page, 'vote-old-slip');
   await phone.context.close();
-  await voting.vote(1, tick(names, GREEN));
+  await voting.vote(1, encodeChoice(names, GREEN));
   const { tellers, areas } = await collectPapers(second, voting, 7);
-  for (const teller of tellers) await handIn(second, teller, areas, [green, green, green, green, calm, calm, 3]);
+  for (const teller of tellers) await submitTotals(second, teller, areas, [green, green, green, green, calm, calm, 3]);
   await sealAndCount(second, voting, ...tellers);
   await second.step('publish-result', {});
 
-  const page = await sit(second, second.chair, '/result');
+  const page = await openScreen(second, second.chair, '/result');
   await page.getByRole('heading', { name: `表决有效：选中${GREEN}` }).waitFor();
   expect(await page.locator('.ranking > li', { hasText: '都不同意' }).innerText()).toContain('1 人');
   expect(await page.getByRole('button', { name: '发起第二轮表决' }).count()).toBe(0);

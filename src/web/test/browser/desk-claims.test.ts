@@ -23,7 +23,7 @@ const ROLL = [
 /** A PNG with one grey pixel, used as a photo. */
 const PHOTO = 'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAAAAAA6fptVAAAACklEQVR4nGNoAAAAggCBd81ytgAAAABJRU5ErkJggg==';
 
-async function claims(room: string, name: string, phone: string): Promise<void> {
+async function submitClaim(room: string, name: string, phone: string): Promise<void> {
   const body = { unit: { building: '3栋', stair: '2单元', room }, name, phone, basis: 'certificate' };
   const { number, secret } = await program.ok<Schema<'ClaimMade'>>(
     'POST',
@@ -49,18 +49,18 @@ beforeAll(async () => {
   const imports = `/api/v1/communities/${community}/roll/imports`;
   const { id } = await chair.ok<Schema<'RollImport'>>('POST', imports, { raw: new TextEncoder().encode(ROLL) });
   await chair.ok('POST', `${imports}/${id}/take`, { body: {}, headers: { 'If-Match': '"1"' } });
-  await claims('101', '丁建国', '13911111111');
-  await claims('102', '赵志强', '13922222222');
-  await claims('201', '孙红梅', '13933333333');
-  await claims('999', '周德海', '13944444444');
-  await claims('102', '王小明', '13955555555');
+  await submitClaim('101', '丁建国', '13911111111');
+  await submitClaim('102', '赵志强', '13922222222');
+  await submitClaim('201', '孙红梅', '13933333333');
+  await submitClaim('999', '周德海', '13944444444');
+  await submitClaim('102', '王小明', '13955555555');
 });
 afterAll(async () => {
   await browser.close();
   program.stop();
 });
 
-const listed = async () =>
+const listClaims = async () =>
   (await chair.ok<{ items: Schema<'Claim'>[] }>('GET', `/api/v1/communities/${community}/claims`)).items;
 
 it('five registrations can be reviewed by keyboard, and a concurrent edit loses nothing', async () => {
@@ -106,7 +106,7 @@ it('five registrations can be reviewed by keyboard, and a concurrent edit loses 
   await page.keyboard.press('Enter');
   await page.getByText('请填数字').waitFor();
   await page.getByLabel('面积（平方米）').fill('70.5');
-  const last = (await listed())[4]?.id;
+  const last = (await listClaims())[4]?.id;
   const path = `/api/v1/communities/${community}/claims/${last}`;
   const looked = await chair.ask('POST', `${path}/look`);
   const { base } = looked.body as Schema<'LookedAt'>;
@@ -130,7 +130,7 @@ it('five registrations can be reviewed by keyboard, and a concurrent edit loses 
   await page.getByText('都审完了').waitFor();
   expect(await axeViolations(page)).toEqual([]);
 
-  expect((await listed()).map(({ state, reason }) => reason ?? state)).toEqual([
+  expect((await listClaims()).map(({ state, reason }) => reason ?? state)).toEqual([
     'confirmed',
     'confirmed',
     'confirmed',

@@ -154,7 +154,9 @@ it('weak passwords are refused or flagged, and a new browser needs a code once s
 }) => {
   const service = await Program.start(['--sms-templates', '4']);
   onTestFinished(() => service.stop());
-  const [login, phone, weak] = ['admin', '13804312345', 'a123456789'];
+  const login = 'admin';
+  const phone = '13804312345';
+  const weak = 'a123456789';
   const link = service.operatorLink();
   const { page, complaints, close } = await open(browser, service, link.slice(service.url.length));
   const enterCode = async (): Promise<void> => {

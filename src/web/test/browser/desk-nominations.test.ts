@@ -28,13 +28,13 @@ afterAll(async () => {
 });
 
 const screen = (rest = ''): string => `/c/${stage.community}/p/${stage.poll}/nominations${rest}`;
-const standings = async (): Promise<string[]> => {
+const readStandings = async (): Promise<string[]> => {
   const { items } = await stage.chair.ok<{ items: { standing: string }[] }>('GET', `${stage.path}/nominations`);
   return items.map(({ standing }) => standing);
 };
 
 /** Fills in the nominee's details, but not the fields that need a signature. */
-async function write(page: Page, name: string, room: string): Promise<void> {
+async function fillNominee(page: Page, name: string, room: string): Promise<void> {
   await page.getByLabel('姓名', { exact: true }).fill(name);
   await page.getByLabel('楼栋', { exact: true }).fill('3');
   await page.getByLabel('单元', { exact: true }).fill('2');
@@ -58,7 +58,7 @@ it('a member enters a paper form with its photo', async () => {
   expect(await page.locator('.field .complaint').count()).toBe(14);
   expect(await axeViolations(page)).toEqual([]);
 
-  await write(page, '欧阳明', '301');
+  await fillNominee(page, '欧阳明', '301');
   await page.reload();
   expect(await page.getByLabel('姓名', { exact: true }).inputValue()).toBe('欧阳明');
 
@@ -114,7 +114,7 @@ it('two colleagues check the document and review a nomination, and the first can
   await inspect(chair.page, 'review');
   await chair.page.getByRole('button', { name: '符合，通过', exact: true }).click();
   await chair.page.getByText('结论：审查通过').waitFor();
-  expect(await standings()).toEqual(['accepted', 'accepted', 'accepted']);
+  expect(await readStandings()).toEqual(['accepted', 'accepted', 'accepted']);
   // The audit log records whose form was viewed.
   await openTab(chair.page, '操作记录');
   await chair.page
@@ -131,23 +131,23 @@ it('a recommended person agrees on paper, and withdraws on paper', async () => {
   await page.getByLabel('推荐人是哪几户').fill('3栋2单元201');
   await page.keyboard.press('Enter');
   await page.getByText('李**').waitFor();
-  await write(page, '周德海', '402');
+  await fillNominee(page, '周德海', '402');
   await page.getByLabel('还没有', { exact: true }).check();
   await page.getByRole('button', { name: '记下报名' }).click();
   await page.getByText('有人推荐您当业主委员会候选人').waitFor();
-  expect(await standings()).toContain('awaits_consent');
+  expect(await readStandings()).toContain('awaits_consent');
   await page.getByRole('link', { name: '打开这份报名' }).click();
   await page.getByRole('button', { name: '录入本人签字的报名表' }).click();
   await sign(page);
   await page.getByRole('button', { name: '记下：本人同意，我看过证件' }).click();
   await page.getByText('本人同意已经记下').waitFor();
-  expect(await standings()).toContain('in_review');
+  expect(await readStandings()).toContain('in_review');
 
   await page.getByRole('button', { name: '记下书面退出' }).click();
   await page.getByRole('dialog').getByText('马上删除').waitFor();
   await page.getByRole('dialog').getByRole('button', { name: '记下书面退出' }).click();
   await page.getByText('资料已经删除').waitFor();
-  expect(await standings()).toContain('withdrawn');
+  expect(await readStandings()).toContain('withdrawn');
   expect(complaints).toEqual([]);
   await close();
 });

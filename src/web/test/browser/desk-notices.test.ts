@@ -33,7 +33,7 @@ interface Notice {
   readonly places: string[];
   readonly hung?: { readonly since?: string; readonly missing: string[] };
 }
-async function notice(): Promise<Notice> {
+async function fetchNotice(): Promise<Notice> {
   const { items } = await stage.chair.ok<{ items: Schema<'Notice'>[] }>('GET', `${stage.path}/notices`);
   return stage.chair.ok('GET', `${stage.path}/notices/${(items as Notice[])[0]?.id}`);
 }
@@ -67,7 +67,7 @@ it('a draft is prefilled from the poll, points to what is missing, and is finali
   await page.getByLabel('贴在哪里').fill('3栋公告栏\n小区东门\n西门');
   await page.getByRole('button', { name: '保存草稿' }).click();
   await page.getByText('草稿已经保存').waitFor();
-  expect((await notice()).places).toEqual(['3栋公告栏', '小区东门', '西门']);
+  expect((await fetchNotice()).places).toEqual(['3栋公告栏', '小区东门', '西门']);
   // Any further edit has to be previewed again.
   await page.getByLabel('贴在哪里').fill('3栋公告栏\n小区东门\n西门\n');
   await page.getByRole('button', { name: '写好了，定稿' }).click();
@@ -110,7 +110,7 @@ it('a canvasser uploads a photo of each location, even after losing the signal',
   expect(await axeViolations(page)).toEqual([]);
   await page.getByRole('button', { name: '上传 2 张' }).click();
   await page.getByText('3 个位置，2 个已拍照').waitFor();
-  expect((await notice()).hung?.missing).toEqual(['小区东门']);
+  expect((await fetchNotice()).hung?.missing).toEqual(['小区东门']);
 
   await page.context().setOffline(true);
   await page.getByLabel(/拍照\s*小区东门/).setInputFiles(photo);
@@ -118,7 +118,7 @@ it('a canvasser uploads a photo of each location, even after losing the signal',
   await page.context().setOffline(false);
   await page.getByRole('button', { name: '再传一次' }).click();
   await page.getByText('每个位置都有照片了').waitFor();
-  expect((await notice()).hung?.since).toBeTruthy();
+  expect((await fetchNotice()).hung?.since).toBeTruthy();
   const { next } = await stage.chair.ok<Schema<'PollRoad'>>('GET', `${stage.path}/road`);
   expect(next?.blockers.map(({ code }) => code)).not.toContain('notice_not_posted');
 

@@ -21,7 +21,7 @@ afterAll(async () => {
 });
 
 const screen = (): string => `/c/${stage.community}/p/${stage.poll}/objections`;
-const first = async (): Promise<{
+const fetchFirstObjection = async (): Promise<{
   version: number;
   answer?: { decision: string; summary: string; text: string; disputed?: object };
 }> => (await stage.chair.ok<{ items: [never] }>('GET', `${stage.path}/objections?limit=1`)).items[0];
@@ -70,7 +70,7 @@ it('a member answers an objection and later revises the answer', async () => {
   await dialog.getByText('按本次规则，车位面积不计入。').waitFor();
   await dialog.getByRole('button', { name: '换成新的答复' }).click();
   await page.getByText('答复已经公开').waitFor();
-  expect((await first()).answer).toMatchObject({
+  expect((await fetchFirstObjection()).answer).toMatchObject({
     decision: 'upheld',
     summary: '某户面积与房产证不符',
     text: '已核对房产证，名册会更正。',
@@ -81,7 +81,7 @@ it('a member answers an objection and later revises the answer', async () => {
   await dialog.getByLabel('部分成立').check();
   await dialog.getByRole('button', { name: '换成新的答复' }).click();
   await dialog.waitFor({ state: 'detached' });
-  expect((await first()).answer?.decision).toBe('partly');
+  expect((await fetchFirstObjection()).answer?.decision).toBe('partly');
 
   // The objection links to the screen for correcting its flat, even though the owner typed the address freely.
   await page.goto(new URL(toFlat ?? '', page.url()).href);

@@ -25,7 +25,7 @@ afterAll(async () => {
 });
 
 /** Waits for the list to have rows, and returns their text. */
-async function rows(page: Page): Promise<string[]> {
+async function readRows(page: Page): Promise<string[]> {
   await page.locator('.list tbody tr').first().waitFor();
   return page.locator('.list tbody tr').allInnerTexts();
 }
@@ -119,7 +119,7 @@ it('the message list shows a test message without its phone number', async () =>
   await page.getByRole('button', { name: '给我自己发一条测试短信' }).click();
   await page.getByText('测试短信已经发出').waitFor();
   await page.getByLabel('显示', { exact: true }).selectOption('all');
-  const [first = ''] = await rows(page);
+  const [first = ''] = await readRows(page);
   expect(first).toContain('测试短信');
   expect(await page.locator('main').innerText()).not.toContain('13804312345');
   expect(await axeViolations(page)).toEqual([]);
@@ -141,15 +141,15 @@ it('the audit log shows who viewed an owner, and can be exported as a spreadshee
 
   await openTab(page, '操作记录');
   await page.getByRole('heading', { name: '操作记录' }).waitFor();
-  expect((await rows(page)).length).toBeGreaterThan(3);
+  expect((await readRows(page)).length).toBeGreaterThan(3);
   // A step is logged by its name.
-  expect((await rows(page)).join()).toContain('公布业主名册');
+  expect((await readRows(page)).join()).toContain('公布业主名册');
   expect(await axeViolations(page)).toEqual([]);
   await page.getByLabel('显示', { exact: true }).selectOption('look');
   await page.getByRole('searchbox').fill('101');
   await page.keyboard.press('Enter');
-  await expect.poll(async () => (await rows(page)).length).toBe(1);
-  const [look = ''] = await rows(page);
+  await expect.poll(async () => (await readRows(page)).length).toBe(1);
+  const [look = ''] = await readRows(page);
   expect(look).toContain('王小明');
   const [sheet] = await Promise.all([
     page.waitForEvent('download'),
@@ -197,7 +197,7 @@ it('a rehearsal is labelled on every page and leaves no data behind', async () =
     .first()
     .waitFor();
   await openTab(page, '名册');
-  expect(await rows(page)).toHaveLength(8);
+  expect(await readRows(page)).toHaveLength(8);
 
   await openTab(page, '彩排');
   await page.getByRole('button', { name: '结束彩排，全部删除' }).waitFor();

@@ -12,7 +12,7 @@ import { SCREENS } from '../../src/desk/screens.ts';
 import {
   expectCertifiedFigures,
   expectToolToAgree,
-  fileOf,
+  findFile,
   hasIndependentTool,
   unzip,
   verifyRecord,
@@ -20,7 +20,7 @@ import {
 } from './bundle.ts';
 import { confirmWarnings, goTo, inspect, open, openTab, sitDown, type Clerk } from './desk.ts';
 import { spendEveningOffline } from './doors.ts';
-import { download, Guest, invite, onDisk } from './guest.ts';
+import { download, Guest, invite, offlinePageUrl } from './guest.ts';
 import { Program, type Person } from './program.ts';
 import { axeViolations, launch, shoot } from './site.ts';
 import { idNumber, OWNERS, Stage } from './stage.ts';
@@ -72,7 +72,7 @@ afterAll(async () => {
 });
 
 /** Signs `person` in, and opens a tab or follows a link on the home screen. */
-async function goesTo(person: Person, link: string): Promise<Page> {
+async function openAs(person: Person, link: string): Promise<Page> {
   const clerk = await sitDown(browser, program, person);
   clerks.push(clerk);
   if (SCREENS.some(({ name }) => name.zh === link)) await openTab(clerk.page, link);
@@ -81,48 +81,48 @@ async function goesTo(person: Person, link: string): Promise<Page> {
 }
 
 /** Types into the focused field without waiting for a response, as a barcode scanner does. */
-const types = (page: Page, texts: readonly string[]): Promise<void> => page.keyboard.type(`${texts.join('\n')}\n`);
-const presses = (page: Page, name: string): Promise<void> =>
+const typeLines = (page: Page, texts: readonly string[]): Promise<void> => page.keyboard.type(`${texts.join('\n')}\n`);
+const pressButton = (page: Page, name: string): Promise<void> =>
   page.getByRole('button', { name, exact: true }).last().click();
 
-async function uploads(page: Page, name: string): Promise<void> {
+async function uploadScan(page: Page, name: string): Promise<void> {
   const group = page.getByRole('group', { name, exact: true });
   await group.locator('input').setInputFiles(SCAN);
   await group.getByRole('button', { name: /文件 1|1 个文件/ }).waitFor();
 }
 
 /** Prints a sheet on A4, and returns the number of its pages. */
-async function prints(page: Page, name: string): Promise<number> {
-  await presses(page, `打印${name}`);
+async function countPrintedPages(page: Page, name: string): Promise<number> {
+  await pressButton(page, `打印${name}`);
   await page.locator('.sheet-paper').getByText('湖光示范小区').first().waitFor();
   await shoot(page, `sheet-${name}`);
   const pdf = await page.pdf({ preferCSSPageSize: true });
-  await presses(page, '关闭');
+  await pressButton(page, '关闭');
   return pdf.toString('latin1').match(/\/Type \/Page\b/g)?.length ?? 0;
 }
 
 /** Opens a trustee's invitation link and creates their key. */
-async function makesKey(desk: Page, name: string): Promise<Guest> {
+async function createTrusteeKey(desk: Page, name: string): Promise<Guest> {
   const guest = await Guest.come(browser, await invite(desk, name), folder);
   await guest.makeKey();
   await desk.reload();
   return guest;
 }
 
-const exportsVoters = (desk: Page): Promise<string> =>
+const exportVoters = (desk: Page): Promise<string> =>
   download(desk.getByRole('button', { name: '导出 voters.json' }), folder);
 
 it('the chair appoints three trustees, sees who is missing, and switches to a single trustee', async () => {
-  const page = await goesTo(stage.chair, '投票准备');
+  const page = await openAs(stage.chair, '投票准备');
   await page.getByRole('heading', { name: '指定钥匙保管人' }).waitFor();
   expect(await axeViolations(page)).toEqual([]);
-  await presses(page, '指定保管人');
+  await pressButton(page, '指定保管人');
   for (const [index, name] of ['街道办', '居委会', '业主代表'].entries())
     await page.getByLabel(`保管人 ${index + 1}`, { exact: true }).fill(name);
   expect(await axeViolations(page)).toEqual([]);
-  await presses(page, '指定这些人');
+  await pressButton(page, '指定这些人');
   await page.getByText('把链接发给：街道办、居委会、业主代表').waitFor();
-  await (await makesKey(page, '居委会')).leave();
+  await (await createTrusteeKey(page, '居委会')).leave();
   await page.getByText('请打电话给：街道办、业主代表').waitFor();
   expect(await axeViolations(page)).toEqual([]);
 
@@ -130,7 +130,7 @@ it('the chair appoints three trustees, sees who is missing, and switches to a si
   expect(await page.getByLabel('保管人 3', { exact: true }).inputValue()).toBe('业主代表');
   for (const [index, name] of ['赵书记', '', ''].entries())
     await page.getByLabel(`保管人 ${index + 1}`, { exact: true }).fill(name);
-  await presses(page, '指定这些人');
+  await pressButton(page, '指定这些人');
   await page.getByText('把链接发给：赵书记').waitFor();
   // The link survives a reload. Another tab cannot show it, and offers to create a new one.
   await page.reload();
@@ -140,20 +140,20 @@ it('the chair appoints three trustees, sees who is missing, and switches to a si
     for (const key of Object.keys(sessionStorage)) if (key.includes('trustee-links')) sessionStorage.removeItem(key);
   });
   await page.reload();
-  trustee = await makesKey(page, '赵书记');
-  await trustee.sees('钥匙做好了');
+  trustee = await createTrusteeKey(page, '赵书记');
+  await trustee.waitForText('钥匙做好了');
   await trustee.page.close();
   await page.getByText('钥匙做好了').waitFor();
   expect((await stage.chair.ok<{ list: string }>('GET', `${stage.path}/trustees`)).list).toContain('赵书记');
 });
 
 it('an offline registrar generates the credentials, and the chair locks the setup', async () => {
-  const page = await goesTo(stage.chair, '投票准备');
-  await presses(page, '锁定名册');
+  const page = await openAs(stage.chair, '投票准备');
+  await pressButton(page, '锁定名册');
   await page.getByLabel(/^独立的制作方/).check();
-  await presses(page, '锁定名册');
-  registrar = await Guest.come(browser, onDisk('credentials'), folder);
-  await registrar.pick('第一次', await exportsVoters(page));
+  await pressButton(page, '锁定名册');
+  registrar = await Guest.come(browser, offlinePageUrl('credentials'), folder);
+  await registrar.pick('第一次', await exportVoters(page));
   await inspect(page, 'points');
 
   // The notice contains everything that the registrar is asked to compare.
@@ -181,13 +181,13 @@ it('an offline registrar generates the credentials, and the chair locks the setu
     waiting: 0,
   });
 
-  await presses(page, '全部锁定');
+  await pressButton(page, '全部锁定');
   const extension = page.getByRole('dialog').getByRole('combobox');
   await extension.selectOption({ label: await extension.locator('option', { hasText: '最多延长 3 天' }).innerText() });
   await page.getByRole('dialog').getByText('业主人数少').waitFor();
   expect(await axeViolations(page)).toEqual([]);
   await confirmWarnings(page);
-  await presses(page, '全部锁定');
+  await pressButton(page, '全部锁定');
   // Nobody has photographed the notice yet.
   await page.getByText('还有别的事会拦住投票开始').waitFor();
   expect((await stage.chair.ok<{ due: unknown[] }>('GET', `${stage.path}/opening`)).due).toHaveLength(1);
@@ -209,10 +209,10 @@ it('the registrar prints four slips on a sheet, and a lost one again with its ne
   await registrar.press('返回');
   await stage.chair.ok('POST', `${stage.path}/voters/1/slip`, { body: { because: 'lost' } });
   await registrar.unfold('补印一张');
-  await registrar.pick('放进新的', await exportsVoters(await goesTo(stage.chair, '投票准备')));
-  await registrar.sees('有 1 张换了编号');
+  await registrar.pick('放进新的', await exportVoters(await openAs(stage.chair, '投票准备')));
+  await registrar.waitForText('有 1 张换了编号');
   await registrar.inspect('credentials-print');
-  await presses(registrar.page, '打印 3栋2单元101');
+  await pressButton(registrar.page, '打印 3栋2单元101');
   voting.useSlips([...(await registrar.scan('.link .code')), ...kept]);
   await registrar.leave();
 });
@@ -257,7 +257,7 @@ it('the home screen shows the turnout and a single next step', async () => {
 });
 
 it('the chair sees where turnout is low and extends the voting period', async () => {
-  const page = await goesTo(stage.chair, '投票情况');
+  const page = await openAs(stage.chair, '投票情况');
   await page.locator('.gap-card').getByText('还差 5 人').waitFor();
   expect(await page.locator('.first-card').innerText()).toMatch(/这个单元都投了就够[^]*3栋2单元/);
   expect(await page.locator('.stair-map .picked').innerText()).toMatch(/^7/);
@@ -269,7 +269,7 @@ it('the chair sees where turnout is low and extends the voting period', async ()
   await page.getByText('从合计可能推算出个别住户的选择').waitFor();
   await inspect(page, 'turnout');
 
-  const [sheet] = await Promise.all([page.waitForEvent('download'), presses(page, '存为 Excel')]);
+  const [sheet] = await Promise.all([page.waitForEvent('download'), pressButton(page, '存为 Excel')]);
   expect([
     sheet.suggestedFilename(),
     readFileSync(await sheet.path())
@@ -285,14 +285,14 @@ it('the chair sees where turnout is low and extends the voting period', async ()
     .getByRole('dialog')
     .locator('input')
     .fill(new Date(Date.parse(latest) - 86_400_000).toISOString().slice(0, 10));
-  await presses(page, '延长投票');
+  await pressButton(page, '延长投票');
   await page.getByText('已经延长。').waitFor();
   // The rules allow one extension.
   await page.getByRole('button', { name: '延长投票' }).first().waitFor({ state: 'detached' });
 });
 
 it('a member records a delivery, finds it in the list, and undoes it', async () => {
-  const page = await goesTo(stage.members[0] as Person, '通知单送达');
+  const page = await openAs(stage.members[0] as Person, '通知单送达');
   await page.getByText('共 6 条').waitFor();
   // Type as a scanner does. After an invalid serial, the field must keep focus and accept the next one.
   await page.getByLabel('通知单编号').focus();
@@ -303,7 +303,7 @@ it('a member records a delivery, finds it in the list, and undoes it', async () 
   await page.getByRole('heading', { name: '还有 5 户没有送到' }).waitFor();
   await page.getByText('8 张纸质通知单，已送到 3 张').waitFor();
   await inspect(page, 'deliveries');
-  const [saved] = await Promise.all([page.waitForEvent('download'), presses(page, '存为 Excel')]);
+  const [saved] = await Promise.all([page.waitForEvent('download'), pressButton(page, '存为 Excel')]);
   expect(await saved.failure()).toBeNull();
   await page.getByRole('button', { name: /撤销/ }).click();
   await page.getByText('共 6 条').waitFor();
@@ -313,7 +313,7 @@ it('the timeline shows a disqualified candidate, with the reason as plain text',
   await stage.chair.ok('POST', `${stage.path}/candidates/5/strike`, {
     body: { cause: 'ineligible', name: '赵志强', reason: '<i>已经卖房</i>' },
   });
-  const page = await goesTo(stage.chair, '进度');
+  const page = await openAs(stage.chair, '进度');
   await page.getByRole('heading', { name: '候选人有变动' }).waitFor();
   expect(await page.locator('main').innerText()).toContain('<i>');
 });
@@ -344,13 +344,13 @@ it('a teller confirms an owner who shows a document', async () => {
   await numbers.nth(1).waitFor();
   const [serial = '', pairing = ''] = await numbers.allInnerTexts();
 
-  const page = await goesTo(first, '当面核验');
+  const page = await openAs(first, '当面核验');
   await page.getByLabel('通知单编号').fill(serial);
   await page.getByLabel('确认码').fill(pairing);
-  await presses(page, '查看业主姓名');
+  await pressButton(page, '查看业主姓名');
   expect(await page.locator('.expected-name').innerText()).toBe(OWNERS[OWNERS.length - 1]?.[1]);
   await inspect(page, 'witness-name');
-  await presses(page, '证件看过了，确认是本人');
+  await pressButton(page, '证件看过了，确认是本人');
   await page.getByText('业主的手机会自动继续').waitFor();
   await inspect(page, 'witness');
 
@@ -360,13 +360,13 @@ it('a teller confirms an owner who shows a document', async () => {
 });
 
 it('a teller prints a stairwell’s ballots, reprints one, and hands them out', async () => {
-  const page = await goesTo(first, '印发纸质选票');
+  const page = await openAs(first, '印发纸质选票');
   const printed = async (button: string): Promise<string[]> => {
-    await presses(page, button);
+    await pressButton(page, button);
     await page.locator('.serial').first().waitFor();
     areas ??= (await page.locator('.label ~ .mark span').allInnerTexts()).map((text) => text.replace(/[^\d.]/g, ''));
     const found = await page.locator('.serial').allInnerTexts();
-    await presses(page, '关闭');
+    await pressButton(page, '关闭');
     return found;
   };
   serials = await printed('印发 3栋2单元');
@@ -378,7 +378,7 @@ it('a teller prints a stairwell’s ballots, reprints one, and hands them out', 
   await inspect(page, 'papers');
   await openTab(page, '收票台');
   await page.getByLabel('现在登记').selectOption({ label: '交给业主的票' });
-  await types(page, serials);
+  await typeLines(page, serials);
   await page
     .locator('.verdict', { hasText: serials.at(-1) ?? '' })
     .getByText('已交给业主')
@@ -386,36 +386,36 @@ it('a teller prints a stairwell’s ballots, reprints one, and hands them out', 
 });
 
 it('a teller records a proxy, a guardian and help at home, but no proxy from the property company', async () => {
-  const page = await goesTo(first, '委托与帮扶');
-  expect([await prints(page, '空白委托书'), await prints(page, '空白帮扶记录')]).toEqual([1, 1]);
+  const page = await openAs(first, '委托与帮扶');
+  expect([await countPrintedPages(page, '空白委托书'), await countPrintedPages(page, '空白帮扶记录')]).toEqual([1, 1]);
 
-  const fills = async (
+  const submitForm = async (
     button: string,
     room: string,
     texts: readonly string[],
     ticks: readonly string[],
   ): Promise<void> => {
-    await presses(page, button);
+    await pressButton(page, button);
     const dialog = page.getByRole('dialog');
     await dialog.getByLabel('业主的房号').fill(room);
-    await presses(page, '找这一户');
+    await pressButton(page, '找这一户');
     await dialog.locator('[type=file]').setInputFiles(SCAN);
     for (const [at, text] of texts.entries()) await dialog.getByRole('textbox').nth(at).fill(text);
     for (const tick of ticks) await dialog.getByLabel(tick, { exact: true }).click();
-    await presses(page, '登记');
+    await pressButton(page, '登记');
   };
 
-  await fills('登记委托', '3-2-201', ['李小军', idNumber(90)], ['是', '按业主的意见', '是否续筹维修资金']);
+  await submitForm('登记委托', '3-2-201', ['李小军', idNumber(90)], ['是', '按业主的意见', '是否续筹维修资金']);
   await page.getByText('物业服务企业的人员不能受托').waitFor();
   await inspect(page, 'proxy');
   await page.getByLabel('不是', { exact: true }).check();
-  await presses(page, '登记');
+  await pressButton(page, '登记');
   await page.getByRole('listitem').filter({ hasText: '委托 · 李**' }).getByText('有效', { exact: true }).waitFor();
 
-  await fills('登记监护人', '3-2-202', ['张建华', idNumber(91)], []);
+  await submitForm('登记监护人', '3-2-202', ['张建华', idNumber(91)], []);
   await page.getByRole('listitem').filter({ hasText: '监护 · 张**' }).getByText('有效', { exact: true }).waitFor();
 
-  await fills('登记上门帮扶', '3-2-301', ['刘楼长', '陈网格'], ['不是']);
+  await submitForm('登记上门帮扶', '3-2-301', ['刘楼长', '陈网格'], ['不是']);
   await page
     .getByRole('listitem')
     .filter({ hasText: '帮扶 · 刘**、陈**' })
@@ -425,51 +425,51 @@ it('a teller records a proxy, a guardian and help at home, but no proxy from the
 });
 
 it('the second teller records envelopes, and a lost response neither drops nor duplicates one', async () => {
-  const page = await goesTo(second, '收票台');
+  const page = await openAs(second, '收票台');
   const verdict = page.locator('.verdict strong');
-  expect(await prints(page, '断网登记表')).toBe(1);
+  expect(await countPrintedPages(page, '断网登记表')).toBe(1);
 
-  await types(page, serials.slice(0, 1));
+  await typeLines(page, serials.slice(0, 1));
   await verdict.getByText('重复').waitFor();
   await page.getByLabel('下一个信封').selectOption('unsigned');
-  await types(page, serials.slice(1, 3));
+  await typeLines(page, serials.slice(1, 3));
   await page.getByText('请看信封是谁签的').waitFor();
 
   for (const serial of serials.slice(2, 4)) {
     await page.getByLabel('下一个信封').selectOption('by_agent');
-    await types(page, [serial]);
+    await typeLines(page, [serial]);
   }
-  await types(page, serials.slice(4, 5));
+  await typeLines(page, serials.slice(4, 5));
   await page.getByText('收回 5 = 有效 3 + 作废 1 + 重复 1').waitFor();
 
   await page.route('**/papers/return', (route) => route.fetch().then(() => route.abort()), { times: 1 });
-  await types(page, serials.slice(6, 7));
+  await typeLines(page, serials.slice(6, 7));
   await page.getByText('还没有登记上').waitFor();
   await page.reload();
-  await presses(page, '再试一次');
+  await pressButton(page, '再试一次');
   await verdict.getByText('已收回').waitFor();
   await page.getByText('收回 6 = 有效 4 + 作废 1 + 重复 1').waitFor();
 
   await page.getByLabel(/扫信封/).focus();
-  await types(page, serials.slice(6, 7));
+  await typeLines(page, serials.slice(6, 7));
   await verdict.getByText('登记过了').waitFor();
   await inspect(page, 'envelopes');
 });
 
 it('an envelope found in a ballot box at closing counts once both tellers confirm the box', async () => {
   await voting.end(latest);
-  const one = await goesTo(first, '计票');
+  const one = await openAs(first, '计票');
   await one.getByRole('link', { name: '去登记票箱里的信封' }).click();
   await one.getByLabel('里面有几个信封').fill('1');
   await inspect(one, 'seals');
   expect(await one.locator('main .button.main').allInnerTexts()).toEqual(['填好了，请另一位确认']);
-  await presses(one, '填好了，请另一位确认');
+  await pressButton(one, '填好了，请另一位确认');
   await one.getByText('等另一位计票人确认').waitFor();
   expect(await one.getByRole('button', { name: '我是另一位，确认无误' }).count()).toBe(0);
-  const other = await goesTo(second, '收票台');
-  await presses(other, '我是另一位，确认无误');
+  const other = await openAs(second, '收票台');
+  await pressButton(other, '我是另一位，确认无误');
   await other.getByLabel('从哪个票箱取出的').waitFor();
-  await types(other, serials.slice(5, 6));
+  await typeLines(other, serials.slice(5, 6));
   await other.getByText('两人已确认，截止以后计入 1 个').waitFor();
   expect(await other.locator('.verdict').innerText()).toContain('截止以后留着计票');
   await inspect(other, 'sealed-box');
@@ -482,8 +482,9 @@ it('an envelope found in a ballot box at closing counts once both tellers confir
 
 it('after a network outage on the last evening, both tellers record an envelope late and open the boxes', async () => {
   const { periods } = await program.ok<Schema<'Poll'>>('GET', `/api/v1/public/polls/${stage.poll}`);
-  const [one, other] = [await goesTo(first, '断网补录'), await goesTo(second, '断网补录')];
-  await uploads(one, '断网登记表');
+  const one = await openAs(first, '断网补录');
+  const other = await openAs(second, '断网补录');
+  await uploadScan(one, '断网登记表');
   for (const [page, time, verdict] of [
     [one, '19:40', '待第二人录入'],
     [other, '19:04', '两人录的不一样'],
@@ -492,7 +493,7 @@ it('after a network outage on the last evening, both tellers record an envelope 
     await page.getByLabel('收到时间 日期').fill(periods.find(({ period }) => period === 'vote_window')?.last_day ?? '');
     await page.getByLabel('收到时间 时刻').fill(time);
     await page.getByLabel(/扫信封/).focus();
-    await types(page, serials.slice(7));
+    await typeLines(page, serials.slice(7));
     await page.locator('.verdict strong').getByText(verdict).waitFor();
   }
   await inspect(one, 'offline');
@@ -503,12 +504,12 @@ it('after a network outage on the last evening, both tellers record an envelope 
   await one.getByLabel(/所有信封都已经/).check();
   await one.getByText('开箱以前先给封条拍照').waitFor();
   await inspect(one, 'boxes');
-  await presses(one, '登记开箱');
+  await pressButton(one, '登记开箱');
   await one.getByRole('button', { name: '打印开箱记录' }).waitFor();
 });
 
 it('the chair sees who the tellers are, their progress, and that counting is their job', async () => {
-  const page = await goesTo(stage.chair, '看计票进展');
+  const page = await openAs(stage.chair, '看计票进展');
   const card = page.locator('.card', { hasText: '计票人要做的三件事' });
   await expect.poll(() => card.locator('.tag').allInnerTexts()).toEqual(['已完成', '未完成', '未完成']);
   await card.getByText(/^计票人：.+、.+/).waitFor();
@@ -522,8 +523,8 @@ it('the chair sees who the tellers are, their progress, and that counting is the
 });
 
 it('two tellers count independently, see where they differ, and seal the tally sheet', async () => {
-  const counts = async (teller: Person, last: string): Promise<Page> => {
-    const page = await goesTo(teller, '去清点：纸质选票等您计票');
+  const enterCount = async (teller: Person, last: string): Promise<Page> => {
+    const page = await openAs(teller, '去清点：纸质选票等您计票');
     for (const [pile, number] of Object.entries({ 有效: '6', 作废: '1', 重复: '1' }))
       await page.getByLabel(pile, { exact: true }).fill(number);
 
@@ -536,12 +537,12 @@ it('two tellers count independently, see where they differ, and seal the tally s
     await unused.fill('0');
 
     await page.getByLabel('面积（㎡）').focus();
-    await types(page, ['28.56']);
+    await typeLines(page, ['28.56']);
     await page.getByText('收回的有效票里没有这个面积').waitFor();
-    await types(page, [areas[2] ?? '', '123456']);
+    await typeLines(page, [areas[2] ?? '', '123456']);
     await page.getByText('选的人太多').waitFor();
     if (teller === first) await inspect(page, 'count');
-    await types(page, [
+    await typeLines(page, [
       '-',
       '1',
       '0',
@@ -552,14 +553,14 @@ it('two tellers count independently, see where they differ, and seal the tally s
       '3',
     ]);
     await page.getByText('6 张都录完了').waitFor();
-    await presses(page, '交上我的计票');
+    await pressButton(page, '交上我的计票');
     return page;
   };
 
-  const one = await counts(first, '2');
+  const one = await enterCount(first, '2');
   await one.getByText('待第二人录入').waitFor();
 
-  const other = await counts(second, '1');
+  const other = await enterCount(second, '1');
   await other.getByText('两个人录的不一样').waitFor();
   expect(await other.locator('.warn li').allInnerTexts()).toEqual([
     '是否选聘绿园物业服务有限公司 · 同意',
@@ -567,32 +568,32 @@ it('two tellers count independently, see where they differ, and seal the tally s
   ]);
 
   await other.getByText('已录的票').click();
-  await presses(other, '改 6');
-  await types(other, ['', '', '2', '']);
-  await presses(other, '交上我的计票');
+  await pressButton(other, '改 6');
+  await typeLines(other, ['', '', '2', '']);
+  await pressButton(other, '交上我的计票');
   await other.getByText('待第二人录入').waitFor();
 
   // The first teller resubmits the same count as totals, leaving out the zeros.
-  await presses(one, '看看好了没有');
+  await pressButton(one, '看看好了没有');
   await one.getByText('两个人录的不一样').waitFor();
   const totals = (await one.locator('.totals tbody td').allInnerTexts()).map((text) => text.replace(/[^\d.]/g, ''));
   await one.getByLabel('已经加好了，只填合计').check();
   for (const [index, text] of totals.entries())
     if (Number(text) > 0) await one.locator('.totals input').nth(index).fill(text);
   await inspect(one, 'totals');
-  await presses(one, '交上我的计票');
-  await presses(one, '打印计票单');
-  await presses(one, '关闭');
+  await pressButton(one, '交上我的计票');
+  await pressButton(one, '打印计票单');
+  await pressButton(one, '关闭');
   expect(await one.evaluate(() => Object.keys(sessionStorage).filter((key) => key.includes('count/')))).toEqual([]);
   await one.getByLabel(/上传签好字的/).setInputFiles(SCAN);
   await one.getByText('已经上传').waitFor();
-  await presses(other, '看看好了没有');
-  await presses(other, '看上传的计票单');
+  await pressButton(other, '看看好了没有');
+  await pressButton(other, '看上传的计票单');
   await other.getByText('还没有开箱照片').waitFor();
   expect(await other.getByRole('button', { name: '看过了，封存' }).isDisabled()).toBe(true);
   await inspect(other, 'seal');
   await other.getByLabel(/先封存，以后补传/).check();
-  await presses(other, '看过了，封存');
+  await pressButton(other, '看过了，封存');
   await other.getByText('计票单已封存').waitFor();
 });
 
@@ -600,24 +601,24 @@ it('the summary includes both electronic and paper ballots', async () => {
   await trustee.countAlone();
   await stage.comesTo('counted');
 
-  const page = await goesTo(stage.chair, '结果');
+  const page = await openAs(stage.chair, '结果');
   await page.getByRole('heading', { name: /^表决有效：/ }).waitFor();
   await page.getByText('全部数字').click();
   const row = page.getByRole('region', { name: /绿园物业/ }).getByRole('row', { name: /^同意/ });
   await row.waitFor();
   const [people, share, area] = await row.getByRole('cell').allInnerTexts();
-  const centi = (text = ''): number => Number(text.replace(/\D/g, ''));
-  expect([people, share, centi(area)]).toEqual([
+  const toHundredths = (text = ''): number => Number(text.replace(/\D/g, ''));
+  expect([people, share, toHundredths(area)]).toEqual([
     '6',
     '85.71%',
-    [0, 2, 3, 4, 5, 7].reduce((sum, voter) => sum + centi(areas[voter]), 0),
+    [0, 2, 3, 4, 5, 7].reduce((sum, voter) => sum + toHundredths(areas[voter]), 0),
   ]);
   await page.getByText(/至少 \d 人的某项选择可以从合计推算出来/).waitFor();
   await inspect(page, 'result');
 
   await page.getByRole('link', { name: '下载选举档案' }).click();
   await page.getByText('文件名是 record.zip').waitFor();
-  await presses(page, '打印汇总表');
+  await pressButton(page, '打印汇总表');
   await page.locator('.sheet-paper').getByText('对照（空白票').first().waitFor();
   expect(await page.locator('.sheet-paper h2').first().innerText()).toBe('结论');
 
@@ -630,14 +631,14 @@ it('the summary includes both electronic and paper ballots', async () => {
 });
 
 it('the chair publishes the result, submits and supplements the bundle, and records the filing', async () => {
-  const takesStep = async (page: Page, name: string, state: string): Promise<void> => {
+  const takeStep = async (page: Page, name: string, state: string): Promise<void> => {
     await page.getByRole('button', { name, exact: true }).click();
     await confirmWarnings(page);
     await page.getByRole('dialog').getByRole('button', { name }).click();
     await page.getByRole('dialog').waitFor({ state: 'detached' });
     await stage.comesTo(state);
   };
-  await takesStep(await goesTo(stage.chair, '进度'), '公布结果', 'published');
+  await takeStep(await openAs(stage.chair, '进度'), '公布结果', 'published');
   await stage.chair.signIn();
   await voting.noticeHangs('result');
   await stage.object(
@@ -653,7 +654,7 @@ it('the chair publishes the result, submits and supplements the bundle, and reco
   await stage.waitFor('result_comment');
   await stage.comesTo('final');
 
-  const page = await goesTo(stage.chair, '通知单送达');
+  const page = await openAs(stage.chair, '通知单送达');
   await page.getByText('送达不能再补登').waitFor();
   expect(await page.getByRole('button', { name: '记下已送达' }).count()).toBe(0);
 
@@ -674,39 +675,39 @@ it('the chair publishes the result, submits and supplements the bundle, and reco
   await page.getByText('缺开箱照片').waitFor({ state: 'detached' });
 
   // The chair is asked to complete the minutes before printing them.
-  await presses(page, '全部打印');
+  await pressButton(page, '全部打印');
   await page.getByLabel('主持人').fill('王书记');
   await page.getByLabel('记录人').fill('<i>小李');
-  await presses(page, '保存');
+  await pressButton(page, '保存');
   await page.locator('.sheet-paper').getByText('王书记').first().waitFor();
   expect(await page.locator('.sheet-paper h1').allInnerTexts()).toEqual(
     expect.arrayContaining(['表决结果汇总表', '当选名单', '选票在哪里']),
   );
   expect((await page.locator('.sheet-paper').allInnerTexts()).join()).not.toContain('【缺】');
-  await presses(page, '关闭');
+  await pressButton(page, '关闭');
 
   expect(await page.locator('.checklist').innerText()).toContain('分工空着的请手填');
-  for (const name of await page.locator('.checklist strong').allInnerTexts()) await uploads(page, name);
+  for (const name of await page.locator('.checklist strong').allInnerTexts()) await uploadScan(page, name);
   await page.getByText('材料齐了').waitFor();
 
-  const notes = async (event: string, text: string): Promise<void> => {
+  const recordEvent = async (event: string, text: string): Promise<void> => {
     const dialog = page.getByRole('dialog');
-    await presses(page, event === '已递交' ? '记下已递交' : '记下街道的答复');
+    await pressButton(page, event === '已递交' ? '记下已递交' : '记下街道的答复');
     // The receiving office has to be entered only once.
     if (event === '已递交') await dialog.getByLabel('受理单位', { exact: true }).fill('南湖街道办事处');
     else await dialog.getByLabel(event).check();
     await dialog.getByRole('textbox').first().fill(text);
-    await presses(page, '记下来');
+    await pressButton(page, '记下来');
     await page.locator('.filing-trail').getByText(event, { exact: true }).waitFor();
   };
 
-  await notes('已递交', '');
-  await notes('要求另交材料', '办公用房证明');
+  await recordEvent('已递交', '');
+  await recordEvent('要求另交材料', '办公用房证明');
   await page.getByText('还差 1 份').waitFor();
-  await notes('退回补正', '请另交办公用房证明');
+  await recordEvent('退回补正', '请另交办公用房证明');
   await inspect(page, 'filing');
-  await uploads(page, '办公用房证明');
-  await notes('准予备案', '南备字第7号');
+  await uploadScan(page, '办公用房证明');
+  await recordEvent('准予备案', '南备字第7号');
 
   await page.getByText('系统附上的材料').click();
   for (const [name, most] of Object.entries({
@@ -716,7 +717,7 @@ it('the chair publishes the result, submits and supplements the bundle, and reco
     '“选票在哪里”': 1,
     材料清单: 2,
   }))
-    expect(await prints(page, name), name).toBeLessThanOrEqual(most);
+    expect(await countPrintedPages(page, name), name).toBeLessThanOrEqual(most);
 
   await page.getByRole('button', { name: /最后一步/ }).click();
   await confirmWarnings(page);
@@ -726,7 +727,7 @@ it('the chair publishes the result, submits and supplements the bundle, and reco
 
   await openTab(page, '以往的表决');
   await page.locator('.card').getByRole('link', { name: '备案', exact: true }).click();
-  const [saved] = await Promise.all([page.waitForEvent('download'), presses(page, '下载备案包')]);
+  const [saved] = await Promise.all([page.waitForEvent('download'), pressButton(page, '下载备案包')]);
   zipped = readFileSync(await saved.path());
   bundle = unzip(zipped);
   expect(saved.suggestedFilename()).toBe('备案包.zip');
@@ -741,12 +742,12 @@ it('the chair publishes the result, submits and supplements the bundle, and reco
   await page.getByRole('heading', { name: '沿用上一次的安排' }).waitFor();
   expect(await page.locator('main').innerText()).not.toContain('第一次');
   await shoot(page, 'desk-later-poll');
-  await presses(page, '从这三项改起');
+  await pressButton(page, '从这三项改起');
   await page.getByRole('group', { name: /管理规约/ }).waitFor();
 });
 
 it('the bundle is complete, and all its figures match the certificate', async () => {
-  const text = (name: string): string => fileOf(bundle, `${name}.html`).toString();
+  const text = (name: string): string => findFile(bundle, `${name}.html`).toString();
   expect(text('备案材料清单')).toContain('南备字第7号');
   // These tests post only the meeting and result notices and deliver few slips. No other warnings are expected.
   expect(text('备案材料清单')).toContain('【注意】《业主名册公示》还没有定稿和张贴');
@@ -757,7 +758,7 @@ it('the bundle is complete, and all its figures match the certificate', async ()
   expect(text('会议记录和决定')).toMatch(
     /&lt;i&gt;小李[^]*委托代投 1 户[^]*业主孙红梅[^]*收回 8 = 有效 6 \+ 作废 1 \+ 重复 1[^]*第 2 轮一致/,
   );
-  expect(unzip(fileOf(bundle, 'record.zip')).get('envelopes.jsonl')?.toString()).toContain('"box":"社区服务站"');
+  expect(unzip(findFile(bundle, 'record.zip')).get('envelopes.jsonl')?.toString()).toContain('"box":"社区服务站"');
 
   // All eight owners received a paper ballot, and two also got a slip. The register counts both kinds of delivery
   // alike.

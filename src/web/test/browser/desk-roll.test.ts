@@ -29,7 +29,7 @@ const ROLL = [
 /**
  * Makes 李秀英 a co-owner of another flat. This creates a new roll version in which two voters have overlapping ownership.
  */
-async function joins(): Promise<void> {
+async function addCoOwner(): Promise<void> {
   const unit = { building: '3', stair: '2', room: '202' };
   await program.ok('POST', `/api/v1/public/communities/${community}/claims`, {
     body: { unit, name: '李秀英', phone: '13900000003', basis: 'certificate' },
@@ -45,7 +45,7 @@ async function joins(): Promise<void> {
 }
 
 /** Creates a poll with one question and generates its slips. */
-async function begins(version: string): Promise<string> {
+async function createPollWithSlips(version: string): Promise<string> {
   const item = { type: 'matter', subject: 'raising_of_fund', title: '是否续筹维修资金' };
   const polls = `/api/v1/communities/${community}/polls`;
   const { id } = await chair.ok<Schema<'Poll'>>('POST', polls, {
@@ -88,8 +88,8 @@ beforeAll(async () => {
     body: {},
     headers: { 'If-Match': '"1"' },
   });
-  poll = await begins(version.id);
-  await joins();
+  poll = await createPollWithSlips(version.id);
+  await addCoOwner();
 });
 afterAll(async () => {
   await browser.close();

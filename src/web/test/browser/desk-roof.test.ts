@@ -8,7 +8,7 @@ import { Program } from './program.ts';
 import { Reader, USUAL_PHONE } from './reader.ts';
 import { launch, shoot } from './site.ts';
 import { HELPER, idNumber, OWNERS, Stage } from './stage.ts';
-import { presses, SCAN } from './story.ts';
+import { pressButton, SCAN } from './story.ts';
 import { appointTellers } from './tellers.ts';
 import { castIt, main, openSlip, seeTitle } from './voter.ts';
 import { Voting } from './voting.ts';
@@ -48,7 +48,7 @@ afterAll(async () => {
   program.stop();
 });
 
-async function sit(screen: string): Promise<Page> {
+async function openScreen(screen: string): Promise<Page> {
   const clerk = await sitDown(browser, program, stage.chair, `/c/${stage.community}/p/${stage.poll}${screen}`);
   onTestFinished(async () => {
     await clerk.close();
@@ -59,7 +59,7 @@ async function sit(screen: string): Promise<Page> {
 
 /** Takes a step on the Progress screen, and returns the text of its dialog. */
 async function takeStep(name: string): Promise<string> {
-  const page = await sit('');
+  const page = await openScreen('');
   await page.getByRole('button', { name: new RegExp(`${name}$`) }).click();
   const dialog = page.getByRole('dialog');
   await dialog.locator('.paper').waitFor();
@@ -74,20 +74,21 @@ async function readSheet(page: Page, name: string): Promise<string> {
   await page.locator('.sheet-paper h1').first().waitFor();
   await shoot(page, name);
   const text = await page.locator('.sheet-paper').evaluate((sheet) => sheet.shadowRoot?.textContent ?? '');
-  await presses(page, '关闭');
+  await pressButton(page, '关闭');
   return text;
 }
 
 it('the chair chooses the building and types the amount, and is warned that it is small', async () => {
-  const page = await sit('/items/edit');
+  const page = await openScreen('/items/edit');
   await page.getByLabel('这次会议叫什么').fill('屋顶维修');
-  const [extent, amount] = [page.getByRole('group', { name: '表决范围' }), page.getByLabel(/^金额/)];
+  const extent = page.getByRole('group', { name: '表决范围' });
+  const amount = page.getByLabel(/^金额/);
   const isValid = (): Promise<boolean> => extent.evaluate((field) => field.closest('form')?.checkValidity() ?? true);
   await extent.getByText('费用也由所有业主分摊').waitFor();
 
   const question = page.getByLabel('选票上怎么问');
   await question.fill('是否用维修资金修13栋和５号楼的屋顶');
-  await presses(page, '改为只由5栋表决');
+  await pressButton(page, '改为只由5栋表决');
   await extent.getByText('表决范围：5栋').waitFor();
   await question.fill('是否用维修资金修屋顶');
 
@@ -110,7 +111,7 @@ it('the chair chooses the building and types the amount, and is warned that it i
   await amount.fill('１万元');
   await page.getByText('= 10,000.00 元').waitFor();
   await inspect(page, 'roof-extent');
-  await presses(page, '保存');
+  await pressButton(page, '保存');
 
   await page.locator('.share-table').waitFor();
   expect(await page.locator('.share-table td:last-child').allInnerTexts()).toEqual([
@@ -121,9 +122,9 @@ it('the chair chooses the building and types the amount, and is warned that it i
   await page.getByText('屋顶维修（限3栋业主）').first().waitFor();
   await page.getByText('3栋的业主中，人数、面积都有三分之二以上参加').waitFor();
   await inspect(page, 'roof-shares');
-  const [download] = await Promise.all([page.waitForEvent('download'), presses(page, '导出分摊表（Excel）')]);
+  const [download] = await Promise.all([page.waitForEvent('download'), pressButton(page, '导出分摊表（Excel）')]);
   expect(download.suggestedFilename()).toBe('分摊表.xlsx');
-  const [sheet] = await Promise.all([page.waitForResponse(/shares\/sheet/), presses(page, '打印分摊表')]);
+  const [sheet] = await Promise.all([page.waitForResponse(/shares\/sheet/), pressButton(page, '打印分摊表')]);
   expect(await readSheet(page, 'roof-sheet')).toMatch(/各户预计分摊表[^]*4,076\.66/);
   // Owners open the same table on their phones, as an attachment to the notice.
   const phone = await page.context().newPage();
@@ -136,7 +137,7 @@ it('the chair chooses the building and types the amount, and is warned that it i
 
   expect(await takeStep('公布业主名册')).toMatch(/只有 3 位业主[^]*3栋全体业主/);
   // The preview loads while the reason is being typed, so one click is enough to confirm.
-  const early = await sit('');
+  const early = await openScreen('');
   await early.getByRole('button', { name: /提前发布会议公告$/ }).click();
   await early.getByLabel(/为什么不等满/).fill('屋顶漏雨');
   await early.getByRole('dialog').locator('.paper').waitFor();
@@ -193,7 +194,7 @@ it('one owner votes by phone and two on paper, and both verifiers accept the rec
   await voting.count();
   await stage.step('publish-result', {});
 
-  const page = await sit('/filing');
+  const page = await openScreen('/filing');
   await page
     .getByText(/^维修资金使用方案/)
     .first()
@@ -215,13 +216,13 @@ it('one owner votes by phone and two on paper, and both verifiers accept the rec
 it('the final cost is split after the work, and cannot exceed the approved amount', async () => {
   await program.wait(30 * 86_400);
   await stage.comesTo('final');
-  const page = await sit('/items');
+  const page = await openScreen('/items');
   await page.getByText('完工后按结算金额分摊').click();
   await page.getByLabel(/^结算金额/).fill('1.2万');
-  await presses(page, '打印分摊表');
+  await pressButton(page, '打印分摊表');
   await page.getByText(/不超过表决通过的 10,000\.00 元/).waitFor();
   await page.getByLabel(/^结算金额/).fill('8,870');
-  await presses(page, '打印分摊表');
+  await pressButton(page, '打印分摊表');
   expect(await readSheet(page, 'roof-final')).toMatch(/各户结算分摊表[^]*2,324\.00/);
 });
 
@@ -234,7 +235,7 @@ it('once the final cost is posted, the community page links to each flat’s sha
   await page.getByLabel(/^结算金额/).fill('10000.01');
   await page.getByText('结算比表决通过的金额多 0.01 元').waitFor();
   await page.getByLabel(/^结算金额/).fill('8,870');
-  await presses(page, '看一遍再发布');
+  await pressButton(page, '看一遍再发布');
   await page.getByRole('button', { name: '发布', exact: true }).click();
   await page.getByRole('button', { name: '打印公告' }).waitFor();
 
@@ -242,7 +243,7 @@ it('once the final cost is posted, the community page links to each flat’s sha
     await phone.getByRole('link', { name: '小区', exact: true }).click();
     await phone.getByRole('link', { name: /^屋顶维修结算/ }).click();
     await phone.getByLabel('房号').fill('3-1-101');
-    await presses(phone, '查分摊');
+    await pressButton(phone, '查分摊');
     expect(await phone.locator('.own-share').innerText()).toBe('2,324.00 元');
     await shoot(phone, 'roof-final-share');
   });

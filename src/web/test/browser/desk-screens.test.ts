@@ -29,7 +29,7 @@ beforeAll(async () => {
   for (const owner of OWNERS.slice(0, 2)) await stage.nominate(owner);
 
   const { chair, community, path } = stage;
-  const first = async (list: string): Promise<string> =>
+  const fetchFirstId = async (list: string): Promise<string> =>
     (await chair.ok<{ items: { id: string }[] }>('GET', `${list}?limit=1`)).items[0]?.id ?? '';
   await stage.notice();
   const made = await chair.ok<{ id: string }>('POST', `/api/v1/communities/${community}/roll/imports`, {
@@ -40,10 +40,10 @@ beforeAll(async () => {
 
   const ids: Readonly<Record<string, string>> = {
     ':import': made.id,
-    ':nomination': await first(`${path}/nominations`),
-    ':notice': await first(`${path}/notices`),
-    ':notices': await first(`${path}/notices`),
-    ':version': await first(`/api/v1/communities/${community}/roll/versions`),
+    ':nomination': await fetchFirstId(`${path}/nominations`),
+    ':notice': await fetchFirstId(`${path}/notices`),
+    ':notices': await fetchFirstId(`${path}/notices`),
+    ':version': await fetchFirstId(`/api/v1/communities/${community}/roll/versions`),
     ':unit': encodeURIComponent('3栋-2-101'),
   };
 
@@ -81,7 +81,7 @@ async function show(page: Page, address: string): Promise<void> {
 }
 
 /** Lists elements that are clipped or outside the window. Tables are exempt because they scroll separately. */
-const tooWide = (page: Page): Promise<string[]> =>
+const findOverflow = (page: Page): Promise<string[]> =>
   page.evaluate(() => {
     const width = document.documentElement.clientWidth;
     const outside = [...document.querySelectorAll<HTMLElement>('body *')].filter((own) => {
@@ -94,7 +94,7 @@ const tooWide = (page: Page): Promise<string[]> =>
   });
 
 /** Runs a check on every screen, and returns the problems by screen. */
-async function lookAtAll(page: Page, look: (page: Page) => Promise<string[]>): Promise<Record<string, string[]>> {
+async function checkAllScreens(page: Page, look: (page: Page) => Promise<string[]>): Promise<Record<string, string[]>> {
   const found: Record<string, string[]> = {};
   await page.locator('main h1').first().waitFor();
   for (const [name, address] of addresses) {
@@ -107,7 +107,9 @@ async function lookAtAll(page: Page, look: (page: Page) => Promise<string[]>): P
 
 it('on a laptop no screen is too wide, and none breaks a WCAG rule', async () => {
   const { page, complaints, outside, close } = await sitDown(browser, program, stage.chair);
-  expect(await lookAtAll(page, async () => [...(await tooWide(page)), ...(await axeViolations(page))])).toEqual({});
+  expect(
+    await checkAllScreens(page, async () => [...(await findOverflow(page)), ...(await axeViolations(page))]),
+  ).toEqual({});
   expect([complaints, outside]).toEqual([[], []]);
   await close();
 });
@@ -115,14 +117,16 @@ it('on a laptop no screen is too wide, and none breaks a WCAG rule', async () =>
 it('on a phone no screen is too wide, and none breaks a WCAG rule', async () => {
   const { page, close } = await sitDown(browser, program, stage.chair);
   await page.setViewportSize({ width: 360, height: 640 });
-  expect(await lookAtAll(page, async () => [...(await tooWide(page)), ...(await axeViolations(page))])).toEqual({});
+  expect(
+    await checkAllScreens(page, async () => [...(await findOverflow(page)), ...(await axeViolations(page))]),
+  ).toEqual({});
   await close();
 });
 
 it('with text twice as large nothing is cut off', async () => {
   const { page, close } = await sitDown(browser, program, stage.chair);
   await page.evaluate(() => (document.documentElement.style.fontSize = '200%'));
-  expect(await lookAtAll(page, () => tooWide(page))).toEqual({});
+  expect(await checkAllScreens(page, () => findOverflow(page))).toEqual({});
   await close();
 });
 
@@ -133,7 +137,7 @@ it('no Chinese labels remain when the console is in English', async () => {
    * Finds untranslated Chinese. Skips users' text, which has a `lang` attribute or is quoted, and the bilingual ballot
    * answers.
    */
-  const chinese = (): Promise<string[]> =>
+  const findUntranslated = (): Promise<string[]> =>
     page.evaluate(() => {
       const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
       const found: string[] = [];
@@ -148,13 +152,13 @@ it('no Chinese labels remain when the console is in English', async () => {
       }
       return found;
     });
-  expect(await lookAtAll(page, chinese)).toEqual({});
+  expect(await checkAllScreens(page, findUntranslated)).toEqual({});
   await close();
 });
 
 it('the keyboard reaches every control in page order, with visible focus', async () => {
   const { page, close } = await sitDown(browser, program, stage.chair);
-  const walk = async (): Promise<string[]> => {
+  const tabThroughControls = async (): Promise<string[]> => {
     const wrong: string[] = [];
     await page.evaluate(() => document.querySelector<HTMLElement>('main')?.focus());
     let before = '';
@@ -179,7 +183,7 @@ it('the keyboard reaches every control in page order, with visible focus', async
     }
     return wrong;
   };
-  expect(await lookAtAll(page, walk)).toEqual({});
+  expect(await checkAllScreens(page, tabThroughControls)).toEqual({});
   await close();
 });
 

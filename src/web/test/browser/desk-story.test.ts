@@ -9,11 +9,11 @@ import type { Schema } from '../../src/base/asked.ts';
 import { goTo, openTab, sitDown } from './desk.ts';
 import { itOn, SPRING } from './engines.ts';
 import { acceptForms } from './forms.ts';
-import { emptyBox, handOver, uploads } from './paper-count.ts';
+import { emptyBox, handOver, uploadScan } from './paper-count.ts';
 import { Program, type Person } from './program.ts';
 import { axeViolations, launch } from './site.ts';
 import { FORM, idNumber, type Stage } from './stage.ts';
-import { findLink, openProgress, presses, SCAN, Story } from './story.ts';
+import { findLink, openProgress, pressButton, SCAN, Story } from './story.ts';
 import { appointTellers } from './tellers.ts';
 import { main, openSlip } from './voter.ts';
 import { Voting } from './voting.ts';
@@ -39,7 +39,7 @@ const TOWER_ROLL = [
   ...TOWER.map(([name, , , room], at) => `${room},9${at},${name},${idNumber(at)},1390000000${at}`),
 ];
 /** The number of nominations entered through the staff console. */
-const BY_FORM = 3;
+const NOMINATIONS_BY_FORM = 3;
 
 const BOARDS = ['1栋公告栏', '2栋公告栏'];
 
@@ -70,7 +70,7 @@ type Election = Group & { readonly stage: Stage };
  * Answers every import question by keyboard. Applies the first answer that needs no typing to all matching rows, or
  * skips the rows if there is none.
  */
-async function clears(page: Page): Promise<void> {
+async function answerImportQuestions(page: Page): Promise<void> {
   const card = page.locator('.import-question[aria-busy=false]');
   const done = page.getByText('都核对好了');
   for (let turn = 0; turn < 60; turn += 1) {
@@ -95,8 +95,8 @@ async function clears(page: Page): Promise<void> {
  */
 async function formGroup(program: Program, places: readonly string[]): Promise<Group> {
   const story = new Story(browser, program);
-  const operator = await story.joins(program.operatorLink(), '运维小李', 'yunwei');
-  await story.watch.at('小区 estate', async () => {
+  const operator = await story.acceptInvitation(program.operatorLink(), '运维小李', 'yunwei');
+  await story.watch.measure('小区 estate', async () => {
     await operator.getByRole('link', { name: '新建小区' }).click();
     await operator.getByLabel('小区名称').fill('湖光小区');
     await operator.getByLabel('地址').fill('长春市朝阳区湖光路 1 号');
@@ -105,23 +105,23 @@ async function formGroup(program: Program, places: readonly string[]): Promise<G
     await operator.getByRole('button', { name: '新建' }).click();
     await operator.getByText('小区建好了').waitFor();
   });
-  const chair = await story.joins(await story.invites(operator, /组长/), '王建国', 'wang');
+  const chair = await story.acceptInvitation(await story.invite(operator, /组长/), '王建国', 'wang');
   await openTab(chair, '人员与分工');
-  const first = await story.joins(await story.invites(chair, /成员/), '李秀英', 'li.xy');
-  const second = await story.joins(await story.invites(chair, /成员/), '赵志强', 'zhao');
+  const first = await story.acceptInvitation(await story.invite(chair, /成员/), '李秀英', 'li.xy');
+  const second = await story.acceptInvitation(await story.invite(chair, /成员/), '赵志强', 'zhao');
   return { story, chair, first, second, places, poster: places.length > 1 ? chair : first };
 }
 
 async function importRoll({ story, chair }: Group, file: string | typeof SCAN): Promise<void> {
-  await story.watch.at('导入名册 roll', async () => {
+  await story.watch.measure('导入名册 roll', async () => {
     await goTo(chair, '今天');
     await findLink(chair, 'roll/import').click();
     const [chooser] = await Promise.all([chair.waitForEvent('filechooser'), chair.getByText('选择名册文件').click()]);
     await chooser.setFiles(file);
     await chair.getByText(file === ROLL ? /还有 .* 行要问您/ : '都核对好了').waitFor();
   });
-  await story.watch.at('核对名册 open rows', () => clears(chair));
-  await story.watch.at('采用名册 take the roll', async () => {
+  await story.watch.measure('核对名册 open rows', () => answerImportQuestions(chair));
+  await story.watch.measure('采用名册 take the roll', async () => {
     await chair.getByText('都核对好了').waitFor();
     if (file === ROLL) await chair.getByText(/对业主的产权人部分相同/).waitFor();
     await chair.getByRole('button', { name: '采用这份名册' }).click();
@@ -134,7 +134,7 @@ async function importRoll({ story, chair }: Group, file: string | typeof SCAN): 
 /** Drafts a poll with the suggested questions, their model texts and a contact. */
 async function draftPoll(group: Group): Promise<Election> {
   const { story, chair, first, second } = group;
-  await story.watch.at('表决事项 questions', async () => {
+  await story.watch.measure('表决事项 questions', async () => {
     await goTo(chair, '今天');
     await findLink(chair, 'polls/new').click();
     await chair.getByLabel('电话').fill('0431-88880000');
@@ -147,7 +147,7 @@ async function draftPoll(group: Group): Promise<Election> {
 }
 
 const postNotices = ({ story, stage, chair, poster, places }: Election): Promise<void> =>
-  story.posts(stage, chair, poster, places);
+  story.postDueNotices(stage, chair, poster, places);
 
 async function settleOverlaps(chair: Page): Promise<void> {
   await openTab(chair, '名册');
@@ -163,14 +163,14 @@ async function settleOverlaps(chair: Page): Promise<void> {
 
 async function publishRoll(election: Election): Promise<void> {
   const { story, chair } = election;
-  expect(await story.watch.at('公布名册 publish the roll', () => story.steps(chair, '公布业主名册'))).toMatch(
+  expect(await story.watch.measure('公布名册 publish the roll', () => story.takeStep(chair, '公布业主名册'))).toMatch(
     /规则.*锁定/,
   );
   await postNotices(election);
-  await story.waits(chair);
+  await story.waitForNextDate(chair);
   // The display period no longer blocks the step.
   await chair.getByRole('heading', { name: '还差这些' }).waitFor({ state: 'detached' });
-  await story.watch.at('开始审查 start the reviews', () => story.steps(chair, '开始审查报名'));
+  await story.watch.measure('开始审查 start the reviews', () => story.takeStep(chair, '开始审查报名'));
 }
 
 async function enterNomination(first: Page, owner: Owner): Promise<void> {
@@ -204,21 +204,21 @@ async function reviewNominations(page: Page, count: number): Promise<void> {
 
 /** The members enter and review the forms, and the chair gives each its second review. */
 async function nominate({ story, stage, chair, first, second }: Election, owners: readonly Owner[]): Promise<void> {
-  await story.returns(first);
-  for (const owner of owners.slice(0, BY_FORM))
-    await story.watch.at('报名 a paper form', () => enterNomination(first, owner));
-  await story.returns(second);
-  await story.watch.at('审查 reviews', () => reviewNominations(second, BY_FORM));
+  await story.reopenConsole(first);
+  for (const owner of owners.slice(0, NOMINATIONS_BY_FORM))
+    await story.watch.measure('报名 a paper form', () => enterNomination(first, owner));
+  await story.reopenConsole(second);
+  await story.watch.measure('审查 reviews', () => reviewNominations(second, NOMINATIONS_BY_FORM));
   for (const person of [stage.chair, ...stage.members]) await person.signIn();
-  for (const [name, building, stair, room] of owners.slice(BY_FORM)) {
+  for (const [name, building, stair, room] of owners.slice(NOMINATIONS_BY_FORM)) {
     const body = { origin: { type: 'self_nominated' }, unit: { building, stair, room }, name, form: FORM };
     const { id } = await stage.chair.ok<{ id: string }>('POST', `${stage.path}/nominations`, { body });
     const path = `${stage.path}/nominations/${id}`;
     await stage.members[0]?.change('POST', `${path}/identify`, {}, `${path}/look`, 'POST');
     await stage.members[0]?.change('POST', `${path}/reviews`, { verdict: 'accept' }, `${path}/look`, 'POST');
   }
-  await story.returns(chair);
-  await story.watch.at('审查 the chair’s reviews', () => reviewNominations(chair, owners.length));
+  await story.reopenConsole(chair);
+  await story.watch.measure('审查 the chair’s reviews', () => reviewNominations(chair, owners.length));
 }
 
 /**
@@ -227,18 +227,18 @@ async function nominate({ story, stage, chair, first, second }: Election, owners
  */
 async function announce(election: Election, reason?: string): Promise<void> {
   const { story, chair } = election;
-  await story.watch.at('公布候选人 publish the candidates', async () => {
+  await story.watch.measure('公布候选人 publish the candidates', async () => {
     if (reason) await openTab(chair, '报名与审查');
     await findLink(chair, 'nominations/list').click();
     if (reason) await chair.locator('main').getByRole('textbox').fill(reason);
-    await presses(chair, '核对名单，准备公布');
-    await story.confirms(chair, '公布候选人');
+    await pressButton(chair, '核对名单，准备公布');
+    await story.confirmStep(chair, '公布候选人');
     await chair.getByText('名单已经公布').waitFor();
   });
   await postNotices(election);
-  await story.waits(chair);
+  await story.waitForNextDate(chair);
   await chair.getByRole('heading', { name: '还差这些' }).waitFor({ state: 'detached' });
-  await story.watch.at('会议公告 announcement', () => story.steps(chair, '发布会议公告'));
+  await story.watch.measure('会议公告 announcement', () => story.takeStep(chair, '发布会议公告'));
   await postNotices(election);
   expect(await axeViolations(chair)).toEqual([]);
 }
@@ -260,13 +260,13 @@ async function openVoting({ story, stage, chair }: Election): Promise<Voting> {
   onTestFinished(() => voting.close());
   await voting.makeKey();
 
-  await story.watch.at('开票准备 opening', async () => {
+  await story.watch.measure('开票准备 opening', async () => {
     await openTab(chair, '投票准备');
-    await presses(chair, '锁定名册');
+    await pressButton(chair, '锁定名册');
     await chair.getByLabel(/^本系统/).check();
     await chair.getByLabel(/^小区没有/).check();
-    await presses(chair, '锁定名册');
-    await presses(chair, '全部锁定');
+    await pressButton(chair, '锁定名册');
+    await pressButton(chair, '全部锁定');
 
     const dialog = chair.getByRole('dialog');
     const tick = dialog.getByLabel(/的提醒，仍要继续/);
@@ -280,13 +280,13 @@ async function openVoting({ story, stage, chair }: Election): Promise<Voting> {
     await chair.getByText('投票到时间会自动开始').waitFor();
   });
 
-  await story.waits(chair);
+  await story.waitForNextDate(chair);
   await stage.comesTo('open');
   await chair.reload();
   return voting;
 }
 
-async function seat({ story }: Election, teller: Person): Promise<Page> {
+async function openTellerConsole({ story }: Election, teller: Person): Promise<Page> {
   const clerk = await sitDown(browser, story.program, teller);
   story.clerks.push(clerk);
   return clerk.page;
@@ -298,15 +298,13 @@ async function seat({ story }: Election, teller: Person): Promise<Page> {
  */
 async function handOut(election: Election, teller: Person): Promise<{ serials: string[]; printed: string }> {
   const { path } = election.stage;
-  const page = await seat(election, teller);
+  const page = await openTellerConsole(election, teller);
   await openTab(page, '印发纸质选票');
   await page.getByRole('button', { name: /^印发/ }).first().click();
   await page.locator('.serial').first().waitFor();
-  const [serials, printed] = [
-    await page.locator('.serial').allInnerTexts(),
-    await page.locator('.sheet-paper').evaluate((sheet) => sheet.shadowRoot?.textContent ?? ''),
-  ];
-  await presses(page, '关闭');
+  const serials = await page.locator('.serial').allInnerTexts();
+  const printed = await page.locator('.sheet-paper').evaluate((sheet) => sheet.shadowRoot?.textContent ?? '');
+  await pressButton(page, '关闭');
   await handOver(page, serials);
   await page.close();
 
@@ -333,27 +331,25 @@ async function voteOnPaper(election: Election, voting: Voting, unknownArea = 0):
   const { path } = stage;
   const tellers = await appointTellers(stage);
   const [one, other] = tellers;
-  const { serials, printed } = await story.watch.at('印发 paper ballots', () => handOut(election, one));
+  const { serials, printed } = await story.watch.measure('印发 paper ballots', () => handOut(election, one));
   const [inBox = '', ...early] = serials;
-  await story.watch.at('收票 envelopes', async () => {
+  await story.watch.measure('收票 envelopes', async () => {
     for (const serial of early)
       await other.ok('POST', `${path}/papers/return`, { body: { serial, envelope: 'sound' } });
   });
   const { balance } = await other.ok<Schema<'Papers'>>('GET', `${path}/papers`);
   const entitled = (await stage.chair.ok<Schema<'PollRoad'>>('GET', `${path}/road`)).voting?.entitled;
-  await story.waits(chair);
+  await story.waitForNextDate(chair);
   await stage.comesTo('closed');
-  await story.watch.at('开箱 boxes', async () => {
-    const first = await seat(election, one);
-    const second = await seat(election, other);
+  await story.watch.measure('开箱 boxes', async () => {
+    const first = await openTellerConsole(election, one);
+    const second = await openTellerConsole(election, other);
     await emptyBox(first, second, [inBox]);
     await Promise.all([first.close(), second.close()]);
   });
 
-  const [all, none] = [
-    { people: serials.length, area: (entitled?.area ?? 0) - unknownArea },
-    { people: 0, area: 0 },
-  ];
+  const all = { people: serials.length, area: (entitled?.area ?? 0) - unknownArea };
+  const none = { people: 0, area: 0 };
   const options = [
     [all, all, all, all, all, none],
     [all, none, none],
@@ -364,7 +360,7 @@ async function voteOnPaper(election: Election, voting: Voting, unknownArea = 0):
     questions: options.map((votes) => ({ options: votes, valid: all, blank: none, invalid: none })),
   };
 
-  await story.watch.at('计票 count', async () => {
+  await story.watch.measure('计票 count', async () => {
     for (const teller of tellers) {
       await teller.signIn();
       await teller.ok('POST', `${path}/papers/tally`, { body });
@@ -376,22 +372,22 @@ async function voteOnPaper(election: Election, voting: Voting, unknownArea = 0):
   });
 
   await chair.reload();
-  await story.watch.at('公布结果 publish the result', () => story.steps(chair, '公布结果'));
+  await story.watch.measure('公布结果 publish the result', () => story.takeStep(chair, '公布结果'));
   await postNotices(election);
   return printed;
 }
 
 async function file({ story, stage, chair }: Election): Promise<void> {
-  await story.waits(chair);
+  await story.waitForNextDate(chair);
   await stage.comesTo('final');
   await chair.reload();
   await openTab(chair, '备案');
-  await presses(chair, '填写会议记录');
+  await pressButton(chair, '填写会议记录');
   await chair.getByLabel('主持人').fill('王建国');
   await chair.getByLabel('记录人').fill('李秀英');
-  await presses(chair, '保存');
+  await pressButton(chair, '保存');
   await chair.getByText('会议记录已保存').waitFor();
-  for (const name of await chair.locator('.checklist strong').allInnerTexts()) await uploads(chair, name);
+  for (const name of await chair.locator('.checklist strong').allInnerTexts()) await uploadScan(chair, name);
   await chair.getByText('材料齐了').waitFor();
 }
 
@@ -404,16 +400,16 @@ it('accepting every default gives no warnings and a complete filing (SQLite)', {
   const { story, chair } = group;
   await importRoll(group, ROLL);
   const election = await draftPoll(group);
-  await story.watch.at('产权人部分相同 overlaps', () => settleOverlaps(chair));
+  await story.watch.measure('产权人部分相同 overlaps', () => settleOverlaps(chair));
   await publishRoll(election);
   await nominate(election, NOMINEES);
-  await story.waits(chair);
+  await story.waitForNextDate(chair);
   await announce(election);
   await seePublicPage(chair);
   const voting = await openVoting(election);
   // The flats that were imported without an owner get no ballot.
   await voteOnPaper(election, voting, 20_855);
-  await story.watch.at('备案 filing', () => file(election));
+  await story.watch.measure('备案 filing', () => file(election));
 
   expect(story.warnings).toEqual({
     公布业主名册: [],
@@ -429,7 +425,7 @@ it('accepting every default gives no warnings and a complete filing (SQLite)', {
   expect([gaps, checklist.filter(({ missing }) => missing)]).toEqual([[], []]);
   // Nothing was delivered to the three flats whose owners are unknown.
   expect(warnings.map(({ zh }) => zh)).toEqual(['3 户没有送达记录，也没有参加表决']);
-  await story.ends();
+  await story.finish();
 });
 
 async function electInTower(program: Program): Promise<void> {
@@ -445,8 +441,8 @@ async function electInTower(program: Program): Promise<void> {
   expect(story.warnings['公布候选人']).toEqual([expect.stringMatching(/同名.*王伟/)]);
   const poster = await program.ok<string>('GET', `/api/v1/public/notices/${story.notices['candidates']?.digest}/print`);
   expect([poster.match(/<img/g)?.length, poster.match(/在小区住了二十年/g)?.length], 'photos and résumés').toEqual([
-    BY_FORM,
-    BY_FORM,
+    NOMINATIONS_BY_FORM,
+    NOMINATIONS_BY_FORM,
   ]);
   const voting = await openVoting(election);
 
@@ -472,6 +468,8 @@ async function electInTower(program: Program): Promise<void> {
   for (const [where, text] of Object.entries({ onPhone, onPaper, ranking, ...notices })) {
     for (const room of ['101', '102']) expect(text, where).toContain(`王伟（${room}室）`);
   }
-  await story.ends();
+  await story.finish();
 }
-itOn('PostgreSQL', 'the ballot, notices and result distinguish namesakes in one tower', electInTower, { timeout: TIMEOUT });
+itOn('PostgreSQL', 'the ballot, notices and result distinguish namesakes in one tower', electInTower, {
+  timeout: TIMEOUT,
+});

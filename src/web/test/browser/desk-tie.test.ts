@@ -59,38 +59,38 @@ async function publishElection(rule: string, favours = [7, 7, 6, 6, 5, 5]): Prom
 
 const showResult = async ({ program, chair, community, poll }: Stage): Promise<Page> =>
   (await sitDown(browser, program, chair, `/c/${community}/p/${poll}/result`)).page;
-const presses = (page: Page, name: string): Promise<void> =>
+const pressButton = (page: Page, name: string): Promise<void> =>
   page.getByRole('button', { name, exact: true }).last().click();
 
 it('a drawing of lots is announced and held, and its winner is listed as elected', async () => {
   const stage = await publishElection('lot');
   const before = await showResult(stage);
-  await presses(before, '公告抽签');
-  await presses(before, '公告抽签');
+  await pressButton(before, '公告抽签');
+  await pressButton(before, '公告抽签');
   await before.locator('#tie-lot').waitFor();
   await stage.program.wait(5 * 86_400);
   const page = await showResult(stage);
-  await presses(page, '填号码，排出顺序');
+  await pressButton(page, '填号码，排出顺序');
   for (const field of await page.getByRole('dialog').getByRole('textbox').all())
     await field.fill('03 08 11 19 25 31 + 07');
-  await presses(page, '填号码，排出顺序');
+  await pressButton(page, '填号码，排出顺序');
   const winner = await page.locator('#tie-lot ~ p b span').innerText();
   await page.locator('.ranking > li', { hasText: winner }).getByText('抽签当选').waitFor();
   await page.getByRole('heading', { name: '表决有效：5 人当选' }).waitFor();
   await inspect(page, 'tie');
-  await presses(page, '打印结果海报');
+  await pressButton(page, '打印结果海报');
   await page.locator('.figures article', { hasText: winner }).getByText('抽签当选').waitFor();
   expect((await page.pdf({ preferCSSPageSize: true })).toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(1);
-  await presses(page, '关闭');
+  await pressButton(page, '关闭');
   await page.locator('.tabs').getByRole('link', { name: /^备案/ }).click();
-  await presses(page, '打印当选名单');
+  await pressButton(page, '打印当选名单');
   expect(await page.getByRole('row', { name: /^委员（抽签）/ }).innerText()).toContain(winner);
 });
 
 it('once a revote has been created, the result links to it', async () => {
   const page = await showResult(await publishElection('revote'));
-  await presses(page, '发起再次表决');
-  await presses(page, '发起再次表决');
+  await pressButton(page, '发起再次表决');
+  await pressButton(page, '发起再次表决');
   await page.getByRole('button', { name: /公布业主名册/ }).waitFor();
   const { hash } = new URL(page.url());
   await page.goBack();
@@ -107,7 +107,7 @@ it('an election without a winner needs no filing, and can be repeated from Today
   await page.getByRole('link', { name: /^今天/ }).first().click();
   await page.getByRole('link', { name: /^去重新选举/ }).click();
   await inspect(page, 'elected-nobody');
-  await presses(page, '新建一次选举');
+  await pressButton(page, '新建一次选举');
   await page.getByText('新的表决已经建好').waitFor();
   // The new poll has replaced the failed one.
   await page.getByRole('link', { name: /^今天/ }).first().click();

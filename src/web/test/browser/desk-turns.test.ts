@@ -142,12 +142,11 @@ it('choosing too early a start date shows an explanation before the poll is anno
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('textbox', { name: /名册/ }).fill('街道同意');
   await dialog.locator('.paper').waitFor();
-  const [firstDay, reason] = [
-    dialog.getByLabel('投票开始', { exact: true }).last(),
-    dialog.getByRole('textbox', { name: /^会议公告期/ }),
-  ];
+  const firstDay = dialog.getByLabel('投票开始', { exact: true }).last();
+  const reason = dialog.getByRole('textbox', { name: /^会议公告期/ });
   const lastDay = dialog.getByLabel('投票截止', { exact: true }).last();
-  const [proposed, proposedEnd] = [await firstDay.inputValue(), await lastDay.inputValue()];
+  const proposed = await firstDay.inputValue();
+  const proposedEnd = await lastDay.inputValue();
   await firstDay.fill('2026-01-05');
   await dialog.locator('.checks').getByText('时间已经过了').waitFor();
 

@@ -24,7 +24,8 @@ export async function open(
 ): Promise<Clerk> {
   const own = context ?? (await browser.newContext({ viewport: { width: 1366, height: 768 }, locale: 'zh-CN' }));
   const page = await own.newPage();
-  const [complaints, outside]: [string[], string[]] = [[], []];
+  const complaints: string[] = [];
+  const outside: string[] = [];
   page.on('pageerror', (error) => complaints.push(error.message));
   page.on('console', (message) => {
     // Chromium also logs 4xx responses, which the page handles itself.
@@ -54,7 +55,7 @@ export async function sitDown(browser: Browser, program: Program, person: Person
 }
 
 /** This menu entry has a shorter name in a poll without an election. */
-const eitherName = (entry: string): string => entry.replace('事项与候选人', '(?:$&|表决事项)');
+const toEntryPattern = (entry: string): string => entry.replace('事项与候选人', '(?:$&|表决事项)');
 
 /**
  * Clicks a link and waits for the new screen, because the previous one remains while it loads and may have the same
@@ -67,7 +68,9 @@ async function follow(link: Locator): Promise<void> {
 
 /** Opens an entry of the menu, and one of its tabs. */
 export async function goTo(page: Page, entry: string, tab?: string): Promise<void> {
-  const named = (name: string): { name: RegExp } => ({ name: new RegExp(`^${eitherName(name)}(?: ?\\d+ ?件待办)?$`) });
+  const named = (name: string): { name: RegExp } => ({
+    name: new RegExp(`^${toEntryPattern(name)}(?: ?\\d+ ?件待办)?$`),
+  });
   const link = page.locator('.menu').getByRole('link', named(entry));
   if (!tab || (await link.getAttribute('aria-current')) === null) await follow(link);
   if (tab) await follow(page.getByRole('navigation', { name: entry, exact: true }).getByRole('link', named(tab)));
@@ -81,7 +84,7 @@ export async function openTab(page: Page, tab: string): Promise<void> {
   // An entry with a single tab has no tab bar.
   await page
     .locator('.page-title')
-    .getByText(new RegExp(`^${eitherName(entry)}$`))
+    .getByText(new RegExp(`^${toEntryPattern(entry)}$`))
     .waitFor();
   if ((await page.locator('.page-head .tabs').count()) > 0) await goTo(page, entry, tab);
 }

@@ -16,11 +16,11 @@ import {
   PHONE,
   signIn,
   spendEveningOffline,
-  takePhone,
+  openCanvasserPhone,
   tap,
   TO_THE_OWNER,
   visit,
-  waitUntilKept,
+  waitUntilQueued,
   waitUntilSent,
 } from './doors.ts';
 import { Program, type Person } from './program.ts';
@@ -77,18 +77,18 @@ function track(clerk: Clerk): Clerk {
   clerk.page.setDefaultTimeout(60_000);
   return clerk;
 }
-const chairAt = async (screen: string): Promise<Page> =>
+const openAsChair = async (screen: string): Promise<Page> =>
   track(await sitDown(browser, program, stage.chair, `/c/${stage.community}/p/${stage.poll}/${screen}`)).page;
 const press = (page: Page, name: string): Promise<void> =>
   page.getByRole('button', { name, exact: true }).last().click();
-const switchOn = (offline: boolean) =>
+const launchPhone = (offline: boolean) =>
   launchWithDisk(join(folder, 'phone'), { ...PHONE, offline }, [
     '--use-fake-ui-for-media-stream',
     '--use-fake-device-for-media-stream',
     `--use-file-for-fake-video-capture=${STUB}`,
   ]);
 
-async function look(page: Page, name: string): Promise<void> {
+async function inspectPhone(page: Page, name: string): Promise<void> {
   await shoot(page, `doors-${name}`);
   expect([await axeViolations(page), await tooSmall(page)], name).toEqual([[], []]);
   expect(await page.evaluate(() => document.documentElement.scrollWidth), name).toBe(PHONE.viewport.width);
@@ -105,7 +105,7 @@ async function print(page: Page, name: string): Promise<number> {
 }
 
 it('the chair prints a test page and reprints just two slips', async () => {
-  const page = await chairAt('opening/slips');
+  const page = await openAsChair('opening/slips');
   await press(page, '打印机测试页');
   expect(await print(page, 'test')).toBe(1);
   expect(await readCodes(page.locator('.sheet-paper .page'), 'test', 'print')).toEqual([
@@ -132,14 +132,14 @@ it('the chair prints a test page and reprints just two slips', async () => {
 });
 
 /** Opens the canvasser's page, running `script` before any of the page's own code. */
-async function openChanged(script: () => void, userAgent?: string): Promise<Page> {
+async function openWithScript(script: () => void, userAgent?: string): Promise<Page> {
   const context = await browser.newContext({ ...PHONE, ...(userAgent && { userAgent }) });
   await context.addInitScript(script);
   return track(await open(browser, program, '/doors', context)).page;
 }
 
 it('lost IndexedDB requests are retried, and a warning appears if none succeeds', async () => {
-  const page = await openChanged(() => {
+  const page = await openWithScript(() => {
     const ask = indexedDB.open.bind(indexedDB);
     const lost = (): IDBOpenDBRequest =>
       Object.create(IDBOpenDBRequest.prototype, { addEventListener: { value: () => undefined } }) as IDBOpenDBRequest;
@@ -157,7 +157,7 @@ it('lost IndexedDB requests are retried, and a warning appears if none succeeds'
 });
 
 it('warns when the browser may discard visits or cannot open the page offline', async () => {
-  const inWeChat = await openChanged(() => {
+  const inWeChat = await openWithScript(() => {
     Reflect.deleteProperty(Navigator.prototype, 'serviceWorker');
     navigator.storage.persist = () => Promise.resolve(false);
   }, 'Mozilla/5.0 (iPhone; CPU iPhone OS 14_6 like Mac OS X) Mobile/15E148 MicroMessenger/8.0.5');
@@ -166,7 +166,7 @@ it('warns when the browser may discard visits or cannot open the page offline', 
   expect(await inSight(inWeChat.getByText('Safari'))).toBe(1);
   await inWeChat.close();
 
-  const granted = await openChanged(() => {
+  const granted = await openWithScript(() => {
     navigator.storage.persist = () => Promise.resolve(true);
   });
   await signIn(granted, canvasser);
@@ -176,7 +176,7 @@ it('warns when the browser may discard visits or cannot open the page offline', 
 });
 
 it('a lost or stalled session renewal does not require the password', async () => {
-  const { page } = track(await takePhone(browser, program, canvasser, await browser.newContext(PHONE)));
+  const { page } = track(await openCanvasserPhone(browser, program, canvasser, await browser.newContext(PHONE)));
   await page.addInitScript(() => {
     const later = setTimeout;
     // While the test's flag is set, session requests time out immediately.
@@ -214,9 +214,10 @@ it('a lost or stalled session renewal does not require the password', async () =
 });
 
 it('200 visits are recorded offline and survive the browser being killed', async () => {
-  const [context, watch] = [await switchOn(false), new Stopwatch()];
+  const context = await launchPhone(false);
+  const watch = new Stopwatch();
   await watch.watch(context);
-  let { page } = track(await takePhone(browser, program, canvasser, context));
+  let { page } = track(await openCanvasserPhone(browser, program, canvasser, context));
 
   await context.setOffline(true);
   // Offline emulation can end before a page has finished closing, which would let it upload its first visit.
@@ -228,13 +229,13 @@ it('200 visits are recorded offline and survive the browser being killed', async
 
   const slow = await context.newCDPSession(page);
   await slow.send('Emulation.setCPUThrottlingRate', { rate: Number(process.env['YEPIAO_SLOWER'] ?? 1) });
-  await watch.at('40 doors', async () => {
+  await watch.measure('40 doors', async () => {
     await enterStair(page, '5栋1单元');
     for (const room of ROOMS) await visit(page, room, room.endsWith('4') ? '没人在家' : TO_THE_OWNER);
   });
   await slow.send('Emulation.setCPUThrottlingRate', { rate: 1 });
   console.log(watch.toString());
-  await look(page, 'stair');
+  await inspectPhone(page, 'stair');
 
   for (const stair of STAIRS.slice(1)) {
     // The page is closed between stairwells.
@@ -250,7 +251,7 @@ it('200 visits are recorded offline and survive the browser being killed', async
       }
     });
   }
-  await waitUntilKept(page, 200);
+  await waitUntilQueued(page, 200);
 
   const { processInfo } = await (await (context.browser() as Browser).newBrowserCDPSession()).send(
     'SystemInfo.getProcessInfo',
@@ -258,8 +259,8 @@ it('200 visits are recorded offline and survive the browser being killed', async
   const dead = context.waitForEvent('close');
   for (const { id } of processInfo.filter(({ type }) => type === 'browser')) process.kill(id, 'SIGKILL');
   await dead;
-  phone = track(await open(browser, program, '/doors', await switchOn(true)));
-  await waitUntilKept(phone.page, 200);
+  phone = track(await open(browser, program, '/doors', await launchPhone(true)));
+  await waitUntilQueued(phone.page, 200);
   await phone.page.getByRole('button', { name: '5栋1单元 还有 10 户' }).waitFor();
   expect(
     (await stage.chair.ok<Schema<'DoorList'>>('GET', `${stage.path}/doors`)).doors.flatMap(({ visits }) => visits),
@@ -287,7 +288,7 @@ it('each delivery is uploaded once, despite a lost response and a second phone i
   });
   await page.context().setOffline(false);
   await page.getByText('要上传，请再登录一次').tap();
-  await look(page, 'sign-in');
+  await inspectPhone(page, 'sign-in');
   await signIn(page, canvasser);
   await page.getByText('现在连不上').waitFor();
   await tap(page, '上传并刷新');
@@ -304,15 +305,15 @@ it('each delivery is uploaded once, despite a lost response and a second phone i
     STAIRS.flatMap((stair) => ROOMS.map((room) => Number(stair > 1 || room === '104' || !room.endsWith('4')))),
   );
   await expect.poll(() => page.getByRole('button', { name: /待核对/ }).count()).toBe(1);
-  await look(page, 'home');
+  await inspectPhone(page, 'home');
   await tap(page, /101 待核对/);
   await page.getByText('两条记录对不上').waitFor();
-  await look(page, 'conflict');
+  await inspectPhone(page, 'conflict');
   await tap(page, '返回');
 });
 
 it('the canvasser scans a stub, collects a signature, photographs a letterbox and sees a rejected visit', async () => {
-  const desk = await chairAt('deliveries');
+  const desk = await openAsChair('deliveries');
   await desk.getByLabel(/送达时拍照/).selectOption('unsigned');
   await desk.getByText('已保存。').waitFor();
   const { page } = phone;
@@ -323,7 +324,7 @@ it('the canvasser scans a stub, collects a signature, photographs a letterbox an
 
   await tap(page, '扫存根');
   await page.getByRole('heading', { name: /3栋2单元102/ }).waitFor();
-  await look(page, 'door');
+  await inspectPhone(page, 'door');
   await tap(page, /^代收/);
   for (const choice of ['家人代收', '配偶', '签在手机上']) await page.getByLabel(choice).check();
   await page.getByLabel(/代收人姓名/).fill('钱多多');
@@ -331,7 +332,7 @@ it('the canvasser scans a stub, collects a signature, photographs a letterbox an
   await page.mouse.down();
   await page.locator('.pad').hover({ position: { x: 200, y: 120 } });
   await page.mouse.up();
-  await look(page, 'hand-over');
+  await inspectPhone(page, 'hand-over');
   await tap(page, '记下');
   await page.getByText('对准存根').waitFor();
   await tap(page, '返回');
@@ -350,19 +351,19 @@ it('the canvasser scans a stub, collects a signature, photographs a letterbox an
 
   await openDoor(page, '202');
   await tap(page, '改天再来');
-  await look(page, 'appointment');
+  await inspectPhone(page, 'appointment');
   await tap(page, /周六/);
 
   await visit(page, '402', TO_THE_OWNER);
   await visit(page, '301', '要纸质选票');
   await visit(page, '302', TO_THE_OWNER);
   await tap(page, '撤销');
-  await waitUntilKept(page, 7);
+  await waitUntilQueued(page, 7);
 
   await page.context().setOffline(false);
-  await waitUntilKept(page, 1);
+  await waitUntilQueued(page, 1);
   expect(await page.getByRole('alert').innerText()).toContain('402');
-  await look(page, 'refused');
+  await inspectPhone(page, 'refused');
   await tap(page, '知道了，删掉');
   await waitUntilSent(page);
   expect((await page.locator('.floor button').allTextContents()).map((text) => text.trim())).toEqual([
@@ -383,7 +384,7 @@ it('the canvasser scans a stub, collects a signature, photographs a letterbox an
 });
 
 it('the chair resolves the conflict, prints the list and the register, and drafts the public notice', async () => {
-  const page = await chairAt('deliveries');
+  const page = await openAsChair('deliveries');
   await page.getByText('有 9 户没能送到').waitFor();
   await shoot(page, 'desk-doors');
   await press(page, '这条记错了');
@@ -425,7 +426,7 @@ it('an owner asks for a reminder, and the chair reminds a stairwell', async () =
   const owner = track(await open(browser, program, link.pathname + link.hash)).page;
   await press(owner, '晚点再投，到时提醒我');
   await owner.getByText('会发短信提醒您').waitFor();
-  const page = await chairAt('turnout');
+  const page = await openAsChair('turnout');
   await page.getByText('1 位业主要了提醒').click();
   await page
     .getByRole('row', { name: /3栋2单元/ })
@@ -444,7 +445,7 @@ it('a lost slip returns to the canvasser’s list with the owner’s preferred t
   const door = doors.find(
     ({ building, state, visits }) => building === '5' && state === 'handed_over' && visits.length === 1,
   );
-  const { page } = track(await takePhone(browser, program, canvasser));
+  const { page } = track(await openCanvasserPhone(browser, program, canvasser));
   await enterStair(page, `5栋${door?.stair}单元`);
   await openDoor(page, door?.room ?? '');
   await tap(page, '通知单丢了');
@@ -459,7 +460,7 @@ it('a lost slip returns to the canvasser’s list with the owner’s preferred t
 });
 
 it('a phone with data saved before consultations existed still opens and uploads its visit', async () => {
-  const { page } = track(await takePhone(browser, program, canvasser));
+  const { page } = track(await openCanvasserPhone(browser, program, canvasser));
   await page.context().setOffline(true);
 
   const { doors } = await stage.chair
@@ -495,7 +496,7 @@ it('a phone with data saved before consultations existed still opens and uploads
   );
 
   await page.reload();
-  await waitUntilKept(page, 1);
+  await waitUntilQueued(page, 1);
   await page.getByRole('button', { name: '3栋2单元101 要人帮忙' }).waitFor();
 
   await page.context().setOffline(false);

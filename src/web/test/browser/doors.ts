@@ -14,7 +14,7 @@ export const tap = (page: Page, name: string | RegExp): Promise<void> =>
 export const openDoor = (page: Page, room: string): Promise<void> => tap(page, new RegExp(`^${room} `));
 export const enterStair = (page: Page, stair: string): Promise<void> => tap(page, new RegExp(`^${stair} `));
 export const waitUntilSent = (page: Page): Promise<void> => page.getByText('都已上传').waitFor({ timeout: 150_000 });
-export const waitUntilKept = (page: Page, taps: number): Promise<void> =>
+export const waitUntilQueued = (page: Page, taps: number): Promise<void> =>
   expect.poll(() => page.locator('.queue').innerText(), { timeout: 60_000 }).toBe(`${taps} 条存在手机里，待上传`);
 
 export async function signIn(page: Page, person: Person): Promise<void> {
@@ -24,7 +24,7 @@ export async function signIn(page: Page, person: Person): Promise<void> {
 }
 
 /** Opens the page on an old phone while it is online. */
-export async function takePhone(
+export async function openCanvasserPhone(
   browser: Browser,
   program: Program,
   person: Person,
@@ -54,13 +54,13 @@ export async function spendEveningOffline(
   stair: string,
   rooms: { delivered: readonly string[]; nobodyHome: readonly string[] },
 ): Promise<Clerk> {
-  const clerk = await takePhone(browser, program, person);
+  const clerk = await openCanvasserPhone(browser, program, person);
   const { page } = clerk;
   await page.context().setOffline(true);
   await enterStair(page, stair);
   for (const room of rooms.delivered) await visit(page, room, TO_THE_OWNER);
   for (const room of rooms.nobodyHome) await visit(page, room, '没人在家');
-  await waitUntilKept(page, rooms.delivered.length + rooms.nobodyHome.length);
+  await waitUntilQueued(page, rooms.delivered.length + rooms.nobodyHome.length);
   await page.context().setOffline(false);
   await waitUntilSent(page);
   return clerk;

@@ -1,6 +1,6 @@
 /** Defines tests that start their own server, on SQLite or PostgreSQL. */
 import { it, onTestFinished } from 'vitest';
-import { programs, startPostgres } from './postgres.ts';
+import { findPostgresBinaries, startPostgres } from './postgres.ts';
 import { Program } from './program.ts';
 
 type Engine = 'SQLite' | 'PostgreSQL';
@@ -16,7 +16,7 @@ interface Settings {
 /** Starts on a Monday at 9:00 in Beijing, when messages may be sent. The holiday table covers the following months. */
 export const SPRING = ['--test-clock-from', '2026-03-02T01:00:00Z'];
 
-const bin = programs();
+const bin = findPostgresBinaries();
 
 async function startCluster(): Promise<string> {
   if (!bin) throw new Error('CI is set, and PostgreSQL is not installed');

@@ -10,7 +10,7 @@ import { axeViolations, shoot } from './site.ts';
 export const PASSPHRASE = '湖光 西瓜 雨伞 1966';
 
 /** Returns the `file:` URL of a standalone page. */
-export const onDisk = (name: string): string => new URL(`../../dist/yepiao-${name}.html`, import.meta.url).href;
+export const offlinePageUrl = (name: string): string => new URL(`../../dist/yepiao-${name}.html`, import.meta.url).href;
 
 /** Clicks a download button and returns the path of the saved file. */
 export async function download(button: Locator, folder: string): Promise<string> {
@@ -33,7 +33,7 @@ export async function invite(desk: Page, name: string): Promise<string> {
 }
 
 /** Lowers a key file's work factor. The page reuses it for later versions, which would otherwise take seconds each. */
-export async function cheapenKey(path: string): Promise<void> {
+export async function lowerWorkFactor(path: string): Promise<void> {
   const file = new Uint8Array(readFileSync(path));
   expect(workOf(file)).toBe(18);
   writeFileSync(path, await sealVault(await openVault(file, PASSPHRASE, (plain) => plain.slice()), PASSPHRASE, 8));
@@ -89,7 +89,7 @@ export class Guest {
     await this.#context.close();
   }
 
-  sees = (text: string): Promise<void> => this.page.getByText(text).filter({ visible: true }).first().waitFor();
+  waitForText = (text: string): Promise<void> => this.page.getByText(text).filter({ visible: true }).first().waitFor();
   /** Clicks a button and waits for the work that it starts. */
   press = (name: string): Promise<void> => this.page.getByRole('button', { name }).click().then(this.idle);
   unfold = (text: string): Promise<void> => this.page.locator('summary', { hasText: text }).click();
@@ -124,15 +124,15 @@ export class Guest {
     await this.pick('选择钥匙文件', this.key);
   }
 
-  cheapenKey = (): Promise<void> => cheapenKey(this.key);
+  lowerWorkFactor = (): Promise<void> => lowerWorkFactor(this.key);
 
   /** Decrypts the tally as the sole trustee, who has nobody to compare digits with. */
   async countAlone(): Promise<void> {
     await this.openTab();
-    await this.sees('请打开您的钥匙');
+    await this.waitForText('请打开您的钥匙');
     await this.openKey();
     await this.press('签名');
-    await this.sees('钥匙用完了');
+    await this.waitForText('钥匙用完了');
     await this.leave();
   }
 
@@ -152,7 +152,7 @@ export class Guest {
   }
 
   /** Compares the digits of the certificates with one other member. */
-  async ring(name: string, digits: string): Promise<void> {
+  async compareDigitsWith(name: string, digits: string): Promise<void> {
     await this.#chooseDictation();
     await this.page.getByRole('radio', { name }).check();
     await this.hear(digits, name);

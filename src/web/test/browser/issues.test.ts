@@ -122,7 +122,7 @@ itOnBothEngines('an owner reports a leak and receives a reply', async (program) 
   await chair.page.getByText('已过原定期限').waitFor();
   await inspect(chair.page, 'issues');
 
-  async function lead(button: string): Promise<void> {
+  async function startFollowUp(button: string): Promise<void> {
     await goTo(chair.page, '小区事务', '议事厅');
     await chair.page.getByRole('button', { name: '看全文，答复' }).click();
     await dialog.getByRole('button', { name: button }).click();
@@ -145,7 +145,7 @@ itOnBothEngines('an owner reports a leak and receives a reply', async (program) 
   });
   await chair.page.reload();
 
-  await lead('提交业委会会议');
+  await startFollowUp('提交业委会会议');
   expect(await chair.page.getByLabel('议程', { exact: true }).inputValue()).toBe('3 栋屋顶漏水\n');
   await chair.page.getByLabel('开会日期').fill('2026-03-13');
   await chair.page.getByLabel('地点').fill('社区活动室');
@@ -153,7 +153,7 @@ itOnBothEngines('an owner reports a leak and receives a reply', async (program) 
   await chair.page.getByRole('button', { name: '公告议程' }).waitFor();
   await holdMeeting(estate, chair.page.url().split('/').pop() ?? '');
 
-  await lead('发起意见调查');
+  await startFollowUp('发起意见调查');
   await chair.page.getByRole('button', { name: '您认为这件事要不要办？' }).click();
   await chair.page.getByRole('button', { name: '下一步：预览' }).click();
   await chair.page.getByRole('button', { name: '发布' }).click();
@@ -171,7 +171,7 @@ itOnBothEngines('an owner reports a leak and receives a reply', async (program) 
   await inspect(chair.page, 'group-post');
   await chair.page.keyboard.press('Escape');
 
-  await lead('发起表决');
+  await startFollowUp('发起表决');
   await chair.page.getByLabel('电话').fill('0431-88880000');
   await chair.page.getByLabel(/^在哪里/).fill('门卫室');
   await chair.page.locator('form .button.main').click();

@@ -20,7 +20,7 @@ import { countPapers, emptyBox, enter, handOver, printPapers, type Paper } from 
 import { Program } from './program.ts';
 import { launch } from './site.ts';
 import type { Stage } from './stage.ts';
-import { findLink, presses, printSheet, Story } from './story.ts';
+import { findLink, pressButton, printSheet, Story } from './story.ts';
 import { decrypt, joinTeam, makeKeys, nameTeam, type KeyHolder } from './team.ts';
 import { expectVerified } from './verifiers.ts';
 import { main, seeTitle } from './voter.ts';
@@ -83,8 +83,8 @@ async function openOnPhone({ story, phones }: Election, flat: string, address: s
 
 /** All three come back at this time and sign in. */
 async function meet({ story, chair, first, second }: Election, time: string): Promise<void> {
-  await story.restsUntil(time);
-  for (const page of [chair, first, second]) await story.returns(page);
+  await story.skipTo(time);
+  for (const page of [chair, first, second]) await story.reopenConsole(page);
 }
 
 async function findPlannedMorning({ stage }: Election, state: string): Promise<string> {
@@ -92,7 +92,8 @@ async function findPlannedMorning({ stage }: Election, state: string): Promise<s
   return `${plan.find((planned) => planned.state === state)?.from}T09:00:00+08:00`;
 }
 
-const postNotices = ({ story, stage, chair }: Election): Promise<void> => story.posts(stage, chair, chair, BOARDS);
+const postNotices = ({ story, stage, chair }: Election): Promise<void> =>
+  story.postDueNotices(stage, chair, chair, BOARDS);
 
 /** The operator's part belongs to the installation, and is not counted. */
 async function inviteChair(program: Program): Promise<string> {
@@ -119,37 +120,37 @@ async function importRoll(chair: Page): Promise<void> {
     await question.or(done).waitFor();
   }
 
-  await presses(chair, '采用这份名册');
+  await pressButton(chair, '采用这份名册');
   await chair.getByRole('dialog').getByRole('button', { name: '采用这份名册' }).click();
   await chair.getByRole('link', { name: '下一步：核对同名业主' }).click();
   await chair.getByLabel('是同一个人', { exact: true }).check();
-  await presses(chair, '保存核对结果');
+  await pressButton(chair, '保存核对结果');
   await chair.getByText('同名业主都核对好了').waitFor();
 }
 
 async function setUp(story: Story): Promise<Election> {
-  const chair = await story.joins(await inviteChair(story.program), STAFF.chair, 'linhong');
+  const chair = await story.acceptInvitation(await inviteChair(story.program), STAFF.chair, 'linhong');
   await importRoll(chair);
 
   await goTo(chair, '今天');
   await findLink(chair, 'polls/new').click();
   await chair.getByLabel('电话').fill('0431-88880000');
   await chair.getByLabel(/^在哪里/).fill('社区服务站');
-  await presses(chair, '就用这份，新建');
+  await pressButton(chair, '就用这份，新建');
   await chair.getByRole('link', { name: '没有问题，去看下一步' }).waitFor();
   const stage = await story.findStage(chair, []);
 
   const [firstLink = '', secondLink = ''] = await nameTeam(chair, [STAFF.first, STAFF.second]);
-  const first = await story.arrives(firstLink, 'liumin');
+  const first = await story.openInvitation(firstLink, 'liumin');
   await joinTeam(first, 'liumin');
-  const second = await story.arrives(secondLink, 'chenzy');
+  const second = await story.openInvitation(secondLink, 'chenzy');
   await joinTeam(second, 'chenzy');
 
   return { story, stage, chair, first, second, phones: new Map() };
 }
 
 async function publishRoll(election: Election): Promise<void> {
-  await election.story.steps(election.chair, '公布业主名册');
+  await election.story.takeStep(election.chair, '公布业主名册');
   await postNotices(election);
 }
 
@@ -177,29 +178,29 @@ async function confirmRegistration(chair: Page): Promise<void> {
 
 async function publishCandidates(election: Election): Promise<void> {
   const { story, chair, first, second } = election;
-  await story.restsUntil(await findPlannedMorning(election, 'candidates_published'));
-  await story.returns(chair);
+  await story.skipTo(await findPlannedMorning(election, 'candidates_published'));
+  await story.reopenConsole(chair);
   await confirmRegistration(chair);
   await goTo(chair, '今天');
-  await story.steps(chair, '开始审查报名');
+  await story.takeStep(chair, '开始审查报名');
 
   for (const reviewer of [first, second]) {
-    await story.returns(reviewer);
+    await story.reopenConsole(reviewer);
     await findLink(reviewer, 'nominations').click();
     await acceptForms(reviewer, CANDIDATES.length);
   }
 
   await chair.reload();
   await findLink(chair, 'nominations/list').click();
-  await presses(chair, '核对名单，准备公布');
-  await story.confirms(chair, '公布候选人');
+  await pressButton(chair, '核对名单，准备公布');
+  await story.confirmStep(chair, '公布候选人');
   await chair.getByText('名单已经公布').waitFor();
   await postNotices(election);
 }
 
 async function announce(election: Election): Promise<void> {
   await meet(election, await findPlannedMorning(election, 'announced'));
-  await election.story.steps(election.chair, '发布会议公告');
+  await election.story.takeStep(election.chair, '发布会议公告');
   await postNotices(election);
 }
 
@@ -214,18 +215,18 @@ function shareKeys({ chair, first, second }: Election, folder: string): Promise<
 
 async function lockSetup({ story, chair }: Election): Promise<void> {
   await findLink(chair, 'opening').click();
-  await presses(chair, '锁定名册');
+  await pressButton(chair, '锁定名册');
   await chair.getByLabel(/^本系统/).check();
   await chair.getByLabel(/^小区没有/).check();
-  await presses(chair, '锁定名册');
-  await presses(chair, '全部锁定');
-  await story.confirms(chair, '全部锁定');
+  await pressButton(chair, '锁定名册');
+  await pressButton(chair, '全部锁定');
+  await story.confirmStep(chair, '全部锁定');
   await chair.getByText('投票到时间会自动开始').waitFor();
 }
 
 /** Delivers a slip to every known owner. Returns the phone voters' ballot links, by flat. */
 async function deliverSlips({ chair }: Election): Promise<Record<string, string>> {
-  await presses(chair, '打印通知单');
+  await pressButton(chair, '打印通知单');
   await chair.getByRole('button', { name: /全部/ }).click();
   const slips = chair.locator('.sheet-paper article');
   await slips.first().waitFor();
@@ -287,17 +288,17 @@ async function voteByPhone(phone: Page): Promise<void> {
 async function vote(election: Election, links: Readonly<Record<string, string>>): Promise<void> {
   const { story, stage } = election;
   const { meeting } = await stage.chair.ok<Schema<'Poll'>>('GET', stage.path);
-  await story.restsUntil(meeting?.opens ?? '');
+  await story.skipTo(meeting?.opens ?? '');
   await stage.comesTo('open');
 
   for (const [flat, link] of Object.entries(links)) await voteByPhone(await openOnPhone(election, flat, link));
 
-  await story.restsUntil(meeting?.closes ?? '');
+  await story.skipTo(meeting?.closes ?? '');
   await stage.comesTo('closed');
 }
 
 async function countBox({ story, first, second }: Election, papers: readonly Paper[]): Promise<void> {
-  for (const teller of [first, second]) await story.returns(teller);
+  for (const teller of [first, second]) await story.reopenConsole(teller);
   await emptyBox(
     first,
     second,
@@ -309,8 +310,8 @@ async function countBox({ story, first, second }: Election, papers: readonly Pap
 async function publishResult(election: Election): Promise<void> {
   const { story, stage, chair } = election;
   await stage.comesTo('counted');
-  await story.returns(chair);
-  await story.steps(chair, '公布结果');
+  await story.reopenConsole(chair);
+  await story.takeStep(chair, '公布结果');
   await postNotices(election);
 }
 
@@ -347,25 +348,25 @@ it('three people elect a committee without SMS, within 330 actions and 45 days',
   const { watch } = story;
   const began = await program.now();
 
-  const election = await watch.at('roll, agenda and team', () => setUp(story));
-  await watch.at('publishing the roll', () => publishRoll(election));
-  await watch.at('owners’ forms', () => sendForms(election));
-  await watch.at('candidates', () => publishCandidates(election));
-  await watch.at('announcement', () => announce(election));
-  const holders = await watch.at('keys', () => shareKeys(election, folder));
-  await watch.at('locking the setup', () => lockSetup(election));
-  const links = await watch.at('slips', () => deliverSlips(election));
-  await watch.at('in-person checks', () => checkOwners(election));
-  const papers = await watch.at('paper ballots', () => handOutPapers(election));
-  await watch.at('voting', () => vote(election, links));
-  await watch.at('paper count', () => countBox(election, papers));
-  await watch.at('decryption', () => decrypt(holders.slice(1)));
-  await watch.at('result', () => publishResult(election));
-  await watch.at('verification', () => expectLawfulResult(election));
+  const election = await watch.measure('roll, agenda and team', () => setUp(story));
+  await watch.measure('publishing the roll', () => publishRoll(election));
+  await watch.measure('owners’ forms', () => sendForms(election));
+  await watch.measure('candidates', () => publishCandidates(election));
+  await watch.measure('announcement', () => announce(election));
+  const holders = await watch.measure('keys', () => shareKeys(election, folder));
+  await watch.measure('locking the setup', () => lockSetup(election));
+  const links = await watch.measure('slips', () => deliverSlips(election));
+  await watch.measure('in-person checks', () => checkOwners(election));
+  const papers = await watch.measure('paper ballots', () => handOutPapers(election));
+  await watch.measure('voting', () => vote(election, links));
+  await watch.measure('paper count', () => countBox(election, papers));
+  await watch.measure('decryption', () => decrypt(holders.slice(1)));
+  await watch.measure('result', () => publishResult(election));
+  await watch.measure('verification', () => expectLawfulResult(election));
 
   const days = Math.ceil(((await program.now()) - began) / DAY);
   console.log(`${days} days`);
-  await story.ends();
+  await story.finish();
   expect(days).toBeLessThanOrEqual(MAX_DAYS);
   expect(watch.actions).toBeLessThanOrEqual(MAX_ACTIONS);
   // Entering six ballots twice and delivering the slips take 69 actions, so a lower total means that the counter is

@@ -22,7 +22,8 @@ beforeAll(async () => {
   browser = await launch();
   demo = await startDemo();
   const tour = (await (await fetch(`${demo.origin}/api/demo/tour`)).json()) as { community: string; poll: string };
-  [estate, poll] = [tour.community, tour.poll];
+  estate = tour.community;
+  poll = tour.poll;
 }, TO_MAKE);
 afterAll(async () => {
   await browser.close();
@@ -58,7 +59,7 @@ async function signIn(kind: Kind, role: RegExp): Promise<Page> {
  * Waits for `text` and takes a screenshot without the demo's banners. Converts it to WebP, which is a third of the size
  * of a PNG but which Playwright cannot write.
  */
-async function keep(page: Page, name: `${Kind}-${string}`, text: string | RegExp): Promise<void> {
+async function saveScreenshot(page: Page, name: `${Kind}-${string}`, text: string | RegExp): Promise<void> {
   await page.getByText(text).filter({ visible: true }).first().waitFor();
   await page.getByText('正在读取').first().waitFor({ state: 'hidden' });
   const trial = page.locator('.demo-bar, .demo-sms, .banner, .panel:has-text("演示：不用真的等")');
@@ -78,12 +79,14 @@ async function keep(page: Page, name: `${Kind}-${string}`, text: string | RegExp
   await showTrial('');
 }
 
-async function keepScreen(page: Page, path: string, name: string, text: string | RegExp): Promise<void> {
+async function captureScreen(page: Page, path: string, name: string, text: string | RegExp): Promise<void> {
   await page.goto(`/desk#/c/${estate}/${path}`);
-  await keep(page, `laptop-${name}`, text);
+  await saveScreenshot(page, `laptop-${name}`, text);
 }
 
-it('takes pictures of the roll import and trustee setup, which the demo has already completed', async ({ onTestFinished }) => {
+it('takes pictures of the roll import and trustee setup, which the demo has already completed', async ({
+  onTestFinished,
+}) => {
   const program = await Program.start();
   onTestFinished(() => program.stop());
   const stage = await Stage.new(program);
@@ -97,12 +100,12 @@ it('takes pictures of the roll import and trustee setup, which the demo has alre
   await openTab(page, '导入名册');
   const buffer = Buffer.from(['楼栋,单元,房号,专有面积,业主姓名,证件号码', ...rows].join('\n'));
   await page.getByLabel('选择名册文件').setInputFiles({ name: '业主名册.csv', mimeType: 'text/csv', buffer });
-  await keep(page, 'laptop-import', '没有面积');
+  await saveScreenshot(page, 'laptop-import', '没有面积');
 
   await stage.toAnnouncement();
   const body = { members: ['王阿姨', '李师傅', '赵书记'], threshold: 2 };
   const { links } = await stage.chair.ok<Schema<'TrusteeLinks'>>('POST', `${stage.path}/trustees`, { body });
-  await keep(await open('laptop', links[0]?.link), 'laptop-trustee', '请您答应三件事');
+  await saveScreenshot(await open('laptop', links[0]?.link), 'laptop-trustee', '请您答应三件事');
 });
 
 it('takes pictures of the operator’s checks', async ({ onTestFinished }) => {
@@ -111,55 +114,55 @@ it('takes pictures of the operator’s checks', async ({ onTestFinished }) => {
   const { page } = await sitDown(browser, program, await program.operator());
   await page.setViewportSize(PICTURE_SIZES.laptop);
   await page.getByRole('link', { name: '系统' }).click();
-  await keep(page, 'laptop-system', '自动备份');
+  await saveScreenshot(page, 'laptop-system', '自动备份');
 });
 
 it('takes pictures of an owner voting', async () => {
   const page = await open('phone', demo.slip());
-  const goOn = (): Promise<void> => page.locator('.foot .button.main').click();
-  await keep(page, 'phone-ballot', '这是您家的选票');
-  await goOn();
+  const pressNext = (): Promise<void> => page.locator('.foot .button.main').click();
+  await saveScreenshot(page, 'phone-ballot', '这是您家的选票');
+  await pressNext();
   await press(page, '帮我填上');
-  await goOn();
+  await pressNext();
   for (let place = 0; place < 5; place += 1) await page.locator('button.person').nth(place).click();
-  await goOn();
+  await pressNext();
   for (const item of [2, 3, 4]) {
     await page.locator('.step', { hasText: `第 ${item}` }).waitFor();
     await page.getByRole('radio').first().click();
-    await goOn();
+    await pressNext();
   }
   await page.getByText('还没有投出').first().waitFor();
-  await goOn();
-  await keep(page, 'phone-receipt', '已投票，已计入');
-  await keep(await open('phone', `/p/${poll}`), 'phone-public', '正在投票');
-  await keep(await open('phone', `/p/${poll}#/check`), 'phone-check', '或者输入查票码');
+  await pressNext();
+  await saveScreenshot(page, 'phone-receipt', '已投票，已计入');
+  await saveScreenshot(await open('phone', `/p/${poll}`), 'phone-public', '正在投票');
+  await saveScreenshot(await open('phone', `/p/${poll}#/check`), 'phone-check', '或者输入查票码');
 });
 
 it('takes pictures of the community page and My Home', async () => {
-  await keep(await open('phone', `/e/${estate}`), 'phone-estate', '正在投票');
+  await saveScreenshot(await open('phone', `/e/${estate}`), 'phone-estate', '正在投票');
   const page = await open('phone');
   await press(page, '换角色');
   await press(page, /^我家/);
-  await keep(page, 'phone-home', '投没投过，这里不显示');
+  await saveScreenshot(page, 'phone-home', '投没投过，这里不显示');
 });
 
 it('takes pictures of the canvasser’s page', async () => {
   const page = await signIn('phone', /^三长/);
   await press(page, /还有 \d+ 户/);
-  await keep(page, 'phone-stair', '已送');
+  await saveScreenshot(page, 'phone-stair', '已送');
   await page.locator('.door:not(.good)').first().click();
-  await keep(page, 'phone-door', '交给本人，已签存根');
+  await saveScreenshot(page, 'phone-door', '交给本人，已签存根');
 });
 
 it('takes pictures of the staff console during voting', async () => {
   const chair = await signIn('laptop', /^组长/);
-  await keep(chair, 'laptop-today', /急的在前|都不急/);
-  await keepScreen(chair, `p/${poll}`, 'steps', '全部日程');
-  await keepScreen(chair, 'people', 'people', '邀请人员');
-  await keepScreen(chair, `p/${poll}/notices`, 'notices', '全部公告，按先后次序');
-  await keepScreen(chair, `p/${poll}/opening`, 'opening', '保管人做钥匙');
-  await keepScreen(chair, `p/${poll}/turnout`, 'turnout', '每天累计多少人');
-  await keepScreen(await signIn('laptop', /^计票人/), `p/${poll}/envelopes`, 'envelopes', '下一个信封');
+  await saveScreenshot(chair, 'laptop-today', /急的在前|都不急/);
+  await captureScreen(chair, `p/${poll}`, 'steps', '全部日程');
+  await captureScreen(chair, 'people', 'people', '邀请人员');
+  await captureScreen(chair, `p/${poll}/notices`, 'notices', '全部公告，按先后次序');
+  await captureScreen(chair, `p/${poll}/opening`, 'opening', '保管人做钥匙');
+  await captureScreen(chair, `p/${poll}/turnout`, 'turnout', '每天累计多少人');
+  await captureScreen(await signIn('laptop', /^计票人/), `p/${poll}/envelopes`, 'envelopes', '下一个信封');
 });
 
 it(
@@ -168,12 +171,12 @@ it(
     const chair = await signIn('laptop', /^组长/);
     await press(chair, '跳到投票截止');
     await chair.getByRole('button', { name: '请大家开票计票' }).waitFor();
-    await keepScreen(await signIn('laptop', /^计票人/), `p/${poll}/count`, 'count', '开箱记录');
+    await captureScreen(await signIn('laptop', /^计票人/), `p/${poll}/count`, 'count', '开箱记录');
     await press(chair, '请大家开票计票');
     chair.setDefaultTimeout(TO_MAKE);
-    await keep(chair, 'laptop-result', /^表决有效/);
-    await keepScreen(chair, `p/${poll}/filing`, 'filing', '街道怎么说');
-    await keep(await open('laptop', `/verify?poll=${poll}`), 'laptop-verify', '全部检查通过');
+    await saveScreenshot(chair, 'laptop-result', /^表决有效/);
+    await captureScreen(chair, `p/${poll}/filing`, 'filing', '街道怎么说');
+    await saveScreenshot(await open('laptop', `/verify?poll=${poll}`), 'laptop-verify', '全部检查通过');
   },
   TO_MAKE,
 );

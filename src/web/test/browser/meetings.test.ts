@@ -5,7 +5,7 @@ import { goTo, inspect, sitDown } from './desk.ts';
 import { itOn } from './engines.ts';
 import { Estate } from './estate.ts';
 import { launch, shoot } from './site.ts';
-import { presses, SCAN } from './story.ts';
+import { pressButton, SCAN } from './story.ts';
 
 let browser: Browser;
 beforeAll(async () => {
@@ -32,14 +32,14 @@ itOn('SQLite', 'calling, holding and publishing a meeting creates and clears the
   await page.getByLabel('地点').fill('社区活动室');
   await page.getByLabel('议程', { exact: true }).fill('1. 修理东门的门禁\n2. 补种草坪');
   await inspect(page, 'meeting-plan');
-  await presses(page, '保存，下一步');
-  await presses(page, '公告议程');
+  await pressButton(page, '保存，下一步');
+  await pressButton(page, '公告议程');
   await page.getByText('议程本应最晚 3月1日公告').waitFor();
   await page.getByRole('dialog').getByRole('button', { name: '返回', exact: true }).click();
   await follow('修改草稿');
   await page.getByLabel('开会日期').fill('2026-03-09');
-  await presses(page, '保存，下一步');
-  await presses(page, '公告议程');
+  await pressButton(page, '保存，下一步');
+  await pressButton(page, '公告议程');
   await page.getByRole('dialog').getByText('2. 补种草坪').waitFor();
   await inspect(page, 'meeting-agenda');
   await confirm();
@@ -54,7 +54,7 @@ itOn('SQLite', 'calling, holding and publishing a meeting creates and clears the
   expect(await tell.innerText()).toMatch(/最晚 3月4日 · 依据：《吉林省物业管理条例》第 49 条/);
   await inspect(page, 'today-duties');
   await tell.getByRole('button', { name: /^标为已办/ }).click();
-  await presses(page, '确实办完了');
+  await pressButton(page, '确实办完了');
   await tell.waitFor({ state: 'detached' });
   await page.getByRole('button', { name: '撤销', exact: true }).first().click();
   await tell.waitFor();
@@ -75,8 +75,9 @@ itOn('SQLite', 'calling, holding and publishing a meeting creates and clears the
 
   for (const name of ['赵一', '钱二', '孙三', '李四'])
     await page.getByRole('group', { name: '到会的委员' }).getByLabel(name).check();
-  for (const item of ['修理东门的门禁', '补种草坪']) await presses(page, `+ 表决：${item}`);
-  const [gate, lawn] = [page.locator('.resolution').first(), page.locator('.resolution').last()];
+  for (const item of ['修理东门的门禁', '补种草坪']) await pressButton(page, `+ 表决：${item}`);
+  const gate = page.locator('.resolution').first();
+  const lawn = page.locator('.resolution').last();
   // The agenda text is not used as the resolution.
   expect([
     await gate.getByLabel('第 1 项决定的内容').inputValue(),
@@ -96,7 +97,7 @@ itOn('SQLite', 'calling, holding and publishing a meeting creates and clears the
   await page.getByRole('group', { name: '到会的委员' }).getByLabel('李四').uncheck();
   expect(await gate.locator('.tag').innerText()).toBe('按现有委员计算通过');
   await inspect(page, 'meeting-minutes');
-  await presses(page, '保存会议记录');
+  await pressButton(page, '保存会议记录');
 
   await page.getByText('同意：赵一 · 钱二；反对：孙三；弃权：无').waitFor();
   const next = page.locator('.next-step');
@@ -104,10 +105,10 @@ itOn('SQLite', 'calling, holding and publishing a meeting creates and clears the
   await page.locator('.sheet-paper').getByText('同意的委员：赵一、钱二、孙三').waitFor();
   await shoot(page, 'meeting-sheet');
   expect((await page.pdf({ preferCSSPageSize: true })).toString('latin1').match(/\/Type\s*\/Page\b/g)).toHaveLength(1);
-  await presses(page, '关闭');
+  await pressButton(page, '关闭');
   await inspect(page, 'meeting-held');
   await next.getByLabel('上传签字的记录').setInputFiles(SCAN);
-  await presses(page, '公告会议结果');
+  await pressButton(page, '公告会议结果');
   await confirm();
   await page.getByRole('button', { name: '打印公告' }).waitFor();
   await inspect(page, 'meeting-posted');
@@ -150,41 +151,41 @@ itOn('SQLite', 'Today lists a meeting requested by members and an expiring contr
   await page.getByLabel('委员哪天提议').fill('2026-02-01');
   await page.getByLabel('地点').fill('社区活动室');
   await page.getByLabel('议程', { exact: true }).fill('物业合同快到期了');
-  await presses(page, '保存，下一步');
+  await pressButton(page, '保存，下一步');
   await page.getByText('已经过了期限。请尽快开').waitFor();
 
   const changeDraft = page.getByRole('link', { name: '修改草稿' }).first();
   await changeDraft.click();
   await page.getByLabel('委员哪天提议').fill('2026-03-01');
-  await presses(page, '保存，下一步');
+  await pressButton(page, '保存，下一步');
   await page.getByText('委员提议的会议最晚 3月8日召开').waitFor();
   await page.getByText('议程请尽早公告').waitFor();
   await shoot(page, 'desk-meeting-demanded');
 
   await changeDraft.click();
   await page.getByLabel('开会日期').fill('2026-03-08');
-  await presses(page, '保存，下一步');
-  await presses(page, '公告议程');
+  await pressButton(page, '保存，下一步');
+  await pressButton(page, '公告议程');
   await page.getByText('委员提议的会议不要推迟').waitFor();
-  await presses(page, '确认公告');
+  await pressButton(page, '确认公告');
 
   await page.getByRole('button', { name: '改期', exact: true }).click();
   await page.getByLabel('改期的原因').fill('活动室装修');
-  await presses(page, '公告取消，选新的日期');
+  await pressButton(page, '公告取消，选新的日期');
   await page.getByLabel('开会日期').fill('2026-03-07');
   expect(await page.getByLabel('议程', { exact: true }).inputValue()).toBe('物业合同快到期了');
-  await presses(page, '保存，下一步');
+  await pressButton(page, '保存，下一步');
   await page.getByRole('heading', { name: '公告议程' }).waitFor();
 
   await page.goto(`${program.url}/desk#/c/${estate.community}/board/new`);
   await page.getByLabel('标题').fill('绿园物业的合同');
-  await presses(page, '改为物业服务合同');
+  await pressButton(page, '改为物业服务合同');
   await page.getByText('会提醒您请业主表决是否续聘').waitFor();
   await page.getByLabel('开始日期').fill('2023-07-01');
   await page.getByLabel('截止日期').fill('2026-06-30');
   await page.getByLabel('正文').fill('合同可以到物业办公室查阅。');
-  await presses(page, '看一遍再发布');
-  await presses(page, '发布');
+  await pressButton(page, '看一遍再发布');
+  await pressButton(page, '发布');
   await page.getByText('已发布到小区主页').waitFor();
 
   await goTo(page, '今天');
@@ -196,44 +197,48 @@ itOn('SQLite', 'Today lists a meeting requested by members and an expiring contr
   await close();
 });
 
-itOn('SQLite', 'a meeting that was not held can be rescheduled, whether or not its agenda was posted', async (program) => {
-  const estate = await Estate.create(program);
-  const members = ['赵一', '钱二', '孙三', '李四', '周五'].map((name, index) => ({
-    name,
-    office: index === 0 ? 'director' : 'member',
-  }));
-  await estate.chair.ok('POST', `${estate.path}/terms`, {
-    body: { starts_on: '2026-01-01', ends_on: '2030-12-31', seats: 5, members },
-  });
-  const plan = { day: '2026-03-01', time: '19:00', place: '社区活动室', agenda: ['补种草坪'] };
-  const { id } = await estate.chair.ok<{ id: string }>('POST', `${estate.path}/meetings`, { body: plan });
-  const screen = `/c/${estate.community}/meetings/${id}`;
-  const planner = await sitDown(browser, program, estate.chair, screen);
-  let { page } = planner;
-  const readPlan = (): Promise<string[]> =>
-    Promise.all([page.getByLabel('开会日期').inputValue(), page.getByLabel('议程', { exact: true }).inputValue()]);
+itOn(
+  'SQLite',
+  'a meeting that was not held can be rescheduled, whether or not its agenda was posted',
+  async (program) => {
+    const estate = await Estate.create(program);
+    const members = ['赵一', '钱二', '孙三', '李四', '周五'].map((name, index) => ({
+      name,
+      office: index === 0 ? 'director' : 'member',
+    }));
+    await estate.chair.ok('POST', `${estate.path}/terms`, {
+      body: { starts_on: '2026-01-01', ends_on: '2030-12-31', seats: 5, members },
+    });
+    const plan = { day: '2026-03-01', time: '19:00', place: '社区活动室', agenda: ['补种草坪'] };
+    const { id } = await estate.chair.ok<{ id: string }>('POST', `${estate.path}/meetings`, { body: plan });
+    const screen = `/c/${estate.community}/meetings/${id}`;
+    const planner = await sitDown(browser, program, estate.chair, screen);
+    let { page } = planner;
+    const readPlan = (): Promise<string[]> =>
+      Promise.all([page.getByLabel('开会日期').inputValue(), page.getByLabel('议程', { exact: true }).inputValue()]);
 
-  // The form proposes a day that leaves time for the notice, in place of the past one.
-  await page.getByRole('link', { name: '没有开成，改期' }).click();
-  expect(await readPlan()).toEqual(['2026-03-10', '补种草坪']);
-  await presses(page, '保存，下一步');
-  await page.getByRole('heading', { name: '公告议程' }).waitFor();
-  expect(await estate.chair.ok('GET', `${estate.path}/meetings/${id}`)).toMatchObject({ ...plan, day: '2026-03-10' });
-  await presses(page, '公告议程');
-  await presses(page, '确认公告');
-  await page.getByRole('heading', { name: '等待开会' }).waitFor();
-  await planner.close();
+    // The form proposes a day that leaves time for the notice, in place of the past one.
+    await page.getByRole('link', { name: '没有开成，改期' }).click();
+    expect(await readPlan()).toEqual(['2026-03-10', '补种草坪']);
+    await pressButton(page, '保存，下一步');
+    await page.getByRole('heading', { name: '公告议程' }).waitFor();
+    expect(await estate.chair.ok('GET', `${estate.path}/meetings/${id}`)).toMatchObject({ ...plan, day: '2026-03-10' });
+    await pressButton(page, '公告议程');
+    await pressButton(page, '确认公告');
+    await page.getByRole('heading', { name: '等待开会' }).waitFor();
+    await planner.close();
 
-  await program.wait(9 * 86_400);
-  const clerk = await sitDown(browser, program, estate.chair, screen);
-  ({ page } = clerk);
-  await presses(page, '没有开成，改期');
-  await page.getByLabel('改期的原因').fill('到会的委员不够');
-  await presses(page, '公告取消，选新的日期');
-  expect(await readPlan()).toEqual(['2026-03-19', '补种草坪']);
-  expect([...planner.complaints, ...clerk.complaints]).toEqual([]);
-  await clerk.close();
-});
+    await program.wait(9 * 86_400);
+    const clerk = await sitDown(browser, program, estate.chair, screen);
+    ({ page } = clerk);
+    await pressButton(page, '没有开成，改期');
+    await page.getByLabel('改期的原因').fill('到会的委员不够');
+    await pressButton(page, '公告取消，选新的日期');
+    expect(await readPlan()).toEqual(['2026-03-19', '补种草坪']);
+    expect([...planner.complaints, ...clerk.complaints]).toEqual([]);
+    await clerk.close();
+  },
+);
 
 itOn('SQLite', 'two missed meetings are flagged, and a former member cannot be marked present', async (program) => {
   const { chair, community, path } = await Estate.create(program);

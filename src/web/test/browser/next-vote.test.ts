@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
 import type { Term } from '../../src/desk/term/term.ts';
 import { confirmWarnings, goTo, inspect, sitDown } from './desk.ts';
-import { enterStair, takePhone } from './doors.ts';
+import { enterStair, openCanvasserPhone } from './doors.ts';
 import { Program } from './program.ts';
 import { inSight } from './sight.ts';
 import { launch, shoot } from './site.ts';
@@ -275,7 +275,8 @@ it('a menu entry with a badge switches to the other poll and announces the switc
 });
 
 it('the chair, a canvasser and an owner can tell two open polls apart', async () => {
-  const [first, second] = [votingOf(renewal), votingOf(fee)];
+  const first = votingOf(renewal);
+  const second = votingOf(fee);
   await fee.announce();
   for (const voting of [first, second]) await voting.prepare();
   await second.opens();
@@ -292,7 +293,7 @@ it('the chair, a canvasser and an owner can tell two open polls apart', async ()
   await desk.page.waitForURL(new RegExp(`/p/${fee.poll}$`));
   await desk.close();
 
-  const doors = await takePhone(browser, program, election.chair);
+  const doors = await openCanvasserPhone(browser, program, election.chair);
   await doors.page.getByText(/调整物业费/).waitFor();
   await enterStair(doors.page, '3栋2单元');
   await doors.page.locator('.panel', { hasText: '续聘物业公司' }).waitFor();

@@ -61,7 +61,8 @@ describe.runIf(process.env['YEPIAO_BENCH'])('voting on a slow phone', () => {
   }
 
   it('shows the first button within 3 s', async () => {
-    const [once, twice] = [await timeFirstButton(false), await timeFirstButton(true)];
+    const once = await timeFirstButton(false);
+    const twice = await timeFirstButton(true);
     console.log(`first button: ${once.join(', ')} ms; loaded twice, as in WeChat on iPhones: ${twice.join(', ')} ms`);
     expect(once[2]).toBeLessThan(3000);
   });

@@ -1,7 +1,7 @@
 /** Helpers for two tellers who issue, collect and count paper ballots in the browser. */
 import type { Page } from 'playwright-core';
 import { openTab } from './desk.ts';
-import { findLink, presses, printSheet, SCAN } from './story.ts';
+import { findLink, pressButton, printSheet, SCAN } from './story.ts';
 
 export interface Paper {
   readonly serial: string;
@@ -18,7 +18,7 @@ export async function enter(page: Page, texts: readonly string[]): Promise<void>
   }
 }
 
-export async function uploads(page: Page, name: string): Promise<void> {
+export async function uploadScan(page: Page, name: string): Promise<void> {
   const group = page.getByRole('group', { name, exact: true });
   await group.locator('input').setInputFiles(SCAN);
   await group.getByRole('button', { name: /文件 1|1 个文件/ }).waitFor();
@@ -30,7 +30,7 @@ export async function printPapers(teller: Page, stairs: readonly string[]): Prom
 
   const papers: Paper[] = [];
   for (const stair of stairs) {
-    await presses(teller, `印发 ${stair}`);
+    await pressButton(teller, `印发 ${stair}`);
     await teller.locator('.serial').first().waitFor();
     const serials = await teller.locator('.serial').allInnerTexts();
     const areas = await teller.locator('.label ~ .mark span').allInnerTexts();
@@ -58,21 +58,21 @@ export async function handOver(teller: Page, serials: readonly string[]): Promis
 export async function emptyBox(first: Page, second: Page, serials: readonly string[]): Promise<void> {
   await findLink(first, 'envelopes').click();
   await first.getByLabel('里面有几个信封').fill(String(serials.length));
-  await presses(first, '填好了，请另一位确认');
+  await pressButton(first, '填好了，请另一位确认');
   await first.getByText('等另一位计票人确认').waitFor();
 
   await findLink(second, 'envelopes').click();
-  await presses(second, '我是另一位，确认无误');
+  await pressButton(second, '我是另一位，确认无误');
   await second.getByLabel('从哪个票箱取出的').waitFor();
   await enter(second, serials);
   await second.getByText(`两人已确认，截止以后计入 ${serials.length} 个`).waitFor();
 
   await findLink(second, 'count').click();
-  await uploads(second, '开箱照片');
+  await uploadScan(second, '开箱照片');
   await second.getByLabel(/^见证人/).fill('街道赵书记\n业主孙红梅');
   await second.getByLabel('封条完好').check();
   await second.getByLabel(/所有信封都已经/).check();
-  await presses(second, '登记开箱');
+  await pressButton(second, '登记开箱');
   await second.getByRole('button', { name: '打印开箱记录' }).waitFor();
 }
 
@@ -81,7 +81,7 @@ async function tally(teller: Page, papers: readonly Paper[], marks: readonly str
   await teller.getByLabel('面积（㎡）').click();
   for (const { area } of papers) await enter(teller, [area, ...marks]);
   await teller.getByText(`${papers.length} 张都录完了`).waitFor();
-  await presses(teller, '交上我的计票');
+  await pressButton(teller, '交上我的计票');
 }
 
 /** Follows `emptyBox`. Both enter every paper with the same `marks`, one for each item, and seal the tally sheet. */
@@ -96,11 +96,11 @@ export async function countPapers(
   await findLink(first, 'count').click();
   await tally(first, papers, marks);
 
-  await presses(first, '打印计票单');
+  await pressButton(first, '打印计票单');
   await printSheet(first);
   await first.getByLabel(/上传签好字的/).setInputFiles(SCAN);
   await first.getByText('已经上传').waitFor();
 
-  for (const name of ['看看好了没有', '看上传的计票单', '看过了，封存']) await presses(second, name);
+  for (const name of ['看看好了没有', '看上传的计票单', '看过了，封存']) await pressButton(second, name);
   await second.getByText('计票单已封存').waitFor();
 }

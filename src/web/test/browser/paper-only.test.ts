@@ -12,7 +12,7 @@ import { countPapers, emptyBox, enter, handOver, printPapers, type Paper } from 
 import { Program } from './program.ts';
 import { launch } from './site.ts';
 import { FORM, OWNERS, type Stage } from './stage.ts';
-import { findLink, presses, Story } from './story.ts';
+import { findLink, pressButton, Story } from './story.ts';
 import { decrypt, joinTeam, makeKeys, nameTeam } from './team.ts';
 import { expectVerified } from './verifiers.ts';
 
@@ -53,7 +53,7 @@ async function recordLines(page: Page): Promise<void> {
 }
 
 const postNotices = ({ story, stage, chair }: Election): Promise<void> =>
-  story.posts(stage, chair, chair, ['3栋公告栏']);
+  story.postDueNotices(stage, chair, chair, ['3栋公告栏']);
 
 async function importRoll(chair: Page): Promise<void> {
   await findLink(chair, 'roll/import').click();
@@ -66,7 +66,7 @@ async function importRoll(chair: Page): Promise<void> {
   await question.getByRole('button', { name: /^记下/ }).click();
   await chair.getByText('都核对好了').waitFor();
 
-  await presses(chair, '采用这份名册');
+  await pressButton(chair, '采用这份名册');
   await chair.getByRole('dialog').getByRole('button', { name: '采用这份名册' }).click();
   await chair.getByText(/业主名册第 1 版/).waitFor();
 }
@@ -78,21 +78,21 @@ async function setUp(story: Story): Promise<Election> {
   const { link } = await operator.ok<{ link: string }>('POST', `/api/v1/communities/${id}/invitations`, {
     body: { role: 'chair' },
   });
-  const chair = await story.joins(link, '林红', 'linhong');
+  const chair = await story.acceptInvitation(link, '林红', 'linhong');
   await recordLines(chair);
 
   await importRoll(chair);
-  await story.returns(chair);
+  await story.reopenConsole(chair);
 
   await findLink(chair, 'polls/new').click();
   await chair.getByLabel('电话').fill('0431-88880000');
   await chair.getByLabel(/^在哪里/).fill('社区服务站');
-  await presses(chair, '就用这份，新建');
+  await pressButton(chair, '就用这份，新建');
   await chair.getByText('本系统只有这台电脑能打开').waitFor();
   const stage = await story.findStage(chair, []);
 
   const accept = async (invitation: string, login: string): Promise<Page> => {
-    const page = await story.arrives(invitation, login);
+    const page = await story.openInvitation(invitation, login);
     await recordLines(page);
     await joinTeam(page, login);
     return page;
@@ -104,52 +104,52 @@ async function setUp(story: Story): Promise<Election> {
 /** The chair comes back on the morning on which the plan reaches this state. */
 async function waitForPlanned({ story, stage, chair }: Election, state: string): Promise<void> {
   const { plan } = await stage.chair.ok<Schema<'PollRoad'>>('GET', `${stage.path}/road`);
-  await story.restsUntil(`${plan.find((planned) => planned.state === state)?.from}T09:00:00+08:00`);
-  await story.returns(chair);
+  await story.skipTo(`${plan.find((planned) => planned.state === state)?.from}T09:00:00+08:00`);
+  await story.reopenConsole(chair);
   await stage.chair.signIn();
 }
 
 async function publishCandidates(election: Election): Promise<void> {
   const { story, stage, chair, first, second } = election;
   await waitForPlanned(election, 'candidates_published');
-  await story.steps(chair, '开始审查报名');
+  await story.takeStep(chair, '开始审查报名');
 
   for (const [room, name] of CANDIDATES) {
     const body = { origin: { type: 'self_nominated' }, unit: { building: '3', stair: '2', room }, name, form: FORM };
     await stage.chair.ok('POST', `${stage.path}/nominations`, { body });
   }
   for (const reviewer of [first, second]) {
-    await story.returns(reviewer);
+    await story.reopenConsole(reviewer);
     await findLink(reviewer, 'nominations').click();
     await acceptForms(reviewer, CANDIDATES.length);
   }
 
-  await story.returns(chair);
+  await story.reopenConsole(chair);
   await findLink(chair, 'nominations/list').click();
-  await presses(chair, '核对名单，准备公布');
-  await story.confirms(chair, '公布候选人');
+  await pressButton(chair, '核对名单，准备公布');
+  await story.confirmStep(chair, '公布候选人');
   await chair.getByText('名单已经公布').waitFor();
   await postNotices(election);
 }
 
 async function lockSetup({ story, chair }: Election): Promise<void> {
   await findLink(chair, 'opening').click();
-  await presses(chair, '锁定名册');
+  await pressButton(chair, '锁定名册');
   await chair.getByRole('dialog').getByRole('button', { name: '锁定名册' }).click();
-  await presses(chair, '全部锁定');
-  await story.confirms(chair, '全部锁定');
+  await pressButton(chair, '全部锁定');
+  await story.confirmStep(chair, '全部锁定');
   await chair.getByText('投票到时间会自动开始').waitFor();
 
   expect(story.warnings['全部锁定']).toEqual([]);
 }
 
 async function receiveAfterSleep({ story, second }: Election, serial: string): Promise<void> {
-  await story.returns(second);
+  await story.reopenConsole(second);
   await openTab(second, '收票台');
 
   await story.program.sleep(90 * 60, async () => {
     await enter(second, [serial]);
-    await presses(second, '时间没错，继续');
+    await pressButton(second, '时间没错，继续');
     await second.locator('.verdict.good', { hasText: serial }).first().waitFor();
   });
 }
@@ -158,18 +158,18 @@ async function receiveAfterSleep({ story, second }: Election, serial: string): P
 async function vote(election: Election): Promise<Paper[]> {
   const { story, stage, first, second } = election;
   const { meeting } = await stage.chair.ok<Schema<'Poll'>>('GET', stage.path);
-  await story.restsUntil(meeting?.opens ?? '');
+  await story.skipTo(meeting?.opens ?? '');
   await stage.comesTo('open');
 
-  await story.returns(first);
+  await story.reopenConsole(first);
   const papers = await printPapers(first, ['3栋2单元']);
   const serials = papers.map(({ serial }) => serial);
   await handOver(first, serials);
   await receiveAfterSleep(election, serials[0] ?? '');
 
-  await story.restsUntil(meeting?.closes ?? '');
+  await story.skipTo(meeting?.closes ?? '');
   await stage.comesTo('closed');
-  for (const teller of [first, second]) await story.returns(teller);
+  for (const teller of [first, second]) await story.reopenConsole(teller);
   await emptyBox(first, second, serials.slice(1, VOTER_COUNT));
   return papers.slice(0, VOTER_COUNT);
 }
@@ -201,22 +201,22 @@ it('a paper-only election offers no SMS or links, and its record verifies', { ti
   const story = new Story(browser, program);
   const election = await setUp(story);
   const { stage, chair, first, second } = election;
-  expect(await story.steps(chair, '公布业主名册')).toContain('这次只用纸质选票');
+  expect(await story.takeStep(chair, '公布业主名册')).toContain('这次只用纸质选票');
   await postNotices(election);
   await publishCandidates(election);
 
   await waitForPlanned(election, 'announced');
-  await story.steps(chair, '发布会议公告');
+  await story.takeStep(chair, '发布会议公告');
   await postNotices(election);
   const holders = await makeKeys([{ page: chair, name: '林红' }], folder);
   await lockSetup(election);
 
   await countPapers(first, second, await vote(election), ['12345', '1', '1']);
-  await story.returns(chair);
+  await story.reopenConsole(chair);
   await decrypt(holders);
   await stage.comesTo('counted');
-  await story.returns(chair);
-  await story.steps(chair, '公布结果');
+  await story.reopenConsole(chair);
+  await story.takeStep(chair, '公布结果');
   await postNotices(election);
 
   const record = await program.bytes(`/api/v1/public/polls/${stage.poll}/record`);
@@ -225,5 +225,5 @@ it('a paper-only election offers no SMS or links, and its record verifies', { ti
 
   expect(seenLines).toContain('参加名单');
   expect([...seenLines].filter((line) => FALSE_OFFER.test(line) && !MODEL_ARTICLE.test(line))).toEqual([]);
-  await story.ends();
+  await story.finish();
 });

@@ -12,7 +12,7 @@ const VERSIONS = '/usr/lib/postgresql';
 const NOBODY = 65_534;
 
 /** Returns the folder of PostgreSQL's binaries, or `undefined` if it is not installed. */
-export function programs(): string | undefined {
+export function findPostgresBinaries(): string | undefined {
   const versions = existsSync(VERSIONS) ? readdirSync(VERSIONS).map((version) => join(VERSIONS, version, 'bin')) : [];
   return [...(process.env['PATH'] ?? '').split(':'), ...versions].find(
     (folder) => existsSync(join(folder, 'initdb')) && existsSync(join(folder, 'pg_ctl')),

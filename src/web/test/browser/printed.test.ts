@@ -51,10 +51,14 @@ async function print(name: string, kind: string): Promise<{ pages: number; block
 }
 
 /** Counts the pages of height `page` that the blocks need if none is split. */
-function packed(blocks: readonly Block[], page: number): number {
-  let [pages, left] = [0, 0];
+function countPagesNeeded(blocks: readonly Block[], page: number): number {
+  let pages = 0;
+  let left = 0;
   for (const { height } of blocks) {
-    if (height > left) [pages, left] = [pages + 1, page];
+    if (height > left) {
+      pages += 1;
+      left = page;
+    }
     left -= height;
   }
   return pages;
@@ -85,7 +89,7 @@ it('prints four slips on a page, and fewer where their texts are longer', async 
   expect(usual.blocks.map(({ height }) => Math.round(height))).toEqual([74, 74, 74, 74, 74]);
   expect(usual.pages).toBe(2);
   const longest = await print('slips_longest.html', '.slip');
-  expect(longest.pages).toBe(packed(longest.blocks, 297));
+  expect(longest.pages).toBe(countPagesNeeded(longest.blocks, 297));
   for (const { height, over } of [...usual.blocks, ...longest.blocks]) {
     expect(over).toBeLessThan(0.1);
     expect(height).toBeLessThan(297);

@@ -52,7 +52,7 @@ export class Stopwatch {
   }
 
   /** Runs `act`, and records its duration and number of actions under `name`. */
-  async at<T>(name: string, act: () => Promise<T>): Promise<T> {
+  async measure<T>(name: string, act: () => Promise<T>): Promise<T> {
     const before = this.actions;
     const begun = performance.now();
     const done = await act();

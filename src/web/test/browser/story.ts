@@ -10,7 +10,7 @@ import { Stopwatch } from './stopwatch.ts';
 import { PHOTO } from './voting.ts';
 
 export const SCAN = { name: 'scan.png', mimeType: 'image/png', buffer: Buffer.from(PHOTO, 'base64') };
-export const presses = (page: Page, name: string): Promise<void> =>
+export const pressButton = (page: Page, name: string): Promise<void> =>
   page.getByRole('button', { name, exact: true }).last().click();
 
 /** The first link in the page's content that leads to this screen. */
@@ -58,7 +58,7 @@ export class Story {
   }
 
   /** Opens an invitation in a new browser context. */
-  async arrives(link: string, login: string): Promise<Page> {
+  async openInvitation(link: string, login: string): Promise<Page> {
     const context = await this.browser.newContext({
       viewport: { width: 1366, height: 768 },
       locale: 'zh-CN',
@@ -73,9 +73,9 @@ export class Story {
   }
 
   /** Opens an invitation and creates an account. */
-  async joins(link: string, name: string, login: string): Promise<Page> {
-    const page = await this.arrives(link, login);
-    await this.watch.at('登录 invitation', async () => {
+  async acceptInvitation(link: string, name: string, login: string): Promise<Page> {
+    const page = await this.openInvitation(link, login);
+    await this.watch.measure('登录 invitation', async () => {
       await page.getByLabel('姓名').fill(name);
       await page.getByLabel('登录名').fill(login);
       await page.getByLabel('密码', { exact: true }).fill(PASSWORD);
@@ -86,8 +86,8 @@ export class Story {
   }
 
   /** Creates an invitation and returns the link from its message. */
-  async invites(page: Page, role: RegExp): Promise<string> {
-    return this.watch.at('人员 people', async () => {
+  async invite(page: Page, role: RegExp): Promise<string> {
+    return this.watch.measure('人员 people', async () => {
       await page.getByRole('button', { name: '邀请人员' }).click();
       const dialog = page.getByRole('dialog');
       await dialog.getByLabel(role).check();
@@ -109,7 +109,7 @@ export class Story {
   }
 
   /** Advances to the next date that the console shows, and re-enters the password because the session has expired. */
-  async waits(page: Page): Promise<void> {
+  async waitForNextDate(page: Page): Promise<void> {
     await openProgress(page);
     await page.getByRole('button', { name: /^直接到/ }).click();
     const dialog = page.getByRole('dialog');
@@ -119,14 +119,14 @@ export class Story {
   }
 
   /** Closes everyone's console and advances the clock to `time`, which expires their sessions. */
-  async restsUntil(time: string): Promise<void> {
+  async skipTo(time: string): Promise<void> {
     for (const page of this.#logins.keys()) await page.goto('about:blank');
     await this.program.wait((Date.parse(time) - (await this.program.now())) / 1000);
     this.#signedOut = new Set(this.#logins.keys());
   }
 
   /** Opens a console URL, and signs in again if the session has expired. */
-  async returns(page: Page, address = `${this.program.url}/desk#/`): Promise<void> {
+  async reopenConsole(page: Page, address = `${this.program.url}/desk#/`): Promise<void> {
     await page.goto('about:blank');
     await page.goto(address);
     if (this.#signedOut.delete(page)) {
@@ -137,7 +137,7 @@ export class Story {
   }
 
   /** Records the warnings in the open dialog, and confirms the step. */
-  async confirms(page: Page, name: string): Promise<void> {
+  async confirmStep(page: Page, name: string): Promise<void> {
     const dialog = page.getByRole('dialog');
     await dialog.locator('.checks').waitFor();
     this.warnings[name] = await dialog.locator('.checks .found b').allInnerTexts();
@@ -147,7 +147,7 @@ export class Story {
   }
 
   /** Previews and confirms the next step. Returns the dialog's text. */
-  async steps(page: Page, name: string): Promise<string> {
+  async takeStep(page: Page, name: string): Promise<string> {
     if (!page.url().endsWith('#/')) await openProgress(page);
     await page.getByRole('button', { name, exact: true }).click();
     const dialog = page.getByRole('dialog');
@@ -156,20 +156,20 @@ export class Story {
     if (hasNotice && name !== '公布结果')
       expect(await inSight(dialog.locator('.note.warn, .paper .title, .button.main')), name).toBe(3);
     const text = await dialog.innerText();
-    await this.confirms(page, name);
+    await this.confirmStep(page, name);
     await page.getByText(name === '发布会议公告' ? '已经定下投票的时间' : `已完成：${name}`).waitFor();
     return text;
   }
 
   /** The chair finalises and prints the notices that are due. `poster` photographs them at `places`. */
-  async posts(stage: Stage, chair: Page, poster: Page, places: readonly string[]): Promise<void> {
+  async postDueNotices(stage: Stage, chair: Page, poster: Page, places: readonly string[]): Promise<void> {
     await stage.chair.signIn();
     const { warnings } = await stage.chair.ok<Schema<'PollRoad'>>('GET', `${stage.path}/road`);
     const kinds = warnings.filter(({ code }) => code === 'notice_unwritten').map(({ notice = '' }) => notice);
     if (kinds.length === 0) return;
     this.rounds.push(kinds);
 
-    await this.watch.at(`公告 ${kinds.join()}`, async () => {
+    await this.watch.measure(`公告 ${kinds.join()}`, async () => {
       const link = findLink(chair, `notices/write/${kinds.join()}`);
       if (!chair.url().endsWith('#/') && (await link.count()) === 0) await openProgress(chair);
       await link.click();
@@ -179,7 +179,7 @@ export class Story {
       await expect.poll(() => chair.locator('.sheet-paper .notice').count()).toBe(kinds.length);
       await printSheet(chair);
 
-      if (poster !== chair) await this.returns(poster, chair.url());
+      if (poster !== chair) await this.reopenConsole(poster, chair.url());
       for (const [done, place] of places.entries()) {
         await poster.getByLabel(new RegExp(`选照片\\s*${place}`)).setInputFiles(SCAN);
         await poster.getByText(`${done + 1} 个已拍照`).waitFor();
@@ -216,7 +216,7 @@ export class Story {
   }
 
   /** Checks that no page logged an error or contacted another host, and prints the timings for each screen. */
-  async ends(): Promise<void> {
+  async finish(): Promise<void> {
     expect(this.clerks.flatMap(({ complaints, outside }) => [...complaints, ...outside])).toEqual([]);
     console.log(this.watch.toString());
     await Promise.all(this.clerks.map((clerk) => clerk.close()));

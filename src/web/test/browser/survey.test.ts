@@ -2,7 +2,7 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished } from 'vitest';
 import { open, type Clerk } from './desk.ts';
-import { enterStair, openDoor, PHONE, takePhone, tap, waitUntilKept, waitUntilSent } from './doors.ts';
+import { enterStair, openDoor, PHONE, openCanvasserPhone, tap, waitUntilQueued, waitUntilSent } from './doors.ts';
 import { itOn, itOnBothEngines } from './engines.ts';
 import { Estate, OWNERS } from './estate.ts';
 import { askForCode, findCodeField, proveOwner } from './identity.ts';
@@ -44,17 +44,17 @@ async function scanPoster(program: Program, estate: Estate): Promise<Page> {
 }
 
 /** Checks that the screen is legible for older users, and that any form says that responses are not secret. */
-async function look(page: Page, name: string): Promise<void> {
+async function inspectPhone(page: Page, name: string): Promise<void> {
   if ((await page.locator('.question, textarea').count()) > 0) await page.getByText(/不保密/).waitFor();
   await shoot(page, `list-${name}`);
   expect([await axeViolations(page), await tooSmall(page)], name).toEqual([[], []]);
 }
 
 /** Checks at both text sizes that the main button is visible and nothing scrolls sideways. */
-async function lookTwice(page: Page, name: string): Promise<void> {
+async function inspectBothTextSizes(page: Page, name: string): Promise<void> {
   for (const size of ['large', 'usual']) {
     await page.getByRole('button', { name: '大字' }).click();
-    await look(page, `${name}-${size}`);
+    await inspectPhone(page, `${name}-${size}`);
     expect(
       [await inSight(page.locator('.button.main')), await page.evaluate(() => document.documentElement.scrollWidth)],
       name,
@@ -74,7 +74,7 @@ itOnBothEngines('a survey collects responses door to door and by phone before th
   const { id } = await publishList(estate, SURVEY);
   const list = `${estate.path}/lists/${id}`;
 
-  const door = track(await takePhone(browser, program, canvasser));
+  const door = track(await openCanvasserPhone(browser, program, canvasser));
   await door.getByRole('heading', { name: SURVEY.title }).waitFor();
   expect(await readTexts(door, 'section .go')).toEqual(['3栋1单元 还有 24 户']);
   await shoot(door, 'list-doors-home');
@@ -85,7 +85,7 @@ itOnBothEngines('a survey collects responses door to door and by phone before th
   await door.getByLabel('停车').check();
   await tap(door, '记下');
   await door.getByRole('alert').getByText('请用手指在框里签名').waitFor();
-  await look(door, 'door');
+  await inspectPhone(door, 'door');
   await signAtDoor(door);
   await waitUntilSent(door);
 
@@ -102,7 +102,7 @@ itOnBothEngines('a survey collects responses door to door and by phone before th
   await openDoor(door, '104');
   await tap(door, '业主要撤回');
   await signAtDoor(door);
-  await waitUntilKept(door, 5);
+  await waitUntilQueued(door, 5);
   const firstFloor = ['101 ✓ 已参加', '102 ✓ 已参加', '103 ✓ 已参加', '104 待问'];
   expect((await readTexts(door, '.door')).slice(0, 4)).toEqual(firstFloor);
   await shoot(door, 'list-stair');
@@ -113,18 +113,18 @@ itOnBothEngines('a survey collects responses door to door and by phone before th
   const phone = await scanPoster(program, estate);
   await follow(phone, SURVEY.title);
   await phone.getByLabel('路灯').check();
-  await look(phone, 'open');
+  await inspectPhone(phone, 'open');
   expect(await phone.locator('main').innerText()).toMatch(
     /不是表决，不产生决定[^]*最想先解决哪件事[^]*屋顶漏水[^]*面向：全小区的业主/,
   );
 
   await tap(phone, TO_IDENTITY);
   await phone.getByLabel('业主姓名').waitFor();
-  await look(phone, 'who');
+  await inspectPhone(phone, 'who');
   const owner = estate.findOwner('3', '102');
   await askForCode(phone, { ...owner, name: '路人甲' });
   await phone.getByRole('link', { name: '用纸质' }).waitFor();
-  await look(phone, 'no-code');
+  await inspectPhone(phone, 'no-code');
 
   const readCodeScreen = async (): Promise<string> => (await phone.innerText('main')).replace(/\d+ 秒/, '');
   const toStranger = await readCodeScreen();
@@ -142,13 +142,13 @@ itOnBothEngines('a survey collects responses door to door and by phone before th
   await tap(phone, send);
   await phone.getByRole('alert').getByText('第 2 题还没有选').waitFor();
   expect(await inSight(phone.getByLabel('不愿意'))).toBe(1);
-  await look(phone, 'answer');
+  await inspectPhone(phone, 'answer');
   await tap(phone, send);
   await phone.getByText('已记下您的回答').waitFor();
   await phone.getByText('调查可能提前结束').waitFor();
 
   await tap(phone, '撤回');
-  await look(phone, 'withdraw');
+  await inspectPhone(phone, 'withdraw');
   await tap(phone, `以${owner.name}的名义撤回`);
   await phone.getByText('已撤回').waitFor();
 
@@ -160,7 +160,7 @@ itOnBothEngines('a survey collects responses door to door and by phone before th
   await tap(phone, send);
   await phone.getByText('已记下您的回答').waitFor();
   expect(await readTexts(phone, '.card b')).toEqual(['屋顶漏水 · 路灯', '不愿意']);
-  await look(phone, 'answered');
+  await inspectPhone(phone, 'answered');
 
   await door.context().setOffline(false);
   await waitUntilSent(door);
@@ -184,7 +184,7 @@ itOnBothEngines('a survey collects responses door to door and by phone before th
   const shown = await phone.locator('main').innerText();
   expect(shown).toContain('不是表决，不产生决定');
   expect(shown).not.toMatch(new RegExp(`通过|三分之二|签名册|${owner.name}`));
-  await look(phone, 'totals');
+  await inspectPhone(phone, 'totals');
 
   // The canvasser does not know that the survey has closed. The rejected response stays on the phone, with the reason.
   await answerAtDoor(door, '201', ['停车']);
@@ -193,43 +193,47 @@ itOnBothEngines('a survey collects responses door to door and by phone before th
   await door.getByText('也没有要上门问的事').waitFor();
 });
 
-itOn('SQLite', 'a draft comment survives an expired owner token, and the reply appears next to its paragraph', async (program) => {
-  const estate = await Estate.create(program);
-  const text = '业主大会每年至少召开一次。\n业主委员会每届任期五年。';
-  const { id } = await publishList(estate, {
-    purpose: 'comments',
-    title: '议事规则草案',
-    text,
-    convener: 'preparatory_group',
-  });
-  const owner = estate.findOwner('5', '101');
-  const phone = await scanPoster(program, estate);
-  await follow(phone, '议事规则草案');
-  await follow(phone, '我要提意见');
-  await proveOwner(phone, program, owner);
-  await phone.getByLabel('对哪一段有意见').selectOption('2');
-  await phone.getByLabel('您的意见').fill('五年太长，\n三年就够了。');
-  await look(phone, 'comment');
-  await program.wait(3601);
-  await tap(phone, `以${owner.name}的名义提交`);
-  await phone.getByText('请再验证一次').waitFor();
-  await proveOwner(phone, program, owner);
-  await tap(phone, `以${owner.name}的名义提交`);
-  await phone.getByText('待答复').waitFor();
-  await look(phone, 'commented');
+itOn(
+  'SQLite',
+  'a draft comment survives an expired owner token, and the reply appears next to its paragraph',
+  async (program) => {
+    const estate = await Estate.create(program);
+    const text = '业主大会每年至少召开一次。\n业主委员会每届任期五年。';
+    const { id } = await publishList(estate, {
+      purpose: 'comments',
+      title: '议事规则草案',
+      text,
+      convener: 'preparatory_group',
+    });
+    const owner = estate.findOwner('5', '101');
+    const phone = await scanPoster(program, estate);
+    await follow(phone, '议事规则草案');
+    await follow(phone, '我要提意见');
+    await proveOwner(phone, program, owner);
+    await phone.getByLabel('对哪一段有意见').selectOption('2');
+    await phone.getByLabel('您的意见').fill('五年太长，\n三年就够了。');
+    await inspectPhone(phone, 'comment');
+    await program.wait(3601);
+    await tap(phone, `以${owner.name}的名义提交`);
+    await phone.getByText('请再验证一次').waitFor();
+    await proveOwner(phone, program, owner);
+    await tap(phone, `以${owner.name}的名义提交`);
+    await phone.getByText('待答复').waitFor();
+    await inspectPhone(phone, 'commented');
 
-  await estate.chair.signIn();
-  await estate.chair.ok('POST', `${estate.path}/lists/${id}/comments/1/answer`, {
-    body: { adopted: false, reason: '三年换届太频繁。' },
-  });
-  await follow(phone, '看原文和进展');
-  await phone.getByText('收到意见 1 条，已答复 1 条').waitFor();
-  expect(await readTexts(phone, 'ol.cards > li')).toEqual([
-    '1业主大会每年至少召开一次。',
-    '2业主委员会每届任期五年。 五年太长， 三年就够了。 未采纳三年换届太频繁。',
-  ]);
-  await look(phone, 'comments');
-});
+    await estate.chair.signIn();
+    await estate.chair.ok('POST', `${estate.path}/lists/${id}/comments/1/answer`, {
+      body: { adopted: false, reason: '三年换届太频繁。' },
+    });
+    await follow(phone, '看原文和进展');
+    await phone.getByText('收到意见 1 条，已答复 1 条').waitFor();
+    expect(await readTexts(phone, 'ol.cards > li')).toEqual([
+      '1业主大会每年至少召开一次。',
+      '2业主委员会每届任期五年。 五年太长， 三年就够了。 未采纳三年换届太频繁。',
+    ]);
+    await inspectPhone(phone, 'comments');
+  },
+);
 
 itOn(
   'SQLite',
@@ -249,7 +253,7 @@ itOn(
     const phone = await scanPoster(program, estate);
     await follow(phone, title);
     await phone.getByText('其中同意的人数和面积都到四分之三').waitFor();
-    await look(phone, 'vote-notice');
+    await inspectPhone(phone, 'vote-notice');
     expect(await phone.getByRole('radio').count()).toBe(0);
 
     await program.wait((Date.parse(opens_at) - (await program.now())) / 1000 + 1);
@@ -259,7 +263,7 @@ itOn(
     const neighbour = estate.findOwner('5', '601');
     await proveOwner(phone, program, neighbour);
     await phone.getByRole('alert').waitFor();
-    await look(phone, 'vote-outside');
+    await inspectPhone(phone, 'vote-outside');
 
     await tap(phone, '换一位业主');
     const owner = estate.findOwner('3', '101');
@@ -267,11 +271,11 @@ itOn(
     // The neighbour's choice must not be preselected for this owner.
     expect(await phone.getByLabel('反对').isChecked()).toBe(false);
     await phone.getByLabel('同意', { exact: true }).check();
-    await look(phone, 'vote');
+    await inspectPhone(phone, 'vote');
     await tap(phone, `以${owner.name}的名义投出`);
     await phone.getByRole('heading', { name: '已记下：同意' }).waitFor();
     await phone.getByText('每户都表决了，就可能提前结束').waitFor();
-    await look(phone, 'voted');
+    await inspectPhone(phone, 'voted');
 
     await follow(phone, '我有异议');
     await phone.getByRole('button', { name: `以${owner.name}的名义提交` }).waitFor();
@@ -292,7 +296,7 @@ itOn(
     await follow(phone, '看异议针对的事项');
     await phone.getByRole('heading', { name: '异议 1 件，未解决' }).waitFor();
     expect(await phone.locator('.totals').innerText()).toMatch(/^结果\s+通过\s+另有异议 1 件，未解决/);
-    await look(phone, 'vote-result');
+    await inspectPhone(phone, 'vote-result');
     await follow(phone, '查我家的记录');
     await phone.getByRole('heading', { name: '已记下：同意' }).waitFor();
     expect(await phone.getByRole('button', { name: /修改|撤回/ }).count()).toBe(0);
@@ -382,36 +386,41 @@ itOn(
     // Scroll past the test clock's banner, which does not exist in production.
     await phone.locator('.phone-head').evaluate((head) => head.scrollIntoView());
     expect(await inSight(phone.locator('.choice'))).toBe(3);
-    await lookTwice(phone, 'price');
+    await inspectBothTextSizes(phone, 'price');
     await tap(phone, `以${owner.name}的名义投出`);
     await phone.getByRole('link', { name: '保存回执图片' }).waitFor();
-    await lookTwice(phone, 'receipt');
+    await inspectBothTextSizes(phone, 'receipt');
     expect(await program.codes(owner.phone)).toBe(2);
   },
 );
 
-itOn('SQLite', 'a canvasser sees a community that is beyond the first page of their account’s list', async (program) => {
-  const operator = await program.operator();
-  for (let number = 1; number <= 200; number += 1) {
-    await operator.ok('POST', '/api/v1/communities', {
-      body: { name: `春晖里${number}区`, address: '湖滨路', rules: 'national' },
+itOn(
+  'SQLite',
+  'a canvasser sees a community that is beyond the first page of their account’s list',
+  async (program) => {
+    const operator = await program.operator();
+    for (let number = 1; number <= 200; number += 1) {
+      await operator.ok('POST', '/api/v1/communities', {
+        body: { name: `春晖里${number}区`, address: '湖滨路', rules: 'national' },
+      });
+    }
+    const estate = await Estate.create(program);
+    const { link } = await estate.chair.ok<{ link: string }>('POST', `${estate.path}/invitations`, {
+      body: { role: 'member' },
     });
-  }
-  const estate = await Estate.create(program);
-  const { link } = await estate.chair.ok<{ link: string }>('POST', `${estate.path}/invitations`, {
-    body: { role: 'member' },
-  });
-  await operator.ok('POST', '/api/v1/invitations/join', { body: { secret: link.slice(link.indexOf('#') + 1) } });
-  await publishList(estate, SURVEY);
-  expect(JSON.stringify(await operator.ok('GET', '/api/v1/work'))).not.toContain(estate.community);
-  const door = track(await takePhone(browser, program, operator));
-  await door.getByText(SURVEY.title).waitFor();
-});
+    await operator.ok('POST', '/api/v1/invitations/join', { body: { secret: link.slice(link.indexOf('#') + 1) } });
+    await publishList(estate, SURVEY);
+    expect(JSON.stringify(await operator.ok('GET', '/api/v1/work'))).not.toContain(estate.community);
+    const door = track(await openCanvasserPhone(browser, program, operator));
+    await door.getByText(SURVEY.title).waitFor();
+  },
+);
 
 itOn('SQLite', 'a response sent after closing is not reported as saved', async (program) => {
   const estate = await Estate.create(program);
   const { id } = await publishList(estate, SURVEY);
-  const [phone, owner] = [await scanPoster(program, estate), estate.findOwner('3', '101')];
+  const phone = await scanPoster(program, estate);
+  const owner = estate.findOwner('3', '101');
   await follow(phone, SURVEY.title);
   await phone.getByLabel('路灯').check();
   await phone.getByLabel('不愿意').check();

@@ -3,7 +3,7 @@ import jsQR from 'jsqr';
 import type { Locator, Page } from 'playwright-core';
 import { aimCamera } from './camera.ts';
 import { goTo } from './desk.ts';
-import { cheapenKey, download, PASSPHRASE } from './guest.ts';
+import { lowerWorkFactor, download, PASSPHRASE } from './guest.ts';
 import { PASSWORD } from './program.ts';
 
 export interface TeamMember {
@@ -122,7 +122,7 @@ export async function makeKeys(members: readonly TeamMember[], folder: string): 
 /** Signs and decrypts, with exactly as many holders as the count needs. */
 export async function decrypt(holders: readonly KeyHolder[]): Promise<void> {
   for (const { page, keyFile } of holders) {
-    await cheapenKey(keyFile);
+    await lowerWorkFactor(keyFile);
     await openTask(page, 'team/key');
     await waitForHeading(page, '请打开您的钥匙');
     await page.getByLabel('选择钥匙文件').setInputFiles(keyFile);

@@ -214,52 +214,55 @@ itOnBothEngines('an alternate replaces a committee member who sells their flat',
   await later.close();
 });
 
-itOnBothEngines('a wrong year can be corrected, and a term entered by the subdistrict office needs a second approver', async (program) => {
-  const estate = await Estate.create(program);
-  const supervisor = await estate.operator.brings(estate.community, 'supervisor');
-  const chair = await sitDown(browser, program, estate.chair, `/c/${estate.community}/term`);
-  const { page } = chair;
-  await button(page, '登记业委会').click();
-  const fields = {
-    任期的第一天: '2024-02-28',
-    任期的最后一天: '2026-02-28',
-    主任: DIRECTOR,
-    其他委员: `${DEPUTY}、${SELLER}`,
-  };
-  for (const [label, text] of Object.entries(fields)) await page.getByLabel(label, { exact: true }).fill(text);
-  await page.getByLabel('年份没有错').check();
-  await inspect(page, 'term-past-end');
-  await submit(page, '登记并公告');
-  await button(page, '更正任期').click();
-  await page.getByLabel('任期的最后一天', { exact: true }).fill('2029-02-28');
-  await submit(page, '保存并公告');
-  await button(page, '更正任期').waitFor({ state: 'detached' });
+itOnBothEngines(
+  'a wrong year can be corrected, and a term entered by the subdistrict office needs a second approver',
+  async (program) => {
+    const estate = await Estate.create(program);
+    const supervisor = await estate.operator.brings(estate.community, 'supervisor');
+    const chair = await sitDown(browser, program, estate.chair, `/c/${estate.community}/term`);
+    const { page } = chair;
+    await button(page, '登记业委会').click();
+    const fields = {
+      任期的第一天: '2024-02-28',
+      任期的最后一天: '2026-02-28',
+      主任: DIRECTOR,
+      其他委员: `${DEPUTY}、${SELLER}`,
+    };
+    for (const [label, text] of Object.entries(fields)) await page.getByLabel(label, { exact: true }).fill(text);
+    await page.getByLabel('年份没有错').check();
+    await inspect(page, 'term-past-end');
+    await submit(page, '登记并公告');
+    await button(page, '更正任期').click();
+    await page.getByLabel('任期的最后一天', { exact: true }).fill('2029-02-28');
+    await submit(page, '保存并公告');
+    await button(page, '更正任期').waitFor({ state: 'detached' });
 
-  const body = {
-    starts_on: '2026-03-01',
-    ends_on: '2031-02-28',
-    seats: 1,
-    members: [{ name: FOURTH, office: 'director' }],
-  };
-  expect((await supervisor.ask('POST', `${estate.path}/terms`, { body })).status).toBe(202);
-  await page.reload();
-  await page.getByText('还没有生效，等您确认').waitFor();
-  await inspect(page, 'term-proposal');
-  await button(page, '不同意').click();
-  await submit(page, '不同意');
-  await page.getByText('还没有生效，等您确认').waitFor({ state: 'detached' });
+    const body = {
+      starts_on: '2026-03-01',
+      ends_on: '2031-02-28',
+      seats: 1,
+      members: [{ name: FOURTH, office: 'director' }],
+    };
+    expect((await supervisor.ask('POST', `${estate.path}/terms`, { body })).status).toBe(202);
+    await page.reload();
+    await page.getByText('还没有生效，等您确认').waitFor();
+    await inspect(page, 'term-proposal');
+    await button(page, '不同意').click();
+    await submit(page, '不同意');
+    await page.getByText('还没有生效，等您确认').waitFor({ state: 'detached' });
 
-  // The operator, who cannot read the term, stands in for a chair who does not answer.
-  await supervisor.ask('POST', `${estate.path}/terms`, { body });
-  const operator = await sitDown(browser, program, estate.operator);
-  await operator.page.getByRole('link', { name: /^去确认/ }).click();
-  await button(operator.page, '确认属实').click();
-  await operator.page.getByRole('dialog').getByText(`主任：${FOURTH}`).waitFor();
-  await shoot(operator.page, 'desk-term-confirm');
-  await submit(operator.page, '确认属实');
-  await operator.page.getByText('现在没有等待确认的变动').waitFor();
-  await page.reload();
-  await rowOf(page, FOURTH).waitFor();
-  expect([...chair.complaints, ...operator.complaints]).toEqual([]);
-  await Promise.all([chair.close(), operator.close()]);
-});
+    // The operator, who cannot read the term, stands in for a chair who does not answer.
+    await supervisor.ask('POST', `${estate.path}/terms`, { body });
+    const operator = await sitDown(browser, program, estate.operator);
+    await operator.page.getByRole('link', { name: /^去确认/ }).click();
+    await button(operator.page, '确认属实').click();
+    await operator.page.getByRole('dialog').getByText(`主任：${FOURTH}`).waitFor();
+    await shoot(operator.page, 'desk-term-confirm');
+    await submit(operator.page, '确认属实');
+    await operator.page.getByText('现在没有等待确认的变动').waitFor();
+    await page.reload();
+    await rowOf(page, FOURTH).waitFor();
+    expect([...chair.complaints, ...operator.complaints]).toEqual([]);
+    await Promise.all([chair.close(), operator.close()]);
+  },
+);

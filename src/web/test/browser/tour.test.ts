@@ -71,7 +71,7 @@ describe.runIf(hasDemo)('the demo', () => {
   }
 
   /** Sends a request as one of the demo's users. `path` is relative to the poll. */
-  async function act<Answer>(login: string, path: string, body?: unknown): Promise<Answer> {
+  async function requestAs<Answer>(login: string, path: string, body?: unknown): Promise<Answer> {
     const json = { 'Content-Type': 'application/json', Connection: 'close' };
     const session = await fetch(`${demo.origin}/api/demo/sessions`, {
       method: 'POST',
@@ -96,21 +96,23 @@ describe.runIf(hasDemo)('the demo', () => {
     return JSON.parse(text || 'null') as Answer;
   }
 
-  async function leaveThePath(): Promise<void> {
-    const { items } = await act<{ items: { serial: string; state: string }[] }>(
+  async function deviateFromTour(): Promise<void> {
+    const { items } = await requestAs<{ items: { serial: string; state: string }[] }>(
       'jianpiao2',
       '/papers/list?state=handed_over',
     );
-    await act('jianpiao2', '/papers/return', {
+    await requestAs('jianpiao2', '/papers/return', {
       serial: items.find(({ state }) => state === 'handed_over')?.serial,
       envelope: 'sound',
     });
-    await act('zuzhang', '/voters/1/slip/void', { because: 'lost' });
-    const { meeting } = await act<{ meeting: { closes: string } }>('zuzhang', '');
-    await act('zuzhang', '/extend', { until: new Date(Date.parse(meeting.closes) + 2 * 86_400_000).toISOString() });
+    await requestAs('zuzhang', '/voters/1/slip/void', { because: 'lost' });
+    const { meeting } = await requestAs<{ meeting: { closes: string } }>('zuzhang', '');
+    await requestAs('zuzhang', '/extend', {
+      until: new Date(Date.parse(meeting.closes) + 2 * 86_400_000).toISOString(),
+    });
   }
 
-  async function keepPicture(page: Page, name: string): Promise<void> {
+  async function saveScreenshot(page: Page, name: string): Promise<void> {
     if (!pictures) return;
     await page.waitForLoadState('networkidle');
     await page.screenshot({ path: `${pictures}/${name}.png` });
@@ -188,19 +190,19 @@ describe.runIf(hasDemo)('the demo', () => {
   it(
     'runs from voting to nominations in few clicks despite an envelope, a voided slip and an extension, then restarts',
     async () => {
-      await leaveThePath();
+      await deviateFromTour();
       const { page, context } = await open(browser, `${demo.origin}/`, LAPTOP);
       const tourist = new Tourist(page, 'zh');
 
       const link = await tourist.scanSlip();
       await page.reload();
       expect(await page.getAttribute('.tour-slip a', 'href')).toBe(link);
-      await keepPicture(page, 'front');
+      await saveScreenshot(page, 'front');
       await tourist.press(/开始投票/);
       await page.waitForURL(({ pathname }) => pathname === new URL(link).pathname);
       await page.setViewportSize(PHONE);
       await tourist.chooseCandidates();
-      await keepPicture(page, 'owner');
+      await saveScreenshot(page, 'owner');
       await expectSubtitles(page, [ELECTION, 'Ye Yiping', 'Building 1 · Accountant']);
       await tourist.answerProposals();
       await expectSubtitles(page, [ELECTION, 'Ye Yiping', ...MATTERS]);
@@ -208,13 +210,13 @@ describe.runIf(hasDemo)('the demo', () => {
 
       await page.setViewportSize(LAPTOP);
       await tourist.openDesk();
-      await keepPicture(page, 'today');
+      await saveScreenshot(page, 'today');
       await tourist.count();
       await page
         .getByText(/^表决有效/)
         .first()
         .waitFor();
-      await keepPicture(page, 'result');
+      await saveScreenshot(page, 'result');
       await expectSubtitles(page, [ELECTION, 'Ye Yiping', ...MATTERS]);
 
       await tourist.verify();

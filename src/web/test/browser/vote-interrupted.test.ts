@@ -37,11 +37,11 @@ afterAll(async () => {
 
 const SMALL = { width: 360, height: 640 };
 const phoneOf = (owner: number): string => OWNERS[owner - 1]?.[2] ?? '';
-const field = (page: Page) => page.locator('#typed');
-const chosen = (page: Page): Promise<number> => page.locator('[aria-pressed=true]:not(.tool)').count();
+const codeField = (page: Page) => page.locator('#typed');
+const countChosen = (page: Page): Promise<number> => page.locator('[aria-pressed=true]:not(.tool)').count();
 
 /** Opens a slip with a fake clock that advances together with the service's. */
-async function opened(
+async function openWithFakeClock(
   owner: number,
 ): Promise<{ voter: Voter; page: Page; passes: (seconds: number) => Promise<void> }> {
   const blank = await openSlip(browser, 'about:blank', SMALL);
@@ -61,11 +61,11 @@ async function opened(
 }
 
 /** Identifies the owner with an SMS code and continues to the first question. */
-async function recognised(owner: number): Promise<Awaited<ReturnType<typeof opened>>> {
+async function identifyOwner(owner: number): Promise<Awaited<ReturnType<typeof openWithFakeClock>>> {
   const before = await program.codes(phoneOf(owner));
-  const own = await opened(owner);
+  const own = await openWithFakeClock(owner);
   await main(own.page).click();
-  await field(own.page).fill(await program.code(phoneOf(owner), before));
+  await codeField(own.page).fill(await program.code(phoneOf(owner), before));
   await main(own.page).click();
   await own.page.locator('.step').waitFor();
   return own;
@@ -73,7 +73,7 @@ async function recognised(owner: number): Promise<Awaited<ReturnType<typeof open
 
 it('a code that arrives three minutes late is accepted, even after a reload and a second request', async () => {
   const before = await program.codes(phoneOf(1));
-  const { voter, page, passes } = await opened(1);
+  const { voter, page, passes } = await openWithFakeClock(1);
   await main(page).click();
   const first = await program.code(phoneOf(1), before);
   // The SMS may arrive before the page receives the response.
@@ -83,14 +83,14 @@ it('a code that arrives three minutes late is accepted, even after a reload and 
   await seeTitle(page, /这是您家的选票/);
   await main(page).click();
   // The page shows the field for the existing code, without sending a new one.
-  await field(page).waitFor();
+  await codeField(page).waitFor();
   expect(await page.locator('main').innerText()).toContain('139****0001');
   expect(await program.codes(phoneOf(1))).toBe(before + 1);
   await passes(40);
   await page.getByRole('button', { name: '再发一次' }).click();
   await program.code(phoneOf(1), before + 1);
   await passes(110);
-  await field(page).fill(first);
+  await codeField(page).fill(first);
   await main(page).click();
   await page.locator('.step').waitFor();
   await voter.context.close();
@@ -109,7 +109,7 @@ it('rescanning a slip shows the field for the code that was just sent', async ()
   await page.locator('main', { hasText: '验证码刚才发过' }).waitFor();
   expect(await page.locator('main').innerText()).toMatch(/\d+ 秒后可以再次发送验证码/);
   await isFitForTheOld(page, 'vote-code-again');
-  await field(page).fill(code);
+  await codeField(page).fill(code);
   await main(page).click();
   await page.locator('.step').waitFor();
   await context.close();
@@ -117,35 +117,35 @@ it('rescanning a slip shows the field for the code that was just sent', async ()
 
 it('a wrong code clears and refocuses the field, and five wrong codes do not prevent voting', async () => {
   const before = await program.codes(phoneOf(3));
-  const { voter, page, passes } = await opened(3);
+  const { voter, page, passes } = await openWithFakeClock(3);
   await main(page).click();
   const code = await program.code(phoneOf(3), before);
   const wrong = code === '111111' ? '222222' : '111111';
   for (let tries = 0; tries < 5; tries += 1) {
-    await field(page).pressSequentially(wrong);
+    await codeField(page).pressSequentially(wrong);
     await main(page).click();
     await page.locator('[role=alert]', { hasText: '验证码不对' }).waitFor();
-    await expect.poll(() => field(page).inputValue()).toBe('');
-    expect(await field(page).evaluate((own) => own === document.activeElement)).toBe(true);
+    await expect.poll(() => codeField(page).inputValue()).toBe('');
+    expect(await codeField(page).evaluate((own) => own === document.activeElement)).toBe(true);
   }
-  await field(page).pressSequentially(code);
+  await codeField(page).pressSequentially(code);
   await main(page).click();
   await page.locator('[role=alert]', { hasText: '已经失效' }).waitFor();
   await passes(61);
   await page.getByRole('button', { name: '再发一次' }).click();
-  await field(page).fill(await program.code(phoneOf(3), before + 1));
+  await codeField(page).fill(await program.code(phoneOf(3), before + 1));
   await main(page).click();
   await page.locator('.step').waitFor();
   await voter.context.close();
 });
 
 it('choices cleared by one tap can be restored, and a double tap counts once', async () => {
-  const { voter, page } = await recognised(4);
+  const { voter, page } = await identifyOwner(4);
   const faces = page.locator('button.person');
   await faces.first().dblclick();
-  expect(await chosen(page)).toBe(1);
+  expect(await countChosen(page)).toBe(1);
   for (const index of [1, 2, 3, 4]) await faces.nth(index).click();
-  expect(await chosen(page)).toBe(5);
+  expect(await countChosen(page)).toBe(5);
   const restore = page.getByRole('button', { name: '恢复刚才的选择' });
   await page.locator('button.answer').click();
   expect(await page.locator('button.person[aria-pressed=true]').count()).toBe(0);
@@ -155,15 +155,15 @@ it('choices cleared by one tap can be restored, and a double tap counts once', a
 
   // Clearing the choices keeps the slip open.
   await page.getByRole('button', { name: '清除我的选择' }).click();
-  expect(await chosen(page)).toBe(0);
+  expect(await countChosen(page)).toBe(0);
   await restore.click();
-  expect(await chosen(page)).toBe(5);
+  expect(await countChosen(page)).toBe(5);
   await page.getByRole('button', { name: '清除我的选择' }).click();
   await page.reload();
   await seeTitle(page, /这是您家的选票/);
   await main(page).click();
   await page.locator('.step').waitFor();
-  expect(await chosen(page)).toBe(0);
+  expect(await countChosen(page)).toBe(0);
 
   // A double tap on the review button must not trigger the cast button that replaces it.
   await chooseAll(voter);
@@ -171,7 +171,8 @@ it('choices cleared by one tap can be restored, and a double tap counts once', a
   await page.locator('.step').waitFor();
   await page.waitForTimeout(500);
   const box = await main(page).boundingBox();
-  const [x, y] = [(box?.x ?? 0) + 20, (box?.y ?? 0) + 20];
+  const x = (box?.x ?? 0) + 20;
+  const y = (box?.y ?? 0) + 20;
   await page.touchscreen.tap(x, y);
   await page.touchscreen.tap(x, y);
   await seeTitle(page, /请核对/);
@@ -190,14 +191,14 @@ it('choices cleared by one tap can be restored, and a double tap counts once', a
 });
 
 it('hours later, the page explains why it needs a new code, and shows the choices for confirmation before casting', async () => {
-  const { voter, page, passes } = await recognised(5);
+  const { voter, page, passes } = await identifyOwner(5);
   await chooseAll(voter);
   const before = await program.codes(phoneOf(5));
   await passes(3 * 3600);
   await main(page).click();
   await seeTitle(page, /请证明是您本人/);
   expect(await page.locator('main').innerText()).toContain('您的票还没有投出');
-  await field(page).fill(await program.code(phoneOf(5), before));
+  await codeField(page).fill(await program.code(phoneOf(5), before));
   await main(page).click();
   await seeTitle(page, /请核对/);
   expect(await page.locator('.answerof').count()).toBe(3);
@@ -209,7 +210,7 @@ it('hours later, the page explains why it needs a new code, and shows the choice
 });
 
 it('a signed ballot that never arrived is not resent automatically after a new code', async () => {
-  const { voter, page } = await recognised(6);
+  const { voter, page } = await identifyOwner(6);
   const before = await program.codes(phoneOf(6));
   await chooseAll(voter);
   await voter.context.setOffline(true);
@@ -219,7 +220,7 @@ it('a signed ballot that never arrived is not resent automatically after a new c
   await program.wait(3 * 3600);
   await page.reload();
   await seeTitle(page, /请证明是您本人/);
-  await field(page).fill(await program.code(phoneOf(6), before));
+  await codeField(page).fill(await program.code(phoneOf(6), before));
   await main(page).click();
   await seeTitle(page, /请核对/);
   expect(await page.locator('main').innerText()).toContain('还没有投出');
@@ -247,7 +248,7 @@ it('in WeChat, the shared URL has no secret, a discarded page resumes, and the r
   await page.reload();
   await seeTitle(page, /这是您家的选票/);
   await main(page).click();
-  await field(page).fill(code);
+  await codeField(page).fill(code);
   await main(page).click();
   await page.locator('.step').waitFor();
   await chooseAll(voter);
@@ -294,7 +295,7 @@ it('an owner can vote in WeChat on a slow phone, despite a discarded page and a 
   await page.reload();
   await seeTitle(page, /这是您家的选票/);
   await main(page).click();
-  await field(page).fill(code);
+  await codeField(page).fill(code);
   await main(page).click();
   await page.locator('.step').waitFor();
 

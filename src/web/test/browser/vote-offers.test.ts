@@ -84,7 +84,7 @@ const listSizes = (elements: Locator): Promise<string[]> =>
  * Checks that the open comparison is not clipped and gives all answers equal prominence, on both phones and at both
  * text sizes.
  */
-async function isReadable(page: Page, name: string): Promise<void> {
+async function expectReadable(page: Page, name: string): Promise<void> {
   const looks: (Look & { width: number; height: number })[] = [{ width: 320, height: 568 }, PHONE];
   for (const type of ['large', 'usual']) {
     await page.getByRole('button', { name: '大字' }).click();
@@ -132,7 +132,7 @@ describe('three companies', () => {
     expect((await readAloud(page)).map((heard) => heard.slice('zh-CN: '.length)).join('|')).toMatch(
       /物业费\|.*绿园物业\|1\.80 元/,
     );
-    await isReadable(page, 'offers-compared');
+    await expectReadable(page, 'offers-compared');
 
     await answer(page, '绿园物业').click();
     voter.chosen.add('绿园物业');
@@ -281,7 +281,7 @@ describe('the roof of one building', () => {
     for (const count of [2, 9]) {
       await page.getByText(`对比 ${count} 个方案`).click();
       expect(await answer(page, '第一建筑').innerText()).toMatch(/80,000\.00 元\s*您家预计分摊\s*9,583\.63 元/);
-      await isReadable(page, `roof-${count}`);
+      await expectReadable(page, `roof-${count}`);
       await answer(page, count === 2 ? '第一建筑' : '弃权').click();
       await main(page).click();
     }
