@@ -62,7 +62,8 @@ pub(super) fn assign(
     share: Share,
 ) -> Result<()> {
     let ids: Vec<&str> = messages.iter().map(|message| message.id.as_str()).collect();
-    Ok(message_payer::set(ctx.conn, &ids, choose_account(community, share))?)
+    let (payer, share) = choose_account(community, share);
+    Ok(message_payer::set(ctx.conn, &ids, payer, share)?)
 }
 
 /// The budget's day at this time, counted from 1970. It is the day in China, as on the providers'
@@ -95,10 +96,7 @@ fn count_left(
         let mut left = allowance(share, limit).unwrap_or(i64::MAX).saturating_sub(sent);
         if left <= NEAR_LIMIT {
             left = left.saturating_sub(message_payer::count_unsent(
-                ctx.conn,
-                (payer, share),
-                unsent,
-                ctx.now,
+                ctx.conn, payer, share, unsent, ctx.now,
             )?);
         }
         fewest = fewest.min(left);

@@ -106,8 +106,9 @@ pub fn load_service_use(
         limit: sms_budget::allowance(share, limits.sms_per_day),
     };
 
+    let (first_day, last_day) = month.days();
     Ok(ServiceUse {
-        sent_in_month: sms_count::sum_service(ctx.conn, month.days())?,
+        sent_in_month: sms_count::sum_service(ctx.conn, first_day, last_day)?,
         today: Share::ALL.iter().map(describe).collect(),
         limits,
         own_limits: list_own_limits(&stored, SERVICE_SCOPE),
@@ -140,10 +141,11 @@ pub fn page_estates(
     let ids: Vec<&str> = estates.iter().map(|estate| estate.id.as_str()).collect();
 
     let today = sms_budget::to_day(ctx.now);
+    let (first_day, last_day) = month.days();
     let sent_in_month: HashMap<String, i64> =
-        sms_count::sum_estates(ctx.conn, &ids, month.days())?.into_iter().collect();
+        sms_count::sum_estates(ctx.conn, &ids, first_day, last_day)?.into_iter().collect();
     let sent_today: HashMap<String, i64> =
-        sms_count::sum_estates(ctx.conn, &ids, (today, today))?.into_iter().collect();
+        sms_count::sum_estates(ctx.conn, &ids, today, today)?.into_iter().collect();
     let counts = stored_bytes::list(ctx.conn, &ids)?;
     let imports = stored_bytes::list_import_bytes(ctx.conn, &ids)?;
     let stored = budget_limit::list_all(ctx.conn)?;

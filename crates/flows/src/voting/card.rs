@@ -103,7 +103,7 @@ pub fn load_overview(
 
     let UnitAddress { building, stair, room } = &address;
     let claims = match access.has_right(Right::SeeClaims) {
-        true => Some(claim::list_by_unit(ctx.conn, access.community(), [building, stair, room])?),
+        true => Some(claim::list_by_unit(ctx.conn, access.community(), building, stair, room)?),
         false => None,
     };
     Ok(FlatOverview {

@@ -133,8 +133,14 @@ pub fn review(
         match verdict {
             Verdict::Approve => {
                 let name = mask_names(&list_names(ctx, poll_id, &address)?);
-                let place = [&address.building, &address.stair, &address.room].map(String::as_str);
-                voter::set_masked_name(ctx.conn, poll_id, place, &name)?;
+                voter::set_masked_name(
+                    ctx.conn,
+                    poll_id,
+                    &address.building,
+                    &address.stair,
+                    &address.room,
+                    &name,
+                )?;
             }
             // One person must not be able to exclude a confirmed owner without a public answer.
             Verdict::Decline => {

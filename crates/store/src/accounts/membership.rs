@@ -93,20 +93,19 @@ pub fn list_in_community(
 pub fn page(
     conn: &mut Connection,
     community: &str,
-    after: (&str, &str),
+    (after_account, after_role): (&str, &str),
     limit: i64,
 ) -> Result<Vec<StaffRow>> {
-    let rows = memberships::table
-        .inner_join(accounts::table)
-        .filter(memberships::community_id.eq(community))
-        .filter(
-            memberships::account_id
-                .gt(after.0)
-                .or(memberships::account_id.eq(after.0).and(memberships::role.gt(after.1))),
-        )
-        .order((memberships::account_id, memberships::role))
-        .limit(limit)
-        .select((Membership::as_select(), accounts::login, accounts::name));
+    let rows =
+        memberships::table
+            .inner_join(accounts::table)
+            .filter(memberships::community_id.eq(community))
+            .filter(memberships::account_id.gt(after_account).or(
+                memberships::account_id.eq(after_account).and(memberships::role.gt(after_role)),
+            ))
+            .order((memberships::account_id, memberships::role))
+            .limit(limit)
+            .select((Membership::as_select(), accounts::login, accounts::name));
     Ok(rows.load(conn)?)
 }
 

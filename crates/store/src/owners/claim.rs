@@ -299,8 +299,13 @@ pub fn addresses(
 }
 
 /// All claims of a unit, oldest first.
-pub fn list_by_unit(conn: &mut Connection, community: &str, unit: [&str; 3]) -> Result<Vec<Claim>> {
-    let [building, stair, room] = unit;
+pub fn list_by_unit(
+    conn: &mut Connection,
+    community: &str,
+    building: &str,
+    stair: &str,
+    room: &str,
+) -> Result<Vec<Claim>> {
     let rows = claims::table
         .filter(claims::community_id.eq(community))
         .filter(claims::building.eq(building));

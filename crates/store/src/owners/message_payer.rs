@@ -7,7 +7,7 @@ use crate::owners::sms_count::Share;
 use crate::{BATCH_SIZE, Connection, Millis, Result};
 
 /// Sets the community and the share that pay for these messages.
-pub fn set(conn: &mut Connection, ids: &[&str], (community, share): (&str, Share)) -> Result<()> {
+pub fn set(conn: &mut Connection, ids: &[&str], community: &str, share: Share) -> Result<()> {
     for ids in ids.chunks(BATCH_SIZE) {
         let rows = message_payers::table.filter(dsl::id.eq_any(ids.iter().copied()));
         diesel::update(rows)
@@ -26,7 +26,8 @@ pub fn find(conn: &mut Connection, id: &str) -> Result<(String, Share)> {
 /// notices are excluded, because codes are sent first.
 pub fn count_unsent(
     conn: &mut Connection,
-    (community, share): (Option<&str>, Share),
+    community: Option<&str>,
+    share: Share,
     states: &[MessageStatus],
     now: Millis,
 ) -> Result<i64> {

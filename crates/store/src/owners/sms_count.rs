@@ -74,7 +74,7 @@ pub fn list_large(conn: &mut Connection, day: i64, min_sent: i64) -> Result<Vec<
 }
 
 /// Counts all messages sent from day `first` to day `last`, inclusive.
-pub fn sum_service(conn: &mut Connection, (first, last): (i64, i64)) -> Result<i64> {
+pub fn sum_service(conn: &mut Connection, first: i64, last: i64) -> Result<i64> {
     let rows = sms_counts::table
         .filter(dsl::scope.eq(SERVICE_SCOPE))
         .filter(dsl::day.ge(first))
@@ -86,7 +86,8 @@ pub fn sum_service(conn: &mut Connection, (first, last): (i64, i64)) -> Result<i
 pub fn sum_estates(
     conn: &mut Connection,
     communities: &[&str],
-    (first, last): (i64, i64),
+    first: i64,
+    last: i64,
 ) -> Result<Vec<(String, i64)>> {
     let rows = sms_counts::table
         .filter(dsl::scope.eq_any(communities))

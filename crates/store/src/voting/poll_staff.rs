@@ -66,7 +66,7 @@ pub fn list(conn: &mut Connection, poll: &str, account: &str) -> Result<Vec<Appo
 pub fn page(
     conn: &mut Connection,
     poll: &str,
-    after: (&str, &str),
+    (after_account, after_role): (&str, &str),
     limit: i64,
 ) -> Result<Vec<(Appointment, String)>> {
     let rows = poll_staff::table
@@ -74,8 +74,8 @@ pub fn page(
         .filter(poll_staff::poll_id.eq(poll))
         .filter(
             poll_staff::account_id
-                .gt(after.0)
-                .or(poll_staff::account_id.eq(after.0).and(poll_staff::role.gt(after.1))),
+                .gt(after_account)
+                .or(poll_staff::account_id.eq(after_account).and(poll_staff::role.gt(after_role))),
         )
         .order((poll_staff::account_id, poll_staff::role))
         .limit(limit)

@@ -78,7 +78,8 @@ pub fn list_valid(conn: &mut Connection, poll: &str) -> Result<Vec<Slip>> {
 pub fn list_valid_in_range(
     conn: &mut Connection,
     poll: &str,
-    (from, to): (i64, i64),
+    from: i64,
+    to: i64,
 ) -> Result<Vec<ValidSlip>> {
     let rows = slips::table.filter(slips::poll_id.eq(poll)).filter(slips::void_at.is_null());
     let rows = rows.filter(slips::number.ge(from)).filter(slips::number.le(to));
@@ -169,11 +170,7 @@ pub fn record_credential_export(conn: &mut Connection, poll: &str, account: &str
 }
 
 /// All slips, valid or void, of the voters with numbers in `from..=to`.
-pub fn list_in_range(
-    conn: &mut Connection,
-    poll: &str,
-    (from, to): (i64, i64),
-) -> Result<Vec<Slip>> {
+pub fn list_in_range(conn: &mut Connection, poll: &str, from: i64, to: i64) -> Result<Vec<Slip>> {
     let rows = slips::table
         .filter(slips::poll_id.eq(poll))
         .filter(slips::number.ge(from))

@@ -108,7 +108,8 @@ pub fn list_by_voter(conn: &mut Connection, poll: &str, number: i64) -> Result<V
 pub fn list_in_range(
     conn: &mut Connection,
     poll: &str,
-    (from, to): (i64, i64),
+    from: i64,
+    to: i64,
 ) -> Result<Vec<Delivery>> {
     let rows = slip_deliveries::table.filter(slip_deliveries::poll_id.eq(poll));
     let rows = rows.filter(slip_deliveries::number.ge(from)).filter(slip_deliveries::number.le(to));
@@ -140,7 +141,8 @@ pub fn has_slips(conn: &mut Connection, poll: &str) -> Result<bool> {
 pub fn list_voters_with_paper(
     conn: &mut Connection,
     poll: &str,
-    (from, to): (i64, i64),
+    from: i64,
+    to: i64,
 ) -> Result<Vec<i64>> {
     let rows =
         papers::table.filter(papers::poll_id.eq(poll)).filter(papers::handed_at.is_not_null());

@@ -62,11 +62,8 @@ fn list_exceptions(conn: &mut Connection, poll: &str) -> Result<Vec<i64>> {
         retractions::table.filter(retractions::poll_id.eq(poll)).select(retractions::delivery_id);
     let retracted = slip_deliveries::table.filter(slip_deliveries::id.eq_any(retracted_ids));
 
-    let mut numbers = BTreeSet::from_iter(slip_delivery::list_voters_with_paper(
-        conn,
-        poll,
-        (i64::MIN, i64::MAX),
-    )?);
+    let mut numbers =
+        BTreeSet::from_iter(slip_delivery::list_voters_with_paper(conn, poll, i64::MIN, i64::MAX)?);
     numbers.extend(unusual.select(slips::number).load::<i64>(conn)?);
     numbers.extend(retracted.select(slip_deliveries::number).load::<i64>(conn)?);
     Ok(Vec::from_iter(numbers))

@@ -106,11 +106,7 @@ pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<Visit>> {
 }
 
 /// The visits to the voters with numbers in `from..=to`, oldest first.
-pub fn list_in_range(
-    conn: &mut Connection,
-    poll: &str,
-    (from, to): (i64, i64),
-) -> Result<Vec<Visit>> {
+pub fn list_in_range(conn: &mut Connection, poll: &str, from: i64, to: i64) -> Result<Vec<Visit>> {
     let rows = door_visits::table.filter(door_visits::poll_id.eq(poll));
     let rows = rows.filter(door_visits::number.ge(from)).filter(door_visits::number.le(to));
     Ok(rows

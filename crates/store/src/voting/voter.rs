@@ -274,7 +274,9 @@ pub fn erase_secrets(conn: &mut Connection, poll: &str) -> Result<()> {
 pub fn set_masked_name(
     conn: &mut Connection,
     poll: &str,
-    [building, stair, room]: [&str; 3],
+    building: &str,
+    stair: &str,
+    room: &str,
     name: &str,
 ) -> Result<()> {
     let row = poll_voters::table

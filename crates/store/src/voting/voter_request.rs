@@ -99,7 +99,8 @@ pub fn erase_callbacks(conn: &mut Connection, poll: &str) -> Result<()> {
 pub fn list_in_range(
     conn: &mut Connection,
     poll: &str,
-    (from, to): (i64, i64),
+    from: i64,
+    to: i64,
 ) -> Result<Vec<VoterRequest>> {
     let rows = voter_requests::table.filter(voter_requests::poll_id.eq(poll));
     let rows = rows.filter(voter_requests::number.ge(from)).filter(voter_requests::number.le(to));

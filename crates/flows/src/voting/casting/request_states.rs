@@ -246,7 +246,7 @@ pub fn list_own(
                 continue;
             }
             let poll = polls::load_as_system(ctx, &id)?;
-            let rows = voter_request::list_in_range(ctx.conn, &id, (number, number))?;
+            let rows = voter_request::list_in_range(ctx.conn, &id, number, number)?;
             for row in pick_newest(&rows) {
                 let callback = callbacks::open(ctx, row)?.pop().filter(|_| row.is_remote);
                 let mut progress = load_progress(

@@ -326,7 +326,7 @@ pub(crate) fn reopen(
     kind: RequestKind,
     recorded_at: Millis,
 ) -> Result<()> {
-    let rows = voter_request::list_in_range(ctx.conn, poll, (number, number))?;
+    let rows = voter_request::list_in_range(ctx.conn, poll, number, number)?;
     let has_open_request = rows.iter().any(|row| row.wants == kind && row.ended_at.is_none());
     match rows
         .iter()

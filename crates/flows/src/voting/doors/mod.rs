@@ -118,8 +118,7 @@ fn load_households(
 ) -> Result<Vec<Household>> {
     let (Some(first), Some(last)) = (page.first(), page.last()) else { return Ok(Vec::new()) };
     let id = &poll.row.id;
-    let numbers = (first.number, last.number);
-    let visits = visit::list_in_range(ctx.conn, id, numbers)?;
+    let visits = visit::list_in_range(ctx.conn, id, first.number, last.number)?;
 
     let deliverers =
         page.iter().filter_map(SlipSummary::delivery).map(|record| record.row.handed_by.as_str());
@@ -136,9 +135,14 @@ fn load_households(
     let hand_overs = paper::list_hand_overs(ctx.conn, id, &wishing)?;
 
     let mut visits = group_by_voter(visits, |row| row.number);
-    let mut issued = group_by_voter(slip::list_in_range(ctx.conn, id, numbers)?, |row| row.number);
-    let mut asked =
-        group_by_voter(voter_request::list_in_range(ctx.conn, id, numbers)?, |row| row.number);
+    let mut issued =
+        group_by_voter(slip::list_in_range(ctx.conn, id, first.number, last.number)?, |row| {
+            row.number
+        });
+    let mut asked = group_by_voter(
+        voter_request::list_in_range(ctx.conn, id, first.number, last.number)?,
+        |row| row.number,
+    );
 
     let to_household = |summary: SlipSummary| -> Result<Household> {
         let issued_slips = issued.remove(&summary.number).unwrap_or_default();

@@ -132,7 +132,7 @@ fn to_address(voter: &VoterSummary) -> UnitAddress {
 pub fn mark_served(ctx: &mut Context<'_>, poll: &Poll, slips: &mut [SlipSummary]) -> Result<()> {
     let (Some(first), Some(last)) = (slips.first(), slips.last()) else { return Ok(()) };
     let with_paper: HashSet<i64> =
-        slip_delivery::list_voters_with_paper(ctx.conn, &poll.row.id, (first.number, last.number))?
+        slip_delivery::list_voters_with_paper(ctx.conn, &poll.row.id, first.number, last.number)?
             .into_iter()
             .collect();
     let notices = DeliveryNotices::read(ctx, poll)?;

@@ -151,7 +151,7 @@ pub fn record(
 
     deliveries::check_delivery_phase(poll)?;
     polls::check_no_conflict(ctx, poll, account_id)?;
-    let position = i64::try_from(rows::list_in_range(ctx.conn, id, (number, number))?.len())
+    let position = i64::try_from(rows::list_in_range(ctx.conn, id, number, number)?.len())
         .unwrap_or(MAX_HOUSEHOLD_VISITS);
     if position >= MAX_HOUSEHOLD_VISITS {
         return Err(Refusal::DeliveriesFull.into());
@@ -341,7 +341,7 @@ pub(crate) fn has_carried_slip(
     was_out_for_delivery: impl Fn(Millis) -> bool,
 ) -> Result<bool> {
     let failed_outcomes = [Outcome::NobodyHome, Outcome::Refused, Outcome::ComeBack];
-    let visits = rows::list_in_range(ctx.conn, poll, (number, number))?;
+    let visits = rows::list_in_range(ctx.conn, poll, number, number)?;
     let is_failed_attempt = |row: &Visit| {
         failed_outcomes.contains(&row.outcome) && was_out_for_delivery(row.visited_at)
     };

@@ -242,12 +242,12 @@ struct SlipBatch {
 
 impl SlipBatch {
     /// Reads the slips of a range of voter numbers.
-    fn load(ctx: &mut Context<'_>, poll: &str, numbers: (i64, i64)) -> Result<Self> {
-        let slips = slip::list_valid_in_range(ctx.conn, poll, numbers)?;
+    fn load(ctx: &mut Context<'_>, poll: &str, from: i64, to: i64) -> Result<Self> {
+        let slips = slip::list_valid_in_range(ctx.conn, poll, from, to)?;
         let messages: Vec<&str> = slips.iter().filter_map(|slip| slip.message.as_deref()).collect();
         let failed_message_ids = message::failed_ids(ctx.conn, &messages)?.into_iter().collect();
         let valid = slips.into_iter().map(|slip| (slip.number, slip)).collect();
-        let rows = rows::list_in_range(ctx.conn, poll, numbers)?;
+        let rows = rows::list_in_range(ctx.conn, poll, from, to)?;
         let ids: Vec<&str> = rows.iter().map(|row| row.id.as_str()).collect();
         let retraction_reasons = rows::retractions(ctx.conn, &ids)?
             .into_iter()
@@ -317,7 +317,7 @@ pub(crate) fn for_each_voter(
     loop {
         let voters = voter::summaries(ctx.conn, poll, after, BATCH_SIZE)?;
         let (Some(first), Some(last)) = (voters.first(), voters.last()) else { return Ok(()) };
-        let batch = SlipBatch::load(ctx, poll, (first.number, last.number))?;
+        let batch = SlipBatch::load(ctx, poll, first.number, last.number)?;
         after = last.number;
         for voter in voters.into_iter().filter(|voter| access.may_work_in(&voter.building)) {
             let state = batch.state(voter.number);
@@ -486,7 +486,7 @@ pub(crate) fn find_by_voter(
     else {
         return Ok(None);
     };
-    let mut batch = SlipBatch::load(ctx, id, (number, number))?;
+    let mut batch = SlipBatch::load(ctx, id, number, number)?;
     let state = batch.state(number);
     Ok(Some(batch.summary(voter, state)))
 }
@@ -527,7 +527,7 @@ pub fn list(
         let voters: Vec<VoterSummary> =
             voters.into_iter().filter(|voter| matches_filter(voter)).collect();
         let (Some(first), Some(last)) = (voters.first(), voters.last()) else { continue };
-        let mut batch = SlipBatch::load(ctx, id, (first.number, last.number))?;
+        let mut batch = SlipBatch::load(ctx, id, first.number, last.number)?;
         for voter in voters {
             let state = batch.state(voter.number);
             if !filter.waiting || state == State::Waiting {
