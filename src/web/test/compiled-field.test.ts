@@ -45,7 +45,7 @@ it.each([
   ['multiply', (a: bigint, b: bigint) => a * b, createBoundaryElements(1), createBoundaryElements(3)],
   ['multiply', (a: bigint, b: bigint) => a * b, createBoundaryElements(3), createBoundaryElements(1)],
   ['square', (a: bigint) => a * a, createBoundaryElements(1), elements.slice(0, 1)],
-] as const)('%s is right and gives a tight element', (name, compute, left, right) => {
+] as const)('%s gives the correct value, with limbs within bounds', (name, compute, left, right) => {
   const isWrong = (a: number[], b: number[]): boolean => {
     setLimbs(A, a);
     setLimbs(B, b);

@@ -215,7 +215,7 @@ it('a planned period is shaded from its notice’s posting date, and a poll that
   expect(listDates(poll, { ...road, state: 'cancelled' }, []).milestones).toEqual([]);
 });
 
-it('the result is listed after the close of voting on the same day, and a delayed start date is not shown', () => {
+it('the result is listed after the close of voting on the same day, and a delayed start is only an estimate', () => {
   const plan: Schema<'PlanStage'>[] = [{ state: 'published', from: '2027-02-14', provisional: false }];
   const progress = createProgress({ state: 'announced', stops: [], plan });
   const meeting = { announced_at: '', package: '', opens: '2027-01-30T01:00:00Z', closes: '2027-02-14T09:00:00Z' };
