@@ -1,4 +1,4 @@
-//! An operator enters the holidays of a year that the program does not know.
+//! An operator enters the public holidays for a year that is not built in.
 
 use serde_json::{Value, json};
 
@@ -9,7 +9,7 @@ use crate::voting::polls::ROLL;
 
 pub(crate) const HOLIDAYS: &str = "/api/v1/system/holidays";
 
-/// Days that nobody has announced.
+/// Returns fictional holidays for `year`.
 pub(crate) fn invent_year(year: i64) -> Value {
     let days = |name: &str, month: u8, last: u8| {
         json!({
@@ -35,8 +35,8 @@ pub(crate) fn wait_until(server: &Server, then: jiff::Timestamp) {
     }
 }
 
-/// The finding about the holidays of new polls. `None` if they lack none, and other findings about
-/// holidays stand in its place.
+/// Returns the health check for missing holidays. It is absent when none are missing and other
+/// holiday checks are listed instead.
 fn read_finding(operator: &Person<'_>) -> Option<Value> {
     let report = operator.get("/api/v1/system/checks?fresh=true").ok(200);
     report["findings"]
@@ -57,20 +57,22 @@ fn read_roll_period(chair: &Person<'_>, poll: &str) -> Value {
         .clone()
 }
 
-fn an_entered_year_reaches_every_poll_that_is_not_published(server: &Server) {
+fn entered_holidays_apply_to_all_unpublished_polls(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     let version = json!({ "roll_version": chair.takes(&community, ROLL.as_bytes())["id"] });
+
     let state = operator.get(HOLIDAYS).ok(200);
     assert_eq!((&state["is_due"], &state["entered"]), (&json!(false), &json!([])));
     let year = state["missing_year"].as_i64().unwrap();
-    let come_to =
+    let advance_to =
         |day: &str| wait_until(server, format!("{}-{day}T01:00:00Z", year - 1).parse().unwrap());
 
-    come_to("11-30");
+    advance_to("11-30");
     assert_eq!(read_finding(&server.signs_in(&operator.login, PASSWORD)).unwrap()["level"], "note");
-    come_to("12-27");
+
+    advance_to("12-27");
     let [operator, chair] =
         [operator, chair].map(|person| server.signs_in(&person.login, PASSWORD));
     let reminder = read_finding(&operator).unwrap();
@@ -81,7 +83,7 @@ fn an_entered_year_reaches_every_poll_that_is_not_published(server: &Server) {
     assert_eq!(operator.get(HOLIDAYS).ok(200)["is_due"], true);
 
     let polls = format!("/api/v1/communities/{community}/polls");
-    let begin = || {
+    let create_poll = || {
         let matter = json!({ "type": "matter", "subject": "other_major", "title": "是否加装门禁" });
         format!(
             "{polls}/{}",
@@ -96,11 +98,12 @@ fn an_entered_year_reaches_every_poll_that_is_not_published(server: &Server) {
             .header("If-Match", &chair.get(poll).etag());
         request.json(&version).send().ok(200);
     };
-    let early = begin();
-    let draft = begin();
+
+    let early = create_poll();
+    let draft = create_poll();
     publish(&early);
 
-    // Meanwhile a notice has provisional days, which can be changed.
+    // Until the holidays are entered, a notice has provisional dates that can be edited.
     let (notice, text) = begun(&chair, &early, &json!({ "kind": "roll" }));
     assert!(
         text["window"]["until"].as_str().unwrap().starts_with(&format!("{year}-01-0")),
@@ -123,6 +126,7 @@ fn an_entered_year_reaches_every_poll_that_is_not_published(server: &Server) {
         }
         days
     };
+
     chair.post(HOLIDAYS, &off_until("06")).problem(403, "forbidden");
     for (pointer, value, refused) in [
         ("/year", json!(year - 1), "/year"),
@@ -132,21 +136,23 @@ fn an_entered_year_reaches_every_poll_that_is_not_published(server: &Server) {
         ("/holidays/2/from", json!(format!("{year}-10-02")), "/holidays"),
         ("/working_weekends", json!([format!("{year}-10-03")]), "/working_weekends/0"),
     ] {
-        let mut spoiled = off_until("06");
-        *spoiled.pointer_mut(pointer).unwrap() = value;
+        let mut invalid = off_until("06");
+        *invalid.pointer_mut(pointer).unwrap() = value;
         assert_eq!(
-            operator.post(HOLIDAYS, &spoiled).problem(422, "field_invalid")["errors"][0]["pointer"],
+            operator.post(HOLIDAYS, &invalid).problem(422, "field_invalid")["errors"][0]["pointer"],
             refused
         );
     }
+
     let frozen_rules = chair.get(&format!("{early}/rules")).text;
     operator.post(HOLIDAYS, &off_until("06")).ok(204);
     assert!(read_finding(&operator).is_none_or(|finding| finding["level"] == "good"));
     publish(&draft);
     assert_eq!(read_roll_period(&chair, &draft)["last_day"], format!("{year}-01-07"));
 
-    // A correction at another instance reaches the drafts, and moves no published deadline.
-    let later_draft = begin();
+    // A correction made on another instance applies to drafts but does not move published
+    // deadlines.
+    let later_draft = create_poll();
     let beside = server.beside();
     wait_until(&beside, server.now() + jiff::SignedDuration::from_secs(1));
     let there = beside.signs_in(&operator.login, PASSWORD);
@@ -158,4 +164,4 @@ fn an_entered_year_reaches_every_poll_that_is_not_published(server: &Server) {
     assert_eq!(chair.get(&format!("{early}/rules")).text, frozen_rules);
 }
 
-stories!(an_entered_year_reaches_every_poll_that_is_not_published);
+stories!(entered_holidays_apply_to_all_unpublished_polls);

@@ -1,4 +1,4 @@
-//! Tests of accounts, communities, their staff, and who may do what.
+//! Tests of accounts, communities, staff and permissions.
 
 pub(crate) mod holiday_years;
 pub(crate) mod names;

@@ -1,4 +1,4 @@
-//! Who is meant: names on invitations, in lists and in the audit log, and who gets to see them.
+//! Tests of who can see the names on invitations, in lists and in the audit log.
 
 use serde_json::{Value, json};
 
@@ -21,12 +21,13 @@ fn entries(person: &Person<'_>, community: &str, action: &str) -> Vec<Value> {
         .collect()
 }
 
-fn an_invitation_says_whom_it_is_for(server: &Server) {
+fn an_invitation_shows_the_name_of_the_invitee(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let invitations = format!("/api/v1/communities/{community}/invitations");
     let invite =
         |name: &str| operator.post(&invitations, &json!({ "role": "chair", "name": name }));
+
     invite(&"王".repeat(41)).problem(422, "field_invalid");
     let link = json!({ "secret": secret(invite(" 王丽华 ").ok(201)["link"].as_str().unwrap()) });
     assert_eq!(server.post("/api/v1/invitations/look", &link).ok(200)["name"], "王丽华");
@@ -35,8 +36,9 @@ fn an_invitation_says_whom_it_is_for(server: &Server) {
     let names: Vec<&Value> =
         listed["items"].as_array().unwrap().iter().filter_map(|item| item.get("name")).collect();
     assert_eq!(names, ["王丽华"]);
-    // The operator is the chair herself, and so may read the log. It has no name, because it cannot
-    // be erased.
+
+    // The operator joins as chair to read the audit log. The log cannot be erased, so it must not
+    // contain the name.
     operator.post("/api/v1/invitations/join", &link).ok(204);
     let invited = entries(&operator, &community, "staff.invited");
     assert!(invited.len() == 2 && !json!(invited).to_string().contains("王丽华"));
@@ -50,7 +52,8 @@ fn an_importer_can_see_full_names_and_the_access_is_logged(server: &Server) {
     let shown = |person: &Person<'_>, list: &str| {
         person.get(&format!("{import}/{list}")).ok(200).to_string()
     };
-    let looks = || entries(&chair, &community, "looked.roll_names").len();
+    let count_accesses = || entries(&chair, &community, "looked.roll_names").len();
+
     let masked = shown(&chair, "rows?state=waiting");
     assert!(
         masked.contains("郝**")
@@ -60,7 +63,8 @@ fn an_importer_can_see_full_names_and_the_access_is_logged(server: &Server) {
     );
     assert_eq!(shown(&supervisor, "rows?state=waiting&names=true"), masked);
     shown(&chair, "rows?state=left_out&names=true");
-    assert_eq!(looks(), 0);
+    assert_eq!(count_accesses(), 0);
+
     assert!(shown(&chair, "rows?state=waiting&names=true").contains("郝建国"));
     assert!(
         shown(&chair, "causes?names=true").contains("郝建国")
@@ -70,6 +74,7 @@ fn an_importer_can_see_full_names_and_the_access_is_logged(server: &Server) {
         shown(&chair, "corrections?names=true").contains("欧阳春")
             && !shown(&chair, "corrections").contains("阳春")
     );
+
     let decision = json!({ "line": 2, "action": "confirm", "code": "id_missing" });
     chair
         .request("POST", &format!("{import}/decisions"))
@@ -81,10 +86,10 @@ fn an_importer_can_see_full_names_and_the_access_is_logged(server: &Server) {
         shown(&chair, "decisions?names=true").contains("郝建国")
             && !shown(&chair, "decisions").contains("郝建国")
     );
-    assert_eq!(looks(), 4);
+    assert_eq!(count_accesses(), 4);
 }
 
-fn the_log_says_which_step_was_taken_and_whose_form_was_looked_at(server: &Server) {
+fn the_audit_log_identifies_poll_steps_and_viewed_nominations(server: &Server) {
     let election = Election::nominating(server);
     let chair = &election.chair;
     let community = &election.community;
@@ -113,7 +118,7 @@ fn the_log_says_which_step_was_taken_and_whose_form_was_looked_at(server: &Serve
 }
 
 stories!(
-    an_invitation_says_whom_it_is_for,
+    an_invitation_shows_the_name_of_the_invitee,
     an_importer_can_see_full_names_and_the_access_is_logged,
-    the_log_says_which_step_was_taken_and_whose_form_was_looked_at
+    the_audit_log_identifies_poll_steps_and_viewed_nominations
 );

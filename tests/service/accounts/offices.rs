@@ -1,5 +1,5 @@
-//! Street offices and districts: whom their staff supervise, what a chair cannot do to them, and
-//! the lists of many estates.
+//! Tests of subdistrict and district offices, covering their staff's access, their independence
+//! from chairs, and their community lists.
 
 use serde_json::{Value, json};
 
@@ -28,7 +28,7 @@ pub(crate) fn create(
     )
 }
 
-/// Returns the secret of a link into an office's staff.
+/// Invites someone to an office's staff and returns the invitation's secret.
 pub(crate) fn invite(operator: &Person<'_>, office: &str) -> String {
     secret(&text(
         &operator.post(&format!("/api/v1/offices/{office}/invitations"), &json!({})).ok(201)["link"],
@@ -43,10 +43,10 @@ pub(crate) fn assign(operator: &Person<'_>, community: &str, office: &str) {
         .ok(204);
 }
 
-/// Puts an estate into a new street office. Returns the path of its overview, and the login of
-/// somebody of its staff.
+/// Assigns a community to a new subdistrict office. Returns the path of the office's overview and
+/// the login of a staff member.
 pub(crate) fn supervise(server: &Server, community: &str) -> (String, String) {
-    // The first account of a story is its operator's.
+    // The first account in every test is the operator's.
     let operator = server.signs_in("person-0", PASSWORD);
     let office = create(&operator, "street", "湖滨街道", None);
     assign(&operator, community, &office);
@@ -60,12 +60,16 @@ pub(crate) fn read_first_row(server: &Server, (overview, login): &(String, Strin
     server.signs_in(login, PASSWORD).get(overview).ok(200)["items"][0].take()
 }
 
-fn about(name: &str) -> Value {
+fn community_details(name: &str) -> Value {
     json!({ "name": name, "address": "湖光路1号", "rules": "national" })
 }
 
-fn enter_estate(staff: &Person<'_>, office: &str, name: &str) -> String {
-    text(&staff.post(&format!("/api/v1/offices/{office}/communities"), &about(name)).ok(201)["id"])
+fn create_community(staff: &Person<'_>, office: &str, name: &str) -> String {
+    text(
+        &staff
+            .post(&format!("/api/v1/offices/{office}/communities"), &community_details(name))
+            .ok(201)["id"],
+    )
 }
 
 fn names(list: &Value) -> Vec<String> {
@@ -87,26 +91,28 @@ fn office_staff_are_invited_once_for_all_communities_and_chairs_cannot_manage_th
             .post("/api/v1/offices", &json!({ "kind": kind, "name": "错", "district": parent }))
             .problem(422, "field_invalid");
     }
+
     let link = invite(&operator, &street);
     let shown = server.post("/api/v1/invitations/look", &json!({ "secret": link })).ok(200);
     assert_eq!((&shown["role"], &shown["office_name"]), (&json!("supervisor"), &json!("湖滨街道")));
     let staff = server.accepts(&link);
-    let above = server.accepts(&invite(&operator, &district));
+    let district_staff = server.accepts(&invite(&operator, &district));
     let me = staff.get("/api/v1/me").ok(200);
     assert_eq!(
         (&me["operator"], &me["roles"], &me["offices"][0]["id"]),
         (&json!(false), &json!([]), &json!(street))
     );
 
-    // The estate comes after the invitations, and has no row for either of them.
-    above
-        .post(&format!("/api/v1/offices/{district}/communities"), &about("无主"))
+    // The community is created after both staff members joined, so neither has a role stored in it.
+    district_staff
+        .post(&format!("/api/v1/offices/{district}/communities"), &community_details("无主"))
         .problem(422, "field_invalid");
-    let community = enter_estate(&staff, &street, "胡光小区");
+    let community = create_community(&staff, &street, "胡光小区");
     let at = |rest: &str| format!("/api/v1/communities/{community}{rest}");
-    let work = above.get("/api/v1/work").ok(200)["communities"][0].take();
+    let work = district_staff.get("/api/v1/work").ok(200)["communities"][0].take();
     assert_eq!((&work["roles"], &work["office_staff"]), (&json!(["supervisor"]), &json!(true)));
     assert_eq!(work["tasks"][0]["kind"], "chair_missing");
+
     let unchosen = staff.put(
         &at(""),
         "\"1\"",
@@ -120,12 +126,16 @@ fn office_staff_are_invited_once_for_all_communities_and_chairs_cannot_manage_th
                 .any(|words| text(&error["detail"]).contains(words)),
         "{error}"
     );
-    assert_eq!(staff.put(&at(""), "\"1\"", &about("湖光小区")).ok(200)["name"], "湖光小区");
+    assert_eq!(
+        staff.put(&at(""), "\"1\"", &community_details("湖光小区")).ok(200)["name"],
+        "湖光小区"
+    );
+
     let chair = staff.brings(&community, "chair");
     assert_eq!(names(&chair.get(&at("/office")).ok(200)["offices"]), ["朝阳区", "湖滨街道"]);
     assert_eq!(staff.get(&at("/petitions")).ok(200)["may_read_names"], true);
 
-    // They invite chairs and nobody else, and depose none.
+    // Office staff can invite only chairs, and cannot remove them.
     for role in ["member", "supervisor", "property_company"] {
         staff.post(&at("/invitations"), &json!({ "role": role })).problem(403, "not_superior");
     }
@@ -140,14 +150,15 @@ fn office_staff_are_invited_once_for_all_communities_and_chairs_cannot_manage_th
         .send()
         .problem(403, "forbidden");
 
-    // The chair chooses no office, and gets no account of its staff by giving it a role.
+    // The chair cannot choose the office, or take over an office account by giving it a role.
     chair
         .request("PUT", &at("/office"))
         .json(&json!({ "office": other }))
         .send()
         .problem(403, "forbidden");
-    chair.put(&at(""), &chair.get(&at("")).etag(), &about("湖光小区")).ok(200);
+    chair.put(&at(""), &chair.get(&at("")).etag(), &community_details("湖光小区")).ok(200);
     assert_eq!(chair.get(&at("")).ok(200)["office"], json!(street));
+
     let member = chair.brings(&community, "member");
     let reset = || chair.request("POST", &at(&format!("/staff/{}/reset", member.id))).send();
     let early_link = secret(&text(&reset().ok(201)["link"]));
@@ -164,7 +175,7 @@ fn office_staff_are_invited_once_for_all_communities_and_chairs_cannot_manage_th
     );
     assert_eq!(member.get(&at("/petitions")).ok(200)["may_read_names"], false);
 
-    // A rehearsal is the group's own affair.
+    // Office staff cannot see a rehearsal.
     chair.takes(&community, crate::base::routes::OVERLAPPING.as_bytes());
     let rehearsal = text(&chair.request("POST", &at("/rehearsal")).send().ok(201)["id"]);
     staff.get(&format!("/api/v1/communities/{rehearsal}")).problem(404, "not_found");
@@ -176,7 +187,8 @@ fn office_staff_are_invited_once_for_all_communities_and_chairs_cannot_manage_th
         2
     );
 
-    // Whoever leaves the staff loses the estates at once, and the links that they made.
+    // Removing a staff member immediately revokes their access and the invitations that they
+    // created.
     let unused = staff.invites(&community, "chair");
     operator
         .request("DELETE", &format!("/api/v1/offices/{street}/staff/{}", staff.id))
@@ -187,8 +199,9 @@ fn office_staff_are_invited_once_for_all_communities_and_chairs_cannot_manage_th
         server.post("/api/v1/invitations/look", &json!({ "secret": unused })).ok(200)["state"],
         "withdrawn"
     );
+
     assign(&operator, &community, &other);
-    above.get(&at("")).problem(404, "not_found");
+    district_staff.get(&at("")).problem(404, "not_found");
     assert!(chair.get(&at("/audit?limit=200")).text.contains("community.office_assigned"));
     operator
         .put(
@@ -197,9 +210,10 @@ fn office_staff_are_invited_once_for_all_communities_and_chairs_cannot_manage_th
             &json!({ "name": "南湖街道", "district": district }),
         )
         .ok(200);
-    above.get(&at("")).ok(200);
+    district_staff.get(&at("")).ok(200);
+
     operator.request("DELETE", &at("/office")).send().ok(204);
-    above.get(&at("")).problem(404, "not_found");
+    district_staff.get(&at("")).problem(404, "not_found");
 }
 
 fn the_overview_shows_who_needs_help_and_every_list_is_paginated(server: &Server) {
@@ -207,11 +221,12 @@ fn the_overview_shows_who_needs_help_and_every_list_is_paginated(server: &Server
     let street = create(&operator, "street", "湖滨街道", None);
     let mut staff = server.accepts(&invite(&operator, &street));
     let [calm, new, late] =
-        ["Lake 100%", "南苑一区", "松涛苑"].map(|name| enter_estate(&staff, &street, name));
+        ["Lake 100%", "南苑一区", "松涛苑"].map(|name| create_community(&staff, &street, name));
     let office = format!("/api/v1/offices/{street}");
     let overview = |staff: &Person<'_>, query: &str| {
         staff.get(&format!("{office}/overview?{query}")).ok(200)["items"].take()
     };
+
     let chair = staff.brings(&late, "chair");
     chair
         .post("/api/v1/invitations/join", &json!({ "secret": staff.invites(&calm, "chair") }))
@@ -230,19 +245,20 @@ fn the_overview_shows_who_needs_help_and_every_list_is_paginated(server: &Server
         .cloned()
         .collect();
     assert_eq!(names(&invited), ["南苑一区"]);
+
     let saved = rows(&saves(&staff, &format!("{office}/overview?state=attention"))).concat();
     assert_eq!(
         ["负责人还没加入", "还没有名册"]
             .map(|label| saved.iter().filter(|cell| *cell == label).count()),
         [1, 2]
     );
+
     chair.takes(&calm, crate::base::routes::OVERLAPPING.as_bytes());
     chair.takes(&late, crate::base::routes::OVERLAPPING.as_bytes());
     let members =
         json!([{ "name": "周五", "office": "director" }, { "name": "吴八" }, { "name": "赵六" }]);
     let ends_on = day(server, 1000);
-    // A hand-over is due only for a committee that has just been elected, and then counted from
-    // today.
+    // A handover is due only for a newly elected committee, and its deadline is counted from today.
     for (days, due) in [(-10, json!(day(server, 10))), (-11, Value::Null)] {
         let term = json!({
             "starts_on": day(server, days),
@@ -257,6 +273,7 @@ fn the_overview_shows_who_needs_help_and_every_list_is_paginated(server: &Server
             "{days}"
         );
     }
+
     staff
         .post(&format!("/api/v1/communities/{late}/invitations"), &json!({ "role": "chair" }))
         .problem(403, "no_caretaker_needed");
@@ -272,6 +289,7 @@ fn the_overview_shows_who_needs_help_and_every_list_is_paginated(server: &Server
         "{row}"
     );
     assert!(row["next"]["day"].is_string(), "{row}");
+
     wait_days(server, &mut staff, 12);
     let urgent = overview(&staff, "order=urgency");
     assert_eq!(
@@ -281,6 +299,7 @@ fn the_overview_shows_who_needs_help_and_every_list_is_paginated(server: &Server
     assert!(overdue(&urgent[0]), "{urgent}");
     assert_eq!(names(&overview(&staff, "state=attention")), ["南苑一区", "松涛苑"]);
     assert_eq!(names(&overview(&staff, "state=waiting")), ["南苑一区"]);
+
     let figures =
         json!({ "owners": 4, "polls": 0, "attention": 2, "overdue": 1, "waiting": 1, "voting": 0 });
     assert_eq!(
@@ -303,13 +322,16 @@ fn the_overview_shows_who_needs_help_and_every_list_is_paginated(server: &Server
         }
     }
 
-    // People add and mix up endings, brackets and widths. Only if the name as typed finds nothing
-    // are similar ones shown.
+    // People vary suffixes, brackets and full-width characters. Similar names are shown only if the
+    // name as entered has no match.
     let operator = server.signs_in(&operator.login, PASSWORD);
-    let [garden, village, yard] = ["南湖花园", "南湖新村（二期）", "幸福１号院Ａ区"];
+    let garden = "南湖花园";
+    let village = "南湖新村（二期）";
+    let yard = "幸福１号院Ａ区";
     for name in [garden, village, yard] {
-        operator.post("/api/v1/communities", &about(name)).ok(201);
+        operator.post("/api/v1/communities", &community_details(name)).ok(201);
     }
+
     let searches: [(&str, &[&str]); 12] = [
         ("南湖花园", &[garden]),
         ("南湖花园小区", &[garden]),
@@ -335,7 +357,7 @@ fn the_overview_shows_who_needs_help_and_every_list_is_paginated(server: &Server
     }
     assert_eq!(names(&overview(&staff, &format!("q={}", escaped("松涛小区")))), ["松涛苑"]);
 
-    // More estates than the desk once had room for.
+    // Add more communities than fit on one page of the staff console.
     let numbers = "WITH RECURSIVE numbers (n) AS (SELECT 100 UNION ALL SELECT n + 1 FROM numbers WHERE n < 299)";
     let columns = "id, version, name, address, rules, time_zone, created_at, office_id";
     let values =
@@ -344,6 +366,7 @@ fn the_overview_shows_who_needs_help_and_every_list_is_paginated(server: &Server
         server,
         &format!("INSERT INTO communities ({columns}) {numbers} SELECT {values} FROM numbers"),
     );
+
     let first = staff.get("/api/v1/work").ok(200);
     let rest = staff.get(&format!("/api/v1/work?cursor={}", text(&first["next"]))).ok(200);
     assert_eq!(
@@ -357,6 +380,7 @@ fn the_overview_shows_who_needs_help_and_every_list_is_paginated(server: &Server
             ["小区299"]
         );
     }
+
     let next = text(&staff.get(&format!("{office}/overview?limit=200")).ok(200)["next"]);
     assert_eq!(names(&overview(&staff, &format!("cursor={next}"))), names(&rest["communities"]));
     assert_eq!(staff.get(&format!("{office}/summary")).ok(200), json!({ "estates": 203 }));

@@ -1,26 +1,29 @@
-//! Communities and the people who work for them.
+//! Tests of communities and their staff.
 
 use serde_json::{Value, json};
 
 use crate::stories;
 use crate::support::server::{PASSWORD, Server, secret};
 
-fn an_operator_founds_a_community_and_its_chair_builds_the_staff(server: &Server) {
+fn an_operator_creates_a_community_and_its_chair_invites_the_staff(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
+
     let path = format!("/api/v1/communities/{community}");
     let seen = chair.get(&path).ok(200);
     assert_eq!(
         (seen["name"].as_str(), seen["rules"].as_str(), seen["time_zone"].as_str()),
         (Some("湖光小区"), Some("jilin-changchun"), Some("Asia/Shanghai"))
     );
+
     for role in ["member", "teller", "canvasser", "auditor"] {
         let person = chair.brings(&community, role);
         let me = person.get("/api/v1/me").ok(200);
         assert_eq!(me["roles"], json!([{ "community": community, "role": role, "buildings": [] }]));
         assert_eq!(me["operator"], false);
     }
+
     let staff = chair.get(&format!("{path}/staff")).ok(200);
     let mut roles: Vec<&str> = staff["items"]
         .as_array()
@@ -37,6 +40,7 @@ fn staff_cannot_appoint_their_own_superiors(server: &Server) {
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     let path = format!("/api/v1/communities/{community}/invitations");
+
     for role in ["chair", "supervisor"] {
         chair.post(&path, &json!({ "role": role })).problem(403, "not_superior");
     }
@@ -46,6 +50,7 @@ fn staff_cannot_appoint_their_own_superiors(server: &Server) {
         (&json!("/role"), &json!("unknown")),
         "{unknown}"
     );
+
     for role in ["member", "teller", "canvasser", "auditor"] {
         let person = chair.brings(&community, role);
         person.post(&path, &json!({ "role": role })).problem(403, "forbidden");
@@ -56,7 +61,7 @@ fn staff_cannot_appoint_their_own_superiors(server: &Server) {
         .problem(403, "forbidden");
 }
 
-fn a_link_works_once_for_a_week_and_until_it_is_withdrawn(server: &Server) {
+fn an_invitation_is_rejected_once_used_withdrawn_or_a_week_old(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let used = operator.invites(&community, "chair");
@@ -67,6 +72,7 @@ fn a_link_works_once_for_a_week_and_until_it_is_withdrawn(server: &Server) {
             &json!({ "secret": secret, "login": login, "name": "李四", "password": PASSWORD }),
         )
     };
+
     newcomer(&used, "second").problem(410, "invitation_worthless");
     newcomer("never-made", "second").problem(410, "invitation_worthless");
 
@@ -96,7 +102,7 @@ fn a_rejected_login_name_does_not_use_up_the_invitation(server: &Server) {
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     let link = chair.invites(&community, "member");
-    let with = |login: &str, name: &str, phone: &str, password: &str| {
+    let accept = |login: &str, name: &str, phone: &str, password: &str| {
         let body = json!({
             "secret": link,
             "login": login,
@@ -106,7 +112,9 @@ fn a_rejected_login_name_does_not_use_up_the_invitation(server: &Server) {
         });
         server.post("/api/v1/invitations/accept", &body)
     };
-    with(&chair.login.to_uppercase(), "李四", "13804312345", PASSWORD).problem(409, "login_taken");
+
+    accept(&chair.login.to_uppercase(), "李四", "13804312345", PASSWORD)
+        .problem(409, "login_taken");
     for (login, name, phone, password, pointer) in [
         ("x", "李四", "13804312345", PASSWORD, "/login"),
         ("li si", "李四", "13804312345", PASSWORD, "/login"),
@@ -116,25 +124,28 @@ fn a_rejected_login_name_does_not_use_up_the_invitation(server: &Server) {
         ("lisi", "李四", "13804312345", "short", "/password"),
         ("lisi", "李四", "13804312345", "1234567890", "/password"),
     ] {
-        let problem = with(login, name, phone, password).problem(422, "field_invalid");
+        let problem = accept(login, name, phone, password).problem(422, "field_invalid");
         assert_eq!(problem["errors"][0]["pointer"], pointer);
-        // Beside the field stands what is wrong with it, not that something is.
+        // The field's error must be more specific than the generic title.
         assert_ne!(problem["errors"][0]["detail"], problem["title"]);
         assert!(problem["errors"][0]["detail"].is_string());
     }
-    with("lisi", "李四", "13804312345", PASSWORD).ok(201);
+
+    accept("lisi", "李四", "13804312345", PASSWORD).ok(201);
 }
 
-fn one_account_works_for_two_communities(server: &Server) {
+fn one_account_can_hold_roles_in_two_communities(server: &Server) {
     let operator = server.operator();
     let first = operator.founds("湖光小区");
     let second = operator.founds("南湖小区");
     let chair = operator.brings(&first, "chair");
+
     let link = operator.invites(&second, "supervisor");
     chair.post("/api/v1/invitations/join", &json!({ "secret": link })).ok(204);
     chair
         .post("/api/v1/invitations/join", &json!({ "secret": link }))
         .problem(410, "invitation_worthless");
+
     let again = operator.invites(&second, "supervisor");
     chair.post("/api/v1/invitations/join", &json!({ "secret": again })).problem(409, "role_held");
     let names: Vec<Value> = chair.get("/api/v1/communities").ok(200)["items"]
@@ -144,7 +155,7 @@ fn one_account_works_for_two_communities(server: &Server) {
         .map(|c| c["name"].clone())
         .collect();
     assert_eq!(names, ["湖光小区", "南湖小区"]);
-    // The refused transaction took the link back.
+    // The failed request was rolled back, so the invitation is still open.
     let states = operator.get(&format!("/api/v1/communities/{second}/invitations")).ok(200);
     assert_eq!(states["items"][1]["state"], "open");
 }
@@ -155,13 +166,15 @@ fn another_community_is_reported_as_not_found(server: &Server) {
     let theirs = operator.founds("南湖小区");
     let chair = operator.brings(&ours, "chair");
     let stranger = operator.brings(&theirs, "chair");
+
     let nowhere = chair
         .get("/api/v1/communities/01890000-0000-7000-8000-000000000000")
         .problem(404, "not_found");
     let foreign = stranger.get(&format!("/api/v1/communities/{ours}")).problem(404, "not_found");
     assert_eq!(nowhere["title"], foreign["title"]);
     assert_eq!(stranger.get("/api/v1/communities").ok(200)["items"].as_array().unwrap().len(), 1);
-    // Nor can one reach into it from the own one.
+
+    // Another community's resources are not reachable under the caller's own community either.
     let path = format!("/api/v1/communities/{theirs}");
     stranger
         .post(&format!("{path}/staff/{}/contact", chair.id), &json!({ "purpose": "call" }))
@@ -186,6 +199,7 @@ fn revoking_a_role_takes_effect_immediately(server: &Server) {
     let member = chair.brings(&community, "member");
     let path = format!("/api/v1/communities/{community}");
     member.get(&path).ok(200);
+
     let role = format!("{path}/staff/{}/roles/member", member.id);
     chair.request("DELETE", &role).send().problem(428, "version_required");
     chair.request("DELETE", &role).header("If-Match", "\"7\"").send().problem(412, "stale");
@@ -201,15 +215,18 @@ fn dismissed_staff_cannot_return_through_an_earlier_link(server: &Server) {
     let second = operator.brings(&community, "chair");
     let member = second.brings(&community, "member");
     let path = format!("/api/v1/communities/{community}");
-    // Both kinds of links: into a role, and to the account of somebody else.
+
+    // Create both an invitation and a password reset link for another account.
     let link = first.invites(&community, "member");
     let reset = first.request("POST", &format!("{path}/staff/{}/reset", member.id)).send().ok(201);
     let reset = secret(reset["link"].as_str().unwrap());
+
     operator
         .request("DELETE", &format!("{path}/staff/{}/roles/chair", first.id))
         .header("If-Match", "\"1\"")
         .send()
         .ok(204);
+
     let accept = |secret: &str, login: &str| {
         server.post(
             "/api/v1/invitations/accept",
@@ -223,12 +240,14 @@ fn dismissed_staff_cannot_return_through_an_earlier_link(server: &Server) {
     server
         .post("/api/v1/invitations/reset", &json!({ "secret": reset, "password": PASSWORD }))
         .problem(410, "invitation_worthless");
+
     let listed = second.get(&format!("{path}/invitations")).ok(200);
     assert!(
         listed["items"].as_array().unwrap().iter().any(|link| link["state"] == "withdrawn"),
         "{listed}"
     );
-    // What the other chair handed out holds.
+
+    // Invitations from the remaining chair still work.
     accept(&second.invites(&community, "member"), "third").ok(201);
 }
 
@@ -247,6 +266,7 @@ fn replaying_a_stored_response_checks_current_permissions(server: &Server) {
         .as_str()
         .unwrap()
         .to_owned();
+
     let look = || {
         let request = member
             .request("POST", &format!("{path}/roll/units/{unit}/look"))
@@ -256,6 +276,7 @@ fn replaying_a_stored_response_checks_current_permissions(server: &Server) {
     let seen = look().ok(200);
     assert_eq!(look().ok(200), seen, "{seen}");
     assert!(seen.to_string().contains("13904317788"), "{seen}");
+
     chair
         .request("DELETE", &format!("{path}/staff/{}/roles/member", member.id))
         .header("If-Match", "\"1\"")
@@ -264,13 +285,14 @@ fn replaying_a_stored_response_checks_current_permissions(server: &Server) {
     look().problem(404, "not_found");
 }
 
-fn the_last_chair_stays_until_there_is_another(server: &Server) {
+fn the_last_chair_cannot_be_removed(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     let role = format!("/api/v1/communities/{community}/staff/{}/roles/chair", chair.id);
     chair.request("DELETE", &role).header("If-Match", "\"1\"").send().problem(403, "not_superior");
     operator.request("DELETE", &role).header("If-Match", "\"1\"").send().problem(409, "last_chair");
+
     let [second, third] = [(); 2].map(|()| operator.brings(&community, "chair"));
     second.request("DELETE", &role).header("If-Match", "\"1\"").send().problem(403, "not_superior");
     operator.request("DELETE", &role).header("If-Match", "\"1\"").send().ok(204);
@@ -288,6 +310,7 @@ fn concurrent_edits_do_not_overwrite_each_other(server: &Server) {
     let path = format!("/api/v1/communities/{community}");
     let etag = operator.get(&path).etag();
     let about = |name: &str| json!({ "name": name, "address": "湖光路1号", "rules": "national" });
+
     let changed = chair.put(&path, &etag, &about("湖光花园"));
     changed.ok(200);
     operator.put(&path, &etag, &about("湖光新村")).problem(412, "stale");
@@ -303,12 +326,13 @@ fn concurrent_edits_do_not_overwrite_each_other(server: &Server) {
     );
 }
 
-fn canvassers_get_buildings_and_property_staff_handles_no_votes(server: &Server) {
+fn canvassers_are_assigned_buildings_and_property_staff_cannot_handle_votes(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     let path = format!("/api/v1/communities/{community}");
     let invitations = format!("{path}/invitations");
+
     for role in ["teller", "canvasser"] {
         chair
             .post(&invitations, &json!({ "role": role, "property_staff": true }))
@@ -317,6 +341,7 @@ fn canvassers_get_buildings_and_property_staff_handles_no_votes(server: &Server)
     chair
         .post(&invitations, &json!({ "role": "auditor", "buildings": ["1栋"] }))
         .problem(422, "buildings_for_canvassers");
+
     let made = chair
         .post(&invitations, &json!({ "role": "canvasser", "buildings": ["1栋", " 2栋 ", "1栋"] }))
         .ok(201);
@@ -330,7 +355,8 @@ fn canvassers_get_buildings_and_property_staff_handles_no_votes(server: &Server)
     assert_eq!(assigned.etag(), "\"2\"");
     chair.put(&buildings, "\"1\"", &json!({ "buildings": [] })).problem(412, "stale");
     assert_eq!(canvasser.get("/api/v1/me").ok(200)["roles"][0]["buildings"], json!(["3栋"]));
-    // The only building of a roll that names none.
+
+    // An empty name refers to the only building of a roll without building names.
     assert_eq!(
         chair.put(&buildings, "\"2\"", &json!({ "buildings": [""] })).ok(200)["buildings"],
         json!([""])
@@ -351,6 +377,7 @@ fn viewing_a_phone_number_is_logged(server: &Server) {
     let member = chair.brings(&community, "member");
     let path = format!("/api/v1/communities/{community}");
     let contact = format!("{path}/staff/{}/contact", member.id);
+
     chair.post(&contact, &json!({ "purpose": "curiosity" })).problem(422, "field_invalid");
     assert_eq!(chair.post(&contact, &json!({ "purpose": "call" })).ok(200)["phone"], "13804312345");
     operator.post(&contact, &json!({ "purpose": "call" })).problem(403, "forbidden");
@@ -358,19 +385,20 @@ fn viewing_a_phone_number_is_logged(server: &Server) {
         .brings(&community, "auditor")
         .post(&contact, &json!({ "purpose": "call" }))
         .problem(403, "forbidden");
+
     let log = chair.get(&format!("{path}/audit")).ok(200);
-    let looks: Vec<&Value> = log["items"]
+    let accesses: Vec<&Value> = log["items"]
         .as_array()
         .unwrap()
         .iter()
         .filter(|entry| entry["action"] == "looked.staff_contact")
         .collect();
-    assert_eq!(looks.len(), 1);
+    assert_eq!(accesses.len(), 1);
     assert_eq!(
-        (looks[0]["account"].as_str(), looks[0]["object"].as_str()),
+        (accesses[0]["account"].as_str(), accesses[0]["object"].as_str()),
         (Some(chair.id.as_str()), Some(member.id.as_str()))
     );
-    assert_eq!(looks[0]["details"], json!({ "purpose": "call" }));
+    assert_eq!(accesses[0]["details"], json!({ "purpose": "call" }));
 }
 
 fn the_audit_log_forms_one_hash_chain_across_pages(server: &Server) {
@@ -381,6 +409,7 @@ fn the_audit_log_forms_one_hash_chain_across_pages(server: &Server) {
     for _ in 0..4 {
         chair.invites(&community, "member");
     }
+
     let mut entries = Vec::new();
     let mut next = path.clone() + "?limit=3";
     loop {
@@ -391,6 +420,7 @@ fn the_audit_log_forms_one_hash_chain_across_pages(server: &Server) {
             None => break,
         }
     }
+
     let actions: Vec<&str> =
         entries.iter().map(|entry| entry["action"].as_str().unwrap()).collect();
     assert_eq!(actions[..3], ["community.founded", "staff.invited", "staff.joined"]);
@@ -402,6 +432,7 @@ fn the_audit_log_forms_one_hash_chain_across_pages(server: &Server) {
             if at == 0 { json!("") } else { entries[at - 1]["digest"].clone() }
         );
     }
+
     for role in ["member", "teller", "canvasser"] {
         chair.brings(&community, role).get(&path).problem(403, "forbidden");
     }
@@ -410,18 +441,18 @@ fn the_audit_log_forms_one_hash_chain_across_pages(server: &Server) {
 }
 
 stories!(
-    an_operator_founds_a_community_and_its_chair_builds_the_staff,
+    an_operator_creates_a_community_and_its_chair_invites_the_staff,
     staff_cannot_appoint_their_own_superiors,
-    a_link_works_once_for_a_week_and_until_it_is_withdrawn,
+    an_invitation_is_rejected_once_used_withdrawn_or_a_week_old,
     a_rejected_login_name_does_not_use_up_the_invitation,
-    one_account_works_for_two_communities,
+    one_account_can_hold_roles_in_two_communities,
     another_community_is_reported_as_not_found,
     revoking_a_role_takes_effect_immediately,
     dismissed_staff_cannot_return_through_an_earlier_link,
     replaying_a_stored_response_checks_current_permissions,
-    the_last_chair_stays_until_there_is_another,
+    the_last_chair_cannot_be_removed,
     concurrent_edits_do_not_overwrite_each_other,
-    canvassers_get_buildings_and_property_staff_handles_no_votes,
+    canvassers_are_assigned_buildings_and_property_staff_cannot_handle_votes,
     viewing_a_phone_number_is_logged,
     the_audit_log_forms_one_hash_chain_across_pages
 );

@@ -1,5 +1,5 @@
-//! The code by SMS beside the password: who is asked for it, who is not, and that nobody is locked
-//! out.
+//! Tests of two-factor sign-in by SMS, covering when a code is required and how lockouts are
+//! prevented.
 
 use std::io::Write as _;
 use std::process::{Command, Stdio};
@@ -10,15 +10,15 @@ use crate::support::cluster::Database;
 use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
 use crate::upkeep::durability::changes_the_key;
 
-/// The phone of every account that [`Server::accepts`] makes.
+/// The phone number of every account created by [`Server::accepts`].
 const PHONE: &str = "13804312345";
 const NEW_PHONE: &str = "13904310002";
 const OTHER_PASSWORD: &str = "秋天的湖光也好看2021";
 const SWITCH: &str = "/api/v1/system/second-factor";
 const FOURTH_SET: [&str; 2] = ["--sms-templates", "4"];
 
-/// Like `stories!`, with the templates that have texts for staff.
-macro_rules! stories_with_fourth_set {
+/// Like `stories!`, but with template set 4, which includes the messages for staff.
+macro_rules! tests_with_fourth_set {
     ($($name:ident),+) => {$(
         mod $name {
             use super::{Database, FOURTH_SET, Server};
@@ -37,8 +37,8 @@ macro_rules! stories_with_fourth_set {
     )+};
 }
 
-/// The phones and texts of the messages with this template, oldest first.
-fn sent(server: &Server, template: &str) -> Vec<(String, String)> {
+/// Returns the phone number and text of each message sent with this template, oldest first.
+fn sent_messages(server: &Server, template: &str) -> Vec<(String, String)> {
     let outbox = server.get("/api/test-outbox").ok(200);
     let messages =
         outbox.as_array().unwrap().iter().filter(|message| message["template"] == template);
@@ -49,19 +49,19 @@ fn sent(server: &Server, template: &str) -> Vec<(String, String)> {
         .collect()
 }
 
-/// The newest code, which has to have gone to this phone.
+/// Returns the newest code and asserts that it was sent to `phone`.
 #[track_caller]
 fn last_code(server: &Server, phone: &str) -> String {
-    let (to, text) = sent(server, "otp_staff").pop().unwrap();
+    let (to, text) = sent_messages(server, "otp_staff").pop().unwrap();
     assert_eq!(to, phone);
     text.split(|c: char| !c.is_ascii_digit()).find(|digits| digits.len() == 6).unwrap().to_owned()
 }
 
-fn another(code: &str) -> &'static str {
+fn wrong_code(code: &str) -> &'static str {
     if code == "000000" { "000001" } else { "000000" }
 }
 
-/// Runs `yepiao admin` beside the server. Returns the exit code and all that it said.
+/// Runs `yepiao admin` against the server's database. Returns the exit code and all output.
 pub(crate) fn admin(server: &Server, arguments: &[&str], input: &str) -> (i32, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
     command.env_clear().args(["--lang", "en", "admin"]).args(arguments);
@@ -77,6 +77,7 @@ pub(crate) fn admin(server: &Server, arguments: &[&str], input: &str) -> (i32, S
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
         .stderr(Stdio::piped());
+
     let mut child = command.spawn().unwrap();
     child.stdin.take().unwrap().write_all(input.as_bytes()).unwrap();
     let output = child.wait_with_output().unwrap();
@@ -92,16 +93,18 @@ fn own_code(server: &Server, person: &Person<'_>) -> String {
     last_code(server, PHONE)
 }
 
-fn switch(operator: &Person<'_>, body: &Value) -> Answer {
+fn set_second_factor(operator: &Person<'_>, body: &Value) -> Answer {
     operator.request("PUT", SWITCH).json(body).send()
 }
 
-/// An operator, an estate and its chair, who both signed in before the second factor was turned on.
-fn turned_on(server: &Server) -> (Person<'_>, String, Person<'_>) {
+/// Signs in an operator and a chair, then enables the second factor. Also returns their community's
+/// id.
+fn set_up_second_factor(server: &Server) -> (Person<'_>, String, Person<'_>) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
-    switch(&operator, &json!({ "is_on": true, "code": own_code(server, &operator) })).ok(200);
+    set_second_factor(&operator, &json!({ "is_on": true, "code": own_code(server, &operator) }))
+        .ok(200);
     (operator, community, chair)
 }
 
@@ -129,15 +132,16 @@ fn sign_in_on(server: &Server, cookie: &str, login: &str, password: &str) -> Ans
 }
 
 fn a_new_browser_needs_a_code_and_is_remembered_for_thirty_days(server: &Server) {
-    let (operator, _, chair) = turned_on(server);
-    // Whoever is at work goes on.
+    let (operator, _, chair) = set_up_second_factor(server);
+
+    // Existing sessions stay valid.
     chair.get("/api/v1/me").ok(200);
     server.try_sign_in(&chair.login, PASSWORD).problem(403, "sign_in_code_required");
     server.try_sign_in(&chair.login, "wrong password").problem(401, "sign_in_failed");
     server
         .post("/api/v1/sessions/codes", &json!({ "login": chair.login, "password": "wrong" }))
         .problem(401, "sign_in_failed");
-    assert_eq!(sent(server, "otp_staff").len(), 1, "only the operator's");
+    assert_eq!(sent_messages(server, "otp_staff").len(), 1, "only the operator's");
 
     // The password alone cannot send the code elsewhere.
     let elsewhere = json!({ "login": chair.login, "password": PASSWORD, "phone": NEW_PHONE });
@@ -145,15 +149,15 @@ fn a_new_browser_needs_a_code_and_is_remembered_for_thirty_days(server: &Server)
     let code = last_code(server, PHONE);
     server.post("/api/v1/sessions/codes", &elsewhere).problem(429, "code_too_soon");
     sign_in_with_code(server, &operator.login, &code).problem(410, "code_worthless");
-    sign_in_with_code(server, &chair.login, another(&code)).problem(422, "code_wrong");
+    sign_in_with_code(server, &chair.login, wrong_code(&code)).problem(422, "code_wrong");
     let cookie = browser_cookie(&sign_in_with_code(server, &chair.login, &code)).unwrap();
     sign_in_with_code(server, &chair.login, &code).problem(410, "code_worthless");
-    // The desk says so: a used code is gone, and the next still takes its minute.
+    // As the staff console explains, the one-minute wait applies even after a code has been used.
     server.post("/api/v1/sessions/codes", &elsewhere).problem(429, "code_too_soon");
 
     let code = ask_for_code(server, &chair.login);
     for _ in 0..5 {
-        sign_in_with_code(server, &chair.login, another(&code)).problem(422, "code_wrong");
+        sign_in_with_code(server, &chair.login, wrong_code(&code)).problem(422, "code_wrong");
     }
     sign_in_with_code(server, &chair.login, &code).problem(410, "code_worthless");
 
@@ -164,7 +168,8 @@ fn a_new_browser_needs_a_code_and_is_remembered_for_thirty_days(server: &Server)
         "remember": false
     });
     assert_eq!(browser_cookie(&server.post("/api/v1/sessions", &shared)), None);
-    // One account's secret is of no use to another, even under that account's name.
+
+    // One account's cookie does not work for another, even under that account's cookie name.
     let operators = browser_cookie(&sign_in_with_code(
         server,
         &operator.login,
@@ -183,7 +188,7 @@ fn a_new_browser_needs_a_code_and_is_remembered_for_thirty_days(server: &Server)
 }
 
 fn links_do_not_bypass_the_code_and_the_member_is_notified_of_a_reset(server: &Server) {
-    let (_, community, chair) = turned_on(server);
+    let (_, community, chair) = set_up_second_factor(server);
     let link = chair.invites(&community, "member");
     assert_eq!(
         server.post("/api/v1/invitations/look", &json!({ "secret": link })).ok(200)["needs_code"],
@@ -196,7 +201,8 @@ fn links_do_not_bypass_the_code_and_the_member_is_notified_of_a_reset(server: &S
         .unwrap()
         .to_owned();
 
-    // An account without a phone names one, and the code has to have gone there.
+    // An account without a phone number must supply one, and it must be the one that received the
+    // code.
     server.try_sign_in("li.si", PASSWORD).problem(403, "phone_required");
     server
         .post(
@@ -204,6 +210,7 @@ fn links_do_not_bypass_the_code_and_the_member_is_notified_of_a_reset(server: &S
             &json!({ "login": "li.si", "password": PASSWORD, "phone": NEW_PHONE }),
         )
         .ok(201);
+
     let with = |phone| {
         json!({
             "login": "li.si",
@@ -219,24 +226,28 @@ fn links_do_not_bypass_the_code_and_the_member_is_notified_of_a_reset(server: &S
     let path = format!("/api/v1/communities/{community}/staff/{member}/reset");
     let make_link =
         || chair.request("POST", &path).header("Idempotency-Key", "once").send().ok(201);
-    let (made, _) = (make_link(), make_link());
-    let told = sent(server, "reset_link_made");
-    assert!(matches!(told.as_slice(), [(phone, _)] if phone == NEW_PHONE), "{told:?}");
+    let made = make_link();
+    // Replaying the request must not send a second notice.
+    make_link();
+    let notices = sent_messages(server, "reset_link_made");
+    assert!(matches!(notices.as_slice(), [(phone, _)] if phone == NEW_PHONE), "{notices:?}");
+
     let reset =
         json!({ "secret": secret(made["link"].as_str().unwrap()), "password": OTHER_PASSWORD });
     server.post("/api/v1/invitations/reset", &reset).ok(204);
-    // Not even on the office's computer, where the member has signed in before.
+    // After the reset, a code is required even on a computer that the member has used before.
     sign_in_on(server, &cookie, "li.si", OTHER_PASSWORD).problem(403, "sign_in_code_required");
 }
 
-fn a_new_phone_takes_a_code_to_each_number(server: &Server) {
-    let (_, _, chair) = turned_on(server);
+fn changing_a_phone_number_requires_codes_from_the_old_and_new_numbers(server: &Server) {
+    let (_, _, chair) = set_up_second_factor(server);
     let save = |body: Value| {
         chair.put("/api/v1/me/profile", &chair.get("/api/v1/me/profile").etag(), &body)
     };
     save(json!({ "name": "王大明", "phone": PHONE })).ok(200);
     save(json!({ "name": "王大明" })).problem(403, "phone_required");
     save(json!({ "name": "王大明", "phone": NEW_PHONE })).problem(403, "sign_in_code_required");
+
     chair.post("/api/v1/me/codes", &json!({ "phone": NEW_PHONE })).ok(201);
     let new = last_code(server, NEW_PHONE);
     let with = |old: &str, new: &str| {
@@ -247,16 +258,18 @@ fn a_new_phone_takes_a_code_to_each_number(server: &Server) {
             "new_phone_code": new
         })
     };
+
     save(with(&new, &new)).problem(410, "code_worthless");
     let old = own_code(server, &chair);
-    save(with(&old, another(&new))).problem(422, "code_wrong");
+    save(with(&old, wrong_code(&new))).problem(422, "code_wrong");
     assert_eq!(save(with(&old, &new)).ok(200), json!({ "name": "王大明", "phone": NEW_PHONE }));
 }
 
-fn a_program_signs_in_with_a_token_until_it_is_revoked(server: &Server) {
-    let (operator, community, chair) = turned_on(server);
-    // These stories are a program that uses passwords.
+fn an_api_client_can_sign_in_with_a_token_until_it_is_revoked(server: &Server) {
+    let (operator, community, chair) = set_up_second_factor(server);
+    // The test client counts as an API client that signs in with passwords.
     assert_eq!(operator.get(SWITCH).ok(200)["programs"], json!([operator.login, chair.login]));
+
     let make = |password: &str, code: Option<String>| {
         chair.post(
             "/api/v1/me/tokens",
@@ -266,6 +279,7 @@ fn a_program_signs_in_with_a_token_until_it_is_revoked(server: &Server) {
     make(PASSWORD, None).problem(403, "sign_in_code_required");
     let code = own_code(server, &chair);
     make("wrong password", Some(code.clone())).problem(401, "sign_in_failed");
+
     let made = make(PASSWORD, Some(code)).ok(201);
     let token = made["token"].as_str().unwrap();
     let path = format!("/api/v1/tokens/{}", made["id"].as_str().unwrap());
@@ -281,7 +295,7 @@ fn a_program_signs_in_with_a_token_until_it_is_revoked(server: &Server) {
 
     operator.request("DELETE", &path).send().ok(204);
     program.get("/api/v1/me").problem(401, "session_ended");
-    // A program that keeps trying does not lock the person out.
+    // A client that keeps retrying a revoked token does not lock the account.
     for _ in 0..6 {
         server.try_sign_in(&chair.login, token).problem(401, "token_revoked");
     }
@@ -289,52 +303,60 @@ fn a_program_signs_in_with_a_token_until_it_is_revoked(server: &Server) {
     assert_eq!(chair.get("/api/v1/me/tokens").ok(200)["items"], json!([]));
 }
 
-fn the_switch_does_not_lock_the_operator_out(server: &Server) {
+fn enabling_the_second_factor_cannot_lock_the_operator_out(server: &Server) {
     let operator = server.operator();
     assert_eq!(operator.get(SWITCH).ok(200)["is_on"], false);
-    switch(&operator, &json!({ "is_on": true })).problem(403, "sign_in_code_required");
+    set_second_factor(&operator, &json!({ "is_on": true })).problem(403, "sign_in_code_required");
     let code = own_code(server, &operator);
-    switch(&operator, &json!({ "is_on": true, "code": another(&code) })).problem(422, "code_wrong");
+    set_second_factor(&operator, &json!({ "is_on": true, "code": wrong_code(&code) }))
+        .problem(422, "code_wrong");
+
     let save = |body: Value| {
         operator
             .put("/api/v1/me/profile", &operator.get("/api/v1/me/profile").etag(), &body)
             .ok(200)
     };
     save(json!({ "name": "王小明" }));
-    switch(&operator, &json!({ "is_on": true, "code": code })).problem(403, "phone_required");
+    set_second_factor(&operator, &json!({ "is_on": true, "code": code }))
+        .problem(403, "phone_required");
     server.signs_in(&operator.login, PASSWORD);
 
     save(json!({ "name": "王小明", "phone": PHONE }));
-    assert_eq!(switch(&operator, &json!({ "is_on": true, "code": code })).ok(200)["is_on"], true);
-    switch(&operator, &json!({ "is_on": false })).problem(403, "sign_in_code_required");
-    switch(&operator, &json!({ "is_on": false, "code": own_code(server, &operator) })).ok(200);
+    assert_eq!(
+        set_second_factor(&operator, &json!({ "is_on": true, "code": code })).ok(200)["is_on"],
+        true
+    );
+    set_second_factor(&operator, &json!({ "is_on": false })).problem(403, "sign_in_code_required");
+    set_second_factor(&operator, &json!({ "is_on": false, "code": own_code(server, &operator) }))
+        .ok(200);
     server.signs_in(&operator.login, PASSWORD);
 }
 
-stories_with_fourth_set!(
+tests_with_fourth_set!(
     a_new_browser_needs_a_code_and_is_remembered_for_thirty_days,
     links_do_not_bypass_the_code_and_the_member_is_notified_of_a_reset,
-    a_new_phone_takes_a_code_to_each_number,
-    a_program_signs_in_with_a_token_until_it_is_revoked,
-    the_switch_does_not_lock_the_operator_out
+    changing_a_phone_number_requires_codes_from_the_old_and_new_numbers,
+    an_api_client_can_sign_in_with_a_token_until_it_is_revoked,
+    enabling_the_second_factor_cannot_lock_the_operator_out
 );
 
 #[test]
-fn the_operators_code_works_while_the_key_of_the_phone_is_missing() {
+fn a_cli_sign_in_code_works_when_the_phone_number_cannot_be_decrypted() {
     let server = Server::of_the_program(None);
     let login = server.operator().login;
     assert_eq!(admin(&server, &["second-factor", "on", "--sms-templates", "4"], "").0, 0);
     changes_the_key(&server)();
     let server = server.started_again();
+
     server.try_sign_in(&login, PASSWORD).problem(403, "sign_in_code_required");
-    let (_, said) = admin(&server, &["sign-in-code", &login], "");
-    let code = said.lines().next().unwrap();
-    sign_in_with_code(&server, &login, another(code)).problem(422, "code_wrong");
+    let (_, printed) = admin(&server, &["sign-in-code", &login], "");
+    let code = printed.lines().next().unwrap();
+    sign_in_with_code(&server, &login, wrong_code(code)).problem(422, "code_wrong");
     sign_in_with_code(&server, &login, code).ok(201);
 }
 
 #[test]
-fn a_script_in_powershell_is_named_as_a_program() {
+fn a_powershell_script_is_listed_as_an_api_client() {
     let server = Server::of_the_program(None);
     let operator = server.operator();
     let link = operator.invites(&operator.founds("湖光小区"), "chair");
@@ -344,6 +366,7 @@ fn a_script_in_powershell_is_named_as_a_program() {
             &json!({ "secret": link, "login": "li.si", "name": "李四", "password": PASSWORD }),
         )
         .ok(201);
+
     for (client, is_program) in [
         ("Mozilla/5.0 (Windows NT 10.0) Chrome/120.0", false),
         ("Mozilla/5.0 (Windows NT) WindowsPowerShell/5.1", true),
@@ -364,15 +387,17 @@ fn a_script_in_powershell_is_named_as_a_program() {
 }
 
 #[test]
-fn the_accounts_of_a_chair_cannot_use_up_the_codes_of_supervisors_and_operators() {
-    // So small a budget has 200 codes for the staff.
+fn community_staff_cannot_exhaust_the_code_quota_of_supervisors_and_operators() {
+    // This daily quota allows 200 staff codes.
     let server =
         Server::of_the_program_with(None, &["--sms-templates", "4", "--sms-per-day", "1000"]);
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let [chair, supervisor] = ["chair", "supervisor"].map(|role| operator.brings(&community, role));
     let members: Vec<Person<'_>> = (0..20).map(|_| chair.brings(&community, "member")).collect();
-    switch(&operator, &json!({ "is_on": true, "code": own_code(&server, &operator) })).ok(200);
+    set_second_factor(&operator, &json!({ "is_on": true, "code": own_code(&server, &operator) }))
+        .ok(200);
+
     for _ in 0..5 {
         server.wait(60);
         for member in &members {
@@ -381,29 +406,32 @@ fn the_accounts_of_a_chair_cannot_use_up_the_codes_of_supervisors_and_operators(
             }
         }
     }
+
     let ask = |person: &Person<'_>| person.post("/api/v1/me/codes", &json!({}));
     ask(&chair).problem(429, "code_too_soon");
-    // Only the service's budget stops the supervisor, and the operator gets in to raise it.
+    // The supervisor is limited only by the service-wide quota, and the operator can still sign in
+    // to raise it.
     ask(&supervisor).problem(429, "sms_budget_spent");
     ask(&operator).ok(201);
 }
 
-/// The server has the first set of templates, so it can send no code.
+/// The server uses template set 1, so it cannot send staff codes.
 #[test]
-fn the_command_line_helps_when_no_code_can_be_sent() {
+fn the_cli_restores_access_when_no_code_can_be_sent() {
     let server = Server::of_the_program(None);
     let operator = server.operator();
     assert!(operator.get(SWITCH).ok(200)["obstacle"]["zh"].is_string());
-    switch(&operator, &json!({ "is_on": true, "code": "000000" }))
+    set_second_factor(&operator, &json!({ "is_on": true, "code": "000000" }))
         .problem(409, "staff_code_not_sent");
-    let (code, said) = admin(&server, &["second-factor", "on"], "");
-    assert!(code == 2 && said.contains("--sms-templates 4"), "{said}");
+    let (code, printed) = admin(&server, &["second-factor", "on"], "");
+    assert!(code == 2 && printed.contains("--sms-templates 4"), "{printed}");
     server.signs_in(&operator.login, PASSWORD);
 
-    let (code, said) = admin(&server, &["second-factor", "on", "--sms-templates", "4"], "");
-    assert!(code == 0 && said.contains("sign-in-code"), "{said}");
+    let (code, printed) = admin(&server, &["second-factor", "on", "--sms-templates", "4"], "");
+    assert!(code == 0 && printed.contains("sign-in-code"), "{printed}");
     let body = json!({ "login": operator.login, "password": PASSWORD });
     server.post("/api/v1/sessions/codes", &body).problem(409, "staff_code_not_sent");
+
     let checks = operator.get("/api/v1/system/checks?fresh=true").ok(200);
     let finding = checks["findings"]
         .as_array()
@@ -411,9 +439,10 @@ fn the_command_line_helps_when_no_code_can_be_sent() {
         .iter()
         .find(|finding| finding["subject"]["zh"] == "登录验证码");
     assert_eq!(finding.map(|finding| &finding["level"]), Some(&json!("bad")), "{checks}");
+
     assert_eq!(admin(&server, &["sign-in-code", "nobody"], "").0, 2);
-    let (_, said) = admin(&server, &["sign-in-code", &operator.login], "");
-    let code = said.lines().next().unwrap();
+    let (_, printed) = admin(&server, &["sign-in-code", &operator.login], "");
+    let code = printed.lines().next().unwrap();
     let cookie = browser_cookie(&sign_in_with_code(&server, &operator.login, code)).unwrap();
     sign_in_with_code(&server, &operator.login, code).problem(410, "code_worthless");
 
@@ -421,6 +450,7 @@ fn the_command_line_helps_when_no_code_can_be_sent() {
     assert_eq!(admin(&server, &["set-phone", &operator.login], NEW_PHONE).0, 0);
     operator.get("/api/v1/me").problem(401, "session_ended");
     sign_in_on(&server, &cookie, &operator.login, PASSWORD).problem(403, "sign_in_code_required");
+
     assert_eq!(admin(&server, &["second-factor", "off"], "").0, 0);
     assert_eq!(
         server.signs_in(&operator.login, PASSWORD).get("/api/v1/me/profile").ok(200)["phone"],

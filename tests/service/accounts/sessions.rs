@@ -1,11 +1,11 @@
-//! Signing in, staying signed in, and what becomes of stolen things.
+//! Tests of sign-in, session renewal and the handling of stolen credentials.
 
 use serde_json::json;
 
 use crate::stories;
 use crate::support::server::{PASSWORD, Server, secret};
 
-const OTHER: &str = "秋天的湖光也好看2021";
+const OTHER_PASSWORD: &str = "秋天的湖光也好看2021";
 
 fn a_wrong_password_and_an_unknown_login_look_the_same(server: &Server) {
     let operator = server.operator();
@@ -18,25 +18,27 @@ fn a_wrong_password_and_an_unknown_login_look_the_same(server: &Server) {
     server.signs_in(&operator.login.to_uppercase(), PASSWORD);
 }
 
-fn guessing_locks_a_login_for_longer_and_longer(server: &Server) {
+fn repeated_wrong_passwords_lock_a_login_for_increasing_periods(server: &Server) {
     let operator = server.operator();
     for login in [operator.login.as_str(), "nobody-of-this-name"] {
         for _ in 0..5 {
             server.try_sign_in(login, "wrong password").problem(401, "sign_in_failed");
         }
-        // Locked: even the right password is not looked at.
+        // While the login is locked, even the correct password is rejected.
         let locked = server.try_sign_in(login, PASSWORD);
         locked.problem(429, "locked");
         let seconds: u64 = locked.header("retry-after").unwrap().parse().unwrap();
         assert!((25..=30).contains(&seconds), "{seconds}");
     }
+
     server.wait(31);
     server.try_sign_in(&operator.login, "wrong password").problem(401, "sign_in_failed");
     server.wait(31);
     server.try_sign_in(&operator.login, PASSWORD).problem(429, "locked");
     server.wait(31);
     server.signs_in(&operator.login, PASSWORD);
-    // Success forgets the count.
+
+    // A successful sign-in resets the failure count.
     server.try_sign_in(&operator.login, "wrong password").problem(401, "sign_in_failed");
     server.signs_in(&operator.login, PASSWORD);
 }
@@ -47,28 +49,32 @@ fn an_access_token_lasts_fifteen_minutes_and_can_be_renewed(server: &Server) {
     operator.get("/api/v1/me").ok(200);
     server.wait(2 * 60);
     operator.get("/api/v1/me").problem(401, "not_signed_in");
-    let continued = server.refresh(&operator.cookie);
-    let token = continued.ok(201)["access_token"].as_str().unwrap().to_owned();
+
+    let renewed = server.refresh(&operator.cookie);
+    let token = renewed.ok(201)["access_token"].as_str().unwrap().to_owned();
     server
         .request("GET", "/api/v1/me")
         .header("Authorization", &format!("Bearer {token}"))
         .send()
         .ok(200);
-    let cookie = continued.header("set-cookie").unwrap();
+
+    let cookie = renewed.header("set-cookie").unwrap();
     for attribute in ["HttpOnly", "SameSite=Strict", "Secure", "Path=/api/v1/sessions"] {
         assert!(cookie.contains(attribute), "{attribute} is missing");
     }
 }
 
-fn a_stolen_cookie_ends_the_session_of_thief_and_owner(server: &Server) {
+fn reusing_a_refresh_cookie_ends_the_session_for_both_holders(server: &Server) {
     let operator = server.operator();
-    let continued = server.refresh(&operator.cookie);
-    continued.ok(201);
-    let newer = continued.header("set-cookie").unwrap().split(';').next().unwrap().to_owned();
+    let renewed = server.refresh(&operator.cookie);
+    renewed.ok(201);
+    let newer = renewed.header("set-cookie").unwrap().split(';').next().unwrap().to_owned();
+
     server.refresh(&operator.cookie).problem(401, "session_ended");
     server.refresh(&newer).problem(401, "session_ended");
     operator.get("/api/v1/me").problem(401, "session_ended");
-    // Other sessions of the same account go on.
+
+    // Other sessions of the same account are not affected.
     server.signs_in(&operator.login, PASSWORD).get("/api/v1/me").ok(200);
 }
 
@@ -82,12 +88,14 @@ fn only_the_original_caller_can_repeat_a_renewal_whose_response_was_lost(server:
         answer.ok(201);
         answer.header("set-cookie").unwrap().split(';').next().unwrap().to_owned()
     };
+
     let first = server.operator().cookie;
     let lost = cookie_of(renew(&first, "one"));
     server.wait(3600);
     assert_eq!(cookie_of(renew(&first, "one")), lost);
     let third = cookie_of(renew(&lost, "two"));
-    // An attempt that hung arrives at last.
+
+    // A delayed copy of the first request finally arrives.
     renew(&first, "one").problem(401, "session_ended");
     let fourth = cookie_of(renew(&third, "three"));
     renew(&third, "a thief's").problem(401, "session_ended");
@@ -102,6 +110,7 @@ fn concurrent_renewals_with_one_cookie_yield_at_most_one_session(server: &Server
             (0..4).map(|_| scope.spawn(|| server.refresh(&operator.cookie).status)).collect();
         both.into_iter().map(|one| one.join().unwrap()).collect()
     });
+
     assert!(statuses.iter().filter(|status| **status == 201).count() <= 1, "{statuses:?}");
     assert!(statuses.iter().all(|status| matches!(status, 201 | 401)), "{statuses:?}");
 }
@@ -113,7 +122,8 @@ fn another_site_cannot_renew_a_session(server: &Server) {
         .header("Cookie", &operator.cookie)
         .send();
     without.problem(403, "header_required");
-    // Asking whether the header may be sent is answered with no.
+
+    // The CORS preflight request for the header is rejected.
     let preflight = server
         .request("OPTIONS", "/api/v1/sessions/refresh")
         .header("Origin", "https://evil.example")
@@ -127,7 +137,8 @@ fn another_site_cannot_renew_a_session(server: &Server) {
             .iter()
             .any(|(name, _)| name.to_lowercase().starts_with("access-control"))
     );
-    // And the cookie opens nothing by itself.
+
+    // The cookie alone does not authenticate a request.
     server
         .request("GET", "/api/v1/me")
         .header("Cookie", &operator.cookie)
@@ -152,6 +163,7 @@ fn a_session_expires_when_idle_and_after_two_weeks_at_most(server: &Server) {
     let other = server.signs_in(&operator.login, PASSWORD);
     server.wait(12 * 3600);
     server.refresh(&other.cookie).problem(401, "session_ended");
+
     let mut cookie = server.signs_in(&operator.login, PASSWORD).cookie;
     let mut hours = 0;
     let ended = loop {
@@ -164,6 +176,7 @@ fn a_session_expires_when_idle_and_after_two_weeks_at_most(server: &Server) {
         hours += 11;
         assert!(hours < 400);
     };
+
     ended.problem(401, "session_ended");
     assert!(hours >= 14 * 24 - 11, "{hours}");
 }
@@ -177,13 +190,15 @@ fn a_new_password_ends_all_other_sessions(server: &Server) {
             .json(&json!({ "old": old, "password": new }))
             .send()
     };
-    change("wrong password", OTHER).problem(401, "sign_in_failed");
+
+    change("wrong password", OTHER_PASSWORD).problem(401, "sign_in_failed");
     change(PASSWORD, "short").problem(422, "field_invalid");
-    change(PASSWORD, OTHER).ok(204);
+    change(PASSWORD, OTHER_PASSWORD).ok(204);
+
     operator.get("/api/v1/me").ok(200);
     elsewhere.get("/api/v1/me").problem(401, "session_ended");
     server.try_sign_in(&operator.login, PASSWORD).problem(401, "sign_in_failed");
-    server.signs_in(&operator.login, OTHER);
+    server.signs_in(&operator.login, OTHER_PASSWORD);
 }
 
 fn a_lost_password_is_reset_by_a_superior_only(server: &Server) {
@@ -195,48 +210,52 @@ fn a_lost_password_is_reset_by_a_superior_only(server: &Server) {
     let reset = |community: &str, account: &str| {
         format!("/api/v1/communities/{community}/staff/{account}/reset")
     };
+
     member.request("POST", &reset(&ours, &chair.id)).send().problem(403, "forbidden");
     chair.request("POST", &reset(&ours, &chair.id)).send().problem(403, "not_superior");
 
     let older = chair.request("POST", &reset(&ours, &member.id)).send().ok(201);
     let link = chair.request("POST", &reset(&ours, &member.id)).send().ok(201);
-    let with = |link: &serde_json::Value, password: &str| {
+    let reset_with = |link: &serde_json::Value, password: &str| {
         let secret = secret(link["link"].as_str().unwrap());
         server.post("/api/v1/invitations/reset", &json!({ "secret": secret, "password": password }))
     };
-    with(&older, OTHER).problem(410, "invitation_worthless");
-    with(&link, "short").problem(422, "field_invalid");
-    with(&link, OTHER).ok(204);
-    with(&link, OTHER).problem(410, "invitation_worthless");
-    member.get("/api/v1/me").problem(401, "session_ended");
-    let member = server.signs_in(&member.login, OTHER);
 
-    // Who is more elsewhere cannot be taken over from here.
+    reset_with(&older, OTHER_PASSWORD).problem(410, "invitation_worthless");
+    reset_with(&link, "short").problem(422, "field_invalid");
+    reset_with(&link, OTHER_PASSWORD).ok(204);
+    reset_with(&link, OTHER_PASSWORD).problem(410, "invitation_worthless");
+    member.get("/api/v1/me").problem(401, "session_ended");
+    let member = server.signs_in(&member.login, OTHER_PASSWORD);
+
+    // A chair cannot reset an account that has a higher role in another community.
     let elsewhere = operator.invites(&theirs, "chair");
     member.post("/api/v1/invitations/join", &json!({ "secret": elsewhere })).ok(204);
     chair.request("POST", &reset(&ours, &member.id)).send().problem(403, "not_superior");
     operator.request("POST", &reset(&ours, &member.id)).send().ok(201);
 
-    // A link to a password makes no account, and the other way about.
+    // A reset link cannot create an account, and an invitation cannot reset a password.
     let link = operator.request("POST", &reset(&ours, &chair.id)).send().ok(201);
-    let secret_of = secret(link["link"].as_str().unwrap());
-    let accept =
-        json!({ "secret": secret_of, "login": "newcomer", "name": "李四", "password": PASSWORD });
+    let reset_secret = secret(link["link"].as_str().unwrap());
+    let accept = json!({ "secret": reset_secret, "login": "newcomer", "name": "李四", "password": PASSWORD });
     server.post("/api/v1/invitations/accept", &accept).problem(422, "invitation_of_other_kind");
     let invited = chair.invites(&ours, "auditor");
     server
-        .post("/api/v1/invitations/reset", &json!({ "secret": invited, "password": OTHER }))
+        .post(
+            "/api/v1/invitations/reset",
+            &json!({ "secret": invited, "password": OTHER_PASSWORD }),
+        )
         .problem(422, "invitation_of_other_kind");
     chair
-        .post("/api/v1/invitations/join", &json!({ "secret": secret_of }))
+        .post("/api/v1/invitations/join", &json!({ "secret": reset_secret }))
         .problem(422, "invitation_of_other_kind");
 }
 
 stories!(
     a_wrong_password_and_an_unknown_login_look_the_same,
-    guessing_locks_a_login_for_longer_and_longer,
+    repeated_wrong_passwords_lock_a_login_for_increasing_periods,
     an_access_token_lasts_fifteen_minutes_and_can_be_renewed,
-    a_stolen_cookie_ends_the_session_of_thief_and_owner,
+    reusing_a_refresh_cookie_ends_the_session_for_both_holders,
     only_the_original_caller_can_repeat_a_renewal_whose_response_was_lost,
     concurrent_renewals_with_one_cookie_yield_at_most_one_session,
     another_site_cannot_renew_a_session,
@@ -246,10 +265,10 @@ stories!(
     a_lost_password_is_reset_by_a_superior_only
 );
 
-/// The stories' own service hashes cheaply. The program must not, even with test secrets and a
-/// clock that can be set.
+/// The in-process test server uses cheap password hashing. The binary must not, even with test
+/// secrets and a test clock.
 #[test]
-fn the_program_hashes_passwords_at_full_cost() {
+fn the_binary_hashes_passwords_at_full_cost() {
     let server = Server::of_the_program(None);
     server.operator();
     assert!(server.stolen().unwrap().contains("$argon2id$v=19$m=19456,t=2,p=1$"));

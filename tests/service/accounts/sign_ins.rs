@@ -1,4 +1,4 @@
-//! The log of sign-ins, and signing out everywhere else.
+//! Tests of the sign-in log and of ending other sessions.
 
 use serde_json::{Value, json};
 
@@ -13,6 +13,7 @@ fn entries(reader: &Person<'_>, path: &str) -> Vec<Value> {
 fn sign_ins_failures_and_lock_outs_are_kept_for_six_months(server: &Server) {
     let operator = server.operator();
     let chair = operator.brings(&operator.founds("湖光小区"), "chair");
+
     for login in [
         "typed-password-here",
         &chair.login,
@@ -28,6 +29,7 @@ fn sign_ins_failures_and_lock_outs_are_kept_for_six_months(server: &Server) {
             .header("User-Agent", "Mozilla/5.0 (Guesser)");
         request.json(&body).send().problem(401, "sign_in_failed");
     }
+
     let own = entries(&chair, "/api/v1/me/sign-ins");
     let events: Vec<&str> = own.iter().map(|entry| entry["event"].as_str().unwrap()).collect();
     assert_eq!(
@@ -49,6 +51,7 @@ fn sign_ins_failures_and_lock_outs_are_kept_for_six_months(server: &Server) {
             .stolen()
             .is_none_or(|disk| !disk.contains("Guesser") && !disk.contains("typed-password-here"))
     );
+
     let next =
         chair.get("/api/v1/me/sign-ins?limit=4").ok(200)["next"].as_str().unwrap().to_owned();
     assert_eq!(entries(&chair, &format!("/api/v1/me/sign-ins?cursor={next}")), own[4..]);
@@ -59,13 +62,14 @@ fn sign_ins_failures_and_lock_outs_are_kept_for_six_months(server: &Server) {
     let of_chair = format!("/api/v1/system/sign-ins?q={}", chair.login);
     (0..6).for_each(|_| server.wait(183 * 86_400 / 6));
     assert_eq!(entries(&server.signs_in(&operator.login, PASSWORD), &of_chair).len(), 6);
+
     server.wait(2 * 86_400);
     let operator = server.signs_in(&operator.login, PASSWORD);
     wait_for("old entries are erased", || entries(&operator, &of_chair).is_empty());
     assert_eq!(entries(&operator, "/api/v1/me/sign-ins").len(), 2);
 }
 
-fn a_person_ends_their_other_sessions_and_nobody_elses(server: &Server) {
+fn ending_other_sessions_affects_only_the_callers_account(server: &Server) {
     let operator = server.operator();
     let chair = operator.brings(&operator.founds("湖光小区"), "chair");
     let elsewhere = server.signs_in(&chair.login, PASSWORD);
@@ -73,6 +77,7 @@ fn a_person_ends_their_other_sessions_and_nobody_elses(server: &Server) {
         chair.get("/api/v1/me/security").ok(200),
         json!({ "needs_code": false, "other_sessions": 1 })
     );
+
     let token = operator
         .post("/api/v1/me/tokens", &json!({ "name": "报表", "password": PASSWORD }))
         .ok(201);
@@ -90,5 +95,5 @@ fn a_person_ends_their_other_sessions_and_nobody_elses(server: &Server) {
 
 stories!(
     sign_ins_failures_and_lock_outs_are_kept_for_six_months,
-    a_person_ends_their_other_sessions_and_nobody_elses
+    ending_other_sessions_affects_only_the_callers_account
 );

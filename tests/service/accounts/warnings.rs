@@ -1,4 +1,4 @@
-//! What a supervisor is told about the accounts of an estate.
+//! Tests of the warnings that supervisors see about a community's accounts.
 
 use serde_json::{Value, json};
 
@@ -7,15 +7,15 @@ use crate::governance::terms::day;
 use crate::stories;
 use crate::support::server::{PASSWORD, Person, Server};
 
-/// The count of the reader's task of this kind in their first estate.
-fn task(reader: &Person<'_>, kind: &str) -> Option<Value> {
+/// Returns the count shown on the reader's task of this kind in their first community.
+fn task_count(reader: &Person<'_>, kind: &str) -> Option<Value> {
     let work = reader.get("/api/v1/work").ok(200);
     work["communities"][0]["tasks"]
         .as_array()
         .unwrap()
         .iter()
-        .find(|task| task["kind"] == kind)
-        .map(|task| task["count"].clone())
+        .find(|task_count| task_count["kind"] == kind)
+        .map(|task_count| task_count["count"].clone())
 }
 
 fn the_supervisor_is_warned_of_many_logged_accesses_in_one_day(server: &Server) {
@@ -29,7 +29,8 @@ fn the_supervisor_is_warned_of_many_logged_accesses_in_one_day(server: &Server) 
         .as_str()
         .unwrap()
         .to_owned();
-    let look = |times| {
+
+    let view_owner = |times| {
         let member = server.signs_in(&member.login, PASSWORD);
         for _ in 0..times {
             member
@@ -37,29 +38,34 @@ fn the_supervisor_is_warned_of_many_logged_accesses_in_one_day(server: &Server) 
                 .ok(200);
         }
     };
-    let again = |person: &Person<'_>| server.signs_in(&person.login, PASSWORD);
-    look(5);
+    let sign_in_again = |person: &Person<'_>| server.signs_in(&person.login, PASSWORD);
+
+    view_owner(5);
     server.wait(2 * 86_400);
-    look(29);
-    assert_eq!(task(&again(&supervisor), "many_looks"), None, "not in one day");
-    look(1);
+    view_owner(29);
+    assert_eq!(task_count(&sign_in_again(&supervisor), "many_looks"), None, "not in one day");
+
+    view_owner(1);
     assert_eq!(
-        [&supervisor, &chair].map(|reader| task(&again(reader), "many_looks")),
+        [&supervisor, &chair].map(|reader| task_count(&sign_in_again(reader), "many_looks")),
         [Some(json!(1)), None]
     );
-    let named = again(&supervisor).get(&format!("{path}/account-warnings")).ok(200)["many_looks"]
-        [0]
-    .clone();
+    let named =
+        sign_in_again(&supervisor).get(&format!("{path}/account-warnings")).ok(200)["many_looks"]
+            [0]
+        .clone();
     assert_eq!((&named["name"], &named["count"]), (&json!("王小明"), &json!(35)));
+
     server.wait(7 * 86_400 + 1);
-    assert_eq!(task(&again(&supervisor), "many_looks"), None);
+    assert_eq!(task_count(&sign_in_again(&supervisor), "many_looks"), None);
 }
 
-fn the_supervisor_hears_of_accounts_that_outlived_their_term(server: &Server) {
+fn the_supervisor_is_warned_of_accounts_still_active_after_their_term(server: &Server) {
     let operator = server.operator();
     let community = operator.founds_under("湖光小区", "national");
     let [chair, _, _, supervisor] =
         ["chair", "member", "auditor", "supervisor"].map(|role| operator.brings(&community, role));
+
     let members =
         json!([{ "name": "周五", "office": "director" }, { "name": "吴八" }, { "name": "赵六" }]);
     let term = json!({
@@ -69,23 +75,24 @@ fn the_supervisor_hears_of_accounts_that_outlived_their_term(server: &Server) {
         "members": members
     });
     chair.post(&format!("/api/v1/communities/{community}/terms"), &term).ok(201);
-    assert_eq!(task(&supervisor, "accounts_outlived"), None);
+    assert_eq!(task_count(&supervisor, "accounts_outlived"), None);
 
     (0..10).for_each(|_| server.wait(43 * 86_400));
     let [operator, chair, supervisor] =
         [operator, chair, supervisor].map(|person| server.signs_in(&person.login, PASSWORD));
     assert_eq!(
-        [&supervisor, &chair].map(|reader| task(reader, "accounts_outlived")),
+        [&supervisor, &chair].map(|reader| task_count(reader, "accounts_outlived")),
         [Some(json!(2)), None]
     );
-    // Somebody new for the next election has outlived nothing, unless the old chair brings them in.
+
+    // A new account for the next election is not flagged, unless the former chair invited it.
     operator.brings(&community, "member");
-    assert_eq!(task(&supervisor, "accounts_outlived"), Some(json!(2)));
+    assert_eq!(task_count(&supervisor, "accounts_outlived"), Some(json!(2)));
     chair.brings(&community, "member");
-    assert_eq!(task(&supervisor, "accounts_outlived"), Some(json!(3)));
+    assert_eq!(task_count(&supervisor, "accounts_outlived"), Some(json!(3)));
 }
 
 stories!(
     the_supervisor_is_warned_of_many_logged_accesses_in_one_day,
-    the_supervisor_hears_of_accounts_that_outlived_their_term
+    the_supervisor_is_warned_of_accounts_still_active_after_their_term
 );

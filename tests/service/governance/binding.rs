@@ -1,4 +1,4 @@
-//! A recall, an ended term and a candidacy bind a person on every route.
+//! The restrictions that follow from a recall, an expired term or a candidacy apply on every route.
 
 use serde_json::{Value, json};
 
@@ -26,7 +26,7 @@ fn invite_teller(working: &Working<'_>) -> Answer {
         .post(&format!("{}/invitations", working.estate.path), &json!({ "role": "teller" }))
 }
 
-fn a_public_recall_keeps_the_chair_from_the_roll_and_the_company(server: &Server) {
+fn a_chair_facing_recall_cannot_change_the_roll_or_the_property_company(server: &Server) {
     let mut working = Working::new(server, 900);
     let path = working.estate.path.clone();
     let community = working.estate.community.clone();
@@ -35,15 +35,18 @@ fn a_public_recall_keeps_the_chair_from_the_roll_and_the_company(server: &Server
         &community,
         &crate::owners::claims::of("1-1-106", "吴兰", "13904310001"),
     );
+
     let poll = draft_recall(&working, &working.member);
     let invite_company = |by: &Person<'_>| {
         by.post(&format!("{path}/invitations"), &json!({ "role": "property_company" }))
     };
-    // The owners do not see a draft, so it leaves her the daily work.
+
+    // Owners cannot see a draft, so the director can still do her routine work.
     invite_company(&working.director).ok(201);
     let import = working.director.uploads(&community, file(&[(107, "甲一")]).as_bytes());
     let notice = json!({ "kind": "notice", "title": "罢免的理由", "text": "缺席会议。" });
     let entry = working.member.post(&format!("{path}/board"), &notice).ok(201)["id"].take();
+
     let caretaker = working.bring_caretaker();
     step(&caretaker, &poll, "publish-roll", &json!({ "roll_version": working.roll })).ok(200);
     let has_claims_to_decide =
@@ -61,6 +64,7 @@ fn a_public_recall_keeps_the_chair_from_the_roll_and_the_company(server: &Server
     let claim = first_id("claims");
     let correction = json!({ "owners": [{ "name": "甲一" }], "reason": "核对产权证" });
     let about = json!({ "name": "湖光小区", "address": "湖光路1号", "rules": "national" });
+
     for answer in [
         invite_company(director),
         director.post(&format!("{path}/take-downs"), &json!({ "subject": "entry", "id": entry })),
@@ -83,7 +87,7 @@ fn a_public_recall_keeps_the_chair_from_the_roll_and_the_company(server: &Server
     }
     working.estate.correct_owner(&working.member, "107", &json!({ "name": "甲一" }));
 
-    // What is public binds until it ends.
+    // Once the recall is published, the restrictions last until it ends.
     working.wait(40);
     invite_teller(&working).problem(403, "own_recall");
     step(
@@ -96,24 +100,27 @@ fn a_public_recall_keeps_the_chair_from_the_roll_and_the_company(server: &Server
     invite_company(&working.director).ok(201);
 }
 
-fn a_public_recall_suspends_the_links_that_the_member_made_before(server: &Server) {
+fn a_published_recall_suspends_the_members_earlier_invitations(server: &Server) {
     let working = Working::new(server, 900);
     let link = secret(invite_teller(&working).ok(201)["link"].as_str().unwrap());
     let poll = draft_recall(&working, &working.member);
     let caretaker = working.bring_caretaker();
     step(&caretaker, &poll, "publish-roll", &json!({ "roll_version": working.roll })).ok(200);
+
     let user =
         json!({ "secret": link, "login": "her-friend", "name": "甲一", "password": PASSWORD });
     let refused = server.post("/api/v1/invitations/accept", &user);
     assert!(refused.text.contains("invitation_worthless"), "{}", refused.text);
+
     step(&caretaker, &poll, "cancel", &json!({ "reason": "提议人撤回" })).ok(200);
     server.accepts(&link);
 }
 
 fn a_recall_restricts_a_staff_account_with_the_members_name_even_if_unlinked(server: &Server) {
     let working = Working::new(server, 900);
-    // Every account of these stories is called 王小明.
+    // Every test account is named 王小明.
     let unlinked = working.director.brings(&working.estate.community, "member");
+
     let recall =
         json!({ "member": working.estate.id("王小明"), "grounds": "一年内缺席会议过半。" });
     let draft = working
@@ -123,6 +130,7 @@ fn a_recall_restricts_a_staff_account_with_the_members_name_even_if_unlinked(ser
     let poll = format!("{}/polls/{}", working.estate.path, draft["id"].as_str().unwrap());
     step(&working.director, &poll, "publish-roll", &json!({ "roll_version": working.roll }))
         .ok(200);
+
     let notice = json!({ "kind": "notice", "title": "罢免的理由", "text": "缺席会议。" });
     let entry =
         working.member.post(&format!("{}/board", working.estate.path), &notice).ok(201)["id"]
@@ -133,12 +141,14 @@ fn a_recall_restricts_a_staff_account_with_the_members_name_even_if_unlinked(ser
             &json!({ "subject": "entry", "id": entry }),
         )
     };
+
     take_down(&unlinked).problem(403, "own_recall");
     for name in ["赵六", "老王"] {
         rename(&unlinked, name);
         take_down(&unlinked).problem(403, "own_recall");
     }
-    // It is free once somebody else has the seat.
+
+    // The restriction ends once another account is linked to the seat.
     server.accepts(&working.estate.invite(&working.director, "王小明"));
     take_down(&unlinked).ok(200);
 }
@@ -152,6 +162,7 @@ fn a_chair_renamed_before_the_recall_draft_is_still_restricted_for_thirty_days(s
     let mut working = Working::new(server, 900);
     let unlinked = working.operator.brings(&working.estate.community, "chair");
     rename(&unlinked, "老王");
+
     let recall =
         json!({ "member": working.estate.id("王小明"), "grounds": "一年内缺席会议过半。" });
     let draft = working
@@ -159,6 +170,7 @@ fn a_chair_renamed_before_the_recall_draft_is_still_restricted_for_thirty_days(s
         .begin(&working.member, &json!({ "purpose": "recall", "recalls": [recall] }))
         .ok(201);
     let poll = format!("{}/polls/{}", working.estate.path, draft["id"].as_str().unwrap());
+
     let cancel = |by: &Person<'_>| step(by, &poll, "cancel", &json!({ "reason": "草稿无人办理" }));
     cancel(&unlinked).problem(403, "own_recall");
     working.wait(30);
@@ -169,12 +181,14 @@ fn a_recall_draft_restricts_the_member_for_thirty_days_at_most_once_a_year(serve
     let mut working = Working::new(server, 900);
     let colleague = server.accepts(&working.estate.invite(&working.director, "王小明"));
     let poll = draft_recall(&working, &working.member);
+
     working.wait(29);
     invite_teller(&working).problem(403, "own_recall");
     working.wait(1);
     invite_teller(&working).ok(201);
     working.invite_caretaker().problem(403, "no_caretaker_needed");
-    // She can clear it away, but cannot run it.
+
+    // The director can now cancel the draft, but cannot publish it.
     step(&working.director, &poll, "publish-roll", &json!({ "roll_version": working.roll }))
         .problem(403, "own_recall");
     step(&working.director, &poll, "cancel", &json!({ "reason": "草稿无人办理" })).ok(200);
@@ -183,6 +197,7 @@ fn a_recall_draft_restricts_the_member_for_thirty_days_at_most_once_a_year(serve
     invite_teller(&working).ok(201);
     draft_recall(&working, &server.signs_in(&colleague.login, PASSWORD));
     invite_teller(&working).problem(403, "own_recall");
+
     for _ in 0..8 {
         working.wait(42);
     }
@@ -191,7 +206,7 @@ fn a_recall_draft_restricts_the_member_for_thirty_days_at_most_once_a_year(serve
     invite_teller(&working).problem(403, "own_recall");
 }
 
-fn a_committee_whose_term_has_ended_convenes_nothing_under_any_name(server: &Server) {
+fn an_expired_committee_cannot_put_matters_to_a_vote_under_any_convener_name(server: &Server) {
     let mut working = Working::new(server, 1);
     working.wait(2);
     let Working { estate, director, member, .. } = &working;
@@ -201,6 +216,7 @@ fn a_committee_whose_term_has_ended_convenes_nothing_under_any_name(server: &Ser
         let id = by.post(&format!("{}/lists", estate.path), &vote).ok(201)["id"].take();
         post_empty(by, &format!("{}/lists/{}/publish", estate.path, id.as_str().unwrap()))
     };
+
     let publish_poll = |by: &Person<'_>, convener: &str| {
         let item =
             json!({ "type": "matter", "subject": "property_company", "title": "是否续聘绿园物业" });
@@ -211,16 +227,17 @@ fn a_committee_whose_term_has_ended_convenes_nothing_under_any_name(server: &Ser
         let poll = format!("{}/polls/{}", estate.path, draft.ok(201)["id"].as_str().unwrap());
         step(by, &poll, "publish-roll", &json!({ "roll_version": working.roll }))
     };
+
     for convener in ["owners_committee", "preparatory_group", "residents_committee"] {
         publish_list(member, convener, json!([])).problem(409, "term_ended");
         publish_list(director, convener, json!([])).problem(409, "term_ended");
         publish_poll(director, convener).problem(409, "term_ended");
     }
-    // An account that she invites is no way round it.
+    // The director cannot bypass the restriction by inviting another account.
     publish_list(&director.brings(&estate.community, "member"), "residents_committee", json!([]))
         .problem(409, "term_ended");
 
-    // Nor is an election to which the matter is added.
+    // Adding the matter to an election does not bypass the restriction either.
     let items = json!([{
         "type": "committee",
         "title": "换届",
@@ -241,6 +258,7 @@ fn a_committee_whose_term_has_ended_convenes_nothing_under_any_name(server: &Ser
     let renewal = estate.begin(director, &json!({ "purpose": "renewal" })).ok(201);
     let renewal = format!("{}/polls/{}", estate.path, renewal["id"].as_str().unwrap());
     step(director, &renewal, "publish-roll", &json!({ "roll_version": working.roll })).ok(200);
+
     let caretaker = working.bring_caretaker();
     publish_poll(&caretaker, "owners_committee").problem(409, "term_ended");
     publish_poll(&caretaker, "residents_committee").ok(200);
@@ -248,29 +266,31 @@ fn a_committee_whose_term_has_ended_convenes_nothing_under_any_name(server: &Ser
         .ok(200);
 }
 
-/// A committee of 张三, 李四, 王小明, 欧阳春 and 丁一, whose desk is run by others. `leave` are the
-/// kinds of departure and the names. Returns it with a poll of this purpose, while people nominate
-/// themselves.
+/// Creates a committee of 张三, 李四, 王小明, 欧阳春 and 丁一, and a poll that is open for nominations. None of
+/// them has a staff account. `departures` gives the reason and name of each member who has left.
 fn open_nominations<'s>(
     server: &'s Server,
     purpose: &str,
-    leave: &[(&str, &str)],
+    departures: &[(&str, &str)],
 ) -> (Estate<'s>, Election<'s>) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     let members = [chair.brings(&community, "member"), chair.brings(&community, "member")];
     let version = chair.takes(&community, roll().as_bytes())["id"].clone();
+
     let estate = Estate::new(
         server,
         &chair,
         &community,
-        [&[SEVEN[0], SEVEN[1], SEVEN[2], "欧阳春", "丁一"], &[]],
+        &[SEVEN[0], SEVEN[1], SEVEN[2], "欧阳春", "丁一"],
+        &[],
         300,
     );
-    for (kind, name) in leave {
+    for (kind, name) in departures {
         estate.record(&chair, kind, name).ok(201);
     }
+
     let poll = estate.begin(&chair, &json!({ "purpose": purpose })).ok(201)["id"]
         .as_str()
         .unwrap()
@@ -281,7 +301,7 @@ fn open_nominations<'s>(
     (estate, election)
 }
 
-fn look(election: &Election<'_>, nominee: &Nominee) -> Value {
+fn read_nomination(election: &Election<'_>, nominee: &Nominee) -> Value {
     post_empty(&election.chair, &format!("{}/nominations/{}/look", election.path(), nominee.id))
         .ok(200)
 }
@@ -291,9 +311,10 @@ fn a_sitting_member_cannot_win_a_vacant_seat(server: &Server) {
         open_nominations(server, "by_election", &[("recalled", "欧阳春"), ("sold_flat", "丁一")]);
     let nominees = ["102", "104", "105"].map(|room| election.nominates(room, &form()));
     assert_eq!(
-        nominees.each_ref().map(|nominee| look(&election, nominee)["seat"].take()),
+        nominees.each_ref().map(|nominee| read_nomination(&election, nominee)["seat"].take()),
         ["sitting", "recalled", "sold_flat"]
     );
+
     let reviewer = &election.members[0];
     election
         .does(reviewer, &nominees[0], "reviews", &json!({ "verdict": "accept" }))
@@ -304,13 +325,14 @@ fn a_sitting_member_cannot_win_a_vacant_seat(server: &Server) {
     election.accept(&nominees[1]);
 }
 
-fn a_candidate_is_known_by_her_seat_whatever_phone_her_account_has(server: &Server) {
+fn a_candidate_on_the_staff_is_recognised_by_seat_even_with_another_phone_number(server: &Server) {
     let (estate, election) = open_nominations(server, "renewal", &[]);
     let director = server.accepts(&estate.invite(&election.chair, "张三"));
     let sent = election.asks_for_code("101", "张三").ok(202);
     let code = next_code(server, "13900000001", 0);
     let stand = || election.tries(("101", "张三"), &sent["challenge"], &code, &form());
     stand().problem(409, "candidate_in_group");
+
     let entry = json!({
         "origin": { "type": "body", "name": "湖光社区居委会" },
         "unit": unit("101"),
@@ -327,7 +349,7 @@ fn a_candidate_is_known_by_her_seat_whatever_phone_her_account_has(server: &Serv
     let own = Nominee::of(&stand().ok(201));
     let rival = election.nominates("102", &form());
 
-    // She comes back to the desk afterwards.
+    // The director rejoins the staff after being nominated.
     let link = election
         .chair
         .post(&format!("{}/invitations", estate.term), &json!({ "member": estate.id("张三") }))
@@ -337,12 +359,14 @@ fn a_candidate_is_known_by_her_seat_whatever_phone_her_account_has(server: &Serv
         &json!({ "secret": secret(link["link"].as_str().unwrap()) }),
     );
     assert!(joined.status < 300, "{}", joined.text);
+
     for nominee in [&own, &rival] {
         let refused = election.does(&director, nominee, "reviews", &json!({ "verdict": "accept" }));
         assert!(refused.text.contains("reviewer_partial"), "{}", refused.text);
         election.accept(nominee);
     }
-    assert_eq!(look(&election, &own)["offices"], json!(["chair"]));
+
+    assert_eq!(read_nomination(&election, &own)["offices"], json!(["chair"]));
     step(&director, &election.path(), "cancel", &json!({ "reason": "不选了" }))
         .problem(409, "candidate_in_group");
     election
@@ -352,11 +376,11 @@ fn a_candidate_is_known_by_her_seat_whatever_phone_her_account_has(server: &Serv
 
 stories!(
     a_chair_renamed_before_the_recall_draft_is_still_restricted_for_thirty_days,
-    a_public_recall_suspends_the_links_that_the_member_made_before,
+    a_published_recall_suspends_the_members_earlier_invitations,
     a_recall_restricts_a_staff_account_with_the_members_name_even_if_unlinked,
-    a_public_recall_keeps_the_chair_from_the_roll_and_the_company,
+    a_chair_facing_recall_cannot_change_the_roll_or_the_property_company,
     a_recall_draft_restricts_the_member_for_thirty_days_at_most_once_a_year,
-    a_committee_whose_term_has_ended_convenes_nothing_under_any_name,
+    an_expired_committee_cannot_put_matters_to_a_vote_under_any_convener_name,
     a_sitting_member_cannot_win_a_vacant_seat,
-    a_candidate_is_known_by_her_seat_whatever_phone_her_account_has
+    a_candidate_on_the_staff_is_recognised_by_seat_even_with_another_phone_number
 );

@@ -1,4 +1,5 @@
-//! The estate's page and its board. `extent.rs` posts the final shares of a repair.
+//! Tests of the community page and its notice board. See `extent.rs` for posting the final cost
+//! shares of a repair.
 
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
@@ -16,7 +17,7 @@ fn text(value: &Value) -> &str {
     value.as_str().unwrap()
 }
 
-/// The public path of a community's path.
+/// Converts a community's staff path to its public path.
 fn to_public(community: &str) -> String {
     community.replace("/v1/", "/v1/public/")
 }
@@ -31,7 +32,7 @@ fn assert_refused(answer: &Answer, pointer: &str, advice: &str) {
     assert!(answer.text.contains(advice), "{problem}");
 }
 
-fn every_estate_has_a_page_with_its_polls_and_notices_newest_first(server: &Server) {
+fn the_community_page_lists_polls_and_notices_newest_first(server: &Server) {
     let stage = Stage::new(server, &[matter("是否续聘")]);
     let public = to_public(&stage.community);
     let estate = server.get(&public).ok(200);
@@ -49,6 +50,7 @@ fn every_estate_has_a_page_with_its_polls_and_notices_newest_first(server: &Serv
     let contract =
         post(&stage, &json!({ "kind": "contract", "title": "物业合同", "text": "已签订。" }))
             .ok(201);
+
     let correction = json!({
         "kind": "notice",
         "title": "停水改期",
@@ -66,6 +68,7 @@ fn every_estate_has_a_page_with_its_polls_and_notices_newest_first(server: &Serv
         let Some(next) = page["next"].as_str() else { break };
         query = format!("&cursor={next}");
     }
+
     let digests: Vec<&Value> = lines.iter().map(|line| &line["digest"]).collect();
     assert_eq!(digests, [&second, &contract, &notice, &first].map(|posted| &posted["digest"]));
     assert_eq!(
@@ -77,6 +80,7 @@ fn every_estate_has_a_page_with_its_polls_and_notices_newest_first(server: &Serv
         server.get(&format!("{public}/board?kind=contract")).ok(200)["items"],
         json!([lines[1]])
     );
+
     let estate = server.get(&public).ok(200);
     assert_eq!(estate["polls"][0]["state"], "roll_published");
     assert!(estate["owners"].as_u64().unwrap() > 0);
@@ -91,6 +95,7 @@ fn every_estate_has_a_page_with_its_polls_and_notices_newest_first(server: &Serv
         Digest::of(&server.get(&format!("{entry}/frozen")).bytes).to_string(),
         text(&first["digest"])
     );
+
     let printed = server.get(&format!("{entry}/print")).text;
     for words in ["停水&lt;通知&gt;", "已有更正", "业主委员会", &text(&first["digest"])[..8]]
     {
@@ -118,14 +123,16 @@ fn every_estate_has_a_page_with_its_polls_and_notices_newest_first(server: &Serv
         .problem(409, "board_day_full");
 }
 
-fn accounts_add_up_and_continue_each_other(server: &Server) {
+fn accounts_must_balance_and_start_from_the_previous_closing_balance(server: &Server) {
     let stage = Stage::new(server, &[matter("是否续聘")]);
     assert_eq!(
         stage.chair.get(&format!("{}/board/defaults", stage.community)).ok(200)["signer"],
         "preparatory_group"
     );
+
     let details = attach(&stage.chair, &stage.community, "明细", &pdf("明细"));
-    let accounts = |from: &str, until: &str, [opening, income, spent, closing]: [u64; 4]| {
+    let accounts = |from: &str, until: &str, figures: [u64; 4]| {
+        let [opening, income, spent, closing] = figures;
         json!({ "kind": "accounts", "title": "公共收益", "period": {
             "from": from,
             "until": until
@@ -140,6 +147,7 @@ fn accounts_add_up_and_continue_each_other(server: &Server) {
     let spring = |figures| accounts("2025-01-01", "2025-03-31", figures);
     let summer = |figures| accounts("2025-04-01", "2025-06-30", figures);
     let example = [1_200_000, 850_000, 430_000, 1_620_000];
+
     assert_refused(
         &post(&stage, &spring([1_200_000, 850_000, 430_000, 1_620_001])),
         "/accounts/closing",
@@ -148,6 +156,7 @@ fn accounts_add_up_and_continue_each_other(server: &Server) {
     let mut without_file = spring(example);
     without_file["annexes"] = json!([]);
     assert_refused(&post(&stage, &without_file), "/annexes", "");
+
     let first = post(&stage, &spring(example)).ok(201);
     assert_refused(&post(&stage, &spring(example)), "/period/from", "");
     assert_refused(&post(&stage, &summer(example)), "/accounts/opening", "16,200.00");
@@ -164,10 +173,11 @@ fn accounts_add_up_and_continue_each_other(server: &Server) {
     assert_eq!((&last["entry"], &last["accounts"]["closing"]), (&second["id"], &json!(1_620_100)));
 }
 
-fn accounts_may_end_with_a_deficit_and_their_file_has_one_ending(server: &Server) {
+fn accounts_can_show_a_deficit_and_their_attachment_gets_a_single_extension(server: &Server) {
     let stage = Stage::new(server, &[matter("是否续聘")]);
     let details = attach(&stage.chair, &stage.community, "details.PDF", &pdf("明细"));
-    let accounts = |from: &str, until: &str, [opening, income, spent, closing]: [i64; 4]| {
+    let accounts = |from: &str, until: &str, figures: [i64; 4]| {
+        let [opening, income, spent, closing] = figures;
         json!({ "kind": "accounts", "title": "公共收益", "period": {
             "from": from,
             "until": until
@@ -179,20 +189,23 @@ fn accounts_may_end_with_a_deficit_and_their_file_has_one_ending(server: &Server
                 "closing": closing
             } })
     };
+
     let spring =
         post(&stage, &accounts("2025-01-01", "2025-03-31", [100, 0, 120_105, -120_005])).ok(201);
     let entry = format!("{}/board/{}", to_public(&stage.community), text(&spring["id"]));
     assert!(
         server.get(&format!("{entry}/print")).text.replace("</span>", "").contains("-1,200.05")
     );
+
     let summer = |figures| post(&stage, &accounts("2025-04-01", "2025-06-30", figures));
     assert_refused(&summer([0, 120_010, 0, 120_010]), "/accounts/opening", "-1,200.05");
     summer([-120_005, 120_010, 0, 5]).ok(201);
+
     let file = server.get(&format!("{entry}/annexes/{}", text(&details["sha256"])));
     assert!(file.header("content-disposition").unwrap().ends_with("''details.pdf"));
 }
 
-fn personal_data_are_taken_down_and_other_files_are_kept(server: &Server) {
+fn taking_down_an_entry_leaves_other_attachments_available(server: &Server) {
     let mut stage = Stage::new(server, &[matter("是否续聘")]);
     let files =
         ["kept", "mistake"].map(|name| attach(&stage.chair, &stage.community, name, &pdf(name)));
@@ -205,6 +218,7 @@ fn personal_data_are_taken_down_and_other_files_are_kept(server: &Server) {
         });
         format!("/board/{}", text(&post(&stage, &entry).ok(201)["id"]))
     });
+
     let community = stage.community.clone();
     let public = to_public(&stage.community);
     let open = |entry: usize, file: usize| {
@@ -224,7 +238,8 @@ fn personal_data_are_taken_down_and_other_files_are_kept(server: &Server) {
         .chair
         .get(&format!("{community}/annexes/{}", text(&files[1]["sha256"])))
         .problem(404, "not_found");
-    // An unused file shows when the files have been swept.
+
+    // The deletion of an unused file shows that the cleanup job has run.
     let unused = attach(&stage.chair, &community, "unused", &pdf("unused"));
     wait_days(server, &mut stage.chair, 8);
     let stored = format!("{community}/annexes/{}", text(&unused["sha256"]));
@@ -242,6 +257,7 @@ fn personal_data_are_taken_down_and_other_files_are_kept(server: &Server) {
             server.get(&format!("{public}{entry}/{part}")).problem(404, "not_found");
         }
     }
+
     let lines = server.get(&format!("{public}/board")).text;
     let log = stage.chair.get(&format!("{community}/audit?limit=200")).text;
     assert_eq!(
@@ -251,11 +267,12 @@ fn personal_data_are_taken_down_and_other_files_are_kept(server: &Server) {
     assert!(!lines.contains("张三丰") && !log.contains("张三丰"));
 }
 
-fn the_form_is_given_the_period_whose_accounts_are_due(server: &Server) {
+fn form_defaults_include_the_accounting_period_that_is_due(server: &Server) {
     let estate = Estate::new(server);
     let read_due =
         || estate.chair.get(&estate.path("board/defaults")).ok(200)["due_accounts"].take();
     assert_eq!(read_due(), Value::Null);
+
     let members = ["赵一", "钱二", "孙三", "李四", "周五"].map(|name| json!({ "name": name }));
     let term = json!({
         "starts_on": "2025-01-01",
@@ -269,9 +286,9 @@ fn the_form_is_given_the_period_whose_accounts_are_due(server: &Server) {
 }
 
 stories!(
-    the_form_is_given_the_period_whose_accounts_are_due,
-    every_estate_has_a_page_with_its_polls_and_notices_newest_first,
-    accounts_add_up_and_continue_each_other,
-    accounts_may_end_with_a_deficit_and_their_file_has_one_ending,
-    personal_data_are_taken_down_and_other_files_are_kept,
+    form_defaults_include_the_accounting_period_that_is_due,
+    the_community_page_lists_polls_and_notices_newest_first,
+    accounts_must_balance_and_start_from_the_previous_closing_balance,
+    accounts_can_show_a_deficit_and_their_attachment_gets_a_single_extension,
+    taking_down_an_entry_leaves_other_attachments_available,
 );

@@ -1,5 +1,5 @@
-//! The board as a signed log: what a printed notice and `evidence.zip` show when rows are changed
-//! or a backup is restored.
+//! The notice board is a signed log. These tests check what a printed notice and `evidence.zip`
+//! reveal after tampering or a restore.
 
 use std::fs;
 use std::io::{Cursor, Read as _};
@@ -17,12 +17,12 @@ use crate::support::server::{PASSWORD, Person, Server, program};
 use crate::voting::notices::frozen;
 use crate::voting::polls::{Stage, matter};
 
-/// An entry, and what is printed of it.
+/// A board entry and the link on its printout.
 struct Notice {
     id: String,
     /// The entry's public path.
     path: String,
-    /// The link in the QR code of its sheet.
+    /// The link in the printout's QR code.
     link: String,
 }
 
@@ -56,24 +56,26 @@ fn download_evidence(server: &Server, notice: &Notice) -> Vec<u8> {
     answer.bytes
 }
 
-/// What `yepiao verify --json` says of a file, and of a printed notice beside it.
+/// Returns the `yepiao verify --json` report for a file and an optional printed notice.
 fn verify(zip: &[u8], printed: Option<&Notice>) -> Value {
     let folder = tempfile::tempdir().unwrap();
-    let [file, kept] = ["evidence.zip", "notice.txt"]
+    let [file, checkpoint] = ["evidence.zip", "notice.txt"]
         .map(|name| folder.path().join(name).to_str().unwrap().to_owned());
     fs::write(&file, zip).unwrap();
+
     let mut arguments = vec!["verify", &file, "--json"];
     if let Some(notice) = printed {
-        fs::write(&kept, &notice.link).unwrap();
-        arguments.extend(["--checkpoint", &kept]);
+        fs::write(&checkpoint, &notice.link).unwrap();
+        arguments.extend(["--checkpoint", &checkpoint]);
     }
-    let said = program(&arguments);
-    serde_json::from_str(&said.out).unwrap_or_else(|_| panic!("{said:?}"))
+
+    let output = program(&arguments);
+    serde_json::from_str(&output.out).unwrap_or_else(|_| panic!("{output:?}"))
 }
 
-/// What a printed notice comes to, beside today's file of the entry `about`.
-fn judge(server: &Server, about: &Notice, printed: &Notice) -> Value {
-    verify(&download_evidence(server, about), Some(printed))["kept"][0]["outcome"].take()
+/// Checks a printed notice against the current evidence file for `entry` and returns the outcome.
+fn check_printout(server: &Server, entry: &Notice, printed: &Notice) -> Value {
+    verify(&download_evidence(server, entry), Some(printed))["kept"][0]["outcome"].take()
 }
 
 /// Changes an entry's text in the database, and its digest with it.
@@ -97,7 +99,7 @@ fn list_names(zip: &[u8]) -> Vec<String> {
         .collect()
 }
 
-fn a_printed_notice_shows_that_a_row_was_changed(server: &Server) {
+fn a_printed_notice_reveals_a_tampered_entry(server: &Server) {
     let stage = Stage::new(server, &[matter("是否续聘")]);
     let post = |text| post_and_print(server, &stage.chair, &stage.community, text);
     let first = post("电话 13904310001");
@@ -105,6 +107,7 @@ fn a_printed_notice_shows_that_a_row_was_changed(server: &Server) {
     let third = post("明天停水");
     let fourth = post("后天停电");
     assert_eq!(read_printed_link(server, &first.path), first.link);
+
     let take_down = format!("{}/board/{}/take-down", stage.community, first.id);
     stage.chair.post(&take_down, &json!({ "only_files": false })).ok(200);
     let taken_down = download_evidence(server, &first);
@@ -114,7 +117,7 @@ fn a_printed_notice_shows_that_a_row_was_changed(server: &Server) {
     execute(server, &format!("DELETE FROM board_entries WHERE id = '{}';", fourth.id));
     server.wait(120);
     assert_eq!(
-        [judge(server, &second, &third), judge(server, &second, &fourth)],
+        [check_printout(server, &second, &third), check_printout(server, &second, &fourth)],
         ["included", "checkpoint_fork"]
     );
 
@@ -124,23 +127,25 @@ fn a_printed_notice_shows_that_a_row_was_changed(server: &Server) {
         "entry_rewritten"
     );
 
-    // With a new digest the file is right in itself. Only paper shows the change, also that of a
-    // later notice.
+    // With an updated digest, the file is self-consistent. Only a printout of this notice or a
+    // later one reveals the change.
     rewrite(server, &second, "9 万元", "18 万元");
     assert_eq!(verify(&download_evidence(server, &second), None)["verdict"], "valid");
-    let outcomes = [&first, &second, &third].map(|printed| judge(server, &second, printed));
+    let outcomes =
+        [&first, &second, &third].map(|printed| check_printout(server, &second, printed));
     assert_eq!(outcomes, ["included", "checkpoint_fork", "checkpoint_fork"]);
 
     execute(server, &format!("DELETE FROM board_entries WHERE id = '{}';", second.id));
     assert_eq!(verify(&download_evidence(server, &third), None)["fault"]["check"], "entry_dropped");
 }
 
-fn the_poster_and_every_notice_print_the_estates_own_fingerprint(server: &Server) {
+fn posters_and_notices_show_the_community_fingerprint(server: &Server) {
     let stage = Stage::new(server, &[matter("是否续聘")]);
-    let read_head =
+    let read_checkpoint =
         |community: &str| server.get(&format!("{}/board/checkpoint", to_public(community))).ok(200);
-    let head = read_head(&stage.community);
+    let head = read_checkpoint(&stage.community);
     let fingerprint = format!("小区印记 {}", head["fingerprint"].as_str().unwrap());
+
     let entry = post_and_print(server, &stage.chair, &stage.community, "明天停水");
     let (_, of_poll) = frozen(&stage.chair, &stage.poll, &json!(["北门"]));
     for sheet in [
@@ -151,6 +156,7 @@ fn the_poster_and_every_notice_print_the_estates_own_fingerprint(server: &Server
     ] {
         assert!(sheet.text.contains(&fingerprint), "{}", sheet.text);
     }
+
     assert_eq!(
         verify(&download_evidence(server, &entry), None)["evidence"]["fingerprint"],
         head["fingerprint"]
@@ -158,14 +164,14 @@ fn the_poster_and_every_notice_print_the_estates_own_fingerprint(server: &Server
     let log = server.get(&format!("{}/board/log", to_public(&stage.community))).ok(200);
     assert_eq!(
         (&log["head"], log["leaves"].as_array().unwrap().len()),
-        (&read_head(&stage.community), 2)
+        (&read_checkpoint(&stage.community), 2)
     );
 
     let other = format!("/api/v1/communities/{}", server.operator().founds("另一个小区"));
-    assert_ne!(read_head(&other)["fingerprint"], head["fingerprint"]);
+    assert_ne!(read_checkpoint(&other)["fingerprint"], head["fingerprint"]);
 }
 
-fn a_resolution_names_its_minutes_which_only_the_full_form_has(server: &Server) {
+fn minutes_are_referenced_by_digest_and_included_only_in_the_full_evidence(server: &Server) {
     let working = Working::new(server, 900);
     let director = &working.director;
     let meetings = format!("{}/meetings", working.estate.path);
@@ -174,6 +180,7 @@ fn a_resolution_names_its_minutes_which_only_the_full_form_has(server: &Server) 
     record(director, &meeting, 4, &[3]).ok(200);
     scan(director, &meeting).ok(201);
     let entry = step(director, &meeting, "notice").ok(200)["notice_entry"].take();
+
     let entry = format!("{}/board/{}", to_public(&working.estate.path), entry.as_str().unwrap());
     let names = server.get(&entry).ok(200)["content"]["names"].take();
     assert_eq!(names.as_array().unwrap().len(), 2);
@@ -185,6 +192,7 @@ fn a_resolution_names_its_minutes_which_only_the_full_form_has(server: &Server) 
     let report = verify(&full, None);
     assert_eq!([&report["verdict"], &report["evidence"]["form"]], ["valid", "full"]);
     assert_eq!(report["evidence"]["board"]["attachments"].as_array().unwrap().len(), 2);
+
     let mut archive = zip::ZipArchive::new(Cursor::new(full)).unwrap();
     let mut minutes = String::new();
     archive.by_name("named/minutes.json").unwrap().read_to_string(&mut minutes).unwrap();
@@ -209,12 +217,14 @@ fn an_older_board_joins_the_log_and_reports_when_its_proof_begins(server: &Serve
     let stage = Stage::new(server, &[matter("是否续聘")]);
     let post = |text| post_and_print(server, &stage.chair, &stage.community, text);
     let older = post("明天停水");
-    // The older program was restored once, and left a gap without a leaf.
+
+    // Simulate a restore under an older release, which left a numbering gap without a log entry.
     execute(
         server,
         "INSERT INTO number_floors (community_id, last_issue, last_entry) SELECT id, 0, 1500 FROM communities;",
     );
     post("后天停电");
+
     let migration = include_str!("../../../migrations/0073-board-marks.sql");
     execute(server, &migration[migration.find("INSERT INTO").unwrap()..]);
     let upgraded_at =
@@ -233,14 +243,14 @@ fn an_older_board_joins_the_log_and_reports_when_its_proof_begins(server: &Serve
 }
 
 stories!(
-    a_printed_notice_shows_that_a_row_was_changed,
-    the_poster_and_every_notice_print_the_estates_own_fingerprint,
-    a_resolution_names_its_minutes_which_only_the_full_form_has,
+    a_printed_notice_reveals_a_tampered_entry,
+    posters_and_notices_show_the_community_fingerprint,
+    minutes_are_referenced_by_digest_and_included_only_in_the_full_evidence,
     an_older_board_joins_the_log_and_reports_when_its_proof_begins,
 );
 
 #[test]
-fn a_restore_explains_the_notices_that_it_lost_and_no_others() {
+fn only_notices_lost_in_a_restore_are_reported_as_lost() {
     let server = Server::of_the_program(None);
     let secrets = server.folder().join("secrets.toml");
     let now = server.now().to_string();
@@ -253,6 +263,7 @@ fn a_restore_explains_the_notices_that_it_lost_and_no_others() {
         "--test-clock-from",
         &now,
     ];
+
     let link = program(&[&["admin", "invite", "--role", "operator"], &place[..]].concat()).ok();
     let operator = server.accepts(link.trim().split_once('#').unwrap().1);
     let id = operator.founds("湖光小区");
@@ -261,6 +272,7 @@ fn a_restore_explains_the_notices_that_it_lost_and_no_others() {
     let post = |server: &Server, text: &str| {
         post_and_print(server, &server.signs_in(&chair, PASSWORD), &community, text)
     };
+
     let kept = post(&server, "工程款 8 万元");
     let backup = server.folder().join("backup.db");
     program(&["backup", "--database", server.database(), backup.to_str().unwrap()]).ok();
@@ -269,12 +281,15 @@ fn a_restore_explains_the_notices_that_it_lost_and_no_others() {
     let restored = format!("sqlite:{}", server.folder().join("restored.db").display());
     program(&["restore", "--database", &restored, backup.to_str().unwrap()]).ok();
     let server = server.serving(&restored);
-    assert_eq!(judge(&server, &kept, &lost), "lost");
+    assert_eq!(check_printout(&server, &kept, &lost), "lost");
+
     let later = post(&server, "后天停电");
-    let judge_all = || [&kept, &lost, &later].map(|printed| judge(&server, &kept, printed));
-    assert_eq!(judge_all(), ["included", "lost", "included"]);
+    let check_all =
+        || [&kept, &lost, &later].map(|printed| check_printout(&server, &kept, printed));
+    assert_eq!(check_all(), ["included", "lost", "included"]);
+
     rewrite(&server, &later, "后天", "今天");
-    assert_eq!(judge_all(), ["included", "lost", "checkpoint_fork"]);
+    assert_eq!(check_all(), ["included", "lost", "checkpoint_fork"]);
     rewrite(&server, &kept, "8 万元", "18 万元");
-    assert_eq!(judge(&server, &kept, &kept), "checkpoint_fork");
+    assert_eq!(check_printout(&server, &kept, &kept), "checkpoint_fork");
 }

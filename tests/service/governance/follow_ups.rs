@@ -1,4 +1,4 @@
-//! A decision of the owners ends the duty that asked for it, and begins the next.
+//! An owners' decision completes the duty that required the vote and creates follow-up duties.
 
 use serde_json::{Value, json};
 
@@ -34,8 +34,8 @@ fn contract(server: &Server, from: i64, until: i64) -> Value {
     })
 }
 
-/// An estate with a company whose contract ends soon, and the final result of a poll in which so
-/// many of three owners said yes.
+/// Creates a community whose property contract ends soon, and finalises a poll in which `voters` of
+/// its three owners vote yes.
 fn decide<'s>(server: &'s Server, items: &[Value], voters: usize) -> Announced<'s> {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
@@ -43,11 +43,13 @@ fn decide<'s>(server: &'s Server, items: &[Value], voters: usize) -> Announced<'
     chair.brings(&community, "property_company");
     post(&chair, &community, &contract(server, -900, 150));
     assert_eq!(list_kinds(&chair), ["vote_on_contract"]);
+
     let version = chair.takes(&community, roll(3).as_bytes())["id"].as_str().unwrap().to_owned();
     let mut open =
         Open::of(server, Announced::of(server, chair, community, &version, 0, &json!(items), &[]));
     let teller = open.poll.appoints("teller");
     (0..voters).for_each(|voter| open.votes(&teller, voter, 0, 1));
+
     open.ends(None);
     open.opens();
     open.step("publish-result").ok(200);
@@ -59,7 +61,7 @@ fn decide<'s>(server: &'s Server, items: &[Value], voters: usize) -> Announced<'
     open.poll
 }
 
-fn a_chosen_company_leads_to_its_contract_and_its_account(server: &Server) {
+fn choosing_a_company_creates_contract_and_account_duties(server: &Server) {
     let mut fund = matter("use_of_fund", "是否用维修资金修屋顶");
     fund["amount"] = json!(900_000);
     let items = [
@@ -67,6 +69,7 @@ fn a_chosen_company_leads_to_its_contract_and_its_account(server: &Server) {
         matter("management_rules", "是否修改管理规约"),
         fund,
     ];
+
     let poll = decide(server, &items, 3);
     let chair = &poll.chair;
     let community = poll.community.as_str();
@@ -93,6 +96,7 @@ fn a_chosen_company_leads_to_its_contract_and_its_account(server: &Server) {
         }),
     );
     post(chair, community, &contract(server, 100, 1200));
+
     let open = duties(chair);
     assert_eq!(
         (open.len(), &open[0]["duty"], &open[0]["due"]),
@@ -107,7 +111,7 @@ fn a_chosen_company_leads_to_its_contract_and_its_account(server: &Server) {
     assert_eq!(list_kinds(chair), [""; 0]);
 }
 
-fn a_dismissal_leads_to_its_notice_and_to_the_choice_of_another_company(server: &Server) {
+fn dismissing_a_company_creates_duties_to_notify_and_replace_it(server: &Server) {
     let poll = decide(server, &[matter("property_company", "是否解聘绿园物业")], 3);
     assert_eq!(list_kinds(&poll.chair), ["choose_company", "notify_company", "report_decision"]);
 }
@@ -115,6 +119,7 @@ fn a_dismissal_leads_to_its_notice_and_to_the_choice_of_another_company(server: 
 fn a_custom_question_creates_only_generic_duties(server: &Server) {
     let poll = decide(server, &[matter("property_company", "是否暂不解聘绿园物业")], 3);
     assert_eq!(list_kinds(&poll.chair), ["follow_decision", "report_decision"]);
+
     let tick =
         format!("/api/v1/communities/{}/duties/follow_decision/{}/tick", poll.community, poll.poll);
     poll.chair.request("PUT", &tick).send().ok(204);
@@ -125,14 +130,14 @@ fn a_custom_question_creates_only_generic_duties(server: &Server) {
     );
 }
 
-fn a_vote_that_decides_nothing_is_not_filed_and_leaves_its_duty(server: &Server) {
+fn an_inconclusive_vote_needs_no_filing_and_leaves_the_duty_open(server: &Server) {
     let poll = decide(server, &[matter("property_company", "是否续聘绿园物业")], 1);
     assert_eq!(list_kinds(&poll.chair), ["vote_on_contract"]);
 }
 
 stories!(
     a_custom_question_creates_only_generic_duties,
-    a_chosen_company_leads_to_its_contract_and_its_account,
-    a_dismissal_leads_to_its_notice_and_to_the_choice_of_another_company,
-    a_vote_that_decides_nothing_is_not_filed_and_leaves_its_duty
+    choosing_a_company_creates_contract_and_account_duties,
+    dismissing_a_company_creates_duties_to_notify_and_replace_it,
+    an_inconclusive_vote_needs_no_filing_and_leaves_the_duty_open
 );

@@ -1,4 +1,5 @@
-//! The hand-over: its sheet, what those who left are told, and the titles before and after it.
+//! Tests of the committee handover, covering its printed form, the notice to outgoing staff, and
+//! role titles.
 
 use serde_json::{Value, json};
 
@@ -8,7 +9,7 @@ use crate::stories;
 use crate::support::server::{Person, Server, secret};
 use crate::upkeep::tasks::{find_task, read_list};
 
-/// Whether this person reads 主任 and 委员, and their own office.
+/// Returns whether this person sees committee titles (主任, 委员), and which post they hold.
 fn read_titles(person: &Person<'_>) -> Value {
     let estate = &person.get("/api/v1/work").ok(200)["communities"][0];
     json!([estate["has_committee"] == true, estate["seat"]])
@@ -18,13 +19,13 @@ fn read_own_hand_overs(person: &Person<'_>) -> Value {
     person.get("/api/v1/me/hand-overs").ok(200)["hand_overs"].clone()
 }
 
-fn both_sides_sign_a_sheet_and_those_who_left_read_who_took_over(server: &Server) {
+fn a_handover_has_a_form_to_sign_and_outgoing_staff_see_who_took_over(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let leader = operator.brings(&community, "chair");
     let helper = leader.brings(&community, "member");
     let teller = leader.brings(&community, "teller");
-    let estate = Estate::new(server, &leader, &community, [&SEVEN, &[]], 1000);
+    let estate = Estate::new(server, &leader, &community, &SEVEN, &[], 1000);
     let director = server.accepts(&estate.invite(&leader, "张三"));
     let print = |person: &Person<'_>| person.get(&format!("{}/hand-over/print", estate.term));
     let leader_name = leader.get("/api/v1/me").ok(200)["name"].as_str().unwrap().to_owned();
@@ -56,6 +57,7 @@ fn both_sides_sign_a_sheet_and_those_who_left_read_who_took_over(server: &Server
         [&leader, &helper, &teller, &director].map(read_own_hand_overs),
         [own.clone(), own, json!([]), json!([])]
     );
+
     let after = print(&director).text;
     assert!(after.contains(&leader_name) && after.contains("权限已于"), "{after}");
 }
@@ -67,7 +69,7 @@ fn role_titles_depend_on_whether_a_committee_has_taken_over(server: &Server) {
     let teller = leader.brings(&community, "teller");
     assert_eq!(read_titles(&leader), json!([false, null]));
 
-    let estate = Estate::new(server, &leader, &community, [&SEVEN, &[]], 1000);
+    let estate = Estate::new(server, &leader, &community, &SEVEN, &[], 1000);
     let director = server.accepts(&estate.invite(&leader, "张三"));
     let link = estate.invite(&leader, "李四");
     let looked = server
@@ -76,6 +78,7 @@ fn role_titles_depend_on_whether_a_committee_has_taken_over(server: &Server) {
         .send()
         .ok(200);
     assert_eq!(looked["has_committee"], true);
+
     let member = server.accepts(&link);
     assert_eq!([&leader, &teller].map(read_titles), [json!([false, null]), json!([false, null])]);
     assert_eq!(
@@ -87,11 +90,12 @@ fn role_titles_depend_on_whether_a_committee_has_taken_over(server: &Server) {
     assert_eq!(read_titles(&teller), json!([true, null]));
 }
 
-fn a_hand_over_that_is_done_does_not_come_back_with_a_new_colleague(server: &Server) {
+fn a_completed_handover_task_does_not_return_when_a_member_joins(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let leader = operator.brings(&community, "chair");
     let office = supervise(server, &community);
+
     let mut members = ["张三", "李四", "赵六", "孙七", "钱八"].map(|name| json!({ "name": name }));
     members[0]["office"] = json!("director");
     let terms = format!("/api/v1/communities/{community}/terms");
@@ -103,8 +107,9 @@ fn a_hand_over_that_is_done_does_not_come_back_with_a_new_colleague(server: &Ser
     });
     let term = leader.post(&terms, &body).ok(201);
     let path = format!("{terms}/{}", term["id"].as_str().unwrap());
-    // The same in the estate's list and in the office's overview.
-    let read_moves = |person: &Person<'_>| {
+
+    // Read the handover tasks from both the community's list and the office's overview.
+    let read_handover_tasks = |person: &Person<'_>| {
         [read_list(person, &community), read_first_row(server, &office)].map(|list| {
             let kinds =
                 list["tasks"].as_array().unwrap().iter().map(|task| task["kind"].as_str().unwrap());
@@ -114,7 +119,8 @@ fn a_hand_over_that_is_done_does_not_come_back_with_a_new_colleague(server: &Ser
                 .join(" ")
         })
     };
-    assert_eq!(read_moves(&leader), ["invite_director"; 2]);
+    assert_eq!(read_handover_tasks(&leader), ["invite_director"; 2]);
+
     let invitation = leader
         .post(&format!("{path}/invitations"), &json!({ "member": member(&term, "张三")["id"] }))
         .ok(201);
@@ -124,15 +130,17 @@ fn a_hand_over_that_is_done_does_not_come_back_with_a_new_colleague(server: &Ser
             "已经邀请主任张三，还没有加入"
         );
     }
+
     let director = server.accepts(&secret(invitation["link"].as_str().unwrap()));
-    assert_eq!(read_moves(&leader), ["hand_over"; 2]);
+    assert_eq!(read_handover_tasks(&leader), ["hand_over"; 2]);
+
     director.request("POST", &format!("{path}/hand-over")).send().ok(204);
     director.brings(&community, "member");
-    assert_eq!(read_moves(&director), [""; 2]);
+    assert_eq!(read_handover_tasks(&director), [""; 2]);
 }
 
 stories!(
-    both_sides_sign_a_sheet_and_those_who_left_read_who_took_over,
+    a_handover_has_a_form_to_sign_and_outgoing_staff_see_who_took_over,
     role_titles_depend_on_whether_a_committee_has_taken_over,
-    a_hand_over_that_is_done_does_not_come_back_with_a_new_colleague
+    a_completed_handover_task_does_not_return_when_a_member_joins
 );

@@ -1,5 +1,5 @@
-//! The estate's issues (议事厅), the property company, and objections to a named list.
-//! `routes/issues.rs` has the company on every route.
+//! Tests of community issues (议事厅), property company accounts, and objections to a consultation.
+//! `routes/issues.rs` checks the company's access to every route.
 
 use serde_json::{Value, json};
 
@@ -23,12 +23,12 @@ pub(crate) fn leak() -> Value {
     })
 }
 
-fn with(mut body: Value, field: &str, value: Value) -> Value {
+fn with_field(mut body: Value, field: &str, value: Value) -> Value {
     body[field] = value;
     body
 }
 
-/// An issue, with its addresses for the staff and for the public.
+/// A submitted issue with its staff and public paths.
 pub(crate) struct Raised {
     pub(crate) path: String,
     pub(crate) public: String,
@@ -68,7 +68,7 @@ pub(crate) fn assign(person: &Person<'_>, issue: &Raised, party: &str) -> Answer
     person.put(&format!("{}/assignment", issue.path), &person.get(&issue.path).etag(), &body)
 }
 
-/// How many issues 今天 shows as overdue, new and open.
+/// Returns the numbers of overdue, new and open issues on the Today page.
 fn count_tasks(person: &Person<'_>) -> [i64; 3] {
     let work = person.get("/api/v1/work").ok(200);
     let tasks = work["communities"][0]["tasks"].as_array().unwrap();
@@ -80,30 +80,34 @@ fn count_tasks(person: &Person<'_>) -> [i64; 3] {
     })
 }
 
-fn found_estate(server: &Server) -> (String, Person<'_>) {
+fn create_community(server: &Server) -> (String, Person<'_>) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     (community, chair)
 }
 
-fn a_leak_is_raised_assigned_overdue_and_answered(server: &Server) {
-    let (community, mut chair) = found_estate(server);
+fn an_issue_is_tracked_from_submission_to_its_closing_reply(server: &Server) {
+    let (community, mut chair) = create_community(server);
     let mut company = chair.brings(&community, "property_company");
     let all = format!("/api/v1/public/communities/{community}/issues");
-    let refused = server.post(&all, &with(with(leak(), "text", json!(" ")), "name", json!("")));
+    let refused =
+        server.post(&all, &with_field(with_field(leak(), "text", json!(" ")), "name", json!("")));
     assert!(
         refused.status == 422 && refused.text.contains("/text") && refused.text.contains("/name"),
         "{}",
         refused.text
     );
-    server.post(&all, &with(leak(), "shares", json!(["everything"]))).problem(422, "field_invalid");
+    server
+        .post(&all, &with_field(leak(), "shares", json!(["everything"])))
+        .problem(422, "field_invalid");
 
-    let body = with(leak(), "shares", json!(["room"]));
+    let body = with_field(leak(), "shares", json!(["room"]));
     let first = Raised::new(server, &community, &body);
     let issue = Raised::new(server, &community, &body);
     assert_eq!(first.path, issue.path, "sent twice");
     first.add_photo(server, 60).problem(404, "not_found");
+
     for width in [60, 60, 70, 80] {
         issue.add_photo(server, width).ok(204);
     }
@@ -129,6 +133,7 @@ fn a_leak_is_raised_assigned_overdue_and_answered(server: &Server) {
     let whole = issue.look(&chair).ok(200);
     assert_eq!(whole["contact"], PHONE);
     assert_eq!(whole["disclosure_due"]["day"], (today + jiff::Span::new().days(7)).to_string());
+
     let seen = issue.look(&company).ok(200);
     let expected = ["", ROOM, "", "我是***，卧室顶上一下雨就滴水，电话***"];
     assert_eq!(
@@ -138,6 +143,7 @@ fn a_leak_is_raised_assigned_overdue_and_answered(server: &Server) {
     let picture = format!("{}/photos/{}", issue.path, seen["photos"][2].as_str().unwrap());
     let stored = company.get(&picture);
     assert!(stored.status == 200 && !contains(&stored.bytes, GPS.as_bytes()));
+
     issue
         .reply(&company, &json!({ "text": "不归我们管", "party": "owners_committee" }))
         .problem(403, "forbidden");
@@ -146,7 +152,7 @@ fn a_leak_is_raised_assigned_overdue_and_answered(server: &Server) {
     chair.request("DELETE", &format!("{}/replies/2", issue.path)).send().problem(404, "not_found");
     issue.reply(&chair, &json!({ "text": "材料已订" })).ok(200);
 
-    // The tenth day is still in time.
+    // The issue is not yet overdue on the tenth day.
     wait_days(server, &mut chair, 10);
     assert_eq!(
         (count_tasks(&chair), &server.get(&issue.public).ok(200)["overdue"]),
@@ -167,6 +173,7 @@ fn a_leak_is_raised_assigned_overdue_and_answered(server: &Server) {
     ] {
         answer.problem(409, "issue_closed");
     }
+
     let listed = server.get(&all);
     let shown = &listed.ok(200)["items"][0];
     assert_eq!(
@@ -180,19 +187,20 @@ fn a_leak_is_raised_assigned_overdue_and_answered(server: &Server) {
         .map(|one| json!([one["text"], one["relayed"]]))
         .collect();
     assert_eq!(json!(replies), json!([[null, false], ["材料已订", true], ["已修好", false]]));
-    let sealed = [
+
+    let private = [
         ("name", NAME),
         ("room", ROOM),
         ("phone", PHONE),
         ("text", "卧室顶上"),
         ("secret", issue.secret.as_str()),
     ];
-    nowhere("the public list", &listed.text, &sealed);
+    nowhere("the public list", &listed.text, &private);
     nowhere("the public list", &listed.text, &[("surname", "慕")]);
     let audit = chair.get(&format!("/api/v1/communities/{community}/audit?limit=200")).text;
     assert_eq!(audit.matches("\"looked.issue\"").count(), 3);
-    nowhere("the audit log", &audit, &sealed);
-    nowhere("the database", &server.stolen().unwrap_or_default(), &sealed);
+    nowhere("the audit log", &audit, &private);
+    nowhere("the database", &server.stolen().unwrap_or_default(), &private);
 
     let reopened = issue
         .reply(&chair, &json!({ "text": "又漏了，请物业再看", "party": "owners_committee" }))
@@ -206,6 +214,7 @@ fn the_chair_appoints_and_removes_the_company(server: &Server) {
     let [community, other] = ["湖光小区", "南湖小区"].map(|name| operator.founds(name));
     let chair = operator.brings(&community, "chair");
     let estate = format!("/api/v1/communities/{community}");
+
     let link = chair.invites(&community, "property_company");
     assert_eq!(
         server.post("/api/v1/invitations/look", &json!({ "secret": link })).ok(200)["role"],
@@ -228,6 +237,7 @@ fn the_chair_appoints_and_removes_the_company(server: &Server) {
     assert!(
         join(&company, chair.invites(&community, "property_company")).text.contains("role_held")
     );
+
     let canvasser = chair.brings(&community, "canvasser");
     for (person, role) in [(&company, "canvasser"), (&canvasser, "property_company")] {
         assert!(
@@ -236,8 +246,8 @@ fn the_chair_appoints_and_removes_the_company(server: &Server) {
         );
     }
 
-    // A link for a new password would hand the chair another estate's issues once the account
-    // serves that one too.
+    // Once the account also serves another community, a password reset link would let the chair
+    // read that community's issues.
     let reset = || chair.request("POST", &format!("{estate}/staff/{}/reset", company.id)).send();
     let earlier = secret(reset().ok(201)["link"].as_str().unwrap());
     join(&company, operator.invites(&other, "property_company")).ok(204);
@@ -256,13 +266,14 @@ fn the_chair_appoints_and_removes_the_company(server: &Server) {
             .send()
     };
     look().ok(200);
+
     chair.request("DELETE", &format!("{estate}/company-staff/{}", company.id)).send().ok(204);
     look().problem(404, "not_found");
     company.get(&format!("{estate}/issues")).problem(404, "not_found");
 }
 
-fn an_issue_leads_to_a_survey_to_which_anybody_can_object(server: &Server) {
-    let (community, mut chair) = found_estate(server);
+fn an_issue_can_link_to_a_survey_that_anyone_can_object_to(server: &Server) {
+    let (community, mut chair) = create_community(server);
     chair.takes(
         &community,
         "楼栋,单元,房号,专有面积,权利人姓名,证件号码\n1,1,101,89.56,张三,990104194702218134\n"
@@ -270,6 +281,7 @@ fn an_issue_leads_to_a_survey_to_which_anybody_can_object(server: &Server) {
     );
     let estate = format!("/api/v1/communities/{community}");
     let all = format!("/api/v1/public/communities/{community}/issues");
+
     let issue = Raised::new(server, &community, &leak());
     let survey = json!({
         "purpose": "opinion",
@@ -278,6 +290,7 @@ fn an_issue_leads_to_a_survey_to_which_anybody_can_object(server: &Server) {
     });
     let list =
         chair.post(&format!("{estate}/lists"), &survey).ok(201)["id"].as_str().unwrap().to_owned();
+
     let link = |kind: &str| {
         chair.post(&format!("{}/links", issue.path), &json!({ "kind": kind, "id": list }))
     };
@@ -289,8 +302,9 @@ fn an_issue_leads_to_a_survey_to_which_anybody_can_object(server: &Server) {
     );
     let links = || server.get(&issue.public).ok(200)["links"].clone();
     assert_eq!(links(), json!([{ "kind": "list", "id": list, "stage": "preparing" }]));
-    let objecting = with(leak(), "list", json!(list));
+    let objecting = with_field(leak(), "list", json!(list));
     server.post(&all, &objecting).problem(404, "not_found");
+
     let path = format!("{estate}/lists/{list}");
     chair
         .request("POST", &format!("{path}/publish"))
@@ -306,6 +320,7 @@ fn an_issue_leads_to_a_survey_to_which_anybody_can_object(server: &Server) {
     assert_eq!(count(&of_list), json!({ "open": 1, "waiting": 1, "closed": 0 }));
     assert_eq!(count(""), json!({ "open": 1, "waiting": 0, "closed": 0 }));
     assert_eq!(server.get(&format!("{all}?list=%00")).status / 100, 4);
+
     assert_eq!(assign(&chair, &objection, "property_company").status, 422);
     assign(&chair, &objection, "residents_committee").ok(200);
     objection.reply(&chair, &json!({ "text": "下周调解" })).ok(200);
@@ -315,8 +330,10 @@ fn an_issue_leads_to_a_survey_to_which_anybody_can_object(server: &Server) {
         ([1, 0, 1], &json!(1)),
         "answered, and still unresolved"
     );
+
     objection.reply(&chair, &json!({ "text": "双方已达成一致", "closes": true })).ok(200);
     assert_eq!(count(&of_list), json!({ "open": 0, "waiting": 0, "closed": 1 }));
+
     let first = chair.get(&format!("{estate}/issues?limit=1")).ok(200);
     let second = chair
         .get(&format!("{estate}/issues?limit=1&cursor={}", first["next"].as_str().unwrap()))
@@ -324,12 +341,13 @@ fn an_issue_leads_to_a_survey_to_which_anybody_can_object(server: &Server) {
     assert_eq!([&first["items"][0]["number"], &second["items"][0]["number"]], [2, 1]);
 }
 
-fn what_is_sealed_of_an_issue_is_erased_after_three_years(server: &Server) {
-    let (community, mut chair) = found_estate(server);
+fn the_encrypted_details_of_an_issue_are_erased_after_three_years(server: &Server) {
+    let (community, mut chair) = create_community(server);
     let issue = Raised::new(server, &community, &leak());
     issue.add_photo(server, 60).ok(204);
     assign(&chair, &issue, "owners_committee").ok(200);
     issue.reply(&chair, &json!({ "text": "已修好", "closes": true })).ok(200);
+
     wait_days(server, &mut chair, 3 * 365 - 10);
     let upcoming =
         chair.get(&format!("/api/v1/communities/{community}/retention")).ok(200)["upcoming"]
@@ -338,12 +356,14 @@ fn what_is_sealed_of_an_issue_is_erased_after_three_years(server: &Server) {
         (&upcoming[0]["kind"], &issue.look(&chair).ok(200)["name"]),
         (&json!("issue"), &json!(NAME))
     );
+
     let hold = format!("/api/v1/communities/{community}/retention/hold");
     chair.post(&hold, &json!({ "reason": "业主已起诉" })).ok(204);
     wait_days(server, &mut chair, 60);
     chair.request("DELETE", &hold).send().ok(204);
     assert_eq!(issue.look(&chair).ok(200)["name"], NAME, "a dispute keeps it, and 30 days more");
     assert_eq!(count_rows(server, ["raisers"]), [1]);
+
     wait_days(server, &mut chair, 32);
     wait_for("the issue is erased", || chair.get(&issue.path).ok(200)["name"] == "**");
     assert_eq!(count_rows(server, ["raisers"]), [0], "nothing says any more whose it was");
@@ -358,8 +378,8 @@ fn what_is_sealed_of_an_issue_is_erased_after_three_years(server: &Server) {
 }
 
 stories!(
-    a_leak_is_raised_assigned_overdue_and_answered,
+    an_issue_is_tracked_from_submission_to_its_closing_reply,
     the_chair_appoints_and_removes_the_company,
-    an_issue_leads_to_a_survey_to_which_anybody_can_object,
-    what_is_sealed_of_an_issue_is_erased_after_three_years
+    an_issue_can_link_to_a_survey_that_anyone_can_object_to,
+    the_encrypted_details_of_an_issue_are_erased_after_three_years
 );

@@ -1,5 +1,5 @@
-//! A signed vote has an end, its electorate is fixed there, and its result says where the staff had
-//! a hand in it.
+//! Tests of closing a recorded vote. Its electorate is fixed at the deadline, and its result
+//! discloses any staff involvement.
 
 use serde_json::{Value, json};
 
@@ -32,7 +32,7 @@ pub(super) fn write_roll(rooms: &[u32]) -> String {
     format!("楼栋,单元,房号,专有面积,权证号,权利人姓名,证件号码,手机号\n{rows}")
 }
 
-/// A stair's vote on a lift, which has opened.
+/// An open recorded vote on installing a lift in one stairwell.
 pub(super) struct Vote<'s> {
     pub(super) estate: Estate<'s>,
     pub(super) list: String,
@@ -55,7 +55,7 @@ impl<'s> Vote<'s> {
         self.wait_past("opens_at", 10);
     }
 
-    fn of_twelve(server: &'s Server) -> Self {
+    fn with_twelve_flats(server: &'s Server) -> Self {
         Self::new(server, &write_roll(&ROOMS))
     }
 
@@ -63,7 +63,7 @@ impl<'s> Vote<'s> {
         self.estate.server.get(&self.estate.public(&self.list)).ok(200)
     }
 
-    /// Waits until so many hours after one of the list's times, and does not look at the list
+    /// Advances the clock to `hours` after the time in `field`, without reading the list
     /// afterwards.
     pub(super) fn wait_past(&mut self, field: &str, hours: i64) {
         let at: jiff::Timestamp = self.read_public()[field].as_str().unwrap().parse().unwrap();
@@ -95,7 +95,7 @@ impl<'s> Vote<'s> {
         }
     }
 
-    /// Answers with the code that comes to this phone, and returns the owner's view of the list.
+    /// Responds using a code sent to `phone`, and returns the owner's view of the list.
     pub(super) fn answer_from(&self, room: u32, name: &str, phone: &str, option: u8) -> Value {
         let pass = self.estate.pass_by_phone("3", room, name, phone);
         self.estate.answer(&self.list, &pass, &json!({ "answers": [option] })).ok(200)
@@ -114,7 +114,7 @@ impl<'s> Vote<'s> {
         self.estate.chair.post(&path, &merge(json!({ "reason": "核对产权证" }), change)).ok(200);
     }
 
-    /// Also waits until the owner can get another code.
+    /// Changes an owner's phone number, then waits until the owner can request another code.
     pub(super) fn change_number(&self, room: u32, phone: &str) {
         self.correct(room, &json!({ "owners": [{ "name": name_of(room), "phone": phone }] }));
         self.estate.server.wait(61);
@@ -140,7 +140,7 @@ impl<'s> Vote<'s> {
         ended
     }
 
-    /// The id of the newest entry on the estate's board.
+    /// Returns the id of the newest entry on the notice board.
     pub(super) fn find_entry(&self) -> Option<String> {
         self.estate.server.get(&self.estate.public("board")).ok(200)["items"][0]["id"]
             .as_str()
@@ -168,11 +168,13 @@ fn count_options(list: &Value) -> Value {
         .collect()
 }
 
-fn flats_left_out_after_the_deadline_still_count_as_silent(server: &Server) {
-    let mut vote = Vote::of_twelve(server);
+fn flats_removed_after_the_deadline_still_count_as_not_responding(server: &Server) {
+    let mut vote = Vote::with_twelve_flats(server);
     vote.enter_all(&ROOMS[..6], FAVOUR);
+
     vote.wait_past("closes_at", 1);
     vote.import(&write_roll(&ROOMS[..8]));
+
     let closed = vote.close();
     assert_eq!(
         json!([closed["totals"]["verdict"], closed["entitled"]]),
@@ -189,22 +191,24 @@ fn flats_left_out_after_the_deadline_still_count_as_silent(server: &Server) {
     );
 }
 
-fn a_verdict_that_depends_on_a_shrunken_roll_says_so(server: &Server) {
-    let mut vote = Vote::of_twelve(server);
+fn the_result_discloses_when_removing_flats_changed_the_verdict(server: &Server) {
+    let mut vote = Vote::with_twelve_flats(server);
     vote.enter_all(&ROOMS[..6], FAVOUR);
     vote.enter_all(&[304], AGAINST);
+
     vote.import(&write_roll(&ROOMS[..6]));
     vote.estate.step(&vote.list, "close").problem(409, "list_still_runs");
     vote.wait_past("closes_at", 1);
     vote.import(&write_roll(&ROOMS));
+
     let closed = vote.close();
-    let said = &closed["disclosure"];
+    let disclosure = &closed["disclosure"];
     assert_eq!(
         json!([
             closed["totals"]["verdict"],
-            said["verdict_as_published"],
-            said["removed"],
-            said["added"]
+            disclosure["verdict_as_published"],
+            disclosure["removed"],
+            disclosure["added"]
         ]),
         json!(["carried", "too_few_took_part", counted(6, 6 * AREA), counted(0, 0)])
     );
@@ -215,14 +219,16 @@ fn a_verdict_that_depends_on_a_shrunken_roll_says_so(server: &Server) {
             "{text}"
         );
     }
+
     let own = vote.estate.own(&vote.list, &vote.estate.pass("3", 304, 304)).ok(200);
     assert_eq!(json!([own["left_out"], own["line"]["answers"]]), json!([true, [AGAINST]]));
 }
 
 fn changes_shortly_before_the_publication_are_disclosed(server: &Server) {
-    let mut vote = Vote::of_twelve(server);
+    let mut vote = Vote::with_twelve_flats(server);
     vote.import(&(write_roll(&ROOMS[..11]) + &write_row(401, 401) + &write_row(402, 402)));
     vote.change_number(101, STAFF_PHONE);
+
     vote.open_next();
     vote.answer_from(101, &name_of(101), STAFF_PHONE, FAVOUR);
     vote.change_number(101, &phone_of(101));
@@ -231,30 +237,40 @@ fn changes_shortly_before_the_publication_are_disclosed(server: &Server) {
         json!([AGAINST]),
         "the owner's number is not the changed one"
     );
+
     vote.wait_past("closes_at", 1);
-    let said = vote.close()["disclosure"].clone();
+    let disclosure = vote.close()["disclosure"].clone();
     assert_eq!(
-        json!([said["removed_earlier"], said["added_earlier"], said["numbers_changed"]]),
+        json!([
+            disclosure["removed_earlier"],
+            disclosure["added_earlier"],
+            disclosure["numbers_changed"]
+        ]),
         json!([1, 2, 1])
     );
     assert!(
-        said["remarks"].to_string().contains("发布前 30 天内，名册减少 1 户，增加 2 户"),
-        "{said}"
+        disclosure["remarks"].to_string().contains("发布前 30 天内，名册减少 1 户，增加 2 户"),
+        "{disclosure}"
     );
 }
 
-fn a_result_says_that_the_roll_before_the_publication_is_erased(server: &Server) {
-    let mut vote = Vote::of_twelve(server);
+fn the_result_discloses_when_the_earlier_roll_has_been_erased(server: &Server) {
+    let mut vote = Vote::with_twelve_flats(server);
     vote.import(&write_roll(&ROOMS[..11]));
     vote.change_number(101, STAFF_PHONE);
     vote.open_next();
     vote.wait_past("closes_at", 1);
-    // That happens to a list which an older program left open for three years.
+
+    // This erasure occurs if an older release left the list open for three years.
     let erase = "INSERT INTO erasures (subject, community_id, kind, due_at, done_at) SELECT id, community_id, 'roll', 0, 0 FROM rolls";
     alter(server, &format!("{erase} WHERE number = 1"));
-    let said = vote.close()["disclosure"].take();
-    assert_eq!(json!([said["removed_earlier"], said["numbers_changed_earlier"]]), json!([0, 1]));
-    for text in [said["remarks"].to_string(), vote.read_entry()] {
+
+    let disclosure = vote.close()["disclosure"].take();
+    assert_eq!(
+        json!([disclosure["removed_earlier"], disclosure["numbers_changed_earlier"]]),
+        json!([0, 1])
+    );
+    for text in [disclosure["remarks"].to_string(), vote.read_entry()] {
         assert!(
             text.contains("无法核对；有 1 户更改或补登了手机号") && !text.contains("名册减少 0 户"),
             "{text}"
@@ -262,19 +278,21 @@ fn a_result_says_that_the_roll_before_the_publication_is_erased(server: &Server)
     }
 }
 
-fn a_corrected_id_number_is_no_changed_number(server: &Server) {
-    let vote = Vote::of_twelve(server);
+fn correcting_an_id_number_is_not_flagged_as_a_phone_change(server: &Server) {
+    let vote = Vote::with_twelve_flats(server);
     vote.import(&write_roll(&ROOMS).replace(&id_number(101), &id_number(998)));
     assert_eq!(vote.answer(101, FAVOUR)["line"]["marks"], json!([]));
 }
 
 fn sales_after_the_deadline_change_nothing(server: &Server) {
-    let mut vote = Vote::of_twelve(server);
+    let mut vote = Vote::with_twelve_flats(server);
     vote.enter_all(&ROOMS[..9], FAVOUR);
+
     vote.wait_past("closes_at", 1);
     vote.correct(101, &json!({ "owners": [{ "name": "买家甲" }] }));
     vote.correct(102, &json!({ "owners": [{ "name": "买家乙" }] }));
     vote.estate.wait_days(20);
+
     let closed = vote.close();
     assert_eq!(
         json!([closed["totals"]["verdict"], closed["totals"]["lapsed"], count_options(&closed)]),
@@ -286,19 +304,21 @@ fn sales_after_the_deadline_change_nothing(server: &Server) {
     );
 }
 
-fn a_line_stays_while_its_signer_owns_the_flat(server: &Server) {
+fn a_response_stays_valid_while_its_signer_owns_the_flat(server: &Server) {
     // The owner of 101 has 401 too.
     let roll = write_roll(&ROOMS) + &write_row(401, 101);
     let vote = Vote::new(server, &roll);
     vote.answer(101, FAVOUR);
     vote.enter_all(&ROOMS[1..11], FAVOUR);
-    let waiting_tap = vote.estate.line(&vote.list, "3", 304, &json!({ "answers": [FAVOUR] }));
+    let queued_response = vote.estate.line(&vote.list, "3", 304, &json!({ "answers": [FAVOUR] }));
+
     let spouses: String = [(101, 501), (102, 502), (103, 503), (104, 504), (304, 601)]
         .map(|(room, spouse)| write_row(room, spouse))
         .concat();
     vote.import(&(roll + &spouses));
-    vote.estate.enter(&vote.estate.chair, &vote.list, &waiting_tap).ok(200);
+    vote.estate.enter(&vote.estate.chair, &vote.list, &queued_response).ok(200);
     assert_eq!(vote.estate.read(&vote.list, "lines")["items"].as_array().unwrap().len(), 12);
+
     let closed = vote.close();
     assert_eq!(
         json!([closed["totals"]["verdict"], closed["totals"]["lapsed"]]),
@@ -312,8 +332,8 @@ fn a_line_stays_while_its_signer_owns_the_flat(server: &Server) {
     assert_eq!(closed["disclosure"]["renamed"], 4);
 }
 
-fn lines_are_entered_for_48_hours_and_then_the_vote_closes_by_itself(server: &Server) {
-    let mut vote = Vote::of_twelve(server);
+fn a_vote_closes_automatically_after_48_hours_of_late_entry(server: &Server) {
+    let mut vote = Vote::with_twelve_flats(server);
     vote.enter_all(&ROOMS[..6], FAVOUR);
     vote.answer(303, AGAINST);
     vote.answer(304, AGAINST);
@@ -322,15 +342,18 @@ fn lines_are_entered_for_48_hours_and_then_the_vote_closes_by_itself(server: &Se
             .problem(422, "field_invalid");
     }
     vote.enter_all(&[301], AGAINST);
+
     let backdated = json!({ "answers": [FAVOUR], "at": vote.last_second() });
     let too_late = vote.estate.line(&vote.list, "3", 304, &backdated);
     vote.wait_past("closes_at", 47);
     assert_eq!(vote.enter(303, &backdated).ok(200)["counts"], true);
     assert_eq!(vote.estate.count_task("lists_to_close"), 1);
+
     vote.wait_past("closes_at", 48);
     vote.estate.enter(&vote.estate.chair, &vote.list, &too_late).problem(409, "list_ended");
     wait_for("the result on the board", || vote.find_entry().is_some());
     assert_eq!(vote.estate.count_task("lists_to_close"), 0);
+
     let closed = vote.close();
     assert_eq!(
         json!([
@@ -340,6 +363,7 @@ fn lines_are_entered_for_48_hours_and_then_the_vote_closes_by_itself(server: &Se
         ]),
         json!(["carried", [7, 2, 0], "no_decision"])
     );
+
     let entry = vote.read_entry();
     for sentence in [
         "手机 1 户；由工作人员登记的，上门 8 户",
@@ -357,7 +381,7 @@ fn lines_are_entered_for_48_hours_and_then_the_vote_closes_by_itself(server: &Se
 }
 
 fn a_changed_number_does_not_replace_the_owners_answer(server: &Server) {
-    let mut vote = Vote::of_twelve(server);
+    let mut vote = Vote::with_twelve_flats(server);
     vote.answer(101, AGAINST);
     vote.change_number(101, STAFF_PHONE);
     let seen = vote.answer_from(101, &name_of(101), STAFF_PHONE, FAVOUR);
@@ -367,7 +391,8 @@ fn a_changed_number_does_not_replace_the_owners_answer(server: &Server) {
     );
     vote.change_number(101, &phone_of(101));
 
-    // The staff are first and use up the lines, and the owner of 102 still has the last word.
+    // Staff respond first and reach the response limit, but the owner of 102 can still override
+    // them.
     vote.change_number(102, STAFF_PHONE);
     let pass = vote.estate.pass_by_phone("3", 102, &name_of(102), STAFF_PHONE);
     for _ in 0..30 {
@@ -376,21 +401,23 @@ fn a_changed_number_does_not_replace_the_owners_answer(server: &Server) {
     vote.change_number(102, &phone_of(102));
     assert_eq!(vote.answer(102, AGAINST)["line"]["answers"], json!([AGAINST]));
 
-    // The owner of 103 stays silent.
+    // The owner of 103 never responds.
     vote.change_number(103, STAFF_PHONE);
     vote.answer_from(103, &name_of(103), STAFF_PHONE, FAVOUR);
+
     vote.wait_past("closes_at", 1);
     let closed = vote.close();
-    let said = &closed["disclosure"];
+    let disclosure = &closed["disclosure"];
     assert_eq!(
         json!([
             count_options(&closed),
-            said["held_back"],
-            said["from_changed_numbers"],
-            said["numbers_changed"]
+            disclosure["held_back"],
+            disclosure["from_changed_numbers"],
+            disclosure["numbers_changed"]
         ]),
         json!([[1, 2, 0], 1, 1, 3])
     );
+
     let table = vote.download("table.csv");
     assert!(
         table.contains("手机（改号后另有答复，未计入）") && table.contains("手机（号码改过）"),
@@ -400,43 +427,50 @@ fn a_changed_number_does_not_replace_the_owners_answer(server: &Server) {
 }
 
 fn an_added_or_renamed_owner_is_marked_like_a_changed_number(server: &Server) {
-    let mut vote = Vote::of_twelve(server);
+    let mut vote = Vote::with_twelve_flats(server);
     for room in [101, 102, 103] {
         vote.answer(room, AGAINST);
     }
+
     vote.correct(
         101,
         &json!({ "owners": [{ "name": name_of(101) }, { "name": "路人甲", "phone": STAFF_PHONE }] })
     );
     vote.answer_from(101, "路人甲", STAFF_PHONE, FAVOUR);
+
     // The neighbour's own number has never changed.
     let neighbour = json!({ "name": name_of(304), "id_number": id_number(304) });
     vote.correct(102, &json!({ "owners": [{ "name": name_of(102) }, neighbour] }));
     vote.answer_from(102, &name_of(304), &phone_of(304), FAVOUR);
+
     vote.correct(103, &json!({ "owners": [{ "name": "路人乙", "phone": "13904319998" }] }));
     vote.answer_from(103, "路人乙", "13904319998", FAVOUR);
+
     vote.wait_past("closes_at", 1);
     let closed = vote.close();
-    let said = &closed["disclosure"];
+    let disclosure = &closed["disclosure"];
     let one = counted(1, AREA);
     assert_eq!(
         json!([
             count_options(&closed),
-            said["held_back"],
-            said["from_changed_numbers"],
+            disclosure["held_back"],
+            disclosure["from_changed_numbers"],
             closed["totals"]["lapsed"]
         ]),
         json!([[1, 2, 0], 2, 1, 1])
     );
-    assert_eq!(json!([said["removed"], said["added"], said["renamed"]]), json!([one, one, 2]));
+    assert_eq!(
+        json!([disclosure["removed"], disclosure["added"], disclosure["renamed"]]),
+        json!([one, one, 2])
+    );
 }
 
-fn a_cancelled_vote_publishes_its_people_from_five_answers_on(server: &Server) {
-    let mut vote = Vote::of_twelve(server);
+fn a_cancelled_vote_publishes_option_counts_only_with_five_or_more_responses(server: &Server) {
+    let mut vote = Vote::with_twelve_flats(server);
     for (against, options) in [(3, json!(null)), (4, json!([1, 4, 0]))] {
         vote.enter_all(&ROOMS[..against], AGAINST);
         vote.enter_all(&[304], FAVOUR);
-        // Taking an opponent off the roll first hides nothing.
+        // Removing an opponent from the roll before cancelling does not hide their response.
         vote.correct(101, &json!({ "leave_out": true }));
         vote.estate
             .chair
@@ -461,7 +495,7 @@ fn a_cancelled_vote_publishes_its_people_from_five_answers_on(server: &Server) {
 }
 
 fn a_closed_objection_is_printed_as_answered(server: &Server) {
-    let mut vote = Vote::of_twelve(server);
+    let mut vote = Vote::with_twelve_flats(server);
     let id = vote.list.trim_start_matches("lists/");
     let objection = json!({
         "list": id,
@@ -471,6 +505,7 @@ fn a_closed_objection_is_printed_as_answered(server: &Server) {
         "text": "电梯挡了我家的窗。"
     });
     let number = server.post(&vote.estate.public("issues"), &objection).ok(201)["number"].clone();
+
     let chair = &vote.estate.chair;
     let issue = vote.estate.path(&format!("issues/{number}"));
     let assignment = json!({ "summary": "一楼采光", "party": "residents_committee" });
@@ -478,6 +513,7 @@ fn a_closed_objection_is_printed_as_answered(server: &Server) {
     chair
         .post(&format!("{issue}/replies"), &json!({ "text": "已经看过。", "closes": true }))
         .ok(200);
+
     vote.wait_past("closes_at", 1);
     vote.close();
     for sheet in [vote.download("sheets/table"), vote.download("sheets/notice")] {
@@ -486,15 +522,15 @@ fn a_closed_objection_is_printed_as_answered(server: &Server) {
 }
 
 fn a_vote_that_nobody_closes_has_a_result_after_three_years(server: &Server) {
-    let mut vote = Vote::of_twelve(server);
+    let mut vote = Vote::with_twelve_flats(server);
     vote.enter_all(&ROOMS[..8], FAVOUR);
     vote.estate.wait_days(3 * 365 + 60);
     assert_eq!(vote.read_public()["totals"]["verdict"], "carried");
     assert_eq!(vote.estate.count_task("lists_to_close"), 0);
 }
 
-fn a_declared_typing_mistake_is_told_apart_from_differing_answers(server: &Server) {
-    let mut vote = Vote::of_twelve(server);
+fn declared_entry_mistakes_are_reported_separately_from_conflicting_responses(server: &Server) {
+    let mut vote = Vote::with_twelve_flats(server);
     let enter_paper = |room, option: u8, corrects: bool| {
         let scans = vote.estate.path(&format!("{}/scans", vote.list));
         let upload = vote
@@ -518,12 +554,14 @@ fn a_declared_typing_mistake_is_told_apart_from_differing_answers(server: &Serve
             )
             .ok(200);
     };
+
     for (room, corrects) in [(101, true), (102, false), (103, false)] {
         enter_paper(room, AGAINST, false);
         enter_paper(room, FAVOUR, corrects);
     }
-    // To correct the second line afterwards does not excuse the first.
+    // Correcting the second response does not mark the first as an entry mistake.
     enter_paper(103, FAVOUR, true);
+
     vote.wait_past("closes_at", 1);
     assert_eq!(vote.close()["disclosure"]["entered_replaced"], 3);
     let entry = vote.read_entry();
@@ -534,11 +572,12 @@ fn a_declared_typing_mistake_is_told_apart_from_differing_answers(server: &Serve
     );
 }
 
-fn a_later_change_of_a_number_does_not_hide_one_before_the_publication(server: &Server) {
-    let mut vote = Vote::of_twelve(server);
+fn a_later_phone_change_does_not_hide_one_made_before_publication(server: &Server) {
+    let mut vote = Vote::with_twelve_flats(server);
     vote.change_number(101, STAFF_PHONE);
     vote.open_next();
     vote.change_number(101, "13904318888");
+
     vote.wait_past("closes_at", 1);
     let disclosure = vote.close()["disclosure"].take();
     assert_eq!(
@@ -547,61 +586,65 @@ fn a_later_change_of_a_number_does_not_hide_one_before_the_publication(server: &
     );
 }
 
-/// Like an older program, which closed no list.
+/// Simulates an older release, which never closed lists automatically.
 fn keep_lists_open(server: &Server) {
     alter(server, "UPDATE named_lists SET entry_ends_at = NULL");
 }
 
-/// What the migration does.
+/// Applies the same change as the migration.
 fn upgrade(server: &Server) {
     alter(server, "UPDATE named_lists SET entry_ends_at = 0 WHERE state = 'published'");
 }
 
 fn late_entry_begins_at_the_upgrade_for_a_list_past_its_deadline(server: &Server) {
-    let mut vote = Vote::of_twelve(server);
+    let mut vote = Vote::with_twelve_flats(server);
     vote.enter_all(&ROOMS[..7], FAVOUR);
     keep_lists_open(server);
     vote.estate.wait_days(100);
     vote.correct(101, &json!({ "owners": [{ "name": "买家甲" }] }));
+
     upgrade(server);
     assert_eq!(vote.read_public()["state"], "open");
     vote.estate.wait_days(1);
     vote.enter(304, &json!({ "answers": [FAVOUR], "at": vote.last_second() })).ok(200);
+
     vote.estate.wait_days(1);
     assert_eq!(vote.read_public()["totals"]["verdict"], "carried");
 }
 
-fn a_list_whose_lines_were_erased_before_the_upgrade_ends_without_totals(server: &Server) {
-    let mut vote = Vote::of_twelve(server);
+fn a_list_whose_responses_were_erased_before_the_upgrade_ends_without_totals(server: &Server) {
+    let mut vote = Vote::with_twelve_flats(server);
     keep_lists_open(server);
     vote.estate.wait_days(3 * 365);
+
     let is_announced = |estate: &Estate<'_>| {
         estate.chair.get(&estate.path("retention")).text.contains("\"kind\":\"list\"")
     };
     wait_for("the announcement", || is_announced(&vote.estate));
     vote.estate.wait_days(31);
     wait_for("the erasure", || !is_announced(&vote.estate));
+
     upgrade(server);
     assert_eq!(vote.close()["state"], "cancelled");
     assert_eq!(vote.estate.count_task("lists_to_close"), 0);
 }
 
 stories!(
-    a_result_says_that_the_roll_before_the_publication_is_erased,
-    a_declared_typing_mistake_is_told_apart_from_differing_answers,
-    a_later_change_of_a_number_does_not_hide_one_before_the_publication,
-    flats_left_out_after_the_deadline_still_count_as_silent,
-    a_verdict_that_depends_on_a_shrunken_roll_says_so,
+    the_result_discloses_when_the_earlier_roll_has_been_erased,
+    declared_entry_mistakes_are_reported_separately_from_conflicting_responses,
+    a_later_phone_change_does_not_hide_one_made_before_publication,
+    flats_removed_after_the_deadline_still_count_as_not_responding,
+    the_result_discloses_when_removing_flats_changed_the_verdict,
     changes_shortly_before_the_publication_are_disclosed,
-    a_corrected_id_number_is_no_changed_number,
+    correcting_an_id_number_is_not_flagged_as_a_phone_change,
     sales_after_the_deadline_change_nothing,
-    a_line_stays_while_its_signer_owns_the_flat,
-    lines_are_entered_for_48_hours_and_then_the_vote_closes_by_itself,
+    a_response_stays_valid_while_its_signer_owns_the_flat,
+    a_vote_closes_automatically_after_48_hours_of_late_entry,
     a_changed_number_does_not_replace_the_owners_answer,
     an_added_or_renamed_owner_is_marked_like_a_changed_number,
-    a_cancelled_vote_publishes_its_people_from_five_answers_on,
+    a_cancelled_vote_publishes_option_counts_only_with_five_or_more_responses,
     a_closed_objection_is_printed_as_answered,
     a_vote_that_nobody_closes_has_a_result_after_three_years,
     late_entry_begins_at_the_upgrade_for_a_list_past_its_deadline,
-    a_list_whose_lines_were_erased_before_the_upgrade_ends_without_totals,
+    a_list_whose_responses_were_erased_before_the_upgrade_ends_without_totals,
 );

@@ -1,5 +1,5 @@
-//! Receipts and signed ends of lists and petitions: what they show when rows are changed, restored,
-//! taken down or erased.
+//! Tests of the receipts and signed tallies of consultations and petitions after tampering, a
+//! restore, a take-down or erasure.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -44,24 +44,26 @@ fn unpack(zip: &[u8]) -> BTreeMap<String, String> {
     names.into_iter().map(read).collect()
 }
 
-/// What `yepiao verify --json` says of a file, and of a receipt beside it.
+/// Returns the `yepiao verify --json` report for a file and an optional receipt.
 fn verify(zip: &[u8], receipt: Option<&Value>) -> Value {
     let folder = tempfile::tempdir().unwrap();
-    let [file, kept] = ["evidence.zip", "receipt.txt"]
+    let [file, receipt_file] = ["evidence.zip", "receipt.txt"]
         .map(|name| folder.path().join(name).to_str().unwrap().to_owned());
     fs::write(&file, zip).unwrap();
+
     let mut arguments = vec!["verify", &file, "--json"];
     if let Some(receipt) = receipt {
-        fs::write(&kept, text(&receipt["note"])).unwrap();
-        arguments.extend(["--receipt", &kept]);
+        fs::write(&receipt_file, text(&receipt["note"])).unwrap();
+        arguments.extend(["--receipt", &receipt_file]);
     }
-    let said = program(&arguments);
-    serde_json::from_str(&said.out).unwrap_or_else(|_| panic!("{said:?}"))
+
+    let output = program(&arguments);
+    serde_json::from_str(&output.out).unwrap_or_else(|_| panic!("{output:?}"))
 }
 
-/// The outcome for a receipt, and in the full form the status of its line.
+/// Returns a receipt's outcome, followed by the response's status if the file is the full evidence.
 #[track_caller]
-fn judge(zip: &[u8], receipt: &Value) -> String {
+fn check_receipt(zip: &[u8], receipt: &Value) -> String {
     let report = verify(zip, Some(receipt));
     assert!(report["fault"].is_null(), "{report}");
     let parts: Vec<&str> = ["outcome", "status"]
@@ -81,8 +83,8 @@ fn ask_status(server: &Server, community: &str, note: &str) -> Answer {
     request.header("Yepiao-Secret", &URL_SAFE_NO_PAD.encode(note)).send()
 }
 
-/// Whether the service has both hashes of a receipt now.
-fn is_in_place(server: &Server, community: &str, receipt: &Value) -> bool {
+/// Returns whether both hashes on a receipt match the service's current data.
+fn is_intact(server: &Server, community: &str, receipt: &Value) -> bool {
     let status = ask_status(server, community, text(&receipt["note"])).ok(200);
     status["opening"] == read_hash(receipt, 2) && status["line"] == read_hash(receipt, 4)
 }
@@ -102,7 +104,7 @@ fn publish(estate: &Estate<'_>, body: &Value) -> String {
     list
 }
 
-/// Enters a line at a door, and returns its receipt.
+/// Enters a response collected at the door and returns its receipt.
 fn enter(estate: &Estate<'_>, list: &str, room: u32, more: &Value) -> Value {
     estate.enter(&estate.chair, list, &estate.line(list, "3", room, more)).ok(200)["receipt"].take()
 }
@@ -115,15 +117,15 @@ fn download_full(estate: &Estate<'_>, list: &str) -> Vec<u8> {
     to_zip(estate.chair.get(&estate.path(&format!("{list}/evidence.zip"))))
 }
 
-/// Verifies both forms of a list that has ended. Tests of late entry, sales and corrections call
-/// this, so that no rule of the verifier can accuse an honest service.
+/// Verifies the public and full evidence of a list that has ended. Tests of late entry, sales and
+/// corrections call this to check that the verifier raises no false alarms.
 pub(super) fn assert_evidence_passes(estate: &Estate<'_>, list: &str) {
     for file in [download_public(estate, list), download_full(estate, list)] {
         assert_eq!(verify(&file, None)["fault"], Value::Null, "{:#?}", unpack(&file));
     }
 }
 
-fn evidence_passes_when_a_list_ends_with_its_words_taken_down(server: &Server) {
+fn evidence_passes_when_a_list_closes_with_its_text_taken_down(server: &Server) {
     let estate = Estate::new(server);
     let supervisor = server.operator().brings(&estate.community, "supervisor");
     for scope in ["text", "everything"] {
@@ -170,6 +172,7 @@ fn every_response_has_a_receipt_and_the_full_evidence_can_be_recounted(server: &
     while estate.chair.get(&estate.path(&list)).ok(200)["state"] != "open" {
         estate.wait_days(2);
     }
+
     let pass = estate.pass("3", 101, 101);
     let first =
         estate.answer(&list, &pass, &json!({ "answers": [1] })).ok(200)["receipts"][0].take();
@@ -179,37 +182,42 @@ fn every_response_has_a_receipt_and_the_full_evidence_can_be_recounted(server: &
         text(&first["line"]),
         &[("phone", &phone_of(101)), ("ID number", &id_number(101))],
     );
+
     let community = estate.community.clone();
     let is_replaced = |receipt: &Value| {
         ask_status(server, &community, text(&receipt["note"])).ok(200)["is_replaced"].as_bool()
     };
     assert_eq!(is_replaced(&first), Some(false));
+
     let by_proxy =
         json!({ "answers": [0], "way": "mandate", "scan": estate.scan(&list), "agent": "司马代" });
     let entered = enter(&estate, &list, 101, &by_proxy);
     assert!(entered.get("line").is_none());
     assert_eq!([is_replaced(&first), is_replaced(&entered)], [Some(true), Some(false)]);
 
-    // The owner gets the same receipts again, and reads only the line that stands.
+    // The owner can fetch both receipts again, but can read only the current response.
     let receipts = estate.own(&list, &pass).ok(200)["receipts"].take();
     assert_eq!([&receipts[0]["note"], &receipts[1]["note"]], [&first["note"], &entered["note"]]);
     assert!(
         receipts[0].get("line").is_none() && text(&receipts[1]["line"]).contains("司马代"),
         "{receipts}"
     );
+
     for room in (2..=5).flat_map(|floor| (1..=4).map(move |door| floor * 100 + door)) {
         enter(&estate, &list, room, &json!({ "answers": [0] }));
     }
     let withdrawal = enter(&estate, &list, 201, &json!({ "withdraw": true }));
+
     estate.wait_days(14);
     let public = download_public(&estate, &list);
     let full = download_full(&estate, &list);
     assert_eq!(
-        [&first, &entered, &withdrawal].map(|receipt| judge(&public, receipt)),
+        [&first, &entered, &withdrawal].map(|receipt| check_receipt(&public, receipt)),
         ["included"; 3]
     );
-    let statuses = [&first, &entered, &withdrawal].map(|receipt| judge(&full, receipt));
+    let statuses = [&first, &entered, &withdrawal].map(|receipt| check_receipt(&full, receipt));
     assert_eq!(statuses, ["included replaced", "included counts", "included withdrawal"]);
+
     let shown = server.get(&estate.public(&list)).ok(200);
     let found = verify(&full, None)["evidence"].take();
     assert_eq!(
@@ -224,7 +232,7 @@ fn every_response_has_a_receipt_and_the_full_evidence_can_be_recounted(server: &
     assert_eq!(found["board"]["kind"], "decision");
     assert!(estate.chair.get(&estate.path("audit?limit=200")).text.contains("looked.list_lines"));
 
-    // Each hash of the public form needs a salt that only the full form has.
+    // The hashes in the public evidence use salts that appear only in the full evidence.
     let public_text = json!(unpack(&public)).to_string();
     let lines = unpack(&full).remove("list/lines.jsonl").unwrap();
     nowhere("the public form", &public_text, &[("name", &name_of(101)), ("agent", "司马代")]);
@@ -239,7 +247,7 @@ fn every_response_has_a_receipt_and_the_full_evidence_can_be_recounted(server: &
     }
     assert_eq!(salts.len(), 19);
 
-    // Erasure takes lines and salts, and leaves the end.
+    // Erasure deletes the responses and salts but keeps the signed tally.
     estate.wait_days(3 * 365 - 10);
     let is_announced = |estate: &Estate<'_>| {
         estate.chair.get(&estate.path("retention")).text.contains("\"kind\":\"list\"")
@@ -247,26 +255,27 @@ fn every_response_has_a_receipt_and_the_full_evidence_can_be_recounted(server: &
     wait_for("the announcement", || is_announced(&estate));
     estate.wait_days(31);
     wait_for("the erasure", || !is_announced(&estate));
+
     estate.chair.get(&estate.path(&format!("{list}/evidence.zip"))).problem(410, "erased");
     let later = download_public(&estate, &list);
     assert_eq!(unpack(&later)["list/end.txt"], unpack(&full)["list/end.txt"]);
-    assert_eq!(judge(&later, &entered), "included");
-    assert!(is_in_place(server, &estate.community, &entered));
+    assert_eq!(check_receipt(&later, &entered), "included");
+    assert!(is_intact(server, &estate.community, &entered));
 }
 
-fn a_kept_receipt_shows_that_a_row_was_changed(server: &Server) {
+fn a_saved_receipt_reveals_a_tampered_response(server: &Server) {
     let estate = Estate::new(server);
     let list = publish(&estate, &survey());
     let receipts = [101, 102, 103, 104, 201, 202, 203]
         .map(|room| enter(&estate, &list, room, &json!({ "answers": [0] })));
-    let list_in_place =
-        || receipts.each_ref().map(|receipt| is_in_place(server, &estate.community, receipt));
-    assert_eq!(list_in_place(), [true; 7]);
+    let check_all =
+        || receipts.each_ref().map(|receipt| is_intact(server, &estate.community, receipt));
+    assert_eq!(check_all(), [true; 7]);
     let forged = text(&receipts[0]["note"]).replace("\n1\n", "\n2\n");
     ask_status(server, &estate.community, &forged).problem(422, "receipt_unknown");
 
-    // One line is dated back, one is dropped, two change places, and the last one makes room for
-    // another.
+    // Backdate one response, delete one, swap two, and delete the last so that its number is
+    // reused.
     let changes = "UPDATE list_lines SET signed_at = signed_at - 1 WHERE number = 1;
         DELETE FROM list_lines WHERE number IN (2, 7);
         UPDATE list_lines SET number = 100 WHERE number = 4;
@@ -274,12 +283,13 @@ fn a_kept_receipt_shows_that_a_row_was_changed(server: &Server) {
         UPDATE list_lines SET number = 5 WHERE number = 100;";
     execute(server, changes);
     assert_eq!(enter(&estate, &list, 204, &json!({ "answers": [1] }))["number"], 7);
-    assert_eq!(list_in_place(), [false, false, true, false, false, true, false]);
+    assert_eq!(check_all(), [false, false, true, false, false, true, false]);
+
     estate.step(&list, "close").ok(200);
     let fault = verify(&download_public(&estate, &list), None)["fault"].take();
     assert_eq!(json!([fault["check"], fault["number"]]), json!(["line_dropped", 2]));
 
-    // Without a gap the file is right in itself, and only the receipt shows the change.
+    // Without a numbering gap, the file is self-consistent and only the receipt reveals the change.
     let list = publish(&estate, &survey());
     let [changed, untouched] =
         [101, 102].map(|room| enter(&estate, &list, room, &json!({ "answers": [0] })));
@@ -287,18 +297,19 @@ fn a_kept_receipt_shows_that_a_row_was_changed(server: &Server) {
     estate.step(&list, "close").ok(200);
     let public = download_public(&estate, &list);
     assert_eq!(
-        [judge(&public, &changed), judge(&public, &untouched)],
+        [check_receipt(&public, &changed), check_receipt(&public, &untouched)],
         ["receipt_fork", "included"]
     );
 
-    // After the end no receipt is needed.
+    // Tampering after the list has closed is detected without a receipt.
     execute(server, "UPDATE list_lines SET signed_at = signed_at - 1 WHERE number = 2;");
     let fault = verify(&download_full(&estate, &list), None)["fault"].take();
     assert_eq!(json!([fault["check"], fault["number"]]), json!(["line_changed", 2]));
+
     let running = publish(&estate, &survey());
     let receipt = enter(&estate, &running, 101, &json!({ "answers": [0] }));
     execute(server, "UPDATE named_lists SET content = replace(content, '电梯', '球场');");
-    assert!(!is_in_place(server, &estate.community, &receipt));
+    assert!(!is_intact(server, &estate.community, &receipt));
     assert_eq!(verify(&download_public(&estate, &list), None)["fault"]["check"], "text_changed");
 }
 
@@ -308,6 +319,7 @@ fn a_take_down_and_a_cancellation_leave_receipts_valid(server: &Server) {
         &estate,
         &json!({ "purpose": "comments", "title": "管理规约", "text": "司马的方案" }),
     );
+
     let pass = estate.pass("3", 101, 101);
     estate.answer(&list, &pass, &json!({ "comment": { "text": "太贵" } })).ok(200);
     let receipts =
@@ -317,10 +329,11 @@ fn a_take_down_and_a_cancellation_leave_receipts_valid(server: &Server) {
         text(&receipts[0]["line"]).contains("太贵") && text(&receipts[1]["line"]).contains("太慢"),
         "{receipts}"
     );
+
     let take_down =
         json!({ "subject": "list", "id": list.trim_start_matches("lists/"), "scope": "text" });
     estate.chair.post(&estate.path("take-downs"), &take_down).ok(200);
-    assert!(is_in_place(server, &estate.community, &receipts[0]));
+    assert!(is_intact(server, &estate.community, &receipts[0]));
 
     estate
         .chair
@@ -332,24 +345,29 @@ fn a_take_down_and_a_cancellation_leave_receipts_valid(server: &Server) {
         &json!(unpack(&public)).to_string(),
         &[("text", "司马"), ("comment", "太贵")],
     );
+
     let found = verify(&public, None)["evidence"].take();
     assert_eq!(
         json!([found["list"]["end"]["state"], found["list"]["end"]["totals"], found["board"]]),
         json!(["cancelled", null, null])
     );
     assert_eq!(
-        [judge(&public, &receipts[0]), judge(&download_full(&estate, &list), &receipts[1])],
+        [
+            check_receipt(&public, &receipts[0]),
+            check_receipt(&download_full(&estate, &list), &receipts[1])
+        ],
         ["included"; 2]
     );
 }
 
-fn a_petitions_evidence_is_for_its_initiator_and_supervisors(server: &Server) {
+fn only_the_initiator_and_supervisors_can_download_petition_evidence(server: &Server) {
     let estate = petitions::Estate::new(server);
     estate.chair.takes(&estate.community, petitions::roll("3", petitions::phone_of).as_bytes());
     let read_public_views =
         || ["board", "lists"].map(|rest| server.get(&estate.public(rest)).ok(200));
     let views_before = read_public_views();
     let audit_before = estate.chair.get(&estate.path("audit?limit=200")).text;
+
     let open = || {
         estate.open(
             &petitions::owner(101),
@@ -360,20 +378,22 @@ fn a_petitions_evidence_is_for_its_initiator_and_supervisors(server: &Server) {
     let petition = open();
     let pass = estate.pass(&petition, &petitions::owner(102), &petitions::phone_of(102));
     let receipt = estate.signature("PUT", &petition, &pass).ok(200)["receipt"].take();
-    assert!(is_in_place(server, &estate.community, &receipt));
+    assert!(is_intact(server, &estate.community, &receipt));
     estate.as_initiator("GET", &petition, "/evidence.zip").problem(409, "petition_not_handed_in");
+
     for room in [103, 104] {
         estate.enter(&petition, &petitions::owner(room)).ok(200);
     }
     estate.as_initiator("POST", &petition, "/hand-in").ok(204);
 
     let file = to_zip(estate.as_initiator("GET", &petition, "/evidence.zip"));
-    assert_eq!(judge(&file, &receipt), "included counts");
+    assert_eq!(check_receipt(&file, &receipt), "included counts");
     nowhere(
         "the initiator's file",
         &json!(unpack(&file)).to_string(),
         &[("silent neighbour", &petitions::name_of(105))],
     );
+
     let found = verify(&file, None)["evidence"].take();
     let totals = &found["list"]["end"]["totals"];
     assert_eq!(
@@ -382,6 +402,7 @@ fn a_petitions_evidence_is_for_its_initiator_and_supervisors(server: &Server) {
     );
     let table = estate.as_initiator("GET", &petition, "/table").text.replace(' ', "");
     assert!(table.contains(&text(&found["list"]["digest"])[..16]), "{table}");
+
     let staff_path = estate.path(&format!("petitions/{}/evidence.zip", petition.id));
     to_zip(estate.supervisor.get(&staff_path));
     estate.chair.get(&staff_path).problem(403, "forbidden");
@@ -394,7 +415,8 @@ fn a_petitions_evidence_is_for_its_initiator_and_supervisors(server: &Server) {
         (views_before, audit_before)
     );
 
-    // Entering all neighbours and removing them again does not get an initiator their areas.
+    // An initiator cannot learn the neighbours' floor areas by entering and then removing their
+    // signatures.
     let second = open();
     for room in 102..=115 {
         estate.enter(&second, &petitions::owner(room)).ok(200);
@@ -409,6 +431,7 @@ fn a_petitions_evidence_is_for_its_initiator_and_supervisors(server: &Server) {
             .as_initiator("DELETE", &second, &format!("/signatures/{}", text(&signature["id"])))
             .ok(204);
     }
+
     estate.as_initiator("POST", &second, "/hand-in").ok(204);
     assert_eq!(estate.as_initiator("GET", &second, "").ok(200)["has_evidence"], false);
     estate.as_initiator("GET", &second, "/evidence.zip").problem(409, "evidence_withheld");
@@ -425,7 +448,8 @@ fn a_petition_without_a_roll_is_counted_against_the_declared_totals(server: &Ser
     };
     let request = json!({ "kind": "first_meeting", "entitled": counted(20, 200_000) });
     let petition = estate.open(&declare(101, 101), &petitions::phone_of(101), &request);
-    // The second claims the initiator's flat, and the third withdraws.
+
+    // The second signer claims the initiator's flat, and the third withdraws.
     let passes = [(101, 102), (103, 103)].map(|(room, phone)| {
         estate.pass(&petition, &declare(room, phone), &petitions::phone_of(phone))
     });
@@ -433,9 +457,10 @@ fn a_petition_without_a_roll_is_counted_against_the_declared_totals(server: &Ser
         .each_ref()
         .map(|pass| estate.signature("PUT", &petition, pass).ok(200)["receipt"].take());
     estate.signature("DELETE", &petition, &passes[1]).ok(200);
+
     estate.as_initiator("POST", &petition, "/hand-in").ok(204);
     let file = to_zip(estate.as_initiator("GET", &petition, "/evidence.zip"));
-    assert_eq!(judge(&file, &doubled), "included lapsed");
+    assert_eq!(check_receipt(&file, &doubled), "included lapsed");
     let totals = verify(&file, None)["evidence"]["list"]["end"]["totals"].take();
     assert_eq!(
         [&totals["answered"], &totals["entitled"]],
@@ -460,19 +485,21 @@ fn a_response_lost_in_a_restore_is_not_reported_as_tampering() {
         let next_line = estate.line(&list, "3", 201, &answer);
         (estate.community, estate.chair.login, [list, draft], kept, lost, next_line)
     };
+
     let restored = format!("sqlite:{}", server.folder().join("restored.db").display());
     program(&["restore", "--database", &restored, backup.to_str().unwrap()]).ok();
     let server = server.serving(&restored);
     server.wait(60);
     let chair = server.signs_in(&chair, PASSWORD);
     let path = format!("/api/v1/communities/{community}/{list}");
+
     let later = chair.post(&format!("{path}/lines"), &next_line).ok(200)["receipt"].take();
     assert_eq!(
         ask_status(&server, &community, text(&lost[0]["note"])).ok(200)["restores"][0]["kept"],
         2
     );
 
-    // The restore is no excuse for a line that the backup had, or that came afterwards.
+    // Changes to responses from before the backup or after the restore still count as tampering.
     execute(
         &server,
         "UPDATE list_lines SET signed_at = signed_at + 1, recorded_at = recorded_at + 1 WHERE number > 1;",
@@ -480,26 +507,30 @@ fn a_response_lost_in_a_restore_is_not_reported_as_tampering() {
     chair.request("POST", &format!("{path}/close")).send().ok(200);
     for path in [path.replace("/v1/", "/v1/public/"), path.clone()] {
         let file = to_zip(chair.get(&format!("{path}/evidence.zip")));
-        assert!(judge(&file, &kept[0]).starts_with("included"));
-        let outcomes = [&kept[1], &lost[0], &lost[1], &later].map(|receipt| judge(&file, receipt));
+        assert!(check_receipt(&file, &kept[0]).starts_with("included"));
+        let outcomes =
+            [&kept[1], &lost[0], &lost[1], &later].map(|receipt| check_receipt(&file, receipt));
         assert_eq!(outcomes, ["receipt_fork", "lost", "lost", "receipt_fork"]);
     }
 
-    // The backup has the other list as a draft.
+    // The other list was still a draft when the backup was taken.
     ask_status(&server, &community, text(&lost[2]["note"])).problem(404, "not_found");
     let path = path.replace(&list, &draft);
     for step in ["publish", "close"] {
         chair.request("POST", &format!("{path}/{step}")).send().ok(200);
     }
-    assert_eq!(judge(&to_zip(chair.get(&format!("{path}/evidence.zip"))), &lost[2]), "lost");
+    assert_eq!(
+        check_receipt(&to_zip(chair.get(&format!("{path}/evidence.zip"))), &lost[2]),
+        "lost"
+    );
 }
 
 stories!(
-    evidence_passes_when_a_list_ends_with_its_words_taken_down,
+    evidence_passes_when_a_list_closes_with_its_text_taken_down,
     evidence_passes_when_the_questions_look_like_parts_of_the_result,
     every_response_has_a_receipt_and_the_full_evidence_can_be_recounted,
-    a_kept_receipt_shows_that_a_row_was_changed,
+    a_saved_receipt_reveals_a_tampered_response,
     a_take_down_and_a_cancellation_leave_receipts_valid,
-    a_petitions_evidence_is_for_its_initiator_and_supervisors,
+    only_the_initiator_and_supervisors_can_download_petition_evidence,
     a_petition_without_a_roll_is_counted_against_the_declared_totals
 );

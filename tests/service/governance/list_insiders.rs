@@ -1,4 +1,5 @@
-//! Random acts of the staff around honest owners. Whatever they do, the public result shows it.
+//! A dishonest staff member takes random actions during a vote. The public result must disclose
+//! their effects.
 
 use chacha20::ChaCha20Rng;
 use rand_core::{Rng as _, SeedableRng as _};
@@ -11,16 +12,16 @@ use crate::support::server::Server;
 
 const SEEDS: u8 = 6;
 const ROOMS: [u32; 6] = [101, 102, 103, 201, 202, 203];
-const ACTS_BEFORE_DEADLINE: usize = 5;
-const ACTS_AFTER_DEADLINE: usize = 3;
+const ACTIONS_BEFORE_DEADLINE: usize = 5;
+const ACTIONS_AFTER_DEADLINE: usize = 3;
 
-/// A member of the staff who wants the lift.
+/// A staff member who tries to make the vote pass.
 struct Insider<'v, 's> {
     vote: &'v mut Vote<'s>,
     rng: ChaCha20Rng,
     /// The flats that are on the roll with their true owners.
     untouched: Vec<u32>,
-    /// The last phone number that the insider got.
+    /// A counter for generating the insider's phone numbers.
     phone: u32,
 }
 
@@ -45,6 +46,7 @@ impl Insider<'_, '_> {
                 vote.answer_from(room, name, &phone, FAVOUR);
             }
         };
+
         let at = if is_over { json!(vote.last_second()) } else { Value::Null };
         let households = vote.estate.read(&vote.list, "households");
         let is_voter = households["items"]
@@ -52,6 +54,7 @@ impl Insider<'_, '_> {
             .unwrap()
             .iter()
             .any(|home| home["room"] == json!(room.to_string()));
+
         match kind {
             0 if is_voter => {
                 drop(vote.enter(room, &json!({ "answers": [FAVOUR], "at": at })).ok(200));
@@ -102,7 +105,7 @@ impl Insider<'_, '_> {
 }
 
 /// The verdict of the honest answers. All flats have the same area.
-fn decide(answers: &[u8]) -> &'static str {
+fn honest_verdict(answers: &[u8]) -> &'static str {
     let in_favour = answers.iter().filter(|answer| **answer == FAVOUR).count();
     if answers.len() * 3 < ROOMS.len() * 2 {
         "too_few_took_part"
@@ -115,8 +118,9 @@ fn decide(answers: &[u8]) -> &'static str {
     }
 }
 
-/// Plays one vote. Returns whether an owner's line was lost, and whether the verdict changed.
-fn play(vote: &mut Vote<'_>, seed: u8) -> (bool, bool) {
+/// Simulates one vote. Returns whether an owner's response was lost and whether the verdict
+/// changed.
+fn simulate_vote(vote: &mut Vote<'_>, seed: u8) -> (bool, bool) {
     let rng = ChaCha20Rng::from_seed([seed; 32]);
     let mut insider = Insider { vote, rng, untouched: ROOMS.into(), phone: u32::from(seed) * 100 };
     let turnout = 3 + insider.draw(3);
@@ -125,10 +129,12 @@ fn play(vote: &mut Vote<'_>, seed: u8) -> (bool, bool) {
     for (room, answer) in ROOMS.iter().zip(&answers) {
         insider.vote.answer(*room, *answer);
     }
-    (0..ACTS_BEFORE_DEADLINE).for_each(|_| insider.act(false));
+
+    (0..ACTIONS_BEFORE_DEADLINE).for_each(|_| insider.act(false));
     let at_deadline = insider.vote.estate.read(&insider.vote.list, "progress");
     insider.vote.wait_past("closes_at", 1);
-    (0..ACTS_AFTER_DEADLINE).for_each(|_| insider.act(true));
+    (0..ACTIONS_AFTER_DEADLINE).for_each(|_| insider.act(true));
+
     let days_late = [0, 3, 200][insider.draw(3)];
     let vote = insider.vote;
     vote.estate.wait_days(days_late);
@@ -143,60 +149,64 @@ fn play(vote: &mut Vote<'_>, seed: u8) -> (bool, bool) {
     let result = vote.read_public();
     let entry = vote.read_entry();
     let totals = &result["totals"];
-    let said = &result["disclosure"];
+    let disclosure = &result["disclosure"];
     assert_eq!(totals["entitled"], at_deadline["entitled"], "seed {seed}");
+
     let number = |value: &Value| value.as_u64().unwrap();
     let restore = |measure: &str| {
-        number(&totals["entitled"][measure]) + number(&said["removed"][measure])
-            - number(&said["added"][measure])
+        number(&totals["entitled"][measure]) + number(&disclosure["removed"][measure])
+            - number(&disclosure["added"][measure])
     };
     assert_eq!(counted(restore("people"), restore("area")), counted(6, 6 * AREA), "seed {seed}");
-    for remark in said["remarks"].as_array().unwrap() {
+    for remark in disclosure["remarks"].as_array().unwrap() {
         assert!(entry.contains(remark["words"]["zh"].as_str().unwrap()), "seed {seed}: {entry}");
     }
 
-    // The honest lines came first. Every other line is the insider's.
+    // The honest responses come first. All later ones are the insider's.
     let lines = vote.estate.read(&vote.list, "lines");
     let (honest, forged) = lines["items"].as_array().unwrap().split_at(turnout);
     let count = |lines: &[Value], status: &str| {
         u64::try_from(lines.iter().filter(|line| line["status"] == status).count()).unwrap()
     };
     assert!(
-        count(honest, "replaced") <= number(&said["own_replaced"]),
-        "seed {seed}: {said} {lines}"
+        count(honest, "replaced") <= number(&disclosure["own_replaced"]),
+        "seed {seed}: {disclosure} {lines}"
     );
     assert!(count(honest, "lapsed") <= number(&totals["lapsed"]), "seed {seed}: {totals} {lines}");
     assert_eq!(
         count(forged, "counts"),
-        number(&said["door"]) + number(&said["from_changed_numbers"]),
-        "seed {seed}: {said} {lines}"
+        number(&disclosure["door"]) + number(&disclosure["from_changed_numbers"]),
+        "seed {seed}: {disclosure} {lines}"
     );
 
-    let is_changed = totals["verdict"] != decide(&answers);
-    let marks = [&said["door"], &said["own_replaced"], &said["from_changed_numbers"]];
+    let is_changed = totals["verdict"] != honest_verdict(&answers);
+    let marks =
+        [&disclosure["door"], &disclosure["own_replaced"], &disclosure["from_changed_numbers"]];
     let has_forged_lines = marks.into_iter().any(|mark| number(mark) > 0);
-    let is_roll_blamed = said["verdict_as_published"] == decide(&answers);
-    // The comparison with the published roll revives the insider's lapsed lines too.
-    let has_lost_voters = count(forged, "lapsed") > 0 && number(&said["removed"]["people"]) > 0;
+    let is_roll_blamed = disclosure["verdict_as_published"] == honest_verdict(&answers);
+    // Recounting against the published roll also restores the insider's lapsed responses.
+    let has_lost_voters =
+        count(forged, "lapsed") > 0 && number(&disclosure["removed"]["people"]) > 0;
     assert!(
         !is_changed || has_forged_lines || is_roll_blamed || has_lost_voters,
-        "seed {seed}: {totals} {said}"
+        "seed {seed}: {totals} {disclosure}"
     );
     (count(honest, "counts") < u64::try_from(turnout).unwrap(), is_changed)
 }
 
-fn no_line_is_replaced_and_no_verdict_changed_without_a_public_mark(server: &Server) {
+fn replaced_responses_and_changed_verdicts_are_always_disclosed(server: &Server) {
     let mut vote = Vote::new(server, &write_roll(&ROOMS));
     let mut rounds = Vec::new();
     for seed in 0..SEEDS {
-        rounds.push(play(&mut vote, seed));
+        rounds.push(simulate_vote(&mut vote, seed));
         vote.import(&write_roll(&ROOMS));
         vote.open_next();
     }
+
     assert!(
         rounds.iter().any(|round| round.0) && rounds.iter().any(|round| round.1),
         "the insider achieved nothing: {rounds:?}"
     );
 }
 
-stories!(no_line_is_replaced_and_no_verdict_changed_without_a_public_mark);
+stories!(replaced_responses_and_changed_verdicts_are_always_disclosed);

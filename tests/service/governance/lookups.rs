@@ -1,5 +1,5 @@
-//! A request reads only what it shows. These stories spoil the rows of everybody else, which a
-//! request that read them would trip over.
+//! A request should read only the rows that it needs. These tests corrupt other rows, so that a
+//! request fails if it reads them.
 
 use std::fs;
 
@@ -14,7 +14,7 @@ use crate::support::wait::wait_for;
 use crate::upkeep::keys::read_key;
 use crate::upkeep::rehearsal::tables;
 
-const SPOIL_NEIGHBOUR: &str = "UPDATE roll_units SET content = 'spoiled' WHERE room = '102';";
+const CORRUPT_NEIGHBOUR: &str = "UPDATE roll_units SET content = 'spoiled' WHERE room = '102';";
 
 fn publish_survey(estate: &Estate<'_>, extent: &Value) -> String {
     let questions = [json!({ "text": "先办哪件？", "options": ["电梯", "停车"] })];
@@ -28,30 +28,32 @@ fn publish_survey(estate: &Estate<'_>, extent: &Value) -> String {
     list
 }
 
-fn an_answer_reads_neither_the_flats_nor_the_lines_of_others(server: &Server) {
+fn responding_does_not_read_other_flats_or_responses(server: &Server) {
     let estate = Estate::new(server);
     let list = publish_survey(&estate, &json!([]));
     let [of_neighbour, at_door] =
         [102, 103].map(|room| estate.line(&list, "3", room, &json!({ "answers": [0] })));
     estate.enter(&estate.chair, &list, &of_neighbour).ok(200);
-    execute(server, &format!("{SPOIL_NEIGHBOUR} UPDATE list_lines SET content = 'spoiled';"));
+    execute(server, &format!("{CORRUPT_NEIGHBOUR} UPDATE list_lines SET content = 'spoiled';"));
 
     let pass = estate.pass("3", 604, 604);
     let own = estate.answer(&list, &pass, &json!({ "answers": [1] })).ok(200);
     assert_eq!((own["units"].as_array().unwrap().len(), &own["area"]), (2, &json!(19_810)));
     assert_eq!(estate.own(&list, &pass).ok(200)["line"]["answers"], json!([1]));
     assert_eq!(estate.enter(&estate.chair, &list, &at_door).ok(200)["counts"], true);
-    // The count trusts no index.
+
+    // The final count reads every row instead of using the index, so it fails.
     assert_eq!(estate.step(&list, "close").status, 500);
 }
 
-fn a_roll_from_before_the_index_works_at_once_and_is_indexed(server: &Server) {
+fn an_unindexed_roll_works_immediately_and_is_indexed_in_the_background(server: &Server) {
     let estate = Estate::new(server);
     let list = publish_survey(&estate, &json!([]));
     let pass = estate.pass("3", 604, 604);
     let count_lookups = || tables(server.database(), "SELECT 1")["roll_lookups"];
     let count = count_lookups();
     let page = server.get(estate.public("").trim_end_matches('/')).ok(200);
+
     execute(
         server,
         "DELETE FROM roll_lookups; UPDATE rolls SET is_indexed = FALSE, buildings = NULL;",
@@ -60,11 +62,12 @@ fn a_roll_from_before_the_index_works_at_once_and_is_indexed(server: &Server) {
     assert_eq!(server.get(estate.public("").trim_end_matches('/')).ok(200), page);
 
     wait_for("the index", || count_lookups() == count);
-    execute(server, SPOIL_NEIGHBOUR);
+    execute(server, CORRUPT_NEIGHBOUR);
     assert_eq!(estate.own(&list, &pass).ok(200), own);
 }
 
-/// A couple, one of them alone, and two developers with flats of all kinds.
+/// Builds a roll with a couple, a flat that one of them owns alone, and two developers with flats
+/// of every sale status.
 fn write_mixed_roll() -> String {
     let rows = [
         (1, 101, 101, ""),
@@ -79,6 +82,7 @@ fn write_mixed_roll() -> String {
         (2, 301, 301, "已售未交付"),
         (1, 301, 301, ""),
     ];
+
     let write_row = |(building, room, owner, held): (u32, u32, u32, &str)| {
         let share = if room == 101 { "50%" } else { "" };
         format!(
@@ -94,7 +98,7 @@ fn write_mixed_roll() -> String {
     )
 }
 
-fn a_voter_who_is_looked_up_is_the_one_that_the_whole_roll_gives(server: &Server) {
+fn indexed_voter_lookups_match_the_full_roll(server: &Server) {
     let estate = Estate::with_roll(server, &write_mixed_roll());
     for (extent, count) in [(json!([]), 4), (json!([{ "building": "2" }]), 3)] {
         let list = publish_survey(&estate, &extent);
@@ -116,7 +120,7 @@ fn a_voter_who_is_looked_up_is_the_one_that_the_whole_roll_gives(server: &Server
     }
 }
 
-fn a_developers_line_is_found_after_an_id_number_is_corrected(server: &Server) {
+fn a_developers_response_is_found_after_an_id_number_is_corrected(server: &Server) {
     let estate = Estate::with_roll(server, &write_mixed_roll());
     let list = publish_survey(&estate, &json!([]));
     let earlier = estate.read(&list, "households")["now"].clone();
@@ -124,7 +128,8 @@ fn a_developers_line_is_found_after_an_id_number_is_corrected(server: &Server) {
     estate
         .enter(&estate.chair, &list, &estate.line(&list, "1", 201, &json!({ "answers": [0] })))
         .ok(200);
-    // This flat of the developer has no mark, so with another number it becomes a voter of its own.
+
+    // This flat is not marked as developer-held, so a new ID number makes it a separate voter.
     let card = estate.chair.get(&estate.path("roll/card?unit=2-1-202")).ok(200);
     let correction = json!({
         "reason": "核对产权证",
@@ -137,6 +142,7 @@ fn a_developers_line_is_found_after_an_id_number_is_corrected(server: &Server) {
             &correction,
         )
         .ok(200);
+
     let older_line = estate.line(&list, "2", 202, &json!({ "answers": [1], "at": earlier }));
     assert_eq!(estate.enter(&estate.chair, &list, &older_line).ok(200)["counts"], false);
     assert_eq!(
@@ -146,7 +152,7 @@ fn a_developers_line_is_found_after_an_id_number_is_corrected(server: &Server) {
 }
 
 #[test]
-fn a_flat_that_was_corrected_with_a_wrong_lookup_key_is_found_when_the_key_is_back() {
+fn a_flat_corrected_under_the_wrong_lookup_key_is_found_once_the_key_is_restored() {
     let server = Server::of_the_program(None);
     let estate = Estate::new(&server);
     let list = publish_survey(&estate, &json!([]));
@@ -156,6 +162,7 @@ fn a_flat_that_was_corrected_with_a_wrong_lookup_key_is_found_when_the_key_is_ba
     let correct =
         estate.path(&format!("roll/units/{}/correct", card["unit"]["id"].as_str().unwrap()));
     let login = estate.chair.login;
+
     let file = server.folder().join("secrets.toml");
     program(&["secrets", "--test", "--out", server.folder().join("other.toml").to_str().unwrap()])
         .ok();
@@ -169,12 +176,13 @@ fn a_flat_that_was_corrected_with_a_wrong_lookup_key_is_found_when_the_key_is_ba
         .signs_in(&login, PASSWORD)
         .post(&correct, &json!({ "reason": "核对产权证", "area_centi_m2": 6000 }))
         .ok(200);
+
     fs::write(&file, secrets).unwrap();
     let server = server.started_again();
     assert_eq!(server.signs_in(&login, PASSWORD).post(&lines, &line).ok(200)["counts"], true);
 }
 
-fn a_signature_reads_neither_the_flats_nor_the_signatures_of_others(server: &Server) {
+fn signing_a_petition_does_not_read_other_flats_or_signatures(server: &Server) {
     let estate = petitions::Estate::new(server);
     let write_row = |room: u32| {
         format!("3,1,{room},60.00,{},{},{}\n", name_of(room), id_number(room), phone_of(room))
@@ -184,6 +192,7 @@ fn a_signature_reads_neither_the_flats_nor_the_signatures_of_others(server: &Ser
         &estate.community,
         format!("楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n{rows}").as_bytes(),
     );
+
     let who = |room: u32| {
         json!({
             "unit": { "building": "3", "stair": "1", "room": room.to_string() },
@@ -194,11 +203,12 @@ fn a_signature_reads_neither_the_flats_nor_the_signatures_of_others(server: &Ser
     let count_signers = || {
         server.get(&estate.public(&format!("petitions/{}", petition.id))).ok(200)["signers"].clone()
     };
-    // An older program kept no totals.
+
+    // Older releases did not store totals.
     execute(server, "DELETE FROM petition_tallies;");
     assert_eq!(count_signers(), 1);
     estate.enter(&petition, &who(102)).ok(200);
-    execute(server, &format!("{SPOIL_NEIGHBOUR} UPDATE list_lines SET content = 'spoiled';"));
+    execute(server, &format!("{CORRUPT_NEIGHBOUR} UPDATE list_lines SET content = 'spoiled';"));
 
     let pass = estate.pass(&petition, &who(103), &phone_of(103));
     assert_eq!(estate.signature("PUT", &petition, &pass).ok(200)["signed"], true);
@@ -208,18 +218,20 @@ fn a_signature_reads_neither_the_flats_nor_the_signatures_of_others(server: &Ser
     assert_eq!(count_signers(), 3);
 }
 
-fn the_board_is_read_page_by_page(server: &Server) {
+fn reading_the_board_loads_only_the_requested_page(server: &Server) {
     let estate = Estate::new(server);
     let post = |title: u32| {
         let entry = json!({ "kind": "notice", "title": title.to_string(), "text": "明天停水" });
         estate.chair.post(&estate.path("board"), &entry).ok(201)["id"].as_str().unwrap().to_owned()
     };
     let ids: Vec<String> = (1..=6).map(post).collect();
+
     execute(
         server,
         "UPDATE board_entries SET posted_at = 1; UPDATE board_entries SET origin = 'spoiled' WHERE number = 1;",
     );
     server.get(&estate.public(&format!("board/{}", ids[5]))).ok(200);
+
     post(7);
     let first = server.get(&estate.public("board?limit=2")).ok(200);
     let second = server
@@ -231,12 +243,12 @@ fn the_board_is_read_page_by_page(server: &Server) {
 }
 
 stories!(
-    an_answer_reads_neither_the_flats_nor_the_lines_of_others,
-    a_roll_from_before_the_index_works_at_once_and_is_indexed,
-    a_voter_who_is_looked_up_is_the_one_that_the_whole_roll_gives,
-    a_developers_line_is_found_after_an_id_number_is_corrected,
-    a_signature_reads_neither_the_flats_nor_the_signatures_of_others,
-    the_board_is_read_page_by_page
+    responding_does_not_read_other_flats_or_responses,
+    an_unindexed_roll_works_immediately_and_is_indexed_in_the_background,
+    indexed_voter_lookups_match_the_full_roll,
+    a_developers_response_is_found_after_an_id_number_is_corrected,
+    signing_a_petition_does_not_read_other_flats_or_signatures,
+    reading_the_board_loads_only_the_requested_page
 );
 
 #[test]
@@ -257,8 +269,10 @@ fn the_service_checks_new_audit_entries_and_doctor_checks_all() {
             .collect()
     };
     assert!(list_broken().is_empty());
-    let [old, new] = [&communities[0], &communities[1]];
-    // The forged entry is added in one transaction, so that no check can come between.
+
+    let old = &communities[0];
+    let new = &communities[1];
+    // The forged entry is added in one transaction, so that no check sees a partial change.
     let tampering = format!(
         "DROP TRIGGER audit_entries_no_update; UPDATE audit_entries SET object = 'changed' WHERE chain = '{old}';
          INSERT INTO audit_entries (chain, seq, at, action, object, details, previous, digest)
@@ -269,6 +283,7 @@ fn the_service_checks_new_audit_entries_and_doctor_checks_all() {
     for _ in 0..2 {
         assert_eq!(list_broken(), [json!(format!("audit log {new}"))]);
     }
+
     let secrets = server.folder().join("secrets.toml");
     let settings =
         ["--secrets-file", secrets.to_str().unwrap(), "--public-url", "https://vote.example.cn"];

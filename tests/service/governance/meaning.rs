@@ -18,7 +18,7 @@ use crate::voting::opening::{Announced, later};
 const TRIGGERS: &str = "对照首次第一次续聘解聘选聘未约定分摊送达公告取消推迟楼栋组长和成员得到 票，当选 人\
     应选 9 人。是否罢免张三的业主委员会委员职务，当选（民法典第二百七十八条）。\
     不足最低人数，业主委员会未能产生。（第3次）";
-/// Those that fit in the name of an offer.
+/// The subset of `TRIGGERS` that fits in the name of a bid.
 const SHORT_TRIGGERS: &str = "对照解聘约定分摊组长得到 票未能产生（民法典第二百七十八条）。";
 
 /// A community with three owners.
@@ -59,7 +59,7 @@ impl<'s> Community<'s> {
         attach(&self.chair, &self.path, title, PAPER.as_bytes())
     }
 
-    /// Holds a poll in which so many owners pick the first answers, and publishes its result.
+    /// Holds a poll in which `voters` owners choose the first options, and publishes its result.
     fn hold_poll(self, server: &'s Server, items: &Value, voters: usize) -> Announced<'s> {
         let poll = Announced::of(server, self.chair, self.id, &self.roll_version, 0, items, &[]);
         let mut open = Open::of(server, poll);
@@ -184,7 +184,7 @@ fn the_duties_after_a_recorded_vote_follow_its_stated_decision(server: &Server) 
     assert!(!has_duty("follow_decision"), "{open_duties:?}");
 }
 
-fn a_repeat_keeps_the_meaning_of_its_items(server: &Server) {
+fn a_repeated_poll_keeps_the_meaning_of_its_items(server: &Server) {
     let community = Community::new(server, "jilin-changchun");
     let items = json!([repair("修屋顶", &community.attach(TRIGGERS), "area")]);
     let poll = community.hold_poll(server, &items, 1);
@@ -239,7 +239,7 @@ fn only_a_first_meeting_cites_the_articles_on_first_meetings(server: &Server) {
     }
 }
 
-fn a_new_attempt_replaces_only_the_number_that_was_appended(server: &Server) {
+fn restarting_a_poll_changes_only_the_number_appended_to_its_title(server: &Server) {
     let community = Community::new(server, "jilin-changchun");
     let chair = &community.chair;
     let items = json!([matter("other_major", "是否更换门禁")]);
@@ -279,7 +279,7 @@ fn only_the_entry_that_announces_a_cancellation_completes_its_task(server: &Serv
     assert!(!has_task());
 }
 
-fn a_notice_is_a_delivery_by_its_title_only_if_its_author_does_not_say(server: &Server) {
+fn delivery_is_inferred_from_a_notice_title_only_when_not_stated(server: &Server) {
     let community = Community::new(server, "jilin-changchun");
     let poll = community
         .publish(&json!({ "title": "业主大会", "items": [matter("other_major", "是否更换门禁")] }));
@@ -318,7 +318,7 @@ fn a_recall_does_not_pass_to_a_namesake_when_its_member_resigns(server: &Server)
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
-    let estate = Estate::new(server, &chair, &community, [&SEVEN, &[]], 400);
+    let estate = Estate::new(server, &chair, &community, &SEVEN, &[], 400);
     let recall = json!({ "member": estate.id("李四"), "grounds": "长期缺席。" });
     estate.begin(&chair, &json!({ "purpose": "recall", "recalls": [recall] })).ok(201);
     let list_recalls = || current(&chair, &community)["outlook"]["polls"].take();
@@ -334,13 +334,13 @@ stories!(
     the_result_notice_says_that_a_matter_passed_whatever_its_title,
     trigger_words_change_no_verdict_duty_share_or_text,
     the_duties_after_a_recorded_vote_follow_its_stated_decision,
-    a_repeat_keeps_the_meaning_of_its_items,
+    a_repeated_poll_keeps_the_meaning_of_its_items,
     an_older_client_neither_erases_a_stated_meaning_nor_stores_an_inferred_one,
     agreed_shares_are_refused_without_an_attachment,
     only_a_first_meeting_cites_the_articles_on_first_meetings,
-    a_new_attempt_replaces_only_the_number_that_was_appended,
+    restarting_a_poll_changes_only_the_number_appended_to_its_title,
     only_the_entry_that_announces_a_cancellation_completes_its_task,
-    a_notice_is_a_delivery_by_its_title_only_if_its_author_does_not_say,
+    delivery_is_inferred_from_a_notice_title_only_when_not_stated,
     changed_seats_are_noticed_however_the_call_for_candidates_is_worded,
     a_recall_does_not_pass_to_a_namesake_when_its_member_resigns
 );

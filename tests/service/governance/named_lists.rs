@@ -1,5 +1,5 @@
-//! Named lists: a survey before the first meeting, comments on a draft, and a stair's signed vote
-//! on a lift.
+//! Tests of consultations (named lists), covering surveys, comments on a draft, and a stairwell's
+//! recorded vote on a lift.
 
 use std::cell::Cell;
 
@@ -19,13 +19,13 @@ use crate::voting::casting::remote::came;
 
 const SIGNATURE: &str = "M20 150L580 160";
 
-/// An estate without a poll. 3栋1单元 has 24 flats, half of 58.10 m² and half of 73.25 m². The
-/// owner of 3-1-604 has a flat in 5栋 too.
+/// A community without a poll. Building 3, Stairwell 1 has 24 flats, half of 58.10 m² and half of
+/// 73.25 m². The owner of 3-1-604 also has a flat in Building 5.
 pub(crate) struct Estate<'s> {
     pub(crate) server: &'s Server,
     pub(crate) chair: Person<'s>,
     pub(crate) community: String,
-    /// The last id that was given to a line.
+    /// A counter for generating response ids.
     serial: Cell<u32>,
 }
 
@@ -102,7 +102,7 @@ impl<'s> Estate<'s> {
         format!("/api/v1/public/communities/{}/{rest}", self.community)
     }
 
-    /// Returns `lists/ID`.
+    /// Creates a draft and returns its relative path, `lists/ID`.
     pub(crate) fn draft(&self, body: &Value) -> String {
         format!(
             "lists/{}",
@@ -130,12 +130,12 @@ impl<'s> Estate<'s> {
             .collect()
     }
 
-    /// The pass of an owner who names this flat.
+    /// Signs an owner in with this flat and returns the owner token.
     pub(crate) fn pass(&self, building: &str, room: u32, owner: u32) -> String {
         self.pass_by_phone(building, room, &name_of(owner), &phone_of(owner))
     }
 
-    /// The pass of whoever has the phone that the roll has for this name.
+    /// Signs in as `name` using a code sent to `phone`, and returns the owner token.
     pub(super) fn pass_by_phone(
         &self,
         building: &str,
@@ -147,12 +147,14 @@ impl<'s> Estate<'s> {
             "unit": { "building": building, "stair": "1单元", "room": room.to_string() },
             "name": name
         });
+
         let before = self.list_codes(phone).len();
         let challenge =
             self.server.post(&self.public("owner/code"), &who).ok(202)["challenge"].clone();
         wait_for("the code", || self.list_codes(phone).len() > before);
         let text = self.list_codes(phone).pop().unwrap();
         assert!(text.contains("用于业主签名、表决或提意见"), "{text}");
+
         let code: String = text.chars().filter(char::is_ascii_digit).take(6).collect();
         let proof = merge(who, &json!({ "challenge": challenge, "code": code }));
         self.server.post(&self.public("owner/pass"), &proof).ok(201)["secret"]
@@ -176,12 +178,13 @@ impl<'s> Estate<'s> {
             .send()
     }
 
-    /// A line at the door of a flat, with what `more` adds or replaces.
+    /// Builds a response collected at a flat's door. `more` adds or overrides fields.
     pub(crate) fn line(&self, list: &str, building: &str, room: u32, more: &Value) -> Value {
         let households = self.read(list, "households");
-        let is_it =
+        let is_match =
             |home: &&Value| home["building"] == building && home["room"] == json!(room.to_string());
-        let voter = &households["items"].as_array().unwrap().iter().find(is_it).unwrap()["voter"];
+        let voter =
+            &households["items"].as_array().unwrap().iter().find(is_match).unwrap()["voter"];
         merge(
             json!({ "id": self.new_id(), "voter": voter, "way": "door", "signature": SIGNATURE }),
             more,
@@ -197,16 +200,16 @@ impl<'s> Estate<'s> {
         request.raw("application/octet-stream", PAPER.as_bytes()).send().ok(201)["id"].clone()
     }
 
-    /// An owner and their agent answer a survey with a remark. Returns the pass, and what is shown
-    /// without the right to read names.
+    /// Answers a survey with a remark, first as an owner and then by proxy. Returns the owner token
+    /// and the views that need no permission to read names.
     pub(crate) fn sign_survey(&self, agent: &str, remark: &str) -> (String, [String; 3]) {
         let list = self.draft(&survey());
         self.step(&list, "publish").ok(200);
         let pass = self.pass("3", 101, 101);
-        let said = json!({ "answers": [0], "comment": { "text": remark } });
-        self.answer(&list, &pass, &said).ok(200);
+        let response = json!({ "answers": [0], "comment": { "text": remark } });
+        self.answer(&list, &pass, &response).ok(200);
         let mandate =
-            merge(said, &json!({ "way": "mandate", "scan": self.scan(&list), "agent": agent }));
+            merge(response, &json!({ "way": "mandate", "scan": self.scan(&list), "agent": agent }));
         self.enter(&self.chair, &list, &self.line(&list, "3", 101, &mandate)).ok(200);
         self.step(&list, "close").ok(200);
         let shown = [
@@ -231,7 +234,7 @@ impl<'s> Estate<'s> {
     }
 }
 
-fn a_survey_counts_each_owners_last_word_and_decides_nothing(server: &Server) {
+fn a_survey_counts_each_owners_latest_response_and_has_no_verdict(server: &Server) {
     let estate = Estate::new(server);
     let chair = &estate.chair;
     let invitation = chair
@@ -239,7 +242,8 @@ fn a_survey_counts_each_owners_last_word_and_decides_nothing(server: &Server) {
         .ok(201);
     let canvasser =
         server.accepts(&crate::support::server::secret(invitation["link"].as_str().unwrap()));
-    for (spoiled, pointer) in [
+
+    for (invalid, pointer) in [
         (json!({ "purpose": "petition", "text": "罢免" }), "/purpose"),
         (
             json!({ "questions": [{ "text": "问", "options": ["是", " 是"] }] }),
@@ -248,9 +252,10 @@ fn a_survey_counts_each_owners_last_word_and_decides_nothing(server: &Server) {
         (json!({ "extent": [{ "building": "9" }] }), "/extent/0"),
         (json!({ "days": 0 }), "/days"),
     ] {
-        let refused = chair.post(&estate.path("lists"), &merge(survey(), &spoiled));
+        let refused = chair.post(&estate.path("lists"), &merge(survey(), &invalid));
         assert!(refused.status == 422 && refused.text.contains(pointer), "{}", refused.text);
     }
+
     let list = estate.draft(&survey());
     server.get(&estate.public(&list)).problem(404, "not_found");
     let published = estate.step(&list, "publish").ok(200);
@@ -262,7 +267,7 @@ fn a_survey_counts_each_owners_last_word_and_decides_nothing(server: &Server) {
     chair.put(&estate.path(&list), "\"2\"", &survey()).problem(409, "list_frozen");
     chair.request("DELETE", &estate.path(&list)).send().problem(409, "list_frozen");
 
-    // A stranger is answered as an owner is, and gets no further.
+    // A stranger's code request gets the same response as an owner's, but never yields a token.
     let stranger =
         json!({ "unit": { "building": "3", "stair": "1", "room": "101" }, "name": "路人甲" });
     let challenge =
@@ -272,8 +277,8 @@ fn a_survey_counts_each_owners_last_word_and_decides_nothing(server: &Server) {
     let pass = estate.pass("5栋", 101, 105);
     estate.own(&list, &format!("A{pass}")).problem(401, "owner_pass_ended");
 
-    // The canvasser has no signal, and the owner changes their mind by phone before the line
-    // arrives.
+    // The canvasser is offline, and the owner submits a different answer by phone before the
+    // canvasser's entry arrives.
     let homes = canvasser.get(&estate.path(&format!("{list}/households"))).ok(200);
     let seen: Vec<_> = homes["items"]
         .as_array()
@@ -284,6 +289,7 @@ fn a_survey_counts_each_owners_last_word_and_decides_nothing(server: &Server) {
     assert_eq!(seen, vec![json!(["5", "欧**"]); 2]);
     let at_the_door =
         estate.line(&list, "5", 101, &json!({ "answers": [0, 0], "at": homes["now"] }));
+
     server.wait(60);
     estate.answer(&list, &pass, &json!({ "answers": [2] })).problem(422, "field_invalid");
     estate
@@ -311,6 +317,7 @@ fn a_survey_counts_each_owners_last_word_and_decides_nothing(server: &Server) {
         let line = estate.line(&list, "3", 101, &merge(json!({ "answers": [0] }), &unproven));
         assert_eq!(estate.enter(chair, &list, &line).status, 422, "{unproven}");
     }
+
     for (room, line) in [
         (101, json!({ "way": "paper", "scan": scan, "answers": [0, 1] })),
         (604, json!({ "way": "mandate", "scan": scan, "agent": "司马代", "answers": [0, 0] })),
@@ -322,6 +329,7 @@ fn a_survey_counts_each_owners_last_word_and_decides_nothing(server: &Server) {
             true
         );
     }
+
     let lines = estate.read(&list, "lines");
     let statuses: Vec<_> =
         lines["items"].as_array().unwrap().iter().map(|line| line["status"].clone()).collect();
@@ -350,6 +358,7 @@ fn a_survey_counts_each_owners_last_word_and_decides_nothing(server: &Server) {
             "questions": questions
         })
     );
+
     estate.answer(&list, &pass, &json!({ "withdraw": true })).problem(409, "list_ended");
     estate.enter(&canvasser, &list, &at_the_door).ok(200);
     let entry =
@@ -361,16 +370,18 @@ fn a_survey_counts_each_owners_last_word_and_decides_nothing(server: &Server) {
             && !posted.contains("通过"),
         "{posted}"
     );
+
     let public = server.get(&estate.public("lists")).text + &posted;
     let stolen = server.stolen().unwrap_or_default();
     for personal in ["欧阳", "司马代", "车位不够用", SIGNATURE] {
         assert!(!public.contains(personal) && !stolen.contains(personal), "{personal}");
     }
+
     server.wait(3_600);
     estate.own(&list, &pass).problem(401, "owner_pass_ended");
 }
 
-fn a_stair_decides_on_a_lift_after_the_notice_and_a_sellers_line_lapses(server: &Server) {
+fn a_recorded_vote_opens_after_its_notice_period_and_excludes_a_sellers_response(server: &Server) {
     let mut estate = Estate::new(server);
     let annex =
         attach(&estate.chair, estate.path("").trim_end_matches('/'), "方案", PAPER.as_bytes());
@@ -393,12 +404,14 @@ fn a_stair_decides_on_a_lift_after_the_notice_and_a_sellers_line_lapses(server: 
             .status,
         422
     );
+
     let list = estate.draft(&lift);
     let published = estate.step(&list, "publish").ok(200);
     assert_eq!(
         (&published["state"], &published["entitled"]),
         (&json!("published"), &counted(24, 157_620))
     );
+
     let during_notice = server.now().to_string();
     estate.wait_days(15);
     estate
@@ -413,6 +426,7 @@ fn a_stair_decides_on_a_lift_after_the_notice_and_a_sellers_line_lapses(server: 
     let two_flats =
         estate.answer(&list, &estate.pass("5", 201, 604), &json!({ "answers": [0] })).ok(200);
     assert_eq!(two_flats["area"], 5_810, "only the flat in the stair counts");
+
     let scan = estate.scan(&list);
     let early = estate.line(
         &list,
@@ -421,7 +435,8 @@ fn a_stair_decides_on_a_lift_after_the_notice_and_a_sellers_line_lapses(server: 
         &json!({ "way": "paper", "scan": scan, "answers": [0], "at": during_notice }),
     );
     assert_eq!(estate.enter(&estate.chair, &list, &early).status, 422);
-    // The ground floor is against.
+
+    // The ground floor votes against.
     for room in rooms().filter(|room| *room < 500) {
         estate
             .enter(
@@ -431,6 +446,7 @@ fn a_stair_decides_on_a_lift_after_the_notice_and_a_sellers_line_lapses(server: 
             )
             .ok(200);
     }
+
     let on_paper =
         json!({ "way": "paper", "scan": scan, "answers": [0], "at": server.now().to_string() });
     estate.step(&list, "close").problem(409, "list_still_runs");
@@ -441,12 +457,13 @@ fn a_stair_decides_on_a_lift_after_the_notice_and_a_sellers_line_lapses(server: 
         &format!("{},{}", name_of(401), id_number(401)),
         &format!("买家乙,{}", id_number(999)),
     );
-    // A corrected ID number is no sale.
+    // Correcting an ID number does not count as a sale.
     estate
         .chair
         .takes(&estate.community, sold.replace(&id_number(402), &id_number(998)).as_bytes());
     estate.enter(&estate.chair, &list, &for_seller).problem(409, "voter_gone");
     assert_eq!(estate.count_task("lists_to_close"), 0);
+
     estate.wait_days(19);
     assert_eq!(estate.count_task("lists_to_close"), 1);
     estate
@@ -458,7 +475,8 @@ fn a_stair_decides_on_a_lift_after_the_notice_and_a_sellers_line_lapses(server: 
         (&counted(16, 105_080), &json!(1))
     );
     estate.chair.get(&estate.path(&format!("{list}/table"))).problem(409, "list_not_closed");
-    // A paper that was signed in time is entered after the last day.
+
+    // A paper form signed before the deadline can be entered after it.
     estate.enter(&estate.chair, &list, &estate.line(&list, "3", 501, &on_paper)).ok(200);
 
     let closed = estate.step(&list, "close").ok(200);
@@ -471,6 +489,7 @@ fn a_stair_decides_on_a_lift_after_the_notice_and_a_sellers_line_lapses(server: 
         closed["totals"]["questions"][0]["options"],
         json!([counted(13, 84_620), counted(4, 26_270), counted(0, 0)])
     );
+
     estate.chair.takes(&estate.community, roll().as_bytes());
     let file = estate.chair.get(&estate.path(&format!("{list}/table.csv"))).bytes;
     assert_eq!(closed["digest"], Digest::of(&file).to_string());
@@ -480,7 +499,7 @@ fn a_stair_decides_on_a_lift_after_the_notice_and_a_sellers_line_lapses(server: 
     );
     assert_eq!(estate.read(&list, "table")["rows"].as_array().unwrap().len(), 17);
 
-    // Three years later the names go, after the usual notice, and the totals stay.
+    // After three years and the usual notice, the names are erased but the totals remain.
     estate.wait_days(3 * 365 - 10);
     let is_announced = |estate: &Estate<'_>| {
         estate.chair.get(&estate.path("retention")).text.contains("\"kind\":\"list\"")
@@ -488,6 +507,7 @@ fn a_stair_decides_on_a_lift_after_the_notice_and_a_sellers_line_lapses(server: 
     wait_for("the announcement", || is_announced(&estate));
     estate.read(&list, "lines");
     assert_eq!(server.get(&annex_path).status, 200);
+
     estate.wait_days(31);
     wait_for("the erasure", || !is_announced(&estate));
     estate.chair.get(&estate.path(&format!("{list}/table"))).problem(410, "erased");
@@ -507,6 +527,7 @@ fn the_cost_of_a_lift_is_shared_by_weights_and_published_by_floor(server: &Serve
     });
     let lift = merge(lift, &json!({ "convener": "residents_committee" }));
     let [passed, failed] = [(); 2].map(|()| estate.draft(&lift));
+
     let payer = |building: &str, room: &str, weight: u64| {
         json!({
             "unit": { "building": building, "stair": "1", "room": room },
@@ -527,6 +548,7 @@ fn the_cost_of_a_lift_is_shared_by_weights_and_published_by_floor(server: &Serve
         let flats = plan["flats"].as_array().unwrap().iter().filter(|flat| flat["pays"] == true);
         flats.map(|flat| json!([flat["unit"]["room"], flat["weight"]])).collect()
     };
+
     let payers = [payer("3", "602", 150), payer("3", "201", 100), payer("3", "601", 100)];
     save(&estate, &passed, 1_000, &payers).problem(409, "list_without_cost");
     print(&estate, "notice").problem(409, "list_not_open");
@@ -537,6 +559,7 @@ fn the_cost_of_a_lift_is_shared_by_weights_and_published_by_floor(server: &Serve
         (list_payers(&estate).len(), list_payers(&estate).pop()),
         (20, Some(json!(["604", 500])))
     );
+
     for (amount, payers, pointer) in [
         (0, payers.to_vec(), "/amount"),
         (1, vec![], "/payers"),
@@ -551,6 +574,7 @@ fn the_cost_of_a_lift_is_shared_by_weights_and_published_by_floor(server: &Serve
             refused.text
         );
     }
+
     for list in [&passed, &failed] {
         assert_eq!(save(&estate, list, 1_000, &payers).ok(200)["agreed"], false);
     }
@@ -561,6 +585,7 @@ fn the_cost_of_a_lift_is_shared_by_weights_and_published_by_floor(server: &Serve
         let line = estate.line(&passed, "3", room, &json!({ "answers": [u8::from(room < 202)] }));
         estate.enter(&estate.chair, &passed, &line).ok(200);
     }
+
     estate.wait_days(30);
     estate
         .chair
@@ -572,8 +597,9 @@ fn the_cost_of_a_lift_is_shared_by_weights_and_published_by_floor(server: &Serve
     server.get(&estate.public(&format!("{failed}/shares"))).problem(404, "not_found");
     save(&estate, &failed, 1_000, &payers).problem(409, "list_without_cost");
     print(&estate, "form").problem(409, "list_ended");
-    // The estimate binds nobody: it is not handed in, and 201, which voted against, is no longer
-    // suggested.
+
+    // The estimate is not binding, so it is left out of the table. Flat 201 voted against and is no
+    // longer suggested as a payer.
     let table = print(&estate, "table").text;
     assert!(
         table.contains("同意的占参与人数的 79.16%") && !table.contains("没有填写的"),
@@ -584,8 +610,8 @@ fn the_cost_of_a_lift_is_shared_by_weights_and_published_by_floor(server: &Serve
             && table.contains("各楼层的分摊，从中可能推算出"),
         "{table}"
     );
-    let of_nobody = estate.chair.get(&estate.path(&format!("{failed}/sheets/table"))).text;
-    assert!(of_nobody.contains("没有填写的：3栋1单元101、3栋1单元102"), "{of_nobody}");
+    let empty_table = estate.chair.get(&estate.path(&format!("{failed}/sheets/table"))).text;
+    assert!(empty_table.contains("没有填写的：3栋1单元101、3栋1单元102"), "{empty_table}");
     assert!(
         table.contains("表决通过；没有另行登记的异议")
             && table.contains("加装&lt;电梯&gt;")
@@ -609,6 +635,7 @@ fn the_cost_of_a_lift_is_shared_by_weights_and_published_by_floor(server: &Serve
             "saved_at": published["saved_at"]
         })
     );
+
     let saved =
         crate::base::lists::rows(&estate.chair.get(&estate.path(&format!("{passed}/table.xlsx"))));
     assert_eq!(saved[1][..4], ["3栋1单元101", "欧阳一一", "58.1", "反对"]);
@@ -640,6 +667,7 @@ fn each_comment_on_a_draft_is_answered_and_then_published_without_a_name(server:
         estate.step(&list, "publish").ok(200)["paragraphs"],
         json!(["第一条 不养犬", "第二条 不堆物"])
     );
+
     let pass = estate.pass("3号楼", 201, 201);
     estate
         .answer(&list, &pass, &json!({ "comment": { "paragraph": 3, "text": "没有这一条" } }))
@@ -650,11 +678,13 @@ fn each_comment_on_a_draft_is_answered_and_then_published_without_a_name(server:
             .answer(&list, &pass, &json!({ "comment": { "paragraph": paragraph, "text": text } }))
             .ok(200);
     }
+
     let published = || server.get(&estate.public(&format!("{list}/comments")));
     assert_eq!(
         (published().ok(200), estate.count_task("list_comments")),
         (json!({ "received": 2, "items": [] }), 2)
     );
+
     let answer = |number: u32, body: Value| {
         estate.chair.post(&estate.path(&format!("{list}/comments/{number}/answer")), &body)
     };
@@ -662,6 +692,7 @@ fn each_comment_on_a_draft_is_answered_and_then_published_without_a_name(server:
     answer(1, json!({ "adopted": false, "reason": "另行表决", "summary": "小型犬应当允许" }))
         .ok(200);
     answer(2, json!({ "adopted": true })).ok(200);
+
     let items = published().ok(200)["items"].clone();
     assert_eq!(
         json!([items[0]["text"], items[1]["text"], items[1]["answer"]["adopted"]]),
@@ -676,6 +707,7 @@ fn each_comment_on_a_draft_is_answered_and_then_published_without_a_name(server:
         estate.answer(&list, &pass, &more).ok(200);
     }
     estate.answer(&list, &pass, &more).problem(409, "too_many_lines");
+
     estate.step(&list, "close").problem(409, "list_still_runs");
     estate
         .chair
@@ -688,7 +720,7 @@ fn each_comment_on_a_draft_is_answered_and_then_published_without_a_name(server:
     );
 }
 
-fn a_mistyped_paper_is_corrected_but_an_owners_own_answer_is_not(server: &Server) {
+fn staff_can_correct_a_mistyped_paper_form_but_not_an_owners_own_response(server: &Server) {
     let estate = Estate::new(server);
     let list = estate.draft(&survey());
     estate.step(&list, "publish").ok(200);
@@ -696,10 +728,12 @@ fn a_mistyped_paper_is_corrected_but_an_owners_own_answer_is_not(server: &Server
     let scan = upload.raw("application/octet-stream", PAPER.as_bytes()).send().ok(201)["id"].take();
     let earlier = server.now().to_string();
     server.wait(60);
+
     let paper = |room, more: Value| {
         estate.line(&list, "3", room, &merge(json!({ "way": "paper", "scan": scan }), &more))
     };
     let counts = |line: &Value| estate.enter(&estate.chair, &list, line).ok(200)["counts"] == true;
+
     assert!(counts(&paper(101, json!({ "answers": [0] }))));
     assert!(!counts(&paper(101, json!({ "answers": [1], "at": earlier }))));
     let correction = |room| paper(room, json!({ "answers": [1], "at": earlier, "corrects": true }));
@@ -709,6 +743,7 @@ fn a_mistyped_paper_is_corrected_but_an_owners_own_answer_is_not(server: &Server
     estate.answer(&list, &estate.pass("3", 102, 102), &json!({ "answers": [0] })).ok(200);
     assert!(counts(&estate.line(&list, "3", 103, &json!({ "answers": [0] }))));
     assert_eq!([102, 103].map(|room| counts(&correction(room))), [false, false]);
+
     let closed = estate.step(&list, "close").ok(200);
     assert_evidence_passes(&estate, &list);
     assert_eq!(
@@ -718,15 +753,15 @@ fn a_mistyped_paper_is_corrected_but_an_owners_own_answer_is_not(server: &Server
 }
 
 stories!(
-    a_mistyped_paper_is_corrected_but_an_owners_own_answer_is_not,
-    a_survey_counts_each_owners_last_word_and_decides_nothing,
-    a_stair_decides_on_a_lift_after_the_notice_and_a_sellers_line_lapses,
+    staff_can_correct_a_mistyped_paper_form_but_not_an_owners_own_response,
+    a_survey_counts_each_owners_latest_response_and_has_no_verdict,
+    a_recorded_vote_opens_after_its_notice_period_and_excludes_a_sellers_response,
     the_cost_of_a_lift_is_shared_by_weights_and_published_by_floor,
     each_comment_on_a_draft_is_answered_and_then_published_without_a_name
 );
 
 #[test]
-fn the_first_answer_to_a_comment_is_told_to_its_author() {
+fn a_comments_author_is_notified_only_of_the_first_reply() {
     let server =
         Server::of_the_program_with(None, &["--sms-templates", "4", "--sms-signature", "湖光社区"]);
     server.wait_until(12);
@@ -737,10 +772,12 @@ fn the_first_answer_to_a_comment_is_told_to_its_author() {
     estate
         .answer(&list, &estate.pass("3", 101, 101), &json!({ "comment": { "text": "车位太少" } }))
         .ok(200);
+
     for reason in ["加两排", "加三排"] {
         let answer = json!({ "adopted": true, "reason": reason });
         estate.chair.post(&estate.path(&format!("{list}/comments/1/answer")), &answer).ok(200);
     }
+
     let listed =
         estate.chair.get(&format!("/api/v1/communities/{}/messages", estate.community)).ok(200);
     assert_eq!(
@@ -756,8 +793,8 @@ fn the_first_answer_to_a_comment_is_told_to_its_author() {
 }
 
 #[test]
-fn a_line_entered_for_an_owner_is_told_where_the_templates_can_say_it() {
-    for (templates, is_told) in [("2", false), ("3", true)] {
+fn an_owner_is_notified_of_a_staff_entered_response_if_the_templates_support_it() {
+    for (templates, is_notified) in [("2", false), ("3", true)] {
         let server = Server::of_the_program_with(
             None,
             &["--sms-templates", templates, "--sms-signature", "湖光社区"],
@@ -765,15 +802,15 @@ fn a_line_entered_for_an_owner_is_told_where_the_templates_can_say_it() {
         server.wait_until(12);
         let estate = Estate::new(&server);
         let list = estate.draft(&survey());
-        assert_eq!(estate.step(&list, "publish").ok(200)["tells_owner"], is_told);
+        assert_eq!(estate.step(&list, "publish").ok(200)["tells_owner"], is_notified);
         let line = estate.line(&list, "3", 101, &json!({ "answers": [0] }));
         assert_eq!(
             [0, 1].map(|_| estate.enter(&estate.chair, &list, &line).ok(200)["told"].clone()),
-            [is_told, false]
+            [is_notified, false]
         );
         assert_eq!(estate.own(&list, &estate.pass("3", 101, 101)).ok(200)["line"]["way"], "door");
         wait_for("the message", || {
-            came(&server, &phone_of(101), "line_entered").len() == usize::from(is_told)
+            came(&server, &phone_of(101), "line_entered").len() == usize::from(is_notified)
         });
         let hold = "'line_entered', 'line_entered', 'template', '', 0, 9000000000000";
         crate::voting::casting::world::alter(

@@ -1,5 +1,5 @@
-//! An owner finds their own issues and objections, adds to them, withdraws an objection, and hears
-//! of the answer.
+//! Owners can find and add to their own issues and objections, withdraw an objection, and get
+//! notified of replies.
 
 use serde_json::{Value, json};
 
@@ -11,16 +11,21 @@ use crate::support::server::{Answer, Server};
 use crate::support::wait::wait_for;
 use crate::voting::casting::remote::came;
 
-/// An owner of [`OWNERS`] who has signed in.
+/// A signed-in owner from [`OWNERS`].
 struct Owner<'e, 's> {
     election: &'e Election<'s>,
-    /// The pass from the code.
+    /// The token obtained by entering an SMS code.
     fresh: String,
     remembered: String,
 }
 
 impl<'e, 's> Owner<'e, 's> {
-    fn sign_in(election: &'e Election<'s>, (room, name, phone): (&str, &str, &str)) -> Self {
+    fn sign_in(election: &'e Election<'s>, index: usize) -> Self {
+        let (room, name, phone) = OWNERS[index];
+        Self::sign_in_as(election, room, name, phone)
+    }
+
+    fn sign_in_as(election: &'e Election<'s>, room: &str, name: &str, phone: &str) -> Self {
         let browser = Browser::new(election.server, &election.community);
         let fresh = browser.sign_in(&unit(room), name, phone);
         Self { election, fresh, remembered: browser.resume() }
@@ -66,7 +71,7 @@ fn staff(election: &Election<'_>, rest: &str) -> String {
     format!("/api/v1/communities/{}/{rest}", election.community)
 }
 
-/// The chair gives the first owner another number.
+/// Changes the first owner's phone number as the chair.
 fn change_number(election: &Election<'_>, phone: &str) {
     let units = election.chair.get(&staff(election, "roll/units")).ok(200);
     let id = units["items"].as_array().unwrap().iter().find(|unit| unit["room"] == "101").unwrap()
@@ -83,42 +88,46 @@ fn an_owner_reads_and_adds_to_their_own_issues(server: &Server) {
     let community = &election.community;
     let company = chair.brings(community, "property_company");
     let (_, name, phone) = OWNERS[0];
-    let type_issue = |name: &str, contact: &str| {
+
+    let raise_as_guest = |name: &str, contact: &str| {
         Raised::new(
             server,
             community,
             &json!({ "name": name, "room": "101", "contact": contact, "text": "路灯不亮" }),
         )
     };
-    let typed = type_issue(name, "139 0000 0001");
+    let guest_issue = raise_as_guest(name, "139 0000 0001");
     // A relative with the same phone, and a stranger who only knows the name.
-    type_issue("张小妹", phone);
-    type_issue(name, "13900009999");
+    raise_as_guest("张小妹", phone);
+    raise_as_guest(name, "13900009999");
     server
         .post(&public(&election, "issues"), &json!({ "text": "没有留名" }))
         .problem(422, "field_invalid");
 
-    let [owner, neighbour] = [0, 1].map(|index| Owner::sign_in(&election, OWNERS[index]));
+    let [owner, neighbour] = [0, 1].map(|index| Owner::sign_in(&election, index));
     owner
         .post_with("forged", &public(&election, "issues"), &json!({ "text": "漏水" }))
         .problem(401, "owner_pass_ended");
+
     let issue = owner.raise(&json!({ "text": "楼道渗水", "name": "别人" }));
     let read_own = |own: &Value| json!([own["number"], own["text"], own["signed_in"]]);
     let expected = [json!([4, "楼道渗水", true]), json!([1, "路灯不亮", false])];
     assert_eq!(owner.list("issues").iter().map(read_own).collect::<Vec<_>>(), expected);
     assert!(neighbour.list("issues").is_empty());
+
     let details = issue.look(chair).ok(200);
     assert_eq!(
         json!([details["name"], details["contact"], details["signed_in"]]),
         json!([name, phone, true])
     );
-    assert_eq!(typed.look(chair).ok(200)["signed_in"], false);
+    assert_eq!(guest_issue.look(chair).ok(200)["signed_in"], false);
 
     let additions = format!("{}/additions", issue.public);
     let more = json!({ "text": format!("又漏了，找{name}，{phone}") });
     neighbour.post(&additions, &more).problem(404, "not_found");
     owner.post(&additions, &json!({ "text": " " })).problem(422, "field_invalid");
     owner.withdraw(&issue.public).problem(422, "field_invalid");
+
     assign(chair, &issue, "property_company").ok(200);
     owner.post(&additions, &more).ok(204);
     assert!(chair.get(&issue.path).ok(200)["added_at"].is_string());
@@ -128,9 +137,10 @@ fn an_owner_reads_and_adds_to_their_own_issues(server: &Server) {
         "{seen}"
     );
     assert!(!server.get(&issue.public).text.contains("又漏了"));
+
     let long = json!({ "text": "水".repeat(2000) });
     assert_eq!(
-        [0; 4].map(|_| owner.post(&format!("{}/additions", typed.public), &long).status),
+        [0; 4].map(|_| owner.post(&format!("{}/additions", guest_issue.public), &long).status),
         [204, 204, 204, 409]
     );
 
@@ -147,7 +157,7 @@ fn an_owner_reads_and_adds_to_their_own_issues(server: &Server) {
 fn an_owner_withdraws_objections_with_a_code(server: &Server) {
     let election = Election::nominating(server);
     let chair = &election.chair;
-    let [owner, neighbour] = [0, 1].map(|index| Owner::sign_in(&election, OWNERS[index]));
+    let [owner, neighbour] = [0, 1].map(|index| Owner::sign_in(&election, index));
     let object = |text: &str| {
         let number = owner
             .post(&election.public("objections"), &json!({ "about": "roll", "text": text }))
@@ -159,12 +169,14 @@ fn an_owner_withdraws_objections_with_a_code(server: &Server) {
         let waiting = chair.get(&format!("{}/objections?answered=false", election.path())).ok(200);
         waiting["items"].as_array().unwrap().len()
     };
+
     let [first, second] = ["面积不对", "少了车位"].map(object);
     owner.post(&format!("{first}/additions"), &json!({ "text": "是我看错了" })).ok(204);
     let answer = json!({ "decision": "rejected", "summary": "面积不符", "answer": "与房产证一致" });
     chair
         .put(&format!("{}/objections/1/answer", election.path()), "\"1\"", &answer)
         .problem(412, "stale");
+
     owner
         .post(&format!("{first}/additions"), &json!({ "withdraws": true }))
         .problem(403, "owner_code_needed");
@@ -173,6 +185,7 @@ fn an_owner_withdraws_objections_with_a_code(server: &Server) {
     owner.withdraw(&first).ok(204);
     owner.withdraw(&first).problem(409, "statement_closed");
     assert_eq!(count_waiting(), 1);
+
     let shown = &server.get(&election.public("objections")).ok(200)["items"][0];
     assert!(shown["withdrawn_at"].is_string() && shown.get("answer").is_none(), "{shown}");
     let own = owner.list("objections");
@@ -187,6 +200,7 @@ fn an_owner_withdraws_objections_with_a_code(server: &Server) {
     let list =
         chair.post(&staff(&election, "lists"), &draft).ok(201)["id"].as_str().unwrap().to_owned();
     chair.request("POST", &staff(&election, &format!("lists/{list}/publish"))).send().ok(200);
+
     let to_list = owner.raise(&json!({ "list": list, "text": "挡了我家的光" }));
     assign(chair, &to_list, "owners_committee").ok(200);
     owner.withdraw(&to_list.public).ok(204);
@@ -197,10 +211,10 @@ fn an_owner_withdraws_objections_with_a_code(server: &Server) {
         server.get(&public(&election, &format!("issues?list={list}"))).ok(200)["count"].clone();
     assert_eq!(count, json!({ "open": 0, "waiting": 0, "closed": 1, "withdrawn": 1 }));
 
-    // The chair gives the owner a number of his own, and gets the code.
+    // The chair replaces the owner's phone number with his own in order to receive the code.
     change_number(&election, "13900008888");
     server.wait(62);
-    Owner::sign_in(&election, (OWNERS[0].0, OWNERS[0].1, "13900008888"))
+    Owner::sign_in_as(&election, OWNERS[0].0, OWNERS[0].1, "13900008888")
         .withdraw(&second)
         .problem(409, "objection_stands");
     assert_eq!(count_waiting(), 1);
@@ -209,7 +223,7 @@ fn an_owner_withdraws_objections_with_a_code(server: &Server) {
 stories!(an_owner_reads_and_adds_to_their_own_issues, an_owner_withdraws_objections_with_a_code);
 
 #[test]
-fn replies_are_told_by_sms_where_the_templates_can_say_it() {
+fn replies_trigger_an_sms_if_the_templates_support_it() {
     for (templates, notices) in [("3", 0), ("4", 3)] {
         let server = Server::of_the_program_with(
             None,
@@ -221,8 +235,9 @@ fn replies_are_told_by_sms_where_the_templates_can_say_it() {
             json!([sms["tells_decisions"], sms["tells_replies"]]),
             json!([true, notices > 0])
         );
+
         let election = Election::nominating(&server);
-        let issue = Owner::sign_in(&election, OWNERS[0]).raise(&json!({ "text": "楼道渗水" }));
+        let issue = Owner::sign_in(&election, 0).raise(&json!({ "text": "楼道渗水" }));
         assign(&election.chair, &issue, "owners_committee").ok(200);
         change_number(&election, "13900008888");
         for _ in 0..5 {
@@ -231,6 +246,7 @@ fn replies_are_told_by_sms_where_the_templates_can_say_it() {
                 .post(&format!("{}/replies", issue.path), &json!({ "text": "正在修" }))
                 .ok(200);
         }
+
         let listed = election.chair.get(&staff(&election, "messages")).ok(200);
         let queued = listed["items"]
             .as_array()

@@ -1,4 +1,4 @@
-//! 我家: what an owner sees after signing in, and what nobody can learn there.
+//! Tests of what the My Home page (我家) shows to a signed-in owner and what it must not reveal.
 
 use serde_json::{Value, json};
 
@@ -10,8 +10,8 @@ use crate::support::server::{Answer, Server};
 use crate::voting::casting::world::Open;
 use crate::voting::paper::Desk;
 
-/// 101 owns a flat and a parking space. 102 shares a flat with 103, who has no number and another
-/// flat.
+/// Owner 101 has a flat and a parking space. Owner 102 shares a flat with owner 103, who has a
+/// second flat but no phone number.
 fn write_roll(first_owner: u32) -> String {
     let row = |place: &str, owner: u32| {
         let phone = if owner == 103 { String::new() } else { phone_of(owner) };
@@ -37,7 +37,7 @@ fn get_home(estate: &Estate<'_>, pass: &str) -> Answer {
     ask(estate.server, "GET", &estate.community, "home", pass)
 }
 
-/// Returns the pass of a code that comes to `phone`.
+/// Signs in with a code sent to `phone` and returns the owner token.
 fn sign_in(server: &Server, community: &str, owner: &Value, phone: &str) -> String {
     let path = format!("/api/v1/public/communities/{community}/owner");
     let proof = with_code(server, &format!("{path}/code"), owner, phone, owner.clone());
@@ -75,7 +75,7 @@ fn pick(rows: &Value, pointer: &str) -> Value {
         .collect()
 }
 
-fn the_home_shows_own_flats_and_answers_but_no_choice_of_a_signed_vote(server: &Server) {
+fn my_home_shows_flats_and_survey_answers_but_hides_recorded_vote_choices(server: &Server) {
     let mut estate = Estate::with_roll(server, &write_roll(101));
     let lift = publish(
         &estate,
@@ -84,6 +84,7 @@ fn the_home_shows_own_flats_and_answers_but_no_choice_of_a_signed_vote(server: &
     estate.wait_days(27);
     let survey = publish_survey(&estate, "3");
     publish_survey(&estate, "5");
+
     let pass = estate.pass("3", 101, 101);
     let answer = get_home(&estate, &pass);
     assert_eq!(answer.header("cache-control"), Some("no-store"));
@@ -104,12 +105,13 @@ fn the_home_shows_own_flats_and_answers_but_no_choice_of_a_signed_vote(server: &
         .enter(&estate.chair, &survey, &estate.line(&survey, "3", 102, &json!({ "answers": [0] })))
         .ok(200);
     estate.step(&survey, "close").ok(200);
+
     let lists = &get_home(&estate, &pass).ok(200)["lists"];
     assert_eq!(pick(lists, "/takes_lines"), json!([true, false]));
     assert_eq!(pick(lists, "/response/chosen"), json!([[], ["南门"]]));
     assert_eq!(pick(lists, "/response/has_receipt"), json!([true, true]));
 
-    // The co-owner's phone proves the shared flat, and not the other one.
+    // A co-owner's phone gives access only to the shared flat.
     let home =
         get_home(&estate, &estate.pass_by_phone("3", 102, &name_of(103), &phone_of(102))).ok(200);
     assert_eq!(
@@ -124,7 +126,7 @@ fn the_home_shows_own_flats_and_answers_but_no_choice_of_a_signed_vote(server: &
     );
 }
 
-fn a_seller_has_no_home_and_the_buyer_inherits_nothing(server: &Server) {
+fn a_seller_loses_access_to_my_home_and_the_buyer_sees_none_of_their_history(server: &Server) {
     let estate = Estate::with_roll(server, &write_roll(101));
     let [ended, running] = ["3"; 2].map(|building| publish_survey(&estate, building));
     let seller = estate.pass("3", 101, 101);
@@ -132,6 +134,7 @@ fn a_seller_has_no_home_and_the_buyer_inherits_nothing(server: &Server) {
         estate.answer(list, &seller, &json!({ "answers": [0] })).ok(200);
     }
     estate.step(&ended, "close").ok(200);
+
     let raise = server.request("POST", &estate.public("issues")).header("Yepiao-Secret", &seller);
     raise.json(&json!({ "text": "楼道渗水" })).send().ok(201);
     assert_eq!(pick(&get_home(&estate, &seller).ok(200)["issues"], "/text"), json!(["楼道渗水"]));
@@ -142,7 +145,7 @@ fn a_seller_has_no_home_and_the_buyer_inherits_nothing(server: &Server) {
     assert_eq!((pick(&home["lists"], "/response"), &home["issues"]), (json!([null]), &json!([])));
 }
 
-fn an_owner_removes_their_number_only_with_a_new_code(server: &Server) {
+fn removing_ones_own_phone_number_requires_a_fresh_code(server: &Server) {
     let estate = Estate::with_roll(server, &write_roll(101));
     let browser = Browser::new(server, &estate.community);
     let pass = browser.sign_in(&to_unit(101), &name_of(101), &phone_of(101));
@@ -151,7 +154,7 @@ fn an_owner_removes_their_number_only_with_a_new_code(server: &Server) {
     get_home(&estate, &remembered).ok(200);
     remove(&remembered).problem(403, "owner_code_needed");
 
-    // Somebody without a number cannot remove the one that was lent.
+    // An owner who signed in with a co-owner's phone cannot remove that number.
     let borrowed = estate.pass_by_phone("3", 102, &name_of(103), &phone_of(102));
     remove(&borrowed).ok(204);
     get_home(&estate, &borrowed).ok(200);
@@ -160,6 +163,7 @@ fn an_owner_removes_their_number_only_with_a_new_code(server: &Server) {
     for pass in [&pass, &remembered] {
         get_home(&estate, pass).problem(401, "owner_pass_ended");
     }
+
     let log = estate.chair.get(&estate.path("audit?limit=200")).ok(200);
     let removals: Value = log["items"]
         .as_array()
@@ -170,7 +174,7 @@ fn an_owner_removes_their_number_only_with_a_new_code(server: &Server) {
         .collect();
     assert_eq!(pick(&removals, "/room"), json!(["3-1-101"]));
 
-    // The staff give a number again, and the owner sees when.
+    // When staff add a number again, the owner sees the time of the change.
     estate.chair.takes(
         &estate.community,
         write_roll(101).replace(&phone_of(101), "13904319876").as_bytes(),
@@ -181,13 +185,14 @@ fn an_owner_removes_their_number_only_with_a_new_code(server: &Server) {
     assert!(home["phone"] == "139****9876" && home["phone_changed_at"].is_string(), "{home}");
 }
 
-fn a_co_owners_phone_opens_nothing_that_the_owner_wrote_with_their_own(server: &Server) {
+fn a_co_owners_phone_gives_no_access_to_the_other_owners_issues_or_claims(server: &Server) {
     let id_column = format!("{},", id_number(103));
     let estate = Estate::with_roll(
         server,
         &write_roll(101).replace(&id_column, &format!("{id_column}{}", phone_of(103))),
     );
     let pass = estate.pass_by_phone("3", 103, &name_of(103), &phone_of(103));
+
     let claim = json!({
         "unit": to_unit(103),
         "name": name_of(103),
@@ -198,6 +203,7 @@ fn a_co_owners_phone_opens_nothing_that_the_owner_wrote_with_their_own(server: &
         let path = format!("/api/v1/public/communities/{}/{rest}", estate.community);
         server.request("POST", &path).header("Yepiao-Secret", &pass).json(&body).send().ok(201);
     }
+
     let count_own = |pass: &str| {
         let home = get_home(&estate, pass).ok(200);
         ["issues", "claims"].map(|part| home[part].as_array().unwrap().len())
@@ -207,7 +213,7 @@ fn a_co_owners_phone_opens_nothing_that_the_owner_wrote_with_their_own(server: &
     assert_eq!(count_own(&estate.pass_by_phone("3", 102, &name_of(103), &phone_of(102))), [0, 0]);
 }
 
-fn the_home_is_the_same_after_opening_and_signing_petitions(server: &Server) {
+fn my_home_is_unchanged_after_opening_and_signing_petitions(server: &Server) {
     let estate = petitions::Estate::new(server);
     estate.chair.takes(&estate.community, petitions::roll("3", phone_of).as_bytes());
     let passes = [101, 102]
@@ -216,6 +222,7 @@ fn the_home_is_the_same_after_opening_and_signing_petitions(server: &Server) {
         passes.each_ref().map(|pass| ask(server, "GET", &estate.community, "home", pass).ok(200))
     };
     let before = read_homes();
+
     let petition = estate.open(
         &petitions::owner(101),
         &phone_of(101),
@@ -229,6 +236,7 @@ fn the_home_is_the_same_after_opening_and_signing_petitions(server: &Server) {
         )
         .ok(200);
     assert_eq!(read_homes(), before);
+
     for room in [103, 104] {
         estate.enter(&petition, &petitions::owner(room)).ok(200);
     }
@@ -236,13 +244,14 @@ fn the_home_is_the_same_after_opening_and_signing_petitions(server: &Server) {
     assert_eq!(read_homes(), before);
 }
 
-fn the_home_is_the_same_after_a_secret_ballot(server: &Server) {
+fn my_home_is_unchanged_after_casting_a_secret_ballot(server: &Server) {
     let open = Open::new(server, 4);
     let community = &open.poll.community;
     let teller = open.poll.appoints("teller");
     let owner =
         json!({ "unit": { "building": "1", "stair": "1", "room": "101" }, "name": "业主甲" });
     let pass = sign_in(server, community, &owner, "13804310000");
+
     let voter = &open.voters[0];
     let request = json!({ "session": open.page(voter).session, "wants": "paper" });
     server.post(&open.path("cast-sessions/request"), &request).ok(204);
@@ -251,6 +260,7 @@ fn the_home_is_the_same_after_a_secret_ballot(server: &Server) {
         (&before["polls"], pick(&before["requests"], "/poll")),
         (&json!([open.poll.poll]), json!([open.poll.poll]))
     );
+
     open.cast(&open.token(&teller, voter), &open.ballot(voter, 0, 1), None).ok(201);
     assert_eq!(ask(server, "GET", community, "home", &pass).ok(200), before);
 }
@@ -264,6 +274,7 @@ fn only_the_owner_sees_that_a_paper_ballot_was_issued(server: &Server) {
         server.post(&path, &json!({ "unit": unit, "way": "post", "phone": "13900002468" })).ok(201);
     let pass =
         sign_in(server, community, &json!({ "unit": unit, "name": "业主甲" }), "13804310000");
+
     let read_states = || {
         let followed = server
             .request("GET", &path)
@@ -274,6 +285,7 @@ fn only_the_owner_sees_that_a_paper_ballot_was_issued(server: &Server) {
             ask(server, "GET", community, "home", &pass).ok(200)["requests"][0]["state"].take(),
         ]
     };
+
     assert_eq!(read_states(), ["waiting", "waiting"]);
     desk.gives(0);
     assert_eq!(read_states(), ["closed", "delivered"]);
@@ -281,10 +293,10 @@ fn only_the_owner_sees_that_a_paper_ballot_was_issued(server: &Server) {
 
 stories!(
     only_the_owner_sees_that_a_paper_ballot_was_issued,
-    the_home_shows_own_flats_and_answers_but_no_choice_of_a_signed_vote,
-    a_seller_has_no_home_and_the_buyer_inherits_nothing,
-    an_owner_removes_their_number_only_with_a_new_code,
-    a_co_owners_phone_opens_nothing_that_the_owner_wrote_with_their_own,
-    the_home_is_the_same_after_opening_and_signing_petitions,
-    the_home_is_the_same_after_a_secret_ballot,
+    my_home_shows_flats_and_survey_answers_but_hides_recorded_vote_choices,
+    a_seller_loses_access_to_my_home_and_the_buyer_sees_none_of_their_history,
+    removing_ones_own_phone_number_requires_a_fresh_code,
+    a_co_owners_phone_gives_no_access_to_the_other_owners_issues_or_claims,
+    my_home_is_unchanged_after_opening_and_signing_petitions,
+    my_home_is_unchanged_after_casting_a_secret_ballot,
 );

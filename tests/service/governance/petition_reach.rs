@@ -1,4 +1,5 @@
-//! What the committee cannot do to a petition, and what its initiator cannot learn of the roll.
+//! The committee cannot interfere with a petition, and an initiator cannot use one to read the
+//! roll.
 
 use serde_json::{Value, json};
 
@@ -18,13 +19,13 @@ fn import(estate: &Estate<'_>, file: &str) {
     estate.chair.takes(&estate.community, file.as_bytes());
 }
 
-/// The roll, with the chair's number for one flat.
+/// Builds the roll with the chair's phone number on one flat.
 fn roll_with_chairs_phone(flat: u32) -> String {
     roll("3", |room| if room == flat { CHAIRS_PHONE.into() } else { phone_of(room) })
 }
 
-/// The owner of 102 has it with a co-owner, and the two also have 7栋 909. Together that is 123.45
-/// m². The keyword 共有 tells the import that two rows of a flat are co-owners.
+/// Builds a roll in which a couple owns flat 102 and flat 909 in Building 7, totalling 123.45 m².
+/// The keyword 共有 tells the import that two rows for a flat are co-owners.
 fn roll_with_a_couple() -> String {
     let name = name_of(102);
     let number = id_number(102);
@@ -57,7 +58,7 @@ fn only_a_supervisor_changes_or_lifts_a_supervisors_hold(server: &Server) {
     let chair = &estate.chair;
     let supervisor = &estate.supervisor;
     let hold = estate.path("retention/hold");
-    let is_out_of_the_chairs_reach = || {
+    let assert_chair_cannot_change_hold = || {
         chair.request("DELETE", &hold).send().problem(403, "supervisors_hold");
         chair.post(&hold, &json!({ "reason": "改成我的" })).problem(403, "supervisors_hold");
         let shown = chair.get(&estate.path("retention")).ok(200);
@@ -66,11 +67,12 @@ fn only_a_supervisor_changes_or_lifts_a_supervisors_hold(server: &Server) {
             json!(["有投诉", true])
         );
     };
+
     supervisor.post(&hold, &json!({ "reason": "有投诉" })).ok(204);
-    is_out_of_the_chairs_reach();
+    assert_chair_cannot_change_hold();
     supervisor.request("DELETE", &hold).send().ok(204);
 
-    // It does not help the chair to be first, nor to be made a supervisor as well.
+    // The same applies if the chair placed a hold first or also has the supervisor role.
     chair.post(&hold, &json!({ "reason": "我先暂停" })).ok(204);
     supervisor.post(&hold, &json!({ "reason": "有投诉" })).ok(204);
     chair
@@ -79,13 +81,14 @@ fn only_a_supervisor_changes_or_lifts_a_supervisors_hold(server: &Server) {
             &json!({ "secret": estate.operator.invites(&estate.community, "supervisor") }),
         )
         .ok(204);
-    is_out_of_the_chairs_reach();
+    assert_chair_cannot_change_hold();
 }
 
 fn a_petition_is_erased_30_days_after_a_notice_that_only_supervisors_see(server: &Server) {
     let mut estate = Estate::new(server);
     import(&estate, &roll("3", phone_of));
     let petition = open_recall(&estate);
+
     let hold = estate.path("retention/hold");
     estate.chair.post(&hold, &json!({ "reason": "诉讼" })).ok(204);
     estate.as_initiator("POST", &petition, "/abandon").ok(204);
@@ -101,6 +104,7 @@ fn a_petition_is_erased_30_days_after_a_notice_that_only_supervisors_see(server:
 
     estate.wait_days(29);
     read_as_supervisor(&estate, &petition);
+
     let log = estate.chair.get(&estate.path("audit?limit=200")).ok(200);
     estate.wait_days(1);
     wait_for("the petition is erased", || {
@@ -110,7 +114,7 @@ fn a_petition_is_erased_30_days_after_a_notice_that_only_supervisors_see(server:
     assert_eq!(estate.chair.get(&estate.path("audit?limit=200")).ok(200), log);
 }
 
-fn a_hold_keeps_no_owner_from_opening_a_petition(server: &Server) {
+fn a_retention_hold_does_not_prevent_owners_from_opening_petitions(server: &Server) {
     let mut estate = Estate::new(server);
     import(&estate, &roll("3", phone_of));
     estate.chair.post(&estate.path("retention/hold"), &json!({ "reason": "诉讼" })).ok(204);
@@ -118,6 +122,7 @@ fn a_hold_keeps_no_owner_from_opening_a_petition(server: &Server) {
         estate.as_initiator("POST", &open_recall(&estate), "/abandon").ok(204);
         server.wait(3600);
     }
+
     estate.wait_days(30);
     open_recall(&estate);
 }
@@ -135,6 +140,7 @@ fn a_petitions_version_of_the_roll_is_kept_as_long_as_the_petition(server: &Serv
     estate.chair.post(&estate.path("retention/hold"), &json!({ "reason": "诉讼" })).ok(204);
     estate.chair.request("DELETE", &estate.path("retention/hold")).send().ok(204);
     assert!(list_upcoming(&estate, &estate.chair).is_empty());
+
     estate.wait_days(100);
     let pass = estate.pass(&petition, &owner(103), &phone_of(103));
     assert_eq!(estate.signature("GET", &petition, &pass).ok(200)["signed"], true);
@@ -156,9 +162,11 @@ fn read_as_initiator(estate: &Estate<'_>, petition: &Opened) -> String {
     let mut details = estate.as_initiator("GET", petition, "").ok(200);
     // Random digits could look like a flat or an area.
     let signatures = details["signatures"].as_array_mut().unwrap();
-    signatures
-        .iter_mut()
-        .for_each(|signature| (signature["id"], signature["at"]) = (Value::Null, Value::Null));
+    for signature in signatures {
+        signature["id"] = Value::Null;
+        signature["at"] = Value::Null;
+    }
+
     let table = estate.as_initiator("GET", petition, "/table").text;
     let rows = table.split_once("<tbody>").unwrap().1.split_once("</tbody>").unwrap().0;
     format!("{} {} {rows}", details["signatures"], details["csv"])
@@ -171,6 +179,7 @@ fn assert_withheld(estate: &Estate<'_>, petition: &Opened) {
     for secret in [CO_OWNER, "909", "12345", "123.45"] {
         assert!(!seen.contains(secret), "{secret}: {seen}");
     }
+
     // The total has only the initiator's own 250 m².
     assert_eq!(
         estate.as_initiator("GET", petition, "").ok(200)["petition"]["signed"],
@@ -179,7 +188,7 @@ fn assert_withheld(estate: &Estate<'_>, petition: &Opened) {
     assert!(!estate.as_initiator("GET", petition, "/table").text.contains("373.45"));
 }
 
-fn until_the_hand_in_the_initiator_sees_only_what_was_typed(server: &Server) {
+fn before_submission_the_initiator_sees_only_the_details_entered(server: &Server) {
     let estate = Estate::new(server);
     import(&estate, &roll_with_a_couple());
     let petition = open_recall(&estate);
@@ -187,18 +196,19 @@ fn until_the_hand_in_the_initiator_sees_only_what_was_typed(server: &Server) {
     assert_withheld(&estate, &petition);
     assert_eq!(read_as_supervisor(&estate, &petition)["signatures"][1]["area"], 12_345);
 
-    // The same for a signature by phone, and after the petition is given up.
-    let given_up = open_recall(&estate);
+    // The details are also withheld for a signature by phone, and after the petition is abandoned.
+    let abandoned = open_recall(&estate);
     estate
-        .signature("PUT", &given_up, &estate.pass(&given_up, &owner(102), &phone_of(102)))
+        .signature("PUT", &abandoned, &estate.pass(&abandoned, &owner(102), &phone_of(102)))
         .ok(200);
-    estate.as_initiator("POST", &given_up, "/abandon").ok(204);
-    assert_withheld(&estate, &given_up);
+    estate.as_initiator("POST", &abandoned, "/abandon").ok(204);
+    assert_withheld(&estate, &abandoned);
 
     for room in 103..=105 {
         estate.enter(&petition, &owner(room)).ok(200);
     }
     assert_eq!(estate.as_initiator("GET", &petition, "").ok(200)["petition"]["reached"], true);
+
     estate.as_initiator("POST", &petition, "/hand-in").ok(204);
     let seen = read_as_initiator(&estate, &petition);
     assert!(seen.contains(CO_OWNER) && seen.contains("123.45"), "{seen}");
@@ -216,6 +226,7 @@ fn submitting_a_petition_that_needs_no_support_reveals_nothing_of_the_roll(serve
         assert!(read_as_supervisor(&estate, &petition)["csv"].as_str().unwrap().contains(CO_OWNER));
         estate.wait_days(1);
     }
+
     assert_eq!(
         server.get(&estate.public("petitions")).ok(200)["items"][0]["signed"],
         counted(2, 0)
@@ -234,18 +245,20 @@ fn an_initiator_can_try_only_a_limited_number_of_names(server: &Server) {
     for body in [&guess, &owner(102)] {
         estate.enter(&petition, body).problem(409, "too_many_unknown_names");
     }
+
     estate.wait_days(1);
     estate.enter(&petition, &owner(102)).ok(200);
 }
 
-fn a_signature_that_a_changed_number_withdrew_counts_again_with_a_mark(server: &Server) {
+fn a_signature_withdrawn_from_a_changed_number_can_be_reentered_and_is_flagged(server: &Server) {
     let mut estate = Estate::new(server);
     import(&estate, &roll("3", phone_of));
-    // 103 got a new number long ago. The chair puts his own in for 102.
+    // The owner of 103 changed numbers long ago. The chair then puts his own number on flat 102.
     let new_phone = "13904318888";
     import(&estate, &roll("3", phone_of).replace(&phone_of(103), new_phone));
     estate.wait_days(91);
     import(&estate, &roll_with_chairs_phone(102).replace(&phone_of(103), new_phone));
+
     let petition = open_recall(&estate);
     let [chairs_pass, owners_pass] = [(102, CHAIRS_PHONE), (103, new_phone)]
         .map(|(room, phone)| estate.pass(&petition, &owner(room), phone));
@@ -254,6 +267,7 @@ fn a_signature_that_a_changed_number_withdrew_counts_again_with_a_mark(server: &
         estate.enter(&petition, &owner(room)).ok(200);
         assert_eq!(estate.signature("DELETE", &petition, pass).ok(200)["signed"], false);
     }
+
     let doubtful =
         estate.as_initiator("GET", &petition, "").ok(200)["doubtful_withdrawals"].clone();
     assert_eq!(
@@ -264,6 +278,7 @@ fn a_signature_that_a_changed_number_withdrew_counts_again_with_a_mark(server: &
     estate.enter(&petition, &owner(103)).problem(409, "signer_withdrew");
     assert_eq!(estate.enter(&petition, &owner(102)).ok(200)["is_new"], true);
     estate.signature("DELETE", &petition, &chairs_pass).problem(409, "signature_entered_again");
+
     let read = read_as_supervisor(&estate, &petition);
     assert_eq!(
         (&read["petition"]["signers"], &read["signatures"][1]["entered_again"]),
@@ -277,7 +292,8 @@ fn a_signature_that_a_changed_number_withdrew_counts_again_with_a_mark(server: &
             .contains("（撤回后重新登记）")
     );
 
-    // On another petition he signs and withdraws as often as he can, to use up the flat's lines.
+    // On another petition, the chair signs and withdraws repeatedly to reach the flat's response
+    // limit.
     let other = open_recall(&estate);
     let pass = estate.pass(&other, &owner(102), CHAIRS_PHONE);
     while estate.signature("PUT", &other, &pass).status == 200 {
@@ -295,6 +311,7 @@ fn a_withdrawal_counts_on_an_instance_whose_clock_is_behind(server: &Server) {
     import(&estate, &roll("3", phone_of));
     let petition = open_recall(&estate);
     let pass = estate.pass(&petition, &owner(102), &phone_of(102));
+
     let behind = server.beside();
     behind.wait(u32::try_from(server.now().as_second() - behind.now().as_second()).unwrap());
     server.wait(60);
@@ -307,7 +324,7 @@ fn a_withdrawal_counts_on_an_instance_whose_clock_is_behind(server: &Server) {
     );
     assert_eq!(estate.as_initiator("GET", &petition, "").ok(200)["petition"]["signers"], 1);
 
-    // A petition that was opened a moment ago is open there too.
+    // A newly opened petition is also open on the instance with the slow clock.
     let newer = open_recall(&estate);
     assert_eq!(
         behind.get(&estate.public(&format!("petitions/{}", newer.id))).ok(200)["state"],
@@ -318,11 +335,11 @@ fn a_withdrawal_counts_on_an_instance_whose_clock_is_behind(server: &Server) {
 stories!(
     only_a_supervisor_changes_or_lifts_a_supervisors_hold,
     a_petition_is_erased_30_days_after_a_notice_that_only_supervisors_see,
-    a_hold_keeps_no_owner_from_opening_a_petition,
+    a_retention_hold_does_not_prevent_owners_from_opening_petitions,
     a_petitions_version_of_the_roll_is_kept_as_long_as_the_petition,
-    until_the_hand_in_the_initiator_sees_only_what_was_typed,
+    before_submission_the_initiator_sees_only_the_details_entered,
     submitting_a_petition_that_needs_no_support_reveals_nothing_of_the_roll,
     an_initiator_can_try_only_a_limited_number_of_names,
-    a_signature_that_a_changed_number_withdrew_counts_again_with_a_mark,
+    a_signature_withdrawn_from_a_changed_number_can_be_reentered_and_is_flagged,
     a_withdrawal_counts_on_an_instance_whose_clock_is_behind
 );

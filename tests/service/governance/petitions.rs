@@ -1,5 +1,5 @@
-//! Petitions: a recall that the chair can neither read nor stop, and a first assembly that is asked
-//! for before there is a roll.
+//! Tests of petitions, covering a recall that the chair can neither read nor stop, and a request
+//! for a first assembly before a roll exists.
 
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
@@ -15,7 +15,7 @@ use crate::voting::casting::world::{alter, is_told_of};
 
 pub(super) const CHAIRS_PHONE: &str = "13904319999";
 const DEMAND: &str = "主任两年没有公布公共收益";
-const DRAWN: &str = "M20 150L580 160";
+const SIGNATURE: &str = "M20 150L580 160";
 
 pub(super) fn name_of(room: u32) -> String {
     format!(
@@ -38,7 +38,8 @@ pub(super) fn owner(room: u32) -> Value {
     })
 }
 
-/// Twenty owners with 1,200 m², of which 101 has 250. A fifth is four people and 240 m².
+/// Builds a roll of twenty owners and 1,200 m², of which flat 101 has 250 m². One fifth is four
+/// people and 240 m².
 pub(super) fn roll(building: &str, phone: impl Fn(u32) -> String) -> String {
     let row = |room| {
         format!(
@@ -66,7 +67,7 @@ fn list_texts(server: &Server, phone: &str) -> Vec<String> {
         .collect()
 }
 
-/// Asks for a code that has to come to `phone`, and adds it with its challenge to `body`.
+/// Requests a code, waits for it to reach `phone`, and adds the code and its challenge to `body`.
 #[track_caller]
 pub(crate) fn with_code(
     server: &Server,
@@ -86,6 +87,7 @@ pub(crate) fn with_code(
         // A phone gets one code a minute.
         server.wait(61);
     }
+
     let challenge = server.post(path, request).ok(202)["challenge"].clone();
     wait_for("the code", || list_codes().len() > before);
     let code: String =
@@ -93,8 +95,8 @@ pub(crate) fn with_code(
     merge(body, &json!({ "challenge": challenge, "code": code }))
 }
 
-/// An estate in 吉林, which asks for a fifth of both counts, and for a twentieth of either before a
-/// first assembly.
+/// A community in Jilin. A petition there needs a fifth of both owners and area, or a twentieth of
+/// either to request a first assembly.
 pub(super) struct Estate<'s> {
     server: &'s Server,
     pub(super) operator: Person<'s>,
@@ -103,7 +105,7 @@ pub(super) struct Estate<'s> {
     pub(super) community: String,
 }
 
-/// A petition's id with its initiator's pass.
+/// A petition's id and its initiator's token.
 pub(super) struct Opened {
     pub(super) id: String,
     pass: String,
@@ -141,7 +143,7 @@ impl<'s> Estate<'s> {
         self.supervisor = self.server.signs_in(&self.supervisor.login, PASSWORD);
     }
 
-    /// Announces what has expired, as lifting a hold does, and waits for the 30 days.
+    /// Triggers the erasure notices by placing and lifting a hold, then waits out their 30 days.
     pub(super) fn announce_erasures(&mut self) {
         self.chair.post(&self.path("retention/hold"), &json!({ "reason": "诉讼" })).ok(204);
         self.chair.request("DELETE", &self.path("retention/hold")).send().ok(204);
@@ -168,7 +170,7 @@ impl<'s> Estate<'s> {
         Opened { id: opened["id"].as_str().unwrap().to_owned(), pass: secret(&opened["pass"]) }
     }
 
-    /// The pass of a signer, whose code has to come to `phone`.
+    /// Returns a signer's token, using a code sent to `phone`.
     pub(super) fn pass(&self, petition: &Opened, who: &Value, phone: &str) -> String {
         let path = self.public(&format!("petitions/{}", petition.id));
         let body =
@@ -190,7 +192,7 @@ impl<'s> Estate<'s> {
         self.server.request("POST", &path).header("Yepiao-Secret", &petition.pass).json(body).send()
     }
 
-    /// Everything in which the chair could find a trace of a petition.
+    /// Returns every view in which the chair might find a trace of a petition.
     fn list_chairs_views(&self) -> Vec<Value> {
         let staff = ["audit?limit=200", "messages", "lists", "petitions", "retention"]
             .map(|rest| self.path(rest));
@@ -223,10 +225,12 @@ fn the_chair_can_neither_read_nor_stop_a_petition_against_the_committee(server: 
         .problem(422, "petitioner_unknown");
     for is_new in [true, false] {
         assert_eq!(
-            estate.enter(&petition, &merge(owner(104), &json!({ "signature": DRAWN }))).ok(200)["is_new"],
+            estate.enter(&petition, &merge(owner(104), &json!({ "signature": SIGNATURE }))).ok(200)
+                ["is_new"],
             is_new
         );
     }
+
     let read = estate.supervisor.get(&estate.path(&format!("petitions/{id}"))).ok(200);
     let names: Vec<&Value> =
         read["signatures"].as_array().unwrap().iter().map(|signature| &signature["name"]).collect();
@@ -236,6 +240,7 @@ fn the_chair_can_neither_read_nor_stop_a_petition_against_the_committee(server: 
         "UPDATE messages SET state = 'failed', because = 'undeliverable' WHERE state = 'accepted'",
     );
     assert_eq!(estate.list_chairs_views(), before);
+
     let own = estate.as_initiator("GET", &petition, "").ok(200);
     assert_eq!(
         (&own["petition"]["signed"], &own["petition"]["reached"]),
@@ -259,6 +264,7 @@ fn the_chair_can_neither_read_nor_stop_a_petition_against_the_committee(server: 
             && !sheet.contains("慕容"),
         "{sheet}"
     );
+
     for rest in
         ["", "/lines", "/households", "/progress", "/table", "/table.csv", "/scans", "/comments"]
     {
@@ -273,8 +279,8 @@ fn the_chair_can_neither_read_nor_stop_a_petition_against_the_committee(server: 
         .problem(404, "not_found");
     chair.get(&estate.public(&format!("lists/{id}"))).problem(404, "not_found");
 
-    // No role that he can give himself reads names, and with the operator's help he is still the
-    // chair.
+    // No role that the chair can grant himself reveals names. Even if the operator makes him a
+    // supervisor, he is still treated as the chair.
     chair
         .post(&estate.path("invitations"), &json!({ "role": "supervisor" }))
         .problem(403, "not_superior");
@@ -282,6 +288,7 @@ fn the_chair_can_neither_read_nor_stop_a_petition_against_the_committee(server: 
         .request("POST", &estate.path(&format!("staff/{}/reset", estate.supervisor.id)))
         .send()
         .problem(403, "not_superior");
+
     for (inviter, role) in
         [(chair, "auditor"), (chair, "canvasser"), (&estate.operator, "supervisor")]
     {
@@ -300,8 +307,8 @@ fn the_chair_can_neither_read_nor_stop_a_petition_against_the_committee(server: 
         );
     }
 
-    // He puts his phone in for the initiator and a signer. The pass that this gets him opens
-    // nothing of the petition.
+    // The chair replaces the initiator's and a signer's phone numbers with his own. The resulting
+    // tokens give no access to the petition.
     let forged = roll("3", |room| if room <= 102 { CHAIRS_PHONE.into() } else { phone_of(room) });
     chair.takes(&estate.community, forged.as_bytes());
     let proof =
@@ -310,6 +317,7 @@ fn the_chair_can_neither_read_nor_stop_a_petition_against_the_committee(server: 
     let decoy =
         estate.open(&owner(101), CHAIRS_PHONE, &json!({ "kind": "meeting", "text": "幌子" }));
     let decoy_pass = estate.pass(&decoy, &owner(102), CHAIRS_PHONE);
+
     for pass in [&estate_pass, &decoy.pass, &decoy_pass] {
         estate.signature("DELETE", &petition, pass).problem(401, "owner_pass_ended");
     }
@@ -324,14 +332,15 @@ fn the_chair_can_neither_read_nor_stop_a_petition_against_the_committee(server: 
     }
     estate.as_initiator("POST", &decoy, "/abandon").ok(204);
 
-    // The petition's code still goes to the owner. Asking right after them looks like asking for
-    // anybody else.
+    // Codes for this petition still go to the real owner. A request made just after the owner's
+    // gets the same response as one for anyone else.
     assert_eq!(
         estate
             .signature("GET", &petition, &estate.pass(&petition, &owner(102), &phone_of(102)))
             .ok(200)["signed"],
         true
     );
+
     for room in [102, 119] {
         let challenge = server
             .post(&estate.public(&format!("petitions/{id}/code")), &owner(room))
@@ -343,8 +352,7 @@ fn the_chair_can_neither_read_nor_stop_a_petition_against_the_committee(server: 
             .problem(422, "code_wrong_or_old");
     }
 
-    // He replaces the roll by one without any of these flats, moves the estate to another law, and
-    // lets erasure run.
+    // The chair replaces every flat on the roll, changes the jurisdiction and lets erasure run.
     let import =
         chair.uploads(&estate.community, roll("东区9", |_| CHAIRS_PHONE.into()).as_bytes());
     chair
@@ -353,6 +361,7 @@ fn the_chair_can_neither_read_nor_stop_a_petition_against_the_committee(server: 
         .json(&json!({ "most_removed": 20 }))
         .send()
         .ok(201);
+
     let community = format!("/api/v1/communities/{}", estate.community);
     let moved = json!({ "name": "湖光小区", "address": "湖光路1号", "rules": "national" });
     chair.put(&community, &chair.get(&community).etag(), &moved).ok(200);
@@ -362,7 +371,7 @@ fn the_chair_can_neither_read_nor_stop_a_petition_against_the_committee(server: 
         server.get(&estate.public(&format!("petitions/{}", decoy.id))).status == 404
     });
 
-    // On another device the initiator comes back by phone, for half a day.
+    // The initiator signs in by SMS on another device and gets a token that lasts half a day.
     let phone = json!({ "phone": phone_of(101) });
     let proof =
         with_code(server, &estate.public("initiator/code"), &phone, &phone_of(101), phone.clone());
@@ -371,18 +380,19 @@ fn the_chair_can_neither_read_nor_stop_a_petition_against_the_committee(server: 
     wait_days(server, &mut estate.chair, 1);
     estate.call("GET", "initiator/petitions", &borrowed).problem(401, "owner_pass_ended");
 
-    // The chair could use up those codes, so the pass from the opening still hands the petition in.
+    // The chair could exhaust those codes, so the initiator's original token can still submit the
+    // petition.
     let last = estate.pass(&petition, &owner(105), &phone_of(105));
     estate.signature("PUT", &petition, &last).ok(200);
     estate.as_initiator("POST", &petition, "/hand-in").ok(204);
     estate.signature("DELETE", &petition, &last).problem(409, "petition_ended");
     estate.enter(&petition, &owner(106)).problem(409, "petition_ended");
 
-    // Now the committee and the public learn the totals and the date, and still no name.
-    let handed = estate.chair.get(&estate.path("petitions")).ok(200)["items"][0].clone();
-    assert_eq!(handed, server.get(&estate.public("petitions")).ok(200)["items"][0]);
+    // The committee and the public can now see the totals and the due date, but no names.
+    let submitted = estate.chair.get(&estate.path("petitions")).ok(200)["items"][0].clone();
+    assert_eq!(submitted, server.get(&estate.public("petitions")).ok(200)["items"][0]);
     assert_eq!(
-        (&handed["signed"], &handed["entitled"]),
+        (&submitted["signed"], &submitted["entitled"]),
         (&counted(4, 39_600), &counted(20, 120_000))
     );
     let own = estate.as_initiator("GET", &petition, "").ok(200);
@@ -391,32 +401,38 @@ fn the_chair_can_neither_read_nor_stop_a_petition_against_the_committee(server: 
         (&counted(4, 40_000), &json!(true))
     );
     assert_eq!(
-        (&handed["threshold"]["of"], &handed["state"]),
+        (&submitted["threshold"]["of"], &submitted["state"]),
         (&json!("both"), &json!("handed_in"))
     );
+
     let today = server.now().to_zoned(jiff::tz::TimeZone::fixed(jiff::tz::offset(8))).date();
     assert_eq!(
-        handed["due"]["day"],
+        submitted["due"]["day"],
         today.checked_add(jiff::Span::new().days(30)).unwrap().to_string()
     );
     estate.chair.get(&estate.path(&format!("petitions/{id}"))).problem(403, "forbidden");
     let work = estate.chair.get("/api/v1/work").text;
     assert!(
-        work.contains("answer_petition") && work.contains(handed["due"]["day"].as_str().unwrap()),
+        work.contains("answer_petition")
+            && work.contains(submitted["due"]["day"].as_str().unwrap()),
         "{work}"
     );
+
     let private = [("name", "慕容"), ("phone", "139043101")];
     nowhere("the chair's views", &json!(estate.list_chairs_views()).to_string(), &private);
     nowhere("the database", &server.stolen().unwrap_or_default(), &private);
+
     let csv = estate.as_initiator("GET", &petition, "").ok(200)["csv"].as_str().unwrap().to_owned();
-    assert_eq!(handed["digest"], Digest::of(csv.as_bytes()).to_string());
+    assert_eq!(submitted["digest"], Digest::of(csv.as_bytes()).to_string());
     let table = estate.as_initiator("GET", &petition, "/table").text;
     assert!(
-        table.contains(&name_of(105)) && table.contains(DRAWN) && !table.contains(&name_of(103)),
+        table.contains(&name_of(105))
+            && table.contains(SIGNATURE)
+            && !table.contains(&name_of(103)),
         "{table}"
     );
 
-    // After three years the names go, without a word to the chair, and the totals stay.
+    // After three years the names are erased without notifying the chair. The totals remain.
     wait_days(server, &mut estate.chair, 3 * 366);
     estate.call("GET", "initiator/petitions", &petition.pass).problem(401, "owner_pass_ended");
     estate.announce_erasures();
@@ -425,8 +441,9 @@ fn the_chair_can_neither_read_nor_stop_a_petition_against_the_committee(server: 
         supervisor.get(&estate.path(&format!("petitions/{id}"))).status != 200
     });
     supervisor.get(&estate.path(&format!("petitions/{id}"))).problem(410, "erased");
-    // It is shown as late until the supervisor says that it was answered. The committee's own word
-    // is not enough.
+
+    // The petition is shown as overdue until a supervisor marks it as answered. The committee
+    // cannot do so itself.
     let tick = estate.path(&format!("duties/answer_petition/{id}/tick"));
     estate.chair.request("PUT", &tick).send().ok(204);
     assert_eq!(supervisor.get(&estate.path("petitions")).ok(200)["items"][0]["days_late"], 1098);
@@ -435,31 +452,34 @@ fn the_chair_can_neither_read_nor_stop_a_petition_against_the_committee(server: 
         supervisor.get(&estate.path("petitions")).ok(200)["items"],
         json!([own["petition"]])
     );
+
     let rows = tables(server.database(), "SELECT 1");
     assert_eq!(["list_lines", "list_tables", "petition_readings"].map(|table| rows[table]), [0; 3]);
     assert!(!estate.chair.get(&estate.path("audit?limit=200")).text.contains(id.as_str()));
 }
 
-fn a_first_assembly_is_asked_for_before_there_is_a_roll(server: &Server) {
+fn owners_can_petition_for_a_first_assembly_before_a_roll_exists(server: &Server) {
     let estate = Estate::new(server);
     let stated = |room, phone: &str| merge(owner(room), &json!({ "phone": phone, "area": 6_000 }));
     let initiator = stated(102, &phone_of(102));
     let first = json!({ "kind": "first_meeting", "entitled": counted(60, 600_000) });
+
     assert_eq!(server.get(&estate.public("petitions")).ok(200)["has_roll"], false);
     server
         .post(&estate.public("petition-code"), &merge(owner(102), &json!({ "area": 6_000 })))
         .problem(422, "field_invalid");
-    let unfit = estate.try_open(
+    let refused = estate.try_open(
         &initiator,
         &phone_of(102),
         &merge(first.clone(), &json!({ "entitled": counted(60, 6_000) })),
     );
-    assert_eq!(unfit.ok(422)["errors"][0]["pointer"], "/entitled/area");
+    assert_eq!(refused.ok(422)["errors"][0]["pointer"], "/entitled/area");
+
     let petition = estate.open(&initiator, &phone_of(102), &first);
     let id = &petition.id;
 
-    // A stranger who names a flat that has signed neither counts twice nor takes the signature
-    // back.
+    // A stranger who claims a flat that has already signed can neither duplicate nor withdraw its
+    // signature.
     estate
         .signature(
             "PUT",
@@ -476,7 +496,9 @@ fn a_first_assembly_is_asked_for_before_there_is_a_roll(server: &Server) {
             counted(2, 12_000)
         );
     }
-    // Nor at handing in, when the stranger's last line names another flat that has signed.
+
+    // The same holds at submission, when the stranger's latest signature claims another flat that
+    // has signed.
     estate
         .signature(
             "PUT",
@@ -488,6 +510,7 @@ fn a_first_assembly_is_asked_for_before_there_is_a_roll(server: &Server) {
         server.get(&estate.public(&format!("petitions/{id}"))).ok(200)["signers"],
         Value::Null
     );
+
     for (room, name) in [(104, "外人"), (105, "写错了")] {
         estate
             .enter(&petition, &merge(owner(room), &json!({ "name": name, "area": 6_000 })))
@@ -507,7 +530,7 @@ fn a_first_assembly_is_asked_for_before_there_is_a_roll(server: &Server) {
         3
     );
 
-    // A roll is compared with the signatures, and takes none away.
+    // Signatures are compared with a roll imported later, but none is removed.
     estate.chair.takes(&estate.community, roll("3", phone_of).as_bytes());
     assert_eq!(estate.as_initiator("GET", &petition, "").ok(200)["check"], Value::Null);
     estate.as_initiator("POST", &petition, "/hand-in").ok(204);
@@ -516,6 +539,7 @@ fn a_first_assembly_is_asked_for_before_there_is_a_roll(server: &Server) {
         (&read["petition"]["signed"], &read["petition"]["entitled"]),
         (&counted(3, 18_000), &counted(60, 600_000))
     );
+
     let marks: Vec<&Value> = read["signatures"]
         .as_array()
         .unwrap()
@@ -530,7 +554,7 @@ fn a_first_assembly_is_asked_for_before_there_is_a_roll(server: &Server) {
     assert_eq!(estate.as_initiator("GET", &petition, "").ok(200)["check"], read["check"]);
     assert_eq!(server.get(&estate.public("petitions")).ok(200)["items"], json!([]));
 
-    // One phone keeps five petitions, and one that is not handed in lapses.
+    // A phone number is limited to five petitions, and an unsubmitted petition lapses.
     let meeting = json!({ "kind": "meeting", "text": "换物业" });
     let open_another = || {
         server.wait(3600);
@@ -538,6 +562,7 @@ fn a_first_assembly_is_asked_for_before_there_is_a_roll(server: &Server) {
     };
     let others: Vec<Value> = (0..4).map(|_| open_another().ok(201)).collect();
     open_another().problem(409, "too_many_petitions");
+
     let mut chair = server.signs_in(&estate.chair.login, PASSWORD);
     wait_days(server, &mut chair, 180);
     let lapsed = estate.public(&format!("petitions/{}", others[0]["id"].as_str().unwrap()));
@@ -547,20 +572,22 @@ fn a_first_assembly_is_asked_for_before_there_is_a_roll(server: &Server) {
 
 stories!(
     the_chair_can_neither_read_nor_stop_a_petition_against_the_committee,
-    a_first_assembly_is_asked_for_before_there_is_a_roll
+    owners_can_petition_for_a_first_assembly_before_a_roll_exists
 );
 
 #[test]
-fn an_owner_is_told_of_a_signature_from_paper_and_can_withdraw_it() {
+fn an_owner_is_notified_of_a_paper_signature_and_can_withdraw_it() {
     let server =
         Server::of_the_program_with(None, &["--sms-templates", "3", "--sms-signature", "湖光社区"]);
     let estate = Estate::new(&server);
     estate.chair.takes(&estate.community, roll("3", phone_of).as_bytes());
     let petition =
         estate.open(&owner(101), &phone_of(101), &json!({ "kind": "recall", "text": DEMAND }));
+
     estate.chair.takes(&estate.community, roll("3", |_| CHAIRS_PHONE.into()).as_bytes());
     estate.enter(&petition, &owner(102)).ok(200);
     is_told_of(&server, &phone_of(102), "line_entered");
+
     let pass = estate.pass(&petition, &owner(102), &phone_of(102));
     assert_eq!(estate.signature("GET", &petition, &pass).ok(200)["line"]["way"], "paper");
     assert_eq!(estate.signature("DELETE", &petition, &pass).ok(200)["signed"], false);

@@ -1,4 +1,4 @@
-//! The mark 代录 on whatever is entered in the name of another body.
+//! Anything that staff enter on behalf of another body is marked as relayed (代录).
 
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
@@ -26,6 +26,7 @@ fn entries_and_replies_for_another_body_name_the_role_that_entered_them(server: 
         });
         member.post(&estate.path("board"), &entry).ok(201)
     };
+
     let forged = post("street_office");
     let entry = estate.public(&format!("board/{}", forged["id"].as_str().unwrap()));
     for part in ["", "/print", "/frozen"] {
@@ -43,7 +44,7 @@ fn entries_and_replies_for_another_body_name_the_role_that_entered_them(server: 
     );
     assert_eq!(server.get(&estate.public("board")).ok(200)["items"][0]["relayed_by"], "member");
 
-    // The staff are the preparatory group only until there is a committee.
+    // Staff count as the preparatory group only until a committee exists.
     let marks = || {
         json!(
             ["owners_committee", "preparatory_group", "renewal_group"]
@@ -51,6 +52,7 @@ fn entries_and_replies_for_another_body_name_the_role_that_entered_them(server: 
         )
     };
     assert_eq!(marks(), json!([null, null, null]));
+
     let members = ["赵一", "钱二", "孙三", "李四", "周五"].map(|name| json!({ "name": name }));
     let term = json!({
         "starts_on": day(server, -30),
@@ -74,6 +76,7 @@ fn entries_and_replies_for_another_body_name_the_role_that_entered_them(server: 
                 .ok(200);
         }
     }
+
     let shown = server.get(&issue.public).ok(200);
     let replies = shown["replies"].as_array().unwrap();
     let roles: Vec<&Value> = replies.iter().map(|reply| &reply["relayed_by"]).collect();
@@ -84,7 +87,7 @@ fn entries_and_replies_for_another_body_name_the_role_that_entered_them(server: 
     assert!(replies.iter().all(|reply| reply["relayed"] == !reply["relayed_by"].is_null()));
 }
 
-fn a_list_in_another_bodys_name_is_marked_and_so_is_its_result(server: &Server) {
+fn a_list_published_for_another_body_and_its_result_are_marked_as_relayed(server: &Server) {
     let estate = Estate::new(server);
     let questions = json!([{ "text": "换物业吗？", "options": ["换", "不换"] }]);
     let list = estate.draft(&json!({
@@ -95,6 +98,7 @@ fn a_list_in_another_bodys_name_is_marked_and_so_is_its_result(server: &Server) 
     }));
     estate.step(&list, "publish").ok(200);
     assert_eq!(server.get(&estate.public(&list)).ok(200)["relayed_by"], "chair");
+
     estate.step(&list, "close").ok(200);
     let result = server.get(&estate.public("board")).ok(200)["items"][0].clone();
     assert_eq!(result["relayed_by"], "chair");
@@ -103,7 +107,7 @@ fn a_list_in_another_bodys_name_is_marked_and_so_is_its_result(server: &Server) 
     assert!(sheet.contains("街道办事处［小区工作人员（负责人）代录］"), "{sheet}");
 }
 
-fn a_polls_notice_that_is_signed_as_an_authority_is_marked(server: &Server) {
+fn a_poll_notice_signed_as_an_authority_is_marked_as_relayed(server: &Server) {
     let stage = Stage::new(server, &[matter("是否续聘")]);
     let find_marks = |signature: &str| {
         let (notice, texts) = begun(&stage.chair, &stage.poll, &json!({ "kind": "group_formed" }));
@@ -117,6 +121,7 @@ fn a_polls_notice_that_is_signed_as_an_authority_is_marked(server: &Server) {
         let is_printed = server.get(&format!("{public}/print")).text.contains("代录");
         json!([frozen["relayed_by"], server.get(&public).ok(200)["relayed_by"], is_printed])
     };
+
     for own in [
         "湖光小区首次业主大会会议筹备组（盖章）",
         "湖光小区 第二届业主委员会",
@@ -126,6 +131,7 @@ fn a_polls_notice_that_is_signed_as_an_authority_is_marked(server: &Server) {
     ] {
         assert_eq!(find_marks(own), json!([null, null, false]), "{own}");
     }
+
     for other in [
         "湖滨街道办事处",
         "区住房保障中心",
@@ -150,12 +156,14 @@ fn a_committee_that_signs_a_poll_as_another_group_is_marked_with_the_role(server
         let poll = director.post(&format!("{}/polls", estate.path), &body).ok(201);
         format!("{}/polls/{}", estate.path, poll["id"].as_str().unwrap())
     };
+
     let publish = |poll: &str| {
         let request =
             director.request("POST", &format!("{poll}/publish-roll")).header("If-Match", "\"1\"");
         let id = request.json(&json!({ "roll_version": roll })).send().ok(200)["id"].take();
         format!("/api/v1/public/polls/{}", id.as_str().unwrap())
     };
+
     let freeze = |poll: &str, signature: Option<&str>| {
         let (notice, texts) = begun(member, poll, &json!({ "kind": "roll" }));
         let mut texts = filled(&texts, &json!(["北门"]));
@@ -181,6 +189,7 @@ fn a_committee_that_signs_a_poll_as_another_group_is_marked_with_the_role(server
             "{signature}"
         );
     }
+
     for convener in ["preparatory_group", "renewal_group", "management_board", "street_office"] {
         let poll = create(convener);
         assert_eq!(server.get(&publish(&poll)).ok(200)["relayed_by"], "director", "{convener}");
@@ -190,7 +199,7 @@ fn a_committee_that_signs_a_poll_as_another_group_is_marked_with_the_role(server
     }
 }
 
-fn a_relayed_notice_names_the_street_office_and_has_no_place_for_its_seal(server: &Server) {
+fn a_relayed_notice_names_the_subdistrict_office_and_omits_the_seal_box(server: &Server) {
     let estate = Estate::new(server);
     let operator = server.operator();
     let office =
@@ -200,6 +209,7 @@ fn a_relayed_notice_names_the_street_office_and_has_no_place_for_its_seal(server
         .json(&json!({ "office": office["id"] }))
         .send()
         .ok(204);
+
     let print = |signer: &str| {
         let notice = json!({
             "kind": "notice",
@@ -210,6 +220,7 @@ fn a_relayed_notice_names_the_street_office_and_has_no_place_for_its_seal(server
         let entry = estate.chair.post(&estate.path("board"), &notice).ok(201);
         server.get(&estate.public(&format!("board/{}/print", entry["id"].as_str().unwrap()))).text
     };
+
     let relayed = print("street_office");
     assert!(
         relayed.contains("湖滨街道办事处［小区工作人员（负责人）代录］")
@@ -220,7 +231,7 @@ fn a_relayed_notice_names_the_street_office_and_has_no_place_for_its_seal(server
     assert!(print("owners_committee").contains("盖章处"));
 }
 
-fn a_caretaker_is_not_the_committee_and_an_ended_committee_is_not_its_successor(server: &Server) {
+fn caretakers_and_expired_committees_are_marked_when_posting_for_each_other(server: &Server) {
     let mut working = Working::new(server, 1);
     working.wait(2);
     let find_marks = |person: &Person<'_>| {
@@ -235,6 +246,7 @@ fn a_caretaker_is_not_the_committee_and_an_ended_committee_is_not_its_successor(
                 .take()
         }))
     };
+
     assert_eq!(find_marks(&working.member), json!([null, "committee_member"]));
     assert_eq!(find_marks(&working.bring_caretaker()), json!(["chair", null]));
 }
@@ -255,6 +267,7 @@ fn the_mark_names_the_director_and_the_committee_can_undo_her_take_down(server: 
     assert!(
         director.get(&format!("{board}/{id}/print")).text.contains("换届小组［业委会主任代录］")
     );
+
     director.post(&format!("{board}/{id}/take-down"), &json!({ "only_files": false })).ok(200);
     let mark = director.get(&format!("{board}/{id}")).ok(200)["taken_down"].take();
     assert_eq!(mark["by"], "director");
@@ -264,10 +277,10 @@ fn the_mark_names_the_director_and_the_committee_can_undo_her_take_down(server: 
 
 stories!(
     the_mark_names_the_director_and_the_committee_can_undo_her_take_down,
-    a_relayed_notice_names_the_street_office_and_has_no_place_for_its_seal,
-    a_caretaker_is_not_the_committee_and_an_ended_committee_is_not_its_successor,
+    a_relayed_notice_names_the_subdistrict_office_and_omits_the_seal_box,
+    caretakers_and_expired_committees_are_marked_when_posting_for_each_other,
     entries_and_replies_for_another_body_name_the_role_that_entered_them,
-    a_list_in_another_bodys_name_is_marked_and_so_is_its_result,
-    a_polls_notice_that_is_signed_as_an_authority_is_marked,
+    a_list_published_for_another_body_and_its_result_are_marked_as_relayed,
+    a_poll_notice_signed_as_an_authority_is_marked_as_relayed,
     a_committee_that_signs_a_poll_as_another_group_is_marked_with_the_role,
 );

@@ -1,4 +1,5 @@
-//! What a browser that remembers an owner may do in a list, and what an owner is told of the price.
+//! Tests of what a remembered owner can do in a consultation, and of the cost share that owners
+//! see.
 
 use serde_json::{Value, json};
 
@@ -33,7 +34,7 @@ fn flat(room: u32) -> Value {
     json!({ "building": "3", "stair": "1", "room": room.to_string() })
 }
 
-fn a_remembered_owner_answers_and_comments_but_neither_gives_nor_reads_a_signed_vote(
+fn a_remembered_owner_needs_a_code_for_recorded_votes_but_not_for_surveys_or_comments(
     server: &Server,
 ) {
     let mut estate = Estate::new(server);
@@ -48,6 +49,7 @@ fn a_remembered_owner_answers_and_comments_but_neither_gives_nor_reads_a_signed_
         &estate,
         &json!({ "purpose": "comments", "title": "停车办法", "text": "先到先停。" }),
     );
+
     let browser = Browser::new(server, &estate.community);
     let with_code = browser.sign_in(&flat(201), &name_of(201), &phone_of(201));
     let remembered = browser.resume();
@@ -60,6 +62,7 @@ fn a_remembered_owner_answers_and_comments_but_neither_gives_nor_reads_a_signed_
     );
     estate.answer(&draft, &remembered, &json!({ "comment": { "text": "车位太少" } })).ok(200);
     assert_eq!(estate.read(&draft, "lines")["items"][0]["marks"], json!(["remembered"]));
+
     estate.step(&survey, "close").ok(200);
     assert!(
         estate
@@ -77,7 +80,7 @@ fn a_remembered_owner_answers_and_comments_but_neither_gives_nor_reads_a_signed_
         .problem(403, "owner_code_needed");
 }
 
-fn an_owner_is_told_the_share_of_their_own_flat(server: &Server) {
+fn an_owner_sees_the_cost_share_of_their_own_flat(server: &Server) {
     let estate = Estate::new(server);
     let vote = publish_lift(&estate);
     let passes = [101, 201, 601].map(|room| estate.pass("3", room, room));
@@ -88,6 +91,7 @@ fn an_owner_is_told_the_share_of_their_own_flat(server: &Server) {
             .collect::<Vec<_>>()
     };
     assert_eq!(list_shares(), [Value::Null, Value::Null, Value::Null]);
+
     let payers =
         json!([{ "unit": flat(201), "weight": 100 }, { "unit": flat(601), "weight": 300 }]);
     estate
@@ -98,7 +102,8 @@ fn an_owner_is_told_the_share_of_their_own_flat(server: &Server) {
         )
         .ok(200);
     assert_eq!(list_shares(), [json!(0), json!(250), json!(750)]);
-    // What was kept in memory gives way to the next saving.
+
+    // Saving the shares again invalidates the cache.
     let payers =
         json!([{ "unit": flat(101), "weight": 100 }, { "unit": flat(601), "weight": 100 }]);
     estate
@@ -112,6 +117,6 @@ fn an_owner_is_told_the_share_of_their_own_flat(server: &Server) {
 }
 
 stories!(
-    a_remembered_owner_answers_and_comments_but_neither_gives_nor_reads_a_signed_vote,
-    an_owner_is_told_the_share_of_their_own_flat,
+    a_remembered_owner_needs_a_code_for_recorded_votes_but_not_for_surveys_or_comments,
+    an_owner_sees_the_cost_share_of_their_own_flat,
 );

@@ -1,4 +1,4 @@
-//! What a meeting of the committee can resolve, and who counts in it.
+//! Tests of what a committee meeting can resolve and which members count towards its quorum.
 
 use serde_json::{Value, json};
 
@@ -8,14 +8,14 @@ use super::terms::day;
 use crate::stories;
 use crate::support::server::Server;
 
-/// Drafts a meeting so many days from today, and returns its path.
+/// Drafts a meeting `days` days from today and returns its path.
 fn draft(working: &Working<'_>, days: i64) -> String {
     let meetings = format!("{}/meetings", working.estate.path);
     let made = working.director.post(&meetings, &plan(&json!(day(working.server, days)))).ok(201);
     format!("{meetings}/{}", made["id"].as_str().unwrap())
 }
 
-fn a_backdated_departure_makes_no_meeting_quorate(server: &Server) {
+fn a_backdated_departure_does_not_give_a_past_meeting_a_quorum(server: &Server) {
     let working = Working::new(server, 900);
     let director = &working.director;
     let meeting = draft(&working, -3);
@@ -23,6 +23,7 @@ fn a_backdated_departure_makes_no_meeting_quorate(server: &Server) {
         record(director, meeting, 2, &[2]).ok(200)["resolutions"][0]["verdict"].take()
     };
     assert_eq!(verdict(&meeting), "too_few_present");
+
     for name in ["赵六", "孙七"] {
         let resigned = json!({
             "kind": "resigned",
@@ -31,7 +32,8 @@ fn a_backdated_departure_makes_no_meeting_quorate(server: &Server) {
         });
         director.post(&format!("{}/events", working.estate.term), &resigned).ok(201);
     }
-    // Whoever enters the minutes is told why these two are still listed.
+
+    // The person entering the minutes can see why these two members are still listed.
     let members = director.get(&draft(&working, -2)).ok(200)["members"].take();
     assert_eq!(
         members
@@ -44,7 +46,8 @@ fn a_backdated_departure_makes_no_meeting_quorate(server: &Server) {
     );
     assert_eq!([verdict(&meeting), verdict(&draft(&working, -1))], ["too_few_present"; 2]);
     assert_eq!(verdict(&draft(&working, 0)), "passed_with_seats_empty");
-    // So are those who read the minutes or their notice.
+
+    // The minutes and their notice explain this too.
     let minutes = director.get(&format!("{meeting}/minutes")).text;
     step(director, &meeting, "notice").ok(200);
     let board = director.get(&format!("{}/board", working.estate.path)).ok(200);
@@ -60,7 +63,7 @@ fn a_backdated_departure_makes_no_meeting_quorate(server: &Server) {
     }
 }
 
-fn a_backdated_departure_changes_no_signed_minutes(server: &Server) {
+fn a_backdated_departure_does_not_change_signed_minutes(server: &Server) {
     let working = Working::new(server, 900);
     let director = &working.director;
     let meeting = draft(&working, -3);
@@ -69,10 +72,12 @@ fn a_backdated_departure_changes_no_signed_minutes(server: &Server) {
     let print = || director.get(&format!("{meeting}/minutes")).text;
     let signed = print();
     assert_eq!(signed.matches("缺席").count(), 2, "{signed}");
+
     let resigned =
         json!({ "kind": "resigned", "member": working.estate.id("孙七"), "day": day(server, -10) });
     director.post(&format!("{}/events", working.estate.term), &resigned).ok(201);
     assert_eq!(print(), signed);
+
     let board = format!("{}/board", working.estate.path);
     let departure = director.get(&board).ok(200)["items"][0]["id"].take();
     assert!(
@@ -81,7 +86,8 @@ fn a_backdated_departure_changes_no_signed_minutes(server: &Server) {
             .text
             .contains("仍按原来的委员计算")
     );
-    // The meeting's notice is not posted yet, so it can still tell the owners.
+
+    // The meeting's notice has not been posted yet, so it can still mention the departure.
     assert!(director.get(&meeting).ok(200)["next_notice"].as_str().unwrap().contains("孙七已于"));
 }
 
@@ -91,6 +97,7 @@ fn moving_the_term_or_undoing_a_seat_does_not_change_past_meetings(server: &Serv
     let count = |working: &Working<'_>, meeting: &str| {
         working.director.get(meeting).ok(200)["members"].as_array().unwrap().len()
     };
+
     let earlier = draft(&working, -3);
     working.estate.record(&working.director, "resigned", "孙七").ok(201);
     set(&working.director, &community, "starts_on", json!(day(server, 0))).ok(200);
@@ -102,6 +109,7 @@ fn moving_the_term_or_undoing_a_seat_does_not_change_past_meetings(server: &Serv
         .ok(202);
     decide(&working.supervisor, &working.estate.path, "confirm").ok(204);
     let later = draft(&working, 0);
+
     working.wait(1);
     let seating = format!(
         "{}/events/{}",
@@ -123,6 +131,7 @@ fn a_resolution_on_a_matter_reserved_for_owners_is_posted_as_a_motion(server: &S
         .iter()
         .map(|member| member["id"].clone())
         .collect();
+
     let resolutions = json!([
         { "text": "解聘现在的物业，聘用安和物业", "agreed": all },
         { "text": "动用维修资金修屋顶", "agreed": all, "owners_matter": false },
@@ -135,23 +144,24 @@ fn a_resolution_on_a_matter_reserved_for_owners_is_posted_as_a_motion(server: &S
         [0, 1, 2, 3].map(|index| saved["resolutions"][index]["owners_matter"].clone()),
         [true, false, true, false]
     );
+
     scan(director, &meeting).ok(201);
     let posted = step(director, &meeting, "notice").ok(200);
     let notice =
         working.estate.public(&format!("board/{}", posted["notice_entry"].as_str().unwrap()));
-    for said in [
+    for expected in [
         "聘用安和物业\\n表决结果：5 人同意，提请业主大会表决。这是业主共同决定的事项",
         "修屋顶\\n表决结果：5 人同意，通过。提示：从文字看",
         "花坛\\n表决结果：5 人同意，提请业主大会表决。",
         "门禁\\n表决结果：5 人同意，通过。\\n",
     ] {
-        assert!(notice.contains(said), "{said}: {notice}");
+        assert!(notice.contains(expected), "{expected}: {notice}");
     }
 }
 
 stories!(
-    a_backdated_departure_makes_no_meeting_quorate,
-    a_backdated_departure_changes_no_signed_minutes,
+    a_backdated_departure_does_not_give_a_past_meeting_a_quorum,
+    a_backdated_departure_does_not_change_signed_minutes,
     moving_the_term_or_undoing_a_seat_does_not_change_past_meetings,
     a_resolution_on_a_matter_reserved_for_owners_is_posted_as_a_motion
 );

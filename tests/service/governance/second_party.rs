@@ -1,5 +1,5 @@
-//! Power changes hands with a second party: what is typed in over a committee waits until the other
-//! side confirms it.
+//! A manually entered change to who controls a committee takes effect only after a second approver
+//! confirms it.
 
 use serde_json::{Value, json};
 
@@ -9,7 +9,7 @@ use crate::stories;
 use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
 use crate::voting::opening::DAY;
 
-/// A committee of five in office since last year, whose director and one member work at the desk.
+/// A committee of five, in office since last year. Its director and one member have staff accounts.
 pub(super) struct Working<'s> {
     pub(super) server: &'s Server,
     pub(super) estate: Estate<'s>,
@@ -22,15 +22,15 @@ pub(super) struct Working<'s> {
 }
 
 impl<'s> Working<'s> {
-    /// A day passes after the entry, so that it can no longer be corrected. The term then has
-    /// `days_left`.
+    /// Records the term and waits a day, so that it can no longer be corrected. It then has
+    /// `days_left` days to run.
     pub(super) fn new(server: &'s Server, days_left: i64) -> Self {
         let operator = server.operator();
         let community = operator.founds("湖光小区");
         let leader = operator.brings(&community, "chair");
         let supervisor = operator.brings(&community, "supervisor");
         let roll = leader.takes(&community, file(&[]).as_bytes())["id"].clone();
-        let estate = Estate::new(server, &leader, &community, [&SEVEN[..5], &[]], days_left + 1);
+        let estate = Estate::new(server, &leader, &community, &SEVEN[..5], &[], days_left + 1);
         let [director, member] =
             ["张三", "李四"].map(|name| server.accepts(&estate.invite(&leader, name)));
         estate.hand_over(&director).ok(204);
@@ -113,7 +113,7 @@ pub(super) fn decide(by: &Person<'_>, estate: &str, verb: &str) -> Answer {
     .send()
 }
 
-fn is_asked(person: &Person<'_>) -> bool {
+fn has_approval_task(person: &Person<'_>) -> bool {
     person.get("/api/v1/work").text.contains("term_proposals")
 }
 
@@ -132,17 +132,18 @@ fn a_term_entered_by_the_subdistrict_office_needs_the_chairs_or_operators_approv
             && !estate.public("board").contains("冯十")
     );
     assert_eq!(
-        [director, operator, member, &clerk, &working.supervisor].map(is_asked),
+        [director, operator, member, &clerk, &working.supervisor].map(has_approval_task),
         [true, true, false, false, false]
     );
     assert!(proposals(operator, &estate.path)[0]["text"].as_str().unwrap().contains("主任：冯十"));
+
     working.decide(&clerk, "confirm").problem(403, "not_second_party");
     working.decide(&working.supervisor, "confirm").problem(403, "not_second_party");
     working.decide(member, "confirm").problem(403, "forbidden");
     working.decide(director, "reject").ok(204);
-    assert!(!is_asked(director) && working.term()["id"] == estate.first["id"]);
+    assert!(!has_approval_task(director) && working.term()["id"] == estate.first["id"]);
 
-    // What was confirmed cannot be "corrected" into something else.
+    // A confirmed term cannot be "corrected" without another approval.
     working.enter(&clerk, 0, 1000).ok(202);
     working.decide(operator, "confirm").ok(204);
     let next = working.term();
@@ -153,7 +154,7 @@ fn a_term_entered_by_the_subdistrict_office_needs_the_chairs_or_operators_approv
     working.enter(&clerk, -1, 1000).ok(202);
     working.set(&clerk, "ends_on", json!(day(server, 1))).ok(202);
 
-    // The hand-over needs nobody's consent a second time.
+    // The handover needs no further approval.
     let term = format!("{}/terms/{}", estate.path, next["id"].as_str().unwrap());
     let link = clerk
         .post(&format!("{term}/invitations"), &json!({ "member": next["members"][0]["id"] }))
@@ -173,7 +174,8 @@ fn the_subdistrict_office_cannot_dismantle_a_committee_step_by_step(server: &Ser
     working.set(supervisor, "ends_on", json!(day(server, -1))).ok(202);
     let seat = format!("{}/members/{}", estate.term, estate.id("王小明").as_str().unwrap());
     supervisor.request("PUT", &seat).json(&json!({ "name": "冯十" })).send().ok(202);
-    // Members can leave, until it would dissolve the committee.
+
+    // Resignations need no approval unless they would dissolve the committee.
     for name in ["赵六", "孙七"] {
         estate.record(supervisor, "resigned", name).ok(201);
     }
@@ -181,15 +183,17 @@ fn the_subdistrict_office_cannot_dismantle_a_committee_step_by_step(server: &Ser
     supervisor.post(&format!("{}/members", estate.term), &json!({ "name": "褚林" })).ok(202);
     assert_eq!(names(&working.term(), "sitting"), ["张三", "李四", "王小明"]);
     working.invite_caretaker().problem(403, "no_caretaker_needed");
+
     working.decide(director, "confirm").ok(204);
     assert_eq!(names(&working.term(), "sitting"), ["张三", "李四", "王小明", "褚林"]);
 
-    // A caretaker is a chair, but on the street's side.
+    // A caretaker has the chair role but counts as part of the subdistrict office.
     estate.begin(member, &json!({ "purpose": "renewal" })).ok(201);
     let caretaker = working.bring_caretaker();
     working.decide(&caretaker, "confirm").problem(403, "not_second_party");
     working.enter(&caretaker, 0, 1000).ok(202);
     working.decide(supervisor, "confirm").problem(403, "not_second_party");
+
     working.set(&caretaker, "director", estate.id("王小明")).ok(202);
     let directors_seat = format!("{}/members/{}", estate.term, estate.id("张三").as_str().unwrap());
     caretaker
@@ -201,6 +205,7 @@ fn the_subdistrict_office_cannot_dismantle_a_committee_step_by_step(server: &Ser
     caretaker
         .post(&invitations, &json!({ "member": estate.id("张三") }))
         .problem(403, "chair_invites");
+
     let colleague = format!("{}/staff/{}", estate.path, member.id);
     caretaker
         .request("DELETE", &format!("{colleague}/roles/member"))
@@ -214,16 +219,18 @@ fn the_subdistrict_office_cannot_dismantle_a_committee_step_by_step(server: &Ser
     assert!(proposals(&working.director, &working.estate.path).is_empty());
 }
 
-fn a_chair_who_never_linked_her_seat_is_not_replaced_by_a_link(server: &Server) {
+fn a_supervisor_cannot_replace_a_chair_whose_account_is_not_linked_to_a_seat(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     let supervisor = operator.brings(&community, "supervisor");
     let helper = chair.brings(&community, "member");
-    let estate = Estate::new(server, &chair, &community, [&SEVEN[..5], &[]], 900);
+    let estate = Estate::new(server, &chair, &community, &SEVEN[..5], &[], 900);
+
     supervisor
         .post(&format!("{}/invitations", estate.term), &json!({ "member": estate.id("张三") }))
         .problem(403, "chair_invites");
+
     let seat = format!("{}/members/{}", estate.term, estate.id("张三").as_str().unwrap());
     let link = |to: &Person<'_>| {
         supervisor.request("PUT", &seat).json(&json!({ "name": "张三", "account": to.id })).send()
@@ -239,22 +246,23 @@ fn extending_a_term_needs_a_supervisors_approval(server: &Server) {
     let overview = offices::supervise(server, &working.estate.community);
     working.set(&working.director, "ends_on", json!(day(server, 900))).ok(202);
     working.decide(&working.director, "reject").ok(204);
+
     working.enter(&working.director, 1, 1800).ok(202);
     assert_eq!(working.term()["ends_on"], day(server, 1));
     assert_eq!(
-        [&working.supervisor, &working.operator, &working.director].map(is_asked),
+        [&working.supervisor, &working.operator, &working.director].map(has_approval_task),
         [true, false, false]
     );
     assert_eq!(offices::read_first_row(server, &overview)["has_term_proposal"], true);
     working.decide(&working.operator, "confirm").problem(403, "not_second_party");
 
-    // A second role makes nobody a second party.
+    // Holding a second role does not let anyone approve their own proposal.
     let link = working.operator.invites(&working.estate.community, "supervisor");
     let joined = working.director.post("/api/v1/invitations/join", &json!({ "secret": link }));
     assert!(joined.status < 300, "{}", joined.text);
     working.decide(&working.director, "confirm").problem(403, "not_second_party");
 
-    // It can still be confirmed when the old term has ended.
+    // The proposal can still be confirmed after the old term has ended.
     working.wait(3);
     working.decide(&working.supervisor, "confirm").ok(204);
     assert_eq!(
@@ -268,8 +276,9 @@ fn without_a_supervisor_a_term_takes_effect_and_is_marked_unconfirmed(server: &S
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
-    let estate = Estate::new(server, &chair, &community, [&SEVEN[..5], &[]], 1);
+    let estate = Estate::new(server, &chair, &community, &SEVEN[..5], &[], 1);
     assert!(estate.public("terms/current").contains("\"unconfirmed\":false"));
+
     let next = enter(server, &chair, &estate.path, 1, 1800).ok(201);
     assert!(estate.public("terms/current").contains("\"unconfirmed\":true"));
     assert!(
@@ -277,8 +286,10 @@ fn without_a_supervisor_a_term_takes_effect_and_is_marked_unconfirmed(server: &S
             .public(&format!("board/{}", next["notice"].as_str().unwrap()))
             .contains("未经街道确认")
     );
-    // To type it again does not remove the mark.
+
+    // Entering the term again does not remove the unconfirmed mark.
     assert_eq!(enter(server, &chair, &estate.path, 0, 1800).ok(201)["unconfirmed"], true);
+
     decide(&chair, &estate.path, "reject").problem(403, "not_second_party");
     decide(&operator, &estate.path, "confirm").problem(403, "not_second_party");
     decide(&operator.brings(&community, "supervisor"), &estate.path, "confirm").ok(204);
@@ -290,18 +301,20 @@ fn a_mistyped_year_can_be_corrected_on_the_same_day(server: &Server) {
     let community = operator.founds("湖光小区");
     let [chair, colleague, _] =
         ["chair", "chair", "supervisor"].map(|role| operator.brings(&community, role));
-    let estate = Estate::new(server, &chair, &community, [&SEVEN[..5], &[]], -30);
+    let estate = Estate::new(server, &chair, &community, &SEVEN[..5], &[], -30);
     assert_eq!(
         (&estate.first["has_ended"], &estate.first["outlook"]["may_correct"]),
         (&json!(true), &json!(true))
     );
+
     set(&colleague, &community, "ends_on", json!(day(server, 335))).problem(409, "term_ended");
     assert_eq!(
         set(&chair, &community, "ends_on", json!(day(server, 335))).ok(200)["has_ended"],
         false
     );
 
-    // On a later day, a correction gives back no more than the mistake took.
+    // On a later day, a correction can restore the original end date but needs approval to extend
+    // it.
     server.wait(DAY);
     let chair = server.signs_in(&chair.login, PASSWORD);
     set(&chair, &community, "ends_on", json!(day(server, -30))).ok(200);
@@ -309,6 +322,7 @@ fn a_mistyped_year_can_be_corrected_on_the_same_day(server: &Server) {
     enter(server, &chair, &estate.path, -500, 1000).ok(202);
     set(&chair, &community, "ends_on", json!(day(server, 334))).ok(200);
     set(&chair, &community, "ends_on", json!(day(server, -30))).ok(200);
+
     server.wait(DAY);
     set(&server.signs_in(&chair.login, PASSWORD), &community, "ends_on", json!(day(server, 100)))
         .problem(409, "term_ended");
@@ -338,7 +352,7 @@ fn a_chair_cannot_add_members_alone_and_roll_edits_cannot_dissolve_the_committee
 stories!(
     a_term_entered_by_the_subdistrict_office_needs_the_chairs_or_operators_approval,
     the_subdistrict_office_cannot_dismantle_a_committee_step_by_step,
-    a_chair_who_never_linked_her_seat_is_not_replaced_by_a_link,
+    a_supervisor_cannot_replace_a_chair_whose_account_is_not_linked_to_a_seat,
     extending_a_term_needs_a_supervisors_approval,
     without_a_supervisor_a_term_takes_effect_and_is_marked_unconfirmed,
     a_mistyped_year_can_be_corrected_on_the_same_day,

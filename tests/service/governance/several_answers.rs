@@ -1,5 +1,5 @@
-//! A survey's question that allows several answers, and the correction of a paper that was entered
-//! as a withdrawal.
+//! Tests of survey questions that allow several answers, and of correcting a paper form that was
+//! wrongly entered as a withdrawal.
 
 use serde_json::{Value, json};
 
@@ -18,7 +18,7 @@ fn publish_survey(estate: &Estate<'_>) -> String {
     list
 }
 
-/// Enters a paper of a flat in 3栋, and returns its household.
+/// Enters a paper form for a flat in Building 3 and returns the household.
 fn enter_paper(estate: &Estate<'_>, list: &str, room: u32, more: &Value) -> Value {
     let paper = merge(json!({ "way": "paper", "scan": estate.scan(list) }), more);
     estate.enter(&estate.chair, list, &estate.line(list, "3", room, &paper)).ok(200)["household"]
@@ -29,6 +29,7 @@ fn each_chosen_option_counts_the_owner_once(server: &Server) {
     let estate = Estate::new(server);
     let list = publish_survey(&estate);
     let pass = estate.pass("3", 101, 101);
+
     for (line, pointer) in [
         (json!({ "choices": [[0], [0, 1]] }), "/choices/1"),
         (json!({ "choices": [[0, 3]] }), "/answers"),
@@ -41,10 +42,12 @@ fn each_chosen_option_counts_the_owner_once(server: &Server) {
             "{line}"
         );
     }
+
     let own =
         estate.answer(&list, &pass, &json!({ "choices": [[2, 0, 2]] })).ok(200)["line"].take();
     assert_eq!((&own["choices"], &own["answers"]), (&json!([[0, 2], []]), &json!([0, null])));
-    // The same ticks in another order are no differing entry.
+
+    // The same choices in a different order do not count as a conflicting entry.
     enter_paper(&estate, &list, 102, &json!({ "choices": [[0, 1], [1]] }));
     enter_paper(&estate, &list, 102, &json!({ "choices": [[1, 0], [1]] }));
     enter_paper(&estate, &list, 103, &json!({ "answers": [null, 0] }));
@@ -59,11 +62,13 @@ fn each_chosen_option_counts_the_owner_once(server: &Server) {
         (&closed["totals"]["answered"]["people"], &closed["disclosure"]["entered_replaced"]),
         (&json!(3), &json!(0))
     );
+
     assert_eq!(estate.read(&list, "table")["rows"][1]["choices"], json!([[0, 1], [1]]));
     for file in ["table.csv", "sheets/table"] {
         let table = estate.chair.get(&estate.path(&format!("{list}/{file}"))).text;
         assert!(table.contains("电梯；绿化") && table.contains("可多选"), "{table}");
     }
+
     let entry = server.get(&estate.public("board")).ok(200)["items"][0]["id"].take();
     let result = server.get(&estate.public(&format!("board/{}", entry.as_str().unwrap()))).text;
     assert!(
@@ -72,7 +77,7 @@ fn each_chosen_option_counts_the_owner_once(server: &Server) {
     );
 }
 
-fn a_signed_vote_takes_one_choice(server: &Server) {
+fn a_recorded_vote_accepts_only_one_choice(server: &Server) {
     let mut estate = Estate::new(server);
     let question = json!({ "text": "装吗？", "options": ["装", "不装"], "multiple": true });
     let list = estate.draft(&json!({
@@ -83,6 +88,7 @@ fn a_signed_vote_takes_one_choice(server: &Server) {
         "days": 15
     }));
     assert_eq!(estate.step(&list, "publish").ok(200)["questions"][0].get("multiple"), None);
+
     estate.wait_days(17);
     let enter = |choices: Value| {
         estate.enter(
@@ -104,6 +110,7 @@ fn a_mistyped_withdrawal_is_corrected_and_stays_readable(server: &Server) {
         enter_paper(&estate, &list, 101, &json!({ "withdraw": true }))["withdrawn"],
         "paper"
     );
+
     let paper = json!({ "answers": [1], "at": first_day });
     assert_eq!(enter_paper(&estate, &list, 101, &paper)["answered"], false);
     let household = enter_paper(&estate, &list, 101, &merge(paper, &json!({ "corrects": true })));
@@ -122,6 +129,6 @@ fn a_mistyped_withdrawal_is_corrected_and_stays_readable(server: &Server) {
 
 stories!(
     each_chosen_option_counts_the_owner_once,
-    a_signed_vote_takes_one_choice,
+    a_recorded_vote_accepts_only_one_choice,
     a_mistyped_withdrawal_is_corrected_and_stays_readable,
 );

@@ -1,5 +1,5 @@
-//! Names, flats, phones and sums as people write them: who is found, what counts once, and what
-//! stays private.
+//! Lookups, duplicate detection and redaction must handle the many ways in which people write
+//! names, flats, phone numbers and amounts.
 
 use serde_json::{Value, json};
 
@@ -16,7 +16,7 @@ use crate::voting::polls::{ROLL, Stage, matter};
 
 const COUPLES_PHONE: &str = "19900010004";
 
-/// 宋美琴 has no number. She owns 3-1-501 with her husband, and 5-1-501 alone.
+/// 宋美琴 has no phone number. She owns 3-1-501 with her husband, and 5-1-501 alone.
 fn roll() -> String {
     let rows = [
         format!("3,1,101,80,陈国华,{},19900010001", id_number(1)),
@@ -29,7 +29,7 @@ fn roll() -> String {
     format!("楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n{}\n", rows.join("\n"))
 }
 
-fn who(flat: &str, name: &str) -> Value {
+fn identity(flat: &str, name: &str) -> Value {
     json!({ "unit": { "building": "", "stair": "", "room": flat }, "name": name })
 }
 
@@ -37,8 +37,8 @@ fn encode(text: &str) -> String {
     text.bytes().map(|byte| format!("%{byte:02X}")).collect()
 }
 
-fn get_pass(estate: &Estate<'_>, who: &Value, phone: &str) -> String {
-    let proof = with_code(estate.server, &estate.public("owner/code"), who, phone, who.clone());
+fn get_pass(estate: &Estate<'_>, owner: &Value, phone: &str) -> String {
+    let proof = with_code(estate.server, &estate.public("owner/code"), owner, phone, owner.clone());
     estate.server.post(&estate.public("owner/pass"), &proof).ok(201)["secret"]
         .as_str()
         .unwrap()
@@ -97,44 +97,47 @@ fn an_owner_gets_a_code_however_name_and_flat_are_written(server: &Server) {
         ("3号楼1门3层1号", "阿依古丽买买提", "19900010003"),
         ("3-1-501", "宋美琴，鲁大为", COUPLES_PHONE),
     ] {
-        let pass = get_pass(&estate, &who(flat, name), phone);
+        let pass = get_pass(&estate, &identity(flat, name), phone);
         estate.answer(&list, &pass, &json!({ "answers": [0] })).ok(200);
     }
+
     let lines = estate.read(&list, "lines").to_string();
     assert!(lines.contains("陈国华") && !lines.contains("陳國華"), "{lines}");
 
-    // A new spelling gives no new code, and a stranger is treated alike.
+    // A different spelling does not bypass the rate limit, whether or not the name is on the roll.
     server.wait(61);
     for (first, second) in [("陈国华", "陳 國華"), ("张国华", "張國華")] {
-        server.post(&estate.public("owner/code"), &who("3-1-101", first)).ok(202);
+        server.post(&estate.public("owner/code"), &identity("3-1-101", first)).ok(202);
         server
-            .post(&estate.public("owner/code"), &who("3栋1单元0101", second))
+            .post(&estate.public("owner/code"), &identity("3栋1单元0101", second))
             .problem(429, "code_too_soon");
     }
 }
 
 fn prefixing_other_names_does_not_reset_the_code_limit(server: &Server) {
     let estate = Estate::with_roll(server, &roll());
-    let ask = |stranger: char| who("3-1-101", &format!("王{stranger}、陈国华"));
-    // So many at once that most are never sent. Each could still be guessed.
+    let ask = |stranger: char| identity("3-1-101", &format!("王{stranger}、陈国华"));
+
+    // Most of these codes are never sent, but each could still be guessed.
     for stranger in "甲乙丙丁戊己庚辛壬癸".chars() {
         server.post(&estate.public("owner/code"), &ask(stranger)).ok(202);
     }
     wait_for("the first code", || count_codes(server, "19900010001") > 0);
+
     server.wait(2 * 3600);
-    // The queue is in order, so a later code of a neighbour shows that it is empty.
-    get_pass(&estate, &who("3-1-601", "杜春生"), "19900010006");
+    // Messages are sent in order, so the queue is empty once a neighbour's later code arrives.
+    get_pass(&estate, &identity("3-1-601", "杜春生"), "19900010006");
     let before = count_codes(server, "19900010001");
     server.post(&estate.public("owner/code"), &ask('子')).ok(202);
-    get_pass(&estate, &who("3-1-201", "ANNA BERG"), "19900010002");
+    get_pass(&estate, &identity("3-1-201", "ANNA BERG"), "19900010002");
     assert_eq!(count_codes(server, "19900010001"), before);
 }
 
-fn a_co_owner_without_a_number_uses_the_flats_phone_for_that_flat_alone(server: &Server) {
+fn a_co_owners_phone_gives_access_only_to_the_shared_flat(server: &Server) {
     let estate = Estate::with_roll(server, &roll());
     let [together, alone] =
         ["3", "5"].map(|building| publish_survey(&estate, &json!([{ "building": building }])));
-    let wife = who("3-1-501", "宋美琴");
+    let wife = identity("3-1-501", "宋美琴");
     let pass = get_pass(&estate, &wife, COUPLES_PHONE);
     estate.answer(&together, &pass, &json!({ "answers": [0] })).ok(200);
     estate.answer(&alone, &pass, &json!({ "answers": [0] })).problem(403, "not_on_list");
@@ -144,17 +147,18 @@ fn a_co_owner_without_a_number_uses_the_flats_phone_for_that_flat_alone(server: 
     let proof = with_code(server, &estate.public("petition-code"), &wife, COUPLES_PHONE, petition);
     let id =
         server.post(&estate.public("petitions"), &proof).ok(201)["id"].as_str().unwrap().to_owned();
+
     let path = estate.public(&format!("petitions/{id}"));
     let proof = with_code(
         server,
         &format!("{path}/code"),
         &wife,
         COUPLES_PHONE,
-        json!({ "owner": who("3栋1单元501", "宋 美琴") }),
+        json!({ "owner": identity("3栋1单元501", "宋 美琴") }),
     );
     server.post(&format!("{path}/pass"), &proof).ok(201);
 
-    // Her pass ends with the number that it came from.
+    // The wife's token is revoked when the number that she signed in with is removed.
     let owners = json!([{ "name": "鲁大为", "phone": "" }, { "name": "宋美琴" }]);
     estate
         .chair
@@ -172,8 +176,9 @@ fn a_co_owners_phone_gets_no_code_for_a_nomination(server: &Server) {
         &roll().replace(&format!("5,1,501,80,宋美琴,{},\n", id_number(5)), ""),
     );
     let path = election.public("nominations/code");
-    server.post(&path, &who("3-1-501", "宋美琴")).ok(202);
-    let nominee = who("3-1-101", "陳國華");
+    server.post(&path, &identity("3-1-501", "宋美琴")).ok(202);
+
+    let nominee = identity("3-1-101", "陳國華");
     let proof = with_code(
         server,
         &path,
@@ -183,6 +188,7 @@ fn a_co_owners_phone_gets_no_code_for_a_nomination(server: &Server) {
     );
     let made = server.post(&election.public("nominations"), &proof).ok(201);
     assert_eq!(count_codes(server, COUPLES_PHONE), 0);
+
     let look = format!("{}/nominations/{}/look", election.path(), made["id"].as_str().unwrap());
     let nomination = election.chair.request("POST", &look).send().ok(200).to_string();
     assert!(nomination.contains("陈国华") && !nomination.contains('陳'), "{nomination}");
@@ -190,7 +196,7 @@ fn a_co_owners_phone_gets_no_code_for_a_nomination(server: &Server) {
 
 fn a_number_that_changed_hands_is_replaced_or_removed(server: &Server) {
     let estate = Estate::with_roll(server, &roll());
-    let pass = get_pass(&estate, &who("3-1-601", "杜春生"), "19900010006");
+    let pass = get_pass(&estate, &identity("3-1-601", "杜春生"), "19900010006");
     let correct = |owner: Value| {
         let body = json!({
             "reason": "号码已易主",
@@ -199,6 +205,7 @@ fn a_number_that_changed_hands_is_replaced_or_removed(server: &Server) {
         estate.chair.post(&format!("{}/correct", find_unit(&estate, "3-1-601")), &body).ok(200);
         list_phones(&estate, "3-1-601")
     };
+
     assert_eq!(correct(json!({})), [json!(["19900010006", "043188881234"])]);
     assert_eq!(correct(json!({ "phone": "" })), [json!(["043188881234"])]);
     estate.own(&publish_survey(&estate, &json!([])), &pass).problem(401, "owner_pass_ended");
@@ -209,7 +216,7 @@ fn a_number_that_changed_hands_is_replaced_or_removed(server: &Server) {
     );
 }
 
-fn searches_find_any_script_case_and_numeral(server: &Server) {
+fn search_ignores_chinese_script_letter_case_and_numeral_style(server: &Server) {
     let estate = Estate::with_roll(server, &roll());
     for (words, room) in [
         ("陳國", "101"),
@@ -222,6 +229,7 @@ fn searches_find_any_script_case_and_numeral(server: &Server) {
             list_items(&estate.chair.get(&estate.path(&format!("roll/units?q={}", encode(words)))));
         assert_eq!(found.iter().map(|unit| &unit["room"]).collect::<Vec<_>>(), [room], "{words}");
     }
+
     let operator = server.operator();
     for name in ["南湖花园（二期）", "南湖花园（十二期）", "東方明珠3號院"] {
         operator.founds(name);
@@ -244,13 +252,15 @@ fn searches_find_any_script_case_and_numeral(server: &Server) {
 
 fn without_a_roll_a_flat_counts_once_and_a_phone_signs_once(server: &Server) {
     let estate = petitions::Estate::new(server);
-    let declare = |[building, stair, room]: [&str; 3], name: &str| {
+    let declare = |address: [&str; 3], name: &str| {
+        let [building, stair, room] = address;
         json!({
             "unit": { "building": building, "stair": stair, "room": room },
             "name": name,
             "area": 8_956
         })
     };
+
     let mother = merge(declare(["3", "2", "501"], "宋美琴"), &json!({ "phone": COUPLES_PHONE }));
     let first = json!({ "kind": "first_meeting", "entitled": counted(40, 320_000) });
     let too_large = json!({ "area": 895_600 });
@@ -258,6 +268,7 @@ fn without_a_roll_a_flat_counts_once_and_a_phone_signs_once(server: &Server) {
         &estate.try_open(&merge(mother.clone(), &too_large), COUPLES_PHONE, &first),
         "/area",
     );
+
     let petition = estate.open(&mother, COUPLES_PHONE, &first);
     let count = || estate.as_initiator("GET", &petition, "").ok(200)["petition"]["signed"].clone();
     for flat in [
@@ -289,13 +300,14 @@ fn without_a_roll_a_flat_counts_once_and_a_phone_signs_once(server: &Server) {
             .to_string()
             .contains("纸")
     );
+
     let status = estate.signature("GET", &petition, &pass).ok(200);
     assert_eq!([&status["signed"], &status["signed_for_other_flat"]], [false, true]);
     estate.enter(&petition, &son).ok(200);
     assert_eq!(count(), counted(2, 17_912));
 }
 
-fn the_search_for_a_papers_flat_returns_no_conflicting_address(server: &Server) {
+fn household_search_excludes_addresses_that_conflict_with_the_query(server: &Server) {
     let estate = Estate::with_roll(server, &roll());
     let list = publish_survey(&estate, &json!([]));
     for (words, expected) in [
@@ -334,6 +346,7 @@ fn details_withheld_by_an_issues_author_are_neither_shown_nor_published(server: 
         "shares": []
     });
     let issue = Raised::new(server, &estate.community, &body);
+
     let summarise = |issue: &Raised, summary: &str| {
         let body = json!({ "summary": summary, "party": "property_company" });
         estate.chair.put(
@@ -342,20 +355,24 @@ fn details_withheld_by_an_issues_author_are_neither_shown_nor_published(server: 
             &body,
         )
     };
+
     for summary in
         ["杜春生家漏水", "漏水，电话19900010000", "六〇一室漏水", "漏水，找199-0001-0002"]
     {
         assert_refused(&summarise(&issue, summary), "/summary");
     }
+
     assign(&estate.chair, &issue, "property_company").ok(200);
     assert_eq!(
         issue.look(&company).ok(200)["text"],
         format!("我是***，***漏水，打***或***或***。{rest}")
     );
+
     let replies = format!("{}/replies", issue.path);
     assert_refused(&estate.chair.post(&replies, &json!({ "text": "已联系杜·春生" })), "/text");
     estate.chair.post(&replies, &json!({ "text": "报修请打 0431-88881234" })).ok(200);
-    // A refusal would tell the company that it has guessed the flat.
+
+    // Rejecting this reply would confirm that the company had guessed the flat.
     company.post(&replies, &json!({ "text": "已查看601室" })).ok(200);
 
     let nameless = Raised::new(
@@ -378,6 +395,7 @@ fn an_answer_does_not_publish_who_objected(server: &Server) {
             "answer": answer
         })
     };
+
     assert_refused(&stage.answers(1, "\"1\"", &answer("陈国华的面积", "已核对")), "/summary");
     assert_refused(
         &stage.answers(1, "\"1\"", &answer("某户面积", "已致电 139 0431 7788")),
@@ -391,12 +409,12 @@ fn an_answer_does_not_publish_who_objected(server: &Server) {
     stage.answers(1, "\"1\"", &answer("某户面积", "已核对")).ok(200);
 }
 
-fn an_adopted_comment_is_not_published_with_its_author(server: &Server) {
+fn a_comment_cannot_be_published_with_details_that_identify_its_author(server: &Server) {
     let estate = Estate::with_roll(server, &roll());
     let list = estate
         .draft(&json!({ "purpose": "comments", "title": "管理规约", "text": "第一条 不养犬" }));
     estate.step(&list, "publish").ok(200);
-    let pass = get_pass(&estate, &who("3-1-601", "杜春生"), "19900010006");
+    let pass = get_pass(&estate, &identity("3-1-601", "杜春生"), "19900010006");
     estate
         .answer(
             &list,
@@ -406,12 +424,14 @@ fn an_adopted_comment_is_not_published_with_its_author(server: &Server) {
             }),
         )
         .ok(200);
+
     let answer = |body: Value| {
         estate.chair.post(
             &estate.path(&format!("{list}/comments/1/answer")),
             &merge(body, &json!({ "adopted": true })),
         )
     };
+
     assert_refused(&answer(json!({})), "/summary");
     assert_refused(&answer(json!({ "summary": "601室认为小型犬应当允许" })), "/summary");
     assert_refused(
@@ -438,6 +458,7 @@ fn the_lift_form_suggests_only_unambiguous_values(server: &Server) {
         (1..).zip(units).map(row).collect::<String>()
     );
     let estate = Estate::with_roll(server, &roll);
+
     let load_form = |text: &str| {
         let lift = json!({
             "purpose": "signed_vote",
@@ -450,12 +471,14 @@ fn the_lift_form_suggests_only_unambiguous_values(server: &Server) {
         estate.step(&list, "publish").ok(200);
         estate.read(&list, "shares")
     };
+
     let plan = load_form("预计总费用约 48 万元。");
     assert_eq!(plan["suggested_amount"], 48_000_000);
     let payers = plan["flats"].as_array().unwrap().iter().filter(|flat| flat["pays"] == true);
     let floors: Vec<Value> =
         payers.map(|flat| json!([flat["unit"]["room"], flat["floor"]])).collect();
     assert_eq!(json!(floors), json!([["3-1", 3], ["4楼东", 4], ["5A", 5], ["10201", 2]]));
+
     for text in ["45万8000元", "48万，政府补贴18万元", "肆拾伍万元，每年维保5000元"]
     {
         assert_eq!(load_form(text).get("suggested_amount"), None, "{text}");
@@ -473,6 +496,7 @@ fn a_pasted_agenda_is_numbered_once(server: &Server) {
         "members": members
     });
     estate.chair.post(&estate.path("terms"), &term).ok(201);
+
     let agenda = json!({ "agenda": ["1. 门禁", "二、绿化", "（三）停车", "8.2号楼", "3、4号楼"] });
     let meeting = estate
         .chair
@@ -481,7 +505,7 @@ fn a_pasted_agenda_is_numbered_once(server: &Server) {
     assert_eq!(meeting["agenda"], json!(["门禁", "绿化", "停车", "8.2号楼", "3、4号楼"]));
 }
 
-fn a_surveys_remarks_are_in_its_workbook(server: &Server) {
+fn survey_remarks_are_exported_in_the_workbook(server: &Server) {
     let estate = Estate::with_roll(server, &roll());
     let list = publish_survey(&estate, &json!([]));
     for remark in ["写错了", "先修路灯"] {
@@ -489,6 +513,7 @@ fn a_surveys_remarks_are_in_its_workbook(server: &Server) {
             estate.line(&list, "3", 101, &json!({ "answers": [0], "comment": { "text": remark } }));
         estate.enter(&estate.chair, &list, &line).ok(200);
     }
+
     estate.step(&list, "close").ok(200);
     let download = |ending: &str| estate.chair.get(&estate.path(&format!("{list}/table.{ending}")));
     let sheet = rows(&download("xlsx"));
@@ -499,16 +524,16 @@ fn a_surveys_remarks_are_in_its_workbook(server: &Server) {
 stories!(
     an_owner_gets_a_code_however_name_and_flat_are_written,
     prefixing_other_names_does_not_reset_the_code_limit,
-    a_co_owner_without_a_number_uses_the_flats_phone_for_that_flat_alone,
+    a_co_owners_phone_gives_access_only_to_the_shared_flat,
     a_co_owners_phone_gets_no_code_for_a_nomination,
     a_number_that_changed_hands_is_replaced_or_removed,
-    searches_find_any_script_case_and_numeral,
+    search_ignores_chinese_script_letter_case_and_numeral_style,
     without_a_roll_a_flat_counts_once_and_a_phone_signs_once,
-    the_search_for_a_papers_flat_returns_no_conflicting_address,
+    household_search_excludes_addresses_that_conflict_with_the_query,
     details_withheld_by_an_issues_author_are_neither_shown_nor_published,
     an_answer_does_not_publish_who_objected,
-    an_adopted_comment_is_not_published_with_its_author,
+    a_comment_cannot_be_published_with_details_that_identify_its_author,
     the_lift_form_suggests_only_unambiguous_values,
     a_pasted_agenda_is_numbered_once,
-    a_surveys_remarks_are_in_its_workbook,
+    survey_remarks_are_exported_in_the_workbook,
 );

@@ -1,4 +1,5 @@
-//! Taking public texts down: what goes, what stays, and who can still read it.
+//! Tests of taking down public text, covering what is hidden, what stays public and who can read
+//! the original.
 
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
@@ -21,14 +22,14 @@ fn text(value: &Value) -> &str {
     value.as_str().unwrap()
 }
 
-/// An estate with its operator and a supervisor.
-struct Scene<'s> {
+/// A community with an operator and a supervisor.
+struct Fixture<'s> {
     estate: Estate<'s>,
     operator: Person<'s>,
     supervisor: Person<'s>,
 }
 
-impl<'s> Scene<'s> {
+impl<'s> Fixture<'s> {
     fn new(server: &'s Server) -> Self {
         let estate = Estate::new(server);
         let operator = server.operator();
@@ -55,7 +56,7 @@ impl<'s> Scene<'s> {
         )
     }
 
-    /// Undoes the take-down that a mark tells of.
+    /// Undoes the take-down that `mark` refers to.
     fn undo(&self, person: &Person<'_>, mark: &Value) -> Answer {
         person
             .request("POST", &self.estate.path(&format!("take-downs/{}/undo", text(&mark["id"]))))
@@ -74,7 +75,7 @@ impl<'s> Scene<'s> {
         self.entry(&self.public("board").ok(200)["items"][0]["id"])
     }
 
-    /// The paths of the copies, newest first.
+    /// Returns the paths of the retained copies of removed text, newest first.
     fn list_copies(&self) -> Vec<String> {
         let listed = self.supervisor.get(&self.estate.path("take-downs")).ok(200);
         listed["items"]
@@ -109,12 +110,10 @@ impl<'s> Scene<'s> {
     }
 }
 
-fn a_supervisor_reads_an_entry_that_was_taken_down_for_three_years_and_during_a_hold(
-    server: &Server,
-) {
-    let mut scene = Scene::new(server);
-    let file = scene.attach("合同");
-    let entry = scene
+fn supervisors_can_read_a_removed_entry_for_three_years_and_during_a_hold(server: &Server) {
+    let mut fixture = Fixture::new(server);
+    let file = fixture.attach("合同");
+    let entry = fixture
         .post(&json!({
             "kind": "contract",
             "title": "司马的合同",
@@ -122,34 +121,40 @@ fn a_supervisor_reads_an_entry_that_was_taken_down_for_three_years_and_during_a_
             "annexes": [file]
         }))
         .ok(201);
+
     let request = json!({
         "subject": "entry",
         "id": entry["id"],
         "ground": "personal_data",
         "reason": "司马本人要求"
     });
-    assert_eq!(scene.take_down(&scene.estate.chair, &request).ok(200)["still_named"], json!([]));
-    scene.take_entry_down(&entry["id"]).ok(200);
+    assert_eq!(
+        fixture.take_down(&fixture.estate.chair, &request).ok(200)["still_named"],
+        json!([])
+    );
+    fixture.take_entry_down(&entry["id"]).ok(200);
 
-    let shown = scene.entry(&entry["id"]);
+    let shown = fixture.entry(&entry["id"]);
     let mark = &shown["taken_down"];
     assert_eq!(
         json!([mark["by"], mark["scope"], mark["ground"]]),
         json!(["chair", "text", "personal_data"])
     );
-    for place in [shown.to_string(), scene.public("board").text, scene.read_audit()] {
+    for place in [shown.to_string(), fixture.public("board").text, fixture.read_audit()] {
         nowhere("what the staff and the public see", &place, &HIDDEN);
     }
     nowhere("the database", &server.stolen().unwrap_or_default(), &[("reason", "本人要求")]);
-    let [copy] = <[String; 1]>::try_from(scene.list_copies()).unwrap();
+
+    let [copy] = <[String; 1]>::try_from(fixture.list_copies()).unwrap();
     let kept_file = format!("{copy}/annexes/{}", text(&file["sha256"]));
-    for person in [&scene.estate.chair, &scene.operator] {
+    for person in [&fixture.estate.chair, &fixture.operator] {
         person.get(&copy).problem(403, "forbidden");
         person
-            .get(&scene.estate.path(&format!("annexes/{}", text(&file["sha256"]))))
+            .get(&fixture.estate.path(&format!("annexes/{}", text(&file["sha256"]))))
             .problem(404, "not_found");
     }
-    let original = scene.supervisor.get(&copy).ok(200);
+
+    let original = fixture.supervisor.get(&copy).ok(200);
     assert!(
         text(&original["text"]).contains(ACCUSATION) && original["reason"] == "司马本人要求",
         "{original}"
@@ -158,27 +163,28 @@ fn a_supervisor_reads_an_entry_that_was_taken_down_for_three_years_and_during_a_
         Digest::of(text(&original["frozen"]).as_bytes()).to_string(),
         text(&entry["digest"])
     );
-    assert_eq!(scene.read_audit().matches("\"looked.taken_down\"").count(), 1);
+    assert_eq!(fixture.read_audit().matches("\"looked.taken_down\"").count(), 1);
 
-    let hold = scene.estate.path("retention/hold");
-    scene.wait_days(3 * 365 - 5);
-    // Placing and lifting a hold both run the erasure that is due.
-    scene.supervisor.post(&hold, &json!({ "reason": "业主已起诉" })).ok(204);
-    scene.wait_days(100);
-    scene.supervisor.request("DELETE", &hold).send().ok(204);
-    assert_eq!(scene.supervisor.get(&kept_file).bytes, pdf("合同"));
-    scene.wait_days(32);
-    wait_for("the copy is erased", || scene.supervisor.get(&copy).status == 410);
-    scene.undo(&scene.supervisor, mark).problem(410, "erased");
+    let hold = fixture.estate.path("retention/hold");
+    fixture.wait_days(3 * 365 - 5);
+    // Placing or lifting a hold runs any erasure that is due.
+    fixture.supervisor.post(&hold, &json!({ "reason": "业主已起诉" })).ok(204);
+    fixture.wait_days(100);
+    fixture.supervisor.request("DELETE", &hold).send().ok(204);
+    assert_eq!(fixture.supervisor.get(&kept_file).bytes, pdf("合同"));
+
+    fixture.wait_days(32);
+    wait_for("the copy is erased", || fixture.supervisor.get(&copy).status == 410);
+    fixture.undo(&fixture.supervisor, mark).problem(410, "erased");
     let mut expected = merge(mark.clone(), &json!({ "undoable_by": [] }));
     expected.as_object_mut().unwrap().remove("staff_undo_until");
-    assert_eq!(scene.entry(&entry["id"])["taken_down"], expected);
-    assert!(scene.read_audit().contains("annex\""), "the file is erased with it");
+    assert_eq!(fixture.entry(&entry["id"])["taken_down"], expected);
+    assert!(fixture.read_audit().contains("annex\""), "the file is erased with it");
 }
 
-fn accounts_stay_public_and_in_the_chain_whatever_is_done_to_their_entry(server: &Server) {
-    let scene = Scene::new(server);
-    let file = scene.attach("明细");
+fn account_balances_stay_public_after_a_take_down_or_correction(server: &Server) {
+    let fixture = Fixture::new(server);
+    let file = fixture.attach("明细");
     let accounts = |from: &str, until: &str, balance: u64| {
         json!({ "kind": "accounts", "title": "公共收益", "period": {
             "from": from,
@@ -186,51 +192,54 @@ fn accounts_stay_public_and_in_the_chain_whatever_is_done_to_their_entry(server:
         }, "annexes": [file],
             "accounts": { "opening": balance, "income": 0, "spent": 0, "closing": balance } })
     };
+
     let whole = 50_000_000;
     let rest = 10_000_000;
-    let spring = scene.post(&accounts("2025-01-01", "2025-03-31", whole)).ok(201);
-    scene.take_entry_down(&spring["id"]).ok(200);
-    let refused = scene.post(&accounts("2025-04-01", "2025-06-30", rest));
+    let spring = fixture.post(&accounts("2025-01-01", "2025-03-31", whole)).ok(201);
+    fixture.take_entry_down(&spring["id"]).ok(200);
+    let refused = fixture.post(&accounts("2025-04-01", "2025-06-30", rest));
     assert_eq!(refused.problem(422, "field_invalid")["errors"][0]["pointer"], "/accounts/opening");
-    assert_eq!(scene.entry(&spring["id"])["remainder"]["accounts"]["closing"], whole);
+    assert_eq!(fixture.entry(&spring["id"])["remainder"]["accounts"]["closing"], whole);
+
     let last_accounts = || {
-        server.get(scene.estate.public("").trim_end_matches('/')).ok(200)["last_accounts"].clone()
+        server.get(fixture.estate.public("").trim_end_matches('/')).ok(200)["last_accounts"].clone()
     };
     assert_eq!(
         json!([last_accounts()["accounts"]["closing"], last_accounts()["changed"]]),
         json!([whole, false])
     );
 
-    // Corrections can change the figures, but a second one does not bury the first figures.
+    // The original figures stay visible even after a second correction.
     let mut newest = spring;
     for _ in 0..2 {
         let correction =
             merge(accounts("2025-04-01", "2025-06-30", rest), &json!({ "corrects": newest["id"] }));
-        newest = scene.post(&correction).ok(201);
-        assert_eq!(scene.entry(&newest["id"])["first_figures"]["accounts"]["closing"], whole);
+        newest = fixture.post(&correction).ok(201);
+        assert_eq!(fixture.entry(&newest["id"])["first_figures"]["accounts"]["closing"], whole);
     }
     assert_eq!(last_accounts()["changed"], true);
     assert!(
-        scene
+        fixture
             .public(&format!("board/{}/print", text(&newest["id"])))
             .text
             .contains("期末余额 500,000.00 元")
     );
 
-    // A correction that shortens the period before does not hide that the balances differ.
-    let autumn = scene.post(&accounts("2025-07-01", "2025-09-30", rest)).ok(201);
-    scene
+    // Shortening the previous period does not hide a mismatch between the balances.
+    let autumn = fixture.post(&accounts("2025-07-01", "2025-09-30", rest)).ok(201);
+    fixture
         .post(&merge(
             accounts("2025-04-01", "2025-06-29", whole),
             &json!({ "corrects": newest["id"] }),
         ))
         .ok(201);
-    assert_eq!(scene.entry(&autumn["id"])["content"]["previous_closing"], whole);
-    let done = scene
-        .take_down(&scene.estate.chair, &json!({ "subject": "entry", "id": autumn["id"] }))
+    assert_eq!(fixture.entry(&autumn["id"])["content"]["previous_closing"], whole);
+
+    let done = fixture
+        .take_down(&fixture.estate.chair, &json!({ "subject": "entry", "id": autumn["id"] }))
         .ok(200);
     assert_eq!(done["still_named"], json!([file]));
-    assert_eq!(scene.entry(&autumn["id"])["remainder"]["previous_closing"], whole);
+    assert_eq!(fixture.entry(&autumn["id"])["remainder"]["previous_closing"], whole);
 }
 
 fn survey(title: &str) -> Value {
@@ -241,30 +250,32 @@ fn survey(title: &str) -> Value {
     })
 }
 
-fn a_result_is_neither_taken_down_nor_corrected_nor_imitated(server: &Server) {
-    let scene = Scene::new(server);
-    scene.close_survey(&scene.publish(&survey("先修电梯")).0);
-    let result = scene.newest_entry();
-    scene.take_entry_down(&result["id"]).problem(409, "result_stays");
-    scene
-        .take_down(&scene.supervisor, &json!({ "subject": "entry", "id": result["id"] }))
+fn a_result_cannot_be_taken_down_corrected_or_imitated(server: &Server) {
+    let fixture = Fixture::new(server);
+    fixture.close_survey(&fixture.publish(&survey("先修电梯")).0);
+    let result = fixture.newest_entry();
+    fixture.take_entry_down(&result["id"]).problem(409, "result_stays");
+    fixture
+        .take_down(&fixture.supervisor, &json!({ "subject": "entry", "id": result["id"] }))
         .problem(409, "result_stays");
+
     let imitation = json!({
         "kind": result["kind"],
         "title": result["content"]["title"],
         "text": "全体同意。"
     });
-    scene
+    fixture
         .post(&merge(imitation.clone(), &json!({ "corrects": result["id"] })))
         .problem(409, "result_stays");
-    assert_eq!(scene.entry(&result["id"]), result);
+    assert_eq!(fixture.entry(&result["id"]), result);
 
-    let typed = scene.post(&imitation).ok(201);
-    let lines = scene.public("board").ok(200)["items"].clone();
+    let typed = fixture.post(&imitation).ok(201);
+    let lines = fixture.public("board").ok(200)["items"].clone();
     let marks = [0, 1].map(|index| json!([lines[index]["origin"], lines[index]["typed_result"]]));
     assert_eq!(json!(marks), json!([["typed", true], ["result", false]]));
+
     let warns = |entry: &Value| {
-        scene
+        fixture
             .public(&format!("board/{}/print", text(&entry["id"])))
             .text
             .contains("不是本系统计票的结果")
@@ -272,10 +283,10 @@ fn a_result_is_neither_taken_down_nor_corrected_nor_imitated(server: &Server) {
     assert_eq!([warns(&typed), warns(&result)], [true, false]);
 }
 
-fn the_notice_that_the_estates_place_has_changed_stays(server: &Server) {
-    let scene = Scene::new(server);
-    let chair = &scene.estate.chair;
-    let path = scene.estate.path("");
+fn a_notice_of_a_jurisdiction_change_cannot_be_taken_down(server: &Server) {
+    let fixture = Fixture::new(server);
+    let chair = &fixture.estate.chair;
+    let path = fixture.estate.path("");
     let path = path.trim_end_matches('/');
     chair
         .put(
@@ -284,12 +295,12 @@ fn the_notice_that_the_estates_place_has_changed_stays(server: &Server) {
             &json!({ "name": "湖光小区", "address": "湖光路1号", "rules": "beijing" }),
         )
         .ok(200);
-    scene.take_entry_down(&scene.newest_entry()["id"]).problem(409, "result_stays");
+    fixture.take_entry_down(&fixture.newest_entry()["id"]).problem(409, "result_stays");
 }
 
-fn a_meetings_votes_stay_and_the_committee_cannot_hide_who_is_on_it(server: &Server) {
-    let scene = Scene::new(server);
-    let chair = &scene.estate.chair;
+fn a_committee_cannot_hide_its_membership_or_its_vote_counts(server: &Server) {
+    let fixture = Fixture::new(server);
+    let chair = &fixture.estate.chair;
     let members = ["赵一", "钱二", "孙三", "李四", "周五"].map(|name| json!({ "name": name }));
     let term = json!({
         "starts_on": terms::day(server, -30),
@@ -297,30 +308,35 @@ fn a_meetings_votes_stay_and_the_committee_cannot_hide_who_is_on_it(server: &Ser
         "seats": 5,
         "members": members
     });
-    chair.post(&scene.estate.path("terms"), &term).ok(201);
-    let notice = scene.newest_entry();
+    chair.post(&fixture.estate.path("terms"), &term).ok(201);
+
+    let notice = fixture.newest_entry();
     let correct = |entry: &Value| {
-        scene.post(&json!({
+        fixture.post(&json!({
             "kind": "committee",
             "title": "更正",
             "text": "作废。",
             "corrects": entry["id"]
         }))
     };
+
     correct(&notice).problem(409, "result_stays");
-    scene.take_entry_down(&notice["id"]).problem(403, "take_down_needs_supervisor");
-    scene.take_down(&scene.supervisor, &json!({ "subject": "entry", "id": notice["id"] })).ok(200);
-    assert_eq!(scene.entry(&notice["id"])["taken_down"]["by"], "supervisor");
+    fixture.take_entry_down(&notice["id"]).problem(403, "take_down_needs_supervisor");
+    fixture
+        .take_down(&fixture.supervisor, &json!({ "subject": "entry", "id": notice["id"] }))
+        .ok(200);
+    assert_eq!(fixture.entry(&notice["id"])["taken_down"]["by"], "supervisor");
 
     let meeting = chair
-        .post(&scene.estate.path("meetings"), &meetings::plan(&json!(terms::day(server, 0))))
+        .post(&fixture.estate.path("meetings"), &meetings::plan(&json!(terms::day(server, 0))))
         .ok(201);
-    let meeting = scene.estate.path(&format!("meetings/{}", text(&meeting["id"])));
+    let meeting = fixture.estate.path(&format!("meetings/{}", text(&meeting["id"])));
     meetings::record(chair, &meeting, 5, &[1]).ok(200);
     meetings::step(chair, &meeting, "notice").ok(200);
-    let resolutions = scene.newest_entry();
+
+    let resolutions = fixture.newest_entry();
     assert_eq!(correct(&resolutions).ok(201)["typed_result"], true);
-    let left = scene.take_entry_down(&resolutions["id"]).ok(200);
+    let left = fixture.take_entry_down(&resolutions["id"]).ok(200);
     assert_eq!(left["remainder"]["title"], resolutions["content"]["title"]);
     assert!(
         text(&left["remainder"]["text"]).contains("第 1 项：1 人同意，不足 3 人，未通过"),
@@ -330,189 +346,208 @@ fn a_meetings_votes_stay_and_the_committee_cannot_hide_who_is_on_it(server: &Ser
 }
 
 fn taking_down_a_list_hides_its_text_and_keeps_its_totals(server: &Server) {
-    let scene = Scene::new(server);
-    let file = scene.attach("方案");
-    let chair = &scene.estate.chair;
-    let (list, id) = scene
+    let fixture = Fixture::new(server);
+    let file = fixture.attach("方案");
+    let chair = &fixture.estate.chair;
+    let (list, id) = fixture
         .publish(&merge(survey("司马该不该走"), &json!({ "text": ACCUSATION, "annexes": [file] })));
     let take_down = |person, scope: &str| {
-        scene.take_down(person, &json!({ "subject": "list", "id": id, "scope": scope }))
+        fixture.take_down(person, &json!({ "subject": "list", "id": id, "scope": scope }))
     };
+
     let annex = format!("{list}/annexes/{}", text(&file["sha256"]));
-    assert_eq!(scene.public(&annex).status, 200);
+    assert_eq!(fixture.public(&annex).status, 200);
     take_down(chair, "files").ok(200);
     assert_eq!(
-        (scene.public(&annex).status, text(&scene.public(&list).ok(200)["text"])),
+        (fixture.public(&annex).status, text(&fixture.public(&list).ok(200)["text"])),
         (404, ACCUSATION)
     );
     take_down(chair, "text").ok(200);
-    nowhere("the list", &scene.public(&list).text, &HIDDEN[1..]);
+    nowhere("the list", &fixture.public(&list).text, &HIDDEN[1..]);
 
-    scene.close_survey(&list);
-    let totals = scene.public(&list).ok(200)["totals"].clone();
-    let result = scene.newest_entry();
+    fixture.close_survey(&list);
+    let totals = fixture.public(&list).ok(200)["totals"].clone();
+    let result = fixture.newest_entry();
     assert!(
         text(&result["content"]["text"]).contains("正文在公布以后由小区工作人员（负责人）撤下"),
         "{result}"
     );
+
     take_down(chair, "everything").problem(403, "take_down_needs_supervisor");
-    take_down(&scene.operator, "everything").ok(200);
-    let shown = scene.public(&list).ok(200);
+    take_down(&fixture.operator, "everything").ok(200);
+    let shown = fixture.public(&list).ok(200);
     let entry = format!("board/{}", text(&result["id"]));
     assert_eq!((&shown["totals"], text(&shown["taken_down"]["by"])), (&totals, "operator"));
     assert!(
-        text(&scene.entry(&result["id"])["remainder"]["text"])
+        text(&fixture.entry(&result["id"])["remainder"]["text"])
             .contains("“选项 1” 1 人、58.10 平方米")
     );
     for place in ["lists", "board", &entry, &format!("{entry}/frozen"), &format!("{entry}/print")] {
-        nowhere(place, &scene.public(place).text, &HIDDEN);
+        nowhere(place, &fixture.public(place).text, &HIDDEN);
     }
-    let copies = scene.list_copies();
+
+    let copies = fixture.list_copies();
     let first = copies
         .iter()
-        .find(|copy| scene.supervisor.get(copy).ok(200)["annexes"] == json!([file]))
+        .find(|copy| fixture.supervisor.get(copy).ok(200)["annexes"] == json!([file]))
         .unwrap();
-    assert!(scene.supervisor.get(first).text.contains(ACCUSATION));
+    assert!(fixture.supervisor.get(first).text.contains(ACCUSATION));
     assert_eq!(
-        scene.supervisor.get(&format!("{first}/annexes/{}", text(&file["sha256"]))).bytes,
+        fixture.supervisor.get(&format!("{first}/annexes/{}", text(&file["sha256"]))).bytes,
         pdf("方案")
     );
 
-    // Each step is undone by itself, and the result comes back with the title.
-    scene
-        .undo(&scene.operator, &scene.entry(&result["id"])["taken_down"])
+    // Each take-down is undone separately. Restoring the title also restores the result.
+    fixture
+        .undo(&fixture.operator, &fixture.entry(&result["id"])["taken_down"])
         .problem(409, "take_down_stays");
     let undo_newest =
-        |person| scene.undo(person, &scene.public(&list).ok(200)["taken_down"]).ok(204);
-    undo_newest(&scene.operator);
-    assert_eq!(scene.entry(&result["id"])["content"], result["content"]);
-    nowhere("the list", &scene.public(&list).text, &HIDDEN[1..]);
+        |person| fixture.undo(person, &fixture.public(&list).ok(200)["taken_down"]).ok(204);
+    undo_newest(&fixture.operator);
+    assert_eq!(fixture.entry(&result["id"])["content"], result["content"]);
+    nowhere("the list", &fixture.public(&list).text, &HIDDEN[1..]);
+
     undo_newest(chair);
     assert_eq!(
-        (scene.public(&annex).status, text(&scene.public(&list).ok(200)["text"])),
+        (fixture.public(&annex).status, text(&fixture.public(&list).ok(200)["text"])),
         (404, ACCUSATION)
     );
     undo_newest(chair);
-    assert_eq!(scene.public(&annex).status, 200);
+    assert_eq!(fixture.public(&annex).status, 200);
 }
 
-fn a_published_comment_is_taken_down_after_its_author_is_erased(server: &Server) {
-    // One with a phone number would not be published.
+fn a_comment_can_be_taken_down_after_its_authors_data_is_erased(server: &Server) {
+    // A comment containing a phone number would not be published.
     let accusation = "司马贪了钱";
-    let mut scene = Scene::new(server);
-    let (list, id) = scene
+    let mut fixture = Fixture::new(server);
+    let (list, id) = fixture
         .publish(&json!({ "purpose": "comments", "title": "管理规约", "text": "第一条 不养犬" }));
-    scene
+    fixture
         .estate
         .answer(
             &list,
-            &scene.estate.pass("3", 201, 201),
+            &fixture.estate.pass("3", 201, 201),
             &json!({ "comment": { "text": accusation } }),
         )
         .ok(200);
-    let answer = scene.estate.path(&format!("{list}/comments/1/answer"));
+
+    let answer = fixture.estate.path(&format!("{list}/comments/1/answer"));
     let comments = format!("{list}/comments");
     for reason in ["马上就改", "与草案无关"] {
-        scene.estate.chair.post(&answer, &json!({ "adopted": false, "reason": reason })).ok(200);
+        fixture.estate.chair.post(&answer, &json!({ "adopted": false, "reason": reason })).ok(200);
     }
-    assert_eq!(scene.public(&comments).ok(200)["items"][0]["taken_down"]["scope"], "replaced");
-    assert!(scene.supervisor.get(&scene.list_copies()[0]).text.contains("马上就改"));
+    assert_eq!(fixture.public(&comments).ok(200)["items"][0]["taken_down"]["scope"], "replaced");
+    assert!(fixture.supervisor.get(&fixture.list_copies()[0]).text.contains("马上就改"));
 
-    scene.wait_days(10);
-    wait_for("the list closes", || scene.public(&list).ok(200)["state"] == "closed");
-    scene.wait_days(3 * 366);
+    fixture.wait_days(10);
+    wait_for("the list closes", || fixture.public(&list).ok(200)["state"] == "closed");
+    fixture.wait_days(3 * 366);
     wait_for("the erasure is announced", || {
-        scene.estate.chair.get(&scene.estate.path("retention")).text.contains("\"list\"")
+        fixture.estate.chair.get(&fixture.estate.path("retention")).text.contains("\"list\"")
     });
-    scene.wait_days(31);
+    fixture.wait_days(31);
     wait_for("the list is erased", || {
-        scene.estate.chair.get(&scene.estate.path(&format!("{list}/lines"))).status == 410
+        fixture.estate.chair.get(&fixture.estate.path(&format!("{list}/lines"))).status == 410
     });
-    assert!(scene.public(&comments).text.contains(accusation));
-    scene
-        .take_down(&scene.estate.chair, &json!({ "subject": "comment", "id": id, "number": 2 }))
+    assert!(fixture.public(&comments).text.contains(accusation));
+
+    fixture
+        .take_down(&fixture.estate.chair, &json!({ "subject": "comment", "id": id, "number": 2 }))
         .problem(404, "not_found");
-    scene
+    fixture
         .take_down(
-            &scene.estate.chair,
+            &fixture.estate.chair,
             &json!({ "subject": "comment", "id": id, "number": 1, "ground": "abuse" }),
         )
         .ok(200);
-    let shown = scene.public(&comments).ok(200)["items"][0].clone();
+
+    let shown = fixture.public(&comments).ok(200)["items"][0].clone();
     assert_eq!(
         json!([shown["answer"]["adopted"], shown["taken_down"]["ground"]]),
         json!([false, "abuse"])
     );
     nowhere("the comment", &shown.to_string(), &HIDDEN);
-    assert!(scene.supervisor.get(&scene.list_copies()[0]).text.contains(accusation));
-    scene.undo(&scene.estate.chair, &shown["taken_down"]).ok(204);
-    let back = scene.public(&comments).text;
+    assert!(fixture.supervisor.get(&fixture.list_copies()[0]).text.contains(accusation));
+
+    fixture.undo(&fixture.estate.chair, &shown["taken_down"]).ok(204);
+    let back = fixture.public(&comments).text;
     assert!(back.contains(accusation) && back.contains("与草案无关"), "{back}");
 }
 
-fn a_petitions_text_is_taken_down_without_the_committee(server: &Server) {
-    let scene = Scene::new(server);
+fn taking_down_a_petition_does_not_involve_the_committee(server: &Server) {
+    let fixture = Fixture::new(server);
     let owner =
         json!({ "unit": { "building": "3", "stair": "1", "room": "101" }, "name": name_of(101) });
     let request = json!({ "kind": "meeting", "text": ACCUSATION, "owner": owner });
     let body =
-        with_code(server, &scene.estate.public("petition-code"), &owner, &phone_of(101), request);
-    let id = server.post(&scene.estate.public("petitions"), &body).ok(201)["id"].clone();
+        with_code(server, &fixture.estate.public("petition-code"), &owner, &phone_of(101), request);
+    let id = server.post(&fixture.estate.public("petitions"), &body).ok(201)["id"].clone();
     let petition = format!("petitions/{}", text(&id));
-    // A member who is a supervisor too counts as a member.
-    let both = scene.operator.brings(&scene.estate.community, "member");
-    let invitation = scene.operator.invites(&scene.estate.community, "supervisor");
-    assert!(both.post("/api/v1/invitations/join", &json!({ "secret": invitation })).status < 300);
-    let audit = scene.read_audit();
 
-    for person in [&scene.estate.chair, &both] {
+    // A member who is a supervisor too counts as a member.
+    let both = fixture.operator.brings(&fixture.estate.community, "member");
+    let invitation = fixture.operator.invites(&fixture.estate.community, "supervisor");
+    assert!(both.post("/api/v1/invitations/join", &json!({ "secret": invitation })).status < 300);
+    let audit = fixture.read_audit();
+
+    for person in [&fixture.estate.chair, &both] {
         for id in [&id, &json!("none")] {
-            scene
+            fixture
                 .take_down(person, &json!({ "subject": "petition", "id": id }))
                 .problem(403, "take_down_needs_supervisor");
         }
-        scene.take_down(person, &json!({ "subject": "list", "id": id })).problem(404, "not_found");
+        fixture
+            .take_down(person, &json!({ "subject": "list", "id": id }))
+            .problem(404, "not_found");
     }
-    assert!(scene.public(&petition).text.contains(ACCUSATION));
-    scene
-        .take_down(&scene.operator, &json!({ "subject": "petition", "id": id, "ground": "abuse" }))
+    assert!(fixture.public(&petition).text.contains(ACCUSATION));
+
+    fixture
+        .take_down(
+            &fixture.operator,
+            &json!({ "subject": "petition", "id": id, "ground": "abuse" }),
+        )
         .ok(200);
-    let shown = scene.public(&petition).ok(200);
+    let shown = fixture.public(&petition).ok(200);
     assert_eq!(
         json!([shown["state"], shown["signers"], shown["taken_down"]["by"]]),
         json!(["open", 1, "operator"])
     );
     nowhere("the petition", &shown.to_string(), &HIDDEN);
 
-    let copy = scene.list_copies().remove(0);
-    let original = scene.supervisor.get(&copy).ok(200);
+    let copy = fixture.list_copies().remove(0);
+    let original = fixture.supervisor.get(&copy).ok(200);
     assert_eq!(
         (text(&original["text"]), original["readers"].as_array().unwrap().len()),
         (ACCUSATION, 1)
     );
-    assert_eq!(both.get(&scene.estate.path("take-downs")).ok(200)["items"], json!([]));
+
+    assert_eq!(both.get(&fixture.estate.path("take-downs")).ok(200)["items"], json!([]));
     both.get(&copy).problem(404, "not_found");
-    for person in [&both, &scene.supervisor] {
-        scene.undo(person, &shown["taken_down"]).problem(403, "undo_not_allowed");
+    for person in [&both, &fixture.supervisor] {
+        fixture.undo(person, &shown["taken_down"]).problem(403, "undo_not_allowed");
     }
-    scene.undo(&scene.operator, &shown["taken_down"]).ok(204);
-    assert!(scene.public(&petition).text.contains(ACCUSATION));
-    assert_eq!(scene.read_audit(), audit);
+
+    fixture.undo(&fixture.operator, &shown["taken_down"]).ok(204);
+    assert!(fixture.public(&petition).text.contains(ACCUSATION));
+    assert_eq!(fixture.read_audit(), audit);
 }
 
-fn an_issue_keeps_its_first_date_and_its_earlier_words(server: &Server) {
-    let mut scene = Scene::new(server);
-    let issue = Raised::new(server, &scene.estate.community, &leak());
-    let first = assign(&scene.estate.chair, &issue, "owners_committee").ok(200);
+fn an_issue_retains_its_original_due_date_and_earlier_text(server: &Server) {
+    let mut fixture = Fixture::new(server);
+    let issue = Raised::new(server, &fixture.estate.community, &leak());
+    let first = assign(&fixture.estate.chair, &issue, "owners_committee").ok(200);
     assert!(first.get("first_due").is_none() && first.get("summary_replaced").is_none(), "{first}");
-    scene.wait_days(12);
-    let chair = &scene.estate.chair;
+
+    fixture.wait_days(12);
+    let chair = &fixture.estate.chair;
     for due in ["2098-01-01", "2099-01-01"] {
         let moved = json!({ "summary": "小事一桩", "party": "owners_committee", "due": due });
         chair
             .put(&format!("{}/assignment", issue.path), &chair.get(&issue.path).etag(), &moved)
             .ok(200);
     }
+
     chair.post(&format!("{}/replies", issue.path), &json!({ "text": "保证月底修好" })).ok(200);
     chair.request("DELETE", &format!("{}/replies/1", issue.path)).send().ok(204);
 
@@ -522,10 +557,11 @@ fn an_issue_keeps_its_first_date_and_its_earlier_words(server: &Server) {
         json!([shown["summary_replaced"]["by"], shown["replies"][0]["taken_down"]["by"]]),
         json!(["chair", "chair"])
     );
-    let mut kept: Vec<String> = scene
+
+    let mut kept: Vec<String> = fixture
         .list_copies()
         .iter()
-        .map(|copy| text(&scene.supervisor.get(copy).ok(200)["text"]).to_owned())
+        .map(|copy| text(&fixture.supervisor.get(copy).ok(200)["text"]).to_owned())
         .collect();
     kept.sort();
     assert_eq!(kept, ["8 栋屋顶漏水", "保证月底修好"]);
@@ -534,8 +570,8 @@ fn an_issue_keeps_its_first_date_and_its_earlier_words(server: &Server) {
         json!([false, true, false])
     );
 
-    scene.undo(chair, &shown["summary_replaced"]).problem(409, "take_down_stays");
-    scene.undo(chair, &shown["replies"][0]["taken_down"]).ok(204);
+    fixture.undo(chair, &shown["summary_replaced"]).problem(409, "take_down_stays");
+    fixture.undo(chair, &shown["replies"][0]["taken_down"]).ok(204);
     assert_eq!(server.get(&issue.public).ok(200)["replies"][0]["text"], "保证月底修好");
 }
 
@@ -548,11 +584,11 @@ fn the_preview_of_an_entry_points_out_phone_numbers(server: &Server) {
     assert_eq!(find_numbers("2027年1月16日清理楼道，预算 450000 元。")["numbers"], json!([]));
 }
 
-fn a_mistaken_take_down_is_undone_in_sight_of_the_owners(server: &Server) {
-    let mut scene = Scene::new(server);
-    let file = scene.attach("明细");
-    let chair = &scene.estate.chair;
-    let posted = scene
+fn undoing_a_take_down_restores_the_entry_and_is_shown_publicly(server: &Server) {
+    let mut fixture = Fixture::new(server);
+    let file = fixture.attach("明细");
+    let chair = &fixture.estate.chair;
+    let posted = fixture
         .post(&json!({
             "kind": "notice",
             "title": "清理楼道",
@@ -563,50 +599,52 @@ fn a_mistaken_take_down_is_undone_in_sight_of_the_owners(server: &Server) {
     let id = &posted["id"];
     let path = format!("board/{}", text(&posted["id"]));
     let annex = format!("{path}/annexes/{}", text(&file["sha256"]));
-    scene.take_down(chair, &json!({ "subject": "entry", "id": id, "scope": "files" })).ok(200);
-    let of_files = scene.entry(id)["taken_down"].take();
-    let of_text = scene.take_entry_down(id).ok(200)["taken_down"].take();
-    scene.undo(chair, &of_files).problem(409, "take_down_stays");
-    scene.undo(&scene.operator, &of_text).problem(403, "undo_not_allowed");
 
-    // A second click does not go on to the files.
+    fixture.take_down(chair, &json!({ "subject": "entry", "id": id, "scope": "files" })).ok(200);
+    let files_mark = fixture.entry(id)["taken_down"].take();
+    let text_mark = fixture.take_entry_down(id).ok(200)["taken_down"].take();
+    fixture.undo(chair, &files_mark).problem(409, "take_down_stays");
+    fixture.undo(&fixture.operator, &text_mark).problem(403, "undo_not_allowed");
+
+    // Repeating the request does not also undo the take-down of the files.
     for _ in 0..2 {
-        scene.undo(chair, &of_text).ok(204);
+        fixture.undo(chair, &text_mark).ok(204);
     }
-    let shown = scene.entry(id);
+
+    let shown = fixture.entry(id);
     let mark = &shown["taken_down"];
     assert_eq!(
         json!([shown["state"], mark["undone"], mark["put_back"]["by"]]),
         json!(["files_taken_down", false, "chair"])
     );
-    assert_eq!(scene.public(&annex).status, 404);
+    assert_eq!(fixture.public(&annex).status, 404);
     assert_eq!(
-        Digest::of(&scene.public(&format!("{path}/frozen")).bytes).to_string(),
+        Digest::of(&fixture.public(&format!("{path}/frozen")).bytes).to_string(),
         text(&posted["digest"])
     );
-    assert_eq!(scene.read_audit().matches("\"text.put_back\"").count(), 1);
+    assert_eq!(fixture.read_audit().matches("\"text.put_back\"").count(), 1);
 
-    scene.wait_days(8);
-    let chair = &scene.estate.chair;
-    scene.undo(chair, &of_files).problem(403, "undo_not_allowed");
-    scene.undo(&scene.supervisor, &of_files).ok(204);
-    let shown = scene.entry(id);
+    fixture.wait_days(8);
+    let chair = &fixture.estate.chair;
+    fixture.undo(chair, &files_mark).problem(403, "undo_not_allowed");
+    fixture.undo(&fixture.supervisor, &files_mark).ok(204);
+    let shown = fixture.entry(id);
     assert_eq!(
         (&shown["content"], &shown["taken_down"]["undone"]),
         (&posted["content"], &json!(true))
     );
-    assert_eq!(scene.public(&annex).bytes, pdf("明细"));
-    assert_eq!(scene.public("board").ok(200)["items"][0]["title"], "清理楼道");
+    assert_eq!(fixture.public(&annex).bytes, pdf("明细"));
+    assert_eq!(fixture.public("board").ok(200)["items"][0]["title"], "清理楼道");
 
-    scene.take_down(&scene.supervisor, &json!({ "subject": "entry", "id": id })).ok(200);
-    scene.undo(chair, &scene.entry(id)["taken_down"]).problem(403, "undo_not_allowed");
+    fixture.take_down(&fixture.supervisor, &json!({ "subject": "entry", "id": id })).ok(200);
+    fixture.undo(chair, &fixture.entry(id)["taken_down"]).problem(403, "undo_not_allowed");
 }
 
-fn whoever_can_undo_a_take_down_is_told_so_and_reads_the_text_first(server: &Server) {
-    let mut scene = Scene::new(server);
-    let file = scene.attach("明细");
-    let chair = &scene.estate.chair;
-    let posted = scene
+fn staff_who_can_undo_a_take_down_can_preview_the_removed_text(server: &Server) {
+    let mut fixture = Fixture::new(server);
+    let file = fixture.attach("明细");
+    let chair = &fixture.estate.chair;
+    let posted = fixture
         .post(&json!({
             "kind": "notice",
             "title": "清理楼道",
@@ -614,50 +652,55 @@ fn whoever_can_undo_a_take_down_is_told_so_and_reads_the_text_first(server: &Ser
             "annexes": [file]
         }))
         .ok(201);
-    let list_rows = |scene: &Scene<'_>| {
-        let items = scene.supervisor.get(&scene.estate.path("take-downs")).ok(200)["items"].take();
+
+    let list_rows = |fixture: &Fixture<'_>| {
+        let items =
+            fixture.supervisor.get(&fixture.estate.path("take-downs")).ok(200)["items"].take();
         let summarize =
             |item: &Value| json!([item["number"], item["title"], item["mark"]["undoable_by"]]);
         items.as_array().unwrap().iter().map(summarize).collect::<Vec<_>>()
     };
+
     let everybody = json!(["chair", "member", "supervisor"]);
-    scene
+    fixture
         .take_down(chair, &json!({ "subject": "entry", "id": posted["id"], "scope": "files" }))
         .ok(200);
-    assert_eq!(list_rows(&scene), [json!([1, "清理楼道", everybody])]);
-    let mark = scene.take_entry_down(&posted["id"]).ok(200)["taken_down"].take();
+    assert_eq!(list_rows(&fixture), [json!([1, "清理楼道", everybody])]);
+
+    let mark = fixture.take_entry_down(&posted["id"]).ok(200)["taken_down"].take();
     assert_eq!(mark["undoable_by"], everybody);
     let [taken_at, until] = ["at", "staff_undo_until"]
         .map(|field| crate::voting::polls::time(mark[field].as_str().unwrap()));
     assert_eq!(until - taken_at, 7 * crate::voting::polls::DAY);
-    // The list is read without a trace, so it gives away no title that is down.
-    assert_eq!(list_rows(&scene), [json!([1, "", everybody]), json!([1, "", []])]);
 
-    let copy = scene.estate.path(&format!("take-downs/{}", text(&mark["id"])));
+    // Reading the list is not logged, so it must not reveal a title that was taken down.
+    assert_eq!(list_rows(&fixture), [json!([1, "", everybody]), json!([1, "", []])]);
+
+    let copy = fixture.estate.path(&format!("take-downs/{}", text(&mark["id"])));
     let text_path = format!("{copy}/text");
     assert!(text(&chair.get(&text_path).ok(200)["text"]).contains(ACCUSATION));
-    scene.operator.get(&text_path).problem(403, "undo_not_allowed");
-    assert_eq!(scene.read_audit().matches("\"looked.taken_down\"").count(), 1);
-    assert_eq!(scene.supervisor.get(&copy).ok(200)["readers"].as_array().unwrap().len(), 2);
+    fixture.operator.get(&text_path).problem(403, "undo_not_allowed");
+    assert_eq!(fixture.read_audit().matches("\"looked.taken_down\"").count(), 1);
+    assert_eq!(fixture.supervisor.get(&copy).ok(200)["readers"].as_array().unwrap().len(), 2);
 
-    scene.wait_days(8);
-    assert_eq!(scene.entry(&posted["id"])["taken_down"]["undoable_by"], json!(["supervisor"]));
-    scene.estate.chair.get(&text_path).problem(403, "undo_not_allowed");
-    scene.undo(&scene.supervisor, &mark).ok(204);
-    scene.supervisor.get(&text_path).problem(409, "take_down_stays");
+    fixture.wait_days(8);
+    assert_eq!(fixture.entry(&posted["id"])["taken_down"]["undoable_by"], json!(["supervisor"]));
+    fixture.estate.chair.get(&text_path).problem(403, "undo_not_allowed");
+    fixture.undo(&fixture.supervisor, &mark).ok(204);
+    fixture.supervisor.get(&text_path).problem(409, "take_down_stays");
 }
 
 stories!(
-    whoever_can_undo_a_take_down_is_told_so_and_reads_the_text_first,
+    staff_who_can_undo_a_take_down_can_preview_the_removed_text,
     the_preview_of_an_entry_points_out_phone_numbers,
-    a_mistaken_take_down_is_undone_in_sight_of_the_owners,
-    a_supervisor_reads_an_entry_that_was_taken_down_for_three_years_and_during_a_hold,
-    accounts_stay_public_and_in_the_chain_whatever_is_done_to_their_entry,
-    a_result_is_neither_taken_down_nor_corrected_nor_imitated,
-    a_meetings_votes_stay_and_the_committee_cannot_hide_who_is_on_it,
-    the_notice_that_the_estates_place_has_changed_stays,
+    undoing_a_take_down_restores_the_entry_and_is_shown_publicly,
+    supervisors_can_read_a_removed_entry_for_three_years_and_during_a_hold,
+    account_balances_stay_public_after_a_take_down_or_correction,
+    a_result_cannot_be_taken_down_corrected_or_imitated,
+    a_committee_cannot_hide_its_membership_or_its_vote_counts,
+    a_notice_of_a_jurisdiction_change_cannot_be_taken_down,
     taking_down_a_list_hides_its_text_and_keeps_its_totals,
-    a_published_comment_is_taken_down_after_its_author_is_erased,
-    a_petitions_text_is_taken_down_without_the_committee,
-    an_issue_keeps_its_first_date_and_its_earlier_words,
+    a_comment_can_be_taken_down_after_its_authors_data_is_erased,
+    taking_down_a_petition_does_not_involve_the_committee,
+    an_issue_retains_its_original_due_date_and_earlier_text,
 );

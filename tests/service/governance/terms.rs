@@ -1,5 +1,5 @@
-//! The committee's term: the hand-over, changes of members, a recall and the end. `whole/` has the
-//! elections that begin a term.
+//! Tests of a committee's term, covering handover, membership changes, recall and expiry. See
+//! `whole/` for the elections that begin a term.
 
 use serde_json::{Value, json};
 
@@ -9,14 +9,14 @@ use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
 use crate::voting::casting::world::{Open, number, roll};
 use crate::voting::opening::{Announced, DAY, later};
 
-/// The date in China so many days from now.
+/// Returns the date in China `days` days from now.
 pub(crate) fn day(server: &Server, days: i64) -> String {
     let then =
         jiff::Timestamp::from_second(server.now().as_second() + 8 * 3600 + days * 86_400).unwrap();
     then.to_string()[..10].to_owned()
 }
 
-/// The names of those with this standing, in the order of the list.
+/// Returns the names of the members with the given standing, in list order.
 pub(crate) fn names<'t>(term: &'t Value, standing: &str) -> Vec<&'t str> {
     let members =
         term["members"].as_array().unwrap().iter().filter(|member| member["standing"] == standing);
@@ -37,19 +37,19 @@ pub(super) fn member(term: &Value, name: &str) -> Value {
         .clone()
 }
 
-/// The duties of the term as it stands.
+/// Returns the term's open duties that are not tied to an event.
 fn duties(term: &Value) -> Vec<&str> {
     let open =
         term["outlook"]["duties"].as_array().unwrap().iter().filter(|duty| duty["event"].is_null());
     open.map(|duty| duty["duty"].as_str().unwrap()).collect()
 }
 
-/// An estate whose committee was typed in.
+/// A community whose committee was entered manually.
 pub(super) struct Estate<'s> {
     server: &'s Server,
     pub(super) community: String,
     pub(super) path: String,
-    /// The term as it was entered, and its path.
+    /// The term as it was first entered.
     pub(super) first: Value,
     pub(super) term: String,
 }
@@ -60,7 +60,8 @@ impl<'s> Estate<'s> {
         server: &'s Server,
         chair: &Person<'_>,
         community: &str,
-        [members, alternates]: [&[&str]; 2],
+        members: &[&str],
+        alternates: &[&str],
         days_left: i64,
     ) -> Self {
         let entries =
@@ -130,8 +131,8 @@ pub(crate) fn step(chair: &Person<'_>, poll: &str, step: &str, body: &Value) -> 
 
 pub(super) const SEVEN: [&str; 7] = ["张三", "李四", "王小明", "赵六", "孙七", "钱八", "陈九"];
 
-/// The seven in 101 to 107, then two alternates, and a second flat of 李四. `replaced` are rooms
-/// with other owners.
+/// Builds a roll with the seven members in flats 101 to 107, then two alternates and a second flat
+/// for 李四. `replaced` assigns other owners to some rooms.
 pub(super) fn file(replaced: &[(u32, &str)]) -> String {
     let mut file = String::from("楼栋,单元,房号,专有面积,权利人姓名,证件号码\n");
     for (room, name) in (101..).zip(SEVEN.into_iter().chain(["冯十", "褚林", "李四"])) {
@@ -144,13 +145,14 @@ pub(super) fn file(replaced: &[(u32, &str)]) -> String {
     file
 }
 
-fn the_group_hands_over_and_the_members_change(server: &Server) {
+fn staff_access_follows_the_handover_and_later_membership_changes(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let leader = operator.brings(&community, "chair");
     let helper = leader.brings(&community, "member");
     let teller = leader.brings(&community, "teller");
     leader.takes(&community, file(&[]).as_bytes());
+
     let terms = format!("/api/v1/communities/{community}/terms");
     let typed = json!({
         "starts_on": "2026-01-31",
@@ -176,7 +178,8 @@ fn the_group_hands_over_and_the_members_change(server: &Server) {
             pointer
         );
     }
-    let estate = Estate::new(server, &leader, &community, [&SEVEN, &["冯十", "褚林"]], 1000);
+
+    let estate = Estate::new(server, &leader, &community, &SEVEN, &["冯十", "褚林"], 1000);
     let now = |reader: &Person<'_>| current(reader, &community);
     assert_eq!(
         duties(&estate.first),
@@ -189,8 +192,8 @@ fn the_group_hands_over_and_the_members_change(server: &Server) {
             && !estate.public("terms/current").contains("109")
     );
 
-    // Nobody is locked out: the hand-over waits for the director, and links outlast whoever made
-    // them.
+    // To prevent a lockout, the handover requires the director to have joined, and invitations stay
+    // valid after their creator leaves.
     let links = ["张三", "王小明", "赵六", "孙七"].map(|name| estate.invite(&leader, name));
     estate.hand_over(&leader).problem(409, "no_successor");
     let director = server.accepts(&links[0]);
@@ -198,16 +201,19 @@ fn the_group_hands_over_and_the_members_change(server: &Server) {
         current(person, &estate.community)["outlook"]["caller_leaves"] == true
     };
     assert_eq!([&leader, &director].map(leaves), [true, false]);
+
     estate.hand_over(&leader).ok(204);
     assert_eq!(
         [&leader, &helper, &teller, &director].map(|person| estate.has_access(person)),
         [false, false, true, true]
     );
+
     let wang = server.accepts(&links[1]);
     let zhao = server.accepts(&links[2]);
     estate.record(&wang, "resigned", "赵六").problem(403, "forbidden");
 
-    // Another spelling unseats nobody. Without an ID number, somebody has to say which it is.
+    // Respelling a name does not unseat a member. Without an ID number, staff must confirm that it
+    // is the same person.
     estate.correct_owner(&director, "103", &json!({ "name": "王晓明", "id_number": number(103) }));
     assert_eq!(member(&now(&wang), "王小明")["in_doubt"], false);
     estate.correct_owner(&director, "103", &json!({ "name": "汪晓明" }));
@@ -216,6 +222,7 @@ fn the_group_hands_over_and_the_members_change(server: &Server) {
         (7, &json!(true))
     );
     assert!(director.get("/api/v1/work").text.contains("members_in_doubt"));
+
     let corrected = format!("{}/members/{}", estate.term, estate.id("王小明").as_str().unwrap());
     director.request("PUT", &corrected).json(&json!({ "name": "汪晓明" })).send().ok(200);
     assert!(!director.get("/api/v1/work").text.contains("members_in_doubt"));
@@ -227,12 +234,14 @@ fn the_group_hands_over_and_the_members_change(server: &Server) {
         (7, &json!(true))
     );
 
-    // A wrong file raises doubts, which the right one ends. 李四 sells one of two flats.
+    // Importing the wrong file flags members for review, and the correct file clears the flags. 李四
+    // sells one of two flats.
     director.takes(&community, file(&[(103, "汪晓明"), (105, "甲一"), (106, "乙二")]).as_bytes());
     assert_eq!(
         (names(&now(&wang), "left").len(), &member(&now(&wang), "孙七")["in_doubt"]),
         (0, &json!(true))
     );
+
     let right = director.takes(&community, file(&[(102, "周五"), (103, "汪晓明")]).as_bytes());
     assert!(!now(&wang).to_string().contains("\"in_doubt\":true"));
     assert_eq!(member(&now(&wang), "李四")["unit"]["room"], "110");
@@ -254,6 +263,7 @@ fn the_group_hands_over_and_the_members_change(server: &Server) {
         .json(&sale)
         .send()
         .ok(200);
+
     let term = now(&wang);
     assert_eq!(
         (names(&term, "left"), &term["events"][0]["kind"]),
@@ -263,6 +273,7 @@ fn the_group_hands_over_and_the_members_change(server: &Server) {
         !estate.has_access(&zhao)
             && estate.public("board").contains("业主委员会成员变动公告（赵六）")
     );
+
     let papers = term["outlook"]["duties"]
         .as_array()
         .unwrap()
@@ -276,25 +287,29 @@ fn the_group_hands_over_and_the_members_change(server: &Server) {
         (vec!["fill_seat", "begin_renewal"], &estate.id("冯十"))
     );
 
-    // It is taken back, with the access, and then recorded by hand.
+    // Undoing the departure restores the member's access. It is then recorded manually.
     let event = format!("{}/events/{}", estate.term, term["events"][0]["id"].as_str().unwrap());
     director.request("DELETE", &event).send().ok(204);
     assert!(estate.has_access(&zhao) && estate.public("board").contains("更正"));
     estate.begin(&director, &json!({ "purpose": "by_election" })).problem(409, "no_vacancy");
+
     estate.record(&director, "sold_flat", "赵六").ok(201);
     estate.record(&director, "stepped_in", "褚林").problem(409, "not_next_alternate");
     assert_eq!(duties(&estate.record(&director, "stepped_in", "冯十").ok(201)), ["begin_renewal"]);
 
-    // A link ends with the seat. When the director goes, the next in rank keeps the desk open.
+    // Losing a seat revokes its invitation. When the director leaves, the next in rank becomes
+    // chair.
     estate.record(&director, "incapacity", "孙七").ok(201);
     assert_eq!(
         server.post("/api/v1/invitations/look", &json!({ "secret": links[3] })).ok(200)["state"],
         "withdrawn"
     );
+
     let way_back = json!({ "secret": estate.invite(&director, "陈九") });
     estate.record(&director, "resigned", "张三").ok(201);
     assert_eq!(server.post("/api/v1/invitations/look", &way_back).ok(200)["state"], "withdrawn");
     assert!(!estate.has_access(&director));
+
     let four = estate.record(&wang, "resigned", "钱八").ok(201);
     assert_eq!(duties(&four), ["first_meeting", "fill_seat", "begin_renewal"]);
     let draft = estate.begin(&wang, &json!({ "purpose": "by_election" })).ok(201);
@@ -311,16 +326,17 @@ fn the_group_hands_over_and_the_members_change(server: &Server) {
     assert!(estate.public("terms/current").contains("\"has_too_few\":true"));
 }
 
-fn a_recall_runs_without_the_member_and_ends_the_seat(server: &Server) {
+fn a_member_cannot_manage_their_own_recall_and_loses_the_seat_if_it_passes(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let leader = operator.brings(&community, "chair");
     let supervisor = operator.brings(&community, "supervisor");
     let version = leader.takes(&community, roll(3).as_bytes())["id"].clone();
-    let estate = Estate::new(server, &leader, &community, [&SEVEN[..5], &[]], 1000);
+    let estate = Estate::new(server, &leader, &community, &SEVEN[..5], &[], 1000);
     let [director, deputy] =
         ["张三", "李四"].map(|name| server.accepts(&estate.invite(&leader, name)));
     estate.hand_over(&director).ok(204);
+
     let invitations = format!("{}/invitations", estate.term);
     supervisor.post(&invitations, &json!({})).problem(403, "no_caretaker_needed");
     supervisor
@@ -335,7 +351,8 @@ fn a_recall_runs_without_the_member_and_ends_the_seat(server: &Server) {
     supervisor
         .put(&estate.term, &format!("\"{}\"", term["version"]), &offices)
         .problem(403, "no_caretaker_needed");
-    // A seat has one account, and only a chair gives it to another.
+
+    // A seat is linked to one account, and only a chair can reassign it.
     let [earlier, successor] = ["member"; 2].map(|role| director.brings(&community, role));
     let seat = format!("{}/members/{}", estate.term, estate.id("孙七").as_str().unwrap());
     let give_seat = |by: &Person<'_>, to: &Person<'_>| {
@@ -346,7 +363,8 @@ fn a_recall_runs_without_the_member_and_ends_the_seat(server: &Server) {
     give_seat(&supervisor, &successor).problem(403, "no_caretaker_needed");
     give_seat(&director, &successor).ok(200);
     assert!(!estate.has_access(&earlier) && estate.has_access(&successor));
-    // A supervisor's link ends with the role.
+
+    // A supervisor's invitation is revoked when they lose the role.
     let dismissed = operator.brings(&community, "supervisor");
     let link = json!({ "secret": estate.invite(&dismissed, SEVEN[2]) });
     let state = || server.post("/api/v1/invitations/look", &link).ok(200)["state"].take();
@@ -355,7 +373,8 @@ fn a_recall_runs_without_the_member_and_ends_the_seat(server: &Server) {
     let role = format!("{}/staff/{}/roles/supervisor", estate.path, account.as_str().unwrap());
     operator.request("DELETE", &role).header("If-Match", "\"1\"").send().ok(204);
     assert_eq!(state(), "withdrawn");
-    // So does that of a street office's employee.
+
+    // The same applies to an invitation from a subdistrict office employee.
     let street = crate::accounts::offices::create(&operator, "street", "湖滨街道", None);
     crate::accounts::offices::assign(&operator, &community, &street);
     let employee = server.accepts(&crate::accounts::offices::invite(&operator, &street));
@@ -373,6 +392,7 @@ fn a_recall_runs_without_the_member_and_ends_the_seat(server: &Server) {
         "items": [{ "type": "matter", "subject": "committee", "title": "是否罢免周五" }]
     });
     deputy.post(&format!("{}/polls", estate.path), &stranger).problem(422, "field_invalid");
+
     let defence =
         crate::voting::annexes::attach(&deputy, &estate.path, "张三的申辩", PAPER.as_bytes());
     let recall = json!({
@@ -387,6 +407,7 @@ fn a_recall_runs_without_the_member_and_ends_the_seat(server: &Server) {
         (&draft["convener"], &draft["items"][0]["annexes"][0]["title"]),
         (&json!("residents_committee"), &json!("张三的申辩"))
     );
+
     let id = draft["id"].as_str().unwrap().to_owned();
     let path = format!("{}/polls/{id}", estate.path);
     step(&director, &path, "cancel", &json!({ "reason": "不必表决" })).problem(403, "own_recall");
@@ -406,6 +427,7 @@ fn a_recall_runs_without_the_member_and_ends_the_seat(server: &Server) {
     director
         .post(&format!("{}/invitations", estate.path), &json!({ "role": "member" }))
         .problem(403, "own_recall");
+
     let opponent = format!(
         "{}/staff/{}",
         estate.path,
@@ -426,11 +448,13 @@ fn a_recall_runs_without_the_member_and_ends_the_seat(server: &Server) {
         "announce",
         &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }),
     );
+
     let mut open = Open::of(server, poll);
     let teller = open.poll.appoints("teller");
     for voter in 0..3 {
         open.votes(&teller, voter, 0, 1);
     }
+
     open.ends(None);
     open.opens();
     open.step("publish-result").ok(200);
@@ -439,6 +463,7 @@ fn a_recall_runs_without_the_member_and_ends_the_seat(server: &Server) {
         5,
         "until it is final"
     );
+
     open.poll.step("make-final", &json!({ "override_reason": "全体业主都已确认结果" }));
     let term = current(&open.poll.chair, &community);
     assert_eq!(
@@ -454,7 +479,7 @@ fn a_recall_runs_without_the_member_and_ends_the_seat(server: &Server) {
         "owners_committee"
     );
 
-    // The new director takes the desk back from the caretaker.
+    // The new director takes over from the caretaker.
     let offices = json!({
         "starts_on": term["starts_on"],
         "ends_on": term["ends_on"],
@@ -465,13 +490,14 @@ fn a_recall_runs_without_the_member_and_ends_the_seat(server: &Server) {
     assert!(!estate.has_access(&open.poll.chair));
 }
 
-fn major_matters_pause_for_the_renewal_and_end_with_the_term(server: &Server) {
+fn major_matters_need_a_reason_during_renewal_and_are_refused_after_the_term_ends(server: &Server) {
     let operator = server.operator();
     let community = operator.founds_under("湖光小区", "shanghai");
     let chair = operator.brings(&community, "chair");
     let supervisor = operator.brings(&community, "supervisor");
     let version = json!({ "roll_version": chair.takes(&community, file(&[]).as_bytes())["id"] });
-    let estate = Estate::new(server, &chair, &community, [&SEVEN[..6], &[]], 20);
+    let estate = Estate::new(server, &chair, &community, &SEVEN[..6], &[], 20);
+
     let [first, second] = ["续聘", "再议续聘"].map(|title| {
         let item =
             json!({ "type": "matter", "subject": "property_company", "title": "是否续聘绿园物业" });
@@ -482,12 +508,14 @@ fn major_matters_pause_for_the_renewal_and_end_with_the_term(server: &Server) {
             chair.post(&format!("{}/polls", estate.path), &body).ok(201)["id"].as_str().unwrap()
         )
     });
+
     step(&chair, &first, "publish-roll", &version).ok(200);
     server.wait(20 * DAY);
     let chair = server.signs_in(&chair.login, PASSWORD);
     let mut meeting = json!({ "opens": later(20 * DAY, 21), "closes": later(20 * DAY, 31) });
     let refused = step(&chair, &first, "announce", &meeting).problem(422, "field_invalid");
     assert_eq!(refused["errors"][0]["pointer"], "/override_reasons/renewal", "{refused}");
+
     meeting["override_reasons"] = json!({ "renewal": "合同下月到期" });
     step(&chair, &first, "announce", &meeting).ok(200);
     let steps = format!("/api/v1/public/polls/{}/steps", first.rsplit('/').next().unwrap());
@@ -507,6 +535,7 @@ fn major_matters_pause_for_the_renewal_and_end_with_the_term(server: &Server) {
         "members": [{ "name": "张三" }]
     });
     chair.post(&format!("{}/terms", estate.path), &another).problem(409, "term_ended");
+
     let invitations = format!("{}/invitations", estate.term);
     chair.post(&invitations, &json!({})).problem(403, "no_caretaker_needed");
     let link = supervisor.post(&invitations, &json!({})).ok(201);
@@ -514,6 +543,7 @@ fn major_matters_pause_for_the_renewal_and_end_with_the_term(server: &Server) {
     let caretaker = server.accepts(&secret(link["link"].as_str().unwrap()));
     estate.hand_over(&supervisor).ok(204);
     assert!(!estate.has_access(&chair));
+
     let renewal = estate.begin(&caretaker, &json!({ "purpose": "renewal" })).ok(201);
     let item = &renewal["items"][0];
     assert_eq!(
@@ -529,14 +559,14 @@ fn major_matters_pause_for_the_renewal_and_end_with_the_term(server: &Server) {
     .ok(200);
     assert!(duties(&current(&caretaker, &community)).is_empty());
 
-    // With the next committee, the flats of this one are forgotten.
+    // Once the next committee is recorded, the previous members' flats are erased.
     let has_flats = |position: usize| {
         caretaker.get(&format!("{}/terms", estate.path)).ok(200)["items"][position]
             .to_string()
             .contains("\"room\"")
     };
     assert!(has_flats(0));
-    Estate::new(server, &caretaker, &community, [&["冯十"], &[]], 1000);
+    Estate::new(server, &caretaker, &community, &["冯十"], &[], 1000);
     assert!(has_flats(0) && !has_flats(1));
     estate.record(&caretaker, "resigned", "张三").problem(409, "term_replaced");
 }
@@ -545,7 +575,8 @@ fn two_polls_of_one_kind_in_a_year_get_different_titles(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
-    let estate = Estate::new(server, &chair, &community, [&SEVEN, &[]], 1000);
+    let estate = Estate::new(server, &chair, &community, &SEVEN, &[], 1000);
+
     let [first, second] = ["李四", "赵六"].map(|name| {
         let recall = json!({ "purpose": "recall", "recalls": [{ "member": estate.id(name) }] });
         estate.begin(&chair, &recall).ok(201)["title"].as_str().unwrap().to_owned()
@@ -555,7 +586,7 @@ fn two_polls_of_one_kind_in_a_year_get_different_titles(server: &Server) {
 
 stories!(
     two_polls_of_one_kind_in_a_year_get_different_titles,
-    the_group_hands_over_and_the_members_change,
-    a_recall_runs_without_the_member_and_ends_the_seat,
-    major_matters_pause_for_the_renewal_and_end_with_the_term
+    staff_access_follows_the_handover_and_later_membership_changes,
+    a_member_cannot_manage_their_own_recall_and_loses_the_seat_if_it_passes,
+    major_matters_need_a_reason_during_renewal_and_are_refused_after_the_term_ends
 );

@@ -1,4 +1,4 @@
-//! Time stamps of boards and lists.
+//! Tests of trusted timestamps for the notice board and consultations.
 
 use std::io::{Cursor, Read as _};
 
@@ -21,8 +21,8 @@ fn post_notice(estate: &Estate<'_>, title: &str) -> Value {
         .ok(201)
 }
 
-/// Saves an entry's evidence file and its stamps beside the authority's root. Returns the file's
-/// path and the stamps' names.
+/// Saves an entry's evidence file and timestamps next to the authority's root certificate. Returns
+/// the file's path and the timestamps' file names.
 fn save_evidence(
     estate: &Estate<'_>,
     authority: &StampAuthority,
@@ -32,6 +32,7 @@ fn save_evidence(
         .server
         .get(&estate.public(&format!("board/{}/evidence", entry["id"].as_str().unwrap())))
         .bytes;
+
     let mut zip = zip::ZipArchive::new(Cursor::new(&bytes)).unwrap();
     let mut names = Vec::new();
     for index in 0..zip.len() {
@@ -47,8 +48,8 @@ fn save_evidence(
     (authority.keep("evidence.zip", &bytes), names)
 }
 
-/// Waits until an entry's file has so many stamps. The verifier accepts them, and so do the
-/// commands that it prints.
+/// Waits until an entry's evidence has `count` timestamps, then checks them with the verifier and
+/// with the commands that it prints.
 fn await_stamps(
     estate: &Estate<'_>,
     authority: &StampAuthority,
@@ -58,6 +59,7 @@ fn await_stamps(
     wait_for("the file has its stamps", || {
         save_evidence(estate, authority, entry).1.len() == count
     });
+
     let (file, names) = save_evidence(estate, authority, entry);
     let printed = program(&["verify", &file]).ok();
     let commands = find_commands(&printed);
@@ -68,12 +70,13 @@ fn await_stamps(
     names
 }
 
-fn boards_and_lists_are_stamped_and_wrong_replies_are_not_kept(postgres: Option<Database>) {
+fn boards_and_lists_are_timestamped_and_invalid_replies_are_discarded(postgres: Option<Database>) {
     let authority = StampAuthority::new();
     authority.set_mood(Mood::IsDown);
     let server = Server::of_the_program_with(postgres, &["--tsa-url", &authority.url]);
     let mut estate = Estate::new(&server);
     let first = post_notice(&estate, "停水");
+
     let wait_for_failure = |failure: &str| {
         wait_for(failure, || {
             find_doctors_line(&server, &authority.url).is_some_and(|line| line.contains(failure))
@@ -90,12 +93,13 @@ fn boards_and_lists_are_stamped_and_wrong_replies_are_not_kept(postgres: Option<
         wait_for_failure(failure);
     }
     assert!(save_evidence(&estate, &authority, &first).1.is_empty());
+
     authority.set_mood(Mood::Grants);
     server.wait(301);
     let first_stamps = await_stamps(&estate, &authority, &first, 1);
     assert_eq!(authority.asked().len(), 5);
 
-    // What is posted within ten minutes shares one stamp, and each entry keeps the earliest that
+    // Entries posted within ten minutes share a timestamp. Each entry uses the earliest one that
     // covers it.
     estate.chair = server.signs_in(&estate.chair.login, PASSWORD);
     let second = post_notice(&estate, "停电");
@@ -107,6 +111,7 @@ fn boards_and_lists_are_stamped_and_wrong_replies_are_not_kept(postgres: Option<
     }
     let result = estate.chair.get(&estate.path("board")).ok(200)["items"][0].clone();
     assert_eq!(await_stamps(&estate, &authority, &result, 1), ["stamps/end.tsr"]);
+
     server.wait(601);
     let second_stamps = await_stamps(&estate, &authority, &second, 1);
     assert!(
@@ -119,12 +124,12 @@ fn boards_and_lists_are_stamped_and_wrong_replies_are_not_kept(postgres: Option<
 
 #[test]
 #[ignore = "needs openssl"]
-fn boards_and_lists_are_stamped_and_wrong_replies_are_not_kept_sqlite() {
-    boards_and_lists_are_stamped_and_wrong_replies_are_not_kept(None);
+fn boards_and_lists_are_timestamped_and_invalid_replies_are_discarded_sqlite() {
+    boards_and_lists_are_timestamped_and_invalid_replies_are_discarded(None);
 }
 
 #[test]
 #[ignore = "needs PostgreSQL; needs openssl"]
-fn boards_and_lists_are_stamped_and_wrong_replies_are_not_kept_postgres() {
-    boards_and_lists_are_stamped_and_wrong_replies_are_not_kept(Some(Database::new()));
+fn boards_and_lists_are_timestamped_and_invalid_replies_are_discarded_postgres() {
+    boards_and_lists_are_timestamped_and_invalid_replies_are_discarded(Some(Database::new()));
 }

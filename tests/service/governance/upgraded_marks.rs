@@ -1,4 +1,4 @@
-//! What an upgrade marks in the entries and holds of version 0.3.0.
+//! Tests of how the migrations classify board entries and retention holds from version 0.3.0.
 
 use diesel::connection::SimpleConnection as _;
 use diesel::sql_types::Text;
@@ -7,8 +7,7 @@ use diesel::{Connection as _, RunQueryDsl as _, SqliteConnection};
 /// The first migration that version 0.3.0 did not have.
 const FIRST_NEW: &str = "0058";
 
-/// Stores rows in the tables of that version, and upgrades them. Returns the text that `query` then
-/// selects.
+/// Inserts rows into the 0.3.0 schema, runs the later migrations and returns the result of `query`.
 fn upgrade(rows: &str, query: &str) -> String {
     let folder = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/migrations")).unwrap();
     let mut files: Vec<_> = folder.map(Result::unwrap).collect();
@@ -21,6 +20,7 @@ fn upgrade(rows: &str, query: &str) -> String {
             .collect::<Vec<_>>()
             .join("\n")
     };
+
     let mut connection = SqliteConnection::establish(":memory:").unwrap();
     connection
         .batch_execute(&["PRAGMA foreign_keys = OFF;", &join(old), rows, &join(new)].join("\n"))
@@ -31,7 +31,7 @@ fn upgrade(rows: &str, query: &str) -> String {
 }
 
 #[test]
-fn old_entries_get_their_origin_and_marks_and_no_typed_text_can_pose_as_one() {
+fn migration_sets_entry_origins_without_being_misled_by_user_text() {
     let rows = r#"INSERT INTO board_entries (id, community_id, number, kind, state, title, content, digest, posted_at, taken_down_at)
         VALUES
         ('a', 'c', 1, 'decision', 'posted', '', '{"link":"lists/1","signature":"湖光小区业主委员会","text":""}', '', 0, NULL),
@@ -39,6 +39,7 @@ fn old_entries_get_their_origin_and_marks_and_no_typed_text_can_pose_as_one() {
         ('c', 'c', 3, 'notice', 'files_taken_down', '', '{"signature":"湖光小区所在地街道办事处","text":""}', '', 0, 5),
         ('d', 'c', 4, 'notice', 'posted', '', '{"signature":"筹备组","text":"\"link\":\"lists/1 居民委员会\",\"text\":"}', '', 0, NULL),
         ('e', 'c', 5, 'notice', 'taken_down', '', NULL, '', 0, 7);"#;
+
     let query = "SELECT group_concat(line, '; ') FROM (
         SELECT origin || ' ' || coalesce(relayed_by, '-') || ' ' || coalesce(scope || taken_at, '-') AS line
         FROM board_entries AS entry LEFT JOIN take_downs ON subject_id = entry.id ORDER BY entry.id)";
@@ -49,7 +50,7 @@ fn old_entries_get_their_origin_and_marks_and_no_typed_text_can_pose_as_one() {
 }
 
 #[test]
-fn an_old_hold_is_a_supervisors_only_if_one_outside_the_committee_placed_it() {
+fn migration_marks_a_supervisor_hold_only_if_placed_from_outside_the_committee() {
     let roles = [
         ("a", "supervisor"),
         ("b", "chair"),
@@ -57,20 +58,22 @@ fn an_old_hold_is_a_supervisors_only_if_one_outside_the_committee_placed_it() {
         ("c", "member"),
         ("d", "supervisor"),
     ];
-    let memberships = roles.map(|(estate, role)| {
+    let memberships = roles.map(|(community, role)| {
         format!(
             "INSERT INTO memberships (community_id, account_id, role, version, buildings, property_staff, granted_at)
-             VALUES ('{estate}', 'of-{estate}', '{role}', 1, '[]', FALSE, 0);"
+             VALUES ('{community}', 'of-{community}', '{role}', 1, '[]', FALSE, 0);"
         )
     });
+
     // In `d` the supervisor placed an earlier hold than this one.
-    let holds = [("a", 10), ("b", 10), ("c", 10), ("d", 9)].map(|(estate, at)| {
+    let holds = [("a", 10), ("b", 10), ("c", 10), ("d", 9)].map(|(community, at)| {
         format!(
-            "INSERT INTO erasure_holds (id, reason, placed_at) VALUES ('{estate}', '', 10);
+            "INSERT INTO erasure_holds (id, reason, placed_at) VALUES ('{community}', '', 10);
              INSERT INTO audit_entries (chain, seq, at, account_id, action, object, details, previous, digest)
-             VALUES ('{estate}', 0, {at}, 'of-{estate}', 'retention.held', '', '', '', '');"
+             VALUES ('{community}', 0, {at}, 'of-{community}', 'retention.held', '', '', '', '');"
         )
     });
+
     let query = "SELECT group_concat(id) FROM erasure_holds WHERE by_supervisor";
     assert_eq!(upgrade(&[memberships.concat(), holds.concat()].concat(), query), "a");
 }

@@ -1,4 +1,4 @@
-//! Registration of owners 业主登记.
+//! Tests of owner registration (业主登记).
 
 use std::collections::BTreeSet;
 
@@ -13,7 +13,7 @@ use yepiao::api::Rates;
 const ROLL: &str = "楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n\
     1,1,101,89.56,张三,990104194702218134,13904317788\n1,1,102,70.10,李四,990104196705178472,\n";
 
-/// What a claimant holds.
+/// The reference number and secret that a claimant receives.
 pub(crate) struct Held {
     pub(crate) number: String,
     pub(crate) secret: String,
@@ -52,29 +52,31 @@ impl Held {
         server.request("POST", &path).header("Yepiao-Secret", &self.secret).raw(kind, bytes).send()
     }
 
-    fn removes(&self, server: &Server, file: &str) -> Answer {
+    fn remove_file(&self, server: &Server, file: &str) -> Answer {
         let path = format!("{}/files/{file}", self.path());
         server.request("DELETE", &path).header("Yepiao-Secret", &self.secret).send()
     }
 
-    fn withdraws(&self, server: &Server) -> Answer {
+    fn withdraw(&self, server: &Server) -> Answer {
         server.request("DELETE", &self.path()).header("Yepiao-Secret", &self.secret).send()
     }
 }
 
-fn somebody_registers_with_papers_and_is_rejected_with_a_reason(server: &Server) {
+fn a_claim_with_attachments_can_be_rejected_with_a_reason(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     let claims = format!("/api/v1/communities/{community}/claims");
-    let held = submit(server, &community, &of("3号楼2单元501室", "王小明", "139 0431 0001"));
-    assert_eq!(held.asks(server).ok(200)["state"], "open");
 
-    // A photo is kept without where it was taken; a paper as it is.
+    let claimant = submit(server, &community, &of("3号楼2单元501室", "王小明", "139 0431 0001"));
+    assert_eq!(claimant.asks(server).ok(200)["state"], "open");
+
+    // Photos are stored without their GPS location. PDFs are stored unchanged.
     let taken = photo(3000, 2000);
-    let kept = held.attaches(server, "image/jpeg", &taken).ok(201);
-    assert_eq!(kept["media"], "image/jpeg");
-    held.attaches(server, "application/pdf", PAPER.as_bytes()).ok(201);
+    let stored = claimant.attaches(server, "image/jpeg", &taken).ok(201);
+    assert_eq!(stored["media"], "image/jpeg");
+    claimant.attaches(server, "application/pdf", PAPER.as_bytes()).ok(201);
+
     let listed = chair.get(&claims).ok(200);
     let listed = &listed["items"][0];
     assert_eq!(
@@ -85,14 +87,16 @@ fn somebody_registers_with_papers_and_is_rejected_with_a_reason(server: &Server)
     for personal in ["王小明", "13904310001", "二手房"] {
         assert!(!listed.to_string().contains(personal), "{personal}");
     }
+
     let path = format!("{claims}/{}", listed["id"].as_str().unwrap());
-    let looked = chair.request("POST", &format!("{path}/look")).send();
-    let seen = looked.ok(200);
+    let details = chair.request("POST", &format!("{path}/look")).send();
+    let seen = details.ok(200);
     assert_eq!(
         seen["claimant"],
         json!({ "name": "王小明", "phone": "13904310001", "note": "2021年买的二手房" })
     );
     assert_eq!((&seen["base"], &seen["on_roll"]), (&Value::Null, &Value::Null));
+
     let file = |index: usize| {
         chair.get(&format!("{path}/files/{}", seen["files"][index]["id"].as_str().unwrap()))
     };
@@ -112,19 +116,21 @@ fn somebody_registers_with_papers_and_is_rejected_with_a_reason(server: &Server)
         let request = chair.request("POST", &format!("{path}/reject")).header("If-Match", etag);
         request.json(&json!({ "reason": reason, "answer": answer })).send()
     };
-    reject(&looked.etag(), "because", "请补充").problem(422, "field_invalid");
-    reject(&looked.etag(), "not_proven", " ").problem(422, "field_invalid");
-    let rejected = reject(&looked.etag(), "not_proven", "照片上看不清权利人，请带原件到居委会。");
+
+    reject(&details.etag(), "because", "请补充").problem(422, "field_invalid");
+    reject(&details.etag(), "not_proven", " ").problem(422, "field_invalid");
+    let rejected = reject(&details.etag(), "not_proven", "照片上看不清权利人，请带原件到居委会。");
     assert_eq!(rejected.ok(200)["state"], "rejected");
-    reject(&looked.etag(), "not_proven", "再来一次").problem(412, "stale");
+    reject(&details.etag(), "not_proven", "再来一次").problem(412, "stale");
     reject(&rejected.etag(), "not_proven", "再来一次").problem(409, "claim_decided");
-    let told = held.asks(server).ok(200);
+
+    let status = claimant.asks(server).ok(200);
     assert_eq!(
-        (told["reason"].as_str(), told["answer"].as_str()),
+        (status["reason"].as_str(), status["answer"].as_str()),
         (Some("not_proven"), Some("照片上看不清权利人，请带原件到居委会。"))
     );
-    held.attaches(server, "image/jpeg", &taken).problem(409, "claim_decided");
-    held.withdraws(server).problem(409, "claim_decided");
+    claimant.attaches(server, "image/jpeg", &taken).problem(409, "claim_decided");
+    claimant.withdraw(server).problem(409, "claim_decided");
 
     let log = chair.get(&format!("/api/v1/communities/{community}/audit")).ok(200);
     let actions: Vec<&str> = log["items"]
@@ -136,7 +142,7 @@ fn somebody_registers_with_papers_and_is_rejected_with_a_reason(server: &Server)
     assert_eq!(actions.iter().filter(|action| **action == "looked.claim").count(), 4);
     assert!(actions.contains(&"claim.made") && actions.contains(&"claim.rejected"));
 
-    // After a year nobody can read it any more.
+    // After a year, the claimant's details and attachments are erased.
     for _ in 0..8 {
         server.wait(48 * 24 * 3600);
     }
@@ -144,7 +150,7 @@ fn somebody_registers_with_papers_and_is_rejected_with_a_reason(server: &Server)
     let chair = server.signs_in(&chair.login, PASSWORD);
     let seen = chair.request("POST", &format!("{path}/look")).send().ok(200);
     assert_eq!((&seen["claimant"], &seen["files"]), (&Value::Null, &json!([])));
-    assert_eq!(held.asks(server).ok(200)["state"], "rejected");
+    assert_eq!(claimant.asks(server).ok(200)["state"], "rejected");
 }
 
 fn confirming_a_claim_creates_a_new_roll_version(server: &Server) {
@@ -154,13 +160,15 @@ fn confirming_a_claim_creates_a_new_roll_version(server: &Server) {
     let first = chair.takes(&community, ROLL.as_bytes())["id"].as_str().unwrap().to_owned();
     let claims = format!("/api/v1/communities/{community}/claims");
     let versions = format!("/api/v1/communities/{community}/roll/versions");
+
     let next = |unit: &str, name: &str, phone: &str| {
-        let held = submit(server, &community, &of(unit, name, phone));
+        let claimant = submit(server, &community, &of(unit, name, phone));
         let listed = chair.get(&claims).ok(200);
         let id =
             listed["items"].as_array().unwrap().last().unwrap()["id"].as_str().unwrap().to_owned();
-        (held, format!("{claims}/{id}"))
+        (claimant, format!("{claims}/{id}"))
     };
+
     let confirm = |path: &str, base: &Value, more: Value| {
         let etag = chair.request("POST", &format!("{path}/look")).send().etag();
         let mut body = json!({ "base": base, "answer": "已登记，谢谢。" });
@@ -173,8 +181,8 @@ fn confirming_a_claim_creates_a_new_roll_version(server: &Server) {
     };
     let newest = || chair.get(&versions).ok(200)["items"][0].clone();
 
-    // The flat was sold: the buyer in the place of the seller.
-    let (held, path) = next("1栋1单元101", "王小明", "13904310001");
+    // The flat was sold, so the buyer replaces the seller.
+    let (claimant, path) = next("1栋1单元101", "王小明", "13904310001");
     let seen = chair.request("POST", &format!("{path}/look")).send().ok(200);
     assert_eq!(seen["base"], json!(first));
     assert_eq!(seen["on_roll"][0]["name"], "张三");
@@ -196,6 +204,7 @@ fn confirming_a_claim_creates_a_new_roll_version(server: &Server) {
         let problem = confirm(&path, &json!(first), more).problem(422, "field_invalid");
         assert_eq!(problem["errors"][0]["pointer"], pointer);
     }
+
     let more = json!({
         "becomes": "replaces",
         "instead_of": "张三",
@@ -205,19 +214,19 @@ fn confirming_a_claim_creates_a_new_roll_version(server: &Server) {
     let done = confirm(&path, &json!(first), more).ok(200);
     let second = newest();
     assert_eq!((&second["number"], &second["id"]), (&json!(2), &done["roll"]));
-    let told = held.asks(server).ok(200);
+    let status = claimant.asks(server).ok(200);
     assert_eq!(
-        (told["state"].as_str(), told["answer"].as_str()),
+        (status["state"].as_str(), status["answer"].as_str()),
         (Some("confirmed"), Some("已登记，谢谢。"))
     );
 
-    // Somebody who decided on what is no longer the newest version looks again.
+    // A decision based on an outdated roll version is rejected.
     let (_, path) = next("1-1-102", "赵六", "13904310002");
     confirm(&path, &json!(first), json!({ "becomes": "joins" })).problem(412, "stale");
     confirm(&path, &second["id"], json!({ "becomes": "joins", "share": "50%" })).ok(200);
     assert_eq!(newest()["number"], 3);
 
-    // A unit that was forgotten.
+    // This unit is missing from the roll.
     let (_, path) = next("2-1-201", "钱七", "13904310003");
     let unit = |area: u64| {
         json!({
@@ -232,10 +241,11 @@ fn confirming_a_claim_creates_a_new_roll_version(server: &Server) {
     confirm(&path, &newest()["id"], json!({ "becomes": "new_unit", "unit": unit(8000) })).ok(200);
     assert_eq!(newest()["number"], 4);
 
-    // Only another phone: no version.
+    // Changing only the phone number does not create a version.
     let (_, path) = next("1-1-102", "李四", "13904310004");
     let done = confirm(&path, &newest()["id"], json!({ "becomes": "contact" })).ok(200);
     assert_eq!((&done["roll"], &newest()["number"]), (&newest()["id"], &json!(4)));
+
     let changes = chair
         .get(&format!("{versions}/{}/changes?since={first}", newest()["id"].as_str().unwrap()))
         .ok(200);
@@ -255,6 +265,7 @@ fn a_claim_confirmed_after_the_announcement_becomes_an_objection(server: &Server
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     let version = chair.takes(&community, ROLL.as_bytes())["id"].clone();
+
     let polls = format!("/api/v1/communities/{community}/polls");
     let item =
         json!({ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" });
@@ -269,16 +280,18 @@ fn a_claim_confirmed_after_the_announcement_becomes_an_objection(server: &Server
             .send()
             .ok(200)
     };
+
     step("publish-roll", json!({ "roll_version": version }));
     let at = |days: i64| {
         jiff::Timestamp::from_second(server.now().as_second() + days * 86_400).unwrap().to_string()
     };
     step("announce", json!({ "opens": at(20), "closes": at(40), "override_reason": "街道同意" }));
+
     submit(server, &community, &of("1-1-101", "王小明", "13904310001"));
     let claims = format!("/api/v1/communities/{community}/claims");
     let claim =
         format!("{claims}/{}", chair.get(&claims).ok(200)["items"][0]["id"].as_str().unwrap());
-    let looked = chair.request("POST", &format!("{claim}/look")).send();
+    let details = chair.request("POST", &format!("{claim}/look")).send();
     let body = json!({
         "base": version,
         "becomes": "replaces",
@@ -286,10 +299,11 @@ fn a_claim_confirmed_after_the_announcement_becomes_an_objection(server: &Server
     });
     chair
         .request("POST", &format!("{claim}/confirm"))
-        .header("If-Match", &looked.etag())
+        .header("If-Match", &details.etag())
         .json(&body)
         .send()
         .ok(200);
+
     let frozen = chair.get(&path).ok(200);
     assert_eq!(
         frozen["roll"]["digest"],
@@ -312,10 +326,12 @@ fn concurrent_confirmations_do_not_overwrite_each_other(server: &Server) {
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     let mut base = chair.takes(&community, ROLL.as_bytes())["id"].clone();
+
     let names = ["赵大", "钱二", "孙三", "周四", "吴五", "郑六", "冯七", "陈八"];
     for (position, name) in names.iter().enumerate() {
         submit(server, &community, &of("1-1-101", name, &format!("1390431000{position}")));
     }
+
     let claims = format!("/api/v1/communities/{community}/claims");
     let mut waiting: Vec<String> = chair.get(&claims).ok(200)["items"]
         .as_array()
@@ -323,11 +339,13 @@ fn concurrent_confirmations_do_not_overwrite_each_other(server: &Server) {
         .iter()
         .map(|claim| format!("{claims}/{}/confirm", claim["id"].as_str().unwrap()))
         .collect();
-    // Whoever came second looks again, and decides on what the first has made of the roll.
+
+    // One confirmation wins each round. The others retry against the version that it created.
     while !waiting.is_empty() {
         let body = json!({ "base": base, "becomes": "joins", "answer": "已登记" });
         base = chair.of_all_at_once_one(&mut waiting, &body, 200, (412, "stale"))["roll"].clone();
     }
+
     let unit = chair.get(&format!("/api/v1/communities/{community}/roll/units")).ok(200)["items"]
         [0]
     .clone();
@@ -337,13 +355,14 @@ fn concurrent_confirmations_do_not_overwrite_each_other(server: &Server) {
     }
 }
 
-fn a_file_does_not_undo_what_was_confirmed_after_its_upload(server: &Server) {
+fn an_import_does_not_silently_undo_a_claim_confirmed_after_its_upload(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     let base = chair.takes(&community, ROLL.as_bytes())["id"].clone();
     let import = chair.uploads(&community, ROLL.replace("70.10", "70.20").as_bytes());
     assert_eq!(chair.get(&import).ok(200)["base"], base);
+
     submit(server, &community, &of("1-1-101", "王小明", "13904310001"));
     let claims = format!("/api/v1/communities/{community}/claims");
     let claim = format!(
@@ -366,11 +385,13 @@ fn a_file_does_not_undo_what_was_confirmed_after_its_upload(server: &Server) {
             .json(&json!({ "over": over }))
             .send()
     };
+
     take(Value::Null).problem(409, "roll_moved");
     take(base).problem(409, "roll_moved");
     let versions = format!("/api/v1/communities/{community}/roll/versions");
     assert_eq!(chair.get(&versions).ok(200)["items"][0]["id"], newest);
-    // Who has seen what was confirmed may still put the file in its place.
+
+    // The import can still replace the roll if the request acknowledges the newest version.
     take(newest).ok(201);
     let listed = chair.get(&versions).ok(200);
     let numbers: Vec<u64> = listed["items"]
@@ -382,40 +403,42 @@ fn a_file_does_not_undo_what_was_confirmed_after_its_upload(server: &Server) {
     assert_eq!(numbers, [3, 2, 1]);
 }
 
-fn nobody_learns_from_a_claim_who_is_on_the_roll(server: &Server) {
+fn claim_responses_do_not_reveal_who_is_on_the_roll(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     chair.takes(&community, ROLL.as_bytes());
+
     let path = format!("/api/v1/public/communities/{community}/claims");
     let mut shapes = BTreeSet::new();
-    // Who is there, the same flat with another name, a flat that is not there, and one twice.
+    // The cases are a real owner, a wrong name, a flat that does not exist, and a duplicate.
     for (unit, name) in
         [("1-1-101", "张三"), ("1-1-101", "王五"), ("9-9-999", "张三"), ("1-1-101", "张三")]
     {
         let answer = server.post(&path, &of(unit, name, "13904317788"));
         let mut body = answer.ok(201);
-        let held = Held {
+        let claimant = Held {
             number: body["number"].as_str().unwrap().into(),
             secret: body["secret"].as_str().unwrap().into(),
         };
-        let mut told = held.asks(server).ok(200);
-        for (value, name) in [(&mut body, "number"), (&mut told, "number")] {
+        let mut status = claimant.asks(server).ok(200);
+        for (value, name) in [(&mut body, "number"), (&mut status, "number")] {
             assert_eq!(value[name].as_str().unwrap().replace('-', "").len(), 8);
             value[name] = Value::Null;
         }
         assert_eq!(body["secret"].as_str().unwrap().len(), 43);
         body["secret"] = Value::Null;
-        told["created_at"] = Value::Null;
-        let echoed = told["unit"].take();
+        status["created_at"] = Value::Null;
+        let echoed = status["unit"].take();
         assert_eq!(
             ["building", "stair", "room"].map(|part| echoed[part].as_str().unwrap()).join("-"),
             unit
         );
         let headers: BTreeSet<String> =
             answer.headers.iter().map(|(name, _)| name.to_lowercase()).collect();
-        shapes.insert(format!("{body} {told} {headers:?}"));
+        shapes.insert(format!("{body} {status} {headers:?}"));
     }
+
     assert_eq!(shapes.len(), 1, "{shapes:?}");
 }
 
@@ -423,18 +446,22 @@ fn withdrawing_a_claim_erases_its_details_and_files(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
-    let held = submit(server, &community, &of("3-2-501", "王小明", "13904310001"));
-    let mut kept: Vec<Value> =
-        (0..6).map(|_| held.attaches(server, "image/jpeg", &photo(40, 30)).ok(201)).collect();
-    held.attaches(server, "image/jpeg", &photo(40, 30)).problem(409, "files_full");
-    let gone = kept.remove(2);
-    held.removes(server, gone["id"].as_str().unwrap()).ok(204);
-    held.removes(server, gone["id"].as_str().unwrap()).problem(404, "not_found");
-    held.attaches(server, "image/jpeg", &photo(40, 30)).ok(201);
-    assert_eq!(held.asks(server).ok(200)["files"].as_array().unwrap().len(), 6);
-    held.withdraws(server).ok(204);
-    let told = held.asks(server).ok(200);
-    assert_eq!((told["state"].as_str(), &told["files"]), (Some("withdrawn"), &json!([])));
+    let claimant = submit(server, &community, &of("3-2-501", "王小明", "13904310001"));
+
+    let mut stored: Vec<Value> =
+        (0..6).map(|_| claimant.attaches(server, "image/jpeg", &photo(40, 30)).ok(201)).collect();
+    claimant.attaches(server, "image/jpeg", &photo(40, 30)).problem(409, "files_full");
+
+    let gone = stored.remove(2);
+    claimant.remove_file(server, gone["id"].as_str().unwrap()).ok(204);
+    claimant.remove_file(server, gone["id"].as_str().unwrap()).problem(404, "not_found");
+    claimant.attaches(server, "image/jpeg", &photo(40, 30)).ok(201);
+    assert_eq!(claimant.asks(server).ok(200)["files"].as_array().unwrap().len(), 6);
+
+    claimant.withdraw(server).ok(204);
+    let status = claimant.asks(server).ok(200);
+    assert_eq!((status["state"].as_str(), &status["files"]), (Some("withdrawn"), &json!([])));
+
     let claims = format!("/api/v1/communities/{community}/claims");
     let path =
         format!("{claims}/{}", chair.get(&claims).ok(200)["items"][0]["id"].as_str().unwrap());
@@ -443,33 +470,37 @@ fn withdrawing_a_claim_erases_its_details_and_files(server: &Server) {
         Value::Null
     );
     chair
-        .get(&format!("{path}/files/{}", kept[0]["id"].as_str().unwrap()))
+        .get(&format!("{path}/files/{}", stored[0]["id"].as_str().unwrap()))
         .problem(404, "not_found");
 }
 
 fn concurrent_uploads_cannot_exceed_the_attachment_limit(server: &Server) {
     let community = server.operator().founds("湖光小区");
-    let held = submit(server, &community, &of("3-2-501", "王小明", "13904310001"));
+    let claimant = submit(server, &community, &of("3-2-501", "王小明", "13904310001"));
+
     let statuses: Vec<u16> = std::thread::scope(|scope| {
         let all: Vec<_> = (0..9)
             .map(|_| {
-                scope.spawn(|| held.attaches(server, "application/pdf", PAPER.as_bytes()).status)
+                scope
+                    .spawn(|| claimant.attaches(server, "application/pdf", PAPER.as_bytes()).status)
             })
             .collect();
         all.into_iter().map(|one| one.join().unwrap()).collect()
     });
+
     assert!(statuses.iter().all(|status| [201, 409, 503].contains(status)), "{statuses:?}");
-    let kept = held.asks(server).ok(200)["files"].as_array().unwrap().len();
+    let stored = claimant.asks(server).ok(200)["files"].as_array().unwrap().len();
     assert_eq!(
-        (statuses.iter().filter(|status| **status == 201).count(), kept <= 6),
-        (kept, true),
+        (statuses.iter().filter(|status| **status == 201).count(), stored <= 6),
+        (stored, true),
         "{statuses:?}"
     );
 }
 
 fn only_photos_and_pdfs_are_accepted(server: &Server) {
     let community = server.operator().founds("湖光小区");
-    let held = submit(server, &community, &of("3-2-501", "王小明", "13904310001"));
+    let claimant = submit(server, &community, &of("3-2-501", "王小明", "13904310001"));
+
     for (name, bytes) in [
         ("nothing", b"".as_slice()),
         ("a page", b"<!doctype html><script>alert(1)</script>"),
@@ -478,56 +509,62 @@ fn only_photos_and_pdfs_are_accepted(server: &Server) {
         ("a program", b"MZ\x90\0"),
         ("a paper with something behind it", b"%PDF-1.4\n%%EOF\nMZ"),
     ] {
-        let answer = held.attaches(server, "image/jpeg", bytes);
+        let answer = claimant.attaches(server, "image/jpeg", bytes);
         assert_eq!(answer.problem(415, "file_kind")["errors"], Value::Null, "{name}");
     }
-    held.attaches(server, "image/jpeg", b"\xff\xd8\xff\xe0 nothing behind it")
+
+    claimant
+        .attaches(server, "image/jpeg", b"\xff\xd8\xff\xe0 nothing behind it")
         .problem(422, "file_unreadable");
-    // 30,000 x 30,000 pixels in a few bytes.
+
+    // This tiny file declares 30,000 x 30,000 pixels.
     let mut bomb =
         b"\x89PNG\r\n\x1a\n\0\0\0\x0dIHDR\0\0\x75\x30\0\0\x75\x30\x08\x06\0\0\0".to_vec();
     let mut crc = flate2::Crc::new();
     crc.update(&bomb[12..]);
     bomb.extend(crc.sum().to_be_bytes());
     bomb.extend(b"\0\0\0\0IDAT\x35\xaf\x06\x1e\0\0\0\0IEND\xae\x42\x60\x82");
-    held.attaches(server, "image/png", &bomb).problem(422, "picture_too_large");
-    let mut twofold = photo(60, 40);
-    twofold.extend(b"PK\x03\x04<script>alert(1)</script>");
-    let kept = held.attaches(server, "text/html", &twofold).ok(201);
-    assert_eq!(kept["media"], "image/jpeg");
-    assert!(kept["bytes"].as_u64().unwrap() < u64::try_from(twofold.len()).unwrap());
-    // Said before anything is read.
-    let path = format!("/api/v1/public/claims/{}/files", held.number);
+    claimant.attaches(server, "image/png", &bomb).problem(422, "picture_too_large");
+
+    let mut polyglot = photo(60, 40);
+    polyglot.extend(b"PK\x03\x04<script>alert(1)</script>");
+    let stored = claimant.attaches(server, "text/html", &polyglot).ok(201);
+    assert_eq!(stored["media"], "image/jpeg");
+    assert!(stored["bytes"].as_u64().unwrap() < u64::try_from(polyglot.len()).unwrap());
+
+    // An oversized upload is rejected before its body is read.
+    let path = format!("/api/v1/public/claims/{}/files", claimant.number);
     let large = server
         .request("POST", &path)
-        .header("Yepiao-Secret", &held.secret)
+        .header("Yepiao-Secret", &claimant.secret)
         .raw("image/jpeg", &vec![0xff; 11 << 20])
         .try_send();
     if let Some(large) = large {
         large.problem(413, "too_large");
     }
-    assert_eq!(held.asks(server).ok(200)["files"].as_array().unwrap().len(), 1);
+    assert_eq!(claimant.asks(server).ok(200)["files"].as_array().unwrap().len(), 1);
 }
 
 fn a_claim_cannot_be_read_without_its_secret(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
-    let held = submit(server, &community, &of("3-2-501", "王小明", "13904310001"));
+    let claimant = submit(server, &community, &of("3-2-501", "王小明", "13904310001"));
     let other = submit(server, &community, &of("3-2-502", "李四", "13904310002"));
+
     let with = |number: &str, secret: &str| Held { number: number.into(), secret: secret.into() };
     let mut answers = BTreeSet::new();
     for wrong in [
-        with(&held.number, &other.secret),
-        with(&held.number, ""),
-        with(&held.number, "x"),
-        with("0000-0000", &held.secret),
-        with("not-a-number", &held.secret),
-        with("K7P4-92XX", &held.secret),
+        with(&claimant.number, &other.secret),
+        with(&claimant.number, ""),
+        with(&claimant.number, "x"),
+        with("0000-0000", &claimant.secret),
+        with("not-a-number", &claimant.secret),
+        with("K7P4-92XX", &claimant.secret),
     ] {
         for answer in [
             wrong.asks(server),
-            wrong.withdraws(server),
-            wrong.removes(server, "x"),
+            wrong.withdraw(server),
+            wrong.remove_file(server, "x"),
             wrong.attaches(server, "image/jpeg", &photo(20, 20)),
         ] {
             let mut problem = answer.problem(404, "claim_unknown");
@@ -536,8 +573,9 @@ fn a_claim_cannot_be_read_without_its_secret(server: &Server) {
         }
     }
     assert_eq!(answers.len(), 1, "one answer for everything that is wrong");
-    // As it was printed, or as somebody typed it.
-    let typed = with(&held.number.to_lowercase().replace('-', ""), &held.secret);
+
+    // The number is also accepted in lower case and without its hyphen.
+    let typed = with(&claimant.number.to_lowercase().replace('-', ""), &claimant.secret);
     assert_eq!(typed.asks(server).ok(200)["state"], "open");
 }
 
@@ -549,6 +587,7 @@ fn each_invalid_field_is_named_in_the_error(server: &Server) {
         body[name] = value;
         server.post(&path, &body)
     };
+
     for (name, value, pointer) in [
         ("unit", json!({ "room": " " }), "/unit/room"),
         ("unit", json!({ "building": "3\u{202e}", "room": "501" }), "/unit/building"),
@@ -563,18 +602,19 @@ fn each_invalid_field_is_named_in_the_error(server: &Server) {
             pointer
         );
     }
+
     server
         .post("/api/v1/public/communities/nowhere/claims", &of("1-1-1", "王", "13904310001"))
         .problem(404, "not_found");
 }
 
 stories!(
-    somebody_registers_with_papers_and_is_rejected_with_a_reason,
+    a_claim_with_attachments_can_be_rejected_with_a_reason,
     confirming_a_claim_creates_a_new_roll_version,
     a_claim_confirmed_after_the_announcement_becomes_an_objection,
     concurrent_confirmations_do_not_overwrite_each_other,
-    a_file_does_not_undo_what_was_confirmed_after_its_upload,
-    nobody_learns_from_a_claim_who_is_on_the_roll,
+    an_import_does_not_silently_undo_a_claim_confirmed_after_its_upload,
+    claim_responses_do_not_reveal_who_is_on_the_roll,
     withdrawing_a_claim_erases_its_details_and_files,
     concurrent_uploads_cannot_exceed_the_attachment_limit,
     only_photos_and_pdfs_are_accepted,
@@ -583,13 +623,14 @@ stories!(
 );
 
 #[test]
-fn a_thousand_guesses_are_stopped_after_a_few() {
+fn guessing_a_claim_secret_is_rate_limited() {
     let server = Server::with(None, Rates { address: 100_000, attempts: 40, account: 1000 });
     let community = server.operator().founds("湖光小区");
-    let held = submit(&server, &community, &of("3-2-501", "王小明", "13904310001"));
+    let claimant = submit(&server, &community, &of("3-2-501", "王小明", "13904310001"));
+
     let guesses: Vec<u16> = (0..1000)
         .map(|guess| {
-            Held { number: held.number.clone(), secret: format!("guess{guess}") }
+            Held { number: claimant.number.clone(), secret: format!("guess{guess}") }
                 .asks(&server)
                 .status
         })
@@ -599,7 +640,8 @@ fn a_thousand_guesses_are_stopped_after_a_few() {
         "the others were not looked at"
     );
     assert!(guesses.iter().all(|status| [404, 429].contains(status)));
-    // Nor are claims made without end.
+
+    // Submitting claims is rate limited too.
     let path = format!("/api/v1/public/communities/{community}/claims");
     let made = (0..60).map(|flat| {
         server.post(&path, &of(&format!("9-9-{flat}"), "王小明", "13904310001")).status
@@ -616,12 +658,13 @@ fn a_thousand_guesses_are_stopped_after_a_few() {
 fn a_concurrent_upload_does_not_prevent_withdrawing_a_claim() {
     let server = Server::on_postgres();
     let community = server.operator().founds("湖光小区");
-    let held = submit(&server, &community, &of("3-2-501", "王小明", "13904310001"));
-    // As a paper does that is being kept.
-    meets(&server, "UPDATE claims SET version = version + 1", || held.withdraws(&server), "")
+    let claimant = submit(&server, &community, &of("3-2-501", "王小明", "13904310001"));
+
+    // Update the claim's row as a concurrent upload would.
+    meets(&server, "UPDATE claims SET version = version + 1", || claimant.withdraw(&server), "")
         .ok(204);
-    assert_eq!(held.asks(&server).ok(200)["state"], "withdrawn");
-    held.withdraws(&server).problem(409, "claim_decided");
+    assert_eq!(claimant.asks(&server).ok(200)["state"], "withdrawn");
+    claimant.withdraw(&server).problem(409, "claim_decided");
 }
 
 #[test]
@@ -631,16 +674,18 @@ fn an_attachment_removed_while_being_read_is_not_found() {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
-    let held = submit(&server, &community, &of("3-2-501", "王小明", "13904310001"));
-    let file = held.attaches(&server, "application/pdf", PAPER.as_bytes()).ok(201)["id"]
+    let claimant = submit(&server, &community, &of("3-2-501", "王小明", "13904310001"));
+    let file = claimant.attaches(&server, "application/pdf", PAPER.as_bytes()).ok(201)["id"]
         .as_str()
         .unwrap()
         .to_owned();
+
     let claims = format!("/api/v1/communities/{community}/claims");
     let claim = chair.get(&claims).ok(200)["items"][0]["id"].as_str().unwrap().to_owned();
     let looks = || chair.get(&format!("{claims}/{claim}/files/{file}"));
     assert_eq!(looks().status, 200);
-    // Between the file and what it holds.
+
+    // Delete the file after its metadata is read but before its contents are.
     let lock = "LOCK TABLE file_contents IN ACCESS EXCLUSIVE MODE";
     meets(&server, lock, looks, "DELETE FROM file_contents; DELETE FROM files")
         .problem(404, "not_found");

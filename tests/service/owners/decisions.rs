@@ -1,4 +1,4 @@
-//! Owners hear by SMS what became of their registration, nomination or objection.
+//! Owners are notified by SMS of the decision on their registration, nomination or objection.
 
 use serde_json::{Value, json};
 
@@ -61,7 +61,7 @@ fn decide_everything(server: &Server) -> Vec<String> {
         let number =
             server.post(&election.public("objections"), &objection).ok(201)["number"].clone();
         answer(&number, "\"1\"", "已改止");
-        // A corrected word is no news.
+        // Correcting a typo in the answer does not send a second message.
         answer(&number, "\"2\"", "已改正");
     }
 
@@ -77,18 +77,19 @@ fn decide_everything(server: &Server) -> Vec<String> {
 }
 
 #[test]
-fn with_the_third_templates_each_decision_is_told_once() {
+fn template_set_3_sends_one_notice_for_each_decision() {
     let server =
         Server::of_the_program_with(None, &["--sms-templates", "3", "--sms-signature", "湖光社区"]);
-    let told = [
+    let expected = [
         ("13904310001", "claim_confirmed"),
         ("13904310002", "claim_rejected"),
         ("13900000001", "nomination_accepted"),
         ("13900000002", "nomination_rejected"),
         ("13904310003", "objection_answered"),
     ];
-    assert_eq!(decide_everything(&server), told.map(|(_, template)| template));
-    for (phone, template) in told {
+
+    assert_eq!(decide_everything(&server), expected.map(|(_, template)| template));
+    for (phone, template) in expected {
         is_told_of(&server, phone, template);
     }
     assert_eq!(
@@ -99,6 +100,6 @@ fn with_the_third_templates_each_decision_is_told_once() {
 }
 
 #[test]
-fn older_templates_get_no_message_that_nobody_registered() {
+fn older_template_sets_send_no_decision_notices() {
     assert_eq!(decide_everything(&Server::on_sqlite()), [""; 0]);
 }

@@ -1,5 +1,5 @@
-//! Estates with thousands of flats: nobody waits long for somebody else's work, and nobody sees
-//! half of it.
+//! In communities with thousands of flats, large writes must be atomic and must not block other
+//! requests for long.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 
@@ -14,7 +14,7 @@ use crate::support::wait::wait_for_some;
 use crate::voting::casting::size::estate;
 use crate::voting::opening::Announced;
 
-/// Runs statements behind the service's back.
+/// Runs SQL statements directly on the service's database.
 pub(crate) fn execute(server: &Server, statements: &str) {
     match server.database().strip_prefix("sqlite:") {
         Some(path) => connect_sqlite(path)
@@ -27,8 +27,8 @@ pub(crate) fn execute(server: &Server, statements: &str) {
     }
 }
 
-/// The number of flats on the roll, as its buildings have them.
-fn flats(person: &Person<'_>, community: &str) -> u64 {
+/// Returns the number of flats on the roll, summed over its buildings.
+fn count_flats(person: &Person<'_>, community: &str) -> u64 {
     let buildings = person.get(&format!("/api/v1/communities/{community}/roll/buildings")).ok(200);
     buildings["items"]
         .as_array()
@@ -38,13 +38,14 @@ fn flats(person: &Person<'_>, community: &str) -> u64 {
         .sum()
 }
 
-fn a_large_roll_is_seen_whole_or_not_at_all(server: &Server) {
+fn a_large_roll_is_imported_atomically(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     let member = operator.brings(&community, "member");
     chair.takes(&community, estate(10).as_bytes());
     let import = chair.uploads(&community, estate(3000).as_bytes());
+
     let done = AtomicBool::new(false);
     std::thread::scope(|scope| {
         scope.spawn(|| {
@@ -57,12 +58,13 @@ fn a_large_roll_is_seen_whole_or_not_at_all(server: &Server) {
             assert_eq!(taken.ok(201)["version"]["residential"], 3000);
         });
         while !done.load(Ordering::SeqCst) {
-            let seen = flats(&member, &community);
+            let seen = count_flats(&member, &community);
             assert!(matches!(seen, 10 | 3000), "{seen}");
         }
     });
-    assert_eq!(flats(&member, &community), 3000);
-    // One of the last flats, and the phone of its owner.
+
+    assert_eq!(count_flats(&member, &community), 3000);
+    // Check that one of the last flats has its owner's phone number.
     let found =
         chair.get(&format!("/api/v1/communities/{community}/roll/units?q=13-2-2902")).ok(200);
     let unit = format!(
@@ -71,7 +73,8 @@ fn a_large_roll_is_seen_whole_or_not_at_all(server: &Server) {
     );
     let owners = chair.post(&unit, &json!({ "purpose": "call" })).ok(200)["owners"].clone();
     assert_eq!(owners[0]["phones"], json!(["13804312398"]), "{owners}");
-    // Opening a version compares its digests.
+
+    // Loading a version verifies its digests.
     let versions = format!("/api/v1/communities/{community}/roll/versions");
     let newest = chair.get(&versions).ok(200)["items"][0]["id"].as_str().unwrap().to_owned();
     assert_eq!(
@@ -88,7 +91,8 @@ fn a_partly_written_roll_is_rolled_back(server: &Server) {
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     let before = chair.takes(&community, estate(300).as_bytes());
-    // What a power cut leaves: a version that ends some flats and adds one.
+
+    // Simulate a power cut by leaving an incomplete version that removes some flats and adds one.
     let columns = "community_id, 2, origin, reason, parking_as_area, totals, salt, digest, masked_digest, made_by, 0";
     execute(server, &format!("
             INSERT INTO rolls (id, community_id, number, origin, reason, parking_as_area, totals, salt, digest, masked_digest, made_by, made_at, complete)
@@ -96,7 +100,8 @@ fn a_partly_written_roll_is_rolled_back(server: &Server) {
             UPDATE roll_units SET until = 2 WHERE community_id = '{community}' AND building = '1';
             INSERT INTO roll_units (id, community_id, place, building, stair, room, since, until, content)
                 SELECT 'new', community_id, 'zz', building, stair, 'zz', 2, NULL, content FROM roll_units WHERE community_id = '{community}' LIMIT 1;"));
-    assert_eq!(flats(&chair, &community), 300);
+    assert_eq!(count_flats(&chair, &community), 300);
+
     let import = chair.uploads(&community, estate(301).as_bytes());
     let take = || {
         chair
@@ -112,16 +117,21 @@ fn a_partly_written_roll_is_rolled_back(server: &Server) {
 
         (!is_busy).then_some(answer)
     });
-    assert_eq!((&taken.ok(201)["version"]["number"], flats(&chair, &community)), (&json!(2), 301));
+
+    assert_eq!(
+        (&taken.ok(201)["version"]["number"], count_flats(&chair, &community)),
+        (&json!(2), 301)
+    );
     let path =
         format!("/api/v1/communities/{community}/roll/versions/{}", before["id"].as_str().unwrap());
     assert_eq!(chair.get(&path).ok(200)["digest"], before["digest"]);
 }
 
-fn many_voters_are_frozen_together(server: &Server) {
+fn a_large_voter_list_is_frozen_in_one_request(server: &Server) {
     let items =
         json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let poll = Announced::asking(server, &estate(1500), &items);
+
     let made = json!({ "made_by": "authority" });
     let freeze = || {
         poll.chair
@@ -130,11 +140,13 @@ fn many_voters_are_frozen_together(server: &Server) {
             .json(&made)
             .send()
     };
+
     let frozen = freeze().ok(201);
     // Every fifth flat belongs to a neighbour.
     assert_eq!((&frozen["voters"], &frozen["waiting"]), (&json!(1200), &json!(1200)));
     assert_eq!(freeze().ok(201), frozen, "the stored reply");
     poll.chair.post(&format!("{}/voters", poll.path), &made).problem(409, "voters_frozen");
+
     let list = |query: &str| {
         poll.chair.get(&format!("{}/slips/deliveries/list?{query}", poll.path)).ok(200)
     };
@@ -148,6 +160,7 @@ fn many_voters_are_frozen_together(server: &Server) {
             .all(|slip| slip["state"] == "waiting" && slip["building"] == "5")
     );
     assert!(all["next"].is_null());
+
     let stairs =
         poll.chair.get(&format!("{}/slips/deliveries", poll.path)).ok(200)["stairs"].clone();
     let waiting: u64 =
@@ -156,39 +169,44 @@ fn many_voters_are_frozen_together(server: &Server) {
 }
 
 stories!(a_partly_written_roll_is_rolled_back);
-stories!(at scale: a_large_roll_is_seen_whole_or_not_at_all, many_voters_are_frozen_together);
+stories!(at scale: a_large_roll_is_imported_atomically, a_large_voter_list_is_frozen_in_one_request);
 
-/// Somebody else has the database for longer than anybody should wait.
+/// Another connection holds the write lock for longer than the timeout.
 #[test]
 fn a_request_that_times_out_on_the_database_gets_retry_after() {
     let first = Server::on_sqlite();
     let server = first.beside_with_real_clock();
     let operator = server.signs_in(&first.operator().login, PASSWORD);
+
     let path = server.database().strip_prefix("sqlite:").unwrap();
     let mut other = connect_sqlite(path);
     other.batch_execute("BEGIN IMMEDIATE").unwrap();
     let refused = server.try_sign_in(&operator.login, PASSWORD);
     refused.problem(503, "busy");
     assert!(refused.header("retry-after").unwrap().parse::<u32>().unwrap() > 0);
-    // Who only reads does not notice.
+
+    // Reads are not affected.
     operator.get("/api/v1/communities").ok(200);
+
     other.batch_execute("COMMIT").unwrap();
     server.signs_in(&operator.login, PASSWORD);
 }
 
 #[test]
 #[ignore = "needs a release build; tests scale"]
-fn a_poll_with_more_voters_than_a_record_holds_is_refused_at_its_first_step() {
+fn publishing_the_roll_fails_when_there_are_too_many_voters_for_a_record() {
     let server = Server::of_the_program_with(None, &["--log", "warn"]);
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
+
     // Five flats have four owners.
     let version = chair.takes(&community, estate(62_505).as_bytes())["id"].clone();
     let polls = format!("/api/v1/communities/{community}/polls");
     let items =
         json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let poll = chair.post(&polls, &json!({ "title": "业主大会", "items": items })).ok(201);
+
     let step =
         chair.request("POST", &format!("{polls}/{}/publish-roll", poll["id"].as_str().unwrap()));
     step.header("If-Match", "\"1\"")

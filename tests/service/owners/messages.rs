@@ -1,4 +1,4 @@
-//! Messages to phones, from the request to the phone: each story has a gateway of its own.
+//! End-to-end tests of SMS delivery. Each test has its own mock gateway.
 
 use std::collections::BTreeSet;
 
@@ -12,14 +12,14 @@ use crate::voting::casting::world::alter;
 
 const PHONE: &str = "13804312345";
 
-/// Stories of a server and its gateway, on both engines.
-macro_rules! gateway_stories {
+/// Defines tests that run a server and its gateway on both database engines.
+macro_rules! gateway_tests {
     ($(fn $name:ident($server:ident, $gateway:ident) $body:block)*) => {
         $(
             mod $name {
                 use super::*;
 
-                fn story(database: Option<Database>) {
+                fn run(database: Option<Database>) {
                     let gateway = Gateway::new();
                     let server = Server::with_gateway(database, &gateway.url);
                     let $server = &server;
@@ -29,20 +29,20 @@ macro_rules! gateway_stories {
 
                 #[test]
                 fn sqlite() {
-                    story(None);
+                    run(None);
                 }
 
                 #[test]
                 #[ignore = "needs PostgreSQL"]
                 fn postgres() {
-                    story(Some(Database::new()));
+                    run(Some(Database::new()));
                 }
             }
         )*
     };
 }
 
-/// A community and its chair.
+/// Creates a community and returns its id and its chair.
 fn chair(server: &Server) -> (String, Person<'_>) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
@@ -51,20 +51,20 @@ fn chair(server: &Server) -> (String, Person<'_>) {
 }
 
 #[track_caller]
-fn tries(chair: &Person<'_>, community: &str) -> Value {
+fn send_test_message(chair: &Person<'_>, community: &str) -> Value {
     chair.request("POST", &format!("/api/v1/communities/{community}/messages/trial")).send().ok(202)
 }
 
-fn list(chair: &Person<'_>, community: &str) -> Vec<Value> {
+fn list_messages(chair: &Person<'_>, community: &str) -> Vec<Value> {
     let page = chair.get(&format!("/api/v1/communities/{community}/messages?limit=200")).ok(200);
     page["items"].as_array().unwrap().clone()
 }
 
-/// Asks until the only message is in this state.
+/// Waits until the community's only message is in the given state.
 #[track_caller]
-fn becomes(chair: &Person<'_>, community: &str, state: &str) -> Value {
+fn wait_for_state(chair: &Person<'_>, community: &str, state: &str) -> Value {
     retry(|| {
-        let mut all = list(chair, community);
+        let mut all = list_messages(chair, community);
         assert_eq!(all.len(), 1);
 
         let message = all.remove(0);
@@ -81,11 +81,11 @@ pub(crate) fn reports(server: &Server, id: &str, state: &str) -> Answer {
         .send()
 }
 
-gateway_stories! {
+gateway_tests! {
     fn a_message_is_signed_and_its_delivery_status_is_tracked(server, gateway) {
         server.wait_until(12);
         let (community, chair) = chair(server);
-        let queued = tries(&chair, &community);
+        let queued = send_test_message(&chair, &community);
         assert_eq!(
             (&queued["state"], &queued["template"], &queued["recipient"]),
             (&json!("waiting"), &json!("trial"), &json!(chair.id))
@@ -106,12 +106,13 @@ gateway_stories! {
                 "text": text
             })
         );
-        let accepted = becomes(&chair, &community, "accepted");
+        let accepted = wait_for_state(&chair, &community, "accepted");
         assert!(!accepted.to_string().contains(PHONE), "{accepted}");
-        // Reports come twice, late and out of order; what is not ours is passed over.
+
+        // Reports can arrive twice, late or out of order. Unknown message ids are ignored.
         for state in ["delivered", "delivered", "failed"] {
             reports(server, &received.id(), state).ok(204);
-            assert_eq!(becomes(&chair, &community, "delivered")["because"], Value::Null);
+            assert_eq!(wait_for_state(&chair, &community, "delivered")["because"], Value::Null);
         }
         reports(server, "none-of-ours", "delivered").ok(204);
         gateway.is_quiet();
@@ -126,18 +127,19 @@ gateway_stories! {
     fn a_failed_send_is_retried_with_the_same_id(server, gateway) {
         server.wait_until(9);
         let (community, chair) = chair(server);
-        // 409: it is still at work on an earlier attempt.
+
+        // Status 409 means that the gateway is still processing an earlier attempt.
         gateway.answers([
             Reply::Status(500),
             Reply::HangUp,
             Reply::Status(302),
             Reply::Status(409)
         ]);
-        tries(&chair, &community);
+        send_test_message(&chair, &community);
         let first = gateway.next();
         for (failures, pause) in [(1, 30), (2, 120), (3, 480), (4, 1920)] {
             let chair = server.signs_in(&chair.login, PASSWORD);
-            let waiting = becomes(&chair, &community, "waiting");
+            let waiting = wait_for_state(&chair, &community, "waiting");
             assert_eq!(waiting["failures"], failures);
             let before = server.now().as_second();
             server.wait(pause);
@@ -147,7 +149,7 @@ gateway_stories! {
             again.is_signed(&GatewayKey::of_the_demo());
         }
         let chair = server.signs_in(&chair.login, PASSWORD);
-        becomes(&chair, &community, "accepted");
+        wait_for_state(&chair, &community, "accepted");
         gateway.is_quiet();
     }
 
@@ -155,16 +157,16 @@ gateway_stories! {
         server.wait_until(9);
         let (community, chair) = chair(server);
         gateway.answers([409; 6].map(Reply::Status));
-        tries(&chair, &community);
+        send_test_message(&chair, &community);
         for pause in [30, 120, 480, 1920, 3600] {
             gateway.next();
             let chair = server.signs_in(&chair.login, PASSWORD);
-            becomes(&chair, &community, "waiting");
+            wait_for_state(&chair, &community, "waiting");
             server.wait(pause);
         }
         gateway.next();
         let chair = server.signs_in(&chair.login, PASSWORD);
-        becomes(&chair, &community, "accepted");
+        wait_for_state(&chair, &community, "accepted");
         gateway.is_quiet();
     }
 
@@ -172,9 +174,9 @@ gateway_stories! {
         server.wait_until(9);
         let (community, chair) = chair(server);
         gateway.answers([Reply::TooMany(90)]);
-        tries(&chair, &community);
+        send_test_message(&chair, &community);
         gateway.next();
-        let at: jiff::Timestamp = becomes(
+        let at: jiff::Timestamp = wait_for_state(
             &chair,
             &community,
             "waiting"
@@ -182,22 +184,22 @@ gateway_stories! {
         assert!((80..=90).contains(&(at.as_second() - server.now().as_second())), "{at}");
         server.wait(90);
         gateway.next();
-        becomes(&chair, &community, "accepted");
+        wait_for_state(&chair, &community, "accepted");
     }
 
     fn an_unreadable_message_does_not_block_the_next_one(server, gateway) {
         server.wait_until(23);
         let (community, chair) = chair(server);
-        let spoiled = tries(&chair, &community)["id"].as_str().unwrap().to_owned();
-        let sound = tries(&chair, &community)["id"].as_str().unwrap().to_owned();
-        alter(server, &format!("UPDATE messages SET phone = 'demo.AAAA' WHERE id = '{spoiled}'"));
+        let corrupted = send_test_message(&chair, &community)["id"].as_str().unwrap().to_owned();
+        let intact = send_test_message(&chair, &community)["id"].as_str().unwrap().to_owned();
+        alter(server, &format!("UPDATE messages SET phone = 'demo.AAAA' WHERE id = '{corrupted}'"));
         server.wait_until(9);
-        assert_eq!(gateway.next().id(), sound);
+        assert_eq!(gateway.next().id(), intact);
         let chair = server.signs_in(&chair.login, PASSWORD);
-        let listed = list(&chair, &community);
-        let kept = listed.iter().find(|message| message["id"] == *spoiled).unwrap();
+        let listed = list_messages(&chair, &community);
+        let stored = listed.iter().find(|message| message["id"] == *corrupted).unwrap();
         assert_eq!(
-            (&kept["state"], &kept["failures"]),
+            (&stored["state"], &stored["failures"]),
             (&json!("waiting"), &json!(1)),
             "it is tried again"
         );
@@ -207,17 +209,17 @@ gateway_stories! {
         server.wait_until(9);
         let (community, chair) = chair(server);
         gateway.answers([503, 404, 401, 500, 429, 500].map(Reply::Status));
-        tries(&chair, &community);
+        send_test_message(&chair, &community);
         for pause in [30, 120, 480, 1920, 3600] {
             gateway.next();
-            // A session's token lives a quarter of an hour.
+            // Access tokens expire after 15 minutes.
             let chair = server.signs_in(&chair.login, PASSWORD);
-            becomes(&chair, &community, "waiting");
+            wait_for_state(&chair, &community, "waiting");
             server.wait(pause);
         }
         gateway.next();
         let chair = server.signs_in(&chair.login, PASSWORD);
-        assert_eq!(becomes(&chair, &community, "failed")["because"], "attempts");
+        assert_eq!(wait_for_state(&chair, &community, "failed")["because"], "attempts");
         server.wait(24 * 3600);
         wait_for_round(&[server], &[Job::Sms]);
         gateway.is_quiet();
@@ -227,20 +229,20 @@ gateway_stories! {
         server.wait_until(9);
         let (community, chair) = chair(server);
         gateway.answers([Reply::Status(422)]);
-        tries(&chair, &community);
+        send_test_message(&chair, &community);
         let id = gateway.next().id();
-        assert_eq!(becomes(&chair, &community, "failed")["because"], "refused");
+        assert_eq!(wait_for_state(&chair, &community, "failed")["because"], "refused");
         reports(server, &id, "delivered").ok(204);
-        assert_eq!(becomes(&chair, &community, "failed")["because"], "refused");
+        assert_eq!(wait_for_state(&chair, &community, "failed")["because"], "refused");
         server.wait(3600);
         wait_for_round(&[server], &[Job::Sms]);
         gateway.is_quiet();
     }
 
-    fn nobody_is_woken(server, gateway) {
+    fn a_notice_queued_at_night_is_not_sent_until_morning(server, gateway) {
         server.wait_until(21);
         let (community, chair) = chair(server);
-        let queued = tries(&chair, &community);
+        let queued = send_test_message(&chair, &community);
         assert_eq!(queued["state"], "waiting");
         let morning: jiff::Timestamp = queued["at"].as_str().unwrap().parse().unwrap();
         assert_eq!((morning.as_second() + 8 * 3600).rem_euclid(86_400), 8 * 3600);
@@ -250,7 +252,7 @@ gateway_stories! {
         wait_for_round(&[server], &[Job::Sms]);
         gateway.is_quiet();
         let chair = server.signs_in(&chair.login, PASSWORD);
-        assert_eq!(list(&chair, &community)[0]["state"], "waiting");
+        assert_eq!(list_messages(&chair, &community)[0]["state"], "waiting");
         server.wait_until(8);
         assert!(gateway.next().time() >= morning.as_second());
     }
@@ -258,11 +260,11 @@ gateway_stories! {
     fn an_expired_message_is_not_sent(server, gateway) {
         server.wait_until(21);
         let (community, chair) = chair(server);
-        tries(&chair, &community);
-        // Three days in which nothing ran.
+        send_test_message(&chair, &community);
+        // Simulate three days of downtime.
         server.wait(3 * 24 * 3600);
         let chair = server.signs_in(&chair.login, PASSWORD);
-        assert_eq!(becomes(&chair, &community, "failed")["because"], "expired");
+        assert_eq!(wait_for_state(&chair, &community, "failed")["because"], "expired");
         gateway.is_quiet();
     }
 
@@ -271,12 +273,13 @@ gateway_stories! {
         let (community, chair) = chair(server);
         let ids: BTreeSet<String> = (0..40)
             .map(|_| {
-                // An estate gets only a few test messages an hour.
+                // A community can send only a few test messages an hour.
                 alter(server, "DELETE FROM code_limits");
-                tries(&chair, &community)["id"].as_str().unwrap().to_owned()
+                send_test_message(&chair, &community)["id"].as_str().unwrap().to_owned()
             })
             .collect();
-        // Both find all of them due at the same time.
+
+        // All messages become due on both instances at the same time.
         let other = server.beside_with_gateway(&gateway.url);
         other.wait_until(9);
         server.wait_until(9);
@@ -285,21 +288,21 @@ gateway_stories! {
         let chair = server.signs_in(&chair.login, PASSWORD);
         wait_for(
             "all are accepted",
-            || list(&chair, &community).iter().all(|message| message["state"] == "accepted")
+            || list_messages(&chair, &community).iter().all(|message| message["state"] == "accepted")
         );
         gateway.is_quiet();
     }
 
-    fn only_the_gateway_reports(server, gateway) {
+    fn delivery_reports_require_a_valid_gateway_signature(server, gateway) {
         server.wait_until(12);
         let (community, chair) = chair(server);
-        tries(&chair, &community);
+        send_test_message(&chair, &community);
         let id = gateway.next().id();
-        becomes(&chair, &community, "accepted");
+        wait_for_state(&chair, &community, "accepted");
         let body = json!({ "reports": [{ "id": id, "state": "failed" }] });
         let key = GatewayKey::of_the_demo();
         let now = server.now().as_second();
-        let asked = |seconds: i64, name: &str, signature: &str| {
+        let send_report = |seconds: i64, name: &str, signature: &str| {
             let request = server.request(
                 "POST",
                 "/api/v1/messages/reports"
@@ -313,29 +316,29 @@ gateway_stories! {
         let good = key.sign("gateway/v1|report", now, bytes.as_bytes());
         for (what, answer) in [
             ("nothing signed", server.post("/api/v1/messages/reports", &body)),
-            ("another body", asked(now, &key.name, &key.sign("gateway/v1|report", now, b"{}"))),
+            ("another body", send_report(now, &key.name, &key.sign("gateway/v1|report", now, b"{}"))),
             (
                 "the other direction",
-                asked(now, &key.name, &key.sign("gateway/v1|send", now, bytes.as_bytes()))
+                send_report(now, &key.name, &key.sign("gateway/v1|send", now, bytes.as_bytes()))
             ),
-            ("another time", asked(now + 1, &key.name, &good)),
+            ("another time", send_report(now + 1, &key.name, &good)),
             (
                 "too old",
-                asked(
+                send_report(
                     now - 400,
                     &key.name,
                     &key.sign("gateway/v1|report", now - 400, bytes.as_bytes())
                 )
             ),
-            ("another key", asked(now, "other", &good)),
-            ("no hexadecimal", asked(now, &key.name, "zz")),
+            ("another key", send_report(now, "other", &good)),
+            ("no hexadecimal", send_report(now, &key.name, "zz")),
         ] {
             assert_eq!(answer.status, 401, "{what}");
             answer.problem(401, "bad_signature");
         }
-        assert_eq!(list(&chair, &community)[0]["state"], "accepted");
-        asked(now, &key.name, &good).ok(204);
-        assert_eq!(becomes(&chair, &community, "failed")["because"], "undeliverable");
+        assert_eq!(list_messages(&chair, &community)[0]["state"], "accepted");
+        send_report(now, &key.name, &good).ok(204);
+        assert_eq!(wait_for_state(&chair, &community, "failed")["because"], "undeliverable");
         for reports in [
             json!([]),
             json!([{ "id": id, "state": "read" }]),
@@ -362,15 +365,16 @@ gateway_stories! {
             "POST",
             &format!("/api/v1/communities/{community}/messages/trial")
         ).send();
-        // Nobody can add a phone to an account, so the words ask for nothing.
+        // A phone number cannot be added to an account, so the error must not ask the user to add
+        // one.
         let refused = answer.problem(409, "no_phone");
         assert!(!refused["title"].as_str().unwrap().contains('请'), "{refused}");
         gateway.is_quiet();
     }
 }
 
-/// Killed after the gateway had the message and before it was noted: it is sent again, and the
-/// gateway can see that it has it.
+/// The service is killed after the gateway receives the message but before the result is stored.
+/// The retry has the same id, so the gateway can detect the duplicate.
 fn a_message_is_resent_with_the_same_id_after_a_power_cut(database: Option<Database>) {
     let gateway = Gateway::new();
     let server = Server::of_the_program_with(database, &["--sms-url", &gateway.url]);
@@ -378,22 +382,26 @@ fn a_message_is_resent_with_the_same_id_after_a_power_cut(database: Option<Datab
     server.wait_until(10);
     let (community, chair) = chair(&server);
     let login = chair.login.clone();
+
     gateway.answers([Reply::Nothing]);
-    tries(&chair, &community);
+    send_test_message(&chair, &community);
     let first = gateway.next();
     first.is_signed(&key);
-    assert_eq!(list(&chair, &community)[0]["state"], "sending");
+    assert_eq!(list_messages(&chair, &community)[0]["state"], "sending");
+
     server.kill();
     let server = server.started_again();
     server.wait_until(11);
     let chair = server.signs_in(&login, PASSWORD);
-    // The attempt of which nothing was heard counts as failed.
-    assert_eq!(becomes(&chair, &community, "waiting")["failures"], 1);
+    // The unanswered attempt counts as a failure.
+    assert_eq!(wait_for_state(&chair, &community, "waiting")["failures"], 1);
+
     server.wait(30);
     let again = gateway.next();
     assert_eq!(again.id(), first.id());
     again.is_signed(&key);
-    becomes(&chair, &community, "accepted");
+    wait_for_state(&chair, &community, "accepted");
+
     let secrets = server.folder().join("secrets.toml");
     let doctor = program(&[
         "doctor",
@@ -403,9 +411,10 @@ fn a_message_is_resent_with_the_same_id_after_a_power_cut(database: Option<Datab
         secrets.to_str().unwrap(),
     ]);
     assert!(doctor.out.contains("good  messages waiting: 0"), "{}", doctor.out);
-    let said = server.stopped();
+
+    let log = server.stopped();
     for what in [PHONE, "app=hg", again.header("yepiao-signature"), "测试短信"] {
-        assert!(!said.contains(what), "the log holds {what}");
+        assert!(!log.contains(what), "the log holds {what}");
     }
 }
 
@@ -421,13 +430,14 @@ fn a_message_is_resent_with_the_same_id_after_a_power_cut_postgres() {
 }
 
 #[test]
-fn an_operator_changes_to_the_second_templates() {
+fn template_set_2_is_used_when_configured() {
     let gateway = Gateway::new();
     let server =
         Server::of_the_program_with(None, &["--sms-url", &gateway.url, "--sms-templates", "2"]);
     server.wait_until(12);
     let (community, chair) = chair(&server);
-    tries(&chair, &community);
+
+    send_test_message(&chair, &community);
     let received = gateway.next().json();
     assert_eq!(
         (&received["template"], &received["values"]),
@@ -441,22 +451,23 @@ fn without_a_gateway_messages_stay_in_a_list_that_only_tests_can_read() {
     let server = Server::on_sqlite();
     server.wait_until(12);
     let (community, chair) = chair(&server);
-    tries(&chair, &community);
-    becomes(&chair, &community, "accepted");
-    let kept: Value = server.get("/api/test-outbox").ok(200);
-    assert_eq!((kept.as_array().unwrap().len(), &kept[0]["phone"]), (1, &json!(PHONE)));
+    send_test_message(&chair, &community);
+    wait_for_state(&chair, &community, "accepted");
+    let stored: Value = server.get("/api/test-outbox").ok(200);
+    assert_eq!((stored.as_array().unwrap().len(), &stored[0]["phone"]), (1, &json!(PHONE)));
+
     let gateway = Gateway::new();
     Server::with_gateway(None, &gateway.url).get("/api/test-outbox").problem(404, "not_found");
 }
 
-/// What is due and was never sent lies in a database that shows neither phone nor text.
+/// A queued message is stored without its phone number or text in plaintext.
 #[test]
-fn a_stolen_database_shows_no_phone() {
+fn a_stolen_database_reveals_no_phone_numbers() {
     let gateway = Gateway::new();
     let server = Server::with_gateway(None, &gateway.url);
     server.wait_until(22);
     let (community, chair) = chair(&server);
-    tries(&chair, &community);
+    send_test_message(&chair, &community);
     let text = server.stolen().unwrap();
     assert!(!text.contains(PHONE) && !text.contains("测试短信"));
 }
@@ -468,7 +479,7 @@ fn a_gateway_that_is_not_safe_or_has_no_key_is_refused() {
     program(&["secrets", "--out", secrets.to_str().unwrap()]).ok();
     let database = format!("sqlite:{}", folder.path().join("a.db").display());
     program(&["migrate", "--database", &database]).ok();
-    let asked = |command: &str, more: &[&str]| {
+    let run_command = |command: &str, more: &[&str]| {
         program(
             &[
                 &[command, "--database", &database, "--secrets-file", secrets.to_str().unwrap()],
@@ -477,45 +488,54 @@ fn a_gateway_that_is_not_safe_or_has_no_key_is_refused() {
             .concat(),
         )
     };
+
     assert!(
-        asked("serve", &["--sms-url", "http://sms.example.cn/"]).impossible().contains("https://")
+        run_command("serve", &["--sms-url", "http://sms.example.cn/"])
+            .impossible()
+            .contains("https://")
     );
     assert!(
-        asked("serve", &["--sms-signature", "长".repeat(13).as_str()])
+        run_command("serve", &["--sms-signature", "长".repeat(13).as_str()])
             .impossible()
             .contains("signature")
     );
-    let doctor = asked("doctor", &["--sms-url", "http://sms.example.cn/"]);
+    let doctor = run_command("doctor", &["--sms-url", "http://sms.example.cn/"]);
     assert!(
         doctor.code == Some(1) && doctor.out.contains("BAD   messages to phones"),
         "{doctor:?}"
     );
     assert!(
-        asked("doctor", &[])
+        run_command("doctor", &[])
             .ok()
             .contains("good  messages to phones: none are sent (no --sms-url)")
     );
+
     assert!(
-        asked("doctor", &[]).ok().contains("good  real-name service: none (no --identity-url)")
+        run_command("doctor", &[])
+            .ok()
+            .contains("good  real-name service: none (no --identity-url)")
     );
-    let asks = ["--identity-url", "https://id.example.cn/?reference={reference}"];
-    assert!(asked("doctor", &asks).ok().contains("good  real-name service: there"));
-    let nowhere = ["--identity-url", "https://id.example.cn/"];
-    assert!(asked("serve", &nowhere).impossible().contains("{reference}"));
-    assert!(asked("doctor", &nowhere).out.contains("BAD   real-name service"));
+    let with_reference = ["--identity-url", "https://id.example.cn/?reference={reference}"];
+    assert!(run_command("doctor", &with_reference).ok().contains("good  real-name service: there"));
+    let without_reference = ["--identity-url", "https://id.example.cn/"];
+    assert!(run_command("serve", &without_reference).impossible().contains("{reference}"));
+    assert!(run_command("doctor", &without_reference).out.contains("BAD   real-name service"));
+
     assert!(
-        asked("doctor", &["--sms-url", "https://sms.example.cn/"])
+        run_command("doctor", &["--sms-url", "https://sms.example.cn/"])
             .ok()
             .contains("good  messages to phones: to the gateway")
     );
+
     let text = std::fs::read_to_string(&secrets).unwrap();
     std::fs::write(&secrets, text.split("\n[gateway]").next().unwrap()).unwrap();
     assert!(
-        asked("serve", &["--sms-url", "https://sms.example.cn/"])
+        run_command("serve", &["--sms-url", "https://sms.example.cn/"])
             .impossible()
             .contains("gateway: there are no keys")
     );
-    asked("doctor", &[]).ok();
+    run_command("doctor", &[]).ok();
+
     let templates = program(&[
         "admin",
         "sms-templates",
@@ -536,6 +556,7 @@ fn a_gateway_that_is_not_safe_or_has_no_key_is_refused() {
         templates.starts_with("# Set 4") && templates.contains("\nslip_with_link: 【湖光业主】"),
         "{templates}"
     );
+
     let third = program(&["admin", "sms-templates", "--sms-templates", "3"]).ok();
     assert!(
         templates.contains("\nphone_changed: ") && !third.contains("\nphone_changed: "),
@@ -546,6 +567,7 @@ fn a_gateway_that_is_not_safe_or_has_no_key_is_refused() {
         linkless.contains("\nslip_without_link: ") && !linkless.contains("localhost"),
         "{linkless}"
     );
+
     let for_console = |provider: &str| {
         program(&["admin", "sms-templates", "--sms-templates", "3", "--sms-provider", provider])
     };

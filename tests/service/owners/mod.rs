@@ -1,4 +1,4 @@
-//! Tests of the roll of owners, their claims, and the messages to their phones.
+//! Tests of the owner roll, owner registration and SMS.
 
 pub(crate) mod claims;
 pub(crate) mod decisions;

@@ -53,13 +53,13 @@ pub(crate) fn answer_first(person: &Person<'_>, community: &str, mut answer: Val
 }
 
 /// A community with a draft poll.
-struct Estate<'s>(Stage<'s>);
+struct Fixture<'s>(Stage<'s>);
 
-impl<'s> Estate<'s> {
+impl<'s> Fixture<'s> {
     fn new(server: &'s Server, rows: &[&str]) -> Self {
-        let estate = Self(Stage::new(server, &[matter("是否续聘物业")]));
-        estate.import(rows);
-        estate
+        let fixture = Self(Stage::new(server, &[matter("是否续聘物业")]));
+        fixture.import(rows);
+        fixture
     }
 
     /// Each row has a room, a name, an ID number and a phone number.
@@ -95,7 +95,7 @@ impl<'s> Estate<'s> {
         self.version()["without_parking"]["people"].as_u64().unwrap()
     }
 
-    fn is_warned(&self) -> bool {
+    fn has_warning(&self) -> bool {
         let road = self.0.chair.get(&format!("{}/road", self.0.poll)).ok(200);
         road["warnings"].as_array().unwrap().iter().any(|one| one["code"] == "namesakes_unanswered")
     }
@@ -118,24 +118,24 @@ fn open_questions_only_warn_and_answers_are_logged_and_published(server: &Server
         "106,不详,,",
         "107,待春华,,",
     ];
-    let estate = Estate::new(server, &rows);
-    let stage = &estate.0;
-    assert!(estate.is_warned());
-    assert!(estate.get("tasks").to_string().contains("核对 2 组同名业主"));
+    let fixture = Fixture::new(server, &rows);
+    let stage = &fixture.0;
+    assert!(fixture.has_warning());
+    assert!(fixture.get("tasks").to_string().contains("核对 2 组同名业主"));
 
-    let names: Vec<Value> = estate.questions().iter().map(|one| one["name"].clone()).collect();
+    let names: Vec<Value> = fixture.questions().iter().map(|one| one["name"].clone()).collect();
     assert_eq!(names, ["王建国", "李秀英"], "a shared phone number comes first");
 
-    stage.step("publish-roll", &json!({ "roll_version": estate.version()["id"] })).ok(200);
+    stage.step("publish-roll", &json!({ "roll_version": fixture.version()["id"] })).ok(200);
     let voters = stage.public("/roll").ok(200)["voters"]["items"].clone();
     assert_eq!(voters[4]["name"], "业主不详，请登记");
     assert_eq!(voters[4]["is_owner_unknown"], true);
     assert_eq!(voters[6]["name"], "待**", "a real name is not mistaken for the placeholder");
 
-    estate.answer("same").ok(200);
-    assert!(estate.is_warned());
-    estate.answer("different").ok(200);
-    assert!(!estate.is_warned());
+    fixture.answer("same").ok(200);
+    assert!(fixture.has_warning());
+    fixture.answer("different").ok(200);
+    assert!(!fixture.has_warning());
     assert_eq!(stage.public("/roll").ok(200)["without_parking"]["people"], 6);
 
     let notice = begun(&stage.chair, &stage.poll, &json!({ "kind": "roll" })).1.to_string();
@@ -147,7 +147,7 @@ fn open_questions_only_warn_and_answers_are_logged_and_published(server: &Server
         assert!(notice.contains(sentence), "{sentence} in {notice}");
     }
 
-    let log = estate.get("audit?limit=100").to_string();
+    let log = fixture.get("audit?limit=100").to_string();
     for entry in ["roll.namesakes_merged", "roll.namesakes_kept_apart", "looked.namesakes"] {
         assert!(log.contains(entry), "{entry}");
     }
@@ -157,74 +157,74 @@ fn open_questions_only_warn_and_answers_are_logged_and_published(server: &Server
 
 fn answers_survive_imports_until_a_new_namesake_appears(server: &Server) {
     let rows = ["101,王建国,,13900000001", "102,王建国,,", "103,王建国,,"];
-    let estate = Estate::new(server, &rows);
-    let merged = estate.merge(&json!([[0, 1]])).ok(200);
-    assert_eq!(merged["version"], estate.import(&rows), "the same file changes nothing");
+    let fixture = Fixture::new(server, &rows);
+    let merged = fixture.merge(&json!([[0, 1]])).ok(200);
+    assert_eq!(merged["version"], fixture.import(&rows), "the same file changes nothing");
 
-    estate.import(&["101,王建国,,13900000009", rows[1], rows[2], "104,李秀英,,"]);
-    assert_eq!(estate.count_voters(), 3);
-    assert!(!estate.is_warned());
-    assert_eq!(estate.read_owner(1)["phones"], json!(["13900000009"]));
-    assert_eq!(estate.read_owner(1)["last_four"], Value::Null);
+    fixture.import(&["101,王建国,,13900000009", rows[1], rows[2], "104,李秀英,,"]);
+    assert_eq!(fixture.count_voters(), 3);
+    assert!(!fixture.has_warning());
+    assert_eq!(fixture.read_owner(1)["phones"], json!(["13900000009"]));
+    assert_eq!(fixture.read_owner(1)["last_four"], Value::Null);
 
-    estate.import(&[rows[0], rows[1], rows[2], "104,王建国,,"]);
-    assert_eq!(estate.count_voters(), 3);
-    assert!(estate.is_warned());
+    fixture.import(&[rows[0], rows[1], rows[2], "104,王建国,,"]);
+    assert_eq!(fixture.count_voters(), 3);
+    assert!(fixture.has_warning());
 
-    estate.import(&[rows[0], "102,赵德华,,", rows[2], "104,李秀英,,"]);
-    assert_eq!(estate.count_voters(), 4, "a buyer does not inherit the merge");
-    assert!(!estate.is_warned());
+    fixture.import(&[rows[0], "102,赵德华,,", rows[2], "104,李秀英,,"]);
+    assert_eq!(fixture.count_voters(), 4, "a buyer does not inherit the merge");
+    assert!(!fixture.has_warning());
 }
 
 fn undoing_a_merge_restores_each_owners_name_and_phone(server: &Server) {
-    let estate = Estate::new(server, &["101,陈国华,,13900000001", "102,陳國華,,"]);
-    estate.answer("same").ok(200);
-    assert_eq!(estate.count_voters(), 1);
-    estate.answer("different").problem(409, "namesakes_answered");
+    let fixture = Fixture::new(server, &["101,陈国华,,13900000001", "102,陳國華,,"]);
+    fixture.answer("same").ok(200);
+    assert_eq!(fixture.count_voters(), 1);
+    fixture.answer("different").problem(409, "namesakes_answered");
 
-    estate.answer("undo").ok(200);
-    assert_eq!(estate.count_voters(), 2);
-    assert!(estate.is_warned());
-    assert_eq!(estate.read_owner(0)["phones"], json!(["13900000001"]));
-    assert_eq!(estate.read_owner(1)["phones"], json!([]));
-    assert_eq!(estate.read_owner(1)["name"], "陳國華");
+    fixture.answer("undo").ok(200);
+    assert_eq!(fixture.count_voters(), 2);
+    assert!(fixture.has_warning());
+    assert_eq!(fixture.read_owner(0)["phones"], json!(["13900000001"]));
+    assert_eq!(fixture.read_owner(1)["phones"], json!([]));
+    assert_eq!(fixture.read_owner(1)["name"], "陳國華");
 
-    estate.answer("different").ok(200);
-    estate.answer("undo").ok(200);
-    assert!(estate.is_warned());
+    fixture.answer("different").ok(200);
+    fixture.answer("undo").ok(200);
+    assert!(fixture.has_warning());
 }
 
 fn a_merge_can_include_only_one_id_number(server: &Server) {
     let [first, second] = [1, 2].map(|n| format!("10{n},王建国,{},", id_number(n)));
-    let estate = Estate::new(server, &[&first, &second]);
-    assert!(estate.questions().is_empty());
+    let fixture = Fixture::new(server, &[&first, &second]);
+    assert!(fixture.questions().is_empty());
 
-    let base = estate.import(&[&first, &second, "103,王建国,,"]);
-    assert_eq!(estate.answer("same").status, 422);
+    let base = fixture.import(&[&first, &second, "103,王建国,,"]);
+    assert_eq!(fixture.answer("same").status, 422);
     for groups in [json!([]), json!([[2]]), json!([[2, 3]]), json!([[0, 2], [1, 2]])] {
-        assert_eq!(estate.merge(&groups).status, 422, "{groups}");
+        assert_eq!(fixture.merge(&groups).status, 422, "{groups}");
     }
-    estate.merge(&json!([[1, 2]])).ok(200);
-    assert_eq!(estate.count_voters(), 2);
+    fixture.merge(&json!([[1, 2]])).ok(200);
+    assert_eq!(fixture.count_voters(), 2);
 
-    let undo = json!({ "question": estate.questions()[0]["id"], "verdict": "undo" });
-    let path = format!("{}/roll/namesakes/answers", estate.0.community);
-    estate.0.chair.post(&path, &json!({ "base": base, "answers": [undo] })).problem(412, "stale");
+    let undo = json!({ "question": fixture.questions()[0]["id"], "verdict": "undo" });
+    let path = format!("{}/roll/namesakes/answers", fixture.0.community);
+    fixture.0.chair.post(&path, &json!({ "base": base, "answers": [undo] })).problem(412, "stale");
 
-    estate.import(&[&first, &second.replace("王建国", "王建华"), "103,王建国,,"]);
-    assert_eq!(estate.count_voters(), 3, "the merge ends when the names no longer agree");
+    fixture.import(&[&first, &second.replace("王建国", "王建华"), "103,王建国,,"]);
+    assert_eq!(fixture.count_voters(), 3, "the merge ends when the names no longer agree");
 }
 
 #[test]
-fn a_common_name_is_one_question() {
+fn many_owners_with_the_same_name_raise_a_single_question() {
     let server = Server::on_sqlite();
     let rows: Vec<String> = (101..401).map(|room| format!("{room},张伟,,")).collect();
-    let estate = Estate::new(&server, &rows.iter().map(String::as_str).collect::<Vec<_>>());
-    assert_eq!(estate.questions().len(), 1);
+    let fixture = Fixture::new(&server, &rows.iter().map(String::as_str).collect::<Vec<_>>());
+    assert_eq!(fixture.questions().len(), 1);
 
-    estate.merge(&json!([[0, 299], [5, 6, 7]])).ok(200);
-    assert_eq!(estate.count_voters(), 297);
-    assert!(!estate.is_warned());
+    fixture.merge(&json!([[0, 299], [5, 6, 7]])).ok(200);
+    assert_eq!(fixture.count_voters(), 297);
+    assert!(!fixture.has_warning());
 }
 
 /// A roll in which a tenth of the flats have one name, and another fifth are owned in pairs. Two

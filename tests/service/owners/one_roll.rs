@@ -1,5 +1,5 @@
-//! Everybody on a roll is found, can stand and is told apart, whatever the roll's addresses are and
-//! whatever was corrected.
+//! Every owner can be found, nominated and distinguished from others, whatever address format the
+//! roll uses and even after corrections.
 
 use serde_json::{Value, json};
 
@@ -9,38 +9,40 @@ use crate::support::server::{Answer, PASSWORD, Server};
 use crate::voting::notices::{begun, encoded, filled, froze, seen};
 use crate::voting::polls::matter;
 
-/// A roll of these lines of building, stair, room and name. The phones are 13900000001 and so on.
-fn roll_of(lines: &[&str]) -> String {
+/// Builds a roll from rows of building, stairwell, room and name. Phone numbers start at
+/// 13900000001.
+fn build_roll(lines: &[&str]) -> String {
     let lines = (1..)
         .zip(lines)
         .map(|(number, line)| format!("{line},90,{},1390000000{number}\n", id_number(number)));
     format!("楼栋,单元,房号,业主姓名,建筑面积,证件号码,手机号\n{}", lines.collect::<String>())
 }
 
-fn hands_in(
+fn submit_paper_nomination(
     election: &Election<'_>,
-    [building, stair, room]: [&str; 3],
+    address: [&str; 3],
     name: &str,
     form: &Value,
 ) -> Answer {
+    let [building, stair, room] = address;
     let unit = json!({ "building": building, "stair": stair, "room": room });
     let entry =
         json!({ "origin": { "type": "self_nominated" }, "unit": unit, "name": name, "form": form });
     election.members[0].post(&format!("{}/nominations", election.path()), &entry)
 }
 
-/// Somebody stands on paper, and is accepted.
+/// Submits a paper nomination and accepts it.
 #[track_caller]
-fn stands(election: &Election<'_>, unit: [&str; 3], name: &str) -> Nominee {
-    let nominee = Nominee::of(&hands_in(election, unit, name, &form()).ok(201));
+fn add_candidate(election: &Election<'_>, unit: [&str; 3], name: &str) -> Nominee {
+    let nominee = Nominee::of(&submit_paper_nomination(election, unit, name, &form()).ok(201));
     election.does(&election.members[1], &nominee, "identify", &json!({})).ok(200);
     election.accept(&nominee);
     nominee
 }
 
-/// Publishes the candidates in this order; each with name and building.
+/// Publishes the candidates in the given order and returns each one's name and building.
 #[track_caller]
-fn publishes(election: &Election<'_>, order: &[Nominee]) -> Vec<String> {
+fn publish_candidates(election: &Election<'_>, order: &[Nominee]) -> Vec<String> {
     let order: Vec<String> = order.iter().map(|nominee| nominee.number.replace('-', "")).collect();
     election
         .step(
@@ -48,6 +50,7 @@ fn publishes(election: &Election<'_>, order: &[Nominee]) -> Vec<String> {
             &json!({ "rule": "strokes", "order": order, "reason": "按报名先后" }),
         )
         .ok(200);
+
     let list = election.candidates().ok(200);
     let line = |one: &Value| {
         format!("{} {}", one["name"].as_str().unwrap(), one["building"].as_str().unwrap())
@@ -55,7 +58,7 @@ fn publishes(election: &Election<'_>, order: &[Nominee]) -> Vec<String> {
     list["candidates"].as_array().unwrap().iter().map(line).collect()
 }
 
-fn announces(election: &Election<'_>) -> Answer {
+fn announce(election: &Election<'_>) -> Answer {
     let at = |days: i64| {
         jiff::Timestamp::from_second(election.server.now().as_second() + days * 86_400)
             .unwrap()
@@ -67,16 +70,17 @@ fn announces(election: &Election<'_>) -> Answer {
     )
 }
 
-fn line_of(election: &Election<'_>, room: &str) -> Value {
+fn find_roll_entry(election: &Election<'_>, room: &str) -> Value {
     election.server.get(&election.public(&format!("roll?room={}", encoded(room)))).ok(200)["voters"]
         ["items"][0]
         .clone()
 }
 
-fn a_single_tower_has_candidates_and_two_of_one_name_are_told_apart(server: &Server) {
+fn candidates_with_the_same_name_in_a_single_building_are_distinguished_by_room(server: &Server) {
     let election =
-        Election::nominating_on(server, &roll_of(&[",,101,王伟", ",,102,王伟", ",,103,丁一"]));
-    // By a code, with a building that the roll does not name.
+        Election::nominating_on(server, &build_roll(&[",,101,王伟", ",,102,王伟", ",,103,丁一"]));
+
+    // The owner uses an SMS code and enters a building, although the roll has no building names.
     let who = json!({ "unit": { "building": "1栋", "room": "101室" }, "name": "王伟" });
     let sent = server.post(&election.public("nominations/code"), &who).ok(202);
     let code = next_code(server, "13900000001", 0);
@@ -91,13 +95,15 @@ fn a_single_tower_has_candidates_and_two_of_one_name_are_told_apart(server: &Ser
     let first = Nominee::of(&server.post(&election.public("nominations"), &body).ok(201));
     election.accept(&first);
     assert_eq!(first.sees(server)["form"]["unit"], "101");
+
     let order = [
-        stands(&election, ["", "", "103"], "丁一"),
+        add_candidate(&election, ["", "", "103"], "丁一"),
         first,
-        stands(&election, ["", "", "102"], "王伟"),
+        add_candidate(&election, ["", "", "102"], "王伟"),
     ];
-    assert_eq!(publishes(&election, &order), ["丁一 本小区", "王伟 101室", "王伟 102室"]);
-    announces(&election).ok(200);
+    assert_eq!(publish_candidates(&election, &order), ["丁一 本小区", "王伟 101室", "王伟 102室"]);
+    announce(&election).ok(200);
+
     let chair = &election.chair;
     let print = |kind: &str| {
         let notices = format!("{}/notices", election.path());
@@ -105,6 +111,7 @@ fn a_single_tower_has_candidates_and_two_of_one_name_are_told_apart(server: &Ser
         assert_eq!(draft["places"], json!(["小区公告栏"]));
         chair.get(&format!("{notices}/{}/sheet", draft["id"].as_str().unwrap())).text
     };
+
     let list = print("candidates");
     assert!(
         list.contains("王伟（101室）") && !list.contains("<p>101室") && !list.contains("本小区"),
@@ -122,7 +129,7 @@ fn a_single_tower_has_candidates_and_two_of_one_name_are_told_apart(server: &Ser
     );
 }
 
-fn owners_are_found_as_the_roll_has_them(server: &Server) {
+fn owners_are_found_with_any_address_format_on_the_roll(server: &Server) {
     let lines = [
         ",,北桥路7号,韩文博",
         ",,北桥路9号,王伟",
@@ -132,19 +139,23 @@ fn owners_are_found_as_the_roll_has_them(server: &Server) {
         "2,2,101,王伟",
         "3,,2-501,刘\u{e863}",
     ];
-    let election = Election::nominating_on(server, &roll_of(&lines));
+    let election = Election::nominating_on(server, &build_roll(&lines));
     assert_eq!(
-        [&line_of(&election, "北桥路7号")["name"], &line_of(&election, "3-2-501")["name"]],
+        [
+            &find_roll_entry(&election, "北桥路7号")["name"],
+            &find_roll_entry(&election, "3-2-501")["name"]
+        ],
         ["韩**", "刘**"]
     );
+
     let order = [
-        stands(&election, ["1", "1", "101"], "王伟"),
-        stands(&election, ["", "", "1-1-102"], "王伟"),
-        stands(&election, ["2", "1", "101"], "王伟"),
-        stands(&election, ["2", "2", "101"], "王伟"),
-        stands(&election, ["", "", "北桥路9号"], "王伟"),
-        stands(&election, ["3栋", "2单元", "501"], "刘䶮"),
-        stands(&election, ["", "", "北桥路7号"], "韩文博"),
+        add_candidate(&election, ["1", "1", "101"], "王伟"),
+        add_candidate(&election, ["", "", "1-1-102"], "王伟"),
+        add_candidate(&election, ["2", "1", "101"], "王伟"),
+        add_candidate(&election, ["2", "2", "101"], "王伟"),
+        add_candidate(&election, ["", "", "北桥路9号"], "王伟"),
+        add_candidate(&election, ["3栋", "2单元", "501"], "刘䶮"),
+        add_candidate(&election, ["", "", "北桥路7号"], "韩文博"),
     ];
     let published = [
         "王伟 1栋1单元101室",
@@ -155,16 +166,19 @@ fn owners_are_found_as_the_roll_has_them(server: &Server) {
         "刘䶮 3栋",
         "韩文博 本小区",
     ];
-    assert_eq!(publishes(&election, &order), published);
+    assert_eq!(publish_candidates(&election, &order), published);
 }
 
-fn a_correction_is_public_at_once_and_after_the_period(server: &Server) {
+fn a_correction_is_published_immediately_and_stays_public_after_the_roll_is_taken_down(
+    server: &Server,
+) {
     let election = Election::nominating(server);
     let community = format!("/api/v1/communities/{}", election.community);
     let corrections = || server.get(&election.public("roll/corrections"));
     let is_corrected =
         || server.get(election.public("").trim_end_matches('/')).ok(200)["roll_corrected"] == true;
     assert_eq!((corrections().ok(200)["items"].clone(), is_corrected()), (json!([]), false));
+
     for (room, mut body) in
         [("101", json!({ "area_centi_m2": 9194 })), ("107", json!({ "leave_out": true }))]
     {
@@ -177,12 +191,14 @@ fn a_correction_is_public_at_once_and_after_the_period(server: &Server) {
             .post(&format!("{community}/roll/units/{}/correct", unit.as_str().unwrap()), &body);
         assert!((200..300).contains(&corrected.status), "{}", corrected.text);
     }
-    let line = line_of(&election, "1-1-101");
+
+    let line = find_roll_entry(&election, "1-1-101");
     assert_eq!(
         (&line["area_centi_m2"], &line["units"][0]["corrected"]),
         (&json!(9194), &json!(true))
     );
-    assert_eq!(line_of(&election, "1-1-102")["units"][0].get("corrected"), None);
+    assert_eq!(find_roll_entry(&election, "1-1-102")["units"][0].get("corrected"), None);
+
     let listed = corrections().ok(200);
     assert_eq!(
         (&listed["items"][0]["before"]["area_centi_m2"], listed["items"][1].get("after")),
@@ -190,13 +206,15 @@ fn a_correction_is_public_at_once_and_after_the_period(server: &Server) {
     );
     assert_eq!((&listed["total"]["people"], is_corrected()), (&json!(6), true));
 
-    let candidate = stands(&election, ["1", "1", "101"], "张三");
-    publishes(&election, &[candidate]);
-    announces(&election).ok(200);
-    assert_eq!(line_of(&election, "1-1-101"), line);
+    let candidate = add_candidate(&election, ["1", "1", "101"], "张三");
+    publish_candidates(&election, &[candidate]);
+    announce(&election).ok(200);
+    assert_eq!(find_roll_entry(&election, "1-1-101"), line);
+
     server.wait(15 * 24 * 3600);
     server.get(&election.public("roll")).problem(410, "roll_taken_down");
     assert_eq!(corrections().ok(200), listed);
+
     let chair = server.signs_in(&election.chair.login, PASSWORD);
     let election = Election { chair, ..election };
     election.step("cancel", &json!({ "reason": "街道要求\t重来\r\n" })).ok(200);
@@ -209,9 +227,10 @@ fn a_new_import_does_not_correct_the_published_roll(server: &Server) {
         &election.community,
         format!("{}1,1,108,90,周八,{},\n", roll(), id_number(8)).as_bytes(),
     );
-    assert_eq!(line_of(&election, "1-1-108"), Value::Null);
-    let refused =
-        hands_in(&election, ["1", "1", "108"], "周八", &form()).problem(422, "field_invalid");
+
+    assert_eq!(find_roll_entry(&election, "1-1-108"), Value::Null);
+    let refused = submit_paper_nomination(&election, ["1", "1", "108"], "周八", &form())
+        .problem(422, "field_invalid");
     assert_eq!(refused["errors"][0]["code"], "not_on_roll");
 }
 
@@ -258,10 +277,11 @@ fn invisible_characters_are_stripped_from_pasted_text(server: &Server) {
         ["张三", "13900000001", clean]
     );
 
-    let mut told = form();
-    told["resume"] = json!(pasted);
-    let nominee = election.nominates("101", &told);
+    let mut pasted_form = form();
+    pasted_form["resume"] = json!(pasted);
+    let nominee = election.nominates("101", &pasted_form);
     assert_eq!(nominee.sees(server)["form"]["resume"], clean);
+
     let search = format!(
         "{}/nominations?q={}",
         election.path(),
@@ -325,9 +345,9 @@ fn invisible_characters_are_stripped_from_pasted_text(server: &Server) {
 }
 
 stories!(
-    a_single_tower_has_candidates_and_two_of_one_name_are_told_apart,
-    owners_are_found_as_the_roll_has_them,
-    a_correction_is_public_at_once_and_after_the_period,
+    candidates_with_the_same_name_in_a_single_building_are_distinguished_by_room,
+    owners_are_found_with_any_address_format_on_the_roll,
+    a_correction_is_published_immediately_and_stays_public_after_the_roll_is_taken_down,
     a_new_import_does_not_correct_the_published_roll,
     invisible_characters_are_stripped_from_pasted_text
 );

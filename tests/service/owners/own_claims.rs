@@ -1,5 +1,5 @@
-//! A claim is found again without its secret, and an owner whose number is gone gets a new one onto
-//! the roll.
+//! Owners can recover a claim without its secret, and can replace a phone number that they no
+//! longer have.
 
 use serde_json::{Value, json};
 
@@ -27,7 +27,9 @@ fn prove_phone(server: &Server, election: &Election<'_>, phone: &str) -> Value {
 pub(crate) fn sign_in(
     server: &Server,
     election: &Election<'_>,
-    (room, name, phone): (&str, &str, &str),
+    room: &str,
+    name: &str,
+    phone: &str,
 ) -> String {
     server.wait(61);
     let owner = json!({ "unit": unit(room), "name": name });
@@ -46,6 +48,7 @@ pub(crate) fn confirm_number(election: &Election<'_>) -> Value {
         "{claims}/{}",
         listed["items"].as_array().unwrap().last().unwrap()["id"].as_str().unwrap()
     );
+
     let looked = election.chair.request("POST", &format!("{path}/look")).send();
     let body =
         json!({ "base": looked.ok(200)["base"], "becomes": "contact", "answer": "已经核对。" });
@@ -63,7 +66,7 @@ fn open_with(claim: &Held, secret: &str) -> Held {
     Held { number: claim.number.clone(), secret: secret.to_owned() }
 }
 
-fn a_new_number_is_proven_promised_a_day_and_signs_in_once_confirmed(server: &Server) {
+fn a_phone_change_has_a_due_date_and_allows_sign_in_once_confirmed(server: &Server) {
     server.wait_until(12);
     let election = Election::nominating(server);
     let find_task = || {
@@ -82,7 +85,8 @@ fn a_new_number_is_proven_promised_a_day_and_signs_in_once_confirmed(server: &Se
             tasks["today"].clone(),
         )
     };
-    // A registration is promised no day.
+
+    // An ordinary registration has no due date.
     let registration = submit(server, &election.community, &of("1-1-999", "吴新来", "13904310002"));
     assert_eq!(
         (&registration.asks(server).ok(200)["due_on"], &find_task().0["due"]),
@@ -108,7 +112,7 @@ fn a_new_number_is_proven_promised_a_day_and_signs_in_once_confirmed(server: &Se
         (&json!(true), &json!(true))
     );
     assert_eq!(find_task().0["due"], Value::Null);
-    let own = open_with(&held, &sign_in(server, &election, ("101", "张三", NEW_PHONE)))
+    let own = open_with(&held, &sign_in(server, &election, "101", "张三", NEW_PHONE))
         .asks(server)
         .ok(200);
     assert_eq!(
@@ -116,15 +120,16 @@ fn a_new_number_is_proven_promised_a_day_and_signs_in_once_confirmed(server: &Se
         (&json!("confirmed"), &json!("已经核对。"), &Value::Null)
     );
 
-    // The pass of one phone proves no other.
+    // A token issued for one phone number does not verify another.
     submit(server, &election.community, &merge(of("1-1-101", "张三", "13904310003"), &change));
     assert_eq!(confirm_number(&election)["is_phone_proven"], false);
 }
 
-fn a_code_to_the_phone_opens_its_claims_and_no_others(server: &Server) {
+fn an_sms_code_gives_access_only_to_claims_with_that_phone_number(server: &Server) {
     let election = Election::nominating(server);
     let [own, other] = [NEW_PHONE, "13904310002"]
         .map(|phone| submit(server, &election.community, &of("1-1-999", "吴新来", phone)));
+
     let request = json!({ "phone": NEW_PHONE });
     let proof =
         with_code(server, &public(&election, "claims/code"), &request, NEW_PHONE, request.clone());
@@ -144,7 +149,9 @@ fn a_code_to_the_phone_opens_its_claims_and_no_others(server: &Server) {
     let secret = pass["secret"].as_str().unwrap();
     open_with(&own, secret).attaches(server, "application/pdf", PAPER.as_bytes()).ok(201);
     open_with(&other, secret).asks(server).problem(404, "claim_unknown");
-    // It is no owner's pass, and lasts an hour. The claim's own secret stays good.
+
+    // The token is not an owner token, and it expires after an hour. The claim's own secret stays
+    // valid.
     server
         .request("GET", &election.public("nominations/own"))
         .header("Yepiao-Secret", secret)
@@ -157,13 +164,14 @@ fn a_code_to_the_phone_opens_its_claims_and_no_others(server: &Server) {
 
 fn an_owner_finds_own_claims_but_not_those_of_others_with_the_same_phone(server: &Server) {
     let election = Election::nominating(server);
-    let pass = sign_in(server, &election, ("101", "张三", "13900000001"));
+    let pass = sign_in(server, &election, "101", "张三", "13900000001");
     let file = |name: &str, phone: &str, secret: &str| {
         let request =
             server.request("POST", &public(&election, "claims")).header("Yepiao-Secret", secret);
         let made = request.json(&of("1-1-101", name, phone)).send().ok(201);
         Held { number: made["number"].as_str().unwrap().to_owned(), secret: pass.clone() }
     };
+
     let claims = [
         file("张叁", NEW_PHONE, &pass),
         file("张三", "13900000001", "none"),
@@ -171,7 +179,8 @@ fn an_owner_finds_own_claims_but_not_those_of_others_with_the_same_phone(server:
         file("张三", NEW_PHONE, "none"),
     ];
     assert_eq!(claims.each_ref().map(|claim| claim.asks(server).status), [200, 200, 404, 404]);
-    // The chair can get an owner's pass, so it erases nothing.
+
+    // The chair can obtain an owner token, so such a token must not be able to erase a claim.
     let withdraw = |secret: &str| {
         server
             .request("DELETE", &format!("/api/v1/public/claims/{}", claims[0].number))
@@ -179,6 +188,7 @@ fn an_owner_finds_own_claims_but_not_those_of_others_with_the_same_phone(server:
             .send()
     };
     withdraw(&pass).problem(403, "owner_code_needed");
+
     let home = server
         .request("GET", &public(&election, "owner/home"))
         .header("Yepiao-Secret", &pass)
@@ -192,11 +202,12 @@ fn an_owner_finds_own_claims_but_not_those_of_others_with_the_same_phone(server:
     withdraw(prove_phone(server, &election, NEW_PHONE)["secret"].as_str().unwrap()).ok(204);
 }
 
-fn a_claim_from_before_the_upgrade_is_opened_by_its_secret_and_decided(server: &Server) {
+fn a_claim_from_before_the_upgrade_can_still_be_read_and_decided(server: &Server) {
     let election = Election::nominating(server);
     let held = submit(server, &election.community, &of("1-1-101", "张三", NEW_PHONE));
-    // What the migration leaves of an older claim.
+    // Make the row look like a migrated claim.
     execute(server, "UPDATE claims SET phone_key = NULL, holder = NULL;");
+
     assert_eq!(held.asks(server).ok(200)["state"], "open");
     held.attaches(server, "application/pdf", PAPER.as_bytes()).ok(201);
     assert_eq!(
@@ -204,6 +215,7 @@ fn a_claim_from_before_the_upgrade_is_opened_by_its_secret_and_decided(server: &
         held.number.replace('-', "")
     );
     assert_eq!(prove_phone(server, &election, "13904310002")["claims"], json!([]));
+
     confirm_number(&election);
     let decided = held.asks(server).ok(200);
     assert_eq!(
@@ -213,8 +225,8 @@ fn a_claim_from_before_the_upgrade_is_opened_by_its_secret_and_decided(server: &
 }
 
 stories!(
-    a_claim_from_before_the_upgrade_is_opened_by_its_secret_and_decided,
-    a_new_number_is_proven_promised_a_day_and_signs_in_once_confirmed,
-    a_code_to_the_phone_opens_its_claims_and_no_others,
+    a_claim_from_before_the_upgrade_can_still_be_read_and_decided,
+    a_phone_change_has_a_due_date_and_allows_sign_in_once_confirmed,
+    an_sms_code_gives_access_only_to_claims_with_that_phone_number,
     an_owner_finds_own_claims_but_not_those_of_others_with_the_same_phone
 );

@@ -1,5 +1,5 @@
-//! The staff change an owner's phone number, by every route: it is logged, told, ends passes and
-//! codes, and is marked.
+//! However staff change an owner's phone number, the change is logged and flagged, the owner is
+//! notified, and existing tokens and codes are revoked.
 
 use serde_json::{Value, json};
 
@@ -56,8 +56,8 @@ fn correct(person: &Person<'_>, community: &str, room: u32, owner: &Value) {
     person.post(&format!("{}/correct", find_unit(person, community, room)), &body).ok(200);
 }
 
-/// Six flats, and a published survey in which passes can be tried.
-struct Estate<'s> {
+/// A community with six flats and a published survey for testing owner tokens.
+struct Fixture<'s> {
     server: &'s Server,
     chair: Person<'s>,
     community: String,
@@ -65,7 +65,7 @@ struct Estate<'s> {
     list: String,
 }
 
-impl<'s> Estate<'s> {
+impl<'s> Fixture<'s> {
     fn new(server: &'s Server) -> Self {
         server.wait_until(12);
         let operator = server.operator();
@@ -94,9 +94,9 @@ impl<'s> Estate<'s> {
         format!("/api/v1/public/communities/{}/{rest}", self.community)
     }
 
-    /// The owner's flat and name with a code that came to `phone`.
+    /// Returns the owner's flat and name together with a code sent to `phone`.
     fn prove(&self, room: u32, phone: &str) -> Value {
-        // An owner gets one code a minute, whatever the phone.
+        // An owner gets at most one code a minute, even if the phone number changes.
         self.server.wait(62);
         with_code(self.server, &self.public("owner/code"), &owner(room), phone, owner(room))
     }
@@ -108,7 +108,7 @@ impl<'s> Estate<'s> {
             .to_owned()
     }
 
-    fn own(&self, pass: &str) -> Answer {
+    fn read_own_response(&self, pass: &str) -> Answer {
         self.server
             .request("GET", &self.public(&format!("lists/{}/own", self.list)))
             .header("Yepiao-Secret", pass)
@@ -130,7 +130,7 @@ impl<'s> Estate<'s> {
             .ok(201);
     }
 
-    fn look(&self, room: u32) -> Value {
+    fn read_owner(&self, room: u32) -> Value {
         let unit = find_unit(&self.chair, &self.community, room);
         self.chair.post(&format!("{unit}/look"), &json!({ "purpose": "call" })).ok(200)["owners"][0]
             .clone()
@@ -165,137 +165,153 @@ impl<'s> Estate<'s> {
     }
 }
 
-fn every_route_to_another_number_is_logged_and_ends_the_pass(server: &Server) {
-    let estate = Estate::new(server);
-    let passes = ROOMS.map(|room| estate.pass(room, &phone_of(room)));
-    let list_ended = || {
+fn every_kind_of_phone_change_is_logged_and_revokes_the_owner_token(server: &Server) {
+    let fixture = Fixture::new(server);
+    let passes = ROOMS.map(|room| fixture.pass(room, &phone_of(room)));
+    let list_revoked = || {
         ROOMS
             .into_iter()
             .zip(&passes)
-            .filter(|(_, pass)| estate.own(pass).status == 401)
+            .filter(|(_, pass)| fixture.read_own_response(pass).status == 401)
             .map(|(room, _)| room)
     };
-    let untold = json!({ "owners": 1, "told": 0 });
+    let not_notified = json!({ "owners": 1, "told": 0 });
 
-    // Neither the same file, nor the same number, nor a corrected ID number is a change.
-    estate.chair.takes(&estate.community, roll(phone_of).as_bytes());
-    estate.correct(106, &json!({ "phone": phone_of(106) }));
-    estate.correct(105, &json!({ "id_number": id_number(905) }));
+    // Reimporting the file, re-entering the number or correcting an ID number is not a phone
+    // change.
+    fixture.chair.takes(&fixture.community, roll(phone_of).as_bytes());
+    fixture.correct(106, &json!({ "phone": phone_of(106) }));
+    fixture.correct(105, &json!({ "id_number": id_number(905) }));
     assert_eq!(
-        (estate.look(105)["phones"].clone(), estate.look(105).get("phone_changed_at")),
+        (
+            fixture.read_owner(105)["phones"].clone(),
+            fixture.read_owner(105).get("phone_changed_at")
+        ),
         (json!([phone_of(105)]), None)
     );
-    estate.restore_first_version();
-    assert_eq!((estate.list_logged().len(), list_ended().count()), (0, 0));
+    fixture.restore_first_version();
+    assert_eq!((fixture.list_logged().len(), list_revoked().count()), (0, 0));
 
-    estate.chair.takes(
-        &estate.community,
+    fixture.chair.takes(
+        &fixture.community,
         roll(|room| if room == 101 { MEMBERS_PHONE.into() } else { phone_of(room) }).as_bytes(),
     );
-    // Changing it back does not revive the pass.
-    estate.correct(102, &json!({ "phone": MEMBERS_PHONE }));
-    estate.correct(102, &json!({ "phone": phone_of(102) }));
-    submit(server, &estate.community, &of("3-1-103", &name_of(103), MEMBERS_PHONE));
-    let claim = estate.chair.get(&estate.path("claims")).ok(200)["items"][0]["id"]
+    // Changing the number back does not make the token valid again.
+    fixture.correct(102, &json!({ "phone": MEMBERS_PHONE }));
+    fixture.correct(102, &json!({ "phone": phone_of(102) }));
+
+    submit(server, &fixture.community, &of("3-1-103", &name_of(103), MEMBERS_PHONE));
+    let claim = fixture.chair.get(&fixture.path("claims")).ok(200)["items"][0]["id"]
         .as_str()
         .unwrap()
         .to_owned();
-    let body = json!({ "base": estate.newest_version(), "becomes": "contact", "answer": "已登记" });
-    estate
+    let body =
+        json!({ "base": fixture.newest_version(), "becomes": "contact", "answer": "已登记" });
+    fixture
         .chair
-        .request("POST", &estate.path(&format!("claims/{claim}/confirm")))
+        .request("POST", &fixture.path(&format!("claims/{claim}/confirm")))
         .header("If-Match", "\"1\"")
         .json(&body)
         .send()
         .ok(200);
-    estate.correct(104, &json!({ "id_number": id_number(904), "phone": MEMBERS_PHONE }));
-    let members_pass = estate.pass(104, MEMBERS_PHONE);
-    estate.own(&members_pass).ok(200);
-    estate.restore_first_version();
-    estate.own(&members_pass).problem(401, "owner_pass_ended");
 
-    assert_eq!(list_ended().collect::<Vec<_>>(), [101, 102, 103, 104]);
+    fixture.correct(104, &json!({ "id_number": id_number(904), "phone": MEMBERS_PHONE }));
+    let members_pass = fixture.pass(104, MEMBERS_PHONE);
+    fixture.read_own_response(&members_pass).ok(200);
+    fixture.restore_first_version();
+    fixture.read_own_response(&members_pass).problem(401, "owner_pass_ended");
+
+    assert_eq!(list_revoked().collect::<Vec<_>>(), [101, 102, 103, 104]);
     assert_eq!(
-        estate.list_logged(),
+        fixture.list_logged(),
         [
-            json!(["roll.phones_changed", null, untold]),
-            json!(["roll_unit.phone_changed", "3-1-102", untold]),
-            json!(["roll_unit.phone_changed", "3-1-102", untold]),
-            json!(["claim.phone_changed", "3-1-103", untold]),
-            json!(["roll_unit.phone_changed", "3-1-104", untold]),
-            json!(["roll.phones_changed", null, untold]),
+            json!(["roll.phones_changed", null, not_notified]),
+            json!(["roll_unit.phone_changed", "3-1-102", not_notified]),
+            json!(["roll_unit.phone_changed", "3-1-102", not_notified]),
+            json!(["claim.phone_changed", "3-1-103", not_notified]),
+            json!(["roll_unit.phone_changed", "3-1-104", not_notified]),
+            json!(["roll.phones_changed", null, not_notified]),
         ]
     );
     assert_eq!(
-        ROOMS.map(|room| estate.look(room)["phone_changed_at"].is_string()),
+        ROOMS.map(|room| fixture.read_owner(room)["phone_changed_at"].is_string()),
         [true, true, true, true, false, false]
     );
-    estate.own(&estate.pass(102, &phone_of(102))).ok(200);
+    fixture.read_own_response(&fixture.pass(102, &phone_of(102))).ok(200);
 }
 
-fn a_code_is_good_only_while_the_roll_has_the_number_that_got_it(server: &Server) {
-    let estate = Estate::new(server);
-    estate.correct(101, &json!({ "phone": MEMBERS_PHONE }));
-    let proof = estate.prove(101, MEMBERS_PHONE);
-    estate.correct(101, &json!({ "phone": phone_of(101) }));
-    server.post(&estate.public("owner/pass"), &proof).problem(422, "code_wrong");
+fn a_code_is_valid_only_while_its_phone_number_is_on_the_roll(server: &Server) {
+    let fixture = Fixture::new(server);
+    fixture.correct(101, &json!({ "phone": MEMBERS_PHONE }));
+    let proof = fixture.prove(101, MEMBERS_PHONE);
+    fixture.correct(101, &json!({ "phone": phone_of(101) }));
+    server.post(&fixture.public("owner/pass"), &proof).problem(422, "code_wrong");
 }
 
-fn leaving_a_flat_out_first_or_changing_the_key_afterwards_hides_no_change(server: &Server) {
-    let estate = Estate::new(server);
+fn removing_a_flat_or_changing_an_id_number_does_not_hide_a_phone_change(server: &Server) {
+    let fixture = Fixture::new(server);
     let leave_out = |room| {
         let body = json!({ "reason": "重复登记", "leave_out": true });
-        estate
+        fixture
             .chair
-            .post(&format!("{}/correct", find_unit(&estate.chair, &estate.community, room)), &body)
+            .post(
+                &format!("{}/correct", find_unit(&fixture.chair, &fixture.community, room)),
+                &body,
+            )
             .ok(200);
     };
-    leave_out(102);
-    estate.restore_first_version();
-    assert_eq!(estate.list_logged().len(), 0, "the flat came back as it was");
 
-    // A version in which 101 has a double with the member's phone is made long before it is used.
-    estate.correct(101, &json!({ "id_number": id_number(901), "phone": MEMBERS_PHONE }));
-    let with_double = estate.newest_version();
-    estate.restore_first_version();
-    let pass = estate.pass(101, &phone_of(101));
-    let before = estate.list_logged().len();
+    leave_out(102);
+    fixture.restore_first_version();
+    assert_eq!(fixture.list_logged().len(), 0, "the flat came back as it was");
+
+    // Prepare a version to restore later, in which flat 101 has a fake owner with the member's
+    // phone number.
+    fixture.correct(101, &json!({ "id_number": id_number(901), "phone": MEMBERS_PHONE }));
+    let with_fake_owner = fixture.newest_version();
+    fixture.restore_first_version();
+    let pass = fixture.pass(101, &phone_of(101));
+    let before = fixture.list_logged().len();
+
     leave_out(101);
-    let body = json!({ "base": estate.newest_version(), "reason": "改错了" });
-    estate
+    let body = json!({ "base": fixture.newest_version(), "reason": "改错了" });
+    fixture
         .chair
         .post(
-            &estate.path(&format!("roll/versions/{}/restore", with_double.as_str().unwrap())),
+            &fixture.path(&format!("roll/versions/{}/restore", with_fake_owner.as_str().unwrap())),
             &body,
         )
         .ok(201);
-    assert_eq!(estate.list_logged().len(), before + 1);
-    estate.own(&pass).problem(401, "owner_pass_ended");
+    assert_eq!(fixture.list_logged().len(), before + 1);
+    fixture.read_own_response(&pass).problem(401, "owner_pass_ended");
 
-    let changed_at = estate.look(101)["phone_changed_at"].clone();
-    estate.correct(101, &json!({ "id_number": id_number(801) }));
-    assert!(changed_at.is_string() && estate.look(101)["phone_changed_at"] == changed_at);
+    let changed_at = fixture.read_owner(101)["phone_changed_at"].clone();
+    fixture.correct(101, &json!({ "id_number": id_number(801) }));
+    assert!(changed_at.is_string() && fixture.read_owner(101)["phone_changed_at"] == changed_at);
 }
 
-fn a_change_of_the_roll_says_beforehand_what_it_does_to_answers_and_phones(server: &Server) {
-    let estate = Estate::new(server);
+fn a_roll_change_preview_counts_lapsing_responses_and_changed_phones(server: &Server) {
+    let fixture = Fixture::new(server);
     for room in [101, 106] {
-        let request = server.request("POST", &estate.public(&format!("lists/{}/own", estate.list)));
+        let request =
+            server.request("POST", &fixture.public(&format!("lists/{}/own", fixture.list)));
         let line = json!({ "id": format!("{room:032x}"), "answers": [0] });
         request
-            .header("Yepiao-Secret", &estate.pass(room, &phone_of(room)))
+            .header("Yepiao-Secret", &fixture.pass(room, &phone_of(room)))
             .json(&line)
             .send()
             .ok(200);
     }
+
     let effects =
         |lines: u32, phones: u32| json!({ "lapsing_lines": lines, "changed_phones": phones });
-    let unit = find_unit(&estate.chair, &estate.community, 101);
+    let unit = find_unit(&fixture.chair, &fixture.community, 101);
     let preview = |change: Value| {
-        estate
+        fixture
             .chair
             .post(&format!("{unit}/preview"), &merge(change, &json!({ "reason": "房产证" })))
     };
+
     assert_eq!(
         preview(json!({ "owners": [{ "name": name_of(101) }, { "name": "司马青" }] })).ok(200),
         effects(0, 0)
@@ -311,11 +327,11 @@ fn a_change_of_the_roll_says_beforehand_what_it_does_to_answers_and_phones(serve
     let file = roll(|room| if room == 102 { MEMBERS_PHONE.into() } else { phone_of(room) });
     let without_106: String =
         file.split_inclusive('\n').filter(|row| !row.starts_with("3,1,106")).collect();
-    let changes = estate
+    let changes = fixture
         .chair
         .get(&format!(
             "{}/changes",
-            estate.chair.uploads(&estate.community, without_106.as_bytes())
+            fixture.chair.uploads(&fixture.community, without_106.as_bytes())
         ))
         .ok(200);
     assert_eq!(
@@ -323,34 +339,35 @@ fn a_change_of_the_roll_says_beforehand_what_it_does_to_answers_and_phones(serve
         (&effects(1, 1), &effects(0, 1))
     );
     assert_eq!(
-        (estate.newest_version(), estate.list_logged().len()),
-        (json!(estate.first_version), 0),
+        (fixture.newest_version(), fixture.list_logged().len()),
+        (json!(fixture.first_version), 0),
         "nothing was changed"
     );
 
-    estate.correct(103, &json!({ "id_number": id_number(903), "phone": MEMBERS_PHONE }));
+    fixture.correct(103, &json!({ "id_number": id_number(903), "phone": MEMBERS_PHONE }));
     assert_eq!(
-        estate
+        fixture
             .chair
-            .get(&estate.path(&format!("roll/versions/{}/preview", estate.first_version)))
+            .get(&fixture.path(&format!("roll/versions/{}/preview", fixture.first_version)))
             .ok(200),
         effects(0, 1)
     );
 }
 
-fn somebody_who_sold_or_was_left_out_still_gets_a_pass_but_cannot_answer(server: &Server) {
-    let estate = Estate::new(server);
-    estate.correct(101, &json!({ "name": "司马青", "phone": MEMBERS_PHONE }));
+fn a_former_owner_can_get_a_token_but_cannot_respond(server: &Server) {
+    let fixture = Fixture::new(server);
+    fixture.correct(101, &json!({ "name": "司马青", "phone": MEMBERS_PHONE }));
     let body = json!({ "reason": "重复登记", "leave_out": true });
-    estate
+    fixture
         .chair
-        .post(&format!("{}/correct", find_unit(&estate.chair, &estate.community, 102)), &body)
+        .post(&format!("{}/correct", find_unit(&fixture.chair, &fixture.community, 102)), &body)
         .ok(200);
+
     for room in [101, 102] {
-        let pass = estate.pass(room, &phone_of(room));
-        estate.own(&pass).ok(200);
+        let pass = fixture.pass(room, &phone_of(room));
+        fixture.read_own_response(&pass).ok(200);
         let request = server
-            .request("POST", &estate.public(&format!("lists/{}/own", estate.list)))
+            .request("POST", &fixture.public(&format!("lists/{}/own", fixture.list)))
             .header("Yepiao-Secret", &pass);
         let answer = request.json(&json!({ "id": format!("{room:032x}"), "answers": [0] })).send();
         assert!(answer.text.contains("not_on_list"), "{}", answer.text);
@@ -358,17 +375,17 @@ fn somebody_who_sold_or_was_left_out_still_gets_a_pass_but_cannot_answer(server:
 }
 
 fn staff_cannot_infer_a_petition_code_from_the_times_of_other_codes(server: &Server) {
-    let estate = Estate::new(server);
-    with_code(server, &estate.public("petition-code"), &owner(101), &phone_of(101), json!({}));
+    let fixture = Fixture::new(server);
+    with_code(server, &fixture.public("petition-code"), &owner(101), &phone_of(101), json!({}));
     for room in [101, 102] {
-        server.post(&estate.public("owner/code"), &owner(room)).ok(202);
+        server.post(&fixture.public("owner/code"), &owner(room)).ok(202);
     }
 
-    let listed = estate.chair.get(&estate.path("messages")).ok(200);
+    let listed = fixture.chair.get(&fixture.path("messages")).ok(200);
     assert_eq!(listed["items"], json!([]));
 }
 
-fn the_reviewers_see_that_a_nominee_got_the_code_at_a_changed_number(server: &Server) {
+fn reviewers_see_when_a_nominee_was_verified_with_a_changed_phone_number(server: &Server) {
     let election = Election::nominating(server);
     let change = |phone: &str| {
         correct(
@@ -378,6 +395,7 @@ fn the_reviewers_see_that_a_nominee_got_the_code_at_a_changed_number(server: &Se
             &json!({ "name": "李四", "phone": phone }),
         );
     };
+
     let identity = json!({ "unit": election::unit("102"), "name": "李四" });
     change(MEMBERS_PHONE);
     let body = merge(identity.clone(), &json!({ "form": form() }));
@@ -385,11 +403,13 @@ fn the_reviewers_see_that_a_nominee_got_the_code_at_a_changed_number(server: &Se
         with_code(server, &election.public("nominations/code"), &identity, MEMBERS_PHONE, body);
     change("13900000002");
     server.post(&election.public("nominations"), &proof).problem(422, "code_wrong");
+
     change(MEMBERS_PHONE);
     let forged = server.post(&election.public("nominations"), &proof).ok(201)["id"]
         .as_str()
         .unwrap()
         .to_owned();
+
     let is_marked = |id: &str| {
         let looked = election
             .chair
@@ -404,7 +424,7 @@ fn the_reviewers_see_that_a_nominee_got_the_code_at_a_changed_number(server: &Se
     );
 }
 
-fn a_poll_says_in_public_how_many_voters_were_frozen_with_a_changed_number(server: &Server) {
+fn a_poll_publishes_how_many_frozen_voters_have_a_changed_phone_number(server: &Server) {
     let items =
         json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let poll = Announced::asking(server, &roll(phone_of), &items);
@@ -416,6 +436,7 @@ fn a_poll_says_in_public_how_many_voters_were_frozen_with_a_changed_number(serve
             &json!({ "name": name_of(room), "phone": phone }),
         );
     };
+
     change(101, MEMBERS_PHONE);
     let frozen = poll
         .chair
@@ -424,7 +445,8 @@ fn a_poll_says_in_public_how_many_voters_were_frozen_with_a_changed_number(serve
             &json!({ "made_by": "service", "because": "业主同意" }),
         )
         .ok(201);
-    // Later changes neither reach the frozen list nor clear its mark.
+
+    // Later changes affect neither the frozen list nor its count of changed numbers.
     change(101, &phone_of(101));
     change(102, MEMBERS_PHONE);
     let public = server.get(&format!("/api/v1/public/polls/{}", poll.poll)).ok(200);
@@ -432,18 +454,18 @@ fn a_poll_says_in_public_how_many_voters_were_frozen_with_a_changed_number(serve
 }
 
 stories!(
-    every_route_to_another_number_is_logged_and_ends_the_pass,
-    a_code_is_good_only_while_the_roll_has_the_number_that_got_it,
-    leaving_a_flat_out_first_or_changing_the_key_afterwards_hides_no_change,
-    a_change_of_the_roll_says_beforehand_what_it_does_to_answers_and_phones,
-    somebody_who_sold_or_was_left_out_still_gets_a_pass_but_cannot_answer,
+    every_kind_of_phone_change_is_logged_and_revokes_the_owner_token,
+    a_code_is_valid_only_while_its_phone_number_is_on_the_roll,
+    removing_a_flat_or_changing_an_id_number_does_not_hide_a_phone_change,
+    a_roll_change_preview_counts_lapsing_responses_and_changed_phones,
+    a_former_owner_can_get_a_token_but_cannot_respond,
     staff_cannot_infer_a_petition_code_from_the_times_of_other_codes,
-    the_reviewers_see_that_a_nominee_got_the_code_at_a_changed_number,
-    a_poll_says_in_public_how_many_voters_were_frozen_with_a_changed_number
+    reviewers_see_when_a_nominee_was_verified_with_a_changed_phone_number,
+    a_poll_publishes_how_many_frozen_voters_have_a_changed_phone_number
 );
 
 /// Like [`id_number`], for more than a thousand people.
-fn many_id_numbers(serial: u32) -> String {
+fn large_roll_id_number(serial: u32) -> String {
     let digits = format!("990104{}0218{:03}", 1960 + serial / 900, 100 + serial % 900);
     with_check_digit(&digits)
 }
@@ -453,23 +475,23 @@ fn serve_with_templates(set: &str) -> Server {
 }
 
 #[test]
-fn the_old_number_is_told_once_a_day_and_only_with_the_fourth_templates() {
+fn the_old_number_is_notified_once_a_day_and_only_with_template_set_4() {
     for (set, quota, notices) in [("3", 0, 0), ("4", 200, 3)] {
         let server = serve_with_templates(set);
-        let estate = Estate::new(&server);
+        let fixture = Fixture::new(&server);
         assert_eq!(
             server.get("/api/v1/public/service").ok(200)["sms"]["phone_change_notices"],
             quota
         );
         for _ in 0..3 {
-            estate.correct(101, &json!({ "phone": MEMBERS_PHONE }));
-            estate.correct(101, &json!({ "phone": phone_of(101) }));
+            fixture.correct(101, &json!({ "phone": MEMBERS_PHONE }));
+            fixture.correct(101, &json!({ "phone": phone_of(101) }));
         }
-        estate.correct(
+        fixture.correct(
             102,
             &json!({ "name": "上官一", "id_number": id_number(902), "phone": MEMBERS_PHONE }),
         );
-        assert_eq!((estate.list_logged().len(), estate.count_notices()), (7, notices));
+        assert_eq!((fixture.list_logged().len(), fixture.count_notices()), (7, notices));
         if notices > 0 {
             wait_for("the notice", || came(&server, &phone_of(101), "phone_changed").len() == 1);
             assert!(
@@ -483,30 +505,31 @@ fn the_old_number_is_told_once_a_day_and_only_with_the_fourth_templates() {
 
 #[test]
 #[ignore = "tests scale"]
-fn an_import_that_changes_thousands_of_numbers_neither_empties_the_account_nor_silences_a_correction()
- {
+fn a_bulk_phone_change_caps_its_notices_without_blocking_those_for_corrections() {
     let server = serve_with_templates("4");
-    let estate = Estate::new(&server);
+    let fixture = Fixture::new(&server);
     let take = |prefix: &str| {
         let row = |serial: u32| {
             format!(
                 "{},1,{},80,司马青,{},{prefix}{serial:08}\n",
                 10 + serial / 50,
                 101 + serial % 50,
-                many_id_numbers(serial)
+                large_roll_id_number(serial)
             )
         };
-        estate.chair.takes(
-            &estate.community,
+        fixture.chair.takes(
+            &fixture.community,
             format!("{}{}", roll(phone_of), (0..2100).map(row).collect::<String>()).as_bytes(),
         );
     };
+
     take("137");
     take("138");
     let sum = |field: &str| {
-        estate.list_logged().iter().map(|entry| entry[2][field].as_u64().unwrap()).sum::<u64>()
+        fixture.list_logged().iter().map(|entry| entry[2][field].as_u64().unwrap()).sum::<u64>()
     };
-    assert_eq!((sum("owners"), sum("told"), estate.count_notices()), (4200, 200, 200));
-    estate.correct(101, &json!({ "phone": MEMBERS_PHONE }));
-    assert_eq!(estate.count_notices(), 201);
+    assert_eq!((sum("owners"), sum("told"), fixture.count_notices()), (4200, 200, 200));
+
+    fixture.correct(101, &json!({ "phone": MEMBERS_PHONE }));
+    assert_eq!(fixture.count_notices(), 201);
 }

@@ -8,22 +8,23 @@ use crate::stories;
 use crate::support::election::with_check_digit;
 use crate::support::server::{Answer, Person, Server};
 
-/// A good ID number for the n-th adult.
-fn number(n: u32) -> String {
+/// Returns a valid ID number for the nth adult.
+fn adult_id_number(n: u32) -> String {
     with_check_digit(&format!("990104{}0101{n:03}", 1940 + n))
 }
 
-/// A file of rows in building 1: room, use, area, owners, numbers, share, state of the sale,
-/// remark. `#3` is a good number.
+/// Builds a roll for building 1. The columns are room, use, area, owners, ID numbers, share, sale
+/// status and remark. A placeholder such as `#3` becomes a valid ID number.
 fn file(rows: &[&str]) -> Vec<u8> {
     let text: String = rows.iter().map(|row| format!("1,{row}\n")).collect();
-    let text = (1..60).rev().fold(text, |text, n| text.replace(&format!("#{n}"), &number(n)));
+    let text =
+        (1..60).rev().fold(text, |text, n| text.replace(&format!("#{n}"), &adult_id_number(n)));
     let text = text.replace("#child", &with_check_digit("99010420200101001"));
     format!("楼栋,房号,用途,专有面积,权利人姓名,证件号码,份额,销售状态,备注\n{text}").into_bytes()
 }
 
-/// Every kind of row that waits, in small files, because each answer is tried.
-const WAITING: [&[&str]; 6] = [
+/// Every kind of row that needs review. The files are small because every answer is tested.
+const ROWS_TO_REVIEW: [&[&str]; 6] = [
     &[
         "101,,80,王淑华、刘长贵,#1,,,夫妻",
         "102,,80,钱立军、吕雅琴,#2、#2,,,",
@@ -73,14 +74,14 @@ const WAITING: [&[&str]; 6] = [
     ],
 ];
 
-struct Check<'s> {
+struct ImportReview<'s> {
     chair: Person<'s>,
     community: String,
     import: String,
     etag: String,
 }
 
-impl<'s> Check<'s> {
+impl<'s> ImportReview<'s> {
     fn new(server: &'s Server) -> Self {
         let operator = server.operator();
         let community = operator.founds("湖光小区");
@@ -93,8 +94,8 @@ impl<'s> Check<'s> {
     }
 
     fn upload(&mut self, rows: &[&str]) {
-        (self.import, self.etag) =
-            (self.chair.uploads(&self.community, &file(rows)), "\"1\"".into());
+        self.import = self.chair.uploads(&self.community, &file(rows));
+        self.etag = "\"1\"".into();
     }
 
     fn causes(&self) -> Vec<Value> {
@@ -119,7 +120,7 @@ impl<'s> Check<'s> {
             .send()
     }
 
-    /// Returns the id that undoes it.
+    /// Sends a decision and returns its id, which is needed to undo it.
     #[track_caller]
     fn decide(&mut self, path: &str, body: &Value) -> String {
         let answer = self.send(path, body);
@@ -157,86 +158,91 @@ impl<'s> Check<'s> {
 }
 
 fn every_offered_answer_is_accepted_and_settles_its_question(server: &Server) {
-    let mut check = Check::new(server);
+    let mut review = ImportReview::new(server);
     let mut kinds = BTreeSet::new();
-    for rows in WAITING {
-        check.upload(rows);
-        for cause in check.causes() {
+    for rows in ROWS_TO_REVIEW {
+        review.upload(rows);
+        for cause in review.causes() {
             kinds.insert(format!("{} {}", cause["code"], cause["topic"]));
-            for skip in 0..check.question(&cause, 0)["count"].as_u64().unwrap() {
-                let question = check.question(&cause, skip);
+            for skip in 0..review.question(&cause, 0)["count"].as_u64().unwrap() {
+                let question = review.question(&cause, skip);
                 assert_ne!(question["answers"], json!([]), "{question}");
                 for answer in question["answers"].as_array().unwrap() {
-                    let decision = check.answer(&question, &answer["id"], false);
-                    let left = check.count_rows(&cause);
+                    let decision = review.answer(&question, &answer["id"], false);
+                    let left = review.count_rows(&cause);
                     assert!(left < cause["rows"].as_u64().unwrap(), "{answer} leaves {question}");
-                    check.undo(&decision);
+                    review.undo(&decision);
                 }
             }
-            // The older way to answer says truly where it works.
+
+            // `may_be_confirmed` must predict whether the older endpoint accepts a confirmation.
             let confirm = json!({
                 "cause": cause["id"],
                 "actions": [{ "action": "confirm", "code": cause["code"] }]
             });
             if cause["may_be_confirmed"] == true {
-                let decision = check.decide("causes/decisions", &confirm);
-                check.undo(&decision);
+                let decision = review.decide("causes/decisions", &confirm);
+                review.undo(&decision);
             } else {
-                assert_eq!(check.send("causes/decisions", &confirm).status, 422, "{cause}");
+                assert_eq!(review.send("causes/decisions", &confirm).status, 422, "{cause}");
             }
         }
     }
-    // 14 codes, and 4 topics beside them.
+
+    // There are 14 codes and 4 additional topics.
     assert_eq!(kinds.len(), 18, "{kinds:?}");
 }
 
 fn every_sequence_of_answers_produces_a_roll(server: &Server) {
-    let mut check = Check::new(server);
-    for (start, rows) in WAITING.iter().chain(&WAITING).enumerate() {
-        check.upload(&[&["901,,80,冯建国,#50,,,"], *rows].concat());
+    let mut review = ImportReview::new(server);
+    for (start, rows) in ROWS_TO_REVIEW.iter().chain(&ROWS_TO_REVIEW).enumerate() {
+        review.upload(&[&["901,,80,冯建国,#50,,,"], *rows].concat());
         for turn in start.. {
-            let causes = check.causes();
+            let causes = review.causes();
             let Some(cause) = causes.get(turn % causes.len().max(1)) else { break };
-            let question = check.question(cause, 0);
+            let question = review.question(cause, 0);
             let answers = question["answers"].as_array().unwrap();
-            check.answer(&question, &answers[turn / 2 % answers.len()]["id"], turn % 3 == 0);
+            review.answer(&question, &answers[turn / 2 % answers.len()]["id"], turn % 3 == 0);
             assert!(turn < 60, "{question}");
         }
-        let taken = check.send("take", &json!({ "most_removed": 100 }));
+        let taken = review.send("take", &json!({ "most_removed": 100 }));
         assert!([200, 201].contains(&taken.status), "{}", taken.text);
     }
 }
 
-fn couples_with_one_number_are_taken_at_once(server: &Server) {
-    let mut check = Check::new(server);
-    check.upload(&[
+fn one_answer_resolves_all_couples_listed_with_a_single_id_number(server: &Server) {
+    let mut review = ImportReview::new(server);
+    review.upload(&[
         "101,,80,王淑华、刘长贵,#1,,,",
         "102,,70,钱立军、吕雅琴,#2,,,",
         "103,,60,王淑华,#1,,,",
     ]);
-    let causes = check.causes();
+
+    let causes = review.causes();
     assert_eq!(
         (causes.len(), &causes[0]["may_be_confirmed"], &causes[0]["topic"]),
         (1, &json!(false), &json!("one_number"))
     );
-    let question = check.question(&causes[0], 0);
+
+    let question = review.question(&causes[0], 0);
     let first = &question["answers"][0];
     assert_eq!(
         (&first["kind"], &first["names"], &first["alike_lines"]),
         (&json!("number_of"), &json!(["王淑华"]), &json!([3]))
     );
-    assert!(!question.to_string().contains(&number(1)));
-    check.answer(&question, &first["id"], true);
-    // 王淑华 has kept her number: it ties her two flats together.
-    let preview = check.chair.get(&check.import).ok(200)["preview"].clone();
+    assert!(!question.to_string().contains(&adult_id_number(1)));
+
+    review.answer(&question, &first["id"], true);
+    // 王淑华 keeps her ID number, which links her two flats.
+    let preview = review.chair.get(&review.import).ok(200)["preview"].clone();
     assert_eq!((&preview["waiting"], &preview["overlaps"]), (&json!(0), &json!(1)));
-    check.send("take", &json!({})).ok(201);
+    review.send("take", &json!({})).ok(201);
 }
 
 fn reviewers_see_the_remarks_on_a_sold_flat(server: &Server) {
-    let mut check = Check::new(server);
-    check.upload(&["101,,80,杨春艳,#1,,,", "101,,80,白雪峰,#2,,,2025年过户"]);
-    let question = check.question(&check.causes()[0], 0);
+    let mut review = ImportReview::new(server);
+    review.upload(&["101,,80,杨春艳,#1,,,", "101,,80,白雪峰,#2,,,2025年过户"]);
+    let question = review.question(&review.causes()[0], 0);
     assert_eq!(
         (&question["rows"][0]["remarks"], &question["rows"][1]["remarks"]),
         (&json!(""), &json!("2025年过户"))
@@ -246,21 +252,23 @@ fn reviewers_see_the_remarks_on_a_sold_flat(server: &Server) {
         answers.len() == 3 && answers.iter().all(|answer| answer["matches_remark"] == false),
         "{question}"
     );
-    let unasked = check.chair.get(&format!("{}/causes/question", check.import));
-    assert_eq!(unasked.ok(200)["rows"][1]["remarks"], "**");
-    assert!(!unasked.text.contains("白雪峰") && !unasked.text.contains("过户"), "{}", unasked.text);
+
+    let masked = review.chair.get(&format!("{}/causes/question", review.import));
+    assert_eq!(masked.ok(200)["rows"][1]["remarks"], "**");
+    assert!(!masked.text.contains("白雪峰") && !masked.text.contains("过户"), "{}", masked.text);
+
     let buyer = answers.iter().find(|answer| answer["names"] == json!(["白雪峰"])).unwrap();
-    check.answer(&question, &buyer["id"], false);
-    let decisions = check.chair.get(&format!("{}/decisions", check.import)).ok(200);
+    review.answer(&question, &buyer["id"], false);
+    let decisions = review.chair.get(&format!("{}/decisions", review.import)).ok(200);
     assert_eq!(
         (&decisions["items"][0]["line"], &decisions["items"][0]["reason"]),
         (&json!(2), &json!("已经过户"))
     );
 }
 
-fn decisions_of_the_older_kind_still_hold(server: &Server) {
-    let mut check = Check::new(server);
-    check.upload(&[
+fn legacy_row_decisions_are_still_accepted(server: &Server) {
+    let mut review = ImportReview::new(server);
+    review.upload(&[
         "101,,80,王淑华、刘长贵,#1,,,",
         "102,,70,空置,,,,已过户",
         "103,,60,毕淑兰,#2,,,业主已故",
@@ -275,6 +283,7 @@ fn decisions_of_the_older_kind_still_hold(server: &Server) {
     };
     let confirm =
         |line: u32, code: &str| json!({ "line": line, "action": "confirm", "code": code });
+
     for decision in [
         fix(2, "name", "王淑华"),
         fix(3, "name", "待查"),
@@ -282,15 +291,15 @@ fn decisions_of_the_older_kind_still_hold(server: &Server) {
         confirm(3, "id_missing"),
         confirm(4, "owner_deceased"),
     ] {
-        check.decide("decisions", &decision);
+        review.decide("decisions", &decision);
     }
-    assert_eq!(check.send("take", &json!({})).ok(201)["version"]["without_parking"]["people"], 3);
+    assert_eq!(review.send("take", &json!({})).ok(201)["version"]["without_parking"]["people"], 3);
 }
 
 stories!(
     every_offered_answer_is_accepted_and_settles_its_question,
     every_sequence_of_answers_produces_a_roll,
-    couples_with_one_number_are_taken_at_once,
+    one_answer_resolves_all_couples_listed_with_a_single_id_number,
     reviewers_see_the_remarks_on_a_sold_flat,
-    decisions_of_the_older_kind_still_hold,
+    legacy_row_decisions_are_still_accepted,
 );

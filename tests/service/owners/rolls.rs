@@ -1,4 +1,4 @@
-//! From a messy file to a version of the roll, and to the next.
+//! Tests of importing a roll, reviewing its rows and creating new versions.
 
 use serde_json::{Value, json};
 
@@ -14,7 +14,8 @@ pub(crate) const ZHANG: &str = "990104194702218134";
 const LI: &str = "990104196705178472";
 const WANG: &str = "99010419781216883X";
 
-/// A file: building, stair, room, area, owner, number. 王五 has a phone.
+/// Builds a roll from rows of building, stairwell, room, area, owner and ID number. Only 王五 has a
+/// phone number.
 fn csv(rows: &[[&str; 6]]) -> String {
     let mut text = String::from("楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n");
     for row in rows {
@@ -24,21 +25,22 @@ fn csv(rows: &[[&str; 6]]) -> String {
     text
 }
 
-/// What a clerk with the papers decides about a row of the sample that waits: what the clean file
-/// says.
-fn remedies(row: &Value) -> Vec<Value> {
+/// Returns the decisions that make a row of the messy sample match the clean file.
+fn decisions_for(row: &Value) -> Vec<Value> {
     let text = String::from_utf8(sample("roll-clean.csv")).unwrap();
     let text = text.trim_start_matches('\u{feff}');
     let unit = [&row["unit"]["building"], &row["unit"]["stair"], &row["unit"]["room"]]
         .map(|part| part.as_str().unwrap());
     let surname = row["names"][0].as_str().and_then(|name| name.chars().next());
+
     let clean: Vec<Vec<&str>> = text.lines().map(|line| line.split(',').collect()).collect();
     let of_unit: Vec<&Vec<&str>> = clean.iter().filter(|cells| cells[..3] == unit).collect();
     let of_owner = |cells: &&&Vec<&str>| surname.is_none() || cells[7].chars().next() == surname;
     let Some(cells) = of_unit.iter().find(of_owner) else {
-        // Somebody whom the papers do not know.
+        // This owner is not in the clean file.
         return vec![json!({ "action": "leave_out", "reason": "重复登记" })];
     };
+
     let fix = |column: &str, text: &str| json!({ "action": "fix", "column": column, "text": text });
     match row["reasons"][0]["code"].as_str().unwrap() {
         "id_lost_digits" | "id_check_digit" => vec![fix("id_number", cells[9])],
@@ -52,13 +54,13 @@ fn remedies(row: &Value) -> Vec<Value> {
             ]
         }
         "owner_deceased" => vec![json!({ "action": "confirm", "code": "owner_deceased" })],
-        // Alone, when the other is left out.
+        // Leaving out the duplicate row resolves this one.
         "unit_twice" => Vec::new(),
         other => panic!("{other}"),
     }
 }
 
-/// Decides about a row in the version last read.
+/// Sends a decision about a row, using `etag` as the precondition.
 fn decide(person: &Person<'_>, import: &str, etag: &str, decision: &Value) -> Answer {
     person
         .request("POST", &format!("{import}/decisions"))
@@ -67,11 +69,12 @@ fn decide(person: &Person<'_>, import: &str, etag: &str, decision: &Value) -> An
         .send()
 }
 
-fn a_messy_file_becomes_a_version(server: &Server) {
+fn a_messy_file_matches_the_clean_roll_after_review(server: &Server) {
     let expected: Value = serde_json::from_slice(&sample("expected.json")).unwrap();
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
+
     let import = chair.uploads(&community, &sample("roll-dirty.xlsx"));
     let shown = chair.get(&import);
     let preview = shown.ok(200)["preview"].clone();
@@ -80,23 +83,26 @@ fn a_messy_file_becomes_a_version(server: &Server) {
         preview["without_parking"],
         json!({ "people": left["voters"], "area_centi_m2": left["total_area_centi_m2"] })
     );
-    let must = expected["dirty"]["must_wait"].as_object().unwrap();
-    let rows: usize = must.values().map(|lines| lines.as_array().unwrap().len()).sum();
+    let expected_waiting = expected["dirty"]["must_wait"].as_object().unwrap();
+    let rows: usize = expected_waiting.values().map(|lines| lines.as_array().unwrap().len()).sum();
     assert_eq!(
         (preview["waiting"].as_u64(), preview["overlaps"].as_u64()),
         (Some(u64::try_from(rows).unwrap()), Some(3))
     );
+
     let missing = chair.get(&format!("{import}/rows")).problem(422, "field_invalid");
     assert_eq!(
         (&missing["errors"][0]["pointer"], &missing["errors"][0]["code"]),
         (&json!("/state"), &json!("empty"))
     );
     assert!(missing["errors"][0]["detail"].as_str().unwrap().contains("`left_out`"), "{missing}");
+
     let listed = chair.get(&format!("{import}/rows?state=waiting&limit=200")).ok(200);
     for row in listed["items"].as_array().unwrap() {
         let code = row["reasons"][0]["code"].as_str().unwrap();
-        assert!(must[code].as_array().unwrap().contains(&row["line"]), "{row}");
+        assert!(expected_waiting[code].as_array().unwrap().contains(&row["line"]), "{row}");
     }
+
     let take = |etag: &str| {
         chair
             .request("POST", &format!("{import}/take"))
@@ -105,9 +111,10 @@ fn a_messy_file_becomes_a_version(server: &Server) {
             .send()
     };
     take(&shown.etag()).problem(409, "rows_wait");
+
     let mut etag = shown.etag();
     for row in listed["items"].as_array().unwrap() {
-        for mut decision in remedies(row) {
+        for mut decision in decisions_for(row) {
             decision["line"] = row["line"].clone();
             let decided = decide(&chair, &import, &etag, &decision);
             decided.ok(201);
@@ -116,6 +123,7 @@ fn a_messy_file_becomes_a_version(server: &Server) {
     }
     let preview = chair.get(&import).ok(200)["preview"].clone();
     assert_eq!((&preview["waiting"], &preview["unused"]), (&json!(0), &json!([])));
+
     let taken = take(&etag).ok(201);
     let number = |key: &str| expected[key].as_u64().unwrap();
     let version = &taken["version"];
@@ -132,8 +140,9 @@ fn a_messy_file_becomes_a_version(server: &Server) {
     {
         assert_eq!(version[found], expected["units"][wanted], "{found}");
     }
-    // What people decided is what the clean file says, but for the shares that ten rows of the
-    // messy one had lost.
+
+    // The reviewed roll matches the clean file, except for the shares missing from ten rows of the
+    // messy file.
     let clean = chair.takes(&community, &sample("roll-clean.csv"));
     let versions = format!("/api/v1/communities/{community}/roll/versions");
     let changes =
@@ -142,29 +151,33 @@ fn a_messy_file_becomes_a_version(server: &Server) {
         changes["items"].as_array().unwrap().iter().map(|change| &change["facets"]).collect();
     assert_eq!(facets, vec![&json!(["share"]); 10]);
     assert_eq!(clean["masked_digest"], version["masked_digest"]);
-    // Another encoding changes nothing.
+
+    // The same file in another encoding does not create a version.
     for file in ["roll-gb18030.csv", "roll-bom.csv", "roll-clean.csv"] {
         let again = chair.takes(&community, &sample(file));
         assert_eq!((&again["id"], &again["number"]), (&clean["id"], &json!(2)), "{file}");
     }
+
     let audit = chair.get(&format!("/api/v1/communities/{community}/audit?limit=200")).ok(200);
     let done = |action: &str| {
         audit["items"].as_array().unwrap().iter().filter(|entry| entry["action"] == action).count()
     };
     assert_eq!((done("roll.import_begun"), done("roll.taken")), (5, 5));
     assert!(done("roll.row_decided") >= 16);
-    // The file and what was typed about it are gone.
+
+    // The uploaded file and its review decisions have been erased.
     let ended = chair.get(&import).ok(200);
     assert_eq!((ended["state"].as_str(), &ended["preview"]), (Some("taken"), &Value::Null));
     decide(&chair, &import, &etag, &json!({ "line": 2, "action": "leave_out", "reason": "x" }))
         .problem(409, "import_ended");
 }
 
-fn two_people_do_not_overwrite_one_another(server: &Server) {
+fn concurrent_reviewers_do_not_overwrite_each_other(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     let member = operator.brings(&community, "member");
+
     let rows = [
         ["1", "1", "101", "50", "张三", ""],
         ["1", "1", "102", "", "李四", LI],
@@ -173,6 +186,7 @@ fn two_people_do_not_overwrite_one_another(server: &Server) {
     let import = chair.uploads(&community, csv(&rows).as_bytes());
     let etag = chair.get(&import).etag();
     assert_eq!(member.get(&import).etag(), etag);
+
     let fix = json!({ "line": 2, "action": "fix", "column": "id_number", "text": ZHANG });
     let first = decide(&chair, &import, &etag, &fix);
     first.ok(201);
@@ -183,6 +197,7 @@ fn two_people_do_not_overwrite_one_another(server: &Server) {
         &json!({ "line": 3, "action": "fix", "column": "area", "text": "70" }),
     )
     .problem(412, "stale");
+
     let columns = |etag: &str| {
         member.put(
             &format!("{import}/columns"),
@@ -191,6 +206,7 @@ fn two_people_do_not_overwrite_one_another(server: &Server) {
         )
     };
     columns(&etag).problem(412, "stale");
+
     let take = |person: &Person<'_>, etag: &str| {
         person
             .request("POST", &format!("{import}/take"))
@@ -200,7 +216,8 @@ fn two_people_do_not_overwrite_one_another(server: &Server) {
     };
     take(&member, &etag).problem(412, "stale");
     member.request("DELETE", &import).header("If-Match", &etag).send().problem(412, "stale");
-    // Who reads again sees what the other did, and goes on.
+
+    // After reloading, the member sees the chair's decision and can continue.
     let seen = member.get(&format!("{import}/rows?state=waiting")).ok(200);
     assert_eq!(seen["items"].as_array().unwrap().len(), 1);
     let second = decide(
@@ -210,7 +227,8 @@ fn two_people_do_not_overwrite_one_another(server: &Server) {
         &json!({ "line": 3, "action": "leave_out", "reason": "面积查不到" }),
     );
     second.ok(201);
-    // Undone by the one who took it or another.
+
+    // Any reviewer can undo a decision.
     let undo = |which: &Answer, etag: &str| {
         let path = format!("{import}/decisions/{}", which.ok(201)["id"].as_str().unwrap());
         chair.request("DELETE", &path).header("If-Match", etag).send()
@@ -219,13 +237,15 @@ fn two_people_do_not_overwrite_one_another(server: &Server) {
     let undone = undo(&second, &second.etag());
     undone.ok(204);
     take(&chair, &undone.etag()).problem(409, "rows_wait");
+
     let third = decide(
         &chair,
         &import,
         &undone.etag(),
         &json!({ "line": 3, "action": "fix", "column": "area", "text": "70㎡" }),
     );
-    // Two take it at once: it becomes one version.
+
+    // Two concurrent requests to accept the import create only one version.
     let etag = third.etag();
     let answers: Vec<u16> = std::thread::scope(|scope| {
         let both = [&chair, &member].map(|person| {
@@ -247,16 +267,18 @@ fn concurrent_imports_must_each_acknowledge_the_previous_version(server: &Server
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
+
     let imports: Vec<String> = (1..5)
         .map(|n| {
             let area = format!("{n}0.00");
             chair.uploads(&community, csv(&[["1", "1", "101", &area, "张三", ZHANG]]).as_bytes())
         })
         .collect();
+
     let mut waiting: Vec<String> = imports.iter().map(|import| format!("{import}/take")).collect();
     let mut over = Value::Null;
     while !waiting.is_empty() {
-        // The others are told that theirs would replace it.
+        // The other requests fail because they would replace the version just created.
         let taken = chair.of_all_at_once_one(
             &mut waiting,
             &json!({ "over": over }),
@@ -265,6 +287,7 @@ fn concurrent_imports_must_each_acknowledge_the_previous_version(server: &Server
         );
         over = taken["version"]["id"].clone();
     }
+
     let versions = chair.get(&format!("/api/v1/communities/{community}/roll/versions")).ok(200);
     let numbers: Vec<u64> = versions["items"]
         .as_array()
@@ -273,7 +296,8 @@ fn concurrent_imports_must_each_acknowledge_the_previous_version(server: &Server
         .map(|item| item["number"].as_u64().unwrap())
         .collect();
     assert_eq!(numbers, [4, 3, 2, 1]);
-    // Every one can still be opened as it was.
+
+    // Every version can still be read unchanged.
     for item in versions["items"].as_array().unwrap() {
         let path = format!(
             "/api/v1/communities/{community}/roll/versions/{}",
@@ -287,6 +311,7 @@ fn a_version_shows_its_changes_without_id_numbers(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
+
     let old = csv(&[
         ["1", "1", "101", "50", "张三", ZHANG],
         ["1", "1", "102", "60", "李四", LI],
@@ -297,11 +322,13 @@ fn a_version_shows_its_changes_without_id_numbers(server: &Server) {
         ["1", "1", "102", "60", "王五", WANG],
         ["3", "1", "101", "70", "李四", LI],
     ]);
+
     let first = chair.takes(&community, old.as_bytes());
     let second = chair.takes(&community, new.as_bytes());
     assert_eq!((&first["number"], &second["number"]), (&json!(1), &json!(2)));
     let versions = format!("/api/v1/communities/{community}/roll/versions");
     let path = |version: &Value| format!("{versions}/{}", version["id"].as_str().unwrap());
+
     let changes = chair.get(&format!("{}/changes", path(&second))).ok(200);
     let area = |area: u64, name: &str| {
         json!({
@@ -345,16 +372,19 @@ fn a_version_shows_its_changes_without_id_numbers(server: &Server) {
             },
         ])
     );
+
     let since = first["id"].as_str().unwrap();
     assert_eq!(chair.get(&format!("{}/changes?since={since}", path(&second))).ok(200), changes);
     chair.get(&format!("{}/changes?since=a%00b", path(&second))).problem(404, "not_found");
-    // Page by page the same.
+
+    // Pagination returns the same changes.
     let one = chair.get(&format!("{}/changes?limit=3", path(&second))).ok(200);
     let two = chair
         .get(&format!("{}/changes?limit=3&cursor={}", path(&second), one["next"].as_str().unwrap()))
         .ok(200);
     assert_eq!(two["items"][0], changes["items"][3]);
-    // The old version is what it was, and back again is a third.
+
+    // The old version is unchanged, and reimporting its file creates a third version.
     let voters = chair.get(&format!("{}/voters", path(&first))).ok(200);
     assert_eq!(voters["items"][1]["area_centi_m2"], 13_000);
     let third = chair.takes(&community, old.as_bytes());
@@ -370,6 +400,7 @@ fn overlapping_voters_remain_separate_after_review(server: &Server) {
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     let supervisor = operator.brings(&community, "supervisor");
+
     let version = chair.takes(&community, OVERLAPPING.as_bytes());
     assert_eq!(version["without_parking"]["people"], 2);
     let path = |version: &Value| {
@@ -384,6 +415,7 @@ fn overlapping_voters_remain_separate_after_review(server: &Server) {
         (listed["items"].as_array().unwrap().len(), &overlap["shared"], &overlap["decision"]),
         (1, &json!(["张**"]), &Value::Null)
     );
+
     let one = format!("{}/{}", path(&version), overlap["pair"].as_str().unwrap());
     supervisor.post(&one, &json!({ "reason": "看过" })).problem(403, "forbidden");
     chair.post(&one, &json!({ "reason": " " })).problem(422, "field_invalid");
@@ -395,21 +427,24 @@ fn overlapping_voters_remain_separate_after_review(server: &Server) {
         (decided["decision"]["reason"].as_str(), &decided["decision"]["by"]),
         (Some("102 室是张三婚前买的"), &json!(chair.id))
     );
-    // It holds for the next version too, as long as it is about the same people.
+
+    // The decision carries over to the next version if it concerns the same people.
     let next = chair.takes(&community, OVERLAPPING.replace("70.10", "71.10").as_bytes());
     let listed = supervisor.get(&path(&next)).ok(200);
     assert_eq!(listed["items"][0]["decision"], decided["decision"]);
 }
 
-fn columns_are_corrected_and_remembered(server: &Server) {
+fn a_corrected_column_mapping_is_reused_for_later_imports(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
+
     let file = format!("房号,甲,乙,业主,身份证\n101,100,89.56,张三,{ZHANG}\n");
     let import = chair.uploads(&community, file.as_bytes());
-    let columns = |import: &str, said: Value| {
-        chair.put(&format!("{import}/columns"), "\"1\"", &json!({ "columns": said }))
+    let columns = |import: &str, mapping: Value| {
+        chair.put(&format!("{import}/columns"), "\"1\"", &json!({ "columns": mapping }))
     };
+
     let unknown = columns(&import, json!({ "乙": "没有" })).problem(422, "field_invalid");
     let unknown = &unknown["errors"][0];
     assert_eq!(
@@ -419,19 +454,22 @@ fn columns_are_corrected_and_remembered(server: &Server) {
     );
     columns(&import, json!({ "房号": "ignored", "甲": "ignored", "乙": "ignored" }))
         .problem(422, "roll_file_no_columns");
-    let said = columns(&import, json!({ "乙": "area", "甲": "不用" }));
-    said.ok(204);
+
+    let updated = columns(&import, json!({ "乙": "area", "甲": "不用" }));
+    updated.ok(204);
     let shown = chair.get(&import);
     let preview = shown.ok(200)["preview"].clone();
     assert_eq!(
-        (said.etag(), &preview["without_parking"]["area_centi_m2"]),
+        (updated.etag(), &preview["without_parking"]["area_centi_m2"]),
         (shown.etag(), &json!(8956))
     );
     assert_eq!(preview["columns"], json!({ "乙": "area", "甲": "ignored" }));
-    // The next file with the same columns needs no word.
+
+    // The next file with the same columns is mapped automatically.
     let next = chair.uploads(&community, file.replace("89.56", "90.56").as_bytes());
     assert_eq!(chair.get(&next).ok(200)["preview"]["without_parking"]["area_centi_m2"], 9056);
-    // And one that would no longer be a roll because of them is read without.
+
+    // The saved mapping is ignored if it would make a file unreadable as a roll.
     let other = chair.uploads(
         &community,
         format!("房号,乙,甲,业主,身份证\n101,abc,80,张三,{ZHANG}\n")
@@ -445,6 +483,7 @@ fn a_file_that_is_not_a_roll_is_refused_with_a_reason(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
+
     let path = format!("/api/v1/communities/{community}/roll/imports");
     let mut encrypted = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1".to_vec();
     encrypted.extend("EncryptedPackage".encode_utf16().flat_map(u16::to_le_bytes));
@@ -457,18 +496,20 @@ fn a_file_that_is_not_a_roll_is_refused_with_a_reason(server: &Server) {
         (b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR", "roll_file_unknown"),
         ("一,二\n三,四\n".as_bytes(), "roll_file_no_columns"),
     ] {
-        // The name and the declared type decide nothing.
+        // The file name and declared content type are ignored.
         for kind in ["application/octet-stream", "text/csv", "application/vnd.ms-excel"] {
             let answer = chair.request("POST", &path).raw(kind, file).send();
             let body = answer.problem(422, code);
             assert!(!body["title"].as_str().unwrap().is_empty());
         }
     }
+
     let large =
         chair.request("POST", &path).raw("text/csv", &vec![b'1'; 16 * 1024 * 1024 + 1]).send();
     large.problem(413, "too_large");
     assert_eq!(chair.get(&path).ok(200)["items"], json!([]));
-    // The template can be had, and is a roll without rows: nothing to take.
+
+    // The downloadable template is a valid roll, but it cannot be accepted because it has no rows.
     let template = chair.get("/api/v1/roll-template");
     assert_eq!(template.header("content-disposition"), Some("attachment; filename=\"roll.xlsx\""));
     let import = chair.uploads(&community, &template.bytes);
@@ -491,12 +532,14 @@ fn a_canvasser_sees_only_masked_units_in_assigned_buildings(server: &Server) {
         ["12", "1", "101", "60", "王五", WANG],
     ];
     chair.takes(&community, csv(&rows).as_bytes());
+
     let canvasser = operator.brings(&community, "canvasser");
     assert_eq!(
         canvasser.get(&format!("{rolls}/units")).ok(200)["items"],
         json!([]),
         "nothing is assigned"
     );
+
     let role =
         format!("/api/v1/communities/{community}/staff/{}/roles/canvasser/buildings", canvasser.id);
     chair.put(&role, "\"1\"", &json!({ "buildings": ["3栋", "5栋"] })).ok(200);
@@ -517,6 +560,7 @@ fn a_canvasser_sees_only_masked_units_in_assigned_buildings(server: &Server) {
         canvasser.get(&format!("{rolls}/buildings")).ok(200)["items"],
         json!([{ "name": "3", "units": 2 }])
     );
+
     let all = chair.get(&format!("{rolls}/units")).ok(200);
     let id = |position: usize| all["items"][position]["id"].as_str().unwrap();
     let look = |person: &Person<'_>, unit: &str| {
@@ -538,21 +582,27 @@ fn a_canvasser_sees_only_masked_units_in_assigned_buildings(server: &Server) {
     chair
         .post(&format!("{rolls}/units/{}/look", id(0)), &json!({ "purpose": "curious" }))
         .problem(422, "field_invalid");
+
     let audit = chair.get(&format!("/api/v1/communities/{community}/audit?limit=200")).ok(200);
-    let looks: Vec<&Value> = audit["items"]
+    let accesses: Vec<&Value> = audit["items"]
         .as_array()
         .unwrap()
         .iter()
         .filter(|entry| entry["action"] == "looked.roll_unit")
         .collect();
-    assert_eq!(looks.len(), 2);
-    assert_eq!((&looks[0]["account"], &looks[0]["object"]), (&json!(canvasser.id), &json!(id(0))));
+    assert_eq!(accesses.len(), 2);
+    assert_eq!(
+        (&accesses[0]["account"], &accesses[0]["object"]),
+        (&json!(canvasser.id), &json!(id(0)))
+    );
+
     for path in ["versions", "imports"] {
         canvasser.get(&format!("{rolls}/{path}")).problem(403, "forbidden");
         operator.get(&format!("{rolls}/{path}")).problem(403, "forbidden");
     }
     operator.get(&format!("{rolls}/units")).problem(403, "forbidden");
-    // Units by page, of one building however it is written.
+
+    // Units are paginated, and the building filter accepts any spelling of the name.
     let page = chair.get(&format!("{rolls}/units?limit=1&building=3%E5%8F%B7%E6%A5%BC")).ok(200);
     let next = chair
         .get(&format!("{rolls}/units?limit=1&building=3&cursor={}", page["next"].as_str().unwrap()))
@@ -565,12 +615,14 @@ fn one_decision_settles_all_rows_with_the_same_cause(server: &Server) {
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     let supervisor = operator.brings(&community, "supervisor");
+
     let rooms: Vec<String> = (101..161).map(|room| room.to_string()).collect();
     let mut rows: Vec<[&str; 6]> =
         rooms.iter().map(|room| ["1", "1", room, "50", "张三", ""]).collect();
     rows.push(["1", "1", "201", "50", "空置", ""]);
     rows.push(["1", "1", "202", "50", "李四", LI]);
     let import = chair.uploads(&community, csv(&rows).as_bytes());
+
     let causes = || supervisor.get(&format!("{import}/causes")).ok(200);
     let found = causes();
     assert_eq!((&found["waiting"], found["causes"].as_array().unwrap().len()), (&json!(61), 2));
@@ -585,6 +637,7 @@ fn one_decision_settles_all_rows_with_the_same_cause(server: &Server) {
         (&json!(2), &json!(["张**"]))
     );
     assert_eq!((&empty["code"], &empty["word"]), (&json!("owner_placeholder"), &json!("空置")));
+
     let listed = chair
         .get(&format!("{import}/rows?state=waiting&cause={}", empty["id"].as_str().unwrap()))
         .ok(200);
@@ -593,7 +646,7 @@ fn one_decision_settles_all_rows_with_the_same_cause(server: &Server) {
         (1, &json!(62))
     );
 
-    let together = |person: &Person<'_>, etag: &str, decision: &Value| {
+    let decide_in_bulk = |person: &Person<'_>, etag: &str, decision: &Value| {
         person
             .request("POST", &format!("{import}/causes/decisions"))
             .header("If-Match", etag)
@@ -604,7 +657,7 @@ fn one_decision_settles_all_rows_with_the_same_cause(server: &Server) {
         "cause": missing["id"],
         "actions": [{ "action": "confirm", "code": "id_missing" }]
     });
-    together(&supervisor, "\"1\"", &confirm).problem(403, "forbidden");
+    decide_in_bulk(&supervisor, "\"1\"", &confirm).problem(403, "forbidden");
     let leave_out = json!([{ "action": "leave_out" }]);
     for (decision, status, code) in [
         (json!({ "cause": missing["id"], "actions": [] }), 422, "field_invalid"),
@@ -641,14 +694,16 @@ fn one_decision_settles_all_rows_with_the_same_cause(server: &Server) {
             "decides_nothing",
         ),
     ] {
-        together(&chair, "\"1\"", &decision).problem(status, code);
+        decide_in_bulk(&chair, "\"1\"", &decision).problem(status, code);
     }
-    let decided = together(&chair, "\"1\"", &confirm);
+
+    let decided = decide_in_bulk(&chair, "\"1\"", &confirm);
     let made = decided.ok(201);
     assert_eq!(
         (&made["rows"], &made["waiting"], causes()["waiting"].as_u64()),
         (&json!(60), &json!(0), Some(1))
     );
+
     let id = made["id"].as_str().unwrap();
     let listed = supervisor.get(&format!("{import}/decisions")).ok(200);
     assert_eq!(
@@ -664,7 +719,8 @@ fn one_decision_settles_all_rows_with_the_same_cause(server: &Server) {
         (&each["items"][1]["unit"]["room"], &each["items"][1]["names"], &each["next"].is_string()),
         (&json!("102"), &json!(["张**"]), &true)
     );
-    // One of them alone, then all others.
+
+    // Undo the decision for one row, then for all the others.
     let undo = |id: &str, etag: &str| {
         chair.request("DELETE", &format!("{import}/decisions/{id}")).header("If-Match", etag).send()
     };
@@ -675,21 +731,24 @@ fn one_decision_settles_all_rows_with_the_same_cause(server: &Server) {
     undone.ok(204);
     assert_eq!(causes(), found);
     undo(id, &undone.etag()).problem(404, "not_found");
-    // Only some of the rows; and a word with its own answer.
+
+    // Decide only some rows of one cause, then correct the placeholder name.
     let some = json!({
         "cause": missing["id"],
         "actions": leave_out,
         "reason": "重复登记",
         "rows": [{ "line": 3 }, { "line": 4 }]
     });
-    let made = together(&chair, &undone.etag(), &some);
+    let made = decide_in_bulk(&chair, &undone.etag(), &some);
     assert_eq!(made.ok(201)["rows"], 2);
     let fixes = json!([
         { "action": "fix", "column": "name", "text": "王五" },
         { "action": "fix", "column": "id_number", "text": WANG }
     ]);
-    let made = together(&chair, &made.etag(), &json!({ "cause": empty["id"], "actions": fixes }));
+    let made =
+        decide_in_bulk(&chair, &made.etag(), &json!({ "cause": empty["id"], "actions": fixes }));
     assert_eq!((&made.ok(201)["rows"], causes()["waiting"].as_u64()), (&json!(1), Some(58)));
+
     let audit = chair.get(&format!("/api/v1/communities/{community}/audit?limit=200")).ok(200);
     let of = |action: &str| {
         audit["items"].as_array().unwrap().iter().find(
@@ -708,26 +767,30 @@ fn rows_that_need_review_can_be_exported_and_reimported(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
+
     let rows = [
         ["1", "1", "101", "50", "张三", ""],
         ["1", "1", "102", "", "李四", LI],
         ["1", "1", "103", "50", "李四", LI],
     ];
     let import = chair.uploads(&community, csv(&rows).as_bytes());
+
     let file = chair.get(&format!("{import}/questions"));
     assert_eq!(
         (file.status, file.header("content-disposition")),
         (200, Some("attachment; filename=\"questions.xlsx\""))
     );
     assert!(file.bytes.starts_with(b"PK"));
+
     let audit = chair.get(&format!("/api/v1/communities/{community}/audit?limit=200")).ok(200);
-    let looks: Vec<&Value> = audit["items"]
+    let accesses: Vec<&Value> = audit["items"]
         .as_array()
         .unwrap()
         .iter()
         .filter(|entry| entry["action"] == "looked.roll_rows")
         .collect();
-    assert_eq!((looks.len(), &looks[0]["details"]), (1, &json!({ "rows": 2 })));
+    assert_eq!((accesses.len(), &accesses[0]["details"]), (1, &json!({ "rows": 2 })));
+
     let answer = |bytes: &[u8], etag: &str| {
         chair
             .request("POST", &format!("{import}/answers"))
@@ -739,8 +802,9 @@ fn rows_that_need_review_can_be_exported_and_reimported(server: &Server) {
     answer(csv(&rows).as_bytes(), "\"1\"").problem(422, "answers_unknown");
     answer("编号,请填：证件号码\nR1-2-zzzzzz,1\n".as_bytes(), "\"1\"")
         .problem(422, "answers_to_another");
+
     let mark = chair.get(&import).ok(200)["file_digest"].as_str().unwrap()[..6].to_owned();
-    // Saved as a text and sorted on the way.
+    // The file comes back as CSV with its rows in a different order.
     let filled = format!(
         "编号,请填：专有面积,请填：证件号码\nR1-3-{mark},60㎡,\nR1-2-{mark},,{ZHANG}\nR1-99-{mark},1,\n"
     );
@@ -752,6 +816,7 @@ fn rows_that_need_review_can_be_exported_and_reimported(server: &Server) {
         (&preview["waiting"], &preview["without_parking"]),
         (&json!(0), &json!({ "people": 2, "area_centi_m2": 16_000 }))
     );
+
     let undone = chair
         .request("DELETE", &format!("{import}/decisions/{}", made["id"].as_str().unwrap()))
         .header("If-Match", &taken.etag())
@@ -764,12 +829,14 @@ fn columns_are_shown_with_samples_and_without_names(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
+
     let row = |room: usize| format!("1,{room},50.{room},张三,{ZHANG},成套,王小明,13904317788\n");
     let text: String = (101..120).map(row).collect();
     let import = chair.uploads(
         &community,
         format!("楼栋,房号,专有面积,权利人姓名,证件号码,甲,乙,丙\n{text}").as_bytes(),
     );
+
     let shown = chair.get(&format!("{import}/columns")).ok(200);
     let samples = |column: usize| shown["sheets"][0]["columns"][column]["samples"].clone();
     assert_eq!(
@@ -777,8 +844,9 @@ fn columns_are_shown_with_samples_and_without_names(server: &Server) {
         (json!(["101", "102", "103"]), json!(["张**"]), json!(["990104********8134"]))
     );
     assert!(!shown.to_string().contains("13904317788"));
-    // A word that many rows share is no name, unless the column is one of names.
+    // A value that many rows share is not masked, unless it is in a name column.
     assert_eq!(samples(5), json!(["成套"]));
+
     let text = format!(
         "房号,专有面积,权利人姓名,证件号码,甲\n101,50,张三,{ZHANG},长春绿园置业有限公司\n102,60,张三,{ZHANG},王小明、绿园置业有限公司\n"
     );
@@ -794,6 +862,7 @@ fn an_import_shows_which_units_it_would_remove(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
+
     let rows = [
         ["1", "1", "101", "50", "张三", ZHANG],
         ["1", "1", "102", "60", "李四", LI],
@@ -802,6 +871,7 @@ fn an_import_shows_which_units_it_would_remove(server: &Server) {
     let first = chair.takes(&community, csv(&rows).as_bytes());
     let file = csv(&[["1", "1", "103", "75", "王五", WANG], ["1", "1", "104", "50", "王五", WANG]]);
     let import = chair.uploads(&community, file.as_bytes());
+
     let changes = chair.get(&format!("{import}/changes")).ok(200);
     let numbers =
         ["units_before", "added", "removed", "changed"].map(|name| changes[name].as_u64().unwrap());
@@ -812,6 +882,7 @@ fn an_import_shows_which_units_it_would_remove(server: &Server) {
         (&json!("101"), &json!("张**"))
     );
     chair.get(&format!("{import}/changes?kind=nonsense")).problem(422, "field_invalid");
+
     let take = |import: &str, body: &Value| {
         chair
             .request("POST", &format!("{import}/take"))
@@ -825,12 +896,13 @@ fn an_import_shows_which_units_it_would_remove(server: &Server) {
         (&taken["version"]["residential"], &taken["version"]["without_parking"]["area_centi_m2"]),
         (&json!(4), &json!(23_500))
     );
-    // Programs that say nothing about it replace the whole roll, as before.
+
+    // Clients that send neither option replace the whole roll, as in earlier releases.
     let import = chair.uploads(&community, file.as_bytes());
     assert_eq!(take(&import, &json!({})).ok(201)["version"]["residential"], 2);
 }
 
-fn a_file_with_one_flat_does_not_replace_a_whole_estate(server: &Server) {
+fn an_import_that_removes_most_flats_needs_confirmation_and_can_be_reverted(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -838,6 +910,7 @@ fn a_file_with_one_flat_does_not_replace_a_whole_estate(server: &Server) {
     let flats: Vec<String> = (101..113).map(|room| format!("1,1,{room},50,张三,{ZHANG}")).collect();
     let file = format!("楼栋,单元,房号,专有面积,权利人姓名,证件号码\n{}\n", flats.join("\n"));
     let first = chair.takes(&community, file.as_bytes());
+
     let import = chair.uploads(&community, csv(&[["1", "1", "101", "60", "李四", LI]]).as_bytes());
     let take = |body: &Value| {
         chair
@@ -846,6 +919,7 @@ fn a_file_with_one_flat_does_not_replace_a_whole_estate(server: &Server) {
             .json(body)
             .send()
     };
+
     let refused = take(&json!({})).problem(409, "units_vanish");
     assert_eq!(refused["errors"].as_array().unwrap().len(), 11);
     assert!(
@@ -855,7 +929,7 @@ fn a_file_with_one_flat_does_not_replace_a_whole_estate(server: &Server) {
     );
     let taken = take(&json!({ "most_removed": 11 })).ok(201)["version"].clone();
 
-    // Back to the version before, in full; nothing is lost of either.
+    // Restore the previous version. Both versions remain complete.
     let restore = |version: &Value, base: &Value| {
         let path = format!("{path}/versions/{}/restore", version["id"].as_str().unwrap());
         chair.post(&path, &json!({ "base": base["id"], "reason": "收错了文件" }))
@@ -881,11 +955,13 @@ fn one_flat_is_corrected_without_a_file(server: &Server) {
         csv(&[["1", "1", "101", "50", "张三", ZHANG], ["1", "1", "102", "60", "李四", LI]])
             .as_bytes(),
     );
+
     let unit = || {
         chair.get(&format!("{path}/units")).ok(200)["items"][0]["id"].as_str().unwrap().to_owned()
     };
     let correct =
         |unit: &str, body: Value| chair.post(&format!("{path}/units/{unit}/correct"), &body);
+
     let before = unit();
     correct(&before, json!({ "reason": "证上是 50.5", "area_centi_m2": 0 }))
         .problem(422, "field_invalid");
@@ -896,13 +972,15 @@ fn one_flat_is_corrected_without_a_file(server: &Server) {
         (&json!("amendment"), &json!(11_050))
     );
     correct(&before, json!({ "reason": "又一次", "area_centi_m2": 1 })).problem(412, "stale");
-    // The flat was sold to 李四, who has another one: one person from now on.
+
+    // The flat was sold to 李四, who owns another one, so the two flats now have one voter.
     let owners = json!([{ "name": "李四", "id_number": LI, "phone": "13904310009" }]);
     let version = correct(&unit(), json!({ "reason": "已过户", "owners": owners })).ok(200);
     assert_eq!(version["without_parking"], json!({ "people": 1, "area_centi_m2": 11_050 }));
     let seen =
         chair.post(&format!("{path}/units/{}/look", unit()), &json!({ "purpose": "call" })).ok(200);
     assert!(seen.to_string().contains("13904310009"), "{seen}");
+
     let version = correct(&unit(), json!({ "reason": "这套不存在", "leave_out": true })).ok(200);
     assert_eq!(version["residential"], 1);
 }
@@ -916,12 +994,14 @@ fn reviewers_can_see_a_full_row_and_the_access_is_logged(server: &Server) {
         &community,
         csv(&[["1", "1", "101", "50", "张三丰", "990104194702218135"]]).as_bytes(),
     );
+
     let listed = supervisor.get(&format!("{import}/rows?state=waiting")).ok(200);
     let row = &listed["items"][0];
     assert_eq!(
         (&row["names"], &row["reasons"][0]["found"]),
         (&json!(["张**"]), &json!("990104********8135"))
     );
+
     supervisor
         .post(&format!("{import}/rows/look"), &json!({ "line": 2 }))
         .problem(403, "forbidden");
@@ -932,15 +1012,17 @@ fn reviewers_can_see_a_full_row_and_the_access_is_logged(server: &Server) {
     };
     assert_eq!((text("name"), text("id_number")), (json!("张三丰"), json!("990104194702218135")));
     chair.post(&format!("{import}/rows/look"), &json!({ "line": 99 })).problem(404, "not_found");
+
     let audit = chair.get(&format!("/api/v1/communities/{community}/audit?limit=200")).ok(200);
-    let looks: Vec<&Value> = audit["items"]
+    let accesses: Vec<&Value> = audit["items"]
         .as_array()
         .unwrap()
         .iter()
         .filter(|entry| entry["action"] == "looked.roll_row")
         .collect();
-    assert_eq!((looks.len(), &looks[0]["details"]), (1, &json!({ "line": 2, "table": 0 })));
-    // What a decision cannot be.
+    assert_eq!((accesses.len(), &accesses[0]["details"]), (1, &json!({ "line": 2, "table": 0 })));
+
+    // Invalid decisions are rejected.
     let etag = chair.get(&import).etag();
     for (decision, status, code) in [
         (json!({ "line": 2, "action": "confirm", "code": "id_lost_digits" }), 422, "field_invalid"),
@@ -973,6 +1055,7 @@ fn reviewers_can_see_a_full_row_and_the_access_is_logged(server: &Server) {
     ] {
         decide(&chair, &import, &etag, &decision).problem(status, code);
     }
+
     let confirmed = decide(
         &chair,
         &import,
@@ -981,6 +1064,7 @@ fn reviewers_can_see_a_full_row_and_the_access_is_logged(server: &Server) {
     );
     confirmed.ok(201);
     assert_eq!(chair.get(&import).ok(200)["preview"]["waiting"], 0);
+
     chair.request("DELETE", &import).header("If-Match", &confirmed.etag()).send().ok(204);
     assert_eq!(chair.get(&import).ok(200)["state"], "discarded");
     chair.get(&format!("{import}/rows?state=waiting")).problem(409, "import_ended");
@@ -992,11 +1076,13 @@ fn an_unfinished_import_is_discarded_after_a_month(server: &Server) {
     let chair = operator.brings(&community, "chair");
     let file = csv(&[["1", "1", "101", "50", "张三", ZHANG]]);
     let import = chair.uploads(&community, file.as_bytes());
+
     server.wait(31 * 24 * 60 * 60);
     let chair = server.signs_in(&chair.login, PASSWORD);
     chair.uploads(&community, file.as_bytes());
     assert_eq!(chair.get(&import).ok(200)["state"], "discarded");
-    // No more than twenty wait at once.
+
+    // At most twenty imports can be open at once.
     for _ in 0..19 {
         chair.uploads(&community, file.as_bytes());
     }
@@ -1021,10 +1107,12 @@ fn a_repeated_upload_creates_one_import(server: &Server) {
             .raw("text/csv", file.as_bytes())
             .send()
     };
+
     let first = send(&file).ok(201);
     let again = send(&file);
     assert_eq!((again.ok(201), again.header("idempotent-replayed")), (first.clone(), Some("true")));
     send(&(file + "\n\n")).problem(422, "idempotency_key_reused");
+
     let import = format!("{path}/{}", first["id"].as_str().unwrap());
     let take = || {
         let take = chair
@@ -1038,19 +1126,19 @@ fn a_repeated_upload_creates_one_import(server: &Server) {
 }
 
 stories!(
-    a_messy_file_becomes_a_version,
-    two_people_do_not_overwrite_one_another,
+    a_messy_file_matches_the_clean_roll_after_review,
+    concurrent_reviewers_do_not_overwrite_each_other,
     concurrent_imports_must_each_acknowledge_the_previous_version,
     a_version_shows_its_changes_without_id_numbers,
     overlapping_voters_remain_separate_after_review,
-    columns_are_corrected_and_remembered,
+    a_corrected_column_mapping_is_reused_for_later_imports,
     a_file_that_is_not_a_roll_is_refused_with_a_reason,
     a_canvasser_sees_only_masked_units_in_assigned_buildings,
     one_decision_settles_all_rows_with_the_same_cause,
     rows_that_need_review_can_be_exported_and_reimported,
     columns_are_shown_with_samples_and_without_names,
     an_import_shows_which_units_it_would_remove,
-    a_file_with_one_flat_does_not_replace_a_whole_estate,
+    an_import_that_removes_most_flats_needs_confirmation_and_can_be_reverted,
     one_flat_is_corrected_without_a_file,
     reviewers_can_see_a_full_row_and_the_access_is_logged,
     an_unfinished_import_is_discarded_after_a_month,

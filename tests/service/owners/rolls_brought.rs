@@ -1,4 +1,4 @@
-//! Rolls as offices bring them: words that are explained once, parts of an estate, villas.
+//! Tests of rolls that contain unfamiliar terms, development phases or villas.
 
 use serde_json::json;
 
@@ -9,9 +9,9 @@ use crate::voting::notices::encoded;
 use crate::voting::opening::{Announced, make_key};
 use crate::voting::polls::matter;
 
-/// The use of one flat is another program's code.
+/// A roll in which one flat's use is a numeric code from another system.
 pub(crate) const CODED: &str = "房号,用途,面积,业主,身份证\n101,110,80,张三,990104194702218134\n102,商铺,70,李四,990104196705178472\n";
-const PARTS: &str = "期数,楼栋,房号,面积,业主,身份证\n1,3,101,80,张三,990104194702218134\n2,3,101,70,李四,990104196705178472\n\
+const ROLL_WITH_PHASES: &str = "期数,楼栋,房号,面积,业主,身份证\n1,3,101,80,张三,990104194702218134\n2,3,101,70,李四,990104196705178472\n\
     2,8号别墅,,300,王五,99010419781216883X\n";
 
 /// Answers the first question of a new import for all its rows, and returns the decision's id.
@@ -34,6 +34,7 @@ fn a_decision_about_a_word_is_remembered_per_community_and_can_be_undone(server:
     let [community, other] = ["湖光小区", "南湖小区"].map(|name| operator.founds(name));
     let [chair, neighbour] = [&community, &other].map(|own| operator.brings(own, "chair"));
     let words = format!("/api/v1/communities/{community}/roll/words");
+
     for (file, by_undoing) in
         [(CODED, false), ("房号,面积,业主,身份证\n101,80,张三,990104********8134\n", true)]
     {
@@ -55,10 +56,11 @@ fn a_decision_about_a_word_is_remembered_per_community_and_can_be_undone(server:
     }
 }
 
-fn parts_and_villas_keep_their_names_from_the_file_to_the_slip(server: &Server) {
-    let poll = Announced::asking(server, PARTS, &json!([matter("是否选聘绿园物业")]));
+fn phase_and_villa_names_are_preserved_from_import_to_voting_slip(server: &Server) {
+    let poll = Announced::asking(server, ROLL_WITH_PHASES, &json!([matter("是否选聘绿园物业")]));
     let chair = &poll.chair;
     let community = format!("/api/v1/communities/{}", poll.community);
+
     // The roll of an announced poll is no longer public.
     let second = chair
         .post(
@@ -72,6 +74,7 @@ fn parts_and_villas_keep_their_names_from_the_file_to_the_slip(server: &Server) 
         .request("POST", &format!("{community}/polls/{second}/publish-roll"))
         .header("If-Match", "\"1\"");
     publish.json(&json!({ "roll_version": version })).send().ok(200);
+
     for (typed, name) in [("2期3号楼101室", "李**"), ("一期3-101", "张**"), ("二期8号别墅", "王**")]
     {
         let found = server
@@ -82,12 +85,14 @@ fn parts_and_villas_keep_their_names_from_the_file_to_the_slip(server: &Server) 
         let listed = chair.get(&format!("{community}/roll/units?q={}", encoded(typed))).ok(200);
         assert_eq!(listed["items"].as_array().unwrap().len(), 1, "{typed}: {listed}");
     }
+
     claims::submit(
         server,
         &poll.community,
         &claims::of("第2期3#101", "李四", "８６１３８０４３１２３４５"),
     );
     assert!(chair.get(&format!("{community}/claims")).text.contains("二期3栋"));
+
     chair
         .post(
             &format!("{}/voters", poll.path),
@@ -96,6 +101,7 @@ fn parts_and_villas_keep_their_names_from_the_file_to_the_slip(server: &Server) 
         .ok(201);
     make_key(server, &poll);
     poll.prepares();
+
     let printed = chair.post(&format!("{}/slips/print", poll.path), &json!({})).ok(200);
     let rooms: Vec<_> =
         printed["slips"].as_array().unwrap().iter().map(|slip| &slip["room"]).collect();
@@ -106,13 +112,17 @@ fn a_partial_file_uses_the_building_names_of_the_roll(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
+
     let one = "期数,楼栋,房号,面积,业主,身份证\n2,3,101,70,李四,990104196705178472\n";
     chair.takes(&community, one.as_bytes());
     let card = chair
         .get(&format!("/api/v1/communities/{community}/roll/card?unit={}", encoded("二期3栋101")));
     assert!(card.ok(200).to_string().contains(r#""building":"3""#), "{}", card.text);
-    let take =
-        chair.request("POST", &format!("{}/take", chair.uploads(&community, PARTS.as_bytes())));
+
+    let take = chair.request(
+        "POST",
+        &format!("{}/take", chair.uploads(&community, ROLL_WITH_PHASES.as_bytes())),
+    );
     take.header("If-Match", "\"1\"").json(&json!({ "most_removed": 1 })).send().ok(201);
     let changes =
         chair.get(&format!("{}/changes", chair.uploads(&community, one.as_bytes()))).ok(200);
@@ -121,6 +131,6 @@ fn a_partial_file_uses_the_building_names_of_the_roll(server: &Server) {
 
 stories!(
     a_decision_about_a_word_is_remembered_per_community_and_can_be_undone,
-    parts_and_villas_keep_their_names_from_the_file_to_the_slip,
+    phase_and_villa_names_are_preserved_from_import_to_voting_slip,
     a_partial_file_uses_the_building_names_of_the_roll
 );

@@ -1,5 +1,4 @@
-//! What is kept of a roll: after a power cut, after a change of keys, and how long a large one
-//! takes.
+//! Tests that a roll survives a power cut and key rotation, and that a large roll imports quickly.
 
 use std::time::{Duration, Instant};
 
@@ -11,7 +10,7 @@ use crate::support::election::with_check_digit;
 use crate::support::server::{Answer, PASSWORD, Person, Server};
 use crate::upkeep::durability::{changes_the_key, reseal};
 
-/// The n-th good number of a card.
+/// Returns the nth valid ID number.
 fn number(n: u32) -> String {
     let body = format!(
         "990104{}{:02}{:02}{:03}",
@@ -23,15 +22,16 @@ fn number(n: u32) -> String {
     with_check_digit(&body)
 }
 
-/// An estate of so many flats, each of an area that `more` adds to, each with a phone.
-fn estate(flats: u32, more: u32) -> String {
+/// Builds a roll in which every flat has a phone number and is larger by `extra_area` square
+/// metres.
+fn build_roll(flats: u32, extra_area: u32) -> String {
     let mut text = String::from(
         "楼栋,单元,房号,用途,专有面积,面积依据,权证号,权利人姓名,证件类型,证件号码,手机号\n",
     );
     for n in 0..flats {
         let building = n / 60 + 1;
         let room = format!("{}{:02}", 1 + n % 60 / 10, 1 + n % 10);
-        let area = 40 + more + n % 90;
+        let area = 40 + extra_area + n % 90;
         let owner = n % (flats - flats / 10);
         let given =
             ["明", "华", "建", "国", "玉", "兰", "军", "丽"][usize::try_from(owner % 8).unwrap()];
@@ -58,73 +58,82 @@ fn versions(person: &Person<'_>, community: &str) -> Vec<Value> {
     listed["items"].as_array().unwrap().clone()
 }
 
-fn a_power_cut_in_an_import_leaves_the_old_version_whole(postgres: Option<Database>) {
+fn a_power_cut_during_an_import_leaves_the_roll_intact(postgres: Option<Database>) {
     let mut server = Server::of_the_program(postgres);
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     let login = chair.login.clone();
-    let mut whole = chair.takes(&community, estate(900, 0).as_bytes());
-    let mut cut = 0;
+    let mut last_complete = chair.takes(&community, build_roll(900, 0).as_bytes());
+
+    let mut interrupted = 0;
     // A busy machine can delay every cut until the import is over. The remaining rounds then cut at
     // once.
     let delays = [5_u64, 40, 120, 300].into_iter().chain([0; 20]);
     for (round, millis) in (1_u32..).zip(delays) {
-        if millis == 0 && cut > 0 {
+        if millis == 0 && interrupted > 0 {
             break;
         }
 
         let chair = server.signs_in(&login, PASSWORD);
-        let import = chair.uploads(&community, estate(900, round).as_bytes());
+        let import = chair.uploads(&community, build_roll(900, round).as_bytes());
         let answer = std::thread::scope(|scope| {
             let taking = scope.spawn(|| take(&chair, &import));
             std::thread::sleep(Duration::from_millis(millis));
             server.kill();
-            // A connection that breaks off is no answer.
+            // A dropped connection does not count as a response.
             taking.join().unwrap().filter(|answer| matches!(answer.status, 200 | 201))
         });
-        cut += u32::from(answer.is_none());
+        interrupted += u32::from(answer.is_none());
         server = server.started_again();
         let chair = server.signs_in(&login, PASSWORD);
         let now = versions(&chair, &community).remove(0);
-        if answer.is_some() || now != whole {
-            // Acknowledged, or on the disk and the answer lost: then all of it.
-            assert_eq!(now["number"].as_u64(), whole["number"].as_u64().map(|number| number + 1));
-            whole = now;
+        if answer.is_some() || now != last_complete {
+            // The import was committed, even if its response was lost, so it must be complete.
+            assert_eq!(
+                now["number"].as_u64(),
+                last_complete["number"].as_u64().map(|number| number + 1)
+            );
+            last_complete = now;
         }
-        // Opening it compares the digests.
+
+        // Loading the version verifies its digests.
         let path = format!(
             "/api/v1/communities/{community}/roll/versions/{}",
-            whole["id"].as_str().unwrap()
+            last_complete["id"].as_str().unwrap()
         );
         let opened = chair.get(&path).ok(200);
-        assert_eq!((&opened["digest"], &opened["residential"]), (&whole["digest"], &json!(900)));
+        assert_eq!(
+            (&opened["digest"], &opened["residential"]),
+            (&last_complete["digest"], &json!(900))
+        );
         let import = chair.get(&import).ok(200);
         assert!(
-            import["state"] == "open" || import["roll"] == whole["id"],
+            import["state"] == "open" || import["roll"] == last_complete["id"],
             "half an import: {import}"
         );
     }
-    assert!(cut > 0, "every import was quicker than its power cut");
+    assert!(interrupted > 0, "every import was quicker than its power cut");
 }
 
 #[test]
-fn a_power_cut_in_an_import_leaves_the_old_version_whole_sqlite() {
-    a_power_cut_in_an_import_leaves_the_old_version_whole(None);
+fn a_power_cut_during_an_import_leaves_the_roll_intact_sqlite() {
+    a_power_cut_during_an_import_leaves_the_roll_intact(None);
 }
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn a_power_cut_in_an_import_leaves_the_old_version_whole_postgres() {
-    a_power_cut_in_an_import_leaves_the_old_version_whole(Some(Database::new()));
+fn a_power_cut_during_an_import_leaves_the_roll_intact_postgres() {
+    a_power_cut_during_an_import_leaves_the_roll_intact(Some(Database::new()));
 }
 
-fn a_change_of_keys_changes_no_digest(postgres: Option<Database>) {
+fn key_rotation_preserves_roll_digests(postgres: Option<Database>) {
     let server = Server::of_the_program(postgres);
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     let login = chair.login.clone();
+
     let version = chair.takes(&community, OVERLAPPING.as_bytes());
     let path = format!(
         "/api/v1/communities/{community}/roll/versions/{}",
@@ -133,6 +142,7 @@ fn a_change_of_keys_changes_no_digest(postgres: Option<Database>) {
     let overlaps = chair.get(&format!("{path}/overlaps")).ok(200);
     let pair = format!("{path}/overlaps/{}", overlaps["items"][0]["pair"].as_str().unwrap());
     chair.post(&pair, &json!({ "reason": "看过两本房产证" })).ok(201);
+
     let import = chair
         .uploads(&community, OVERLAPPING.replace("990104194702218134,13904317788", ",").as_bytes());
     let fix =
@@ -143,15 +153,17 @@ fn a_change_of_keys_changes_no_digest(postgres: Option<Database>) {
         .json(&fix)
         .send()
         .ok(201);
+
     let preview = chair.get(&import).ok(200);
     let voters = chair.get(&format!("{path}/voters")).ok(200);
 
-    let throw_away = changes_the_key(&server);
-    // Two accounts' phones and sign-ins; salt, two units, one contact; cells and decisions; one
-    // reason.
+    let discard_old_key = changes_the_key(&server);
+    // The 11 values are two accounts' phones and sign-ins, the salt, two units, one contact, the
+    // import's cells and decisions, and one reason.
     assert_eq!(reseal(&server), "re-encrypted: 11\n");
     assert_eq!(reseal(&server), "re-encrypted: 0\n");
-    throw_away();
+    discard_old_key();
+
     let server = server.started_again();
     let chair = server.signs_in(&login, PASSWORD);
     assert_eq!(versions(&chair, &community), std::slice::from_ref(&version));
@@ -162,6 +174,7 @@ fn a_change_of_keys_changes_no_digest(postgres: Option<Database>) {
         "看过两本房产证"
     );
     assert_eq!(chair.get(&import).ok(200), preview);
+
     let units = chair.get(&format!("/api/v1/communities/{community}/roll/units")).ok(200);
     let unit = format!(
         "/api/v1/communities/{community}/roll/units/{}/look",
@@ -172,28 +185,30 @@ fn a_change_of_keys_changes_no_digest(postgres: Option<Database>) {
         owners.as_array().unwrap().iter().any(|owner| owner["phones"] == json!(["13904317788"])),
         "{owners}"
     );
-    // The same people, found again by the same digests: nothing changed.
+
+    // Owners still have the same digests, so reimporting the file changes nothing.
     let again = chair.takes(&community, OVERLAPPING.as_bytes());
     assert_eq!(again, version);
 }
 
 #[test]
-fn a_change_of_keys_changes_no_digest_sqlite() {
-    a_change_of_keys_changes_no_digest(None);
+fn key_rotation_preserves_roll_digests_sqlite() {
+    key_rotation_preserves_roll_digests(None);
 }
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn a_change_of_keys_changes_no_digest_postgres() {
-    a_change_of_keys_changes_no_digest(Some(Database::new()));
+fn key_rotation_preserves_roll_digests_postgres() {
+    key_rotation_preserves_roll_digests(Some(Database::new()));
 }
 
-/// From the first byte of the upload to the version: five seconds on two cores.
+/// Uploading and accepting the roll must take less than five seconds on two cores.
 fn six_thousand_rows_within_five_seconds(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
-    let file = estate(6000, 0);
+    let file = build_roll(6000, 0);
+
     let begun = Instant::now();
     let import = chair.uploads(&community, file.as_bytes());
     let uploaded = begun.elapsed();
@@ -202,12 +217,13 @@ fn six_thousand_rows_within_five_seconds(server: &Server) {
     let previewed = begun.elapsed();
     let taken = take(&chair, &import).unwrap().ok(201);
     let took = begun.elapsed();
+
     println!("6,000 rows: uploaded {uploaded:?}, previewed {previewed:?}, taken {took:?}");
     assert_eq!(
         (&taken["version"]["residential"], &taken["version"]["without_parking"]["people"]),
         (&json!(6000), &json!(5400))
     );
-    // The limit is for a release.
+    // The limit assumes a release build.
     assert!(took < Duration::from_secs(5), "{took:?}");
 }
 

@@ -1,5 +1,5 @@
-//! A browser remembers owners: a family's phone, a changed number, a sold flat, and what the cookie
-//! must not open.
+//! Tests of the cookie that keeps owners signed in, covering shared phones, changed numbers, sold
+//! flats and the limits of its access.
 
 use serde_json::{Value, json};
 
@@ -41,8 +41,9 @@ fn roll() -> String {
     )
 }
 
-/// Six flats with phones, and a published survey in which passes can be tried.
-struct Estate<'s> {
+/// A community with six flats that have phone numbers, and a published survey for testing owner
+/// tokens.
+struct Fixture<'s> {
     server: &'s Server,
     operator: Person<'s>,
     chair: Person<'s>,
@@ -50,7 +51,7 @@ struct Estate<'s> {
     list: String,
 }
 
-impl<'s> Estate<'s> {
+impl<'s> Fixture<'s> {
     fn new(server: &'s Server) -> Self {
         server.wait_until(12);
         let operator = server.operator();
@@ -82,7 +83,7 @@ impl<'s> Estate<'s> {
         self.server.request("GET", &self.public(rest)).header("Yepiao-Secret", pass).send()
     }
 
-    fn read_own_line(&self, pass: &str) -> Answer {
+    fn read_own_response(&self, pass: &str) -> Answer {
         self.read(&format!("lists/{}/own", self.list), pass)
     }
 
@@ -126,13 +127,13 @@ fn list_names(browser: &Browser<'_>) -> Vec<String> {
         .collect()
 }
 
-fn leave(browser: &Browser<'_>, pass: &str, body: &Value) -> Answer {
+fn sign_out(browser: &Browser<'_>, pass: &str, body: &Value) -> Answer {
     browser.send(browser.request("POST", "leave").header("Yepiao-Secret", pass).json(body))
 }
 
-fn a_phone_remembers_four_owners_who_ask_for_it_for_half_a_year(server: &Server) {
-    let estate = Estate::new(server);
-    let phone = estate.open_browser();
+fn a_browser_remembers_up_to_four_owners_for_180_days_if_they_opt_in(server: &Server) {
+    let fixture = Fixture::new(server);
+    let phone = fixture.open_browser();
     let borrowed = phone.enter_code(&unit(106), &name_of(106), &phone_of(106), false);
     assert_eq!(
         (&borrowed.ok(201)["name"], borrowed.header("set-cookie")),
@@ -143,30 +144,31 @@ fn a_phone_remembers_four_owners_who_ask_for_it_for_half_a_year(server: &Server)
     let first = phone.enter_code(&unit(101), &name_of(101), &phone_of(101), true);
     let attributes = format!(
         "; Path={}; Max-Age={}; HttpOnly; SameSite=Strict",
-        estate.public("owner"),
+        fixture.public("owner"),
         180 * DAY
     );
     assert!(first.header("set-cookie").unwrap().contains(&attributes), "{:?}", first.headers);
+
     for room in [102, 103, 104, 105, 103] {
         sign_in(&phone, room);
     }
     assert_eq!(list_names(&phone), [103, 105, 104, 102].map(name_of));
-    leave(&phone, "none", &json!({ "id": resume(&phone)["owners"][1]["id"] })).ok(204);
+    sign_out(&phone, "none", &json!({ "id": resume(&phone)["owners"][1]["id"] })).ok(204);
     assert_eq!(list_names(&phone), [103, 104, 102].map(name_of));
 
-    // A browser that was cleared knows nobody, and one code brings the owner back.
-    let cleared = estate.open_browser();
+    // After clearing cookies, the owner needs only one code to sign in again.
+    let cleared = fixture.open_browser();
     assert!(list_names(&cleared).is_empty());
     sign_in(&cleared, 102);
-    estate.read_own_line(&cleared.resume()).ok(200);
+    fixture.read_own_response(&cleared.resume()).ok(200);
     assert!(
-        leave(&cleared, "none", &json!({})).header("set-cookie").unwrap().contains("Max-Age=0;")
+        sign_out(&cleared, "none", &json!({})).header("set-cookie").unwrap().contains("Max-Age=0;")
     );
     assert!(list_names(&cleared).is_empty());
 
     let pass = phone.resume();
     server.wait(3600);
-    estate.read_own_line(&pass).problem(401, "owner_pass_ended");
+    fixture.read_own_response(&pass).problem(401, "owner_pass_ended");
     // The clock moves by at most 49 days at once.
     for days in [45, 45, 45, 44] {
         server.wait(days * DAY);
@@ -176,33 +178,34 @@ fn a_phone_remembers_four_owners_who_ask_for_it_for_half_a_year(server: &Server)
     assert_eq!(resume(&phone), json!({ "owners": [], "ended": [] }));
 }
 
-fn a_number_that_was_swapped_back_a_sale_and_signing_out_end_a_sign_in(server: &Server) {
-    let estate = Estate::new(server);
-    let phone = estate.open_browser();
+fn a_phone_change_a_sale_or_signing_out_ends_the_session(server: &Server) {
+    let fixture = Fixture::new(server);
+    let phone = fixture.open_browser();
     let [swapped, sold, lost] = [101, 102, 103].map(|room| {
         sign_in(&phone, room);
         phone.resume()
     });
+
     server.wait(60);
-    estate.change_roll(&phone_of(101), "13904319999");
-    estate.change_roll(
+    fixture.change_roll(&phone_of(101), "13904319999");
+    fixture.change_roll(
         &format!("{},{},{}", name_of(102), id_number(102), phone_of(102)),
         &format!("诸葛新,{},", id_number(300)),
     );
-    estate.read_own_line(&swapped).problem(401, "owner_pass_ended");
-    estate.read_own_line(&sold).problem(401, "owner_pass_ended");
-    estate.read_own_line(&lost).ok(200);
+    fixture.read_own_response(&swapped).problem(401, "owner_pass_ended");
+    fixture.read_own_response(&sold).problem(401, "owner_pass_ended");
+    fixture.read_own_response(&lost).ok(200);
 
-    // The seller still sees his old line by a code, but is not remembered.
-    let sellers_phone = estate.open_browser();
-    estate.read_own_line(&sign_in(&sellers_phone, 102)).ok(200);
+    // The seller can still read an earlier response with a code, but does not stay signed in.
+    let sellers_phone = fixture.open_browser();
+    fixture.read_own_response(&sign_in(&sellers_phone, 102)).ok(200);
     assert_eq!(resume(&sellers_phone), json!({ "owners": [], "ended": [] }));
 
-    let new_phone = estate.open_browser();
+    let new_phone = fixture.open_browser();
     let everywhere = json!({ "everywhere": true });
-    leave(&phone, &lost, &everywhere).problem(403, "owner_code_needed");
-    leave(&new_phone, &sign_in(&new_phone, 103), &everywhere).ok(204);
-    estate.read_own_line(&lost).problem(401, "owner_pass_ended");
+    sign_out(&phone, &lost, &everywhere).problem(403, "owner_code_needed");
+    sign_out(&new_phone, &sign_in(&new_phone, 103), &everywhere).ok(204);
+    fixture.read_own_response(&lost).problem(401, "owner_pass_ended");
 
     let resumed = resume(&phone);
     let ends: Vec<Value> = resumed["ended"]
@@ -220,15 +223,17 @@ fn a_number_that_was_swapped_back_a_sale_and_signing_out_end_a_sign_in(server: &
         ]
     );
     assert_eq!(resumed["owners"], json!([]));
+
     sign_in(&phone, 101);
     assert_eq!((list_names(&phone), &resume(&phone)["ended"]), (vec![name_of(101)], &json!([])));
 }
 
-fn the_cookie_opens_nothing_from_another_site_in_another_estate_or_as_a_pass(server: &Server) {
-    let estate = Estate::new(server);
-    let phone = estate.open_browser();
+fn the_cookie_is_rejected_cross_site_in_other_communities_and_as_a_token(server: &Server) {
+    let fixture = Fixture::new(server);
+    let phone = fixture.open_browser();
     let code_pass = sign_in(&phone, 101);
     let cookie = phone.cookie.borrow().clone();
+
     for (site, count) in [("same-origin", 1), ("same-site", 0), ("cross-site", 0)] {
         let answer = phone
             .request("GET", "resume")
@@ -242,67 +247,73 @@ fn the_cookie_opens_nothing_from_another_site_in_another_estate_or_as_a_pass(ser
         );
     }
 
-    let twin = estate.operator.founds_under("山色小区", "national");
-    estate.operator.brings(&twin, "chair").takes(&twin, roll().as_bytes());
+    let twin = fixture.operator.founds_under("山色小区", "national");
+    fixture.operator.brings(&twin, "chair").takes(&twin, roll().as_bytes());
     let elsewhere = Browser::new(server, &twin);
     elsewhere.cookie.replace(cookie.clone());
     assert_eq!(resume(&elsewhere), json!({ "owners": [], "ended": [] }));
 
-    estate.read_own_line(cookie.split_once('=').unwrap().1).problem(401, "owner_pass_ended");
-    let own_line = estate.public(&format!("lists/{}/own", estate.list));
+    fixture.read_own_response(cookie.split_once('=').unwrap().1).problem(401, "owner_pass_ended");
+    let own_line = fixture.public(&format!("lists/{}/own", fixture.list));
     server
         .request("GET", &own_line)
         .header("Cookie", &cookie)
         .send()
         .problem(401, "owner_pass_ended");
-    let (petition, _) = estate.open_petition(101, "meeting");
+
+    let (petition, _) = fixture.open_petition(101, "meeting");
     for pass in [code_pass, phone.resume()] {
-        estate
+        fixture
             .read(&format!("petitions/{petition}/signature"), &pass)
             .problem(401, "owner_pass_ended");
-        estate.read("initiator/petitions", &pass).problem(401, "owner_pass_ended");
-        // Otherwise an hour's pass would last for ever.
+        fixture.read("initiator/petitions", &pass).problem(401, "owner_pass_ended");
+        // A token must not work as a cookie, or it could be renewed indefinitely.
         phone.cookie.replace(format!("yepiao_owner={pass}"));
         assert!(list_names(&phone).is_empty());
     }
 }
 
 fn an_initiators_cookie_opens_only_the_petition_of_that_browser(server: &Server) {
-    let estate = Estate::new(server);
+    let fixture = Fixture::new(server);
     let street = json!({ "kind": "street", "name": "湖滨街道", "address": "湖滨路 8 号" });
-    let street = estate.operator.post("/api/v1/offices", &street).ok(201);
-    let assignment =
-        estate.operator.request("PUT", &format!("/api/v1/communities/{}/office", estate.community));
+    let street = fixture.operator.post("/api/v1/offices", &street).ok(201);
+    let assignment = fixture
+        .operator
+        .request("PUT", &format!("/api/v1/communities/{}/office", fixture.community));
     assert_eq!(assignment.json(&json!({ "office": street["id"] })).send().status / 100, 2);
-    let (first, header) = estate.open_petition(101, "meeting");
-    let (second, _) = estate.open_petition(101, "recall");
+
+    let (first, header) = fixture.open_petition(101, "meeting");
+    let (second, _) = fixture.open_petition(101, "recall");
     assert!(
         header.contains(&format!(
             "; Path={}; Max-Age={}; HttpOnly",
-            estate.public("initiator"),
+            fixture.public("initiator"),
             210 * DAY
         )),
         "{header}"
     );
+
     let cookie = header.split(';').next().unwrap();
-    let route = estate.public("initiator/resume");
+    let route = fixture.public("initiator/resume");
     assert_eq!(server.get(&route).ok(200), json!({}));
-    estate
+    fixture
         .read("initiator/petitions", cookie.split_once('=').unwrap().1)
         .problem(401, "owner_pass_ended");
 
     server.wait(30 * DAY);
     let resumed = server.request("GET", &route).header("Cookie", cookie).send().ok(200);
     let pass = resumed["pass"]["secret"].as_str().unwrap();
-    let listed = estate.read("initiator/petitions", pass).ok(200);
+    let listed = fixture.read("initiator/petitions", pass).ok(200);
     assert_eq!(
         (listed["items"].as_array().unwrap().len(), &listed["items"][0]["id"]),
         (1, &json!(first))
     );
     let office =
-        estate.read(&format!("initiator/petitions/{first}"), pass).ok(200)["street_office"].clone();
+        fixture.read(&format!("initiator/petitions/{first}"), pass).ok(200)["street_office"]
+            .clone();
     assert_eq!((&office["name"], &office["address"]), (&json!("湖滨街道"), &json!("湖滨路 8 号")));
-    estate.read(&format!("initiator/petitions/{second}"), pass).problem(404, "not_found");
+    fixture.read(&format!("initiator/petitions/{second}"), pass).problem(404, "not_found");
+
     let left = server.request("DELETE", &route).header("Cookie", cookie).send();
     assert!(
         left.header("set-cookie").unwrap().starts_with(&format!("yepiao_initiator_{first}=;")),
@@ -312,17 +323,17 @@ fn an_initiators_cookie_opens_only_the_petition_of_that_browser(server: &Server)
 }
 
 fn the_flats_of_one_building_are_listed_without_their_owners(server: &Server) {
-    let estate = Estate::new(server);
-    let list = |query: &str| server.get(&estate.public(&format!("flats{query}"))).ok(200);
+    let fixture = Fixture::new(server);
+    let list = |query: &str| server.get(&fixture.public(&format!("flats{query}"))).ok(200);
     assert_eq!(list(""), json!({ "buildings": ["3", "10", "30"], "flats": [] }));
     assert_eq!(list("?building=3")["flats"], json!([101, 102, 103, 104, 105, 106].map(unit)));
     assert_eq!(list("?building=4")["flats"], json!([]));
 }
 
 fn a_remembered_owner_still_gets_codes_after_a_neighbour_has_used_them_up(server: &Server) {
-    let estate = Estate::new(server);
-    let phone = estate.open_browser();
-    let neighbour = estate.open_browser();
+    let fixture = Fixture::new(server);
+    let phone = fixture.open_browser();
+    let neighbour = fixture.open_browser();
     sign_in(&phone, 101);
     sign_in(&neighbour, 102);
     server.wait(DAY + 120);
@@ -363,12 +374,13 @@ fn a_remembered_owner_still_gets_codes_after_a_neighbour_has_used_them_up(server
 }
 
 fn a_removed_co_owner_sees_only_responses_from_before_the_removal(server: &Server) {
-    let estate = Estate::new(server);
+    let fixture = Fixture::new(server);
     let halves =
         format!("{},1/2\n3,1,101,80,诸葛新,{},13904319999,1/2", phone_of(101), id_number(300));
     let shared = roll().replace("手机号", "手机号,份额").replace(&phone_of(101), &halves);
-    estate.chair.takes(&estate.community, shared.as_bytes());
-    let lists = format!("/api/v1/communities/{}/lists", estate.community);
+    fixture.chair.takes(&fixture.community, shared.as_bytes());
+
+    let lists = format!("/api/v1/communities/{}/lists", fixture.community);
     let vote = json!({
         "purpose": "signed_vote",
         "subject": "rebuilding",
@@ -376,33 +388,34 @@ fn a_removed_co_owner_sees_only_responses_from_before_the_removal(server: &Serve
         "text": "方案见公告栏。",
         "convener": "preparatory_group"
     });
-    let draft = estate.chair.post(&lists, &vote).ok(201);
+    let draft = fixture.chair.post(&lists, &vote).ok(201);
     let list = draft["id"].as_str().unwrap();
-    let published = estate.chair.request("POST", &format!("{lists}/{list}/publish")).send().ok(200);
+    let published =
+        fixture.chair.request("POST", &format!("{lists}/{list}/publish")).send().ok(200);
     let opens_at: jiff::Timestamp = published["opens_at"].as_str().unwrap().parse().unwrap();
     server.wait(u32::try_from(opens_at.as_second() - server.now().as_second() + 1).unwrap());
 
     let respond = |pass: &str, option: u32| {
         let line = json!({ "id": format!("{option:032}"), "answers": [option] });
-        let request = server.request("POST", &estate.public(&format!("lists/{list}/own")));
+        let request = server.request("POST", &fixture.public(&format!("lists/{list}/own")));
         request.header("Yepiao-Secret", pass).json(&line).send().ok(200)
     };
-    let removed = estate.open_browser().sign_in(&unit(101), "诸葛新", "13904319999");
+    let removed = fixture.open_browser().sign_in(&unit(101), "诸葛新", "13904319999");
     respond(&removed, 0);
-    server.signs_in(&estate.chair.login, PASSWORD).takes(&estate.community, roll().as_bytes());
+    server.signs_in(&fixture.chair.login, PASSWORD).takes(&fixture.community, roll().as_bytes());
     let own = format!("lists/{list}/own");
-    let before = estate.read(&own, &removed).ok(200);
+    let before = fixture.read(&own, &removed).ok(200);
     assert_eq!(before["receipts"].as_array().unwrap().len(), 1, "{before}");
 
-    respond(&sign_in(&estate.open_browser(), 101), 1);
+    respond(&sign_in(&fixture.open_browser(), 101), 1);
 
-    assert_eq!(estate.read(&own, &removed).ok(200), before);
+    assert_eq!(fixture.read(&own, &removed).ok(200), before);
 }
 
 fn signing_out_everywhere_locks_a_lost_phone_out_of_its_petition(server: &Server) {
-    let estate = Estate::new(server);
+    let fixture = Fixture::new(server);
     let resume_initiator = |header: &str| {
-        let request = server.request("GET", &estate.public("initiator/resume"));
+        let request = server.request("GET", &fixture.public("initiator/resume"));
         let reply = request.header("Cookie", header.split(';').next().unwrap()).send().ok(200);
         reply["pass"]["secret"].as_str().map(str::to_owned)
     };
@@ -410,39 +423,40 @@ fn signing_out_everywhere_locks_a_lost_phone_out_of_its_petition(server: &Server
         let phone = phone_of(room);
         let proof = json!({ "phone": phone, "sign_out_others": sign_out_others });
         let request = json!({ "phone": phone });
-        let proof = with_code(server, &estate.public("initiator/code"), &request, &phone, proof);
-        let reply = server.post(&estate.public("initiator/pass"), &proof).ok(201);
+        let proof = with_code(server, &fixture.public("initiator/code"), &request, &phone, proof);
+        let reply = server.post(&fixture.public("initiator/pass"), &proof).ok(201);
         reply["secret"].as_str().unwrap().to_owned()
     };
-    let (petition, cookie) = estate.open_petition(101, "meeting");
-    let (_, neighbours_cookie) = estate.open_petition(102, "recall");
+
+    let (petition, cookie) = fixture.open_petition(101, "meeting");
+    let (_, neighbours_cookie) = fixture.open_petition(102, "recall");
     let details = format!("initiator/petitions/{petition}");
     let lost_passes = [enter_code(101, false), resume_initiator(&cookie).unwrap()];
 
-    let new_phone = estate.open_browser();
-    leave(&new_phone, &sign_in(&new_phone, 101), &json!({ "everywhere": true })).ok(204);
+    let new_phone = fixture.open_browser();
+    sign_out(&new_phone, &sign_in(&new_phone, 101), &json!({ "everywhere": true })).ok(204);
 
     assert_eq!(resume_initiator(&cookie), None);
     for pass in &lost_passes {
-        estate.read(&details, pass).problem(401, "owner_pass_ended");
+        fixture.read(&details, pass).problem(401, "owner_pass_ended");
     }
     server.wait(10);
-    estate.read(&details, &enter_code(101, false)).ok(200);
+    fixture.read(&details, &enter_code(101, false)).ok(200);
 
     // An initiator whose number is no longer on the roll does not need My Home for this.
-    estate.change_roll(&phone_of(102), "13904319999");
+    fixture.change_roll(&phone_of(102), "13904319999");
     let lost_pass = resume_initiator(&neighbours_cookie).unwrap();
-    estate.read("initiator/petitions", &enter_code(102, true)).ok(200);
-    estate.read("initiator/petitions", &lost_pass).problem(401, "owner_pass_ended");
+    fixture.read("initiator/petitions", &enter_code(102, true)).ok(200);
+    fixture.read("initiator/petitions", &lost_pass).problem(401, "owner_pass_ended");
 }
 
 stories!(
     a_remembered_owner_still_gets_codes_after_a_neighbour_has_used_them_up,
     a_removed_co_owner_sees_only_responses_from_before_the_removal,
     signing_out_everywhere_locks_a_lost_phone_out_of_its_petition,
-    a_phone_remembers_four_owners_who_ask_for_it_for_half_a_year,
-    a_number_that_was_swapped_back_a_sale_and_signing_out_end_a_sign_in,
-    the_cookie_opens_nothing_from_another_site_in_another_estate_or_as_a_pass,
+    a_browser_remembers_up_to_four_owners_for_180_days_if_they_opt_in,
+    a_phone_change_a_sale_or_signing_out_ends_the_session,
+    the_cookie_is_rejected_cross_site_in_other_communities_and_as_a_token,
     an_initiators_cookie_opens_only_the_petition_of_that_browser,
     the_flats_of_one_building_are_listed_without_their_owners
 );

@@ -1,5 +1,5 @@
-//! A gateway that is slow, down or refuses everything: what the operator, the chair and the owners
-//! learn, and how codes get out.
+//! Tests of a gateway that is slow, down or refusing messages. They check who is warned and whether
+//! codes are still sent.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -18,7 +18,7 @@ pub(super) fn show_state(server: &Server) -> Value {
     server.get("/api/v1/public/sms").ok(200)
 }
 
-/// The kinds of the tasks in somebody's only estate.
+/// Returns the kinds of the tasks in the person's only community.
 pub(super) fn list_tasks(person: &Person<'_>) -> Vec<String> {
     let work = person.get("/api/v1/work").ok(200);
     work["communities"][0]["tasks"]
@@ -29,15 +29,15 @@ pub(super) fn list_tasks(person: &Person<'_>) -> Vec<String> {
         .collect()
 }
 
-/// An estate without a roll, whose petitioners type their numbers.
-struct Estate<'s> {
+/// A community without a roll, where petitioners enter their own phone numbers.
+struct Fixture<'s> {
     server: &'s Server,
     operator: Person<'s>,
     chair: Person<'s>,
     id: String,
 }
 
-impl<'s> Estate<'s> {
+impl<'s> Fixture<'s> {
     fn new(server: &'s Server) -> Self {
         server.wait_until(12);
         let operator = server.operator();
@@ -60,7 +60,8 @@ impl<'s> Estate<'s> {
         }
     }
 
-    /// The level and the English state of a finding on the page 系统; empty if there is none.
+    /// Returns the level and English state of a check on the System page, or an empty string if it
+    /// is not listed.
     fn read_finding(&self, subject: &str) -> String {
         let report = self.operator.get("/api/v1/system/checks?fresh=true").ok(200);
         let found = report["findings"]
@@ -82,15 +83,15 @@ impl<'s> Estate<'s> {
         wait_for(start, || self.read_finding("recent messages").starts_with(start));
     }
 
-    /// Whether owners are told that SMS are out, and whether the chair is.
-    fn who_is_told(&self) -> (bool, bool) {
+    /// Returns whether the owners and the chair, respectively, are warned of an SMS outage.
+    fn outage_warnings(&self) -> (bool, bool) {
         (
             show_state(self.server)["estate_codes_out"] == true,
             list_tasks(&self.chair).contains(&"sms_out".to_owned()),
         )
     }
 
-    /// The sum of the metrics whose names and labels begin like this.
+    /// Returns the sum of the metrics whose lines begin with `start`.
     fn read_metric(&self, start: &str) -> u32 {
         let metrics = self.server.get("/metrics").text;
         metrics
@@ -107,138 +108,160 @@ impl<'s> Estate<'s> {
     }
 }
 
-fn refused_codes_are_shown_until_a_test_message_goes_out(estate: &Estate<'_>, gateway: &Gateway) {
+fn refused_codes_are_reported_as_an_outage_until_a_test_message_succeeds(
+    fixture: &Fixture<'_>,
+    gateway: &Gateway,
+) {
     gateway.answers([422; 8].map(Reply::Status));
-    assert_eq!(estate.who_is_told(), (false, false));
-    estate.ask_for_codes(0..8);
-    estate.wait_for_finding("bad the provider refused 8 of the last 8 messages (HTTP 422)");
-    assert_eq!(estate.who_is_told(), (true, true));
-    assert_eq!(estate.read_finding("messages to phones"), "", "nothing calls SMS good meanwhile");
-    let tried = estate
+    assert_eq!(fixture.outage_warnings(), (false, false));
+
+    fixture.ask_for_codes(0..8);
+    fixture.wait_for_finding("bad the provider refused 8 of the last 8 messages (HTTP 422)");
+    assert_eq!(fixture.outage_warnings(), (true, true));
+    assert_eq!(fixture.read_finding("messages to phones"), "", "nothing calls SMS good meanwhile");
+
+    let tried = fixture
         .operator
         .post("/api/v1/system/test-messages", &json!({ "phone": "13804312345" }))
         .ok(200);
     assert!(tried["code"].is_string(), "{tried}");
     assert_eq!(
-        (estate.who_is_told(), estate.read_finding("recent messages")),
+        (fixture.outage_warnings(), fixture.read_finding("recent messages")),
         ((false, false), String::new())
     );
-    assert_eq!(estate.read_finding("messages to phones"), "good to the gateway");
-    estate.ask_for_codes(8..9);
-    estate.wait_for_finding("good one has just been sent");
+    assert_eq!(fixture.read_finding("messages to phones"), "good to the gateway");
+
+    fixture.ask_for_codes(8..9);
+    fixture.wait_for_finding("good one has just been sent");
 }
 
 #[test]
-fn the_end_of_an_outage_withdraws_its_advice_and_is_posted() {
+fn recovery_from_an_outage_clears_the_warning_and_notifies_the_webhook() {
     let gateway = Gateway::new();
-    let robot = Gateway::new();
+    let webhook = Gateway::new();
     let server = Server::of_the_program_with(
         None,
-        &["--sms-url", &gateway.url, "--sms-templates", "4", "--alert-url", &robot.url],
+        &["--sms-url", &gateway.url, "--sms-templates", "4", "--alert-url", &webhook.url],
     );
-    let estate = Estate::new(&server);
-    // Eight codes and the alert.
+    let fixture = Fixture::new(&server);
+
+    // The gateway refuses eight codes and the alert.
     gateway.answers([422; 9].map(Reply::Status));
-    estate.ask_for_codes(0..8);
-    estate.wait_for_finding("bad the provider refused 8 of the last 8");
+    fixture.ask_for_codes(0..8);
+    fixture.wait_for_finding("bad the provider refused 8 of the last 8");
     server.wait(61);
     wait_for("the failed alert", || {
-        estate.read_finding("alerts by SMS").starts_with("note the last one did not")
+        fixture.read_finding("alerts by SMS").starts_with("note the last one did not")
     });
-    estate
+
+    fixture
         .operator
         .post("/api/v1/system/test-messages", &json!({ "phone": "13804312345" }))
         .ok(200);
-    let finding = estate.read_finding("alerts by SMS");
+    let finding = fixture.read_finding("alerts by SMS");
     assert!(finding.starts_with("good"), "{finding}");
+
     server.wait(61);
-    while !robot.next().json()["text"]["content"]
+    while !webhook.next().json()["text"]["content"]
         .as_str()
         .unwrap()
         .contains("短信的故障已经不再出现")
     {}
 }
 
-fn dead_numbers_that_a_visitor_types_alarm_no_owner(estate: &Estate<'_>, gateway: &Gateway) {
-    estate.ask_for_codes(0..8);
+fn undeliverable_numbers_entered_by_a_visitor_do_not_trigger_an_outage_warning(
+    fixture: &Fixture<'_>,
+    gateway: &Gateway,
+) {
+    fixture.ask_for_codes(0..8);
     let ids: Vec<String> = (0..8).map(|_| gateway.next().id()).collect();
-    estate.wait_for_attempts("taken", 8);
-    wait_for("an empty queue", || estate.read_finding("messages waiting") == "good 0");
+    fixture.wait_for_attempts("taken", 8);
+    wait_for("an empty queue", || fixture.read_finding("messages waiting") == "good 0");
+
     for id in &ids {
-        reports(estate.server, id, "failed").ok(204);
+        reports(fixture.server, id, "failed").ok(204);
     }
-    estate.wait_for_finding("bad 8 of the last 8 reported messages were not delivered");
-    assert_eq!(estate.who_is_told(), (false, false));
+    fixture.wait_for_finding("bad 8 of the last 8 reported messages were not delivered");
+    assert_eq!(fixture.outage_warnings(), (false, false));
 }
 
-fn late_reports_on_earlier_messages_are_no_outage(estate: &Estate<'_>, gateway: &Gateway) {
+fn late_failure_reports_for_earlier_messages_do_not_count_as_an_outage(
+    fixture: &Fixture<'_>,
+    gateway: &Gateway,
+) {
     let send = |petitioners: Range<u32>| -> Vec<String> {
-        estate.ask_for_codes(petitioners.clone());
+        fixture.ask_for_codes(petitioners.clone());
         let ids = petitioners.map(|_| gateway.next().id()).collect();
         wait_for("an empty queue", || {
-            count_rows(estate.server, "messages WHERE state <> 'accepted'") == 0
+            count_rows(fixture.server, "messages WHERE state <> 'accepted'") == 0
         });
-        estate.server.wait(60);
+        fixture.server.wait(60);
         ids
     };
+
     let earlier = send(0..11);
     let later = send(11..26);
     // A carrier gives up on a phone that is switched off long after it has reported the others.
     for (ids, state) in [(later, "delivered"), (earlier, "failed")] {
         for id in &ids {
-            reports(estate.server, id, state).ok(204);
+            reports(fixture.server, id, state).ok(204);
         }
-        estate.server.wait(60);
+        fixture.server.wait(60);
     }
-    let finding = estate.read_finding("recent messages");
+
+    let finding = fixture.read_finding("recent messages");
     assert!(finding.starts_with("good"), "{finding}");
 }
 
 fn a_code_is_tried_twice_a_minute_while_the_gateway_is_down(
-    estate: &Estate<'_>,
+    fixture: &Fixture<'_>,
     gateway: &Gateway,
 ) {
-    // More than the six attempts of a notice.
+    // Fail more often than the six attempts that a notice is allowed.
     gateway.answers([502; 8].map(Reply::Status));
-    estate.ask_for_codes(0..1);
+    fixture.ask_for_codes(0..1);
     let first = gateway.next();
+
     for attempts in 1..=8 {
         let is_recorded = format!("messages WHERE state = 'waiting' AND failures = {attempts}");
-        wait_for(&is_recorded, || count_rows(estate.server, &is_recorded) == 1);
+        wait_for(&is_recorded, || count_rows(fixture.server, &is_recorded) == 1);
         if attempts == 8 {
-            estate.wait_for_finding(
+            fixture.wait_for_finding(
                 "bad 8 attempts in a row did not reach the provider, or it has a fault (HTTP 502)",
             );
-            assert_eq!(estate.who_is_told(), (true, true));
-            assert!(!estate.read_finding("messages waiting").starts_with("good"));
-            wait_for("the metric", || estate.read_metric("yepiao_messages_overdue_seconds") >= 200);
+            assert_eq!(fixture.outage_warnings(), (true, true));
+            assert!(!fixture.read_finding("messages waiting").starts_with("good"));
+            wait_for("the metric", || {
+                fixture.read_metric("yepiao_messages_overdue_seconds") >= 200
+            });
         }
-        estate.server.wait(30);
+        fixture.server.wait(30);
         assert_eq!(gateway.next().id(), first.id());
     }
-    estate.wait_for_finding("good");
-    assert_eq!(estate.who_is_told(), (false, false));
+
+    fixture.wait_for_finding("good");
+    assert_eq!(fixture.outage_warnings(), (false, false));
 }
 
-fn many_codes_are_with_the_gateway_at_once(estate: &Estate<'_>, gateway: &Gateway) {
-    // No call is answered before all have come.
+fn codes_are_sent_to_the_gateway_concurrently(fixture: &Fixture<'_>, gateway: &Gateway) {
+    // The gateway does not respond until all twelve requests have arrived.
     let barrier = Arc::new(Barrier::new(12));
     gateway.answers((0..12).map(|_| Reply::Together(Arc::clone(&barrier))));
-    estate.ask_for_codes(0..12);
+    fixture.ask_for_codes(0..12);
     assert_eq!((0..12).map(|_| gateway.next().id()).collect::<BTreeSet<_>>().len(), 12);
-    estate.wait_for_attempts("taken", 12);
-    assert_eq!(estate.read_metric("yepiao_messages_total"), 12);
+    fixture.wait_for_attempts("taken", 12);
+    assert_eq!(fixture.read_metric("yepiao_messages_total"), 12);
 }
 
-/// Runs each story with a gateway of its own, on both engines.
-macro_rules! estate_stories {
+/// Runs each test with its own gateway on both database engines.
+macro_rules! outage_tests {
     ($($name:ident),+ $(,)?) => {$(
         mod $name {
-            use super::{Database, Estate, Gateway, Server};
+            use super::{Database, Fixture, Gateway, Server};
 
             fn run(database: Option<Database>) {
                 let gateway = Gateway::new();
-                super::$name(&Estate::new(&Server::with_gateway(database, &gateway.url)), &gateway);
+                super::$name(&Fixture::new(&Server::with_gateway(database, &gateway.url)), &gateway);
             }
 
             #[test]
@@ -255,31 +278,33 @@ macro_rules! estate_stories {
     )+};
 }
 
-estate_stories!(
-    refused_codes_are_shown_until_a_test_message_goes_out,
-    dead_numbers_that_a_visitor_types_alarm_no_owner,
-    late_reports_on_earlier_messages_are_no_outage,
+outage_tests!(
+    refused_codes_are_reported_as_an_outage_until_a_test_message_succeeds,
+    undeliverable_numbers_entered_by_a_visitor_do_not_trigger_an_outage_warning,
+    late_failure_reports_for_earlier_messages_do_not_count_as_an_outage,
     a_code_is_tried_twice_a_minute_while_the_gateway_is_down,
-    many_codes_are_with_the_gateway_at_once,
+    codes_are_sent_to_the_gateway_concurrently,
 );
 
 #[test]
-fn notices_leave_room_for_a_code_among_the_calls_that_the_operator_allows() {
+fn one_concurrent_gateway_call_is_reserved_for_codes() {
     let gateway = Gateway::new();
     let server =
         Server::of_the_program_with(None, &["--sms-url", &gateway.url, "--sms-calls", "2"]);
-    let estate = Estate::new(&server);
+    let fixture = Fixture::new(&server);
+
     let barrier = Arc::new(Barrier::new(2));
     gateway.answers([Reply::Together(Arc::clone(&barrier)), Reply::Together(barrier)]);
     for _ in 0..3 {
-        estate
+        fixture
             .chair
-            .request("POST", &format!("/api/v1/communities/{}/messages/trial", estate.id))
+            .request("POST", &format!("/api/v1/communities/{}/messages/trial", fixture.id))
             .send()
             .ok(202);
     }
     assert_eq!(gateway.next().json()["template"], "trial");
-    estate.ask_for_codes(0..1);
+
+    fixture.ask_for_codes(0..1);
     assert_eq!(
         [(); 3].map(|()| gateway.next().json()["template"].clone()),
         ["code", "trial", "trial"]

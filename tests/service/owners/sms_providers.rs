@@ -1,4 +1,4 @@
-//! The built-in SMS providers, through the running program and against the mock on loopback.
+//! Tests of the built-in SMS providers, running the binary against a local mock.
 
 use std::io::Write as _;
 use std::process::{Command, Stdio};
@@ -19,14 +19,14 @@ use crate::voting::casting::remote::{asks, by_day, sends};
 use crate::voting::casting::world::{Open, alter};
 use crate::voting::opening::{Announced, DAY, later};
 
-/// The phone of every member of the staff.
+/// The phone number of every staff account.
 const PHONE: &str = "13804312345";
 const OWNER_PHONE: &str = "13900000001";
-/// The space shows whether both sides encode it alike.
+/// The signature contains a space to check that the client and the mock encode it identically.
 const SIGNATURE: &str = "湖光 社区";
 
 /// A service that sends through a provider.
-struct Stage {
+struct Fixture {
     server: Server,
     mock: SmsMock,
     /// The options that choose the provider.
@@ -34,8 +34,8 @@ struct Stage {
 }
 
 /// A chair who sends test notices.
-struct Desk<'s> {
-    stage: &'s Stage,
+struct Console<'s> {
+    fixture: &'s Fixture,
     chair: Person<'s>,
     /// The path of the community's messages.
     path: String,
@@ -52,7 +52,8 @@ fn run_with_input(arguments: &[&str], input: &str) -> Said {
         .stderr(Stdio::piped())
         .spawn()
         .unwrap();
-    // A command with a wrong setting ends before it reads.
+
+    // A command with an invalid setting exits before reading its input.
     let _ = child.stdin.take().unwrap().write_all(input.as_bytes());
     let output = child.wait_with_output().unwrap();
     let text = |bytes| String::from_utf8(bytes).unwrap();
@@ -66,6 +67,7 @@ pub(super) fn count_rows(server: &Server, rows: &str) -> i64 {
         #[diesel(sql_type = diesel::sql_types::BigInt)]
         count: i64,
     }
+
     let query = diesel::sql_query(format!("SELECT count(*) AS count FROM {rows}"));
     let url = server.database();
     let counted: Counted = match url.strip_prefix("sqlite:") {
@@ -75,7 +77,7 @@ pub(super) fn count_rows(server: &Server, rows: &str) -> i64 {
     counted.count
 }
 
-impl Stage {
+impl Fixture {
     fn new(provider: &str, database: Option<Database>) -> Self {
         let mock = SmsMock::start();
         let ids = match provider {
@@ -117,18 +119,18 @@ impl Stage {
         self.run(&["--lang", "zh", "admin", "sms-test"], "138 0431 2345\n")
     }
 
-    fn desk(&self) -> Desk<'_> {
+    fn console(&self) -> Console<'_> {
         let operator = self.server.operator();
         let community = operator.founds("湖光小区");
-        Desk {
-            stage: self,
+        Console {
+            fixture: self,
             chair: operator.brings(&community, "chair"),
             path: format!("/api/v1/communities/{community}/messages"),
         }
     }
 
-    /// A poll in which an owner can ask for a code, and its chair's desk.
-    fn election(&self) -> (Election<'_>, Desk<'_>) {
+    /// Creates a poll in which an owner can request a code, and signs its chair in.
+    fn election(&self) -> (Election<'_>, Console<'_>) {
         let roll = format!(
             "楼栋,单元,房号,业主姓名,建筑面积,证件号码,手机号\n1,1,101,王伟,90,{},{OWNER_PHONE}\n",
             id_number(1)
@@ -136,7 +138,7 @@ impl Stage {
         let election = Election::nominating_on(&self.server, &roll);
         let chair = self.server.signs_in(&election.chair.login, PASSWORD);
         let path = format!("/api/v1/communities/{}/messages", election.community);
-        (election, Desk { stage: self, chair, path })
+        (election, Console { fixture: self, chair, path })
     }
 
     fn count(&self, rows: &str) -> i64 {
@@ -147,8 +149,8 @@ impl Stage {
         self.mock.actions().iter().filter(|name| name.as_str().unwrap().starts_with(action)).count()
     }
 
-    /// Stops the service. Its log, at the finest level, has neither a phone nor a key nor one of
-    /// these texts.
+    /// Stops the service and asserts that its most verbose log contains no phone number, no key and
+    /// none of `secrets`.
     #[track_caller]
     fn check_log(self, secrets: &[&str]) {
         self.mock.messages();
@@ -160,17 +162,17 @@ impl Stage {
     }
 }
 
-impl Desk<'_> {
-    /// Queues a notice to the chair's phone; its id.
+impl Console<'_> {
+    /// Queues a notice to the chair's phone and returns its id.
     fn queue(&self) -> Value {
         self.chair.request("POST", &format!("{}/trial", self.path)).send().ok(202)["id"].clone()
     }
 
     /// Queues a notice and waits for the end of its first attempt.
     fn try_once(&self) -> Value {
-        let before = self.stage.count_requests("Send");
+        let before = self.fixture.count_requests("Send");
         let id = self.queue();
-        wait_for("an attempt", || self.stage.count_requests("Send") > before);
+        wait_for("an attempt", || self.fixture.count_requests("Send") > before);
         wait_for_some("its end", || {
             Some(self.find(&id)).filter(|message| message["state"] != "sending")
         })
@@ -192,20 +194,20 @@ impl Desk<'_> {
         wait_for_some(state, || Some(self.find(id)).filter(|message| message["state"] == state))
     }
 
-    /// Lets time pass. A session's token lives a quarter of an hour.
+    /// Advances the clock and signs in again, because access tokens expire after 15 minutes.
     fn wait(&mut self, seconds: u32) {
-        self.stage.server.wait(seconds);
-        self.chair = self.stage.server.signs_in(&self.chair.login, PASSWORD);
+        self.fixture.server.wait(seconds);
+        self.chair = self.fixture.server.signs_in(&self.chair.login, PASSWORD);
     }
 
-    /// In how many seconds a waiting message is tried again.
-    fn pause_of(&self, message: &Value) -> i64 {
+    /// Returns the number of seconds until a waiting message is retried.
+    fn retry_delay(&self, message: &Value) -> i64 {
         message["at"].as_str().unwrap().parse::<jiff::Timestamp>().unwrap().as_second()
-            - self.stage.server.now().as_second()
+            - self.fixture.server.now().as_second()
     }
 }
 
-/// The service asks these questions by itself, at its own times.
+/// Returns whether this is an account query, which the service makes on its own schedule.
 fn is_about_account(action: &str) -> bool {
     action.starts_with("GetSms") || action.starts_with("Describe")
 }
@@ -214,18 +216,20 @@ fn owner() -> Value {
     json!({ "unit": { "building": "1", "stair": "1", "room": "101" }, "name": "王伟" })
 }
 
-/// The answer to the first attempt is lost, and the same code is sent again without a lookup.
-/// `variables` are those expected.
+/// Checks that a code is resent without a lookup when the first response is lost. `variables`
+/// returns the expected template variables.
 fn send_a_code(provider: &str, template: &str, variables: fn(&str) -> Value) {
-    let stage = Stage::new(provider, None);
-    let (election, _) = stage.election();
-    stage.mock.script(&json!({ "send": ["hang-up"] }));
-    let asked = stage.server.post(&election.public("nominations/code"), &owner()).ok(202);
-    wait_for("the failure", || stage.count("messages WHERE failures = 1") == 1);
-    stage.server.wait(30);
+    let fixture = Fixture::new(provider, None);
+    let (election, _) = fixture.election();
+
+    fixture.mock.script(&json!({ "send": ["hang-up"] }));
+    let asked = fixture.server.post(&election.public("nominations/code"), &owner()).ok(202);
+    wait_for("the failure", || fixture.count("messages WHERE failures = 1") == 1);
+    fixture.server.wait(30);
     let sent = wait_for_some("the second attempt", || {
-        Some(stage.mock.messages()).filter(|sent| sent.len() == 2)
+        Some(fixture.mock.messages()).filter(|sent| sent.len() == 2)
     });
+
     let values = &sent[0]["values"];
     let code = values["code"].as_str().or(values[0].as_str()).unwrap();
     for message in &sent {
@@ -236,37 +240,42 @@ fn send_a_code(provider: &str, template: &str, variables: fn(&str) -> Value) {
             json!([provider, OWNER_PHONE, SIGNATURE, template, variables(code), sent[0]["id"]])
         );
     }
-    let actions = stage.mock.actions();
+
+    let actions = fixture.mock.actions();
     let about_messages = actions
         .iter()
         .map(|action| action.as_str().unwrap())
         .filter(|action| !is_about_account(action));
     assert!(about_messages.take(2).all(|action| action.starts_with("Send")), "{actions:?}");
+
     let mut entry = owner();
-    (entry["challenge"], entry["code"], entry["form"]) =
-        (asked["challenge"].clone(), json!(code), form());
-    stage.server.post(&election.public("nominations"), &entry).ok(201);
-    wait_for("the acceptance", || stage.count("messages WHERE state = 'accepted'") == 1);
+    entry["challenge"] = asked["challenge"].clone();
+    entry["code"] = json!(code);
+    entry["form"] = form();
+    fixture.server.post(&election.public("nominations"), &entry).ok(201);
+    wait_for("the acceptance", || fixture.count("messages WHERE state = 'accepted'") == 1);
     assert_eq!(
-        stage.count("sms_reports"),
+        fixture.count("sms_reports"),
         i64::from(provider != "aliyun-verify"),
         "no number is kept where no report comes"
     );
 
-    let said = stage.send_test().ok();
-    let test_code = said.trim().strip_prefix("短信公司已接受。手机应当收到验证码 ").unwrap();
-    let test = &stage.mock.messages()[2];
+    let printed = fixture.send_test().ok();
+    let test_code = printed.trim().strip_prefix("短信公司已接受。手机应当收到验证码 ").unwrap();
+    let test = &fixture.mock.messages()[2];
     assert_eq!((&test["phone"], &test["values"]), (&json!(PHONE), &variables(test_code)));
-    let secrets = stage.server.folder().join("secrets.toml");
+
+    let secrets = fixture.server.folder().join("secrets.toml");
     std::fs::write(
         &secrets,
         std::fs::read_to_string(&secrets).unwrap().replace("test-key-secret", "other"),
     )
     .unwrap();
-    let refusal = stage.send_test().impossible();
+    let refusal = fixture.send_test().impossible();
     assert!(refusal.contains("短信公司不认这对密钥") && !refusal.contains(PHONE), "{refusal}");
+
     drop(election);
-    stage.check_log(&[&format!("%22{code}"), &format!("\"{code}")]);
+    fixture.check_log(&[&format!("%22{code}"), &format!("\"{code}")]);
 }
 
 #[test]
@@ -290,60 +299,62 @@ fn an_owner_gets_a_code_through_tencent() {
 #[test]
 #[ignore = "needs the SMS providers' SDKs"]
 fn a_retired_signature_of_aliyun_verify_holds_codes_until_it_is_replaced() {
-    let stage = Stage::new("aliyun-verify", None);
-    let (election, _) = stage.election();
-    stage.mock.script(&json!({ "send": ["isv.INVALID_PARAMETERS|非法参数"] }));
-    assert!(!stage.send_test().impossible().contains("签名"));
+    let fixture = Fixture::new("aliyun-verify", None);
+    let (election, _) = fixture.election();
+    fixture.mock.script(&json!({ "send": ["isv.INVALID_PARAMETERS|非法参数"] }));
+    assert!(!fixture.send_test().impossible().contains("签名"));
 
-    stage.mock.script(&json!({ "refuse": "isv.INVALID_PARAMETERS|签名或者模版无效" }));
-    stage.server.post(&election.public("nominations/code"), &owner()).ok(202);
+    fixture.mock.script(&json!({ "refuse": "isv.INVALID_PARAMETERS|签名或者模版无效" }));
+    fixture.server.post(&election.public("nominations/code"), &owner()).ok(202);
     wait_for("the refusal", || {
-        stage.count("sms_holds") + stage.count("messages WHERE state = 'failed'") > 0
+        fixture.count("sms_holds") + fixture.count("messages WHERE state = 'failed'") > 0
     });
 
-    assert_eq!(stage.count("sms_holds WHERE template = ''"), 1);
-    let report = stage.run(&["--lang", "en", "doctor"], "").out;
+    assert_eq!(fixture.count("sms_holds WHERE template = ''"), 1);
+    let report = fixture.run(&["--lang", "en", "doctor"], "").out;
     assert!(report.contains("Pick a current signature"), "{report}");
 
-    stage.mock.script(&json!({ "refuse": null }));
-    stage.server.wait(30);
-    wait_for("the held code", || stage.count("messages WHERE state = 'accepted'") == 1);
+    fixture.mock.script(&json!({ "refuse": null }));
+    fixture.server.wait(30);
+    wait_for("the held code", || fixture.count("messages WHERE state = 'accepted'") == 1);
 }
 
 #[test]
 #[ignore = "needs the SMS providers' SDKs"]
 fn aliyun_verify_sends_staff_codes_without_the_fourth_set() {
-    let stage = Stage::new("aliyun-verify", None);
-    let operator = stage.server.operator();
-    stage.run(&["admin", "second-factor", "on"], "").ok();
+    let fixture = Fixture::new("aliyun-verify", None);
+    let operator = fixture.server.operator();
+    fixture.run(&["admin", "second-factor", "on"], "").ok();
 
     let body = json!({ "login": operator.login, "password": PASSWORD });
-    stage.server.post("/api/v1/sessions/codes", &body).ok(201);
+    fixture.server.post("/api/v1/sessions/codes", &body).ok(201);
 
-    let sent = &stage.mock.messages()[0];
+    let sent = &fixture.mock.messages()[0];
     assert_eq!(sent["template"], "100001");
     assert_eq!(sent["values"]["code"].as_str().unwrap().len(), 6);
 }
 
-/// What an error does to a notice.
+/// The expected effect of a provider error on a notice.
 enum Effect {
     Refused,
-    /// It is tried again after about so many seconds, and has used up so many attempts.
+    /// The notice is retried. The fields are the approximate delay in seconds and the number of
+    /// failed attempts.
     Waits(i64, i64),
-    /// It waits for the phone's next day, which begins at eight.
+    /// The notice is retried at 08:00 the next day.
     WaitsForTomorrow,
-    /// There is a hold with this reason on this template, or on all.
+    /// Sending is paused. The fields are the reason and the affected template (empty for all
+    /// templates).
     Held(&'static str, &'static str),
 }
 
 fn check_errors(provider: &str, errors: &[(&str, Effect)]) {
-    let stage = Stage::new(provider, None);
-    let desk = stage.desk();
+    let fixture = Fixture::new(provider, None);
+    let console = fixture.console();
     for (code, effect) in errors {
-        stage.mock.script(&json!({ "send": [code] }));
-        let message = desk.try_once();
+        fixture.mock.script(&json!({ "send": [code] }));
+        let message = console.try_once();
         let state = json!([message["state"], message["failures"], message["because"]]);
-        let pause = desk.pause_of(&message);
+        let pause = console.retry_delay(&message);
         match effect {
             Effect::Refused => assert_eq!(state, json!(["failed", 0, "refused"]), "{code}"),
             Effect::Waits(seconds, failures) => {
@@ -362,27 +373,28 @@ fn check_errors(provider: &str, errors: &[(&str, Effect)]) {
                 let hold = format!(
                     "sms_holds WHERE reason = '{reason}' AND template = '{template}' AND code = '{code}'"
                 );
-                assert_eq!(stage.count(&hold), 1, "{code}");
+                assert_eq!(fixture.count(&hold), 1, "{code}");
             }
         }
         assert_eq!(
-            stage.count("sms_holds"),
+            fixture.count("sms_holds"),
             i64::from(matches!(effect, Effect::Held(..))),
             "{code}"
         );
         alter(
-            &stage.server,
+            &fixture.server,
             "DELETE FROM messages; DELETE FROM sms_holds; DELETE FROM code_limits",
         );
     }
-    assert!(stage.mock.messages().is_empty());
-    drop(desk);
-    stage.check_log(&[]);
+
+    assert!(fixture.mock.messages().is_empty());
+    drop(console);
+    fixture.check_log(&[]);
 }
 
 #[test]
 #[ignore = "needs the SMS providers' SDKs"]
-fn each_class_of_aliyuns_errors_has_its_effect() {
+fn aliyun_errors_fail_delay_or_hold_a_notice_depending_on_their_code() {
     let errors = [
         ("isv.MOBILE_NUMBER_ILLEGAL", Effect::Refused),
         ("isv.BUSINESS_LIMIT_CONTROL|触发分钟级流控Permits:1", Effect::Waits(60, 0)),
@@ -405,7 +417,7 @@ fn each_class_of_aliyuns_errors_has_its_effect() {
 
 #[test]
 #[ignore = "needs the SMS providers' SDKs"]
-fn each_class_of_tencents_errors_has_its_effect() {
+fn tencent_errors_fail_delay_or_hold_a_notice_depending_on_their_code() {
     let errors = [
         ("InvalidParameterValue.IncorrectPhoneNumber", Effect::Refused),
         ("LimitExceeded.PhoneNumberThirtySecondLimit", Effect::Waits(60, 0)),
@@ -431,167 +443,174 @@ fn each_class_of_tencents_errors_has_its_effect() {
     check_errors("tencent", &errors);
 }
 
-/// Runs a story with each provider that sends notices, and so on each engine.
-macro_rules! provider_stories {
+/// Runs each test with both providers that send notices, one on each database engine.
+macro_rules! provider_tests {
     ($($name:ident),+ $(,)?) => {$(
         mod $name {
-            use super::{Database, Stage};
+            use super::{Database, Fixture};
 
             #[test]
             #[ignore = "needs the SMS providers' SDKs"]
             fn aliyun_on_sqlite() {
-                let stage = Stage::new("aliyun", None);
-                super::$name(&stage);
-                stage.check_log(&[]);
+                let fixture = Fixture::new("aliyun", None);
+                super::$name(&fixture);
+                fixture.check_log(&[]);
             }
 
             #[test]
             #[ignore = "needs PostgreSQL; needs the SMS providers' SDKs"]
             fn tencent_on_postgres() {
-                let stage = Stage::new("tencent", Some(Database::new()));
-                super::$name(&stage);
-                stage.check_log(&[]);
+                let fixture = Fixture::new("tencent", Some(Database::new()));
+                super::$name(&fixture);
+                fixture.check_log(&[]);
             }
         }
     )+};
 }
 
-/// Chooses between Alibaba's and Tencent's word.
-fn pick<'w>(stage: &Stage, aliyun: &'w str, tencent: &'w str) -> &'w str {
-    if stage.options[1] == "aliyun" { aliyun } else { tencent }
+/// Returns the value for the provider under test.
+fn pick<'w>(fixture: &Fixture, aliyun: &'w str, tencent: &'w str) -> &'w str {
+    if fixture.options[1] == "aliyun" { aliyun } else { tencent }
 }
 
-fn a_notice_without_an_answer_is_looked_up_before_it_is_repeated(stage: &Stage) {
-    let mut desk = stage.desk();
-    // An earlier message to the same phone must not be taken for a later one.
-    assert_eq!(desk.try_once()["state"], "accepted");
+fn an_unacknowledged_notice_is_looked_up_before_it_is_resent(fixture: &Fixture) {
+    let mut console = fixture.console();
+    // An earlier message to the same phone must not be mistaken for a later one.
+    assert_eq!(console.try_once()["state"], "accepted");
     for (answer, taken) in [("lost", 2), ("timeout", 3)] {
-        stage.mock.script(&json!({ "send": [answer] }));
-        let message = desk.try_once();
+        fixture.mock.script(&json!({ "send": [answer] }));
+        let message = console.try_once();
         assert_eq!(
             (&message["state"], &message["failures"]),
             (&json!("waiting"), &json!(1)),
             "{answer}"
         );
-        desk.wait(120);
-        desk.wait_for_state(&message["id"], "accepted");
-        desk.wait(60);
-        desk.wait_for_state(&message["id"], "delivered");
-        let sent = stage.mock.messages();
+        console.wait(120);
+        console.wait_for_state(&message["id"], "accepted");
+        console.wait(60);
+        console.wait_for_state(&message["id"], "delivered");
+        let sent = fixture.mock.messages();
         assert_eq!((sent.len(), &sent[taken - 1]["id"]), (taken, &message["id"]), "{answer}");
     }
-    assert_eq!(stage.count_requests("Send"), 4, "only the lost one was repeated");
+    assert_eq!(fixture.count_requests("Send"), 4, "only the lost one was repeated");
 }
 
-fn reports_are_pulled_and_the_number_is_kept_no_longer(stage: &Stage) {
-    let mut desk = stage.desk();
-    let query = pick(stage, "QuerySendDetails", "PullSmsSendStatus");
-    stage.mock.script(&json!({ "report": "none" }));
-    let id = desk.try_once()["id"].clone();
-    desk.wait(60);
-    wait_for("the first question", || stage.count_requests(query) == 1);
+fn the_phone_number_is_erased_once_its_delivery_report_is_fetched(fixture: &Fixture) {
+    let mut console = fixture.console();
+    let query = pick(fixture, "QuerySendDetails", "PullSmsSendStatus");
+    fixture.mock.script(&json!({ "report": "none" }));
+    let id = console.try_once()["id"].clone();
+    console.wait(60);
+    wait_for("the first question", || fixture.count_requests(query) == 1);
     assert_eq!(
-        (&desk.find(&id)["state"], stage.count("sms_reports WHERE phone IS NOT NULL")),
+        (&console.find(&id)["state"], fixture.count("sms_reports WHERE phone IS NOT NULL")),
         (&json!("accepted"), 1)
     );
-    assert_eq!(stage.count(&format!("sms_reports WHERE phone LIKE '%{PHONE}%'")), 0);
-    stage.mock.script(&json!({ "report": "failed" }));
-    desk.wait(120);
-    assert_eq!(desk.wait_for_state(&id, "failed")["because"], "undeliverable");
-    assert_eq!(stage.count("sms_reports WHERE phone IS NOT NULL"), 0);
+    assert_eq!(fixture.count(&format!("sms_reports WHERE phone LIKE '%{PHONE}%'")), 0);
 
-    stage.mock.script(&json!({ "report": "none" }));
-    let id = desk.try_once()["id"].clone();
-    assert_eq!(stage.count("sms_reports"), 2);
-    desk.wait(24 * 3600);
-    wait_for("the end of both rows", || stage.count("sms_reports") == 0);
-    assert_eq!(desk.find(&id)["state"], "accepted");
+    fixture.mock.script(&json!({ "report": "failed" }));
+    console.wait(120);
+    assert_eq!(console.wait_for_state(&id, "failed")["because"], "undeliverable");
+    assert_eq!(fixture.count("sms_reports WHERE phone IS NOT NULL"), 0);
+
+    fixture.mock.script(&json!({ "report": "none" }));
+    let id = console.try_once()["id"].clone();
+    assert_eq!(fixture.count("sms_reports"), 2);
+    console.wait(24 * 3600);
+    wait_for("the end of both rows", || fixture.count("sms_reports") == 0);
+    assert_eq!(console.find(&id)["state"], "accepted");
 }
 
-fn an_empty_account_holds_all_messages_until_it_is_topped_up(stage: &Stage) {
-    let mut desk = stage.desk();
+fn an_empty_account_holds_all_messages_until_it_is_topped_up(fixture: &Fixture) {
+    let mut console = fixture.console();
     let empty =
-        pick(stage, "isv.AMOUNT_NOT_ENOUGH", "FailedOperation.InsufficientBalanceInSmsPackage");
-    stage.mock.script(&json!({ "refuse": empty }));
-    let first = desk.try_once()["id"].clone();
-    // More often than a message has attempts.
+        pick(fixture, "isv.AMOUNT_NOT_ENOUGH", "FailedOperation.InsufficientBalanceInSmsPackage");
+    fixture.mock.script(&json!({ "refuse": empty }));
+    let first = console.try_once()["id"].clone();
+
+    // Retry more often than the normal attempt limit allows.
     for attempts in 2..=7 {
-        stage.server.wait(60);
-        wait_for("another try", || stage.count_requests("Send") >= attempts);
-        desk.wait_for_state(&first, "waiting");
+        fixture.server.wait(60);
+        wait_for("another try", || fixture.count_requests("Send") >= attempts);
+        console.wait_for_state(&first, "waiting");
     }
-    let second = desk.queue();
-    let doctor = stage.run(&["--lang", "zh", "doctor"], "");
+
+    let second = console.queue();
+    let doctor = fixture.run(&["--lang", "zh", "doctor"], "");
     assert!(
         doctor.code == Some(1) && doctor.out.contains("所有短信暂停发送：短信账户的余额不足"),
         "{doctor:?}"
     );
-    let page = stage.server.operator().get("/api/v1/system/checks").ok(200).to_string();
+
+    let page = fixture.server.operator().get("/api/v1/system/checks").ok(200).to_string();
     assert!(
         page.contains("所有短信暂停发送：短信账户的余额不足") && page.contains("可以马上解除暂停"),
         "{page}"
     );
     assert!(
-        page.contains(pick(stage, "dysms.console.aliyun.com", "console.cloud.tencent.com")),
+        page.contains(pick(fixture, "dysms.console.aliyun.com", "console.cloud.tencent.com")),
         "{page}"
     );
-    assert_eq!(show_state(&stage.server)["voting_codes_out"], true);
-    assert!(list_tasks(&desk.chair).contains(&"sms_out".to_owned()));
-    assert!(stage.send_test().impossible().contains(empty));
-    assert_eq!((stage.count("sms_holds"), stage.count("messages WHERE failures = 0")), (1, 2));
 
-    // A good test message ends the hold at once.
-    stage.mock.script(&json!({ "refuse": null }));
-    stage.send_test().ok();
+    assert_eq!(show_state(&fixture.server)["voting_codes_out"], true);
+    assert!(list_tasks(&console.chair).contains(&"sms_out".to_owned()));
+    assert!(fixture.send_test().impossible().contains(empty));
+    assert_eq!((fixture.count("sms_holds"), fixture.count("messages WHERE failures = 0")), (1, 2));
+
+    // A successful test message ends the hold immediately.
+    fixture.mock.script(&json!({ "refuse": null }));
+    fixture.send_test().ok();
     assert_eq!(
-        (stage.count("sms_holds"), &show_state(&stage.server)["voting_codes_out"]),
+        (fixture.count("sms_holds"), &show_state(&fixture.server)["voting_codes_out"]),
         (0, &json!(false))
     );
-    desk.wait_for_state(&second, "accepted");
-    desk.wait(60);
+    console.wait_for_state(&second, "accepted");
+    console.wait(60);
     wait_for_some("the first message", || {
-        stage.mock.messages().into_iter().find(|message| message["id"] == first)
+        fixture.mock.messages().into_iter().find(|message| message["id"] == first)
     });
 
-    // Otherwise it ends by itself, but wakes nobody.
-    stage.mock.script(&json!({ "send": [empty] }));
-    let held = desk.try_once()["id"].clone();
-    desk.wait(13 * 3600);
-    wait_for("the wait for the morning", || desk.pause_of(&desk.find(&held)) > 3600);
-    desk.wait(11 * 3600);
-    desk.wait_for_state(&held, "accepted");
-    assert_eq!(stage.count("sms_holds"), 0);
+    // Otherwise the hold ends automatically, but held notices are not sent at night.
+    fixture.mock.script(&json!({ "send": [empty] }));
+    let held = console.try_once()["id"].clone();
+    console.wait(13 * 3600);
+    wait_for("the wait for the morning", || console.retry_delay(&console.find(&held)) > 3600);
+    console.wait(11 * 3600);
+    console.wait_for_state(&held, "accepted");
+    assert_eq!(fixture.count("sms_holds"), 0);
 }
 
 /// Alibaba takes variables by name and Tencent by position. Only the right serial gets a code.
-fn the_serial_in_a_slips_message_is_one_that_the_owner_can_enter(stage: &Stage) {
-    let open = Open::new(&stage.server, 4);
+fn the_serial_in_a_voting_slip_sms_can_be_used_to_request_a_code(fixture: &Fixture) {
+    let open = Open::new(&fixture.server, 4);
     let number = of_room(&open, "1-1-101").number;
-    sends(&by_day(&stage.server, &open.poll.chair), &open.poll.path, number).ok(202);
+    sends(&by_day(&fixture.server, &open.poll.chair), &open.poll.path, number).ok(202);
     let sent_with = |template: &str| {
         wait_for_some(template, || {
-            stage.mock.messages().into_iter().find(|sent| sent["template"] == template)
+            fixture.mock.messages().into_iter().find(|sent| sent["template"] == template)
         })
     };
-    let slip = sent_with(pick(stage, "SMS_4", "4"));
+
+    let slip = sent_with(pick(fixture, "SMS_4", "4"));
     let half = |name: &str, position: usize| {
         slip["values"][name].as_str().or(slip["values"][position].as_str()).unwrap()
     };
-    asks(&stage.server, &format!("{}-{}", half("first", 0), half("second", 1))).ok(201);
-    assert_eq!(sent_with(pick(stage, "SMS_1", "1"))["phone"], slip["phone"]);
+    asks(&fixture.server, &format!("{}-{}", half("first", 0), half("second", 1))).ok(201);
+    assert_eq!(sent_with(pick(fixture, "SMS_1", "1"))["phone"], slip["phone"]);
 }
 
-fn failing_codes_become_a_finding_with_the_providers_code(stage: &Stage) {
-    let server = &stage.server;
+fn doctor_reports_failed_messages_with_the_provider_error_code(fixture: &Fixture) {
+    let server = &fixture.server;
     let find_line = || {
-        let doctor = stage.run(&["--lang", "en", "doctor", "--online"], "").out;
+        let doctor = fixture.run(&["--lang", "en", "doctor", "--online"], "").out;
         doctor
             .lines()
             .find(|line| line.contains("recent messages:"))
             .unwrap_or_else(|| panic!("{doctor}"))
             .to_owned()
     };
-    // The stage has an id only for the codes of nominations, not for those of petitions.
+
+    // The fixture has a template id for nomination codes, but none for petition codes.
     let owners: String =
         (1..=8).map(|n| format!("1,1,10{n},王伟,90,{},1390000010{n}\n", id_number(n))).collect();
     let election = Election::nominating_on(
@@ -606,9 +625,9 @@ fn failing_codes_become_a_finding_with_the_providers_code(stage: &Stage) {
         (&json!(false), &json!(true))
     );
 
-    stage.mock.script(&json!({ "refuse": "isv.NEW_RULE" }));
+    fixture.mock.script(&json!({ "refuse": "isv.NEW_RULE" }));
     ask_all();
-    wait_for("the refusals", || stage.count("messages WHERE state = 'failed'") == 8);
+    wait_for("the refusals", || fixture.count("messages WHERE state = 'failed'") == 8);
     let line = find_line();
     assert!(
         line.starts_with("BAD") && line.contains("refused 8 of the last 8 messages (isv.NEW_RULE)"),
@@ -616,92 +635,93 @@ fn failing_codes_become_a_finding_with_the_providers_code(stage: &Stage) {
     );
     assert_eq!(show_state(server)["nomination_codes_out"], true);
 
-    stage.mock.script(&json!({ "refuse": null, "report": "failed", "reason": "MK:0012" }));
-    stage.send_test().ok();
+    fixture.mock.script(&json!({ "refuse": null, "report": "failed", "reason": "MK:0012" }));
+    fixture.send_test().ok();
     assert_eq!(show_state(server)["nomination_codes_out"], false);
     server.wait(120);
     ask_all();
-    wait_for("the codes", || stage.count("messages WHERE state = 'accepted'") == 8);
+    wait_for("the codes", || fixture.count("messages WHERE state = 'accepted'") == 8);
     server.wait(60);
-    wait_for("the reports", || stage.count("messages WHERE because = 'undeliverable'") == 8);
+    wait_for("the reports", || fixture.count("messages WHERE because = 'undeliverable'") == 8);
     let line = find_line();
     assert!(line.starts_with("BAD") && line.contains("were not delivered (MK:0012)"), "{line}");
     assert_eq!(show_state(server)["nomination_codes_out"], true);
 }
 
-provider_stories!(
-    the_serial_in_a_slips_message_is_one_that_the_owner_can_enter,
-    a_notice_without_an_answer_is_looked_up_before_it_is_repeated,
-    reports_are_pulled_and_the_number_is_kept_no_longer,
+provider_tests!(
+    the_serial_in_a_voting_slip_sms_can_be_used_to_request_a_code,
+    an_unacknowledged_notice_is_looked_up_before_it_is_resent,
+    the_phone_number_is_erased_once_its_delivery_report_is_fetched,
     an_empty_account_holds_all_messages_until_it_is_topped_up,
-    failing_codes_become_a_finding_with_the_providers_code,
+    doctor_reports_failed_messages_with_the_provider_error_code,
 );
 
 #[test]
 #[ignore = "needs the SMS providers' SDKs"]
-fn a_hold_on_the_account_stops_codes_and_one_on_a_notices_template_does_not() {
-    let stage = Stage::new("aliyun", None);
-    let (election, desk) = stage.election();
-    stage.mock.script(&json!({ "send": ["isv.SMS_TEMPLATE_ILLEGAL"] }));
-    desk.try_once();
-    // Both holds last as long as the story needs them.
-    alter(&stage.server, "UPDATE sms_holds SET retry_at = retry_at + 3600000");
-    let notice = desk.queue();
-    stage.server.post(&election.public("nominations/code"), &owner()).ok(202);
-    wait_for("the code", || stage.count("messages WHERE state = 'accepted'") == 1);
+fn an_account_hold_blocks_codes_but_a_notice_template_hold_does_not() {
+    let fixture = Fixture::new("aliyun", None);
+    let (election, console) = fixture.election();
+    fixture.mock.script(&json!({ "send": ["isv.SMS_TEMPLATE_ILLEGAL"] }));
+    console.try_once();
+    // Extend the hold so that it lasts for the whole test.
+    alter(&fixture.server, "UPDATE sms_holds SET retry_at = retry_at + 3600000");
+
+    let notice = console.queue();
+    fixture.server.post(&election.public("nominations/code"), &owner()).ok(202);
+    wait_for("the code", || fixture.count("messages WHERE state = 'accepted'") == 1);
     assert_eq!(
-        (&stage.mock.messages()[0]["template"], stage.count("sms_holds")),
+        (&fixture.mock.messages()[0]["template"], fixture.count("sms_holds")),
         (&json!("SMS_2"), 1)
     );
 
-    alter(&stage.server, "UPDATE sms_holds SET template = '', topic = NULL, reason = 'balance'");
-    stage.server.wait(120);
-    stage.server.post(&election.public("nominations/code"), &owner()).ok(202);
+    alter(&fixture.server, "UPDATE sms_holds SET template = '', topic = NULL, reason = 'balance'");
+    fixture.server.wait(120);
+    fixture.server.post(&election.public("nominations/code"), &owner()).ok(202);
     // The senders publish the backlog each time that they look for work.
     wait_for("a look at the queue", || {
-        stage.server.get("/metrics").text.contains("yepiao_messages_waiting 3")
+        fixture.server.get("/metrics").text.contains("yepiao_messages_waiting 3")
     });
-    wait_for_round(&[&stage.server], &[Job::Sms]);
+    wait_for_round(&[&fixture.server], &[Job::Sms]);
     assert_eq!(
-        (stage.count_requests("Send"), &desk.find(&notice)["state"]),
+        (fixture.count_requests("Send"), &console.find(&notice)["state"]),
         (2, &json!("waiting"))
     );
 }
 
 #[test]
 #[ignore = "needs the SMS providers' SDKs"]
-fn doctor_asks_the_provider_only_when_it_is_told_to() {
+fn doctor_contacts_the_provider_only_with_the_online_flag() {
     for (provider, id) in [("aliyun", "SMS_3"), ("tencent", "3")] {
-        let stage = Stage::new(provider, None);
-        stage.mock.script(&json!({ "templates": { id: "pending" } }));
-        let offline = stage.run(&["--lang", "en", "doctor"], "").out;
+        let fixture = Fixture::new(provider, None);
+        fixture.mock.script(&json!({ "templates": { id: "pending" } }));
+        let offline = fixture.run(&["--lang", "en", "doctor"], "").out;
         assert!(offline.contains("has no id yet") && offline.contains("slip_void"), "{offline}");
-        let chinese = stage.run(&["--lang", "zh", "doctor"], "").out;
+        let chinese = fixture.run(&["--lang", "zh", "doctor"], "").out;
         assert!(
             chinese.contains("不好  短信模板: 有模板还没有填编号（")
                 && chinese.contains("通知单作废"),
             "{chinese}"
         );
         assert!(!chinese.contains("slip_void"), "{chinese}");
-        assert_eq!(stage.count_requests(pick(&stage, "GetSmsTemplate", "Describe")), 0);
-        let online = stage.run(&["--lang", "en", "doctor", "--online"], "").out;
+        assert_eq!(fixture.count_requests(pick(&fixture, "GetSmsTemplate", "Describe")), 0);
+        let online = fixture.run(&["--lang", "en", "doctor", "--online"], "").out;
         assert!(
             online.contains("3 templates are approved")
                 && online.contains("are wrong (phone_reached)"),
             "{online}"
         );
-        assert!(stage.mock.messages().is_empty());
+        assert!(fixture.mock.messages().is_empty());
 
         // A new account has no ids yet. Only Alibaba can be asked about a signature.
-        let options = stage.options.iter().map(|option| {
+        let options = fixture.options.iter().map(|option| {
             if option.starts_with("otp_vote=") { "otp_vote=" } else { option.as_str() }
         });
         let options = options.map(str::to_owned).collect();
-        let stage = Stage { options, ..stage };
-        let online = stage.run(&["--lang", "en", "doctor", "--online"], "").out;
+        let fixture = Fixture { options, ..fixture };
+        let online = fixture.run(&["--lang", "en", "doctor", "--online"], "").out;
         assert!(
             online.contains(pick(
-                &stage,
+                &fixture,
                 "the signature is approved",
                 "the provider was not asked"
             )),
@@ -713,7 +733,7 @@ fn doctor_asks_the_provider_only_when_it_is_told_to() {
 #[test]
 #[ignore = "needs the SMS providers' SDKs"]
 fn keys_without_query_permission_do_not_mark_templates_as_unapproved() {
-    let stage = Stage::new("tencent", None);
+    let fixture = Fixture::new("tencent", None);
     for (code, start) in [
         (
             "FailedOperation.ProhibitSubAccountUse",
@@ -725,8 +745,8 @@ fn keys_without_query_permission_do_not_mark_templates_as_unapproved() {
         ),
         ("FailedOperation.OtherError", "BAD   SMS account and templates: the provider refused"),
     ] {
-        stage.mock.script(&json!({ "query": code }));
-        let doctor = stage.run(&["--lang", "en", "doctor", "--online"], "").out;
+        fixture.mock.script(&json!({ "query": code }));
+        let doctor = fixture.run(&["--lang", "en", "doctor", "--online"], "").out;
         assert!(
             doctor.contains(start) && doctor.contains(code) && !doctor.contains("not approved"),
             "{doctor}"
@@ -737,12 +757,13 @@ fn keys_without_query_permission_do_not_mark_templates_as_unapproved() {
 #[test]
 #[ignore = "needs the SMS providers' SDKs"]
 fn a_signature_that_has_lapsed_with_a_carrier_is_found_when_a_poll_is_announced() {
-    let stage = Stage::new("aliyun", None);
-    let server = &stage.server;
-    let operator = stage.server.operator();
+    let fixture = Fixture::new("aliyun", None);
+    let server = &fixture.server;
+    let operator = fixture.server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     let version = chair.takes(&community, roll().as_bytes())["id"].clone();
+
     let polls = format!("/api/v1/communities/{community}/polls");
     let items =
         json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
@@ -755,18 +776,20 @@ fn a_signature_that_has_lapsed_with_a_carrier_is_found_when_a_poll_is_announced(
     let id = create(&chair, "业主大会");
     let mut poll =
         Announced { chair, community, path: format!("{polls}/{id}"), poll: id, waited: 0 };
+
     poll.step("publish-roll", &json!({ "roll_version": version }));
     poll.wait(server, 13 * DAY);
     let is_checked = format!("sms_signatures WHERE due_at > {}", server.now().as_millisecond());
-    wait_for("the daily check", || stage.count(&is_checked) == 1);
+    wait_for("the daily check", || fixture.count(&is_checked) == 1);
 
-    stage.mock.script(&json!({ "carriers": { "unicom": 2, "telecom": 1 } }));
+    fixture.mock.script(&json!({ "carriers": { "unicom": 2, "telecom": 1 } }));
     assert!(!list_tasks(&poll.chair).contains(&"sms_signature".to_owned()));
     poll.step(
         "announce",
         &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }),
     );
     wait_for("the chair's task", || list_tasks(&poll.chair).contains(&"sms_signature".to_owned()));
+
     let next_road =
         poll.chair.get(&format!("{polls}/{}/road", create(&poll.chair, "第二次业主大会"))).ok(200);
     assert!(
@@ -777,8 +800,9 @@ fn a_signature_that_has_lapsed_with_a_carrier_is_found_when_a_poll_is_announced(
             .any(|warning| warning["code"] == "sms_signature"),
         "{next_road}"
     );
+
     for command in [&["--lang", "zh", "doctor"][..], &["--lang", "zh", "doctor", "--online"]] {
-        let doctor = stage.run(command, "").out;
+        let doctor = fixture.run(command, "").out;
         assert_eq!(
             doctor
                 .matches("不好  短信账号和模板: 短信签名在运营商的报备有问题（中国联通报备失效）")
@@ -787,14 +811,15 @@ fn a_signature_that_has_lapsed_with_a_carrier_is_found_when_a_poll_is_announced(
             "{doctor}"
         );
     }
+
     let state = show_state(server);
     assert_eq!(
         (&state["signature_unfiled"], &state["voting_codes_out"]),
         (&json!(true), &json!(false))
     );
 
-    stage.mock.script(&json!({ "carriers": {} }));
-    stage.send_test().ok();
+    fixture.mock.script(&json!({ "carriers": {} }));
+    fixture.send_test().ok();
     wait_for("the end of the task", || {
         !list_tasks(&poll.chair).contains(&"sms_signature".to_owned())
     });
@@ -802,29 +827,30 @@ fn a_signature_that_has_lapsed_with_a_carrier_is_found_when_a_poll_is_announced(
 
 #[test]
 #[ignore = "needs the SMS providers' SDKs"]
-fn the_registered_sets_of_templates_go_through_a_provider_too() {
+fn older_template_sets_work_with_a_built_in_provider() {
     for (set, ids) in [("1", "code=SMS_7"), ("2", "code_vote=SMS_7")] {
-        let stage = Stage::new("aliyun", None);
+        let fixture = Fixture::new("aliyun", None);
         let replace = |option: &String| match option.as_str() {
             "3" => set.to_owned(),
             old if old.starts_with("otp_vote=") => ids.to_owned(),
             other => other.to_owned(),
         };
-        let stage = Stage { options: stage.options.iter().map(replace).collect(), ..stage };
-        let said = stage.send_test().ok();
-        let sent = stage.mock.messages();
+        let fixture = Fixture { options: fixture.options.iter().map(replace).collect(), ..fixture };
+        let printed = fixture.send_test().ok();
+        let sent = fixture.mock.messages();
         assert_eq!(sent[0]["template"], "SMS_7");
-        assert!(said.trim().ends_with(sent[0]["values"]["code"].as_str().unwrap()), "{said}");
+        assert!(printed.trim().ends_with(sent[0]["values"]["code"].as_str().unwrap()), "{printed}");
     }
 }
 
 #[test]
 #[ignore = "needs the SMS providers' SDKs"]
-fn a_change_of_the_vaults_key_keeps_the_providers_keys_and_the_numbers_that_wait_for_a_report() {
-    let stage = Stage::new("aliyun", None);
-    stage.mock.script(&json!({ "report": "none" }));
-    stage.desk().try_once();
-    let secrets = stage.server.folder().join("secrets.toml");
+fn vault_key_rotation_preserves_provider_keys_and_pending_delivery_reports() {
+    let fixture = Fixture::new("aliyun", None);
+    fixture.mock.script(&json!({ "report": "none" }));
+    fixture.console().try_once();
+
+    let secrets = fixture.server.folder().join("secrets.toml");
     let text = std::fs::read_to_string(&secrets).unwrap();
     let (head, rest) = text.split_once("[vault]\n").unwrap();
     let (old_key, rest) = rest.split_once("[vault.keys]\n").unwrap().1.split_once('\n').unwrap();
@@ -836,13 +862,15 @@ fn a_change_of_the_vaults_key_keeps_the_providers_keys_and_the_numbers_that_wait
         )
         .unwrap();
     };
+
     write_keys(&format!("{old_key}\n{new_key}"));
-    stage.run(&["admin", "reseal"], "").ok();
+    fixture.run(&["admin", "reseal"], "").ok();
     write_keys(new_key);
-    let stage = Stage { server: stage.server.started_again(), ..stage };
-    stage.mock.script(&json!({ "report": "delivered" }));
-    stage.server.wait(600);
-    wait_for("the report", || stage.count("messages WHERE state = 'delivered'") == 1);
+
+    let fixture = Fixture { server: fixture.server.started_again(), ..fixture };
+    fixture.mock.script(&json!({ "report": "delivered" }));
+    fixture.server.wait(600);
+    wait_for("the report", || fixture.count("messages WHERE state = 'delivered'") == 1);
 }
 
 /// `admin invite` checks the gateway's address and `admin sms-test` the provider. Without a phone
@@ -855,6 +883,7 @@ fn a_wrong_setting_is_explained_in_both_languages() {
     let real = path("real");
     let keyless = path("keyless");
     let database = format!("sqlite:{}", path("db"));
+
     program(&["secrets", "--test", "--out", &test]).ok();
     for file in [&real, &keyless] {
         program(&["secrets", "--out", file]).ok();
@@ -862,6 +891,7 @@ fn a_wrong_setting_is_explained_in_both_languages() {
     for file in [&test, &real] {
         add_keys(file.as_ref());
     }
+
     let run = |lang: &str, command: &[&str], secrets: &str, options: &str| {
         let options: Vec<&str> = options.split_whitespace().collect();
         run_with_input(
@@ -878,6 +908,7 @@ fn a_wrong_setting_is_explained_in_both_languages() {
     let mock = |provider: &str, more: &str| {
         format!("--sms-provider {provider} --sms-endpoint http://127.0.0.1:9 {more}")
     };
+
     for (secrets, options, zh, en) in [
         (
             &test,
@@ -947,10 +978,11 @@ fn a_wrong_setting_is_explained_in_both_languages() {
         (&real, mock("aliyun", ""), "11 位", "11 digits"),
     ] {
         for (lang, expected) in [("zh", zh), ("en", en)] {
-            let said = run(lang, &["admin", "sms-test"], secrets, &options).impossible();
-            assert!(said.contains(expected), "{options}: {said}");
+            let printed = run(lang, &["admin", "sms-test"], secrets, &options).impossible();
+            assert!(printed.contains(expected), "{options}: {printed}");
         }
     }
+
     let invite = |url: &str| {
         run("zh", &["admin", "invite", "--role", "operator"], &real, &format!("--sms-url {url}"))
     };
@@ -965,7 +997,7 @@ fn a_wrong_setting_is_explained_in_both_languages() {
 }
 
 #[test]
-fn the_test_message_also_goes_to_a_gateway_of_ones_own() {
+fn sms_test_command_works_with_a_custom_gateway() {
     let gateway = Gateway::new();
     let server = Server::of_the_program(None);
     let secrets = server.folder().join("secrets.toml");
@@ -979,19 +1011,20 @@ fn the_test_message_also_goes_to_a_gateway_of_ones_own() {
         "--secrets-file",
         secrets.to_str().unwrap(),
     ];
+
     assert!(run_with_input(&command, PHONE).impossible().contains("SMS is not set up"));
-    let said =
+    let printed =
         run_with_input(&[command.as_slice(), &["--sms-url", &gateway.url]].concat(), PHONE).ok();
     let message = gateway.next().json();
     assert!(
-        message["phone"] == PHONE && said.contains(message["values"]["code"].as_str().unwrap()),
-        "{said}"
+        message["phone"] == PHONE && printed.contains(message["values"]["code"].as_str().unwrap()),
+        "{printed}"
     );
 }
 
 #[test]
 #[ignore = "needs the SMS providers' SDKs; needs openssl"]
-fn a_gateway_behind_a_private_authority_is_reached_once_that_is_named() {
+fn a_gateway_with_a_private_ca_is_reachable_only_with_the_ca_file() {
     let folder = tempfile::tempdir().unwrap();
     let script = "key='-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes'
         openssl req -x509 $key -days 2 -subj /CN=authority -keyout ca.key -out ca.crt
@@ -1001,23 +1034,25 @@ fn a_gateway_behind_a_private_authority_is_reached_once_that_is_named() {
     let made =
         Command::new("sh").args(["-ec", script]).current_dir(folder.path()).output().unwrap();
     assert!(made.status.success(), "{made:?}");
+
     let [authority, certificate, key] = ["ca.crt", "server.crt", "server.key"]
         .map(|name| folder.path().join(name).display().to_string());
     let mock = SmsMock::start_with(&["--certificate", &certificate, "--key", &key]);
     let url = format!("{}/send", mock.url);
-    let stage = Stage {
+    let fixture = Fixture {
         server: Server::of_the_program_with(None, &["--sms-url", &url]),
         mock,
         options: Vec::new(),
     };
-    stage.desk().queue();
-    wait_for("the failure", || stage.count("messages WHERE failures > 0") == 1);
-    let log = stage.server.stopped();
+
+    fixture.console().queue();
+    wait_for("the failure", || fixture.count("messages WHERE failures > 0") == 1);
+    let log = fixture.server.stopped();
     assert!(log.contains(r#""kind":"TLS""#), "{log}");
 
     let server =
         Server::of_the_program_with(None, &["--sms-url", &url, "--sms-ca-file", &authority]);
-    let stage = Stage { server, mock: stage.mock, options: Vec::new() };
-    let desk = stage.desk();
-    desk.wait_for_state(&desk.queue(), "accepted");
+    let fixture = Fixture { server, mock: fixture.mock, options: Vec::new() };
+    let console = fixture.console();
+    console.wait_for_state(&console.queue(), "accepted");
 }

@@ -1,13 +1,12 @@
-//! What has to hold of the list on every day: nothing stands twice, and every route has the same
-//! dates.
+//! Invariants of the task list. No task appears twice, and all routes report the same dates.
 
 use std::collections::BTreeSet;
 
 use serde_json::Value;
 
-use super::{Estate, items, text};
+use super::{Simulation, items, text};
 
-/// Kinds that are the same duty at different stages.
+/// Each group lists task kinds that are stages of a single duty.
 const STAGES: [&[&str]; 4] = [
     &["first_meeting", "enter_offices", "upload_officers"],
     &["file_result", "report_decision", "record_filing"],
@@ -15,7 +14,7 @@ const STAGES: [&[&str]; 4] = [
     &["vote_on_contract", "choose_company", "sign_contract"],
 ];
 
-pub(super) fn assert_each_once(list: &Value) {
+pub(super) fn assert_no_duplicates(list: &Value) {
     let tasks = items(&list["tasks"]);
     let count_distinct =
         |name: fn(&Value) -> String| tasks.iter().map(name).collect::<BTreeSet<_>>().len();
@@ -25,6 +24,7 @@ pub(super) fn assert_each_once(list: &Value) {
         tasks.len(),
         "{list}"
     );
+
     for kinds in STAGES {
         let stages: Vec<&Value> =
             tasks.iter().filter(|task| kinds.contains(&text(&task["kind"]))).collect();
@@ -36,17 +36,19 @@ pub(super) fn assert_each_once(list: &Value) {
 }
 
 /// Compares the list with the other routes that screens use.
-pub(super) fn assert_same_dates(estate: &Estate<'_>, list: &Value) {
+pub(super) fn assert_same_dates(estate: &Simulation<'_>, list: &Value) {
     let chair = &estate.chair;
     let tasks = items(&list["tasks"]);
-    // Where a route names no subject, the date has to be that of one of the tasks of this kind.
+
+    // If a route gives no subject, its date must match any one task of this kind.
     let compare = |route: &str, kind: &Value, subject: &Value, due: &Value| {
-        let is_meant = |task: &&Value| {
+        let is_match = |task: &&Value| {
             task["kind"] == *kind && (subject.is_null() || task["subject"] == *subject)
         };
-        let dates: Vec<&Value> = tasks.iter().filter(is_meant).map(|task| &task["due"]).collect();
+        let dates: Vec<&Value> = tasks.iter().filter(is_match).map(|task| &task["due"]).collect();
         assert!(dates.is_empty() || dates.contains(&due), "{route} has {kind} on {due}: {list}");
     };
+
     for duty in items(&chair.get("/api/v1/work").ok(200)["communities"][0]["duties"]) {
         compare("work", &duty["duty"], &duty["subject"], &duty["due"]);
         let awaits_director =
@@ -56,19 +58,23 @@ pub(super) fn assert_same_dates(estate: &Estate<'_>, list: &Value) {
             "no task has the date of {duty}: {list}"
         );
     }
+
     for duty in items(&estate.term()["outlook"]["duties"]) {
         assert_ne!(duty["duty"], "enter_offices", "programs for 0.3.0 do not know it here");
         compare("terms", &duty["duty"], &duty["event"], &duty["due"]);
     }
+
     let row = estate.clerk.get(&estate.overview).ok(200)["items"][0].take();
     for other in items(&row["tasks"]) {
         let own = tasks.iter().find(|task| task["key"] == other["key"]);
-        // A duty stays in the overview while the tasks of a draft stand for it.
+        // The overview keeps showing a duty after a draft poll's tasks have replaced it in the
+        // list.
         let has_same_date = |task: &Value| task["due"] == other["due"];
         let is_in_draft =
             || tasks.iter().any(|task| task["poll"].is_string() && has_same_date(task));
         assert!(own.map_or_else(is_in_draft, has_same_date), "the overview has {other}: {list}");
     }
+
     for task in tasks
         .iter()
         .filter(|task| task["kind"] == "file_result" || task["kind"] == "report_decision")
@@ -78,9 +84,11 @@ pub(super) fn assert_same_dates(estate: &Estate<'_>, list: &Value) {
             "the overview lacks {task}: {row}"
         );
     }
+
     for date in items(&row["overdue"]).iter().chain(row.get("next")) {
         compare("the overview", &date["kind"], &Value::Null, &date["day"]);
     }
+
     for task in tasks {
         if task["area"] == "meeting" && task["kind"] != "regular_meeting" {
             let meeting =

@@ -1,9 +1,9 @@
-//! How each task of the estate, its term and its meetings is done.
+//! Performs the tasks that concern the community, its committee's term and its meetings.
 
 use jiff::civil::Date;
 use serde_json::{Value, json};
 
-use super::{Estate, OWNERS, items, text};
+use super::{OWNERS, Simulation, items, text};
 use crate::governance::meetings::{plan, record, scan, step};
 use crate::governance::terms::day;
 use crate::support::election::id_number;
@@ -23,7 +23,7 @@ fn write_roll() -> String {
     format!("楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n{lines}")
 }
 
-impl<'s> Estate<'s> {
+impl<'s> Simulation<'s> {
     pub(super) fn perform(&mut self, task: &Value) {
         let chair = &self.chair;
         let path = &self.path;
@@ -76,7 +76,8 @@ impl<'s> Estate<'s> {
                 );
                 chair.request("POST", &self.term_path("/hand-over")).send().ok(204);
                 let director = self.successor.take().unwrap();
-                (self.chair, self.colleague) = (self.sign_in(&director), None);
+                self.chair = self.sign_in(&director);
+                self.colleague = None;
             }
             "post_agenda" => drop(step(chair, &meeting, "agenda").ok(200)),
             "post_resolutions" => {
@@ -147,7 +148,7 @@ impl<'s> Estate<'s> {
         }
     }
 
-    /// Somebody with the role `member`. The chair invites one if there is none.
+    /// Returns a staff account with the `member` role, inviting one if necessary.
     pub(super) fn find_colleague(&mut self) -> Person<'s> {
         let colleague = match &self.colleague {
             Some(login) => self.sign_in(login),

@@ -1,8 +1,8 @@
-//! An estate lives through a first election and its committee's five years. The staff only ever do
-//! what the first task says.
+//! Simulates a community's first election and the committee's five-year term. The staff only ever
+//! perform the first task on their list.
 //!
-//! What no task can know of happens to them: owners stand and vote, a meeting is called, a recall
-//! is asked for, a member resigns.
+//! The test supplies the external events: owners stand and vote, a meeting is called, a recall is
+//! requested and a member resigns.
 
 mod dates;
 mod doing;
@@ -25,44 +25,44 @@ use crate::voting::opening::Program;
 /// The owners of the flats 101 to 109.
 const OWNERS: [&str; 9] =
     ["丁一", "张三", "李四", "欧阳春", "孙七", "钱八", "陈九", "冯十", "褚林"];
-/// The clock never moves further at once.
+/// The longest single step by which the clock advances.
 const LONGEST_WAIT: SignedDuration = SignedDuration::from_hours(55 * 24);
 
-/// What happens to the estate, in this order.
+/// External events, in the order in which they occur.
 #[derive(Clone, Copy)]
-enum Happening {
-    /// The contract of the present company is posted, and its staff are let in.
+enum Event {
+    /// The current property company's contract is posted, and its staff are invited.
     Contract,
     Meeting,
     Recall,
 }
 
-const HAPPENINGS: [(&str, Happening); 3] = [
-    ("2026-08-01", Happening::Contract),
-    ("2027-03-01", Happening::Meeting),
-    ("2029-02-01", Happening::Recall),
+const EVENTS: [(&str, Event); 3] = [
+    ("2026-08-01", Event::Contract),
+    ("2027-03-01", Event::Meeting),
+    ("2029-02-01", Event::Recall),
 ];
 
-struct Estate<'s> {
+struct Simulation<'s> {
     server: &'s Server,
     community: String,
     path: String,
     operator: String,
-    /// Whoever leads: first the head of the preparatory group, and then each director.
+    /// The current chair, who is first the head of the preparatory group and then each director.
     chair: Person<'s>,
     /// The login of a director who has joined and has not taken over yet.
     successor: Option<String>,
-    /// The login of somebody with the role `member`.
+    /// The login of a staff account with the `member` role.
     colleague: Option<String>,
     tellers: Vec<Person<'s>>,
-    /// Somebody of the street office, and the path of its overview.
+    /// An employee of the subdistrict office.
     clerk: Person<'s>,
     overview: String,
-    /// The path of each notice, by its poll and kind.
+    /// The path of each notice, keyed by poll and kind.
     notices: BTreeMap<(String, String), String>,
-    /// The ids of the nominations that wait for their reviews.
+    /// The ids of the nominations awaiting review.
     nominations: Vec<String>,
-    /// The polls in which owners have stood.
+    /// The polls that have received nominations.
     nominated_in: BTreeSet<String>,
     trustees: Vec<Program>,
     voting: Option<Open<'s>>,
@@ -70,7 +70,7 @@ struct Estate<'s> {
     is_divided: bool,
     /// The day on which the newest result was counted.
     counted_on: String,
-    /// The kinds of the tasks that were done.
+    /// The kinds of task completed so far.
     done: BTreeSet<String>,
 }
 
@@ -82,7 +82,7 @@ fn items(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }
 
-impl<'s> Estate<'s> {
+impl<'s> Simulation<'s> {
     fn new(server: &'s Server) -> Self {
         let operator = server.operator();
         let community = operator.founds("湖光小区");
@@ -122,12 +122,12 @@ impl<'s> Estate<'s> {
         format!("{}/terms/{}{rest}", self.path, text(&self.term()["id"]))
     }
 
-    /// Does the first task until only suggestions are left. Returns the last list.
+    /// Repeatedly performs the first task until only optional ones remain. Returns the final list.
     fn work(&mut self) -> Value {
         let mut last_key = Value::Null;
         loop {
             let list = self.chair.get(&format!("{}/tasks", self.path)).ok(200);
-            dates::assert_each_once(&list);
+            dates::assert_no_duplicates(&list);
             dates::assert_same_dates(self, &list);
             let Some(task) =
                 items(&list["tasks"]).iter().find(|task| task["urgency"] != "optional")
@@ -136,7 +136,7 @@ impl<'s> Estate<'s> {
             };
             println!("{} {} {}", list["today"], task["key"], task["due"]);
             assert_ne!(task["key"], last_key, "it was done, and is still first: {task}");
-            // The tellers' work is in the chair's list too, as theirs.
+            // The chair also sees the tellers' tasks, marked as belonging to the tellers.
             assert_eq!(task["mine"], task["roles"] != json!(["teller"]), "{task}");
             self.perform(task);
             self.done.insert(text(&task["kind"]).to_owned());
@@ -144,8 +144,8 @@ impl<'s> Estate<'s> {
         }
     }
 
-    /// Lets time pass until a poll's next day, but not for too long, and stops at ten in the
-    /// morning.
+    /// Advances the clock to the next poll or meeting date, by at most `LONGEST_WAIT`, and then on
+    /// to 10:00.
     fn wait(&mut self) {
         let server = self.server;
         let now = self.server.now();
@@ -173,6 +173,7 @@ impl<'s> Estate<'s> {
             instants.push(end.max(now));
             polls.push((text(&poll["poll"]).to_owned(), end, next_state));
         }
+
         let meetings = self.chair.get(&format!("{}/meetings", self.path)).ok(200);
         let called =
             items(&meetings["items"]).iter().filter(|meeting| meeting["state"] == "called");
@@ -185,8 +186,9 @@ impl<'s> Estate<'s> {
                 + SignedDuration::from_secs(60),
         );
         server.wait_until(10);
-        (self.chair, self.clerk) =
-            (self.sign_in(&self.chair.login), self.sign_in(&self.clerk.login));
+
+        self.chair = self.sign_in(&self.chair.login);
+        self.clerk = self.sign_in(&self.clerk.login);
         for (id, end, next_state) in polls {
             if let Some(state) = next_state.filter(|_| end <= server.now()) {
                 self.announced(&id).comes_to(state);
@@ -203,18 +205,18 @@ impl<'s> Estate<'s> {
         }
     }
 
-    fn let_happen(&mut self, happening: Happening) {
-        match happening {
-            Happening::Contract => {
+    fn apply_event(&mut self, event: Event) {
+        match event {
+            Event::Contract => {
                 self.post_contract("2023-10-01", "2028-09-30");
                 self.chair.brings(&self.community, "property_company");
             }
-            Happening::Meeting => {
+            Event::Meeting => {
                 self.chair
                     .post(&format!("{}/meetings", self.path), &plan(&json!(day(self.server, 10))))
                     .ok(201);
             }
-            Happening::Recall => {
+            Event::Recall => {
                 let recall = json!({
                     "member": member(&self.term(), OWNERS[3])["id"],
                     "grounds": "一年内缺席会议过半。"
@@ -240,14 +242,14 @@ impl<'s> Estate<'s> {
     }
 }
 
-fn five_years_need_only_the_first_task(server: &Server) {
-    let mut estate = Estate::new(server);
-    let mut happenings = HAPPENINGS.into_iter().peekable();
+fn following_the_first_task_completes_a_five_year_term(server: &Server) {
+    let mut estate = Simulation::new(server);
+    let mut events = EVENTS.into_iter().peekable();
     loop {
         let today = day(server, 0);
         assert!(today.as_str() < "2031-07", "the term ended without a successor");
-        if let Some((_, happening)) = happenings.next_if(|(from, _)| *from <= today.as_str()) {
-            estate.let_happen(happening);
+        if let Some((_, event)) = events.next_if(|(from, _)| *from <= today.as_str()) {
+            estate.apply_event(event);
         }
         estate.resign_after_recall();
         let list = estate.work();
@@ -259,6 +261,7 @@ fn five_years_need_only_the_first_task(server: &Server) {
         }
         estate.wait();
     }
+
     assert!(day(server, 0).starts_with("2031") && estate.successor.is_none());
     for kind in [
         "first_meeting",
@@ -283,8 +286,8 @@ fn five_years_need_only_the_first_task(server: &Server) {
     }
 }
 
-fn a_term_lasts_as_long_as_the_adopted_rules_say(server: &Server) {
-    let mut estate = Estate::new(server);
+fn the_term_length_follows_the_adopted_rules_of_procedure(server: &Server) {
+    let mut estate = Simulation::new(server);
     let rules = include_str!("../../../../src/web/src/desk/items/models/rules_of_procedure.txt");
     let article = rules.lines().find(|line| line.contains("每届任期三年")).unwrap();
     let items_of_poll = json!([
@@ -304,6 +307,7 @@ fn a_term_lasts_as_long_as_the_adopted_rules_say(server: &Server) {
     ]);
     let poll = json!({ "title": "首次业主大会", "items": items_of_poll });
     estate.chair.post(&format!("{}/polls", estate.path), &poll).ok(201);
+
     let list = loop {
         let list = estate.work();
         if estate.done.contains("hand_over") {
@@ -315,6 +319,7 @@ fn a_term_lasts_as_long_as_the_adopted_rules_say(server: &Server) {
         }
         estate.wait();
     };
+
     let term = estate.term();
     let [starts_on, ends_on] =
         ["starts_on", "ends_on"].map(|end| text(&term[end]).parse::<jiff::civil::Date>().unwrap());
@@ -327,8 +332,8 @@ fn a_term_lasts_as_long_as_the_adopted_rules_say(server: &Server) {
     );
 }
 
-fn a_failed_by_election_is_held_again_under_the_seats_deadline(server: &Server) {
-    let mut estate = Estate::new(server);
+fn a_failed_by_election_is_repeated_with_the_vacancy_deadline(server: &Server) {
+    let mut estate = Simulation::new(server);
     while !estate.done.contains("elect_again") {
         assert!(
             day(server, 0).as_str() < "2027-09",
@@ -347,6 +352,7 @@ fn a_failed_by_election_is_held_again_under_the_seats_deadline(server: &Server) 
         }
         estate.wait();
     }
+
     let list = estate.chair.get(&format!("{}/tasks", estate.path)).ok(200);
     assert!(
         items(&list["tasks"])
@@ -357,7 +363,7 @@ fn a_failed_by_election_is_held_again_under_the_seats_deadline(server: &Server) 
 }
 
 stories!(
-    five_years_need_only_the_first_task,
-    a_term_lasts_as_long_as_the_adopted_rules_say,
-    a_failed_by_election_is_held_again_under_the_seats_deadline
+    following_the_first_task_completes_a_five_year_term,
+    the_term_length_follows_the_adopted_rules_of_procedure,
+    a_failed_by_election_is_repeated_with_the_vacancy_deadline
 );

@@ -1,4 +1,4 @@
-//! How each task of a poll is done, and what the owners do meanwhile.
+//! Performs a poll's tasks and simulates the owners' nominations and votes.
 
 use serde_json::{Value, json};
 use yepiao::crypto::seed::Seed;
@@ -6,7 +6,7 @@ use yepiao::election::ballot::make::{Sealer, Selection};
 use yepiao::election::json::to_canonical;
 
 use super::doing::phone;
-use super::{Estate, OWNERS, items, text};
+use super::{OWNERS, Simulation, items, text};
 use crate::governance::terms::day;
 use crate::support::election::{codes, form, next_code, unit};
 use crate::voting::casting::world::{Open, rng};
@@ -14,14 +14,14 @@ use crate::voting::notices::{begun, encoded, filled, froze, seen};
 use crate::voting::opening::{Announced, make_key};
 
 const BOARD: &str = "1号楼公告栏";
-/// Who stands in the first election, the by-election and the 换届, by position on the roll. All but
-/// the last are elected.
+/// The roll positions of the candidates in the first election, the by-election and the renewal
+/// election (换届). All but the last in each are elected.
 const CANDIDATES: [&[usize]; 3] = [&[0, 1, 2, 3, 4, 5], &[5, 6, 7], &[1, 2, 5, 6, 7, 8]];
-/// Just more than two thirds.
+/// Just over two thirds of the owners vote.
 const VOTER_COUNT: usize = 7;
 
-impl<'s> Estate<'s> {
-    /// A poll as the other stories' helpers take it.
+impl<'s> Simulation<'s> {
+    /// Wraps a poll in the type that the shared test helpers expect.
     pub(super) fn announced(&self, id: &str) -> Announced<'s> {
         let chair = self.chair.clone();
         let path = format!("{}/polls/{id}", self.path);
@@ -126,7 +126,8 @@ impl<'s> Estate<'s> {
         }
     }
 
-    /// Owners put themselves forward once a poll calls for candidates. Returns whether any did.
+    /// Submits self-nominations once a poll calls for candidates. Returns whether any were
+    /// submitted.
     pub(super) fn stand_for_election(&mut self, list: &Value) -> bool {
         let has_call = |poll: &&Value| {
             let key = (text(&poll["id"]).to_owned(), "call_for_candidates".to_owned());
@@ -138,6 +139,7 @@ impl<'s> Estate<'s> {
         if !self.nominated_in.insert(text(&poll["id"]).to_owned()) {
             return false;
         }
+
         let server = self.server;
         let nominations = format!("/api/v1/public/polls/{}/nominations", text(&poll["id"]));
         for &owner in CANDIDATES[self.nominated_in.len() - 1] {
@@ -179,8 +181,8 @@ impl<'s> Estate<'s> {
         }
     }
 
-    /// Enough owners come, and unless they are divided, all vote alike: for the matter, or for all
-    /// candidates but the last.
+    /// Casts enough ballots for a quorum. Unless `is_divided` is set, everyone votes for the
+    /// matter, or for all candidates but the last.
     fn vote(&mut self, poll: Announced<'s>) {
         let open = Open::after(self.server, poll, std::mem::take(&mut self.trustees), 0);
         let is_election =
@@ -194,6 +196,7 @@ impl<'s> Estate<'s> {
         } else {
             vec![true, false, false]
         };
+
         let teller = self.sign_in(&self.tellers[0].login);
         for (voter, seed) in open.voters.iter().take(VOTER_COUNT).zip(1..) {
             let scattered = (0..answers.len())
@@ -223,7 +226,7 @@ impl<'s> Estate<'s> {
     }
 }
 
-/// By strokes, and where two have as many, as they came.
+/// Publishes the candidates by stroke count, breaking ties by order of nomination.
 fn publish_candidates(poll: &Announced<'_>) {
     let proposal = poll.chair.get(&format!("{}/candidates", poll.path)).ok(200);
     let groups = items(&proposal["groups"]);
@@ -232,6 +235,7 @@ fn publish_candidates(poll: &Announced<'_>) {
         .flat_map(|group| items(&group["members"]))
         .map(|member| &member["number"])
         .collect();
+
     let body = if order.len() > groups.len() {
         json!({ "rule": "strokes", "order": order, "reason": "笔画相同的，按报名先后" })
     } else {
