@@ -43,21 +43,27 @@ pub(crate) fn assign(operator: &Person<'_>, community: &str, office: &str) {
         .ok(204);
 }
 
-/// Assigns a community to a new subdistrict office. Returns the path of the office's overview and
-/// the login of a staff member.
-pub(crate) fn supervise(server: &Server, community: &str) -> (String, String) {
+/// The path of an office's overview, and the login of a staff member who can read it.
+pub(crate) struct Office {
+    pub(crate) overview: String,
+    pub(crate) login: String,
+}
+
+/// Assigns a community to a new subdistrict office with one staff member.
+pub(crate) fn supervise(server: &Server, community: &str) -> Office {
     // The first account in every test is the operator's.
     let operator = server.signs_in("person-0", PASSWORD);
     let office = create(&operator, "street", "湖滨街道", None);
     assign(&operator, community, &office);
-    (
-        format!("/api/v1/offices/{office}/overview"),
-        server.accepts(&invite(&operator, &office)).login,
-    )
+
+    Office {
+        overview: format!("/api/v1/offices/{office}/overview"),
+        login: server.accepts(&invite(&operator, &office)).login,
+    }
 }
 
-pub(crate) fn read_first_row(server: &Server, (overview, login): &(String, String)) -> Value {
-    server.signs_in(login, PASSWORD).get(overview).ok(200)["items"][0].take()
+pub(crate) fn read_first_row(server: &Server, office: &Office) -> Value {
+    server.signs_in(&office.login, PASSWORD).get(&office.overview).ok(200)["items"][0].take()
 }
 
 fn community_details(name: &str) -> Value {

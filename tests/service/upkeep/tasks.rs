@@ -254,7 +254,7 @@ fn what_stops_a_vote_comes_first_here_and_in_the_overview(server: &Server) {
     let row = read_first_row(server, &office);
     assert_eq!((&row["tasks"][0]["key"], &row["chair"]), (&first["key"], &json!(poll.chair.id)));
     assert_ne!(row["poll"]["title"], row["other_polls"][0]["title"]);
-    let of_office = read_list(&server.signs_in(&office.1, PASSWORD), &community);
+    let of_office = read_list(&server.signs_in(&office.login, PASSWORD), &community);
     for kind in [
         "name_trustees",
         "post_accounts",

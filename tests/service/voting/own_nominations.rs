@@ -48,7 +48,7 @@ fn standing_and_withdrawing_need_a_code_and_a_remembered_owner_can_only_read(ser
     stand(server, &election, &pass, &form()).problem(409, "nominated_already");
     assert_eq!(read_own(server, &election, &remembered).ok(200), own);
 
-    let neighbour = sign_in(server, &election, WANG);
+    let neighbour = sign_in(server, &election, WANG.0, WANG.1, WANG.2);
     read_own(server, &election, &neighbour).problem(404, "nomination_unknown");
     withdraw(server, &own, &neighbour).problem(404, "nomination_unknown");
     withdraw(server, &own, &remembered).problem(403, "owner_code_needed");
@@ -70,7 +70,7 @@ fn somebody_recommended_agrees_without_the_link(server: &Server) {
     let handed = Nominee::of(
         &election.members[0].post(&format!("{}/nominations", election.path()), &entry).ok(201),
     );
-    let pass = sign_in(server, &election, ZHANG);
+    let pass = sign_in(server, &election, ZHANG.0, ZHANG.1, ZHANG.2);
     assert_eq!(read_own(server, &election, &pass).ok(200)["standing"], "awaits_consent");
     assert_eq!(
         stand(server, &election, &pass, &form()).ok(201)["number"],
@@ -83,13 +83,16 @@ fn somebody_recommended_agrees_without_the_link(server: &Server) {
 
 fn a_number_changed_by_staff_cannot_withdraw_a_nomination_for_a_week(server: &Server) {
     let election = Election::nominating(server);
-    let own = stand(server, &election, &sign_in(server, &election, ZHANG), &form()).ok(201);
+    let own =
+        stand(server, &election, &sign_in(server, &election, ZHANG.0, ZHANG.1, ZHANG.2), &form())
+            .ok(201);
     let changed = (ZHANG.0, ZHANG.1, "13904319999");
     submit(server, &election.community, &of("1-1-101", changed.1, changed.2));
     confirm_number(&election);
-    withdraw(server, &own, &sign_in(server, &election, changed)).problem(409, "nominee_number_new");
+    withdraw(server, &own, &sign_in(server, &election, changed.0, changed.1, changed.2))
+        .problem(409, "nominee_number_new");
     server.wait(7 * 24 * 3600);
-    withdraw(server, &own, &sign_in(server, &election, changed)).ok(204);
+    withdraw(server, &own, &sign_in(server, &election, changed.0, changed.1, changed.2)).ok(204);
 }
 
 fn a_nomination_from_a_changed_number_does_not_block_the_owners_form(server: &Server) {
@@ -100,7 +103,7 @@ fn a_nomination_from_a_changed_number_does_not_block_the_owners_form(server: &Se
 
     submit(server, &election.community, &of("1-1-101", changed.1, changed.2));
     confirm_number(&election);
-    let pass = sign_in(server, &election, changed);
+    let pass = sign_in(server, &election, changed.0, changed.1, changed.2);
     stand(server, &election, &pass, &form()).ok(201);
 
     let review = json!({ "verdict": "accept", "saw_document": true });

@@ -14,7 +14,7 @@ use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 
 use crate::accounts::holiday_years::{HOLIDAYS, invent_year, wait_until};
-use crate::accounts::offices::supervise;
+use crate::accounts::offices::{Office, supervise};
 use crate::governance::meetings::plan;
 use crate::governance::terms::{current, day, member, names};
 use crate::stories;
@@ -87,7 +87,7 @@ impl<'s> Simulation<'s> {
         let operator = server.operator();
         let community = operator.founds("湖光小区");
         let chair = operator.brings(&community, "chair");
-        let (overview, clerk) = supervise(server, &community);
+        let Office { overview, login: clerk } = supervise(server, &community);
         Self {
             server,
             path: format!("/api/v1/communities/{community}"),

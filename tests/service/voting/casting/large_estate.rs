@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use super::rate::at_once;
 use super::size::{asked, estate, paths};
 use super::world::Open;
-use crate::accounts::offices::supervise;
+use crate::accounts::offices::{Office, supervise};
 use crate::support::cluster::Database;
 use crate::support::pictures::PAPER;
 use crate::support::server::{Answer, PASSWORD, Server};
@@ -236,7 +236,7 @@ fn hold_poll(server: &Server, flats: u32) -> Vec<Cost> {
     let community = open.poll.community.clone();
     let poll = open.poll.poll.clone();
     let mut desk = Desk::of(open);
-    let (overview, supervisor) = supervise(server, &community);
+    let Office { overview, login: supervisor } = supervise(server, &community);
     let office = overview.rsplit('/').nth(1).unwrap();
     let ids = [
         ("{community}", community.as_str()),
