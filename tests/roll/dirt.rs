@@ -314,6 +314,7 @@ fn recognises_synonyms_and_two_line_headings() {
         &[&["楼号*", "单元号", "室号*", "建筑面积（㎡）*", "产权人", "身份证号码", "联系电话"]],
         &[&["幢号", "梯", "房间号", "产权面积", "业主姓名", "公民身份号码", "联系方式"]],
         &[&["Building", "Stair", "Room no.", "Area (m2)", "Owner", "ID number", "Mobile"]],
+        &[&["Building", "Stairwell", "Flat", "Area (m2)", "Owner", "ID number", "Mobile"]],
         &[
             &["房屋信息", "", "", "", "权利人信息"],
             &["楼栋", "单元", "房号", "面积", "姓名", "证件号码", "电话"],

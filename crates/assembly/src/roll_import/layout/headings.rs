@@ -48,6 +48,7 @@ const HEADINGS: [(Field, &[&str]); 18] = [
             "门",
             "stair",
             "staircase",
+            "stairwell",
             "entrance",
             "unit",
         ],
