@@ -6,7 +6,6 @@ import { toDecrypt } from '../participants/decrypt.ts';
 import { Trouble } from '../participants/trouble.ts';
 import { fetchRecord } from '../verify/service.ts';
 import { useSession } from '../verify/session.ts';
-import { W } from '../verify/words.ts';
 
 const NO_RECORD = said('这不是选举档案 record.zip。', 'This is not the election record (record.zip).');
 const OTHER_ZIP = said(
@@ -54,7 +53,7 @@ export function useRecord(poll: () => string) {
   async function check(file: File): Promise<void> {
     task.doing = said('正在核对每一张选票，请不要关掉这一页……', 'Checking every ballot; keep this page open…');
     await audit.open([file]);
-    if (audit.state.problem?.en === W.noManifest.en) throw new Trouble(OTHER_ZIP);
+    if (audit.state.isOtherZip) throw new Trouble(OTHER_ZIP);
     throwProblem();
     if (report.value && checkpoints.length > 0) await audit.keep(checkpoints).then(throwProblem);
   }

@@ -45,6 +45,8 @@ export function useSession(evidence?: EvidenceState) {
     timeLeft: undefined as Said | undefined,
     /** Why the last thing did not work. */
     problem: undefined as Said | undefined,
+    /** Whether the last file was a sound zip that is not a record. */
+    isOtherZip: false,
   });
   const opened = shallowRef<Audited>();
   /** The record, if the page downloaded it and the reader therefore has no copy. */
@@ -66,6 +68,7 @@ export function useSession(evidence?: EvidenceState) {
   const guarded = (work: () => Promise<void>): Promise<void> =>
     (last = last.then(async () => {
       state.problem = undefined;
+      state.isOtherZip = false;
       try {
         await work();
       } catch (error) {
@@ -94,10 +97,12 @@ export function useSession(evidence?: EvidenceState) {
     }, listing);
     if (found.kind === 'neither') {
       state.step = 'start';
+      state.isOtherZip = found.why === 'no-manifest' && !found.fault;
       state.problem = joinSentences([{ empty: W.empty, foreign: W.foreign, 'no-manifest': W.noManifest, folder: W.otherFolder }[found.why], found.fault]);
       return;
     }
     if (found.kind === 'evidence') {
+      state.isOtherZip = true;
       if (evidence) [evidence.audited.value, state.step] = [{ ...found, query, file }, 'done'];
       else [state.problem, state.step] = [W.noManifest, 'start'];
       return;
