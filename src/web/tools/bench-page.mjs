@@ -56,7 +56,7 @@ async function audit(page, record) {
   const processor = (totalCpuTime(root) - before) / 1000;
 
   const isValid = (await tab.locator('.band.failed').count()) === 0;
-  const text = (await tab.locator('section[aria-labelledby=turnout]').textContent()) ?? '';
+  const text = (await tab.locator('main').textContent()) ?? '';
   const ballots = Number(/计入 (\d+) 张/.exec(text)?.[1]);
   await browser.close();
   await server.close();
