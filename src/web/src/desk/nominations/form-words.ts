@@ -112,7 +112,7 @@ export const T = {
   ),
   noteAsk: said(
     '有人推荐您当业主委员会候选人。请用手机扫码，看清楚再决定同意不同意。回条请不要给别人；丢了，可以在小区页的“我家”里办。',
-    'You have been recommended for the owners’ committee. Scan this code with your phone to read the details and decide whether to stand. Do not share this receipt. If you lose it, use My home on the community page.',
+    'You have been recommended for the owners’ committee. Scan this code with your phone to read the details and decide whether to stand. Do not share this receipt. If you lose it, use My Home on the community page.',
   ),
   noteOnPaper: said(
     '报名表已经收到。要问结果或退出，请带这张回条找工作人员。',

@@ -162,7 +162,7 @@ export const T = {
   consent: said('1 本人同意', '1 Consent'),
   consentHow: said(
     '别人推荐的，要本人同意。本人可以在公开页或“我家”里收验证码同意，也可以在纸上签字，由您录入。',
-    'A recommended person must consent. They can use an SMS code on the public page or in My home, or sign a paper form for you to enter.',
+    'A recommended person must consent. They can use an SMS code on the public page or in My Home, or sign a paper form for you to enter.',
   ),
   consentOnlyOnPaper: said(
     '别人推荐的，要本人在纸质报名表上签字同意，由您录入。',

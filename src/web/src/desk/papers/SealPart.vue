@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Once both counts agree, the tellers print, sign and upload the count sheet, then review and seal it. */
+/** Once both counts agree, the tellers print, sign and upload the tally sheet, then review and seal it. */
 import { ref, shallowRef } from 'vue';
 import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';

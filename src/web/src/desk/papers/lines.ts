@@ -1,4 +1,4 @@
-/** The lines of a count sheet. */
+/** The lines of a tally sheet. */
 import { said, type Said } from '../../audit/said.ts';
 import { listQuestions, type Counted, type Item, type Weight } from './tally.ts';
 import { ANSWERS, T } from './words.ts';

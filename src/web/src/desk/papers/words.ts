@@ -197,8 +197,8 @@ export const T = {
   handIn: said('交上我的计票', 'Submit my count'),
 
   agreed: said('两个人录的一致。', 'Both entries agree.'),
-  sheet: said('计票单', 'Count sheet'),
-  printSheet: said('打印计票单', 'Print the count sheet (in Chinese)'),
+  sheet: said('计票单', 'Tally sheet'),
+  printSheet: said('打印计票单', 'Print the tally sheet (in Chinese)'),
   sign: said('两位计票人都在上面签字。', 'Both tellers sign it.'),
   upload: said('一位计票人上传签好字的计票单（照片或 PDF）', 'One teller uploads the signed sheet (photo or PDF)'),
   uploaded: said('已经上传。', 'Uploaded.'),
@@ -217,7 +217,7 @@ export const T = {
   ),
   withoutPhotos: said('照片不在手边，先封存，以后补传', 'Seal now and add the photos later'),
   seal: said('看过了，封存', 'Confirm and seal'),
-  sealed: said('计票单已封存：', 'Count sheet sealed on '),
+  sealed: said('计票单已封存：', 'Tally sheet sealed on '),
   toResult: said('看结果', 'See the result'),
   anew: said('有一位计票人来不了，重新计票', 'Restart the count if a teller is unavailable'),
   why: said('原因（会记下来）', 'Reason (logged)'),
@@ -359,7 +359,7 @@ export const PROGRESS = {
     'Open the boxes in front of witnesses, then record the envelopes and the opening',
   ),
   count: said('两人各数一遍，数字要一致', 'Count separately until your figures match'),
-  seal: said('在计票单上签字，上传并封存', 'Sign, upload and seal the count sheet'),
+  seal: said('在计票单上签字，上传并封存', 'Sign, upload and seal the tally sheet'),
   meanwhile: said('这段时间您可以做', 'What you can do meanwhile'),
   trustees: said(
     '请钥匙保管人准备好钥匙文件和口令：封存以后就轮到他们。',
